@@ -133,7 +133,6 @@ export async function buildFiles({ students = false, labs = labFolders('labs') }
     ...common,
     outdir: dist,
     entryPoints: {
-      watcher: 'harness/src/programs/watcher.ts',
       stepper: 'harness/src/programs/interactive.ts',
       cluster: 'harness/src/programs/cluster.ts',
     },

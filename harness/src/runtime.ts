@@ -45,6 +45,8 @@ export {
 export { type Place, SourceMap } from './load/source-map.ts';
 export { SUBMISSION_URL, submissionFrames } from './load/stack.ts';
 export { checkTypes, GUARD_MS as TYPES_GUARD_MS } from './load/type-check.ts';
+export { CPU_LIMIT_MS, formatStall } from './load/watchdog.ts';
 export type { Value } from './node/node.ts';
 export { type Failure, Replay, StopCause } from './run/failure.ts';
 export { fromJson, Trace, type TraceStep } from './sim/trace.ts';
+export { StallSchema } from './sockets/reply-schema.ts';

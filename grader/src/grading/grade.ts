@@ -149,8 +149,7 @@ function openChecks(lab: Lab, { outcomes, declared, cut }: JudgeReport): readonl
 
 /** Outcomes of the second report replace those of the first. */
 function merge(first: JudgeReport, second: JudgeReport): JudgeReport {
-  const outcomes = new Map(first.outcomes);
-  for (const [id, outcome] of second.outcomes) outcomes.set(id, withStory(first.outcomes.get(id), outcome));
+  const outcomes = new Map([...first.outcomes, ...second.outcomes]);
   return {
     problems: first.problems.length > 0 ? first.problems : second.problems,
     outcomes,
@@ -158,19 +157,5 @@ function merge(first: JudgeReport, second: JudgeReport): JudgeReport {
     declared: first.declared,
     starts: first.starts + second.starts,
     ...(second.cut === undefined ? {} : { cut: second.cut }),
-  };
-}
-
-/** The second run of a hanging check reports only where it hangs. The counterexample comes from the first run. */
-function withStory(first: ReportedOutcome | undefined, second: ReportedOutcome): ReportedOutcome {
-  if (first?.failure === undefined || second.failure === undefined) return second;
-  if (second.verdict !== 'fail' || second.failure.counterexample.length > 0) return second;
-  const isSameSeed = (second.failure.seed ?? first.failure.seed) === first.failure.seed;
-  if (!isSameSeed) return second;
-  return {
-    ...second,
-    runs: first.runs,
-    output: second.output === '' ? first.output : second.output,
-    failure: { ...first.failure, ...second.failure, counterexample: first.failure.counterexample },
   };
 }

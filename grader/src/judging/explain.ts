@@ -81,8 +81,7 @@ export function explainer(
     const [place] = placesOf(failure.frames, map);
     const run = runOf(failure.run, map);
     const isPlaced = place !== undefined || run?.firstViolation !== undefined;
-    // The last call also identifies a loop, whose line is found only once.
-    const lastCall = isPlaced && failure.cause === undefined ? undefined : declared(failure.call);
+    const lastCall = isPlaced ? undefined : declared(failure.call);
     return {
       kind: failure.kind,
       message: failure.message,

@@ -1,6 +1,7 @@
 import {
   type Bundles,
   builtFile,
+  CPU_LIMIT_MS,
   exportsFor,
   type Job,
   type JudgeProcessOptions,
@@ -28,14 +29,12 @@ export interface Judged {
   readonly extra?: Extra;
 }
 
-const RUN_LIMIT_MS = 2000;
 /** How long a check with real processes waits for each event. */
 const WAIT_MS = 3000;
-const GUARD_MS = 10_000;
-/** Checks with real processes report nothing while they wait. Checks that run alone have the same limit. */
-const WAITING_GUARD_MS = 60_000;
-/** A complete exploration can be silent for a long time. */
-const DEEP_GUARD_MS = 600_000;
+/** A judge process that reports nothing for this long is replaced. This never fails a check. */
+const GUARD_MS = 100_000;
+/** A complete exploration can collect garbage for seconds. */
+const DEEP_CPU_LIMIT_MS = 60_000;
 const HEAP_MIB = 512;
 /** A complete exploration keeps many worlds in memory. */
 const DEEP_HEAP_MIB = 8192;
@@ -157,6 +156,7 @@ async function judgeMode(
 ): Promise<Judged> {
   const patience = options.patience ?? 1;
   const isAlone = options.guarded === 'alone';
+  const cpuLimitMs = options.deep === true ? DEEP_CPU_LIMIT_MS : CPU_LIMIT_MS;
   const job: Job = {
     submission: bundles.get(mode)?.code ?? '',
     exports: exportsFor(exporting(lab, options.own), mode),
@@ -165,9 +165,9 @@ async function judgeMode(
     seeds: [...seeds],
     ...(options.seedsOf === undefined ? {} : { seedsOf: options.seedsOf }),
     limitMs:
-      options.inspect === undefined
-        ? (mode === 'processes' ? WAIT_MS : RUN_LIMIT_MS) * patience
-        : 2 ** 31 - 1,
+      options.inspect === undefined ? (mode === 'processes' ? WAIT_MS * patience : cpuLimitMs) : 2 ** 31 - 1,
+    // Only while a user is waiting.
+    remembersLoops: options.guarded === undefined,
     locked: options.inspect === undefined,
     mode,
     ...(options.deep === true ? { deep: true } : {}),
@@ -176,9 +176,7 @@ async function judgeMode(
   const supervisor = {
     ...processOptions(options),
     lanes: options.lanes ?? 1,
-    guardMs:
-      patience *
-      (options.deep === true ? DEEP_GUARD_MS : isAlone || mode === 'processes' ? WAITING_GUARD_MS : GUARD_MS),
+    guardMs: GUARD_MS * patience,
     signal,
     ...(options.guarded === 'open' ? { confirm: 'none' as const } : {}),
   };

@@ -34,11 +34,8 @@ function isSameCause(earlier: CheckFailure, later: CheckFailure): boolean {
 /** Whether both threw at the same line, or looped in the same function. */
 function isSameError(a: CheckFailure, b: CheckFailure): boolean {
   if (a.kind !== b.kind || a.cause !== b.cause) return false;
-  // A loop can be stopped at any of its lines, and the line is searched only once for each call.
-  if (a.cause !== undefined)
-    return [a.place, a.lastCall].some(
-      (place, i) => place !== undefined && isSameFunction(place, [b.place, b.lastCall][i]),
-    );
+  // The limits on processor time and memory can stop a loop at any of its lines.
+  if (a.cause !== undefined) return isSameFunction(a.place ?? a.lastCall, b.place ?? b.lastCall);
   return a.place !== undefined && isDeepStrictEqual(a.place, b.place);
 }
 

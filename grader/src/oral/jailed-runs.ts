@@ -1,14 +1,19 @@
 /** Runs in the jail: inspects one submission as grading does, and runs the scenarios of oral exams with it. */
-import { builtFile, bundleSubmission, type Job, type Outcome, type Replay, supervise } from 'harness/runtime';
+import {
+  builtFile,
+  bundleSubmission,
+  CPU_LIMIT_MS,
+  type Job,
+  type Outcome,
+  type Replay,
+  supervise,
+} from 'harness/runtime';
 import { inspect, loadingProblems } from '../judging/examine.ts';
 import { readRequest, writeRecord } from '../sandbox/records.ts';
 import { type MadeRun, OralRequest, type WantedRun } from './run-records.ts';
 
-const RUN_LIMIT_MS = 2000;
-const GUARD_MS = 10_000;
+const GUARD_MS = 60_000;
 const HEAP_MIB = 512;
-/** A run without a trace is repeated with timeouts multiplied by this. The machine may have been busy. */
-const PATIENCE = 4;
 const NOT_REPORTED: MadeRun = { reason: 'the judge process did not report it' };
 
 const { manifest, files, checks, runs, isNew } = OralRequest.parse(await readRequest());
@@ -21,7 +26,6 @@ const problems = loadingProblems(structure, [bundle]);
 writeRecord({ type: 'inspected', problems, outline: structure.outline });
 if (problems.length === 0) {
   const { code } = bundle;
-  let hasTimedOut = false;
   // A judge process runs each check only once, so runs of the same scenario need separate processes.
   for (let left = [...runs.entries()]; left.length > 0; ) {
     const round = new Map<string, [number, WantedRun]>();
@@ -31,16 +35,9 @@ if (problems.length === 0) {
     const made = await runScenarios(
       code,
       now.map(([, run]) => run),
-      1,
     );
     for (const [run, wanted] of now) {
-      let one = made.get(wanted.id) ?? NOT_REPORTED;
-      // If more time did not help one run, don't repeat the others.
-      if ('reason' in one && !hasTimedOut) {
-        one = (await runScenarios(code, [wanted], PATIENCE)).get(wanted.id) ?? NOT_REPORTED;
-        hasTimedOut = 'reason' in one;
-      }
-      writeRecord({ type: 'made', run, made: one });
+      writeRecord({ type: 'made', run, made: made.get(wanted.id) ?? NOT_REPORTED });
     }
   }
 }
@@ -51,7 +48,6 @@ process.exit(0);
 async function runScenarios(
   code: string,
   wanted: readonly WantedRun[],
-  patience: number,
 ): Promise<ReadonlyMap<string, MadeRun>> {
   const job: Job = {
     submission: code,
@@ -70,13 +66,13 @@ async function runScenarios(
         failing?.seed === undefined || failing.replay !== undefined ? [] : [[id, [failing.seed]]],
       ),
     ),
-    limitMs: RUN_LIMIT_MS * patience,
+    limitMs: CPU_LIMIT_MS,
     locked: true,
     mode: 'simulated',
   };
   const { outcomes } = await supervise(job, {
     program: builtFile('judge.cjs'),
-    guardMs: GUARD_MS * patience,
+    guardMs: GUARD_MS,
     heapMiB: HEAP_MIB,
   });
   return new Map(outcomes.map((outcome) => [outcome.id, toMadeRun(outcome)]));

@@ -34,7 +34,7 @@ export interface Stage {
  * to the judge process alone.
  */
 export const GRADING_PROGRAM =
-  /^(judging|reader|watcher)\.mjs$|^student\.js$|^((judging|reader|judge)-program|judge|code-cache|runner|parser)\.cjs$/;
+  /^(judging|reader)\.mjs$|^student\.js$|^((judging|reader|judge)-program|judge|code-cache|runner|parser)\.cjs$/;
 /** Other programs that run in the jail. They don't affect scores. */
 const REPORT_PROGRAM = /^(probe|oral-runs|tokens)\.mjs$/;
 

@@ -176,37 +176,6 @@ describe('a check that timed out', () => {
     expect(runs[2]).toEqual([[HIDDEN], 4]);
     expect(graded).toMatchObject({ points: 2, provisional: false });
   });
-
-  describe('and then fails with a loop', () => {
-    const timeout = {
-      kind: 'thrown' as const,
-      message: 'did not return within 2 s',
-      counterexample: ['a', 'b'],
-      seed: 3,
-    };
-    const loop = {
-      kind: 'thrown' as const,
-      message: 'a loop does not end',
-      counterexample: [],
-      place: { path: 'a.ts', line: 4, column: 1, fn: 'Subject.bad' },
-    };
-    const failureAfter = async (failure: object) => {
-      const { graded } = await grade(
-        finished(ended(PUBLIC, 'inconclusive', { reason: 'stopped', failure: timeout })),
-        finished(ended(HIDDEN, 'pass')),
-        finished(ended(PUBLIC, 'fail', { failure })),
-      );
-      return graded.checks[0]?.failure;
-    };
-
-    it('has the counterexample of the first run', async () => {
-      expect(await failureAfter(loop)).toMatchObject({ ...loop, counterexample: ['a', 'b'], seed: 3 });
-    });
-
-    it('has no counterexample of another seed', async () => {
-      expect(await failureAfter({ ...loop, seed: 4 })).toMatchObject({ ...loop, seed: 4 });
-    });
-  });
 });
 
 describe('a submission that uses up the resources of its jail', () => {

@@ -78,5 +78,5 @@ it('a run with an endless loop is retried with four times the limit, then report
   expect(endless).not.toBe(text);
   const { id, oral } = oneScenario(lab);
   const runs = await sequencesOf(sandbox, lab, oral, submission({ 'learner.ts': endless }));
-  expect(await runs.run(id)).toMatch(/^did not return within 8 s/);
+  expect(await runs.run(id)).toMatch(/a loop does not end/);
 });

@@ -183,7 +183,7 @@ describe('the output of --check', () => {
 
     it('for a loop without a place, by its last call', () => {
       const lastCall = { ...place, fn: 'Node.onStart' };
-      expect(count({ ...loop, lastCall }, { ...loop, place: undefined, lastCall })).toBe(1);
+      expect(count({ ...loop, place: undefined, lastCall }, { ...loop, place: undefined, lastCall })).toBe(1);
     });
 
     it('and lists the other checks in one line', () => {

@@ -3,7 +3,7 @@ import { request } from 'node:http';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import type { Browser, Page } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
 import { readLab } from '../../src/labs/catalogue.ts';
 import { applyMutant, readMutants } from '../../src/labs/mutants.ts';
@@ -13,8 +13,8 @@ import { launch, open, poll, violationsOf } from './chromium.ts';
 
 const root = join(import.meta.dirname, '..', '..', '..');
 const program = join(root, 'grader', 'bin', 'run.mjs');
-const home = scratchFolder();
-const impl = join(home, 'impl');
+let home = '';
+let impl = '';
 const running: { readonly kill: (signal: 'SIGINT') => unknown; readonly ended: Promise<unknown> }[] = [];
 let browser: Browser;
 
@@ -40,14 +40,18 @@ const lab4 = (...args: string[]) => runCommand(home, 'lab4', ...args);
 
 beforeAll(async () => {
   browser = await launch();
+});
+beforeEach(() => {
+  home = scratchFolder();
+  impl = join(home, 'impl');
   const lab = readLab(4);
   const mutant = readMutants(lab).find(({ name }) => name === 'promise-sent-before-sync');
   applyMutant(lab, mutant!, impl);
 });
-afterAll(async () => {
-  await browser.close();
+afterAll(() => browser.close());
+afterEach(async () => {
   for (const command of running) command.kill('SIGINT');
-  await Promise.all(running.map(({ ended }) => ended));
+  await Promise.all(running.splice(0).map(({ ended }) => ended));
 });
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).first();
@@ -55,19 +59,23 @@ const steps = (page: Page) => page.locator('.event').count();
 const title = (page: Page) => page.getByRole('heading', { level: 1 }).textContent();
 const status = (page: Page) => page.locator('.status').textContent();
 
+async function sendPrepares(page: Page) {
+  await poll(() => steps(page)).toBe(3);
+  await button(page, 'propose "v0"').click();
+  await poll(() => steps(page)).toBe(4);
+  await button(page, 'trust(0)').click();
+  await poll(() => steps(page)).toBe(5);
+}
+
 describe('the stepper', () => {
   let address = '';
-  beforeAll(async () => {
+  beforeEach(async () => {
     address = await explore('lab4', '--impl', impl, '--only', 'ex-node-crash', '--watch');
   });
 
-  it('shows the first wrong step, and saves the run for a replay', async () => {
+  it('shows the first wrong step, and saves the run for --replay and --from', async () => {
     const { page, complaints } = await open(browser, address);
-    await poll(() => steps(page)).toBe(3);
-    await button(page, 'propose "v0"').click();
-    await poll(() => steps(page)).toBe(4);
-    await button(page, 'trust(0)').click();
-    await poll(() => steps(page)).toBe(5);
+    await sendPrepares(page);
     await button(page, 'Deliver prepare 3 from 0 to 1').click();
     await poll(() => title(page)).toMatch(/^Node 1 sent a promise for round 3 before/);
     expect(await violationsOf(page)).toEqual([]);
@@ -85,12 +93,22 @@ describe('the stepper', () => {
     expect(replayed.exitCode).toBe(1);
     const solution = await lab4('--solution', '--replay', '.lab/lab4-ex-node-crash.json');
     expect(solution.exitCode).toBe(0);
+    const saved = await open(
+      browser,
+      await explore('lab4', '--impl', impl, '--from', '.lab/lab4-ex-node-crash.json'),
+    );
+    await poll(() => title(saved.page)).toMatch(/^Node 1 sent a promise/);
+    expect(await steps(saved.page)).toBe(8);
+    await saved.page.close();
     expect(complaints).toEqual([]);
     await page.close();
   });
 
   it('loses and duplicates messages, and goes back and forth', async () => {
     const { page, complaints } = await open(browser, address);
+    await sendPrepares(page);
+    await button(page, 'Deliver prepare 3 from 0 to 1').click();
+    await poll(() => steps(page)).toBe(6);
     await page.locator('.event[data-step="5"] .hit').click();
     await button(page, 'Go back to this step').click();
     await poll(() => steps(page)).toBe(5);
@@ -106,8 +124,11 @@ describe('the stepper', () => {
     await page.close();
   });
 
-  it('reloads changed code with --watch, and survives a step that hangs', async () => {
+  it('reloads changed code with --watch, and shows the line of an endless loop', async () => {
     const { page, complaints } = await open(browser, address);
+    await sendPrepares(page);
+    await button(page, 'Deliver prepare 3 from 0 to 1').click();
+    await poll(() => steps(page)).toBe(6);
     await page.locator('.event[data-step="5"] .hit').click();
     await button(page, 'Go back to this step').click();
     await poll(() => steps(page)).toBe(5);
@@ -120,11 +141,11 @@ describe('the stepper', () => {
     await poll(() => button(page, 'Redo').isDisabled()).toBe(true);
     expect(await steps(page)).toBe(5);
     await button(page, 'Deliver prepare 3 from 0 to 1').click();
-    await poll(() => status(page)).toContain('did not return within 2 s');
+    await poll(() => title(page)).toContain('a loop does not end');
+    const line = changed.split('\n').indexOf('    for (;;);') + 1;
+    expect(await title(page)).toContain(`paxos-node.ts:${line}`);
     expect(await steps(page)).toBe(5);
     writeFileSync(file, text);
-    await poll(() => status(page)).toBe('');
-    await button(page, 'Deliver prepare 3 from 0 to 1').click();
     await poll(() => steps(page)).toBe(6);
     expect(complaints).toEqual([]);
     await page.close();
@@ -162,15 +183,6 @@ describe('the stepper', () => {
 });
 
 describe('--explore', () => {
-  it('starts at the end of a saved run with --from', async () => {
-    const from = await explore('lab4', '--impl', impl, '--from', '.lab/lab4-ex-node-crash.json');
-    const { page, complaints } = await open(browser, from);
-    await poll(() => title(page)).toMatch(/^Node 1 sent a promise/);
-    expect(await steps(page)).toBe(8);
-    expect(complaints).toEqual([]);
-    await page.close();
-  });
-
   it('finds a fixed timeout in Lab 3', async () => {
     const fixed = join(home, 'fixed');
     const lab = readLab(3);
@@ -182,6 +194,17 @@ describe('--explore', () => {
     expect(complaints).toEqual([]);
     await page.close();
   });
+
+  it.each(['for (;;);', "/^(a+)+$/.test('a'.repeat(60) + '!');"])(
+    'names the line at which a start hangs: %s',
+    async (code) => {
+      const file = join(impl, 'acceptor.ts');
+      const changed = readFileSync(file, 'utf8').replace(/constructor\(.*\{/, (head) => `${head}\n${code}`);
+      writeFileSync(file, changed);
+      const { stderr } = await lab4('--explore', '--impl', impl);
+      expect(stderr).toContain(`does not end (acceptor.ts:${changed.split('\n').indexOf(code) + 1})`);
+    },
+  );
 
   it("rejects a check that it can't explore", async () => {
     const { stderr, exitCode } = await lab4('--explore', '--only', 'ac-random');

@@ -1,4 +1,5 @@
 import { types } from 'node:util';
+import { withBudget } from '../node/counter.ts';
 import type { RunReport } from '../sim/run-report.ts';
 import { formatValue, truncate } from './format-value.ts';
 
@@ -31,8 +32,6 @@ export class CallLog {
   readonly rejections: unknown[] = [];
   /** The last call into the submission, such as `MonLeaderDetector.suspect`. */
   lastCall: string | undefined;
-  /** When the last simulated step began, by `performance.now()`. */
-  lastStepAt = Number.NEGATIVE_INFINITY;
 
   /** A log that is not `isKept` has no lines. Formatting them takes longer than many runs. */
   constructor(private readonly isKept = true) {}
@@ -59,7 +58,7 @@ export class CallLog {
     const at = this.#dropped === 0 ? this.#lines.length - 1 : -1;
     this.#depth++;
     try {
-      const result = make();
+      const result = withBudget(make);
       if (types.isPromise(result)) this.#logPromise(result, line, at);
       else if (result !== undefined && at >= 0 && !this.#lines[at]?.trimStart().startsWith('const '))
         this.#append(at, ` // → ${formatValue(result)}`);

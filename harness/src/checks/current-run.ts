@@ -27,8 +27,6 @@ export const PLAIN: RunOptions = { tracing: 'off', lost: [], stopAtViolation: fa
 /** The run that is in progress, for the functions that checks call. */
 export interface CurrentRun extends RunOptions {
   readonly log: CallLog;
-  /** Calls a function and stops it at the time limit of the run. */
-  readonly withinLimit: (run: () => void) => void;
   /** Loads the submission for one node. */
   readonly makeSubmission: () => object;
 }

@@ -1,10 +1,8 @@
 import * as explorer from '../explore/explore.ts';
 import type { Result } from '../explore/result.ts';
 import type { InspectableNode } from '../explore/setup.ts';
-import type { Guard } from '../explore/slice.ts';
 import type { Goal, Exploration as SearchSetup, Setup, Stage } from '../explore/stage.ts';
 import type { Monitor } from '../sim/monitor.ts';
-import { currentRun } from './current-run.ts';
 
 export interface Depth {
   /** Returns a bound of `steps`, or no bound with `--deep`. */
@@ -60,7 +58,7 @@ export function captureSearch(search: () => Result): CapturedSearch {
 }
 
 function capture(setup: Setup, stages: readonly Stage[]): never {
-  throw new Capture({ setup: { guard, ...setup }, stages });
+  throw new Capture({ setup, stages });
 }
 
 function captureStages(setup: Setup, stages: readonly Stage[]): explorer.Stages {
@@ -72,22 +70,20 @@ function captureStages(setup: Setup, stages: readonly Stage[]): explorer.Stages 
   return captured as unknown as explorer.Stages;
 }
 
-/** `explore` of the model checker, within the time limits of the current check. */
+/** `explore` of the model checker, unless the search is captured. */
 export function explore<N extends InspectableNode>(setup: SearchSetup<N>): Result {
   if (isCapturing) capture(setup as unknown as Setup, [setup]);
-  return explorer.explore({ guard, ...setup });
+  return explorer.explore(setup);
 }
 
-/** `canReach` of the model checker, within the time limits of the current check. */
+/** `canReach` of the model checker, unless the search is captured. */
 export function canReach<N extends InspectableNode>(goal: Goal, setup: SearchSetup<N>): Result {
   if (isCapturing) capture(setup as unknown as Setup, [setup]);
-  return explorer.canReach(goal, { guard, ...setup });
+  return explorer.canReach(goal, setup);
 }
 
-/** `reach` of the model checker, within the time limits of the current check. */
+/** `reach` of the model checker, unless the search is captured. */
 export function reach<N extends InspectableNode>(goal: Goal, setup: SearchSetup<N>): explorer.Stages {
   if (isCapturing) return captureStages(setup as unknown as Setup, [setup]);
-  return explorer.reach(goal, { guard, ...setup });
+  return explorer.reach(goal, setup);
 }
-
-const guard: Guard = (run) => currentRun().withinLimit(run);

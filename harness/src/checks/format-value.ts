@@ -15,7 +15,7 @@ export function nameInLog<T extends object>(object: T, name: string): T {
   return object;
 }
 
-/** Formats a value as code, if possible. Call it within the limit of a run: it may call getters of the submission. */
+/** Formats a value as code, if possible. It may call getters of the submission. */
 export function formatValue(value: unknown): string {
   const isObject = (typeof value === 'object' && value !== null) || typeof value === 'function';
   const name = isObject ? names.get(value) : undefined;

@@ -54,7 +54,6 @@ export function simulate<S>(options: ScenarioOptions<S>): Scenario {
     detailedSteps: run.detailedSteps,
     onCall: (call) => {
       run.log.lastCall = call;
-      run.log.lastStepAt = performance.now();
     },
     ...(monitors === undefined ? {} : { monitors }),
     ...(maxSteps === undefined ? {} : { maxSteps }),

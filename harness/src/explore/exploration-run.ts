@@ -1,3 +1,4 @@
+import { markProgress } from '../node/progress.ts';
 import { HandlerFailure, NonDeterminism, OrderMatters } from './errors.ts';
 import { formatCount, formatGrowth, formatSearched, formatUnusedEvents } from './format-summary.ts';
 import type { StateOrder } from './node-states.ts';
@@ -7,7 +8,6 @@ import { Property } from './property.ts';
 import { RandomWalks } from './random-walks.ts';
 import type { Ended, Result, SearchFailure, StartState } from './result.ts';
 import { Search, type WorldFilter } from './search.ts';
-import { guarded, runInSlices, type SliceSize } from './slice.ts';
 import { boundsOf, type Goal, type Setup, type Stage, worldLimit } from './stage.ts';
 import { type Event, handlerOf, type Step } from './step.ts';
 
@@ -19,12 +19,13 @@ export interface SearchStage {
 
 export interface RunOptions {
   readonly order: StateOrder;
-  readonly slices: SliceSize;
   readonly notes: readonly string[];
 }
 
 /** With fewer worlds, the check probably doesn't do what its author wants. */
 const SUSPICIOUSLY_FEW_WORLDS = 10;
+/** A search can go on for long without running a handler, so it marks its own progress. */
+const WORLDS_PER_MARK = 2000;
 
 /** Runs all stages of a search once. */
 export class ExplorationRun {
@@ -62,7 +63,7 @@ export class ExplorationRun {
     );
   }
 
-  /** Throws `OrderMatters`, `TimeIsUp`, and errors of invariants and observers. */
+  /** Throws `OrderMatters`, and errors of invariants and observers. */
   result(): Result {
     const result = this.#run();
     if (result.verdict === 'fail') this.#checkSkippedOrders();
@@ -71,13 +72,12 @@ export class ExplorationRun {
 
   #run(): Result {
     try {
-      this.#guarded(() => {
-        this.#prefix = this.#system.startNodes();
-      });
+      this.#prefix = this.#system.startNodes();
       for (const [i, stage] of this.#stages.entries()) {
         const ended = this.#searchStage(stage);
         const next = this.#stages[i + 1];
-        if (next === undefined && ended !== 'violation') this.#recheckSteps();
+        // A pass relies on the results of the handlers.
+        if (next === undefined && ended !== 'violation') this.#system.steps.recheck();
         if (next === undefined || ended !== 'goal') return this.#conclude(stage, ended);
         this.#continueWith(next);
       }
@@ -85,22 +85,6 @@ export class ExplorationRun {
     } catch (error) {
       return this.#failed(error);
     }
-  }
-
-  /** The result after `TimeIsUp`, when even small slices took too long. */
-  outOfTime(): Result {
-    const { running } = this.#system.steps.runner;
-    if (running === undefined) {
-      return this.#result('inconclusive', 'time', 'the search was stopped by its time limit');
-    }
-    const summary = `node ${running.node} did not return from ${handlerOf(running.event)} within the time limit`;
-    const failure: SearchFailure = { type: 'hang', ...running, steps: this.#stepsBefore(running.event) };
-    return this.#result('fail', 'hang', summary, { failure });
-  }
-
-  #guarded(run: () => void): void {
-    if (this.#setup.guard === undefined) run();
-    else guarded(this.#setup.guard, run);
   }
 
   #searchStage(searchStage: SearchStage): Ended {
@@ -116,9 +100,12 @@ export class ExplorationRun {
             ...stage.bound,
           });
     this.#search = search;
-    const guard = this.#setup.guard ?? ((run) => run());
-    runInSlices(search, guard, this.#options.slices, () => this.#system.steps.runner.handlerRuns);
-    if (search.stop !== 'found') return search.stop ?? 'exhausted';
+    while (search.stop === undefined) {
+      markProgress();
+      let worlds = 0;
+      search.run(() => worlds++ === WORLDS_PER_MARK);
+    }
+    if (search.stop !== 'found') return search.stop;
     return this.#violation === undefined ? 'goal' : 'violation';
   }
 
@@ -148,25 +135,10 @@ export class ExplorationRun {
   /** A failure must be certain, so it relies on all insertion orders, and not only on a few of each state. */
   #checkSkippedOrders(): void {
     try {
-      for (let isUnfinished = true; isUnfinished; ) {
-        this.#guarded(() => {
-          isUnfinished = this.#system.steps.checkSkipped(this.#options.slices.maxHandlerRuns);
-        });
-      }
+      this.#system.steps.checkSkipped();
     } catch (error) {
       const isFailure = error instanceof HandlerFailure && error.event !== 'inspect';
       throw isFailure ? new OrderMatters(error.node, error.event) : error;
-    }
-  }
-
-  /** Repeats some handlers at the end, because a pass relies on their results. */
-  #recheckSteps(): void {
-    const { steps } = this.#system;
-    for (let next = 0, last = -1; next !== last; ) {
-      last = next;
-      this.#guarded(() => {
-        next = steps.recheck(last, this.#options.slices.maxHandlerRuns);
-      });
     }
   }
 

@@ -1,9 +1,7 @@
 import { OrderMatters } from './errors.ts';
 import { ExplorationRun, type SearchStage } from './exploration-run.ts';
-import type { StateOrder } from './node-states.ts';
 import type { Result } from './result.ts';
 import type { InspectableNode } from './setup.ts';
-import { DEFAULT_SLICE, SMALL_SLICE, TimeIsUp } from './slice.ts';
 import type { Exploration, Goal, Setup, Stage } from './stage.ts';
 
 /**
@@ -56,25 +54,13 @@ export class Stages {
   }
 }
 
-/** Repeats the search if insertion orders turn out to matter, or to find the handler that takes too long. */
+/** Repeats the search if insertion orders turn out to matter. */
 function run(setup: Setup, stages: readonly SearchStage[]): Result {
-  let order: StateOrder = 'sorted';
-  let slices = DEFAULT_SLICE;
-  const notes: string[] = [];
-  for (;;) {
-    const attempt = new ExplorationRun(setup, stages, { order, slices, notes });
-    try {
-      return attempt.result();
-    } catch (error) {
-      if (error instanceof OrderMatters && order === 'sorted') {
-        order = 'kept';
-        notes.push(`${error.message}, so worlds that differ only in such an order count separately.`);
-      } else if (error instanceof TimeIsUp) {
-        if (slices === SMALL_SLICE) return attempt.outOfTime();
-        slices = SMALL_SLICE;
-      } else {
-        throw error;
-      }
-    }
+  try {
+    return new ExplorationRun(setup, stages, { order: 'sorted', notes: [] }).result();
+  } catch (error) {
+    if (!(error instanceof OrderMatters)) throw error;
+    const note = `${error.message}, so worlds that differ only in such an order count separately.`;
+    return new ExplorationRun(setup, stages, { order: 'kept', notes: [note] }).result();
   }
 }

@@ -1,3 +1,4 @@
+import { withBudget } from '../node/counter.ts';
 import { DurableStore } from '../node/durable-store.ts';
 import type { Effect } from '../node/effect.ts';
 import { EffectRecorder } from '../node/effect-recorder.ts';
@@ -35,8 +36,6 @@ export interface HandlerRunnerOptions {
 /** Runs the code of nodes. `env.now()` always returns 0, and `env.random()` 0.5. */
 export class HandlerRunner {
   handlerRuns = 0;
-  /** The code that is running. It stays set if a time limit stops the code. */
-  running: { readonly node: NodeId; readonly event: Event | 'inspect' } | undefined;
   readonly #options: HandlerRunnerOptions;
   readonly #constants: Set<object>;
   readonly #recorders: readonly EffectRecorder[];
@@ -60,14 +59,10 @@ export class HandlerRunner {
   run(call: HandlerCall): Outcome {
     const { node, event } = call;
     this.handlerRuns++;
-    this.running = { node, event };
     try {
       return this.#invoke(call);
     } catch (error) {
       throw new HandlerFailure(node, event, error);
-    } finally {
-      // A time limit skips this, and `running` then names the handler to blame.
-      this.running = undefined;
     }
   }
 
@@ -78,7 +73,7 @@ export class HandlerRunner {
     try {
       this.#invoke(call);
     } catch {
-      // If a time limit stopped a handler, its recorder is still busy, and there are no stacks.
+      // The search reports a handler that fails when it is repeated.
     } finally {
       this.#onEffect = undefined;
     }
@@ -87,21 +82,23 @@ export class HandlerRunner {
 
   /** Returns what `inspect()` of the node returns. Throws `HandlerFailure`. */
   inspect(node: NodeId, instance: InspectableNode): unknown {
-    this.running = { node, event: 'inspect' };
     try {
       // On a copy, so that inspect() can't change the node.
-      return copyState(copyState(instance, this.#constants).inspect?.(), this.#constants, 'inspect()');
+      const copy = copyState(instance, this.#constants);
+      return copyState(
+        withBudget(() => copy.inspect?.()),
+        this.#constants,
+        'inspect()',
+      );
     } catch (error) {
       throw new HandlerFailure(node, 'inspect', error);
-    } finally {
-      this.running = undefined;
     }
   }
 
   #invoke({ node, instance: existing, before, event }: HandlerCall): Outcome {
     this.#store = before.store;
     const recorder = this.#recorders[node] as EffectRecorder;
-    const instance = existing ?? this.#options.make(recorder.env);
+    const instance = existing ?? withBudget(() => this.#options.make(recorder.env));
     const effects = recorder.invoke(() => this.#handle(instance, event));
     const fired = event.type === 'timer' ? event.name : undefined;
     const pending = before.timers.filter(({ name }) => name !== fired);

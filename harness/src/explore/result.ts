@@ -3,17 +3,8 @@ import type { Envelope } from './envelopes.ts';
 import type { StateOrder } from './node-states.ts';
 import type { Event, Step } from './step.ts';
 
-/** Why a search ended. With `time`, slices took too long although no handler was running. */
-export type Ended =
-  | 'exhausted'
-  | 'bound'
-  | 'walked'
-  | 'limit'
-  | 'violation'
-  | 'goal'
-  | 'failure'
-  | 'hang'
-  | 'time';
+/** Why a search ended. */
+export type Ended = 'exhausted' | 'bound' | 'walked' | 'limit' | 'violation' | 'goal' | 'failure';
 
 /** The world in which a search started. */
 export interface StartState {
@@ -31,15 +22,13 @@ export type SearchFailure = { readonly steps: readonly Step[] } & (
       /** What each node shows at the end. */
       readonly views: readonly unknown[];
     }
-  /** A handler threw, or left a state that can't be copied. Its event is not in `steps`. */
+  /** A handler threw, didn't return, or left a state that can't be copied. Its event is not in `steps`. */
   | {
       readonly type: 'error';
       readonly node: NodeId;
       readonly event: Event | 'inspect';
       readonly error: unknown;
     }
-  /** A handler didn't return within the time limit. Its event is not in `steps`. */
-  | { readonly type: 'hang'; readonly node: NodeId; readonly event: Event | 'inspect' }
   | {
       readonly type: 'non-determinism';
       readonly node: NodeId;

@@ -5,7 +5,6 @@ import type { Observer } from './observer.ts';
 import type { Predicate } from './property.ts';
 import type { SearchOrder } from './search.ts';
 import type { InspectableNode, MakeNode, ScenarioEvent } from './setup.ts';
-import type { Guard } from './slice.ts';
 
 /** A property that must hold in every world. */
 export interface Invariant {
@@ -31,8 +30,6 @@ export interface Setup<N extends InspectableNode = InspectableNode> {
   readonly observers?: readonly Observer[];
   /** Further immutable objects that nodes can hold. */
   readonly constants?: Iterable<object>;
-  /** Limits the time of each slice. Default: no limit. */
-  readonly guard?: Guard;
 }
 
 /** Possible events, properties to check, and the extent of the search. */

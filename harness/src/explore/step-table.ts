@@ -209,22 +209,18 @@ export class StepTable {
   }
 
   /**
-   * Repeats old handler runs, starting with step `from`: all starts and one in ten others, at most `maxRuns`. The results
-   * differ if code keeps state outside of its node, such as in a variable of its module. Returns the step to continue with,
-   * which is the same as `from` at the end. Throws `NonDeterminism`.
+   * Repeats old handler runs: all starts and one in ten others. The results differ if code keeps state outside of its node, such as in a
+   * variable of its module. Throws `NonDeterminism`.
    */
-  recheck(from: number, maxRuns: number): number {
-    let step = from;
-    for (let runs = 0; step < this.#records.length && runs < maxRuns; step++) {
+  recheck(): void {
+    for (let step = 0; step < this.#records.length; step++) {
       const { state, event, effects, undone } = this.#records[step] as StepRecord;
       const isStart = event === this.#start || event === this.#restart;
       if (event === this.#crash || undone !== undefined || (!isStart && step % 10 !== 0)) continue;
-      runs++;
       const again = this.#run(state, 0, event);
       if (this.#isSame(step, this.#classify(state, event, again.state).id, again.effects)) continue;
       this.#expectSame(state, event, { effects, state: this.states.state(this.packed.next(step)) }, again);
     }
-    return step;
   }
 
   #step(state: number, event: number): number {
@@ -255,20 +251,12 @@ export class StepTable {
     return step;
   }
 
-  /**
-   * Checks the insertion orders that were skipped, with about `maxRuns` handler runs. Returns whether there are more. Throws
-   * `OrderMatters`.
-   */
-  checkSkipped(maxRuns: number): boolean {
-    for (let runs = 0; runs < maxRuns; ) {
-      const variant = this.#skipped.pop();
-      if (variant === undefined) return false;
-      for (const step of this.#stepsFrom[variant.state] ?? []) {
-        runs++;
+  /** Checks the insertion orders that were skipped. Throws `OrderMatters`. */
+  checkSkipped(): void {
+    for (let variant = this.#skipped.pop(); variant !== undefined; variant = this.#skipped.pop()) {
+      for (const step of this.#stepsFrom[variant.state] ?? [])
         this.#checkVariant(variant, step, this.#skipped);
-      }
     }
-    return true;
   }
 
   /** Throws `OrderMatters` if another insertion order of a state behaves differently in a step. */

@@ -142,14 +142,10 @@ export class InteractiveRun {
       maxDrops: this.#setup.network.kind === 'ordered' ? bounds.maxDrops : 0,
       maxEvents: this.#eventsLeft(steps),
     });
-    const search = new ViolationSearch(
-      this.#system,
-      {
-        inWorld: (next) => this.#properties.some(({ property }) => property.evaluate(next) !== true),
-        inSteps: (more) => breaksRule([...steps, ...more]),
-      },
-      this.#setup.guard ?? ((run) => run()),
-    );
+    const search = new ViolationSearch(this.#system, {
+      inWorld: (next) => this.#properties.some(({ property }) => property.evaluate(next) !== true),
+      inSteps: (more) => breaksRule([...steps, ...more]),
+    });
     return {
       search,
       limits: {

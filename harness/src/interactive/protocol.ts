@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { Choice } from '../explore/choice.ts';
+import { Frame } from '../sim/run-report.ts';
 import type { SessionView } from './session.ts';
 import type { SearchReport } from './violation-search.ts';
 
@@ -13,10 +14,8 @@ const StepBegin = z.object({
     submission: z.string(),
     exports: z.record(z.string(), z.string()),
     checks: z.array(z.object({ name: z.string(), code: z.string() })),
-    /** The processor time that proves a loop. */
+    /** The limit on the processor time of a handler. */
     limitMs: z.number(),
-    /** The limit in wall-clock time, if it differs. */
-    patientMs: z.number().optional(),
     locked: z.boolean(),
   }),
   /** The id of the check with the exploration. By default the last one that starts. */
@@ -50,9 +49,9 @@ export const StepAnswer = z.object({
   explorations: z.array(z.string()).optional(),
   check: z.string().optional(),
   error: z.string().optional(),
-  /** The process has ended, because a handler did not return. */
+  /** Where the submission caused the error. */
+  frames: z.array(Frame).readonly().optional(),
+  /** The process has ended, because a handler used up its processor time or memory. */
   ended: z.literal(true).optional(),
-  /** The handler may be fine, because the processor was busy with other programs. Repeat the request with this limit in a new process. */
-  patientMs: z.number().optional(),
 });
 export type StepAnswer = z.infer<typeof StepAnswer>;

@@ -1,13 +1,11 @@
 import { CallLog } from '../checks/call-log.ts';
 import { captureSearch, type Exploration } from '../checks/exploration.ts';
-import { type Choice, formatChoice } from '../explore/choice.ts';
+import type { Choice } from '../explore/choice.ts';
 import { HandlerFailure } from '../explore/errors.ts';
-import { guarded, TimeIsUp } from '../explore/slice.ts';
 import { firstViolationOf, traceOf } from '../explore/trace-of.ts';
-import { describeFailureWithin } from '../run/describe-error.ts';
-import { type Failure, formatLoop } from '../run/failure.ts';
-import { RunFailed, RunTimedOut, type Subject } from '../run/subject.ts';
-import { wasMachineBusy, withinLimit } from '../run/time-limit.ts';
+import { describeFailure } from '../run/describe-error.ts';
+import type { Failure } from '../run/failure.ts';
+import { RunFailed, type Subject } from '../run/subject.ts';
 import { formatTrace } from '../sim/format-trace.ts';
 import type { Monitor } from '../sim/monitor.ts';
 import { type RunReport, reportViolation } from '../sim/run-report.ts';
@@ -48,40 +46,35 @@ export interface SessionView {
 
 const MAX_POSITIONS = 5000;
 
-/** An exploration that a person steps through. All code of the submission has a time limit. */
+/** An exploration that a person steps through. */
 export class StepSession {
   readonly #run: InteractiveRun;
   readonly #monitors: () => readonly Monitor[];
-  readonly #limitMs: number;
   readonly #tree: TreeNode[] = [];
   #search: ({ readonly at: number } & ReturnType<InteractiveRun['search']>) | undefined;
 
-  private constructor(run: InteractiveRun, monitors: () => readonly Monitor[], limitMs: number) {
+  private constructor(run: InteractiveRun, monitors: () => readonly Monitor[]) {
     this.#run = run;
     this.#monitors = monitors;
-    this.#limitMs = limitMs;
   }
 
-  /** Starts the nodes. Throws `RunFailed` or `TimeIsUp`. */
-  static async open(body: Exploration<unknown>, subject: Subject, limitMs: number): Promise<StepSession> {
-    const guard = (run: () => void) => withinLimit(run, limitMs);
+  /** Starts the nodes. Throws `RunFailed`. */
+  static async open(body: Exploration<unknown>, subject: Subject): Promise<StepSession> {
     const depth = { within: (steps: number) => ({ bound: { depth: steps } }) };
-    const { setup, stages } = await subject.explore(
-      (student) => captureSearch(() => body.search(student, depth)),
-      limitMs,
+    const { setup, stages } = await subject.explore((student) =>
+      captureSearch(() => body.search(student, depth)),
     );
-    const session = new StepSession(new InteractiveRun({ ...setup, guard }, stages), body.monitors, limitMs);
+    const session = new StepSession(new InteractiveRun(setup, stages), body.monitors);
     try {
-      const position = session.#guarded(() => session.#run.start());
+      const position = session.#run.start();
       session.#add(undefined, undefined, position);
     } catch (error) {
-      if (error instanceof TimeIsUp) throw error;
       throw new RunFailed(session.#describe(error));
     }
     return session;
   }
 
-  /** Makes a choice and returns the number of the new position. Throws `ImpossibleChoice`, or `TimeIsUp` if a handler does not return. */
+  /** Makes a choice and returns the number of the new position. Throws `ImpossibleChoice`. */
   choose(at: number, choice: Choice): number {
     const before = this.#at(at);
     const text = JSON.stringify(choice);
@@ -94,9 +87,9 @@ export class StepSession {
       );
     let position: Position;
     try {
-      position = this.#guarded(() => this.#run.after(before.position, choice));
+      position = this.#run.after(before.position, choice);
     } catch (error) {
-      if (error instanceof TimeIsUp || error instanceof ImpossibleChoice) throw error;
+      if (error instanceof ImpossibleChoice) throw error;
       return this.#add(at, choice, before.position, this.#describe(error));
     }
     return this.#add(at, choice, position);
@@ -129,7 +122,13 @@ export class StepSession {
         ...this.#run.search(position, (steps) => firstViolationOf(steps, this.#monitors()) !== undefined),
       };
     const { search, limits } = this.#search;
-    const report = { ...search.continue(), ...limits };
+    let report: SearchReport;
+    try {
+      report = { ...search.continue(), ...limits };
+    } catch (error) {
+      this.#search = undefined;
+      throw error instanceof HandlerFailure ? new RunFailed(this.#describe(error)) : error;
+    }
     if (report.ended !== undefined) this.#search = undefined;
     return { at: (search.path ?? []).reduce((from, choice) => this.choose(from, choice), at), report };
   }
@@ -138,7 +137,7 @@ export class StepSession {
     const { position, failure, next } = this.#at(at);
     const way = this.#way(at);
     for (const [i, id] of way.slice(1).entries()) this.#at(way[i] ?? 0).next = id;
-    const shown = this.#guarded(() => this.#run.view(position));
+    const shown = this.#run.view(position);
     const firstViolation = this.#firstViolation(position);
     const violated = shown.properties.find(({ outcome }) => outcome !== true);
     const trace = traceOf(position.steps, this.#run.nodeCount);
@@ -205,7 +204,7 @@ export class StepSession {
 
   #describe(error: unknown): Failure {
     const cause = error instanceof HandlerFailure ? error.cause : error;
-    return describeFailureWithin(cause, new CallLog(), this.#limitMs);
+    return describeFailure(cause, new CallLog());
   }
 
   #firstViolation({ steps }: Position): RunReport['firstViolation'] {
@@ -223,18 +222,6 @@ export class StepSession {
         : step.details?.stacks[effect];
     return reportViolation({ ...first, ...(stack === undefined ? {} : { stack }) });
   }
-
-  #guarded<T>(run: () => T): T {
-    let result: { readonly value: T } | undefined;
-    guarded(
-      (slice) => withinLimit(slice, this.#limitMs),
-      () => {
-        result = { value: run() };
-      },
-    );
-    if (result === undefined) throw new Error('the guard did not call its function');
-    return result.value;
-  }
 }
 
 /** In a trace, a step with a crash counts as two. */
@@ -242,33 +229,24 @@ function traceLength(steps: Position['steps']): number {
   return steps.reduce((sum, step) => sum + ('network' in step || step.undone === undefined ? 1 : 2), 0);
 }
 
-/** Repeats saved paths and returns how far they went, as a sentence. Throws `RunFailed` at the first violation, or `RunTimedOut`. */
+/** Repeats saved paths and returns how far they went, as a sentence. Throws `RunFailed` at the first violation. */
 export async function replayChoices(
   body: Exploration<unknown>,
   subject: Subject,
   paths: readonly (readonly Choice[])[],
-  limitMs: number,
 ): Promise<string> {
   const notes: string[] = [];
   for (const path of paths) {
-    const session = await StepSession.open(body, subject, limitMs);
-    try {
-      const { at, stopped } = session.walk(path);
-      const { isViolated, report } = session.view(at);
-      if (isViolated) throw new RunFailed(report);
-      const count = session.path(at).length;
-      notes.push(
-        stopped === undefined
-          ? `The ${count} saved steps violate nothing.`
-          : `Only ${count} of ${path.length} saved steps are still possible: ${stopped}.`,
-      );
-    } catch (error) {
-      if (!(error instanceof TimeIsUp)) throw error;
-      const counterexample = path.map(formatChoice);
-      if (wasMachineBusy()) throw new RunTimedOut(counterexample, undefined, true);
-      const message = `a handler ${formatLoop(limitMs)}`;
-      throw new RunFailed({ kind: 'thrown', message, cause: 'loop', frames: [], counterexample });
-    }
+    const session = await StepSession.open(body, subject);
+    const { at, stopped } = session.walk(path);
+    const { isViolated, report } = session.view(at);
+    if (isViolated) throw new RunFailed(report);
+    const count = session.path(at).length;
+    notes.push(
+      stopped === undefined
+        ? `The ${count} saved steps violate nothing.`
+        : `Only ${count} of ${path.length} saved steps are still possible: ${stopped}.`,
+    );
   }
   return notes.join(' ');
 }

@@ -2,7 +2,6 @@ import { type Choice, choicesOfStep } from '../explore/choice.ts';
 import type { NodeSystem } from '../explore/node-system.ts';
 import { transitionBetween } from '../explore/path.ts';
 import { Search } from '../explore/search.ts';
-import { type Guard, guarded } from '../explore/slice.ts';
 import type { Step } from '../explore/step.ts';
 
 /** What a search for a violation did so far. */
@@ -32,17 +31,15 @@ const SLICE = { worlds: 200, handlerRuns: 1000 };
 export class ViolationSearch {
   readonly #system: NodeSystem;
   readonly #violations: Violations;
-  readonly #guard: Guard;
   readonly #search: Search;
   /** The steps that lead to each world, from the start of the search. */
   readonly #steps: (readonly Step[])[] = [[]];
   #found: readonly Step[] | undefined;
 
   /** Starts at the only start of `system`. */
-  constructor(system: NodeSystem, violations: Violations, guard: Guard) {
+  constructor(system: NodeSystem, violations: Violations) {
     this.#system = system;
     this.#violations = violations;
-    this.#guard = guard;
     this.#search = new Search(system, { worlds: MAX_STATES, isFound: violations.inWorld });
   }
 
@@ -56,10 +53,8 @@ export class ViolationSearch {
     const { runner } = this.#system.steps;
     const maxRuns = runner.handlerRuns + SLICE.handlerRuns;
     let expanded = 0;
-    guarded(this.#guard, () => {
-      search.run(() => expanded++ === SLICE.worlds || runner.handlerRuns >= maxRuns);
-      this.#checkRules();
-    });
+    search.run(() => expanded++ === SLICE.worlds || runner.handlerRuns >= maxRuns);
+    this.#checkRules();
     const states = this.#steps.length;
     if (this.#found !== undefined) return { ended: 'found', states, steps: this.#found.length };
     const isComplete = search.stop === 'exhausted';

@@ -1,7 +1,8 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import type { Readable } from 'node:stream';
 import type { Frame } from '../load/stack.ts';
-import type { Failure } from '../run/failure.ts';
+import { formatStall, type Stall } from '../load/watchdog.ts';
+import type { Failure, StopCause } from '../run/failure.ts';
 import { type Job, JudgeRecord, type Outcome } from './records.ts';
 
 /** How to start a judge process and when to stop it. */
@@ -30,30 +31,23 @@ export interface JudgeProcessResult {
   readonly declared?: readonly string[];
   readonly outcomes: readonly Outcome[];
   readonly stoppedChecks: readonly StoppedCheck[];
-  readonly located: ReadonlyMap<string, Located>;
   /** Set if the process did not finish its job. */
   readonly breakdown?: Breakdown;
 }
 
 /** Why a judge process did not finish. */
 export interface Breakdown {
-  readonly cause: 'silence' | 'memory' | 'crash';
+  readonly cause: 'silence' | StopCause;
   readonly message: string;
+  /** Where the submission was, if that is known. */
+  readonly frames?: readonly Frame[];
 }
 
-/** A check without a verdict yet. */
+/** A check during which its process broke down. */
 export interface StoppedCheck {
   readonly outcome: Outcome & { readonly failure: Failure };
-  /**
-   * `loop`: a run used up its processor time. `busy`: it reached its limit, but had to wait for the processor. Otherwise the process broke
-   * down during the check.
-   */
-  readonly cause: 'loop' | 'busy' | Breakdown['cause'];
+  readonly cause: Breakdown['cause'];
 }
-
-export type Located = Pick<JudgeRecord & { type: 'located' }, 'reason'> & {
-  readonly frames: readonly Frame[];
-};
 
 /**
  * Runs one judge process. If it writes nothing for `guardMs`, its process group is killed. `nextId` returns further checks to run after those of
@@ -89,7 +83,7 @@ export async function runJudgeProcess(
   const restartGuard = () => {
     clearTimeout(timer);
     if (options.inspect !== undefined) return;
-    const ms = guardMs * (reader.hasStarted ? 1 : START_PATIENCE) + reader.quietMs;
+    const ms = guardMs * (reader.hasStarted ? 1 : START_PATIENCE);
     timer = setTimeout(() => {
       silentMs = ms;
       stop();
@@ -110,6 +104,11 @@ export async function runJudgeProcess(
   options.signal?.removeEventListener('abort', stop);
   options.signal?.throwIfAborted();
   if (reader.isFinished) return reader.result();
+  if (reader.stall !== undefined) {
+    const { cause, frames } = reader.stall;
+    const message = cause === 'loop' ? formatStall(job.limitMs) : formatOutOfMemory(options.heapMiB);
+    return reader.result({ cause, message, frames });
+  }
   return reader.result(
     silentMs === undefined
       ? explainExit(exit, complaint, options.heapMiB)
@@ -158,15 +157,12 @@ function start(options: JudgeProcessOptions): Started {
 class RecordReader {
   hasStarted = false;
   isFinished = false;
-  /** The judge announced that it may be silent for this much longer. */
-  quietMs = 0;
+  stall: Stall | undefined;
   readonly #onProgress: JudgeProcessOptions['onProgress'];
   readonly #onEnd: () => void;
   readonly #stop: () => void;
   #declared: readonly string[] | undefined;
   readonly #outcomes: Outcome[] = [];
-  readonly #stoppedChecks: StoppedCheck[] = [];
-  readonly #located = new Map<string, Located>();
   /** Checks with processes run concurrently. */
   readonly #current = new Set<string>();
   #partialLine = '';
@@ -190,12 +186,12 @@ class RecordReader {
   result(breakdown?: Breakdown): JudgeProcessResult {
     const interrupted = [...this.#current].flatMap((id): StoppedCheck[] => {
       if (breakdown === undefined) return [];
-      const { cause, message } = breakdown;
+      const { cause, message, frames = [] } = breakdown;
       const failure: Failure = {
         kind: 'thrown',
         message,
         ...(cause === 'silence' ? {} : { cause }),
-        frames: [],
+        frames,
         counterexample: [],
       };
       return [{ cause, outcome: { id, verdict: 'fail', runs: 0, ms: 0, output: '', failure } }];
@@ -203,14 +199,12 @@ class RecordReader {
     return {
       ...(this.#declared === undefined ? {} : { declared: this.#declared }),
       outcomes: this.#outcomes,
-      stoppedChecks: [...this.#stoppedChecks, ...interrupted],
-      located: this.#located,
+      stoppedChecks: interrupted,
       ...(breakdown === undefined ? {} : { breakdown }),
     };
   }
 
   #take(record: JudgeRecord): void {
-    this.quietMs = record.type === 'alive' ? record.quietMs : 0;
     switch (record.type) {
       case 'declared':
         this.#declared ??= record.checks;
@@ -227,19 +221,8 @@ class RecordReader {
         this.#outcomes.push(record.outcome);
         this.#onProgress?.({ type: 'end', outcome: record.outcome });
         break;
-      case 'timeout': {
-        const { outcome, isMachineBusy } = record;
-        const { failure } = outcome;
-        if (!this.#current.delete(outcome.id) || failure === undefined) break;
-        this.#onEnd();
-        this.#stoppedChecks.push({
-          cause: isMachineBusy ? 'busy' : 'loop',
-          outcome: { ...outcome, failure },
-        });
-        break;
-      }
-      case 'located':
-        if (!this.#located.has(record.id)) this.#located.set(record.id, record);
+      case 'stalled':
+        this.stall = record;
         break;
       case 'alive':
         break;
@@ -278,7 +261,7 @@ function explainExit(exit: string, complaint: string, heapMiB: number): Breakdow
   return { cause: 'crash', message: `ended the judge process (${exit})${details}` };
 }
 
-export function formatOutOfMemory(heapMiB: number): string {
+function formatOutOfMemory(heapMiB: number): string {
   return `ran out of memory (the limit is ${heapMiB} MiB)`;
 }
 

@@ -173,7 +173,7 @@ async function runProperty(
   const holds = fc.asyncProperty(fc.tuple(...body.arbitraries), async (values) => {
     if (smallest === undefined) onRun();
     // Passing ends the shrinking. Each timeout would take its whole time again.
-    else if (shrinksLeft-- <= 0 || smallest.timedOut) return;
+    else if (shrinksLeft-- <= 0 || smallest.timedOut || smallest.failure.cause === 'loop') return;
     try {
       await runner.run((students) => body.run(students, ...values), values);
     } catch (error) {
@@ -213,6 +213,7 @@ class ProcessRunner {
     const scope = new Scope(this.#limitMs, this.#sharedScope);
     const students = new Students<unknown>(scope, this.#sharedScope, this.#program, this.#shared);
     const whole = new Scope(this.#limitMs * RUN_PATIENCE);
+    whole.onTimeout(() => scope.diagnose());
     let failed: ProcessRunFailed | undefined;
     try {
       await whole.withTimeout('the check did not end', Promise.resolve(body(students)));

@@ -4,13 +4,13 @@ import type { Body } from '../checks/lab-test.ts';
 import { loadChecks } from '../checks/load-checks.ts';
 import { LinearizabilityUnknown } from '../linearizability/history-report.ts';
 import { loadFactory, lockRealm, type RealmOptions } from '../load/realm.ts';
+import { startWatchdog } from '../load/watchdog.ts';
+import { markIdle, onProgress } from '../node/progress.ts';
 import { describeFailure } from '../run/describe-error.ts';
-import { type Failure, formatLoop } from '../run/failure.ts';
-import { RunFailed, RunTimedOut, Subject } from '../run/subject.ts';
-import { prepareLimit } from '../run/time-limit.ts';
-import { writeRecord } from '../run/write-record.ts';
+import type { Failure } from '../run/failure.ts';
+import { RunFailed, Subject } from '../run/subject.ts';
+import { RECORD_FD, writeRecord } from '../run/write-record.ts';
 import { judgeProcesses } from './judge-processes.ts';
-import { type Watch, watch, watchedLimitMs } from './locate.ts';
 import type { Job, JudgeRecord, Outcome } from './records.ts';
 import { runBody, type Usage } from './run-body.ts';
 import { Inconclusive } from './run-exploration.ts';
@@ -19,6 +19,8 @@ import { type Task, taskOf } from './tasks.ts';
 const ALIVE_INTERVAL_MS = 1000;
 /** V8 keeps 10 frames by default, and each level of a rejected message has 5 frames of the harness. */
 const STACK_FRAMES = 50;
+/** A run that grows by this part of the heap is stopped while its line can still be found. */
+const MAX_HEAP_SHARE = 0.5;
 
 /**
  * Runs the checks of a job and writes their records. `author` is the module `harness/author` for check files. `nextId` returns further
@@ -30,20 +32,27 @@ export async function judge(
   nextId: () => string | undefined,
   beforeEnd: () => void,
 ): Promise<void> {
-  prepareLimit(job.limitMs, reportAlive);
+  onProgress(reportAlive);
   Error.stackTraceLimit = STACK_FRAMES;
   const { bodies, declared } = loadChecks(job.checks, author);
   write({ type: 'declared', checks: declared });
   if (job.mode === 'processes') {
     await judgeProcesses(job, bodies, fileURLToPath(new URL('./runner.cjs', import.meta.url)), write);
   } else {
-    const watching = job.locate === undefined ? undefined : await watch(job.limitMs, job.locate.heapMiB);
+    if (job.locked) await watch(job);
     if (job.locked) lockRealm(realmOptions(job));
-    await judgeChecks(job, bodies, watching, nextId);
+    await judgeChecks(job, bodies, nextId);
   }
   beforeEnd();
   write({ type: 'finished' });
   process.exit(0);
+}
+
+async function watch({ limitMs, locate }: Job): Promise<void> {
+  const maxBytes = locate && locate.heapMiB * 1024 * 1024 * MAX_HEAP_SHARE;
+  const started = startWatchdog({ fd: RECORD_FD, maxCpuMs: limitMs, maxBytes });
+  // A run can use up the memory before the thread has started, but not the time.
+  if (locate !== undefined) await started;
 }
 
 function realmOptions({ locked, mode }: Job): RealmOptions {
@@ -53,7 +62,6 @@ function realmOptions({ locked, mode }: Job): RealmOptions {
 async function judgeChecks(
   job: Job,
   bodies: ReadonlyMap<string, Body<unknown>>,
-  watching: Watch | undefined,
   nextId: () => string | undefined,
 ): Promise<void> {
   const subjects = new Map<string, Subject | Failure>();
@@ -68,26 +76,25 @@ async function judgeChecks(
     const subject = subjects.get(name) ?? loadSubmission(code, job);
     subjects.set(name, subject);
     write({ type: 'start', id });
-    watching?.check(id);
-    const record: JudgeRecord =
+    const outcome: Outcome =
       subject instanceof Subject
-        ? await runCheck(task, body, job, subject, watching)
-        : { type: 'end', outcome: { id, verdict: 'fail', runs: 0, ms: 0, output: '', failure: subject } };
-    if (record.type !== 'end' || record.outcome.verdict !== 'pass') failed.add(name);
+        ? await runCheck(task, body, job, subject)
+        : { id, verdict: 'fail', runs: 0, ms: 0, output: '', failure: subject };
+    if (outcome.verdict !== 'pass') failed.add(name);
     // Callbacks that the body left behind run now, before its verdict is written.
     await new Promise((resolve) => setImmediate(resolve));
-    write(record);
+    markIdle();
+    write({ type: 'end', outcome });
   }
 }
 
 let reportedAt = 0;
 
-/** `quietMs`: the duration of a run that starts now, if it may be long. */
-function reportAlive(quietMs: number): void {
+function reportAlive(): void {
   const now = performance.now();
-  if (quietMs === 0 && now - reportedAt < ALIVE_INTERVAL_MS) return;
+  if (now - reportedAt < ALIVE_INTERVAL_MS) return;
   reportedAt = now;
-  write({ type: 'alive', quietMs });
+  write({ type: 'alive' });
 }
 
 function write(record: JudgeRecord): void {
@@ -108,8 +115,7 @@ async function runCheck(
   body: Body<unknown>,
   job: Job,
   subject: Subject,
-  watching: Watch | undefined,
-): Promise<JudgeRecord> {
+): Promise<Outcome> {
   const startedAt = performance.now();
   const usage: Usage = { runs: 0, steps: 0, worlds: 0 };
   const end = (outcome: Pick<Outcome, 'verdict' | 'failure' | 'cause' | 'reason' | 'note'>): Outcome => {
@@ -125,8 +131,6 @@ async function runCheck(
       ...outcome,
     };
   };
-  // An exploration names the handler that loops, so it needs no watching thread.
-  const isWatched = watching !== undefined && !(typeof body === 'object' && body.kind === 'exploration');
   try {
     await runBody(
       body,
@@ -136,35 +140,21 @@ async function runCheck(
         replays: job.replays?.[check],
         maxRuns: job.maxRuns,
         deep: job.deep,
-        limitMs: isWatched ? watchedLimitMs(job.limitMs) : job.limitMs,
-        watch: isWatched ? watching : undefined,
+        remembersLoops: job.remembersLoops,
       },
       usage,
     );
     const { note } = usage;
-    return { type: 'end', outcome: end({ verdict: 'pass', ...(note === undefined ? {} : { note }) }) };
+    return end({ verdict: 'pass', ...(note === undefined ? {} : { note }) });
   } catch (error) {
     const seed = usage.seed === undefined ? {} : { seed: usage.seed };
     if (error instanceof RunFailed) {
-      return { type: 'end', outcome: end({ verdict: 'fail', failure: { ...error.failure, ...seed } }) };
+      return end({ verdict: 'fail', failure: { ...error.failure, ...seed } });
     }
     if (error instanceof Inconclusive || error instanceof LinearizabilityUnknown) {
-      const outcome = end({ verdict: 'inconclusive', cause: 'search', reason: error.message });
-      return { type: 'end', outcome };
-    }
-    if (error instanceof RunTimedOut) {
-      const { counterexample, lastCall, isMachineBusy } = error;
-      const failure: Failure = {
-        kind: 'thrown',
-        message: formatLoop(job.limitMs),
-        frames: [],
-        counterexample,
-        ...(lastCall === undefined ? {} : { call: lastCall }),
-        ...seed,
-      };
-      return { type: 'timeout', outcome: end({ verdict: 'fail', failure }), isMachineBusy };
+      return end({ verdict: 'inconclusive', cause: 'search', reason: error.message });
     }
     // Errors of a submission are caught within a run, so this one is a bug of the check or the judge.
-    return { type: 'end', outcome: end({ verdict: 'fail', failure: describeFailure(error, new CallLog()) }) };
+    return end({ verdict: 'fail', failure: describeFailure(error, new CallLog()) });
   }
 }

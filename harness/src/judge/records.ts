@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { Mode } from '../checks/manifest.ts';
 import { Failure, Replay } from '../run/failure.ts';
-import { Frame } from '../sim/run-report.ts';
+import { StallSchema } from '../sockets/reply-schema.ts';
 
 /** The input of a judge process. */
 export const Job = z.object({
@@ -27,15 +27,17 @@ export const Job = z.object({
   seedsOf: z.record(z.string(), z.array(z.int()).min(1)).optional(),
   /** Runs to repeat instead of random ones, by check id. */
   replays: z.record(z.string(), z.array(Replay)).optional(),
-  /** Limit of one run in ms. For processes: limit of each wait. */
+  /** Limit on the processor time of a handler in ms. For processes: limit of each wait. */
   limitMs: z.number(),
+  /** Stop a loop early if it was endless in an earlier check. This is faster, but wrong if the same loop is only long in the later check. */
+  remembersLoops: z.boolean().optional(),
   /** Lock the realm. False only for debugging, where the result does not count. */
   locked: z.boolean(),
   /** All checks of a job have the same mode. */
   mode: Mode,
   /** The command line before `node …` that starts a student's process in a jail. */
   launcher: z.array(z.string()).readonly().optional(),
-  /** Find the line at which a run hangs or uses up the memory. `heapMiB` is the memory limit. */
+  /** Find the line at which a run uses up the memory. `heapMiB` is the memory limit. */
   locate: z.object({ heapMiB: z.number() }).optional(),
   /** Nothing else runs on the machine, so a timeout in a check with processes is a failure. */
   isAlone: z.boolean().optional(),
@@ -96,17 +98,9 @@ export const JudgeRecord = z.discriminatedUnion('type', [
   z.object({ type: z.literal('declared'), checks: z.array(z.string()).readonly() }),
   z.object({ type: z.literal('start'), id: z.string() }),
   z.object({ type: z.literal('end'), outcome: Outcome }),
-  /** A run was stopped at its limit. If the machine was not busy, it is in a loop. */
-  z.object({ type: z.literal('timeout'), outcome: Outcome, isMachineBusy: z.boolean() }),
-  /** Written about once a second while a check runs. The next record may take `quietMs` longer than usual. */
-  z.object({ type: z.literal('alive'), quietMs: z.number() }),
-  /** Where a run was when it reached its limit. */
-  z.object({
-    type: z.literal('located'),
-    id: z.string(),
-    reason: z.enum(['time', 'memory']),
-    frames: z.array(Frame).readonly(),
-  }),
+  /** Written about once a second while a check makes progress. */
+  z.object({ type: z.literal('alive') }),
+  StallSchema,
   z.object({ type: z.literal('finished') }),
 ]);
 export type JudgeRecord = z.infer<typeof JudgeRecord>;

@@ -3,11 +3,10 @@ import { PLAIN } from '../checks/current-run.ts';
 import type { Body } from '../checks/lab-test.ts';
 import type { Property } from '../checks/property.ts';
 import { replayChoices } from '../interactive/session.ts';
+import { forgetLoops } from '../node/counter.ts';
 import type { Output } from '../run/captured-console.ts';
 import type { Replay } from '../run/failure.ts';
-import { RunFailed, RunTimedOut, type Subject } from '../run/subject.ts';
-import { patientLimitMs } from '../run/time-limit.ts';
-import type { Watch } from './locate.ts';
+import { RunFailed, type Subject } from '../run/subject.ts';
 import { runExploration } from './run-exploration.ts';
 import {
   addTrace,
@@ -22,12 +21,6 @@ import {
 /** The limits for shrinking the values of a property. */
 const MAX_WORK = { runs: 200, steps: 30_000 };
 
-/** A simulation that still takes steps may take so many times the limit. */
-const LONG_RUN_FACTOR = 10;
-
-/** After this part of its limit, an example is stopped and run again: it may be in a loop. */
-const FIRST_TRY_SHARE = 0.25;
-
 export interface BodyOptions {
   /** A property is run with each seed, until one fails. */
   readonly seeds: readonly number[];
@@ -37,9 +30,8 @@ export interface BodyOptions {
   readonly maxRuns?: number | undefined;
   /** Runs to repeat instead of random ones. */
   readonly replays?: readonly Replay[] | undefined;
-  /** Limit of one run in ms. */
-  readonly limitMs: number;
-  readonly watch?: Watch | undefined;
+  /** Stop a loop early if it was endless in an earlier check. */
+  readonly remembersLoops?: boolean | undefined;
 }
 
 /** What a check has used so far. */
@@ -54,7 +46,7 @@ export interface Usage {
 }
 
 /**
- * Runs the body of a check and updates `usage`. Throws `RunFailed` or `RunTimedOut`, for a property with the smallest values found, or
+ * Runs the body of a check and updates `usage`. Throws `RunFailed`, for a property with the smallest values found, or
  * `Inconclusive`.
  */
 export async function runBody(
@@ -63,48 +55,45 @@ export async function runBody(
   options: BodyOptions,
   usage: Usage,
 ): Promise<void> {
-  const { limitMs, replays } = options;
+  const { replays } = options;
+  if (options.remembersLoops !== true) forgetLoops();
   if (typeof body === 'object' && body.kind === 'exploration') {
     usage.runs++;
     const paths = replays?.flatMap(({ path }) => (path === undefined ? [] : [path])) ?? [];
     usage.note =
       paths.length > 0
-        ? await replayChoices(body, subject, paths, limitMs)
-        : await runExploration(body, subject, options.deep === true, limitMs, usage);
+        ? await replayChoices(body, subject, paths)
+        : await runExploration(body, subject, options.deep === true, usage);
     return;
   }
-  const run = makeRun(body, subject, options, usage);
+  const run = makeRun(body, subject, usage);
   if (replays !== undefined) {
     for (const replay of replays) {
       usage.runs++;
-      const failure = await findFailure(run, replay, limitMs);
-      if (failure !== undefined)
-        throw new RunFailed(await addTrace(run, replay, failure, limitMs, replay.drawn));
+      const failure = await findFailure(run, replay);
+      if (failure !== undefined) throw new RunFailed(await addTrace(run, replay, failure, replay.drawn));
     }
   } else if (typeof body === 'object') {
     for (const seed of options.seeds) {
       usage.seed = seed;
-      const passed =
-        options.watch === undefined ? await countPassing(body, subject, options, seed, usage) : 0;
+      const passed = await countPassing(body, subject, options, seed, usage);
       if (passed < runCount(body, options)) await runProperty(body, run, subject, options, usage, passed);
     }
   } else {
     usage.runs++;
     subject.console.take();
-    const firstLimitMs = Math.ceil(limitMs * FIRST_TRY_SHARE);
     // A submission that failed once will probably fail again, and would then run twice.
-    const mayPass = options.watch === undefined && !subject.hasFailed;
-    const [steps] = mayPass ? await subject.runWhilePassing([body], firstLimitMs) : [];
+    const [steps] = subject.hasFailed ? [] : await subject.runWhilePassing([body]);
     if (steps !== undefined) {
       usage.steps += steps;
       return;
     }
     try {
-      await run([], PLAIN, limitMs);
+      await run([], PLAIN);
     } catch (error) {
       if (!(error instanceof RunFailed)) throw error;
       const failed = { values: [], failure: error.failure };
-      throw new RunFailed(await explainFailure(run, failed, failed, limitMs));
+      throw new RunFailed(await explainFailure(run, failed, failed));
     }
   }
 }
@@ -112,34 +101,19 @@ export async function runBody(
 function makeRun(
   body: Exclude<Body<unknown>, { readonly kind: 'exploration' }>,
   subject: Subject,
-  { watch }: BodyOptions,
   usage: Usage,
 ): Run {
-  return async (values, options, limitMs) => {
+  return async (values, options) => {
     const call = (student: unknown) =>
       typeof body === 'object' ? body.run(student, ...values) : body(student);
-    const runOnce = async (limit: number) => {
-      // Only the output of the last run is reported.
-      subject.console.take();
-      watch?.startRun();
-      try {
-        const steps = await subject.run(call, limit, options);
-        usage.steps += steps;
-        return steps;
-      } catch (error) {
-        if (error instanceof RunFailed) usage.steps += error.steps;
-        throw error;
-      } finally {
-        watch?.endRun();
-      }
-    };
+    // Only the output of the last run is reported.
+    subject.console.take();
     try {
-      return await runOnce(limitMs);
+      const steps = await subject.run(call, options);
+      usage.steps += steps;
+      return steps;
     } catch (error) {
-      // The limit of a watched run already allows for a busy machine.
-      if (!(error instanceof RunTimedOut) || watch !== undefined) throw error;
-      if (error.isStepping && options.isTrial !== true) return runOnce(limitMs * LONG_RUN_FACTOR);
-      if (error.isMachineBusy) return runOnce(patientLimitMs(limitMs));
+      if (error instanceof RunFailed) usage.steps += error.steps;
       throw error;
     }
   };
@@ -159,10 +133,7 @@ async function countPassing(
 ): Promise<number> {
   const values = fc.sample(fc.tuple(...body.arbitraries), { seed, numRuns: runCount(body, options) });
   subject.console.take();
-  const steps = await subject.runWhilePassing(
-    values.map((some) => (student) => body.run(student, ...some)),
-    options.limitMs,
-  );
+  const steps = await subject.runWhilePassing(values.map((some) => (student) => body.run(student, ...some)));
   usage.runs += steps.length;
   usage.steps += steps.reduce((sum, one) => sum + one, 0);
   return steps.length;
@@ -177,41 +148,37 @@ async function runProperty(
   usage: Usage,
   start: number,
 ): Promise<void> {
-  const { limitMs } = options;
   const failures: FailedRun[] = [];
   let output: Output | undefined;
-  let timeout: RunTimedOut | undefined;
   const budget = new Budget(MAX_WORK);
   const holds = fc.asyncProperty(fc.tuple(...body.arbitraries), async (values) => {
-    // Passing ends the shrinking. A loop is not shrunk: each try would take the whole limit.
-    if (timeout !== undefined || budget.isSpent) return;
     const [first] = failures;
+    // Passing ends the shrinking. A loop is not shrunk.
+    if (first?.failure.cause === 'loop' || budget.isSpent) return;
     try {
       if (first === undefined) {
         usage.runs++;
-        await run(values, PLAIN, limitMs);
+        await run(values, PLAIN);
       } else {
         const paidRun: Run = (...args) => budget.pay(() => run(...args));
         const smallest = failures.at(-1)?.failure.run;
         // Runs that stop at a violation are shorter.
         const stopAtViolation = first.failure.run?.firstViolation !== undefined;
-        if (smallest === undefined) await paidRun(values, PLAIN, limitMs);
+        if (smallest === undefined) await paidRun(values, PLAIN);
         else {
           const trial = { tracing: 'off', isTrial: true, lastStep: lastStepOf(smallest) } as const;
           const input = { values, lost: [], stopAtViolation };
           // A trial keeps no log, so a failure is repeated.
-          if ((await findFailure(paidRun, input, limitMs, trial)) !== undefined)
-            await run(values, { ...PLAIN, stopAtViolation }, limitMs);
+          if ((await findFailure(paidRun, input, trial)) !== undefined)
+            await run(values, { ...PLAIN, stopAtViolation });
         }
       }
     } catch (error) {
       if (error instanceof RunFailed) {
+        // A loop is another bug than the one that is being shrunk.
+        if (first !== undefined && error.failure.cause === 'loop') return;
         failures.push({ values, failure: error.failure });
         output = subject.console.take();
-      } else if (error instanceof RunTimedOut) {
-        // A slow run does not replace a failure that is certain.
-        if (first !== undefined) return;
-        timeout = error;
       }
       throw error;
     }
@@ -221,11 +188,10 @@ async function runProperty(
     path: String(start),
     numRuns: runCount(body, options) - start,
   });
-  if (timeout !== undefined) throw timeout;
   const [first] = failures;
   const smallest = failures.at(-1);
   if (first === undefined || smallest === undefined) return;
-  const failure = await explainFailure(run, first, smallest, limitMs);
+  const failure = await explainFailure(run, first, smallest);
   if (smallest.failure.run === undefined && output !== undefined) subject.console.restore(output);
   throw new RunFailed(failure);
 }

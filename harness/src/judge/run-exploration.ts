@@ -4,10 +4,9 @@ import { formatValue } from '../checks/format-value.ts';
 import { formatCount } from '../explore/format-summary.ts';
 import type { Result, StartState } from '../explore/result.ts';
 import { firstViolationOf, traceOf } from '../explore/trace-of.ts';
-import { describeFailureWithin } from '../run/describe-error.ts';
-import { type Failure, formatLoop } from '../run/failure.ts';
-import { RunFailed, RunTimedOut, type Subject } from '../run/subject.ts';
-import { patientLimitMs, wasMachineBusy } from '../run/time-limit.ts';
+import { describeFailure } from '../run/describe-error.ts';
+import type { Failure } from '../run/failure.ts';
+import { RunFailed, type Subject } from '../run/subject.ts';
 import { formatMessage, formatTrace } from '../sim/format-trace.ts';
 import { type RunReport, reportViolation } from '../sim/run-report.ts';
 import { toJson } from '../sim/trace.ts';
@@ -18,41 +17,28 @@ export class Inconclusive extends Error {
 }
 
 /**
- * Runs an exploration, counts its worlds and returns what it searched, as a sentence. Throws `RunFailed`, `RunTimedOut` or `Inconclusive`.
+ * Runs an exploration, counts its worlds and returns what it searched, as a sentence. Throws `RunFailed` or `Inconclusive`.
  */
 export async function runExploration(
   body: Exploration<unknown>,
   subject: Subject,
   deep: boolean,
-  limitMs: number,
   usage: { worlds: number },
 ): Promise<string> {
   const depth = { within: (steps: number) => ({ bound: deep ? {} : { depth: steps } }) };
-  const search = (limit: number) => subject.explore((student) => body.search(student, depth), limit);
-  let result = await search(limitMs).catch((error: unknown) => {
-    if (error instanceof RunTimedOut && error.isMachineBusy) return undefined;
-    throw error;
-  });
-  if (result === undefined || wasDelayed(result)) result = await search(patientLimitMs(limitMs));
+  const result = await subject.explore((student) => body.search(student, depth));
   usage.worlds = result.worlds;
   const notes = [result.summary, ...result.notes].join(' ');
   if (result.verdict === 'pass') return notes;
-  const failure = result.failure && describeResult(body, result, result.failure, limitMs);
-  if (wasDelayed(result)) throw new RunTimedOut(failure?.counterexample ?? [], undefined, true);
+  const failure = result.failure && describeResult(body, result, result.failure);
   if (failure === undefined || result.verdict === 'inconclusive') throw new Inconclusive(notes);
   throw new RunFailed(failure);
-}
-
-/** Whether the search was stopped at a time limit only because the machine was busy. */
-function wasDelayed({ ended }: Result): boolean {
-  return (ended === 'hang' || ended === 'time') && wasMachineBusy();
 }
 
 function describeResult(
   body: Exploration<unknown>,
   result: Result,
   failure: NonNullable<Result['failure']>,
-  limitMs: number,
 ): Failure {
   const nodeCount = 1 + Math.max(0, ...failure.steps.map(({ node }) => node));
   const trace = traceOf(failure.steps, nodeCount);
@@ -80,21 +66,15 @@ function describeResult(
       return { kind: 'property', message: result.summary, ...common, counterexample };
     }
     case 'error': {
-      const { kind, message, frames, missing } = describeFailureWithin(failure.error, new CallLog(), limitMs);
+      const { kind, message, frames, missing, cause } = describeFailure(failure.error, new CallLog());
       const node = kind === 'not-implemented' ? '' : `node ${failure.node}: `;
       return {
         ...common,
         ...(missing === undefined ? {} : { missing }),
+        ...(cause === undefined ? {} : { cause }),
         ...{ kind, message: node + message, frames },
       };
     }
-    case 'hang':
-      return {
-        kind: 'thrown',
-        ...common,
-        message: `${result.summary}: ${formatLoop(limitMs)}`,
-        cause: 'loop',
-      };
     case 'non-determinism':
       return { kind: 'thrown', ...common, message: result.summary };
   }

@@ -1,13 +1,13 @@
 import { isDeepStrictEqual } from 'node:util';
 import { PLAIN, type RunOptions } from '../checks/current-run.ts';
 import type { Failure, Replay } from '../run/failure.ts';
-import { RunFailed, RunTimedOut } from '../run/subject.ts';
+import { RunFailed } from '../run/subject.ts';
 import type { Loss } from '../sim/network.ts';
 import type { RunReport } from '../sim/run-report.ts';
 import { isSchedule, lastDeliveries } from '../sim/shrink.ts';
 
 /** Runs the body of a check once, with the values of a property. Returns the number of simulated steps. */
-export type Run = (values: readonly unknown[], options: RunOptions, limitMs: number) => Promise<number>;
+export type Run = (values: readonly unknown[], options: RunOptions) => Promise<number>;
 
 type Recording = Pick<RunOptions, 'tracing' | 'detailedSteps' | 'isTrial' | 'lastStep'>;
 
@@ -24,10 +24,8 @@ const MAX_WORK = { runs: 200, steps: 60_000 };
 const SLACK_STEPS = 20;
 /** After each success with a trace of up to so many steps, later messages are tried again: it is cheap, and finds shorter traces. */
 const SHORT_TRACE = 60;
-/** A run that reaches its time limit counts as this many runs. */
-const TIMEOUT_COST = 60;
-/** Recording takes time, and a run that is known to end needs a limit only in theory. */
-const RECORDING_FACTOR = 10;
+/** A run that uses up its budget counts as this many runs. */
+const LOOP_COST = 60;
 
 /** Limits the work of shrinking by counts, so that the result is the same on every machine. */
 export class Budget {
@@ -51,7 +49,7 @@ export class Budget {
       return steps;
     } catch (error) {
       if (error instanceof RunFailed) this.#steps -= error.steps;
-      if (error instanceof RunTimedOut) this.#runs -= TIMEOUT_COST;
+      if (error instanceof RunFailed && error.failure.cause === 'loop') this.#runs -= LOOP_COST;
       throw error;
     }
   }
@@ -67,21 +65,19 @@ export interface FailedRun {
  * Prepares a failure for the report. A simulated run is shrunk further, and repeated to record its trace. The message is that of the first
  * failure, the violated rule that of the smallest run.
  */
-export async function explainFailure(
-  run: Run,
-  first: FailedRun,
-  smallest: FailedRun,
-  limitMs: number,
-): Promise<Failure> {
+export async function explainFailure(run: Run, first: FailedRun, smallest: FailedRun): Promise<Failure> {
   const { values } = smallest;
   if (first.failure.run === undefined || smallest.failure.run === undefined) {
     return { ...smallest.failure, ...replayOf({ values, lost: [], stopAtViolation: false }) };
   }
+  // A loop is not shrunk: each try could use up the whole budget.
+  if (first.failure.cause === 'loop')
+    return addTrace(run, { values, lost: [], stopAtViolation: false }, first.failure);
   const hasViolation = first.failure.run.firstViolation !== undefined;
-  const shrunk = await shrink(run, { values, lost: [], stopAtViolation: hasViolation }, limitMs);
+  const shrunk = await shrink(run, { values, lost: [], stopAtViolation: hasViolation });
   // Smaller runs were stopped at a violation. Without that, the check might pass.
   const drawn = hasViolation ? first.values : values;
-  const traced = await addTrace(run, shrunk.input, shrunk.failure ?? smallest.failure, limitMs, drawn);
+  const traced = await addTrace(run, shrunk.input, shrunk.failure ?? smallest.failure, drawn);
   if (traced.run === undefined) return traced;
   const { kind, message, property, expected, received, call } = hasViolation ? first.failure : traced;
   return {
@@ -94,7 +90,7 @@ export async function explainFailure(
     run: {
       ...traced.run,
       shrunkFrom: first.failure.run.steps,
-      ...(await originalRun(run, first, traced.run, limitMs)),
+      ...(await originalRun(run, first, traced.run)),
     },
   };
 }
@@ -104,19 +100,16 @@ export async function addTrace(
   run: Run,
   input: Input,
   failure: Failure,
-  limitMs: number,
   drawn: readonly unknown[] = input.values,
 ): Promise<Failure> {
   const replay = replayOf(input, drawn);
   if (failure.run === undefined) return { ...failure, ...replay };
-  const limit = limitMs * RECORDING_FACTOR;
   // The first run shows which steps are reported, the second one records their details.
-  const outline = failure.run.trace ? failure : await tryRun(run, input, { tracing: 'steps' }, limit);
-  if (outline === 'timeout') return { ...failure, ...replay };
+  const outline = failure.run.trace ? failure : await findFailure(run, input, { tracing: 'steps' });
   if (outline !== undefined) {
     const detailedSteps = new Set(outline.run?.shownSteps);
-    const traced = await tryRun(run, input, { tracing: 'places', detailedSteps }, limit);
-    if (traced !== undefined) return { ...(traced === 'timeout' ? outline : traced), ...replay };
+    const traced = await findFailure(run, input, { tracing: 'places', detailedSteps });
+    if (traced !== undefined) return { ...traced, ...replay };
   }
   const message = `${failure.message} — but the same run passed when it was repeated: the check is not deterministic`;
   return { ...failure, kind: 'check', message };
@@ -127,17 +120,11 @@ async function originalRun(
   run: Run,
   { values, failure }: FailedRun,
   shrunk: RunReport,
-  limitMs: number,
 ): Promise<Pick<RunReport, 'original' | 'originalViolation'>> {
   // A trace ends with the first violation, but the run may take many more steps.
   const stopAtViolation = failure.run?.firstViolation !== undefined;
-  const recorded = await tryRun(
-    run,
-    { values, lost: [], stopAtViolation },
-    { tracing: 'whole' },
-    limitMs * RECORDING_FACTOR,
-  );
-  if (recorded === undefined || recorded === 'timeout') return {};
+  const recorded = await findFailure(run, { values, lost: [], stopAtViolation }, { tracing: 'whole' });
+  if (recorded === undefined) return {};
   const { trace: original, firstViolation } = recorded.run ?? {};
   if (original === undefined || original.length <= (shrunk.trace?.steps.length ?? 0)) return {};
   if (firstViolation === undefined) return { original };
@@ -149,10 +136,9 @@ async function originalRun(
 async function shrink(
   run: Run,
   input: Input,
-  limitMs: number,
 ): Promise<{ readonly input: Input; readonly failure?: Failure }> {
-  const first = await tryRun(run, input, { tracing: 'steps' }, limitMs * RECORDING_FACTOR);
-  if (first === undefined || first === 'timeout') return { input };
+  const first = await findFailure(run, input, { tracing: 'steps' });
+  if (first === undefined) return { input };
   const budget = new Budget(MAX_WORK);
   const paidRun: Run = (...args) => budget.pay(() => run(...args));
   let best = input;
@@ -160,15 +146,15 @@ async function shrink(
   /** Whether a run still fails in the same way without a trace, which is faster. */
   const failsInTrial = async (candidate: Input) => {
     const lastStep = failure.run && lastStepOf(failure.run);
-    const other = await tryRun(paidRun, candidate, { tracing: 'off', isTrial: true, lastStep }, limitMs);
-    return other !== undefined && other !== 'timeout' && isSameFailure(failure, other);
+    const other = await findFailure(paidRun, candidate, { tracing: 'off', isTrial: true, lastStep });
+    return other !== undefined && isSameFailure(failure, other);
   };
   const canTry = await failsInTrial(input);
   /** Replaces `best` with a candidate that fails in the same way and has at most `maxSteps` steps. */
   const accept = async (candidate: Input, maxSteps: number): Promise<boolean> => {
     if (canTry && !(await failsInTrial(candidate))) return false;
-    const other = await tryRun(canTry ? run : paidRun, candidate, { tracing: 'steps' }, limitMs);
-    if (other === undefined || other === 'timeout') return false;
+    const other = await findFailure(canTry ? run : paidRun, candidate, { tracing: 'steps' });
+    if (other === undefined) return false;
     if (!isSameFailure(failure, other) || traceLength(other) > maxSteps) return false;
     best = candidate;
     failure = other;
@@ -244,29 +230,13 @@ function traceLength({ run }: Failure): number {
 }
 
 /** Returns the failure of a run, if it fails. */
-async function tryRun(
-  run: Run,
-  input: Input,
-  recording: Recording,
-  limitMs: number,
-): Promise<Failure | 'timeout' | undefined> {
-  try {
-    return await findFailure(run, input, limitMs, recording);
-  } catch (error) {
-    if (error instanceof RunTimedOut) return 'timeout';
-    throw error;
-  }
-}
-
-/** Returns the failure of a run, if it fails. Throws `RunTimedOut`. */
 export async function findFailure(
   run: Run,
   { values, lost, stopAtViolation }: Input,
-  limitMs: number,
   recording: Recording = { tracing: 'off' },
 ): Promise<Failure | undefined> {
   try {
-    await run(values, { ...PLAIN, ...recording, lost, stopAtViolation }, limitMs);
+    await run(values, { ...PLAIN, ...recording, lost, stopAtViolation });
   } catch (error) {
     if (!(error instanceof RunFailed)) throw error;
     // Without a violation, the lost messages themselves may be the cause.

@@ -1,11 +1,8 @@
 import { NotExamined } from '../load/problem.ts';
-import { type Failure, formatLoop } from '../run/failure.ts';
 import { CheckQueue, MAX_BREAKDOWNS } from './check-queue.ts';
 import {
-  formatOutOfMemory,
   type JudgeProcessOptions,
   type JudgeProcessResult,
-  type Located,
   runJudgeProcess,
   type StoppedCheck,
 } from './judge-process.ts';
@@ -23,8 +20,8 @@ export interface SupervisorOptions extends JudgeProcessOptions {
   /** A judge that writes nothing for this long (ms) is killed. */
   readonly guardMs: number;
   /**
-   * Which stopped checks to repeat on their own, to find the line or to find out whether the machine was busy. `some` (the default) keeps
-   * the waiting time short. With `none` they are inconclusive, and the caller repeats them.
+   * Which checks to repeat on their own after their judge process died, because an earlier check or the machine may be the cause. `some`
+   * (the default) keeps the waiting time short. With `none` they are inconclusive, and the caller repeats them.
    */
   readonly confirm?: 'some' | 'all' | 'none';
   /** The number of judge processes at a time. Checks with real processes always share one. */
@@ -33,13 +30,11 @@ export interface SupervisorOptions extends JudgeProcessOptions {
 
 /** With `some`, only this many checks are repeated that are stopped again. */
 const MAX_STOPPED_AGAIN = 3;
-/** A repeated check may be silent for this many times longer. */
-const CONFIRM_PATIENCE = 4;
 
 /**
  * Runs the checks of `job` in judge processes. A check that hangs or ends its process affects no other check: a new process runs the
- * rest, and the stopped check is repeated on its own to find the line. Only the records of a judge count, not its output or exit code, and
- * no clock alone makes a check fail. Throws `NotExamined` if no judge starts.
+ * rest. Only the records of a judge count, not its output or exit code, and wall-clock time never makes a check fail. Throws
+ * `NotExamined` if no judge starts.
  */
 export async function supervise(job: Job, options: SupervisorOptions): Promise<Judgement> {
   const confirmed = options.confirm ?? 'some';
@@ -70,7 +65,7 @@ export async function supervise(job: Job, options: SupervisorOptions): Promise<J
       stoppedChecks.push(...result.stoppedChecks);
       if (result.breakdown === undefined) continue;
       breakdown = result.breakdown;
-      const interrupted = result.stoppedChecks.find(({ cause }) => cause === result.breakdown?.cause);
+      const [interrupted] = result.stoppedChecks;
       if (interrupted === undefined) failedStarts++;
       else queue.breakDown(interrupted.outcome.id);
       const known = new Set([...outcomes.keys(), ...stoppedChecks.map(({ outcome }) => outcome.id)]);
@@ -84,28 +79,14 @@ export async function supervise(job: Job, options: SupervisorOptions): Promise<J
   const confirmable = queue.inOrder(stoppedChecks, ({ outcome }) => outcome.id);
 
   let stoppedAgain = 0;
-  let isStuck = false;
-  /** The calls for which the line of a loop is known. */
-  const loopingCalls = new Set<string | undefined>();
   for (const stopped of confirmable) {
-    // The first silent check shows whether the machine or the submission is the cause.
-    const isKnown =
-      stopped.cause === 'silence'
-        ? isStuck
-        : stopped.cause === 'loop' && loopingCalls.has(stopped.outcome.failure.call);
-    const isUseful = stoppedAgain < MAX_STOPPED_AGAIN && !isKnown;
-    const isRepeated =
-      confirmed === 'all' || (confirmed === 'some' && (isUseful || stopped.cause === 'busy'));
-    let outcome =
-      confirmed === 'some' && stopped.cause === 'loop' ? failedInLoop(stopped, job) : unconfirmed(stopped);
-    if (isRepeated) {
+    // Processor time doesn't depend on other checks or programs.
+    const isCertain = stopped.cause === 'loop';
+    let outcome = isCertain ? stopped.outcome : unconfirmed(stopped);
+    if (!isCertain && (confirmed === 'all' || (confirmed === 'some' && stoppedAgain < MAX_STOPPED_AGAIN))) {
       starts++;
-      outcome = (await repeat(stopped, job, options)) ?? outcome;
-      if (outcome.verdict === 'inconclusive' || outcome.failure?.cause !== undefined) {
-        stoppedAgain++;
-        isStuck ||= stopped.cause === 'silence';
-        if (outcome.failure?.cause === 'loop') loopingCalls.add(outcome.failure.call);
-      }
+      outcome = (await runAlone(outcome.id, job, options)).outcome ?? outcome;
+      if (outcome.verdict === 'inconclusive' || outcome.failure?.cause !== undefined) stoppedAgain++;
     }
     outcomes.set(outcome.id, outcome);
     options.onProgress?.({ type: 'end', outcome });
@@ -142,7 +123,7 @@ export async function superviseAlone(job: Job, options: SupervisorOptions): Prom
     if (outcomes.has(id)) continue;
     options.onProgress?.({ type: 'start', id });
     starts++;
-    const result = await runAlone(id, whole, options, options.guardMs);
+    const result = await runAlone(id, whole, options);
     if (declared.length === 0) declared = result.declared;
     if (result.outcome === undefined) continue;
     outcomes.set(id, result.outcome);
@@ -155,28 +136,14 @@ export async function superviseAlone(job: Job, options: SupervisorOptions): Prom
   };
 }
 
-async function repeat(
-  stopped: StoppedCheck,
-  job: Job,
-  options: SupervisorOptions,
-): Promise<Outcome | undefined> {
-  const guardMs = options.guardMs * CONFIRM_PATIENCE;
-  return (await runAlone(stopped.outcome.id, job, options, guardMs, stopped)).outcome;
-}
-
-/**
- * Runs one check in its own judge process, which finds the line of a loop. `first` is the earlier attempt, if any: its counterexample was
- * shrunk.
- */
+/** Runs one check in its own judge process, which finds the line that uses up the memory. */
 async function runAlone(
   id: string,
   job: Job,
   { onProgress: _, ...options }: SupervisorOptions,
-  guardMs: number,
-  first?: StoppedCheck,
 ): Promise<{ readonly outcome?: Outcome; readonly declared: readonly string[] }> {
   const alone: Job = { ...job, ids: [id], locate: { heapMiB: options.heapMiB } };
-  const result = await runJudgeProcess(alone, options, guardMs);
+  const result = await runJudgeProcess(alone, options, options.guardMs);
   const { declared = [], breakdown } = result;
   const [outcome] = result.outcomes;
   if (outcome !== undefined) return { outcome, declared };
@@ -187,18 +154,9 @@ async function runAlone(
     const reason = `not run: ${breakdown.message}`;
     return { outcome: inconclusive(nothingOf(id), 'not-run', reason), declared };
   }
-  const known = (first ?? again).outcome;
-  const located = result.located.get(id);
-  if (located === undefined && again.cause === 'silence') {
-    const reason = `did not end within ${guardMs / 1000} s, although nothing else ran`;
-    return { outcome: inconclusive(known, 'busy', reason), declared };
-  }
-  if (located === undefined && again.cause === 'busy') {
-    const reason = 'the machine was busy with other programs: run it again';
-    return { outcome: inconclusive(known, 'busy', reason), declared };
-  }
-  const failure = stoppedFailure(known.failure, again, located, job.limitMs, options.heapMiB);
-  return { outcome: { ...known, verdict: 'fail', failure }, declared };
+  if (again.cause !== 'silence') return { outcome: again.outcome, declared };
+  const reason = `made no progress for ${options.guardMs / 1000} s, probably because the machine is busy: run it again`;
+  return { outcome: inconclusive(again.outcome, 'busy', reason), declared };
 }
 
 function nothingOf(id: string): Omit<Outcome, 'verdict'> {
@@ -211,26 +169,4 @@ function inconclusive(outcome: Omit<Outcome, 'verdict'>, cause: InconclusiveCaus
 
 function unconfirmed({ outcome }: StoppedCheck): Outcome {
   return inconclusive(outcome, 'unconfirmed', `${outcome.failure.message}; it was not run again`);
-}
-
-/** A run that used up its processor time has failed, even if its line is not known. */
-function failedInLoop({ outcome }: StoppedCheck, { limitMs }: Job): Outcome {
-  return { ...outcome, failure: { ...outcome.failure, message: formatLoop(limitMs), cause: 'loop' } };
-}
-
-/** Combines the counterexample of the first attempt with the place that the second one found. */
-function stoppedFailure(
-  first: Failure,
-  again: StoppedCheck,
-  located: Located | undefined,
-  limitMs: number,
-  heapMiB: number,
-): Failure {
-  const frames = located?.frames ?? first.frames;
-  if (located?.reason === 'memory')
-    return { ...first, message: formatOutOfMemory(heapMiB), cause: 'memory', frames };
-  if (located?.reason === 'time' || again.cause === 'loop')
-    return { ...first, message: formatLoop(limitMs), cause: 'loop', frames };
-  const { message, cause } = again.outcome.failure;
-  return { ...first, message, ...(cause === undefined ? {} : { cause }), frames };
 }

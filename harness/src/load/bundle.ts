@@ -1,17 +1,20 @@
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { BuildOptions } from 'esbuild';
+import { parseBundle } from './bundle-tree.ts';
 import { type Output, resolveImports, runEsbuild } from './esbuild.ts';
-import type { Problem } from './problem.ts';
+import { instrument } from './instrument.ts';
+import { NotExamined, type Problem } from './problem.ts';
 import { hasPrivateNames, hasRenamedClasses, isRefusedBySes } from './rewrite-needs.ts';
 import { isCode, type SourceFile } from './source/submission.ts';
+import { SourceMap } from './source-map.ts';
 import { SOURCE_PREFIX } from './stack.ts';
 import { findConstants } from './stateless.ts';
 
 export interface Bundle {
   /**
    * An expression for a function that returns a loader for each file that checks use. A file runs when it is loaded, so an error in it
-   * fails only the checks that load it.
+   * fails only the checks that load it. Except in mode `processes`, it is wrapped in a function that takes the counter.
    */
   readonly code: string;
   /** The source map to the student's files. */
@@ -30,7 +33,7 @@ export interface BundleOptions {
    * - `processes`: the files run in Node and may import sockets.
    */
   readonly mode?: 'simulated' | 'promises' | 'processes';
-  /** Includes the source map in `code`, for a debugger. This folder contains the student's files. */
+  /** Includes the source map in `code`, for a debugger, and counts nothing. This folder contains the student's files. */
   readonly debuggerFolder?: string;
 }
 
@@ -55,18 +58,19 @@ export async function bundleSubmission(
   const existing = paths.filter((path) => texts.has(path));
   const problems = missing.map(missingFile);
   const loads = new Map(missing.map((path) => [path, new Set([path])]));
-  let built = await buildFiles(texts, existing, mode);
+  const build = (some: readonly string[]) => buildFiles(texts, some, mode, debuggerFolder === undefined);
+  let built = await build(existing);
   if (!('code' in built)) {
     const valid: string[] = [];
     for (const path of existing) {
-      const alone = await buildFiles(texts, [path], mode);
+      const alone = await build([path]);
       if ('code' in alone) valid.push(path);
       else {
         problems.push(...alone);
         loads.set(path, new Set([path, ...alone.map((problem) => problem.path)]));
       }
     }
-    built = await buildFiles(texts, valid, mode);
+    built = await build(valid);
   }
   if (!('code' in built)) throw new Error(`Files that bundle alone fail together: ${built[0]?.message}`);
   const { code, map } = built;
@@ -93,6 +97,7 @@ async function buildFiles(
   texts: ReadonlyMap<string, string>,
   paths: readonly string[],
   mode: Mode,
+  isCounted: boolean,
 ): Promise<Pick<Bundle, 'code' | 'map' | 'loads'> | readonly Problem[]> {
   const built = await (mode === 'processes' ? buildForNode(texts, paths) : buildForRealm(texts, paths, mode));
   if (!('code' in built)) return built;
@@ -104,9 +109,28 @@ async function buildFiles(
     paths.map((path) => [path, paths.filter((other) => other !== path && loads.get(path)?.has(other))]),
   );
   const modules = `${code}\nreturn { files: exports, loads: ${JSON.stringify(others)}`;
-  const constants = mode === 'simulated' ? findConstants(`${modules} }; })`) : undefined;
-  const shared = constants === undefined ? '' : `, constants: () => [${constants.join(', ')}]`;
-  return { code: `${modules}${shared} }; })`, map, loads };
+  try {
+    const tree = parseBundle(`${modules} }; })`);
+    const constants = mode === 'simulated' ? findConstants(tree) : undefined;
+    const shared = constants === undefined ? '' : `, constants: () => [${constants.join(', ')}]`;
+    const whole = `${modules}${shared} }; })`;
+    return {
+      ...(isCounted ? instrument({ code: whole, map }, tree) : { code: `() => ${whole}`, map }),
+      loads,
+    };
+  } catch (error) {
+    return [parserProblem(error, map)];
+  }
+}
+
+/** The problem for an error of `parseBundle`. Throws `NotExamined` if it has no place in the student's files. */
+function parserProblem(error: unknown, map: string): Problem {
+  const { loc, message } = error as Error & { loc?: { line: number; column: number } };
+  const place = loc && new SourceMap(map).place([{ fn: '', line: loc.line, column: loc.column + 1 }]);
+  if (place === undefined)
+    throw new NotExamined(`The bundle can't be read (${message}). A file may be nested too deeply.`);
+  const { path, line, column } = place;
+  return { kind: 'syntax', path, line, column, message: message.replace(/ \(\d+:\d+\)$/, '') };
 }
 
 function buildForNode(texts: ReadonlyMap<string, string>, paths: readonly string[]) {

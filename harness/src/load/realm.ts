@@ -2,6 +2,7 @@ import vm from 'node:vm';
 import './ses-freeze.ts';
 import 'ses';
 import './restore-freeze.ts';
+import { type Counter, counter } from '../node/counter.ts';
 import { freezeCompletely, freezeExports, reachableFrom } from './freeze-exports.ts';
 import { hideFrames, SUBMISSION_URL } from './stack.ts';
 
@@ -105,6 +106,8 @@ export function makeCompartment(options: Pick<RealmOptions, 'promises'>): Compar
 }
 
 /** The value of `Bundle.code`. */
+type Instrumented = (counter: Counter) => Bundled;
+
 type Bundled = (console: object) => {
   readonly files: Readonly<Record<string, () => unknown>>;
   readonly loads: Readonly<Record<string, readonly string[]>>;
@@ -122,12 +125,12 @@ export function loadFactory(
   options: RealmOptions,
 ): Factory {
   if (!options.locked) {
-    const make = vm.runInThisContext(code, { filename: SUBMISSION_URL }) as Bundled;
+    const make = (vm.runInThisContext(code, { filename: SUBMISSION_URL }) as Instrumented)(counter);
     return (console) => exportsOf(make(console), exports, () => {});
   }
   lockRealm(options);
   const compartment = makeCompartment(options);
-  const make = compartment.evaluate(`${code}\n//# sourceURL=${SUBMISSION_URL}`) as Bundled;
+  const make = (compartment.evaluate(`${code}\n//# sourceURL=${SUBMISSION_URL}`) as Instrumented)(counter);
   const intrinsics = reachableFrom([compartment.globalThis, globalThis.Object]);
   const load = (console: object) => {
     const frozen = new Set<unknown>();

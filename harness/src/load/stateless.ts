@@ -1,12 +1,12 @@
-import { type AnyNode, type Expression, parseExpressionAt } from 'acorn';
+import type { AnyNode, Expression } from 'acorn';
+import { childrenOf } from './bundle-tree.ts';
 
 /**
  * Returns the names of all module variables, functions and classes in a bundle, or `undefined` if its modules may have state: a variable
  * that changes, or a value that can't be frozen, such as a Map. Once all these values are frozen, nodes can use the same modules and
  * still share nothing.
  */
-export function findConstants(code: string): readonly string[] | undefined {
-  const bundle = parseExpressionAt(code, 0, { ecmaVersion: 2023 });
+export function findConstants(bundle: Expression): readonly string[] | undefined {
   if (bundle.type !== 'FunctionExpression') return undefined;
   const names = new Set<string>();
   const moduleNames = new Set<string>();
@@ -114,10 +114,4 @@ function assigns(left: AnyNode, names: ReadonlySet<string>): boolean {
 
 function contains(node: AnyNode, isWanted: (node: AnyNode) => boolean): boolean {
   return isWanted(node) || childrenOf(node).some((child) => contains(child, isWanted));
-}
-
-function childrenOf(node: AnyNode): readonly AnyNode[] {
-  return Object.values(node)
-    .flat()
-    .filter((child): child is AnyNode => typeof child?.type === 'string');
 }

@@ -1,7 +1,9 @@
+import { withBudget } from './counter.ts';
 import type { Effect } from './effect.ts';
-import { EnvError } from './env-error.ts';
+import { EnvError, TooManyEffects } from './env-error.ts';
 import { toMessage, toValue } from './message.ts';
 import type { Env, Message, NodeId, Value } from './node.ts';
+import { markProgress } from './progress.ts';
 
 /** The limit of timers in a real process: 24.8 days. */
 const MAX_TIMER_MS = 2 ** 31 - 1;
@@ -78,7 +80,8 @@ export class EffectRecorder {
       throw new Error(`a handler of node ${this.env.id} is running: invoke the next one when it returned`);
     this.#open = true;
     try {
-      handler();
+      markProgress();
+      withBudget(handler);
       if (this.#refusal !== undefined) throw this.#refusal.error;
       return this.#effects;
     } finally {
@@ -191,7 +194,7 @@ export class EffectRecorder {
     this.#checkOpen(call);
     if (this.#effects.length - this.#lines + effects <= this.#maxEffects) return;
     const rule = `one handler may ask for at most ${this.#maxEffects} effects.`;
-    throw new EnvError(call, rule, 'Look for a loop that does not end, or go on in a timer.');
+    throw new TooManyEffects(call, rule, 'Look for a loop that does not end, or go on in a timer.');
   }
 }
 

@@ -16,3 +16,7 @@ export class EnvError extends Error {
 }
 
 hardenClass(EnvError);
+
+/** Thrown when a handler exceeds its limit of effects, usually in an endless loop. */
+export class TooManyEffects extends EnvError {}
+hardenClass(TooManyEffects);

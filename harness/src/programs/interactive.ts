@@ -1,28 +1,28 @@
 /**
  * The process of an interactive run, locked like the judge. It reads requests from standard input and writes answers to descriptor 3, one
- * JSON line each. After a handler that does not return, it reports that and ends: the realm may be in an inconsistent state.
+ * JSON line each.
  */
+
 import * as author from '../author.ts';
 import type { Exploration } from '../checks/exploration.ts';
 import type { Body } from '../checks/lab-test.ts';
 import { loadChecks } from '../checks/load-checks.ts';
 import { type Choice, choicesAlong } from '../explore/choice.ts';
-import { TimeIsUp } from '../explore/slice.ts';
 import { ImpossibleChoice } from '../interactive/interactive-run.ts';
 import { type StepAnswer, type StepBegin, StepRequest } from '../interactive/protocol.ts';
 import { StepSession } from '../interactive/session.ts';
 import { loadFactory, lockRealm } from '../load/realm.ts';
-import { formatLoop } from '../run/failure.ts';
+import { startWatchdog } from '../load/watchdog.ts';
+import { forgetLoops } from '../node/counter.ts';
+import { markIdle, markProgress } from '../node/progress.ts';
 import { RunFailed, Subject } from '../run/subject.ts';
-import { patientLimitMs, prepareLimit, wasMachineBusy } from '../run/time-limit.ts';
-import { writeRecord } from '../run/write-record.ts';
+import { RECORD_FD, writeRecord } from '../run/write-record.ts';
 import { Trace } from '../sim/trace.ts';
 
 /** As in the judge. */
 const STACK_FRAMES = 50;
 
 let session: StepSession | undefined;
-let limitMs = 0;
 let partialLine = '';
 let lastAnswer: Promise<void> = Promise.resolve();
 
@@ -39,26 +39,15 @@ process.stdin.on('end', () => process.exit(0));
 
 async function answer(request: StepRequest): Promise<void> {
   const { id } = request;
+  forgetLoops();
+  markProgress();
   try {
     write({ id, ...(await handle(request)) });
   } catch (error) {
-    if (error instanceof RunFailed) write({ id, error: error.failure.message });
-    else if (error instanceof TimeIsUp) {
-      write(
-        wasMachineBusy()
-          ? {
-              id,
-              error: 'this machine is too busy: try again',
-              ended: true,
-              patientMs: patientLimitMs(limitMs),
-            }
-          : { id, error: `a handler ${formatLoop(limitMs)}`, ended: true },
-      );
-      process.exit(0);
-    } else {
-      write({ id, error: error instanceof Error ? error.message : String(error) });
-    }
+    if (error instanceof RunFailed) write({ id, error: error.message, frames: error.failure.frames });
+    else write({ id, error: error instanceof Error ? error.message : String(error) });
   }
+  markIdle();
 }
 
 async function handle(request: StepRequest): Promise<Omit<StepAnswer, 'id'>> {
@@ -85,15 +74,12 @@ async function begin({ job, check, path, trace }: StepBegin): Promise<Omit<StepA
   const wanted = check === undefined ? ids.toReversed() : ids.filter((id) => id === check);
   if (wanted.length === 0)
     throw new ImpossibleChoice(`${check} is not an exploration. Choose one of: ${ids.join(', ')}`);
+  await startWatchdog({ fd: RECORD_FD, maxCpuMs: job.limitMs });
   const subject = loadSubject(job);
   let failure: unknown;
   for (const id of wanted) {
     try {
-      session = await StepSession.open(
-        explorations.get(id) as Exploration<unknown>,
-        subject,
-        job.patientMs ?? limitMs,
-      );
+      session = await StepSession.open(explorations.get(id) as Exploration<unknown>, subject);
       const { at, stopped } = session.walk(path ?? choicesOf(trace));
       return {
         view: session.view(at),
@@ -119,8 +105,6 @@ function isExploration(body: Body<unknown>): body is Exploration<unknown> {
 }
 
 function loadSubject(job: StepBegin['job']): Subject {
-  if (limitMs === 0) prepareLimit(job.limitMs);
-  limitMs = job.limitMs;
   const realm = { locked: job.locked, promises: false };
   if (job.locked) lockRealm(realm);
   return new Subject(loadFactory(job.submission, job.exports, realm), job.exports, 'simulated');

@@ -15,10 +15,8 @@ import { builtFile, installationRoot } from '../load/source/installation.ts';
 import { readSubmission } from '../load/source/submission.ts';
 import { SourceMap } from '../load/source-map.ts';
 import type { Failure } from '../run/failure.ts';
-import { RunFailed, RunTimedOut, Subject } from '../run/subject.ts';
-import { prepareLimit } from '../run/time-limit.ts';
+import { RunFailed, Subject } from '../run/subject.ts';
 
-const RUN_LIMIT_MS = 2000;
 /** The limit of each wait in a check with processes. */
 const WAIT_MS = 3000;
 
@@ -35,7 +33,6 @@ const [problem] = problemsIn(bundles);
 if (problem !== undefined) {
   throw new Error(`${join(folder, problem.path)}:${problem.line}:${problem.column} ${problem.message}`);
 }
-prepareLimit();
 const subjects = new Map<Mode, { readonly subject: Subject; readonly map: SourceMap }>(
   [...bundles].flatMap(([mode, { code, map }]) => {
     if (mode === 'processes') return [];
@@ -71,13 +68,9 @@ setRegistrar((id, body, spec) => {
     const { subject, map } = subjectOf(mode);
     const usage = { runs: 0, steps: 0, worlds: 0 };
     try {
-      await runBody(body, subject, { seeds: [manifest.seed], limitMs: RUN_LIMIT_MS }, usage);
+      await runBody(body, subject, { seeds: [manifest.seed] }, usage);
     } catch (error) {
       if (error instanceof RunFailed) throw toError(error.failure, map);
-      if (error instanceof RunTimedOut) {
-        const { message, counterexample } = error;
-        throw toError({ kind: 'thrown', message, frames: [], counterexample }, map);
-      }
       throw error;
     }
   });

@@ -6,21 +6,27 @@ import { MissingExport } from '../checks/exports.ts';
 import { formatValue } from '../checks/format-value.ts';
 import { LinearizabilityUnknown, NotLinearizable } from '../linearizability/history-report.ts';
 import { type Frame, submissionFrames, wholeStack } from '../load/stack.ts';
-import { EnvError } from '../node/env-error.ts';
+import { EndlessLoop } from '../node/counter.ts';
+import { EnvError, TooManyEffects } from '../node/env-error.ts';
 import { MessageError } from '../node/message.ts';
 import { StateError } from '../node/state/state-error.ts';
 import { HandlerError, PropertyViolation, TooManySteps } from '../sim/errors.ts';
-import { ConnectionClosed, ProcessDied, StudentError, WaitTimeout } from '../sockets/errors.ts';
+import {
+  ConnectionClosed,
+  ProcessDied,
+  ProcessStalled,
+  StudentError,
+  WaitTimeout,
+} from '../sockets/errors.ts';
 import type { RemoteError } from '../sockets/protocol.ts';
-import { type Failure, formatLoop } from './failure.ts';
-import { TimeLimit, withinLimit } from './time-limit.ts';
+import type { Failure } from './failure.ts';
 
 /** Error names and messages can be of any length. */
 const MAX_TEXT = 10_000;
 const UNREADABLE = 'threw an error that throws when it is read';
 
 /**
- * Describes an error that a run threw. Call it within the limit of the run: it may call getters of the submission. Never throws.
+ * Describes an error that a run threw. It may call getters of the submission. Never throws.
  */
 export function describeFailure(error: unknown, log: CallLog): Failure {
   const run = log.report();
@@ -36,20 +42,6 @@ export function describeFailure(error: unknown, log: CallLog): Failure {
   } catch {
     return { kind: 'thrown', message: UNREADABLE, frames: [], ...context };
   }
-}
-
-/** The same outside of a run. */
-export function describeFailureWithin(error: unknown, log: CallLog, limitMs: number): Failure {
-  let failure: Failure | undefined;
-  try {
-    withinLimit(() => {
-      failure = describeFailure(error, log);
-    }, limitMs);
-  } catch (stopped) {
-    if (!(stopped instanceof TimeLimit)) throw stopped;
-  }
-  const message = `threw an error, and reading it ${formatLoop(limitMs)}`;
-  return failure ?? { kind: 'thrown', message, cause: 'loop', frames: [], counterexample: [...log.lines()] };
 }
 
 type Description = Omit<Failure, 'counterexample' | 'call' | 'run'>;
@@ -72,6 +64,13 @@ function describe(error: unknown): Description {
     const cause = describe(error.cause);
     const message = `node ${error.node}, in ${error.call}: ${cause.message}`;
     return cause.kind === 'thrown' ? { ...cause, message } : cause;
+  }
+  if (error instanceof EndlessLoop || error instanceof TooManyEffects) {
+    const frames = submissionFrames(readText(error, 'stack'));
+    return { kind: 'thrown', message: readText(error, 'message'), cause: 'loop', frames };
+  }
+  if (error instanceof ProcessStalled) {
+    return { kind: 'thrown', message: error.message, cause: 'loop', frames: error.frames };
   }
   if (error instanceof EnvError || error instanceof MessageError || error instanceof StateError) {
     return { kind: 'thrown', message: error.message, frames: submissionFrames(readText(error, 'stack')) };

@@ -1,5 +1,6 @@
 import { types } from 'node:util';
 import type { CallLog } from '../checks/call-log.ts';
+import { withBudget } from '../node/counter.ts';
 import { describeFailure } from './describe-error.ts';
 import type { Failure } from './failure.ts';
 
@@ -37,8 +38,15 @@ export function runPromises(start: Start, log: CallLog): Failure | undefined {
     isSettled = true;
   };
   rejections.length = 0;
-  void run();
-  runMicrotasks();
+  try {
+    // A loop of promises returns after each callback, so the whole run has one budget.
+    withBudget(() => {
+      void run();
+      runMicrotasks();
+    });
+  } catch (error) {
+    return describeFailure(error, log);
+  }
   if (failure !== undefined) return failure;
   if (rejections.length > 0) {
     const { message, ...rest } = describeFailure(rejections[0], log);
@@ -85,7 +93,7 @@ function describeDeadlock(log: CallLog): Failure {
 
 /**
  * Runs all microtasks and reports unhandled rejections, as Node does after each turn of its event loop. Node has no public function for
- * this. Without it, only killing the judge process would stop a loop of promises.
+ * this.
  */
 function runMicrotasks(): void {
   const run: unknown = Reflect.get(process, '_tickCallback');

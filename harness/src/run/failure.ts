@@ -21,7 +21,7 @@ export const Replay = z.object({
 });
 export type Replay = z.infer<typeof Replay>;
 
-/** Why a run had to be stopped: it used up its processor time, or its memory, or ended its process. */
+/** Why a run had to be stopped: it used up its budget, processor time or memory, or ended its process. */
 export const StopCause = z.enum(['loop', 'memory', 'crash']);
 export type StopCause = z.infer<typeof StopCause>;
 
@@ -61,8 +61,3 @@ export const Failure = z.object({
   liveness: z.literal(true).optional(),
 });
 export type Failure = z.infer<typeof Failure>;
-
-/** The message for a run that used up its processor time. */
-export function formatLoop(limitMs: number): string {
-  return `did not return within ${limitMs / 1000} s: a loop does not end`;
-}

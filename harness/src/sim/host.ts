@@ -1,3 +1,4 @@
+import { withBudget } from '../node/counter.ts';
 import { DurableStore } from '../node/durable-store.ts';
 import { EffectRecorder } from '../node/effect-recorder.ts';
 import type { NodeHandlers } from '../node/handlers.ts';
@@ -74,7 +75,7 @@ export class Host {
   start(make: () => NodeHandlers): void {
     this.#startCount++;
     this.#random = undefined;
-    const node = make();
+    const node = withBudget(make);
     this.className = classNameOf(node);
     this.node = node;
   }

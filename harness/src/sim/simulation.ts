@@ -39,7 +39,7 @@ export interface SimulationOptions {
 
 /** Ten times the steps of a long run of a lab. */
 const MAX_STEPS = 50_000;
-/** Stacks are recorded for so many steps: in a longer run they would use up its time limit. */
+/** Stacks are recorded for so many steps: in a longer run they would take too long. */
 const MAX_STEPS_WITH_STACKS = 10_000;
 /** The most lines that are kept of a constructor: as many as of a handler. */
 const MAX_LINES = 10_000;

@@ -1,3 +1,4 @@
+import type { Frame } from '../load/stack.ts';
 import type { RemoteError } from './protocol.ts';
 
 /** Something that a check waited for did not happen in time. */
@@ -20,6 +21,16 @@ export class ProcessDied extends Error {
     message: string,
     /** The exception that nobody caught, if that was the cause. */
     readonly crash?: RemoteError,
+  ) {
+    super(message);
+  }
+}
+
+/** A student's process used up its processor time without returning to the event loop. */
+export class ProcessStalled extends ProcessDied {
+  constructor(
+    message: string,
+    readonly frames: readonly Frame[],
   ) {
     super(message);
   }

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import type { Stall } from '../load/watchdog.ts';
 import type { Reply } from './protocol.ts';
 
 const error = z.object({
@@ -23,3 +24,12 @@ export const ReplySchema: z.ZodType<Reply> = z.discriminatedUnion('type', [
 ]);
 
 export const SignedLine = z.looseObject({ token: z.string() });
+
+/** The report of a watchdog. It needs no token: a submission that forges it only fails its own check. */
+export const StallSchema = z.object({
+  type: z.literal('stalled'),
+  cause: z.enum(['loop', 'memory']),
+  frames: z
+    .array(z.object({ fn: z.string(), line: z.int().positive(), column: z.int().positive() }))
+    .readonly(),
+}) satisfies z.ZodType<Stall>;

@@ -1,8 +1,9 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
+import type { Stall } from '../load/watchdog.ts';
 import { createLineCodec } from './line-codec.ts';
 import type { Reply, Request } from './protocol.ts';
-import { ReplySchema, SignedLine } from './reply-schema.ts';
+import { ReplySchema, SignedLine, StallSchema } from './reply-schema.ts';
 
 const HEAP_MIB = 256;
 const MAX_LINE = 8 * 1024 * 1024;
@@ -23,6 +24,8 @@ export class RunnerProcess {
   listener: ProcessListener | undefined;
   /** How the process ended. */
   readonly exit: Promise<string>;
+  /** Set if its watchdog killed the process. */
+  stall: Stall | undefined;
   /** Replies without it were written by the submission. */
   readonly #token = randomBytes(16).toString('hex');
   #hasLoaded = false;
@@ -99,7 +102,13 @@ export class RunnerProcess {
   #handleLine(line: string): void {
     let reply: Reply;
     try {
-      const { token, ...unsigned } = SignedLine.parse(codec.decode(line));
+      const decoded = codec.decode(line);
+      if (Reflect.get(Object(decoded), 'type') === 'stalled') {
+        this.stall = StallSchema.parse(decoded);
+        void this.kill();
+        return;
+      }
+      const { token, ...unsigned } = SignedLine.parse(decoded);
       if (token !== this.#token) throw new Error('wrong token');
       reply = ReplySchema.parse(unsigned);
     } catch {

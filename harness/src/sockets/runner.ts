@@ -2,6 +2,7 @@
  * The program that runs in a student's process. It loads the bundled submission and handles the judge's requests, which arrive on
  * stdin and are answered on stdout. The output of student code goes to stderr.
  */
+
 import { writeSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { Readable, Writable } from 'node:stream';
@@ -10,6 +11,8 @@ import v8 from 'node:v8';
 import vm from 'node:vm';
 import { ALLOWED_MODULES } from '../load/allowed-modules.ts';
 import { SUBMISSION_URL } from '../load/stack.ts';
+import { CPU_LIMIT_MS, startWatchdog } from '../load/watchdog.ts';
+import { markProgress, setInSubmission } from '../node/progress.ts';
 import { createCheckRealm } from './check-realm.ts';
 import { createLineCodec } from './line-codec.ts';
 import { createRequestHandler, type Platform, type RequestHandler } from './request-handler.ts';
@@ -19,6 +22,7 @@ v8.setFlagsFromString('--max-old-space-size=0');
 
 const STDOUT = 1;
 const STDERR = 2;
+const PROGRESS_INTERVAL_MS = 100;
 const ownRequire = createRequire(__filename);
 
 /** Properties of `process` that start programs, load code, or expose the pipes to the judge. */
@@ -50,9 +54,19 @@ const output = new Writable({
 const evaluateInCheckRealm = createCheckRealm();
 const createHandler = evaluateInCheckRealm(createRequestHandler.toString()) as typeof createRequestHandler;
 const { receive, reportCrash } = createHandler(createPlatform());
-readRequests(receive);
-restrictProcess();
+void watchEventLoop().then(() => {
+  readRequests(receive);
+  restrictProcess();
+});
 process.on('uncaughtExceptionMonitor', reportCrash);
+
+/** Here, progress is a turn of the event loop. */
+function watchEventLoop(): Promise<void> {
+  setInSubmission(true);
+  markProgress();
+  setInterval(markProgress, PROGRESS_INTERVAL_MS).unref();
+  return startWatchdog({ fd: STDOUT, maxCpuMs: CPU_LIMIT_MS });
+}
 
 /** These functions are used after the submission was loaded. They must work whatever it has changed in its realm. */
 function createPlatform(): Platform {

@@ -42,7 +42,7 @@ export class Scope {
     this.#failure.catch(() => {});
     if (parent !== undefined) {
       parent.#failure.catch((error: Error) => this.fail(error));
-      this.onTimeout(() => parent.#diagnose());
+      this.onTimeout(() => parent.diagnose());
     }
   }
 
@@ -80,7 +80,7 @@ export class Scope {
     } finally {
       clearTimeout(timer);
     }
-    const cause = await this.#diagnose();
+    const cause = await this.diagnose();
     throw new WaitTimeout(
       `${problem} within ${timeoutMs / 1000} s${cause === undefined ? '' : `: ${cause}`}`,
     );
@@ -98,8 +98,12 @@ export class Scope {
     return cause;
   }
 
-  async #diagnose(): Promise<string | undefined> {
-    const causes = await Promise.all(this.#diagnoses.map((diagnose) => diagnose()));
+  /** Returns a likely cause of a timeout. Throws if a process dies meanwhile, as it does in an endless loop. */
+  async diagnose(): Promise<string | undefined> {
+    const causes = await Promise.race([
+      this.#failure,
+      Promise.all(this.#diagnoses.map((diagnose) => diagnose())),
+    ]);
     return causes.find((cause) => cause !== undefined);
   }
 

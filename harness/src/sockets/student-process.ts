@@ -1,4 +1,5 @@
-import { ProcessDied, StudentError } from './errors.ts';
+import { CPU_LIMIT_MS, formatStall } from '../load/watchdog.ts';
+import { ProcessDied, ProcessStalled, StudentError } from './errors.ts';
 import { Notifier } from './notifier.ts';
 import type { RemoteError, Reply, Request } from './protocol.ts';
 import { type ProcessListener, RunnerProcess } from './runner-process.ts';
@@ -38,8 +39,8 @@ const MAX_OUTPUT = 1024 * 1024;
 /** How much output the report may show. */
 const KEPT_OUTPUT = 16 * 1024;
 const MAX_EMITTED = 100_000;
-/** A process that doesn't answer a simple request for this long is probably in a loop, in ms. */
-const UNRESPONSIVE_MS = 2000;
+/** The longest wait for the reply to a simple request, in ms. The watchdog ends a process in a loop before that. */
+const UNRESPONSIVE_MS = 40_000;
 /** Starting Node takes much CPU time and runs no student code, so only a busy machine delays it. */
 const START_TIMEOUTS = 4;
 
@@ -165,7 +166,7 @@ export class StudentProcess<S, State = Record<string, unknown>> implements Proce
   async #diagnose(): Promise<string | undefined> {
     if (this.#isStopped) return undefined;
     if ((await this.#ask('drain')) !== undefined) return undefined;
-    return `${this.name} does not respond, probably because of an endless loop`;
+    return `${this.name} does not respond`;
   }
 
   /** Returns the reply to a simple request, `false` if the process ended, or `undefined` if it doesn't respond. */
@@ -227,7 +228,11 @@ export class StudentProcess<S, State = Record<string, unknown>> implements Proce
   #handleExit(reason: string): void {
     const crash = this.#crash;
     const cause = crash === undefined ? reason : `crashed: ${crash.name}: ${crash.message}`;
-    const error = new ProcessDied(`${this.name} ${cause}`, crash);
+    const { stall } = this.#process;
+    const error =
+      stall === undefined
+        ? new ProcessDied(`${this.name} ${cause}`, crash)
+        : new ProcessStalled(`${this.name} ${formatStall(CPU_LIMIT_MS)}`, stall.frames);
     if (!this.#isStopped) this.#scope.fail(error);
     for (const { reject } of this.#pending.values()) reject(error);
     this.#pending.clear();

@@ -3,10 +3,10 @@ import { explore } from '../../src/explore/explore.ts';
 import { indications } from '../../src/explore/observer.ts';
 import type { InspectableNode } from '../../src/explore/setup.ts';
 import type { Exploration } from '../../src/explore/stage.ts';
+import { counter, EndlessLoop } from '../../src/node/counter.ts';
 import { EnvError } from '../../src/node/env-error.ts';
 import { type Message, Node, type NodeId } from '../../src/node/node.ts';
 import { StateError } from '../../src/node/state/state-error.ts';
-import { prepareLimit, withinLimit } from '../../src/run/time-limit.ts';
 
 const network = { kind: 'unordered', duplicates: false } as const;
 
@@ -240,9 +240,6 @@ describe('the insertion order of a Map', () => {
 });
 
 describe('a handler that doesn’t return', () => {
-  prepareLimit();
-  const guard = (run: () => void) => withinLimit(run, 1_000);
-
   /** Nodes 1 to 4 tick 8 times and then send "done" to node 0, which loops at the last one. */
   class Ticking extends Node {
     ticks = 0;
@@ -255,16 +252,17 @@ describe('a handler that doesn’t return', () => {
     }
     override onMessage() {
       this.ticks++;
-      while (this.ticks === 4);
+      if (this.ticks === 4) loop();
     }
   }
 
   it('is reported with the steps before it, even after thousands of worlds', () => {
-    const result = explore({ nodes: 5, make: (env) => new Ticking(env), network, guard });
-    expect(result).toMatchObject({ verdict: 'fail', ended: 'hang' });
+    const result = explore({ nodes: 5, make: (env) => new Ticking(env), network });
+    expect(result).toMatchObject({ verdict: 'fail', ended: 'failure' });
     expect(result.worlds).toBeGreaterThan(5_000);
     expect(result.failure).toMatchObject({
-      type: 'hang',
+      type: 'error',
+      error: expect.any(EndlessLoop),
       node: 0,
       event: { type: 'deliver', from: 4, message: { type: 'done' } },
     });
@@ -281,28 +279,16 @@ describe('a handler that doesn’t return', () => {
       nodes: 1,
       make: () => new Stuck() as InspectableNode,
       network,
-      guard: (run) => withinLimit(run, 100),
       invariants: [{ name: 'calls inspect()', holds: (world) => world.view(0) !== 9 }],
     });
     expect(result).toMatchObject({
       verdict: 'fail',
-      ended: 'hang',
-      failure: { type: 'hang', node: 0, event },
+      ended: 'failure',
+      failure: { type: 'error', error: expect.any(EndlessLoop), node: 0, event },
     });
   });
 
   function loop(): boolean {
-    for (;;);
+    for (;;) counter.call(0);
   }
-
-  it('is not blamed for an endless loop in an invariant', () => {
-    const result = explore({
-      nodes: 1,
-      make: () => ({}),
-      network,
-      guard: (run) => withinLimit(run, 100),
-      invariants: [{ name: 'stuck', holds: loop }],
-    });
-    expect(result).toMatchObject({ verdict: 'inconclusive', ended: 'time' });
-  });
 });

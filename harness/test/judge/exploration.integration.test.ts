@@ -123,14 +123,13 @@ describe('an exploration', () => {
     expect(place('all')).toMatchObject({ line: 8 });
   });
 
-  it('fails with the name of a handler that does not return', async () => {
-    const { outcomes } = await judgeTexts(
+  it('fails with the line of a handler that does not return', async () => {
+    const { outcomes, place } = await judgeTexts(
       submission(`for (;;) this.seen.length = 0;`),
       checks(`labTest('all', exploration((student) => explore({ ${setup} invariants: [] })));`),
-      { job: { limitMs: 300 } },
     );
     expect(outcomes[0]).toMatchObject({ verdict: 'fail', failure: { cause: 'loop' } });
-    expect(outcomes[0]?.failure?.message).toMatch(/^node \d did not return from onMessage\(\d, value\)/);
+    expect(place('all')).toMatchObject({ line: 8 });
   });
 
   it('fails if reading a thrown error never ends', async () => {
@@ -152,10 +151,9 @@ describe('an exploration', () => {
             )} invariants: [] })));`,
         ),
       ),
-      { job: { limitMs: 300 }, supervisor: { confirm: 'all' } },
     );
     expect(verdicts).toEqual({ a: 'fail', b: 'fail', c: 'fail', d: 'fail' });
-    for (const { failure } of outcomes) expect(failure?.message).toMatch(/^node \d(: threw| did not return)/);
+    for (const { failure } of outcomes) expect(failure?.message).toMatch(/^node \d: threw|did not return/);
   });
 
   it('fails if there are fewer worlds than expected, and shows the initial state', async () => {

@@ -189,10 +189,10 @@ describe('an endless loop', () => {
 }`;
   const loops: readonly [string, string, string][] = [
     ['a constructor', 'constructor', 'Subject'],
-    ['a loop that catches everything', 'catches', 'catches'],
+    ['a loop that catches everything', 'catches', 'Subject.catches'],
     ['a regular expression', 'matches', 'matches'],
     ['a getter that a report reads', 'printed', 'get trap'],
-    ['one run of a property', 'property', 'above'],
+    ['one run of a property', 'property', 'Subject.above'],
   ];
   let judged: Judged;
   beforeAll(async () => {
@@ -207,7 +207,7 @@ describe('an endless loop', () => {
         `labTest('property', property([fc.nat(1000)], (student, n) => { new student.Subject().above(n); }));`,
         check('after', `expect(new student.Subject().fine()).toBe(1);`),
       ),
-      { job: { limitMs: 200 }, supervisor: { confirm: 'all' } },
+      { job: { limitMs: 1000 } },
     );
   });
 
@@ -226,7 +226,7 @@ describe('an endless loop', () => {
   });
 
   it('is the last call of a counterexample', () => {
-    expect(judged.outcome('property')?.failure?.counterexample.at(-1)).toMatch(/^subject\.above\(\d+\)$/);
+    expect(judged.outcome('property')?.failure?.counterexample.at(-1)).toMatch(/^subject\.above\(\d+\)/);
   });
 
   it('is located between promises', async () => {
@@ -236,7 +236,7 @@ describe('an endless loop', () => {
         `labTest('loop', async (student) => { await new student.Subject().bad(); });`,
         `labTest('after', async () => {});`,
       ),
-      { job: { mode: 'promises', limitMs: 200 } },
+      { job: { mode: 'promises' } },
     );
     expect(promises.verdicts).toEqual({ loop: 'fail', after: 'pass' });
     expect(promises.place('loop')).toMatchObject({ path: 'subject.ts', line: 3 });
@@ -248,10 +248,9 @@ describe('a file that fails to load', () => {
     const judged = await judgeTexts(
       'let i = 0;\nwhile (i >= 0) {\n  i = (i + 1) % 1000;\n}\nexport class Subject {}\n',
       checks(callMethod('one'), callMethod('two')),
-      { job: { limitMs: 200 } },
     );
     expect(judged.verdicts).toEqual({ one: 'fail', two: 'fail' });
-    expect([2, 3]).toContain(judged.place('one')?.line);
+    expect(judged.place('one')?.line).toBe(2);
   });
 
   it('fails every check with the line of an error', async () => {

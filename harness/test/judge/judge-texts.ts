@@ -33,7 +33,7 @@ export function lineOf(text: string, name: string): number {
 
 /**
  * Judges `submission`, the text of a file that exports `Subject`, with `checks`, the text of a check file. The default limits are
- * too high to matter on any machine. Tests of endless loops set a lower limit.
+ * too high to matter on any machine. Tests of processor time set a lower limit.
  */
 export async function judgeTexts(submission: string, checks: string, options: Options = {}): Promise<Judged> {
   const mode = options.job?.mode ?? 'simulated';

@@ -245,7 +245,7 @@ describe('a check that gets no reply', () => {
     const judged = await judge(SERVER, checks.join(''), { limitMs: 1500, isAlone: true });
     expect(judged.outcomes.map(({ id, failure }) => [id, failure?.message])).toEqual([
       ['never', 'your server: serve did not resolve within 1.5 s'],
-      ['loops', 'no reply within 1.5 s: your server does not respond, probably because of an endless loop'],
+      ['loops', expect.stringContaining('your server did not return within 2 s of processor time')],
       ['mute', 'no reply within 1.5 s'],
     ]);
     expect(judged.leftProcesses).toEqual([]);

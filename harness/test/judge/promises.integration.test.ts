@@ -199,7 +199,7 @@ describe('a lab with several modes', () => {
     };
     const bundles = await bundleForModes([now, later], manifest);
     expect(bundles.get('simulated')?.code).not.toContain('later');
-    expect(bundles.get('promises')?.code).toContain('for await (const x of []) x;');
+    expect(bundles.get('promises')?.code).toContain('for await (const x of [])');
   });
 
   it('reports each problem once', async () => {

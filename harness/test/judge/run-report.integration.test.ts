@@ -125,19 +125,17 @@ describe('the report of a simulated run', () => {
   });
 });
 
-it('a run that takes many steps gets more time, because it is not in a loop', async () => {
+it('each handler of a long run has its own budget and processor time', async () => {
   const ticker = `import { Node } from 'harness/student';
     export class Subject extends Node {
       onStart() { this.env.setTimer('tick', 1); }
-      onTimer() { this.env.setTimer('tick', 1); }
+      onTimer() { for (let i = 0; i < 1e5; i++); this.env.setTimer('tick', 1); }
     }`;
   const check = `import { labTest, simulate } from 'harness/author';
-    let runs = 0;
     labTest('long', () => {
-      runs++;
       const run = simulate({ nodes: 1, node: (student, env) => new student.Subject(env), maxSteps: Infinity });
       run.start();
-      do run.runFor(100); while (runs === 1);
+      do run.runFor(100); while (process.cpuUsage().user < 3_000_000);
     });`;
   const { verdicts } = await judgeTexts(ticker, check, { job: { limitMs: 1000 } });
   expect(verdicts).toEqual({ long: 'pass' });

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { supervise, superviseAlone } from '../../src/judge/supervisor.ts';
+import { superviseAlone } from '../../src/judge/supervisor.ts';
 import { bundleProblems } from '../../src/load/esbuild.ts';
 import { NotExamined } from '../../src/load/problem.ts';
 import { builtFile } from '../../src/load/source/installation.ts';
@@ -15,117 +15,53 @@ const SUBJECT = `export class Subject {
   loop() {
     for (;;);
   }
+  copies() {
+    for (let all = [0]; ; ) all = [...all, 0];
+  }
+  count(n: number) { for (let i = 0; i !== n; i++) console.log(i); }
+  matches() { return /^(a+)+$/.test('a'.repeat(50) + 'b'); }
   search() { return Array.prototype.includes.call({ length: 2 ** 50 }, 1); }
 }`;
 const check = (id: string, body: string) => `labTest('${id}', (student) => { ${body} });`;
 const checks = (...bodies: string[]) => `import { labTest } from 'harness/author';\n${bodies.join('\n')}`;
-/** Blocks the judge without using the processor, as on a busy machine. */
-const blocks = (ms: number) => `Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ${ms});`;
 const LOOPS = 'new student.Subject().loop();';
 const PASSES = check('fine', 'new student.Subject().fine();');
 
-describe('a check that waits for the processor', () => {
-  const node = `import { Node } from 'harness/student';
-    export class Subject extends Node {
-      machine: any;
-      onMessage() {}
-      onStart() { this.machine.wait(); }
-    }`;
-  const search = `import { exploration, explore, labTest } from 'harness/author';
-    const machine = { wait: () => { ${blocks(60_000)} } };
-    labTest('search', exploration((student) => explore({
-      nodes: 1,
-      make: (env) => Object.assign(new student.Subject(env), { machine }),
-      network: { kind: 'unordered', duplicates: false },
-      constants: [machine],
-      invariants: [],
-    })));`;
-  let judged: Judged;
-  let searched: Judged;
-  beforeAll(async () => {
-    const texts = checks(check('late', blocks(1600)), check('later', blocks(60_000)), PASSES);
-    // The limit must be far above the processor time that the watching thread needs.
-    [judged, searched] = await Promise.all([
-      judgeTexts(SUBJECT, texts, { job: { limitMs: 800 } }),
-      judgeTexts(node, search, { job: { limitMs: 800 } }),
-    ]);
-  });
+describe('an endless loop', () => {
+  const counts = (id: string, n: number) => check(id, `new student.Subject().count(${n});`);
 
-  it('passes if it passes with more time', () => {
-    expect(judged.verdicts).toMatchObject({ late: 'pass', fine: 'pass' });
-  });
-
-  it('is inconclusive if it has to wait again', () => {
-    expect(judged.outcome('later')).toMatchObject({
-      verdict: 'inconclusive',
-      cause: 'busy',
-    });
-  });
-
-  it('is inconclusive in an exploration too', () => {
-    expect(searched.outcome('search')).toMatchObject({
-      verdict: 'inconclusive',
-      cause: 'busy',
-    });
-  });
-});
-
-describe('endless loops in several checks', () => {
-  const ids = ['a', 'b', 'c', 'd'];
-  const loopingChecks = checks(...ids.map((id) => check(id, LOOPS)));
-
-  it('are located once per method by default', async () => {
-    // On a busy machine, a real judge would not be sure that these are loops.
-    const folder = mkdtempSync(join(tmpdir(), 'scripted-judge-'));
-    const program = join(folder, 'judge.mjs');
-    writeFileSync(
-      program,
-      `import { readFileSync, writeSync } from 'node:fs';
-      const { ids, locate } = JSON.parse(readFileSync(0, 'utf8'));
-      const write = (record) => writeSync(3, JSON.stringify(record) + '\\n');
-      write({ type: 'declared', checks: ids });
-      for (const id of ids) {
-        write({ type: 'start', id });
-        const failure = { kind: 'thrown', message: 'stopped', frames: [], counterexample: [], call: 'Subject.loop' };
-        if (locate) write({ type: 'located', id, reason: 'time', frames: [{ fn: 'loop', line: 4, column: 5 }] });
-        const outcome = { id, verdict: 'fail', runs: 1, ms: 1, output: '', failure };
-        write({ type: 'timeout', outcome, isMachineBusy: false });
-      }
-      write({ type: 'finished' });`,
+  it('fails each check with its line, even if the check catches the error', async () => {
+    const judged = await judgeTexts(
+      SUBJECT,
+      checks(check('a', LOOPS), check('b', `try { ${LOOPS} } catch {}`), PASSES),
     );
-    try {
-      const { outcomes, starts } = await supervise(
-        {
-          submission: '',
-          exports: {},
-          checks: [],
-          ids,
-          seeds: [1],
-          limitMs: 200,
-          locked: true,
-          mode: 'simulated',
-        },
-        { program, guardMs: 120_000, heapMiB: 256 },
-      );
-      expect(outcomes).toMatchObject(ids.map((id) => ({ id, verdict: 'fail', failure: { cause: 'loop' } })));
-      expect(outcomes.map(({ failure }) => failure?.frames.length)).toEqual([1, 0, 0, 0]);
-      expect(starts).toBe(2);
-    } finally {
-      rmSync(folder, { recursive: true, force: true });
-    }
+    expect(judged.verdicts).toEqual({ a: 'fail', b: 'fail', fine: 'pass' });
+    expect([judged.place('a')?.line, judged.place('b')?.line]).toEqual([4, 4]);
+    expect(judged.starts).toBe(1);
   });
 
-  it('are not confirmed on request', async () => {
-    const judged = await judgeTexts(SUBJECT, loopingChecks, {
-      job: { limitMs: 200 },
+  it('has its whole budget in a later check', async () => {
+    const { verdicts } = await judgeTexts(SUBJECT, checks(counts('endless', -1), counts('long', 5000)));
+    expect(verdicts).toEqual({ endless: 'fail', long: 'pass' });
+  });
+
+  it('has the same outcome whichever check finds it', async () => {
+    const texts = checks(check('other', 'throw 1;'), counts('a', -1), counts('b', -1));
+    const { outcome } = await judgeTexts(SUBJECT, texts, { job: { remembersLoops: true } });
+    expect(outcome('a')).toEqual({ ...outcome('b'), verdict: 'fail', id: 'a', ms: expect.any(Number) });
+  });
+
+  it('is stopped by processor time if built-in functions do its work', async () => {
+    const texts = checks(
+      ...['copies', 'matches'].map((id) => check(id, `new student.Subject().${id}();`)),
+      PASSES,
+    );
+    const judged = await judgeTexts(SUBJECT, texts, {
+      job: { limitMs: 300 },
       supervisor: { confirm: 'none' },
     });
-    expect(new Set(Object.values(judged.verdicts))).toEqual(new Set(['inconclusive']));
-    expect(judged.starts).toBe(1);
-    expect(judged.outcome('a')?.failure?.counterexample).toEqual([
-      'const subject = new Subject()',
-      'subject.loop()',
-    ]);
+    expect(judged.verdicts).toEqual({ copies: 'fail', matches: 'fail', fine: 'pass' });
+    expect([judged.place('copies')?.line, judged.place('matches')?.line]).toEqual([7, 10]);
   });
 });
 
@@ -162,7 +98,7 @@ describe('checks that run alone', () => {
 
   it('fail with the line of a loop', () => {
     expect(judged.outcome('loop')?.failure?.cause).toBe('loop');
-    expect(judged.place('loop')).toMatchObject({ path: 'subject.ts', fn: 'loop', line: 4 });
+    expect(judged.place('loop')).toMatchObject({ path: 'subject.ts', fn: 'Subject.loop', line: 4 });
   });
 
   it('fail without a line if V8 can’t interrupt a built-in function', () => {

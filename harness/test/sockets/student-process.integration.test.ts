@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { SourceMap } from '../../src/load/source-map.ts';
 import { submissionFrames } from '../../src/load/stack.ts';
-import { ProcessDied, StudentError, WaitTimeout } from '../../src/sockets/errors.ts';
+import { ProcessDied, ProcessStalled, StudentError, WaitTimeout } from '../../src/sockets/errors.ts';
 import { bundleProgram, inScope, isAlive } from './student.ts';
 
 async function errorOf(promise: Promise<unknown>): Promise<unknown> {
@@ -83,16 +83,17 @@ describe("a student's process", () => {
   });
 
   it.each([
-    ['loop', 'export function loop() { for (;;); }', /: the process does not respond/],
-    ['wait', 'export function wait() { return new Promise(() => {}); }', /within 1 s$/],
-  ])('reports a timeout with its likely cause: %s', async (name, text, message) => {
+    ['loop', 'export function loop() { for (;;); }', /2 s of processor time/, ProcessStalled],
+    ['wait', 'export function wait() { return new Promise(() => {}); }', /within 1 s$/, WaitTimeout],
+  ])('reports a timeout with its likely cause: %s', async (name, text, message, type) => {
     const pids = await inScope(
       await bundleProgram(text, name),
       async ({ start }) => {
         const subject = await start();
         const error = await errorOf(subject.run(({ lab }, called: string) => lab[called](), name));
-        expect(error).toBeInstanceOf(WaitTimeout);
+        expect(error).toBeInstanceOf(type);
         expect(error).toMatchObject({ message: expect.stringMatching(message) });
+        if (type === ProcessStalled) expect(error.frames[0].fn).toBe('loop');
       },
       1000,
     );

@@ -4,6 +4,7 @@ import {
   type Bundles,
   builtFile,
   bundleForModes,
+  CPU_LIMIT_MS,
   exportsFor,
   inProcess,
   inspectStructure,
@@ -75,7 +76,6 @@ const LANES = 2;
 const MAX_SHOWN_PLACES = 3;
 /** Checks with more runs, steps and worlds than this in total count as medium or large. */
 const SIZES = [250, 2500];
-const RUN_LIMIT_MS = 2000;
 const WAIT_MS = 5000;
 const GUARD_MS = 60_000;
 const HEAP_MIB = 1024;
@@ -192,7 +192,7 @@ export async function judgeBundles(
         exports: exportsFor(lab.manifest, mode),
         checks: [...lab.checks],
         ids: names.flatMap((name) => firstOf(own, first?.get(name)).map((check) => `${name}/${check.id}`)),
-        limitMs: mode === 'processes' ? WAIT_MS : RUN_LIMIT_MS,
+        limitMs: mode === 'processes' ? WAIT_MS : CPU_LIMIT_MS,
         locked: true,
         mode,
         ...job,

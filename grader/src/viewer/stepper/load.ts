@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { bundleForModes, type Job, SourceMap } from 'harness/runtime';
+import { bundleForModes, CPU_LIMIT_MS, type Job, SourceMap } from 'harness/runtime';
 import { inspect, loadingProblems } from '../../judging/examine.ts';
 import { explainer } from '../../judging/explain.ts';
 import { readStudentFiles } from '../../judging/student-files.ts';
@@ -11,11 +11,10 @@ import type { StudentCode } from '../draw-failures.ts';
 export interface Loaded {
   readonly job: Job;
   readonly code: StudentCode;
+  readonly map: SourceMap;
   /** Finds the places of a run in the student's files. */
   readonly explain: ReturnType<typeof explainer>;
 }
-
-const RUN_LIMIT_MS = 2000;
 
 /** Reads and bundles a submission. Returns a list of problems if it can't run. */
 export async function loadForStepping(lab: Lab, folder: string): Promise<Loaded | readonly string[]> {
@@ -35,10 +34,11 @@ export async function loadForStepping(lab: Lab, folder: string): Promise<Loaded 
       checks: [...lab.checks],
       ids: [],
       seeds: [lab.manifest.seed],
-      limitMs: RUN_LIMIT_MS,
+      limitMs: CPU_LIMIT_MS,
       locked: true,
       mode: 'simulated',
     },
+    map,
     explain: explainer(() => map, structure.outline),
   };
 }

@@ -1,6 +1,13 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import type { Readable } from 'node:stream';
-import { builtFile, StepAnswer, type StepRequest } from 'harness/runtime';
+import {
+  builtFile,
+  CPU_LIMIT_MS,
+  formatStall,
+  StallSchema,
+  StepAnswer,
+  type StepRequest,
+} from 'harness/runtime';
 import { parseValidJson } from '../../files/json.ts';
 
 /** A request without its id. */
@@ -33,7 +40,7 @@ export class StepperProcess {
     const answers = this.#child.stdio[3] as Readable;
     answers.setEncoding('utf8').on('data', (chunk: string) => this.#take(chunk));
     this.#child.once('error', () => this.#over());
-    this.#child.once('exit', () => this.#over());
+    this.#child.once('close', () => this.#over());
   }
 
   /** Sends a request. If the process dies or doesn't answer, the result is an error with `ended` set. */
@@ -62,12 +69,16 @@ export class StepperProcess {
     for (const line of lines) {
       const answer = parseValidJson(line, StepAnswer);
       if (answer !== undefined) this.#waiting.get(answer.id)?.(answer);
+      const stall = answer === undefined ? parseValidJson(line, StallSchema) : undefined;
+      if (stall !== undefined) this.#over(formatStall(CPU_LIMIT_MS), stall.frames);
     }
   }
 
-  #over(): void {
+  #over(
+    error = 'the stepper process ended, because your code crashed or hung',
+    frames: StepAnswer['frames'] = [],
+  ): void {
     this.#isOver = true;
-    for (const [id, answer] of this.#waiting)
-      answer({ id, error: 'the stepper process ended, because your code crashed or hung', ended: true });
+    for (const [id, answer] of this.#waiting) answer({ id, error, frames, ended: true });
   }
 }

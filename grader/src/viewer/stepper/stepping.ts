@@ -16,29 +16,17 @@ export interface Beginning {
   readonly trace?: Trace | undefined;
 }
 
-type Process = Pick<StepperProcess, 'ask' | 'stop'>;
-
 /** An interactive run that survives its process: after a hang or a code change, a new process repeats it. */
 export class Stepping {
   readonly #lab: Lab;
   readonly #again: (file: string) => string;
   #loaded: Loaded;
-  readonly #startProcess: () => Process;
-  #process: Process;
-  /** The time limit of handlers, once the machine was too busy for the usual one. */
-  #patientMs: number | undefined;
+  #process = new StepperProcess();
   #explorations: PageRun['explorations'] = [];
   /** The exploration, and the run up to the current position. */
   #current: { readonly check: string; readonly failure: CheckFailure; readonly run: PageRun } | undefined;
 
-  constructor(
-    lab: Lab,
-    loaded: Loaded,
-    again: (file: string) => string,
-    startProcess: () => Process = () => new StepperProcess(),
-  ) {
-    this.#startProcess = startProcess;
-    this.#process = startProcess();
+  constructor(lab: Lab, loaded: Loaded, again: (file: string) => string) {
     this.#lab = lab;
     this.#loaded = loaded;
     this.#again = again;
@@ -52,16 +40,15 @@ export class Stepping {
   /** Starts a process and follows a path or a trace as far as possible. */
   async begin({ check = this.#current?.check, path, trace }: Beginning): Promise<PageNews> {
     this.#process.stop();
-    this.#process = this.#startProcess();
+    this.#process = new StepperProcess();
     const { job } = this.#loaded;
     const answer = await this.#process.ask({
       type: 'begin',
-      job: this.#patientMs === undefined ? job : { ...job, patientMs: this.#patientMs },
+      job,
       ...(check === undefined ? {} : { check }),
       ...(path === undefined ? {} : { path: [...path] }),
       ...(trace === undefined ? {} : { trace }),
     });
-    if (this.#shouldRepeat(answer)) return this.begin({ check, path, trace });
     this.#explorations = (answer.explorations ?? []).map((id) => ({
       id,
       title: this.#lab.expected.find((one) => one.id === id)?.title ?? id,
@@ -81,12 +68,8 @@ export class Stepping {
     const { id: _, ...asked } = request;
     const answer = await this.#process.ask(asked);
     if (answer.ended !== true) return this.#newsOf(answer, this.#current?.check);
-    // A handler that hangs takes down its process. Start a new one and return to the last position.
-    const shouldRepeat = this.#shouldRepeat(answer);
-    const back = await this.#repeat();
-    return shouldRepeat && back.run !== undefined
-      ? this.take({ ...request, at: back.run.view.at })
-      : { ...back, error: answer.error };
+    // A handler that uses up its processor time takes down its process. Start a new one and return to the last position.
+    return { ...(await this.#repeat()), error: this.#errorOf(answer) };
   }
 
   stop(): void {
@@ -97,14 +80,13 @@ export class Stepping {
     return this.begin({ path: this.#current?.failure.replay?.path ?? [] });
   }
 
-  /** Whether a request was stopped only because the machine is busy. From then on, handlers get more time. */
-  #shouldRepeat({ patientMs }: StepAnswer): boolean {
-    if (patientMs === undefined || this.#patientMs !== undefined) return false;
-    this.#patientMs = patientMs;
-    return true;
+  #errorOf({ error, frames = [] }: StepAnswer): string | undefined {
+    return error === undefined ? undefined : withPlace(error, this.#loaded.map.place(frames));
   }
 
-  #newsOf({ view, search, stopped, error }: StepAnswer, check: string | undefined): PageNews {
+  #newsOf(answer: StepAnswer, check: string | undefined): PageNews {
+    const { view, search, stopped } = answer;
+    const error = this.#errorOf(answer);
     if (view === undefined || check === undefined) return { search, error };
     const { report, ...shown } = view;
     const { code, explain } = this.#loaded;
@@ -112,7 +94,8 @@ export class Stepping {
     const trace = failure?.run?.trace;
     if (failure === undefined || trace === undefined)
       throw new Error('Internal error: a run without a trace');
-    const page = pageOf(this.#lab, check, failure, { replay: '', code });
+    const message = withPlace(failure.message, failure.place);
+    const page = pageOf(this.#lab, check, { ...failure, message }, { replay: '', code });
     const requests = view.position.events.flatMap((event) =>
       event.type === 'request' ? [event.request] : [],
     );
@@ -135,4 +118,8 @@ export class Stepping {
     );
     return { saved: { picture, command } };
   }
+}
+
+function withPlace(message: string, place: CheckFailure['place']): string {
+  return place === undefined ? message : `${message} (${place.path}:${place.line})`;
 }

@@ -1,0 +1,119 @@
+/**
+ * Stops endless loops by counting, so that every machine stops them at the same point. `load/instrument.ts` makes a submission call
+ * `counter` in each loop iteration, function and catch block.
+ */
+import { hardenClass } from './harden.ts';
+import { isOutOfTime, setInSubmission } from './progress.ts';
+
+/** The budget of one loop, with everything that it calls. The largest handler of a reference solution counts about 1,500. */
+export const MAX_LOOP_COUNT = 2_000_000;
+/** The budget of a handler or direct call. It is larger, so that an endless loop is stopped at its own line, not in code that it calls. */
+export const MAX_CALL_COUNT = 2 * MAX_LOOP_COUNT;
+/** Throwing an error or printing a line takes much longer than an iteration. */
+const SLOW_COUNT = 50;
+/** A loop that has used up its budget before is stopped after so many iterations. */
+const KNOWN_LOOP_ITERATIONS = 2000;
+
+/** Thrown into a submission that has used up its budget. Its stack starts at the loop. */
+export class EndlessLoop extends Error {
+  override readonly name = 'EndlessLoop';
+
+  constructor(cause: string) {
+    super(`did not return: ${cause}`);
+    Object.freeze(this);
+  }
+}
+hardenClass(EndlessLoop);
+
+const LOOP = 'a loop does not end';
+const CALLS = 'a recursion or a loop does not end, or takes millions of steps';
+
+let count = 0;
+let isInCall = false;
+/** Why the current call was stopped. */
+let stopped: EndlessLoop | undefined;
+let firstStopped: EndlessLoop | undefined;
+const knownLoops = new Set<number>();
+
+/** What instrumented code calls. Each loop, function and catch block of a bundle has its own number, its `site`. */
+export interface Counter {
+  call(site: number): void;
+  caught(site: number): void;
+  /** Called before a loop. Its iterations pass the result as `start`. */
+  enter(): number;
+  iterate(site: number, start: number, iteration: number): void;
+}
+
+export const counter: Counter = Object.freeze({
+  call(): void {
+    if (++count > MAX_CALL_COUNT) stop(CALLS);
+  },
+  caught(): void {
+    countSlowOperation();
+    if (count > MAX_CALL_COUNT) stop(CALLS);
+  },
+  enter: (): number => count,
+  iterate(site: number, start: number, iteration: number): void {
+    if (++count > MAX_CALL_COUNT) stop(CALLS);
+    const isCutShort = iteration % KNOWN_LOOP_ITERATIONS === 0 && (knownLoops.has(site) || isOutOfTime());
+    if (count - start <= MAX_LOOP_COUNT && !isCutShort) return;
+    if (iteration >= KNOWN_LOOP_ITERATIONS) knownLoops.add(site);
+    stop(LOOP);
+  },
+});
+
+export function countSlowOperation(): void {
+  count += SLOW_COUNT;
+}
+
+function stop(cause: string): never {
+  // From now on every site throws, so catching the error is no way to continue.
+  count = MAX_CALL_COUNT + 1;
+  stopped ??= new EndlessLoop(cause);
+  firstStopped ??= stopped;
+  throw stopped;
+}
+
+/**
+ * Calls into the submission with a new budget. Throws `EndlessLoop` if the budget is used up, even if the submission swallowed that error
+ * or threw another. A nested call shares the budget, so the submission can't renew it through a callback.
+ */
+export function withBudget<T>(call: () => T): T {
+  if (isInCall) return call();
+  renewBudget(true);
+  try {
+    const result = call();
+    if (count <= MAX_CALL_COUNT) return result;
+    return stop(CALLS);
+  } catch (error) {
+    if (count <= MAX_CALL_COUNT) throw error;
+    return stop(CALLS);
+  } finally {
+    // Getters and iterators that a check uses between two calls have a budget too.
+    renewBudget(false);
+  }
+}
+
+function renewBudget(isCall: boolean): void {
+  setInSubmission(isCall);
+  count = 0;
+  stopped = undefined;
+  isInCall = isCall;
+}
+
+/** Returns the first loop that was stopped since the last time, even if a check caught the error. Call it between runs. */
+export function takeEndlessLoop(): EndlessLoop | undefined {
+  const first = firstStopped;
+  firstStopped = undefined;
+  renewBudget(false);
+  return first;
+}
+
+export function knownLoopCount(): number {
+  return knownLoops.size;
+}
+
+/** Gives all loops their full budget again. */
+export function forgetLoops(): void {
+  knownLoops.clear();
+}

@@ -1,0 +1,45 @@
+/** What the main thread shares with the thread of `load/watchdog.ts`. Each array has one number. */
+export interface SharedProgress {
+  /** Changes whenever the process makes progress. 0 while it waits for work. */
+  readonly mark: Int32Array;
+  /** 1 during a call into the submission. */
+  readonly inSubmission: Int32Array;
+  /** The mark after which the processor time ran out. */
+  readonly expiredMark: Int32Array;
+}
+
+const sharedNumber = (): Int32Array => new Int32Array(new SharedArrayBuffer(4));
+const MAX_MARK = 2 ** 30;
+
+export const sharedProgress: SharedProgress = {
+  mark: sharedNumber(),
+  inSubmission: sharedNumber(),
+  expiredMark: sharedNumber().fill(-1),
+};
+
+let mark = 0;
+let listener = (): void => {};
+
+/** Renews the limit on processor time. Call it only for work whose amount is limited by a count, such as runs and steps. */
+export function markProgress(): void {
+  mark = (mark % MAX_MARK) + 1;
+  sharedProgress.mark[0] = mark;
+  listener();
+}
+
+/** Suspends the limit on processor time until the next progress. */
+export function markIdle(): void {
+  sharedProgress.mark[0] = 0;
+}
+
+export function onProgress(next: () => void): void {
+  listener = next;
+}
+
+export function setInSubmission(isInside: boolean): void {
+  sharedProgress.inSubmission[0] = isInside ? 1 : 0;
+}
+
+export function isOutOfTime(): boolean {
+  return Atomics.load(sharedProgress.expiredMark, 0) === mark;
+}
