@@ -225,7 +225,7 @@ const COMMANDS: readonly Command[] = [
     options: () => ({
       what: {
         type: 'string',
-        choices: ['sim', 'explore', 'linearizability'] as const,
+        choices: ['sim', 'explore', 'linearizability', 'loops'] as const,
         demandOption: true,
         describe: 'What to measure',
       },
@@ -235,6 +235,7 @@ const COMMANDS: readonly Command[] = [
         sim: async () => (await import('../../bench/sim.ts')).benchSim(),
         explore: async () => (await import('../../bench/explore.ts')).benchExplore(),
         linearizability: async () => (await import('../../bench/linearizability.ts')).benchLinearizability(),
+        loops: async () => (await import('../../bench/loops.ts')).benchLoops(),
       };
       return benchmarks[what]();
     },
