@@ -35,8 +35,11 @@ export { casRegister } from './linearizability/register.ts';
 export { type Bundle, bundleSubmission } from './load/bundle.ts';
 export { inspectStructure, type Structure } from './load/inspect-structure.ts';
 export { NotExamined, type Problem } from './load/problem.ts';
+export { originalsPath, readOriginals, withOriginals } from './load/source/given.ts';
 export { builtFile, cacheCode, installationRoot } from './load/source/installation.ts';
+export { isSameCode } from './load/source/same-code.ts';
 export {
+  isCode,
   readSubmission,
   type SourceFile,
   type Submission,

@@ -13,7 +13,7 @@ import {
 import { z } from 'zod';
 import { readJson } from '../files/json.ts';
 import { writeFile } from '../files/write.ts';
-import { readStudentFiles } from '../judging/student-files.ts';
+import { readWithNotices } from '../judging/student-files.ts';
 import type { Lab } from '../labs/catalogue.ts';
 import { counted, plainText } from '../plain-text.ts';
 import { UsageError } from '../usage-error.ts';
@@ -33,7 +33,7 @@ export async function runAsCluster(
 ): Promise<number> {
   const { manifest, cluster } = lab;
   if (cluster === undefined) throw new UsageError(`${manifest.id} can't run as a cluster.`);
-  const bundle = await bundleSubmission(readStudentFiles(folder, lab).files, manifest.exports);
+  const bundle = await bundleSubmission(readWithNotices(folder, lab).files, manifest.exports);
   const [problem] = bundle.problems;
   if (problem !== undefined) {
     throw new UsageError(

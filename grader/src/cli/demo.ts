@@ -43,7 +43,7 @@ export async function demo(course: Course): Promise<number> {
       console.log(`${'─'.repeat(paper.width)}\n${paper.colour.bold(title)}\n`);
       const result = await judgeSubmission(lab, course, { folder });
       points.push(result.points);
-      console.log(`${sheet(result, { paper, source: sourceOf(folder) })}\n`);
+      console.log(`${sheet(result, { paper, source: sourceOf(folder, lab) })}\n`);
       const failure = result.checks.find(({ id }) => id === SHOWN)?.failure;
       if (failure === undefined) continue;
       const code = { folder, files: readStudentFiles(folder, lab).files };

@@ -62,7 +62,7 @@ async function checkLab(lab: Lab, course: Course): Promise<Result> {
   });
   const shown = sheet(result, {
     paper,
-    source: sourceOf(folder),
+    source: sourceOf(folder, lab),
     again: (check) => `npm run ${lab.manifest.id} -- --check --only ${check}`,
   });
   console.log(withoutCommands(`\n${shown}`));

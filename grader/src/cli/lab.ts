@@ -3,7 +3,7 @@ import { existsSync, readFileSync, watch } from 'node:fs';
 import { createRequire } from 'node:module';
 import { createServer } from 'node:net';
 import { dirname, join, resolve } from 'node:path';
-import { installationRoot, type Trace } from 'harness/runtime';
+import { installationRoot, readOriginals, type Trace } from 'harness/runtime';
 import type { ArgumentsCamelCase, InferredOptionTypes } from 'yargs';
 import { z } from 'zod';
 import type { Course } from '../gradebook/policy/course.ts';
@@ -201,7 +201,7 @@ async function checkOnce(lab: Lab, course: Course, folder: string, options: LabO
   const view = {
     paper,
     again,
-    source: sourceOf(folder),
+    source: sourceOf(folder, lab),
     labels: (trace: Trace) => messageLabels(lab.manifest, messagesIn(trace)),
     example: lab.manifest.example && `npm run ${lab.manifest.id} -- --example`,
     verbose: options.verbose || options.replay !== undefined,
@@ -213,8 +213,10 @@ async function checkOnce(lab: Lab, course: Course, folder: string, options: LabO
 }
 
 /** Reads the student's files, to show the code of failures. */
-export function sourceOf(folder: string): (path: string) => string | undefined {
+export function sourceOf(folder: string, lab: Lab): (path: string) => string | undefined {
   return (path) => {
+    const original = readOriginals(lab.manifest).find((given) => given.path === path);
+    if (original !== undefined) return original.text;
     const file = join(folder, path);
     return existsSync(file) ? readFileSync(file, 'utf8') : undefined;
   };

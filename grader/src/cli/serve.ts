@@ -1,7 +1,7 @@
 import { createRequire } from 'node:module';
 import vm from 'node:vm';
 import { bundleSubmission, SourceMap, SUBMISSION_URL, submissionFrames } from 'harness/runtime';
-import { readStudentFiles } from '../judging/student-files.ts';
+import { readWithNotices } from '../judging/student-files.ts';
 import type { Lab } from '../labs/catalogue.ts';
 import { plainText } from '../plain-text.ts';
 import { UsageError } from '../usage-error.ts';
@@ -30,7 +30,7 @@ export async function serve(
   }
   const path = exports[server.start] ?? '';
   const bundle = await bundleSubmission(
-    readStudentFiles(folder, lab).files,
+    readWithNotices(folder, lab).files,
     { [server.start]: path },
     { mode: 'processes' },
   );

@@ -1,7 +1,7 @@
 import { createHash, type Hash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { builtFile, installationRoot } from 'harness/runtime';
+import { builtFile, installationRoot, readOriginals } from 'harness/runtime';
 import type { Lab } from '../labs/catalogue.ts';
 import { GRADING_PROGRAM } from '../sandbox/stage.ts';
 
@@ -31,12 +31,14 @@ export function toolHash(root = installationRoot(), dist = dirname(builtFile('ju
 /** SHA-256 of everything that determines the verdicts of a lab: manifest, checks and given files. */
 export function checksHash(lab: Pick<Lab, 'manifest' | 'hash'>, root = installationRoot()): string {
   const hash = createHash('sha256').update(lab.hash);
-  for (const path of lab.manifest.given) add(hash, path, join(root, 'skeletons', lab.manifest.folder, path));
+  for (const { path, text } of readOriginals(lab.manifest, root)) addContent(hash, path, Buffer.from(text));
   return hash.digest('hex');
 }
 
 function add(hash: Hash, name: string, path: string): void {
-  if (!existsSync(path)) return;
-  const content = readFileSync(path);
+  if (existsSync(path)) addContent(hash, name, readFileSync(path));
+}
+
+function addContent(hash: Hash, name: string, content: Buffer): void {
   hash.update(`${name}\0${content.length}\0`).update(content);
 }

@@ -1,10 +1,7 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import {
   type Bundle,
   type Bundles,
   bundleForModes,
-  checkTypes,
   inProcess,
   inspectStructure,
   NotExamined,
@@ -18,7 +15,7 @@ import {
   type Submission,
   TYPES_GUARD_MS,
 } from 'harness/runtime';
-import { type ExpectedCheck, type JudgedLab, modeOf, skeletonFolder } from '../labs/catalogue.ts';
+import { type ExpectedCheck, type JudgedLab, modeOf } from '../labs/catalogue.ts';
 import { codeFrame } from './code-frame.ts';
 import { explainer } from './explain.ts';
 import { type Judged, prepareJudges, runJudges } from './judges.ts';
@@ -27,6 +24,7 @@ import { exporting } from './own-lab.ts';
 import type { Gate } from './progress-gate.ts';
 import type { SavedFailure } from './saved-failures.ts';
 import type { CheckFailure, Result } from './schema.ts';
+import { findTypeErrors } from './type-errors.ts';
 
 /** Converts an outcome to a failure with places in the student's files. */
 export type Explain = (outcome: Outcome) => CheckFailure | undefined;
@@ -170,7 +168,7 @@ class TypeCheck {
   async check(paths: readonly string[], bundles: Bundles): Promise<readonly Problem[]> {
     const only = new Set(paths.flatMap((path) => [...loadsOf(bundles, path)]));
     if (only.size === 0) return [];
-    return checkTypes(this.submission, {
+    return findTypeErrors(this.submission.files, {
       only,
       node: this.lab.manifest.processes !== undefined,
       guardMs: TYPES_GUARD_MS * (this.options.patience ?? 1),
@@ -225,12 +223,7 @@ function blockedBy({ path, line, column }: Problem): CheckFailure {
 
 /** Runs the structure check with the rules of the lab. */
 export function inspect(submission: Submission, lab: JudgedLab): Promise<Structure> {
-  const given = lab.manifest.given.map((path): [string, string] => [
-    path,
-    readFileSync(join(skeletonFolder(lab), path), 'utf8'),
-  ]);
   return inspectStructure(submission.files, {
-    given: new Map(given),
     allowPromises: promisesAllowed(lab.manifest),
     inProcess: inProcess(lab.manifest),
   });

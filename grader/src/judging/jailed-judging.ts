@@ -2,9 +2,6 @@
  * Runs in the jail: judges one submission and reports the outcomes. The process outside the jail computes the
  * points from its own manifest.
  */
-import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
 import { NotExamined, type Outcome } from 'harness/runtime';
 import { readRequest, writeRecord } from '../sandbox/records.ts';
 import { type Explain, examine } from './examine.ts';
@@ -17,12 +14,8 @@ async function judge(): Promise<void> {
   const request = JudgingRequest.parse(await readRequest());
   const { lab, files, seeds, seedsOf, patience, lanes, launcher } = request;
 
-  // The type checker reads files.
-  const folder = mkdtempSync(join(tmpdir(), 'lab-submission-'));
-  for (const { path, text } of files) {
-    mkdirSync(dirname(join(folder, path)), { recursive: true });
-    writeFileSync(join(folder, path), text);
-  }
+  // The files exist only in memory.
+  const folder = '';
 
   let explain: Explain = () => undefined;
   const withPlaces = (outcome: Outcome): ReportedOutcome => {

@@ -3,7 +3,6 @@ import { NotExamined, type Outcome } from 'harness/runtime';
 import type { Course } from '../gradebook/policy/course.ts';
 import type { ExpectedCheck, Lab } from '../labs/catalogue.ts';
 import { TOOL } from '../labs/tool.ts';
-import { notGradedFlag } from '../sandbox/overlay.ts';
 import { UsageError } from '../usage-error.ts';
 import { examine } from './examine.ts';
 import type { Extra } from './extra-runs.ts';
@@ -85,7 +84,7 @@ export async function judgeSubmission(
     problems,
     passAbove: course.passAbove,
     ...scored,
-    flags: [...scored.flags, ...notGradedFlag(submission.outside)],
+    flags: [...scored.flags, ...submission.flags],
     ...latenessNow(course, lab.manifest.id),
     ...(judged.extra === undefined ? {} : { extra: extraResult(judged.extra, lab, explain) }),
     judgeStarts: judged.starts,

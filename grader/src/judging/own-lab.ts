@@ -1,8 +1,9 @@
 import { relative, sep } from 'node:path';
-import { checkTypes, inspectStructure, type Problem, type SourceFile } from 'harness/runtime';
+import { inspectStructure, type Problem, type SourceFile } from 'harness/runtime';
 import { type Lab, readLab, skeletonFolder } from '../labs/catalogue.ts';
 import { UsageError } from '../usage-error.ts';
 import { readStudentFiles } from './student-files.ts';
+import { findTypeErrors } from './type-errors.ts';
 
 /** A group's own earlier lab, which is bundled with a later one. Paths are relative to the folder of the later lab. */
 export interface OwnLab {
@@ -22,7 +23,7 @@ export async function readOwnLab(lab: Lab, folder: string, from: string | undefi
   if (builtOn === undefined) throw new UsageError(`${id} is not built on an earlier lab.`);
   const earlier = readLab(Number(builtOn.lab.slice(3)));
   const own = readStudentFiles(from ?? skeletonFolder(earlier), earlier);
-  const [structure, types] = await Promise.all([inspectStructure(own.files), checkTypes(own)]);
+  const [structure, types] = await Promise.all([inspectStructure(own.files), findTypeErrors(own.files)]);
   const [problem] = [...structure.errors, ...types];
   if (problem !== undefined) throw new UsageError(unfit(problem, builtOn.lab, own.folder));
   const prefix = relative(folder, own.folder).split(sep).join('/');

@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { LabManifest } from 'harness/runtime';
+import { type LabManifest, originalsPath } from 'harness/runtime';
+import { formatJson } from '../files/json.ts';
 import { listFiles } from '../files/list.ts';
 import { labNumbers, readLab } from './catalogue.ts';
 import { generateSkeleton } from './generate-skeleton.ts';
@@ -13,7 +14,7 @@ export interface Outdated {
   readonly text: string | undefined;
 }
 
-/** Compares `skeletons/` in the repository `root` with the solutions. */
+/** Compares `skeletons/` and the originals of given files in the repository `root` with the solutions. */
 export function outdatedSkeletons(root: string): Outdated[] {
   const found: Outdated[] = [];
   const { given, generated } = starterFiles();
@@ -29,13 +30,14 @@ export function outdatedSkeletons(root: string): Outdated[] {
         }),
     );
     for (const [path, text] of wanted) {
-      const target = join(skeleton, path);
-      const current = existsSync(target) ? readFileSync(target, 'utf8') : undefined;
-      if (current !== text) found.push({ path: `skeletons/${lab}/${path}`, text });
+      if (textOf(join(skeleton, path)) !== text) found.push({ path: `skeletons/${lab}/${path}`, text });
     }
     for (const path of sourcesIn(skeleton)) {
       if (!wanted.has(path)) found.push({ path: `skeletons/${lab}/${path}`, text: undefined });
     }
+    const originals = [...wanted].filter(([path]) => given.has(`${lab}/${path}`));
+    const text = originals.length === 0 ? undefined : formatJson(Object.fromEntries(originals));
+    if (textOf(join(root, originalsPath(lab))) !== text) found.push({ path: originalsPath(lab), text });
   }
   return found;
 }
@@ -57,6 +59,10 @@ export function starterFiles(): Readonly<Record<'given' | 'generated', ReadonlyS
 /** Generates starter code, or a sheet of questions without answers. */
 function skeletonOf(text: string, path: string): string {
   return path.endsWith('.md') ? untick(text) : generateSkeleton(text, path);
+}
+
+function textOf(file: string): string | undefined {
+  return existsSync(file) ? readFileSync(file, 'utf8') : undefined;
 }
 
 function labsWithSolution(root: string): string[] {

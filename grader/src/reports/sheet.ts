@@ -49,6 +49,7 @@ export function sheet(result: Result, options: SheetOptions): string {
         ...problems,
         [
           `Not checked yet: fix ${result.problems.length === 1 ? 'this problem' : 'these problems'} first.`,
+          ...notices(result),
           ...unofficial(result),
         ].join('\n'),
       ];
@@ -265,6 +266,10 @@ function extraBlocks(result: Result, options: SheetOptions): readonly string[] {
   ];
 }
 
+function notices({ flags }: Result): readonly string[] {
+  return flags.map((flag) => `Note: ${plainText(flag)}`);
+}
+
 function unofficial({ unofficial }: Result): readonly string[] {
   return unofficial.length === 0 ? [] : [`Unofficial result: ${unofficial.join('; ')}.`];
 }
@@ -274,7 +279,7 @@ function closing(result: Result, paper: Paper): string {
   const isPartial = result.only !== undefined;
   const score = isPartial ? `${result.points} of ${result.of} points of these checks.` : formatScore(result);
   const notes = [
-    ...result.flags.map((flag) => `Note: ${plainText(flag)}`),
+    ...notices(result),
     ...unofficial(result),
     ...(result.provisional ? ['Provisional: a check was inconclusive and needs attention.'] : []),
   ];

@@ -1,11 +1,12 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { installationRoot, type SourceFile } from 'harness/runtime';
+import { installationRoot, type SourceFile, withOriginals } from 'harness/runtime';
 import { listFiles } from '../files/list.ts';
 import type { Lab } from '../labs/catalogue.ts';
 import { plainText } from '../plain-text.ts';
 import type { AssignmentFiles } from './assignment-files.ts';
+import { changedGivenFiles } from './changed-given.ts';
 import type { ReadingRequest } from './reading-records.ts';
 import { type Entry, type Selection, select, type Wanted } from './selection.ts';
 
@@ -67,32 +68,32 @@ export function overlay(
   const selection = select(entries, wantedOf(lab), options.whole);
   const { prefix, other, taken, left } = selection;
   const students = taken.map((entry) => ({ path: entry.path, content: read(entry) }));
-  const given = lab.manifest.given.map((path) => ({
-    path,
-    text: readFileSync(join(installationRoot(), 'skeletons', lab.manifest.folder, path), 'utf8'),
-  }));
   const hash = createHash('sha256');
   for (const { path, content } of students) hash.update(`${path}\0${content.length}\0`).update(content);
 
   const { changed, outside } = otherFiles(entries, selection, options.assignment);
-  const refused = left.flatMap(({ path, why }) => (why === undefined ? [] : [{ path: prefix + path, why }]));
+  const isGiven = (path: string): boolean => lab.manifest.given.some((given) => prefix + given === path);
+  // An untouched copy from an older assignment repository is not the student's change.
+  const touched = selection.copies.filter(
+    ({ path }) => !options.assignment?.unchanged.includes(prefix + path),
+  );
+  const replaced = [
+    ...changed.filter((path) => !isGiven(path)),
+    ...changedGivenFiles(touched, lab.manifest, read).map((path) => prefix + path),
+  ];
+  const refused = left.flatMap(({ path, why }) => (why === undefined ? [] : [prefix + path]));
   return {
     prefix,
-    files: [
-      ...students.map(({ path, content }) => ({ path, text: content.toString('utf8') })),
-      ...given,
-    ].sort((a, b) => (a.path < b.path ? -1 : 1)),
+    files: withOriginals(
+      students.map(({ path, content }) => ({ path, text: content.toString('utf8') })),
+      lab.manifest,
+    ),
     hash: hash.digest('hex'),
     codeHash: hashCode(students, join(installationRoot(), 'skeletons', lab.manifest.folder)),
-    outside: [...outside, ...refused.map(({ path }) => path)].slice(0, MAX_OUTSIDE).map(shownPath),
+    outside: [...outside, ...refused].slice(0, MAX_OUTSIDE).map(shownPath),
     flags: [
       ...(other === undefined ? [] : [`the lab has two folders: graded ${prefix}, ignored ${other}`]),
-      ...flag('changed, but graded with the original', changed.map(shownPath)),
-      ...notGradedFlag(outside),
-      ...flag(
-        'ignored',
-        refused.map(({ path, why }) => `${shownPath(path)} (${why})`),
-      ),
+      ...fileFlags(selection, replaced, outside),
       ...(options.truncated === true ? ['too many files: only the folders of the labs were read'] : []),
     ],
   };
@@ -141,9 +142,20 @@ function otherFiles(
   return { changed, outside: [...outside, ...elsewhere].filter((path) => isShown(path) && !given.has(path)) };
 }
 
-/** Names code that its author may expect to be graded. */
-export function notGradedFlag(paths: readonly string[]): string[] {
-  return flag('not graded', paths.filter((path) => CODE.test(path)).map(shownPath));
+/** Names the files that their author may expect to be graded. */
+export function fileFlags(
+  { prefix, left }: Selection,
+  changed: readonly string[],
+  outside: readonly string[],
+): string[] {
+  return [
+    ...flag('changed, but graded with the original', changed.map(shownPath)),
+    ...flag('not graded', outside.filter((path) => CODE.test(path) && !GENERATED.test(path)).map(shownPath)),
+    ...flag(
+      'ignored',
+      left.flatMap(({ path, why }) => (why === undefined ? [] : [`${shownPath(prefix + path)} (${why})`])),
+    ),
+  ];
 }
 
 const MAX_PATH_SHOWN = 200;

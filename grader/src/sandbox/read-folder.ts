@@ -10,7 +10,7 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import type { Lab } from '../labs/catalogue.ts';
-import { compareFiles, listedEntries, manifestEntry } from './assignment-files.ts';
+import { compareFiles, isSmallFile, listedEntries, manifestEntry } from './assignment-files.ts';
 import { blobIds, overlay } from './overlay.ts';
 import { attempt, type ReadSubmission } from './read-repository.ts';
 import { type Entry, MAX_BYTES, MAX_LISTING_LENGTH, UnreadableSubmission } from './selection.ts';
@@ -25,7 +25,7 @@ const LIMITS = {
   mib: 64,
 };
 /** Never read. */
-const SKIPPED = new Set(['node_modules', '.git', '.lab', 'dist']);
+const SKIPPED = new Set(['node_modules', '.git', '.lab']);
 
 /**
  * Reads the student's files of `labs` from a plain folder: the folder of one lab, or one that contains such folders. Doesn't follow links.
@@ -35,7 +35,9 @@ export function readFolder(folder: string, labs: readonly Lab[], limits = LIMITS
   if (lstatSync(folder, { throwIfNoEntry: false })?.isDirectory() !== true) {
     throw new UnreadableSubmission(`No such folder: ${folder}`);
   }
-  const entries = listFolder(folder, limits);
+  const entries = listFolder(folder, limits).map((entry) =>
+    isSmallFile(entry) ? { ...entry, id: blobIds(readSmall(join(folder, entry.path)))[0] } : entry,
+  );
   const pathOf = new Map(entries.map(({ id, path }) => [id, path]));
   const read = ({ id }: Entry) => readSmall(join(folder, pathOf.get(id) ?? ''));
   const manifest = manifestEntry(entries);
@@ -51,7 +53,8 @@ export function readFolder(folder: string, labs: readonly Lab[], limits = LIMITS
   };
 }
 
-function listFolder(folder: string, limits: typeof LIMITS): Entry[] {
+/** Lists files without reading them, so their ids are not git's. Throws `UnreadableSubmission` for a folder that is too large. */
+export function listFolder(folder: string, limits: typeof LIMITS = LIMITS): Entry[] {
   const entries: Entry[] = [];
   let count = 0;
   let bytes = 0;
@@ -68,19 +71,22 @@ function listFolder(folder: string, limits: typeof LIMITS): Entry[] {
           `${folder} has more than ${limits.entries} files and folders, or very long names.`,
         );
       if (entry.isDirectory()) {
-        if (!SKIPPED.has(entry.name)) walk(path, depth + 1);
+        // Inside a lab's folder, `dist` is the student's, as it is in a commit.
+        const isBuilt = entry.name === 'dist' && here.some(({ name }) => name === 'skeletons');
+        if (!SKIPPED.has(entry.name) && !isBuilt) walk(path, depth + 1);
         continue;
       }
       const mode = entry.isFile() ? '100644' : entry.isSymbolicLink() ? '120000' : '000000';
-      const size = lstatSync(join(folder, path)).size;
+      // An editor's temporary file may be gone by now.
+      const size = lstatSync(join(folder, path), { throwIfNoEntry: false })?.size;
+      if (size === undefined) continue;
       const isSmall = mode === '100644' && size <= MAX_BYTES;
       if (isSmall) bytes += size;
       if (bytes > limits.mib * 1024 * 1024)
         throw new UnreadableSubmission(
           `${folder} has more than ${limits.mib} MiB. Grade the folder of the lab alone.`,
         );
-      const id = isSmall ? blobIds(readSmall(join(folder, path)))[0] : `not read: ${path}`;
-      entries.push({ path, mode, id, size });
+      entries.push({ path, mode, id: `not read: ${path}`, size });
     }
   };
   walk('', 0);

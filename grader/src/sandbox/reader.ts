@@ -71,10 +71,13 @@ async function read({ revision, labs, withHistory }: ReadingRequest): Promise<vo
     throw new GitError(`the labs' folders have more than ${MAX_LISTED_IN_LABS} files, or very long names`);
   writeRecord({ type: 'listing', entries, truncated });
   const ids = new Set<string>();
+  const copyIds = new Set<string>();
   const paths: string[] = [];
   for (const lab of labs) {
     try {
-      const { taken, prefix } = select(entries, lab);
+      const { taken, copies, prefix } = select(entries, lab);
+      // A crafted tree can list a path many times.
+      for (const { id } of copies.slice(0, lab.given.length).filter(isSmallFile)) copyIds.add(id);
       for (const { id, path } of taken) {
         ids.add(id);
         paths.push(prefix + path);
@@ -83,8 +86,7 @@ async function read({ revision, labs, withHistory }: ReadingRequest): Promise<vo
       // The process outside the jail selects the same files, and reports the error.
     }
   }
-  for (const [id, content] of await readBlobs([...ids]))
-    writeRecord({ type: 'blob', id, base64: content.toString('base64') });
+  await sendBlobs(ids);
   if (withHistory) {
     const inRepository = (...args: readonly string[]) => {
       const { ok, text } = tryGit('-C', repository, ...args);
@@ -94,11 +96,19 @@ async function read({ revision, labs, withHistory }: ReadingRequest): Promise<vo
     if (history === undefined) throw new GitError("git can't read its history");
     writeRecord({ type: 'history', history });
   }
-  await compareWithAssignment(entries).catch((error: unknown) => {
-    // Only students' files have to be there.
-    if (!(error instanceof GitError)) throw error;
-  });
+  // Only students' files have to be there.
+  await sendBlobs(copyIds).catch(ignoreGitError);
+  await compareWithAssignment(entries).catch(ignoreGitError);
   writeRecord({ type: 'done' });
+}
+
+async function sendBlobs(ids: ReadonlySet<string>): Promise<void> {
+  for (const [id, content] of await readBlobs([...ids]))
+    writeRecord({ type: 'blob', id, base64: content.toString('base64') });
+}
+
+function ignoreGitError(error: unknown): void {
+  if (!(error instanceof GitError)) throw error;
 }
 
 /** Compares the submission with the manifest that came with its assignment repository, if there is one. */

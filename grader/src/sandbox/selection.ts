@@ -43,6 +43,8 @@ export interface Selection {
   readonly other?: string;
   /** The student's files, with paths relative to `prefix`. */
   readonly taken: readonly Entry[];
+  /** The student's copies of given files, with paths relative to `prefix`. They never run. */
+  readonly copies: readonly Entry[];
   /** All other files in the lab's folder. `why`: the globs match this one, but it can't be graded. */
   readonly left: readonly { readonly path: string; readonly why?: string }[];
 }
@@ -126,15 +128,24 @@ function matcherOf({ files, given }: Wanted): (path: string) => boolean {
  */
 export function select(entries: readonly Entry[], lab: Wanted, whole = false): Selection {
   const { prefix, ...place } = placeOf(entries, lab, whole);
+  return { ...place, ...selectIn(entries, lab, prefix, prefix || 'The folder') };
+}
+
+/** The same if the lab's folder is known to be `prefix`. Errors call it `name`. */
+export function selectIn(entries: readonly Entry[], lab: Wanted, prefix: string, name: string): Selection {
   const isStudents = matcherOf(lab);
   const given = new Set(lab.given);
   const taken: Entry[] = [];
+  const copies: Entry[] = [];
   const left: { path: string; why?: string }[] = [];
   let bytes = 0;
   for (const entry of entries) {
     if (!entry.path.startsWith(prefix)) continue;
     const path = entry.path.slice(prefix.length);
-    if (given.has(path)) continue;
+    if (given.has(path)) {
+      copies.push({ ...entry, path });
+      continue;
+    }
     if (!isStudents(path)) {
       left.push({ path });
       continue;
@@ -147,15 +158,13 @@ export function select(entries: readonly Entry[], lab: Wanted, whole = false): S
     bytes += entry.size;
     if (taken.length === MAX_FILES || bytes > MAX_BYTES) {
       throw new UnreadableSubmission(
-        `${prefix || 'The folder'} has more than ${MAX_FILES} files or 1 MiB of ${lab.files.join(', ')}.`,
+        `${name} has more than ${MAX_FILES} files or 1 MiB of ${lab.files.join(', ')}.`,
       );
     }
     taken.push({ ...entry, path });
   }
   if (taken.length === 0) {
-    throw new UnreadableSubmission(
-      `${prefix || 'The folder'} has no file of this lab (${lab.files.join(', ')}).`,
-    );
+    throw new UnreadableSubmission(`${name} has no file of this lab (${lab.files.join(', ')}).`);
   }
   const clash = findClash([...taken.map(({ path }) => path), ...lab.given]);
   if (clash !== undefined) {
@@ -163,7 +172,7 @@ export function select(entries: readonly Entry[], lab: Wanted, whole = false): S
       `${clash[0]} and ${clash[1]} are the same file on some systems (upper and lower case, or Unicode forms). Rename one.`,
     );
   }
-  return { prefix, ...place, taken, left };
+  return { prefix, taken, copies, left };
 }
 
 function whyNot(path: string, entry: Entry): string | undefined {

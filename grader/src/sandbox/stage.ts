@@ -89,14 +89,7 @@ export function makeStage(jailed: boolean): Stage {
   }
   for (const name of ['judging', 'reader', 'judge']) cacheCode(`${name}-program.cjs`);
   cacheCode('parser.cjs');
-  for (const path of [
-    'harness/src',
-    'harness/package.json',
-    'skeletons',
-    'labs',
-    'package.json',
-    'tsconfig.json',
-  ]) {
+  for (const path of ['harness/src', 'harness/package.json', 'labs', 'package.json', 'tsconfig.json']) {
     copy(path);
   }
   mkdirSync(join(tree, 'etc'));

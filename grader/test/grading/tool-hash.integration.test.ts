@@ -1,10 +1,10 @@
 import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { build } from 'esbuild';
-import { builtFile, installationRoot } from 'harness/runtime';
+import { builtFile, installationRoot, originalsPath } from 'harness/runtime';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { checksHash, toolHash } from '../../src/grading/tool-hash.ts';
-import { readLab, skeletonFolder } from '../../src/labs/catalogue.ts';
+import { readLab } from '../../src/labs/catalogue.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 
 let root = '';
@@ -87,9 +87,10 @@ it('the hash of the checks covers the check files and the given files', () => {
   expect(path).not.toBe('');
   const before = checksHash(lab);
   expect(checksHash({ ...lab, hash: 'other' })).not.toBe(before);
-  const given = join(root, 'skeletons', lab.manifest.folder, path);
-  cpSync(skeletonFolder(lab), dirname(given), { recursive: true });
+  const originals = originalsPath(lab.manifest.folder);
+  const given = join(root, originals);
+  cpSync(join(installationRoot(), originals), given);
   expect(checksHash(lab, root)).toBe(before);
-  writeFileSync(given, `${readFileSync(given, 'utf8')}\n`);
+  writeFileSync(given, JSON.stringify({ [path]: 'export {};' }));
   expect(checksHash(lab, root)).not.toBe(before);
 });

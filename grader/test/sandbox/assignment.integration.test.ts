@@ -27,7 +27,10 @@ let older: Tree;
 function olderThan(tree: Tree): Tree {
   const files = new Map(tree);
   for (const path of [CHECKS, GIVEN, OWN, 'README.md'])
-    files.set(path, Buffer.concat([tree.get(path) ?? Buffer.alloc(0), Buffer.from('\n// older\n')]));
+    files.set(
+      path,
+      Buffer.concat([tree.get(path) ?? Buffer.alloc(0), Buffer.from('\nexport type Older = 1;\n')]),
+    );
   files.delete(MANIFEST);
   const manifest = HandoutManifest.parse(JSON.parse(String(tree.get(MANIFEST))));
   return files.set(MANIFEST, Buffer.from(JSON.stringify({ ...manifest, files: hashesOf(files) })));
@@ -71,9 +74,9 @@ describe.skipIf(process.platform !== 'linux')('an assignment repository', () => 
     expect(await flags(folder)).toEqual([[], []]);
   });
 
-  it('has no flags for student files, documents, settings and package-lock.json', async () => {
-    const folder = repository('own', older);
-    appendFileSync(join(folder, OWN), '// mine\n');
+  it('has no flags for student files, comments in given files, documents, settings and package-lock.json', async () => {
+    const folder = repository('own', current);
+    for (const path of [OWN, GIVEN]) appendFileSync(join(folder, path), '// mine\n');
     writeFileSync(join(folder, 'skeletons/lab3-failure-detector/own.test.ts'), 'export {};\n');
     writeFileSync(join(folder, 'notes.md'), 'notes\n');
     writeFileSync(join(folder, 'README.md'), 'Ada and Grace\n');
@@ -84,7 +87,7 @@ describe.skipIf(process.platform !== 'linux')('an assignment repository', () => 
   });
 
   it('has no flags if its manifest is invalid', async () => {
-    const folder = repository('unknown', older);
+    const folder = repository('unknown', current);
     appendFileSync(join(folder, CHECKS), '// mine\n');
     writeFileSync(join(folder, MANIFEST), '{"files":{"__proto__":1}}');
     await commit(folder);
@@ -93,7 +96,7 @@ describe.skipIf(process.platform !== 'linux')('an assignment repository', () => 
 
   it('has flags for changed check files, changed given files of the lab, and code outside the labs', async () => {
     const folder = repository('changed', older);
-    for (const path of [CHECKS, GIVEN]) appendFileSync(join(folder, path), '// mine\n');
+    for (const path of [CHECKS, GIVEN]) appendFileSync(join(folder, path), 'export type Mine = 1;\n');
     writeFileSync(join(folder, 'acceptor.ts'), 'export {};\n');
     await commit(folder);
     const [two = [], three = []] = await flags(folder);

@@ -53,7 +53,10 @@ describe('a plain folder', () => {
       execFileSync('mkfifo', [join(folder, 'pipe.ts')]);
       writeFileSync(join(folder, 'messages.ts'), 'export {};\n');
       expect(read().files).toEqual(files);
-      expect(read().flags).toEqual([expect.stringMatching(/passwd\.ts .*pipe\.ts/)]);
+      expect(read().flags).toEqual([
+        expect.stringContaining('messages.ts'),
+        expect.stringMatching(/passwd\.ts .*pipe\.ts/),
+      ]);
     });
 
     it('is rejected if a file is too large', () => {

@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import { bundleForModes, CPU_LIMIT_MS, type Job, SourceMap } from 'harness/runtime';
 import { inspect, loadingProblems } from '../../judging/examine.ts';
 import { explainer } from '../../judging/explain.ts';
-import { readStudentFiles } from '../../judging/student-files.ts';
+import { readWithNotices } from '../../judging/student-files.ts';
 import type { Lab } from '../../labs/catalogue.ts';
 import { UsageError } from '../../usage-error.ts';
 import type { StudentCode } from '../draw-failures.ts';
@@ -18,7 +18,7 @@ export interface Loaded {
 
 /** Reads and bundles a submission. Returns a list of problems if it can't run. */
 export async function loadForStepping(lab: Lab, folder: string): Promise<Loaded | readonly string[]> {
-  const submission = readStudentFiles(folder, lab);
+  const submission = readWithNotices(folder, lab);
   const structure = await inspect(submission, lab);
   const bundles = await bundleForModes(submission.files, lab.manifest);
   const problems = loadingProblems(structure, bundles.values());
