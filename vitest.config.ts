@@ -54,7 +54,7 @@ export default defineConfig({
         },
       },
       project('integration', 1),
-      // These tests freeze the intrinsics of their process.
+      // These tests freeze the intrinsics of their process, or mock modules.
       project('isolated', 2, true),
       project('audit', 3),
     ],

@@ -39,12 +39,16 @@ describe.skipIf(process.platform !== 'linux')('the frame finds', () => {
   });
 
   it('a process outside of the jail by its name', async () => {
-    const child = spawn('sleep', ['613.25']);
+    // Unique, because other test runs on this machine see the same processes.
+    const seconds = `613.${process.pid}0001`;
+    const child = spawn('sleep', [seconds]);
     await once(child, 'spawn');
-    expect(leftBehind('613.25', '/no tree', '/nowhere')).toEqual([expect.stringMatching(/sleep 613\.25/)]);
+    expect(leftBehind(seconds, '/no tree', '/nowhere')).toEqual([
+      expect.stringContaining(`sleep ${seconds}`),
+    ]);
     child.kill();
     await once(child, 'close');
-    expect(leftBehind('613.25', '/no tree', '/nowhere')).toEqual([]);
+    expect(leftBehind(seconds, '/no tree', '/nowhere')).toEqual([]);
   });
 
   it('a port on which a child process listens as the user of the jail', async () => {

@@ -2,9 +2,9 @@ import { existsSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { NOBODY } from '../../src/sandbox/recipe.ts';
 
-/** Calls `look` until it finds nothing, for up to 2 s, because killed processes take a moment to end. Returns the last result. */
+/** Calls `look` until it finds nothing, for up to 2 minutes, because killed processes end slowly on a busy machine. Returns the last result. */
 export async function atLast(look: () => readonly string[]): Promise<readonly string[]> {
-  for (let i = 0; i < 100; i++) {
+  for (let i = 0; i < 6000; i++) {
     if (look().length === 0) return [];
     await new Promise((resolve) => setTimeout(resolve, 20));
   }

@@ -2,13 +2,16 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { ClusterRecording } from 'harness/runtime';
-import { expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { runCommand } from '../run-command.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 import { copySolution, replaceIn } from './submissions.ts';
 
 const root = join(import.meta.dirname, '..', '..', '..');
-const home = scratchFolder();
+let home = '';
+beforeEach(() => {
+  home = scratchFolder();
+});
 
 /** Runs a cluster with these commands. `until` waits for an indication. */
 async function cluster(lab: string, commands: readonly string[], ...args: string[]) {

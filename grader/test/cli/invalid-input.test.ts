@@ -1,7 +1,7 @@
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, vi } from 'vitest';
 import { runCommand } from '../run-command.ts';
+import { scratchFolder } from '../scratch-folder.ts';
 
 const root = join(import.meta.dirname, '..', '..', '..');
 
@@ -28,7 +28,7 @@ it.each([
   ['lab4 --explore --from .lab/none.json', /\.lab\/none\.json/],
   ['bench', /<what> is missing: sim, explore, linearizability/],
 ])('%s prints one error and exits with 2', async (line, message) => {
-  const { stdout, stderr, exitCode } = await runCommand(tmpdir(), ...line.split(' '));
+  const { stdout, stderr, exitCode } = await runCommand(scratchFolder(), ...line.split(' '));
   expect(stderr).toMatch(message);
   expect(stderr).not.toMatch(/^\s+at /m);
   expect(stdout).toBe('');
@@ -37,7 +37,7 @@ it.each([
 
 it('names the missing separator if npm kept the options', async () => {
   vi.stubEnv('npm_config_check', 'true');
-  const { stderr, exitCode } = await runCommand(tmpdir(), 'lab1');
+  const { stderr, exitCode } = await runCommand(scratchFolder(), 'lab1');
   expect(stderr).toContain('npm run lab1 -- --check');
   expect(exitCode).toBe(2);
 });

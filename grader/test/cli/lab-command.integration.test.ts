@@ -1,13 +1,16 @@
 import { appendFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import type { CheckResult } from '../../src/judging/schema.ts';
 import { runCommand } from '../run-command.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 import { copySolution, replaceIn, runForResult } from './submissions.ts';
 
-const home = scratchFolder();
+let home = '';
+beforeEach(() => {
+  home = scratchFolder();
+});
 const DETECTOR = 'mon-leader-detector.ts';
 
 const lab3 = (...args: string[]) => runCommand(home, 'lab3', ...args);

@@ -1,12 +1,15 @@
 import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { readLab } from '../../src/labs/catalogue.ts';
 import { applyMutant, readMutants } from '../../src/labs/mutants.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 import { runForResult } from './submissions.ts';
 
-const home = scratchFolder();
+let home = '';
+beforeEach(() => {
+  home = scratchFolder();
+});
 const lab1 = (...args: string[]) => runForResult(home, 'lab1', ...args);
 
 /** Writes the solution with a seeded bug to a folder. */

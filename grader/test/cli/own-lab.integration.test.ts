@@ -1,9 +1,12 @@
-import { describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { runCommand } from '../run-command.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 import { copySolution, replaceIn, runForResult, solutionOf } from './submissions.ts';
 
-const home = scratchFolder();
+let home = '';
+beforeEach(() => {
+  home = scratchFolder();
+});
 const check = ['lab4', '--check', '--solution', '--only', 'pn-termination', '--own-lab3'];
 
 /** Copies the solution of Lab 3, with this line at the start of its timeout handler. */

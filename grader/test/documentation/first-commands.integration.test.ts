@@ -6,12 +6,10 @@ import { readPages, runnableCommands } from './pages.ts';
 import { runDocumented } from './shell.ts';
 
 const home = scratchFolder();
-const clone = join(home, 'clone');
 const pages = readPages('grader/handout/tree/README.md', 'docs/for-students/getting-started.md');
 
-beforeAll(async () => {
-  await writeAssignment(join(home, 'assignment'), [1]);
-  await cloneOf(join(home, 'assignment'), clone);
-});
+beforeAll(() => writeAssignment(join(home, 'assignment'), [1]));
 
-it.each(runnableCommands(pages))('a new student can run: %s', (command) => runDocumented(command, clone));
+it.each(runnableCommands(pages))('a new student can run: %s', async (command) =>
+  runDocumented(command, await cloneOf(join(home, 'assignment'), join(scratchFolder(), 'clone'))),
+);

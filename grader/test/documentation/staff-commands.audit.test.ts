@@ -79,4 +79,6 @@ const forTeachers = ['setting-up', 'grading', 'grades', 'oral-exams', 'private-f
 const others = ['docs/for-lab-authors.md', 'docs/checks-with-sockets.md', 'docs/how-it-works.md'];
 const pages = readPages('README.md', ...forTeachers, ...others);
 
-it.each(runnableCommands(pages))('staff can run: %s', run);
+it('staff can run the documented commands in order', { timeout: 3_600_000 }, async () => {
+  for (const command of runnableCommands(pages)) await run(command);
+});

@@ -27,8 +27,7 @@ beforeAll(async () => {
   writeFileSync(join(clone, 'skeletons/lab1-getting-started/fibonacci.test.ts'), example);
 });
 
-it.each(runnableCommands(pages))('a student can run: %s', (command) => runDocumented(command, clone));
-
-it('exports a run without other output', () => {
+it('a student can run the documented commands in order, and export a run without other output', async () => {
+  for (const command of runnableCommands(pages)) await runDocumented(command, clone);
   expect(readFileSync(join(clone, 'run.svg'), 'utf8')).toMatch(/^<svg/);
 });

@@ -1,6 +1,6 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { repositoriesCommand } from '../../src/cli/repositories.ts';
 import { git as runGit } from '../../src/git.ts';
 import { readPolicy } from '../../src/gradebook/policy.ts';
@@ -12,20 +12,15 @@ import { runCommand } from '../run-command.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 import { FakeGitHub } from './server.ts';
 
-const github = new FakeGitHub(['ann', 'bob']);
-const home = scratchFolder();
-const folder = join(home, 'private');
+let github: FakeGitHub;
+let home = '';
+let folder = '';
 let tree: Promise<Tree> | undefined;
 
 /** Runs a command with this organization and private folder. */
 async function run(...args: string[]) {
-  const before = { ...process.env };
-  Object.assign(process.env, github.variables);
-  try {
-    return await runCommand(home, ...args, '--private', folder);
-  } finally {
-    process.env = before;
-  }
+  for (const [name, value] of Object.entries(github.variables)) vi.stubEnv(name, value);
+  return runCommand(home, ...args, '--private', folder);
 }
 const deadline = (...args: string[]) => run('deadline', '--lab', '1', '--by', 'ta', '--yes', ...args);
 
@@ -47,14 +42,22 @@ const page = (name: string, path: string) =>
   runGit(github.repository(name).folder, ['show', `feedback:${path}`]).toString('utf8');
 const submissions = () => readFileSync(join(folder, 'submissions.csv'), 'utf8');
 
-beforeAll(async () => {
+beforeEach(async () => {
+  github = new FakeGitHub(['ann', 'bob']);
+  home = scratchFolder();
+  folder = join(home, 'private');
   await github.start();
   mkdirSync(folder);
   writeFileSync(join(folder, 'roster.csv'), 'login,name\nann,Ann\nbob,Bob\nzoe,Zoe\n');
   const course = JSON.parse(readFileSync(join(root, 'labs', 'course.json'), 'utf8'));
-  writeFileSync(join(folder, 'course.json'), JSON.stringify({ ...course, year: 2027 }));
+  writeFileSync(join(folder, 'course.json'), JSON.stringify({ ...course, year: 2021 }));
 });
-afterAll(() => github.stop());
+afterEach(() => github.stop());
+
+async function createForAll(): Promise<void> {
+  github.accounts.add('zoe');
+  expect((await repositories('create')).exitCode).toBe(0);
+}
 
 describe('npm run repositories', () => {
   it('shows what it would do, and changes nothing', async () => {
@@ -79,6 +82,7 @@ describe('npm run repositories', () => {
   });
 
   it('does only what is left when it is repeated', async () => {
+    await repositories('create');
     github.accounts.add('zoe');
     const { stdout, exitCode } = await repositories('create');
     expect(stdout.split('\n')).toEqual(['lab1-zoe: zoe invited', 'course: 3 repositories, 1 changed']);
@@ -86,15 +90,16 @@ describe('npm run repositories', () => {
   });
 
   it('reports a plan without protection', async () => {
+    await createForAll();
     github.hasRulesets = false;
     github.repository('lab1-ann').rulesets.length = 0;
     const { stdout, exitCode } = await repositories('create');
     expect(stdout).toMatch(/lab1-ann: needs attention: .*plan/);
     expect(exitCode).toBe(1);
-    github.hasRulesets = true;
   });
 
   it('updates the assignment without changing the files of students', async () => {
+    await createForAll();
     const { stdout, exitCode } = await repositories('update');
     expect(stdout).toBe('course: 3 repositories, 0 changed');
     expect(exitCode).toBe(0);
@@ -108,30 +113,33 @@ const published = () =>
   );
 
 describe('npm run deadline', () => {
-  it('releases the results, and publishes a page to each student', async () => {
-    await github.push('lab1-ann', '.', '2027-01-20T12:00:00Z');
-    await github.push('lab1-zoe', 'classes.ts', '2027-01-20T12:00:00Z');
+  beforeEach(async () => {
+    await createForAll();
+    await github.push('lab1-zoe', 'classes.ts', '2021-01-20T12:00:00Z');
+  });
+
+  it('releases the results, publishes a page to each student, and changes nothing when repeated', async () => {
+    await github.push('lab1-ann', '.', '2021-01-20T12:00:00Z');
     const { stdout, exitCode } = await deadline();
     expect(exitCode).toBe(0);
     expect(stdout).toContain('lab1 is released to 3 students');
-    expect(page('lab1-ann', 'lab1.md')).toMatch(/Submitted Wed 20 January 2027.*\n\n\*\*100 of 100/);
+    expect(page('lab1-ann', 'lab1.md')).toMatch(/Submitted Wed 20 January 2021.*\n\n\*\*100 of 100/);
     expect(page('lab1-ann', 'scores.md')).toMatch(/Lab 1 \| 100 points \| on time/);
     expect(page('lab1-ann', 'README.md')).not.toContain('bob');
     expect(page('lab1-bob', 'lab1.md')).toContain('Not submitted');
-  });
 
-  it('changes nothing when it is repeated, and publishing is not a submission', async () => {
+    // Publishing is not a submission.
     const before = [submissions(), readFileSync(join(folder, 'releases.jsonl'), 'utf8'), published()];
-    const { stdout } = await deadline();
-    expect(stdout).toContain('Nothing has changed since the last release.');
+    expect((await deadline()).stdout).toContain('Nothing has changed since the last release.');
     expect([submissions(), readFileSync(join(folder, 'releases.jsonl'), 'utf8'), published()]).toEqual(
       before,
     );
   });
 
   it('shows a regrade request until staff decide, then answers it and publishes the correction', async () => {
+    await deadline();
     const body = '### Lab\n\nlab1\n\n### Check\n\nretry-waits\n\n### Why is your code right?\n\nIt waits.';
-    const issue = { body, labels: ['regrade'], login: 'zoe', created_at: '2026-02-01T10:00:00Z' };
+    const issue = { body, labels: ['regrade'], login: 'zoe', created_at: '2021-02-01T10:00:00Z' };
     const request = github.openIssue('lab1-zoe', issue);
     const asked = await deadline();
     expect(asked.stdout).toMatch(/Needs attention\nzoe, lab1: regrade request of zoe.*It waits\./);

@@ -3,7 +3,7 @@ import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, write
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { beforeAll, describe, expect, it, vi } from 'vitest';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { Result } from '../../src/judging/schema.ts';
 import { findPrograms } from '../../src/sandbox/run.ts';
 import { folderOf, Repository, reference, skeleton } from '../attacks/repository.ts';
@@ -14,12 +14,13 @@ const root = join(import.meta.dirname, '..', '..', '..');
 const DETECTOR = `${folderOf('lab3')}/mon-leader-detector.ts`;
 /** One of the files is finished. */
 const begun = { ...skeleton('lab3'), [DETECTOR]: reference('lab3')[DETECTOR] ?? '' };
-const folder = scratchFolder();
+let folder = '';
 let good = '';
 let same = '';
 
 /** A private folder with two submissions that have the same graded files, and an unreadable one. */
-beforeAll(() => {
+beforeEach(() => {
+  folder = scratchFolder();
   const repository = new Repository(join(folder, 'one'));
   good = repository.commit(begun);
   same = repository.commit({ ...begun, [`${folderOf('lab3')}/extra.js`]: 'x' }, { parents: [good] });
@@ -153,7 +154,7 @@ describe.skipIf(process.platform !== 'linux')('a batch', () => {
     expect(second![2]).not.toBe(before[1]![2]);
   });
 
-  it('leaves no process or partial file when it is killed, and can resume', async () => {
+  it('leaves no process or partial file when it is killed, and can resume', async ({ task }) => {
     const repository = new Repository(join(folder, 'others'));
     const unfinished = repository.commit(skeleton('lab3'));
     const path = `${folderOf('lab3')}/mon-leader-detector.ts`;
@@ -180,7 +181,7 @@ describe.skipIf(process.platform !== 'linux')('a batch', () => {
       expect(readdirSync(join(folder, 'results', 'lab3', owner))).toEqual([`${commit.slice(0, 12)}.json`]);
       expect(readResult(owner, commit).points).toBe(0);
     }
-    await vi.waitFor(() => expect(jailsOf(pid)).toEqual([]), { timeout: 20_000 });
+    await vi.waitFor(() => expect(jailsOf(pid)).toEqual([]), { timeout: task.timeout });
 
     const again = await grade(...args);
     expect([again.exitCode, again.stderr]).toEqual([0, '']);
@@ -193,7 +194,6 @@ describe.skipIf(process.platform !== 'linux')('a batch', () => {
   });
 
   it('grades nothing if submissions.csv has invalid rows, and lists them all', async () => {
-    const before = readdirSync(folder).sort();
     submissions(
       `lab9,anna,one,${good},,,1`,
       `lab3,../../etc,one,${good},,,1`,
@@ -203,6 +203,7 @@ describe.skipIf(process.platform !== 'linux')('a batch', () => {
       `lab3,ANNA,one,${good},,,2`,
       'lab3,fred,one,,2026-02-01T10:00:00Z,push,1',
     );
+    const before = readdirSync(folder).sort();
     const { stdout, stderr, exitCode } = await grade('batch', '--private', '.');
     expect([stdout, exitCode]).toEqual(['', 2]);
     expect(stderr.split('\n')).toEqual([
@@ -243,9 +244,11 @@ describe.skipIf(process.platform !== 'linux')('a batch', () => {
 });
 
 describe.skipIf(process.platform !== 'linux')('one submission', () => {
+  beforeEach(() => {
+    new Repository(join(folder, 'begun')).commit(skeleton('lab3'));
+  });
+
   it('is unofficial without the jail', async () => {
-    const repository = new Repository(join(folder, 'begun'));
-    repository.commit(skeleton('lab3'));
     const args = ['begun', '--lab', 'lab3', '--sandbox', 'none', '--private', folder];
     const { stdout, exitCode } = await grade(...args, '--json');
     const result = Result.parse(JSON.parse(stdout));

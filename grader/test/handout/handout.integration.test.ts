@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { handoutCommand } from '../../src/cli/handout.ts';
 import { handoutTree } from '../../src/handout/contents.ts';
 import { writeRepository } from '../../src/handout/repository.ts';
@@ -12,12 +12,10 @@ import { cloneOf, command, git, root } from './handout.ts';
 
 const space = scratchFolder();
 const first = join(space, 'first');
-const clone = join(space, 'clone');
 let written: Awaited<ReturnType<typeof runCommand>>;
 
 beforeAll(async () => {
   written = await runCommand(root, 'handout', '--out', first);
-  await cloneOf(first, clone);
 });
 
 /** All files in a folder with their contents, including those in .git. */
@@ -116,6 +114,11 @@ describe('npm run handout', () => {
 });
 
 describe('a clone of the assignment repository', () => {
+  let clone = '';
+  beforeEach(async () => {
+    clone = await cloneOf(first, join(scratchFolder(), 'clone'));
+  });
+
   it('gives the starter code no points', async () => {
     const { stdout, exitCode } = await command(clone, 'lab3', '--check', '--json');
     const { points, of, hiddenNotRun, checks } = Result.parse(JSON.parse(stdout));

@@ -22,6 +22,7 @@ assert(mutant !== undefined);
 const files = mutated(readReference(lab), mutant);
 const textOf = (path: string) => files.find((file) => file.path === path)?.text ?? '';
 const log = vi.spyOn(console, 'log').mockReturnValue();
+afterAll(() => log.mockRestore());
 let sandbox: Sandbox;
 let outcomes: ReadonlyMap<string, ReportedOutcome>;
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { beforeAll, describe, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { oralCommand } from '../../src/cli/oral.ts';
 import { adjust } from '../../src/gradebook/adjust.ts';
 import { readBook } from '../../src/gradebook/book.ts';
@@ -28,6 +28,7 @@ const pageText = (file: string) =>
     .replace(/<[^>]*>/g, ' ')
     .replace(/\s+/g, ' ');
 
+afterAll(() => vi.restoreAllMocks());
 beforeAll(async () => {
   vi.spyOn(console, 'log').mockReturnValue();
   term = makeTerm([

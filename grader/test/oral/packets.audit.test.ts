@@ -1,10 +1,10 @@
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import axe from 'axe-core';
 import { formatMessage, formatStep, formatTrace } from 'harness/trace';
 import { chromium } from 'playwright-core';
-import { beforeAll, describe, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import yargs from 'yargs';
 import { addCommands } from '../../src/cli/command.ts';
 import { oralCommand, replayCommand } from '../../src/cli/oral.ts';
@@ -15,10 +15,13 @@ import { requireChromium } from '../../src/oral/pdf.ts';
 import type { QuestionKind } from '../../src/oral/question.ts';
 import { personJson } from '../../src/reports/person.ts';
 import { course2020 } from '../gradebook/records.ts';
+import { scratchFolder } from '../scratch-folder.ts';
 import { HOSTILE, makeTerm, reference } from './term.ts';
 
 const term = makeTerm();
+const prepared = scratchFolder();
 const log = vi.spyOn(console, 'log').mockReturnValue();
+afterAll(() => log.mockRestore());
 
 const book = () => readBook(term, course2020);
 const pathOf = (file: string) => join(term, 'oral', file);
@@ -39,7 +42,13 @@ const trimmed = (line: string) => line.trim().replace(/\s+/g, ' ');
 
 beforeAll(async () => {
   expect(await oralCommand({ book: book(), lab: 'lab4', pdf: true, sandbox: 'bubblewrap' })).toBe(0);
-}, 120_000);
+  cpSync(term, prepared, { recursive: true });
+});
+// Packets contain the path of their folder, so each test gets a fresh copy at the same path.
+beforeEach(() => {
+  rmSync(term, { recursive: true });
+  cpSync(prepared, term, { recursive: true });
+});
 
 describe('a packet', () => {
   it('contains the commits and lines of each student', () => {

@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import axe from 'axe-core';
@@ -145,7 +145,9 @@ describe('the pages of a report, in a browser', () => {
 });
 
 it('report --serve records points and a comment, and shows them at once', async () => {
-  const server = await serveReport({ folder: join(folder, 'term'), by: 'Tove' });
+  const term = scratchFolder();
+  cpSync(join(folder, 'term'), term, { recursive: true });
+  const server = await serveReport({ folder: term, by: 'Tove' });
   try {
     const page = await browser.newPage();
     await page.goto(`${server.address}report/submissions/lab4-group-01.html`);

@@ -1,14 +1,16 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { beforeAll, describe, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { similarityCommand } from '../../src/cli/similarity.ts';
 import { readBook } from '../../src/gradebook/book.ts';
 import { writeInto } from '../gradebook/folders.ts';
 import { course2020 } from '../gradebook/records.ts';
 import { HOSTILE, makeTerm } from '../oral/term.ts';
 
-const term = makeTerm();
-beforeAll(() => {
+let term = '';
+afterEach(() => vi.restoreAllMocks());
+beforeEach(() => {
+  term = makeTerm();
   vi.spyOn(console, 'log').mockReturnValue();
 });
 

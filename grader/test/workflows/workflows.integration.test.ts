@@ -10,7 +10,7 @@ import {
 import { join } from 'node:path';
 import { NoOperationTraceWriter, parseWorkflow } from '@actions/workflow-parser';
 import { execa } from 'execa';
-import { beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { Result } from '../../src/judging/schema.ts';
 import { cloneOf, git, root, writeAssignment } from '../handout/handout.ts';
 import { scratchFolder } from '../scratch-folder.ts';
@@ -23,13 +23,9 @@ const WORKFLOWS = [
 ];
 const space = scratchFolder();
 const handout = join(space, 'handout');
-const clone = join(space, 'clone');
 let count = 0;
 
-beforeAll(async () => {
-  await writeAssignment(handout, [3, 4]);
-  await cloneOf(handout, clone);
-});
+beforeAll(() => writeAssignment(handout, [3, 4]));
 
 /** Stand-ins for programs that change the machine or take long. They log their arguments. All other programs really run. */
 const STAND_INS: Readonly<Record<string, string>> = {
@@ -169,6 +165,10 @@ describe('ci.yml', () => {
 });
 
 describe('classroom.yml', () => {
+  let clone = '';
+  beforeEach(async () => {
+    clone = await cloneOf(handout, join(scratchFolder(), 'clone'));
+  });
   const path = WORKFLOWS[2]!;
   /** Runs the script in package.json directly: the runner's `npm` is a replacement. */
   const feedback = (): Pick<Script, 'run'> => {
@@ -239,6 +239,7 @@ describe('classroom.yml', () => {
     // Syntax errors in all files, so that there is little to run.
     const folder = join(clone, 'skeletons', 'lab3-failure-detector');
     for (const name of readdirSync(folder)) writeFileSync(join(folder, name), 'const = 1;');
+    await git(clone, 'commit', '-qam', 'Work');
     const event = join(space, 'forced.json');
     writeFileSync(event, JSON.stringify({ before: 'f'.repeat(40) }));
     const forced = await runStep(feedback(), clone, { LABS: '', GITHUB_EVENT_PATH: event });

@@ -18,6 +18,7 @@ vi.mock('node:fs', async (original) => {
 
 let folder = '';
 beforeEach(() => {
+  onList = () => {};
   folder = scratchFolder();
   // This doesn't matter: the jail mounts the repositories in the folder.
   chmodSync(folder, 0o700);
