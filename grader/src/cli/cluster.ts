@@ -1,7 +1,8 @@
 import { spawn } from 'node:child_process';
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { deleteFolder } from 'harness/files';
 import {
   builtFile,
   bundleSubmission,
@@ -58,7 +59,7 @@ export async function runAsCluster(
     else if (exitCode === 0) writeLoadPage(lab, job.output);
     return exitCode;
   } finally {
-    rmSync(home, { recursive: true, force: true });
+    deleteFolder(home);
   }
 }
 
@@ -98,7 +99,7 @@ function coordinate(job: ClusterJob): Promise<number> {
   const wait = () => {};
   process.on('SIGINT', wait);
   const input = child.stdio[3];
-  if (input !== null && input !== undefined && 'end' in input) input.end(JSON.stringify(job));
+  if (input !== null && input !== undefined && 'end' in input) input.end(`${JSON.stringify(job)}\n`);
   return new Promise((done, fail) => {
     child.once('error', fail);
     child.once('exit', (code) => {

@@ -10,6 +10,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
+import { replaceFile } from 'harness/files';
 import { UsageError } from '../usage-error.ts';
 
 /** The temporary file of a process that is still writing, with its process id. */
@@ -31,7 +32,7 @@ export function writeFile(path: string, content: string | Uint8Array): void {
     writeFileSync(scratch, content, { mode: 0o600 });
     const old = statSync(path, { throwIfNoEntry: false });
     if (old?.isFile()) chmodSync(scratch, old.mode & 0o777);
-    renameSync(scratch, path);
+    replaceFile(scratch, path);
   } catch (error) {
     rmSync(scratch, { force: true });
     if (isFolder(path)) throw new UsageError(`${path} is a folder. Choose a file name.`);

@@ -1,8 +1,9 @@
-import { closeSync, fsyncSync, openSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { closeSync, fsyncSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { DurableStore } from '../node/durable-store.ts';
 import type { Value } from '../node/node.ts';
 import { fromJson, type JsonValue, toJson } from '../sim/trace.ts';
+import { replaceFile } from '../system/locked-files.ts';
 
 /** A node's storage in a file. Synced values survive `kill -9` and a power failure. */
 export class FileStore {
@@ -29,10 +30,11 @@ export class FileStore {
     const next = `${this.#path}.next`;
     const entries = [...this.#store.durable].map(([key, value]) => [key, toJson(value)]);
     writeFileSync(next, JSON.stringify(entries));
-    flush(next);
-    renameSync(next, this.#path);
+    // Windows only flushes a file that is open for writing.
+    flush(next, 'r+');
+    replaceFile(next, this.#path);
     // The folder must be flushed too, or the rename may be lost. Windows can't do that.
-    if (process.platform !== 'win32') flush(dirname(this.#path));
+    if (process.platform !== 'win32') flush(dirname(this.#path), 'r');
   }
 }
 
@@ -48,8 +50,8 @@ function read(path: string): [string, Value][] {
   return entries.map(([key, value]) => [key, fromJson(value)]);
 }
 
-function flush(path: string): void {
-  const descriptor = openSync(path, 'r');
+function flush(path: string, mode: 'r' | 'r+'): void {
+  const descriptor = openSync(path, mode);
   try {
     fsyncSync(descriptor);
   } finally {

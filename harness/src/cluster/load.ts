@@ -1,9 +1,10 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import type { Message, NodeId } from '../node/node.ts';
 import { fromJson } from '../sim/trace.ts';
+import { deleteFolder } from '../system/locked-files.ts';
 import { type ClusterDefinition, type LoadDefinition, loadDefinition } from './definition.ts';
 import { NodeProcesses } from './node-processes.ts';
 import type { ClusterJob, NodeStep } from './records.ts';
@@ -90,7 +91,7 @@ async function measure(
   } finally {
     clients.stop();
     await processes.killAll();
-    rmSync(folder, { recursive: true, force: true });
+    deleteFolder(folder);
   }
 }
 

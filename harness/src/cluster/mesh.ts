@@ -112,7 +112,10 @@ export class Mesh {
   #accept(socket: Socket): void {
     let from: NodeId | undefined;
     socket.on('error', () => {});
-    createInterface({ input: socket }).on('line', (line) => {
+    const lines = createInterface({ input: socket });
+    // readline repeats the errors of its input, and Windows resets the connections of a killed process.
+    lines.on('error', () => {});
+    lines.on('line', (line) => {
       const json = parsed(line);
       if (from !== undefined) {
         const frame = Frame.safeParse(json);

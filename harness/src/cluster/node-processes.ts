@@ -96,6 +96,7 @@ export class NodeProcesses {
     const child = spawn(process.execPath, [process.argv[1] ?? '', 'node'], {
       // Only the parent process handles Ctrl+C.
       detached: true,
+      windowsHide: true,
       stdio: ['pipe', 'inherit', 'inherit', 'pipe'],
     });
     member.process = child;

@@ -1,0 +1,2 @@
+/** File operations for the grader. Programs in a jail use them too, and can't load the packages that `harness/runtime` needs. */
+export { deleteFolder, replaceFile } from './system/locked-files.ts';
