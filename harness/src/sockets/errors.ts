@@ -40,3 +40,14 @@ export class ProcessStalled extends ProcessDied {
 export class ConnectionClosed extends Error {
   override readonly name = 'ConnectionClosed';
 }
+
+/** A socket of the check itself failed, so the check has no verdict. */
+export class OwnSocketError extends Error {
+  override readonly name = 'OwnSocketError';
+  constructor(cause: Error) {
+    super(
+      `the check's own socket failed (${cause.message}). This is not caused by your code: check your firewall, and run it again`,
+      { cause },
+    );
+  }
+}

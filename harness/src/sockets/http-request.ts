@@ -1,6 +1,7 @@
 import { request } from 'node:http';
-import { ConnectionClosed } from './errors.ts';
+import { ConnectionClosed, OwnSocketError } from './errors.ts';
 import { LOOPBACK } from './loopback.ts';
+import { hasLocalCause } from './own-sockets.ts';
 import type { Scope } from './scope.ts';
 
 export interface HttpResponse {
@@ -26,7 +27,10 @@ export function httpRequest(scope: Scope, port: number, path: string, method = '
       );
       incoming.on('error', reject);
     });
-    sent.on('error', (error) => reject(new ConnectionClosed(`${problem}: ${error.message}`)));
+    sent.on('error', (error) => {
+      if (hasLocalCause(error, port)) reject(new OwnSocketError(error));
+      else reject(new ConnectionClosed(`${problem}: ${error.message}`));
+    });
     scope.onClose(() => sent.destroy());
     sent.end();
   });

@@ -1,7 +1,7 @@
-import { once } from 'node:events';
 import { createServer, type Server } from 'node:net';
 import { LOOPBACK, portOf } from './loopback.ts';
 import { Notifier } from './notifier.ts';
+import { failOnError, untilListening } from './own-sockets.ts';
 import type { Scope } from './scope.ts';
 import { TcpPeer } from './tcp-peer.ts';
 
@@ -18,13 +18,14 @@ export class TcpListener {
       this.#connected.push(new TcpPeer(scope, socket));
       this.#changes.notify();
     });
+    this.#server.on('error', failOnError(scope));
     scope.onClose(() => this.#server.close());
   }
 
   static async open(scope: Scope): Promise<TcpListener> {
     const listener = new TcpListener(scope);
     listener.#server.listen(0, LOOPBACK);
-    await once(listener.#server, 'listening');
+    await untilListening(listener.#server);
     return listener;
   }
 

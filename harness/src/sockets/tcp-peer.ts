@@ -1,7 +1,8 @@
 import { connect, type Socket } from 'node:net';
-import { ConnectionClosed } from './errors.ts';
+import { ConnectionClosed, OwnSocketError } from './errors.ts';
 import { LOOPBACK } from './loopback.ts';
 import { Notifier } from './notifier.ts';
+import { hasLocalCause } from './own-sockets.ts';
 import type { Scope } from './scope.ts';
 
 /** With more unread bytes, the peer stops reading, as a slow peer does. */
@@ -47,7 +48,10 @@ export class TcpPeer {
     const peer = new TcpPeer(scope, socket);
     const connected = new Promise<void>((resolve, reject) => {
       socket.once('connect', () => resolve());
-      socket.once('error', ({ message }) => reject(new ConnectionClosed(`could not connect: ${message}`)));
+      socket.once('error', (error) => {
+        if (hasLocalCause(error, port)) reject(new OwnSocketError(error));
+        else reject(new ConnectionClosed(`could not connect: ${error.message}`));
+      });
     });
     await scope.withTimeout('could not connect', connected);
     return peer;

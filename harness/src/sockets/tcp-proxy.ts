@@ -2,8 +2,10 @@ import { once } from 'node:events';
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { RELIABLE, type TcpConditions } from './conditions.ts';
+import { OwnSocketError } from './errors.ts';
 import { LOOPBACK, portOf } from './loopback.ts';
 import { Notifier } from './notifier.ts';
+import { failOnError, hasLocalCause, untilListening } from './own-sockets.ts';
 import type { Scope } from './scope.ts';
 import { type ProxyState, TcpPipe } from './tcp-pipe.ts';
 
@@ -44,6 +46,7 @@ export class TcpProxy {
     this.target = target;
     this.#state = { conditions, resumed: this.#nextResume(), closed: this.#closing.signal, afterPiece };
     this.#server = createServer({ pauseOnConnect: true, noDelay: true }, (client) => this.#accept(client));
+    this.#server.on('error', failOnError(scope));
     scope.onClose(() => this.#close());
   }
 
@@ -59,7 +62,7 @@ export class TcpProxy {
   ): Promise<TcpProxy> {
     const proxy = new TcpProxy(scope, target, conditions, afterPiece);
     proxy.#server.listen(0, LOOPBACK);
-    await once(proxy.#server, 'listening');
+    await untilListening(proxy.#server);
     return proxy;
   }
 
@@ -132,7 +135,10 @@ export class TcpProxy {
     }
     const server = connect({ port: this.target, host: LOOPBACK, noDelay: true, allowHalfOpen: true });
     client.allowHalfOpen = true;
-    server.on('error', () => client.resetAndDestroy());
+    server.on('error', (error) => {
+      if (hasLocalCause(error, this.target)) this.#scope.fail(new OwnSocketError(error));
+      client.resetAndDestroy();
+    });
     const connection = { client, server };
     this.#open.add(connection);
     for (const socket of [client, server]) {

@@ -1,8 +1,8 @@
-import { createSocket, type Socket } from 'node:dgram';
-import { once } from 'node:events';
-import { ProcessDied } from './errors.ts';
+import type { Socket } from 'node:dgram';
+import { OwnSocketError, ProcessDied } from './errors.ts';
 import { LOOPBACK } from './loopback.ts';
 import { Notifier } from './notifier.ts';
+import { bindUdp, untilListening } from './own-sockets.ts';
 import type { Scope } from './scope.ts';
 
 /** A process that sends more datagrams than this, unread, floods the check. */
@@ -17,20 +17,18 @@ export class UdpPeer {
 
   private constructor(scope: Scope) {
     this.#scope = scope;
-    this.#socket = createSocket('udp4');
+    this.#socket = bindUdp(scope);
     this.#socket.on('message', (bytes) => {
       if (this.#unread.length < MAX_UNREAD) this.#unread.push(bytes);
       else scope.fail(new ProcessDied(`the check received more than ${MAX_UNREAD} unexpected datagrams`));
       this.#changes.notify();
     });
-    this.#socket.on('error', () => {});
     scope.onClose(() => this.#socket.close());
   }
 
   static async open(scope: Scope): Promise<UdpPeer> {
     const peer = new UdpPeer(scope);
-    peer.#socket.bind(0, LOOPBACK);
-    await once(peer.#socket, 'listening');
+    await untilListening(peer.#socket);
     return peer;
   }
 
@@ -41,7 +39,9 @@ export class UdpPeer {
   /** Sends a datagram to `port` on loopback. */
   async send(port: number, bytes: string | Uint8Array): Promise<void> {
     await new Promise<void>((resolve, reject) =>
-      this.#socket.send(bytes, port, LOOPBACK, (error) => (error === null ? resolve() : reject(error))),
+      this.#socket.send(bytes, port, LOOPBACK, (error) =>
+        error === null ? resolve() : reject(new OwnSocketError(error)),
+      ),
     );
   }
 

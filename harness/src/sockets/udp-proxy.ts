@@ -1,7 +1,7 @@
-import { createSocket, type RemoteInfo, type Socket } from 'node:dgram';
-import { once } from 'node:events';
+import type { RemoteInfo, Socket } from 'node:dgram';
 import { type DatagramConditions, type Fate, RELIABLE_DATAGRAMS } from './conditions.ts';
 import { LOOPBACK } from './loopback.ts';
+import { bindUdp, failOnError, untilListening } from './own-sockets.ts';
 import type { Scope } from './scope.ts';
 
 /** A delayed datagram is sent after this time even if no other one overtakes it, in ms. */
@@ -71,6 +71,7 @@ interface Client {
 
 /** A UDP proxy on loopback that injects faults. */
 export class UdpProxy {
+  readonly #scope: Scope;
   readonly #socket: Socket;
   readonly #target: number;
   readonly #conditions: DatagramConditions;
@@ -79,9 +80,9 @@ export class UdpProxy {
   private constructor(scope: Scope, target: number, conditions: DatagramConditions) {
     this.#target = target;
     this.#conditions = conditions;
-    this.#socket = createSocket('udp4');
+    this.#scope = scope;
+    this.#socket = bindUdp(scope);
     this.#socket.on('message', (bytes, from) => this.#clientAt(from).toServer.forward(bytes));
-    this.#socket.on('error', () => {});
     scope.onClose(() => this.#close());
   }
 
@@ -92,8 +93,7 @@ export class UdpProxy {
     conditions: DatagramConditions = RELIABLE_DATAGRAMS,
   ): Promise<UdpProxy> {
     const proxy = new UdpProxy(scope, target, conditions);
-    proxy.#socket.bind(0, LOOPBACK);
-    await once(proxy.#socket, 'listening');
+    await untilListening(proxy.#socket);
     return proxy;
   }
 
@@ -114,14 +114,14 @@ export class UdpProxy {
     const key = `${address}:${port}`;
     const known = this.#clients.get(key);
     if (known !== undefined) return known;
-    const socket = createSocket('udp4');
+    const socket = bindUdp(this.#scope);
+    const onSent = failOnError(this.#scope);
     const { toServer, toClient, latency } = this.#conditions;
     const client = {
       socket,
-      toServer: new UdpPipe(toServer, latency, (bytes) => socket.send(bytes, this.#target, LOOPBACK)),
-      toClient: new UdpPipe(toClient, latency, (bytes) => this.#socket.send(bytes, port, address)),
+      toServer: new UdpPipe(toServer, latency, (bytes) => socket.send(bytes, this.#target, LOOPBACK, onSent)),
+      toClient: new UdpPipe(toClient, latency, (bytes) => this.#socket.send(bytes, port, address, onSent)),
     };
-    socket.on('error', () => {});
     socket.on('message', (bytes) => client.toClient.forward(bytes));
     this.#clients.set(key, client);
     return client;
