@@ -1,4 +1,5 @@
 /** All `npm run` commands, called by bin/run.mjs. Exit codes: 0, 1, and 2 for errors that the user can fix. */
+
 import { installationRoot } from 'harness/runtime';
 import yargs from 'yargs';
 import { readCourseHere, readPolicy } from '../gradebook/policy.ts';
@@ -7,6 +8,7 @@ import { parseLabs } from '../labs/parse-labs.ts';
 import { UsageError } from '../usage-error.ts';
 import { addCommands, type Command, command, flag, integer, text } from './command.ts';
 import { labCommands } from './lab.ts';
+import { recoverOptions } from './npm-options.ts';
 import { BY, LAB, ORGANIZATION, PRIVATE, SANDBOX } from './options.ts';
 import { systemFault } from './system-fault.ts';
 
@@ -242,16 +244,6 @@ const COMMANDS: readonly Command[] = [
   }),
 ];
 
-/** `npm run lab1 --check` passes the option to npm, which only leaves it in the environment. */
-function checkSeparator(commands: readonly Command[], [name, ...given]: readonly string[]): void {
-  if (given.length > 0) return;
-  const options = Object.keys(commands.find((one) => one.name.split(' ')[0] === name)?.options() ?? {});
-  const lost = options.filter((key) => process.env[`npm_config_${key.replaceAll('-', '_')}`] !== undefined);
-  if (lost.length === 0) return;
-  const typed = lost.map((key) => `--${key}`).join(' ');
-  throw new UsageError(`Write \`--\` before the options:  npm run ${name} -- ${typed}`);
-}
-
 /** Parses `args` and runs the command. `change` can replace the commands, for tests. Returns the exit code. */
 export async function execute(
   args: readonly string[],
@@ -262,8 +254,7 @@ export async function execute(
     exitCode = code;
   };
   const commands = [...labCommands(), ...COMMANDS].map(change);
-  checkSeparator(commands, args);
-  const parser = yargs([...args])
+  const parser = yargs([...recoverOptions(commands, args)])
     .parserConfiguration({
       'duplicate-arguments-array': true,
       'parse-numbers': false,

@@ -23,6 +23,8 @@ export interface Command<O extends Readonly<Record<string, Option>> = Readonly<R
   readonly words?: Readonly<Record<string, string>>;
   /** What follows `npm run NAME --` in an example. */
   readonly example: string;
+  /** Also run if npm kept the options. Some may be lost then, so commands that change grades or repositories must not set it. */
+  readonly shouldRecoverOptions?: true;
   /** All options, and the arguments that `name` lists. */
   readonly options: () => O;
   /** Returns the exit code. It is a method so that lists can hold commands with different options. */

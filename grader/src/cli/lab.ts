@@ -27,6 +27,7 @@ import { type Command, command, flag, integer, text } from './command.ts';
 import { describeLab } from './describe.ts';
 import { showExample } from './example.ts';
 import { serve } from './serve.ts';
+import { quote, separator } from './shell-text.ts';
 import { formatContextOf } from './surroundings.ts';
 
 const CHECK = ['check'];
@@ -89,6 +90,7 @@ export function labCommands(): Command[] {
       name: `lab${number}`,
       purpose: 'Describes the lab. With options: checks your code, repeats a failure, or runs your nodes.',
       example: '--check --watch',
+      shouldRecoverOptions: true,
       options: () => {
         const earlier = readLab(number).manifest.builtOn?.lab;
         if (earlier === undefined) return OPTIONS;
@@ -148,7 +150,7 @@ async function explore(lab: Lab, folder: string, options: LabOptions): Promise<n
   return serveStepper(lab, {
     ...{ folder, only, watch },
     from: from === undefined ? undefined : new SavedFailures(lab.manifest.id).find(from),
-    again: (file) => `${commandFor(lab, options, '--explore')} --from ${file}`,
+    again: (file) => `${commandFor(lab, options, '--explore')} --from ${quote(file)}`,
   });
 }
 
@@ -233,10 +235,16 @@ function debugPort(): Promise<number> {
 
 /** A command like the current one, without options for other seeds or single checks. */
 function commandFor(lab: Lab, options: LabOptions, mode: string): string {
-  const impl = options.solution ? ' --solution' : options.impl === undefined ? '' : ` --impl ${options.impl}`;
+  const impl = options.solution
+    ? ' --solution'
+    : options.impl === undefined
+      ? ''
+      : ` --impl ${quote(options.impl)}`;
   const own =
-    options.own === undefined ? '' : ` --own-${lab.manifest.builtOn?.lab}${options.own && ` ${options.own}`}`;
-  return `npm run ${lab.manifest.id} -- ${mode}${impl}${own}`;
+    options.own === undefined
+      ? ''
+      : ` --own-${lab.manifest.builtOn?.lab}${options.own && ` ${quote(options.own)}`}`;
+  return `npm run ${lab.manifest.id} ${separator()} ${mode}${impl}${own}`;
 }
 
 /** Checks now and after each change in the folder, until interrupted. */

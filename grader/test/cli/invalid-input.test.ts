@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { runCommand } from '../run-command.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 
@@ -32,12 +32,5 @@ it.each([
   expect(stderr).toMatch(message);
   expect(stderr).not.toMatch(/^\s+at /m);
   expect(stdout).toBe('');
-  expect(exitCode).toBe(2);
-});
-
-it('names the missing separator if npm kept the options', async () => {
-  vi.stubEnv('npm_config_check', 'true');
-  const { stderr, exitCode } = await runCommand(scratchFolder(), 'lab1');
-  expect(stderr).toContain('npm run lab1 -- --check');
   expect(exitCode).toBe(2);
 });
