@@ -25,6 +25,11 @@ describe('excerptsOf', () => {
       lines.map((line) => ({ path: 'a.ts', line })),
     ).flatMap(({ parts }) => parts.map((part) => part.map(({ number }) => number)));
 
+  it('shows the same lines for a file with CRLF', () => {
+    const marks = [{ path: 'a.ts', line: 3 }];
+    expect(excerptsOf({ 'a.ts': text.join('\r\n') }, marks)).toEqual(excerptsOf(files, marks));
+  });
+
   it('shows a function to its end, and two lines around other lines', () => {
     expect(numbers(3)).toEqual([[1, 2, 3, 4, 5, 6, 7, 8]]);
     expect(numbers(6)).toEqual([[4, 5, 6, 7, 8]]);

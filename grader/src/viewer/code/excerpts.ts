@@ -32,7 +32,7 @@ export function excerptsOf(
 ): readonly Excerpt[] {
   const paths = [...new Set(marks.map(({ path }) => path))].filter((path) => Object.hasOwn(files, path));
   return paths.map((path) => {
-    const lines = (files[path] ?? '').split('\n');
+    const lines = (files[path] ?? '').split(/\r?\n/);
     const own = marks.filter((mark) => mark.path === path && mark.line <= lines.length);
     const shown = new Set<number>();
     for (const { line, isWrong } of own) {
