@@ -43,6 +43,32 @@ jobs:
         run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - name: Test
         run: npm ci && npm test
+  students:
+    name: Students' commands, ${{ matrix.os }}, Node ${{ matrix.node }}
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [windows-latest, macos-latest]
+        node: [20, 24]
+    # One command per step: PowerShell, the shell on Windows, reports only the last exit code.
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v4
+        with:
+          node-version: ${{ matrix.node }}
+          cache: npm
+      - name: Install
+        run: npm ci
+      - name: Check a lab as documented
+        run: npm run lab2 -- --check --solution
+      - name: Measure a cluster
+        run: npm run lab5 "--" --cluster --load --solution
+      - name: Use an assignment repository
+        run: npm exec "--" vitest run students-path
   bench:
     name: Benchmarks, as a report
     runs-on: ubuntu-24.04

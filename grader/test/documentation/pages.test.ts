@@ -16,7 +16,7 @@ function argumentsOf(command: string): string[] {
   const words = command.replace(/ > .*/, '').match(/(?:[^\s"']|"[^"]*"|'[^']*')+/g) ?? [];
   return words
     .slice(2)
-    .filter((word) => word !== '--silent' && word !== '--')
+    .filter((word) => !['--silent', '--', '"--"'].includes(word))
     .map((word) => word.replace(/["']/g, '').replace('@FIRST@', 'lab1'));
 }
 

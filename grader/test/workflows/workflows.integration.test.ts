@@ -30,7 +30,7 @@ beforeAll(() => writeAssignment(handout, [3, 4]));
 /** Stand-ins for programs that change the machine or take long. They log their arguments. All other programs really run. */
 const STAND_INS: Readonly<Record<string, string>> = {
   npm: `case "$*" in
-  ci|test|"run setup"|"run grade -- doctor"|"run --silent bench -- "*)
+  ci|test|"run lab"*|"exec -- vitest "*|"run setup"|"run grade -- doctor"|"run --silent bench -- "*)
     echo "npm $*" >> "$STAND_IN_LOG"; echo "stand-in for npm $*" ;;
   *) echo "no stand-in for npm $*" >&2; exit 99 ;;
 esac`,
@@ -124,7 +124,7 @@ describe('the workflows', () => {
     expect(readdirSync(join(root, '.github', 'workflows'))).toEqual(
       expect.arrayContaining(['ci.yml', 'official.yml']),
     );
-    expect(WORKFLOWS.map((path) => scripts(path).length)).toEqual([6, 7, 2]);
+    expect(WORKFLOWS.map((path) => scripts(path).length)).toEqual([10, 7, 2]);
   });
 });
 
@@ -144,6 +144,10 @@ describe('ci.yml', () => {
       'sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0',
       'npm ci',
       'npm test',
+      'npm ci',
+      'npm run lab2 -- --check --solution',
+      'npm run lab5 -- --cluster --load --solution',
+      'npm exec -- vitest run students-path',
       'npm ci',
       ...['sim', 'explore', 'linearizability'].map((what) => `npm run --silent bench -- ${what}`),
     ]);
