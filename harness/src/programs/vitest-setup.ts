@@ -11,6 +11,7 @@ import { bundleForModes, exportsFor, problemsIn } from '../judge/bundles.ts';
 import { judgeTask } from '../judge/judge-processes.ts';
 import { runBody } from '../judge/run-body.ts';
 import { loadFactory } from '../load/realm.ts';
+import { withOriginals } from '../load/source/given.ts';
 import { builtFile, installationRoot } from '../load/source/installation.ts';
 import { readSubmission } from '../load/source/submission.ts';
 import { SourceMap } from '../load/source-map.ts';
@@ -28,7 +29,8 @@ const manifestModule: { default: unknown } = await import(
 );
 const manifest = LabManifest.parse(manifestModule.default);
 const folder = resolve(process.env.LAB_IMPL ?? join(root, 'skeletons', manifest.folder));
-const bundles = await bundleForModes(readSubmission(folder, manifest.files).files, manifest);
+const files = withOriginals(readSubmission(folder, manifest.files).files, manifest);
+const bundles = await bundleForModes(files, manifest);
 const [problem] = problemsIn(bundles);
 if (problem !== undefined) {
   throw new Error(`${join(folder, problem.path)}:${problem.line}:${problem.column} ${problem.message}`);

@@ -128,20 +128,6 @@ describe('for any text', () => {
     );
   });
 
-  it('edits of protected files are found', () => {
-    fc.assert(
-      fc.property(anyText, anyText, (original, text) => {
-        const lines = text.replace(/^\uFEFF/, '').split(/\r\n|\r|\n/);
-        const normalize = (whole: string) => whole.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n');
-        const errors = checkStructure([{ path: 'a.ts', text }], { given: new Map([['a.ts', original]]) });
-        expect(errors).toHaveLength(normalize(text) === normalize(original) ? 0 : 1);
-        for (const { line, column } of errors) {
-          expect(column).toBeLessThanOrEqual((lines[line - 1]?.length ?? -1) + 1);
-        }
-      }),
-    );
-  });
-
   it('the errors of a file do not depend on other files', () => {
     fc.assert(
       fc.property(anyText, anyText, (first, second) => {

@@ -248,34 +248,3 @@ describe('relative imports', () => {
     expect(findErrors(text, {}, 'roles/acceptor.ts')).toEqual(['imports 2:19']);
   });
 });
-
-describe('files that must not be edited', () => {
-  const given = new Map([['message.ts', 'let shared = 0;\nexport type A = 1;\n']]);
-  const check = (text: string) => findErrors(text, { given }, 'message.ts');
-
-  it('can have other line endings, and are exempt from all rules', () => {
-    expect(check('let shared = 0;\nexport type A = 1;\n')).toEqual([]);
-    expect(check('\uFEFFlet shared = 0;\r\nexport type A = 1;\r\n')).toEqual([]);
-  });
-
-  it('cause an error at the first edit', () => {
-    expect(check('let shared = 0;\nexport type A = 2;\nlet more = 1;')).toEqual(['given 2:17']);
-    expect(check('let shared = 0;\nexport type A = 1; \n')).toEqual(['given 2:19']);
-    expect(check('let shared = 0;\nexport type A = 1;')).toEqual(['given 2:19']);
-    expect(check('let shared = 0;\nexport type A = 1;\n\n')).toEqual(['given 4:1']);
-    expect(check('')).toEqual(['given 1:1']);
-  });
-
-  it('are named in the message', () => {
-    const [error] = checkStructure([{ path: 'message.ts', text: '' }], { given });
-    expect(error).toMatchObject({
-      path: 'message.ts',
-      message: 'message.ts is part of the starter code and must not be edited',
-      instead: expect.stringContaining('Restore it with git'),
-    });
-  });
-
-  it('can be missing', () => {
-    expect(findErrors('Date;', { given })).toEqual(['clock 1:1']);
-  });
-});

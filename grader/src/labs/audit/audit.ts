@@ -227,7 +227,6 @@ async function audited(
   const passed = lab.expected.filter(({ id, bonus }) => !bonus && outcomes.get(id)?.verdict === 'pass');
   const points = passed.reduce((sum, check) => sum + check.points, 0);
   const { outline, errors } = await inspectStructure(one.files, {
-    given: new Map(),
     allowPromises: promisesAllowed(lab.manifest),
     inProcess: inProcess(lab.manifest),
   });

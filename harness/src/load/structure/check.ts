@@ -3,7 +3,6 @@ import { resolveNames } from '../source/scopes.ts';
 import type { SourceFile } from '../source/submission.ts';
 import { isErased } from '../source/tree.ts';
 import { type Ts, ts } from '../source/typescript.ts';
-import { firstEdit } from './given.ts';
 import { globals } from './globals.ts';
 import { imports, importTypes, references } from './imports.ts';
 import { moduleState } from './module-state.ts';
@@ -12,8 +11,6 @@ import type { RuleId, StructureError } from './structure-error.ts';
 import { synchronous } from './synchronous.ts';
 
 export interface StructureOptions {
-  /** The original text of each file that must not be edited. Line endings may differ. */
-  readonly given?: ReadonlyMap<string, string>;
   /** Whether a file may use async and promises. */
   readonly allowPromises?: (path: string) => boolean;
   /** Whether a file runs in its own process. The rules for nodes don't apply to it. */
@@ -35,17 +32,7 @@ export function checkStructure(
 }
 
 function checkFile(file: SourceFile, options: StructureOptions): readonly StructureError[] {
-  const { path, text } = file;
-  const original = options.given?.get(path);
-  const edit = original === undefined ? undefined : firstEdit(text, original);
-  if (edit !== undefined) {
-    const message = `${path} is part of the starter code and must not be edited`;
-    const instead =
-      'Restore it with git, or copy it from the starter code. Put your own code into other files.';
-    return [{ rule: 'given', path, ...edit, message, instead }];
-  }
-  if (original !== undefined) return [];
-
+  const { path } = file;
   const tree = parseFile(file);
   const errors = tree && ignoreStackOverflow(() => checkTree(path, tree, options));
   if (errors === undefined) {

@@ -3,8 +3,6 @@ export type RuleId =
   | 'syntax'
   /** The file is nested too deeply to parse. */
   | 'too-deep'
-  /** A protected file of the starter code was edited. */
-  | 'given'
   /** Only the submission's own files and `harness/student` can be imported. */
   | 'imports'
   /** async, await or promises. */
