@@ -3,6 +3,7 @@ import type { Readable } from 'node:stream';
 import type { Frame } from '../load/stack.ts';
 import { formatStall, type Stall } from '../load/watchdog.ts';
 import type { Failure, StopCause } from '../run/failure.ts';
+import { exitUnlessHandled, killTree } from '../system/process-tree.ts';
 import { type Job, JudgeRecord, type Outcome } from './records.ts';
 
 /** How to start a judge process and when to stop it. */
@@ -282,17 +283,6 @@ process.once('exit', killAll);
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
   process.once(signal, () => {
     killAll();
-    process.kill(process.pid, signal);
+    exitUnlessHandled(signal);
   });
-}
-
-/** Kills a judge and all processes that it started. */
-function killTree(child: ChildProcess): void {
-  if (child.pid === undefined) return;
-  try {
-    if (process.platform === 'win32') spawn('taskkill', ['/pid', String(child.pid), '/t', '/f']);
-    else process.kill(-child.pid, 'SIGKILL');
-  } catch {
-    // It has already ended.
-  }
 }

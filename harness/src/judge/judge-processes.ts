@@ -7,7 +7,7 @@ import { type Output, truncated } from '../run/captured-console.ts';
 import { describeFailure } from '../run/describe-error.ts';
 import type { Failure } from '../run/failure.ts';
 import { isMachineBusy } from '../run/machine-load.ts';
-import { WaitTimeout } from '../sockets/errors.ts';
+import { OwnSocketError, WaitTimeout } from '../sockets/errors.ts';
 import type { RunnerProcess } from '../sockets/runner-process.ts';
 import { Scope } from '../sockets/scope.ts';
 import type { Program } from '../sockets/student-process.ts';
@@ -151,6 +151,10 @@ export async function judgeTask(
   };
   const { hasUsedProcess } = runner;
   if (error === undefined) return { outcome: { ...used, verdict: 'pass' }, timedOut: false, hasUsedProcess };
+  if (error instanceof OwnSocketError) {
+    const outcome: Outcome = { ...used, verdict: 'inconclusive', cause: 'not-run', reason: error.message };
+    return { outcome, timedOut: false, hasUsedProcess };
+  }
   if (error instanceof ProcessRunFailed) {
     const failure = { ...error.failure, ...(seed === undefined ? {} : { seed }) };
     return { outcome: { ...used, verdict: 'fail', failure }, timedOut: error.timedOut, hasUsedProcess };
@@ -186,8 +190,9 @@ async function runProperty(
       throw error;
     }
   });
-  await fc.check(holds, { seed, numRuns: Math.min(body.runs, maxRuns ?? body.runs) });
+  const result = await fc.check(holds, { seed, numRuns: Math.min(body.runs, maxRuns ?? body.runs) });
   if (smallest !== undefined) throw smallest;
+  if (result.failed) throw result.errorInstance;
 }
 
 /** Runs the body of one check. Runs of a property can share processes. */
@@ -218,6 +223,10 @@ class ProcessRunner {
     try {
       await whole.withTimeout('the check did not end', Promise.resolve(body(students)));
     } catch (error) {
+      if (error instanceof OwnSocketError) {
+        await scope.close();
+        throw error;
+      }
       const log = new CallLog();
       for (const line of scope.log) log.add(() => line);
       log.lastCall = scope.about ?? scope.lastExport ?? this.#sharedScope.lastExport;

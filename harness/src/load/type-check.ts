@@ -1,8 +1,9 @@
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { mkdtemp, realpath, writeFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { execa } from 'execa';
+import { deleteFolder } from '../system/locked-files.ts';
 import { NotExamined, type Problem } from './problem.ts';
 import { installationRoot } from './source/installation.ts';
 import { isCode, type Submission } from './source/submission.ts';
@@ -29,11 +30,13 @@ export async function checkTypes(
 ): Promise<readonly Problem[]> {
   const scratch = await mkdtemp(join(tmpdir(), 'lab-types-'));
   try {
+    // tsc prints paths relative to the real folder.
+    const real = { ...submission, folder: await realpath(submission.folder) };
     const config = join(scratch, 'tsconfig.json');
-    await writeFile(config, JSON.stringify(createConfig(submission, options)));
-    return await runTsc(config, submission, options);
+    await writeFile(config, JSON.stringify(createConfig(real, options)));
+    return await runTsc(config, real, options);
   } finally {
-    await rm(scratch, { recursive: true, force: true });
+    deleteFolder(scratch);
   }
 }
 

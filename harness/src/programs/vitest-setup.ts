@@ -65,6 +65,7 @@ setRegistrar((id, body, spec) => {
       const task = { id, check: id, code: program.code };
       const { outcome } = await judgeTask(task, body, options, builtFile('runner.cjs'), WAIT_MS);
       if (outcome.failure !== undefined) throw toError(outcome.failure, new SourceMap(program.map));
+      if (outcome.verdict === 'inconclusive') throw new Error(outcome.reason);
       return;
     }
     const { subject, map } = subjectOf(mode);

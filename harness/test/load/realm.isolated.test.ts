@@ -67,7 +67,7 @@ describe('a locked realm', () => {
   });
 
   it('freezes all objects that can be reached from the exports', () => {
-    const text = `(() => {
+    const text = `() => (() => {
       const inner = { list: [{ deep: 1 }], typed: new Uint8Array(2) };
       class Base { static known = new Map([[inner, inner]]); get shown() { return 1; } }
       class Subject extends Base { static hidden = Object.freeze({ inner }); method() {} }
