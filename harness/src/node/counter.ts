@@ -10,9 +10,11 @@ export const MAX_LOOP_COUNT = 2_000_000;
 /** The budget of a handler or direct call. It is larger, so that an endless loop is stopped at its own line, not in code that it calls. */
 export const MAX_CALL_COUNT = 2 * MAX_LOOP_COUNT;
 /** Throwing an error or printing a line takes much longer than an iteration. */
-const SLOW_COUNT = 50;
-/** A loop that has used up its budget before is stopped after so many iterations. */
+const CATCH_COUNT = 200;
+const PRINT_COUNT = 50;
+/** A loop that has used up its budget before is stopped after so many iterations, or caught errors. */
 const KNOWN_LOOP_ITERATIONS = 2000;
+const KNOWN_LOOP_ERRORS = 100;
 
 /** Thrown into a submission that has used up its budget. Its stack starts at the loop. */
 export class EndlessLoop extends Error {
@@ -29,6 +31,7 @@ const LOOP = 'a loop does not end';
 const CALLS = 'a recursion or a loop does not end, or takes millions of steps';
 
 let count = 0;
+let caughtCount = 0;
 let isInCall = false;
 /** Why the current call was stopped. */
 let stopped: EndlessLoop | undefined;
@@ -49,21 +52,23 @@ export const counter: Counter = Object.freeze({
     if (++count > MAX_CALL_COUNT) stop(CALLS);
   },
   caught(): void {
-    countSlowOperation();
+    count += CATCH_COUNT;
+    caughtCount++;
     if (count > MAX_CALL_COUNT) stop(CALLS);
   },
   enter: (): number => count,
   iterate(site: number, start: number, iteration: number): void {
     if (++count > MAX_CALL_COUNT) stop(CALLS);
-    const isCutShort = iteration % KNOWN_LOOP_ITERATIONS === 0 && (knownLoops.has(site) || isOutOfTime());
+    const isLong = iteration % KNOWN_LOOP_ITERATIONS === 0 || caughtCount >= KNOWN_LOOP_ERRORS;
+    const isCutShort = isLong && (knownLoops.has(site) || isOutOfTime());
     if (count - start <= MAX_LOOP_COUNT && !isCutShort) return;
     if (iteration >= KNOWN_LOOP_ITERATIONS) knownLoops.add(site);
     stop(LOOP);
   },
 });
 
-export function countSlowOperation(): void {
-  count += SLOW_COUNT;
+export function countPrint(): void {
+  count += PRINT_COUNT;
 }
 
 function stop(cause: string): never {
@@ -97,6 +102,7 @@ export function withBudget<T>(call: () => T): T {
 function renewBudget(isCall: boolean): void {
   setInSubmission(isCall);
   count = 0;
+  caughtCount = 0;
   stopped = undefined;
   isInCall = isCall;
 }

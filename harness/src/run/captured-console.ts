@@ -1,5 +1,5 @@
 import { formatValue } from '../checks/format-value.ts';
-import { countSlowOperation } from '../node/counter.ts';
+import { countPrint } from '../node/counter.ts';
 import { currentOutput } from '../node/output.ts';
 
 /** Longer output of a check is truncated. */
@@ -74,7 +74,7 @@ export function formatLine(args: readonly unknown[]): string {
 /** Creates a `console` whose methods pass their arguments to `print`. */
 export function makeConsole(print: (args: readonly unknown[]) => void): object {
   const log = Object.freeze((...args: unknown[]) => {
-    countSlowOperation();
+    countPrint();
     print(args);
   });
   const assert = Object.freeze((condition: unknown, ...args: unknown[]) => {
