@@ -8,6 +8,8 @@ import {
   Trace,
 } from 'harness/runtime';
 import { z } from 'zod';
+import { upgradeResult } from '../formats/result.ts';
+import { anyVersion } from '../formats/versions.ts';
 
 /** These become parts of paths, so they may contain nothing else. */
 const LabId = z.string().regex(/^lab[1-9]$/);
@@ -148,7 +150,7 @@ const Grading = z.object({
 });
 
 /**
- * The result of judging one submission of one lab, version 1. It contains everything needed to repeat it, and
+ * The result of judging one submission of one lab. It contains everything needed to repeat it, and
  * all other outputs are derived from it. Times are in ms, and points are whole numbers.
  */
 export const Result = z.object({
@@ -238,3 +240,6 @@ export type Result = z.infer<typeof Result>;
 export type CheckResult = z.infer<typeof CheckResult>;
 export type CheckFailure = z.infer<typeof CheckFailure>;
 export type ResultProblem = z.infer<typeof ResultProblem>;
+
+/** Reads a result of any version. */
+export const StoredResult: z.ZodType<Result> = anyVersion('lab-result/1', Result, upgradeResult);

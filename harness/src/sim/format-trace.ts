@@ -80,6 +80,8 @@ export function formatNetworkChange(change: NetworkChange): string {
       return 'all links work again';
     case 'stable':
       return 'the network is stable from now on';
+    case 'other':
+      return change.text;
   }
 }
 

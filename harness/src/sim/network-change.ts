@@ -36,5 +36,7 @@ export const NetworkChange = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('heal') }),
   /** All faults end, and messages arrive fast from now on. */
   z.strictObject({ type: z.literal('stable') }),
+  /** A change of which only a description for people is known. */
+  z.strictObject({ type: z.literal('other'), text: z.string() }),
 ]);
 export type NetworkChange = z.infer<typeof NetworkChange>;
