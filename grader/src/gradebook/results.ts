@@ -1,22 +1,22 @@
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { z } from 'zod';
 import type { ValidationErrors } from '../files/csv.ts';
-import { parseJson } from '../files/json.ts';
-import { Result } from '../judging/schema.ts';
+import type { Result } from '../judging/schema.ts';
 import { UsageError } from '../usage-error.ts';
+import { loadResult, type ResultFile, readResultFile } from './result-file.ts';
 import { OWNER } from './roster.ts';
 
 /** An official result. */
-export interface Graded {
+export interface Graded extends Pick<ResultFile, 'result' | 'digest'> {
   readonly lab: string;
   readonly owner: string;
   /** The file name without `.json`: a commit id, or a hash for a plain folder. */
   readonly key: string;
   /** Relative to the private folder. */
   readonly path: string;
-  readonly result: Result;
   readonly grading: NonNullable<Result['grading']>;
+  /** Reads the complete result, each time. Throws `UsageError` if its traces are missing or damaged. */
+  readonly load: () => Result;
 }
 
 /** Why a submission could not be graded at all. Undefined for other submissions. */
@@ -24,91 +24,104 @@ export function unreadableReason({ result }: Graded): string | undefined {
   return result.problems.find(({ kind }) => kind === 'submission')?.message;
 }
 
-/** Reads all official results of a term. */
+/** The same with the complete result. Don't keep it, because it can be large. */
+export function withTraces(graded: Graded): Graded {
+  const result = graded.load();
+  return { ...graded, result, grading: result.grading ?? graded.grading, load: () => result };
+}
+
+/** Reads the official results of a term with these labs. Folders that `isWanted` rejects are not opened. */
 export type ReadResults = (
   folder: string,
   labs: readonly string[],
   errors: ValidationErrors,
+  isWanted?: (lab: string, owner: string) => boolean,
 ) => readonly Graded[];
 
-/** Reads all `results/labN/<owner>/<commit>.json`. */
-export const readResults: ReadResults = (folder, labs, errors) =>
-  readWith((path) => readFile(folder, path, Result), folder, labs, errors);
+type ReadFile = (path: string, name: string) => ResultFile;
 
-/** Grades don't depend on the steps of failing runs, which are most of the data. */
-const { failure } = Result.shape.checks.element.shape;
-const { run } = failure.unwrap().shape;
-const WithoutRuns = Result.extend({
-  checks: z.array(
-    Result.shape.checks.element.extend({
-      failure: failure
-        .unwrap()
-        .omit({ replay: true, history: true })
-        .extend({ run: run.unwrap().omit({ trace: true }).optional() })
-        .optional(),
-    }),
-  ),
-});
+/** Reads `results/labN/<owner>/<commit>.json`. */
+export const readResults: ReadResults = readWith(readResultFile);
 
-/** Returns a function that reads results without the steps of failing runs. It reads a file again only after a change. */
+/** Like `readResults`, but the returned function reads a file again only after a change. */
 export function rememberResults(): ReadResults {
-  const known = new Map<string, { readonly version: string; readonly result: Result }>();
-  return (folder, labs, errors) =>
-    readWith(
-      (path) => {
-        const { mtimeMs, size } = statSync(join(folder, path));
-        const version = `${mtimeMs} ${size}`;
-        const previous = known.get(path);
-        if (previous?.version === version) return previous.result;
-        const result = readFile(folder, path, WithoutRuns);
-        known.set(path, { version, result });
-        return result;
-      },
-      folder,
-      labs,
-      errors,
-    );
+  const known = new Map<string, { readonly version: string; readonly file: ResultFile }>();
+  return readWith((path, name) => {
+    const { mtimeMs, size, ino } = statSync(path);
+    const version = `${mtimeMs} ${size} ${ino}`;
+    const previous = known.get(path);
+    if (previous?.version === version) return previous.file;
+    const file = readResultFile(path, name);
+    known.set(path, { version, file });
+    return file;
+  });
 }
 
-function readWith(
-  read: (path: string) => Result,
-  folder: string,
-  labs: readonly string[],
-  errors: ValidationErrors,
-): readonly Graded[] {
-  const root = join(folder, 'results');
-  if (!existsSync(root)) return [];
-  return namesIn(root).flatMap((lab) => {
-    if (!statSync(join(root, lab)).isDirectory()) return [];
-    if (!labs.includes(lab)) {
-      errors.push(`results/${lab}: the course has no ${lab}`);
-      return [];
-    }
-    return namesIn(join(root, lab)).flatMap((owner) => {
-      if (!OWNER.test(owner)) {
-        errors.push(`results/${lab}/${owner}: "${owner}" is not a valid login or group name`);
+function readWith(read: ReadFile): ReadResults {
+  return (folder, labs, errors, isWanted = () => true) => {
+    const root = join(folder, 'results');
+    if (!existsSync(root)) return [];
+    return namesIn(root).flatMap((lab) => {
+      if (!statSync(join(root, lab)).isDirectory()) return [];
+      if (!labs.includes(lab)) {
+        errors.push(`results/${lab}: the course has no ${lab}`);
         return [];
       }
-      if (!statSync(join(root, lab, owner)).isDirectory()) {
-        errors.push(`results/${lab}/${owner}: must be a folder`);
-        return [];
-      }
-      return namesIn(join(root, lab, owner))
-        .filter((name) => name.endsWith('.json'))
-        .flatMap((name): Graded[] => {
-          const path = `results/${lab}/${owner}/${name}`;
-          const result = attempt(() => read(path), errors);
-          if (result === undefined) return [];
-          const { grading } = result;
-          if (grading === undefined) errors.push(`${path}: not an official result ("grading" is missing)`);
-          else if (result.lab.id !== lab || grading.owner !== owner) {
-            errors.push(`${path}: contains the result of ${grading.owner} for ${result.lab.id}`);
-          } else {
-            return [{ lab, owner, key: name.slice(0, -'.json'.length), path, result, grading }];
-          }
-          return [];
-        });
+      let first: Result | undefined;
+      return namesIn(join(root, lab)).flatMap((owner) => {
+        const own = isWanted(lab, owner) ? readOwner(read, folder, lab, owner, errors) : [];
+        for (const { result } of own) {
+          first ??= result;
+          shareTexts(result, first);
+        }
+        return own;
+      });
     });
+  };
+}
+
+function readOwner(
+  read: ReadFile,
+  folder: string,
+  lab: string,
+  owner: string,
+  errors: ValidationErrors,
+): Graded[] {
+  const own = `results/${lab}/${owner}`;
+  if (!OWNER.test(owner)) {
+    errors.push(`${own}: "${owner}" is not a valid login or group name`);
+    return [];
+  }
+  if (!statSync(join(folder, own)).isDirectory()) {
+    errors.push(`${own}: must be a folder`);
+    return [];
+  }
+  return namesIn(join(folder, own))
+    .filter((name) => name.endsWith('.json'))
+    .flatMap((name): Graded[] => {
+      const path = `${own}/${name}`;
+      const file = attempt(() => read(join(folder, path), path), errors);
+      if (file === undefined) return [];
+      const { result, digest } = file;
+      const { grading } = result;
+      if (grading === undefined) errors.push(`${path}: not an official result ("grading" is missing)`);
+      else if (result.lab.id !== lab || grading.owner !== owner) {
+        errors.push(`${path}: contains the result of ${grading.owner} for ${result.lab.id}`);
+      } else {
+        const load = () => loadResult(join(folder, path), file);
+        return [{ lab, owner, key: name.slice(0, -'.json'.length), path, result, grading, digest, load }];
+      }
+      return [];
+    });
+}
+
+/** The results of a lab repeat the texts of its checks. This keeps only one copy of them in memory. */
+function shareTexts({ checks }: Result, first: Result): void {
+  checks.forEach((check, index) => {
+    const { id, title, hint } = first.checks[index] ?? check;
+    if (check.id === id) check.id = id;
+    if (check.title === title) check.title = title;
+    if (check.hint === hint) check.hint = hint;
   });
 }
 
@@ -118,11 +131,7 @@ function namesIn(folder: string): string[] {
     .sort();
 }
 
-function readFile<T>(folder: string, path: string, schema: z.ZodType<T>): T {
-  return parseJson(readFileSync(join(folder, path), 'utf8'), path, schema);
-}
-
-function attempt(read: () => Result, errors: ValidationErrors): Result | undefined {
+function attempt(read: () => ResultFile, errors: ValidationErrors): ResultFile | undefined {
   try {
     return read();
   } catch (error) {

@@ -1,0 +1,79 @@
+import { readFileSync } from 'node:fs';
+import { z } from 'zod';
+import { formatJson, parseJson } from '../files/json.ts';
+import { type CheckFailure, type CheckResult, Result } from '../judging/schema.ts';
+import { digestOf, readOriginal } from './originals.ts';
+
+const SCORES = 'lab-scores/3';
+
+/** A result without its traces. They are in the original that `digest` names. */
+const Scores = Result.extend({ schema: z.literal(SCORES), digest: z.string().regex(/^[0-9a-f]{64}$/) });
+
+/** Unlike a union, this reports the field that is wrong. */
+const Content = z.looseObject({}).transform((json, context) => {
+  const { data, error } = (json.schema === SCORES ? Scores : Result).safeParse(json);
+  for (const { path, message } of error?.issues ?? []) context.addIssue({ code: 'custom', path, message });
+  return data ?? z.NEVER;
+});
+
+/** A file with the scores of a result, or with a complete result of any version. */
+export interface ResultFile {
+  /** Without traces, counterexamples, replays, histories, output and code. */
+  readonly result: Result;
+  /** SHA-256 of the complete result as it was first written. A migration doesn't change it. */
+  readonly digest: string;
+  /** Whether the file itself contains the traces. */
+  readonly isComplete: boolean;
+}
+
+/** Throws `UsageError` for invalid content. `name` is the file name that errors use. */
+export function parseResultFile(bytes: Buffer, name: string): ResultFile {
+  const content = parseJson(bytes.toString(), name, Content);
+  if (!('digest' in content))
+    return { result: withoutTraces(content), digest: digestOf(bytes), isComplete: true };
+  const { digest, ...scores } = content;
+  return { result: { ...scores, schema: Result.shape.schema.value }, digest, isComplete: false };
+}
+
+export function readResultFile(path: string, name: string = path): ResultFile {
+  return parseResultFile(readFileSync(path), name);
+}
+
+export function formatScores({ result, digest }: ResultFile): string {
+  return formatJson({ ...result, schema: SCORES, digest });
+}
+
+/** The complete result of a file that was read from `path`, even if another result has replaced it since. */
+export function loadResult(path: string, { result, digest }: Omit<ResultFile, 'isComplete'>): Result {
+  const original = parseJson(readOriginal(path, digest).toString(), path, Result);
+  const checks = new Map(original.checks.map((check) => [check.id, check]));
+  const code = original.grading?.code;
+  // Scores always come from the plain file, so that all outputs agree.
+  return {
+    ...result,
+    checks: result.checks.map((check) => {
+      const { output, failure } = checks.get(check.id) ?? check;
+      return { ...check, output, ...(check.failure && failure && { failure }) };
+    }),
+    ...(result.grading && code && { grading: { ...result.grading, code } }),
+  };
+}
+
+export function withoutTraces(result: Result): Result {
+  const checks = result.checks.map(
+    (check): CheckResult => ({
+      ...check,
+      output: '',
+      ...(check.failure && { failure: withoutTrace(check.failure) }),
+    }),
+  );
+  if (result.grading === undefined) return { ...result, checks };
+  const { code: _, ...grading } = result.grading;
+  return { ...result, checks, grading };
+}
+
+function withoutTrace({ replay: _replay, history: _history, ...failure }: CheckFailure): CheckFailure {
+  if (failure.run === undefined) return { ...failure, counterexample: [] };
+  const { trace: _, ...run } = failure.run;
+  return { ...failure, counterexample: [], run };
+}
