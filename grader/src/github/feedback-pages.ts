@@ -87,7 +87,7 @@ function labPages(
   const graded = first?.lab.graded;
   if (graded !== undefined) {
     const isRevealed = released.some(({ release }) => release.reveal);
-    const result = isRevealed ? revealed(graded.result) : forStudent(graded.result);
+    const result = isRevealed ? revealed(graded.load()) : forStudent(graded.load());
     const after = (check: CheckResult) => {
       const picture = pictureOf(lab, check);
       const path = `pictures/${lab.id}/${check.id}.svg`;

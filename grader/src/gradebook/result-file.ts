@@ -1,4 +1,5 @@
-import { readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { z } from 'zod';
 import { formatJson, parseJson } from '../files/json.ts';
 import { type CheckFailure, type CheckResult, Result } from '../judging/schema.ts';
@@ -76,4 +77,12 @@ function withoutTrace({ replay: _replay, history: _history, ...failure }: CheckF
   if (failure.run === undefined) return { ...failure, counterexample: [] };
   const { trace: _, ...run } = failure.run;
   return { ...failure, counterexample: [], run };
+}
+
+/** The sorted paths of the result files at any depth below `folder`. */
+export function resultFilesIn(folder: string): string[] {
+  return (existsSync(folder) ? readdirSync(folder, { recursive: true, encoding: 'utf8' }) : [])
+    .filter((name) => name.endsWith('.json'))
+    .sort()
+    .map((name) => join(folder, name));
 }

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { packetId } from '../gradebook/packet-files.ts';
 import type { Adjustment } from '../gradebook/policy/adjustments.ts';
 import { scoreOf } from '../gradebook/policy/standing.ts';
+import { withTraces } from '../gradebook/results.ts';
 import { sourceOf } from '../gradebook/source.ts';
 import type { OwnerEntry, StudentEntry, StudentLab, Term } from '../gradebook/term.ts';
 import { forStudent } from '../judging/audience.ts';
@@ -96,7 +97,7 @@ export class PacketMaker {
     const own = member.labs.find((one) => one.standing.lab === id);
     const members = owner.members.map((one) => ({ login: one.student.login, name: one.student.name }));
     const material = await this.#group(owner, own);
-    const graded = own?.graded;
+    const graded = own?.graded && withTraces(own.graded);
     // A question about a hidden check would reveal it to other students.
     const isRevealed = this.#term.book.releases.some((row) => row.lab === id && row.reveal);
     const seed = this.#seed ?? deriveSeed(id, owner.work.owner, student.login, graded?.grading.seeds ?? []);
