@@ -53,3 +53,4 @@ export type { Value } from './node/node.ts';
 export { type Failure, Replay, StopCause } from './run/failure.ts';
 export { fromJson, Trace, type TraceStep } from './sim/trace.ts';
 export { StallSchema } from './sockets/reply-schema.ts';
+export { cleanUpAtExit } from './system/interrupts.ts';

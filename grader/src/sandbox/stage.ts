@@ -15,7 +15,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
-import { builtFile, cacheCode, installationRoot } from 'harness/runtime';
+import { builtFile, cacheCode, cleanUpAtExit, installationRoot } from 'harness/runtime';
 import { isRunning } from '../files/write.ts';
 import { MODULES, SOURCE_FILE, SOURCE_FOLDER } from './recipe.ts';
 
@@ -45,24 +45,6 @@ const HOSTS = '127.0.0.1 localhost lab node\n::1 localhost\n';
 /** Allows git to read repositories of other users. */
 const GITCONFIG = '[safe]\n\tdirectory = *\n';
 
-/** Folders to remove when this process exits. */
-const staged = new Set<string>();
-let isListening = false;
-
-function removeOnExit(): void {
-  isListening = true;
-  const removeAll = () => {
-    for (const tree of staged) rmSync(tree, { recursive: true, force: true });
-  };
-  process.once('exit', removeAll);
-  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
-    process.once(signal, () => {
-      removeAll();
-      process.kill(process.pid, signal);
-    });
-  }
-}
-
 /**
  * Copies the files. A copy also works if only the owner can read the checkout, and it doesn't change while
  * jails run. `jailed`: packages will be mounted.
@@ -72,11 +54,10 @@ export function makeStage(jailed: boolean): Stage {
   removeAbandoned();
   const tree = mkdtempSync(join(tmpdir(), `${PREFIX}${process.pid}-`));
   const remove = () => {
-    staged.delete(tree);
+    cancelCleanup();
     rmSync(tree, { recursive: true, force: true });
   };
-  if (!isListening) removeOnExit();
-  staged.add(tree);
+  const cancelCleanup = cleanUpAtExit(remove);
   const copy = (path: string) => {
     if (existsSync(join(root, path)))
       cpSync(join(root, path), join(tree, path), { recursive: true, dereference: true });

@@ -3,7 +3,8 @@ import type { Readable } from 'node:stream';
 import type { Frame } from '../load/stack.ts';
 import { formatStall, type Stall } from '../load/watchdog.ts';
 import type { Failure, StopCause } from '../run/failure.ts';
-import { exitUnlessHandled, killTree } from '../system/process-tree.ts';
+import { cleanUpAtExit } from '../system/interrupts.ts';
+import { killTree } from '../system/process-tree.ts';
 import { type Job, JudgeRecord, type Outcome } from './records.ts';
 
 /** How to start a judge process and when to stop it. */
@@ -145,12 +146,13 @@ function start(options: JudgeProcessOptions): Started {
     env: { TZ: 'UTC', SystemRoot: process.env.SystemRoot },
     windowsHide: true,
   });
-  running.add(child);
+  // Judges have their own process groups, which Ctrl+C does not reach.
+  const cancelCleanup = cleanUpAtExit(() => killTree(child));
   const ended = new Promise<string>((resolve) => {
     child.once('error', (error) => resolve(`could not be started: ${error.message}`));
     child.once('exit', (code, signal) => resolve(signal ?? `exit code ${code}`));
   });
-  void ended.then(() => running.delete(child));
+  void ended.then(cancelCleanup);
   return { child, ended };
 }
 
@@ -272,17 +274,4 @@ function parseJson(line: string): unknown {
   } catch {
     return undefined;
   }
-}
-
-const running = new Set<ChildProcess>();
-const killAll = () => {
-  for (const child of running) killTree(child);
-};
-process.once('exit', killAll);
-// Judges have their own process groups, which Ctrl+C does not reach.
-for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
-  process.once(signal, () => {
-    killAll();
-    exitUnlessHandled(signal);
-  });
 }
