@@ -14,6 +14,7 @@ import {
 } from '../github/organization.ts';
 import { publishLabs } from '../github/publish.ts';
 import { readBook } from '../gradebook/book.ts';
+import { changeFolder } from '../gradebook/change.ts';
 import { outsideRepository, privateFolderAt } from '../gradebook/location.ts';
 import type { Policy } from '../gradebook/policy.ts';
 import { needsRelease, readiness, release, wasRevealed } from '../gradebook/release.ts';
@@ -100,12 +101,8 @@ async function run(
       return 1;
     }
     const at = Temporal.Now.instant().round('second').toString();
-    release(readBook(folder, course, { results }), {
-      lab,
-      by: options.by,
-      at,
-      reveal: wasRevealed(term, lab),
-    });
+    const row = { lab, by: options.by, at, reveal: wasRevealed(term, lab) };
+    changeFolder(folder, () => release(readBook(folder, course, { results }), row));
     console.log(`${lab} is released to ${counted(ready, 'student')}.`);
   }
 

@@ -6,6 +6,8 @@ import { repositoryUrls } from '../github/organization.ts';
 import { adjust, membersOf } from '../gradebook/adjust.ts';
 import { archive } from '../gradebook/archive.ts';
 import { type Book, readBook } from '../gradebook/book.ts';
+import { changeFolder, upgradeFolder } from '../gradebook/change.ts';
+import { FORMAT, isArchive } from '../gradebook/folder-format.ts';
 import { outsideRepository, privateFolderAt } from '../gradebook/location.ts';
 import { ADJUSTMENT_KINDS } from '../gradebook/policy/adjustments.ts';
 import { readPolicy } from '../gradebook/policy.ts';
@@ -94,7 +96,9 @@ const OTHER_COMMANDS: readonly Command[] = [
     }),
     run: ({ lab, by, reveal, private: folder }) => {
       for (const id of labIds(lab)) {
-        const released = release(bookAt(folder), { lab: id, by: nameOf(by), at: now(), reveal });
+        const released = changeFolder(privateFolderAt(folder), () =>
+          release(bookAt(folder), { lab: id, by: nameOf(by), at: now(), reveal }),
+        );
         for (const line of describeRelease(released)) console.log(line);
       }
       return 0;
@@ -273,7 +277,23 @@ const OTHER_COMMANDS: readonly Command[] = [
       yes: flag('Delete; without this, only list what would be deleted'),
       private: PRIVATE,
     }),
-    run: ({ before, yes, private: folder }) => purgeCommand(folder, before, yes),
+    run: ({ before, yes, private: folder }) => {
+      const run = () => purgeCommand(folder, before, yes);
+      return yes ? changeFolder(privateFolderAt(folder), run) : run();
+    },
+  }),
+  command({
+    name: 'upgrade',
+    purpose:
+      'Converts the private folder to the current format, and keeps the originals. The first change does this too.',
+    example: '--private ../private',
+    options: () => ({ private: PRIVATE }),
+    run: ({ private: named }) => {
+      const folder = privateFolderAt(named);
+      upgradeFolder(folder);
+      console.log(`${folder} has the format ${FORMAT.schema}.`);
+      return 0;
+    },
   }),
 ];
 
@@ -303,9 +323,12 @@ export const REPORT_COMMANDS: readonly Command[] = [
         await server.close();
         return 0;
       }
-      const { text: policy, course } = readPolicy(from);
-      const book = readBook(from, course, { results: rememberResults() });
-      const { folder, term } = writeTermReport(book, policy, out, { repositoryUrl });
+      const write = () => {
+        const { text: policy, course } = readPolicy(from);
+        const book = readBook(from, course, { results: rememberResults() });
+        return writeTermReport(book, policy, out, { repositoryUrl });
+      };
+      const { folder, term } = out !== undefined || isArchive(from) ? write() : changeFolder(from, write);
       const blocked = term.students.filter(({ labs }) => labs.some((one) => one.blockers.length > 0)).length;
       console.log(`Wrote the report: ${join(folder, 'index.html')}`);
       if (blocked > 0) console.log(`Students who need attention: ${blocked}`);

@@ -4,6 +4,7 @@ import { plainText } from '../plain-text.ts';
 const CALLS: Readonly<Record<string, string>> = {
   open: 'open',
   read: 'read',
+  fsync: 'write',
   scandir: 'list',
   stat: 'find',
   lstat: 'find',
@@ -26,6 +27,8 @@ const REASONS: Readonly<Record<string, string>> = {
   EROFS: 'the file system is read-only',
   ENOSPC: 'the disk is full',
   EDQUOT: 'your disk quota is used up',
+  EFBIG: 'the file is too large',
+  EIO: 'the disk reported an error',
   ELOOP: 'the links form a loop',
   ENAMETOOLONG: 'the name is too long',
 };
@@ -37,7 +40,8 @@ const REASONS: Readonly<Record<string, string>> = {
 export function systemFault(error: unknown): string | undefined {
   if (!(error instanceof Error)) return undefined;
   const [code, call, path] = ['code', 'syscall', 'path'].map((name) => Reflect.get(error, name) as unknown);
-  if (typeof code !== 'string' || typeof call !== 'string' || typeof path !== 'string') return undefined;
+  if (typeof code !== 'string' || typeof call !== 'string') return undefined;
+  if (typeof path !== 'string' && REASONS[code] === undefined) return undefined;
   const what = CALLS[call] ?? call;
-  return `Can't ${what} ${plainText(path)}: ${REASONS[code] ?? 'unknown system error'} (${code}).`;
+  return `Can't ${what} ${typeof path === 'string' ? plainText(path) : 'a file'}: ${REASONS[code] ?? 'unknown system error'} (${code}).`;
 }

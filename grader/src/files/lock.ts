@@ -1,37 +1,88 @@
-import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+/**
+ * A process claims a lock with an empty file whose name identifies it, and has the lock if it then finds no other claim. No two processes
+ * use the same name, so the claim of a killed process can be deleted without a race, and a full disk can't leave half a claim.
+ */
+import { createHash } from 'node:crypto';
+import { readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { hostname, uptime } from 'node:os';
+import { basename, dirname, join } from 'node:path';
 import { UsageError } from '../usage-error.ts';
 import { isRunning } from './write.ts';
 
-/** Runs `work` while no other process does. Throws `UsageError` if one does. A process that was killed doesn't block others. */
+const MAX_PAUSE_MS = 200;
+/** How long one other process may have the lock before the user is told, and before this one gives up. */
+const NOTICE_MS = 5000;
+const MAX_WAIT_MS = 600_000;
+
+/** Runs `work` while no other process does. Throws `UsageError` if one does. */
 export async function withLock<T>(path: string, work: () => T | Promise<T>): Promise<T> {
-  lock(path);
+  const other = claim(path);
+  if (other !== undefined) throw inUse(other);
   try {
     return await work();
   } finally {
-    rmSync(path, { force: true });
+    rmSync(ownClaim(path), { force: true });
   }
 }
 
-/** Like `withLock`, for synchronous work. */
+/** Like `withLock`, for short, synchronous work: waits for its turn. */
 export function withLockSync<T>(path: string, work: () => T): T {
-  lock(path);
+  let holder = { claim: '', waitedMs: 0 };
+  for (let other = claim(path); other !== undefined; other = claim(path)) {
+    if (other !== holder.claim) holder = { claim: other, waitedMs: 0 };
+    if (holder.waitedMs > MAX_WAIT_MS) throw inUse(other);
+    // Two processes that claimed the lock at the same time must not do so again.
+    const pauseMs = Math.random() * MAX_PAUSE_MS;
+    if (holder.waitedMs < NOTICE_MS && holder.waitedMs + pauseMs >= NOTICE_MS)
+      console.error(`Waiting for another command. If none is running, delete ${other}.`);
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, pauseMs);
+    holder.waitedMs += pauseMs;
+  }
   try {
     return work();
   } finally {
-    rmSync(path, { force: true });
+    rmSync(ownClaim(path), { force: true });
   }
 }
 
-function lock(path: string): void {
-  try {
-    writeFileSync(path, String(process.pid), { flag: 'wx' });
-  } catch (error) {
-    if (!existsSync(path)) throw error;
-    const pid = Number(readFileSync(path, 'utf8'));
-    if (!Number.isSafeInteger(pid) || pid <= 0 || isRunning(pid))
-      throw new UsageError(
-        `Another process is using this folder. Try again. If none is running, delete ${path}.`,
-      );
-    writeFileSync(path, String(process.pid));
+/** Takes the lock, or returns the claim that is in the way. */
+function claim(path: string): string | undefined {
+  const earlier = otherClaim(path);
+  if (earlier !== undefined) return earlier;
+  writeFileSync(ownClaim(path), '');
+  const simultaneous = otherClaim(path);
+  if (simultaneous !== undefined) rmSync(ownClaim(path));
+  return simultaneous;
+}
+
+function otherClaim(path: string): string | undefined {
+  for (const name of readdirSync(dirname(path))) {
+    const [, lock, host, pid] = /^(.+)\.([0-9a-f]{8})-(\d+)$/.exec(name) ?? [];
+    if (lock !== basename(path) || name === basename(ownClaim(path))) continue;
+    const file = join(dirname(path), name);
+    // On a network drive, a process of another machine may still be running.
+    if (host !== hostId() || (isRunning(Number(pid)) && !isFromBeforeBoot(file))) return file;
+    rmSync(file, { force: true });
   }
+  return undefined;
+}
+
+/** After a restart, another process may have the id in a claim. */
+function isFromBeforeBoot(file: string): boolean {
+  const stats = statSync(file, { throwIfNoEntry: false });
+  return stats !== undefined && stats.mtimeMs < Date.now() - uptime() * 1000;
+}
+
+function ownClaim(path: string): string {
+  return `${path}.${hostId()}-${process.pid}`;
+}
+
+function hostId(): string {
+  return createHash('sha256').update(hostname()).digest('hex').slice(0, 8);
+}
+
+function inUse(claim: string): UsageError {
+  return new UsageError(
+    `Another process is using this folder. Try again. If none is running, delete ${claim}.`,
+  );
 }

@@ -29,14 +29,15 @@ export function writeFile(path: string, content: string | Uint8Array): void {
   }
   const scratch = `${path}.${process.pid}.scratch`;
   try {
-    writeFileSync(scratch, content, { mode: 0o600 });
+    writeFileSync(scratch, content, { mode: 0o600, flush: true });
     const old = statSync(path, { throwIfNoEntry: false });
     if (old?.isFile()) chmodSync(scratch, old.mode & 0o777);
     replaceFile(scratch, path);
   } catch (error) {
     rmSync(scratch, { force: true });
     if (isFolder(path)) throw new UsageError(`${path} is a folder. Choose a file name.`);
-    throw error;
+    // An error of `write` has no path, and the others have that of the temporary file.
+    throw Object.assign(error as Error, { path });
   }
 }
 

@@ -1,8 +1,9 @@
+import { createHash, randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import { addRows } from '../files/csv.ts';
-import { withLockSync } from '../files/lock.ts';
 import { UsageError } from '../usage-error.ts';
 import { type Book, findStudent, readBook } from './book.ts';
+import { changeFolder } from './change.ts';
 import type { Adjustment } from './policy/adjustments.ts';
 import type { DatedCourse } from './policy/course.ts';
 import { ADJUSTMENT_COLUMNS, adjustmentErrors, timeErrors } from './rows.ts';
@@ -16,31 +17,66 @@ type Origin = 'a' | 'oral';
 
 /** Whether an adjustment was imported from a marking sheet. */
 export function isImported({ id }: Pick<Adjustment, 'id'>): boolean {
-  return /^oral\d+$/.test(id);
+  return /^oral\d+(-\w+)?$/.test(id);
 }
 
 /**
  * Adds rows to `adjustments.csv` and returns them with their new ids. Existing rows are not changed. Throws `UsageError` and
- * records nothing if an adjustment is invalid.
+ * records nothing if an adjustment is invalid. A repeated call with the same `request` adds nothing.
  */
 export function adjust(
   folder: string,
   course: DatedCourse,
   given: readonly NewAdjustment[],
   origin: Origin = 'a',
+  request: string = randomUUID(),
 ): readonly RecordedAdjustment[] {
-  // Two processes that add rows at the same time would use the same ids.
-  return withLockSync(join(folder, 'adjustments.csv.lock'), () => {
+  return changeFolder(folder, () => {
     // Adjustments don't depend on results, and reading all of them takes time.
     const book = readBook(folder, course, { withChoices: false, results: () => [] });
-    const last = Math.max(
-      0,
-      ...book.adjustments.map(({ id }) => Number(/^(?:a|oral)(\d+)$/.exec(id)?.[1] ?? 0)),
-    );
-    const rows = given.map((one, i) => ({ ...validate(book, one), id: `${origin}${last + 1 + i}` }));
+    const valid = given.map((one) => validate(book, one));
+    const rows =
+      origin === 'oral'
+        ? withImportIds(valid, book.adjustments)
+        : withNewIds(valid, book.adjustments, request);
     if (rows.length > 0) addRows(join(folder, 'adjustments.csv'), ADJUSTMENT_COLUMNS, rows);
     return rows;
   });
+}
+
+/** Ids such as `a7-3f9c2b1d`. The tag keeps the ids of two assistants apart, and identifies a repeated request. */
+function withNewIds(
+  rows: readonly NewAdjustment[],
+  earlier: readonly Adjustment[],
+  request: string,
+): RecordedAdjustment[] {
+  const last = earlier.reduce(
+    (max, { id }) => Math.max(max, Number(/^(?:a|oral)(\d+)/.exec(id)?.[1] ?? 0)),
+    0,
+  );
+  const tag = tagOf(request);
+  return rows
+    .filter((row) => !earlier.some(({ id, login }) => login === row.login && id.endsWith(tag)))
+    .map((row, i) => ({ ...row, id: `a${last + 1 + i}${tag}` }));
+}
+
+/** The same mark gets the same id in each copy of the folder, so it counts once if two assistants import it. */
+function withImportIds(rows: readonly NewAdjustment[], earlier: readonly Adjustment[]): RecordedAdjustment[] {
+  const imported: RecordedAdjustment[] = earlier.filter(isImported);
+  return rows.map((row) => {
+    const { login, lab, kind, value } = row;
+    const own = imported.filter((one) => one.login === login && one.lab === lab).map(({ id }) => id);
+    const recorded = {
+      ...row,
+      id: `oral${own.length + 1}${tagOf([login, lab, kind, value, own.sort()], 12)}`,
+    };
+    imported.push(recorded);
+    return recorded;
+  });
+}
+
+function tagOf(value: unknown, length = 8): string {
+  return `-${createHash('sha256').update(JSON.stringify(value)).digest('hex').slice(0, length)}`;
 }
 
 /** The logins of a student, or of the members of a group. */
@@ -61,12 +97,15 @@ function validate(book: Book, given: NewAdjustment): NewAdjustment {
   errors.push(...timeErrors(given.at));
   if (given.lab !== undefined && !book.course.labs.some(({ id }) => id === given.lab))
     errors.push(`the course has no ${given.lab}`);
+  let { value } = given;
   if (given.kind === 'revoke') {
-    const target = book.adjustments.find(({ id }) => id === given.value);
-    if (target === undefined || target.login !== student.login) {
-      errors.push(`${student.login} has no adjustment ${given.value} to revoke`);
-    }
+    const ids = book.adjustments.filter(({ login }) => login === student.login).map(({ id }) => id);
+    // The tag can be left out.
+    const matches = ids.includes(value) ? [value] : ids.filter((id) => id.startsWith(`${value}-`));
+    if (matches.length === 0) errors.push(`${student.login} has no adjustment ${value} to revoke`);
+    if (matches.length > 1) errors.push(`${value} is ambiguous; use ${matches.join(' or ')}`);
+    value = matches[0] ?? value;
   }
   if (errors.length > 0) throw new UsageError(`Invalid adjustment: ${errors.join('; ')}.`);
-  return { ...given, login: student.login, reason: given.reason.trim(), by: given.by.trim() };
+  return { ...given, value, login: student.login, reason: given.reason.trim(), by: given.by.trim() };
 }

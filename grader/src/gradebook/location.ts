@@ -2,6 +2,7 @@ import { statSync } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
 import { installationRoot } from 'harness/runtime';
 import { UsageError } from '../usage-error.ts';
+import { hasCurrentFormat } from './folder-format.ts';
 
 /** The private folder that the user chose, with `--private` or `$LABS_PRIVATE`. */
 export function namedPrivateFolder(option: string | undefined): string | undefined {
@@ -36,7 +37,11 @@ export function outsideRepository(path: string): string {
 }
 
 function requireFolder(path: string): string {
-  if (statSync(path, { throwIfNoEntry: false })?.isDirectory() === true) return path;
+  if (statSync(path, { throwIfNoEntry: false })?.isDirectory() === true) {
+    // Throws for a folder of a newer release.
+    hasCurrentFormat(path);
+    return path;
+  }
   throw new UsageError(
     `The private folder ${path} does not exist.\nCreate it as described in docs/for-teachers/private-folder.md, or choose another one with --private or $LABS_PRIVATE.`,
   );

@@ -1,9 +1,18 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { installationRoot } from 'harness/runtime';
-import { type Course, type DatedCourse, readCourse, readDatedCourse } from './policy/course.ts';
+import { Temporal } from 'temporal-polyfill';
+import { readTableFile } from '../files/csv.ts';
+import { writeJson } from '../files/json.ts';
+import { UsageError } from '../usage-error.ts';
+import { type Course, type DatedCourse, hasDates, readCourse, readDatedCourse } from './policy/course.ts';
+import { readReleases } from './releases.ts';
+import { readSubmissions } from './submissions.ts';
 
 const FILE = 'labs/course.json';
+/** The dates and rules of a term at its first release, unless the folder has its own `course.json`. */
+export const RELEASED_COURSE = 'released-course.json';
 
 /** The course of this repository. Its dates may not be known yet. */
 export function readCourseHere(): Course {
@@ -16,14 +25,69 @@ export interface Policy {
   readonly course: DatedCourse;
 }
 
-/**
- * Reads the policy for a private folder. Archives and synthetic terms have their own `course.json`; other folders use
- * `labs/course.json`. Throws `UsageError` if the policy is invalid or has no dates.
- */
+/** Reads the policy for a private folder. Throws `UsageError` if it is invalid, has no dates, or can't be that of the term. */
 export function readPolicy(folder: string): Policy {
-  const own = join(folder, 'course.json');
-  const [text, path] = existsSync(own) ? [readFileSync(own, 'utf8'), own] : [textHere(), FILE];
-  return { text, course: readDatedCourse(text, path) };
+  const own = ownPolicyFile(folder);
+  const text = own === undefined ? textHere() : readFileSync(own, 'utf8');
+  const course = readDatedCourse(text, own ?? FILE);
+  if (own === undefined) requireSameTerm(folder, course);
+  else if (own === join(folder, RELEASED_COURSE)) warnOfChanges(own, course);
+  return { text, course };
+}
+
+/** The course of a private folder, for commands that need no dates. */
+export function readCourseOf(folder: string): Course {
+  return ownPolicyFile(folder) === undefined ? readCourseHere() : readPolicy(folder).course;
+}
+
+/** Saves the dates and rules of a term, so that preparing the next one in the checkout changes no grade. */
+export function keepCourse(folder: string, { $schema: _, ...course }: DatedCourse): void {
+  if (ownPolicyFile(folder) === undefined) writeJson(join(folder, RELEASED_COURSE), course);
+}
+
+/** `keepCourse` for a term that an earlier version of the tool has released. */
+export function keepReleasedCourse(folder: string): void {
+  if (ownPolicyFile(folder) !== undefined || !existsSync(join(folder, 'releases.jsonl'))) return;
+  if (hasDates(readCourseHere())) keepCourse(folder, readPolicy(folder).course);
+}
+
+function ownPolicyFile(folder: string): string | undefined {
+  return ['course.json', RELEASED_COURSE].map((name) => join(folder, name)).find(existsSync);
+}
+
+/** Earlier versions didn't save the dates of a term. Late days in a lab without late submissions show that the dates have changed. */
+function requireSameTerm(folder: string, course: DatedCourse): void {
+  // Errors in these files are reported when the book is read.
+  const releases = readReleases(folder, course, []);
+  if (releases.length === 0) return;
+  const table = readTableFile(join(folder, 'submissions.csv'), []);
+  const rows = readSubmissions(table, 'submissions.csv', { course, students: new Map() }, []);
+  for (const { id, deadline } of course.labs) {
+    const scores = Object.values(releases.findLast(({ lab }) => lab === id)?.scores ?? {});
+    const times = rows.flatMap(({ lab, submittedAt }) => (lab === id ? (submittedAt ?? []) : []));
+    const due = Temporal.PlainDateTime.from(deadline).toZonedDateTime(course.timeZone).epochMilliseconds;
+    if (times.length === 0 || times.some((time) => Date.parse(time) > due)) continue;
+    if (scores.every(({ days }) => days === undefined)) continue;
+    throw new UsageError(
+      `${id} was released with late days, but no submission is after its deadline in ${FILE}, ${deadline}. That file seems to describe another term.\nSave the version with the dates of this term as ${join(folder, 'course.json')}.`,
+    );
+  }
+}
+
+const warned = new Set<string>();
+
+/** A deadline that staff move during the term must not be ignored in silence. */
+function warnOfChanges(path: string, kept: DatedCourse): void {
+  const here = readCourseHere();
+  const isLaterTerm = here.labs.every(({ deadline }) => deadline === undefined || deadline > kept.lastDay);
+  const changed = (Object.keys(here) as (keyof Course)[]).filter(
+    (key) => key !== '$schema' && !isDeepStrictEqual(here[key], kept[key]),
+  );
+  if (isLaterTerm || changed.length === 0 || warned.has(path)) return;
+  warned.add(path);
+  console.error(
+    `Warning: ${FILE} differs from the dates and rules of this term in: ${changed.join(', ')}. Grades use ${path}. If the change is for this term, make it there too.`,
+  );
 }
 
 function textHere(): string {

@@ -4,6 +4,8 @@ import { writeFile } from '../files/write.ts';
 import { counted } from '../plain-text.ts';
 import { UsageError } from '../usage-error.ts';
 import type { Book } from './book.ts';
+import { changeFolder } from './change.ts';
+import { keepCourse } from './policy.ts';
 import type { Release } from './releases.ts';
 import { changesSince, releasedScore } from './review.ts';
 import { type Term, termOf } from './term.ts';
@@ -16,7 +18,7 @@ interface Released {
 
 /**
  * Releases the results of a lab and records them in `releases.jsonl`. Students with blockers are held back until the lab is released
- * again. Throws `UsageError` if there is nothing to release.
+ * again. Throws `UsageError` if there is nothing to release. Read `book` within the same `changeFolder`, so that it is current.
  */
 export function release(book: Book, row: Pick<Release, 'lab' | 'by' | 'at' | 'reveal'>): Released {
   const { lab } = row;
@@ -32,6 +34,7 @@ export function release(book: Book, row: Pick<Release, 'lab' | 'by' | 'at' | 're
   }
   const released: Release = {
     ...row,
+    sequence: (book.releases.at(-1)?.sequence ?? 0) + 1,
     held: heldBack.map(({ login }) => login.toLowerCase()),
     scores: Object.fromEntries(
       own
@@ -39,9 +42,12 @@ export function release(book: Book, row: Pick<Release, 'lab' | 'by' | 'at' | 're
         .map(({ login, one }) => [login.toLowerCase(), releasedScore(one.standing)]),
     ),
   };
-  const path = join(book.folder, 'releases.jsonl');
-  const before = existsSync(path) ? readFileSync(path, 'utf8').replace(/\n?$/, '\n') : '';
-  writeFile(path, `${before}${JSON.stringify(released)}\n`);
+  changeFolder(book.folder, () => {
+    keepCourse(book.folder, book.course);
+    const path = join(book.folder, 'releases.jsonl');
+    const before = existsSync(path) ? readFileSync(path, 'utf8').replace(/\n?$/, '\n') : '';
+    writeFile(path, `${before}${JSON.stringify(released)}\n`);
+  });
   return { release: released, heldBack };
 }
 

@@ -26,6 +26,10 @@ export const Release = z.strictObject({
   held: z.array(z.string()).optional(),
   /** The released scores by lowercase login. A release without scores applies to all students. */
   scores: z.record(z.string(), ReleasedScore).optional(),
+  /** The digest of the result behind each score, by lowercase login. Absent in releases of earlier versions. */
+  results: z.record(z.string(), z.string()).optional(),
+  /** Higher than that of all releases that the folder had then. It orders releases after a merge, whatever the clocks say. */
+  sequence: z.int().positive().optional(),
 });
 export type Release = z.infer<typeof Release>;
 
@@ -50,5 +54,12 @@ export function readReleases(folder: string, course: Course, errors: ValidationE
       else if (course.labs.some(({ id }) => id === release.lab)) return [release];
       else errors.push(`${where}: the course has no ${release.lab}`);
       return [];
-    });
+    })
+    .sort(inOrder);
+}
+
+/** Releases without a number are the oldest, and keep the order of the file. */
+function inOrder(a: Release, b: Release): number {
+  if (a.sequence !== b.sequence) return (a.sequence ?? 0) - (b.sequence ?? 0);
+  return a.sequence === undefined ? 0 : Date.parse(a.at) - Date.parse(b.at);
 }

@@ -115,6 +115,8 @@ export function readAdjustments(
   const rows = table.rows.flatMap((row): Adjustment[] => {
     const before = errors.length;
     const { cell } = row;
+    // If two assistants created the file, a merge can repeat its header.
+    if (cell('login') === 'login' && cell('kind') === 'kind') return [];
     const value = cell('value');
     const required = { id: cell('id'), reason: cell('reason'), by: cell('by'), at: cell('at') };
     const login = parseStudent(row, known, errors);
@@ -135,7 +137,8 @@ export function readAdjustments(
   for (const row of rows) {
     const other = byId.get(row.id);
     if (other === undefined) byId.set(row.id, row);
-    else errors.push(`${row.source}: id ${row.id} is already in ${other.source}`);
+    else if (!isSameRecord(row, other))
+      errors.push(`${row.source}: id ${row.id} is already in ${other.source}; give this row another id`);
   }
   for (const row of rows) {
     if (row.kind !== 'revoke') continue;
@@ -147,7 +150,15 @@ export function readAdjustments(
       errors.push(`${row.source}: revokes ${row.value}, which is not an earlier row`);
     }
   }
-  return rows;
+  return [...byId.values()];
+}
+
+/** Whether a merge has repeated a row that a command recorded. Only these rows have a tag in their id. */
+function isSameRecord(a: Adjustment, b: Adjustment): boolean {
+  return (
+    /-[0-9a-f]{8,}$/.test(a.id) &&
+    (['login', 'lab', 'kind', 'value'] as const).every((key) => a[key] === b[key])
+  );
 }
 
 /** Error messages about the time of an adjustment. A missing time is not reported here. */

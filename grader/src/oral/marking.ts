@@ -3,6 +3,7 @@ import { basename } from 'node:path';
 import { addRows, type Row, readTable, readTableFile, type ValidationErrors } from '../files/csv.ts';
 import { adjust, isImported, type NewAdjustment, type RecordedAdjustment } from '../gradebook/adjust.ts';
 import { type Book, readBook } from '../gradebook/book.ts';
+import { changeFolder } from '../gradebook/change.ts';
 import { type Adjustment, inForce } from '../gradebook/policy/adjustments.ts';
 import type { DatedCourse } from '../gradebook/policy/course.ts';
 import { adjustmentErrors, timeErrors } from '../gradebook/rows.ts';
@@ -43,7 +44,10 @@ interface ImportedMarks {
  * again. If any row is invalid, throws a `UsageError` that lists all errors, and records nothing.
  */
 export function importMarks(folder: string, course: DatedCourse, file: string, now: string): ImportedMarks {
-  const book = readBook(folder, course);
+  return changeFolder(folder, () => recordMarks(readBook(folder, course), file, now));
+}
+
+function recordMarks(book: Book, file: string, now: string): ImportedMarks {
   const errors: ValidationErrors = [];
   const table = readTable(readFileSync(file), basename(file), errors);
   const missing = ['packet', 'outcome', 'reason', 'by'].filter((name) => !table.columns.includes(name));
@@ -55,7 +59,7 @@ export function importMarks(folder: string, course: DatedCourse, file: string, n
     throw new UsageError(`Nothing was recorded. Fix these errors first:\n  ${errors.join('\n  ')}`);
   const skipped: string[] = [];
   const planned = marks.flatMap((mark) => planAdjustments(mark, book.adjustments, now, skipped));
-  return { rows: adjust(folder, course, planned, 'oral'), skipped };
+  return { rows: adjust(book.folder, book.course, planned, 'oral'), skipped };
 }
 
 /** A row of the marking sheet that someone filled in. */

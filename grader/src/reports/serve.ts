@@ -1,10 +1,12 @@
+import { randomUUID } from 'node:crypto';
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { extname, join, sep } from 'node:path';
 import { Temporal } from 'temporal-polyfill';
 import { adjust, membersOf } from '../gradebook/adjust.ts';
 import { readBook } from '../gradebook/book.ts';
+import { changeFolder } from '../gradebook/change.ts';
 import { readPolicy } from '../gradebook/policy.ts';
-import { release, wasRevealed } from '../gradebook/release.ts';
+import { needsRelease, release, wasRevealed } from '../gradebook/release.ts';
 import { rememberResults } from '../gradebook/results.ts';
 import { termOf } from '../gradebook/term.ts';
 import { type Answer, type LocalServer, serveLocally } from '../viewer/page/local-server.ts';
@@ -40,16 +42,21 @@ export async function serveReport({ folder, by, repositoryUrl }: ServeOptions): 
     if (path === '') return { location: 'report/index.html' };
     const name = path.startsWith('report/') ? path.slice('report/'.length) : undefined;
     if (name === undefined) return form === undefined ? fileIn(folder, path) : undefined;
-    const { term, pages } = read();
-    if (form === undefined) {
-      const page = pages.get(name);
-      return page && { type: TYPES['.html'] ?? '', body: page() };
-    }
+    if (form !== undefined) return changeFolder(folder, () => submit(name, form));
+    const page = read().pages.get(name);
+    return page && { type: TYPES['.html'] ?? '', body: page() };
+  };
+
+  const serverId = randomUUID();
+  /** A form that is sent again changes nothing. */
+  const submit = (name: string, form: URLSearchParams): Answer | undefined => {
+    const { term } = read();
     const field = (key: string) => form.get(key)?.trim() ?? '';
     const lab = field('lab');
     const at = Temporal.Now.instant().round('second').toString();
     if (name === 'release') {
-      release(term.book, { lab, by, at, reveal: wasRevealed(term, lab) });
+      const isRepeated = term.book.releases.some((one) => one.lab === lab) && !needsRelease(term, lab);
+      if (!isRepeated) release(term.book, { lab, by, at, reveal: wasRevealed(term, lab) });
       return { location: `report/labs/${lab}.html` };
     }
     if (name !== 'adjust') return undefined;
@@ -60,6 +67,8 @@ export async function serveReport({ folder, by, repositoryUrl }: ServeOptions): 
       folder,
       term.book.course,
       membersOf(term.book, owner, lab).map((login) => ({ ...row, login })),
+      'a',
+      JSON.stringify([field('form') || serverId, lab, owner, row.value, reason]),
     );
     return { location: `report/${workPath({ lab, owner })}#adjustments` };
   };

@@ -65,7 +65,15 @@ describe('importing the marking sheet', () => {
   function importRows(...rows: string[]) {
     writeFileSync(sheet, `${HEADER}${rows.join('\n')}\n`);
     const { rows: added, skipped } = importMarks(folder, course2020, sheet, NOW);
-    return { added: added.map(({ id, kind, value }) => [id, kind, value].join(' ').trim()), skipped };
+    return {
+      added: added.map(({ id, kind, value }) =>
+        [id, kind, value]
+          .join(' ')
+          .trim()
+          .replace(/-[0-9a-f]{12}/g, ''),
+      ),
+      skipped,
+    };
   }
 
   const lab4Of = (login: string) => {
@@ -117,12 +125,12 @@ describe('importing the marking sheet', () => {
   it('keeps adjustments and revocations that staff recorded separately', () => {
     record('fred', 'points', '3');
     const row = 'lab4/south/fred,,not-passed,-5,copied,Cleo,';
-    expect(importRows(row).added).toEqual(['oral2 oral-not-passed', 'oral3 points -5']);
+    expect(importRows(row).added).toEqual(['oral1 oral-not-passed', 'oral2 points -5']);
+    record('fred', 'revoke', 'oral1');
     record('fred', 'revoke', 'oral2');
-    record('fred', 'revoke', 'oral3');
     expect(importRows(row)).toEqual({
       added: [],
-      skipped: [expect.stringMatching(/a4 .*oral2/), expect.stringMatching(/a5 .*oral3/)],
+      skipped: [expect.stringMatching(/a3-.*oral1/), expect.stringMatching(/a4-.*oral2/)],
     });
     expect(lab4Of('fred')).toEqual({ passed: true, points: 3 });
     // A changed row counts again.

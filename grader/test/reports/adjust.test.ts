@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
@@ -21,13 +21,14 @@ const given: NewAdjustment = {
 };
 
 const read = (folder: string) => readBook(folder, course2020);
-const idsIn = (folder: string) => read(folder).adjustments.map(({ id }) => id);
+const untagged = (text: string) => text.replace(/-[0-9a-f]{8}\b/g, '');
+const idsIn = (folder: string) => read(folder).adjustments.map(({ id }) => untagged(id));
 const textOf = (folder: string) => readFileSync(join(folder, 'adjustments.csv'), 'utf8');
 
 describe('adjust', () => {
   it('creates the file', () => {
     const folder = folderWith({ 'roster.csv': ROSTER });
-    expect(adjust(folder, course2020, [given])[0]?.id).toBe('a1');
+    expect(adjust(folder, course2020, [given])[0]?.id).toMatch(/^a1-/);
     expect(read(folder).adjustments).toMatchObject([
       { login: 'ada', value: '-5', source: 'adjustments.csv, row 2' },
     ]);
@@ -36,9 +37,9 @@ describe('adjust', () => {
   it('appends a row with a new id, and keeps the format of the file', () => {
     const before = '\uFEFFat;id;login;lab;kind;value;reason;by\r\n2020-04-30;a7;ada;lab3;points;2;"x;y";ta';
     const folder = folderWith({ 'roster.csv': ROSTER, 'adjustments.csv': before });
-    expect(adjust(folder, course2020, [given])[0]?.id).toBe('a8');
+    expect(adjust(folder, course2020, [given])[0]?.id).toMatch(/^a8-/);
     adjust(folder, course2020, [{ ...given, kind: 'revoke', lab: undefined, value: 'a8' }]);
-    expect(textOf(folder)).toBe(
+    expect(untagged(textOf(folder))).toBe(
       `${before}\r\n2020-05-01T10:00:00Z;a8;ada;lab3;points;-5;"said, ""no""";ta\r\n2020-05-01T10:00:00Z;a9;ada;;revoke;a8;"said, ""no""";ta\r\n`,
     );
     const [ada] = termOf(read(folder)).students;
@@ -88,7 +89,7 @@ describe('adjust', () => {
         const added = { ...given, reason, by, at: '2020-06-01' };
         const id = adjust(folder, course2020, [added])[0]?.id;
         const ids = before === '' ? ['a1'] : ['a1', 'a2'];
-        expect(id).toBe(ids.at(-1));
+        expect(untagged(id)).toBe(ids.at(-1));
         expect(idsIn(folder)).toEqual(ids);
         const expected = { ...added, login: 'ada', reason: reason.trim(), by: by.trim() };
         expect(read(folder).adjustments.at(-1)).toMatchObject(expected);
@@ -99,7 +100,7 @@ describe('adjust', () => {
         const left = planPurge(folder, '2020-05-02', course2020).rewritten.get('adjustments.csv');
         expect(left?.rows).toBe(1);
         writeInto(folder, { 'adjustments.csv': left?.text ?? '' });
-        expect(read(folder).adjustments).toMatchObject([{ ...expected, id: 'a2' }]);
+        expect(read(folder).adjustments).toMatchObject([{ ...expected, id }]);
       }),
       { numRuns: 80 },
     );
@@ -127,14 +128,5 @@ describe('adjust', () => {
     const folder = folderWith({ 'roster.csv': ROSTER });
     expect(() => adjust(folder, course2020, [{ ...given, ...change }])).toThrow(message);
     expect(readdirSync(folder)).toEqual(['roster.csv']);
-  });
-
-  it('fails while another process records an adjustment', () => {
-    const folder = folderWith({ 'roster.csv': ROSTER, 'adjustments.csv.lock': '1' });
-    expect(() => adjust(folder, course2020, [given])).toThrow(/adjustments\.csv\.lock/);
-    expect(existsSync(join(folder, 'adjustments.csv'))).toBe(false);
-    rmSync(join(folder, 'adjustments.csv.lock'));
-    expect(adjust(folder, course2020, [given])[0]?.id).toBe('a1');
-    expect(readdirSync(folder)).toEqual(['adjustments.csv', 'roster.csv']);
   });
 });

@@ -38,7 +38,7 @@ describe('npm run report', () => {
     expect(text('filled.csv')).toContain('A,5,1001,,A,75\n');
 
     const exported = JSON.parse(await succeed('report', 'student', 'ada'));
-    expect(exported.adjustments).toMatchObject([{ id: 'a1', value: '-5' }]);
+    expect(exported.adjustments).toMatchObject([{ id: expect.stringMatching(/^a1-/), value: '-5' }]);
     await succeed('report', 'archive', '--to', join(folder, 'archive', '2020'));
     expect(existsSync(join(folder, 'archive', '2020', 'SHA256SUMS'))).toBe(true);
     await succeed('report', 'purge', '--before', '2020-01-01', '--yes');
@@ -58,7 +58,7 @@ describe('npm run report', () => {
     const change = ['--student', 'north', '--lab', '4', '--points', '+5', '--reason', 'r', '--by', 'ta'];
     const { stdout, stderr } = await run('report', 'adjust', ...change, '--private', folder);
     expect(stderr).toBe('');
-    expect(stdout.split('\n')).toEqual([
+    expect(stdout.replace(/-[0-9a-f]{8}/g, '').split('\n')).toEqual([
       'Recorded as a1: points in lab4 for ada: 80 points → 85 points',
       'Recorded as a2: points in lab4 for bob: 80 points → 85 points',
     ]);

@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import type { OwnerWork } from '../../gradebook/book.ts';
 import type { CheckResult } from '../../judging/schema.ts';
 
@@ -11,6 +12,7 @@ export function AnswerForm({
 }) {
   return (
     <form class="answer" method="post" action="../adjust">
+      <input type="hidden" name="form" value={randomUUID()} />
       <input type="hidden" name="lab" value={lab} />
       <input type="hidden" name="owner" value={owner} />
       {check === undefined ? null : <input type="hidden" name="check" value={check.id} />}

@@ -26,7 +26,7 @@ export function renderFile(title: string, content: ComponentChildren, { style, s
       <head>
         <meta charset="utf-8" />
         <meta name="viewport" content="width=device-width, initial-scale=1" />
-        <meta name="referrer" content="no-referrer" />
+        <meta name="referrer" content="same-origin" />
         <meta
           http-equiv="Content-Security-Policy"
           content={`default-src 'none'; style-src 'unsafe-inline';${scripts} img-src data:`}

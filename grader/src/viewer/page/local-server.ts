@@ -27,12 +27,17 @@ export interface LocalServer {
 
 /**
  * Serves pages on this machine only, under a random token that other programs don't know. Checking the `Origin` header of
- * WebSockets rejects other pages in the same browser, and checking the `Host` header prevents DNS rebinding.
+ * forms and WebSockets rejects other pages in the same browser, and checking the `Host` header prevents DNS rebinding.
  */
 export async function serveLocally({ answer, connect }: Handlers): Promise<LocalServer> {
   const token = randomBytes(24).toString('base64url');
   const server = createServer(async (request, response) => {
     const path = pathOf(request, server, token);
+    // Only browsers send an origin.
+    if (request.method === 'POST' && request.headers.origin !== undefined && !isOwnOrigin(request, server)) {
+      response.writeHead(403, { 'content-type': 'text/plain' }).end('Forms from other sites are refused.\n');
+      return;
+    }
     try {
       const form = request.method === 'POST' ? await readForm(request) : undefined;
       const answered = path === undefined ? undefined : await answer(decodeURIComponent(path), form);
@@ -45,7 +50,8 @@ export async function serveLocally({ answer, connect }: Handlers): Promise<Local
           .writeHead(200, {
             'content-type': answered.type,
             'cache-control': 'no-store',
-            'referrer-policy': 'no-referrer',
+            // With `no-referrer`, forms would have the origin `null`.
+            'referrer-policy': 'same-origin',
             'x-content-type-options': 'nosniff',
             'x-frame-options': 'DENY',
           })
@@ -57,8 +63,7 @@ export async function serveLocally({ answer, connect }: Handlers): Promise<Local
     }
   });
   server.on('upgrade', (request, socket, head) => {
-    const origin = request.headers.origin?.replace('http://', '') ?? '';
-    if (connect === undefined || pathOf(request, server, token) !== 'ws' || !hosts(server).has(origin))
+    if (connect === undefined || pathOf(request, server, token) !== 'ws' || !isOwnOrigin(request, server))
       socket.end('HTTP/1.1 403 Forbidden\r\nconnection: close\r\n\r\n');
     else connect(request, socket, head);
   });
@@ -101,6 +106,10 @@ function portOf(server: Server): number {
 
 function hosts(server: Server): ReadonlySet<string> {
   return new Set([`${LOOPBACK}:${portOf(server)}`, `localhost:${portOf(server)}`]);
+}
+
+function isOwnOrigin({ headers }: IncomingMessage, server: Server): boolean {
+  return [...hosts(server)].some((host) => headers.origin === `http://${host}`);
 }
 
 /** The requested path below the token. The comparison takes constant time, so that timing reveals nothing about the token. */

@@ -1,0 +1,3 @@
+import { testSimultaneousWrites } from './simultaneous.ts';
+
+testSimultaneousWrites(100);
