@@ -11,6 +11,7 @@ const SENTENCES = new Map<string, (a: number, b: number, c: number) => NetworkCh
   ['each node reaches its two neighbours only', () => ({ type: 'ring' })],
   ['messages from # to # take # ms longer', (from, to, ms) => ({ type: 'slow', from, to, ms })],
   ['nothing is lost any more', () => ({ type: 'deliverAll' })],
+  ['a message from # to # is there twice', (from, to) => ({ type: 'duplicate', from, to })],
   ['all links are whole again', () => ({ type: 'heal' })],
   ['the network is calm from now on', () => ({ type: 'stable' })],
 ]);

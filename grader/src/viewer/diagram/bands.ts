@@ -31,7 +31,7 @@ export function bandsOf({ steps, nodes }: Trace): readonly Band[] {
 }
 
 function isLasting({ type }: NetworkChange): boolean {
-  return !['heal', 'stable', 'deliverAll', 'duplicate'].includes(type);
+  return !['heal', 'stable', 'deliverAll', 'duplicate', 'other'].includes(type);
 }
 
 function isEqualTo(change: NetworkChange): (fault: { readonly change: NetworkChange }) => boolean {
