@@ -1,7 +1,8 @@
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { basename } from 'node:path';
 import { type Options, parse } from 'csv-parse/sync';
 import { UsageError } from '../usage-error.ts';
+import { MAX_TABLE_COLUMNS, readInput, requireSize, requireTableLines } from './limits.ts';
 import { writeFile } from './write.ts';
 
 /** How a program writes CSV. Files are written back in their own style. */
@@ -26,6 +27,7 @@ interface Csv {
  * CRLF or CR. Throws `UsageError`.
  */
 export function parseCsv(bytes: Uint8Array, file: string, options: Options = {}): Csv {
+  requireSize(bytes.length, 'table', file);
   let text: string;
   try {
     text = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes);
@@ -33,6 +35,7 @@ export function parseCsv(bytes: Uint8Array, file: string, options: Options = {})
     throw new UsageError(`${file} is not UTF-8; save it as "CSV UTF-8"`);
   }
   if (text.includes('\0')) throw new UsageError(`${file} is a binary file, not CSV`);
+  requireTableLines(text, file);
   const [start = '', declared] = /^\uFEFF?(?:sep=([,;\t])(?:\r\n|\n|\r))?/i.exec(text) ?? [];
   const delimiter = declared ?? delimiterOf(text);
   try {
@@ -55,7 +58,7 @@ export function parseCsv(bytes: Uint8Array, file: string, options: Options = {})
 
 /** The most frequent delimiter in the header, outside quotes. */
 function delimiterOf(text: string): string {
-  const header = (/[^\r\n]*\S[^\r\n]*/.exec(text)?.[0] ?? '').replace(/"[^"]*"/g, '');
+  const header = (/^[^\S\r\n]*\S[^\r\n]*/m.exec(text)?.[0] ?? '').replace(/"[^"]*"/g, '');
   const count = (delimiter: string) => header.split(delimiter).length;
   return [',', ';', '\t'].reduce((best, one) => (count(one) > count(best) ? one : best));
 }
@@ -105,9 +108,13 @@ export type ValidationErrors = string[];
 export function readTableFile(path: string, errors: ValidationErrors): Table {
   const file = basename(path);
   if (!existsSync(path)) return newTable([]);
-  if (!statSync(path).isDirectory()) return readTable(readFileSync(path), file, errors);
-  errors.push(`${file} can't be read: it is a folder`);
-  return newTable([]);
+  try {
+    return readTable(readInput(path, 'table', file), file, errors);
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    errors.push(error.message);
+    return newTable([]);
+  }
 }
 
 /** Reads a table. Column names are compared without case, spaces, dashes and underscores. */
@@ -129,6 +136,8 @@ export function readTable(bytes: Uint8Array, file: string, errors: ValidationErr
   }
   const [header, ...body] = csv.records;
   if (header === undefined) return fail(`${file} is empty; add a header row`);
+  if (header.cells.length > MAX_TABLE_COLUMNS)
+    return fail(`${file}, row 1: too many columns; the limit is ${MAX_TABLE_COLUMNS}`);
   const columns = header.cells.map(columnKey);
   const duplicate = columns.find((name, index) => name !== '' && columns.indexOf(name) !== index);
   if (duplicate !== undefined) return fail(`${file}, row 1: column ${duplicate} appears twice`);
@@ -167,7 +176,7 @@ export function addRows<Column extends string>(
   rows: readonly Readonly<Partial<Record<Column, string | undefined>>>[],
 ): void {
   const errors: ValidationErrors = [];
-  const isNew = !existsSync(path) || readFileSync(path, 'utf8').trim() === '';
+  const isNew = !existsSync(path) || readInput(path, 'table').toString('utf8').trim() === '';
   const table = isNew ? newTable(header) : readTableFile(path, errors);
   if (errors.length > 0) throw new UsageError(errors.join('\n'));
   const added = rows.map((row) => ({
@@ -176,5 +185,10 @@ export function addRows<Column extends string>(
       return escapeFormula((column && row[column]) ?? '');
     }),
   }));
-  writeFile(path, formatTable(table, [...table.rows, ...added]));
+  const text = formatTable(table, [...table.rows, ...added]);
+  // Never write a file that can't be read again.
+  const changed = `With the new rows, ${basename(path)}`;
+  requireSize(Buffer.byteLength(text), 'table', changed);
+  requireTableLines(text, changed);
+  writeFile(path, text);
 }

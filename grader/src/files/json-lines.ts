@@ -16,7 +16,7 @@ interface JsonLines {
 }
 
 /** Finds the lines of the values in a JSON text. `JSON.parse` doesn't report them. */
-export function jsonLines(text: string): JsonLines {
+export function jsonLines(text: string, isWanted: (path: string) => boolean = () => true): JsonLines {
   const lines = new Map<string, number>();
   let at = 0;
   let line = 1;
@@ -33,7 +33,7 @@ export function jsonLines(text: string): JsonLines {
   /** Returns whether the value is valid. */
   const readValue = (path: string): boolean => {
     const open = takeAfterSpace(OPENING);
-    lines.set(path, line);
+    if (isWanted(path)) lines.set(path, line);
     if (open === undefined) return (take(STRING) ?? take(SCALAR)) !== undefined;
     const closing = CLOSING[open as keyof typeof CLOSING];
     if (takeAfterSpace(closing) !== undefined) return true;
@@ -49,7 +49,7 @@ export function jsonLines(text: string): JsonLines {
       }
       const child = path === '' ? key : `${path}.${key}`;
       if (!readValue(child)) return false;
-      if (keyLine !== undefined) lines.set(child, keyLine);
+      if (keyLine !== undefined && isWanted(child)) lines.set(child, keyLine);
       if (takeAfterSpace(closing) !== undefined) return true;
       if (take(COMMA) === undefined) return false;
     }

@@ -1,7 +1,7 @@
-import { readFileSync } from 'node:fs';
 import type { z } from 'zod';
 import { UsageError } from '../usage-error.ts';
 import { jsonLines } from './json-lines.ts';
+import { type InputKind, MAX_JSON_DEPTH, readInput, tooDeepLine } from './limits.ts';
 import { writeFile } from './write.ts';
 
 export function formatJson(value: unknown): string {
@@ -13,7 +13,9 @@ export function writeJson(path: string, value: unknown): void {
   writeFile(path, formatJson(value));
 }
 
-interface ErrorOptions {
+interface ReadOptions {
+  /** Selects the size limit of the file. Default: `json`. */
+  readonly limit?: InputKind;
   /** What to do about an invalid file. */
   readonly advice?: string;
   /** At most this many problems are listed. */
@@ -21,8 +23,8 @@ interface ErrorOptions {
 }
 
 /** Reads and validates a JSON file. Throws `UsageError` with the file and line of the first problem. */
-export function readJson<T>(path: string, schema: z.ZodType<T>, options?: ErrorOptions): T {
-  return parseJson(readFileSync(path, 'utf8'), path, schema, options);
+export function readJson<T>(path: string, schema: z.ZodType<T>, options?: ReadOptions): T {
+  return parseJson(readInput(path, options?.limit ?? 'json').toString('utf8'), path, schema, options);
 }
 
 /** Like `readJson`, for a text. `file` is the name that errors use. */
@@ -30,24 +32,33 @@ export function parseJson<T>(
   text: string,
   file: string,
   schema: z.ZodType<T>,
-  { advice, maxProblems = 1 }: ErrorOptions = {},
+  { advice, maxProblems = 1 }: ReadOptions = {},
 ): T {
   const fail = (problems: readonly string[]) =>
     new UsageError([...problems, ...(advice === undefined ? [] : [advice])].join('\n'));
+  const deepLine = tooDeepLine(text);
+  if (deepLine !== undefined)
+    throw fail([`${file}, line ${deepLine}: nested too deeply; the limit is ${MAX_JSON_DEPTH} levels`]);
   let json: unknown;
   try {
     json = JSON.parse(text);
   } catch {
-    throw fail([`${file}, line ${jsonLines(text).invalidLine}: invalid JSON; check the quotes and commas`]);
+    throw fail([
+      `${file}, line ${jsonLines(text, () => false).invalidLine}: invalid JSON; check the quotes and commas`,
+    ]);
   }
   const { data, error } = schema.safeParse(json);
   if (error === undefined) return data as T;
-  const { lines } = jsonLines(text);
+  const complete = error.issues.find((issue) => issue.code === 'custom' && issue.params?.isComplete === true);
+  if (complete !== undefined) throw new UsageError(`${file}: ${complete.message}`);
+  const issues = error.issues.slice(0, maxProblems);
+  const wanted = issues.map(({ path }) => path.join('.'));
+  const { lines } = jsonLines(text, (path) => wanted.some((one) => one.startsWith(path)));
   /** A missing value has no line, but the object that should contain it has one. */
   const lineOf = (path: readonly PropertyKey[]): number =>
     lines.get(path.join('.')) ?? (path.length === 0 ? 1 : lineOf(path.slice(0, -1)));
   throw fail(
-    error.issues.slice(0, maxProblems).map(({ path, message }) => {
+    issues.map(({ path, message }) => {
       const place = path.length === 0 ? '' : `${path.join('.')}: `;
       return `${file}, line ${lineOf(path)}: ${place}${message}`;
     }),
@@ -56,6 +67,7 @@ export function parseJson<T>(
 
 /** Parses JSON that may be damaged or come from a student. Returns undefined if it is invalid. */
 export function parseValidJson<T>(text: string, schema: z.ZodType<T>): T | undefined {
+  if (tooDeepLine(text) !== undefined) return undefined;
   try {
     return schema.safeParse(JSON.parse(text)).data;
   } catch {
