@@ -1,0 +1,82 @@
+import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join, resolve } from 'node:path';
+import { installationRoot } from 'harness/runtime';
+import { UsageError } from '../src/usage-error.ts';
+import { type Cost, measureCommand, measureEdit } from './gradebook/measure.ts';
+import { syntheticTerm } from './gradebook/term.ts';
+
+const STUDENT_COUNTS = [200, 2000];
+
+type Task = (checkout: string, folder: string) => Promise<Cost>;
+
+function commandTask(line: string): Task {
+  return (checkout, folder) => measureCommand(checkout, [...line.split(' '), '--private', folder]);
+}
+
+const TASKS: Readonly<Record<string, Task>> = {
+  // The first change upgrades the folder to the format of the checkout, so the other tasks don't include this.
+  'first change': commandTask('report release --lab 1 --by TA'),
+  slip: commandTask('slip --student student0 --at 2020-04-16T12:00'),
+  release: commandTask('report release --lab 5 --by TA'),
+  'served edit': (checkout, folder) => measureEdit(checkout, folder, 'submissions/lab5-group0.html'),
+  report: commandTask('report'),
+};
+
+interface GradebookOptions {
+  readonly students: number | undefined;
+  /** Another checkout, with its packages installed. */
+  readonly against: string | undefined;
+}
+
+/** `npm run bench -- gradebook`: measures staff commands on a synthetic term. Checkouts take turns, each on its own copy. */
+export async function benchGradebook({ students, against }: GradebookOptions): Promise<number> {
+  const other = against === undefined ? undefined : resolve(against);
+  if (other !== undefined) {
+    if (!existsSync(join(other, 'grader/bin/run.mjs')))
+      throw new UsageError(`--against requires a checkout of this project, not ${other}.`);
+    // The first command of a checkout builds it.
+    await measureCommand(other, ['slip', '--help']);
+  }
+  for (const count of students === undefined ? STUDENT_COUNTS : [students]) {
+    const scratch = mkdtempSync(join(tmpdir(), 'bench-gradebook-'));
+    try {
+      await measureTerm(scratch, count, other);
+    } finally {
+      rmSync(scratch, { recursive: true, force: true });
+    }
+  }
+  return 0;
+}
+
+async function measureTerm(scratch: string, studentCount: number, other: string | undefined): Promise<void> {
+  const [ownFolder, otherFolder] = [join(scratch, 'own'), join(scratch, 'other')];
+  let [fileCount, size] = [0, 0];
+  for (const [path, text] of syntheticTerm(studentCount)) {
+    fileCount++;
+    size += text.length;
+    for (const folder of other === undefined ? [ownFolder] : [ownFolder, otherFolder]) {
+      mkdirSync(dirname(join(folder, path)), { recursive: true });
+      writeFileSync(join(folder, path), text);
+    }
+  }
+  console.log(`\n${studentCount} students, ${fileCount} files, ${Math.round(size / 2 ** 20)} MB`);
+  printRow('', ['wall time', 'CPU time', 'peak memory']);
+  for (const [name, measure] of Object.entries(TASKS)) {
+    const own = await measure(installationRoot(), ownFolder);
+    printRow(name, formatCost(own));
+    if (other === undefined) continue;
+    const others = await measure(other, otherFolder);
+    printRow('  other checkout', formatCost(others));
+    const keys = ['wallSeconds', 'cpuSeconds', 'peakMegabytes'] as const;
+    printRow('  ratio', keys.map((key) => (own[key] / others[key]).toFixed(3)));
+  }
+}
+
+function formatCost({ wallSeconds, cpuSeconds, peakMegabytes }: Cost): string[] {
+  return [`${wallSeconds.toFixed(2)} s`, `${cpuSeconds.toFixed(2)} s`, `${Math.round(peakMegabytes)} MB`];
+}
+
+function printRow(name: string, cells: readonly string[]): void {
+  console.log(name.padEnd(16) + cells.map((cell) => cell.padStart(13)).join(''));
+}

@@ -1,0 +1,111 @@
+import { createHash } from 'node:crypto';
+import type { CheckResult } from '../../src/judging/schema.ts';
+
+const CHECK_COUNT = 25;
+const CHECK_POINTS = 4;
+const NODES = [0, 1, 2];
+const CODE = Array.from({ length: 120 }, (_, line) => `    this.send(peer, { round: ${line} });`).join('\n');
+
+export interface SyntheticSubmission {
+  readonly lab: string;
+  readonly owner: string;
+  readonly commit: string;
+  readonly submittedAt: string;
+  /** The numbers of the checks that fail. */
+  readonly failed: readonly number[];
+  /** The length of the trace of the first failure. 0 in labs without a simulator. */
+  readonly stepCount: number;
+}
+
+export function hashOf(text: string): string {
+  return createHash('sha256').update(text).digest('hex');
+}
+
+/** An official result of about the size of a real one, in format version 2, so that earlier checkouts can read it too. */
+export function syntheticResult(submission: SyntheticSubmission): object {
+  const { lab, owner, commit, submittedAt, failed } = submission;
+  const points = (CHECK_COUNT - failed.length) * CHECK_POINTS;
+  const files = hashOf(commit);
+  return {
+    schema: 'lab-result/1',
+    tool: { name: 'distributed-systems-labs', version: '0.1.0', node: 'v20.19.0' },
+    lab: { id: lab, title: lab, hash: hashOf(lab) },
+    submission: { folder: owner, files: [{ path: 'node.ts', sha256: files }], outside: [], flags: [] },
+    seed: 1,
+    scope: 'all',
+    unofficial: [],
+    problems: [],
+    points,
+    of: 100,
+    hiddenNotRun: 0,
+    passAbove: 60,
+    outlook: points > 60 ? 'passed' : 'failed',
+    provisional: false,
+    parts: [{ id: 'all', title: 'The protocol', points, of: 100 }],
+    checks: Array.from({ length: CHECK_COUNT }, (_, number) => ({
+      ...passedCheck(number),
+      ...(failed.includes(number) && { verdict: 'fail', earned: 0, failure: failureOf(submission, number) }),
+    })),
+    flags: [],
+    grading: {
+      owner,
+      commit,
+      submittedAt,
+      timeSource: 'push',
+      sandbox: 'bubblewrap',
+      seeds: [1, 2, 3],
+      hashes: { files, code: files, checks: hashOf(lab), tool: hashOf('tool') },
+      code: failed.length === 0 ? [] : [{ path: 'node.ts', text: `// ${commit}\n${CODE}` }],
+    },
+    judgeStarts: 1,
+  };
+}
+
+function passedCheck(number: number): CheckResult {
+  return {
+    id: `check-${number}`,
+    part: 'all',
+    title: `All correct nodes agree in scenario ${number}, even if messages are lost`,
+    hint: `Compare the round of each message with the round of the node before you change any state. Scenario ${number} delivers old messages late, and restarts a node between two of them.`,
+    hidden: number % 4 === 3,
+    points: CHECK_POINTS,
+    earned: CHECK_POINTS,
+    verdict: 'pass',
+    runs: 300,
+    steps: 45_000,
+    ms: 80,
+    output: '',
+  };
+}
+
+function failureOf({ commit, failed, stepCount }: SyntheticSubmission, number: number): object {
+  const place = { path: 'node.ts', line: 10 + number * 4, column: 5, fn: 'Node.onMessage' };
+  const steps = Array.from({ length: number === failed[0] ? stepCount : 0 }, (_, i) => stepOf(commit, i + 1));
+  const run = {
+    steps: stepCount,
+    trace: { schema: 'trace/1', nodes: NODES, length: stepCount, steps },
+    firstViolation: { step: stepCount, node: 0, rule: 'round', text: 'used an old round', places: [place] },
+  };
+  return {
+    kind: 'property',
+    message: `nodes 0 and 1 disagree in scenario ${number}`,
+    lastCall: place,
+    counterexample: Array.from({ length: 12 }, (_, i) => `${i * 10} ms  node ${i % 3} receives ping(${i})`),
+    requirements: [{ id: `1.${1 + (number % 8)}`, text: 'A node ignores messages of earlier rounds.' }],
+    seed: 2,
+    ...(steps.length > 0 && { run }),
+  };
+}
+
+function stepOf(commit: string, step: number): object {
+  const message = { type: 'ping', round: step, value: commit.slice(step % 32, (step % 32) + 8) };
+  return {
+    step,
+    time: step * 10,
+    node: step % 3,
+    event: { type: 'deliver', from: (step + 1) % 3, message },
+    effects: [{ type: 'send', to: (step + 2) % 3, message, fate: 'sent', count: step }],
+    clock: NODES.map((node) => Math.floor((step + node) / 3)),
+    details: { handler: 'Node.onMessage', state: { round: String(step), value: message.value } },
+  };
+}
