@@ -69,7 +69,10 @@ async function measureTerm(scratch: string, studentCount: number, other: string 
     const others = await measure(other, otherFolder);
     printRow('  other checkout', formatCost(others));
     const keys = ['wallSeconds', 'cpuSeconds', 'peakMegabytes'] as const;
-    printRow('  ratio', keys.map((key) => (own[key] / others[key]).toFixed(3)));
+    printRow(
+      '  ratio',
+      keys.map((key) => (own[key] / others[key]).toFixed(3)),
+    );
   }
 }
 

@@ -41,13 +41,51 @@ export function* syntheticTerm(studentCount: number): Generator<readonly [string
     (lab.work === 'group' ? groups : logins).flatMap((owner, index) => submissionsOf(lab, owner, index)),
   );
   yield ['course.json', formatJson(COURSE)];
-  yield table('roster.csv', 'name,studentId,login,email', logins.map((login, i) => [`Student ${i}`, 100_000 + i, login, `${login}@example.org`]));
-  yield table('groups.csv', 'lab,group,login', LABS.flatMap(({ id, work }) => work === 'group' ? logins.map((login, i) => [id, groupOf(i), login]) : []));
-  yield table('marks.csv', 'login,project,exam', logins.map((login, i) => [login, 55 + (i % 45), 50 + (i % 49)]));
-  yield table('extensions.csv', 'lab,login,until,reason', oneIn(25).map((login) => ['lab3', login, '2020-02-23T23:59', 'ill']));
-  yield table('exemptions.csv', 'lab,login,reason', oneIn(70).map((login) => ['lab4', login, 'passed last year']));
-  yield table('adjustments.csv', 'id,login,lab,kind,value,reason,by,at', oneIn(10).map((login, i) => [`a${i + 1}`, login, 'lab4', 'points', 2.5, 'regrade', 'TA', '2020-04-01']));
-  yield table('submissions.csv', 'lab,owner,repository,commit,submittedAt,timeSource,sequence', submissions.map(({ lab, owner, commit, submittedAt }) => [lab, owner, owner, commit, submittedAt, 'push', 0]));
+  yield table(
+    'roster.csv',
+    'name,studentId,login,email',
+    logins.map((login, i) => [`Student ${i}`, 100_000 + i, login, `${login}@example.org`]),
+  );
+  yield table(
+    'groups.csv',
+    'lab,group,login',
+    LABS.flatMap(({ id, work }) =>
+      work === 'group' ? logins.map((login, i) => [id, groupOf(i), login]) : [],
+    ),
+  );
+  yield table(
+    'marks.csv',
+    'login,project,exam',
+    logins.map((login, i) => [login, 55 + (i % 45), 50 + (i % 49)]),
+  );
+  yield table(
+    'extensions.csv',
+    'lab,login,until,reason',
+    oneIn(25).map((login) => ['lab3', login, '2020-02-23T23:59', 'ill']),
+  );
+  yield table(
+    'exemptions.csv',
+    'lab,login,reason',
+    oneIn(70).map((login) => ['lab4', login, 'passed last year']),
+  );
+  yield table(
+    'adjustments.csv',
+    'id,login,lab,kind,value,reason,by,at',
+    oneIn(10).map((login, i) => [`a${i + 1}`, login, 'lab4', 'points', 2.5, 'regrade', 'TA', '2020-04-01']),
+  );
+  yield table(
+    'submissions.csv',
+    'lab,owner,repository,commit,submittedAt,timeSource,sequence',
+    submissions.map(({ lab, owner, commit, submittedAt }) => [
+      lab,
+      owner,
+      owner,
+      commit,
+      submittedAt,
+      'push',
+      0,
+    ]),
+  );
   for (const one of submissions)
     yield [`results/${one.lab}/${one.owner}/${one.commit}.json`, formatJson(syntheticResult(one))];
 }

@@ -227,17 +227,23 @@ const COMMANDS: readonly Command[] = [
     options: () => ({
       what: {
         type: 'string',
-        choices: ['sim', 'explore', 'linearizability', 'loops'] as const,
+        choices: ['sim', 'explore', 'linearizability', 'loops', 'gradebook'] as const,
         demandOption: true,
         describe: 'What to measure',
       },
+      students: integer('students', 2, 'gradebook: the size of the class (default: 200 and 2000)'),
+      against: text('gradebook: also measure this other checkout, and print the ratios'),
     }),
-    run: async ({ what }) => {
+    run: async ({ what, students, against }) => {
+      if (what !== 'gradebook' && (students ?? against) !== undefined)
+        throw new UsageError('--students and --against require `gradebook`.');
       const benchmarks = {
         sim: async () => (await import('../../bench/sim.ts')).benchSim(),
         explore: async () => (await import('../../bench/explore.ts')).benchExplore(),
         linearizability: async () => (await import('../../bench/linearizability.ts')).benchLinearizability(),
         loops: async () => (await import('../../bench/loops.ts')).benchLoops(),
+        gradebook: async () =>
+          (await import('../../bench/gradebook.ts')).benchGradebook({ students, against }),
       };
       return benchmarks[what]();
     },

@@ -1,5 +1,5 @@
 import { Temporal } from 'temporal-polyfill';
-import { type Book, findStudent, readBook } from '../gradebook/book.ts';
+import { type Book, findStudent, openBook } from '../gradebook/book.ts';
 import { ledgerText } from '../gradebook/ledger-text.ts';
 import type { DatedCourse } from '../gradebook/policy/course.ts';
 import { dayCount, localTime, plainTime } from '../gradebook/policy/dates.ts';
@@ -19,7 +19,7 @@ export function slipCommand(
   at: string | undefined,
 ): number {
   const now = at === undefined ? Temporal.Now.instant() : parseTime(at, course.timeZone);
-  console.log(slipText(readBook(folder, course), login, now).join('\n'));
+  console.log(slipText(openBook(folder, course), login, now).join('\n'));
   return 0;
 }
 
@@ -81,13 +81,11 @@ function warningLines(
   ];
 }
 
-function partnerLines({ work, course, records }: Book, lab: string, login: string): string[] {
-  const group = work.find((one) => one.lab === lab && one.members.includes(login));
+function partnerLines({ workOf, course, recordOf }: Book, lab: string, login: string): string[] {
+  const group = workOf(login).find((one) => one.lab === lab);
   const partners = group?.members.filter((one) => one !== login) ?? [];
   return partners.flatMap((partner) => {
-    const record = records.get(partner);
-    if (record === undefined) return [];
-    const left = standingOf(course, record).labs.reduce(
+    const left = standingOf(course, recordOf(partner)).labs.reduce(
       (days, { line }) => days - line.ledger.free,
       course.slipDays.free,
     );

@@ -1,40 +1,24 @@
-import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { readTableFile, type Table, type ValidationErrors } from '../files/csv.ts';
 import { UsageError } from '../usage-error.ts';
+import { type Facts, openFacts, readAll } from './facts.ts';
+import { validated } from './folder-errors.ts';
+import { byLogin, byOwner, once } from './lookup.ts';
+import { notesOf } from './notes.ts';
+import { type Owner, ownersOf } from './owners.ts';
 import type { Adjustment } from './policy/adjustments.ts';
-import type { Course, DatedCourse } from './policy/course.ts';
-import { dueDatesOf, type LabSubmissions, type StudentRecord } from './policy/standing.ts';
-import { countedSubmission, distinctSubmissions, type Push } from './policy/submissions.ts';
+import type { DatedCourse } from './policy/course.ts';
+import type { StudentRecord } from './policy/standing.ts';
+import { checkChoices, recordsOf } from './records.ts';
 import { type RegradeRequest, readRegradeRequests } from './regrades.ts';
-import { type Release, readReleases } from './releases.ts';
-import { type Graded, type ReadResults, readResults, unreadableReason } from './results.ts';
-import { OWNER, readRoster, type Student } from './roster.ts';
-import {
-  type ChoiceRow,
-  hasColumns,
-  type KnownNames,
-  type Marks,
-  parseLab,
-  parseStudent,
-  readAdjustments,
-  readChoices,
-  readExemptions,
-  readExtensions,
-  readMarks,
-} from './rows.ts';
-import { isResultOfRow, mostTrusted, readSubmissions, type SubmissionRow, TRUST } from './submissions.ts';
+import type { Release } from './releases.ts';
+import { type Graded, type ListResults, listResults, type ResultFolder } from './results.ts';
+import type { Student } from './roster.ts';
+import type { ChoiceRow, Marks } from './rows.ts';
+import type { SubmissionRow } from './submissions.ts';
+import { matchResults, OwnerWork, type Submitted } from './work.ts';
 
-/** The work of one student or group on one lab. */
-export interface OwnerWork extends LabSubmissions {
-  readonly lab: string;
-  /** A login or a group name. */
-  readonly owner: string;
-  /** Logins. */
-  readonly members: readonly string[];
-  readonly graded: readonly Graded[];
-  readonly ungraded: readonly SubmissionRow[];
-}
+export { PrivateFolderError } from './folder-errors.ts';
+export type { OwnerWork };
 
 /** The validated contents of the private folder. */
 export interface Book {
@@ -44,8 +28,12 @@ export interface Book {
   readonly students: readonly Student[];
   /** Ordered by lab and owner. */
   readonly work: readonly OwnerWork[];
-  /** By login, as written in the roster. */
-  readonly records: ReadonlyMap<string, StudentRecord>;
+  /** A student's work in each lab. Logins are written as in the roster. */
+  readonly workOf: (login: string) => readonly OwnerWork[];
+  /** With `lab`, the record has only the submissions of this lab. */
+  readonly recordOf: (login: string, lab?: string) => StudentRecord;
+  /** The rows of `submissions.csv`. */
+  readonly rowsOf: (lab: string, owner: string) => readonly SubmissionRow[];
   readonly marks: readonly Marks[];
   readonly adjustments: readonly Adjustment[];
   readonly choices: readonly ChoiceRow[];
@@ -53,317 +41,97 @@ export interface Book {
   /** Open issues in the students' repositories. */
   readonly regradeRequests: readonly RegradeRequest[];
   /** Warnings about the private folder. */
-  readonly notes: readonly string[];
+  readonly notes: () => readonly string[];
 }
-
-/** Thrown if the private folder has errors. The message lists them with their files and rows. */
-export class PrivateFolderError extends UsageError {}
-
-const MAX_ERRORS = 20;
 
 interface BookOptions {
   /** False before everything is graded, since the chosen submissions may not be graded yet. */
   readonly withChoices?: boolean;
-  /** Reads the results. The default reads them completely. */
-  readonly results?: ReadResults;
+  readonly results?: ListResults;
 }
 
 /**
- * Reads the private folder. Throws `PrivateFolderError` if it contains any error, because grades from incomplete data could be
- * wrong.
+ * Reads the whole private folder, without traces. Throws `PrivateFolderError` if it contains any error, because grades from
+ * incomplete data could be wrong.
  */
 export function readBook(
   folder: string,
   course: DatedCourse,
-  { withChoices = true, results: read = readResults }: BookOptions = {},
+  { withChoices = true, results = listResults }: BookOptions = {},
 ): Book {
-  const errors: ValidationErrors = [];
-  const notes: string[] = [];
-  if (!existsSync(join(folder, 'roster.csv'))) {
-    throw new PrivateFolderError(
-      `${folder} has no roster.csv. Create it as described in docs/for-teachers/private-folder.md.`,
-    );
-  }
-  const roster = readRoster(readTableFile(join(folder, 'roster.csv'), errors), 'roster.csv', errors);
-  notes.push(...roster.notes);
-  const known = {
-    course,
-    students: new Map(roster.students.map((student) => [student.login.toLowerCase(), student])),
+  const facts = validated(folder, (errors) => readAll(openFacts(folder, course, results, errors), errors));
+  const book = bookOf(facts, withChoices);
+  const records = book.students.map(({ login }) => book.recordOf(login));
+  validated(folder, (errors) => checkChoices(course, records, errors));
+  return book;
+}
+
+/**
+ * Like `readBook`, for commands about a few students or one lab. Submissions and results are read when they are first needed,
+ * so using the book can throw `PrivateFolderError` too.
+ */
+export function openBook(
+  folder: string,
+  course: DatedCourse,
+  { withChoices = true, results = listResults }: BookOptions = {},
+): Book {
+  const facts = validated(folder, (errors) => openFacts(folder, course, results, errors));
+  const book = bookOf(facts, withChoices);
+  const recordOf = (login: string, lab?: string): StudentRecord => {
+    const record = book.recordOf(login, lab);
+    validated(folder, (errors) => checkChoices(course, [record], errors));
+    return record;
   };
-  const readRows = <T>(
-    file: string,
-    parse: (table: Table, file: string, names: typeof known, errors: ValidationErrors) => T,
-  ): T => parse(readTableFile(join(folder, file), errors), file, known, errors);
-  const groups = readRows('groups.csv', readGroups);
-  const extensions = readRows('extensions.csv', readExtensions);
-  const exemptions = readRows('exemptions.csv', readExemptions);
-  const adjustments = readRows('adjustments.csv', readAdjustments);
-  const choices = readRows('choices.csv', readChoices);
-  const applied = withChoices ? choices : [];
-  const marks = readRows('marks.csv', readMarks);
-  const rows = readRows('submissions.csv', readSubmissions);
-  const results = read(
-    folder,
-    course.labs.map(({ id }) => id),
-    errors,
-  );
-  const releases = readReleases(folder, course, errors);
+  return { ...book, recordOf };
+}
 
-  // The files in a plain folder can change, so its result counts only while there is a row with the time of the result.
-  const isOutdated = (one: Graded) =>
-    one.grading.commit === undefined &&
-    !rows.some((row) => row.lab === one.lab && isSame(row.owner, one.owner) && isResultOfRow(row, one));
-  const graded = results.filter((one) => !isOutdated(one));
-  for (const { path } of results.filter(isOutdated))
-    notes.push(`${path}: ignored: submissions.csv has no row with this folder and time`);
+function bookOf(facts: Facts, withChoices: boolean): Book {
+  const { folder, course, roster, groups, marks, adjustments, choices, releases } = facts;
+  const rows = once(() => validated(folder, facts.readSubmissions));
+  const folders = once(() => validated(folder, facts.listResults));
+  const index = once(() => ({ rowsOf: byOwner(rows()), foldersOf: byOwner(folders()) }));
+  const resultsIn = (some: readonly ResultFolder[]): Graded[] =>
+    validated(folder, (errors) => some.flatMap(({ read }) => read(errors)));
+  const readWork = ({ lab, owner }: Owner): Submitted =>
+    matchResults(resultsIn(index().foldersOf(lab, owner)), index().rowsOf(lab, owner));
 
-  const owners = ownersOf(course, roster.students, groups);
-  const isUnknown = (lab: string, owner: string) => !owners.get(lab)?.has(owner.toLowerCase());
-  const unknownOwner = (lab: string, owner: string) =>
-    `"${owner}" is not ${isGroupLab(course, lab) ? `a group of ${lab}` : 'in the roster'}`;
-  // Groups change and students leave, so submissions without an owner are not errors.
-  const ignored = new Map<string, string[]>();
-  for (const { lab, owner, source } of [...graded.map((one) => ({ ...one, source: one.path })), ...rows]) {
-    if (!isUnknown(lab, owner)) continue;
-    const reason = unknownOwner(lab, owner);
-    ignored.set(reason, [...(ignored.get(reason) ?? []), source]);
-  }
-  for (const [reason, [first = '', ...others]] of ignored)
-    notes.push(`${first}${others.length === 0 ? '' : ` and ${others.length} more`}: ignored: ${reason}`);
-  for (const { lab, owner, source } of choices) {
-    if (isUnknown(lab, owner) && !known.students.has(owner.toLowerCase()))
-      errors.push(`${source}: ${unknownOwner(lab, owner)}`);
-  }
-  throwIfAny(errors, folder);
-
-  const key = (one: { readonly lab: string; readonly owner: string }) =>
-    `${one.lab} ${one.owner.toLowerCase()}`;
-  const gradedBy = groupBy(graded, key);
-  const rowsBy = groupBy(rows, key);
-  const work = [...course.labs]
-    .sort((a, b) => (a.id < b.id ? -1 : 1))
-    .flatMap(({ id }) =>
-      [...(owners.get(id)?.values() ?? [])].map((owner) => {
-        const own = key({ lab: id, owner: owner.name });
-        const choice = applied.find((one) => key(one) === own);
-        return workOf(id, owner, gradedBy.get(own) ?? [], rowsBy.get(own) ?? [], choice);
-      }),
-    );
-  for (const { id } of course.labs.filter((lab) => lab.work === 'group')) {
-    for (const { login } of roster.students) {
-      const hasGroup = groups.get(id)?.some((one) => one.login === login) === true;
-      if (!hasGroup && groups.size > 0) notes.push(`${login} has no group for ${id}`);
-    }
-  }
-  const recordOf = ({ login }: Student): StudentRecord => {
-    const ofStudent = (one: { readonly login: string }) => one.login === login;
-    const mark = marks.find(ofStudent);
-    return {
-      login,
-      work: new Map(
-        work
-          .filter(({ members }) => members.includes(login))
-          .map(({ lab, submissions, choice }) => {
-            const personalChoice = applied.find((one) => one.lab === lab && isSame(one.owner, login));
-            return [lab, { submissions, choice: personalChoice ?? choice }];
-          }),
-      ),
-      extensions: extensions.filter(ofStudent),
-      exemptions: exemptions.filter(ofStudent),
-      adjustments: adjustments.filter(ofStudent),
-      project: mark?.project,
-      exam: mark?.exam,
-    };
-  };
-  const records = new Map(roster.students.map((student) => [student.login, recordOf(student)]));
-  checkChoices(course, [...records.values()], errors);
-  throwIfAny(errors, folder);
+  const work = ownersOf(course, roster.students, groups).map((owner) => new OwnerWork(owner, readWork));
+  const membershipsOf = byLogin(work.flatMap((one) => one.members.map((login) => ({ login, one }))));
+  const workOf = (login: string): OwnerWork[] => membershipsOf(login).map(({ one }) => one);
+  const recordWith = recordsOf(withChoices ? facts : { ...facts, choices: [] });
   return {
     folder,
     course,
     students: roster.students,
     work,
-    records,
+    workOf,
+    recordOf: (login, lab) =>
+      recordWith(
+        login,
+        workOf(login).filter((one) => lab === undefined || one.lab === lab),
+      ),
+    rowsOf: (lab, owner) => index().rowsOf(lab, owner),
     marks,
     adjustments,
     choices,
     releases,
     regradeRequests: readRegradeRequests(folder),
-    notes,
+    notes: once(() => notesOf(facts, work, rows(), resultsIn(folders()))),
   };
 }
 
 /** Finds a student by login, ignoring case, or by student id. Throws `UsageError` if there is none. */
-export function findStudent(book: Book, login: string): { student: Student; record: StudentRecord } {
-  const student = book.students.find((one) => isSame(one.login, login) || one.studentId === login);
-  const record = student === undefined ? undefined : book.records.get(student.login);
-  if (student === undefined || record === undefined) {
-    throw new UsageError(`"${login}" is not in the roster ${join(book.folder, 'roster.csv')}.`);
-  }
-  return { student, record };
-}
-
-/** Checks that each choice matches a submission. */
-function checkChoices(
-  course: DatedCourse,
-  records: readonly StudentRecord[],
-  errors: ValidationErrors,
-): void {
-  const found = new Set<string>();
-  for (const { work, extensions } of records) {
-    for (const [lab, { submissions, choice }] of work) {
-      if (choice === undefined) continue;
-      try {
-        countedSubmission(submissions, dueDatesOf(course, lab, extensions).cutoff, choice.commit);
-      } catch (error) {
-        if (!(error instanceof RangeError)) throw error;
-        // A set, because the choice of a group is checked for each member.
-        found.add(`${choice.source}: ${error.message}`);
-      }
-    }
-  }
-  errors.push(...found);
-}
-
-function throwIfAny(errors: ValidationErrors, folder: string): void {
-  if (errors.length === 0) return;
-  const lines = errors.slice(0, MAX_ERRORS).map((error) => `  ${error}`);
-  if (errors.length > MAX_ERRORS) lines.push(`  … and ${errors.length - MAX_ERRORS} more`);
-  throw new PrivateFolderError(`The private folder ${folder} has errors:\n${lines.join('\n')}`);
-}
-
-interface Owner {
-  readonly name: string;
-  readonly members: readonly string[];
-}
-
-interface Member {
-  readonly group: string;
-  readonly login: string;
-  readonly source: string;
-}
-
-/** The members of all groups, by lab. */
-function readGroups(
-  table: Table,
-  file: string,
-  known: KnownNames,
-  errors: ValidationErrors,
-): Map<string, Member[]> {
-  const groups = new Map<string, Member[]>();
-  if (!hasColumns(table, file, ['lab', 'group', 'login'], errors)) return groups;
-  const seen = new Map<string, string>();
-  for (const row of table.rows) {
-    const lab = parseLab(row, known, errors);
-    const login = parseStudent(row, known, errors);
-    const group = row.cell('group');
-    if (!OWNER.test(group))
-      errors.push(`${row.source}: "${group}" is not a valid group name; use letters, digits and dashes`);
-    if (lab === undefined || login === undefined || !OWNER.test(group)) continue;
-    if (!isGroupLab(known.course, lab)) {
-      errors.push(`${row.source}: ${lab} has no groups; students work alone`);
-      continue;
-    }
-    const other = seen.get(`${lab} ${login}`);
-    if (other !== undefined) {
-      errors.push(`${row.source}: ${login} already has a group for ${lab} in ${other}`);
-      continue;
-    }
-    seen.set(`${lab} ${login}`, row.source);
-    const members = groups.get(lab) ?? [];
-    const name = members.find((one) => isSame(one.group, group))?.group ?? group;
-    groups.set(lab, [...members, { group: name, login, source: row.source }]);
-  }
-  // A student without a group owns submissions under their login, so no other group can have this name.
-  for (const [lab, members] of groups) {
-    for (const { group, source } of members) {
-      const student = known.students.get(group.toLowerCase());
-      const isMember = members.some((one) => one.group === group && one.login === student?.login);
-      if (student !== undefined && !isMember) {
-        errors.push(
-          `${source}: "${group}" is the login of a student outside this group of ${lab}; choose another name`,
-        );
-      }
-    }
-  }
-  return groups;
-}
-
-/** All possible owners of submissions, by lab and lowercase name: groups, and students without a group. */
-function ownersOf(
-  course: Course,
-  students: readonly Student[],
-  groups: ReadonlyMap<string, readonly Member[]>,
-): Map<string, Map<string, Owner>> {
-  return new Map(
-    course.labs.map(({ id, work }) => {
-      const owners = new Map<string, Owner>();
-      const members = work === 'group' ? (groups.get(id) ?? []) : [];
-      for (const group of new Set(members.map((one) => one.group))) {
-        const logins = members.filter((one) => one.group === group).map(({ login }) => login);
-        owners.set(group.toLowerCase(), { name: group, members: logins });
-      }
-      for (const { login } of students) {
-        const isAlone = !members.some((one) => one.login === login);
-        if (isAlone && !owners.has(login.toLowerCase())) {
-          owners.set(login.toLowerCase(), { name: login, members: [login] });
-        }
-      }
-      return [id, new Map([...owners].sort(([a], [b]) => (a < b ? -1 : 1)))];
-    }),
+export function findStudent(book: Book, login: string): { student: Student; readonly record: StudentRecord } {
+  const lowercase = login.toLowerCase();
+  const student = book.students.find(
+    (one) => one.login.toLowerCase() === lowercase || one.studentId === login,
   );
-}
-
-function workOf(
-  lab: string,
-  { name, members }: Owner,
-  graded: readonly Graded[],
-  rows: readonly SubmissionRow[],
-  choice: ChoiceRow | undefined,
-): OwnerWork {
-  const pushes = graded.map((one): Push => {
-    const { grading } = one;
-    const row = mostTrusted(rows.filter((row) => isResultOfRow(row, one)));
-    // submissions.csv can have a newer time than the result, but the date of a commit never replaces the time of a push.
-    const isRowBetter =
-      row?.submittedAt !== undefined && TRUST[row.timeSource] <= Math.max(1, TRUST[grading.timeSource]);
-    const { submittedAt: at, timeSource } = isRowBetter ? row : grading;
-    const commit = grading.commit ?? one.key;
-    return {
-      commit,
-      // The files of unreadable submissions are unknown, so each of them is a distinct submission.
-      files: unreadableReason(one) === undefined ? grading.hashes.files : commit,
-      at,
-      timeSource: at === undefined ? 'none' : timeSource,
-      sequence: row?.sequence ?? 0,
-      points: one.result.points,
-    };
-  });
+  if (student === undefined)
+    throw new UsageError(`"${login}" is not in the roster ${join(book.folder, 'roster.csv')}.`);
   return {
-    lab,
-    owner: name,
-    members,
-    submissions: distinctSubmissions(pushes),
-    choice,
-    graded,
-    ungraded: rows.filter((row) => !graded.some((one) => isResultOfRow(row, one))),
+    student,
+    get record() {
+      return book.recordOf(student.login);
+    },
   };
-}
-
-function isGroupLab(course: Course, lab: string): boolean {
-  return course.labs.find(({ id }) => id === lab)?.work === 'group';
-}
-
-function groupBy<T>(all: readonly T[], keyOf: (one: T) => string): ReadonlyMap<string, readonly T[]> {
-  const groups = new Map<string, T[]>();
-  for (const one of all) {
-    const group = groups.get(keyOf(one));
-    if (group === undefined) groups.set(keyOf(one), [one]);
-    else group.push(one);
-  }
-  return groups;
-}
-
-function isSame(a: string, b: string): boolean {
-  return a.toLowerCase() === b.toLowerCase();
 }

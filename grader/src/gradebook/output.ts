@@ -8,7 +8,7 @@ import { outsideRepository } from './location.ts';
 const MARKER = 'report.json';
 
 /** Writes a report atomically. Throws `UsageError` if the folder contains anything other than an earlier report. */
-export function writeReport(path: string, files: ReadonlyMap<string, string>): string {
+export function writeReport(path: string, files: Iterable<readonly [string, string]>): string {
   const out = outsideRepository(path);
   if (existsSync(out) && readdirSync(out).length > 0 && !existsSync(join(out, MARKER))) {
     throw new UsageError(`${path} exists and is not a report. Choose another folder.`);

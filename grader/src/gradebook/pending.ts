@@ -7,9 +7,9 @@ import { pendingRows } from './review.ts';
 export function rowsThatCount(folder: string, course: DatedCourse): ReadonlySet<string> {
   const book = readBook(folder, course, { withChoices: false });
   const sources = new Set<string>();
-  for (const [login, record] of book.records) {
-    for (const standing of standingOf(course, record).labs) {
-      const work = book.work.find(({ lab, members }) => lab === standing.lab && members.includes(login));
+  for (const { login } of book.students) {
+    for (const standing of standingOf(course, book.recordOf(login)).labs) {
+      const work = book.workOf(login).find(({ lab }) => lab === standing.lab);
       const dated = pendingRows(standing, work).filter(({ submittedAt }) => submittedAt !== undefined);
       const last = dated.sort(
         (a, b) =>

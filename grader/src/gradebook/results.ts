@@ -30,23 +30,37 @@ export function withTraces(graded: Graded): Graded {
   return { ...graded, result, grading: result.grading ?? graded.grading, load: () => result };
 }
 
-/** Reads the official results of a term with these labs. Folders that `isWanted` rejects are not opened. */
-export type ReadResults = (
+/** A folder `results/labN/<owner>` that is not read yet. */
+export interface ResultFolder {
+  readonly lab: string;
+  readonly owner: string;
+  readonly read: (errors: ValidationErrors) => readonly Graded[];
+}
+
+/** Lists the folders with the official results of a term with these labs. */
+export type ListResults = (
   folder: string,
   labs: readonly string[],
   errors: ValidationErrors,
-  isWanted?: (lab: string, owner: string) => boolean,
-) => readonly Graded[];
+) => readonly ResultFolder[];
 
 type ReadFile = (path: string, name: string) => ResultFile;
 
-/** Reads `results/labN/<owner>/<commit>.json`. */
-export const readResults: ReadResults = readWith(readResultFile);
+export const listResults: ListResults = listWith(readResultFile);
 
-/** Like `readResults`, but the returned function reads a file again only after a change. */
-export function rememberResults(): ReadResults {
+/** Reads all `results/labN/<owner>/<commit>.json`. */
+export function readResults(
+  folder: string,
+  labs: readonly string[],
+  errors: ValidationErrors,
+): readonly Graded[] {
+  return listResults(folder, labs, errors).flatMap(({ read }) => read(errors));
+}
+
+/** Like `listResults`, but a file is read again only after a change. */
+export function rememberResults(): ListResults {
   const known = new Map<string, { readonly version: string; readonly file: ResultFile }>();
-  return readWith((path, name) => {
+  return listWith((path, name) => {
     const { mtimeMs, size, ino } = statSync(path);
     const version = `${mtimeMs} ${size} ${ino}`;
     const previous = known.get(path);
@@ -57,8 +71,8 @@ export function rememberResults(): ReadResults {
   });
 }
 
-function readWith(read: ReadFile): ReadResults {
-  return (folder, labs, errors, isWanted = () => true) => {
+function listWith(read: ReadFile): ListResults {
+  return (folder, labs, errors) => {
     const root = join(folder, 'results');
     if (!existsSync(root)) return [];
     return namesIn(root).flatMap((lab) => {
@@ -68,14 +82,18 @@ function readWith(read: ReadFile): ReadResults {
         return [];
       }
       let first: Result | undefined;
-      return namesIn(join(root, lab)).flatMap((owner) => {
-        const own = isWanted(lab, owner) ? readOwner(read, folder, lab, owner, errors) : [];
-        for (const { result } of own) {
-          first ??= result;
-          shareTexts(result, first);
-        }
-        return own;
-      });
+      return namesIn(join(root, lab)).map((owner) => ({
+        lab,
+        owner,
+        read: (found: ValidationErrors) => {
+          const own = readOwner(read, folder, lab, owner, found);
+          for (const { result } of own) {
+            first ??= result;
+            shareTexts(result, first);
+          }
+          return own;
+        },
+      }));
     });
   };
 }

@@ -19,7 +19,7 @@ export interface Student {
 /** Logins and group names. They are used as folder names. */
 export const OWNER = /^[A-Za-z0-9][A-Za-z0-9-]{0,63}$/;
 
-interface Roster {
+export interface Roster {
   readonly students: readonly Student[];
   /** About ignored rows. */
   readonly notes: readonly string[];

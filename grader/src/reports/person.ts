@@ -15,7 +15,7 @@ export function personJson(book: Book, login: string): string {
   const { student, record } = findStudent(book, login);
   const term = termOf(book);
   const entry = term.students.find((one) => one.student === student);
-  const own = book.work.filter(({ members }) => members.includes(student.login));
+  const own = book.workOf(student.login);
   const isRevealed = (lab: string) => book.releases.some((row) => row.lab === lab && row.reveal);
   const rowsAbout = <T extends { readonly login: string }>(rows: readonly T[]) =>
     rows.filter((row) => row.login === student.login);
@@ -52,7 +52,9 @@ export function personJson(book: Book, login: string): string {
         commits,
       })),
       ungraded: ungraded.map(({ commit, submittedAt, source }) => ({ commit, submittedAt, source })),
-      results: graded.map(({ result }) => (isRevealed(lab) ? revealed(result) : forStudent(result))),
+      results: graded
+        .map(({ load }) => load())
+        .map((result) => (isRevealed(lab) ? revealed(result) : forStudent(result))),
     })),
     regradeRequests: book.regradeRequests.filter(
       ({ by }) => by.toLowerCase() === student.login.toLowerCase(),

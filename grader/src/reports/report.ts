@@ -7,22 +7,20 @@ import { reportJson } from './json.ts';
 import { type SiteOptions, siteOf } from './pages/site.ts';
 import { csvFiles } from './tables.ts';
 
-/** All files of a report, by path: pages, CSV, JSON, and a text for each student. */
-export function reportFiles(
+/** The paths and texts of a report: pages, CSV, JSON, and a text for each student. One at a time, since they are large. */
+export function* reportFiles(
   term: Term,
   policyText: string,
   options: SiteOptions = {},
-): ReadonlyMap<string, string> {
-  const { course } = term.book;
-  return new Map([
-    ...[...siteOf(term, policyText, options)].map(([path, page]): [string, string] => [path, page()]),
-    ...[...csvFiles(term)].map(([name, text]): [string, string] => [`csv/${name}`, text]),
-    ...term.students.map(({ student, standing }): [string, string] => [
-      `ledgers/${student.login.toLowerCase()}.txt`,
-      `${student.login}\n\n${ledgerText(course, standing, term.book.releases).join('\n')}\n`,
-    ]),
-    ['report.json', reportJson(term)],
-  ]);
+): Generator<readonly [string, string]> {
+  const { course, releases } = term.book;
+  for (const [path, page] of siteOf(term, policyText, options)) yield [path, page()];
+  for (const [name, text] of csvFiles(term)) yield [`csv/${name}`, text];
+  for (const { student, standing } of term.students) {
+    const ledger = ledgerText(course, standing, releases).join('\n');
+    yield [`ledgers/${student.login.toLowerCase()}.txt`, `${student.login}\n\n${ledger}\n`];
+  }
+  yield ['report.json', reportJson(term)];
 }
 
 /** Computes and writes the report of a term, by default in the private folder. */

@@ -33,7 +33,8 @@ function gradesCsv({ students, book: { course, marks } }: Term): string {
       [`${id}DaysLate`, (entry) => standingOf(entry)?.daysLate],
     ];
   });
-  const marksOf = ({ student }: StudentEntry) => marks.find(({ login }) => login === student.login);
+  const byLogin = new Map(marks.map((row) => [row.login, row]));
+  const marksOf = ({ student }: StudentEntry) => byLogin.get(student.login);
   return csv(students, {
     login: ({ student }) => student.login,
     name: ({ student }) => student.name,

@@ -65,7 +65,7 @@ describe('a synthetic term of 6 students', () => {
 
   it('is deterministic, including commits and reports', () => {
     const policy = JSON.stringify(course2020, null, 2);
-    const reportOf = (folder: string) => reportFiles(termOf(readBook(folder, course2020)), policy);
+    const reportOf = (folder: string) => new Map(reportFiles(termOf(readBook(folder, course2020)), policy));
     const report = reportOf(newTerm(3));
     expect(report.size).toBeGreaterThan(25);
     expect([...reportOf(newTerm(3))]).toEqual([...report]);

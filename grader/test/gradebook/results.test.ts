@@ -35,7 +35,7 @@ describe('results', () => {
       'Cleo',
       'g2',
     ]);
-    expect(book.notes).toContainEqual(expect.stringMatching(/^Cleo .*lab3/));
+    expect(book.notes()).toContainEqual(expect.stringMatching(/^Cleo .*lab3/));
   });
 
   it.each([
@@ -105,7 +105,7 @@ describe('results', () => {
         { owner: 'new', at: '2020-02-20T10:00:00Z', commit: 'd'.repeat(40) },
       ),
     });
-    expect(book.notes.filter((note) => note.includes('ignored'))).toEqual([
+    expect(book.notes().filter((note) => note.includes('ignored'))).toEqual([
       expect.stringMatching(/^results\/lab3\/old\/aaaaaaaaaaaa\.json.*: "old"/),
       expect.stringMatching(/^submissions\.csv, row 2: .*"dan"/),
     ]);
@@ -135,7 +135,7 @@ describe('results of submission folders', () => {
       work,
       graded: work.submissions.map(({ points, first }) => ({ points, at: first.at })),
       ungraded: work.ungraded.map(({ source }) => source),
-      skipped: book.notes.filter((note) => note.includes('ignored')),
+      skipped: book.notes().filter((note) => note.includes('ignored')),
     };
   }
 

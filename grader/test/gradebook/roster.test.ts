@@ -39,7 +39,7 @@ describe('the roster', () => {
       { login: 'bob', name: 'Bob B', studentId: '245001', email: '' },
       { login: 'cleo', name: 'cleo', studentId: '', email: 'c@x.org' },
     ]);
-    expect(notes[0]).toMatch(/^roster\.csv, row 5: .*no GitHub login/);
+    expect(notes()[0]).toMatch(/^roster\.csv, row 5: .*no GitHub login/);
   });
 
   it('can be the grades file of GitHub Classroom', () => {
@@ -57,7 +57,7 @@ lab1,u,s,bob,Bob,r,r,,7,10
         'username,first_name,last_name,email,section,github_id,role\nada,Ada,Lovelace,a@x.org,A,1,student\nprof,P,X,p@x.org,,2,teacher\n,,,c@x.org,,,\n',
     });
     expect(students).toMatchObject([{ login: 'ada', name: 'Ada Lovelace' }]);
-    expect(notes.filter((note) => note.startsWith('roster'))).toHaveLength(2);
+    expect(notes().filter((note) => note.startsWith('roster'))).toHaveLength(2);
   });
 
   it.each([

@@ -1,3 +1,4 @@
+import { groupBy } from '../../gradebook/lookup.ts';
 import type { StudentEntry } from '../../gradebook/term.ts';
 
 /** The first columns of an export. They identify students and never contain scores. */
@@ -40,8 +41,11 @@ export function matchRows(
     index > possibleRow && cellOf(index, 'Student') !== '' ? [index] : [],
   );
   const isSame = (a: string, b: string) => a.toLowerCase() === b.toLowerCase();
+  const byValue = new Map(
+    ID_COLUMNS.map((column) => [column, groupBy(rows, (row) => cellOf(row, column).toLowerCase())]),
+  );
   const rowsWith = ({ column, value }: Identifier) =>
-    value === '' ? [] : rows.filter((row) => isSame(cellOf(row, column), value));
+    value === '' ? [] : (byValue.get(column)?.get(value.toLowerCase()) ?? []);
   const byRow = new Map<number, StudentEntry[]>();
   const withStudent = new Set<number>();
   for (const entry of students) {

@@ -47,8 +47,8 @@ export function findIssues(
     found.set(key, known);
   };
   for (const { student, labs: own } of students) {
-    for (const { standing, work, blockers, flags } of own) {
-      if (!labs.includes(standing.lab)) continue;
+    const wanted = own.filter(({ standing }) => labs.includes(standing.lab));
+    for (const { standing, work, blockers, flags } of wanted) {
       const owner = work?.owner ?? student.login;
       for (const text of blockers) add({ kind: 'blocker', text }, standing.lab, [owner], student.login);
       for (const { kind, summary, request, owners = [owner] } of flags)

@@ -13,7 +13,8 @@ import { distribution, labGrades, labStatistics, mean, median } from './statisti
 
 export function overviewPage(view: View): Page {
   const { term } = view;
-  const { course, notes } = term.book;
+  const { course } = term.book;
+  const notes = term.book.notes();
   const { students, labs } = term;
   const ids = labs.map(({ id }) => id);
   const grades = labGrades(students);

@@ -82,11 +82,11 @@ const VERDICTS = {
 
 /** Ordered like the checks in the results. */
 export function checkStatistics(lab: LabEntry): readonly CheckStatistics[] {
-  const checks = new Map<string, CheckStatistics>();
+  const checks = new Map<string, { -readonly [Key in keyof CheckStatistics]: CheckStatistics[Key] }>();
   for (const { counted } of lab.owners) {
     for (const { result } of counted) {
       for (const { id, title, part, hidden, points, verdict } of result.checks) {
-        const previous = checks.get(id) ?? {
+        const counts = checks.get(id) ?? {
           lab: lab.id,
           id,
           title,
@@ -98,8 +98,8 @@ export function checkStatistics(lab: LabEntry): readonly CheckStatistics[] {
           inconclusive: 0,
           notRun: 0,
         };
-        const key = VERDICTS[verdict];
-        checks.set(id, { ...previous, [key]: previous[key] + 1 });
+        counts[VERDICTS[verdict]]++;
+        checks.set(id, counts);
       }
     }
   }
@@ -129,15 +129,16 @@ interface ViolatedRequirement {
 
 /** The first requirement of each failure, ordered by the number of submissions. Unfinished code is not counted. */
 export function violatedRequirements(labs: readonly LabEntry[]): readonly ViolatedRequirement[] {
-  const found = new Map<string, ViolatedRequirement>();
+  const found = new Map<string, ViolatedRequirement & { owners: string[] }>();
   for (const { id: lab, owners } of labs) {
     for (const { result, owner } of owners.flatMap(({ counted }) => counted)) {
       for (const { id: check, failure } of result.checks) {
         const [requirement] = failure?.requirements ?? [];
         if (requirement === undefined || failure?.kind === 'not-implemented') continue;
         const key = `${lab} ${requirement.id}`;
-        const known = found.get(key) ?? { lab, ...requirement, owners: [], check };
-        if (!known.owners.includes(owner)) found.set(key, { ...known, owners: [...known.owners, owner] });
+        const known = found.get(key);
+        if (known === undefined) found.set(key, { lab, ...requirement, owners: [owner], check });
+        else if (known.owners.at(-1) !== owner) known.owners.push(owner);
       }
     }
   }

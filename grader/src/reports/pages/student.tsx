@@ -15,9 +15,8 @@ export function studentPage(view: View, entry: StudentEntry): Page {
   const best = entry.best();
   const { course } = view.term.book;
   const { free } = course.slipDays;
-  const record = view.term.book.records.get(student.login);
   const left = standing.labs.reduce((days, { line }) => days - line.ledger.free, free);
-  const adjustments = record?.adjustments ?? [];
+  const { adjustments } = view.term.book.recordOf(student.login);
   const ids = labs.map(({ standing: { lab } }) => lab);
   const issues = findIssues([entry], ids, view.similar);
   return {

@@ -1,5 +1,5 @@
 import { scoreOf } from '../../gradebook/policy/standing.ts';
-import type { Graded } from '../../gradebook/results.ts';
+import { type Graded, withTraces } from '../../gradebook/results.ts';
 import type { OpenRequest } from '../../gradebook/review.ts';
 import type { LabEntry, OwnerEntry } from '../../gradebook/term.ts';
 import { wasJudged } from '../../judging/final.ts';
@@ -143,7 +143,9 @@ function ResultView({
   readonly name: string;
 }) {
   const { result, grading, path, key } = graded;
-  const failures = groupFailures(result);
+  // Only failures need the counterexamples and the code.
+  const detailed = result.checks.some(({ failure }) => failure !== undefined) ? withTraces(graded) : graded;
+  const failures = groupFailures(detailed.result);
   return (
     <>
       <h2>
@@ -166,7 +168,7 @@ function ResultView({
       {failures.map((group, index) => (
         <FailureCard
           view={view}
-          graded={graded}
+          graded={detailed}
           group={group}
           requests={requests}
           shown={failures.slice(0, index).find((one) => hasSamePlace(one, group))?.checks[0].id}

@@ -37,7 +37,7 @@ function reportOf(result: Result): ReadonlyMap<string, string> {
       'name,studentId,login,email,section\n"=HYPERLINK(""http://owned"")<img src=x>",1001,mallory,m@example.org,+1\n',
     [`results/lab3/mallory/${grading?.commit?.slice(0, 12)}.json`]: JSON.stringify(graded),
   });
-  return reportFiles(termOf(readBook(folder, course2020)), POLICY_2020);
+  return new Map(reportFiles(termOf(readBook(folder, course2020)), POLICY_2020));
 }
 
 /** The text is printed, returned and thrown, and is the name of the error. */

@@ -1,0 +1,127 @@
+import { forStudent } from '../judging/audience.ts';
+import { placeOf } from '../judging/failure-text.ts';
+import type { Book, OwnerWork } from './book.ts';
+import { findIdentical, formatIdentical } from './identical.ts';
+import { byOwner, once } from './lookup.ts';
+import { dueDatesOf, type LabStanding, type Standing, standingOf } from './policy/standing.ts';
+import { type Counted, countedSubmission } from './policy/submissions.ts';
+import { answersTo } from './regrades.ts';
+import { type ReleasedScore, releaseFor } from './releases.ts';
+import type { Graded } from './results.ts';
+import {
+  type CountedLab,
+  changesSince,
+  type Flag,
+  findBlockers,
+  findFlags,
+  flagHarmfulSubmission,
+  openMisconduct,
+  releasedScore,
+  usualConditions,
+} from './review.ts';
+
+/** Compares a student's lab with those of the class. The first call reads all results of the lab. */
+export interface LabReview {
+  readonly blockersOf: (standing: Standing, one: CountedLab) => string[];
+  readonly flagsOf: (standing: Standing, one: CountedLab) => Flag[];
+}
+
+export function reviewOf(book: Book, lab: string): LabReview {
+  const usual = once(() =>
+    usualConditions(book.students.flatMap(({ login }) => countedResult(book, login, lab) ?? [])),
+  );
+  const identical = once(() => byOwner(identicalFlags(book, lab)));
+  const flag = (kind: Flag['kind']) => (text: string) => ({ kind, text, summary: text });
+  return {
+    blockersOf: (standing, one) => [
+      ...openMisconduct(standing),
+      ...(one.standing.exemption === undefined ? findBlockers(one, usual()) : []),
+    ],
+    flagsOf: (standing, one) => {
+      const { login } = standing;
+      return [
+        ...changesSince(releaseFor(book.releases, lab, login), login, one.standing).map(flag('changed')),
+        ...(one.standing.exemption === undefined ? findFlags(one) : []).map(flag('note')),
+        ...identical()(lab, one.work?.owner ?? '').map((found) => found.flag),
+        ...flagHarmfulSubmission(book.course, book.recordOf(login), standing, one.standing),
+        ...openRequests(book, one),
+      ];
+    },
+  };
+}
+
+/** The part of a student's grade that doesn't depend on the submissions of other labs. */
+export interface LabScore {
+  readonly login: string;
+  readonly score: ReleasedScore;
+  readonly graded: Graded | undefined;
+  readonly blockers: readonly string[];
+}
+
+/** The scores of all students in one lab, in the order of the roster. Reads no results of other labs. */
+export function scoresOf(book: Book, lab: string): LabScore[] {
+  const { blockersOf } = reviewOf(book, lab);
+  return book.students.flatMap(({ login }) => {
+    const standing = standingOf(book.course, book.recordOf(login, lab));
+    const own = standing.labs.find((one) => one.lab === lab);
+    if (own === undefined) return [];
+    const one = countedLab(book, login, own);
+    return [{ login, score: releasedScore(own), graded: one.graded, blockers: blockersOf(standing, one) }];
+  });
+}
+
+export function countedLab(book: Book, login: string, standing: LabStanding): CountedLab {
+  const work = book.workOf(login).find(({ lab }) => lab === standing.lab);
+  return { standing, work, graded: resultOf(work, standing.counted) };
+}
+
+/** The result that counts for a student, without computing any grade. */
+function countedResult(book: Book, login: string, lab: string): Graded | undefined {
+  const record = book.recordOf(login, lab);
+  const { submissions = [], choice } = record.work.get(lab) ?? {};
+  const { cutoff } = dueDatesOf(book.course, lab, record.extensions);
+  const work = book.workOf(login).find((one) => one.lab === lab);
+  return resultOf(work, countedSubmission(submissions, cutoff, choice?.commit));
+}
+
+function resultOf(work: OwnerWork | undefined, { submission }: Counted): Graded | undefined {
+  return work?.graded.find(({ grading, key }) => (grading.commit ?? key) === submission?.first.commit);
+}
+
+function identicalFlags(book: Book, lab: string): { lab: string; owner: string; flag: Flag }[] {
+  const submitted = book.work
+    .filter((one) => one.lab === lab)
+    .flatMap(({ owner, graded }) => graded.map(({ result }) => ({ lab, owner, name: owner, result })));
+  return findIdentical(submitted).flatMap((identical) => {
+    const text = formatIdentical(identical);
+    const flag: Flag = { kind: 'identical', text, summary: text, owners: identical.names };
+    return identical.names.map((owner) => ({ lab, owner, flag }));
+  });
+}
+
+/** Regrade requests without an answer, with the check and the place in the code. */
+function openRequests(book: Book, { work, graded }: CountedLab): Flag[] {
+  if (work === undefined) return [];
+  const open = book.regradeRequests.filter(
+    (one) =>
+      one.lab === work.lab &&
+      one.owner === work.owner &&
+      answersTo(one, work.members, book.adjustments).length === 0,
+  );
+  return open.map((request) => {
+    const { by, check: named, reason, url } = request;
+    // Students see other ids for hidden checks.
+    const index =
+      graded && forStudent(graded.result).checks.findIndex(({ id, title }) => [id, title].includes(named));
+    const check = graded?.result.checks[index ?? -1];
+    const place = check?.failure && placeOf(check.failure);
+    const where = place === undefined ? '' : ` (${place.path}:${place.line})`;
+    const summary = 'regrade request';
+    return {
+      kind: 'regrade',
+      summary,
+      text: `${summary} of ${by} for “${check?.title ?? named}”${where}: ${reason} ${url}`,
+      request: { ...request, result: check },
+    };
+  });
+}

@@ -1,0 +1,37 @@
+/** Groups values by a key. Both the groups and their values keep their order. */
+export function groupBy<T>(all: readonly T[], keyOf: (one: T) => string): ReadonlyMap<string, readonly T[]> {
+  const groups = new Map<string, T[]>();
+  for (const one of all) {
+    const key = keyOf(one);
+    const group = groups.get(key);
+    if (group === undefined) groups.set(key, [one]);
+    else group.push(one);
+  }
+  return groups;
+}
+
+/** Returns a function that finds the rows of a lab and owner, ignoring the case of the owner. */
+export function byOwner<T extends { readonly lab: string; readonly owner: string }>(
+  rows: readonly T[],
+): (lab: string, owner: string) => readonly T[] {
+  const keyOf = (lab: string, owner: string): string => `${lab} ${owner.toLowerCase()}`;
+  const groups = groupBy(rows, ({ lab, owner }) => keyOf(lab, owner));
+  return (lab, owner) => groups.get(keyOf(lab, owner)) ?? [];
+}
+
+/** Returns a function that finds the rows of a student. */
+export function byLogin<T extends { readonly login: string }>(
+  rows: readonly T[],
+): (login: string) => readonly T[] {
+  const groups = groupBy(rows, ({ login }) => login);
+  return (login) => groups.get(login) ?? [];
+}
+
+/** Computes a value when it is first needed. */
+export function once<T>(compute: () => T): () => T {
+  let result: { readonly value: T } | undefined;
+  return () => {
+    result ??= { value: compute() };
+    return result.value;
+  };
+}

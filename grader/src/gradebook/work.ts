@@ -1,0 +1,77 @@
+import type { Owner } from './owners.ts';
+import { distinctSubmissions, type Push, type Submission } from './policy/submissions.ts';
+import { type Graded, unreadableReason } from './results.ts';
+import { isResultOfRow, mostTrusted, type SubmissionRow, TRUST } from './submissions.ts';
+
+/** The results and the rows of `submissions.csv` of one lab and owner, matched with each other. */
+export interface Submitted {
+  readonly submissions: readonly Submission[];
+  readonly graded: readonly Graded[];
+  readonly ungraded: readonly SubmissionRow[];
+}
+
+/** The work of one student or group on one lab. Its results are read when they are first needed. */
+export class OwnerWork implements Owner, Submitted {
+  readonly lab: string;
+  readonly owner: string;
+  readonly members: readonly string[];
+  readonly #read: (owner: Owner) => Submitted;
+  #submitted: Submitted | undefined;
+
+  constructor({ lab, owner, members }: Owner, read: (owner: Owner) => Submitted) {
+    this.lab = lab;
+    this.owner = owner;
+    this.members = members;
+    this.#read = read;
+  }
+
+  get submissions(): readonly Submission[] {
+    return this.#load().submissions;
+  }
+
+  get graded(): readonly Graded[] {
+    return this.#load().graded;
+  }
+
+  get ungraded(): readonly SubmissionRow[] {
+    return this.#load().ungraded;
+  }
+
+  #load(): Submitted {
+    this.#submitted ??= this.#read(this);
+    return this.#submitted;
+  }
+}
+
+export function matchResults(results: readonly Graded[], rows: readonly SubmissionRow[]): Submitted {
+  const graded = results.filter((one) => !isOutdated(one, rows));
+  return {
+    submissions: distinctSubmissions(graded.map((one) => pushOf(one, rows))),
+    graded,
+    ungraded: rows.filter((row) => !graded.some((one) => isResultOfRow(row, one))),
+  };
+}
+
+/** The files in a plain folder can change, so its result counts only while its owner has a row with the time of the result. */
+export function isOutdated(one: Graded, rows: readonly SubmissionRow[]): boolean {
+  return one.grading.commit === undefined && !rows.some((row) => isResultOfRow(row, one));
+}
+
+function pushOf(one: Graded, rows: readonly SubmissionRow[]): Push {
+  const { grading } = one;
+  const row = mostTrusted(rows.filter((row) => isResultOfRow(row, one)));
+  // submissions.csv can have a newer time than the result, but the date of a commit never replaces the time of a push.
+  const isRowBetter =
+    row?.submittedAt !== undefined && TRUST[row.timeSource] <= Math.max(1, TRUST[grading.timeSource]);
+  const { submittedAt: at, timeSource } = isRowBetter ? row : grading;
+  const commit = grading.commit ?? one.key;
+  return {
+    commit,
+    // The files of unreadable submissions are unknown, so each of them is a distinct submission.
+    files: unreadableReason(one) === undefined ? grading.hashes.files : commit,
+    at,
+    timeSource: at === undefined ? 'none' : timeSource,
+    sequence: row?.sequence ?? 0,
+    points: one.result.points,
+  };
+}
