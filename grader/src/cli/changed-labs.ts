@@ -4,7 +4,9 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { parseValidJson, readJson } from '../files/json.ts';
+import { readInput } from '../files/limits.ts';
 import { listFiles } from '../files/list.ts';
+import { anyVersion } from '../formats/versions.ts';
 import type { Lab } from '../labs/catalogue.ts';
 
 const PushEvent = z.looseObject({ before: z.string().regex(/^[0-9a-f]{40}([0-9a-f]{24})?$/) });
@@ -41,7 +43,7 @@ function folderOf(lab: Lab): string {
 
 function commitBefore(eventPath: string | undefined): string | undefined {
   if (eventPath === undefined || !existsSync(eventPath)) return undefined;
-  const before = parseValidJson(readFileSync(eventPath, 'utf8'), PushEvent)?.before ?? '';
+  const before = parseValidJson(readInput(eventPath, 'log').toString('utf8'), PushEvent)?.before ?? '';
   return /^0*$/.test(before) ? undefined : before;
 }
 
@@ -57,7 +59,7 @@ function changedSince(root: string, before: string): string[] | undefined {
 function differsFromStarterCode(root: string, lab: Lab): boolean {
   const path = join(root, 'handout.json');
   if (!existsSync(path)) return true;
-  const { files } = readJson(path, Manifest);
+  const { files } = readJson(path, anyVersion('lab-handout/1', Manifest));
   const under = folderOf(lab);
   const present = listFiles(join(root, under)).map((file) => `${under}/${file}`);
   const known = Object.keys(files).filter((file) => file.startsWith(`${under}/`));

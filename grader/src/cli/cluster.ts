@@ -65,7 +65,7 @@ export async function runAsCluster(
 
 function writeRunPage({ manifest }: Lab, file: string): void {
   if (!existsSync(file)) return;
-  const { trace, firstViolation } = readJson(file, ClusterRecording);
+  const { trace, firstViolation } = readJson(file, ClusterRecording, { limit: 'result' });
   const page = file.replace(/json$/, 'html');
   writePicturePage(page, {
     lab: `${manifest.id.replace('lab', 'Lab ')}: ${manifest.title}`,

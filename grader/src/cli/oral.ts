@@ -2,10 +2,10 @@ import { existsSync, rmSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { basename, dirname, join, resolve } from 'node:path';
 import { formatTrace } from 'harness/trace';
-import { z } from 'zod';
-import { readJson, writeJson } from '../files/json.ts';
+import { writeJson } from '../files/json.ts';
 import { writeFile } from '../files/write.ts';
 import { type Book, findStudent } from '../gradebook/book.ts';
+import { changeFolder } from '../gradebook/change.ts';
 import { outsideRepository } from '../gradebook/location.ts';
 import { packetPath } from '../gradebook/packet-files.ts';
 import { sourceOf } from '../gradebook/source.ts';
@@ -18,8 +18,8 @@ import { readOral } from '../oral/lab-questions.ts';
 import { importMarks, writeMarkingSheet } from '../oral/marking.ts';
 import { type Packet, PacketMaker } from '../oral/packet.ts';
 import { openPrinter, type Printer, pdfOf } from '../oral/pdf.ts';
-import { Change, FailingRun } from '../oral/run-records.ts';
 import { repeatRun } from '../oral/runs.ts';
+import { readPacket } from '../oral/saved-packet.ts';
 import { studentCopy, studentPage } from '../oral/student-copy.tsx';
 import { plainText } from '../plain-text.ts';
 import { readGradedFiles } from '../sandbox/graded-files.ts';
@@ -71,13 +71,20 @@ export async function oralCommand(options: OralOptions): Promise<number> {
     const packets = await withSandbox(options.sandbox, (sandbox) =>
       writePackets(sandbox, term, groups, folder, printer, options),
     );
-    writeMarkingSheet(join(folder, 'marking.csv'), packets);
+    changeOutput(book, out, () => {
+      writeMarkingSheet(join(folder, 'marking.csv'), packets);
+      writeIndex(folder);
+    });
   } finally {
     await printer?.close();
   }
-  writeIndex(folder);
   console.log(`Index of all packets: ${join(folder, 'index.html')}`);
   return 0;
+}
+
+/** With `--out`, the private folder is only read, so it may be an archive. */
+function changeOutput<T>(book: Book, out: string | undefined, write: () => T): T {
+  return out === undefined ? changeFolder(book.folder, write) : write();
 }
 
 interface WantedGroup {
@@ -110,7 +117,8 @@ async function writePackets(
     if (packet === undefined) return [];
     const path = packetPath(folder, { lab, group: owner.work.owner, login: member.student.login });
     const replay = replayCommandOf(book, out === undefined ? packet.id : `${path}.json`);
-    for (const html of writePacket(path, packet, replay)) await printer?.print(html);
+    for (const html of changeOutput(book, out, () => writePacket(path, packet, replay)))
+      await printer?.print(html);
     done++;
     const left = ((performance.now() - start) / done) * (total - done);
     const minutes = left < 60_000 ? 'less than a minute' : `about ${Math.ceil(left / 60_000)} min`;
@@ -161,25 +169,6 @@ export function importCommand(book: Book, file: string, now: string): number {
   return 0;
 }
 
-/** The fields of a packet that replaying requires. */
-const SavedPacket = z.object({
-  schema: z.literal('oral-packet/1'),
-  lab: z.object({ id: z.string() }),
-  group: z.object({ name: z.string() }),
-  result: z
-    .object({
-      commit: z.string(),
-      checks: z.array(z.object({ id: z.string(), failure: FailingRun.optional() })),
-    })
-    .optional(),
-  questions: z.array(
-    z.object({
-      question: z.string(),
-      run: z.object({ scenario: z.string(), setting: z.string(), change: Change }).optional(),
-    }),
-  ),
-});
-
 /**
  * `npm run report -- oral replay PACKET --question N`: repeats the run of a question, with the change that it is about, and
  * prints the trace. `packet`: an id such as `lab4/north/ada`, or a JSON file.
@@ -193,8 +182,7 @@ export async function replayCommand(
   const [, id, group = '', login = ''] = /^(lab[1-9])\/([A-Za-z0-9-]+)\/([A-Za-z0-9-]+)$/.exec(packet) ?? [];
   const file =
     id === undefined ? packet : `${packetPath(join(book.folder, 'oral'), { lab: id, group, login })}.json`;
-  if (!existsSync(file)) throw new UsageError(`Packet not found: ${file}`);
-  const saved = readJson(file, SavedPacket);
+  const saved = readPacket(file);
   const { question, run } = saved.questions[number - 1] ?? {};
   if (question === undefined || run === undefined)
     throw new UsageError(`Question ${number} of ${file} has no run. Choose another with --question.`);
@@ -204,7 +192,13 @@ export async function replayCommand(
   const lab = readLab(Number(saved.lab.id.slice(3)));
   if (source === undefined)
     throw new UsageError(`submissions.csv has no repository for the commit ${commit.slice(0, 12)}.`);
-  const failing = saved.result?.checks.find((check) => check.id === run.scenario)?.failure;
+  const { failure: failing, isOutdated } =
+    saved.result?.checks.find((check) => check.id === run.scenario) ?? {};
+  if (isOutdated || (failing !== undefined && !lab.expected.some((check) => check.id === run.scenario))) {
+    throw new UsageError(
+      `The check ${run.scenario} has changed since ${file} was written. The packet's page still shows the run.`,
+    );
+  }
   const checks = failing === undefined ? (readOral(lab)?.checks ?? []) : [...lab.checks];
   try {
     const wanted = { id: run.scenario, change: run.change, failing };

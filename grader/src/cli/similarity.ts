@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { installationRoot, readSubmission, SubmissionError } from 'harness/runtime';
 import { formatJson } from '../files/json.ts';
 import type { Book } from '../gradebook/book.ts';
+import { changeFolder } from '../gradebook/change.ts';
 import { writeReport } from '../gradebook/output.ts';
 import { sourceOf } from '../gradebook/source.ts';
 import { termOf } from '../gradebook/term.ts';
@@ -82,7 +83,10 @@ async function writeComparison(
       })),
     }),
   );
-  const folder = writeReport(out ?? join(book.folder, 'similarity', id), files);
+  const folder =
+    out === undefined
+      ? changeFolder(book.folder, () => writeReport(join(book.folder, 'similarity', id), files))
+      : writeReport(out, files);
   for (const note of notes) console.log(note);
   const above = comparison.pairs.filter(({ similarity }) => similarity >= threshold).length;
   console.log(

@@ -3,8 +3,14 @@ import { UsageError } from '../usage-error.ts';
 
 const MB = 1024 * 1024;
 
-/** The largest inputs by kind. `result` is any JSON with traces, and `log` has a JSON value on each line. */
-export const MAX_BYTES = { table: 32 * MB, json: 16 * MB, log: 128 * MB, result: 128 * MB } as const;
+/** The largest inputs by kind. `result` is any JSON with traces, and `log` has a JSON value on each line. `pairs` compares all submissions. */
+export const MAX_BYTES = {
+  table: 32 * MB,
+  json: 16 * MB,
+  log: 128 * MB,
+  result: 128 * MB,
+  pairs: 500 * MB,
+} as const;
 export type InputKind = keyof typeof MAX_BYTES;
 
 /** Validation is recursive. The limit leaves room for the deepest message within a trace. */

@@ -12,8 +12,7 @@ export function upgradeFailure(failure: unknown): unknown {
   });
 }
 
-/** Converts an object with a `failure`, such as a saved failure. */
-export function upgradeWithFailure(json: unknown): unknown {
+function upgradeWithFailure(json: unknown): unknown {
   return update(json, { failure: upgradeFailure });
 }
 

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import { readJson, writeJson } from '../files/json.ts';
 import type { Book } from '../gradebook/book.ts';
+import { changeFolder } from '../gradebook/change.ts';
 import { UsageError } from '../usage-error.ts';
 import { GitHub } from './client.ts';
 
@@ -35,7 +36,7 @@ export function findOrganization(folder: string, { org, names }: OrganizationOpt
   if (!pattern.includes('{owner}'))
     throw new UsageError(`--names must contain {owner}, such as ${DEFAULT_NAMES}, not "${pattern}".`);
   const found = { organization, names: pattern };
-  if (JSON.stringify(found) !== JSON.stringify(known)) writeJson(path, found);
+  if (JSON.stringify(found) !== JSON.stringify(known)) changeFolder(folder, () => writeJson(path, found));
   return found;
 }
 

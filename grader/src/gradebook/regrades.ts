@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { readJson, writeJson } from '../files/json.ts';
+import { changeFolder } from './change.ts';
 import type { Adjustment } from './policy/adjustments.ts';
 
 /** An open issue in a student's repository that asks for a regrade. */
@@ -29,9 +30,11 @@ export function readRegradeRequests(folder: string): readonly RegradeRequest[] {
 
 /** Replaces the requests for a lab. */
 export function writeRegradeRequests(folder: string, lab: string, open: readonly RegradeRequest[]): void {
-  const others = readRegradeRequests(folder).filter((one) => one.lab !== lab);
-  if (others.length + open.length > 0 || existsSync(join(folder, FILE)))
-    writeJson(join(folder, FILE), [...others, ...open]);
+  changeFolder(folder, () => {
+    const others = readRegradeRequests(folder).filter((one) => one.lab !== lab);
+    if (others.length + open.length > 0 || existsSync(join(folder, FILE)))
+      writeJson(join(folder, FILE), [...others, ...open]);
+  });
 }
 
 /** The adjustments that answer a request: those of its lab and owner that were made later. Adding 0 points rejects it. */

@@ -3,7 +3,8 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { readJson, writeJson } from '../files/json.ts';
-import { withLockSync } from '../files/lock.ts';
+import { changeFolder } from '../gradebook/change.ts';
+import { hasCurrentFormat } from '../gradebook/folder-format.ts';
 
 const Seed = z
   .int()
@@ -34,6 +35,8 @@ interface Secrets {
 
 /** Reads seeds.json. Throws `UsageError` if it is invalid. */
 export function readSecrets(privateFolder: string): Secrets {
+  // Throws for the folder of a newer release.
+  hasCurrentFormat(privateFolder);
   const path = join(privateFolder, 'seeds.json');
   if (!existsSync(path)) return { seeds: {} };
   const { pseudonyms, ...seeds } = readJson(path, SeedsFile, {
@@ -49,14 +52,13 @@ export function readSeeds(privateFolder: string): LabSeeds {
 
 /**
  * Returns the secret seeds. Missing seeds of `labs`, and the key for pseudonyms, are drawn once and written
- * to seeds.json, so that all submissions and regrades use the same ones. Throws `UsageError` if another
- * process is drawing seeds.
+ * to seeds.json, so that all submissions and regrades use the same ones.
  */
 export function drawSeeds(privateFolder: string, labs: readonly string[]): LabSeeds {
   const known = readSecrets(privateFolder);
   const missing = labs.filter((lab) => known.seeds[lab] === undefined);
   if (missing.length === 0 && known.pseudonymKey !== undefined) return known.seeds;
-  return withLockSync(join(privateFolder, 'seeds.json.lock'), () => {
+  return changeFolder(privateFolder, () => {
     // Keep seeds that another process has drawn in the meantime.
     const { seeds: old, pseudonymKey = randomBytes(KEY_BYTES).toString('hex') } = readSecrets(privateFolder);
     const drawn = missing

@@ -1,7 +1,9 @@
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { z } from 'zod';
 import { parseJson, parseValidJson } from '../files/json.ts';
+import { requireKnownVersion } from '../formats/versions.ts';
 import { GitError, git, line } from '../git.ts';
 import { HandoutManifest, MANIFEST, type Tree } from '../labs/assignment-manifest.ts';
 import { UsageError } from '../usage-error.ts';
@@ -154,6 +156,7 @@ export function readManifest(folder: string): HandoutManifest {
   } catch {
     throw invalid(`its last commit has no ${MANIFEST}`);
   }
+  requireKnownVersion(parseValidJson(text, z.object({ schema: z.string() }))?.schema, join(folder, MANIFEST));
   const manifest = parseValidJson(text, HandoutManifest);
   if (manifest === undefined) throw invalid(`its ${MANIFEST} is invalid`);
   return manifest;

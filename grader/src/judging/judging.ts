@@ -30,7 +30,7 @@ export async function judgeSubmission(
   const chosen =
     options.replay === undefined ? chooseChecks(lab, options.only) : replayed(lab, options.replay);
   const memory = options.memory === true ? new SavedFailures(lab.manifest.id) : undefined;
-  const saved = options.replay === undefined ? (memory?.read() ?? []) : [];
+  const saved = options.replay === undefined ? (memory?.read(lab.expected.map(({ id }) => id)) ?? []) : [];
   const submission = readStudentFiles(options.folder, lab);
   const seed = options.seed ?? lab.manifest.seed;
   const debug = options.inspect !== undefined;
@@ -116,12 +116,14 @@ function remember(
   }
 }
 
-function replayed(lab: Lab, { lab: id, check }: SavedFailure): readonly ExpectedCheck[] {
+function replayed(lab: Lab, { lab: id, check, isOutdated }: SavedFailure): readonly ExpectedCheck[] {
   if (id !== lab.manifest.id)
     throw new UsageError(`This is a failure of ${id}. Repeat it with:  npm run ${id} -- --replay …`);
   const chosen = lab.expected.filter((one) => one.id === check);
   if (chosen.length === 0)
     throw new UsageError(`This is a failure of the check ${check}, which is not in this repository.`);
+  if (isOutdated)
+    console.error(`Note: ${check} has changed since this failure was saved, so the whole check runs.`);
   return chosen;
 }
 

@@ -2,25 +2,33 @@ import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { z } from 'zod';
 import { readJson, writeJson } from '../files/json.ts';
+import { upgradeSavedFailure } from '../formats/check-values.ts';
+import { anyVersion } from '../formats/versions.ts';
+import { plainText } from '../plain-text.ts';
 import { UsageError } from '../usage-error.ts';
 import { CheckFailure } from './schema.ts';
 
+const SCHEMA = 'lab-failure/3';
+
 /** A saved failure: enough to repeat it exactly and to draw it. */
 const SavedFailure = z.strictObject({
-  schema: z.literal('lab-failure/1'),
+  schema: z.literal(SCHEMA),
   lab: z.string(),
   check: z.string(),
   /** Whether it was found in an unscored run. */
   fresh: z.boolean(),
   failure: CheckFailure,
+  /** The check has changed, and has no such run anymore. */
+  isOutdated: z.literal(true).optional(),
 });
 export type SavedFailure = z.infer<typeof SavedFailure>;
 
-/** Reads a saved failure. Throws `UsageError` if the file is missing or damaged. */
+/** Reads a saved failure of any version. Throws `UsageError` if the file is missing or damaged. */
 export function readFailure(path: string): SavedFailure {
   if (!existsSync(path))
     throw new UsageError(`File not found: ${path}. --check saves the failures that it finds.`);
-  return readJson(path, SavedFailure, {
+  return readJson(path, anyVersion(SCHEMA, SavedFailure, upgradeSavedFailure), {
+    limit: 'result',
     advice: "The file is damaged or isn't a saved failure. Delete it and run --check again.",
   });
 }
@@ -29,6 +37,8 @@ export function readFailure(path: string): SavedFailure {
 export class SavedFailures {
   readonly #folder = join(process.cwd(), '.lab');
   readonly #lab: string;
+  /** These are never deleted: another release may be able to read them. */
+  readonly #unreadable = new Set<string>();
 
   constructor(lab: string) {
     this.#lab = lab;
@@ -44,13 +54,29 @@ export class SavedFailures {
     return readFailure(/^[\w-]+$/.test(check) ? this.#path(check) : check);
   }
 
-  /** Reads all saved failures. Throws `UsageError` if a file is damaged. */
-  read(): readonly SavedFailure[] {
+  /** Reads the saved failures of the lab, which has these checks. Skips files that can't be used, with a notice. */
+  read(checks: readonly string[]): readonly SavedFailure[] {
     if (!existsSync(this.#folder)) return [];
     return readdirSync(this.#folder)
       .filter((name) => name.startsWith(`${this.#lab}-`) && name.endsWith('.json'))
       .sort()
-      .map((name) => readFailure(join(this.#folder, name)));
+      .flatMap((name) => this.#readUsable(join(this.#folder, name), checks) ?? []);
+  }
+
+  #readUsable(path: string, checks: readonly string[]): SavedFailure | undefined {
+    const file = relative(process.cwd(), path);
+    let reason: string;
+    try {
+      const saved = readFailure(file);
+      if (saved.lab === this.#lab && checks.includes(saved.check) && !saved.isOutdated) return saved;
+      reason = `${file}: its check ${saved.check} was changed or removed. You can delete the file.`;
+    } catch (error) {
+      if (!(error instanceof UsageError || (error instanceof Error && 'syscall' in error))) throw error;
+      this.#unreadable.add(path);
+      reason = error.message.replaceAll('\n', '. ');
+    }
+    console.error(`Note: skipped a saved failure. ${plainText(reason)}`);
+    return undefined;
   }
 
   /** The page for a check's failure, relative to the current folder. */
@@ -59,11 +85,12 @@ export class SavedFailures {
   }
 
   save(check: string, fresh: boolean, failure: CheckFailure): void {
-    const saved: SavedFailure = { schema: 'lab-failure/1', lab: this.#lab, check, fresh, failure };
+    const saved: SavedFailure = { schema: SCHEMA, lab: this.#lab, check, fresh, failure };
     writeJson(this.#path(check), saved);
   }
 
   forget(check: string): void {
+    if (this.#unreadable.has(this.#path(check))) return;
     rmSync(this.#path(check), { force: true });
     rmSync(this.#picture(check), { force: true });
   }

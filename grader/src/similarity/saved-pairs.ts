@@ -1,7 +1,10 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { parseValidJson } from '../files/json.ts';
+import { readJson } from '../files/json.ts';
+import { upgradeComparison } from '../formats/similarity.ts';
+import { anyVersion } from '../formats/versions.ts';
+import { UsageError } from '../usage-error.ts';
 
 const Comparison = z.object({
   threshold: z.number(),
@@ -24,10 +27,20 @@ export function comparisonPath(lab: string): string {
   return `similarity/${lab}/report.json`;
 }
 
-/** The last comparison of a lab's submissions. Undefined if there is none, or the file is invalid. */
+/** The last comparison of a lab's submissions. Undefined if there is none, or, with a notice, if the file can't be used. */
 export function readComparison(folder: string, lab: string): Comparison | undefined {
   const path = join(folder, comparisonPath(lab));
-  return existsSync(path) ? parseValidJson(readFileSync(path, 'utf8'), Comparison) : undefined;
+  if (!existsSync(path)) return undefined;
+  try {
+    return readJson(path, anyVersion('similarity/1', Comparison, upgradeComparison), {
+      limit: 'pairs',
+      advice: 'Run `report -- similarity` again.',
+    });
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    console.error(`Note: skipped the similar pairs of ${lab}. ${error.message}`);
+    return undefined;
+  }
 }
 
 /** Whether `name` is a submission of `owner`. If several of them count, the commit follows in parentheses. */

@@ -1,7 +1,7 @@
-import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { drawSeeds, readSecrets, readSeeds } from '../../src/grading/seeds.ts';
+import { drawSeeds, readSecrets } from '../../src/grading/seeds.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 
 let folder = '';
@@ -47,12 +47,5 @@ describe('drawSeeds', () => {
     writeFileSync(path(), text);
     expect(() => drawSeeds(folder, ['lab3'])).toThrow(/seeds\.json/);
     expect(readFileSync(path(), 'utf8')).toBe(text);
-  });
-
-  it('fails while another process draws seeds', () => {
-    writeFileSync(`${path()}.lock`, '1');
-    expect(() => drawSeeds(folder, ['lab3'])).toThrow(/seeds\.json\.lock/);
-    expect(existsSync(path())).toBe(false);
-    expect(readSeeds(folder)).toEqual({});
   });
 });

@@ -1,0 +1,34 @@
+import { existsSync } from 'node:fs';
+import { z } from 'zod';
+import { readJson } from '../files/json.ts';
+import { upgradePacket } from '../formats/check-values.ts';
+import { anyVersion } from '../formats/versions.ts';
+import { UsageError } from '../usage-error.ts';
+import { Change, FailingRun } from './run-records.ts';
+
+/** The fields of a packet that replaying requires. */
+const SavedPacket = z.object({
+  schema: z.literal('oral-packet/1'),
+  lab: z.object({ id: z.string() }),
+  group: z.object({ name: z.string() }),
+  result: z
+    .object({
+      commit: z.string(),
+      checks: z.array(
+        z.object({ id: z.string(), failure: FailingRun.optional(), isOutdated: z.literal(true).optional() }),
+      ),
+    })
+    .optional(),
+  questions: z.array(
+    z.object({
+      question: z.string(),
+      run: z.object({ scenario: z.string(), setting: z.string(), change: Change }).optional(),
+    }),
+  ),
+});
+
+/** Reads a packet of any version. Throws `UsageError` if it is missing or invalid. */
+export function readPacket(file: string): z.infer<typeof SavedPacket> {
+  if (!existsSync(file)) throw new UsageError(`Packet not found: ${file}`);
+  return readJson(file, anyVersion('oral-packet/1', SavedPacket, upgradePacket), { limit: 'result' });
+}
