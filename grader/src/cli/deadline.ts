@@ -1,7 +1,7 @@
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline/promises';
 import { Temporal } from 'temporal-polyfill';
+import { readInput } from '../files/limits.ts';
 import { withLock } from '../files/lock.ts';
 import { writeFile } from '../files/write.ts';
 import { collectLab } from '../github/collect.ts';
@@ -112,7 +112,7 @@ async function run(
     heading('Filling in Canvas scores');
     const { canvas } = options;
     const own = { ...released, labs: released.labs.filter(({ id }) => labs.includes(id)) };
-    const filled = fillCanvas(own, readFileSync(canvas), canvas, new Map());
+    const filled = fillCanvas(own, readInput(canvas, 'table'), canvas, new Map());
     const out = outsideRepository(`${canvas.replace(/\.csv$/i, '')}-filled.csv`);
     writeFile(out, filled.text);
     for (const line of [...filled.columns, ...filled.replaced, ...filled.skipped])

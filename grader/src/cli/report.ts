@@ -1,6 +1,6 @@
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Temporal } from 'temporal-polyfill';
+import { readInput } from '../files/limits.ts';
 import { writeFile } from '../files/write.ts';
 import { repositoryUrls } from '../github/organization.ts';
 import { adjust, membersOf } from '../gradebook/adjust.ts';
@@ -191,7 +191,7 @@ const OTHER_COMMANDS: readonly Command[] = [
           return [match[1] ?? '', match[2] ?? ''];
         }),
       );
-      const filled = fillCanvas(termOf(bookAt(folder)), readFileSync(file), file, columns);
+      const filled = fillCanvas(termOf(bookAt(folder)), readInput(file, 'table'), file, columns);
       const out = outsideRepository(to);
       writeFile(out, filled.text);
       for (const line of [

@@ -1,6 +1,7 @@
 import { createHash, randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import { addRows } from '../files/csv.ts';
+import { isOldOralImport } from '../formats/gradebook.ts';
 import { UsageError } from '../usage-error.ts';
 import { type Book, findStudent, readBook } from './book.ts';
 import { changeFolder } from './change.ts';
@@ -16,8 +17,8 @@ export type RecordedAdjustment = Omit<Adjustment, 'source'>;
 type Origin = 'a' | 'oral';
 
 /** Whether an adjustment was imported from a marking sheet. */
-export function isImported({ id }: Pick<Adjustment, 'id'>): boolean {
-  return /^oral\d+(-\w+)?$/.test(id);
+export function isImported({ id, reason }: Pick<Adjustment, 'id' | 'reason'>): boolean {
+  return /^oral\d+(-\w+)?$/.test(id) || isOldOralImport(reason);
 }
 
 /**

@@ -5,6 +5,7 @@ import { withLockSync } from '../files/lock.ts';
 import { writeFile } from '../files/write.ts';
 import { UsageError } from '../usage-error.ts';
 import { FORMAT, FORMAT_FILE, hasCurrentFormat, isArchive } from './folder-format.ts';
+import { migrateResults } from './migrate.ts';
 import { keepReleasedCourse } from './policy.ts';
 
 /** With these lines, git keeps the rows that both sides added, and shares no locks or reports. */
@@ -58,6 +59,7 @@ export function upgradeFolder(folder: string): void {
 /** The version is written last, so that the next command continues an upgrade that was killed. */
 function upgrade(folder: string): void {
   keepReleasedCourse(folder);
+  migrateResults(folder);
   writeJson(join(folder, FORMAT_FILE), FORMAT);
 }
 

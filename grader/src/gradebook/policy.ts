@@ -1,10 +1,11 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { installationRoot } from 'harness/runtime';
 import { Temporal } from 'temporal-polyfill';
 import { readTableFile } from '../files/csv.ts';
 import { writeJson } from '../files/json.ts';
+import { readInput } from '../files/limits.ts';
 import { UsageError } from '../usage-error.ts';
 import { type Course, type DatedCourse, hasDates, readCourse, readDatedCourse } from './policy/course.ts';
 import { readReleases } from './releases.ts';
@@ -28,7 +29,7 @@ export interface Policy {
 /** Reads the policy for a private folder. Throws `UsageError` if it is invalid, has no dates, or can't be that of the term. */
 export function readPolicy(folder: string): Policy {
   const own = ownPolicyFile(folder);
-  const text = own === undefined ? textHere() : readFileSync(own, 'utf8');
+  const text = own === undefined ? textHere() : readInput(own, 'json').toString();
   const course = readDatedCourse(text, own ?? FILE);
   if (own === undefined) requireSameTerm(folder, course);
   else if (own === join(folder, RELEASED_COURSE)) warnOfChanges(own, course);
@@ -91,5 +92,5 @@ function warnOfChanges(path: string, kept: DatedCourse): void {
 }
 
 function textHere(): string {
-  return readFileSync(join(installationRoot(), FILE), 'utf8');
+  return readInput(join(installationRoot(), FILE), 'json').toString();
 }

@@ -1,5 +1,6 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { readInput } from '../files/limits.ts';
 import { writeFile } from '../files/write.ts';
 import { counted } from '../plain-text.ts';
 import { UsageError } from '../usage-error.ts';
@@ -41,11 +42,16 @@ export function release(book: Book, row: Pick<Release, 'lab' | 'by' | 'at' | 're
         .filter(({ one }) => one.blockers.length === 0)
         .map(({ login, one }) => [login.toLowerCase(), releasedScore(one.standing)]),
     ),
+    results: Object.fromEntries(
+      own.flatMap(({ login, one: { blockers, graded } }) =>
+        blockers.length === 0 && graded !== undefined ? [[login.toLowerCase(), graded.digest]] : [],
+      ),
+    ),
   };
   changeFolder(book.folder, () => {
     keepCourse(book.folder, book.course);
     const path = join(book.folder, 'releases.jsonl');
-    const before = existsSync(path) ? readFileSync(path, 'utf8').replace(/\n?$/, '\n') : '';
+    const before = existsSync(path) ? readInput(path, 'log').toString().replace(/\n?$/, '\n') : '';
     writeFile(path, `${before}${JSON.stringify(released)}\n`);
   });
   return { release: released, heldBack };

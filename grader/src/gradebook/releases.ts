@@ -1,8 +1,10 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 import type { ValidationErrors } from '../files/csv.ts';
 import { parseValidJson } from '../files/json.ts';
+import { readInput } from '../files/limits.ts';
+import { upgradeRelease } from '../formats/gradebook.ts';
 import type { Course } from './policy/course.ts';
 
 /** A student's score in one lab when it was released. */
@@ -32,6 +34,7 @@ export const Release = z.strictObject({
   sequence: z.int().positive().optional(),
 });
 export type Release = z.infer<typeof Release>;
+const StoredRelease = z.preprocess(upgradeRelease, Release);
 
 /** The last release of a lab to this student. Undefined while the grade is a draft. */
 export function releaseFor(releases: readonly Release[], lab: string, login: string): Release | undefined {
@@ -43,12 +46,13 @@ export function releaseFor(releases: readonly Release[], lab: string, login: str
 export function readReleases(folder: string, course: Course, errors: ValidationErrors): Release[] {
   const path = join(folder, 'releases.jsonl');
   if (!existsSync(path)) return [];
-  return readFileSync(path, 'utf8')
+  return readInput(path, 'log')
+    .toString()
     .split(/\r?\n/)
     .flatMap((line, index): Release[] => {
       if (line.trim() === '') return [];
       const where = `releases.jsonl, row ${index + 1}`;
-      const release = parseValidJson(line, Release);
+      const release = parseValidJson(line, StoredRelease);
       if (release === undefined)
         errors.push(`${where}: invalid release; it must have the fields lab, by, at and reveal`);
       else if (course.labs.some(({ id }) => id === release.lab)) return [release];

@@ -1,6 +1,6 @@
-import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { addRows, type Row, readTable, readTableFile, type ValidationErrors } from '../files/csv.ts';
+import { readInput } from '../files/limits.ts';
 import { adjust, isImported, type NewAdjustment, type RecordedAdjustment } from '../gradebook/adjust.ts';
 import { type Book, readBook } from '../gradebook/book.ts';
 import { changeFolder } from '../gradebook/change.ts';
@@ -49,7 +49,7 @@ export function importMarks(folder: string, course: DatedCourse, file: string, n
 
 function recordMarks(book: Book, file: string, now: string): ImportedMarks {
   const errors: ValidationErrors = [];
-  const table = readTable(readFileSync(file), basename(file), errors);
+  const table = readTable(readInput(file, 'table'), basename(file), errors);
   const missing = ['packet', 'outcome', 'reason', 'by'].filter((name) => !table.columns.includes(name));
   if (table.columns.length > 0 && missing.length > 0)
     errors.push(`${basename(file)}, row 1: missing columns: ${missing.join(', ')}`);
