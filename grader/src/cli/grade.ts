@@ -5,7 +5,9 @@ import { privateFolderPath } from '../gradebook/location.ts';
 import type { Course } from '../gradebook/policy/course.ts';
 import { gradeLab } from '../grading/grade.ts';
 import type { Provenance, Terms } from '../grading/official-result.ts';
-import { writeResult } from '../grading/result-path.ts';
+import { formatKept } from '../grading/replacement.ts';
+import { ResultStore } from '../grading/result-store.ts';
+import { describeChanges } from '../grading/score-changes.ts';
 import { drawSeeds } from '../grading/seeds.ts';
 import { toolHash } from '../grading/tool-hash.ts';
 import type { Result } from '../judging/schema.ts';
@@ -21,7 +23,7 @@ import { checkPermissions } from '../sandbox/permissions.ts';
 import { readFolder } from '../sandbox/read-folder.ts';
 import { type ReadSubmission, readRepository } from '../sandbox/read-repository.ts';
 import type { Sandbox } from '../sandbox/sandbox.ts';
-import { UnreadableSubmission, unreadable } from '../sandbox/selection.ts';
+import { UnavailableSubmission, UnreadableSubmission, unreadable } from '../sandbox/selection.ts';
 import { UsageError } from '../usage-error.ts';
 import { exitCode } from './lab.ts';
 
@@ -45,22 +47,26 @@ export async function gradeCommand(course: Course, options: GradeOptions): Promi
   const labs = chosenLabs(options.labs);
   for (const path of options.submissions) kindOf(path);
   if (options.sandbox !== 'none') checkPermissions(options.submissions);
+  const store = options.out === undefined ? undefined : ResultStore.at(options.out);
   const paper = paperOf(process.stdout);
   return withSandbox(options.sandbox, async (sandbox) => {
     const terms = termsOf(course, options, sandbox);
     const all: Result[] = [];
     let code = 0;
     const submitted: Parameters<typeof findIdentical>[0][number][] = [];
-    const take = (path: string, result: Result) => {
+    const take = (path: string, result: Result, isAvailable: boolean) => {
       submitted.push({ lab: result.lab.id, owner: path, name: plainText(path), result });
       code = Math.max(code, exitCode(result));
       all.push(result);
       // Write each result at once, in case a later submission fails.
-      if (options.out !== undefined) writeResult(options.out, result);
+      const reason = isAvailable ? store?.write(result) : undefined;
+      if (reason === undefined) return;
+      console.error(plainText(`Needs attention: ${result.lab.id} ${path}  ${formatKept(reason)}`));
+      code = 2;
     };
     for (const path of options.submissions) {
       try {
-        await gradeOne(sandbox, path, labs, options, terms, paper, (result) => take(path, result));
+        await gradeOne(sandbox, path, labs, options, terms, paper, (...graded) => take(path, ...graded));
       } catch (error) {
         // Invalid options affect all submissions; other errors affect only this one.
         if (error instanceof UsageError) throw error;
@@ -71,6 +77,7 @@ export async function gradeCommand(course: Course, options: GradeOptions): Promi
     }
     for (const one of findIdentical(submitted))
       console.error(`Needs attention: ${one.lab}, ${formatIdentical(one)}`);
+    if (store !== undefined) for (const line of describeChanges(store)) console.error(line);
     if (options.json) process.stdout.write(`${JSON.stringify(all.length === 1 ? all[0] : all, null, 2)}\n`);
     return code;
   });
@@ -108,7 +115,7 @@ async function gradeOne(
   options: GradeOptions,
   terms: ReturnType<typeof termsOf>,
   paper: Paper,
-  take: (result: Result) => void,
+  take: (result: Result, isAvailable: boolean) => void,
 ): Promise<void> {
   const provenance: Provenance = { owner: ownerOf(path), folder: path, timeSource: 'none' };
   let read: ReadSubmission;
@@ -150,7 +157,7 @@ async function gradeOne(
     );
     progress?.clear();
     if (!options.json) console.log(`${sheet(result, { paper })}\n`);
-    take(result);
+    take(result, !(overlay instanceof UnavailableSubmission));
   }
 }
 

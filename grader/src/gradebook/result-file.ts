@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { formatJson, parseJson } from '../files/json.ts';
-import { type CheckFailure, type CheckResult, Result } from '../judging/schema.ts';
+import { type CheckFailure, type CheckResult, Result, StoredResult } from '../judging/schema.ts';
 import { digestOf, readOriginal } from './originals.ts';
 
 const SCORES = 'lab-scores/3';
@@ -12,7 +12,7 @@ const Scores = Result.extend({ schema: z.literal(SCORES), digest: z.string().reg
 
 /** Unlike a union, this reports the field that is wrong. */
 const Content = z.looseObject({}).transform((json, context) => {
-  const { data, error } = (json.schema === SCORES ? Scores : Result).safeParse(json);
+  const { data, error } = (json.schema === SCORES ? Scores : StoredResult).safeParse(json);
   for (const { path, message } of error?.issues ?? []) context.addIssue({ code: 'custom', path, message });
   return data ?? z.NEVER;
 });
@@ -40,13 +40,13 @@ export function readResultFile(path: string, name: string = path): ResultFile {
   return parseResultFile(readFileSync(path), name);
 }
 
-export function formatScores({ result, digest }: ResultFile): string {
+export function formatScores({ result, digest }: Omit<ResultFile, 'isComplete'>): string {
   return formatJson({ ...result, schema: SCORES, digest });
 }
 
 /** The complete result of a file that was read from `path`, even if another result has replaced it since. */
 export function loadResult(path: string, { result, digest }: Omit<ResultFile, 'isComplete'>): Result {
-  const original = parseJson(readOriginal(path, digest).toString(), path, Result);
+  const original = parseJson(readOriginal(path, digest).toString(), path, StoredResult);
   const checks = new Map(original.checks.map((check) => [check.id, check]));
   const code = original.grading?.code;
   // Scores always come from the plain file, so that all outputs agree.

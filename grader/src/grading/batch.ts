@@ -18,14 +18,18 @@ import { checkPermissions } from '../sandbox/permissions.ts';
 import { readFolder } from '../sandbox/read-folder.ts';
 import { type ReadSubmission, readRepository } from '../sandbox/read-repository.ts';
 import type { Sandbox } from '../sandbox/sandbox.ts';
-import { UnreadableSubmission, unreadable } from '../sandbox/selection.ts';
+import { UnavailableSubmission, UnreadableSubmission, unreadable } from '../sandbox/selection.ts';
 import { UsageError } from '../usage-error.ts';
 import { Cache, reportOf } from './cache.ts';
 import { type Alone, gradeLab } from './grade.ts';
 import { officialResult, type Provenance, type Terms } from './official-result.ts';
 import { BatchProgress, type Ended } from './progress.ts';
 import { pseudonyms } from './pseudonyms.ts';
-import { writeResult } from './result-path.ts';
+import { pathOf } from './result-path.ts';
+import { formatKept } from './replacement.ts';
+import { ResultStore } from './result-store.ts';
+import { describeChanges } from './score-changes.ts';
+import { loadResult, readResultFile, withoutTraces } from '../gradebook/result-file.ts';
 import { drawSeeds, readSeeds } from './seeds.ts';
 import { Slots } from './slots.ts';
 import { toolHash } from './tool-hash.ts';
@@ -56,8 +60,9 @@ export async function batch(course: Course, options: BatchOptions): Promise<numb
   const counting = rowsToGradeFirst(folder, course, options);
   const rows = shardOf(options.counted ? all.filter((row) => counting.has(row.source)) : all, options.shard);
   const seeds = seedsFor(folder, [...new Set(rows.map((row) => row.lab))], options);
-  const out = options.out === undefined ? join(folder, 'results') : resolve(options.out);
-  makeFolder(out);
+  const store = options.out === undefined ? ResultStore.ofTerm(folder) : ResultStore.at(options.out, folder);
+  const out = resolve(store.folder);
+  store.change(() => makeFolder(out));
   const hash = toolHash();
   const termsOf = (lab: Lab): Terms => ({
     sandbox: options.sandbox,
@@ -67,7 +72,8 @@ export async function batch(course: Course, options: BatchOptions): Promise<numb
     unofficial: [],
   });
   const cache = new Cache(out);
-  const nameOf = options.pseudonyms ? pseudonyms(folder, rows, out) : ({ owner }: SubmissionRow) => owner;
+  const pseudonymOf = options.pseudonyms ? store.change(() => pseudonyms(folder, rows, out)) : undefined;
+  const nameOf = ({ owner }: SubmissionRow) => pseudonymOf?.(owner) ?? owner;
   const progress = new BatchProgress(rows.length, options, nameOf, readGroups(folder));
 
   // Rows with a valid result don't need the jail.
@@ -77,7 +83,10 @@ export async function batch(course: Course, options: BatchOptions): Promise<numb
     if (lab === undefined) continue;
     const old = cache.ofCommit(lab, row.owner, row.commit, termsOf(lab));
     if (old === undefined) left.push(row);
-    else progress.ended({ row, result: keep(out, old, provenanceOf(folder, row)), how: 'cached', ms: 0 });
+    else {
+      updateTime(store, old, row);
+      progress.ended({ row, result: old, how: 'cached', ms: 0 });
+    }
   }
   left.sort((a, b) => Number(counting.has(b.source)) - Number(counting.has(a.source)));
   if (left.length > 0) {
@@ -99,7 +108,7 @@ export async function batch(course: Course, options: BatchOptions): Promise<numb
             try {
               progress.ended({
                 row,
-                ...(await gradeRow(sandbox, folder, row, lab, termsOf(lab), cache, slots, underWay, out)),
+                ...(await gradeRow(sandbox, folder, row, lab, termsOf(lab), cache, slots, underWay, store)),
                 ms: ms(),
               });
             } catch (error) {
@@ -112,7 +121,9 @@ export async function batch(course: Course, options: BatchOptions): Promise<numb
       ),
     );
   }
-  return progress.close();
+  const code = progress.close();
+  for (const line of describeChanges(store, pseudonymOf)) console.log(line);
+  return code;
 }
 
 /** The ungraded rows that count. Without `counted`, grading doesn't need a roster or dates, so there may be none. */
@@ -135,33 +146,35 @@ async function gradeRow(
   slots: Slots,
   /** Submissions in progress, by lab and file hash. Other rows with the same files wait for the result. */
   underWay: Map<string, Promise<unknown>>,
-  out: string,
-): Promise<Pick<Ended, 'result' | 'how'>> {
+  store: ResultStore,
+): Promise<Pick<Ended, 'result' | 'how' | 'error'>> {
   const path = resolve(folder, row.repository);
   const read = await readRow(sandbox, path, row, lab);
-  const overlay = read.labs.get(lab.manifest.id) ?? new UnreadableSubmission('The submission was not read.');
+  const overlay = read.labs.get(lab.manifest.id) ?? new UnavailableSubmission('The submission was not read.');
+  if (overlay instanceof UnavailableSubmission) return { how: 'failed', error: overlay.message };
   const provenance = provenanceOf(folder, row);
+  const write = (result: Result, how: Ended['how']) => {
+    const reason = store.write(result);
+    if (reason !== undefined) return { how: 'failed' as const, error: formatKept(reason) };
+    cache.wrote(result);
+    return { result: withoutTraces(result), how };
+  };
   // Checks with processes mostly wait for a message.
   const alone: Alone = (part) => slots.alone(part, lab.manifest.processes !== undefined);
   const grade = async () => {
     const result = await gradeLab(sandbox, lab, overlay, provenance, terms, alone, {
       lanes: 1,
       // The second run may start much later. An interruption must not lose the first results.
-      onOpen: (open) => writeResult(out, open),
+      onOpen: (open) => store.write(open),
     });
-    cache.wrote(result, writeResult(out, result));
-    return { result, how: 'graded' as const };
+    return write(result, 'graded');
   };
   if (overlay instanceof UnreadableSubmission) return await grade();
   const key = `${lab.manifest.id} ${overlay.hash}`;
   for (let other = underWay.get(key); other !== undefined; other = underWay.get(key))
     await slots.aside(other);
   const same = cache.ofFiles(lab, overlay.hash, terms);
-  if (same !== undefined) {
-    const result = officialResult(lab, overlay, reportOf(same), provenance, terms);
-    cache.wrote(result, writeResult(out, result));
-    return { result, how: 'reused' };
-  }
+  if (same !== undefined) return write(officialResult(lab, overlay, reportOf(same), provenance, terms), 'reused');
   const graded = grade();
   underWay.set(key, graded);
   try {
@@ -179,12 +192,12 @@ async function readRow(
 ): Promise<ReadSubmission> {
   try {
     if (statSync(path, { throwIfNoEntry: false }) === undefined) {
-      throw new UnreadableSubmission(`Repository, bundle or folder not found: ${plainText(row.repository)}`);
+      throw new UnavailableSubmission(`Repository, bundle or folder not found: ${plainText(row.repository)}`);
     }
     if (kindOf(path) === 'folder') {
       // The folder may contain a different commit now.
       if (row.commit !== '')
-        throw new UnreadableSubmission(
+        throw new UnavailableSubmission(
           `${plainText(row.repository)} is a plain folder, which has no commits. Enter its repository, or leave the commit empty.`,
         );
       return readFolder(path, [lab]);
@@ -205,18 +218,14 @@ function provenanceOf(folder: string, row: SubmissionRow): Provenance {
   };
 }
 
-/** Updates the submission time of an existing result to that of its row. */
-function keep(out: string, result: Result, { submittedAt, timeSource }: Provenance): Result {
-  const { grading } = result;
-  if (grading === undefined || (grading.submittedAt === submittedAt && grading.timeSource === timeSource))
-    return result;
-  const { submittedAt: _, ...rest } = grading;
-  const kept = Result.parse({
-    ...result,
-    grading: { ...rest, timeSource, ...(submittedAt === undefined ? {} : { submittedAt }) },
-  } satisfies Result);
-  writeResult(out, kept);
-  return kept;
+/** If the row has another submission time than its result, adds a result with that time. */
+function updateTime(store: ResultStore, old: Result, { submittedAt, timeSource }: SubmissionRow): void {
+  if (old.grading?.timeSource === timeSource && old.grading.submittedAt === submittedAt) return;
+  const path = join(store.folder, pathOf(old));
+  store.change(() => {
+    const result = loadResult(path, readResultFile(path));
+    store.write(Result.parse({ ...result, grading: { ...result.grading, submittedAt, timeSource } }));
+  });
 }
 
 /** Returns a function that finds the group of a student in a lab. Throws `UsageError` if groups.csv can't be read. */

@@ -1,12 +1,13 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { parseValidJson } from '../files/json.ts';
+import { findOriginal } from '../gradebook/originals.ts';
+import { loadResult, type ResultFile, resultFilesIn } from '../gradebook/result-file.ts';
+import { readExisting } from './result-store.ts';
 import { isFinal } from '../judging/final.ts';
-import { Result } from '../judging/schema.ts';
+import type { Result } from '../judging/schema.ts';
 import type { Lab } from '../labs/catalogue.ts';
 import type { JudgeReport } from './judge-in-sandbox.ts';
 import type { Terms } from './official-result.ts';
-import { resultPath } from './result-path.ts';
+import { pathOf, resultPath } from './result-path.ts';
 import { checksHash } from './tool-hash.ts';
 
 /**
@@ -22,26 +23,27 @@ export class Cache {
     this.#folder = folder;
   }
 
-  /** The result of this commit, if it is still valid. */
+  /** The result of this commit without its traces, if it is still valid. */
   ofCommit(lab: Lab, owner: string, commit: string, terms: Terms): Result | undefined {
-    const result = this.#read(join(this.#folder, resultPath(lab.manifest.id, owner, commit)));
-    if (result?.grading?.commit !== commit) return undefined;
-    return stands(result, lab, owner, terms) ? result : undefined;
+    const path = join(this.#folder, resultPath(lab.manifest.id, owner, commit));
+    const file = readExisting(path);
+    if (file?.result.grading?.commit !== commit) return undefined;
+    return stands(file.result, lab, owner, terms) && hasTraces(path, file) ? file.result : undefined;
   }
 
   /** A valid result for the same files, from any commit of any owner. The same files always get the same result. */
   ofFiles(lab: Lab, files: string, terms: Terms): Result | undefined {
     for (const path of this.#byFiles(lab.manifest.id).get(files) ?? []) {
-      const result = this.#read(path);
-      const owner = result?.grading?.owner;
-      if (result?.grading?.hashes.files !== files || owner === undefined) continue;
-      if (stands(result, lab, owner, terms)) return result;
+      const file = readExisting(path);
+      if (file?.result.grading?.hashes.files !== files) continue;
+      if (stands(file.result, lab, file.result.grading.owner, terms) && hasTraces(path, file))
+        return loadResult(path, file);
     }
     return undefined;
   }
 
   /** Adds a result that was written to `path`. */
-  wrote(result: Result, path: string): void {
+  wrote(result: Result, path: string = join(this.#folder, pathOf(result))): void {
     const files = result.grading?.hashes.files;
     if (files === undefined) return;
     const known = this.#byFiles(result.lab.id);
@@ -55,21 +57,16 @@ export class Cache {
     if (known !== undefined) return known;
     const found = new Map<string, readonly string[]>();
     this.#known.set(lab, found);
-    const folder = join(this.#folder, lab);
-    if (!existsSync(folder)) return found;
-    for (const name of readdirSync(folder, { recursive: true, encoding: 'utf8' }).sort()) {
-      if (!name.endsWith('.json')) continue;
-      const path = join(folder, name);
-      const result = this.#read(path);
-      if (result !== undefined) this.wrote(result, path);
+    for (const path of resultFilesIn(join(this.#folder, lab))) {
+      const file = readExisting(path);
+      if (file !== undefined) this.wrote(file.result, path);
     }
     return found;
   }
+}
 
-  /** Unreadable results are ignored, so the submission is graded again. */
-  #read(path: string): Result | undefined {
-    return existsSync(path) ? parseValidJson(readFileSync(path, 'utf8'), Result) : undefined;
-  }
+function hasTraces(path: string, { isComplete, digest }: ResultFile): boolean {
+  return isComplete || findOriginal(path, digest) !== undefined;
 }
 
 function stands(result: Result, lab: Lab, owner: string, terms: Terms): boolean {
@@ -96,9 +93,9 @@ export function major(version: string): string {
 /** Converts a result back to the report of the sandbox. */
 export function reportOf(result: Result): JudgeReport {
   const outcomes = result.checks.flatMap(
-    ({ id, verdict, runs, ms, output, failure, reason, note, steps, worlds }) => {
+    ({ id, verdict, runs, ms, output, failure, cause, reason, note, steps, worlds, printed }) => {
       if (verdict === 'not-run') return [];
-      const told = { failure, reason, note, steps, worlds };
+      const told = { failure, cause, reason, note, steps, worlds, printed };
       const given = Object.fromEntries(Object.entries(told).filter(([, value]) => value !== undefined));
       return [[id, { id, verdict, runs, ms, output, ...given }] as const];
     },

@@ -1,14 +1,19 @@
-import { existsSync, readdirSync, statSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { readJson } from '../files/json.ts';
+import { parseJson } from '../files/json.ts';
 import { privateFolderAt } from '../gradebook/location.ts';
 import { isFinal } from '../judging/final.ts';
-import { Result } from '../judging/schema.ts';
+import { type Result, StoredResult } from '../judging/schema.ts';
 import { counted } from '../plain-text.ts';
 import { UsageError } from '../usage-error.ts';
 import { major } from './cache.ts';
 import { mergePseudonyms } from './pseudonyms.ts';
-import { resultId, resultPath, writeResult } from './result-path.ts';
+import { resultId, resultPath } from './result-path.ts';
+import { keepOriginal, originalsOf, readOriginal, unpack } from '../gradebook/originals.ts';
+import { parseResultFile, type ResultFile, readResultFile, resultFilesIn } from '../gradebook/result-file.ts';
+import { reasonToKeep } from './replacement.ts';
+import { ResultStore, readExisting } from './result-store.ts';
+import { describeChanges } from './score-changes.ts';
 
 /**
  * `npm run grade -- merge DIR…`: merges the results of shards into the private folder (or `--out`). All
@@ -22,18 +27,30 @@ export function merge(
 ): number {
   if (folders.length === 0)
     throw new UsageError('Specify the folders with results:  npm run grade -- merge DIR…');
-  const out = options.out ?? join(privateFolderAt(options.private), 'results');
+  const store =
+    options.out === undefined ? ResultStore.ofTerm(privateFolderAt(options.private)) : ResultStore.at(options.out);
+  const found = readShards(folders);
+  const summary = store.change(() => {
+    const text = writeAll(store, found);
+    mergePseudonyms(folders, store.folder);
+    return text;
+  });
+  for (const line of [summary, ...describeChanges(store)]) console.log(line);
+  return 0;
+}
+
+/** The best result of each submission, by its path in a folder of results. */
+function readShards(folders: readonly string[]): ReadonlyMap<string, Found> {
   const found = new Map<string, Found>();
   const firstOf = new Map<string, Found>();
   for (const folder of folders) {
     if (!existsSync(folder) || !statSync(folder).isDirectory())
       throw new UsageError(`Folder not found: ${folder}`);
-    const names = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) =>
-      name.endsWith('.json'),
-    );
-    for (const name of names.sort()) {
-      const path = join(folder, name);
-      const result = readJson(path, Result);
+    for (const path of resultFilesIn(folder)) {
+      const file = readResultFile(path);
+      // Missing traces must be noticed before anything is written.
+      const { result, digest } = file.isComplete ? file : parseResultFile(readOriginal(path, file.digest), path);
+      const one = { result, digest, path };
       const { grading, lab } = result;
       if (grading === undefined)
         throw new UsageError(`${path} is not an official result: "grading" is missing.`);
@@ -46,11 +63,17 @@ export function merge(
           `${first?.path} and ${path} were graded with different ${difference}. Nothing was merged. Grade one of them again.`,
         );
       }
-      if (first === undefined) firstOf.set(lab.id, { result, path });
-      found.set(key, other === undefined ? { result, path } : betterOf(other, { result, path }));
+      if (first === undefined) firstOf.set(lab.id, one);
+      found.set(key, other === undefined ? one : betterOf(other, one));
     }
   }
-  const taken: Result[] = [];
+  return found;
+}
+
+/** Returns a summary. */
+function writeAll(store: ResultStore, found: ReadonlyMap<string, Found>): string {
+  const out = store.folder;
+  const taken = new Map<string, Found>();
   let replaced = 0;
   for (const [key, one] of found) {
     const stands = standing(join(out, key));
@@ -59,36 +82,32 @@ export function merge(
       stands !== undefined &&
       (differenceOf(stands.result, one.result) !== undefined || isOfOtherFiles(stands.result, one.result));
     if (stands !== undefined && (isOther ? bestOf(stands, one) : betterOf(stands, one)) === stands) continue;
-    taken.push(one.result);
+    taken.set(key, one);
     if (isOther) replaced++;
   }
-  for (const result of taken) writeResult(out, result);
-  mergePseudonyms(folders, out);
-  const left = found.size - taken.length;
-  console.log(
-    [
-      `Merged ${counted(taken.length, 'result')} into ${out}`,
-      ...(replaced === 0 ? [] : [`${replaced} replaced results that were graded differently`]),
-      ...(left === 0 ? [] : [`${left} skipped, because the existing results are final`]),
-    ].join('; '),
-  );
-  return 0;
+  for (const [key, { path, digest }] of taken) {
+    const original = readOriginal(path, digest);
+    store.write(parseJson(original.toString(), path, StoredResult), original);
+    // A release may name an earlier result.
+    for (const earlier of originalsOf(path).map(unpack)) if (earlier) keepOriginal(join(out, key), earlier);
+  }
+  const left = found.size - taken.size;
+  return [
+    `Merged ${counted(taken.size, 'result')} into ${out}`,
+    ...(replaced === 0 ? [] : [`${replaced} replaced results that were graded differently`]),
+    ...(left === 0 ? [] : [`${left} skipped, because the existing results are more reliable`]),
+  ].join('; ');
 }
 
 /** The existing result, if it can be read. */
 function standing(path: string): Found | undefined {
-  if (!existsSync(path)) return undefined;
-  try {
-    return { result: readJson(path, Result), path };
-  } catch (error) {
-    if (!(error instanceof UsageError)) throw error;
-    return undefined;
-  }
+  const file = readExisting(path);
+  return file && { ...file, path };
 }
 
-/** Prefers a final result, otherwise the later one. */
+/** Prefers the more reliable result, otherwise the later one. */
 function bestOf(first: Found, later: Found): Found {
-  return isFinal(first.result) && !isFinal(later.result) ? first : later;
+  return reasonToKeep(first.result, later.result) === undefined ? later : first;
 }
 
 /** Like `bestOf`, for results that were graded the same way. Throws `UsageError` if both are final and differ. */
@@ -115,8 +134,7 @@ function placeOf(path: string, lab: string, owner: string, id: string): string {
   }
 }
 
-interface Found {
-  readonly result: Result;
+interface Found extends Pick<ResultFile, 'result' | 'digest'> {
   readonly path: string;
 }
 

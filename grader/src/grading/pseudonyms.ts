@@ -14,21 +14,21 @@ export function pseudonyms(
   folder: string,
   rows: readonly SubmissionRow[],
   out: string,
-): (row: SubmissionRow) => string {
+): (owner: string) => string {
   const { pseudonymKey } = readSecrets(folder);
   if (pseudonymKey === undefined) {
     throw new UsageError(
       'seeds.json has no key for pseudonyms. Draw it first, because all shards need the same:  npm run grade -- seeds',
     );
   }
-  const of = ({ owner }: SubmissionRow) =>
+  const of = (owner: string) =>
     `s-${createHmac('sha256', Buffer.from(pseudonymKey, 'hex'))
       .update(owner.toLowerCase())
       .digest('hex')
       .slice(0, 8)}`;
   write(
     out,
-    rows.map((row) => [of(row), row.owner]),
+    rows.map((row) => [of(row.owner), row.owner]),
   );
   return of;
 }

@@ -1,5 +1,4 @@
 import { join } from 'node:path';
-import { writeJson } from '../files/json.ts';
 import { OWNER } from '../gradebook/roster.ts';
 import { folderKey } from '../gradebook/submissions.ts';
 import type { Result } from '../judging/schema.ts';
@@ -19,11 +18,13 @@ export function resultPath(lab: string, owner: string, id: string): string {
   return join(lab, owner, `${id.slice(0, 12)}.json`);
 }
 
-/** Writes a result below `folder` atomically and returns its path. */
-export function writeResult(folder: string, result: Result): string {
-  const { grading, lab } = result;
+/** The path of an official result in a folder of results. */
+export function pathOf(result: Result): string {
+  const grading = gradingOf(result);
+  return resultPath(result.lab.id, grading.owner, resultId(grading));
+}
+
+export function gradingOf({ grading }: Result): NonNullable<Result['grading']> {
   if (grading === undefined) throw new Error('the result is not official');
-  const path = join(folder, resultPath(lab.id, grading.owner, resultId(grading)));
-  writeJson(path, result);
-  return path;
+  return grading;
 }

@@ -13,7 +13,7 @@ import type { Lab } from '../labs/catalogue.ts';
 import { compareFiles, isSmallFile, listedEntries, manifestEntry } from './assignment-files.ts';
 import { blobIds, overlay } from './overlay.ts';
 import { attempt, type ReadSubmission } from './read-repository.ts';
-import { type Entry, MAX_BYTES, MAX_LISTING_LENGTH, UnreadableSubmission } from './selection.ts';
+import { type Entry, MAX_BYTES, MAX_LISTING_LENGTH, UnavailableSubmission, UnreadableSubmission } from './selection.ts';
 
 /** A folder that exceeds these is not a submission. */
 const LIMITS = {
@@ -33,7 +33,7 @@ const SKIPPED = new Set(['node_modules', '.git', '.lab']);
  */
 export function readFolder(folder: string, labs: readonly Lab[], limits = LIMITS): ReadSubmission {
   if (lstatSync(folder, { throwIfNoEntry: false })?.isDirectory() !== true) {
-    throw new UnreadableSubmission(`No such folder: ${folder}`);
+    throw new UnavailableSubmission(`No such folder: ${folder}`);
   }
   const entries = listFolder(folder, limits).map((entry) =>
     isSmallFile(entry) ? { ...entry, id: blobIds(readSmall(join(folder, entry.path)))[0] } : entry,

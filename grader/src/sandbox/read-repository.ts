@@ -10,7 +10,7 @@ import { ReadingRecord } from './reading-records.ts';
 import { READING_LIMITS } from './recipe.ts';
 import { formatEnding } from './run.ts';
 import type { Sandbox } from './sandbox.ts';
-import { type Entry, UnreadableSubmission } from './selection.ts';
+import { type Entry, UnavailableSubmission, UnreadableSubmission } from './selection.ts';
 
 /** A submission: for each lab the files to grade, or why they can't be read. */
 export interface ReadSubmission {
@@ -39,11 +39,11 @@ export async function readRepository(
 ): Promise<ReadSubmission> {
   const stat = statSync(path, { throwIfNoEntry: false });
   if (stat === undefined) {
-    throw new UnreadableSubmission(`No such repository or bundle: ${plainText(path)}`);
+    throw new UnavailableSubmission(`No such repository or bundle: ${plainText(path)}`);
   }
   const unreadable = sandbox.kind === 'none' ? undefined : unreadablePartOf(path);
   if (unreadable !== undefined) {
-    throw new UnreadableSubmission(
+    throw new UnavailableSubmission(
       plainText(`The jail can't read ${unreadable}. ${permissionAdvice(resolve(path))}`),
     );
   }
@@ -52,7 +52,7 @@ export async function readRepository(
   let truncated = false;
   let assignment: AssignmentFiles | undefined;
   let history: History | undefined;
-  let refused: string | undefined;
+  let refused: Extract<ReadingRecord, { type: 'refused' }> | undefined;
   let done = false;
   const blobs = new Map<string, Buffer>();
   const wallMs = withHistory ? HISTORY_WALL_MS : WALL_MS;
@@ -81,25 +81,25 @@ export async function readRepository(
           const content = Buffer.from(record.base64, 'base64');
           // The id in the commit proves the content.
           if (blobIds(content).includes(record.id)) blobs.set(record.id, content);
-        } else if (record?.type === 'refused') refused ??= record.why;
+        } else if (record?.type === 'refused') refused ??= record;
         else if (record?.type === 'done') done = true;
       },
     },
   );
   if (refused !== undefined) {
-    throw new UnreadableSubmission(
-      `The submission can't be read: ${plainText(refused.replaceAll(SOURCE, 'the repository')).slice(0, 600)}`,
+    throw new (refused.isInvalid ? UnreadableSubmission : UnavailableSubmission)(
+      `The submission can't be read: ${plainText(refused.why.replaceAll(SOURCE, 'the repository')).slice(0, 600)}`,
     );
   }
   if (!done || commit === undefined) {
-    throw new UnreadableSubmission(
+    throw new UnavailableSubmission(
       `The submission can't be read: ${plainText(formatEnding(run)).slice(0, 300)}`,
     );
   }
   const read = ({ id, path: name }: Entry) => {
     const content = blobs.get(id);
     if (content === undefined)
-      throw new UnreadableSubmission(`The content of ${plainText(name)} is missing.`);
+      throw new UnavailableSubmission(`The content of ${plainText(name)} is missing.`);
     return content;
   };
   return {

@@ -3,7 +3,7 @@
  * blobs by id. So the submission's configuration, hooks, links, attributes, replace refs and grafts have no effect.
  */
 import { spawn, spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { compareFiles, isSmallFile, listedEntries, manifestEntry } from './assignment-files.ts';
@@ -45,13 +45,18 @@ const SETTINGS = [
 
 /** Thrown if git can't read the submission. */
 class GitError extends Error {}
+/** Thrown if the cause is the content of the submission, not a missing or damaged part of our copy. */
+class InvalidContent extends GitError {}
+
+/** An object and the id of the rule that it breaks, such as `hasDotdot`. See `fsck.<msg-id>` in git-config(1). */
+const FSCK_ERROR = /^error: object [0-9a-f]+: [a-z]+[A-Z]\w+:/m;
 
 readRequest()
   .then((request) => read(ReadingRequest.parse(request)))
   .then(finish, finish);
 
 function finish(error: unknown): void {
-  if (error instanceof Error) writeRecord({ type: 'refused', why: error.message });
+  if (error instanceof Error) writeRecord({ type: 'refused', why: error.message, isInvalid: error instanceof InvalidContent });
   rmSync(scratch, { recursive: true, force: true });
   process.exit(0);
 }
@@ -68,7 +73,7 @@ async function read({ revision, labs, withHistory }: ReadingRequest): Promise<vo
     MAX_LISTED_IN_LABS,
   );
   if (entries === undefined)
-    throw new GitError(`the labs' folders have more than ${MAX_LISTED_IN_LABS} files, or very long names`);
+    throw new InvalidContent(`the labs' folders have more than ${MAX_LISTED_IN_LABS} files, or very long names`);
   writeRecord({ type: 'listing', entries, truncated });
   const ids = new Set<string>();
   const copyIds = new Set<string>();
@@ -149,7 +154,14 @@ function fetchCommit(revision: string): string {
     }
   }
   const why = summarize(errors.join('\n'));
+  if (errors.some((text) => FSCK_ERROR.test(text)) || isInvalidBundle()) throw new InvalidContent(`git reports: ${why}`);
   throw new GitError(why === '' ? `it has no commit ${revision}` : `git reports: ${why}`);
+}
+
+/** Whether the submission is a file that doesn't even begin like a bundle. An empty file is a failed copy. */
+function isInvalidBundle(): boolean {
+  const stat = statSync(source);
+  return stat.isFile() && stat.size > 0 && !tryGit('-C', repository, 'bundle', 'list-heads', source).ok;
 }
 
 function fetchRefs(refs: string): ReturnType<typeof tryGit> {

@@ -34,8 +34,8 @@ export const ReadingRecord = z.discriminatedUnion('type', [
   /** The content of a student's file in base64. */
   z.object({ type: z.literal('blob'), id: z.string(), base64: z.string() }),
   z.object({ type: z.literal('history'), history: History }),
-  /** Why the repository can't be read. */
-  z.object({ type: z.literal('refused'), why: z.string() }),
+  /** Why the repository can't be read. `isInvalid`: the cause is its content, so it is the same on every machine. */
+  z.object({ type: z.literal('refused'), why: z.string(), isInvalid: z.boolean() }),
   z.object({ type: z.literal('done') }),
 ]);
 export type ReadingRecord = z.infer<typeof ReadingRecord>;

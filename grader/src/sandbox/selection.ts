@@ -54,13 +54,16 @@ export function unreadable(error: unknown): UnreadableSubmission {
   if (error instanceof UnreadableSubmission) return error;
   const { code, syscall }: { code?: unknown; syscall?: unknown } = Object(error);
   if (typeof code !== 'string' || typeof syscall !== 'string') throw error;
-  return new UnreadableSubmission(`The submission can't be read: ${code} (${syscall})`);
+  return new UnavailableSubmission(`The submission can't be read: ${code} (${syscall})`);
 }
 
 /** Thrown for a submission that can't be graded at all. The message is for its author. */
 export class UnreadableSubmission extends Error {
   override readonly name = 'UnreadableSubmission';
 }
+
+/** Thrown if the cause may be this machine or its copy of the submission, such as a missing commit. It never becomes a score. */
+export class UnavailableSubmission extends UnreadableSubmission {}
 
 const MAX_FILES = 60;
 export const MAX_BYTES = 1024 * 1024;

@@ -1,0 +1,56 @@
+import { readBook } from '../gradebook/book.ts';
+import { standingOf } from '../gradebook/policy/standing.ts';
+import { readPolicy } from '../gradebook/policy.ts';
+import { type ReadResults, readResults } from '../gradebook/results.ts';
+import type { Result } from '../judging/schema.ts';
+import { counted } from '../plain-text.ts';
+import { UsageError } from '../usage-error.ts';
+import { gradingOf, pathOf, resultId } from './result-path.ts';
+import type { Replacement, ResultStore } from './result-store.ts';
+
+/** Lists the scores that grading again has changed. With `pseudonymOf`, the lines contain no names, commits or points. */
+export function describeChanges(store: ResultStore, pseudonymOf?: (owner: string) => string): string[] {
+  const all = store.replacements();
+  const changed = all.filter(({ before, after }) => before.points !== after.points);
+  if (changed.length === 0) return [];
+  const lines = changed.map(({ before, after }) => {
+    const grading = gradingOf(after);
+    const what =
+      pseudonymOf?.(grading.owner) ??
+      `${grading.owner} ${resultId(grading).slice(0, 12)}  from ${before.points} to ${counted(after.points, 'point')}`;
+    return `Score changed: ${after.lab.id} ${what}`;
+  });
+  const failing = failingStudents(store.term, all) ?? failingOwners(changed);
+  const named = pseudonymOf === undefined || failing.length === 0 ? failing : [`${failing.length} in total`];
+  return [...lines, ...named.map((one) => `From passed to failed: ${one}`)];
+}
+
+/** Considers groups, adjustments, and which submission counts. Undefined if there are no grades: grading needs no roster. */
+function failingStudents(term: string | undefined, all: readonly Replacement[]): string[] | undefined {
+  if (term === undefined) return undefined;
+  try {
+    const passed = (when: keyof Replacement) => passedWith(term, all.map((one) => one[when]));
+    const after = new Set(passed('after'));
+    return passed('before').filter((one) => !after.has(one));
+  } catch (error) {
+    if (error instanceof UsageError) return undefined;
+    throw error;
+  }
+}
+
+/** The labs and logins of the students who pass if these results replace the current ones. */
+function passedWith(term: string, instead: readonly Result[]): string[] {
+  const byPath = new Map(instead.map((result) => [pathOf(result), result]));
+  const results: ReadResults = (...args) =>
+    readResults(...args).map((one) => ({ ...one, result: byPath.get(pathOf(one.result)) ?? one.result }));
+  const { course, records } = readBook(term, readPolicy(term).course, { results });
+  return [...records].flatMap(([login, record]) =>
+    standingOf(course, record).labs.flatMap(({ lab, passed }) => (passed ? [`${lab} ${login}`] : [])),
+  );
+}
+
+function failingOwners(changed: readonly Replacement[]): string[] {
+  const passes = ({ points, passAbove }: Result) => points > passAbove;
+  const failing = changed.filter(({ before, after }) => passes(before) && !passes(after));
+  return [...new Set(failing.map(({ after }) => `${after.lab.id} ${gradingOf(after).owner} (before adjustments)`))];
+}
