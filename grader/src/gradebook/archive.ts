@@ -11,6 +11,8 @@ import {
 import { dirname, join, relative, sep } from 'node:path';
 import { writeFolder } from '../files/write.ts';
 import { UsageError } from '../usage-error.ts';
+import { changeFolder } from './change.ts';
+import { FORMAT_FILE, isArchive } from './folder-format.ts';
 import { outsideRepository } from './location.ts';
 
 /** The files with the data of a term, except for results. */
@@ -29,9 +31,25 @@ export function archive(folder: string, policyText: string, to: string): { folde
       `Archives in the private folder must be in archive/, such as archive/2027, not ${to}.`,
     );
   }
-  if (existsSync(out)) throw new UsageError(`${to} already exists. Choose a new folder.`);
-  const files = termFiles(folder);
-  if (files.length === 0) throw new UsageError(`${folder} has no data to archive.`);
+  for (
+    let parent = dirname(out);
+    relative(folder, parent).startsWith(`archive${sep}`);
+    parent = dirname(parent)
+  ) {
+    if (isArchive(parent))
+      throw new UsageError(`${parent} is an archive, which is never changed. Choose a folder outside it.`);
+  }
+  if (termFiles(folder).length === 0) throw new UsageError(`${folder} has no data to archive.`);
+  const copy = () => ({ folder: out, files: copyTerm(folder, policyText, out) });
+  // Otherwise, the copy could have a release without the results that it names.
+  return isArchive(folder) ? copy() : changeFolder(folder, copy);
+}
+
+/** Returns the number of files. */
+function copyTerm(folder: string, policyText: string, out: string): number {
+  if (existsSync(out)) throw new UsageError(`${out} already exists. Choose a new folder.`);
+  const files = termFiles(folder).filter((name) => !name.endsWith('.scratch'));
+  if (existsSync(join(folder, FORMAT_FILE))) files.push(FORMAT_FILE);
   writeFolder(out, (copy) => {
     const sums: string[] = [];
     const add = (name: string, write: (path: string) => void) => {
@@ -44,7 +62,7 @@ export function archive(folder: string, policyText: string, to: string): { folde
     add('course.json', (path) => writeFileSync(path, policyText));
     writeFileSync(join(copy, 'SHA256SUMS'), `${sums.join('\n')}\n`);
   });
-  return { folder: out, files: files.length + 1 };
+  return files.length + 1;
 }
 
 /** The sorted names in a folder. Empty if the folder doesn't exist. */

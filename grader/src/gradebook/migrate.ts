@@ -1,5 +1,6 @@
-import { readFileSync } from 'node:fs';
+import { statSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
+import { readInput } from '../files/limits.ts';
 import { writeFile } from '../files/write.ts';
 import { UsageError } from '../usage-error.ts';
 import { keepOriginal } from './originals.ts';
@@ -12,21 +13,24 @@ import { formatScores, parseResultFile, resultFilesIn } from './result-file.ts';
 export function migrateResults(folder: string): number {
   let count = 0;
   for (const path of resultFilesIn(join(folder, 'results'))) {
-    const bytes = readFileSync(path);
-    const scores = scoresOf(bytes, path);
-    if (scores === undefined) continue;
-    keepOriginal(path, bytes);
-    writeFile(path, scores);
+    const parts = split(path);
+    if (parts === undefined) continue;
+    const { atime, mtime } = statSync(path);
+    keepOriginal(path, parts.original);
+    writeFile(path, parts.scores);
+    // `purge` uses the date of the file if a result has no submission time.
+    utimesSync(path, atime, mtime);
     count++;
   }
   return count;
 }
 
 /** Invalid files stay as they are. Reading the term reports them, and they must not block the commands that repair it. */
-function scoresOf(bytes: Buffer, path: string): string | undefined {
+function split(path: string): { original: Buffer; scores: string } | undefined {
   try {
-    const file = parseResultFile(bytes, path);
-    return file.isComplete ? formatScores(file) : undefined;
+    const original = readInput(path, 'result');
+    const file = parseResultFile(original, path);
+    return file.isComplete ? { original, scores: formatScores(file) } : undefined;
   } catch (error) {
     if (error instanceof UsageError) return undefined;
     throw error;

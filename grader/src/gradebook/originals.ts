@@ -1,13 +1,13 @@
 import { createHash } from 'node:crypto';
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
+import { MAX_BYTES, readInput } from '../files/limits.ts';
 import { writeFile } from '../files/write.ts';
 import { UsageError } from '../usage-error.ts';
 
 /** The name of the result file, the start of the digest, and a checksum of the compressed bytes. */
 const ORIGINAL = /^(.+\.json)\.([0-9a-f]{16})-[0-9a-f]{8}\.gz$/;
-const MAX_BYTES = 256 * 2 ** 20;
 /** The header of gzip names the operating system. */
 const SYSTEM = { offset: 9, unknown: 255 };
 
@@ -27,7 +27,7 @@ export function keepOriginal(path: string, bytes: Buffer): void {
 
 /** The complete result with this digest that is or was at `path`. Throws `UsageError` if it is missing or damaged. */
 export function readOriginal(path: string, digest: string): Buffer {
-  const current = existsSync(path) ? readFileSync(path) : undefined;
+  const current = existsSync(path) ? readInput(path, 'result') : undefined;
   const bytes = current !== undefined && digestOf(current) === digest ? current : findOriginal(path, digest);
   if (bytes !== undefined) return bytes;
   throw new UsageError(
@@ -58,9 +58,9 @@ export function resultFileOf(original: string): string | undefined {
 
 /** Undefined if the file is damaged. */
 export function unpack(original: string): Buffer | undefined {
-  const packed = readFileSync(original);
+  const packed = readInput(original, 'result');
   try {
-    return gunzipSync(packed, { maxOutputLength: MAX_BYTES });
+    return gunzipSync(packed, { maxOutputLength: MAX_BYTES.result });
   } catch {
     return undefined;
   }

@@ -2,7 +2,6 @@ import {
   existsSync,
   mkdirSync,
   mkdtempSync,
-  readFileSync,
   realpathSync,
   rmdirSync,
   rmSync,
@@ -16,12 +15,17 @@ import { Temporal } from 'temporal-polyfill';
 import { z } from 'zod';
 import { formatTable, type Row, readTableFile, type Table, type ValidationErrors } from '../files/csv.ts';
 import { parseValidJson } from '../files/json.ts';
+import { readInput } from '../files/limits.ts';
 import { writeFile } from '../files/write.ts';
 import { UsageError } from '../usage-error.ts';
 import { childrenOf, TERM_FILES, termFiles } from './archive.ts';
 import { PrivateFolderError, readBook } from './book.ts';
+import { changeFolder } from './change.ts';
+import { FORMAT_FILE } from './folder-format.ts';
+import { originalsOf, resultFileOf, unpack } from './originals.ts';
 import type { DatedCourse } from './policy/course.ts';
 import { dateOf } from './policy/dates.ts';
+import { RELEASED_COURSE } from './policy.ts';
 import { parseLabId } from './rows.ts';
 import { instantOf } from './submissions.ts';
 
@@ -31,6 +35,7 @@ interface PurgePlan {
   readonly paths: readonly string[];
   /** Files that lose some of their rows. */
   readonly rewritten: ReadonlyMap<string, RewrittenFile>;
+  readonly isTermOver?: true;
 }
 
 interface RewrittenFile {
@@ -43,8 +48,18 @@ interface RewrittenFile {
 /** Folders that can be generated again. */
 const GENERATED = ['report', 'oral', 'similarity'];
 
+/** What the tool notes about a term. The next term in the same folder must not inherit it. */
+const SETTINGS = [RELEASED_COURSE, FORMAT_FILE];
+
 /** Files with dates are deleted last, in this order. The dates are needed to repeat an interrupted purge. */
-const DATED = ['results', 'releases.jsonl', 'adjustments.csv', 'extensions.csv', 'submissions.csv'];
+const DATED = [
+  'results',
+  'releases.jsonl',
+  'adjustments.csv',
+  'extensions.csv',
+  ...SETTINGS,
+  'submissions.csv',
+];
 
 const MARKING_SHEET = join('oral', 'marking.csv');
 
@@ -80,9 +95,9 @@ export function planPurge(folder: string, before: string, course: DatedCourse): 
   ];
   if (isTermOver) {
     const termPaths = childrenOf(folder).filter(
-      (name) => TERM_FILES.test(name) || [...GENERATED, 'results'].includes(name),
+      (name) => TERM_FILES.test(name) || [...GENERATED, ...SETTINGS, 'results'].includes(name),
     );
-    return { paths: inOrder([...termPaths, ...paths]), rewritten: new Map() };
+    return { paths: inOrder([...termPaths, ...paths]), rewritten: new Map(), isTermOver };
   }
 
   const oldResults = results.filter(({ date }) => isOld(date) === true);
@@ -129,8 +144,21 @@ export function planPurge(folder: string, before: string, course: DatedCourse): 
   return plan;
 }
 
-/** Rows are deleted last, because they are needed to repeat an interrupted purge. */
-export function purge(folder: string, { paths, rewritten }: PurgePlan): void {
+export function purge(folder: string, { paths, rewritten, isTermOver }: PurgePlan): void {
+  changeFolder(folder, () => {
+    // An upgrade of the folder may have added files since the plan was made.
+    const all = isTermOver ? inOrder([...paths, ...SETTINGS]) : paths;
+    const originals = (path: string) => originalsOf(join(folder, path)).map((one) => relative(folder, one));
+    deletePaths(
+      folder,
+      all.flatMap((path) => (path.startsWith(`results${sep}`) ? [...originals(path), path] : path)),
+    );
+    // Rows are deleted last, because they are needed to repeat an interrupted purge.
+    for (const [file, { text }] of rewritten) writeFile(join(folder, file), text);
+  });
+}
+
+function deletePaths(folder: string, paths: readonly string[]): void {
   for (const path of paths) {
     rmSync(join(folder, path), { recursive: true, force: true });
     // Empty folders of results are deleted too, because their names are logins.
@@ -139,7 +167,6 @@ export function purge(folder: string, { paths, rewritten }: PurgePlan): void {
       rmdirSync(join(folder, parent));
     }
   }
-  for (const [file, { text }] of rewritten) writeFile(join(folder, file), text);
 }
 
 /** Returns a function that is undefined for unknown dates. */
@@ -168,27 +195,38 @@ interface ResultDate {
 }
 
 const DatedResult = z.object({
+  digest: z.string().optional(),
   grading: z.object({ submittedAt: z.string().optional(), commit: z.string().optional() }).optional(),
 });
 const DatedRelease = z.object({ at: z.string() });
 
-/** Lists the results in a private folder or an archive. Those without a submission time have the date of their file. */
+/** Lists the results in a private folder or an archive, with their originals. Those without a submission time have the date of their file. */
 function readResultDates(folder: string): ResultDate[] {
-  return termFiles(folder)
-    .filter((path) => path.startsWith(`results${sep}`))
-    .map((path) => {
-      const [, lab = '', owner = '', name = ''] = path.split(sep);
-      const fileDate = dateOf(statSync(join(folder, path)).mtime.toISOString());
-      // Invalid results are deleted too.
-      const grading = parseValidJson(readFileSync(join(folder, path), 'utf8'), DatedResult)?.grading;
-      return {
-        path,
-        lab,
-        owner,
-        commit: grading?.commit ?? name.replace(/\.json$/, ''),
-        date: dateOf(grading?.submittedAt ?? '') ?? fileDate,
-      };
+  const found = new Map<string, ResultDate & { readonly originals: readonly string[] }>();
+  // A result file is sorted before its originals.
+  for (const path of termFiles(folder).filter((one) => one.startsWith(`results${sep}`))) {
+    const file = join(folder, path);
+    const resultFile = resultFileOf(path);
+    const current = found.get(resultFile ?? '');
+    if (current?.originals.includes(file)) {
+      found.set(path, { ...current, path });
+      continue;
+    }
+    const [, lab = '', owner = '', name = ''] = (resultFile ?? path).split(sep);
+    const bytes = resultFile === undefined ? readInput(file, 'result') : unpack(file);
+    // Invalid results are deleted too.
+    const { grading, digest } = parseValidJson(bytes?.toString() ?? '', DatedResult) ?? {};
+    found.set(path, {
+      path,
+      lab,
+      owner,
+      commit: grading?.commit ?? name.replace(/\.json$/, ''),
+      date: dateOf(grading?.submittedAt ?? '') ?? current?.date ?? dateOf(statSync(file).mtime.toISOString()),
+      // Earlier results of a plain folder can be of earlier submissions, which have their own dates.
+      originals: originalsOf(file, grading?.commit === undefined ? digest : undefined),
     });
+  }
+  return [...found.values()];
 }
 
 function newestResult(folder: string): Temporal.PlainDate | undefined {
@@ -281,7 +319,8 @@ function readReleaseDates(
 ): { readonly line: string; readonly date: Temporal.PlainDate | undefined }[] {
   const path = join(folder, 'releases.jsonl');
   if (!existsSync(path)) return [];
-  return readFileSync(path, 'utf8')
+  return readInput(path, 'log')
+    .toString()
     .split('\n')
     .filter((line) => line.trim() !== '')
     .map((line) => ({ line, date: dateOf(parseValidJson(line, DatedRelease)?.at ?? '') }));

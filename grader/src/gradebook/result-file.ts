@@ -1,7 +1,8 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { formatJson, parseJson } from '../files/json.ts';
+import { readInput } from '../files/limits.ts';
 import { type CheckFailure, type CheckResult, Result, StoredResult } from '../judging/schema.ts';
 import { digestOf, readOriginal } from './originals.ts';
 
@@ -37,7 +38,7 @@ export function parseResultFile(bytes: Buffer, name: string): ResultFile {
 }
 
 export function readResultFile(path: string, name: string = path): ResultFile {
-  return parseResultFile(readFileSync(path), name);
+  return parseResultFile(readInput(path, 'result', name), name);
 }
 
 export function formatScores({ result, digest }: Omit<ResultFile, 'isComplete'>): string {

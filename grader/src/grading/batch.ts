@@ -6,6 +6,7 @@ import { makeFolder } from '../files/write.ts';
 import { privateFolderAt } from '../gradebook/location.ts';
 import { rowsThatCount } from '../gradebook/pending.ts';
 import { type Course, hasDates } from '../gradebook/policy/course.ts';
+import { loadResult, readResultFile, withoutTraces } from '../gradebook/result-file.ts';
 import { parseLabId } from '../gradebook/rows.ts';
 import { folderName, mostTrusted, readSubmissions, type SubmissionRow } from '../gradebook/submissions.ts';
 import { Result } from '../judging/schema.ts';
@@ -25,11 +26,10 @@ import { type Alone, gradeLab } from './grade.ts';
 import { officialResult, type Provenance, type Terms } from './official-result.ts';
 import { BatchProgress, type Ended } from './progress.ts';
 import { pseudonyms } from './pseudonyms.ts';
-import { pathOf } from './result-path.ts';
 import { formatKept } from './replacement.ts';
+import { pathOf } from './result-path.ts';
 import { ResultStore } from './result-store.ts';
 import { describeChanges } from './score-changes.ts';
-import { loadResult, readResultFile, withoutTraces } from '../gradebook/result-file.ts';
 import { drawSeeds, readSeeds } from './seeds.ts';
 import { Slots } from './slots.ts';
 import { toolHash } from './tool-hash.ts';
@@ -174,7 +174,8 @@ async function gradeRow(
   for (let other = underWay.get(key); other !== undefined; other = underWay.get(key))
     await slots.aside(other);
   const same = cache.ofFiles(lab, overlay.hash, terms);
-  if (same !== undefined) return write(officialResult(lab, overlay, reportOf(same), provenance, terms), 'reused');
+  if (same !== undefined)
+    return write(officialResult(lab, overlay, reportOf(same), provenance, terms), 'reused');
   const graded = grade();
   underWay.set(key, graded);
   try {

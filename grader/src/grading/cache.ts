@@ -1,13 +1,13 @@
 import { join } from 'node:path';
 import { findOriginal } from '../gradebook/originals.ts';
 import { loadResult, type ResultFile, resultFilesIn } from '../gradebook/result-file.ts';
-import { readExisting } from './result-store.ts';
 import { isFinal } from '../judging/final.ts';
 import type { Result } from '../judging/schema.ts';
 import type { Lab } from '../labs/catalogue.ts';
 import type { JudgeReport } from './judge-in-sandbox.ts';
 import type { Terms } from './official-result.ts';
 import { pathOf, resultPath } from './result-path.ts';
+import { readExisting } from './result-store.ts';
 import { checksHash } from './tool-hash.ts';
 
 /**

@@ -2,16 +2,16 @@ import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseJson } from '../files/json.ts';
 import { privateFolderAt } from '../gradebook/location.ts';
+import { keepOriginal, originalsOf, readOriginal, unpack } from '../gradebook/originals.ts';
+import { parseResultFile, type ResultFile, readResultFile, resultFilesIn } from '../gradebook/result-file.ts';
 import { isFinal } from '../judging/final.ts';
 import { type Result, StoredResult } from '../judging/schema.ts';
 import { counted } from '../plain-text.ts';
 import { UsageError } from '../usage-error.ts';
 import { major } from './cache.ts';
 import { mergePseudonyms } from './pseudonyms.ts';
-import { resultId, resultPath } from './result-path.ts';
-import { keepOriginal, originalsOf, readOriginal, unpack } from '../gradebook/originals.ts';
-import { parseResultFile, type ResultFile, readResultFile, resultFilesIn } from '../gradebook/result-file.ts';
 import { reasonToKeep } from './replacement.ts';
+import { resultId, resultPath } from './result-path.ts';
 import { ResultStore, readExisting } from './result-store.ts';
 import { describeChanges } from './score-changes.ts';
 
@@ -28,7 +28,9 @@ export function merge(
   if (folders.length === 0)
     throw new UsageError('Specify the folders with results:  npm run grade -- merge DIR…');
   const store =
-    options.out === undefined ? ResultStore.ofTerm(privateFolderAt(options.private)) : ResultStore.at(options.out);
+    options.out === undefined
+      ? ResultStore.ofTerm(privateFolderAt(options.private))
+      : ResultStore.at(options.out);
   const found = readShards(folders);
   const summary = store.change(() => {
     const text = writeAll(store, found);
@@ -49,7 +51,9 @@ function readShards(folders: readonly string[]): ReadonlyMap<string, Found> {
     for (const path of resultFilesIn(folder)) {
       const file = readResultFile(path);
       // Missing traces must be noticed before anything is written.
-      const { result, digest } = file.isComplete ? file : parseResultFile(readOriginal(path, file.digest), path);
+      const { result, digest } = file.isComplete
+        ? file
+        : parseResultFile(readOriginal(path, file.digest), path);
       const one = { result, digest, path };
       const { grading, lab } = result;
       if (grading === undefined)

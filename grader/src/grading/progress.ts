@@ -115,7 +115,9 @@ export class BatchProgress {
 
   /** Messages can contain paths and names, so they are hidden if pseudonyms are used. */
   #told(text: string): string {
-    return this.#options.pseudonyms ? 'to see why, grade without --pseudonyms' : (plainText(text).split('\n')[0] ?? '').slice(0, 200);
+    return this.#options.pseudonyms
+      ? 'to see why, grade without --pseudonyms'
+      : (plainText(text).split('\n')[0] ?? '').slice(0, 200);
   }
 
   #remaining(): string {

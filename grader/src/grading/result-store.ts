@@ -1,7 +1,8 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { z } from 'zod';
 import { formatJson, parseValidJson } from '../files/json.ts';
+import { readInput } from '../files/limits.ts';
 import { writeFile } from '../files/write.ts';
 import { requireKnownVersion } from '../formats/versions.ts';
 import { changeFolder } from '../gradebook/change.ts';
@@ -95,7 +96,7 @@ export class ResultStore {
 
 function replace(path: string, current: ResultFile | undefined, text: string): void {
   if (existsSync(path)) {
-    const bytes = readFileSync(path);
+    const bytes = readInput(path, 'result');
     if (bytes.toString() === text) return;
     // Even a damaged file may be the only record of a score.
     if (current === undefined || findOriginal(path, current.digest) === undefined) keepOriginal(path, bytes);
@@ -110,7 +111,7 @@ export function readExisting(path: string): ResultFile | undefined {
     return readResultFile(path);
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    const named = parseValidJson(readFileSync(path, 'utf8'), z.object({ schema: z.string() }));
+    const named = parseValidJson(readInput(path, 'result').toString(), z.object({ schema: z.string() }));
     requireKnownVersion(named?.schema, path);
     return undefined;
   }

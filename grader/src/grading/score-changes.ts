@@ -29,7 +29,11 @@ export function describeChanges(store: ResultStore, pseudonymOf?: (owner: string
 function failingStudents(term: string | undefined, all: readonly Replacement[]): string[] | undefined {
   if (term === undefined) return undefined;
   try {
-    const passed = (when: keyof Replacement) => passedWith(term, all.map((one) => one[when]));
+    const passed = (when: keyof Replacement) =>
+      passedWith(
+        term,
+        all.map((one) => one[when]),
+      );
     const after = new Set(passed('after'));
     return passed('before').filter((one) => !after.has(one));
   } catch (error) {
@@ -52,5 +56,7 @@ function passedWith(term: string, instead: readonly Result[]): string[] {
 function failingOwners(changed: readonly Replacement[]): string[] {
   const passes = ({ points, passAbove }: Result) => points > passAbove;
   const failing = changed.filter(({ before, after }) => passes(before) && !passes(after));
-  return [...new Set(failing.map(({ after }) => `${after.lab.id} ${gradingOf(after).owner} (before adjustments)`))];
+  return [
+    ...new Set(failing.map(({ after }) => `${after.lab.id} ${gradingOf(after).owner} (before adjustments)`)),
+  ];
 }

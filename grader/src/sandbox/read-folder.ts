@@ -13,7 +13,13 @@ import type { Lab } from '../labs/catalogue.ts';
 import { compareFiles, isSmallFile, listedEntries, manifestEntry } from './assignment-files.ts';
 import { blobIds, overlay } from './overlay.ts';
 import { attempt, type ReadSubmission } from './read-repository.ts';
-import { type Entry, MAX_BYTES, MAX_LISTING_LENGTH, UnavailableSubmission, UnreadableSubmission } from './selection.ts';
+import {
+  type Entry,
+  MAX_BYTES,
+  MAX_LISTING_LENGTH,
+  UnavailableSubmission,
+  UnreadableSubmission,
+} from './selection.ts';
 
 /** A folder that exceeds these is not a submission. */
 const LIMITS = {

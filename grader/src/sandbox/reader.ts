@@ -56,7 +56,8 @@ readRequest()
   .then(finish, finish);
 
 function finish(error: unknown): void {
-  if (error instanceof Error) writeRecord({ type: 'refused', why: error.message, isInvalid: error instanceof InvalidContent });
+  if (error instanceof Error)
+    writeRecord({ type: 'refused', why: error.message, isInvalid: error instanceof InvalidContent });
   rmSync(scratch, { recursive: true, force: true });
   process.exit(0);
 }
@@ -73,7 +74,9 @@ async function read({ revision, labs, withHistory }: ReadingRequest): Promise<vo
     MAX_LISTED_IN_LABS,
   );
   if (entries === undefined)
-    throw new InvalidContent(`the labs' folders have more than ${MAX_LISTED_IN_LABS} files, or very long names`);
+    throw new InvalidContent(
+      `the labs' folders have more than ${MAX_LISTED_IN_LABS} files, or very long names`,
+    );
   writeRecord({ type: 'listing', entries, truncated });
   const ids = new Set<string>();
   const copyIds = new Set<string>();
@@ -154,7 +157,8 @@ function fetchCommit(revision: string): string {
     }
   }
   const why = summarize(errors.join('\n'));
-  if (errors.some((text) => FSCK_ERROR.test(text)) || isInvalidBundle()) throw new InvalidContent(`git reports: ${why}`);
+  if (errors.some((text) => FSCK_ERROR.test(text)) || isInvalidBundle())
+    throw new InvalidContent(`git reports: ${why}`);
   throw new GitError(why === '' ? `it has no commit ${revision}` : `git reports: ${why}`);
 }
 

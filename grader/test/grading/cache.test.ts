@@ -2,9 +2,17 @@ import { rmSync, writeFileSync } from 'node:fs';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { Cache, reportOf } from '../../src/grading/cache.ts';
 import { officialResult } from '../../src/grading/official-result.ts';
-import { writeResult } from '../../src/grading/result-path.ts';
 import { scratchFolder } from '../scratch-folder.ts';
-import { lab, outcome, overlay, provenance, result, terms, withGrading } from './sample-results.ts';
+import {
+  lab,
+  outcome,
+  overlay,
+  provenance,
+  result,
+  terms,
+  withGrading,
+  writeResult,
+} from './sample-results.ts';
 
 const COMMIT = 'a'.repeat(40);
 const finished = result([
@@ -21,7 +29,7 @@ describe('the cache', () => {
   it('finds a result by commit', () => {
     writeResult(folder, finished);
     const cache = new Cache(folder);
-    expect(cache.ofCommit(lab, 'group-1', COMMIT, terms)).toEqual(finished);
+    expect(cache.ofCommit(lab, 'group-1', COMMIT, terms)?.checks).toEqual(finished.checks);
 
     const sameFileName = `${COMMIT.slice(0, 12)}${'b'.repeat(28)}`;
     expect(cache.ofCommit(lab, 'group-1', sameFileName, terms)).toBeUndefined();

@@ -8,12 +8,11 @@ import { readResults } from '../../src/gradebook/results.ts';
 import { isResultOfRow, readSubmissions } from '../../src/gradebook/submissions.ts';
 import { merge } from '../../src/grading/merge.ts';
 import { officialResult } from '../../src/grading/official-result.ts';
-import { writeResult } from '../../src/grading/result-path.ts';
 import { Result } from '../../src/judging/schema.ts';
 import { UsageError } from '../../src/usage-error.ts';
 import { course2020 } from '../gradebook/records.ts';
 import { scratchFolder } from '../scratch-folder.ts';
-import { lab, outcome, overlay, provenance, report, result, terms } from './sample-results.ts';
+import { lab, outcome, overlay, provenance, report, result, terms, writeResult } from './sample-results.ts';
 
 /** A result with all optional fields. */
 const COMPLETE = result([

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { loadResult, readResultFile } from '../../src/gradebook/result-file.ts';
 import { Result } from '../../src/judging/schema.ts';
 import { findPrograms } from '../../src/sandbox/run.ts';
 import { folderOf, Repository, reference, skeleton } from '../attacks/repository.ts';
@@ -36,7 +37,7 @@ function submissions(...rows: string[]): void {
 
 function readResult(owner: string, commit: string): Result {
   const path = join(folder, 'results', 'lab3', owner, `${commit.slice(0, 12)}.json`);
-  return Result.parse(JSON.parse(readFileSync(path, 'utf8')));
+  return loadResult(path, readResultFile(path));
 }
 
 /** The processes in jails of the command with this process id. */
@@ -60,6 +61,7 @@ describe.skipIf(process.platform !== 'linux')('a batch', () => {
       `lab3,anna,one,${same},2026-02-02T10:00:00Z,staff,2`,
       `lab3,bert,broken.bundle,${good},,,1`,
       `lab3,carl,missing,${good},,,1`,
+      `lab3,finn,one,${'f'.repeat(40)},,,1`,
       `lab3,dora,plain,${good},,,1`,
       'lab3,emil,copy,,2026-02-01T10:00:00Z,staff,1',
     ];
@@ -78,16 +80,16 @@ describe.skipIf(process.platform !== 'linux')('a batch', () => {
     // Both submissions of anna start at once; one waits for the result of the other.
     const first = await grade('batch', '--private', '.', '--lab', 'lab3', '--jobs', '2');
     expect(first.stderr).toBe('');
-    expect(first.stdout).toMatch(/\d\/6 {2}lab3 {2}anna {2}\w{12} {2}\d+ of 100 {2}\d/);
-    expect(first.stdout).toMatch(/\d\/6 {2}lab3 {2}anna {2}\w{12} {2}\d+ of 100 \(same files\)/);
-    expect(first.stdout).toContain('5 graded, 1 with the same files as another, 0 already graded, 0 failed');
+    expect(first.stdout).toMatch(/\d\/7 {2}lab3 {2}anna {2}\w{12} {2}\d+ of 100 {2}\d/);
+    expect(first.stdout).toMatch(/\d\/7 {2}lab3 {2}anna {2}\w{12} {2}\d+ of 100 \(same files\)/);
+    expect(first.stdout).toContain('3 graded, 1 with the same files as another, 0 already graded, 3 failed');
     expect(first.stdout).toMatch(/Needs attention: lab3 bert .*can't be read/);
     expect(first.stdout).toMatch(/Needs attention: lab3 carl .*Repository, bundle or folder not found/);
     expect(first.stdout).toMatch(
       /Needs attention: lab3 dora .*plain is a plain folder, which has no commits/,
     );
     expect(first.stdout).toContain('Needs attention: lab3, identical submissions: anna, emil');
-    expect(readResult('dora', good).points).toBe(0);
+    expect(readdirSync(join(folder, 'results', 'lab3'))).toEqual(['anna', 'bert', 'emil']);
     expect(first.exitCode).toBe(1);
 
     const [one, two] = [readResult('anna', good), readResult('anna', same)];
@@ -133,6 +135,7 @@ describe.skipIf(process.platform !== 'linux')('a batch', () => {
     const results = () => {
       const path = join(folder, 'of-folders', 'lab3', 'ada');
       return readdirSync(path)
+        .filter((name) => name.endsWith('.json'))
         .map((name) => Result.parse(JSON.parse(readFileSync(join(path, name), 'utf8'))))
         .map(({ grading }) => [grading!.folder, grading!.submittedAt, grading!.hashes.files]);
     };
@@ -174,13 +177,12 @@ describe.skipIf(process.platform !== 'linux')('a batch', () => {
       if (text.toString().includes('1/3')) killed.kill('SIGKILL');
     });
     await killed;
-    const written = owners.filter((owner) => existsSync(join(folder, 'results', 'lab3', owner)));
+    const commitOf = (owner: string) => (owner === 'ida' ? wrong : unfinished);
+    const written = owners.filter((owner) =>
+      existsSync(join(folder, 'results', 'lab3', owner, `${commitOf(owner).slice(0, 12)}.json`)),
+    );
     expect(written.length).toBeGreaterThan(0);
-    for (const owner of written) {
-      const commit = owner === 'ida' ? wrong : unfinished;
-      expect(readdirSync(join(folder, 'results', 'lab3', owner))).toEqual([`${commit.slice(0, 12)}.json`]);
-      expect(readResult(owner, commit).points).toBe(0);
-    }
+    for (const owner of written) expect(readResult(owner, commitOf(owner)).points).toBe(0);
     await vi.waitFor(() => expect(jailsOf(pid)).toEqual([]), { timeout: task.timeout });
 
     const again = await grade(...args);

@@ -2,11 +2,11 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { merge } from '../../src/grading/merge.ts';
-import { resultPath, writeResult } from '../../src/grading/result-path.ts';
+import { resultPath } from '../../src/grading/result-path.ts';
 import { Result } from '../../src/judging/schema.ts';
 import { UsageError } from '../../src/usage-error.ts';
 import { scratchFolder } from '../scratch-folder.ts';
-import { type OfficialResult, outcome, result, withGrading } from './sample-results.ts';
+import { type OfficialResult, outcome, result, withGrading, writeResult } from './sample-results.ts';
 
 let folder = '';
 beforeEach(() => {
@@ -168,6 +168,7 @@ describe('merging two results of one submission', () => {
     mergeInto(passed, provisional);
     expect(vi.mocked(console.log).mock.calls).toEqual([
       [expect.stringMatching(/^Merged 1 result .*; 1 /)],
+      ['Score changed: lab3 group-1 aaaaaaaaaaaa  from 4 to 2 points'],
       [expect.stringMatching(/^Merged 0 results .*; 1 /)],
     ]);
   });

@@ -1,5 +1,8 @@
+import { join } from 'node:path';
+import { writeJson } from '../../src/files/json.ts';
 import type { JudgeReport } from '../../src/grading/judge-in-sandbox.ts';
 import { officialResult, type Provenance, type Terms } from '../../src/grading/official-result.ts';
+import { pathOf } from '../../src/grading/result-path.ts';
 import type { ReportedOutcome } from '../../src/judging/judging-records.ts';
 import type { Result } from '../../src/judging/schema.ts';
 import { type Lab, readLab } from '../../src/labs/catalogue.ts';
@@ -64,6 +67,13 @@ export function result(
   const { grading, ...rest } = officialResult(lab, overlay, report(outcomes, more), provenance, terms);
   if (grading === undefined) throw new Error('An official result has no grading');
   return { ...rest, grading };
+}
+
+/** Writes a complete result over any other, and returns its path. */
+export function writeResult(folder: string, result: Result): string {
+  const path = join(folder, pathOf(result));
+  writeJson(path, result);
+  return path;
 }
 
 /** The same result with other grading data. */
