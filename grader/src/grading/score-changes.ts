@@ -1,7 +1,7 @@
 import { readBook } from '../gradebook/book.ts';
 import { standingOf } from '../gradebook/policy/standing.ts';
 import { readPolicy } from '../gradebook/policy.ts';
-import { type ReadResults, readResults } from '../gradebook/results.ts';
+import { type Graded, type ListResults, listResults } from '../gradebook/results.ts';
 import type { Result } from '../judging/schema.ts';
 import { counted } from '../plain-text.ts';
 import { UsageError } from '../usage-error.ts';
@@ -45,11 +45,14 @@ function failingStudents(term: string | undefined, all: readonly Replacement[]):
 /** The labs and logins of the students who pass if these results replace the current ones. */
 function passedWith(term: string, instead: readonly Result[]): string[] {
   const byPath = new Map(instead.map((result) => [pathOf(result), result]));
-  const results: ReadResults = (...args) =>
-    readResults(...args).map((one) => ({ ...one, result: byPath.get(pathOf(one.result)) ?? one.result }));
-  const { course, records } = readBook(term, readPolicy(term).course, { results });
-  return [...records].flatMap(([login, record]) =>
-    standingOf(course, record).labs.flatMap(({ lab, passed }) => (passed ? [`${lab} ${login}`] : [])),
+  const replace = (one: Graded): Graded => ({ ...one, result: byPath.get(pathOf(one.result)) ?? one.result });
+  const results: ListResults = (...args) =>
+    listResults(...args).map((own) => ({ ...own, read: (errors) => own.read(errors).map(replace) }));
+  const book = readBook(term, readPolicy(term).course, { results });
+  return book.students.flatMap(({ login }) =>
+    standingOf(book.course, book.recordOf(login)).labs.flatMap(({ lab, passed }) =>
+      passed ? [`${lab} ${login}`] : [],
+    ),
   );
 }
 

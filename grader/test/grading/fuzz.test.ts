@@ -115,7 +115,7 @@ describe('a damaged result', () => {
         const errors: string[] = [];
         const found = readResults(folder, ['lab3'], errors);
         const good = found.filter(({ key }) => key !== 'x');
-        expect(good.map(({ result: one }) => one)).toEqual([COMPLETE]);
+        expect(good.map(({ load }) => load())).toEqual([COMPLETE]);
         // It is either a valid result of this owner or reported once.
         expect(found.length - good.length + errors.length).toBe(1);
         for (const error of errors) expect(error).toMatch(/^results\/lab3\/group-1\/x\.json(, line 1)?: /);

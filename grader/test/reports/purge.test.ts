@@ -42,7 +42,7 @@ describe('archive', () => {
   it('copies the files of a term with their checksums, and overwrites nothing', () => {
     const folder = folderWith(TERM);
     const to = join(folderWith({}), 'term');
-    expect(archive(folder, '{}', to).files).toBe(7);
+    expect(archive(folder, '{}', to).files).toBe(10);
     const files = textOf(to, 'SHA256SUMS')
       .trim()
       .split('\n')
@@ -51,9 +51,12 @@ describe('archive', () => {
       'groups.csv',
       'releases.jsonl',
       'results/lab1/ada/aaaaaaaaaaaa.json',
+      expect.stringMatching(/ada.*\.gz$/),
       'results/lab1/bob/bbbbbbbbbbbb.json',
+      expect.stringMatching(/bob.*\.gz$/),
       'roster.csv',
       'submissions.csv',
+      'format.json',
       'course.json',
     ]);
     expect(termOf(read(to)).students).toHaveLength(3);
@@ -215,7 +218,7 @@ describe('purge of a whole term', () => {
     });
     expect(plan(folder, '2020-03-01').paths).not.toContain('repositories/cleo.git');
     purgeBefore(folder, '2021-01-01');
-    expect(readdirSync(folder)).toEqual(['notes.txt', 'repositories']);
+    expect(readdirSync(folder)).toEqual(['.gitattributes', '.gitignore', 'notes.txt', 'repositories']);
     expect(readdirSync(join(folder, 'repositories'))).toEqual([]);
   });
 
