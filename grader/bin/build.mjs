@@ -334,7 +334,13 @@ async function buildPage(esbuild, entry) {
   ].join('\n');
 }
 
-async function buildLab(esbuild, common, lab, withHidden, { author, expectedChecks, requirementsIn }) {
+async function buildLab(
+  esbuild,
+  common,
+  lab,
+  withHidden,
+  { author, expectedChecks, listedChecks, requirementsIn },
+) {
   const { default: manifest } = await evaluate(esbuild, common, join('labs', lab, 'lab.ts'));
   const openFolder = join('labs', lab, 'checks');
   const hiddenFolder = join('solutions-private', lab, 'hidden');
@@ -347,10 +353,14 @@ async function buildLab(esbuild, common, lab, withHidden, { author, expectedChec
       ? [{ ...(await bundleChecks(esbuild, common, openFolder, hiddenFolder)), hidden: true }]
       : apart;
   const requirements = requirementsIn(await readFile(join(root, 'labs', lab, 'README.md'), 'utf8'));
+  const manifests = [manifest];
+  if (hasHidden && existsSync(join(root, hiddenFolder, 'lab.ts')))
+    manifests.push((await evaluate(esbuild, common, join(hiddenFolder, 'lab.ts'))).default);
+  const described = apart.map((file, i) => ({ ...file, listed: manifests[i] && listedChecks(manifests[i]) }));
   return {
     manifest,
     requirements,
-    expected: expectedChecks(manifest, requirements, apart, author),
+    expected: expectedChecks(manifest, requirements, described, author),
     checks,
     ...(existsSync(join(root, 'labs', lab, 'cluster.ts')) && {
       cluster: await bundleCommonJs(esbuild, common, join('labs', lab, 'cluster.ts')),
@@ -365,7 +375,7 @@ async function evaluate(esbuild, common, entry) {
     setup({ onResolve }) {
       // A manifest uses only the schema.
       onResolve({ filter: /^harness\/author$/ }, () => ({
-        path: join(root, 'harness/src/checks/manifest.ts'),
+        path: join(root, 'harness/src/deprecated/manifest.ts'),
       }));
     },
   };

@@ -45,7 +45,12 @@ export function createTerm(
 }
 
 /** `npm run demo -- term`. Returns the exit code. */
-export async function demoTerm(ownCourse: Course, out: string | undefined, size: TermSize): Promise<number> {
+export async function demoTerm(
+  ownCourse: Course,
+  out: string | undefined,
+  size: TermSize,
+  sandbox: 'bubblewrap' | 'none' = 'bubblewrap',
+): Promise<number> {
   const folder = outsideRepository(out ?? join(tmpdir(), 'distributed-systems-labs-term'));
   const course = termCourse(ownCourse);
   const labs = termLabs(size.students);
@@ -57,7 +62,7 @@ export async function demoTerm(ownCourse: Course, out: string | undefined, size:
   if (missing.length > 0)
     console.log(`Without submissions, because they are not in this repository: ${missing.join(', ')}.`);
   createTerm(folder, course, labs, size);
-  await batch(course, { private: folder, sandbox: 'bubblewrap', pseudonyms: false });
+  await batch(course, { private: folder, sandbox, pseudonyms: false });
   const { folder: report, term } = writeTermReport(
     readBook(folder, course),
     readPolicy(folder).text,

@@ -2,17 +2,29 @@
 export { default as fc } from 'fast-check';
 export { note } from './checks/current-run.ts';
 export { expect } from './checks/expect.ts';
-export { canReach, type Depth, type Exploration, exploration, explore, reach } from './checks/exploration.ts';
+export { type Depth, type Exploration, exploration } from './checks/exploration.ts';
 export { formatNodes } from './checks/format-nodes.ts';
 export { formatValue, nameInLog } from './checks/format-value.ts';
 export { type Choices, Interleaving, interleavings } from './checks/interleaving.ts';
 export { type Body, type CheckText, checksOf, labTest } from './checks/lab-test.ts';
 export { listener, type ObservedCall } from './checks/listener.ts';
-export { defineLab, type LabManifest } from './checks/manifest.ts';
-export { property } from './checks/property.ts';
-export { type ScenarioOptions, simulate } from './checks/simulate.ts';
 export type { Students } from './checks/students.ts';
 export { type ClusterDefinition, defineCluster } from './cluster/definition.ts';
+export * from './deprecated/author.ts';
+export { defineLab, type LabManifest } from './deprecated/manifest.ts';
+// These functions are current. Their wrappers translate old options.
+export {
+  canReach,
+  datagramConditions,
+  explore,
+  property,
+  reach,
+  type ScenarioOptions,
+  type ScheduleOptions,
+  schedules,
+  simulate,
+  tcpConditions,
+} from './deprecated/options.ts';
 export { type Collection, type Indicated, indications, type Observer, observer } from './explore/observer.ts';
 export type { Predicate, WorldView } from './explore/property.ts';
 export type { Result } from './explore/result.ts';
@@ -30,15 +42,14 @@ export { facade, hardenClass } from './node/harden.ts';
 export type { Env, Message, NodeId, Value } from './node/node.ts';
 export type { Answer, Clients, ClientsOptions } from './sim/clients.ts';
 export type { Monitor, ObservedStep, Violation } from './sim/monitor.ts';
-export { type FaultKind, type ScheduleOptions, schedules } from './sim/random-schedules.ts';
+export type { FaultKind } from './sim/random-schedules.ts';
 export { type Mistake, type Rule, ruleMonitor } from './sim/rules.ts';
 export type { Holds, Scenario } from './sim/scenario.ts';
 export type { Fault, Schedule } from './sim/schedule.ts';
 export {
-  datagramConditions,
+  type DatagramConditions,
   RELIABLE,
   type TcpConditions,
-  tcpConditions,
 } from './sockets/conditions.ts';
 export { ConnectionClosed } from './sockets/errors.ts';
 export type { StudentProcess } from './sockets/student-process.ts';

@@ -1,10 +1,12 @@
 /** Everything that the grader may import: loading and judging submissions. */
 
 export { ExpectedCheck, Requirement } from './checks/expected.ts';
-export { LabManifest, Mode } from './checks/manifest.ts';
+export { Mode } from './checks/manifest.ts';
 export { COMMANDS as CLUSTER_COMMANDS } from './cluster/command.ts';
 export { Measurement } from './cluster/load.ts';
 export { type ClusterJob, ClusterRecording } from './cluster/records.ts';
+export { LabManifest } from './deprecated/manifest.ts';
+export * from './deprecated/runtime.ts';
 export { Choice } from './explore/choice.ts';
 export { StepAnswer, StepRequest } from './interactive/protocol.ts';
 export type { SessionView } from './interactive/session.ts';
@@ -19,12 +21,10 @@ export {
   promisesAllowed,
 } from './judge/bundles.ts';
 export { type JudgeProcessOptions, prepareJudgeProcesses } from './judge/judge-process.ts';
-export { Budgets, budgetsOf, InconclusiveCause, type Job, Outcome } from './judge/records.ts';
-export {
-  type Judgement,
-  type SupervisorOptions,
-  supervise,
-  superviseAlone,
+export { Budgets, budgetsOf, InconclusiveCause, Outcome } from './judge/records.ts';
+export type {
+  Judgement,
+  SupervisorOptions,
 } from './judge/supervisor.ts';
 export { checkLinearizability } from './linearizability/check.ts';
 export { parseEtcdLog } from './linearizability/etcd-log.ts';
@@ -32,8 +32,8 @@ export { HistoryReport } from './linearizability/history-report.ts';
 export { keyValue } from './linearizability/key-value.ts';
 export { parseKeyValueLog } from './linearizability/key-value-log.ts';
 export { casRegister } from './linearizability/register.ts';
-export { type Bundle, bundleSubmission } from './load/bundle.ts';
-export { inspectStructure, type Structure } from './load/inspect-structure.ts';
+export type { Bundle } from './load/bundle.ts';
+export type { Structure } from './load/inspect-structure.ts';
 export { NotExamined, type Problem } from './load/problem.ts';
 export { originalsPath, readOriginals, withOriginals } from './load/source/given.ts';
 export { builtFile, cacheCode, installationRoot } from './load/source/installation.ts';

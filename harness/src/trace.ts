@@ -1,5 +1,6 @@
 /** Types and formatting of traces. Pages import this in the browser, so it must not load Node modules or Zod. */
 
+export * from './deprecated/trace.ts';
 export type { Choice } from './explore/choice.ts';
 export type { PositionView } from './interactive/interactive-run.ts';
 export type { SessionView } from './interactive/session.ts';

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Outcome } from 'harness/runtime';
+import { formatMatrix } from '../deprecated/audit-matrix.ts';
 import type { Course } from '../gradebook/policy/course.ts';
 import { type Audited, audit } from '../labs/audit/audit.ts';
 import { compareUnderLoad } from '../labs/audit/busy.ts';
@@ -22,6 +23,8 @@ interface AuditCommand {
   readonly from: number;
   /** Compare the results of an idle and of a busy machine, instead of the audit. */
   readonly busy?: boolean;
+  /** Run all checks on each mutant. */
+  readonly full?: boolean | undefined;
 }
 
 /** `npm run audit`: tests the checks of some labs. Returns the exit code. */
@@ -45,9 +48,13 @@ export async function auditCommand(course: Course, options: AuditCommand): Promi
   return exitCode;
 }
 
-async function auditLab(lab: Lab, { passAbove }: Course, { only = '' }: AuditCommand): Promise<number> {
+async function auditLab(
+  lab: Lab,
+  { passAbove }: Course,
+  { only = '', full = false }: AuditCommand,
+): Promise<number> {
   const begun = performance.now();
-  const audited = await audit(lab, { includes: ({ name }) => name.includes(only) });
+  const audited = await audit(lab, { full, includes: ({ name }) => name.includes(only) });
   const mutants = audited.filter(({ kind }) => kind === 'mutant');
   if (audited.length === 1)
     throw new UsageError(`No implementation of ${lab.manifest.id} has "${only}" in its name.`);
@@ -55,6 +62,7 @@ async function auditLab(lab: Lab, { passAbove }: Course, { only = '' }: AuditCom
   const others = audited.filter(({ kind }) => kind !== 'mutant');
   console.log(table(others.map(({ name, points, title = '' }) => [name, points, 'points', title])));
   if (mutants.length > 0) console.log(`\n${mutantTable(mutants, paper)}\n`);
+  if (full) console.log(formatMatrix(lab, mutants));
   if (mutants.length > 0) console.log(summary(mutants));
   const faults = [
     ...auditFaults(audited, passAbove),

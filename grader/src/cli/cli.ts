@@ -2,6 +2,7 @@
 
 import { installationRoot } from 'harness/runtime';
 import yargs from 'yargs';
+import { movedToReport, OLD_GRADE_COMMANDS, OLD_OPTIONS } from '../deprecated/command-line.ts';
 import { readCourseHere, readPolicy } from '../gradebook/policy.ts';
 import type { Lab } from '../labs/catalogue.ts';
 import { parseLabs } from '../labs/parse-labs.ts';
@@ -29,11 +30,12 @@ const COMMANDS: readonly Command[] = [
       students: { ...integer('students', 2, 'term: the number of students (default: 60)') },
       groups: integer('groups', 1, 'term: the number of groups (default: 25)'),
       seed: integer('seed', 0, 'term: the seed that everything is drawn from (default: 0)'),
+      ...OLD_OPTIONS.demo,
     }),
-    run: async ({ what, out, students = 60, groups = 25, seed = 0 }) => {
+    run: async ({ what, out, students = 60, groups = 25, seed = 0, direct }) => {
       if (what === 'term') {
         const { demoTerm } = await import('../../demo-term/term.ts');
-        return demoTerm(readCourseHere(), out, { students, groups, seed });
+        return demoTerm(readCourseHere(), out, { students, groups, seed }, direct ? 'none' : 'bubblewrap');
       }
       const { demo } = await import('./demo.ts');
       return demo(readCourseHere());
@@ -49,6 +51,7 @@ const COMMANDS: readonly Command[] = [
         ...text('Check these labs, such as 1,2 or all, instead of those that changed'),
         mayBeEmpty: true as const,
       },
+      ...OLD_OPTIONS.feedback,
     }),
     run: async ({ lab }) => {
       const { feedback } = await import('./feedback.ts');
@@ -126,13 +129,15 @@ const COMMANDS: readonly Command[] = [
       update: text('Update the repository in this folder; files that belong to students are not changed'),
       lab: text('Include only these labs, such as 1,2'),
       private: text('The private folder, to make sure that nothing in it is handed out'),
+      ...OLD_OPTIONS.handout,
     }),
-    run: async ({ out, update, lab, private: folder }) => {
+    run: async ({ out, update, date, lab, private: folder }) => {
       const { handoutCommand } = await import('./handout.ts');
       const { namedPrivateFolder } = await import('../gradebook/location.ts');
       return handoutCommand(installationRoot(), {
         out,
         update,
+        date,
         labs: lab,
         private: namedPrivateFolder(folder),
       });
@@ -161,6 +166,7 @@ const COMMANDS: readonly Command[] = [
       soak: integer('soak', 1, 'Instead, run correct solutions with this many seeds'),
       from: integer('from', 1, '--soak: begin with this seed (default: 1)'),
       busy: flag('Instead, compare the results of an idle machine with those of a busy one'),
+      ...OLD_OPTIONS.audit,
     }),
     run: async ({ labs, from = 1, ...options }) => {
       const { auditCommand } = await import('./audit.ts');
@@ -177,6 +183,7 @@ const COMMANDS: readonly Command[] = [
       'merge DIR…': 'Merge the results of several runs with --shard',
       seeds: 'Draw the secret seeds',
     },
+    deprecatedWords: OLD_GRADE_COMMANDS,
     example: 'batch --lab 3 --jobs 4',
     options: () => ({
       submissions: {
@@ -198,10 +205,13 @@ const COMMANDS: readonly Command[] = [
         'batch: grade this many submissions at a time (default: one more than there are cores)',
       ),
       pseudonyms: flag('batch: print pseudonyms instead of names'),
+      ...OLD_OPTIONS.grade,
     }),
     run: async ({ lab, ...args }) => {
+      const moved = movedToReport(args);
+      if (moved !== undefined) return execute(moved);
       const { gradeWhat } = await import('./grade-what.ts');
-      return gradeWhat(readCourseHere(), { ...args, labs: lab });
+      return gradeWhat({ ...args, labs: lab });
     },
   }),
   command({
@@ -227,7 +237,7 @@ const COMMANDS: readonly Command[] = [
     options: () => ({
       what: {
         type: 'string',
-        choices: ['sim', 'explore', 'linearizability', 'loops', 'gradebook'] as const,
+        choices: ['start', 'grade', 'sim', 'explore', 'linearizability', 'loops', 'gradebook'] as const,
         demandOption: true,
         describe: 'What to measure',
       },
@@ -238,6 +248,8 @@ const COMMANDS: readonly Command[] = [
       if (what !== 'gradebook' && (students ?? against) !== undefined)
         throw new UsageError('--students and --against require `gradebook`.');
       const benchmarks = {
+        start: async () => (await import('../../bench/commands.ts')).benchStart(),
+        grade: async () => (await import('../../bench/commands.ts')).benchGrade(),
         sim: async () => (await import('../../bench/sim.ts')).benchSim(),
         explore: async () => (await import('../../bench/explore.ts')).benchExplore(),
         linearizability: async () => (await import('../../bench/linearizability.ts')).benchLinearizability(),

@@ -12,6 +12,8 @@ export type Option = Options & {
   readonly mayBeEmpty?: true;
   /** The option is only valid with one of these. Its description begins with them. */
   readonly needs?: readonly string[];
+  /** For a deprecated option: the option that gets its value. */
+  readonly renamedTo?: string;
 };
 
 /** A command of `npm run`. `--help` prints everything except `run`. */
@@ -21,6 +23,8 @@ export interface Command<O extends Readonly<Record<string, Option>> = Readonly<R
   readonly purpose: string;
   /** Descriptions of special arguments, or of the other commands of a group. */
   readonly words?: Readonly<Record<string, string>>;
+  /** Deprecated `words`, in one line. */
+  readonly deprecatedWords?: string;
   /** What follows `npm run NAME --` in an example. */
   readonly example: string;
   /** Also run if npm kept the options. Some may be lost then, so commands that change grades or repositories must not set it. */
@@ -62,6 +66,7 @@ export function addCommands(
         builder.example(`${typed} ${one.example}`, '');
         if (one.words !== undefined) {
           const rows = Object.entries(one.words).map(([word, what]) => `  ${word}\t  ${what}`);
+          if (one.deprecatedWords !== undefined) rows.push(`Deprecated: ${one.deprecatedWords}`);
           builder.epilogue(`Commands:\n${rows.join('\n')}`);
         }
         for (const [key, declared] of options) {
@@ -82,6 +87,7 @@ export function addCommands(
           if (option.type === 'string' && option.array !== true && option.coerce === undefined)
             checkText(key, args[key], option.mayBeEmpty === true);
           checkNeeds(typed, key, option, args);
+          useDeprecated(key, option, args);
         }
         done(await one.run(args));
       },
@@ -116,6 +122,15 @@ function checkNeeds(
   const isGiven = (name: string) => args[name] !== undefined && args[name] !== false;
   if (needs === undefined || !isGiven(key) || needs.some(isGiven)) return;
   throw new UsageError(`--${key} requires ${listOf(needs)}:  ${typed} --${needs[0]} --${key}`);
+}
+
+function useDeprecated(key: string, { deprecated, renamedTo }: Option, args: Record<string, unknown>): void {
+  if (deprecated === undefined || args[key] === undefined) return;
+  if (renamedTo !== undefined) {
+    if (args[renamedTo] !== undefined) throw new UsageError(`Use either --${renamedTo} or --${key}.`);
+    args[renamedTo] = args[key];
+  }
+  console.error(`--${key} is deprecated: ${deprecated}.`);
 }
 
 function listOf(options: readonly string[]): string {

@@ -1,7 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import { appendFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { writeJson } from '../files/json.ts';
+import { OLD_FEEDBACK_FILES } from '../deprecated/command-line.ts';
+import { writeFile } from '../files/write.ts';
 import type { Course } from '../gradebook/policy/course.ts';
 import { judgeSubmission } from '../judging/judging.ts';
 import type { Result } from '../judging/schema.ts';
@@ -10,11 +11,13 @@ import { parseLabs } from '../labs/parse-labs.ts';
 import { paperOf } from '../paper.ts';
 import { annotations } from '../reports/formats/annotations.ts';
 import { classroomRunnerLines, classroomRunners } from '../reports/formats/classroom-runner.ts';
+import { formatResult } from '../reports/formats/index.ts';
 import { markdown } from '../reports/formats/markdown.ts';
 import { sheet } from '../reports/sheet.ts';
 import { drawFailures } from '../viewer/draw-failures.ts';
 import { type ChosenLabs, changedLabs } from './changed-labs.ts';
 import { exitCode, sourceOf } from './lab.ts';
+import { formatContextOf } from './surroundings.ts';
 
 /**
  * `npm run feedback`: checks the labs that a push changed. Prints reports and annotations, and writes the
@@ -33,8 +36,14 @@ export async function feedback(root: string, course: Course, chosen?: string): P
     appendFileSync(summary, results.length === 0 ? `${list}\n` : markdown(results));
   }
   if (output !== undefined) appendFileSync(output, outputs(results));
-  for (const result of results)
-    writeJson(join(root, '.lab', 'feedback', result.lab.id, 'result.json'), result);
+  for (const result of results) {
+    const context = formatContextOf(folderOf(labs, result));
+    for (const [name, format] of Object.entries({ 'result.json': 'json', ...OLD_FEEDBACK_FILES } as const))
+      writeFile(
+        join(root, '.lab', 'feedback', result.lab.id, name),
+        `${formatResult(result, format, context)}\n`,
+      );
+  }
   return Math.max(0, ...results.map(exitCode));
 }
 

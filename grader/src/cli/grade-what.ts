@@ -1,5 +1,5 @@
-import { privateFolderAt } from '../gradebook/location.ts';
-import type { Course } from '../gradebook/policy/course.ts';
+import { privateFolderAt, privateFolderPath } from '../gradebook/location.ts';
+import { readCourseOf } from '../gradebook/policy.ts';
 import { chosenLabs } from '../labs/parse-labs.ts';
 import { UsageError } from '../usage-error.ts';
 import { type GradeOptions, gradeCommand } from './grade.ts';
@@ -11,7 +11,7 @@ interface WhatOptions extends GradeOptions {
 }
 
 /** `npm run grade`: runs the command in the first argument, or grades submissions. Returns the exit code. */
-export async function gradeWhat(course: Course, options: WhatOptions): Promise<number> {
+export async function gradeWhat(options: WhatOptions): Promise<number> {
   const [first, ...rest] = options.submissions;
   if (first !== 'batch') {
     const [name] =
@@ -40,11 +40,12 @@ export async function gradeWhat(course: Course, options: WhatOptions): Promise<n
       for (const [name, isGiven] of Object.entries({
         commit: options.commit !== undefined,
         json: options.json,
+        audience: options.audience === 'student',
       })) {
         if (isGiven) throw new UsageError(`--${name} can't be used with batch.`);
       }
       const { batch } = await import('../grading/batch.ts');
-      return batch(course, options);
+      return batch(readCourseOf(privateFolderPath(options.private)), options);
     }
     case 'merge': {
       const { merge } = await import('../grading/merge.ts');
@@ -59,6 +60,6 @@ export async function gradeWhat(course: Course, options: WhatOptions): Promise<n
       return 0;
     }
     default:
-      return gradeCommand(course, options);
+      return gradeCommand(readCourseOf(privateFolderPath(options.private)), options);
   }
 }

@@ -1,11 +1,14 @@
 import { existsSync } from 'node:fs';
-import { basename, resolve } from 'node:path';
+import { basename, join, resolve } from 'node:path';
+import { type Audience, shownTo, writeForStudent } from '../deprecated/audience.ts';
+import { withOldFields } from '../deprecated/result-fields.ts';
 import { findIdentical, formatIdentical } from '../gradebook/identical.ts';
 import { privateFolderPath } from '../gradebook/location.ts';
 import type { Course } from '../gradebook/policy/course.ts';
 import { gradeLab } from '../grading/grade.ts';
 import type { Provenance, Terms } from '../grading/official-result.ts';
 import { formatKept } from '../grading/replacement.ts';
+import { pathOf } from '../grading/result-path.ts';
 import { ResultStore } from '../grading/result-store.ts';
 import { describeChanges } from '../grading/score-changes.ts';
 import { drawSeeds } from '../grading/seeds.ts';
@@ -37,6 +40,7 @@ export interface GradeOptions {
   readonly private?: string | undefined;
   readonly sandbox: 'bubblewrap' | 'none';
   readonly json: boolean;
+  readonly audience?: Audience;
 }
 
 /**
@@ -51,14 +55,19 @@ export async function gradeCommand(course: Course, options: GradeOptions): Promi
   const paper = paperOf(process.stdout);
   return withSandbox(options.sandbox, async (sandbox) => {
     const terms = termsOf(course, options, sandbox);
-    const all: Result[] = [];
+    const all: object[] = [];
     let code = 0;
     const submitted: Parameters<typeof findIdentical>[0][number][] = [];
     const take = (path: string, result: Result, isAvailable: boolean) => {
       submitted.push({ lab: result.lab.id, owner: path, name: plainText(path), result });
       code = Math.max(code, exitCode(result));
-      all.push(result);
+      all.push(withOldFields(shownTo(options.audience, result)));
       // Write each result at once, in case a later submission fails.
+      if (options.audience === 'student') {
+        if (isAvailable && options.out !== undefined)
+          writeForStudent(join(options.out, pathOf(result)), result);
+        return;
+      }
       const reason = isAvailable ? store?.write(result) : undefined;
       if (reason === undefined) return;
       console.error(plainText(`Needs attention: ${result.lab.id} ${path}  ${formatKept(reason)}`));
@@ -156,7 +165,7 @@ async function gradeOne(
       },
     );
     progress?.clear();
-    if (!options.json) console.log(`${sheet(result, { paper })}\n`);
+    if (!options.json) console.log(`${sheet(shownTo(options.audience, result), { paper })}\n`);
     take(result, !(overlay instanceof UnavailableSubmission));
   }
 }

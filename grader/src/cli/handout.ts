@@ -23,6 +23,8 @@ interface HandoutOptions {
   readonly labs?: string | undefined;
   /** The private folder. The assignment repository must not contain any data from it. */
   readonly private?: string | undefined;
+  /** The date of the commit, in ISO 8601. */
+  readonly date?: string | undefined;
 }
 
 /** `npm run handout`: writes the assignment repository, or updates a student's clone. Returns the exit code. */
@@ -42,7 +44,7 @@ export async function handoutCommand(root: string, options: HandoutOptions): Pro
   const tree = await handoutTree(root, labs);
   const secrets = readSecrets(root, options.private);
   const write = (folder: string) => {
-    writeRepository(folder, tree, commitMessage(tree, labs));
+    writeRepository(folder, tree, commitMessage(tree, labs), options.date);
     rejectLeaks(findLeaksInRepository(folder, secrets));
   };
   writeFolder(out, write, 0o755);
@@ -59,7 +61,7 @@ async function updateCommand(root: string, folder: string, options: HandoutOptio
   const present = readManifest(folder).labs.map((id) => id.replace('lab', ''));
   const labs = parseLabs(options.labs ?? present.join(',')).map(readLab);
   const tree = await safeHandoutTree(root, labs, options.private);
-  const update = updateHandout(folder, tree);
+  const update = updateHandout(folder, tree, options.date);
   for (const path of update.skippedStarterCode) {
     console.log(`Not updated, because it belongs to the student: ${path}`);
   }

@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { Temporal } from 'temporal-polyfill';
+import { OLD_OPTIONS } from '../deprecated/command-line.ts';
 import { readInput } from '../files/limits.ts';
 import { writeFile } from '../files/write.ts';
 import { repositoryUrls } from '../github/organization.ts';
@@ -75,6 +76,7 @@ const OTHER_COMMANDS: readonly Command[] = [
     options: () => ({
       login: { ...text('Login or student id'), demandOption: true },
       out: text('Write to this file instead of the screen'),
+      ...OLD_OPTIONS.student,
       private: PRIVATE,
     }),
     run: ({ login, out, private: folder }) => {
@@ -178,9 +180,10 @@ const OTHER_COMMANDS: readonly Command[] = [
         array: true,
         describe: 'The column of a lab, such as lab3="Lab 3 (123)"; labs="…" for the lab grade',
       },
+      ...OLD_OPTIONS.canvas,
       private: PRIVATE,
     }),
-    run: ({ file, out: to, column = [], private: folder }) => {
+    run: ({ file, out: to, column = [], replaceEx, private: folder }) => {
       const columns = new Map(
         column.map((given): [string, string] => {
           const match = /^(lab[1-9]|labs)=(.+)$/.exec(given);
@@ -191,7 +194,7 @@ const OTHER_COMMANDS: readonly Command[] = [
           return [match[1] ?? '', match[2] ?? ''];
         }),
       );
-      const filled = fillCanvas(termOf(bookAt(folder)), readInput(file, 'table'), file, columns);
+      const filled = fillCanvas(termOf(bookAt(folder)), readInput(file, 'table'), file, columns, replaceEx);
       const out = outsideRepository(to);
       writeFile(out, filled.text);
       for (const line of [

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { z } from 'zod';
+import { withOldFields } from '../deprecated/result-fields.ts';
 import { formatJson, parseValidJson } from '../files/json.ts';
 import { readInput } from '../files/limits.ts';
 import { writeFile } from '../files/write.ts';
@@ -67,7 +68,7 @@ export class ResultStore {
       const reason = current && reasonToKeep(current.result, result);
       if (reason !== undefined) return reason;
       const { before } = this.#written.get(name) ?? { before: this.#inTerm(name) ?? current?.result };
-      if (this.#isComplete) replace(path, current, formatJson(result));
+      if (this.#isComplete) replace(path, current, formatJson(withOldFields(result)));
       else {
         const bytes = original ?? Buffer.from(JSON.stringify(result));
         keepOriginal(path, bytes);

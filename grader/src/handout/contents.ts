@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
+import { originalsPath, readOriginals } from 'harness/runtime';
 import { formatJson } from '../files/json.ts';
 import { listFiles } from '../files/list.ts';
 import { HandoutManifest, hashesOf, MANIFEST, type Tree } from '../labs/assignment-manifest.ts';
@@ -51,6 +52,11 @@ export async function handoutTree(root: string, labs: readonly Lab[]): Promise<T
 
   const text = (path: string) => tree.get(path)?.toString('utf8') ?? '';
   const set = (path: string, content: string) => tree.set(path, Buffer.from(content));
+  for (const { manifest: lab } of labs) {
+    const originals = readOriginals(lab, root).map((file) => [file.path, file.text]);
+    if (originals.length > 0 && !tree.has(originalsPath(lab.folder)))
+      set(originalsPath(lab.folder), formatJson(Object.fromEntries(originals)));
+  }
   const own = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
   const scripts = Object.entries<string>(own.scripts).filter(
     ([name]) => labs.some(({ manifest }) => manifest.id === name) || STUDENT_SCRIPTS.includes(name),

@@ -1,3 +1,4 @@
+import { firstWrongSteps } from '../deprecated/report-fields.ts';
 import { formatJson } from '../files/json.ts';
 import type { Rational } from '../gradebook/policy/rational.ts';
 import type { Standing } from '../gradebook/policy/standing.ts';
@@ -19,6 +20,7 @@ export function reportJson(term: Term): string {
       id: lab.id,
       released: lab.release !== undefined,
       checks: checkStatistics(lab),
+      firstWrongSteps: firstWrongSteps(lab),
       owners: lab.owners.map(({ work, counted }) => ({
         owner: work.owner,
         members: work.members,

@@ -1,3 +1,4 @@
+import { withOldFields } from '../deprecated/result-fields.ts';
 import { formatJson } from '../files/json.ts';
 import type { Book } from '../gradebook/book.ts';
 import { findStudent } from '../gradebook/book.ts';
@@ -54,7 +55,7 @@ export function personJson(book: Book, login: string): string {
       ungraded: ungraded.map(({ commit, submittedAt, source }) => ({ commit, submittedAt, source })),
       results: graded
         .map(({ load }) => load())
-        .map((result) => (isRevealed(lab) ? revealed(result) : forStudent(result))),
+        .map((result) => withOldFields(isRevealed(lab) ? revealed(result) : forStudent(result))),
     })),
     regradeRequests: book.regradeRequests.filter(
       ({ by }) => by.toLowerCase() === student.login.toLowerCase(),

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { type BundledFile, loadChecks } from './load-checks.ts';
+import { type BundledFile, type LoadedChecks, loadChecks } from './load-checks.ts';
 import type { LabManifest } from './manifest.ts';
 
 /** A numbered requirement of a handout. */
@@ -29,20 +29,26 @@ export type ExpectedCheck = z.infer<typeof ExpectedCheck>;
 export function expectedChecks(
   manifest: LabManifest,
   requirements: readonly Requirement[],
-  files: readonly (BundledFile & { readonly hidden: boolean })[],
+  files: readonly (BundledFile & {
+    readonly hidden: boolean;
+    /** Scored checks that the file declares with `labTest`. */
+    readonly listed?: LoadedChecks['specs'];
+  })[],
   author: object,
 ): readonly ExpectedCheck[] {
   const seen = new Set<string>();
   const checks = files.flatMap((file) => {
-    const { specs, bodies } = loadChecks([file], author);
-    return specs.map((spec) => {
+    const { specs, bodies, declared } = loadChecks([file], author);
+    return [...(file.listed ?? []), ...specs].map((spec) => {
       const at = `${file.name}: check ${spec.id}`;
       const body = bodies.get(spec.id);
+      if (body === undefined) throw new Error(`${at} is in the manifest, but no check file declares it`);
       const kind = typeof body === 'object' ? body.kind : undefined;
       const parsed = ExpectedCheck.safeParse({ ...spec, hidden: file.hidden, kind });
       if (!parsed.success) throw new Error(`${at}: ${z.prettifyError(parsed.error)}`);
       const { id, part, requires, hint } = parsed.data;
-      if (seen.has(id)) throw new Error(`${at} is declared twice`);
+      if (seen.has(id) || declared.indexOf(id) !== declared.lastIndexOf(id))
+        throw new Error(`${at} is declared twice`);
       if (!manifest.parts.some((known) => known.id === part)) throw new Error(`${at}: unknown part ${part}`);
       const unknown = requires.find((one) => !requirements.some((known) => known.id === one));
       if (unknown !== undefined) throw new Error(`${at}: the handout has no requirement ${unknown}`);

@@ -55,8 +55,3 @@ export const LabManifest = z.strictObject({
   parts: z.array(PartEntry).min(1),
 });
 export type LabManifest = z.infer<typeof LabManifest>;
-
-/** Declares a lab. Throws a `ZodError` that names an invalid field. */
-export function defineLab(manifest: z.input<typeof LabManifest>): LabManifest {
-  return LabManifest.parse(manifest);
-}

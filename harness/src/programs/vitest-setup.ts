@@ -6,7 +6,8 @@ import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
 import { setRegistrar } from '../checks/lab-test.ts';
-import { LabManifest, type Mode } from '../checks/manifest.ts';
+import type { Mode } from '../checks/manifest.ts';
+import { LabManifest, listedChecks } from '../deprecated/manifest.ts';
 import { bundleForModes, exportsFor, problemsIn } from '../judge/bundles.ts';
 import { judgeTask } from '../judge/judge-processes.ts';
 import { runBody } from '../judge/run-body.ts';
@@ -56,7 +57,7 @@ function subjectOf(mode: Mode) {
   return found;
 }
 
-setRegistrar((id, body, spec) => {
+setRegistrar((id, body, spec = listedChecks(manifest).find((listed) => listed.id === id)) => {
   const mode = manifest.parts.find((part) => part.id === spec?.part)?.mode ?? 'simulated';
   test(id, async () => {
     const program = bundles.get('processes');

@@ -89,7 +89,7 @@ const TraceEvent = z.discriminatedUnion('type', [
   /** A message to the node is lost in flight. */
   z.strictObject({ type: z.literal('lose'), from: NodeId, message: JsonValue }),
   /** With `isOver`, the fault that `change` began ends. */
-  z.strictObject({
+  z.object({
     type: z.literal('network'),
     change: NetworkChange,
     isOver: z.literal(true).optional(),
@@ -135,7 +135,8 @@ const StepDetails = z.strictObject({
 });
 export type StepDetails = z.infer<typeof StepDetails>;
 
-const TraceStep = z.strictObject({
+/** Not strict, because printed steps and their network events also have deprecated fields. */
+const TraceStep = z.object({
   /** From 1, in the order of the run. A shortened trace has new numbers. */
   step: z.int().positive(),
   /** Virtual time in ms. */

@@ -42,7 +42,9 @@ export interface TcpConditions {
 export const RELIABLE: TcpConditions = { pieces: [], latency: 0, bandwidth: 0, breaks: [], corruptions: [] };
 
 /** What happens to a datagram. `delay`: the next datagram overtakes it. */
-export type Fate = 'deliver' | 'drop' | 'duplicate' | 'delay';
+export type Fate = 'deliver' | 'drop' | 'duplicate' | 'delay' | OldFate;
+/** Deprecated names, in the same order. */
+type OldFate = 'pass' | 'lose' | 'twice' | 'later';
 
 export interface DatagramConditions {
   /** The fates of the first datagrams to the server. Later ones are delivered. */

@@ -73,9 +73,8 @@ export function createRequestHandler(platform: Platform): RequestHandler {
   });
 
   /** See `RunContext`. */
-  const createContext = () =>
-    Object.freeze({
-      __proto__: null,
+  const createContext = () => {
+    const current = {
       lab,
       state: {},
       emit: (value: unknown) => reply({ type: 'emitted', value }),
@@ -84,7 +83,10 @@ export function createRequestHandler(platform: Platform): RequestHandler {
         return require(name);
       },
       copyForLab: (value: unknown) => labCodec.decode(labCodec.encode(value)),
-    });
+    };
+    const { state: kept, emit: tell, copyForLab: theirs } = current;
+    return Object.freeze({ __proto__: null, ...current, kept, tell, theirs });
+  };
   let context = createContext();
 
   function handle(request: Request): void {

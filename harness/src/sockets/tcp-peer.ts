@@ -97,6 +97,20 @@ export class TcpPeer {
     return this.#end ?? '';
   }
 
+  /** @deprecated Use `closed`. */
+  over(problem: string): Promise<string> {
+    return this.closed(problem);
+  }
+
+  get isOpen(): boolean {
+    return this.#end === undefined;
+  }
+
+  /** Closes this side in order. */
+  end(): void {
+    this.#socket.end();
+  }
+
   /** The number of received bytes that were not read. */
   unread(): number {
     return this.#unread.length;

@@ -47,7 +47,7 @@ export class TcpProxy {
     this.#state = { conditions, resumed: this.#nextResume(), closed: this.#closing.signal, afterPiece };
     this.#server = createServer({ pauseOnConnect: true, noDelay: true }, (client) => this.#accept(client));
     this.#server.on('error', failOnError(scope));
-    scope.onClose(() => this.#close());
+    scope.onClose(() => this.close());
   }
 
   /**
@@ -108,7 +108,13 @@ export class TcpProxy {
     this.#state.resumed = this.#nextResume();
   }
 
-  async #close(): Promise<void> {
+  /** @deprecated Use `openConnections`. */
+  get open(): number {
+    return this.openConnections;
+  }
+
+  async close(): Promise<void> {
+    if (this.#closing.signal.aborted) return;
     this.#closing.abort();
     this.#resume();
     for (const { client, server } of this.#open) {

@@ -14,6 +14,7 @@ export class UdpPeer {
   readonly #socket: Socket;
   readonly #unread: Buffer[] = [];
   readonly #changes = new Notifier();
+  #isClosed = false;
 
   private constructor(scope: Scope) {
     this.#scope = scope;
@@ -23,7 +24,7 @@ export class UdpPeer {
       else scope.fail(new ProcessDied(`the check received more than ${MAX_UNREAD} unexpected datagrams`));
       this.#changes.notify();
     });
-    scope.onClose(() => this.#socket.close());
+    scope.onClose(() => this.close());
   }
 
   static async open(scope: Scope): Promise<UdpPeer> {
@@ -57,5 +58,10 @@ export class UdpPeer {
   /** Removes and returns all datagrams that were received and not read. */
   unread(): readonly Buffer[] {
     return this.#unread.splice(0);
+  }
+
+  close(): void {
+    if (!this.#isClosed) this.#socket.close();
+    this.#isClosed = true;
   }
 }

@@ -24,13 +24,13 @@ class UdpPipe {
 
   forward(bytes: Buffer): void {
     const fate = this.#fates[this.#count++] ?? 'deliver';
-    if (fate === 'drop') return;
-    if (fate === 'delay') {
+    if (fate === 'drop' || fate === 'lose') return;
+    if (fate === 'delay' || fate === 'later') {
       this.#delay(bytes);
       return;
     }
     this.#deliver(bytes);
-    if (fate === 'duplicate') this.#deliver(bytes);
+    if (fate === 'duplicate' || fate === 'twice') this.#deliver(bytes);
     for (const deliver of this.#delayed.splice(0)) deliver();
   }
 

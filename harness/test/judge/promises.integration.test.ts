@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { defineLab } from '../../src/checks/manifest.ts';
+import { defineLab } from '../../src/author.ts';
 import { bundleForModes, exportsFor, modesOf, problemsIn, promisesAllowed } from '../../src/judge/bundles.ts';
 import { judgeTexts } from './judge-texts.ts';
 

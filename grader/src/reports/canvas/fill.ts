@@ -34,7 +34,7 @@ interface Target {
 
 /**
  * Fills released scores into a gradebook that was exported from Canvas. Students without a score keep the value of their cell.
- * Exempt students get `EX`. An existing `EX` is never replaced by a score. `columns` contains the names
+ * Exempt students get `EX`. An existing `EX` stays, unless `shouldReplaceEx`. `columns` contains the names
  * of columns that can't be found by the name of their lab. `file` is the name of the export in errors. Throws `UsageError` if the export or `columns` is invalid.
  */
 export function fillCanvas(
@@ -42,6 +42,7 @@ export function fillCanvas(
   bytes: Uint8Array,
   file: string,
   columns: ReadonlyMap<string, string>,
+  shouldReplaceEx = false,
 ): Filled {
   const { style, records } = parseCsv(bytes, file);
   const sheet = records.map(({ cells }) => [...cells]);
@@ -83,7 +84,7 @@ export function fillCanvas(
       const text = hasDecimalComma ? value.replace('.', ',') : value;
       const { login } = entry.student;
       if (isSameValue(old, value, hasDecimalComma)) kept++;
-      else if (/^ex$/i.test(old)) {
+      else if (/^ex$/i.test(old) && !shouldReplaceEx) {
         skipped.push(
           `${login}, ${title}: the cell is EX; to replace it by ${text}, clear it in Canvas first`,
         );

@@ -1,3 +1,4 @@
+import { withOldFields } from '../../deprecated/result-fields.ts';
 import type { Result } from '../../judging/schema.ts';
 import { annotations } from './annotations.ts';
 import { classroomRunnerLines } from './classroom-runner.ts';
@@ -32,7 +33,7 @@ export interface FormatContext {
 export function formatResult(result: Result, format: Format, context: FormatContext): string {
   switch (format) {
     case 'json':
-      return JSON.stringify(result, null, 2);
+      return JSON.stringify(withOldFields(result), null, 2);
     case 'markdown':
       return markdown([result]).trimEnd();
     case 'annotations':

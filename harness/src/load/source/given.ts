@@ -18,9 +18,12 @@ export function readOriginals(
   { folder, given }: GivenPaths,
   root: string = installationRoot(),
 ): SourceFile[] {
-  const texts = readTexts(join(root, originalsPath(folder)));
+  const file = join(root, originalsPath(folder));
+  const texts = readTexts(file);
   return given.map((path) => {
-    const text = texts?.[path];
+    // Labs of releases 1 and 2 lack the file. Staff have the solution that it is generated from.
+    const source = join(root, 'solutions-private', folder, 'solution', path);
+    const text = !existsSync(file) && existsSync(source) ? readFileSync(source, 'utf8') : texts?.[path];
     if (typeof text === 'string') return { path, text };
     throw new SubmissionError(
       `Can't read the original of ${path} from ${originalsPath(folder)}. Restore that file with git (staff: \`npm run skeletons\`).`,

@@ -5,6 +5,8 @@ export type RuleId =
   | 'too-deep'
   /** Only the submission's own files and `harness/student` can be imported. */
   | 'imports'
+  /** A file differs from its text in the deprecated option `given`. */
+  | 'given'
   /** async, await or promises. */
   | 'async'
   | 'clock'

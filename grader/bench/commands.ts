@@ -1,0 +1,57 @@
+/** Wall-clock times of whole commands. */
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { installationRoot } from 'harness/runtime';
+import { labNumbers, privateFolder, readLab } from '../src/labs/catalogue.ts';
+import { UsageError } from '../src/usage-error.ts';
+
+const program = (): string => join(installationRoot(), 'grader', 'bin', 'run.mjs');
+
+/** Compares the start of the command line and a whole check with an empty process. */
+export function benchStart(): number {
+  compare(9, {
+    'an empty Node process': ['-e', '0'],
+    'lab3 --help': [program(), 'lab3', '--help'],
+    'lab3 --check --solution': [program(), 'lab3', '--check', '--solution'],
+  });
+  return 0;
+}
+
+/** Grades the reference solution of each lab, without the jail and in it. */
+export function benchGrade(): number {
+  for (const lab of labNumbers().map(readLab)) {
+    const { id } = lab.manifest;
+    const grade = [program(), 'grade', join(privateFolder(lab), 'solution'), '--lab', id, '--private', '.'];
+    compare(3, { [`${id} without the jail`]: [...grade, '--sandbox', 'none'], [`${id} in the jail`]: grade });
+  }
+  return 0;
+}
+
+/** Prints the median time of each command, and its ratio to the first. They take turns, so that load affects all alike. */
+function compare(runCount: number, commands: Readonly<Record<string, readonly string[]>>): void {
+  const rows = Object.entries(commands).map(([name, args]) => ({ name, args, times: [] as number[] }));
+  const cwd = mkdtempSync(join(tmpdir(), 'lab-bench-'));
+  try {
+    for (let run = 0; run < runCount; run++) {
+      for (const { name, args, times } of rows) {
+        const begun = performance.now();
+        const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd, encoding: 'utf8' });
+        if (status !== 0)
+          throw new UsageError(`Can't measure "${name}", because it failed:\n${stdout}${stderr}`);
+        times.push(performance.now() - begun);
+      }
+    }
+  } finally {
+    rmSync(cwd, { recursive: true, force: true });
+  }
+  let first: number | undefined;
+  for (const { name, times } of rows) {
+    const ms = times.sort((a, b) => a - b)[runCount >> 1] ?? 0;
+    first ??= ms;
+    console.log(
+      `${name.padEnd(26)}${ms.toFixed(0).padStart(7)} ms  ${(ms / first).toFixed(2)} ×  (median of ${runCount})`,
+    );
+  }
+}

@@ -1,0 +1,130 @@
+/** Today's functions of `harness/author`, which here also accept the options of earlier releases. */
+import fc, { type Arbitrary } from 'fast-check';
+import * as search from '../checks/exploration.ts';
+import * as properties from '../checks/property.ts';
+import * as simulator from '../checks/simulate.ts';
+import type { Stages as CurrentStages } from '../explore/explore.ts';
+import type { Result } from '../explore/result.ts';
+import type { InspectableNode } from '../explore/setup.ts';
+import type { Stage as CurrentStage, Goal, Setup } from '../explore/stage.ts';
+import * as random from '../sim/random-schedules.ts';
+import type { Scenario } from '../sim/scenario.ts';
+import type { Fault, Schedule } from '../sim/schedule.ts';
+import { isSchedule } from '../sim/shrink.ts';
+import * as network from '../sockets/conditions.ts';
+import { renamed, type WithOldNames, withAliases } from './rename.ts';
+
+const SCENARIO = { mostSteps: 'maxSteps', tellsLast: 'shownSteps', losesNothing: 'isLossless' } as const;
+const SCHEDULES = { calmWithin: 'stableWithin' } as const;
+const SCHEDULE = { calmAt: 'stableAt' } as const;
+const FAULT = { way: 'direction', by: 'ms' } as const;
+const CRASHES = { most: 'max' } as const;
+
+export type ScenarioOptions<S> = WithOldNames<simulator.ScenarioOptions<S>, typeof SCENARIO>;
+export type ScheduleOptions = WithOldNames<random.ScheduleOptions, typeof SCHEDULES>;
+
+/** Runs nodes of the submission in the simulator. See {@link simulator.simulate}. */
+export function simulate<S>(options: ScenarioOptions<S>): Scenario {
+  const current = renamed<simulator.ScenarioOptions<S>>(options, SCENARIO);
+  if (current.schedule === undefined) return simulator.simulate(current);
+  const schedule = renamed<Schedule>(current.schedule, SCHEDULE);
+  const faults = schedule.faults.map((fault) => renamed<Fault>(fault, FAULT));
+  return simulator.simulate({ ...current, schedule: { ...schedule, faults } });
+}
+
+/** Generates random network conditions and faults. See {@link random.schedules}. */
+export function schedules(options: ScheduleOptions): Arbitrary<Schedule> {
+  const drawn = random.schedules(renamed(options, SCHEDULES));
+  return 'calmWithin' in options ? drawn.map((schedule) => withAliases(schedule, SCHEDULE)) : drawn;
+}
+
+/** Creates the body of a check with random values. See {@link properties.property}. */
+export const property: typeof properties.property = (arbitraries, run, options) => {
+  const body = properties.property(arbitraries, run, options);
+  // Shrunk and replayed schedules don't come from `schedules`.
+  const readable = (value: unknown): unknown => (isSchedule(value) ? withAliases(value, SCHEDULE) : value);
+  return { ...body, run: (student, ...values) => body.run(student, ...values.map(readable)) };
+};
+
+interface Stage extends Omit<CurrentStage, 'crashes'> {
+  readonly crashes?: WithOldNames<NonNullable<CurrentStage['crashes']>, typeof CRASHES>;
+  /** @deprecated Use `minWorlds`. */
+  readonly fewest?: number;
+  /** @deprecated Not called: counted budgets stop a handler that doesn't return. */
+  readonly guard?: (run: () => void) => void;
+}
+
+interface Stages {
+  reach(goal: Goal, stage: Stage): Stages;
+  explore(stage: Stage): Result;
+  canReach(goal: Goal, stage: Stage): Result;
+}
+
+function currentStage<T extends Stage>(stage: T): T & CurrentStage {
+  const crashes = stage.crashes && { crashes: renamed(stage.crashes, CRASHES) };
+  return renamed({ ...stage, ...crashes }, { fewest: 'minWorlds' });
+}
+
+function withOldStages(stages: CurrentStages): Stages {
+  return {
+    reach: (goal, stage) => withOldStages(stages.reach(goal, currentStage(stage))),
+    explore: (stage) => stages.explore(currentStage(stage)),
+    canReach: (goal, stage) => stages.canReach(goal, currentStage(stage)),
+  };
+}
+
+/** Searches all runs within bounds for a violation. */
+export function explore<N extends InspectableNode>(setup: Setup<N> & Stage): Result {
+  return search.explore<N>(currentStage(setup));
+}
+
+/** Searches for a run that reaches `goal`. */
+export function canReach<N extends InspectableNode>(goal: Goal, setup: Setup<N> & Stage): Result {
+  return search.canReach<N>(goal, currentStage(setup));
+}
+
+/** Begins a staged search, whose first stage ends at `goal`. */
+export function reach<N extends InspectableNode>(goal: Goal, setup: Setup<N> & Stage): Stages {
+  return withOldStages(search.reach<N>(goal, currentStage(setup)));
+}
+
+interface TcpOptions {
+  readonly maxPiece?: number;
+  readonly maxLatency?: number;
+  /** @deprecated Use `maxPiece`. */
+  readonly piece?: number;
+  /** @deprecated Use `maxLatency`. */
+  readonly latency?: number;
+  /** @deprecated Set `breaks` in the conditions. */
+  readonly breaks?: {
+    readonly kinds: readonly network.Break['kind'][];
+    readonly bytes: number;
+    readonly most: number;
+  };
+}
+
+/** Generates random pieces and latencies. Shrinks toward `RELIABLE`. */
+export function tcpConditions({ breaks, ...options }: TcpOptions = {}): Arbitrary<network.TcpConditions> {
+  const drawn = network.tcpConditions(renamed(options, { piece: 'maxPiece', latency: 'maxLatency' }));
+  if (breaks === undefined) return drawn;
+  const one = fc.record({
+    connection: fc.nat(3),
+    direction: fc.constantFrom<network.Direction>('to-server', 'to-client'),
+    afterBytes: fc.nat(breaks.bytes),
+    kind: fc.constantFrom(...breaks.kinds),
+  });
+  return fc
+    .tuple(drawn, fc.array(one, { maxLength: breaks.most }))
+    .map(([conditions, list]) => ({ ...conditions, breaks: list }));
+}
+
+/** Generates random fates. Shrinks toward delivering every datagram. The options are deprecated. */
+export function datagramConditions(options?: {
+  readonly fates?: readonly network.Fate[];
+  readonly datagrams?: number;
+}): Arbitrary<network.DatagramConditions> {
+  if (options === undefined) return network.datagramConditions();
+  const { fates = ['lose', 'twice', 'later'], datagrams = 8 } = options;
+  const list = fc.array(fc.constantFrom<network.Fate>('pass', ...fates), { maxLength: datagrams });
+  return fc.record({ toServer: list, toClient: list, latency: fc.constant(0) });
+}

@@ -1,0 +1,24 @@
+/** Names of release 1 in `harness/trace`. */
+import type { PositionView } from '../interactive/interactive-run.ts';
+import * as past from '../sim/causal-past.ts';
+import { formatEffect, formatMessage, formatStep, formatTrace, formatValue } from '../sim/format-trace.ts';
+import type { StepDetails, Trace, TraceStep } from '../sim/trace.ts';
+
+/** @deprecated Filter the steps with `happenedBefore`. */
+export const causalPast = (trace: Trace, last: number): Trace => past.renumber(past.causalPast(trace, last));
+/** @deprecated Test `step.event.type`. */
+export const isFault = past.isFault;
+/** @deprecated Use `formatTrace`. */
+export const tell = formatTrace;
+/** @deprecated Use `formatEffect`. */
+export const tellEffect = formatEffect;
+/** @deprecated Use `formatMessage`. */
+export const tellMessage = formatMessage;
+/** @deprecated Use `formatStep`. */
+export const tellStep = (step: TraceStep): string => formatStep(step);
+/** @deprecated Use `formatValue`. */
+export const tellValue = formatValue;
+/** @deprecated Use `StepDetails`. */
+export type Inside = StepDetails;
+/** @deprecated Use `PositionView`. */
+export type PlaceView = PositionView;
