@@ -1,0 +1,92 @@
+import { expect, it } from 'vitest';
+import * as author from '../src/author.ts';
+import { expectedChecks } from '../src/checks/expected.ts';
+import { listedChecks } from '../src/deprecated/manifest.ts';
+import { inspectStructure, supervise } from '../src/runtime.ts';
+import { causalPast, tellStep } from '../src/trace.ts';
+import { judgeTexts } from './judge/judge-texts.ts';
+
+const sample = (arbitrary) => author.fc.sample(arbitrary, { seed: 1, numRuns: 30 });
+
+it('draws the same values with old options', () => {
+  const { schedules, tcpConditions, datagramConditions } = author;
+  const options = { nodes: [2, 4], faults: ['crash', 'slow'] };
+  expect(sample(schedules({ ...options, calmWithin: 50 }))).toEqual(
+    sample(schedules({ ...options, stableWithin: 50 })),
+  );
+  expect(sample(tcpConditions({ piece: 3, latency: 9 }))).toEqual(
+    sample(tcpConditions({ maxPiece: 3, maxLatency: 9 })),
+  );
+  const broken = sample(tcpConditions({ breaks: { kinds: ['stall'], bytes: 9, most: 1 } }));
+  expect(new Set(broken.map(({ breaks }) => breaks.map(({ kind }) => kind).join()))).toEqual(
+    new Set(['', 'stall']),
+  );
+  const lossy = sample(datagramConditions({ fates: ['lose'], datagrams: 1 }));
+  expect(new Set(lossy.map(({ toServer }) => toServer.join()))).toEqual(new Set(['', 'pass', 'lose']));
+});
+
+it('applies old options of simulations, explorations and jobs', async () => {
+  const { verdicts, outcome } = await judgeTexts(
+    `import { Node } from 'harness/student';
+    export class Subject extends Node { onStart() {} onMessage() {} }`,
+    `import { expect, exploration, explore, labTest, property, schedules, simulate } from 'harness/author';
+    const run = (mostSteps) => () => simulate({ nodes: 3, mostSteps, node: (student, env) => new student.Subject(env) }).start();
+    const search = (more) => exploration((student) => explore({ nodes: 2, network: { kind: 'unordered', duplicates: false }, make: (env) => new student.Subject(env), fewest: 2, ...more }));
+    labTest('few-steps', run(1));
+    labTest('enough-steps', run(9));
+    labTest('few-worlds', search({}));
+    labTest('crashes', search({ crashes: { most: 1 } }));
+    labTest('calm', property([schedules({ nodes: [1, 2], faults: [], calmWithin: 9 })], (_, one) => expect(one.calmAt).toBe(one.stableAt)));`,
+    { judge: supervise, job: { mostRuns: 3 } },
+  );
+  expect(verdicts).toEqual({
+    'few-steps': 'fail',
+    'enough-steps': 'pass',
+    'few-worlds': 'fail',
+    crashes: 'pass',
+    calm: 'pass',
+  });
+  expect(outcome('calm').runs).toBe(3);
+  expect(outcome('few-steps').failure.story).toEqual(outcome('few-steps').failure.counterexample);
+});
+
+it('runs checks with the old names for processes and sockets', async () => {
+  const { outcomes } = await judgeTexts(
+    'export class Subject {}',
+    `import { CALM_DATAGRAMS, expect, labTest } from 'harness/author';
+    labTest('old', async (students) => {
+      const process = await students.start();
+      await process.run(({ kept, theirs }) => { kept.list = theirs([1]); });
+      await process.run(({ kept, tell }) => tell(kept.list));
+      await process.turn();
+      expect(process.told()).toEqual([[1]]);
+      const [client, server] = [await students.udp(), await students.udp()];
+      const proxy = await students.udpProxy(server.port, { ...CALM_DATAGRAMS, toServer: ['lose', 'twice'] });
+      for (const text of 'ab') await client.send(proxy.port, text);
+      expect([await server.next('first'), await server.next('second')].join('')).toBe('bb');
+      client.close();
+    });`,
+    { job: { mode: 'processes' } },
+  );
+  expect(outcomes.map(({ verdict, failure }) => failure?.message ?? verdict)).toEqual(['pass']);
+});
+
+it('rejects a listed check that no file declares', () => {
+  const manifest = { parts: [{ id: 'a', checks: [{ id: 'lost', title: 't', points: 1, hint: 'h' }] }] };
+  const file = { name: 'checks', code: '', hidden: false, listed: listedChecks(manifest) };
+  expect(() => expectedChecks(manifest, [], [file], author)).toThrow('check lost is in the manifest');
+});
+
+it('reports only the first edit of a given file', async () => {
+  const given = new Map([['a.ts', 'Date.now();\n1 + 2;']]);
+  const errorsOf = async (text) => (await inspectStructure([{ path: 'a.ts', text }], { given })).errors;
+  expect(await errorsOf('Date.now();\r\n1 + 2;')).toEqual([]);
+  expect(await errorsOf('Date.now();\n1 + 3;')).toMatchObject([{ rule: 'given', line: 2, column: 5 }]);
+});
+
+it('numbers the causal past from 1', () => {
+  const event = { type: 'deliver', from: 0, message: { type: 'ping' } };
+  const all = [0, 1].map((node) => ({ step: node + 1, node, event, clock: [1 - node, node] }));
+  const { steps } = causalPast({ nodes: [0, 1], steps: all }, 2);
+  expect([steps[0].step, ...steps.map(tellStep)]).toEqual([1, 'node 1 gets ping from 0']);
+});
