@@ -93,13 +93,13 @@ it('saves no failure of starter code', async () => {
 });
 
 it.each([
-  ['--check', '--only', 'highest-leads'],
-  ['--replay', '.lab/lab3-agreement.json'],
-])('keeps a damaged file and names it with %s', async (...args) => {
+[['--check', '--only', 'highest-leads'], 1],
+[['--replay', '.lab/lab3-agreement.json'], 2],
+])('keeps a damaged file and names it with %j', async (args, code) => {
   const path = join(home, '.lab', 'lab3-agreement.json');
   writeFileSync(path, '{"schema":');
   const { stderr, exitCode } = await lab3(...args);
   expect(stderr).toContain('lab3-agreement.json');
-  expect(exitCode).toBe(2);
+  expect(exitCode).toBe(code);
   expect(readFileSync(path, 'utf8')).toBe('{"schema":');
 });

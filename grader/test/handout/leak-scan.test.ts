@@ -23,7 +23,7 @@ const scan = (path: string, content: string) =>
   findLeaks(new Map([[path, Buffer.from(content)]]), secrets).map(({ what }) => what);
 
 it('knows the secrets of every lab', () => {
-  const solutions = readdirSync(join(root, 'solutions-private'));
+  const solutions = readdirSync(join(root, 'solutions-private')).filter((name) => name.startsWith('lab'));
   const sources = new Set(
     [...(secrets.sequences.get(SEQUENCE_LENGTH)?.values() ?? [])].map((path) => path.split('/')[1]),
   );

@@ -1,0 +1,119 @@
+import { execFileSync } from 'node:child_process';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { listFiles } from '../../src/files/list.ts';
+import { loadResult, readResultFile, resultFilesIn } from '../../src/gradebook/result-file.ts';
+import { readSecrets } from '../../src/grading/seeds.ts';
+import { readPacket } from '../../src/oral/saved-packet.ts';
+import { readComparison } from '../../src/similarity/saved-pairs.ts';
+import { runForResult, solutionOf } from '../cli/submissions.ts';
+import { root } from '../documentation/pages.ts';
+import { runCommand } from '../run-command.ts';
+import { scratchFolder } from '../scratch-folder.ts';
+
+const text = (...path: string[]) => readFileSync(join(...path), 'utf8');
+const json = (...path: string[]) => JSON.parse(text(...path));
+
+async function report(term: string, ...args: string[]) {
+  const { exitCode, stderr } = await runCommand(term, 'report', ...args, '--private', term);
+  expect(exitCode, stderr).toBe(0);
+}
+
+/** The grades in the report.json of a folder, and whether anything blocks them. */
+function gradesIn(folder: string) {
+  const students: (Record<string, unknown> & { labs: (Record<string, unknown> & { open: unknown[] })[] })[] =
+    json(folder, 'report.json').students;
+  return students.map(({ login, labGrade, extraDays, final, labs }) => ({
+    login, labGrade, extraDays, final,
+    labs: labs.map(({ score, daysLate, passed, commit, adjustments, released, open }) => ({
+      score, daysLate, passed, commit, adjustments, isReleased: Boolean(released), isBlocked: open.length > 0,
+    })),
+  }));
+}
+
+/** All values, whatever their names. Changes of the network were sentences in version 1. */
+function valuesIn(data: unknown): unknown[] {
+  if (typeof data !== 'object' || data === null) return [data];
+  if ('type' in data && data.type === 'network') return ['network'];
+  return Object.values(data).flatMap(valuesIn);
+}
+
+function lostValues(before: unknown, after: unknown) {
+  const counts = new Map<unknown, number>();
+  for (const value of valuesIn(before)) counts.set(value, (counts.get(value) ?? 0) + 1);
+  for (const value of valuesIn(after)) counts.set(value, (counts.get(value) ?? 0) - 1);
+  return [...counts].filter(([, count]) => count > 0);
+}
+
+describe.each([1, 2])('the data of version %i', (version) => {
+  function unpack() {
+    const home = scratchFolder();
+    execFileSync('tar', ['-xzf', join(root, `solutions-private/releases/version-${version}.tar.gz`), '-C', home]);
+    return { home, term: join(home, 'term') };
+  }
+
+  it('gives the grades that its release computed', async () => {
+    const { home, term } = unpack();
+    await report(term);
+    expect(gradesIn(join(term, 'report'))).toEqual(gradesIn(home));
+  });
+
+  it('gives them from an archive, which stays unchanged', async () => {
+    const { home, term } = unpack();
+    const archive = join(term, 'archive', '2020');
+    const contents = () => listFiles(archive).map((path) => [path, text(archive, path)]);
+    const before = contents();
+    await report(archive, '--out', join(home, 'out'));
+    expect(gradesIn(join(home, 'out'))).toEqual(gradesIn(home));
+    expect(contents()).toEqual(before);
+  });
+
+  it('loses no value of a result in an upgrade', async () => {
+    const { term } = unpack();
+    const results = resultFilesIn(join(term, 'results')).map((path) => ({ path, before: json(path) }));
+    await report(term, 'upgrade');
+    expect(results).toHaveLength(8);
+    for (const { path, before } of results)
+      expect(lostValues(before, loadResult(path, readResultFile(path))), path).toEqual([]);
+  });
+
+  it('gets no new rows when the same oral marks are imported again', async () => {
+    const { term } = unpack();
+    const before = text(term, 'adjustments.csv');
+    await report(term, 'oral', 'import', join(term, 'oral', 'marking.csv'));
+    expect(text(term, 'adjustments.csv')).toBe(before);
+  });
+
+  it('keeps its seeds, similar pairs and oral packets', () => {
+    const { term } = unpack();
+    const { pseudonyms, ...seeds } = json(term, 'seeds.json');
+    expect(readSecrets(term)).toEqual({ seeds, pseudonymKey: pseudonyms });
+    expect(readComparison(term, 'lab4')?.pairs).toMatchObject([{ page: 'pair-001.html' }]);
+    const { result } = readPacket(join(term, 'oral/lab4/south/cyd.json'));
+    expect(result?.checks.some(({ failure }) => failure?.replay !== undefined)).toBe(true);
+  });
+
+  it('is refused with a result of a newer release', async () => {
+    const { term } = unpack();
+    const [path = ''] = resultFilesIn(join(term, 'results'));
+    writeFileSync(path, '{"schema":"lab-scores/4"}');
+    const { exitCode, stderr } = await runCommand(term, 'report', '--private', term);
+    expect([exitCode, stderr]).toEqual([2, expect.stringContaining('update the tool')]);
+  });
+
+  it.each([
+    [3, 'ln-agreement'],
+    [4, 'ex-two-proposers'],
+  ])('repeats a failure of lab %i, %s, only with the bug', async (lab, check) => {
+    const { home } = unpack();
+    const from = join(home, 'failures', `lab${lab}-${check}`);
+    cpSync(join(from, 'failure.json'), join(home, '.lab', `lab${lab}-${check}.json`));
+    const replay = async (impl: string) => {
+      const { result } = await runForResult(home, `lab${lab}`, '--replay', check, '--impl', impl);
+      return result.checks.find(({ id }) => id === check);
+    };
+    expect(await replay(join(from, 'submission'))).toMatchObject({ failure: { kind: 'property' } });
+    expect(await replay(solutionOf(lab))).toMatchObject({ verdict: 'pass' });
+  });
+});
