@@ -93,8 +93,8 @@ it('saves no failure of starter code', async () => {
 });
 
 it.each([
-[['--check', '--only', 'highest-leads'], 1],
-[['--replay', '.lab/lab3-agreement.json'], 2],
+  [['--check', '--only', 'highest-leads'], 1],
+  [['--replay', '.lab/lab3-agreement.json'], 2],
 ])('keeps a damaged file and names it with %j', async (args, code) => {
   const path = join(home, '.lab', 'lab3-agreement.json');
   writeFileSync(path, '{"schema":');

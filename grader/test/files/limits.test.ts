@@ -6,7 +6,14 @@ import { expect, it } from 'vitest';
 import { z } from 'zod';
 import { addRows, readTable, readTableFile } from '../../src/files/csv.ts';
 import { parseJson, parseValidJson, readJson } from '../../src/files/json.ts';
-import { MAX_BYTES, MAX_JSON_DEPTH, MAX_TABLE_COLUMNS, MAX_TABLE_LINES, readInput, tooDeepLine } from '../../src/files/limits.ts';
+import {
+  MAX_BYTES,
+  MAX_JSON_DEPTH,
+  MAX_TABLE_COLUMNS,
+  MAX_TABLE_LINES,
+  readInput,
+  tooDeepLine,
+} from '../../src/files/limits.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 
 function fileOf(size: number) {
@@ -50,7 +57,12 @@ it('refuses deep JSON, valid or not', () => {
 
 it('validates a trace of the greatest depth', () => {
   const event = { type: 'deliver', from: 0, message: JSON.parse(nested(MAX_JSON_DEPTH - 4)) };
-  const trace = { schema: 'trace/1', nodes: [0], length: 1, steps: [{ step: 1, time: 0, event, effects: [], clock: [1] }] };
+  const trace = {
+    schema: 'trace/1',
+    nodes: [0],
+    length: 1,
+    steps: [{ step: 1, time: 0, event, effects: [], clock: [1] }],
+  };
   expect(parseJson(JSON.stringify(trace), 'a.json', Trace).steps).toHaveLength(1);
 });
 

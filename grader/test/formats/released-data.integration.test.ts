@@ -25,9 +25,18 @@ function gradesIn(folder: string) {
   const students: (Record<string, unknown> & { labs: (Record<string, unknown> & { open: unknown[] })[] })[] =
     json(folder, 'report.json').students;
   return students.map(({ login, labGrade, extraDays, final, labs }) => ({
-    login, labGrade, extraDays, final,
+    login,
+    labGrade,
+    extraDays,
+    final,
     labs: labs.map(({ score, daysLate, passed, commit, adjustments, released, open }) => ({
-      score, daysLate, passed, commit, adjustments, isReleased: Boolean(released), isBlocked: open.length > 0,
+      score,
+      daysLate,
+      passed,
+      commit,
+      adjustments,
+      isReleased: Boolean(released),
+      isBlocked: open.length > 0,
     })),
   }));
 }
@@ -49,7 +58,12 @@ function lostValues(before: unknown, after: unknown) {
 describe.each([1, 2])('the data of version %i', (version) => {
   function unpack() {
     const home = scratchFolder();
-    execFileSync('tar', ['-xzf', join(root, `solutions-private/releases/version-${version}.tar.gz`), '-C', home]);
+    execFileSync('tar', [
+      '-xzf',
+      join(root, `solutions-private/releases/version-${version}.tar.gz`),
+      '-C',
+      home,
+    ]);
     return { home, term: join(home, 'term') };
   }
 

@@ -11,9 +11,14 @@ import { upgradeTrace } from '../../src/formats/trace.ts';
 import { SavedFailures } from '../../src/judging/saved-failures.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 
-const traceOf = (events: object[]) => ({ steps: events.map((event) => ({ event: { type: 'network', ...event } })) });
+const traceOf = (events: object[]) => ({
+  steps: events.map((event) => ({ event: { type: 'network', ...event } })),
+});
 const savedOf = (lab: string, check: string, values: unknown[] = []) => ({
-  schema: 'lab-failure/1', lab, check, fresh: false,
+  schema: 'lab-failure/1',
+  lab,
+  check,
+  fresh: false,
   failure: { kind: 'property', message: 'x', story: [], replay: { values, lost: [], untilWrong: false } },
 });
 
@@ -33,11 +38,16 @@ describe('an upgrade from version 1', () => {
     ['the network is calm from now on', { type: 'stable' }],
     ['a cable is cut', { type: 'other', text: 'a cable is cut' }],
   ])('converts "%s"', (what, change) => {
-    expect(upgradeTrace(traceOf([{ what }, { what: `over: ${what}` }]))).toEqual(traceOf([{ change }, { change, isOver: true }]));
+    expect(upgradeTrace(traceOf([{ what }, { what: `over: ${what}` }]))).toEqual(
+      traceOf([{ change }, { change, isOver: true }]),
+    );
   });
 
   it('ends a slow link with the delay of its start, and invents none', () => {
-    const [start, end] = ['messages from 0 to 1 take 70 ms longer', 'messages from 0 to 1 are as fast as before'];
+    const [start, end] = [
+      'messages from 0 to 1 take 70 ms longer',
+      'messages from 0 to 1 are as fast as before',
+    ];
     const change = { type: 'slow', from: 0, to: 1, ms: 70 };
     expect(upgradeTrace(traceOf([end, start, end].map((what) => ({ what }))))).toEqual(
       traceOf([{ change: { type: 'other', text: end } }, { change }, { change, isOver: true }]),
@@ -51,7 +61,10 @@ describe('an upgrade from version 1', () => {
       stopAtViolation: true,
       path: [{ type: 'crash' }],
     });
-    expect(upgradeFailure({ story: ['a'], history: { left: 3 } })).toEqual({ counterexample: ['a'], history: { omittedCount: 3 } });
+    expect(upgradeFailure({ story: ['a'], history: { left: 3 } })).toEqual({
+      counterexample: ['a'],
+      history: { omittedCount: 3 },
+    });
   });
 
   it("leaves the students' messages unchanged", () => {
@@ -62,11 +75,18 @@ describe('an upgrade from version 1', () => {
 
   it('keeps apart what students may and may not see', () => {
     const flags = ['stopped in a hidden check', 'not taken: a.ts'];
-    expect(upgradeResult({ flags, submission: {}, checks: [{ verdict: 'inconclusive', reason: flags[0] }] })).toMatchObject({ submission: { flags: [flags[1]] }, checks: [{ cause: 'not-run' }] });
+    expect(
+      upgradeResult({ flags, submission: {}, checks: [{ verdict: 'inconclusive', reason: flags[0] }] }),
+    ).toMatchObject({ submission: { flags: [flags[1]] }, checks: [{ cause: 'not-run' }] });
   });
 
   it.each([
-    ['lab1', 'vector-exact', [{ steps: [{ what: 'send', which: 2 }] }], [{ steps: [{ type: 'send', message: 2 }] }]],
+    [
+      'lab1',
+      'vector-exact',
+      [{ steps: [{ what: 'send', which: 2 }] }],
+      [{ steps: [{ type: 'send', message: 2 }] }],
+    ],
     ['lab2', 'udp-right-peer', [{ toServer: ['lose'] }, [true, false]], [{ toServer: ['drop'] }, [1, 0]]],
     ['lab4', 'pn-termination', ['faults'], [{ crashAt: 0 }, 'faults']],
   ])('converts the values of %s %s once', (lab, check, before, values) => {
@@ -91,7 +111,18 @@ describe('an upgrade from version 1', () => {
   });
 
   it('leaves damaged data to validation, and changes nothing the second time', () => {
-    const key = fc.constantFrom('checks', 'failure', 'story', 'run', 'trace', 'steps', 'replay', 'values', 'scores', 'result');
+    const key = fc.constantFrom(
+      'checks',
+      'failure',
+      'story',
+      'run',
+      'trace',
+      'steps',
+      'replay',
+      'values',
+      'scores',
+      'result',
+    );
     fc.assert(
       fc.property(fc.anything({ key, maxDepth: 6 }), (json) => {
         for (const upgrade of [upgradeResult, upgradeFailure, upgradeTrace, upgradeRelease, upgradePacket])
@@ -117,7 +148,9 @@ it("skips each saved failure that can't be used with a notice", () => {
 
   expect(saved.read(['usable', 'pn-duel'])).toMatchObject([{ check: 'usable' }]);
   expect(error.mock.calls.flat()).toEqual(
-    [/damaged/, /folder/, /newer.*update the tool$/, /pn-duel/, /removed/].map((one) => expect.stringMatching(one)),
+    [/damaged/, /folder/, /newer.*update the tool$/, /pn-duel/, /removed/].map((one) =>
+      expect.stringMatching(one),
+    ),
   );
   saved.forget('newer');
   expect(readdirSync(join(home, '.lab'))).toContain('lab4-newer.json');
