@@ -37,7 +37,7 @@ export type { Structure } from './load/inspect-structure.ts';
 export { NotExamined, type Problem } from './load/problem.ts';
 export { originalsPath, readOriginals, withOriginals } from './load/source/given.ts';
 export { builtFile, cacheCode, installationRoot } from './load/source/installation.ts';
-export { isSameCode } from './load/source/same-code.ts';
+export { canonicalCode, isSameCode } from './load/source/same-code.ts';
 export {
   isCode,
   readSubmission,

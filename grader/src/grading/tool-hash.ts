@@ -1,44 +1,82 @@
-import { createHash, type Hash } from 'node:crypto';
+import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
-import { builtFile, installationRoot, readOriginals } from 'harness/runtime';
+import { builtFile, canonicalCode, installationRoot, isCode, readOriginals } from 'harness/runtime';
 import type { Lab } from '../labs/catalogue.ts';
 import { GRADING_PROGRAM } from '../sandbox/stage.ts';
 
 /** Written by the build: SHA-256 of `decides.ts` and everything it imports, without comments. */
 const OUTSIDE = 'outside.sha256';
+/** The build has already removed its comments. */
+const PARSER = 'parser.cjs';
 
 /** The sources that the type checker reads for each submission. */
 const STUDENT_TYPES = ['student.ts', 'student-globals.d.ts', 'node/node.ts', 'node/not-implemented.ts'];
 
+/** The packages that the jail loads from node_modules. All others that it uses are part of its programs. */
+const PACKAGES = ['esbuild', 'typescript', '@types/node', 'undici-types'];
+
 /**
  * SHA-256 of everything except the checks that can affect verdicts and points: the programs in the jail and
  * the versions of their dependencies, the types that submissions are checked against, and the code outside
- * the jail that reads submissions and computes scores. Code that only prints is not included.
+ * the jail that reads submissions and computes scores. Comments and code that only prints are not included.
  */
 export function toolHash(root = installationRoot(), dist = dirname(builtFile('judging.mjs'))): string {
-  const hash = createHash('sha256');
-  for (const name of readdirSync(dist)
-    .filter((one) => GRADING_PROGRAM.test(one) || one === OUTSIDE)
-    .sort()) {
-    add(hash, name, join(dist, name));
-  }
-  for (const name of STUDENT_TYPES) add(hash, name, join(root, 'harness', 'src', name));
-  for (const name of ['package-lock.json', 'tsconfig.json']) add(hash, name, join(root, name));
-  return hash.digest('hex');
+  const programs = readdirSync(dist).filter((name) => GRADING_PROGRAM.test(name) && name !== PARSER);
+  return hashOf([
+    programs.sort().map((name) => [name, withoutComments(textOf(dist, name))]),
+    [OUTSIDE, PARSER].map((name) => textOf(dist, name)),
+    STUDENT_TYPES.map((name) => typedCode(textOf(root, 'harness', 'src', name))),
+    PACKAGES.map((name) => JSON.parse(textOf(root, 'node_modules', name, 'package.json') || '{}').version),
+    // The parentheses make JSON with comments an expression.
+    canonicalCode(`(${textOf(root, 'tsconfig.json')}\n)`),
+  ]);
 }
 
-/** SHA-256 of everything that determines the verdicts of a lab: manifest, checks and given files. */
-export function checksHash(lab: Pick<Lab, 'manifest' | 'hash'>, root = installationRoot()): string {
-  const hash = createHash('sha256').update(lab.hash);
-  for (const { path, text } of readOriginals(lab.manifest, root)) addContent(hash, path, Buffer.from(text));
-  return hash.digest('hex');
+type Checks = Pick<Lab, 'manifest' | 'expected' | 'checks'>;
+
+/** A batch needs the hash for each row. */
+const known = new WeakMap<Checks, string>();
+
+/** SHA-256 of the manifest, checks and given files of a lab, without comments, titles, hints and the handout. */
+export function checksHash(lab: Checks, root?: string): string {
+  if (root !== undefined) return hashChecks(lab, root);
+  const hash = known.get(lab) ?? hashChecks(lab, installationRoot());
+  known.set(lab, hash);
+  return hash;
 }
 
-function add(hash: Hash, name: string, path: string): void {
-  if (existsSync(path)) addContent(hash, name, readFileSync(path));
+function hashChecks({ manifest, expected, checks }: Checks, root: string): string {
+  const texts = new Set(expected.flatMap(({ title, hint }) => [title, hint]));
+  const withoutTexts = (code: string) =>
+    code.replace(/\b(?:title|hint):(["'`])((?:\\.|(?!\1)[^\\])*)\1/g, (all, _, text) =>
+      texts.has(text) ? '' : all,
+    );
+  return hashOf([
+    { ...manifest, title: '', example: '', parts: manifest.parts.map((part) => ({ ...part, title: '' })) },
+    expected.map((check) => ({ ...check, title: '', hint: '' })),
+    checks.map(({ code, hidden }) => [hidden, withoutTexts(withoutComments(code))]),
+    readOriginals(manifest, root).map((file) => [file.path, isCode(file) ? typedCode(file.text) : file.text]),
+  ]);
 }
 
-function addContent(hash: Hash, name: string, content: Buffer): void {
-  hash.update(`${name}\0${content.length}\0`).update(content);
+/** Bundles keep some comments. */
+function withoutComments(code: string): string {
+  // Most commands don't need esbuild.
+  const { transformSync }: typeof import('esbuild') = createRequire(import.meta.url)('esbuild');
+  return transformSync(code, { minifyWhitespace: true, legalComments: 'none', charset: 'utf8' }).code;
+}
+
+/** Comments count only in a file where some of them instruct the type checker. */
+function typedCode(text: string): string {
+  return /@ts-|\/\/\/\s*</.test(text) ? text : canonicalCode(text);
+}
+
+function textOf(...path: string[]): string {
+  return existsSync(join(...path)) ? readFileSync(join(...path), 'utf8') : '';
+}
+
+function hashOf(value: unknown): string {
+  return createHash('sha256').update(JSON.stringify(value)).digest('hex');
 }

@@ -39,7 +39,7 @@ describe('the cache', () => {
   it('ignores results of another lab version or Node version', () => {
     writeResult(folder, finished);
     const cache = new Cache(folder);
-    expect(cache.ofCommit({ ...lab, hash: 'other' }, 'group-1', COMMIT, terms)).toBeUndefined();
+    expect(cache.ofCommit({ ...lab, checks: [] }, 'group-1', COMMIT, terms)).toBeUndefined();
     writeResult(folder, { ...finished, tool: { ...finished.tool, node: 'v1.2.3' } });
     expect(cache.ofCommit(lab, 'group-1', COMMIT, terms)).toBeUndefined();
   });

@@ -3,20 +3,21 @@ import { dirname, join } from 'node:path';
 import { build } from 'esbuild';
 import { builtFile, installationRoot, originalsPath } from 'harness/runtime';
 import { beforeEach, describe, expect, it } from 'vitest';
+import { writeJson } from '../../src/files/json.ts';
 import { checksHash, toolHash } from '../../src/grading/tool-hash.ts';
 import { readLab } from '../../src/labs/catalogue.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 
 let root = '';
 let dist = '';
-/** Copies everything that the hash covers. */
 beforeEach(() => {
   root = scratchFolder();
   dist = join(root, 'dist');
   mkdirSync(dist);
   const built = dirname(builtFile('judging.mjs'));
   for (const name of readdirSync(built)) {
-    if (/\.(mjs|cjs|js|sha256)$/.test(name)) cpSync(join(built, name), join(dist, name));
+    // Small programs keep the test fast.
+    if (/\.(mjs|cjs|js|sha256)$/.test(name)) writeFileSync(join(dist, name), 'start();');
   }
   for (const path of ['harness/src', 'package-lock.json', 'tsconfig.json'])
     cpSync(join(installationRoot(), path), join(root, path), { recursive: true });
@@ -25,10 +26,9 @@ beforeEach(() => {
 describe('the hash of the tool', () => {
   it('covers everything that decides a result, in the jail and outside', () => {
     const before = toolHash(root, dist);
-    expect(before).toBe(toolHash());
     const isCovered = (path: string) => {
       const content = readFileSync(path);
-      writeFileSync(path, Buffer.concat([content, Buffer.from('\n')]));
+      writeFileSync(path, Buffer.concat([content, Buffer.from('\nchanged();')]));
       const after = toolHash(root, dist);
       writeFileSync(path, content);
       return after !== before;
@@ -46,6 +46,22 @@ describe('the hash of the tool', () => {
     for (const name of ['harness/src/node/node.ts', 'harness/src/student-globals.d.ts', 'tsconfig.json'])
       expect(isCovered(join(root, name)), name).toBe(true);
     expect(isCovered(join(dist, 'cli.cjs'))).toBe(false);
+  });
+
+  it('ignores comments, and the versions of the project and of packages that the jail never loads', () => {
+    const before = toolHash(root, dist);
+    for (const name of [
+      'dist/judge-program.cjs',
+      'harness/src/node/node.ts',
+      'harness/src/student-globals.d.ts',
+      'tsconfig.json',
+    ])
+      writeFileSync(join(root, name), `/** Reworded. */\n${readFileSync(join(root, name))}`);
+    for (const name of ['package.json', 'package-lock.json', 'node_modules/yaml/package.json'])
+      writeJson(join(root, name), { version: '99.0.0' });
+    expect(toolHash(root, dist)).toBe(before);
+    writeJson(join(root, 'node_modules/typescript/package.json'), { version: '99.0.0' });
+    expect(toolHash(root, dist)).not.toBe(before);
   });
 
   it("covers all types of the students' API, which import no other files", () => {
@@ -81,15 +97,28 @@ describe('the hash of the tool', () => {
   });
 });
 
+it('the hash of the checks ignores comments, hints and the handout, but not points', () => {
+  const lab = readLab(3);
+  const reworded = JSON.parse(JSON.stringify(lab).replaceAll('compares strings', 'compares text'));
+  expect(reworded.checks).not.toEqual(lab.checks);
+  reworded.checks[0].code += '\n// A comment.';
+  expect(checksHash({ ...reworded, requirements: [], hash: 'other' })).toBe(checksHash(lab));
+  reworded.expected[0].points++;
+  expect(checksHash(reworded)).not.toBe(checksHash(lab));
+});
+
 it('the hash of the checks covers the check files and the given files', () => {
   const lab = readLab(5);
   const [path = ''] = lab.manifest.given;
   expect(path).not.toBe('');
   const before = checksHash(lab);
-  expect(checksHash({ ...lab, hash: 'other' })).not.toBe(before);
+  expect(checksHash({ ...lab, checks: [] })).not.toBe(before);
   const originals = originalsPath(lab.manifest.folder);
   const given = join(root, originals);
   cpSync(join(installationRoot(), originals), given);
+  expect(checksHash(lab, root)).toBe(before);
+  const texts = JSON.parse(readFileSync(given, 'utf8'));
+  writeJson(given, { ...texts, [path]: `// A comment.\n${texts[path]}` });
   expect(checksHash(lab, root)).toBe(before);
   writeFileSync(given, JSON.stringify({ [path]: 'export {};' }));
   expect(checksHash(lab, root)).not.toBe(before);

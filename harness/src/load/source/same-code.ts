@@ -18,10 +18,13 @@ const ATTRIBUTES = [
  * be parsed equals only itself.
  */
 export function isSameCode(first: string, second: string): boolean {
-  const [one, other] = [normalize(first), normalize(second)];
-  if (one === other) return true;
-  const [left, right] = [parseBounded(one), parseBounded(other)];
-  return left !== undefined && right !== undefined && serialize(left) === serialize(right);
+  return normalize(first) === normalize(second) || canonicalCode(first) === canonicalCode(second);
+}
+
+/** A text that is equal for all texts with the same code, as `isSameCode` defines it. */
+export function canonicalCode(text: string): string {
+  const tree = parseBounded(normalize(text));
+  return tree === undefined ? JSON.stringify(normalize(text)) : serialize(tree);
 }
 
 function normalize(text: string): string {
