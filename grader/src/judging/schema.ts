@@ -241,5 +241,9 @@ export type CheckResult = z.infer<typeof CheckResult>;
 export type CheckFailure = z.infer<typeof CheckFailure>;
 export type ResultProblem = z.infer<typeof ResultProblem>;
 
-/** Reads a result of any version. */
-export const StoredResult: z.ZodType<Result> = anyVersion('lab-result/1', Result, upgradeResult);
+/** Reads a result of any version. Marked as pure, so that upgrades are not part of the hash of the tool. */
+export const StoredResult: z.ZodType<Result> = /* @__PURE__ */ anyVersion(
+  'lab-result/1',
+  Result,
+  upgradeResult,
+);
