@@ -165,7 +165,9 @@ function fetchCommit(revision: string): string {
 /** Whether the submission is a file that doesn't even begin like a bundle. An empty file is a failed copy. */
 function isInvalidBundle(): boolean {
   const stat = statSync(source);
-  return stat.isFile() && stat.size > 0 && !tryGit('-C', repository, 'bundle', 'list-heads', source).ok;
+  return (
+    stat.isFile() && stat.size > 0 && tryGit('-C', repository, 'bundle', 'list-heads', source).text === ''
+  );
 }
 
 function fetchRefs(refs: string): ReturnType<typeof tryGit> {
