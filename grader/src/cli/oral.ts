@@ -1,7 +1,7 @@
 import { existsSync, rmSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { basename, dirname, join, resolve } from 'node:path';
-import { formatTrace } from 'harness/trace';
+import { formatTrace, type Trace } from 'harness/trace';
 import { writeJson } from '../files/json.ts';
 import { writeFile } from '../files/write.ts';
 import { type Book, findStudent } from '../gradebook/book.ts';
@@ -194,10 +194,17 @@ export async function replayCommand(
     throw new UsageError(`submissions.csv has no repository for the commit ${commit.slice(0, 12)}.`);
   const { failure: failing, isOutdated } =
     saved.result?.checks.find((check) => check.id === run.scenario) ?? {};
-  if (isOutdated || (failing !== undefined && !lab.expected.some((check) => check.id === run.scenario))) {
-    throw new UsageError(
-      `The check ${run.scenario} has changed since ${file} was written. The packet's page still shows the run.`,
+  const print = (trace: Trace): void => {
+    console.log(`${number}. ${plainText(question)}\n${run.setting}\n`);
+    for (const line of formatTrace(trace)) console.log(plainText(line));
+  };
+  const isRemoved = failing !== undefined && !lab.expected.some((check) => check.id === run.scenario);
+  if ((isOutdated || isRemoved) && run.trace !== undefined) {
+    console.error(
+      `Note: the check ${plainText(run.scenario)} has changed. These steps are from the packet, not from a new run.`,
     );
+    print(run.trace);
+    return 0;
   }
   const checks = failing === undefined ? (readOral(lab)?.checks ?? []) : [...lab.checks];
   try {
@@ -207,8 +214,7 @@ export async function replayCommand(
       return repeatRun(sandbox, lab, checks, files, wanted);
     });
     if (typeof repeated === 'string') throw new UsageError(`The run can't be repeated: ${repeated}`);
-    console.log(`${number}. ${plainText(question)}\n${run.setting}\n`);
-    for (const line of formatTrace(repeated.trace)) console.log(plainText(line));
+    print(repeated.trace);
     if (repeated.broken !== undefined) console.log(plainText(repeated.broken));
   } catch (error) {
     if (error instanceof UnreadableSubmission) throw new UsageError(error.message);

@@ -1,5 +1,6 @@
 import { each, isFields, rename, update } from './fields.ts';
 import { upgradeFailure } from './result.ts';
+import { upgradeTrace } from './trace.ts';
 
 /** Returns undefined if today's check has no such run. */
 type Convert = (values: readonly unknown[]) => readonly unknown[] | undefined;
@@ -78,9 +79,12 @@ export function upgradeSavedFailure(json: unknown): unknown {
   return isFields(json) ? upgradeForReplay(json, json.lab, json.check) : json;
 }
 
-/** Converts the failures in an oral packet of any version. */
+/** Converts the failures and runs in an oral packet of any version. */
 export function upgradePacket(json: unknown): unknown {
   const lab = isFields(json) && isFields(json.lab) ? json.lab.id : undefined;
   const checks = each((check) => (isFields(check) ? upgradeForReplay(check, lab, check.id) : check));
-  return update(json, { result: (result) => update(result, { checks }) });
+  return update(json, {
+    result: (result) => update(result, { checks }),
+    questions: each((question) => update(question, { run: (run) => update(run, { trace: upgradeTrace }) })),
+  });
 }

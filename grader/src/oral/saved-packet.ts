@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs';
+import { Trace } from 'harness/runtime';
 import { z } from 'zod';
 import { readJson } from '../files/json.ts';
 import { upgradePacket } from '../formats/check-values.ts';
@@ -22,7 +23,9 @@ const SavedPacket = z.object({
   questions: z.array(
     z.object({
       question: z.string(),
-      run: z.object({ scenario: z.string(), setting: z.string(), change: Change }).optional(),
+      run: z
+        .object({ scenario: z.string(), setting: z.string(), change: Change, trace: Trace.optional() })
+        .optional(),
     }),
   ),
 });

@@ -76,7 +76,12 @@ afterAll(() => github.stop());
 const forTeachers = ['setting-up', 'grading', 'grades', 'oral-exams', 'private-folder'].map(
   (name) => `docs/for-teachers/${name}.md`,
 );
-const others = ['docs/for-lab-authors.md', 'docs/checks-with-sockets.md', 'docs/how-it-works.md'];
+const others = [
+  'docs/for-lab-authors.md',
+  'docs/checks-with-sockets.md',
+  'docs/how-it-works.md',
+  'docs/upgrading.md',
+];
 const pages = readPages('README.md', ...forTeachers, ...others);
 
 it('staff can run the documented commands in order', { timeout: 3_600_000 }, async () => {

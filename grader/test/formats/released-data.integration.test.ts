@@ -108,6 +108,16 @@ describe.each([1, 2])('the data of version %i', (version) => {
     expect(result?.checks.some(({ failure }) => failure?.replay !== undefined)).toBe(true);
   });
 
+  it.runIf(version === 1)('shows the recorded run of an oral question whose check is gone', async () => {
+    const { term } = unpack();
+    const { stdout, stderr, exitCode } = await runCommand(
+      term,
+      ...'report oral replay lab4/south/cyd --question 6 --private .'.split(' '),
+    );
+    expect([exitCode, stderr]).toEqual([0, expect.stringContaining('from the packet')]);
+    expect(stdout).toContain('prepare');
+  });
+
   it('is refused with a result of a newer release', async () => {
     const { term } = unpack();
     const [path = ''] = resultFilesIn(join(term, 'results'));
