@@ -93,6 +93,8 @@ export function readSubmissions(
 
 /** Converts a time with an offset to UTC, in the format of results. Undefined if it is invalid. */
 export function instantOf(text: string): string | undefined {
+  // Almost all times have this format already, and Temporal is slow.
+  if (/T\d\d:\d\d:\d\dZ$/.test(text) && SubmissionTime.safeParse(text).success) return text;
   try {
     return SubmissionTime.safeParse(Temporal.Instant.from(text).toString()).data;
   } catch {

@@ -19,12 +19,16 @@ const MONTHS = [
 /** Formats an instant as `Thu 19 March 2020 23:59` in a time zone. Doesn't depend on the machine's locale. */
 export function localTime(instant: Temporal.Instant | string, timeZone: string): string {
   const at = typeof instant === 'string' ? Temporal.Instant.from(instant) : instant;
-  return plainTime(at.toZonedDateTimeISO(timeZone).toPlainDateTime().toString());
+  return formatTime(at.toZonedDateTimeISO(timeZone));
 }
 
 /** `Thu 19 March 2020 23:59`, from `2020-03-19T23:59`. */
 export function plainTime(local: string): string {
-  const { year, month, day, dayOfWeek, hour, minute } = Temporal.PlainDateTime.from(local);
+  return formatTime(Temporal.PlainDateTime.from(local));
+}
+
+function formatTime(time: Temporal.PlainDateTime | Temporal.ZonedDateTime): string {
+  const { year, month, day, dayOfWeek, hour, minute } = time;
   const two = (value: number) => String(value).padStart(2, '0');
   return `${DAYS[dayOfWeek - 1]} ${day} ${MONTHS[month - 1]} ${year} ${two(hour)}:${two(minute)}`;
 }

@@ -11,6 +11,7 @@ export interface Deadline {
 /** A cache: all students have the same few deadlines, and Temporal is slow. */
 const instants = new Map<string, Temporal.Instant>();
 const MAX_INSTANTS = 10_000;
+const DAY_MS = 86_400_000;
 
 /**
  * The last instant at which a submission is at most `days` days late: the local time of the deadline that many calendar days
@@ -44,7 +45,7 @@ export function daysLate(
   const endOfDay = (day: number) => lastInstant(deadline, graceMinutes, day);
   const isAfter = (day: number) => Temporal.Instant.compare(at, endOfDay(day)) > 0;
   if (!isAfter(0)) return 0;
-  const elapsed = at.since(endOfDay(0), { largestUnit: 'hour' }).total('hour') / 24;
+  const elapsed = (at.epochMilliseconds - endOfDay(0).epochMilliseconds) / DAY_MS;
   // Local days have 23 to 25 hours, so this is at most one too low.
   let days = Math.max(1, Math.floor(elapsed) - 1);
   while (isAfter(days)) days++;

@@ -19,7 +19,7 @@ export class Rational {
 
   /** Converts a number by its decimal notation, so 0.1 is exactly 1/10. Throws `RangeError` if it isn't finite. */
   static of(value: number): Rational {
-    return Rational.parse(String(value));
+    return Number.isSafeInteger(value) ? new Rational(BigInt(value), 1n) : Rational.parse(String(value));
   }
 
   /** Parses a decimal number such as `-7.25`, without loss of precision. Throws `RangeError` for any other text. */

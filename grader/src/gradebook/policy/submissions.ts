@@ -35,7 +35,8 @@ export interface Submission {
 /** Orders pushes by time, sequence and commit. Those without a time are last. */
 function comparePushes(a: Push, b: Push): number {
   if (a.at !== undefined && b.at !== undefined) {
-    const byTime = Temporal.Instant.compare(a.at, b.at);
+    // Temporal is slow, and only needed within a millisecond.
+    const byTime = Date.parse(a.at) - Date.parse(b.at) || Temporal.Instant.compare(a.at, b.at);
     if (byTime !== 0) return byTime;
   } else if (a.at !== b.at) return a.at === undefined ? 1 : -1;
   return a.sequence - b.sequence || (a.commit < b.commit ? -1 : a.commit > b.commit ? 1 : 0);
@@ -106,9 +107,7 @@ export function countedSubmission(
   const tooLate = submissions.filter(
     ({ at }) => at !== undefined && Temporal.Instant.compare(at, cutoff) > 0,
   );
-  const inTime = submissions.filter(
-    ({ at }) => at !== undefined && Temporal.Instant.compare(at, cutoff) <= 0,
-  );
+  const inTime = submissions.filter((one) => one.at !== undefined && !tooLate.includes(one));
   if (choice !== undefined) {
     const chosen = submissions.filter(({ commits }) => commits.some((commit) => commit.startsWith(choice)));
     const [submission] = chosen;
