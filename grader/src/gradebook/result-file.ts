@@ -3,17 +3,29 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import { formatJson, parseJson } from '../files/json.ts';
 import { readInput } from '../files/limits.ts';
-import { type CheckFailure, type CheckResult, Result, StoredResult } from '../judging/schema.ts';
+import { upgradeResult } from '../formats/result.ts';
+import { anyVersion } from '../formats/versions.ts';
+import { CheckFailure, type CheckResult, Result, StoredResult } from '../judging/schema.ts';
 import { digestOf, readOriginal } from './originals.ts';
 
 const SCORES = 'lab-scores/3';
 
+const UntracedFailure = CheckFailure.omit({ replay: true, history: true }).extend({
+  run: CheckFailure.shape.run.unwrap().omit({ trace: true }).optional(),
+});
+
+/** Skips the steps of failing runs, which take most of the time to validate. Official results have no `extra` runs. */
+const Untraced = Result.omit({ extra: true }).extend({
+  checks: z.array(Result.shape.checks.element.extend({ failure: UntracedFailure.optional() })),
+});
+const StoredUntraced: z.ZodType<Result> = anyVersion(Result.shape.schema.value, z.compile(Untraced), upgradeResult);
+
 /** A result without its traces. They are in the original that `digest` names. */
-const Scores = Result.extend({ schema: z.literal(SCORES), digest: z.string().regex(/^[0-9a-f]{64}$/) });
+const Scores = z.compile(Untraced.extend({ schema: z.literal(SCORES), digest: z.string().regex(/^[0-9a-f]{64}$/) }));
 
 /** Unlike a union, this reports the field that is wrong. */
 const Content = z.looseObject({}).transform((json, context) => {
-  const { data, error } = (json.schema === SCORES ? Scores : StoredResult).safeParse(json);
+  const { data, error } = (json.schema === SCORES ? Scores : StoredUntraced).safeParse(json);
   for (const { path, message } of error?.issues ?? []) context.addIssue({ code: 'custom', path, message });
   return data ?? z.NEVER;
 });
@@ -45,9 +57,14 @@ export function formatScores({ result, digest }: Omit<ResultFile, 'isComplete'>)
   return formatJson({ ...result, schema: SCORES, digest });
 }
 
+export interface LoadOptions {
+/** False loads only counterexamples, output and code, which is much faster. */
+readonly traces?: boolean;
+}
+
 /** The complete result of a file that was read from `path`, even if another result has replaced it since. */
-export function loadResult(path: string, { result, digest }: Omit<ResultFile, 'isComplete'>): Result {
-  const original = parseJson(readOriginal(path, digest).toString(), path, StoredResult);
+export function loadResult(path: string, { result, digest }: Omit<ResultFile, 'isComplete'>, { traces = true }: LoadOptions = {}): Result {
+  const original = parseJson(readOriginal(path, digest).toString(), path, traces ? StoredResult : StoredUntraced);
   const checks = new Map(original.checks.map((check) => [check.id, check]));
   const code = original.grading?.code;
   // Scores always come from the plain file, so that all outputs agree.
@@ -57,6 +74,7 @@ export function loadResult(path: string, { result, digest }: Omit<ResultFile, 'i
       const { output, failure } = checks.get(check.id) ?? check;
       return { ...check, output, ...(check.failure && failure && { failure }) };
     }),
+    ...(original.extra && { extra: original.extra }),
     ...(result.grading && code && { grading: { ...result.grading, code } }),
   };
 }

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { ValidationErrors } from '../files/csv.ts';
 import type { Result } from '../judging/schema.ts';
 import { UsageError } from '../usage-error.ts';
-import { loadResult, type ResultFile, readResultFile } from './result-file.ts';
+import { type LoadOptions, loadResult, type ResultFile, readResultFile } from './result-file.ts';
 import { OWNER } from './roster.ts';
 
 /** An official result. */
@@ -16,7 +16,7 @@ export interface Graded extends Pick<ResultFile, 'result' | 'digest'> {
   readonly path: string;
   readonly grading: NonNullable<Result['grading']>;
   /** Reads the complete result, each time. Throws `UsageError` if its traces are missing or damaged. */
-  readonly load: () => Result;
+  readonly load: (options?: LoadOptions) => Result;
 }
 
 /** Why a submission could not be graded at all. Undefined for other submissions. */
@@ -126,7 +126,7 @@ function readOwner(
       else if (result.lab.id !== lab || grading.owner !== owner) {
         errors.push(`${path}: contains the result of ${grading.owner} for ${result.lab.id}`);
       } else {
-        const load = () => loadResult(join(folder, path), file);
+        const load = (options?: LoadOptions) => loadResult(join(folder, path), file, options);
         return [{ lab, owner, key: name.slice(0, -'.json'.length), path, result, grading, digest, load }];
       }
       return [];

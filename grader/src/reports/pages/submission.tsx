@@ -1,5 +1,5 @@
 import { scoreOf } from '../../gradebook/policy/standing.ts';
-import { type Graded, withTraces } from '../../gradebook/results.ts';
+import type { Graded } from '../../gradebook/results.ts';
 import type { OpenRequest } from '../../gradebook/review.ts';
 import type { LabEntry, OwnerEntry } from '../../gradebook/term.ts';
 import { wasJudged } from '../../judging/final.ts';
@@ -144,8 +144,9 @@ function ResultView({
 }) {
   const { result, grading, path, key } = graded;
   // Only failures need the counterexamples and the code.
-  const detailed = result.checks.some(({ failure }) => failure !== undefined) ? withTraces(graded) : graded;
-  const failures = groupFailures(detailed.result);
+const hasFailures = result.checks.some(({ failure }) => failure !== undefined);
+const detailed = hasFailures ? graded.load({ traces: false }) : result;
+const failures = groupFailures(detailed);
   return (
     <>
       <h2>
@@ -168,7 +169,7 @@ function ResultView({
       {failures.map((group, index) => (
         <FailureCard
           view={view}
-          graded={detailed}
+          graded={{ ...graded, grading: detailed.grading ?? grading }}
           group={group}
           requests={requests}
           shown={failures.slice(0, index).find((one) => hasSamePlace(one, group))?.checks[0].id}
