@@ -6,7 +6,7 @@ import { writeFile } from '../files/write.ts';
 import { repositoryUrls } from '../github/organization.ts';
 import { adjust, membersOf } from '../gradebook/adjust.ts';
 import { archive } from '../gradebook/archive.ts';
-import { type Book, readBook } from '../gradebook/book.ts';
+import { type Book, openBook, readBook } from '../gradebook/book.ts';
 import { changeFolder, upgradeFolder } from '../gradebook/change.ts';
 import { FORMAT, isArchive } from '../gradebook/folder-format.ts';
 import { outsideRepository, privateFolderAt } from '../gradebook/location.ts';
@@ -14,7 +14,7 @@ import { ADJUSTMENT_KINDS } from '../gradebook/policy/adjustments.ts';
 import { readPolicy } from '../gradebook/policy.ts';
 import { planPurge, purge } from '../gradebook/purge.ts';
 import { describeRelease, release } from '../gradebook/release.ts';
-import { rememberResults } from '../gradebook/results.ts';
+import { standingOf } from '../gradebook/policy/standing.ts';
 import { formatScore, releasedScore } from '../gradebook/review.ts';
 import { termOf } from '../gradebook/term.ts';
 import { counted, plainText } from '../plain-text.ts';
@@ -27,16 +27,14 @@ import { untilInterrupted } from '../viewer/page/local-server.ts';
 import { type Command, command, flag, integer, text } from './command.ts';
 import { BY, LAB, labId, labIds, nameOf, ORGANIZATION, PRIVATE, SANDBOX } from './options.ts';
 
-/** Reads a private folder. Only exams and exports need the steps of failing runs, and reading them takes time. */
-function bookAt(folder: string | undefined, { withRuns = false } = {}): Book {
+function bookAt(folder: string | undefined, read: typeof readBook = readBook): Book {
   const at = privateFolderAt(folder);
-  return readBook(at, readPolicy(at).course, withRuns ? {} : { results: rememberResults() });
+  return read(at, readPolicy(at).course);
 }
 
 /** A student's score in a lab, with its late days. */
 function scoreOf(book: Book, login: string, lab: string | undefined): string | undefined {
-  const student = termOf(book).students.find((one) => one.student.login === login);
-  const standing = student?.standing.labs.find((one) => one.lab === lab);
+  const standing = standingOf(book.course, book.recordOf(login)).labs.find((one) => one.lab === lab);
   return standing && formatScore(releasedScore(standing));
 }
 
@@ -80,7 +78,7 @@ const OTHER_COMMANDS: readonly Command[] = [
       private: PRIVATE,
     }),
     run: ({ login, out, private: folder }) => {
-      const json = personJson(bookAt(folder, { withRuns: true }), login);
+      const json = personJson(bookAt(folder), login);
       if (out === undefined) process.stdout.write(json);
       else writeFile(outsideRepository(out), json);
       return 0;
@@ -99,7 +97,7 @@ const OTHER_COMMANDS: readonly Command[] = [
     run: ({ lab, by, reveal, private: folder }) => {
       for (const id of labIds(lab)) {
         const released = changeFolder(privateFolderAt(folder), () =>
-          release(bookAt(folder), { lab: id, by: nameOf(by), at: now(), reveal }),
+          release(bookAt(folder, openBook), { lab: id, by: nameOf(by), at: now(), reveal }),
         );
         for (const line of describeRelease(released)) console.log(line);
       }
@@ -150,16 +148,17 @@ const OTHER_COMMANDS: readonly Command[] = [
         by: nameOf(by),
         at: now(),
       } as const;
-      const results = rememberResults();
-      const before = readBook(folder, course, { results });
+const before = openBook(folder, course);
+const logins = membersOf(before, student, id);
+const oldScores = new Map(logins.map((login) => [login, scoreOf(before, login, id)]));
       const rows = adjust(
         folder,
         course,
-        membersOf(before, student, id).map((login) => ({ ...change, login })),
+        logins.map((login) => ({ ...change, login })),
       );
-      const after = readBook(folder, course, { results });
+      const after = openBook(folder, course);
       for (const row of rows) {
-        const [old, current] = [before, after].map((book) => scoreOf(book, row.login, id));
+        const [old, current] = [oldScores.get(row.login), scoreOf(after, row.login, id)];
         const effect = old === current ? '' : `: ${old} → ${current}`;
         console.log(
           `Recorded as ${row.id}: ${row.kind}${id === undefined ? '' : ` in ${id}`} for ${row.login}${effect}`,
@@ -253,7 +252,7 @@ const OTHER_COMMANDS: readonly Command[] = [
     }),
     run: async ({ what, file, student, lab, pdf, seed, question, sandbox, out, private: folder }) => {
       const oral = await import('./oral.ts');
-      const book = bookAt(folder, { withRuns: true });
+      const book = bookAt(folder);
       if (what === undefined) {
         const id = lab === undefined ? undefined : labId(lab);
         return oral.oralCommand({ book, student, lab: id, pdf, seed, out, sandbox });
@@ -328,7 +327,7 @@ export const REPORT_COMMANDS: readonly Command[] = [
       }
       const write = () => {
         const { text: policy, course } = readPolicy(from);
-        const book = readBook(from, course, { results: rememberResults() });
+        const book = readBook(from, course);
         return writeTermReport(book, policy, out, { repositoryUrl });
       };
       const { folder, term } = out !== undefined || isArchive(from) ? write() : changeFolder(from, write);

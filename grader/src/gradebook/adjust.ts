@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { addRows } from '../files/csv.ts';
 import { isOldOralImport } from '../formats/gradebook.ts';
 import { UsageError } from '../usage-error.ts';
-import { type Book, findStudent, readBook } from './book.ts';
+import { type Book, findStudent, openBook } from './book.ts';
 import { changeFolder } from './change.ts';
 import type { Adjustment } from './policy/adjustments.ts';
 import type { DatedCourse } from './policy/course.ts';
@@ -33,8 +33,7 @@ export function adjust(
   request: string = randomUUID(),
 ): readonly RecordedAdjustment[] {
   return changeFolder(folder, () => {
-    // Adjustments don't depend on results, and reading all of them takes time.
-    const book = readBook(folder, course, { withChoices: false, results: () => [] });
+    const book = openBook(folder, course);
     const valid = given.map((one) => validate(book, one));
     const rows =
       origin === 'oral'

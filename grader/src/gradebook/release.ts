@@ -6,10 +6,11 @@ import { counted } from '../plain-text.ts';
 import { UsageError } from '../usage-error.ts';
 import type { Book } from './book.ts';
 import { changeFolder } from './change.ts';
+import { scoresOf } from './lab-review.ts';
 import { keepCourse } from './policy.ts';
 import type { Release } from './releases.ts';
-import { changesSince, releasedScore } from './review.ts';
-import { type Term, termOf } from './term.ts';
+import { changesSince } from './review.ts';
+import type { Term } from './term.ts';
 
 /** A release, and why some students were held back. */
 interface Released {
@@ -24,11 +25,10 @@ interface Released {
 export function release(book: Book, row: Pick<Release, 'lab' | 'by' | 'at' | 'reveal'>): Released {
   const { lab } = row;
   if (!book.course.labs.some(({ id }) => id === lab)) throw new UsageError(`The course has no ${lab}.`);
-  const own = labOf(termOf(book), lab);
-  const heldBack = own.flatMap(({ login, one }) =>
-    one.blockers.length === 0 ? [] : [{ login, reasons: one.blockers }],
-  );
-  if (heldBack.length === own.length || own.every(({ one }) => one.graded === undefined)) {
+  const own = scoresOf(book, lab);
+  const heldBack = own.flatMap(({ login, blockers }) => blockers.length === 0 ? [] : [{ login, reasons: blockers }]);
+const ready = own.filter(({ blockers }) => blockers.length === 0);
+  if (ready.length === 0 || own.every(({ graded }) => graded === undefined)) {
     const [first] = heldBack;
     const reason = first === undefined ? '' : ` For ${first.login}: ${first.reasons.join('; ')}`;
     throw new UsageError(`${lab} has no results to release.${reason}`);
@@ -37,16 +37,8 @@ export function release(book: Book, row: Pick<Release, 'lab' | 'by' | 'at' | 're
     ...row,
     sequence: (book.releases.at(-1)?.sequence ?? 0) + 1,
     held: heldBack.map(({ login }) => login.toLowerCase()),
-    scores: Object.fromEntries(
-      own
-        .filter(({ one }) => one.blockers.length === 0)
-        .map(({ login, one }) => [login.toLowerCase(), releasedScore(one.standing)]),
-    ),
-    results: Object.fromEntries(
-      own.flatMap(({ login, one: { blockers, graded } }) =>
-        blockers.length === 0 && graded !== undefined ? [[login.toLowerCase(), graded.digest]] : [],
-      ),
-    ),
+scores: Object.fromEntries(ready.map(({ login, score }) => [login.toLowerCase(), score])),
+results: Object.fromEntries(ready.flatMap(({ login, graded }) => graded === undefined ? [] : [[login.toLowerCase(), graded.digest]])),
   };
   changeFolder(book.folder, () => {
     keepCourse(book.folder, book.course);

@@ -1,8 +1,10 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { readTableFile } from '../files/csv.ts';
 import { parseValidJson } from '../files/json.ts';
+import { readInput } from '../files/limits.ts';
+import { requireKnownVersion } from '../formats/versions.ts';
 import { childrenOf } from '../gradebook/archive.ts';
 import type { Book, OwnerWork } from '../gradebook/book.ts';
 import { packetPath } from '../gradebook/packet-files.ts';
@@ -30,7 +32,9 @@ export function oralOf({ folder }: Book, login: string): readonly object[] {
     childrenOf(join(folder, 'oral', lab)).flatMap((group) => {
       const file = `${packetPath('oral', { lab, group, login })}.json`;
       if (!existsSync(join(folder, file))) return [];
-      const packet = parseValidJson(readFileSync(join(folder, file), 'utf8'), Packet);
+      const json = parseValidJson(readInput(join(folder, file), 'result', file).toString(), z.looseObject({}));
+requireKnownVersion(json?.schema, file);
+const packet = Packet.safeParse(json).data;
       if (packet === undefined) return [{ file }];
       const { id, seed, questions, written } = packet;
       return [{ packet: id, file, seed, questions: questions.length, written: written?.share }];

@@ -3,7 +3,7 @@ import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { extname, join, sep } from 'node:path';
 import { Temporal } from 'temporal-polyfill';
 import { adjust, membersOf } from '../gradebook/adjust.ts';
-import { readBook } from '../gradebook/book.ts';
+import { openBook } from '../gradebook/book.ts';
 import { changeFolder } from '../gradebook/change.ts';
 import { readPolicy } from '../gradebook/policy.ts';
 import { needsRelease, release, wasRevealed } from '../gradebook/release.ts';
@@ -33,30 +33,31 @@ export async function serveReport({ folder, by, repositoryUrl }: ServeOptions): 
   const results = rememberResults();
   const read = () => {
     const { course, text } = readPolicy(folder);
-    const term = termOf(readBook(folder, course, { results }));
-    const options = repositoryUrl === undefined ? {} : { repositoryUrl };
-    return { term, pages: siteOf(term, text, { ...options, isServed: true }) };
-  };
+return { book: openBook(folder, course, { results }), policyText: text };
+};
+const options: SiteOptions = { ...(repositoryUrl && { repositoryUrl }), isServed: true };
 
   const answer = async (path: string, form?: URLSearchParams): Promise<Answer | undefined> => {
     if (path === '') return { location: 'report/index.html' };
     const name = path.startsWith('report/') ? path.slice('report/'.length) : undefined;
     if (name === undefined) return form === undefined ? fileIn(folder, path) : undefined;
     if (form !== undefined) return changeFolder(folder, () => submit(name, form));
-    const page = read().pages.get(name);
+    const { book, policyText } = read();
+const page = siteOf(termOf(book), policyText, options).get(name);
     return page && { type: TYPES['.html'] ?? '', body: page() };
   };
 
   const serverId = randomUUID();
   /** A form that is sent again changes nothing. */
   const submit = (name: string, form: URLSearchParams): Answer | undefined => {
-    const { term } = read();
+    const { book } = read();
     const field = (key: string) => form.get(key)?.trim() ?? '';
     const lab = field('lab');
     const at = Temporal.Now.instant().round('second').toString();
     if (name === 'release') {
-      const isRepeated = term.book.releases.some((one) => one.lab === lab) && !needsRelease(term, lab);
-      if (!isRepeated) release(term.book, { lab, by, at, reveal: wasRevealed(term, lab) });
+const term = termOf(book);
+      const isRepeated = book.releases.some((one) => one.lab === lab) && !needsRelease(term, lab);
+      if (!isRepeated) release(book, { lab, by, at, reveal: wasRevealed(term, lab) });
       return { location: `report/labs/${lab}.html` };
     }
     if (name !== 'adjust') return undefined;
@@ -65,8 +66,8 @@ export async function serveReport({ folder, by, repositoryUrl }: ServeOptions): 
     const row = { lab, kind: 'points', value: field('points'), reason, by, at } as const;
     adjust(
       folder,
-      term.book.course,
-      membersOf(term.book, owner, lab).map((login) => ({ ...row, login })),
+      book.course,
+      membersOf(book, owner, lab).map((login) => ({ ...row, login })),
       'a',
       JSON.stringify([field('form') || serverId, lab, owner, row.value, reason]),
     );

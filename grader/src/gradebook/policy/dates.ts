@@ -1,4 +1,5 @@
 import { Temporal } from 'temporal-polyfill';
+import { timeCache } from './time-cache.ts';
 
 const DAYS = ['Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat', 'Sun'];
 const MONTHS = [
@@ -16,15 +17,17 @@ const MONTHS = [
   'December',
 ];
 
+const cached = timeCache<string>();
+
 /** Formats an instant as `Thu 19 March 2020 23:59` in a time zone. Doesn't depend on the machine's locale. */
 export function localTime(instant: Temporal.Instant | string, timeZone: string): string {
-  const at = typeof instant === 'string' ? Temporal.Instant.from(instant) : instant;
-  return formatTime(at.toZonedDateTimeISO(timeZone));
+const key = `${typeof instant === 'string' ? instant : instant.epochMilliseconds} ${timeZone}`;
+return cached(key, () => formatTime(Temporal.Instant.from(instant).toZonedDateTimeISO(timeZone)));
 }
 
 /** `Thu 19 March 2020 23:59`, from `2020-03-19T23:59`. */
 export function plainTime(local: string): string {
-  return formatTime(Temporal.PlainDateTime.from(local));
+  return cached(local, () => formatTime(Temporal.PlainDateTime.from(local)));
 }
 
 function formatTime(time: Temporal.PlainDateTime | Temporal.ZonedDateTime): string {

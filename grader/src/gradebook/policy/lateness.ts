@@ -1,4 +1,5 @@
 import { Temporal } from 'temporal-polyfill';
+import { timeCache } from './time-cache.ts';
 
 /** A deadline in local time. */
 export interface Deadline {
@@ -8,9 +9,7 @@ export interface Deadline {
   readonly timeZone: string;
 }
 
-/** A cache: all students have the same few deadlines, and Temporal is slow. */
-const instants = new Map<string, Temporal.Instant>();
-const MAX_INSTANTS = 10_000;
+const cached = timeCache<Temporal.Instant>();
 const DAY_MS = 86_400_000;
 
 /**
@@ -18,18 +17,8 @@ const DAY_MS = 86_400_000;
  * later, plus `graceMinutes`. A deadline of 23:59 ends at 23:59:59.999.
  */
 export function lastInstant(deadline: Deadline, graceMinutes: number, days = 0): Temporal.Instant {
-  const key = `${deadline.local} ${deadline.timeZone} ${graceMinutes} ${days}`;
-  const known = instants.get(key);
-  if (known !== undefined) return known;
-  const local = Temporal.PlainDateTime.from(deadline.local).with({ second: 59, millisecond: 999 });
-  const end = local
-    .add({ days })
-    .toZonedDateTime(deadline.timeZone)
-    .toInstant()
-    .add({ minutes: graceMinutes });
-  if (instants.size === MAX_INSTANTS) instants.clear();
-  instants.set(key, end);
-  return end;
+return cached(`${deadline.local} ${deadline.timeZone} ${graceMinutes} ${days}`, () =>
+Temporal.PlainDateTime.from(deadline.local).with({ second: 59, millisecond: 999 }).add({ days }).toZonedDateTime(deadline.timeZone).toInstant().add({ minutes: graceMinutes }));
 }
 
 /**
