@@ -11,10 +11,10 @@ import { changeFolder, upgradeFolder } from '../gradebook/change.ts';
 import { FORMAT, isArchive } from '../gradebook/folder-format.ts';
 import { outsideRepository, privateFolderAt } from '../gradebook/location.ts';
 import { ADJUSTMENT_KINDS } from '../gradebook/policy/adjustments.ts';
+import { standingOf } from '../gradebook/policy/standing.ts';
 import { readPolicy } from '../gradebook/policy.ts';
 import { planPurge, purge } from '../gradebook/purge.ts';
 import { describeRelease, release } from '../gradebook/release.ts';
-import { standingOf } from '../gradebook/policy/standing.ts';
 import { formatScore, releasedScore } from '../gradebook/review.ts';
 import { termOf } from '../gradebook/term.ts';
 import { counted, plainText } from '../plain-text.ts';
@@ -148,9 +148,9 @@ const OTHER_COMMANDS: readonly Command[] = [
         by: nameOf(by),
         at: now(),
       } as const;
-const before = openBook(folder, course);
-const logins = membersOf(before, student, id);
-const oldScores = new Map(logins.map((login) => [login, scoreOf(before, login, id)]));
+      const before = openBook(folder, course);
+      const logins = membersOf(before, student, id);
+      const oldScores = new Map(logins.map((login) => [login, scoreOf(before, login, id)]));
       const rows = adjust(
         folder,
         course,

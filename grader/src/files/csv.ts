@@ -79,6 +79,7 @@ export function escapeFormula(text: string): string {
 }
 
 function unescapeFormula(cell: string): string {
+  if (!cell.includes("'")) return cell;
   return cell.replace(FORMULA, (_, start: string, apostrophes: string) => start + apostrophes.slice(1));
 }
 
@@ -104,12 +105,23 @@ export interface Table {
 /** Functions that read input files add their error messages to this list, so that users see all of them at once. */
 export type ValidationErrors = string[];
 
+/** By file name. A server reads the same tables for each page, and comparing their bytes is much faster than parsing them. */
+const lastTables = new Map<string, { bytes: Buffer; table: Table; errors: ValidationErrors }>();
+
 /** Reads a table. A missing file has no columns and no rows. */
 export function readTableFile(path: string, errors: ValidationErrors): Table {
   const file = basename(path);
   if (!existsSync(path)) return newTable([]);
   try {
-    return readTable(readInput(path, 'table', file), file, errors);
+    const bytes = readInput(path, 'table', file);
+    let last = lastTables.get(file);
+    if (last === undefined || !last.bytes.equals(bytes)) {
+      const found: ValidationErrors = [];
+      last = { bytes, table: readTable(bytes, file, found), errors: found };
+      lastTables.set(file, last);
+    }
+    for (const error of last.errors) errors.push(error);
+    return last.table;
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     errors.push(error.message);
@@ -141,13 +153,18 @@ export function readTable(bytes: Uint8Array, file: string, errors: ValidationErr
   const columns = header.cells.map(columnKey);
   const duplicate = columns.find((name, index) => name !== '' && columns.indexOf(name) !== index);
   if (duplicate !== undefined) return fail(`${file}, row 1: column ${duplicate} appears twice`);
+  const indexes = new Map<string, number>();
+  const indexOf = (column: string): number => {
+    if (!indexes.has(column)) indexes.set(column, columns.indexOf(columnKey(column)));
+    return indexes.get(column) ?? -1;
+  };
   const rows = body.flatMap(({ cells, line }): Row[] => {
     const source = `${file}, row ${line}`;
     if (cells.slice(columns.length).some((cell) => cell !== '')) {
       errors.push(`${source}: has ${cells.length} cells, but the header has ${columns.length}`);
       return [];
     }
-    const cell = (column: string) => unescapeFormula(cells[columns.indexOf(columnKey(column))] ?? '');
+    const cell = (column: string) => unescapeFormula(cells[indexOf(column)] ?? '');
     return [{ source, cells, cell }];
   });
   return { header: header.cells, columns, rows, style: csv.style };

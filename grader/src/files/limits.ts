@@ -67,6 +67,8 @@ export function requireTableLines(text: string, file: string): void {
 
 /** The line at which a JSON text is nested too deeply, if it is. The text need not be valid. */
 export function tooDeepLine(text: string): number | undefined {
+  // Most texts have too few brackets to be too deep, and counting them is much faster.
+  if (countOf('{', text) + countOf('[', text) <= MAX_JSON_DEPTH) return undefined;
   let depth = 0;
   let line = 1;
   for (let at = 0; at < text.length; at++) {
@@ -78,6 +80,12 @@ export function tooDeepLine(text: string): number | undefined {
     else if ((char === '[' || char === '{') && ++depth > MAX_JSON_DEPTH) return line;
   }
   return undefined;
+}
+
+function countOf(char: string, text: string): number {
+  let count = 0;
+  for (let at = text.indexOf(char); at >= 0; at = text.indexOf(char, at + 1)) count++;
+  return count;
 }
 
 function endOfString(text: string, start: number): number {

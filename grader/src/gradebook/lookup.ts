@@ -14,9 +14,13 @@ export function groupBy<T>(all: readonly T[], keyOf: (one: T) => string): Readon
 export function byOwner<T extends { readonly lab: string; readonly owner: string }>(
   rows: readonly T[],
 ): (lab: string, owner: string) => readonly T[] {
-  const keyOf = (lab: string, owner: string): string => `${lab} ${owner.toLowerCase()}`;
-  const groups = groupBy(rows, ({ lab, owner }) => keyOf(lab, owner));
-  return (lab, owner) => groups.get(keyOf(lab, owner)) ?? [];
+  const labs = new Map(
+    [...groupBy(rows, ({ lab }) => lab)].map(([lab, own]) => [
+      lab,
+      groupBy(own, ({ owner }) => owner.toLowerCase()),
+    ]),
+  );
+  return (lab, owner) => labs.get(lab)?.get(owner.toLowerCase()) ?? [];
 }
 
 /** Returns a function that finds the rows of a student. */

@@ -26,8 +26,10 @@ export function release(book: Book, row: Pick<Release, 'lab' | 'by' | 'at' | 're
   const { lab } = row;
   if (!book.course.labs.some(({ id }) => id === lab)) throw new UsageError(`The course has no ${lab}.`);
   const own = scoresOf(book, lab);
-  const heldBack = own.flatMap(({ login, blockers }) => blockers.length === 0 ? [] : [{ login, reasons: blockers }]);
-const ready = own.filter(({ blockers }) => blockers.length === 0);
+  const heldBack = own.flatMap(({ login, blockers }) =>
+    blockers.length === 0 ? [] : [{ login, reasons: blockers }],
+  );
+  const ready = own.filter(({ blockers }) => blockers.length === 0);
   if (ready.length === 0 || own.every(({ graded }) => graded === undefined)) {
     const [first] = heldBack;
     const reason = first === undefined ? '' : ` For ${first.login}: ${first.reasons.join('; ')}`;
@@ -37,8 +39,12 @@ const ready = own.filter(({ blockers }) => blockers.length === 0);
     ...row,
     sequence: (book.releases.at(-1)?.sequence ?? 0) + 1,
     held: heldBack.map(({ login }) => login.toLowerCase()),
-scores: Object.fromEntries(ready.map(({ login, score }) => [login.toLowerCase(), score])),
-results: Object.fromEntries(ready.flatMap(({ login, graded }) => graded === undefined ? [] : [[login.toLowerCase(), graded.digest]])),
+    scores: Object.fromEntries(ready.map(({ login, score }) => [login.toLowerCase(), score])),
+    results: Object.fromEntries(
+      ready.flatMap(({ login, graded }) =>
+        graded === undefined ? [] : [[login.toLowerCase(), graded.digest]],
+      ),
+    ),
   };
   changeFolder(book.folder, () => {
     keepCourse(book.folder, book.course);

@@ -18,10 +18,16 @@ const UntracedFailure = CheckFailure.omit({ replay: true, history: true }).exten
 const Untraced = Result.omit({ extra: true }).extend({
   checks: z.array(Result.shape.checks.element.extend({ failure: UntracedFailure.optional() })),
 });
-const StoredUntraced: z.ZodType<Result> = anyVersion(Result.shape.schema.value, z.compile(Untraced), upgradeResult);
+const StoredUntraced: z.ZodType<Result> = anyVersion(
+  Result.shape.schema.value,
+  z.compile(Untraced),
+  upgradeResult,
+);
 
 /** A result without its traces. They are in the original that `digest` names. */
-const Scores = z.compile(Untraced.extend({ schema: z.literal(SCORES), digest: z.string().regex(/^[0-9a-f]{64}$/) }));
+const Scores = z.compile(
+  Untraced.extend({ schema: z.literal(SCORES), digest: z.string().regex(/^[0-9a-f]{64}$/) }),
+);
 
 /** Unlike a union, this reports the field that is wrong. */
 const Content = z.looseObject({}).transform((json, context) => {
@@ -58,13 +64,21 @@ export function formatScores({ result, digest }: Omit<ResultFile, 'isComplete'>)
 }
 
 export interface LoadOptions {
-/** False loads only counterexamples, output and code, which is much faster. */
-readonly traces?: boolean;
+  /** False loads only counterexamples, output and code, which is much faster. */
+  readonly traces?: boolean;
 }
 
 /** The complete result of a file that was read from `path`, even if another result has replaced it since. */
-export function loadResult(path: string, { result, digest }: Omit<ResultFile, 'isComplete'>, { traces = true }: LoadOptions = {}): Result {
-  const original = parseJson(readOriginal(path, digest).toString(), path, traces ? StoredResult : StoredUntraced);
+export function loadResult(
+  path: string,
+  { result, digest }: Omit<ResultFile, 'isComplete'>,
+  { traces = true }: LoadOptions = {},
+): Result {
+  const original = parseJson(
+    readOriginal(path, digest).toString(),
+    path,
+    traces ? StoredResult : StoredUntraced,
+  );
   const checks = new Map(original.checks.map((check) => [check.id, check]));
   const code = original.grading?.code;
   // Scores always come from the plain file, so that all outputs agree.

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { normalize } from 'node:path';
 import { Temporal } from 'temporal-polyfill';
+import { z } from 'zod';
 import type { Table, ValidationErrors } from '../files/csv.ts';
 import { SubmissionTime } from '../judging/schema.ts';
 import type { TimeSource } from './policy/submissions.ts';
@@ -30,6 +31,7 @@ export const TRUST: Readonly<Record<TimeSource, number>> = {
   'commit-unverified': 2,
   none: 3,
 };
+const WHOLE_SECOND_IN_UTC = z.regexes.datetime({ precision: 0 });
 const TIME_SOURCES = Object.keys(TRUST) as TimeSource[];
 
 export function readSubmissions(
@@ -94,7 +96,7 @@ export function readSubmissions(
 /** Converts a time with an offset to UTC, in the format of results. Undefined if it is invalid. */
 export function instantOf(text: string): string | undefined {
   // Almost all times have this format already, and Temporal is slow.
-  if (/T\d\d:\d\d:\d\dZ$/.test(text) && SubmissionTime.safeParse(text).success) return text;
+  if (WHOLE_SECOND_IN_UTC.test(text)) return text;
   try {
     return SubmissionTime.safeParse(Temporal.Instant.from(text).toString()).data;
   } catch {

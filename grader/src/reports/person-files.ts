@@ -32,9 +32,12 @@ export function oralOf({ folder }: Book, login: string): readonly object[] {
     childrenOf(join(folder, 'oral', lab)).flatMap((group) => {
       const file = `${packetPath('oral', { lab, group, login })}.json`;
       if (!existsSync(join(folder, file))) return [];
-      const json = parseValidJson(readInput(join(folder, file), 'result', file).toString(), z.looseObject({}));
-requireKnownVersion(json?.schema, file);
-const packet = Packet.safeParse(json).data;
+      const json = parseValidJson(
+        readInput(join(folder, file), 'result', file).toString(),
+        z.looseObject({}),
+      );
+      requireKnownVersion(json?.schema, file);
+      const packet = Packet.safeParse(json).data;
       if (packet === undefined) return [{ file }];
       const { id, seed, questions, written } = packet;
       return [{ packet: id, file, seed, questions: questions.length, written: written?.share }];

@@ -33,9 +33,9 @@ export async function serveReport({ folder, by, repositoryUrl }: ServeOptions): 
   const results = rememberResults();
   const read = () => {
     const { course, text } = readPolicy(folder);
-return { book: openBook(folder, course, { results }), policyText: text };
-};
-const options: SiteOptions = { ...(repositoryUrl && { repositoryUrl }), isServed: true };
+    return { book: openBook(folder, course, { results }), policyText: text };
+  };
+  const options: SiteOptions = { ...(repositoryUrl && { repositoryUrl }), isServed: true };
 
   const answer = async (path: string, form?: URLSearchParams): Promise<Answer | undefined> => {
     if (path === '') return { location: 'report/index.html' };
@@ -43,7 +43,7 @@ const options: SiteOptions = { ...(repositoryUrl && { repositoryUrl }), isServed
     if (name === undefined) return form === undefined ? fileIn(folder, path) : undefined;
     if (form !== undefined) return changeFolder(folder, () => submit(name, form));
     const { book, policyText } = read();
-const page = siteOf(termOf(book), policyText, options).get(name);
+    const page = siteOf(termOf(book), policyText, options).get(name);
     return page && { type: TYPES['.html'] ?? '', body: page() };
   };
 
@@ -55,7 +55,7 @@ const page = siteOf(termOf(book), policyText, options).get(name);
     const lab = field('lab');
     const at = Temporal.Now.instant().round('second').toString();
     if (name === 'release') {
-const term = termOf(book);
+      const term = termOf(book);
       const isRepeated = book.releases.some((one) => one.lab === lab) && !needsRelease(term, lab);
       if (!isRepeated) release(book, { lab, by, at, reveal: wasRevealed(term, lab) });
       return { location: `report/labs/${lab}.html` };
@@ -64,10 +64,13 @@ const term = termOf(book);
     const owner = field('owner');
     const reason = [field('check'), field('comment')].filter(Boolean).join(': ');
     const row = { lab, kind: 'points', value: field('points'), reason, by, at } as const;
+    const members = membersOf(book, owner, lab);
+    // Nothing is recorded if the grades of these students can't be read.
+    for (const login of members) book.recordOf(login);
     adjust(
       folder,
       book.course,
-      membersOf(book, owner, lab).map((login) => ({ ...row, login })),
+      members.map((login) => ({ ...row, login })),
       'a',
       JSON.stringify([field('form') || serverId, lab, owner, row.value, reason]),
     );

@@ -17,8 +17,14 @@ const DAY_MS = 86_400_000;
  * later, plus `graceMinutes`. A deadline of 23:59 ends at 23:59:59.999.
  */
 export function lastInstant(deadline: Deadline, graceMinutes: number, days = 0): Temporal.Instant {
-return cached(`${deadline.local} ${deadline.timeZone} ${graceMinutes} ${days}`, () =>
-Temporal.PlainDateTime.from(deadline.local).with({ second: 59, millisecond: 999 }).add({ days }).toZonedDateTime(deadline.timeZone).toInstant().add({ minutes: graceMinutes }));
+  return cached(`${deadline.local} ${deadline.timeZone} ${graceMinutes} ${days}`, () =>
+    Temporal.PlainDateTime.from(deadline.local)
+      .with({ second: 59, millisecond: 999 })
+      .add({ days })
+      .toZonedDateTime(deadline.timeZone)
+      .toInstant()
+      .add({ minutes: graceMinutes }),
+  );
 }
 
 /**

@@ -144,9 +144,9 @@ function ResultView({
 }) {
   const { result, grading, path, key } = graded;
   // Only failures need the counterexamples and the code.
-const hasFailures = result.checks.some(({ failure }) => failure !== undefined);
-const detailed = hasFailures ? graded.load({ traces: false }) : result;
-const failures = groupFailures(detailed);
+  const hasFailures = result.checks.some(({ failure }) => failure !== undefined);
+  const detailed = hasFailures ? graded.load({ traces: false }) : result;
+  const failures = groupFailures(detailed);
   return (
     <>
       <h2>
