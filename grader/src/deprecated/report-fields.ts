@@ -1,4 +1,8 @@
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { readTableFile } from '../files/csv.ts';
 import type { LabEntry } from '../gradebook/term.ts';
+import { UsageError } from '../usage-error.ts';
 
 /** `labs[].firstWrongSteps` of `report.json`: the broken rules of a lab, the most frequent first. */
 export function firstWrongSteps({ id: lab, owners }: LabEntry): object[] {
@@ -20,4 +24,24 @@ export function firstWrongSteps({ id: lab, owners }: LabEntry): object[] {
   return [...rules]
     .map(([rule, found]) => ({ lab, rule, ...found, checks: [...found.checks], owners: [...found.owners] }))
     .sort((a, b) => b.owners.length - a.owners.length || (a.rule < b.rule ? -1 : 1));
+}
+
+/** `classroom` of `report student`: the student's rows in `classroom*.csv`, the grades that GitHub Classroom exports. */
+export function classroomGrades(folder: string, login: string): object[] {
+  const errors: string[] = [];
+  const rows = readdirSync(folder)
+    .filter((name) => /^classroom.*\.csv$/i.test(name))
+    .sort()
+    .flatMap((name) => readTableFile(join(folder, name), errors).rows);
+  if (errors.length > 0) throw new UsageError(errors.join('\n'));
+  return rows
+    .filter((row) => row.cell('github_username').toLowerCase() === login.toLowerCase())
+    .map((row) => ({
+      login,
+      assignment: row.cell('assignment_name'),
+      points: row.cell('points_awarded'),
+      of: row.cell('points_available'),
+      at: row.cell('submission_timestamp'),
+      source: row.source,
+    }));
 }

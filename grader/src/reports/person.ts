@@ -1,3 +1,4 @@
+import { classroomGrades } from '../deprecated/report-fields.ts';
 import { withOldFields } from '../deprecated/result-fields.ts';
 import { formatJson } from '../files/json.ts';
 import type { Book } from '../gradebook/book.ts';
@@ -41,6 +42,7 @@ export function personJson(book: Book, login: string): string {
       exam: exam?.toFixed2(),
       source,
     })),
+    classroom: classroomGrades(book.folder, student.login),
     labs: own.map(({ lab, owner, submissions, graded, ungraded }) => ({
       lab,
       owner,

@@ -1,4 +1,4 @@
-import { cpSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
+import { cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { beforeAll, expect, it } from 'vitest';
@@ -21,6 +21,7 @@ const code = (body) =>
 beforeAll(() => {
   const skipped = /^(\.git|\.lab|dist|node_modules|skeletons|solutions-private|labs.lab\d.*|\w+.test)$/;
   cpSync(root, copy, { recursive: true, filter: (path) => !skipped.test(path.slice(root.length + 1)) });
+  mkdirSync(join(copy, 'solutions-private/lab1-old/variants'), { recursive: true });
   symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'));
   writeInto(copy, {
     'labs/lab1-old/README.md': '# Scale\n',
