@@ -19,7 +19,7 @@ import { importMarks, writeMarkingSheet } from '../oral/marking.ts';
 import { type Packet, PacketMaker } from '../oral/packet.ts';
 import { openPrinter, type Printer, pdfOf } from '../oral/pdf.ts';
 import { repeatRun } from '../oral/runs.ts';
-import { readPacket } from '../oral/saved-packet.ts';
+import { readPacket, startsAlike } from '../oral/saved-packet.ts';
 import { studentCopy, studentPage } from '../oral/student-copy.tsx';
 import { plainText } from '../plain-text.ts';
 import { readGradedFiles } from '../sandbox/graded-files.ts';
@@ -192,14 +192,17 @@ export async function replayCommand(
   const lab = readLab(Number(saved.lab.id.slice(3)));
   if (source === undefined)
     throw new UsageError(`submissions.csv has no repository for the commit ${commit.slice(0, 12)}.`);
-  const { failure: failing, isOutdated } =
-    saved.result?.checks.find((check) => check.id === run.scenario) ?? {};
+  const {
+    failure: failing,
+    isOutdated,
+    hasOtherDelays,
+  } = saved.result?.checks.find((check) => check.id === run.scenario) ?? {};
   const print = (trace: Trace): void => {
     console.log(`${number}. ${plainText(question)}\n${run.setting}\n`);
     for (const line of formatTrace(trace)) console.log(plainText(line));
   };
   const isRemoved = failing !== undefined && !lab.expected.some((check) => check.id === run.scenario);
-  if ((isOutdated || isRemoved) && run.trace !== undefined) {
+  if ((isOutdated || hasOtherDelays || isRemoved) && run.trace !== undefined) {
     console.error(
       `Note: the check ${plainText(run.scenario)} has changed. These steps are from the packet, not from a new run.`,
     );
@@ -215,6 +218,10 @@ export async function replayCommand(
     });
     if (typeof repeated === 'string') throw new UsageError(`The run can't be repeated: ${repeated}`);
     print(repeated.trace);
+    if (run.trace !== undefined && !startsAlike(run.trace, run.until ?? 0, repeated.trace))
+      console.error(
+        'Warning: this run differs from the one in the packet, because the tool has changed. Write the packet again before an exam.',
+      );
     if (repeated.broken !== undefined) console.log(plainText(repeated.broken));
   } catch (error) {
     if (error instanceof UnreadableSubmission) throw new UsageError(error.message);

@@ -57,10 +57,14 @@ const CONVERSIONS = new Map<string, Convert>([
 ]);
 
 /** Converts an object with a `failure` so that today's check can repeat it. If it can't, `isOutdated` replaces the replay. */
-function upgradeForReplay(json: unknown, lab: unknown, check: unknown): unknown {
-  if (!isFields(json) || !isFields(json.failure)) return json;
-  const failure = upgradeFailure(json.failure);
-  const isVersion1 = !('counterexample' in json.failure);
+function upgradeForReplay(stored: unknown, lab: unknown, check: unknown): unknown {
+  if (!isFields(stored) || !isFields(stored.failure)) return stored;
+  const failure = upgradeFailure(stored.failure);
+  const isVersion1 = !('counterexample' in stored.failure);
+  const { run } = stored.failure;
+  const isTimed = isFields(run) && !(isFields(run.trace) && run.trace.untimed === true);
+  // Version 1 derived other random numbers from the same seed.
+  const json = isVersion1 && isTimed ? { ...stored, hasOtherDelays: true } : stored;
   const convert =
     isVersion1 && typeof lab === 'string' && typeof check === 'string'
       ? CONVERSIONS.get(`${lab}/${check}`)

@@ -116,7 +116,10 @@ function remember(
   }
 }
 
-function replayed(lab: Lab, { lab: id, check, isOutdated }: SavedFailure): readonly ExpectedCheck[] {
+function replayed(
+  lab: Lab,
+  { lab: id, check, isOutdated, hasOtherDelays }: SavedFailure,
+): readonly ExpectedCheck[] {
   if (id !== lab.manifest.id)
     throw new UsageError(`This is a failure of ${id}. Repeat it with:  npm run ${id} -- --replay …`);
   const chosen = lab.expected.filter((one) => one.id === check);
@@ -124,6 +127,10 @@ function replayed(lab: Lab, { lab: id, check, isOutdated }: SavedFailure): reado
     throw new UsageError(`This is a failure of the check ${check}, which is not in this repository.`);
   if (isOutdated)
     console.error(`Note: ${check} has changed since this failure was saved, so the whole check runs.`);
+  else if (hasOtherDelays)
+    console.error(
+      'Note: an earlier release saved this run, so its message delays differ now. If it passes, run --check too.',
+    );
   return chosen;
 }
 

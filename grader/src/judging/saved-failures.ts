@@ -20,6 +20,8 @@ const SavedFailure = z.strictObject({
   failure: CheckFailure,
   /** The check has changed, and has no such run anymore. */
   isOutdated: z.literal(true).optional(),
+  /** A replay has the same faults, but other random delays and losses. */
+  hasOtherDelays: z.literal(true).optional(),
 });
 export type SavedFailure = z.infer<typeof SavedFailure>;
 

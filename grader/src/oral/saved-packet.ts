@@ -16,7 +16,12 @@ const SavedPacket = z.object({
     .object({
       commit: z.string(),
       checks: z.array(
-        z.object({ id: z.string(), failure: FailingRun.optional(), isOutdated: z.literal(true).optional() }),
+        z.object({
+          id: z.string(),
+          failure: FailingRun.optional(),
+          hasOtherDelays: z.literal(true).optional(),
+          isOutdated: z.literal(true).optional(),
+        }),
       ),
     })
     .optional(),
@@ -24,7 +29,13 @@ const SavedPacket = z.object({
     z.object({
       question: z.string(),
       run: z
-        .object({ scenario: z.string(), setting: z.string(), change: Change, trace: Trace.optional() })
+        .object({
+          scenario: z.string(),
+          setting: z.string(),
+          change: Change,
+          until: z.int().optional(),
+          trace: Trace.optional(),
+        })
         .optional(),
     }),
   ),
@@ -34,4 +45,13 @@ const SavedPacket = z.object({
 export function readPacket(file: string): z.infer<typeof SavedPacket> {
   if (!existsSync(file)) throw new UsageError(`Packet not found: ${file}`);
   return readJson(file, anyVersion('oral-packet/1', SavedPacket, upgradePacket), { limit: 'result' });
+}
+
+/** Whether a repeated run has the steps that the packet shows before the change. */
+export function startsAlike(shown: Trace, until: number, repeated: Trace): boolean {
+  const steps = new Map(repeated.steps.map((step) => [step.step, step]));
+  return shown.steps.every(({ step, time, node }) => {
+    const other = steps.get(step);
+    return step > until || other === undefined || (other.time === time && other.node === node);
+  });
 }

@@ -1,13 +1,14 @@
 import { execFileSync } from 'node:child_process';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { assert, describe, expect, it } from 'vitest';
 import { listFiles } from '../../src/files/list.ts';
 import { loadResult, readResultFile, resultFilesIn } from '../../src/gradebook/result-file.ts';
 import { readSecrets } from '../../src/grading/seeds.ts';
-import { readPacket } from '../../src/oral/saved-packet.ts';
+import { StoredResult } from '../../src/judging/schema.ts';
+import { readPacket, startsAlike } from '../../src/oral/saved-packet.ts';
 import { readComparison } from '../../src/similarity/saved-pairs.ts';
-import { runForResult, solutionOf } from '../cli/submissions.ts';
+import { solutionOf } from '../cli/submissions.ts';
 import { root } from '../documentation/pages.ts';
 import { runCommand } from '../run-command.ts';
 import { scratchFolder } from '../scratch-folder.ts';
@@ -108,6 +109,18 @@ describe.each([1, 2])('the data of version %i', (version) => {
     expect(result?.checks.some(({ failure }) => failure?.replay !== undefined)).toBe(true);
   });
 
+  it('tells the run of an oral question from one with other delays', () => {
+    const { trace, until = 0 } =
+      readPacket(join(unpack().term, 'oral/lab4/south/cyd.json')).questions[1]?.run ?? {};
+    assert(trace);
+    const delayedFrom = (first: number) => ({
+      ...trace,
+      steps: trace.steps.map((one) => (one.step < first ? one : { ...one, time: one.time + 1 })),
+    });
+    expect(startsAlike(trace, until, delayedFrom(until + 1))).toBe(true);
+    expect(startsAlike(trace, until, delayedFrom(1))).toBe(false);
+  });
+
   it.runIf(version === 1)('shows the recorded run of an oral question whose check is gone', async () => {
     const { term } = unpack();
     const { stdout, stderr, exitCode } = await runCommand(
@@ -134,7 +147,17 @@ describe.each([1, 2])('the data of version %i', (version) => {
     const from = join(home, 'failures', `lab${lab}-${check}`);
     cpSync(join(from, 'failure.json'), join(home, '.lab', `lab${lab}-${check}.json`));
     const replay = async (impl: string) => {
-      const { result } = await runForResult(home, `lab${lab}`, '--replay', check, '--impl', impl);
+      const { stdout, stderr } = await runCommand(
+        home,
+        `lab${lab}`,
+        '--replay',
+        check,
+        '--impl',
+        impl,
+        '--json',
+      );
+      expect(stderr.includes('delays differ')).toBe(version === 1 && lab === 3);
+      const result = StoredResult.parse(JSON.parse(stdout));
       return result.checks.find(({ id }) => id === check);
     };
     expect(await replay(join(from, 'submission'))).toMatchObject({ failure: { kind: 'property' } });
