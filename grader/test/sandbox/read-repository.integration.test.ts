@@ -6,7 +6,7 @@ import { readLab } from '../../src/labs/catalogue.ts';
 import type { Overlay } from '../../src/sandbox/overlay.ts';
 import { type ReadSubmission, readRepository } from '../../src/sandbox/read-repository.ts';
 import { openJail, type Sandbox } from '../../src/sandbox/sandbox.ts';
-import { UnreadableSubmission } from '../../src/sandbox/selection.ts';
+import { UnavailableSubmission, UnreadableSubmission } from '../../src/sandbox/selection.ts';
 import { manifestOf, Repository, reference, skeleton } from '../attacks/repository.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 
@@ -101,14 +101,21 @@ describe.skipIf(process.platform !== 'linux')('a repository', () => {
     await expect(read('nowhere')).rejects.toThrow(/No such repository/);
   });
 
+  it('is invalid, not unavailable, if it breaks a rule of git', async () => {
+    const invalid = new Repository(join(scratch, 'invalid'));
+    const entry = { mode: '100644', name: 'a', id: invalid.blob('x') };
+    invalid.commit({ ...FILES, twice: { mode: '40000', id: invalid.rawTree([entry, entry]) } });
+    await expect(read('invalid')).rejects.toSatisfy((error) => error.constructor === UnreadableSubmission);
+  });
+
   it('is rejected if an object or a bundle is truncated', async () => {
     const damaged = new Repository(join(scratch, 'damaged'));
     const commit = damaged.commit(FILES);
     const object = join(damaged.folder, '.git', 'objects', commit.slice(0, 2), commit.slice(2));
     truncateSync(object, 20);
-    await expect(read('damaged')).rejects.toThrow(UnreadableSubmission);
+    await expect(read('damaged')).rejects.toThrow(UnavailableSubmission);
     const bundle = readFileSync(join(scratch, 'whole.bundle'));
     writeFileSync(join(scratch, 'damaged.bundle'), bundle.subarray(0, bundle.length / 2));
-    await expect(read('damaged.bundle', 'main')).rejects.toThrow(UnreadableSubmission);
+    await expect(read('damaged.bundle', 'main')).rejects.toThrow(UnavailableSubmission);
   });
 });
