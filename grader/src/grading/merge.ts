@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { parseJson } from '../files/json.ts';
 import { privateFolderAt } from '../gradebook/location.ts';
 import { keepOriginal, originalsOf, readOriginal, unpack } from '../gradebook/originals.ts';
-import { parseResultFile, type ResultFile, readResultFile, resultFilesIn } from '../gradebook/result-file.ts';
+import { type ResultFile, readResultFile, resultFilesIn, withoutTraces } from '../gradebook/result-file.ts';
 import { isFinal } from '../judging/final.ts';
 import { type Result, StoredResult } from '../judging/schema.ts';
 import { counted } from '../plain-text.ts';
@@ -49,11 +49,9 @@ function readShards(folders: readonly string[]): ReadonlyMap<string, Found> {
     if (!existsSync(folder) || !statSync(folder).isDirectory())
       throw new UsageError(`Folder not found: ${folder}`);
     for (const path of resultFilesIn(folder)) {
-      const file = readResultFile(path);
-      // Missing traces must be noticed before anything is written.
-      const { result, digest } = file.isComplete
-        ? file
-        : parseResultFile(readOriginal(path, file.digest), path);
+      const { digest } = readResultFile(path);
+      // Missing or invalid traces must be noticed before anything is written.
+      const result = withoutTraces(parseJson(readOriginal(path, digest).toString(), path, StoredResult));
       const one = { result, digest, path };
       const { grading, lab } = result;
       if (grading === undefined)
