@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { builtFile, canonicalCode, installationRoot, isCode, readOriginals } from 'harness/runtime';
@@ -25,13 +25,33 @@ const PACKAGES = ['esbuild', 'typescript', '@types/node', 'undici-types'];
 export function toolHash(root = installationRoot(), dist = dirname(builtFile('judging.mjs'))): string {
   const programs = readdirSync(dist).filter((name) => GRADING_PROGRAM.test(name) && name !== PARSER);
   return hashOf([
-    programs.sort().map((name) => [name, withoutComments(textOf(dist, name))]),
+    hashPrograms(
+      programs.sort().map((name) => textOf(dist, name)),
+      root,
+    ),
     [OUTSIDE, PARSER].map((name) => textOf(dist, name)),
     STUDENT_TYPES.map((name) => typedCode(textOf(root, 'harness', 'src', name))),
     PACKAGES.map((name) => JSON.parse(textOf(root, 'node_modules', name, 'package.json') || '{}').version),
     // The parentheses make JSON with comments an expression.
     canonicalCode(`(${textOf(root, 'tsconfig.json')}\n)`),
   ]);
+}
+
+/** Removing the comments takes most of a second, so the hash is saved until the programs change. */
+function hashPrograms(programs: readonly string[], root: string): string {
+  const path = join(root, 'node_modules', '.cache', 'distributed-systems-labs', 'programs.sha256');
+  const key = hashOf(programs);
+  // The key comes last, so a half-written file doesn't match.
+  const [saved = '', savedKey] = textOf(path).split(' ');
+  if (savedKey === key) return saved;
+  const hash = hashOf(programs.map(withoutComments));
+  try {
+    mkdirSync(dirname(path), { recursive: true });
+    writeFileSync(path, `${hash} ${key}`);
+  } catch {
+    // A read-only installation computes it each time.
+  }
+  return hash;
 }
 
 type Checks = Pick<Lab, 'manifest' | 'expected' | 'checks'>;
