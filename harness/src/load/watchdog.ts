@@ -71,12 +71,15 @@ function watch(load: NodeJS.Require): void {
   let usedMs = 0;
   let baseBytes = 0;
 
-  /** The processor time since the last call. Threads that collect garbage in parallel count once. */
+  /**
+   * The processor time since the last call. Threads that collect garbage in parallel count once. The time of the kernel doesn't count,
+   * because it grows when other programs need memory.
+   */
   const takeCpuMs = (): number => {
-    const { user, system } = process.cpuUsage(last.cpu);
+    const { user } = process.cpuUsage(last.cpu);
     const wallMs = (process.uptime() - last.at) * 1000;
     last = { cpu: process.cpuUsage(), at: process.uptime() };
-    return Math.min((user + system) / 1000, wallMs);
+    return Math.min(user / 1000, wallMs);
   };
 
   /** Pauses the main thread and steps out of one function after another: the first that does not return has the loop. */

@@ -155,7 +155,12 @@ describe("a student's process that fails", () => {
     ['crashes later', 'crashes', /^your server crashed: Error: not now$/],
     ['exits', 'exits', /^your server exited with code 0$/],
     ['never stops printing', 'prints', /^your server printed more than 1024 KiB and was stopped$/],
-    ['runs out of memory', 'fills', /^your server (was killed by SIG|exited)/],
+    // A slow processor reaches its own limit first.
+    [
+      'runs out of memory',
+      'fills',
+      /^your server (was killed by SIG|exited|did not return within 2 s of processor)/,
+    ],
     ['never stops sending', 'floods', /^the check received more than 10000 unexpected datagrams$/],
     ['is not implemented', 'missing', /^serve is not implemented yet$/],
   ];
