@@ -71,7 +71,7 @@ export const MAX_BYTES = 1024 * 1024;
 export const MAX_LISTING_LENGTH = 4_000_000;
 const MAX_PATH_LENGTH = 200;
 /** Never a student's file, even if the globs match. */
-const NEVER = ['**/*.test.ts', '**/*.d.ts', '**/*.js', '**/node_modules/**', '**/.*/**'];
+const NEVER = ['**/*.test.ts', '**/*.js', '**/node_modules/**', '**/.*/**'];
 
 /** Where the lab's folder may be in a submission. */
 export function prefixesOf({ folder }: Pick<Wanted, 'folder'>): readonly string[] {

@@ -86,7 +86,7 @@ it('selects the same files as official grading', () => {
     writeFile(join(folder, path), '');
   symlinkSync('a.ts', join(folder, 'link.ts'));
   const { files } = readBothWays(folder, 3);
-  expect(files.map(({ path }) => path)).toEqual(['.a.ts', 'a.ts', 'dist/a.ts']);
+  expect(files.map(({ path }) => path)).toEqual(['.a.ts', 'a.d.ts', 'a.ts', 'dist/a.ts']);
 });
 
 it('rejects names that clash on other systems', () => {
@@ -96,11 +96,11 @@ it('rejects names that clash on other systems', () => {
 });
 
 it.each([
-  ['mine.d.ts', './mine'],
+  ['.old/mine.ts', './.old/mine.ts'],
   ['mine.test.ts', './mine.test.ts'],
 ])('takes no types from %s, which is not graded', async (file, module) => {
   const folder = copySolution(scratchFolder(), 4);
-  writeFileSync(join(folder, file), 'export type Mine = 1;');
+  writeFile(join(folder, file), 'export type Mine = 1;');
   appendFileSync(join(folder, 'learner.ts'), `export type { Mine } from '${module}';`);
   expect((await check(folder)).result.problems).toMatchObject([{ kind: 'types', path: 'learner.ts' }]);
 });

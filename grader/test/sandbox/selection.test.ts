@@ -38,12 +38,11 @@ describe('select', () => {
       ],
       LAB,
     );
-    expect(taken.map(({ path }) => path)).toEqual(['acceptor.ts', 'more/deep.ts']);
+    expect(taken.map(({ path }) => path)).toEqual(['acceptor.ts', 'more/deep.ts', 'types.d.ts']);
     expect(left).toEqual([
       { path: 'link.ts', why: 'a link' },
       { path: 'module.ts', why: 'a submodule' },
       { path: 'own.test.ts' },
-      { path: 'types.d.ts' },
       { path: 'acceptor.js' },
     ]);
   });
