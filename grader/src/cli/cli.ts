@@ -3,7 +3,7 @@
 import { installationRoot } from 'harness/runtime';
 import yargs from 'yargs';
 import { movedToReport, OLD_GRADE_COMMANDS, OLD_OPTIONS } from '../deprecated/command-line.ts';
-import { readCourseHere, readPolicy } from '../gradebook/policy.ts';
+import { readCourseHere } from '../gradebook/course-here.ts';
 import type { Lab } from '../labs/catalogue.ts';
 import { parseLabs } from '../labs/parse-labs.ts';
 import { UsageError } from '../usage-error.ts';
@@ -15,6 +15,7 @@ import { systemFault } from './system-fault.ts';
 
 async function policyAt(folder: string | undefined) {
   const { privateFolderAt } = await import('../gradebook/location.ts');
+  const { readPolicy } = await import('../gradebook/policy.ts');
   return readPolicy(privateFolderAt(folder));
 }
 
@@ -227,7 +228,7 @@ const COMMANDS: readonly Command[] = [
       const { slipCommand } = await import('./slip.ts');
       const { privateFolderAt } = await import('../gradebook/location.ts');
       const folder = privateFolderAt(named);
-      return slipCommand(readPolicy(folder).course, folder, student, at);
+      return slipCommand((await policyAt(named)).course, folder, student, at);
     },
   }),
   command({
@@ -237,7 +238,7 @@ const COMMANDS: readonly Command[] = [
     options: () => ({
       what: {
         type: 'string',
-        choices: ['start', 'grade', 'sim', 'explore', 'linearizability', 'loops', 'gradebook'] as const,
+        choices: ['sim', 'explore', 'linearizability', 'loops', 'start', 'grade', 'gradebook'] as const,
         demandOption: true,
         describe: 'What to measure',
       },

@@ -1,24 +1,18 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { installationRoot } from 'harness/runtime';
 import { Temporal } from 'temporal-polyfill';
 import { readTableFile } from '../files/csv.ts';
 import { writeJson } from '../files/json.ts';
 import { readInput } from '../files/limits.ts';
 import { UsageError } from '../usage-error.ts';
-import { type Course, type DatedCourse, hasDates, readCourse, readDatedCourse } from './policy/course.ts';
+import { FILE, readCourseHere, textHere } from './course-here.ts';
+import { type Course, type DatedCourse, hasDates, readDatedCourse } from './policy/course.ts';
 import { readReleases } from './releases.ts';
 import { readSubmissions } from './submissions.ts';
 
-const FILE = 'labs/course.json';
 /** The dates and rules of a term at its first release, unless the folder has its own `course.json`. */
 export const RELEASED_COURSE = 'released-course.json';
-
-/** The course of this repository. Its dates may not be known yet. */
-export function readCourseHere(): Course {
-  return readCourse(textHere(), FILE);
-}
 
 /** The policy for the grades in a private folder. */
 export interface Policy {
@@ -89,8 +83,4 @@ function warnOfChanges(path: string, kept: DatedCourse): void {
   console.error(
     `Warning: ${FILE} differs from the dates and rules of this term in: ${changed.join(', ')}. Grades use ${path}. If the change is for this term, make it there too.`,
   );
-}
-
-function textHere(): string {
-  return readInput(join(installationRoot(), FILE), 'json').toString();
 }

@@ -89,8 +89,10 @@ const TraceEvent = z.discriminatedUnion('type', [
   /** A message to the node is lost in flight. */
   z.strictObject({ type: z.literal('lose'), from: NodeId, message: JsonValue }),
   /** With `isOver`, the fault that `change` began ends. */
-  z.object({
+  z.strictObject({
     type: z.literal('network'),
+    /** @deprecated Only in printed results; use `change`. */
+    what: z.string().optional(),
     change: NetworkChange,
     isOver: z.literal(true).optional(),
   }),
@@ -135,8 +137,7 @@ const StepDetails = z.strictObject({
 });
 export type StepDetails = z.infer<typeof StepDetails>;
 
-/** Not strict, because printed steps and their network events also have deprecated fields. */
-const TraceStep = z.object({
+const TraceStep = z.strictObject({
   /** From 1, in the order of the run. A shortened trace has new numbers. */
   step: z.int().positive(),
   /** Virtual time in ms. */
@@ -151,6 +152,8 @@ const TraceStep = z.object({
   /** Vector clock after the step, in the order of `nodes` (Fidge 1988, Mattern 1989). */
   clock: z.array(z.int()).readonly(),
   details: StepDetails.optional(),
+  /** @deprecated Only in printed results; use `details`. */
+  inside: StepDetails.optional(),
 });
 
 /** The steps of one run, version 1: for reports, diagrams, replays and exports. Times are virtual, in ms. */
