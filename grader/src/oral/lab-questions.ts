@@ -54,7 +54,7 @@ export const OralQuestions = z.strictObject({
     })
     .optional(),
   /** Asks for the end of a changed run. It follows "At 6000 ms,". */
-  outcome: text,
+  outcome: text.default('what has each node reported last?'),
   rules: z.array(Rule),
   theory: z.array(Theory).min(1),
 });
