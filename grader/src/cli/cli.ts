@@ -2,7 +2,7 @@
 
 import { installationRoot } from 'harness/runtime';
 import yargs from 'yargs';
-import { movedToReport, OLD_GRADE_COMMANDS, OLD_OPTIONS } from '../deprecated/command-line.ts';
+import { commitDate, movedToReport, OLD_GRADE_COMMANDS, OLD_OPTIONS } from '../deprecated/command-line.ts';
 import { readCourseHere } from '../gradebook/course-here.ts';
 import type { Lab } from '../labs/catalogue.ts';
 import { parseLabs } from '../labs/parse-labs.ts';
@@ -138,7 +138,7 @@ const COMMANDS: readonly Command[] = [
       return handoutCommand(installationRoot(), {
         out,
         update,
-        date,
+        date: date && commitDate(date),
         labs: lab,
         private: namedPrivateFolder(folder),
       });

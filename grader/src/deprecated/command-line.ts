@@ -21,7 +21,7 @@ export const OLD_OPTIONS = {
   },
   handout: {
     labs,
-    date: { ...text('with the default date, the same files give the same commit'), coerce: commitDate },
+    date: text('with the default date, the same files give the same commit'),
   },
   student: { export: flag('the command always exports') },
 } as const;
@@ -35,12 +35,11 @@ export const OLD_FEEDBACK_FILES = {
   'junit.xml': 'junit',
 } as const;
 
-function commitDate(value: unknown): string {
-  const time = typeof value === 'string' && /^\d{4}-\d{2}-\d{2}/.test(value) ? Date.parse(value) : 0;
+/** Parses `handout --date`. */
+export function commitDate(value: string): string {
+  const time = /^\d{4}-\d{2}-\d{2}/.test(value) ? Date.parse(value) : 0;
   if (time > 0) return `${new Date(time).toISOString().slice(0, 19)}Z`;
-  throw new UsageError(
-    `--date requires a date such as 2027-08-15 or 2027-08-15T12:00:00Z, not "${String(value)}".`,
-  );
+  throw new UsageError(`--date requires a date such as 2027-08-15 or 2027-08-15T12:00:00Z, not "${value}".`);
 }
 
 interface GradeArguments {
