@@ -25,6 +25,7 @@ import { serveReport } from '../reports/serve.ts';
 import { UsageError } from '../usage-error.ts';
 import { untilInterrupted } from '../viewer/page/local-server.ts';
 import { type Command, command, flag, integer, text } from './command.ts';
+import { limitHeapGrowth } from './heap.ts';
 import { BY, LAB, labId, labIds, nameOf, ORGANIZATION, PRIVATE, SANDBOX } from './options.ts';
 
 function bookAt(folder: string | undefined, read: typeof readBook = readBook): Book {
@@ -316,6 +317,7 @@ export const REPORT_COMMANDS: readonly Command[] = [
     run: async ({ out, serve, by, private: named }) => {
       const from = privateFolderAt(named);
       const repositoryUrl = repositoryUrls(from);
+      limitHeapGrowth();
       if (serve) {
         if (out !== undefined) throw new UsageError('Use either --out or --serve.');
         const server = await serveReport({ folder: from, by: nameOf(by), repositoryUrl });

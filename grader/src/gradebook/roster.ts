@@ -127,7 +127,8 @@ export function readRoster(table: Table, file: string, errors: ValidationErrors)
       if (other === undefined) seen.set(`${what} ${value}`, row.source);
       else errors.push(`${row.source}: ${what} ${value} is already in ${other}`);
     }
-    students.push({ ...read, name: read.name || read.login, canvasId, sisLogin, source: row.source });
+    const { name, studentId, email, section } = read;
+students.push({ name: name || read.login, studentId, login: read.login, email, section, canvasId, sisLogin, source: row.source });
   }
   if (students.length === 0 && errors.length === 0) errors.push(`${file} has no students`);
   return { students, notes };

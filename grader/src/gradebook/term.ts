@@ -113,7 +113,9 @@ function studentLab(book: Book, standing: Standing, own: LabStanding, review: La
     flags: review.flagsOf(standing, one),
   }));
   return {
-    ...one,
+    standing: own,
+ work: one.work,
+ graded: one.graded,
     release: releaseFor(book.releases, own.lab, standing.login),
     get blockers() {
       return reviewed().blockers;

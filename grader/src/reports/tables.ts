@@ -71,7 +71,7 @@ function formatScore(standing: LabStanding | undefined): string | undefined {
 
 function labsCsv({ students }: Term): string {
   const rows = students.flatMap(({ student: { login }, labs }) =>
-    labs.map((lab) => ({ ...lab, login, first: lab.standing.counted.submission?.first })),
+    labs.map((lab) => ({ login, first: lab.standing.counted.submission?.first, ...lab })),
   );
   return csv(rows, {
     login: ({ login }) => login,

@@ -55,6 +55,7 @@ const REPLACEMENTS: readonly (readonly [string | RegExp, string])[] = [
   ['http 8080', 'http 0'],
   [/ deadline -- .*/, '$& --yes'],
   [/ audit -- lab3$/, '$& --only restore'],
+  [/ bench -- gradebook$/, '$& --students 2'],
   ['--soak 1000', '--soak 1 --only restore'],
   [/ demo -- term.*/, ' demo -- term --students 2 --groups 1'],
 ];

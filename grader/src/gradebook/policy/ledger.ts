@@ -11,9 +11,8 @@ export interface LedgerLine {
 
 /** The number in a lab id such as `lab3`. Labs use free days in this order. Throws `RangeError` for an invalid id. */
 export function labNumber(lab: string): number {
-  const number = /^lab([1-9])$/.exec(lab)?.[1];
-  if (number === undefined) throw new RangeError(`invalid lab id: ${lab}`);
-  return Number(number);
+  if (!/^lab[1-9]$/.test(lab)) throw new RangeError(`invalid lab id: ${lab}`);
+  return Number(lab[3]);
 }
 
 /** Uses up the `free` days in the order of lab numbers. All further days are extra. */

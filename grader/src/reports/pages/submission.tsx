@@ -91,7 +91,7 @@ function MembersTable({
   readonly owner: OwnerEntry;
 }) {
   const rows = owner.members.flatMap((member) =>
-    member.labs.filter(({ standing }) => standing.lab === lab.id).map((one) => ({ ...one, member })),
+    member.labs.filter(({ standing }) => standing.lab === lab.id).map((one) => ({ member, ...one })),
   );
   return (
     <DataTable
