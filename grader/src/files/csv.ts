@@ -39,21 +39,32 @@ export function parseCsv(bytes: Uint8Array, file: string, options: Options = {})
   const [start = '', declared] = /^\uFEFF?(?:sep=([,;\t])(?:\r\n|\n|\r))?/i.exec(text) ?? [];
   const delimiter = declared ?? delimiterOf(text);
   try {
-    const records = parse(text, {
+    const records = parseRecords(text, {
       bom: true,
       delimiter,
       from_line: declared === undefined ? 1 : 2,
-      info: true,
       relax_column_count: true,
       ...options,
-    }) as unknown as { record: string[]; info: { lines: number } }[];
+    });
     return {
       style: { start, delimiter, lineEnd: /\r\n|\n|\r/.exec(text)?.[0] ?? '\n' },
-      records: records.map(({ record, info }) => ({ cells: record, line: info.lines })),
+      records,
     };
   } catch (error) {
     throw new UsageError(`${file} can't be read: ${error instanceof Error ? error.message : String(error)}`);
   }
+}
+
+/** The parser is much slower if it reports line numbers. Most files need none, because each line is one record. */
+function parseRecords(text: string, options: Options): Csv['records'] {
+  const plain: string[][] = parse(text, options);
+  const lineCount = text.match(/\r\n|\n|\r|.$/gs)?.length;
+  if (plain.length === lineCount) return plain.map((cells, index) => ({ cells, line: index + 1 }));
+  const numbered = parse(text, { ...options, info: true }) as unknown as {
+    record: string[];
+    info: { lines: number };
+  }[];
+  return numbered.map(({ record, info }) => ({ cells: record, line: info.lines }));
 }
 
 /** The most frequent delimiter in the header, outside quotes. */

@@ -128,7 +128,16 @@ export function readRoster(table: Table, file: string, errors: ValidationErrors)
       else errors.push(`${row.source}: ${what} ${value} is already in ${other}`);
     }
     const { name, studentId, email, section } = read;
-students.push({ name: name || read.login, studentId, login: read.login, email, section, canvasId, sisLogin, source: row.source });
+    students.push({
+      name: name || read.login,
+      studentId,
+      login: read.login,
+      email,
+      section,
+      canvasId,
+      sisLogin,
+      source: row.source,
+    });
   }
   if (students.length === 0 && errors.length === 0) errors.push(`${file} has no students`);
   return { students, notes };

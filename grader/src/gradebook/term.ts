@@ -114,8 +114,8 @@ function studentLab(book: Book, standing: Standing, own: LabStanding, review: La
   }));
   return {
     standing: own,
- work: one.work,
- graded: one.graded,
+    work: one.work,
+    graded: one.graded,
     release: releaseFor(book.releases, own.lab, standing.login),
     get blockers() {
       return reviewed().blockers;

@@ -128,13 +128,24 @@ export function standingOf(course: DatedCourse, record: StudentRecord, pick?: Pi
     const adjustment = labAdjustment(rows, id);
     const daysLate = submission === undefined ? 0 : daysLateOf(course, dueDates, submission);
     const work = workOf(exemption, adjustment, submission, daysLate);
-    const inputs = { lab: id, dueDates, submissions, choice, counted: { ...counted, submission }, exemption, adjustment, daysLate };
+    const inputs = {
+      lab: id,
+      dueDates,
+      submissions,
+      choice,
+      counted: { ...counted, submission },
+      exemption,
+      adjustment,
+      daysLate,
+    };
     return { inputs, work };
   });
   const grade = gradeLabs(course, new Map(prepared.map(({ inputs, work }) => [inputs.lab, work])));
   const labs = prepared.flatMap(({ inputs }): LabStanding[] => {
     const line = grade.labs.find(({ lab }) => lab === inputs.lab);
-    return line === undefined ? [] : [{ line, passed: line.passed && !inputs.adjustment.oralNotPassed, ...inputs }];
+    return line === undefined
+      ? []
+      : [{ line, passed: line.passed && !inputs.adjustment.oralNotPassed, ...inputs }];
   });
   const general = rows.filter(({ lab }) => lab === undefined);
   const isFailed =
