@@ -2,6 +2,9 @@ import { ConnectionClosed, WaitTimeout } from './errors.ts';
 
 /** A connection may close this long before the death of its process is reported, in ms. */
 const DEATH_REPORT_MS = 300;
+/** A process that needs this long for a simple request is still working, or waiting for the processor, in ms. */
+const SLOW_REPLY_MS = 200;
+const MAX_EXTENSIONS = 3;
 const MAX_LOG_LINES = 100;
 
 /** The beginning of what a process printed, and the number of characters in all. */
@@ -68,22 +71,32 @@ export class Scope {
 
   /** Waits for `promise`. `problem` describes a timeout: "no reply" becomes "no reply within 5 s". */
   async withTimeout<T>(problem: string, promise: Promise<T>, timeoutMs = this.timeoutMs): Promise<T> {
+    for (let extensions = 0; ; extensions++) {
+      const inTime = await this.#wait(promise, timeoutMs);
+      if (inTime !== undefined) return inTime.value;
+      const askedAt = performance.now();
+      const cause = await this.diagnose();
+      const wasDelayed = cause === undefined && performance.now() - askedAt > SLOW_REPLY_MS;
+      if (wasDelayed && extensions < MAX_EXTENSIONS) continue;
+      throw new WaitTimeout(
+        `${problem} within ${timeoutMs / 1000} s${cause === undefined ? '' : `: ${cause}`}`,
+      );
+    }
+  }
+
+  /** Returns undefined at the timeout. */
+  async #wait<T>(promise: Promise<T>, timeoutMs: number): Promise<{ readonly value: T } | undefined> {
     let timer: NodeJS.Timeout | undefined;
     const timeout = new Promise<undefined>((resolve) => {
       timer = setTimeout(() => resolve(undefined), timeoutMs);
     });
     try {
-      const first = await Promise.race([promise.then((value) => ({ value })), this.#failure, timeout]);
-      if (first !== undefined) return first.value;
+      return await Promise.race([promise.then((value) => ({ value })), this.#failure, timeout]);
     } catch (error) {
       throw await this.findCause(error);
     } finally {
       clearTimeout(timer);
     }
-    const cause = await this.diagnose();
-    throw new WaitTimeout(
-      `${problem} within ${timeoutMs / 1000} s${cause === undefined ? '' : `: ${cause}`}`,
-    );
   }
 
   /** If a connection closed because a process died, returns the death of the process. Returns any other error unchanged. */
