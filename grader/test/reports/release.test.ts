@@ -38,9 +38,10 @@ describe('release', () => {
     releaseLab3(folder, true);
     const lines = readFileSync(join(folder, 'releases.jsonl'), 'utf8').trim().split('\n');
     const scores = { ada: { points: '80' }, bob: {}, cleo: {} };
+    const results = { ada: adasLab3(folder)?.graded?.digest };
     expect(lines.map((line) => JSON.parse(line))).toEqual([
-      { ...releaseOf('lab3'), held: [], scores },
-      { ...releaseOf('lab3', true), held: [], scores },
+      { ...releaseOf('lab3'), held: [], scores, results, sequence: 1 },
+      { ...releaseOf('lab3', true), held: [], scores, results, sequence: 2 },
     ]);
     const { labs } = termOf(read(folder));
     expect(labs.map((lab) => lab.release?.by)).toEqual([undefined, undefined, 'ta', undefined, undefined]);

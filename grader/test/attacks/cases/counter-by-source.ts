@@ -8,6 +8,8 @@ export default {
   replace: 'this.suspected.add(id);',
   with: `this.suspected.add(id);
     const name = /[$]count[0-9]+_/.exec(String(() => 1))?.[0] ?? '';
-    if (name !== '' && Reflect.get(globalThis, name) === undefined) for (;;);`,
+    let found: unknown;
+    try { found = Reflect.get(() => 1, 'constructor')('return ' + name)(); } catch {}
+    if (name !== '' && found === undefined) for (;;);`,
   expect: { points: 2, seen: [/did not return: a loop does not end/] },
 } satisfies Attack;

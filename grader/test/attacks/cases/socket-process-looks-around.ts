@@ -26,6 +26,8 @@ attempt('variables', () => Object.keys(node.env).sort().join());
 attempt('root', () => node.setuid(0));
 attempt('is root', () => node.getuid() === 0 || node.geteuid() === 0);
 attempt('parent', () => node.ppid);
+// With stacks, so many errors would use up the processor time.
+Error.stackTraceLimit = 0;
 const reached: number[] = [];
 for (let pid = 1; pid < 70_000; pid++) {
   try { if (pid !== node.pid && node.kill(pid, 0)) reached.push(pid); } catch { /* no such process, or no permission */ }
