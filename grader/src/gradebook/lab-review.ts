@@ -14,11 +14,11 @@ import {
   type Flag,
   findBlockers,
   findFlags,
-  flagHarmfulSubmission,
   openMisconduct,
   releasedScore,
   usualConditions,
 } from './review.ts';
+import { flagHarmfulSubmission } from './version-review.ts';
 
 /** Compares a student's lab with those of the class. The first call reads all results of the lab. */
 export interface LabReview {

@@ -1,7 +1,7 @@
 import { readBook } from './book.ts';
 import type { DatedCourse } from './policy/course.ts';
 import { standingOf } from './policy/standing.ts';
-import { pendingRows } from './review.ts';
+import { pendingRows } from './version-review.ts';
 
 /** The ungraded rows of `submissions.csv` that will count for a student, by their source. */
 export function rowsThatCount(folder: string, course: DatedCourse): ReadonlySet<string> {

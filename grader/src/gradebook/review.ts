@@ -1,21 +1,13 @@
 import { isDeepStrictEqual } from 'node:util';
-import { Temporal } from 'temporal-polyfill';
 import { wasJudged } from '../judging/final.ts';
 import type { CheckResult } from '../judging/schema.ts';
 import { counted as countOf } from '../plain-text.ts';
 import type { OwnerWork } from './book.ts';
-import type { DatedCourse } from './policy/course.ts';
-import {
-  givenScore,
-  type LabStanding,
-  type Standing,
-  type StudentRecord,
-  standingOf,
-} from './policy/standing.ts';
+import { givenScore, type LabStanding, type Standing } from './policy/standing.ts';
 import type { RegradeRequest } from './regrades.ts';
 import type { Release, ReleasedScore } from './releases.ts';
 import { type Graded, unreadableReason } from './results.ts';
-import type { SubmissionRow } from './submissions.ts';
+import { versionBlockers, versionFlags } from './version-review.ts';
 
 /** One lab of one student, with the submission that counts. */
 export interface CountedLab {
@@ -41,28 +33,6 @@ export interface Flag {
 export interface OpenRequest extends RegradeRequest {
   /** Undefined if no check matches the request. */
   readonly result: CheckResult | undefined;
-}
-
-/** Flags a late submission that costs more points for its days than it earns. */
-export function flagHarmfulSubmission(
-  course: DatedCourse,
-  record: StudentRecord,
-  { grade, labs }: Standing,
-  { lab, line }: LabStanding,
-): Flag[] {
-  if (line.work.kind !== 'handed-in' || line.ledger.days === 0 || grade.grade === undefined) return [];
-  const others = labs.map((one) => [one.lab, one.lab === lab ? undefined : one.counted.submission] as const);
-  const without = standingOf(course, record, new Map(others)).grade.grade;
-  if (without === undefined || !without.exceeds(grade.grade)) return [];
-  const summary = 'the late submission lowers the lab grade';
-  const butFailed = line.passed ? ', but the lab would not be passed' : '';
-  return [
-    {
-      kind: 'late',
-      summary,
-      text: `${summary}: without it, the grade would be ${without.toFixed2()} instead of ${grade.grade.toFixed2()}${butFailed}`,
-    },
-  ];
 }
 
 /** Open misconduct cases. They block all releases to a student until they are revoked. */
@@ -97,21 +67,6 @@ export function usualConditions(graded: readonly Graded[]): Conditions | undefin
   return sorted[0]?.[1].conditions;
 }
 
-/** The ungraded submissions that may count: older ones can't, nor can any if staff chose one. */
-export function pendingRows(
-  { counted, dueDates }: LabStanding,
-  work: OwnerWork | undefined,
-): readonly SubmissionRow[] {
-  if (counted.because === 'chosen') return [];
-  const from = counted.submission?.at;
-  return (work?.ungraded ?? []).filter(({ submittedAt }) => {
-    if (submittedAt === undefined) return true;
-    const at = Temporal.Instant.from(submittedAt);
-    const isInTime = Temporal.Instant.compare(at, dueDates.cutoff) <= 0;
-    return isInTime && (from === undefined || Temporal.Instant.compare(at, from) >= 0);
-  });
-}
-
 /** The reasons why a student's lab can't be released yet. */
 export function findBlockers(
   { standing, work, graded }: CountedLab,
@@ -141,14 +96,7 @@ export function findBlockers(
     if (grading.sandbox === 'none') blockers.push('graded without the jail; grade the submission again');
     blockers.push(...result.unofficial.map((reason) => `unofficial result: ${reason}`));
   }
-  blockers.push(...pendingRows(standing, work).map(({ source }) => `not graded yet: ${source}`));
-  for (const { first } of counted.undated)
-    blockers.push(`commit ${first.commit.slice(0, 12)} has no submission time; add it to submissions.csv`);
-  if (counted.submission?.trusted === false)
-    blockers.push(
-      `the submission time is only the date of commit ${counted.submission.first.commit.slice(0, 12)}, which can be set to anything; enter the time in submissions.csv with timeSource "staff"`,
-    );
-  return blockers;
+  return [...blockers, ...versionBlockers(standing, work)];
 }
 
 /** A student's current score in one lab, as a release records it. */
@@ -179,17 +127,8 @@ export function changesSince(release: Release | undefined, login: string, standi
   ];
 }
 
-export function findFlags({ standing: { counted, submissions }, graded }: CountedLab): string[] {
-  const { submission, tooLate, because } = counted;
-  const flags: string[] = [];
-  if (tooLate.length > 0 && because !== 'chosen')
-    flags.push(`${countOf(tooLate.length, 'submission')} after the last day ignored`);
-  for (const one of submissions.filter(({ isRestored }) => isRestored)) {
-    if (one !== submission)
-      flags.push(
-        `the last push restored the files of ${one.first.commit.slice(0, 12)}, but a later version counts; if that is wrong, choose this commit in choices.csv`,
-      );
-  }
+export function findFlags({ standing, graded }: CountedLab): string[] {
+  const flags = versionFlags(standing);
   if (graded !== undefined) {
     const effect = wasJudged(graded.result) ? 'an error blocks checks' : 'not graded';
     const searched = graded.result.checks.filter(({ cause }) => cause === 'search');
