@@ -4,9 +4,10 @@ import { type RegradeRequest, writeRegradeRequests } from '../gradebook/regrades
 import { mergeLines, readLines, type SubmissionLine, writeLines } from '../grading/submissions-file.ts';
 import type { Lab } from '../labs/catalogue.ts';
 import { counted } from '../plain-text.ts';
-import type { Issue, Repository } from './client.ts';
+import type { Repository } from './client.ts';
 import { type Access, type Organization, targetsOf } from './organization.ts';
 import { collectOne } from './pushes.ts';
+import { requestsIn } from './requests.ts';
 
 /**
  * Fetches the repositories of all students or groups of a lab. Updates `submissions.csv` and the regrade requests in the private
@@ -14,11 +15,12 @@ import { collectOne } from './pushes.ts';
  */
 export async function collectLab(
   access: Access,
-  { organization: org, names }: Organization,
+  organization: Organization,
   repositories: ReadonlyMap<string, Repository>,
   book: Book,
   lab: Lab,
 ): Promise<boolean> {
+  const { organization: org, names } = organization;
   const { id } = lab.manifest;
   const privateFolder = book.folder;
   const lines: SubmissionLine[] = [];
@@ -36,8 +38,7 @@ export async function collectLab(
     lines.push(...collected.lines);
     for (const note of collected.notes) console.log(note);
     needsReview ||= collected.needsReview;
-    const issues = await access.github.regradeRequests(org, repository.name);
-    requests.push(...issues.map((issue) => requestOf(issue, id, owner)).filter((one) => one.lab === id));
+    requests.push(...(await requestsIn(access.github, organization, repository, book, id, owner)));
   }
   const path = join(privateFolder, 'submissions.csv');
   writeLines(path, mergeLines(readLines(path), lines, id));
@@ -51,14 +52,4 @@ export async function collectLab(
     `${id}: ${counted(lines.length, 'submission')} from ${submitted} of ${targets.length} students or groups`,
   );
   return needsReview;
-}
-
-/** GitHub writes each field of an issue form below its heading. The order is that of the template. */
-function requestOf({ number, html_url: url, created_at: at, user, body }: Issue, lab: string, owner: string) {
-  const fields = (body ?? '').split(/^### .*$/m).map((text) => text.trim());
-  const [, ofLab = lab, check = '', reason = fields.join(' ')] = fields;
-  return {
-    ...{ lab: /^lab[1-9]$/.test(ofLab) ? ofLab : lab, owner, issue: number, url },
-    ...{ by: user?.login ?? owner, at, check, reason },
-  };
 }

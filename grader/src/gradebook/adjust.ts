@@ -3,11 +3,11 @@ import { join } from 'node:path';
 import { addRows } from '../files/csv.ts';
 import { isOldOralImport } from '../formats/gradebook.ts';
 import { UsageError } from '../usage-error.ts';
+import { ADJUSTMENT_COLUMNS, adjustmentErrors, timeErrors } from './adjustment-rows.ts';
 import { type Book, findStudent, openBook } from './book.ts';
 import { changeFolder } from './change.ts';
 import type { Adjustment } from './policy/adjustments.ts';
 import type { DatedCourse } from './policy/course.ts';
-import { ADJUSTMENT_COLUMNS, adjustmentErrors, timeErrors } from './rows.ts';
 
 /** An adjustment without an id. */
 export type NewAdjustment = Omit<Adjustment, 'id' | 'source'>;

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { readTableFile, type Table, type ValidationErrors } from '../files/csv.ts';
+import { readAdjustments } from './adjustment-rows.ts';
 import { PrivateFolderError } from './folder-errors.ts';
 import { byOwner } from './lookup.ts';
 import { type Owner, readGroups, unknownOwner } from './owners.ts';
@@ -13,7 +14,6 @@ import {
   type ChoiceRow,
   type KnownNames,
   type Marks,
-  readAdjustments,
   readChoices,
   readExemptions,
   readExtensions,

@@ -1,11 +1,9 @@
-import { forStudent } from '../judging/audience.ts';
-import { placeOf } from '../judging/failure-text.ts';
 import type { Book, OwnerWork } from './book.ts';
 import { findIdentical, formatIdentical } from './identical.ts';
 import { byOwner, once } from './lookup.ts';
+import { openRequests } from './open-requests.ts';
 import { dueDatesOf, type LabStanding, type Standing, standingOf } from './policy/standing.ts';
 import { type Counted, countedSubmission } from './policy/submissions.ts';
-import { answersTo } from './regrades.ts';
 import { type ReleasedScore, releaseFor } from './releases.ts';
 import type { Graded } from './results.ts';
 import {
@@ -96,32 +94,5 @@ function identicalFlags(book: Book, lab: string): { lab: string; owner: string; 
     const text = formatIdentical(identical);
     const flag: Flag = { kind: 'identical', text, summary: text, owners: identical.names };
     return identical.names.map((owner) => ({ lab, owner, flag }));
-  });
-}
-
-/** Regrade requests without an answer, with the check and the place in the code. */
-function openRequests(book: Book, { work, graded }: CountedLab): Flag[] {
-  if (work === undefined) return [];
-  const open = book.regradeRequests.filter(
-    (one) =>
-      one.lab === work.lab &&
-      one.owner === work.owner &&
-      answersTo(one, work.members, book.adjustments).length === 0,
-  );
-  return open.map((request) => {
-    const { by, check: named, reason, url } = request;
-    // Students see other ids for hidden checks.
-    const index =
-      graded && forStudent(graded.result).checks.findIndex(({ id, title }) => [id, title].includes(named));
-    const check = graded?.result.checks[index ?? -1];
-    const place = check?.failure && placeOf(check.failure);
-    const where = place === undefined ? '' : ` (${place.path}:${place.line})`;
-    const summary = 'regrade request';
-    return {
-      kind: 'regrade',
-      summary,
-      text: `${summary} of ${by} for “${check?.title ?? named}”${where}: ${reason} ${url}`,
-      request: { ...request, result: check },
-    };
   });
 }

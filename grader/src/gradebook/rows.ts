@@ -1,8 +1,6 @@
 import { Temporal } from 'temporal-polyfill';
 import { columnKey, type Row, type Table, type ValidationErrors } from '../files/csv.ts';
-import { ADJUSTMENT_KINDS, type Adjustment, type AdjustmentKind } from './policy/adjustments.ts';
 import type { Course } from './policy/course.ts';
-import { dateOf } from './policy/dates.ts';
 import { Rational } from './policy/rational.ts';
 import type { Choice, Exemption, Extension } from './policy/standing.ts';
 import { OWNER, type Student } from './roster.ts';
@@ -100,105 +98,6 @@ export function readExemptions(
     if (login === undefined || lab === undefined) return [];
     return [{ login, lab, reason: row.cell('reason'), source: row.source }];
   });
-}
-
-/** The columns of `adjustments.csv`, in the order of a new file. */
-export const ADJUSTMENT_COLUMNS = ['id', 'login', 'lab', 'kind', 'value', 'reason', 'by', 'at'] as const;
-
-export function readAdjustments(
-  table: Table,
-  file: string,
-  known: KnownNames,
-  errors: ValidationErrors,
-): Adjustment[] {
-  if (!hasColumns(table, file, ADJUSTMENT_COLUMNS, errors)) return [];
-  const rows = table.rows.flatMap((row): Adjustment[] => {
-    const before = errors.length;
-    const { cell } = row;
-    // If two assistants created the file, a merge can repeat its header.
-    if (cell('login') === 'login' && cell('kind') === 'kind') return [];
-    const value = cell('value');
-    const required = { id: cell('id'), reason: cell('reason'), by: cell('by'), at: cell('at') };
-    const login = parseStudent(row, known, errors);
-    const kind = ADJUSTMENT_KINDS.find((one) => one === cell('kind'));
-    const lab = row.cell('lab') === '' ? undefined : parseLab(row, known, errors);
-    const problems = [
-      ...(kind === undefined
-        ? [`unknown kind "${cell('kind')}" (known: ${ADJUSTMENT_KINDS.join(', ')})`]
-        : adjustmentErrors(kind, lab, value)),
-      ...Object.entries(required).flatMap(([name, text]) => (text === '' ? [`"${name}" is missing`] : [])),
-      ...timeErrors(required.at),
-    ];
-    errors.push(...problems.map((problem) => `${row.source}: ${problem}`));
-    if (errors.length > before || login === undefined || kind === undefined) return [];
-    return [{ ...required, login, lab, kind, value, source: row.source }];
-  });
-  const byId = new Map<string, Adjustment>();
-  for (const row of rows) {
-    const other = byId.get(row.id);
-    if (other === undefined) byId.set(row.id, row);
-    else if (!isSameRecord(row, other))
-      errors.push(`${row.source}: id ${row.id} is already in ${other.source}; give this row another id`);
-  }
-  for (const row of rows) {
-    if (row.kind !== 'revoke') continue;
-    const target = byId.get(row.value);
-    if (target === undefined) errors.push(`${row.source}: revokes ${row.value}, which does not exist`);
-    else if (target.login !== row.login)
-      errors.push(`${row.source}: revokes ${row.value}, which is about ${target.login}`);
-    else if (rows.indexOf(target) >= rows.indexOf(row)) {
-      errors.push(`${row.source}: revokes ${row.value}, which is not an earlier row`);
-    }
-  }
-  return [...byId.values()];
-}
-
-/** Whether a merge has repeated a row that a command recorded. Only these rows have a tag in their id. */
-function isSameRecord(a: Adjustment, b: Adjustment): boolean {
-  return (
-    /-[0-9a-f]{8,}$/.test(a.id) &&
-    (['login', 'lab', 'kind', 'value'] as const).every((key) => a[key] === b[key])
-  );
-}
-
-/** Error messages about the time of an adjustment. A missing time is not reported here. */
-export function timeErrors(at: string): string[] {
-  if (at === '' || dateOf(at) !== undefined) return [];
-  return [`"${at}" is not a date or time; write one such as 2020-05-01 or 2020-05-01T10:00:00Z`];
-}
-
-/** Error messages about the lab and value of an adjustment. */
-export function adjustmentErrors(kind: AdjustmentKind, lab: string | undefined, value: string): string[] {
-  const isNumberFrom = (min: number) =>
-    /^-?\d{1,3}(\.\d{1,9})?$/.test(value) && Number(value) >= min && Number(value) <= 100;
-  const given = `"${value.length > 40 ? `${value.slice(0, 40)}…` : value}"`;
-  const labErrors = lab === undefined ? [`${kind} requires a lab`] : [];
-  switch (kind) {
-    case 'points':
-      return [
-        ...labErrors,
-        ...(isNumberFrom(-100)
-          ? []
-          : [`points must be a number from -100 to 100, such as -10 or 2.5, not ${given}`]),
-      ];
-    case 'misconduct':
-      if (value === '') return [];
-      return [
-        ...labErrors,
-        ...(isNumberFrom(0)
-          ? []
-          : [`misconduct must have a score from 0 to 100, or no value while the case is open, not ${given}`]),
-      ];
-    case 'late-registration':
-      return [
-        ...labErrors,
-        ...(/^\d{1,3}$/.test(value) ? [] : [`late-registration must have a number of days, not ${given}`]),
-      ];
-    case 'revoke':
-      return value === '' ? ['revoke requires the id of an adjustment as its value'] : [];
-    case 'oral-not-passed':
-      return value === '' ? [] : ['oral-not-passed has no value, because it does not change points'];
-  }
 }
 
 /** The owner is a group, a student, or one member of a group. */

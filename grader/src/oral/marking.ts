@@ -2,11 +2,11 @@ import { basename } from 'node:path';
 import { addRows, type Row, readTable, readTableFile, type ValidationErrors } from '../files/csv.ts';
 import { readInput } from '../files/limits.ts';
 import { adjust, isImported, type NewAdjustment, type RecordedAdjustment } from '../gradebook/adjust.ts';
+import { adjustmentErrors, timeErrors } from '../gradebook/adjustment-rows.ts';
 import { type Book, readBook } from '../gradebook/book.ts';
 import { changeFolder } from '../gradebook/change.ts';
 import { type Adjustment, inForce } from '../gradebook/policy/adjustments.ts';
 import type { DatedCourse } from '../gradebook/policy/course.ts';
-import { adjustmentErrors, timeErrors } from '../gradebook/rows.ts';
 import { UsageError } from '../usage-error.ts';
 import type { Packet } from './packet.ts';
 

@@ -1,6 +1,6 @@
 import { escapeFormula, FOR_EXCEL, formatCsv } from '../files/csv.ts';
+import { ADJUSTMENT_COLUMNS } from '../gradebook/adjustment-rows.ts';
 import { givenScore, type LabStanding } from '../gradebook/policy/standing.ts';
-import { ADJUSTMENT_COLUMNS } from '../gradebook/rows.ts';
 import type { StudentEntry, Term } from '../gradebook/term.ts';
 import { plainText } from '../plain-text.ts';
 import { checkStatistics } from './pages/statistics.ts';

@@ -1,0 +1,32 @@
+import { forStudent } from '../judging/audience.ts';
+import { placeOf } from '../judging/failure-text.ts';
+import type { Book } from './book.ts';
+import { answersTo } from './regrades.ts';
+import type { CountedLab, Flag } from './review.ts';
+
+/** Regrade requests without an answer, with the check and the place in the code. */
+export function openRequests(book: Book, { work, graded }: CountedLab): Flag[] {
+  if (work === undefined) return [];
+  const open = book.regradeRequests.filter(
+    (one) =>
+      one.lab === work.lab &&
+      one.owner === work.owner &&
+      answersTo(one, work.members, book.adjustments).length === 0,
+  );
+  return open.map((request) => {
+    const { by, check: named, reason, url } = request;
+    // Students see other ids for hidden checks.
+    const index =
+      graded && forStudent(graded.result).checks.findIndex(({ id, title }) => [id, title].includes(named));
+    const check = graded?.result.checks[index ?? -1];
+    const place = check?.failure && placeOf(check.failure);
+    const where = place === undefined ? '' : ` (${place.path}:${place.line})`;
+    const summary = 'regrade request';
+    return {
+      kind: 'regrade',
+      summary,
+      text: `${summary} of ${by} for “${check?.title ?? named}”${where}: ${reason} ${url}`,
+      request: { ...request, result: check },
+    };
+  });
+}
