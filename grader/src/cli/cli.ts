@@ -10,7 +10,7 @@ import { UsageError } from '../usage-error.ts';
 import { addCommands, type Command, command, flag, integer, text } from './command.ts';
 import { labCommands } from './lab.ts';
 import { recoverOptions } from './npm-options.ts';
-import { BY, LAB, ORGANIZATION, PRIVATE, SANDBOX } from './options.ts';
+import { BY, COLUMN, LAB, ORGANIZATION, PRIVATE, SANDBOX } from './options.ts';
 import { systemFault } from './system-fault.ts';
 
 async function policyAt(folder: string | undefined) {
@@ -97,6 +97,7 @@ const COMMANDS: readonly Command[] = [
     options: () => ({
       lab: { ...LAB, demandOption: true },
       canvas: text('Also fill the scores into this gradebook, exported from Canvas'),
+      column: COLUMN,
       yes: flag('Release without asking'),
       by: BY,
       ...ORGANIZATION,

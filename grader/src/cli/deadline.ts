@@ -1,9 +1,7 @@
 import { join } from 'node:path';
 import { createInterface } from 'node:readline/promises';
 import { Temporal } from 'temporal-polyfill';
-import { readInput } from '../files/limits.ts';
 import { withLock } from '../files/lock.ts';
-import { writeFile } from '../files/write.ts';
 import { collectLab } from '../github/collect.ts';
 import {
   type Access,
@@ -15,7 +13,7 @@ import {
 import { publishLabs } from '../github/publish.ts';
 import { readBook } from '../gradebook/book.ts';
 import { changeFolder } from '../gradebook/change.ts';
-import { outsideRepository, privateFolderAt } from '../gradebook/location.ts';
+import { privateFolderAt } from '../gradebook/location.ts';
 import type { Policy } from '../gradebook/policy.ts';
 import { needsRelease, readiness, release, wasRevealed } from '../gradebook/release.ts';
 import { rememberResults } from '../gradebook/results.ts';
@@ -23,14 +21,15 @@ import type { Term } from '../gradebook/term.ts';
 import { batch } from '../grading/batch.ts';
 import { readLab } from '../labs/catalogue.ts';
 import { counted, plainText } from '../plain-text.ts';
-import { fillCanvas } from '../reports/canvas/fill.ts';
 import { writeTermReport } from '../reports/report.ts';
 import type { Sandbox } from '../sandbox/sandbox.ts';
+import { canvasForDeadline } from './canvas.ts';
 import { nameOf } from './options.ts';
 
 interface DeadlineOptions extends OrganizationOptions {
   readonly labs: readonly number[];
   readonly canvas?: string | undefined;
+  readonly column?: readonly string[] | undefined;
   readonly yes: boolean;
   readonly by?: string | undefined;
   readonly sandbox: Sandbox['kind'];
@@ -68,6 +67,7 @@ async function run(
 ): Promise<number> {
   const labs = options.labs.map((number) => `lab${number}`);
   const results = rememberResults();
+  const canvas = canvasForDeadline(options, course, labs);
   heading('Collecting submissions');
   const repositories = await access.github.repositories(organization.organization);
   const book = readBook(folder, course, { withChoices: false });
@@ -108,16 +108,9 @@ async function run(
 
   // The feedback shows the steps of failing runs, so this reads the complete results.
   const { term: released } = writeTermReport(readBook(folder, course), text, undefined);
-  if (options.canvas !== undefined) {
+  if (canvas !== undefined) {
     heading('Filling in Canvas scores');
-    const { canvas } = options;
-    const own = { ...released, labs: released.labs.filter(({ id }) => labs.includes(id)) };
-    const filled = fillCanvas(own, readInput(canvas, 'table'), canvas, new Map());
-    const out = outsideRepository(`${canvas.replace(/\.csv$/i, '')}-filled.csv`);
-    writeFile(out, filled.text);
-    for (const line of [...filled.columns, ...filled.replaced, ...filled.skipped])
-      console.log(plainText(line));
-    console.log(`Wrote ${out}. Import it in Canvas.`);
+    canvas.write(released);
   }
 
   heading('Publishing to students');

@@ -39,3 +39,9 @@ export function nameOf(by: string | undefined): string {
   } catch {}
   throw new UsageError('--by requires your name, because git has no user.name.');
 }
+
+export const COLUMN = {
+  type: 'string',
+  array: true,
+  describe: 'The column of a lab, such as lab3="Lab 3 (123)"; labs="…" for the lab grade',
+} as const;

@@ -1,7 +1,6 @@
 import { join } from 'node:path';
 import { Temporal } from 'temporal-polyfill';
 import { OLD_OPTIONS } from '../deprecated/command-line.ts';
-import { readInput } from '../files/limits.ts';
 import { writeFile } from '../files/write.ts';
 import { repositoryUrls } from '../github/organization.ts';
 import { adjust, membersOf } from '../gradebook/adjust.ts';
@@ -15,18 +14,18 @@ import { standingOf } from '../gradebook/policy/standing.ts';
 import { readPolicy } from '../gradebook/policy.ts';
 import { planPurge, purge } from '../gradebook/purge.ts';
 import { describeRelease, release } from '../gradebook/release.ts';
-import { formatScore, releasedScore } from '../gradebook/review.ts';
+import { formatScore, releasedScore } from '../gradebook/score.ts';
 import { termOf } from '../gradebook/term.ts';
-import { counted, plainText } from '../plain-text.ts';
-import { fillCanvas } from '../reports/canvas/fill.ts';
+import { counted } from '../plain-text.ts';
 import { personJson } from '../reports/person.ts';
 import { writeTermReport } from '../reports/report.ts';
 import { serveReport } from '../reports/serve.ts';
 import { UsageError } from '../usage-error.ts';
 import { untilInterrupted } from '../viewer/page/local-server.ts';
+import { openCanvas } from './canvas.ts';
 import { type Command, command, flag, integer, text } from './command.ts';
 import { limitHeapGrowth } from './heap.ts';
-import { BY, LAB, labId, labIds, nameOf, ORGANIZATION, PRIVATE, SANDBOX } from './options.ts';
+import { BY, COLUMN, LAB, labId, labIds, nameOf, ORGANIZATION, PRIVATE, SANDBOX } from './options.ts';
 
 function bookAt(folder: string | undefined, read: typeof readBook = readBook): Book {
   const at = privateFolderAt(folder);
@@ -175,35 +174,12 @@ const OTHER_COMMANDS: readonly Command[] = [
     options: () => ({
       file: { ...text('The file exported from Canvas'), demandOption: true },
       out: { ...text('The file to write'), demandOption: true },
-      column: {
-        type: 'string',
-        array: true,
-        describe: 'The column of a lab, such as lab3="Lab 3 (123)"; labs="…" for the lab grade',
-      },
+      column: COLUMN,
       ...OLD_OPTIONS.canvas,
       private: PRIVATE,
     }),
-    run: ({ file, out: to, column = [], replaceEx, private: folder }) => {
-      const columns = new Map(
-        column.map((given): [string, string] => {
-          const match = /^(lab[1-9]|labs)=(.+)$/.exec(given);
-          if (match === null)
-            throw new UsageError(
-              `--column requires a lab and a column, such as lab3="Lab 3 (123)", not "${given}".`,
-            );
-          return [match[1] ?? '', match[2] ?? ''];
-        }),
-      );
-      const filled = fillCanvas(termOf(bookAt(folder)), readInput(file, 'table'), file, columns, replaceEx);
-      const out = outsideRepository(to);
-      writeFile(out, filled.text);
-      for (const line of [
-        ...filled.columns,
-        ...filled.replaced.map((message) => `replaced: ${message}`),
-        ...filled.skipped.map((message) => `skipped: ${message}`),
-      ])
-        console.log(plainText(line));
-      console.log(`Wrote ${counted(filled.written, 'score')} to ${out}; ${filled.kept} were already there.`);
+    run: ({ file, out, column, replaceEx, private: folder }) => {
+      openCanvas({ file, out, column, replaceEx }).write(termOf(bookAt(folder)));
       return 0;
     },
   }),

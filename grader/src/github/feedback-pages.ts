@@ -1,6 +1,6 @@
 import { dayCount, localTime, plainTime } from '../gradebook/policy/dates.ts';
 import type { Release } from '../gradebook/releases.ts';
-import { changesSince, formatScore } from '../gradebook/review.ts';
+import { changesSince, formatScore } from '../gradebook/score.ts';
 import type { LabEntry, StudentEntry, StudentLab, Term } from '../gradebook/term.ts';
 import { forStudent, revealed } from '../judging/audience.ts';
 import type { CheckResult } from '../judging/schema.ts';

@@ -8,14 +8,13 @@ import { type ReleasedScore, releaseFor } from './releases.ts';
 import type { Graded } from './results.ts';
 import {
   type CountedLab,
-  changesSince,
   type Flag,
   findBlockers,
   findFlags,
   openMisconduct,
-  releasedScore,
   usualConditions,
 } from './review.ts';
+import { changesSince, releasedScore } from './score.ts';
 import { flagHarmfulSubmission } from './version-review.ts';
 
 /** Compares a student's lab with those of the class. The first call reads all results of the lab. */

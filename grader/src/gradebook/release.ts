@@ -9,7 +9,7 @@ import { changeFolder } from './change.ts';
 import { scoresOf } from './lab-review.ts';
 import { keepCourse } from './policy.ts';
 import type { Release } from './releases.ts';
-import { changesSince } from './review.ts';
+import { changesSince } from './score.ts';
 import type { Term } from './term.ts';
 
 /** A release, and why some students were held back. */

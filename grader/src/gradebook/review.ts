@@ -1,11 +1,8 @@
-import { isDeepStrictEqual } from 'node:util';
 import { wasJudged } from '../judging/final.ts';
 import type { CheckResult } from '../judging/schema.ts';
-import { counted as countOf } from '../plain-text.ts';
 import type { OwnerWork } from './book.ts';
-import { givenScore, type LabStanding, type Standing } from './policy/standing.ts';
+import type { LabStanding, Standing } from './policy/standing.ts';
 import type { RegradeRequest } from './regrades.ts';
-import type { Release, ReleasedScore } from './releases.ts';
 import { type Graded, unreadableReason } from './results.ts';
 import { versionBlockers, versionFlags } from './version-review.ts';
 
@@ -97,34 +94,6 @@ export function findBlockers(
     blockers.push(...result.unofficial.map((reason) => `unofficial result: ${reason}`));
   }
   return [...blockers, ...versionBlockers(standing, work)];
-}
-
-/** A student's current score in one lab, as a release records it. */
-export function releasedScore(standing: LabStanding): ReleasedScore {
-  if (standing.exemption !== undefined) return { exempt: true };
-  const { days } = standing.line.ledger;
-  const points = givenScore(standing)?.toDecimal();
-  return {
-    ...(points === undefined ? {} : { points }),
-    ...(days === 0 ? {} : { days }),
-    ...(standing.adjustment.oralNotPassed ? { oralNotPassed: true } : {}),
-  };
-}
-
-export function formatScore({ points = 'no', days, oralNotPassed, exempt }: ReleasedScore): string {
-  if (exempt) return 'exempt';
-  const late = days === undefined ? '' : `, ${countOf(days, 'day')} charged`;
-  return `${points} ${points === '1' ? 'point' : 'points'}${late}${oralNotPassed ? ', oral exam not passed' : ''}`;
-}
-
-/** Describes how a student's score changed since its release, if it did. */
-export function changesSince(release: Release | undefined, login: string, standing: LabStanding): string[] {
-  const released = release?.scores?.[login.toLowerCase()];
-  const current = releasedScore(standing);
-  if (released === undefined || isDeepStrictEqual(released, current)) return [];
-  return [
-    `changed from ${formatScore(released)} to ${formatScore(current)} since the release; release the lab again`,
-  ];
 }
 
 export function findFlags({ standing, graded }: CountedLab): string[] {

@@ -11,7 +11,7 @@ import { migrateResults } from '../../src/gradebook/migrate.ts';
 import { readPolicy } from '../../src/gradebook/policy.ts';
 import { release } from '../../src/gradebook/release.ts';
 import { type ListResults, listResults } from '../../src/gradebook/results.ts';
-import { releasedScore } from '../../src/gradebook/review.ts';
+import { releasedScore } from '../../src/gradebook/score.ts';
 import { instantOf } from '../../src/gradebook/submissions.ts';
 import { termOf } from '../../src/gradebook/term.ts';
 import { siteOf } from '../../src/reports/pages/site.ts';

@@ -1,7 +1,7 @@
 import { formatCsv, parseCsv } from '../../files/csv.ts';
 import { Rational } from '../../gradebook/policy/rational.ts';
 import { givenScore } from '../../gradebook/policy/standing.ts';
-import { changesSince } from '../../gradebook/review.ts';
+import { changesSince } from '../../gradebook/score.ts';
 import type { StudentEntry, Term } from '../../gradebook/term.ts';
 import { counted } from '../../plain-text.ts';
 import { UsageError } from '../../usage-error.ts';
