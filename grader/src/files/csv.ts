@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { basename } from 'node:path';
 import { type Options, parse } from 'csv-parse/sync';
+import { stringify } from 'csv-stringify/sync';
 import { UsageError } from '../usage-error.ts';
 import { MAX_TABLE_COLUMNS, readInput, requireSize, requireTableLines } from './limits.ts';
 import { writeFile } from './write.ts';
@@ -76,9 +77,7 @@ function delimiterOf(text: string): string {
 
 export function formatCsv(records: readonly (readonly string[])[], style: CsvStyle = PLAIN): string {
   const { start, delimiter, lineEnd } = style;
-  const format = (cell: string) =>
-    cell.includes(delimiter) || /["\r\n]/.test(cell) ? `"${cell.replaceAll('"', '""')}"` : cell;
-  return start + records.map((cells) => cells.map(format).join(delimiter) + lineEnd).join('');
+  return start + stringify([...records], { delimiter, record_delimiter: lineEnd, quoted_match: /[\r\n]/ });
 }
 
 /** Where a spreadsheet could see a formula: at the start of a cell, and after characters at which it may split the cell. */

@@ -17,7 +17,7 @@ export interface Student {
 }
 
 /** Logins and group names. They are used as folder names. */
-export const OWNER = /^[A-Za-z0-9][A-Za-z0-9-]{0,63}$/;
+export const OWNER = /^[A-Za-z0-9][A-Za-z0-9_-]{0,63}$/;
 
 export interface Roster {
   readonly students: readonly Student[];

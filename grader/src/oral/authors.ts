@@ -27,7 +27,7 @@ export function loginOf(author: string, email: string, members: readonly Member[
 
 function matchAuthor({ author, email }: CommitAuthor, members: readonly Member[]): Match {
   const address = email.toLowerCase();
-  const github = /^(?:\d+\+)?([a-z0-9-]+)@users\.noreply\.github\.com$/.exec(address)?.[1];
+  const github = /^(?:\d+\+)?([\w-]+)@users\.noreply\.github\.com$/.exec(address)?.[1];
   const byEmail = members.filter(
     (member) =>
       (member.email !== '' && member.email.toLowerCase() === address) ||
