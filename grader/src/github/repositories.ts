@@ -5,6 +5,7 @@ import { GitError, git, line } from '../git.ts';
 import { writeRepository } from '../handout/repository.ts';
 import { updateHandout } from '../handout/update.ts';
 import type { Tree } from '../labs/assignment-manifest.ts';
+import { unless } from './api.ts';
 import type { Repository } from './client.ts';
 import { gitAccess } from './git-access.ts';
 import type { Access, Target } from './organization.ts';
@@ -43,7 +44,14 @@ export async function createRepository(job: Job, target: Target): Promise<Outcom
     if (!isDryRun) await pushFirstVersion(job, repository, target.labs);
     changes.push(isDryRun ? 'push the files' : 'files pushed');
   }
-  const present = await github.members(org, repository.name);
+  const invited = (await github.invitations(org, repository.name)).flatMap(({ invitee, expired }) =>
+    expired ? [] : (invitee ?? []),
+  );
+  const present = new Set(
+    [...(await github.collaborators(org, repository.name)), ...invited].map(({ login }) =>
+      login.toLowerCase(),
+    ),
+  );
   for (const login of members.filter((one) => !present.has(one.toLowerCase()))) {
     if (isDryRun) changes.push(`invite ${login}`);
     else if (await github.invite(org, repository.name, login)) changes.push(`${login} invited`);
@@ -53,7 +61,12 @@ export async function createRepository(job: Job, target: Target): Promise<Outcom
   const others = [...present].filter((login) => !isMember.has(login));
   if (others.length > 0) problems.push(`others have access too: ${others.join(', ')}`);
   if (!isDryRun) {
-    if (!(await github.protect(org, repository.name)))
+    if (
+      !(await unless(
+        [403],
+        github.protect(org, repository.name).then(() => true),
+      ))
+    )
       problems.push("the organization's plan has no protection against force pushes");
     await github.createLabel(org, repository.name);
   }

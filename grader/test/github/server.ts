@@ -16,7 +16,7 @@ interface Issue {
   readonly title: string;
   readonly body: string;
   readonly labels: readonly string[];
-  readonly user: { readonly login: string };
+  readonly user: { login: string };
   readonly created_at: string;
   readonly html_url: string;
   state: 'open' | 'closed';
@@ -24,9 +24,13 @@ interface Issue {
 }
 
 interface Repository {
-  readonly name: string;
+  readonly id: number;
+  name: string;
   readonly folder: string;
+  /** Everyone who was invited, whether they accepted or not. */
   readonly members: Set<string>;
+  /** The invitations that were not accepted, by login. */
+  readonly invitations: Map<string, { id: number; expired: boolean }>;
   readonly rulesets: string[];
   readonly labels: string[];
   readonly issues: Issue[];
@@ -53,7 +57,12 @@ export class FakeGitHub {
   readonly requests: string[] = [];
   /** Called before each request is answered. */
   onRequest: () => void = () => {};
+  /** Whether students accept an invitation at once. */
+  acceptsInvitations = true;
   readonly #server: Server;
+  readonly #userIds = new Map<string, number>();
+  readonly #earlierNames = new Map<string, Repository>();
+  #lastId = 100;
 
   constructor(accounts: readonly string[]) {
     this.accounts = new Set(accounts);
@@ -98,14 +107,62 @@ export class FakeGitHub {
   }
 
   create(name: string): Repository {
-    const folder = join(this.folder, `${name}.git`);
+    const id = ++this.#lastId;
+    const folder = join(this.folder, `${name}-${id}.git`);
     mkdirSync(folder);
     git(folder, ['init', '-q', '--bare', '--template=', '-b', 'main']);
     git(folder, ['config', 'core.logAllRefUpdates', 'always']);
     git(folder, ['config', 'uploadpack.allowAnySHA1InWant', 'true']);
-    const made = { name, folder, members: new Set<string>(), rulesets: [], labels: [], issues: [] };
+    const made = {
+      id,
+      name,
+      folder,
+      members: new Set<string>(),
+      invitations: new Map(),
+      rulesets: [],
+      labels: [],
+      issues: [],
+    };
     this.repositories.set(name, made);
     return made;
+  }
+
+  user(login: string) {
+    const id = this.#userIds.get(login.toLowerCase()) ?? ++this.#lastId;
+    this.#userIds.set(login.toLowerCase(), id);
+    return { id, login };
+  }
+
+  invite(name: string, login: string, state: 'accepted' | 'pending' | 'expired'): void {
+    const { members, invitations } = this.repository(name);
+    members.add(login);
+    if (state === 'accepted') invitations.delete(login);
+    else invitations.set(login, { id: ++this.#lastId, expired: state === 'expired' });
+  }
+
+  /** The account keeps its id and its access. The earlier login becomes free, and repositories keep their names. */
+  renameUser(from: string, to: string): void {
+    const { id } = this.user(from);
+    this.#userIds.delete(from.toLowerCase());
+    this.#userIds.set(to.toLowerCase(), id);
+    this.accounts.delete(from);
+    this.accounts.add(to);
+    for (const { members, invitations, issues } of this.repositories.values()) {
+      if (members.delete(from)) members.add(to);
+      const invitation = invitations.get(from);
+      invitations.delete(from);
+      if (invitation) invitations.set(to, invitation);
+      for (const { user } of issues) if (user.login === from) user.login = to;
+    }
+  }
+
+  /** The repository keeps its id. The earlier name redirects until another repository takes it. */
+  renameRepository(from: string, to: string): void {
+    const repository = this.repository(from);
+    repository.name = to;
+    this.repositories.delete(from);
+    this.repositories.set(to, repository);
+    this.#earlierNames.set(from, repository);
   }
 
   /** A student pushes a file of a lab's solution, or all (`.`), at `time`. */
@@ -124,13 +181,16 @@ export class FakeGitHub {
     });
   }
 
-  openIssue(name: string, issue: Pick<Issue, 'body' | 'labels' | 'created_at'> & { login: string }): Issue {
+  openIssue(
+    name: string,
+    issue: Pick<Issue, 'body' | 'labels' | 'created_at'> & { login: string; title?: string },
+  ): Issue {
     const { issues } = this.repository(name);
     const number = issues.length + 1;
     const { login, ...rest } = issue;
     const html_url = `https://github.example/course/${name}/issues/${number}`;
     const made: Issue = {
-      ...{ ...rest, number, title: 'Regrade request', user: { login }, html_url },
+      ...{ title: 'Regrade request', ...rest, number, user: { login }, html_url },
       ...{ state: 'open', comments: [] },
     };
     issues.push(made);
@@ -143,9 +203,22 @@ export class FakeGitHub {
     return list.length > 1 ? list.shift() : list[0];
   }
 
+  #isInPreparedList(name: string | undefined): boolean {
+    return [...this.replies.values()]
+      .flat()
+      .some(({ body }) => Array.isArray(body) && body.some((one) => one.name === name));
+  }
+
   #answer(method: string, url: URL, body: Record<string, unknown>): Reply {
     const missing = { status: 404, body: { message: 'Not Found' } };
     const [, kind, org, name, what = '', id = '', more = ''] = url.pathname.split('/');
+    const account = (login = '') =>
+      [...this.accounts].find((one) => one.toLowerCase() === login.toLowerCase());
+    if (kind === 'users' || kind === 'user') {
+      const login =
+        kind === 'users' ? account(org) : [...this.accounts].find((one) => this.user(one).id === Number(org));
+      return login === undefined ? missing : { body: this.user(login) };
+    }
     if (org !== 'course') return missing;
     if (kind === 'orgs') {
       if (method === 'GET') return this.#page(url, [...this.repositories.values()].map(describe));
@@ -153,19 +226,41 @@ export class FakeGitHub {
       return { status: 201, body: describe(this.create(String(body.name))) };
     }
     const repository = this.repositories.get(name ?? '');
-    if (repository === undefined) return missing;
+    if (repository === undefined) {
+      const moved = this.#earlierNames.get(name ?? '');
+      if (moved === undefined) return what !== '' && this.#isInPreparedList(name) ? { body: [] } : missing;
+      const location =
+        this.url + url.pathname.replace(`/course/${name}`, `/course/${moved.name}`) + url.search;
+      return { status: method === 'GET' ? 301 : 307, headers: { location } };
+    }
+    const { members, invitations } = repository;
     switch (`${method} ${what}`) {
+      case 'GET ':
+        return { body: describe(repository) };
       case 'GET collaborators':
-        return this.#page(url, []);
+        return this.#page(
+          url,
+          [...members].filter((login) => !invitations.has(login)).map((login) => this.user(login)),
+        );
       case 'GET invitations':
         return this.#page(
           url,
-          [...repository.members].map((login) => ({ invitee: { login } })),
+          [...invitations].map(([login, one]) => ({ ...one, invitee: this.user(login) })),
         );
-      case 'PUT collaborators':
-        if (!this.accounts.has(id)) return missing;
-        repository.members.add(id);
+      case 'DELETE invitations': {
+        const [login] = [...invitations].find(([, one]) => one.id === Number(id)) ?? [];
+        if (login === undefined) return missing;
+        invitations.delete(login);
+        members.delete(login);
+        return { status: 204 };
+      }
+      case 'PUT collaborators': {
+        const login = account(id);
+        if (login === undefined) return missing;
+        if (!members.has(login))
+          this.invite(repository.name, login, this.acceptsInvitations ? 'accepted' : 'pending');
         return { status: 201, body: {} };
+      }
       case 'GET rulesets':
         return this.#page(
           url,
@@ -190,7 +285,13 @@ export class FakeGitHub {
             url,
             repository.issues
               .filter(({ state }) => state === 'open')
-              .filter(({ labels }) => labels.includes(url.searchParams.get('labels') ?? '')),
+              .filter(({ labels }) => url.searchParams.getAll('labels').every((one) => labels.includes(one)))
+              .map((one) => ({
+                ...one,
+                user: this.user(one.user.login),
+                labels: one.labels.map((label) => ({ name: label })),
+                comments: one.comments.length,
+              })),
           );
         const issue = repository.issues[Number(id) - 1];
         return this.#page(
@@ -225,9 +326,9 @@ export class FakeGitHub {
   }
 }
 
-function describe({ name, folder }: Repository) {
+function describe({ id, name, folder }: Repository) {
   const html_url = `https://github.example/course/${name}`;
-  return { name, default_branch: 'main', clone_url: `file://${folder}`, html_url };
+  return { id, name, default_branch: 'main', clone_url: `file://${folder}`, html_url };
 }
 
 /** The pushes to the default branch, from git's own log. */
