@@ -228,8 +228,12 @@ lab3,alpha,repositories/lab3/alpha.git,${two},2026-02-21T10:00:00Z,push,4
   });
 
   it('does not send the token to another host that a response links to', async () => {
-    respond('/orgs/course/repos', { body: [], headers: { link: '<http://127.0.0.1:1/x>; rel="next"' } });
-    await expect(collect()).rejects.toThrow('http://127.0.0.1:1');
+    const other = new FakeGitHub([]);
+    await other.start();
+    respond('/orgs/course/repos', { body: [], headers: { link: `<${other.url}/x>; rel="next"` } });
+    await expect(collect()).rejects.toThrow(other.url);
+    await other.stop();
+    expect(other.requests).toEqual([]);
   });
 
   it('reports empty repositories and repositories that it cannot fetch', async () => {
