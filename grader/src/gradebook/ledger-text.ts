@@ -1,8 +1,10 @@
 import { counted } from '../plain-text.ts';
 import type { Course } from './policy/course.ts';
 import { dayCount, localTime, plainTime } from './policy/dates.ts';
+import { hasGradedLabs } from './policy/lab-grade.ts';
 import type { LabStanding, Standing } from './policy/standing.ts';
 import { type Release, releaseFor } from './releases.ts';
+import { formatScore, type ShownScore, shownScore } from './score.ts';
 
 /** Describes the slip days of one student: a line for each lab, then the remaining days and the lab grade. */
 export function ledgerText(course: Course, standing: Standing, releases: readonly Release[]): string[] {
@@ -10,6 +12,8 @@ export function ledgerText(course: Course, standing: Standing, releases: readonl
   const { grade, mean, slipCost, extraDays } = standing.grade;
   const left = standing.labs.reduce((days, { line }) => days - line.ledger.free, free);
   const deductedFrom = mode === 'lab-grade' ? 'the lab grade' : 'the score of the late lab';
+  const scoreIn = (one: LabStanding) =>
+    shownScore(releaseFor(releases, one.lab, standing.login), standing.login, one);
   const lines = [
     `${counted(free, 'free slip day')} for the whole term, used in the order of the labs. Each extra day takes ${pointsPerExtraDay} points off ${deductedFrom}.`,
     '',
@@ -17,23 +21,31 @@ export function ledgerText(course: Course, standing: Standing, releases: readonl
       const release = releaseFor(releases, one.lab, standing.login);
       const released =
         release === undefined ? '' : ` Released by ${release.by}, ${localTime(release.at, course.timeZone)}.`;
-      return `${labLine(course, one)}${released}`;
+      return `${labLine(course, one)}${scoreText(scoreIn(one))}${released}`;
     }),
     '',
     extraDays === 0 ? `${dayCount(left)} left.` : `All free days used, plus ${extraDays} extra.`,
   ];
-  if (grade === undefined || mean === undefined)
-    return [...lines, 'No lab grade: the student is exempt from all graded labs.'];
+  if (grade === undefined || mean === undefined) return [...lines, noGradeText(course)];
   const calculation =
     mode === 'lab-grade' ? `${mean.toFixed2()} - ${slipCost.toFixed2()} for extra days = ` : '';
   const drafts = standing.labs
-    .filter(({ lab }) => releaseFor(releases, lab, standing.login) === undefined)
+    .filter((one) => scoreIn(one).status !== 'released')
     .map(({ lab }) => lab.slice(3));
   const status =
     drafts.length === 0
       ? 'all labs are released'
       : `draft; not released yet: lab${drafts.length === 1 ? '' : 's'} ${drafts.join(', ')}`;
   return [...lines, `Lab grade so far: ${calculation}${grade.toFixed2()} (${status}).`];
+}
+
+export function noGradeText(course: Course): string {
+  return `No lab grade: ${hasGradedLabs(course) ? 'the student is exempt from all graded labs' : 'all labs are pass/fail'}.`;
+}
+
+function scoreText({ status, released, current }: ShownScore): string {
+  if (released === undefined) return '';
+  return ` Score: ${formatScore(released)}${status === 'changed' ? `; draft: ${formatScore(current)}` : ''}.`;
 }
 
 function labLine(

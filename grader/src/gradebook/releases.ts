@@ -10,7 +10,12 @@ import type { Course } from './policy/course.ts';
 /** A student's score in one lab when it was released. */
 export const ReleasedScore = z.strictObject({
   /** As a decimal number, such as `87.5`. Absent without a submission. */
-  points: z.string().optional(),
+  points: z
+    .string()
+    .regex(/^-?\d+(\.\d+|\/[1-9]\d*)?$/)
+    .optional(),
+  /** Points for extra days that are already taken off `points`, in mode `lab-score`. */
+  deducted: z.string().optional(),
   /** Late days that were charged. */
   days: z.int().positive().optional(),
   oralNotPassed: z.literal(true).optional(),

@@ -7,11 +7,13 @@ import { type Release, releaseFor } from './releases.ts';
 import type { Graded } from './results.ts';
 import type { CountedLab, Flag } from './review.ts';
 import type { Student } from './roster.ts';
+import { type ShownScore, shownScore } from './score.ts';
 
 /** One lab of one student in the report. */
 export interface StudentLab extends CountedLab {
   /** Undefined while the grade is a draft for this student. */
   readonly release: Release | undefined;
+  readonly score: ShownScore;
   /** The reasons why the lab can't be released yet. */
   readonly blockers: readonly string[];
   readonly flags: readonly Flag[];
@@ -108,6 +110,7 @@ function studentEntry(book: Book, student: Student, reviews: ReadonlyMap<string,
 
 function studentLab(book: Book, standing: Standing, own: LabStanding, review: LabReview): StudentLab {
   const one = countedLab(book, standing.login, own);
+  const release = releaseFor(book.releases, own.lab, standing.login);
   const reviewed = once(() => ({
     blockers: review.blockersOf(standing, one),
     flags: review.flagsOf(standing, one),
@@ -116,7 +119,10 @@ function studentLab(book: Book, standing: Standing, own: LabStanding, review: La
     standing: own,
     work: one.work,
     graded: one.graded,
-    release: releaseFor(book.releases, own.lab, standing.login),
+    release,
+    get score() {
+      return shownScore(release, standing.login, own);
+    },
     get blockers() {
       return reviewed().blockers;
     },

@@ -1,7 +1,7 @@
 import { firstWrongSteps } from '../deprecated/report-fields.ts';
 import { formatJson } from '../files/json.ts';
 import type { Rational } from '../gradebook/policy/rational.ts';
-import type { Standing } from '../gradebook/policy/standing.ts';
+import { deductionOf, type Standing, scoreOf } from '../gradebook/policy/standing.ts';
 import type { StudentEntry, Term } from '../gradebook/term.ts';
 import { checkStatistics } from './pages/statistics.ts';
 
@@ -57,7 +57,8 @@ export function studentJson({ student, standing, labs, best, withoutExemptions }
       owner: work?.owner,
       state: one.line.work.kind,
       because: one.counted.because,
-      score: one.line.work.kind === 'exempt' ? undefined : String(one.line.work.score),
+      score: scoreOf(one)?.toString(),
+      deducted: deductionOf(one)?.toString(),
       counted: one.line.counted === undefined ? undefined : String(one.line.counted),
       weight: one.line.weight === undefined ? undefined : String(one.line.weight),
       passed: one.passed,

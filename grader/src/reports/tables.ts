@@ -1,6 +1,7 @@
 import { escapeFormula, FOR_EXCEL, formatCsv } from '../files/csv.ts';
 import { ADJUSTMENT_COLUMNS } from '../gradebook/adjustment-rows.ts';
-import { givenScore, type LabStanding } from '../gradebook/policy/standing.ts';
+import type { ReleasedScore } from '../gradebook/releases.ts';
+import { pointsOf } from '../gradebook/score.ts';
 import type { StudentEntry, Term } from '../gradebook/term.ts';
 import { plainText } from '../plain-text.ts';
 import { checkStatistics } from './pages/statistics.ts';
@@ -26,13 +27,15 @@ function csv<T>(rows: readonly T[], columns: Columns<T>): string {
 }
 
 function gradesCsv({ students, book: { course, marks } }: Term): string {
-  const labColumns = course.labs.flatMap(({ id }): [string, Columns<StudentEntry>[string]][] => {
-    const standingOf = ({ standing }: StudentEntry) => standing.labs.find(({ lab }) => lab === id);
-    return [
-      [id, (entry) => formatScore(standingOf(entry))],
-      [`${id}DaysLate`, (entry) => standingOf(entry)?.daysLate],
-    ];
-  });
+  const labOf = ({ labs }: StudentEntry, id: string) => labs.find(({ standing }) => standing.lab === id);
+  const labColumns = course.labs.flatMap(({ id }): [string, Columns<StudentEntry>[string]][] => [
+    [id, (entry) => formatScore(labOf(entry, id)?.score.current)],
+    [`${id}DaysLate`, (entry) => labOf(entry, id)?.standing.daysLate],
+  ]);
+  const releasedColumns = course.labs.map(({ id }): [string, Columns<StudentEntry>[string]] => [
+    `${id}Released`,
+    (entry) => formatScore(labOf(entry, id)?.score.released),
+  ]);
   const byLogin = new Map(marks.map((row) => [row.login, row]));
   const marksOf = ({ student }: StudentEntry) => byLogin.get(student.login);
   return csv(students, {
@@ -56,6 +59,7 @@ function gradesCsv({ students, book: { course, marks } }: Term): string {
     bestLabGrade: ({ best }) => best().grade.grade?.toFixed2(),
     bestLabPart: ({ best }) => formatPassed(best().labPartPassed),
     held: ({ standing }) => (standing.held ? 'held' : ''),
+    ...Object.fromEntries(releasedColumns),
   });
 }
 
@@ -64,9 +68,8 @@ function formatPassed(passed: boolean | undefined): string {
   return passed ? 'passed' : 'not passed';
 }
 
-function formatScore(standing: LabStanding | undefined): string | undefined {
-  if (standing?.line.work.kind === 'exempt') return 'EX';
-  return standing && givenScore(standing)?.toFixed2();
+function formatScore(score: ReleasedScore | undefined): string | undefined {
+  return score?.exempt ? 'EX' : score && pointsOf(score)?.toFixed2();
 }
 
 function labsCsv({ students }: Term): string {
@@ -79,7 +82,7 @@ function labsCsv({ students }: Term): string {
     owner: ({ work }) => work?.owner,
     state: ({ standing }) => standing.line.work.kind,
     points: ({ first }) => first?.points,
-    score: ({ standing }) => formatScore(standing),
+    score: ({ score }) => formatScore(score.current),
     submittedAt: ({ first }) => first?.at,
     timeSource: ({ first }) => first?.timeSource,
     commit: ({ first }) => first?.commit,
@@ -92,6 +95,9 @@ function labsCsv({ students }: Term): string {
     result: ({ graded }) => graded?.path,
     open: ({ blockers }) => blockers.join('; '),
     flags: ({ flags }) => flags.map(({ text }) => text).join('; '),
+    deducted: ({ score }) => score.current.deducted,
+    released: ({ score }) => formatScore(score.released),
+    status: ({ score }) => score.status,
   });
 }
 

@@ -10,6 +10,23 @@ export const WRITTEN_DAY = new RegExp(`^(?:${WEEK}|${DATE})$`);
 /** A time in `labs/course.json`: `week 4, Thursday 23:59` or `2027-01-28T23:59`. */
 export const WRITTEN_TIME = new RegExp(`^(?:${WEEK} ${TIME}|${DATE}T${TIME})$`);
 
+/** Labs may be due out of order, but not by half a year. */
+const MAX_WEEKS_BACK = 26;
+
+/**
+ * The ISO year of a week in a term that starts in `year`: the next one, if the week would be long before one of the `earlier`
+ * dates of the term.
+ */
+export function yearOfWeek(written: string, year: number, earlier: readonly string[]): number {
+  const week = /^week (\d+)/.exec(written)?.[1];
+  const [start] = earlier;
+  if (week === undefined || start === undefined || start >= firstMonday(year + 1).toString()) return year;
+  const limit = firstMonday(year)
+    .add({ weeks: Number(week) + MAX_WEEKS_BACK })
+    .toString();
+  return earlier.some((date) => date >= limit) ? year + 1 : year;
+}
+
 /**
  * Converts a day or time from `labs/course.json` to ISO 8601. Weeks are those of the ISO year `year`. Returns undefined for
  * a week without a year. Throws `RangeError` for a date that doesn't exist.

@@ -2,7 +2,7 @@ import { Temporal } from 'temporal-polyfill';
 import { z } from 'zod';
 import { parseJson } from '../../files/json.ts';
 import { UsageError } from '../../usage-error.ts';
-import { resolveDate, WRITTEN_DAY, WRITTEN_TIME } from './course-dates.ts';
+import { resolveDate, WRITTEN_DAY, WRITTEN_TIME, yearOfWeek } from './course-dates.ts';
 import { Rational } from './rational.ts';
 
 const timeZone = z
@@ -47,7 +47,7 @@ const CourseFile = z
     title: z.string().min(1),
     textbook: z.string().min(1),
     timeZone,
-    /** The ISO year of all dates that are given by their week. */
+    /** The ISO year in which the term starts, for dates that are given by their week. */
     year: z
       .int()
       .min(2000, { error: 'is not a year; write one such as 2027' })
@@ -102,23 +102,29 @@ export type DatedCourse = Course<string>;
 const CourseWithDates = CourseFile.transform((file, context): Course => {
   const issue = (path: (string | number)[], message: string) =>
     context.addIssue({ code: 'custom', path, message });
+  const earlier: string[] = [];
   const resolve = (written: string, ...path: (string | number)[]): string | undefined => {
     try {
-      return resolveDate(written, file.year);
+      const date = resolveDate(written, file.year && yearOfWeek(written, file.year, earlier));
+      if (date !== undefined) earlier.push(date);
+      return date;
     } catch (error) {
       if (!(error instanceof RangeError)) throw error;
       issue(path, error.message);
       return undefined;
     }
   };
+  const labs = [...file.labs.entries()]
+    .sort(([, a], [, b]) => (a.id < b.id ? -1 : 1))
+    .map(([index, lab]) => ({ index, lab, deadline: resolve(lab.deadline, 'labs', index, 'deadline') }))
+    .sort((a, b) => a.index - b.index)
+    .map(({ lab, deadline }) => ({ ...lab, deadline }));
   const lastDay = resolve(file.lastDay, 'lastDay');
   const oralExam = resolve(file.oralExam, 'oralExam');
-  const labs = file.labs.map((lab, index) => {
-    const deadline = resolve(lab.deadline, 'labs', index, 'deadline');
+  for (const { id, deadline } of labs) {
     if (deadline !== undefined && lastDay !== undefined && deadline > lastDay)
-      issue(['lastDay'], `is before the deadline of ${lab.id}; choose a later day`);
-    return { ...lab, deadline };
-  });
+      issue(['lastDay'], `is before the deadline of ${id}; choose a later day`);
+  }
   return { ...file, labs, lastDay, oralExam };
 });
 

@@ -32,7 +32,7 @@ export interface LabGrade {
   readonly slipCost: Rational;
   readonly grade: Rational | undefined;
   readonly allPassed: boolean;
-  /** All labs are passed and the grade is high enough. Undefined if all labs are passed but there is no grade. */
+  /** All labs are passed and the grade is high enough. Undefined if all labs are passed but exemptions leave no grade. */
   readonly passed: boolean | undefined;
 }
 
@@ -79,8 +79,13 @@ export function gradeLabs(course: Course, work: ReadonlyMap<string, Work>): LabG
     slipCost,
     grade,
     allPassed,
-    passed: grade === undefined ? (allPassed ? undefined : false) : allPassed && grade.exceeds(passAbove),
+    passed: allPassed && (!hasGradedLabs(course) || grade?.exceeds(passAbove)),
   };
+}
+
+/** A course with only pass/fail labs has no lab grade. */
+export function hasGradedLabs({ labs }: Course): boolean {
+  return labs.some(({ weight }) => weight !== undefined);
 }
 
 function weightedMean(labs: readonly LabLine[]): Rational | undefined {

@@ -189,23 +189,31 @@ function finalOf(
   labs: Rational | undefined,
   labPartPassed: boolean | undefined,
 ): Pick<Standing, 'final' | 'finalPassed'> {
-  if (labs === undefined || project === undefined || exam === undefined) {
-    return { final: undefined, finalPassed: undefined };
-  }
   const shares = course.finalGrade;
-  const passAbove = Rational.of(course.passAbove);
-  const final = Rational.sum([
-    labs.times(Rational.of(shares.labs)),
-    project.times(Rational.of(shares.project)),
-    exam.times(Rational.of(shares.exam)),
-  ]).over(Rational.of(100));
-  const finalPassed = labPartPassed === true && project.exceeds(passAbove) && exam.exceeds(passAbove);
-  return { final, finalPassed };
+  // A part without a share doesn't exist. The lab part must always be passed.
+  const marks = [
+    { share: shares.project, points: project },
+    { share: shares.exam, points: exam },
+  ].filter(({ share }) => share > 0);
+  if (labPartPassed === undefined || marks.some(({ points }) => points === undefined))
+    return { final: undefined, finalPassed: undefined };
+  const parts = shares.labs > 0 ? [{ share: shares.labs, points: labs }, ...marks] : marks;
+  const weighted = parts.flatMap(({ share, points }) => points?.times(Rational.of(share)) ?? []);
+  return {
+    final: weighted.length < parts.length ? undefined : Rational.sum(weighted).over(Rational.of(100)),
+    finalPassed: labPartPassed && marks.every(({ points }) => points?.exceeds(Rational.of(course.passAbove))),
+  };
 }
 
-/** A lab's score after adjustments. Undefined if the student is exempt. */
+/** A lab's score in all outputs: after adjustments and, in mode `lab-score`, extra days. Undefined if the student is exempt. */
 export function scoreOf({ line }: LabStanding): Rational | undefined {
-  return line.work.kind === 'exempt' ? undefined : line.work.score;
+  return line.work.kind === 'exempt' ? undefined : (line.counted ?? line.work.score);
+}
+
+/** The points that extra days took off a lab's own score, if any. */
+export function deductionOf({ line: { work, counted } }: LabStanding): Rational | undefined {
+  if (work.kind === 'exempt' || counted === undefined || counted.equals(work.score)) return undefined;
+  return work.score.minus(counted);
 }
 
 /** Like `scoreOf`, but undefined if there is neither a submission nor an adjustment of the score. */

@@ -1,5 +1,5 @@
 import { plainTime } from '../../gradebook/policy/dates.ts';
-import { scoreOf } from '../../gradebook/policy/standing.ts';
+import { givenScore, scoreOf } from '../../gradebook/policy/standing.ts';
 import type { LabEntry, OwnerEntry, Term } from '../../gradebook/term.ts';
 import { DataTable } from '../../viewer/page/data-table.tsx';
 import { groupFailures } from './failures.ts';
@@ -9,6 +9,7 @@ import type { Page } from './page.tsx';
 import { Histogram, percent } from './plots.tsx';
 import { ReleaseForm } from './release-form.tsx';
 import { CheckTitle, RequirementsTable } from './result-view.tsx';
+import { StillReleased } from './score.tsx';
 import {
   Links,
   PacketLinks,
@@ -105,8 +106,13 @@ function OwnersTable({ view, lab }: { readonly view: View; readonly lab: LabEntr
   const isPassed = (owner: OwnerEntry) => labsOf(owner).every(({ standing }) => standing.passed);
   const hasSubmitted = ({ work }: OwnerEntry) => work.submissions.length > 0;
   /** Adjustments can give members different points. */
-  const points = (owner: OwnerEntry) => [
-    ...new Set(labsOf(owner).flatMap(({ standing }) => scoreOf(standing)?.toNumber() ?? [])),
+  const distinctScores = (owner: OwnerEntry) => [
+    ...new Map(
+      labsOf(owner).map((one) => [
+        `${one.score.current.points} ${one.score.status === 'changed' && one.score.released?.points}`,
+        one,
+      ]),
+    ).values(),
   ];
   return (
     <DataTable
@@ -141,16 +147,21 @@ function OwnersTable({ view, lab }: { readonly view: View; readonly lab: LabEntr
           title: 'Points',
           fit: 'w',
           cell: (owner) =>
-            hasSubmitted(owner) ? (
-              points(owner).map((one) => (
+            distinctScores(owner).map(({ score, standing }) => {
+              const points = givenScore(standing)?.toNumber();
+              return (
                 <div>
-                  <PointsBar points={one} isPassed={isPassed(owner)} />
+                  {points === undefined ? (
+                    <span class="soft">{score.current.exempt ? 'exempt' : 'no submission'}</span>
+                  ) : (
+                    <PointsBar points={points} isPassed={standing.passed} />
+                  )}
+                  <StillReleased score={score} />
                 </div>
-              ))
-            ) : (
-              <span class="soft">no submission</span>
-            ),
-          sort: (owner) => points(owner)[0] ?? '',
+              );
+            }),
+          sort: (owner) =>
+            labsOf(owner).flatMap(({ standing }) => scoreOf(standing)?.toNumber() ?? [])[0] ?? '',
         },
         {
           title: 'Most expensive failure',

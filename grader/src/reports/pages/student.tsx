@@ -1,6 +1,7 @@
+import { noGradeText } from '../../gradebook/ledger-text.ts';
 import { plainTime } from '../../gradebook/policy/dates.ts';
 import { Rational } from '../../gradebook/policy/rational.ts';
-import { type Standing, scoreOf } from '../../gradebook/policy/standing.ts';
+import type { Standing } from '../../gradebook/policy/standing.ts';
 import type { StudentEntry, StudentLab } from '../../gradebook/term.ts';
 import { counted, plainText } from '../../plain-text.ts';
 import { Table } from '../../viewer/page/data-table.tsx';
@@ -8,6 +9,7 @@ import { AdjustmentsTable } from './adjustments.tsx';
 import { findIssues } from './issues.ts';
 import { NeedsAttention } from './needs-attention.tsx';
 import type { Page } from './page.tsx';
+import { Score } from './score.tsx';
 import { Facts, LocalTime, Passed, PolicyLink, policyOfLab, type View, workPath } from './site-view.tsx';
 
 export function studentPage(view: View, entry: StudentEntry): Page {
@@ -40,11 +42,11 @@ export function studentPage(view: View, entry: StudentEntry): Page {
             ['Extra days', standing.grade.extraDays],
             [
               'Final grade',
-              standing.final === undefined ? (
+              standing.finalPassed === undefined ? (
                 '–'
               ) : (
                 <>
-                  {standing.final.toFixed2()}{' '}
+                  {standing.final?.toFixed2()}{' '}
                   <small>
                     <Passed passed={standing.finalPassed} />
                   </small>
@@ -55,7 +57,7 @@ export function studentPage(view: View, entry: StudentEntry): Page {
         />
         <p class="soft">
           {standing.held ? 'Held back because of an open misconduct case. ' : ''}
-          {labs.every(({ release }) => release !== undefined)
+          {labs.every(({ score }) => score.status === 'released')
             ? 'All labs are released.'
             : 'The lab grade is a draft until all labs are released.'}
         </p>
@@ -126,7 +128,7 @@ function GradeCalculation({ view, standing }: { readonly view: View; readonly st
   const { grade } = standing;
   const { mode } = view.term.book.course.slipDays;
   if (grade.mean === undefined || grade.grade === undefined)
-    return <p>No lab grade: the student is exempt from all graded labs.</p>;
+    return <p>{noGradeText(view.term.book.course)}</p>;
   const parts = grade.labs.filter(({ weight }) => weight !== undefined);
   return (
     <p>
@@ -194,7 +196,7 @@ function SlipDays({ view, labs }: { readonly view: View; readonly labs: readonly
         { title: 'Days late', numeric: true, cell: ({ standing }) => standing.daysLate },
         { title: 'Free', numeric: true, cell: ({ standing }) => standing.line.ledger.free },
         { title: 'Extra', numeric: true, cell: ({ standing }) => standing.line.ledger.extra },
-        { title: 'Score', numeric: true, cell: ({ standing }) => scoreOf(standing)?.toFixed2() ?? '–' },
+        { title: 'Score', numeric: true, cell: ({ score }) => <Score score={score} /> },
         { title: 'Result', cell: ({ standing }) => <Passed passed={standing.passed} /> },
         {
           title: 'Released',

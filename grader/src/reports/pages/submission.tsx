@@ -1,4 +1,3 @@
-import { scoreOf } from '../../gradebook/policy/standing.ts';
 import type { Graded } from '../../gradebook/results.ts';
 import type { OpenRequest } from '../../gradebook/review.ts';
 import type { LabEntry, OwnerEntry } from '../../gradebook/term.ts';
@@ -13,6 +12,7 @@ import { groupFailures, hasSamePlace } from './failures.ts';
 import { findIssues } from './issues.ts';
 import { NeedsAttention } from './needs-attention.tsx';
 import type { Page } from './page.tsx';
+import { Score } from './score.tsx';
 import {
   LocalTime,
   PacketLinks,
@@ -109,8 +109,7 @@ function MembersTable({
         {
           title: 'Score',
           numeric: true,
-          cell: ({ standing }) =>
-            standing.exemption === undefined ? (scoreOf(standing)?.toFixed2() ?? '–') : 'exempt',
+          cell: ({ score }) => <Score score={score} />,
         },
         {
           title: 'Lab',
