@@ -49,7 +49,7 @@ jobs:
           REPOSITORY: ${{ inputs.repository }}
           COMMIT: ${{ inputs.commit }}
         run: |
-          [[ "$REPOSITORY" =~ ^[A-Za-z0-9-]+/[A-Za-z0-9._-]+$ ]] || { echo '::error::The repository is owner/name.'; exit 1; }
+          [[ "$REPOSITORY" =~ ^[A-Za-z0-9_-]+/[A-Za-z0-9._-]+$ ]] || { echo '::error::The repository is owner/name.'; exit 1; }
           [[ "$COMMIT" =~ ^[0-9a-f]{40}$ ]] || { echo '::error::The commit is 40 hexadecimal digits.'; exit 1; }
           work="$RUNNER_TEMP/work.git"
           git init -q --bare --template= "$work"

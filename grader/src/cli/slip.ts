@@ -1,4 +1,5 @@
 import { Temporal } from 'temporal-polyfill';
+import { parseInstant } from '../files/times.ts';
 import { type Book, findStudent, openBook } from '../gradebook/book.ts';
 import { ledgerText } from '../gradebook/ledger-text.ts';
 import type { DatedCourse } from '../gradebook/policy/course.ts';
@@ -97,10 +98,7 @@ function partnerLines({ workOf, course, recordOf }: Book, lab: string, login: st
 
 /** Parses a time with an offset, or a local time. */
 function parseTime(text: string, timeZone: string): Temporal.Instant {
-  try {
-    if (/[Zz]$|[+-]\d\d:?\d\d$/.test(text)) return Temporal.Instant.from(text);
-    return Temporal.PlainDateTime.from(text).toZonedDateTime(timeZone).toInstant();
-  } catch {
-    throw new UsageError(`--at requires a time such as 2027-03-20T12:00, not "${text}".`);
-  }
+  const { value, problem } = parseInstant(text, timeZone);
+  if (value === undefined) throw new UsageError(`--at requires a time: ${problem}.`);
+  return Temporal.Instant.from(value);
 }

@@ -1,79 +1,16 @@
 import { existsSync } from 'node:fs';
 import { basename } from 'node:path';
-import { type Options, parse } from 'csv-parse/sync';
 import { stringify } from 'csv-stringify/sync';
 import { UsageError } from '../usage-error.ts';
 import { MAX_TABLE_COLUMNS, readInput, requireSize, requireTableLines } from './limits.ts';
+import { type Csv, type CsvStyle, PLAIN, parseCsv } from './records.ts';
+import { isWorkbook } from './workbook.ts';
 import { writeFile } from './write.ts';
 
-/** How a program writes CSV. Files are written back in their own style. */
-interface CsvStyle {
-  /** A byte order mark, and the line `sep=;` with which Excel declares the delimiter. Usually empty. */
-  readonly start: string;
-  readonly delimiter: string;
-  readonly lineEnd: string;
-}
+export { parseCsv };
 
-const PLAIN: CsvStyle = { start: '', delimiter: ',', lineEnd: '\n' };
 /** Excel needs the byte order mark to recognize UTF-8. */
 export const FOR_EXCEL: CsvStyle = { start: '\uFEFF', delimiter: ',', lineEnd: '\r\n' };
-
-interface Csv {
-  readonly style: CsvStyle;
-  readonly records: readonly { readonly cells: readonly string[]; readonly line: number }[];
-}
-
-/**
- * Parses CSV from any common spreadsheet: with or without a byte order mark, with commas, semicolons or tabs, and with LF,
- * CRLF or CR. Throws `UsageError`.
- */
-export function parseCsv(bytes: Uint8Array, file: string, options: Options = {}): Csv {
-  requireSize(bytes.length, 'table', file);
-  let text: string;
-  try {
-    text = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes);
-  } catch {
-    throw new UsageError(`${file} is not UTF-8; save it as "CSV UTF-8"`);
-  }
-  if (text.includes('\0')) throw new UsageError(`${file} is a binary file, not CSV`);
-  requireTableLines(text, file);
-  const [start = '', declared] = /^\uFEFF?(?:sep=([,;\t])(?:\r\n|\n|\r))?/i.exec(text) ?? [];
-  const delimiter = declared ?? delimiterOf(text);
-  try {
-    const records = parseRecords(text, {
-      bom: true,
-      delimiter,
-      from_line: declared === undefined ? 1 : 2,
-      relax_column_count: true,
-      ...options,
-    });
-    return {
-      style: { start, delimiter, lineEnd: /\r\n|\n|\r/.exec(text)?.[0] ?? '\n' },
-      records,
-    };
-  } catch (error) {
-    throw new UsageError(`${file} can't be read: ${error instanceof Error ? error.message : String(error)}`);
-  }
-}
-
-/** The parser is much slower if it reports line numbers. Most files need none, because each line is one record. */
-function parseRecords(text: string, options: Options): Csv['records'] {
-  const plain: string[][] = parse(text, options);
-  const lineCount = text.match(/\r\n|\n|\r|.$/gs)?.length;
-  if (plain.length === lineCount) return plain.map((cells, index) => ({ cells, line: index + 1 }));
-  const numbered = parse(text, { ...options, info: true }) as unknown as {
-    record: string[];
-    info: { lines: number };
-  }[];
-  return numbered.map(({ record, info }) => ({ cells: record, line: info.lines }));
-}
-
-/** The most frequent delimiter in the header, outside quotes. */
-function delimiterOf(text: string): string {
-  const header = (/^[^\S\r\n]*\S[^\r\n]*/m.exec(text)?.[0] ?? '').replace(/"[^"]*"/g, '');
-  const count = (delimiter: string) => header.split(delimiter).length;
-  return [',', ';', '\t'].reduce((best, one) => (count(one) > count(best) ? one : best));
-}
 
 export function formatCsv(records: readonly (readonly string[])[], style: CsvStyle = PLAIN): string {
   const { start, delimiter, lineEnd } = style;
@@ -93,9 +30,23 @@ function unescapeFormula(cell: string): string {
   return cell.replace(FORMULA, (_, start: string, apostrophes: string) => start + apostrophes.slice(1));
 }
 
+/** Removes what can't be seen around pasted text, and the `="007"` with which exports protect leading zeros. */
+function textOf(cell: string): string {
+  const text = cell.trim();
+  if (!/['=\u200b-\u2060]/.test(text)) return text;
+  return unescapeFormula(
+    text
+      .replace(INVISIBLE_AT_ENDS, '')
+      .trim()
+      .replace(/^="([^"]*)"$/, '$1'),
+  );
+}
+
+const INVISIBLE_AT_ENDS = /^[\u200b\u200e\u202a\u202d\u2060]|[\u200b\u200e\u202c\u2060]$/g;
+
 /** A row of a table. */
 export interface Row {
-  /** Its file and line, such as `roster.csv, row 3`. The header is row 1. */
+  /** Its file and line, such as `roster.csv, row 3`. */
   readonly source: string;
   /** As written in the file. */
   readonly cells: readonly string[];
@@ -103,8 +54,13 @@ export interface Row {
   cell(column: string): string;
 }
 
-/** A CSV file with a header. */
+/** A CSV file or a workbook with a header. */
 export interface Table {
+  /** The file and line of the header. Absent if there is no file. */
+  readonly source?: string;
+  /** The name of the file, if it is a workbook. */
+  readonly workbook?: string | undefined;
+  readonly titles?: Csv['titles'];
   readonly header: readonly string[];
   /** The columns of the header, by `columnKey`. */
   readonly columns: readonly string[];
@@ -118,8 +74,23 @@ export type ValidationErrors = string[];
 /** By file name. A server reads the same tables for each page, and comparing their bytes is much faster than parsing them. */
 const lastTables = new Map<string, { bytes: Buffer; table: Table; errors: ValidationErrors }>();
 
-/** Reads a table. A missing file has no columns and no rows. */
+/** The existing files of the table `NAME.csv`, which can also be saved as `NAME.xlsx`. */
+export function tableFiles(path: string): string[] {
+  return [...new Set([path, path.replace(/\.csv$/, '.xlsx')])].filter((one) => existsSync(one));
+}
+
+/** Reads the table `NAME.csv` from that file or from `NAME.xlsx`. A missing table has no columns and no rows. */
 export function readTableFile(path: string, errors: ValidationErrors): Table {
+  const [first = path, second] = tableFiles(path);
+  if (second === undefined) return readExactFile(first, errors);
+  errors.push(
+    `${basename(first)} and ${basename(second)} both exist; keep the one that is up to date, and move the other out of the folder`,
+  );
+  return newTable([]);
+}
+
+/** Like `readTableFile`, but ignores a copy in another format. */
+export function readExactFile(path: string, errors: ValidationErrors): Table {
   const file = basename(path);
   if (!existsSync(path)) return newTable([]);
   try {
@@ -147,22 +118,21 @@ export function readTable(bytes: Uint8Array, file: string, errors: ValidationErr
   };
   let csv: Csv;
   try {
-    csv = parseCsv(bytes, file, {
-      skip_empty_lines: true,
-      skip_records_with_empty_values: true,
-      trim: true,
-    });
+    csv = parseCsv(bytes, file, { trim: true });
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     return fail(error.message);
   }
   const [header, ...body] = csv.records;
   if (header === undefined) return fail(`${file} is empty; add a header row`);
+  const headerSource = `${file}, row ${header.line}`;
+  if (header.cells.filter(Boolean).length === 1 && /\w[,;\t]\w/.test(header.cells.join('')))
+    return fail(`${headerSource}: all columns are in one cell; split them with "Text to Columns"`);
   if (header.cells.length > MAX_TABLE_COLUMNS)
-    return fail(`${file}, row 1: too many columns; the limit is ${MAX_TABLE_COLUMNS}`);
+    return fail(`${headerSource}: too many columns; the limit is ${MAX_TABLE_COLUMNS}`);
   const columns = header.cells.map(columnKey);
   const duplicate = columns.find((name, index) => name !== '' && columns.indexOf(name) !== index);
-  if (duplicate !== undefined) return fail(`${file}, row 1: column ${duplicate} appears twice`);
+  if (duplicate !== undefined) return fail(`${headerSource}: column ${duplicate} appears twice`);
   const indexes = new Map<string, number>();
   const indexOf = (column: string): number => {
     if (!indexes.has(column)) indexes.set(column, columns.indexOf(columnKey(column)));
@@ -170,14 +140,27 @@ export function readTable(bytes: Uint8Array, file: string, errors: ValidationErr
   };
   const rows = body.flatMap(({ cells, line }): Row[] => {
     const source = `${file}, row ${line}`;
+    // Joined and merged files repeat their header.
+    if (columns.length > 1 && header.cells.every((name, index) => name === cells[index])) return [];
     if (cells.slice(columns.length).some((cell) => cell !== '')) {
-      errors.push(`${source}: has ${cells.length} cells, but the header has ${columns.length}`);
+      errors.push(
+        `${source}: has ${cells.length} cells, but the header has ${columns.length}; put quotes around text that contains ${JSON.stringify(csv.style.delimiter)}`,
+      );
       return [];
     }
-    const cell = (column: string) => unescapeFormula(cells[indexOf(column)] ?? '');
+    const cell = (column: string) => textOf(cells[indexOf(column)] ?? '');
     return [{ source, cells, cell }];
   });
-  return { header: header.cells, columns, rows, style: csv.style };
+  const workbook = isWorkbook(bytes) ? file : undefined;
+  return {
+    source: headerSource,
+    workbook,
+    titles: csv.titles,
+    header: header.cells,
+    columns,
+    rows,
+    style: csv.style,
+  };
 }
 
 function newTable(header: readonly string[]): Table {
@@ -185,27 +168,44 @@ function newTable(header: readonly string[]): Table {
 }
 
 export function columnKey(name: string): string {
-  return name.toLowerCase().replace(/[\s_-]+/g, '');
+  return name.toLowerCase().replace(/[\s\u200b_-]+/g, '');
 }
 
-/** The text of a table with only these rows, in the style of its file. */
-export function formatTable({ header, style }: Table, rows: readonly Pick<Row, 'cells'>[]): string {
-  return formatCsv([header, ...rows.map(({ cells }) => cells)], style);
+/** The text of a table with only these rows, in the style of its file. Throws `UsageError` for a workbook. */
+export function formatTable(
+  { titles = [], header, style, workbook }: Table,
+  rows: readonly Pick<Row, 'cells'>[],
+): string {
+  if (workbook !== undefined)
+    throw new UsageError(
+      `This command must change ${workbook}, which would lose its formulas and formatting. Save it as ${workbook.replace(/\.xlsx$/, '.csv')} ("CSV UTF-8"), remove the workbook from the folder, and try again.`,
+    );
+  return formatCsv([...titles, header, ...rows.map(({ cells }) => cells)], style);
 }
 
 /**
- * Adds rows to a CSV file, whose columns can be in any order. Creates the file with the columns `header` if it is missing or
- * empty. Throws `UsageError` if it can't be read.
+ * Adds rows to a CSV file, whose columns can be in any order, and the columns that these rows need. Creates the file with the
+ * columns `header` if it is missing or empty. Throws `UsageError` if it can't be read or is a workbook.
  */
 export function addRows<Column extends string>(
   path: string,
   header: readonly Column[],
   rows: readonly Readonly<Partial<Record<Column, string | undefined>>>[],
+  read: typeof readTableFile = readTableFile,
 ): void {
   const errors: ValidationErrors = [];
-  const isNew = !existsSync(path) || readInput(path, 'table').toString('utf8').trim() === '';
-  const table = isNew ? newTable(header) : readTableFile(path, errors);
+  const isEmpty = tableFiles(path).every((one) => readInput(one, 'table').toString('utf8').trim() === '');
+  const old = isEmpty ? newTable([]) : read(path, errors);
   if (errors.length > 0) throw new UsageError(errors.join('\n'));
+  const missing = header.filter(
+    (name) =>
+      old.columns.length === 0 || (!old.columns.includes(columnKey(name)) && rows.some((row) => row[name])),
+  );
+  const table = {
+    ...old,
+    header: [...old.header, ...missing],
+    columns: [...old.columns, ...missing.map(columnKey)],
+  };
   const added = rows.map((row) => ({
     cells: table.columns.map((key) => {
       const column = header.find((name) => columnKey(name) === key);

@@ -1,7 +1,8 @@
 import type { z } from 'zod';
 import { UsageError } from '../usage-error.ts';
 import { jsonLines } from './json-lines.ts';
-import { type InputKind, MAX_JSON_DEPTH, readInput, tooDeepLine } from './limits.ts';
+import { type InputKind, MAX_JSON_DEPTH, tooDeepLine } from './limits.ts';
+import { readText } from './text.ts';
 import { writeFile } from './write.ts';
 
 export function formatJson(value: unknown): string {
@@ -24,7 +25,7 @@ interface ReadOptions {
 
 /** Reads and validates a JSON file. Throws `UsageError` with the file and line of the first problem. */
 export function readJson<T>(path: string, schema: z.ZodType<T>, options?: ReadOptions): T {
-  return parseJson(readInput(path, options?.limit ?? 'json').toString('utf8'), path, schema, options);
+  return parseJson(readText(path, options?.limit ?? 'json'), path, schema, options);
 }
 
 /** Like `readJson`, for a text. `file` is the name that errors use. */
@@ -43,8 +44,9 @@ export function parseJson<T>(
   try {
     json = JSON.parse(text);
   } catch {
+    const line = jsonLines(text, () => false).invalidLine ?? 1;
     throw fail([
-      `${file}, line ${jsonLines(text, () => false).invalidLine}: invalid JSON; check the quotes and commas`,
+      `${file}, line ${line}: invalid JSON; ${syntaxAdvice(text.split('\n', line).slice(-2).join('\n'))}`,
     ]);
   }
   const { data, error } = schema.safeParse(json);
@@ -63,6 +65,16 @@ export function parseJson<T>(
       return `${file}, line ${lineOf(path)}: ${place}${message}`;
     }),
   );
+}
+
+/** Names the usual mistakes of editing JSON by hand. `lines` end with the invalid one. */
+function syntaxAdvice(lines: string): string {
+  const bare = lines.slice(-1000).replace(/"(?:[^"\\\n]|\\.)*"/g, '""');
+  if (/\/[/*]/.test(bare)) return 'remove the comment';
+  if (/[“”„‘’']/.test(bare)) return 'use straight double quotes';
+  if (/,\s*[\]}]/.test(bare)) return 'remove the comma before the closing bracket';
+  if (/[\u00a0\u200b]/.test(bare)) return 'replace the nonbreaking or invisible spaces with plain ones';
+  return 'check the quotes and commas';
 }
 
 /** Parses JSON that may be damaged or come from a student. Returns undefined if it is invalid. */

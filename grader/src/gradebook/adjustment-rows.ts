@@ -1,6 +1,7 @@
 import type { Table, ValidationErrors } from '../files/csv.ts';
+import { parseDecimal, parseWholeNumber } from '../files/numbers.ts';
+import { parseDateOrTime } from '../files/times.ts';
 import { ADJUSTMENT_KINDS, type Adjustment, type AdjustmentKind } from './policy/adjustments.ts';
-import { dateOf } from './policy/dates.ts';
 import { hasColumns, type KnownNames, parseLab, parseStudent } from './rows.ts';
 
 /** The columns of `adjustments.csv`, in the order of a new file. */
@@ -13,15 +14,16 @@ export function readAdjustments(
   errors: ValidationErrors,
 ): Adjustment[] {
   if (!hasColumns(table, file, ADJUSTMENT_COLUMNS, errors)) return [];
+  const errorCount = errors.length;
   const rows = table.rows.flatMap((row): Adjustment[] => {
     const before = errors.length;
     const { cell } = row;
     // If two assistants created the file, a merge can repeat its header.
     if (cell('login') === 'login' && cell('kind') === 'kind') return [];
-    const value = cell('value');
-    const required = { id: cell('id'), reason: cell('reason'), by: cell('by'), at: cell('at') };
+    const required = { id: cell('id'), reason: cell('reason'), by: cell('by'), at: isoTime(cell('at')) };
     const login = parseStudent(row, known, errors);
-    const kind = ADJUSTMENT_KINDS.find((one) => one === cell('kind'));
+    const kind = ADJUSTMENT_KINDS.find((one) => one === cell('kind').toLowerCase());
+    const value = plainValue(kind, cell('value'));
     const lab = row.cell('lab') === '' ? undefined : parseLab(row, known, errors);
     const problems = [
       ...(kind === undefined
@@ -34,6 +36,7 @@ export function readAdjustments(
     if (errors.length > before || login === undefined || kind === undefined) return [];
     return [{ ...required, login, lab, kind, value, source: row.source }];
   });
+  const hasInvalidRows = errors.length > errorCount;
   const byId = new Map<string, Adjustment>();
   for (const row of rows) {
     const other = byId.get(row.id);
@@ -42,7 +45,8 @@ export function readAdjustments(
       errors.push(`${row.source}: id ${row.id} is already in ${other.source}; give this row another id`);
   }
   for (const row of rows) {
-    if (row.kind !== 'revoke') continue;
+    // An invalid row has its own message, and may be the target.
+    if (row.kind !== 'revoke' || hasInvalidRows) continue;
     const target = byId.get(row.value);
     if (target === undefined) errors.push(`${row.source}: revokes ${row.value}, which does not exist`);
     else if (target.login !== row.login)
@@ -64,8 +68,21 @@ function isSameRecord(a: Adjustment, b: Adjustment): boolean {
 
 /** Error messages about the time of an adjustment. A missing time is not reported here. */
 export function timeErrors(at: string): string[] {
-  if (at === '' || dateOf(at) !== undefined) return [];
-  return [`"${at}" is not a date or time; write one such as 2020-05-01 or 2020-05-01T10:00:00Z`];
+  const { problem } = parseDateOrTime(at);
+  return at === '' || problem === undefined ? [] : [problem];
+}
+
+/** A time in ISO 8601 stays as it was written, and so does an invalid one. */
+function isoTime(text: string): string {
+  return /^[\d-]{10}[T ]\d\d:[\d:.]+(Z|[+-]\d\d:?\d\d)?$/.test(text)
+    ? text
+    : (parseDateOrTime(text).value ?? text);
+}
+
+/** The value of an adjustment, with a number such as `+2,5` in its plain form. */
+export function plainValue(kind: string | undefined, text: string): string {
+  if (kind === 'late-registration') return String(parseWholeNumber(text) ?? text);
+  return kind === 'revoke' ? text : (parseDecimal(text) ?? text);
 }
 
 /** Error messages about the lab and value of an adjustment. */

@@ -1,7 +1,7 @@
 /** Commands of students import this, so it must not import readers of the private folder. */
 import { join } from 'node:path';
 import { installationRoot } from 'harness/runtime';
-import { readInput } from '../files/limits.ts';
+import { readText } from '../files/text.ts';
 import { type Course, readCourse } from './policy/course.ts';
 
 export const FILE = 'labs/course.json';
@@ -12,5 +12,5 @@ export function readCourseHere(): Course {
 }
 
 export function textHere(): string {
-  return readInput(join(installationRoot(), FILE), 'json').toString();
+  return readText(join(installationRoot(), FILE), 'json');
 }

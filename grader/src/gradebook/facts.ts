@@ -1,6 +1,5 @@
-import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { readTableFile, type Table, type ValidationErrors } from '../files/csv.ts';
+import { readTableFile, type Table, tableFiles, type ValidationErrors } from '../files/csv.ts';
 import { readAdjustments } from './adjustment-rows.ts';
 import { PrivateFolderError } from './folder-errors.ts';
 import { byOwner } from './lookup.ts';
@@ -43,7 +42,7 @@ export function openFacts(
   list: ListResults,
   errors: ValidationErrors,
 ): Facts {
-  if (!existsSync(join(folder, 'roster.csv'))) {
+  if (tableFiles(join(folder, 'roster.csv')).length === 0) {
     throw new PrivateFolderError(
       `${folder} has no roster.csv. Create it as described in docs/for-teachers/private-folder.md.`,
     );

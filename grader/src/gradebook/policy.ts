@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { Temporal } from 'temporal-polyfill';
 import { readTableFile } from '../files/csv.ts';
 import { writeJson } from '../files/json.ts';
-import { readInput } from '../files/limits.ts';
+import { readText } from '../files/text.ts';
 import { UsageError } from '../usage-error.ts';
 import { FILE, readCourseHere, textHere } from './course-here.ts';
 import { type Course, type DatedCourse, hasDates, readDatedCourse } from './policy/course.ts';
@@ -23,7 +23,7 @@ export interface Policy {
 /** Reads the policy for a private folder. Throws `UsageError` if it is invalid, has no dates, or can't be that of the term. */
 export function readPolicy(folder: string): Policy {
   const own = ownPolicyFile(folder);
-  const text = own === undefined ? textHere() : readInput(own, 'json').toString();
+  const text = own === undefined ? textHere() : readText(own, 'json');
   const course = readDatedCourse(text, own ?? FILE);
   if (own === undefined) requireSameTerm(folder, course);
   else if (own === join(folder, RELEASED_COURSE)) warnOfChanges(own, course);

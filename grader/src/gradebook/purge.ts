@@ -13,9 +13,17 @@ import { tmpdir } from 'node:os';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { Temporal } from 'temporal-polyfill';
 import { z } from 'zod';
-import { formatTable, type Row, readTableFile, type Table, type ValidationErrors } from '../files/csv.ts';
+import {
+  formatTable,
+  type Row,
+  readExactFile,
+  readTableFile,
+  type Table,
+  type ValidationErrors,
+} from '../files/csv.ts';
 import { parseValidJson } from '../files/json.ts';
 import { readInput } from '../files/limits.ts';
+import { parseDateOrTime } from '../files/times.ts';
 import { writeFile } from '../files/write.ts';
 import { UsageError } from '../usage-error.ts';
 import { childrenOf, TERM_FILES, termFiles } from './archive.ts';
@@ -61,7 +69,7 @@ const DATED = [
   'submissions.csv',
 ];
 
-const MARKING_SHEET = join('oral', 'marking.csv');
+const MARKING_SHEETS = [join('oral', 'marking.csv'), join('oral', 'marking.xlsx')];
 
 /**
  * Finds all data that is older than `before`. If all dated data is older, the term is over and everything is deleted, including
@@ -70,7 +78,7 @@ const MARKING_SHEET = join('oral', 'marking.csv');
  */
 export function planPurge(folder: string, before: string, course: DatedCourse): PurgePlan {
   const isOld = olderThan(before);
-  const isOldRow = (column: string) => (row: Row) => isOld(dateOf(row.cell(column))) === true;
+  const isOldRow = (column: string) => (row: Row) => isOld(dateIn(row, column)) === true;
   const results = readResultDates(folder);
   const releases = readReleaseDates(folder);
   const submissions = readRows(folder, 'submissions.csv');
@@ -80,8 +88,8 @@ export function planPurge(folder: string, before: string, course: DatedCourse): 
   const ages = [
     ...results.map(({ date }) => isOld(date)),
     ...submissions.rows.map((row) => isOld(submissionDate(row))),
-    ...extensions.rows.map((row) => isOld(dateOf(row.cell('until')))),
-    ...adjustments.rows.map((row) => isOld(dateOf(row.cell('at')))),
+    ...extensions.rows.map((row) => isOld(dateIn(row, 'until'))),
+    ...adjustments.rows.map((row) => isOld(dateIn(row, 'at'))),
     ...releases.map(({ date }) => isOld(date)),
   ].filter((age) => age !== undefined);
   const isTermOver = ages.length > 0 && ages.every((age) => age);
@@ -117,13 +125,14 @@ export function planPurge(folder: string, before: string, course: DatedCourse): 
     isChoiceDeleted(row, results, oldResults, oldSubmissions),
   );
   const owners = oldResults.map(({ lab, owner }) => `${lab}/${owner.toLowerCase()}/`);
-  deleteRows(
-    MARKING_SHEET,
-    readRows(folder, MARKING_SHEET),
-    (row) =>
-      isOld(dateOf(row.cell('at'))) ??
-      owners.some((owner) => row.cell('packet').toLowerCase().startsWith(owner)),
-  );
+  for (const sheet of MARKING_SHEETS)
+    deleteRows(
+      sheet,
+      readRows(folder, sheet, readExactFile),
+      (row) =>
+        isOld(dateIn(row, 'at')) ??
+        owners.some((owner) => row.cell('packet').toLowerCase().startsWith(owner)),
+    );
   const keptReleases = releases.filter(({ date }) => isOld(date) !== true);
   if (keptReleases.length < releases.length) {
     rewritten.set('releases.jsonl', {
@@ -178,8 +187,12 @@ function olderThan(before: string): (date: Temporal.PlainDate | undefined) => bo
 }
 
 function inOrder(paths: readonly string[]): readonly string[] {
-  const rank = (path: string) => DATED.indexOf(path.split(sep)[0] ?? '');
+  const rank = (path: string) => DATED.indexOf(path.split(sep)[0]?.replace(/\.xlsx$/, '.csv') ?? '');
   return [...new Set(paths)].sort((a, b) => rank(a) - rank(b) || (a < b ? -1 : 1));
+}
+
+function dateIn(row: Row, column: string): Temporal.PlainDate | undefined {
+  return dateOf(parseDateOrTime(row.cell(column)).value ?? '');
 }
 
 function submissionDate(row: Row): Temporal.PlainDate | undefined {
@@ -307,9 +320,9 @@ function checkRemainingData(folder: string, { paths, rewritten }: PurgePlan, cou
   }
 }
 
-function readRows(folder: string, file: string): Table {
+function readRows(folder: string, file: string, read = readTableFile): Table {
   const errors: ValidationErrors = [];
-  const table = readTableFile(join(folder, file), errors);
+  const table = read(join(folder, file), errors);
   if (errors.length > 0) throw new UsageError(`Nothing was deleted: ${errors.join('; ')}.`);
   return table;
 }

@@ -21,7 +21,7 @@ export const OWNER = /^[A-Za-z0-9][A-Za-z0-9_-]{0,63}$/;
 
 export interface Roster {
   readonly students: readonly Student[];
-  /** About ignored rows. */
+  /** About ignored rows and damaged ids. */
   readonly notes: readonly string[];
 }
 
@@ -68,12 +68,12 @@ const FORMATS: readonly { readonly columns: readonly string[]; readonly read: Re
   },
 ];
 
-/** Teachers choose what `identifier` is: a name, an email address or a student id. */
+/** Teachers choose what `identifier` is: a name, an email address or a student id. `name` is from the GitHub profile. */
 function readClassroomRow(row: Row, identifier: string): Person {
   const isAddress = identifier.includes('@');
   const isNumber = /^[\w-]*\d[\w-]*$/.test(identifier);
   return {
-    name: row.cell('name') || (isAddress || isNumber ? '' : identifier),
+    name: (isAddress || isNumber ? '' : identifier) || row.cell('name'),
     studentId: isNumber && !isAddress ? identifier : '',
     login: row.cell('github_username'),
     email: isAddress ? identifier : '',
@@ -88,7 +88,7 @@ export function readRoster(table: Table, file: string, errors: ValidationErrors)
   if (format === undefined) {
     if (table.columns.length > 0) {
       errors.push(
-        `${file}, row 1: column "login" is missing (columns: name, studentId, login, email, section)`,
+        `${table.source ?? file}: column "login" is missing (columns: name, studentId, login, email, section)`,
       );
     }
     return { students: [], notes: [] };
@@ -113,6 +113,10 @@ export function readRoster(table: Table, file: string, errors: ValidationErrors)
     }
     const login = read.login.toLowerCase();
     if (hasRowPerAssignment && seen.has(`login ${login}`)) continue;
+    if (/^\d([.,]\d+)?E\+\d+$/i.test(read.studentId))
+      notes.push(
+        `${row.source}: a spreadsheet has rounded the student id to ${read.studentId}; format the column as text and enter it again`,
+      );
     const canvasId = row.cell('canvasId');
     const sisLogin = row.cell('sisLogin') || row.cell('sisLoginId');
     for (const [what, value] of [

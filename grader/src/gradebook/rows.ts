@@ -1,5 +1,6 @@
-import { Temporal } from 'temporal-polyfill';
 import { columnKey, type Row, type Table, type ValidationErrors } from '../files/csv.ts';
+import { parseDecimal, parseWholeNumber } from '../files/numbers.ts';
+import { parseLocalTime } from '../files/times.ts';
 import type { Course } from './policy/course.ts';
 import { Rational } from './policy/rational.ts';
 import type { Choice, Exemption, Extension } from './policy/standing.ts';
@@ -21,7 +22,9 @@ export function hasColumns(
   if (table.columns.length === 0) return false;
   const missing = columns.filter((name) => !table.columns.includes(columnKey(name)));
   if (missing.length > 0) {
-    errors.push(`${file}, row 1: missing columns: ${missing.join(', ')} (required: ${columns.join(', ')})`);
+    errors.push(
+      `${table.source ?? file}: missing columns: ${missing.join(', ')} (required: ${columns.join(', ')})`,
+    );
   }
   return missing.length === 0;
 }
@@ -34,7 +37,10 @@ export function parseStudent(
 ): string | undefined {
   const login = row.cell('login');
   const student = students.get(login.toLowerCase());
-  if (student === undefined) errors.push(`${row.source}: "${login}" is not in the roster`);
+  if (student === undefined)
+    errors.push(
+      `${row.source}: "${login}" is not in the roster; correct the login, or add it to left.csv or renames.csv`,
+    );
   return student?.login;
 }
 
@@ -48,8 +54,10 @@ export function parseOwner(row: Row, errors: ValidationErrors): string | undefin
 
 /** The id of a lab, from `Lab 1`, `lab1` or `1`. */
 export function parseLabId(text: string): string {
+  if (/^lab\d$/.test(text)) return text;
   const lab = text.toLowerCase().replace(/\s+/g, '');
-  return /^\d$/.test(lab) ? `lab${lab}` : lab;
+  const number = parseWholeNumber(lab.replace(/^lab[_-]?/, ''));
+  return number === undefined ? lab : `lab${number}`;
 }
 
 export function parseLab(row: Row, { course }: KnownNames, errors: ValidationErrors): string | undefined {
@@ -71,11 +79,9 @@ export function readExtensions(
   return table.rows.flatMap((row) => {
     const login = parseStudent(row, known, errors);
     const lab = parseLab(row, known, errors);
-    const until = parseLocalTime(row.cell('until'));
+    const { value: until, problem } = parseLocalTime(row.cell('until'), known.course.timeZone);
     if (until === undefined) {
-      errors.push(
-        `${row.source}: until "${row.cell('until')}" is not a local time; write one such as 2020-02-23T23:59`,
-      );
+      errors.push(`${row.source}: until ${problem}`);
     } else if (login !== undefined && lab !== undefined) {
       return [{ login, lab, until, reason: row.cell('reason'), source: row.source }];
     }
@@ -147,10 +153,9 @@ export function readMarks(table: Table, file: string, known: KnownNames, errors:
   return table.rows.flatMap((row): Marks[] => {
     const login = parseStudent(row, known, errors);
     const parsePoints = (column: string): Rational | undefined => {
-      // Many European spreadsheets write a decimal comma.
-      const text = row.cell(column).replace(',', '.');
-      if (text === '') return undefined;
-      if (/^\d+(\.\d+)?$/.test(text) && Number(text) <= 100) return Rational.parse(text);
+      if (row.cell(column) === '') return undefined;
+      const text = parseDecimal(row.cell(column).replace(/%$/, ''));
+      if (text !== undefined && Number(text) >= 0 && Number(text) <= 100) return Rational.parse(text);
       errors.push(`${row.source}: ${column} must be a number from 0 to 100, not "${row.cell(column)}"`);
       return undefined;
     };
@@ -164,15 +169,4 @@ export function readMarks(table: Table, file: string, known: KnownNames, errors:
     seen.set(login, row.source);
     return [{ login, project, exam, source: row.source }];
   });
-}
-
-function parseLocalTime(text: string): string | undefined {
-  const match = /^(\d{4}-\d{2}-\d{2})[T ](\d{2}:\d{2})$/.exec(text);
-  if (match === null) return undefined;
-  try {
-    const local = Temporal.PlainDateTime.from(`${match[1]}T${match[2]}`, { overflow: 'reject' });
-    return local.toString({ smallestUnit: 'minute' });
-  } catch {
-    return undefined;
-  }
 }

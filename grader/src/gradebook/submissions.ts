@@ -3,6 +3,8 @@ import { normalize } from 'node:path';
 import { Temporal } from 'temporal-polyfill';
 import { z } from 'zod';
 import type { Table, ValidationErrors } from '../files/csv.ts';
+import { parseWholeNumber } from '../files/numbers.ts';
+import { parseInstant } from '../files/times.ts';
 import { SubmissionTime } from '../judging/schema.ts';
 import type { TimeSource } from './policy/submissions.ts';
 import type { Graded } from './results.ts';
@@ -49,13 +51,11 @@ export function readSubmissions(
     const owner = parseOwner(row, errors);
     const at = row.cell('submittedAt');
     const submittedAt = instantOf(at);
-    const timeSource = TIME_SOURCES.find((one) => one === (row.cell('timeSource') || 'none'));
-    const sequence = Number(row.cell('sequence') || '0');
+    const timeSource = TIME_SOURCES.find((one) => one === (row.cell('timeSource').toLowerCase() || 'none'));
+    const sequence = parseWholeNumber(row.cell('sequence') || '0') ?? Number.NaN;
     const repository = row.cell('repository');
     if (at !== '' && submittedAt === undefined) {
-      errors.push(
-        `${row.source}: submittedAt "${at}" is not a time with an offset; write one such as 2020-02-20T22:10:00Z`,
-      );
+      errors.push(`${row.source}: submittedAt ${parseInstant(at).problem ?? 'is out of range'}`);
     }
     if (timeSource === undefined) {
       errors.push(
@@ -97,11 +97,7 @@ export function readSubmissions(
 export function instantOf(text: string): string | undefined {
   // Almost all times have this format already, and Temporal is slow.
   if (WHOLE_SECOND_IN_UTC.test(text)) return text;
-  try {
-    return SubmissionTime.safeParse(Temporal.Instant.from(text).toString()).data;
-  } catch {
-    return undefined;
-  }
+  return SubmissionTime.safeParse(parseInstant(text).value).data;
 }
 
 /** Normalizes the path of a plain folder, so that results can be matched with rows. */

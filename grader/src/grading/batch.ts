@@ -1,7 +1,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join, resolve } from 'node:path';
-import { readTableFile, type ValidationErrors } from '../files/csv.ts';
+import { readTableFile, tableFiles, type ValidationErrors } from '../files/csv.ts';
 import { makeFolder } from '../files/write.ts';
 import { privateFolderAt } from '../gradebook/location.ts';
 import { rowsThatCount } from '../gradebook/pending.ts';
@@ -246,7 +246,7 @@ function readGroups(folder: string): (row: SubmissionRow) => string {
 /** Reads submissions.csv. Throws a `UsageError` that lists all invalid rows. */
 function readRows(folder: string, course: Course): readonly SubmissionRow[] {
   const path = join(folder, 'submissions.csv');
-  if (!existsSync(path)) {
+  if (tableFiles(path).length === 0) {
     throw new UsageError(
       `${path} does not exist. Create it with \`npm run collect\`, or as described in docs/for-teachers/private-folder.md.`,
     );

@@ -39,7 +39,9 @@ export class ResultStore {
     const parent = dirname(resolve(out));
     const isInTerm =
       basename(resolve(out)) === 'results' &&
-      ['format.json', 'roster.csv', 'submissions.csv'].some((name) => existsSync(join(parent, name)));
+      ['format.json', 'roster.csv', 'roster.xlsx', 'submissions.csv'].some((name) =>
+        existsSync(join(parent, name)),
+      );
     return new ResultStore(out, isInTerm ? parent : term, true);
   }
 

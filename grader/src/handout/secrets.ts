@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { readTableFile, type ValidationErrors } from '../files/csv.ts';
+import { readExactFile, type ValidationErrors } from '../files/csv.ts';
 import { parseJson } from '../files/json.ts';
 import { listFiles } from '../files/list.ts';
 import { sha256 } from '../labs/assignment-manifest.ts';
@@ -139,9 +139,9 @@ const PERSONAL_COLUMNS = ['name', 'studentId', 'login', 'email', 'username', 'id
 
 /** Adds names, student ids, email addresses and logins from the CSV files of the private folder. */
 function addPeople(phrases: Map<string, string>, folder: string): void {
-  for (const name of readdirSync(folder).filter((file) => file.endsWith('.csv'))) {
+  for (const name of readdirSync(folder).filter((file) => /\.csv$|^(roster|classroom.*)\.xlsx$/.test(file))) {
     const errors: ValidationErrors = [];
-    const { rows } = readTableFile(join(folder, name), errors);
+    const { rows } = readExactFile(join(folder, name), errors);
     if (errors.length > 0) throw new UsageError(errors.join('\n'));
     for (const row of rows) {
       for (const column of PERSONAL_COLUMNS) {

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { readTableFile } from '../files/csv.ts';
+import { readExactFile } from '../files/csv.ts';
 import { writeFile } from '../files/write.ts';
 import { packetPath } from '../gradebook/packet-files.ts';
 import { plainText } from '../plain-text.ts';
@@ -33,7 +33,7 @@ type Links = readonly { readonly title: string; readonly href: string }[];
 
 /** Writes `index.html`, which lists all packets in `folder` with the outcomes in the marking sheet. */
 export function writeIndex(folder: string): void {
-  const { rows } = readTableFile(join(folder, 'marking.csv'), []);
+  const { rows } = readExactFile(join(folder, 'marking.csv'), []);
   const all = rows.map((row): IndexRow => {
     const [lab = '', group = '', login = ''] = row.cell('packet').split('/');
     const linksTo = (html: string): Links =>

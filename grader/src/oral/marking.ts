@@ -1,6 +1,8 @@
 import { basename } from 'node:path';
-import { addRows, type Row, readTable, readTableFile, type ValidationErrors } from '../files/csv.ts';
+import { addRows, type Row, readExactFile, readTable, type ValidationErrors } from '../files/csv.ts';
 import { readInput } from '../files/limits.ts';
+import { parseDecimal } from '../files/numbers.ts';
+import { parseDateOrTime } from '../files/times.ts';
 import { adjust, isImported, type NewAdjustment, type RecordedAdjustment } from '../gradebook/adjust.ts';
 import { adjustmentErrors, timeErrors } from '../gradebook/adjustment-rows.ts';
 import { type Book, readBook } from '../gradebook/book.ts';
@@ -17,7 +19,7 @@ type MarkedPacket = Pick<Packet, 'id'> & { readonly student: Pick<Packet['studen
 /** Adds rows for new packets to the marking sheet, and leaves existing rows unchanged. Throws `UsageError`. */
 export function writeMarkingSheet(path: string, packets: readonly MarkedPacket[]): void {
   const errors: ValidationErrors = [];
-  const { columns, rows } = readTableFile(path, errors);
+  const { columns, rows } = readExactFile(path, errors);
   if (errors.length === 0 && columns.length > 0 && !columns.includes('packet'))
     errors.push(`${path}, row 1: missing column "packet"; rename or delete this file`);
   if (errors.length > 0) throw new UsageError(errors.join('\n'));
@@ -28,6 +30,8 @@ export function writeMarkingSheet(path: string, packets: readonly MarkedPacket[]
       path,
       COLUMNS,
       added.map(({ id, student: { name } }) => ({ packet: id, name })),
+      // Examiners may keep their copy as marking.xlsx next to it.
+      readExactFile,
     );
 }
 
@@ -52,7 +56,7 @@ function recordMarks(book: Book, file: string, now: string): ImportedMarks {
   const table = readTable(readInput(file, 'table'), basename(file), errors);
   const missing = ['packet', 'outcome', 'reason', 'by'].filter((name) => !table.columns.includes(name));
   if (table.columns.length > 0 && missing.length > 0)
-    errors.push(`${basename(file)}, row 1: missing columns: ${missing.join(', ')}`);
+    errors.push(`${table.source}: missing columns: ${missing.join(', ')}`);
   const sources = new Map<string, string>();
   const marks = errors.length > 0 ? [] : table.rows.flatMap((row) => readMark(row, book, sources, errors));
   if (errors.length > 0)
@@ -76,11 +80,15 @@ interface Mark {
 
 /** Validates a row. `sources`: where each packet was found, to detect duplicates. */
 function readMark(row: Row, book: Book, sources: Map<string, string>, errors: string[]): Mark[] {
-  const outcome = row.cell('outcome').toLowerCase().replace(/\s+/g, '-');
-  const points = row.cell('points');
+  const outcome = row
+    .cell('outcome')
+    .toLowerCase()
+    .replace(/[\s_]+/g, '-');
+  const points = parseDecimal(row.cell('points')) ?? row.cell('points');
   if (outcome === '' && points === '') return [];
   const packet = row.cell('packet');
-  const [reason, by, at] = [row.cell('reason'), row.cell('by'), row.cell('at')];
+  const [reason, by] = [row.cell('reason'), row.cell('by')];
+  const at = parseDateOrTime(row.cell('at')).value ?? row.cell('at');
   const [lab = '', owner = '', login = ''] = packet.split('/');
   const own: string[] = [];
   if (!book.work.some((one) => one.lab === lab && one.owner === owner && one.members.includes(login)))

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { readTableFile } from '../files/csv.ts';
+import { readExactFile, tableFiles } from '../files/csv.ts';
 import { parseValidJson } from '../files/json.ts';
 import { readInput } from '../files/limits.ts';
 import { requireKnownVersion } from '../formats/versions.ts';
@@ -20,8 +20,10 @@ const Packet = z.object({
 
 /** The data about the oral exams of one student: rows of the marking sheet, and packets without data about others. */
 export function oralOf({ folder }: Book, login: string): readonly object[] {
-  const marking = readTableFile(join(folder, 'oral', 'marking.csv'), []);
-  const rows = marking.rows.flatMap((row) => {
+  const marking = tableFiles(join(folder, 'oral', 'marking.csv')).flatMap(
+    (path) => readExactFile(path, []).rows,
+  );
+  const rows = marking.flatMap((row) => {
     const packet = row.cell('packet');
     if (packet.split('/')[2]?.toLowerCase() !== login.toLowerCase()) return [];
     const entered = ['outcome', 'points', 'reason', 'by', 'at'].map((column) => [column, row.cell(column)]);

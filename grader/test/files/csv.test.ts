@@ -14,7 +14,10 @@ describe('CSV', () => {
       delimiter: fc.constantFrom(',', ';', '\t'),
       lineEnd: fc.constantFrom('\n', '\r\n', '\r'),
     });
-    const body = fc.array(fc.array(cell, { minLength: 3, maxLength: 3 }), { maxLength: 5 });
+    const row = fc
+      .array(cell, { minLength: 3, maxLength: 3 })
+      .filter((cells) => cells.join('').trim() !== '');
+    const body = fc.array(row, { maxLength: 5 });
     fc.assert(
       fc.property(style, body, (written, rows) => {
         const text = formatCsv([['x', 'y', 'z'], ...rows], written);

@@ -160,7 +160,7 @@ describe('importing the marking sheet', () => {
       'lab4/north/eve,,passed,,,,',
       'lab4/north/bob,,maybe,,,,',
       'lab4/south/fred,,not-passed,,,Cleo,',
-      'lab4/north/ada,,passed,"-10,5",,Cleo,',
+      'lab4/north/ada,,passed,ten,,Cleo,',
     ];
     expect(() => importRows(...rows)).toThrow(
       /row 3: .*"lab4\/north\/eve"[\s\S]*row 4: .*"maybe"[\s\S]*row 5: .*"reason"[\s\S]*row 6: .* row 2[\s\S]*row 6: points/,
