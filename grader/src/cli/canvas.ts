@@ -4,6 +4,8 @@ import { outsideRepository } from '../gradebook/location.ts';
 import type { Course } from '../gradebook/policy/course.ts';
 import type { Term } from '../gradebook/term.ts';
 import { counted, plainText } from '../plain-text.ts';
+import { findTargets } from '../reports/canvas/columns.ts';
+import { readExport } from '../reports/canvas/export.ts';
 import { fillCanvas } from '../reports/canvas/fill.ts';
 import { UsageError } from '../usage-error.ts';
 
@@ -12,23 +14,45 @@ interface CanvasOptions {
   readonly out: string;
   readonly column?: readonly string[] | undefined;
   readonly replaceEx?: boolean;
-  /** Default: all labs. */
-  readonly labs?: readonly string[];
+  /** The columns to fill, such as `lab3`, or `labs` for the lab grade. Default: all. */
+  readonly only?: readonly string[] | undefined;
 }
 
 interface CanvasFile {
-  /** Writes the file to import, and prints what it contains. */
-  write(term: Term): void;
+  /** Writes the file to import, and prints what it contains. Returns the number of released scores that it can't contain. */
+  write(term: Term): number;
+  /** Throws `UsageError` if the export is invalid or has no column to fill. */
+  check(course: Course): void;
 }
 
-export function openCanvas({ file, out: to, column = [], replaceEx, labs }: CanvasOptions): CanvasFile {
+export function openCanvas({ file, out: to, column = [], replaceEx, only }: CanvasOptions): CanvasFile {
   const columns = new Map(column.map(parseColumn));
   const bytes = readInput(file, 'table');
   const out = outsideRepository(to);
   return {
-    write(term: Term): void {
-      const own = { ...term, labs: term.labs.filter(({ id }) => labs?.includes(id) ?? true) };
-      const filled = fillCanvas(own, bytes, file, columns, replaceEx);
+    check(course: Course): void {
+      const sheet = readExport(bytes, file);
+      const problems: string[] = [];
+      // A course may keep only some labs, or only the lab grade, in Canvas.
+      const found = findTargets(course, sheet, columns, only, problems);
+      if (found.length === 0)
+        throw new UsageError(
+          plainText(
+            `${file}: ${problems.join('. ')}. Fix the assignment in Canvas and export again, or choose its column with --column.`,
+          ),
+        );
+      const missing: string[] = [];
+      findTargets(
+        course,
+        sheet,
+        columns,
+        only?.filter((key) => key !== 'labs'),
+        missing,
+      );
+      for (const message of missing) console.log(plainText(`Warning: ${file}: ${message}`));
+    },
+    write(term: Term): number {
+      const filled = fillCanvas(term, bytes, file, columns, replaceEx, only);
       writeFile(out, filled.text);
       for (const line of [
         ...filled.columns,
@@ -37,6 +61,11 @@ export function openCanvas({ file, out: to, column = [], replaceEx, labs }: Canv
       ])
         console.log(plainText(line));
       console.log(`Wrote ${counted(filled.written, 'score')} to ${out}; ${filled.kept} were already there.`);
+      if (filled.copiedCount > 0)
+        console.log(
+          `Warning: some students lack a score in one of the columns, so the file repeats ${counted(filled.copiedCount, 'cell')} of the export. The import reverts later changes to them. Use a fresh export, or fill one column at a time with \`report canvas --only\`.`,
+        );
+      return filled.undeliveredCount;
     },
   };
 }
@@ -44,11 +73,15 @@ export function openCanvas({ file, out: to, column = [], replaceEx, labs }: Canv
 /** Checks the export at once, so that its errors stop `deadline` before anything is released. */
 export function canvasForDeadline(
   { canvas: file, column }: Pick<CanvasOptions, 'column'> & { readonly canvas?: string | undefined },
-  _course: Course,
+  course: Course,
   labs: readonly string[],
 ): CanvasFile | undefined {
-  if (file !== undefined)
-    return openCanvas({ file, out: `${file.replace(/\.(csv|xlsx)$/i, '')}-filled.csv`, column, labs });
+  if (file !== undefined) {
+    const out = `${file.replace(/\.(csv|xlsx)$/i, '')}-filled.csv`;
+    const canvas = openCanvas({ file, out, column, only: [...labs, 'labs'] });
+    canvas.check(course);
+    return canvas;
+  }
   if (column !== undefined) throw new UsageError('--column requires --canvas.');
   return undefined;
 }

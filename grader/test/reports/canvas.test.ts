@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { canvasForDeadline } from '../../src/cli/canvas.ts';
 import { readBook } from '../../src/gradebook/book.ts';
 import { termOf } from '../../src/gradebook/term.ts';
 import { fillCanvas } from '../../src/reports/canvas/fill.ts';
@@ -58,14 +59,41 @@ const EXPORT = `\uFEFFStudent,ID,SIS User ID,SIS Login ID,Section,Lab 1 (501),La
 `;
 
 describe('filling in a Canvas export', () => {
-  it('writes released scores and changes nothing else', () => {
+  it('writes only identifying columns, and rows and columns with released scores', () => {
     const filled = fill(EXPORT);
-    expect(filled).toMatchObject({ written: 5, kept: 0 });
+    expect(filled).toMatchObject({ written: 5, kept: 0, copiedCount: 4 });
     expect(filled.text).toBe(
-      EXPORT.replace('"A, B and C",,,5.00', '"A, B and C",1,80,5.00')
-        .replace('A,1.00,33.00,,,', 'A,0,33.00,EX,,')
-        .replace('B,,,3.00', 'B,,,6.7'),
+      `\uFEFFStudent,ID,SIS User ID,SIS Login ID,Section,Lab 1 (501),Lab 3 (503),"Lab 4: ""Single-decree Paxos"" (504)"\r
+    Points Possible,,,,,1.00,100.00,10.00\r
+"Lovelace, Ada",77001,1001,ada@example.org,"A, B and C",1,80,5.00\r
+"Byzantine, ""Bob""",77002,1002,bob@example.org,A,0,33.00,EX\r
+"Crash, Cleo",77003,1003,cleo@example.org,B,,,6.7\r
+`,
     );
+  });
+
+  it('copies no cell into a file with one lab', () => {
+    const filled = fillCanvas(term(), encode(EXPORT), 'export.csv', new Map(), false, ['lab3']);
+    expect(filled.copiedCount).toBe(0);
+    expect(filled.text.split('\r\n').slice(2)).toEqual([expect.stringMatching(/Ada.*C",80$/), '']);
+  });
+
+  it('fills an export with separate first and last names', () => {
+    const csv =
+      'LastName,FirstName,ID,SIS User ID,SIS Login ID,Integration ID,Section,Lab 3 (5)\nPoints Possible,,,,,,,100\nL,Ada,5,1001,,x,A,';
+    expect(fill(`${csv}\n`).text).toBe(`${csv}80\n`);
+  });
+
+  it('reports a score that Canvas would discard', () => {
+    const filled = fill(exportOf('Lab 3 (5)', 'A,5,1001,,A,N/A\n'));
+    expect(filled).toMatchObject({ written: 0, undeliveredCount: 1 });
+    expect(filled.skipped).toContainEqual(expect.stringMatching(/^ada, lab 3: .*N\/A/));
+  });
+
+  it('checks the export of a deadline before there are grades', () => {
+    const canvas = `${folderWith({ 'e.csv': exportOf('Third (5)', '') })}/e.csv`;
+    expect(() => canvasForDeadline({ canvas }, course2020, ['lab3'])).toThrow(/lab 3: not in the export/);
+    expect(canvasForDeadline({ canvas, column: ['lab3=Third (5)'] }, course2020, ['lab3'])).toBeDefined();
   });
 
   it('changes nothing the second time', () => {
@@ -76,9 +104,11 @@ describe('filling in a Canvas export', () => {
   it('lists missing assignments, unreleased labs and unknown students', () => {
     expect(fill(EXPORT).skipped).toEqual([
       expect.stringMatching(/^lab 2/),
-      expect.stringMatching(/^lab 5: .*not released/),
       expect.stringMatching(/^lab grade/),
+      expect.stringMatching(/^lab 5: .*not released/),
       expect.stringMatching(/^row 7/),
+      expect.stringMatching(/^bob, lab 3: .*keeps 33/),
+      expect.stringMatching(/^ada, lab 4: .*keeps 5/),
     ]);
   });
 
@@ -126,7 +156,7 @@ describe('filling in a Canvas export', () => {
       more: { provisional: true },
     });
     const filled = fill(EXPORT, { files: provisional });
-    expect(filled.text).toContain('"A, B and C",1,,5.00');
+    expect(filled.text).toContain('"A, B and C",1,5.00');
     expect(filled.skipped).toContainEqual(expect.stringMatching(/^ada, lab3: provisional/));
     const misconduct = `${ADJUSTMENTS}1,ada,,misconduct,,r,ta,2020-05-01\n`;
     expect(fill(EXPORT, { files: { 'adjustments.csv': misconduct } }).written).toBe(3);
@@ -134,13 +164,14 @@ describe('filling in a Canvas export', () => {
 
   it.each([
     ['writes a score that is still the released one', { points: '80' }, 1, []],
-    ['skips a score that changed since its release', { points: '75' }, 0, [/75 points.* 80 points/]],
+    ['writes the released score after a change', { points: '75' }, 1, [/75 points.* 80 points/]],
     ['skips students who were not included in the release', undefined, 0, [/not released/]],
   ])('%s', (_, ada, written, skipped) => {
     const scores = { ada, bob: {}, cleo: {} };
     const release = `${JSON.stringify({ lab: 'lab3', ...RELEASE, held: [], scores })}\n`;
     const filled = fill(EXPORT, { files: { 'releases.jsonl': release } });
     expect(filled.written).toBe(written);
+    expect(/and C",(\d+)/.exec(filled.text)?.[1]).toBe(ada?.points);
     expect(filled.skipped.filter((line) => line.startsWith('ada'))).toEqual(
       skipped.map((message) => expect.stringMatching(message)),
     );
@@ -188,6 +219,8 @@ describe('matching students to rows', () => {
   it.each([
     ['Canvas ID', '77,,', '77,'],
     ['SIS User ID', '5,1001,', ','],
+    ['an id whose zeros the roster lost', '5,001001,', ','],
+    ['an id whose zeros the export lost', '5,,42', ',0042'],
     ['SIS Login ID, ignoring case', '5,,AL7', ',al7'],
     ['email address', '5,,Ada@example.org', ','],
     ['SIS User ID although the email address differs', '5,1001,a.l@example.org', ','],
@@ -206,6 +239,7 @@ describe('matching students to rows', () => {
   });
 
   it.each([
+    ['two ids differ only in zeros', 'A,7,01001,,S,\nB,5,001001,,S,\n', ',', /^Ada .* rows 3, 4/],
     ['two rows match a student', 'A,77,,,S,\nB,5,1001,,S,\n', '77,', /^Ada .* rows 3, 4/],
     ['the SIS User ID contradicts the roster', 'A,77,1009,,S,\n', '77,', /^Ada .* row 3.* 1009/],
     ['the SIS Login ID contradicts the roster', 'A,5,1001,bob7,S,\n', ',al7', /^Ada .* row 3.* bob7/],
@@ -259,9 +293,7 @@ describe('matching labs to assignments', () => {
   it('requires --column if two assignments match', () => {
     const csv = exportWith('Lab 3 (1)', 'Laboratory exercise 03 (2)');
     expect(() => fill(csv)).toThrow(/"Lab 3 \(1\)", "Laboratory exercise 03 \(2\)"/);
-    expect(fill(csv, { columns: { lab3: 'Laboratory exercise 03 (2)' } }).text).toContain(
-      'A,5,1001,,A,,80\n',
-    );
+    expect(fill(csv, { columns: { lab3: 'Laboratory exercise 03 (2)' } }).text).toContain('A,5,1001,,A,80\n');
   });
 
   it('rejects an unknown or repeated --column', () => {

@@ -1,12 +1,11 @@
-import { formatCsv, parseCsv } from '../../files/csv.ts';
 import { Rational } from '../../gradebook/policy/rational.ts';
-import { givenScore } from '../../gradebook/policy/standing.ts';
-import { changesSince } from '../../gradebook/score.ts';
+import { changesSince, pointsOf } from '../../gradebook/score.ts';
 import type { StudentEntry, Term } from '../../gradebook/term.ts';
 import { counted } from '../../plain-text.ts';
-import { UsageError } from '../../usage-error.ts';
-import { ID_COLUMNS, matchRows } from './match.ts';
-import { formatScore, isSameValue, parseNumber, usesDecimalComma } from './numbers.ts';
+import { findTargets, type Target } from './columns.ts';
+import { readExport } from './export.ts';
+import { matchRows } from './match.ts';
+import { formatScore, isSameValue } from './numbers.ts';
 
 interface Filled {
   readonly text: string;
@@ -20,22 +19,16 @@ interface Filled {
   readonly replaced: readonly string[];
   /** Messages about labs, students and rows that were not filled, with the reason. */
   readonly skipped: readonly string[];
-}
-
-/** A column to fill. */
-interface Target {
-  readonly title: string;
-  /** Undefined for the lab grade. */
-  readonly lab: string | undefined;
-  readonly column: number;
-  readonly name: string;
-  readonly pointsPossible: Rational;
+  /** Released scores that have no cell to go into. */
+  readonly undeliveredCount: number;
+  /** Cells that repeat the export, in rows that the file needs for other cells. */
+  readonly copiedCount: number;
 }
 
 /**
- * Fills released scores into a gradebook that was exported from Canvas. Students without a score keep the value of their cell.
- * Exempt students get `EX`. An existing `EX` stays, unless `shouldReplaceEx`. `columns` contains the names
- * of columns that can't be found by the name of their lab. `file` is the name of the export in errors. Throws `UsageError` if the export or `columns` is invalid.
+ * Turns a Canvas export into a file with the released scores. Canvas imports every cell, even an empty one, so columns and rows
+ * without a score are left out. Exempt students get `EX`. An existing `EX` stays, unless `shouldReplaceEx`. `columns` and `only`
+ * are as for `findTargets`. `file` is the name of the export in errors. Throws `UsageError` if the export or `columns` is invalid.
  */
 export function fillCanvas(
   term: Term,
@@ -43,202 +36,105 @@ export function fillCanvas(
   file: string,
   columns: ReadonlyMap<string, string>,
   shouldReplaceEx = false,
+  only?: readonly string[],
 ): Filled {
-  const { style, records } = parseCsv(bytes, file);
-  const sheet = records.map(({ cells }) => [...cells]);
-  const header = sheet[0]?.map((cell) => cell.trim()) ?? [];
-  const idColumns = new Map(ID_COLUMNS.map((name) => [name, header.indexOf(name)]));
-  if (idColumns.get('Student') === -1 || idColumns.get('ID') === -1) {
-    throw new UsageError(
-      'The export has no columns "Student" and "ID". Set the language of Canvas to English, and export the gradebook as CSV.',
-    );
-  }
-  const possibleRow = sheet.findIndex(
-    ([first = ''], index) => index > 0 && /^\s*Points Possible\s*$/i.test(first),
-  );
-  if (possibleRow === -1) throw new UsageError('The export has no row "Points Possible".');
+  const sheet = readExport(bytes, file);
   const skipped: string[] = [];
-  const numbers = sheet
-    .slice(possibleRow)
-    .flatMap((row) => row.slice(ID_COLUMNS.length).map((cell) => cell.trim()));
-  const hasDecimalComma = usesDecimalComma(numbers, style.delimiter);
-  const pointsPossible = (column: number) =>
-    parseNumber(sheet[possibleRow]?.[column]?.trim() ?? '', hasDecimalComma);
-  const targets = findTargets(term, header, pointsPossible, columns, skipped);
-  const rows = matchRows(term.students, sheet, possibleRow, idColumns, skipped);
-  const replaced: string[] = [];
-  let written = 0;
-  let kept = 0;
-  const filledColumns = targets.map((target) => {
-    const { title, name, column } = target;
-    const before = written;
-    for (const [entry, row] of rows) {
-      const cells = sheet[row];
-      const old = cells?.[column]?.trim();
-      if (cells === undefined || old === undefined) {
-        skipped.push(`row ${row + 1} has no cell in column "${name}"`);
-        continue;
-      }
-      const value = cellValue(term, entry, target, skipped);
-      if (value === undefined) continue;
-      const text = hasDecimalComma ? value.replace('.', ',') : value;
-      const { login } = entry.student;
-      if (isSameValue(old, value, hasDecimalComma)) kept++;
-      else if (/^ex$/i.test(old) && !shouldReplaceEx) {
-        skipped.push(
-          `${login}, ${title}: the cell is EX; to replace it by ${text}, clear it in Canvas first`,
-        );
-      } else {
-        if (old !== '') replaced.push(`${login}, ${title}: ${old} → ${text}`);
-        cells[column] = text;
-        written++;
-      }
-    }
-    return `${title}: wrote ${counted(written - before, 'score')} to column "${name}"`;
+  const targets = findTargets(term.book.course, sheet, columns, only, skipped).filter(({ lab, title }) => {
+    const isReleased = term.labs.every(({ id, release }) => id !== (lab ?? id) || release !== undefined);
+    if (!isReleased) skipped.push(`${title}: not released`);
+    return isReleased;
   });
+  const rows = matchRows(term.students, sheet, skipped);
+  const values = new Map<number, Map<number, string>>();
+  const replaced: string[] = [];
+  const counts = { written: 0, kept: 0, undeliveredCount: 0 };
+
+  const fillCell = (entry: StudentEntry, target: Target): void => {
+    const where = `${entry.student.login}, ${target.title}`;
+    if (!isReady(entry, target, skipped)) return;
+    const value = cellValue(term, entry, target);
+    const row = rows.get(entry);
+    const old = row === undefined ? '' : (sheet.cell(row, target.column) ?? '');
+    const isAssigned = !/^n\/a$/i.test(old);
+    if (value === undefined) {
+      if (old !== '' && isAssigned) skipped.push(`${where}: no score to write, so Canvas keeps ${old}`);
+      return;
+    }
+    if (row === undefined || !isAssigned) {
+      if (value === 'EX') return;
+      counts.undeliveredCount++;
+      if (!isAssigned)
+        skipped.push(`${where}: the cell is N/A; assign it to the student in Canvas, and export again`);
+      return;
+    }
+    const text = sheet.hasDecimalComma ? value.replace('.', ',') : value;
+    const cells = values.get(row) ?? new Map<number, string>();
+    values.set(row, cells.set(target.column, old));
+    if (isSameValue(old, value, sheet.hasDecimalComma)) counts.kept++;
+    else if (/^ex$/i.test(old) && !shouldReplaceEx)
+      skipped.push(`${where}: the cell is EX; to replace it by ${text}, clear it in Canvas first`);
+    else {
+      if (old !== '') replaced.push(`${where}: ${old} → ${text}`);
+      cells.set(target.column, text);
+      counts.written++;
+    }
+  };
+
+  const messages = targets.map((target) => {
+    const before = counts.written;
+    for (const entry of term.students) fillCell(entry, target);
+    return `${target.title}: wrote ${counted(counts.written - before, 'score')} to column "${target.name}"`;
+  });
+  const filledCells = [...values.values()].flatMap((cells) => [...cells.keys()]);
+  const filledColumns = [...new Set(filledCells)];
   return {
-    text: formatCsv(sheet, style),
-    columns: filledColumns,
-    written,
-    kept,
+    ...counts,
+    text: sheet.format(filledColumns, values),
+    columns: messages,
     replaced,
-    skipped,
+    skipped: [...new Set(skipped)],
+    copiedCount: values.size * filledColumns.length - filledCells.length,
   };
 }
 
-/** A lab, or the lab grade, whose column has to be found. */
-interface Wanted {
-  readonly title: string;
-  readonly lab: string | undefined;
-  /** Its name in `--column`. */
-  readonly key: string;
-  readonly isReleased: boolean;
-  /** Whether a column with this name is the right one. The name doesn't include the assignment number. */
-  readonly isName: (name: string) => boolean;
-  /** Names that are similar enough to suggest. */
-  readonly similar: RegExp;
-}
-
-function wantedColumns(labs: Term['labs']): Wanted[] {
-  const normalize = (text: string) => text.replace(/["“”]/g, '').trim().toLowerCase();
-  return [
-    ...labs.map(({ id, title, release }): Wanted => {
-      const number = id.slice(3);
-      // `Lab 3`, or `Lab 3: ` and the title in the policy. `Lab 3.1` and `Lab 3 quiz` are other assignments.
-      const name = new RegExp(`^lab(?:oratory)?\\s*(?:exercise\\s*)?0*${number}(?:\\s*[:,–—-]\\s*(.+))?$`);
-      return {
-        title: `lab ${number}`,
-        lab: id,
-        key: id,
-        isReleased: release !== undefined,
-        isName: (given) => {
-          const match = name.exec(normalize(given));
-          return match !== null && [undefined, normalize(title)].includes(match[1]);
-        },
-        similar: new RegExp(`^lab\\D*0*${number}(?!\\d)`, 'i'),
-      };
-    }),
-    {
-      title: 'lab grade',
-      lab: undefined,
-      key: 'labs',
-      isReleased: labs.every(({ release }) => release !== undefined),
-      isName: (name) => /^(labs|lab\s+grade)$/.test(normalize(name)),
-      similar: /^lab(s|\s+grade)\b/i,
-    },
-  ];
-}
-
-/** Finds the columns to fill, either in `columns` or by their names. */
-function findTargets(
-  { labs }: Term,
-  header: readonly string[],
-  pointsPossible: (column: number) => Rational | undefined,
-  columns: ReadonlyMap<string, string>,
-  skipped: string[],
-): Target[] {
-  const wanted = wantedColumns(labs);
-  const unknown = [...columns.keys()].find((key) => !wanted.some((one) => one.key === key));
-  if (unknown !== undefined)
-    throw new UsageError(
-      `--column: unknown lab ${unknown} (known: ${wanted.map(({ key }) => key).join(', ')}).`,
-    );
-  // Canvas adds the number of an assignment to its name. For a name without a number, it would create a new assignment.
-  const assignments = header.flatMap((name, column) => {
-    const plainName = /^(.*?)\s*\(\d+\)$/.exec(name)?.[1];
-    return plainName === undefined ? [] : [{ name, plainName, column }];
-  });
-  const used = new Map<number, string>();
-  return wanted.flatMap(({ title, lab, key, isName, similar, isReleased }): Target[] => {
-    const given = columns.get(key);
-    const [found, ...others] = assignments.filter(({ name, plainName }) =>
-      given === undefined ? isName(plainName) : name === given,
-    );
-    if (found === undefined) {
-      if (given !== undefined)
-        throw new UsageError(
-          `--column: the export has no assignment "${given}". Write its name with the number in parentheses.`,
-        );
-      const suggestion = assignments.find(({ plainName }) => similar.test(plainName))?.name;
-      const hint =
-        suggestion === undefined ? '' : `; if it is "${suggestion}", add --column ${key}="${suggestion}"`;
-      skipped.push(`${title}: not in the export${hint}`);
-      return [];
-    }
-    const { name, column } = found;
-    if (others.length > 0) {
-      const names = [found, ...others].map((one) => `"${one.name}"`).join(', ');
-      throw new UsageError(`Several columns match ${title}: ${names}. Choose one with --column ${key}="…".`);
-    }
-    const other = used.get(column);
-    if (other !== undefined) throw new UsageError(`--column: "${name}" can't be both ${other} and ${title}.`);
-    used.set(column, title);
-    if (!isReleased) {
-      skipped.push(`${title}: not released`);
-      return [];
-    }
-    const points = pointsPossible(column);
-    if (points === undefined || points.compare(Rational.ZERO) <= 0) {
-      skipped.push(`${title}: "Points Possible" of "${name}" must be a number above 0`);
-      return [];
-    }
-    return [{ title, lab, name, column, pointsPossible: points }];
-  });
-}
-
-/** The new value of a cell, with a decimal point. Undefined if the cell should not change. */
-function cellValue(
-  { book }: Term,
+/** Whether Canvas may get a value for this student. Adds what stays behind to `skipped`. */
+function isReady(
   { student: { login }, standing, labs }: StudentEntry,
-  { lab, pointsPossible }: Target,
+  { lab }: Target,
   skipped: string[],
-): string | undefined {
+): boolean {
   if (standing.held) {
     skipped.push(`${login}: open misconduct case`);
-    return undefined;
+    return false;
   }
-  const own = labs.filter((one) => lab === undefined || one.standing.lab === lab);
-  for (const one of own) {
-    const reasons = [
-      ...one.blockers,
-      ...(one.release === undefined ? ['not released for this student'] : []),
-      ...changesSince(one.release, login, one.standing),
-    ];
-    if (reasons.length === 0) continue;
-    skipped.push(`${login}, ${one.standing.lab}: ${reasons.join('; ')}`);
-    return undefined;
-  }
+  return labs
+    .filter((one) => lab === undefined || one.standing.lab === lab)
+    .every((one) => {
+      const holds = [
+        ...one.blockers,
+        ...(one.release === undefined ? ['not released for this student'] : []),
+      ];
+      const reasons = [...holds, ...changesSince(one.release, login, one.standing)];
+      if (reasons.length > 0) skipped.push(`${login}, ${one.standing.lab}: ${reasons.join('; ')}`);
+      // After a change, a lab still has its released score, but the lab grade is a draft.
+      return (lab === undefined ? reasons : holds).length === 0;
+    });
+}
+
+/** The value of a cell, with a decimal point. Undefined without a score. */
+function cellValue(
+  { book: { course } }: Term,
+  { standing, labs }: StudentEntry,
+  { lab, pointsPossible }: Target,
+): string | undefined {
   const scale = (score: Rational) => formatScore(score.times(pointsPossible).over(Rational.of(100)));
-  if (lab === undefined) {
-    const { grade } = standing.grade;
-    return grade === undefined ? undefined : scale(grade);
-  }
-  const [only] = own;
-  if (only === undefined) return undefined;
-  if (only.standing.line.work.kind === 'exempt') return 'EX';
-  const score = givenScore(only.standing);
-  if (score === undefined) return undefined;
-  const isPassFail = book.course.labs.find(({ id }) => id === lab)?.grading === 'pass-fail';
-  if (isPassFail) return formatScore(only.standing.passed ? pointsPossible : Rational.ZERO);
-  return scale(score);
+  if (lab === undefined) return standing.grade.grade && scale(standing.grade.grade);
+  const released = labs.find((one) => one.standing.lab === lab)?.score.released ?? {};
+  if (released.exempt) return 'EX';
+  const points = pointsOf(released);
+  if (points === undefined) return undefined;
+  if (course.labs.find(({ id }) => id === lab)?.grading === 'points') return scale(points);
+  const isPassed = points.exceeds(Rational.of(course.passAbove)) && !released.oralNotPassed;
+  return formatScore(isPassed ? pointsPossible : Rational.ZERO);
 }

@@ -1,8 +1,8 @@
 import { groupBy } from '../../gradebook/lookup.ts';
 import type { StudentEntry } from '../../gradebook/term.ts';
+import type { CanvasExport } from './export.ts';
 
-/** The first columns of an export. They identify students and never contain scores. */
-export const ID_COLUMNS = ['Student', 'ID', 'SIS User ID', 'SIS Login ID'] as const;
+const ID_COLUMNS = ['ID', 'SIS User ID', 'SIS Login ID'] as const;
 type IdColumn = (typeof ID_COLUMNS)[number];
 
 /** A value that identifies a student in a column. */
@@ -25,27 +25,30 @@ function identifiersOf({ student }: StudentEntry): readonly Identifier[] {
   ];
 }
 
+/** Spreadsheets drop the leading zeros of numbers, in the roster or in the export. */
+function keyOf(id: string): string {
+  return /^\d+$/.test(id) ? id.replace(/^0+(?=\d)/, '') : id.toLowerCase();
+}
+
 /**
  * Finds the row of each student. Students with two matching rows, conflicting ids or no row are added to `skipped` with the
  * reason, and so are rows without a student.
  */
 export function matchRows(
   students: readonly StudentEntry[],
-  sheet: readonly (readonly string[])[],
-  possibleRow: number,
-  idColumns: ReadonlyMap<IdColumn, number>,
+  { header, studentRows: rows, cell, nameIn }: CanvasExport,
   skipped: string[],
 ): Map<StudentEntry, number> {
-  const cellOf = (row: number, name: IdColumn) => sheet[row]?.[idColumns.get(name) ?? -1]?.trim() ?? '';
-  const rows = sheet.flatMap((_, index) =>
-    index > possibleRow && cellOf(index, 'Student') !== '' ? [index] : [],
-  );
-  const isSame = (a: string, b: string) => a.toLowerCase() === b.toLowerCase();
+  const cellOf = (row: number, name: IdColumn) => cell(row, header.indexOf(name)) ?? '';
+  const isSame = (a: string, b: string) => keyOf(a) === keyOf(b);
   const byValue = new Map(
-    ID_COLUMNS.map((column) => [column, groupBy(rows, (row) => cellOf(row, column).toLowerCase())]),
+    ID_COLUMNS.map((column) => [column, groupBy(rows, (row) => keyOf(cellOf(row, column)))]),
   );
-  const rowsWith = ({ column, value }: Identifier) =>
-    value === '' ? [] : (byValue.get(column)?.get(value.toLowerCase()) ?? []);
+  const rowsWith = ({ column, value }: Identifier) => {
+    const similar = value === '' ? [] : (byValue.get(column)?.get(keyOf(value)) ?? []);
+    const exact = similar.filter((row) => cellOf(row, column).toLowerCase() === value.toLowerCase());
+    return exact.length > 0 ? exact : similar;
+  };
   const byRow = new Map<number, StudentEntry[]>();
   const withStudent = new Set<number>();
   for (const entry of students) {
@@ -55,7 +58,7 @@ export function matchRows(
     for (const row of found) withStudent.add(row);
     const [row, ...others] = found;
     if (row === undefined) {
-      skipped.push(`${name} (${login}) is not in the export`);
+      skipped.push(`${name} (${login}) is not in the export; check their studentId in the roster`);
       continue;
     }
     if (others.length > 0) {
@@ -84,7 +87,7 @@ export function matchRows(
     }
   }
   for (const row of rows) {
-    const name = cellOf(row, 'Student');
+    const name = nameIn(row);
     if (!withStudent.has(row) && !/^(test student|student, test)$/i.test(name))
       skipped.push(`row ${row + 1}: ${name} is not in the roster`);
   }

@@ -1,0 +1,69 @@
+import { formatCsv, parseCsv } from '../../files/csv.ts';
+import type { Rational } from '../../gradebook/policy/rational.ts';
+import { UsageError } from '../../usage-error.ts';
+import { parseNumber, usesDecimalComma } from './numbers.ts';
+
+/** Canvas expects these in the order of the export, and rejects a file without `Section`. */
+const IDENTIFYING = [
+  'Student',
+  'LastName',
+  'FirstName',
+  'ID',
+  'SIS User ID',
+  'SIS Login ID',
+  'Integration ID',
+  'Root Account',
+  'Section',
+];
+
+/** A gradebook as Canvas exports it. Rows and columns count from 0. */
+export interface CanvasExport {
+  readonly header: readonly string[];
+  readonly studentRows: readonly number[];
+  readonly hasDecimalComma: boolean;
+  cell(row: number, column: number): string | undefined;
+  nameIn(row: number): string;
+  pointsPossible(column: number): Rational | undefined;
+  /** The file to import: the identifying columns and `columns`, and only the rows of `values`, with their new cells by column. */
+  format(columns: readonly number[], values: ReadonlyMap<number, ReadonlyMap<number, string>>): string;
+}
+
+/** Throws `UsageError` if the file is not an export. */
+export function readExport(bytes: Uint8Array, file: string): CanvasExport {
+  const { style, records } = parseCsv(bytes, file);
+  const sheet = records.map(({ cells }) => cells);
+  const header = sheet[0]?.map((name) => name.trim()) ?? [];
+  const names = header.includes('Student') ? ['Student'] : ['LastName', 'FirstName'];
+  if (![...names, 'ID'].every((name) => header.includes(name))) {
+    throw new UsageError(
+      `${file} has no columns "Student" and "ID", or "LastName", "FirstName" and "ID". Set the language of Canvas to English, and export the gradebook as CSV.`,
+    );
+  }
+  const possibleRow = sheet.findIndex(([first = '']) => /^\s*Points Possible\s*$/i.test(first));
+  if (possibleRow === -1)
+    throw new UsageError(`${file} has no row "Points Possible". Export the gradebook again.`);
+  const isIdentifying = (column: number) => IDENTIFYING.includes(header[column] ?? '');
+  const cell = (row: number, column: number) => sheet[row]?.[column]?.trim();
+  const nameIn = (row: number) => names.flatMap((name) => cell(row, header.indexOf(name)) || []).join(', ');
+  const numbers = sheet
+    .slice(possibleRow)
+    .flatMap((cells) => cells.filter((_, column) => !isIdentifying(column)).map((text) => text.trim()));
+  const hasDecimalComma = usesDecimalComma(numbers, style.delimiter);
+  const studentRows = [...sheet.keys()].filter((row) => row > possibleRow && nameIn(row) !== '');
+  return {
+    header,
+    studentRows,
+    hasDecimalComma,
+    cell,
+    nameIn,
+    pointsPossible: (column) => parseNumber(cell(possibleRow, column) ?? '', hasDecimalComma),
+    format(columns, values) {
+      const kept = [...header.keys()].filter((column) => isIdentifying(column) || columns.includes(column));
+      const rows = [0, possibleRow, ...studentRows.filter((row) => values.has(row))];
+      return formatCsv(
+        rows.map((row) => kept.map((column) => values.get(row)?.get(column) ?? sheet[row]?.[column] ?? '')),
+        style,
+      );
+    },
+  };
+}
