@@ -14,7 +14,10 @@ export class GitError extends Error {
 export function git(
   folder: string,
   args: readonly string[],
-  options: { readonly input?: string | Buffer; readonly env?: Readonly<Record<string, string>> } = {},
+  options: {
+    readonly input?: string | Buffer;
+    readonly env?: Readonly<Record<string, string | undefined>>;
+  } = {},
 ): Buffer {
   const { status, stdout, stderr, error } = spawnSync(
     'git',

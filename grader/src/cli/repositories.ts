@@ -1,7 +1,15 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { connect, findOrganization, type OrganizationOptions, targetsOf } from '../github/organization.ts';
+import { Refused } from '../github/api.ts';
+import {
+  chooseOrganization,
+  connect,
+  type OrganizationOptions,
+  rememberOrganization,
+  targetsOf,
+} from '../github/organization.ts';
+import { preflight } from '../github/preflight.ts';
 import { createRepository, updateRepository } from '../github/repositories.ts';
 import { readBook } from '../gradebook/book.ts';
 import { privateFolderAt } from '../gradebook/location.ts';
@@ -31,9 +39,11 @@ export async function repositoriesCommand(
   const { what, labs, dryRun: isDryRun } = options;
   const access = connect(variables);
   const folder = privateFolderAt(options.private);
-  const { organization: org, names } = findOrganization(folder, options);
+  const organization = chooseOrganization(folder, options);
+  const { organization: org, names } = organization;
   const ids = labs.map((number) => `lab${number}`);
-  const targets = targetsOf(readBook(folder, course), ids, names);
+  const book = readBook(folder, course);
+  const targets = targetsOf(book, ids, names);
   const existing = await access.github.repositories(org);
   const trees = new Map<string, Promise<Tree>>();
   const treeOf = (of: readonly string[]) => {
@@ -41,9 +51,34 @@ export async function repositoriesCommand(
     trees.set(of.join(), tree);
     return tree;
   };
+  const students = new Set(book.work.flatMap(({ members }) => members.map((login) => login.toLowerCase())));
+  const checked = what === 'create' ? await preflight(access.github, org, [...students]) : undefined;
+  const printed = new Set<string>();
+  const printOnce = (notes: readonly string[] = []): void => {
+    for (const note of notes) {
+      if (!printed.has(note)) console.log(plainText(note));
+      printed.add(note);
+    }
+  };
+  printOnce(checked?.notes);
+  // An assignment that can't be handed out must not leave an empty repository behind.
+  if (what === 'create' && !isDryRun)
+    for (const target of targets) if (!existing.has(target.name.toLowerCase())) await treeOf(target.labs);
+  rememberOrganization(folder, organization, existing.values());
   const date = `${new Date().toISOString().slice(0, 19)}Z`;
   const scratch = mkdtempSync(join(tmpdir(), 'lab-repositories-'));
-  const job = { ...access, org, isDryRun, existing, treeOf, date, scratch };
+  const job = {
+    ...access,
+    org,
+    isDryRun,
+    existing,
+    treeOf,
+    date,
+    scratch,
+    students,
+    hasRulesets: checked?.hasRulesets,
+    filled: [],
+  };
   const run = { create: createRepository, update: updateRepository }[what];
   let [changedCount, problemCount] = [0, 0];
   try {
@@ -53,10 +88,11 @@ export async function repositoriesCommand(
         outcome = await run(job, target);
       } catch (error) {
         // Continue with the others. Repeating the command does only what is left.
-        if (error instanceof UsageError) throw error;
+        if (error instanceof UsageError && !(error instanceof Refused)) throw error;
         outcome = { changes: [], problems: [error instanceof Error ? error.message : String(error)] };
       }
-      const { changes, problems } = outcome;
+      const { changes, problems, notes } = outcome;
+      printOnce(notes);
       if (changes.length > 0) console.log(`${target.name}: ${changes.join(', ')}`);
       for (const problem of problems) console.log(`${target.name}: needs attention: ${plainText(problem)}`);
       changedCount += changes.length > 0 ? 1 : 0;
@@ -65,6 +101,7 @@ export async function repositoriesCommand(
   } finally {
     rmSync(scratch, { recursive: true, force: true });
   }
+  if (existing.size === 0) rememberOrganization(folder, organization, job.filled);
   const attention = problemCount === 0 ? '' : `; ${problemCount} need attention`;
   console.log(
     `${org}: ${counted(targets.length, 'repository', 'repositories')}, ${changedCount} ${isDryRun ? 'would change' : 'changed'}${attention}`,

@@ -1,11 +1,28 @@
 import { z } from 'zod';
 import { UsageError } from '../usage-error.ts';
-import { Api, type ApiOptions, Refused, unless } from './api.ts';
+import { Api, type ApiOptions, parseReply, Refused, unless } from './api.ts';
 
 /** An id stays the same when an account or a repository is renamed. */
 const Id = z.int().optional();
 const User = z.object({ id: Id, login: z.string() });
 export type User = z.infer<typeof User>;
+
+const Collaborator = User.extend({
+  permissions: z.object({ admin: z.boolean().optional(), push: z.boolean().optional() }).optional(),
+});
+type Collaborator = z.infer<typeof Collaborator>;
+
+/** GitHub shows these only to some tokens. */
+const Settings = z.object({
+  plan: z.object({ name: z.string(), seats: z.number().nullish() }).optional(),
+  default_repository_permission: z.string().nullish(),
+  members_can_create_private_repositories: z.boolean().nullish(),
+});
+type Settings = z.infer<typeof Settings> & {
+  /** Only classic tokens have scopes. GitHub doesn't list the permissions of other tokens. */
+  readonly scopes: readonly string[] | undefined;
+};
+const Membership = z.object({ state: z.string(), role: z.string() });
 
 const Invitation = z.object({ id: Id, invitee: User.nullable(), expired: z.boolean().default(false) });
 export type Invitation = z.infer<typeof Invitation>;
@@ -16,6 +33,8 @@ export type Comment = z.infer<typeof Comment>;
 const Repository = z.looseObject({
   id: Id,
   name: z.string(),
+  private: z.boolean().optional(),
+  archived: z.boolean().optional(),
   default_branch: z.string(),
   clone_url: z.string(),
   html_url: z.string(),
@@ -43,6 +62,7 @@ const Issue = z.looseObject({
   labels: z
     .array(z.union([z.string(), z.object({ name: z.string() }).transform(({ name }) => name)]))
     .optional(),
+  state_reason: z.string().nullish(),
   pull_request: z.unknown().optional(),
 });
 export type Issue = z.infer<typeof Issue>;
@@ -80,36 +100,64 @@ export class GitHub {
     return new Map(all.map((one) => [one.name.toLowerCase(), one]));
   }
 
+  /** What the token can see of an organization's settings, and of itself. */
+  async settings(org: string): Promise<Settings> {
+    const found = await unless([403, 404], this.#api.request('GET /orgs/{org}', { org }));
+    const scopes = found?.headers['x-oauth-scopes'];
+    return {
+      ...Settings.safeParse(found?.data).data,
+      scopes: scopes ? String(scopes).split(/,\s*/) : undefined,
+    };
+  }
+
+  /** The membership of the token's user. Undefined if the token can't read it. */
+  async membership(org: string): Promise<z.infer<typeof Membership> | undefined> {
+    const found = await unless([403, 404], this.#api.request('GET /user/memberships/orgs/{org}', { org }));
+    return Membership.safeParse(found?.data).data;
+  }
+
+  /** The members of an organization, without its owners. Undefined if the token can't read them. */
+  members(org: string): Promise<readonly User[] | undefined> {
+    return unless([403, 404], this.#api.list(User, 'GET /orgs/{org}/members', { org, role: 'member' }));
+  }
+
   /** Creates a private repository without any files. */
   async createRepository(org: string, name: string): Promise<Repository> {
     const settings = { private: true, has_wiki: false, has_projects: false };
-    const created = await this.#api.request('POST /orgs/{org}/repos', { org, name, ...settings });
-    return Repository.parse(created.data);
+    const find = async () => (await this.repositories(org)).get(name.toLowerCase());
+    return parseReply(
+      Repository,
+      await this.#api.create('POST /orgs/{org}/repos', { org, name, ...settings }, find),
+    );
   }
 
   /** The repository that has this name, or had it before it was renamed or transferred. */
   async repository(org: string, repo: string): Promise<Repository | undefined> {
     const found = await unless([404], this.#api.request('GET /repos/{owner}/{repo}', { owner: org, repo }));
-    return found && Repository.parse(found.data);
+    return found && parseReply(Repository, found.data);
   }
 
   /** The account that has this login now. GitHub doesn't redirect earlier logins. */
   async user(login: string): Promise<User | undefined> {
     const found = await unless([404], this.#api.request('GET /users/{username}', { username: login }));
-    return found && User.parse(found.data);
+    return found && parseReply(User, found.data);
   }
 
   async userById(id: number): Promise<User | undefined> {
     const found = await unless([404], this.#api.request('GET /user/{account_id}', { account_id: id }));
-    return found && User.parse(found.data);
+    return found && parseReply(User, found.data);
   }
 
-  /** Everyone with direct access to a repository. Invited students are not among them until they accept. */
-  collaborators(org: string, repo: string): Promise<readonly User[]> {
-    return this.#api.list(User, 'GET /repos/{owner}/{repo}/collaborators', {
+  /** Everyone with access to a repository; `all` includes access through teams. Invited students have none until they accept. */
+  collaborators(
+    org: string,
+    repo: string,
+    affiliation: 'direct' | 'all' = 'direct',
+  ): Promise<readonly Collaborator[]> {
+    return this.#api.list(Collaborator, 'GET /repos/{owner}/{repo}/collaborators', {
       owner: org,
       repo,
-      affiliation: 'direct',
+      affiliation,
     });
   }
 
@@ -148,28 +196,29 @@ export class GitHub {
   async protect(org: string, repo: string): Promise<void> {
     const target = { owner: org, repo };
     const Rules = z.looseObject({ name: z.string() });
-    const rules = await this.#api.list(Rules, 'GET /repos/{owner}/{repo}/rulesets', target);
-    if (rules.some(({ name }) => name === RULESET)) return;
-    await this.#api.request('POST /repos/{owner}/{repo}/rulesets', {
+    const find = async () =>
+      (await this.#api.list(Rules, 'GET /repos/{owner}/{repo}/rulesets', target)).find(
+        ({ name }) => name === RULESET,
+      );
+    if (await find()) return;
+    const ruleset = {
       ...target,
       name: RULESET,
       target: 'branch',
       enforcement: 'active',
       conditions: { ref_name: { include: ['~DEFAULT_BRANCH'], exclude: [] } },
       rules: [{ type: 'deletion' }, { type: 'non_fast_forward' }],
-    });
+    };
+    await this.#api.create('POST /repos/{owner}/{repo}/rulesets', ruleset, find);
   }
 
   /** Creates the label of regrade requests, if it is missing. Without it, GitHub ignores the label in the issue template. */
   async createLabel(org: string, repo: string): Promise<void> {
     const target = { owner: org, repo, name: REGRADE };
-    if (
-      (await unless([404], this.#api.request('GET /repos/{owner}/{repo}/labels/{name}', target))) !==
-      undefined
-    )
-      return;
+    const find = () => unless([404], this.#api.request('GET /repos/{owner}/{repo}/labels/{name}', target));
+    if (await find()) return;
     const look = { color: 'd4a72c', description: 'Asks staff to look at a score again' };
-    await this.#api.request('POST /repos/{owner}/{repo}/labels', { ...target, ...look });
+    await this.#api.create('POST /repos/{owner}/{repo}/labels', { ...target, ...look }, find);
   }
 
   /** The open issues of a repository, or only those with a label, oldest first. */
@@ -198,9 +247,9 @@ export class GitHub {
   async answer(org: string, repo: string, issue: number, text: string): Promise<void> {
     const target = { owner: org, repo, issue_number: issue };
     const path = '/repos/{owner}/{repo}/issues/{issue_number}';
-    const comments = await this.comments(org, repo, issue);
-    if (!comments.some(({ body }) => body?.trim() === text.trim()))
-      await this.#api.request(`POST ${path}/comments`, { ...target, body: text });
+    const find = async () =>
+      (await this.comments(org, repo, issue)).find(({ body }) => body?.trim() === text.trim());
+    if (!(await find())) await this.#api.create(`POST ${path}/comments`, { ...target, body: text }, find);
     await this.#api.request(`PATCH ${path}`, { ...target, state: 'closed' });
   }
 

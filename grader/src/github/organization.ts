@@ -5,13 +5,15 @@ import { readJson, writeJson } from '../files/json.ts';
 import type { Book } from '../gradebook/book.ts';
 import { changeFolder } from '../gradebook/change.ts';
 import { UsageError } from '../usage-error.ts';
-import { GitHub } from './client.ts';
+import { GitHub, type Repository } from './client.ts';
 
 /** Where the students' repositories are. It is remembered in the private folder. */
 const Organization = z.strictObject({
   organization: z.string(),
   /** The pattern of repository names, with `{owner}` and usually `{lab}`. */
   names: z.string(),
+  /** The host of GitHub Enterprise, for links. Requests never go there. */
+  website: z.url({ protocol: /^https?$/ }).optional(),
 });
 export type Organization = z.infer<typeof Organization>;
 
@@ -21,23 +23,42 @@ export interface OrganizationOptions {
 }
 
 const FILE = 'github.json';
+const DEFAULT_WEBSITE = 'https://github.com';
 const DEFAULT_NAMES = '{lab}-{owner}';
 
 /** The organization in the options or, without them, the one of the last command. Throws `UsageError` if there is none. */
-export function findOrganization(folder: string, { org, names }: OrganizationOptions): Organization {
-  const path = join(folder, FILE);
+export function chooseOrganization(folder: string, { org, names }: OrganizationOptions): Organization {
   const known = rememberedOrganization(folder);
   const organization = org ?? known?.organization;
   if (organization === undefined)
     throw new UsageError('Add --org with the name of the GitHub organization. Later commands remember it.');
-  if (!/^[A-Za-z0-9][A-Za-z0-9-]*$/.test(organization))
+  if (!/^[A-Za-z0-9][A-Za-z0-9_-]*$/.test(organization))
     throw new UsageError(`--org requires the name of a GitHub organization, not "${organization}".`);
   const pattern = names ?? known?.names ?? DEFAULT_NAMES;
   if (!pattern.includes('{owner}'))
     throw new UsageError(`--names must contain {owner}, such as ${DEFAULT_NAMES}, not "${pattern}".`);
-  const found = { organization, names: pattern };
-  if (JSON.stringify(found) !== JSON.stringify(known)) changeFolder(folder, () => writeJson(path, found));
+  return { ...known, organization, names: pattern };
+}
+
+/** Like `chooseOrganization`, and remembers it for later commands. */
+export function findOrganization(folder: string, options: OrganizationOptions): Organization {
+  const found = chooseOrganization(folder, options);
+  rememberOrganization(folder, found);
   return found;
+}
+
+/** The address of any of its `repositories` shows on which host the organization is. */
+export function rememberOrganization(
+  folder: string,
+  organization: Organization,
+  repositories: Iterable<Repository> = [],
+): void {
+  const [first] = repositories;
+  const website =
+    first && URL.canParse(first.html_url) ? new URL(first.html_url).origin : organization.website;
+  const found = { ...organization, website: website === DEFAULT_WEBSITE ? undefined : website };
+  if (JSON.stringify(found) !== JSON.stringify(rememberedOrganization(folder)))
+    changeFolder(folder, () => writeJson(join(folder, FILE), found));
 }
 
 function rememberedOrganization(folder: string): Organization | undefined {
@@ -55,7 +76,7 @@ export function repositoryUrls(folder: string): (work: Work) => string | undefin
   const known = rememberedOrganization(folder);
   return (work) =>
     known &&
-    `https://github.com/${known.organization}/${encodeURIComponent(repositoryName(known.names, work))}`;
+    `${known.website ?? DEFAULT_WEBSITE}/${known.organization}/${encodeURIComponent(repositoryName(known.names, work))}`;
 }
 
 function repositoryName(names: string, { lab, owner }: Work): string {
@@ -76,8 +97,13 @@ export function connect(variables: Readonly<Record<string, string | undefined>> 
       "$GITHUB_TOKEN is not set. Set it to a token for the students' repositories: see docs/for-teachers/setting-up.md.",
     );
   const url = (variables.GITHUB_API_URL || 'https://api.github.com').replace(/\/$/, '');
+  if (!/^https?:\/\//.test(url) || !URL.canParse(url))
+    throw new UsageError(`$GITHUB_API_URL must look like https://HOST/api/v3, not "${url}".`);
   const secondMs = variables.GITHUB_SECOND_MS;
-  return { token, github: new GitHub({ url, token, ...(secondMs ? { secondMs: Number(secondMs) } : {}) }) };
+  return {
+    token,
+    github: new GitHub({ url, token, variables, ...(secondMs ? { secondMs: Number(secondMs) } : {}) }),
+  };
 }
 
 /** A repository that a student or group should have. */

@@ -89,15 +89,6 @@ describe('npm run repositories', () => {
     expect(exitCode).toBe(0);
   });
 
-  it('reports a plan without protection', async () => {
-    await createForAll();
-    github.hasRulesets = false;
-    github.repository('lab1-ann').rulesets.length = 0;
-    const { stdout, exitCode } = await repositories('create');
-    expect(stdout).toMatch(/lab1-ann: needs attention: .*plan/);
-    expect(exitCode).toBe(1);
-  });
-
   it('updates the assignment without changing the files of students', async () => {
     await createForAll();
     const { stdout, exitCode } = await repositories('update');

@@ -7,6 +7,9 @@ import { git } from '../../src/git.ts';
 import { privateFolder, readLab } from '../../src/labs/catalogue.ts';
 import { git as studentGit } from '../handout/handout.ts';
 import { scratchFolder } from '../scratch-folder.ts';
+import { type Reply, Rules } from './rules.ts';
+
+export type { Reply };
 
 const TOKEN = 'good-token';
 const PAGE = 2;
@@ -31,15 +34,12 @@ interface Repository {
   readonly members: Set<string>;
   /** The invitations that were not accepted, by login. */
   readonly invitations: Map<string, { id: number; expired: boolean }>;
+  readonly admins: string[];
+  /** Logins with access through a team. */
+  readonly team: string[];
   readonly rulesets: string[];
   readonly labels: string[];
   readonly issues: Issue[];
-}
-
-export interface Reply {
-  readonly status?: number;
-  readonly headers?: Readonly<Record<string, string>>;
-  readonly body?: unknown;
 }
 
 /** An organization on a server that behaves like GitHub's API, with real git repositories, pages, errors and rate limits. */
@@ -47,12 +47,13 @@ export class FakeGitHub {
   readonly folder = scratchFolder();
   readonly repositories = new Map<string, Repository>();
   readonly accounts: Set<string>;
-  /** Whether the organization's plan includes rulesets. */
-  hasRulesets = true;
+  readonly rules = new Rules();
   /** Answers by path, instead of the real ones. The last one repeats. */
   readonly replies = new Map<string, Reply[]>();
   /** Answers to the next requests, instead of the real ones. */
   readonly failures: Reply[] = [];
+  /** Requests that take effect but get status 502, once each. */
+  readonly lostReplies = new Set<string>();
   /** All requests so far, such as `GET /orgs/course/repos`. */
   readonly requests: string[] = [];
   /** Called before each request is answered. */
@@ -76,9 +77,14 @@ export class FakeGitHub {
         request.headers.authorization === `token ${TOKEN}`
           ? (this.failures.shift() ??
             this.#prepared(url) ??
+            this.rules.answer(request.method ?? '', url.pathname) ??
             this.#answer(request.method ?? '', url, text === '' ? {} : JSON.parse(text)))
           : { status: 401, body: { message: 'Bad credentials' } };
-      response.writeHead(reply.status ?? 200, { 'content-type': 'application/json', ...reply.headers });
+      const isLost = this.lostReplies.delete(`${request.method} ${url.pathname}`);
+      response.writeHead(isLost ? 502 : (reply.status ?? 200), {
+        'content-type': 'application/json',
+        ...reply.headers,
+      });
       response.end(reply.status === 204 ? undefined : JSON.stringify(reply.body ?? {}));
     });
   }
@@ -119,6 +125,8 @@ export class FakeGitHub {
       folder,
       members: new Set<string>(),
       invitations: new Map(),
+      admins: [],
+      team: [],
       rulesets: [],
       labels: [],
       issues: [],
@@ -223,7 +231,10 @@ export class FakeGitHub {
     if (kind === 'orgs') {
       if (method === 'GET') return this.#page(url, [...this.repositories.values()].map(describe));
       if (this.repositories.has(String(body.name))) return { status: 422, body: { message: 'name exists' } };
-      return { status: 201, body: describe(this.create(String(body.name))) };
+      const created = this.create(String(body.name));
+      created.admins.push('teacher');
+      this.rules.guardPushes(created.folder);
+      return { status: 201, body: describe(created) };
     }
     const repository = this.repositories.get(name ?? '');
     if (repository === undefined) {
@@ -237,11 +248,19 @@ export class FakeGitHub {
     switch (`${method} ${what}`) {
       case 'GET ':
         return { body: describe(repository) };
-      case 'GET collaborators':
-        return this.#page(
-          url,
-          [...members].filter((login) => !invitations.has(login)).map((login) => this.user(login)),
-        );
+      case 'GET collaborators': {
+        const { admins, team } = repository;
+        const all = [
+          ...members,
+          ...admins,
+          ...(url.searchParams.get('affiliation') === 'direct' ? [] : team),
+        ];
+        const entry = (login: string) => ({
+          ...this.user(login),
+          permissions: { push: true, admin: admins.includes(login) },
+        });
+        return this.#page(url, all.filter((login) => !invitations.has(login)).map(entry));
+      }
       case 'GET invitations':
         return this.#page(
           url,
@@ -267,7 +286,6 @@ export class FakeGitHub {
           repository.rulesets.map((one) => ({ name: one })),
         );
       case 'POST rulesets':
-        if (!this.hasRulesets) return { status: 403, body: { message: 'Upgrade to GitHub Team' } };
         repository.rulesets.push(String(body.name));
         return { status: 201, body: {} };
       case 'GET labels':
