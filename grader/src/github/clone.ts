@@ -63,6 +63,10 @@ export class Clone {
     return listed.split('\0').flatMap((line) => parseEntry(line) ?? []);
   }
 
+  text(blob: string): string {
+    return this.#git('cat-file', 'blob', blob).toString('utf8');
+  }
+
   /** The commit date. Students can set it to anything. */
   commitDate(commit: string): string {
     const date = line(this.#git('show', '-s', '--format=%cI', commit));

@@ -1,7 +1,6 @@
-import { join } from 'node:path';
 import type { Book } from '../gradebook/book.ts';
 import { type RegradeRequest, writeRegradeRequests } from '../gradebook/regrades.ts';
-import { mergeLines, readLines, type SubmissionLine, writeLines } from '../grading/submissions-file.ts';
+import { addLines, type SubmissionLine } from '../grading/submissions-file.ts';
 import type { Lab } from '../labs/catalogue.ts';
 import { counted } from '../plain-text.ts';
 import type { Repository } from './client.ts';
@@ -34,14 +33,13 @@ export async function collectLab(
       missing.push(name);
       continue;
     }
-    const collected = await collectOne({ ...access, org, lab, privateFolder }, owner, repository);
+    const collected = await collectOne({ ...access, org, lab, book }, owner, repository);
     lines.push(...collected.lines);
     for (const note of collected.notes) console.log(note);
     needsReview ||= collected.needsReview;
     requests.push(...(await requestsIn(access.github, organization, repository, book, id, owner)));
   }
-  const path = join(privateFolder, 'submissions.csv');
-  writeLines(path, mergeLines(readLines(path), lines, id));
+  addLines(privateFolder, lines);
   writeRegradeRequests(privateFolder, id, requests);
   if (missing.length > 0) {
     const more = missing.length > 3 ? ` and ${missing.length - 3} more` : '';

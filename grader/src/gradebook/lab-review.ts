@@ -40,7 +40,7 @@ export function reviewOf(book: Book, lab: string): LabReview {
         ...changesSince(releaseFor(book.releases, lab, login), login, one.standing).map(flag('changed')),
         ...(one.standing.exemption === undefined ? findFlags(one) : []).map(flag('note')),
         ...identical()(lab, one.work?.owner ?? '').map((found) => found.flag),
-        ...flagHarmfulSubmission(book.course, book.recordOf(login), standing, one.standing),
+        ...flagHarmfulSubmission(book.course, book.recordOf(login), standing, one.standing, one.work),
         ...openRequests(book, one),
       ];
     },

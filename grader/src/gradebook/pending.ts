@@ -1,32 +1,49 @@
+import type { Temporal } from 'temporal-polyfill';
 import { readBook } from './book.ts';
 import type { DatedCourse } from './policy/course.ts';
-import { standingOf } from './policy/standing.ts';
-import { pendingRows } from './version-review.ts';
+import { lastInstant } from './policy/lateness.ts';
+import { dueDatesOf } from './policy/standing.ts';
+import { isBy } from './policy/submissions.ts';
+import { folderKey, type SubmissionRow } from './submissions.ts';
 
-/** The ungraded rows of `submissions.csv` that will count for a student, by their source. */
+/**
+ * The ungraded rows of `submissions.csv` that a release needs, by their source: for each student, the last push, the last punctual one,
+ * the one that staff chose, and those that can show that late code was pushed earlier.
+ */
 export function rowsThatCount(folder: string, course: DatedCourse): ReadonlySet<string> {
   const book = readBook(folder, course, { withChoices: false });
   const sources = new Set<string>();
   for (const { login } of book.students) {
-    for (const standing of standingOf(course, book.recordOf(login)).labs) {
-      const work = book.workOf(login).find(({ lab }) => lab === standing.lab);
-      const dated = pendingRows(standing, work).filter(({ submittedAt }) => submittedAt !== undefined);
-      const last = dated.sort(
-        (a, b) =>
-          Date.parse(a.submittedAt ?? '') - Date.parse(b.submittedAt ?? '') || a.sequence - b.sequence,
+    const { extensions } = book.recordOf(login);
+    for (const { lab, owner, pushes, ungraded } of book.workOf(login)) {
+      const { deadline, cutoff } = dueDatesOf(course, lab, extensions);
+      const due = lastInstant(deadline, course.slipDays.graceMinutes);
+      const names = [login.toLowerCase(), owner.toLowerCase()];
+      const chosen = book.choices
+        .filter((choice) => choice.lab === lab && names.includes(choice.owner.toLowerCase()))
+        .flatMap(({ commit }) =>
+          pushes.filter((row) => (row.commit || folderKey(row.repository)).startsWith(commit)),
+        );
+      const last = [cutoff, due].flatMap((end) => pushes.findLast((row) => isBy(row.submittedAt, end)) ?? []);
+      const needed = new Set(
+        [...last, ...chosen].flatMap((row) => [row, ...possibleOrigins(row, pushes, due)]),
       );
-      const source = last.at(-1)?.source;
-      if (source !== undefined) sources.add(source);
+      for (const row of ungraded) if (needed.has(row)) sources.add(row.source);
     }
   }
-  for (const { lab, owner, commit } of book.choices) {
-    const work = book.work.filter(
-      (one) =>
-        one.lab === lab &&
-        [one.owner, ...one.members].some((name) => name.toLowerCase() === owner.toLowerCase()),
-    );
-    for (const row of work.flatMap(({ ungraded }) => ungraded))
-      if (row.commit.startsWith(commit)) sources.add(row.source);
-  }
   return sources;
+}
+
+/** The earlier pushes that may have the code of a late one. Without a hash, only grading tells. */
+function possibleOrigins(
+  row: SubmissionRow,
+  pushes: readonly SubmissionRow[],
+  due: Temporal.Instant,
+): SubmissionRow[] {
+  if (isBy(row.submittedAt, due)) return [];
+  return pushes
+    .slice(0, pushes.indexOf(row))
+    .filter(
+      ({ codeHash }) => codeHash === undefined || row.codeHash === undefined || codeHash === row.codeHash,
+    );
 }

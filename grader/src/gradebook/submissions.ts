@@ -22,6 +22,8 @@ export interface SubmissionRow {
   readonly submittedAt: string | undefined;
   readonly timeSource: TimeSource;
   readonly sequence: number;
+  /** A hash of the student's files without comments and formatting. `collect` writes it. */
+  readonly codeHash?: string | undefined;
   readonly source: string;
 }
 
@@ -63,10 +65,11 @@ export function readSubmissions(
       );
     }
     if (!Number.isSafeInteger(sequence)) errors.push(`${row.source}: sequence must be a whole number`);
-    // A commit can have several rows if their times have different sources.
+    // A commit can have a row for each push and each source of its time.
     const commit = row.cell('commit').toLowerCase();
+    const push = timeSource === 'staff' ? '' : `${submittedAt} ${sequence}`;
     const submission =
-      commit === '' ? `folder ${folderName(repository)}` : `commit ${commit} ${String(timeSource)}`;
+      commit === '' ? `folder ${folderName(repository)}` : `commit ${commit} ${String(timeSource)} ${push}`;
     const key = `${lab} ${owner?.toLowerCase()} ${submission}`;
     const other = repository === '' && commit === '' ? undefined : seen.get(key);
     seen.set(key, row.source);
@@ -87,6 +90,7 @@ export function readSubmissions(
         submittedAt,
         timeSource: submittedAt === undefined ? 'none' : timeSource,
         sequence,
+        codeHash: row.cell('codeHash') || undefined,
         source: row.source,
       },
     ];

@@ -1,7 +1,7 @@
+import { type BestGrade, bestGrade } from './best-grade.ts';
 import type { Book, OwnerWork } from './book.ts';
 import { countedLab, type LabReview, reviewOf } from './lab-review.ts';
 import { once } from './lookup.ts';
-import { bestChoice } from './policy/best.ts';
 import { type LabStanding, type Standing, standingOf } from './policy/standing.ts';
 import { type Release, releaseFor } from './releases.ts';
 import type { Graded } from './results.ts';
@@ -25,7 +25,7 @@ export interface StudentEntry {
   readonly standing: Standing;
   readonly labs: readonly StudentLab[];
   /** The grades with the best choice of submissions. A function, because it is slow and only reports need it. */
-  readonly best: () => Standing;
+  readonly best: () => BestGrade;
   /** An exemption can lower the lab grade. Undefined for students without exemptions. */
   readonly withoutExemptions: Standing | undefined;
 }
@@ -104,7 +104,7 @@ function studentEntry(book: Book, student: Student, reviews: ReadonlyMap<string,
     get withoutExemptions() {
       return grades().withoutExemptions;
     },
-    best: once(() => bestChoice(course, book.recordOf(student.login)).standing),
+    best: once(() => bestGrade(book, student.login)),
   };
 }
 

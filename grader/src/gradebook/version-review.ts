@@ -1,8 +1,16 @@
-import { Temporal } from 'temporal-polyfill';
 import { counted as countOf } from '../plain-text.ts';
 import type { OwnerWork } from './book.ts';
 import type { DatedCourse } from './policy/course.ts';
-import { type LabStanding, type Standing, type StudentRecord, standingOf } from './policy/standing.ts';
+import { lastInstant } from './policy/lateness.ts';
+import { Rational } from './policy/rational.ts';
+import {
+  type LabStanding,
+  type Standing,
+  type StudentRecord,
+  scoreOf,
+  standingOf,
+} from './policy/standing.ts';
+import { comparePushes, isBy, lastPushed, type Submission } from './policy/submissions.ts';
 import type { SubmissionRow } from './submissions.ts';
 
 interface LateFlag {
@@ -11,40 +19,92 @@ interface LateFlag {
   readonly summary: string;
 }
 
-/** Flags a late submission that costs more points for its days than it earns. */
+/** Flags a push after the deadline that leaves a student worse off than the last punctual version, or than no submission. */
 export function flagHarmfulSubmission(
   course: DatedCourse,
   record: StudentRecord,
-  { grade, labs }: Standing,
-  { lab, line }: LabStanding,
+  standing: Standing,
+  own: LabStanding,
+  work: OwnerWork | undefined,
 ): LateFlag[] {
-  if (line.work.kind !== 'handed-in' || line.ledger.days === 0 || grade.grade === undefined) return [];
-  const others = labs.map((one) => [one.lab, one.lab === lab ? undefined : one.counted.submission] as const);
-  const without = standingOf(course, record, new Map(others)).grade.grade;
-  if (without === undefined || !without.exceeds(grade.grade)) return [];
-  const summary = 'the late submission lowers the lab grade';
-  const butFailed = line.passed ? ', but the lab would not be passed' : '';
-  return [
-    {
-      kind: 'late',
-      summary,
-      text: `${summary}: without it, the grade would be ${without.toFixed2()} instead of ${grade.grade.toFixed2()}${butFailed}`,
-    },
+  const { lab, line, counted, dueDates } = own;
+  if (line.work.kind !== 'handed-in' || counted.submission === undefined) return [];
+  const flag = (summary: string, details: string): LateFlag[] => [
+    { kind: 'late', summary, text: `${summary}: ${details}` },
   ];
+  const instead = (submission: Submission | undefined): Standing =>
+    standingOf(
+      course,
+      record,
+      new Map(standing.labs.map((one) => [one.lab, one.lab === lab ? submission : one.counted.submission])),
+    );
+
+  const due = lastInstant(dueDates.deadline, course.slipDays.graceMinutes);
+  const isPushedLate = !isBy(lastPushed(own.submissions, dueDates.cutoff)?.push.at, due);
+  if (isPushedLate && counted.because !== 'chosen') {
+    const row = work?.pushes.findLast(({ submittedAt }) => isBy(submittedAt, due));
+    if (row !== undefined && work?.ungraded.includes(row))
+      return flag(
+        'the last punctual version is not graded and may be better',
+        `${row.source}; run \`npm run grade -- batch\``,
+      );
+    const punctual = lastPushed(own.submissions, due)?.submission;
+    if (punctual !== undefined && isWorse(standing, instead(punctual), lab))
+      return flag(
+        'the late version gives a worse grade than the last punctual one',
+        `commit ${formatVersion(counted.submission)} and costs ${countOf(line.ledger.days, 'day')}, commit ${formatVersion(punctual)}; choose one of them for ${record.login} in choices.csv`,
+      );
+  }
+
+  const { grade } = standing.grade;
+  if (line.ledger.days === 0 || grade === undefined) return [];
+  const without = instead(undefined).grade.grade;
+  if (without === undefined || !without.exceeds(grade)) return [];
+  const butFailed = line.passed ? ', but the lab would not be passed' : '';
+  return flag(
+    'the late submission lowers the lab grade',
+    `without it, the grade would be ${without.toFixed2()} instead of ${grade.toFixed2()}${butFailed}`,
+  );
 }
 
-/** The ungraded submissions that may count: older ones can't, nor can any if staff chose one. */
-export function pendingRows(
-  { counted, dueDates }: LabStanding,
+function formatVersion({ first, points }: Submission): string {
+  return `${first.commit.slice(0, 12)} has ${countOf(points, 'point')}`;
+}
+
+function isWorse(actual: Standing, other: Standing, lab: string): boolean {
+  const points = ({ labs }: Standing): Rational =>
+    Rational.sum(labs.flatMap((one) => (one.lab === lab ? (scoreOf(one) ?? []) : [])));
+  // Early in the term, both grades can be at their minimum of 0.
+  const unbounded = ({ grade }: Standing): Rational => (grade.mean ?? Rational.ZERO).minus(grade.slipCost);
+  return points(other).exceeds(points(actual)) || unbounded(other).exceeds(unbounded(actual));
+}
+
+/** The ungraded pushes that may count, or that may show that the late code which counts was pushed earlier. */
+function pendingRows(
+  { counted: { submission, because }, submissions, dueDates, daysLate }: LabStanding,
   work: OwnerWork | undefined,
 ): readonly SubmissionRow[] {
-  if (counted.because === 'chosen') return [];
-  const from = counted.submission?.at;
-  return (work?.ungraded ?? []).filter(({ submittedAt }) => {
-    if (submittedAt === undefined) return true;
-    const at = Temporal.Instant.from(submittedAt);
-    const isInTime = Temporal.Instant.compare(at, dueDates.cutoff) <= 0;
-    return isInTime && (from === undefined || Temporal.Instant.compare(at, from) >= 0);
+  if (work === undefined || work.ungraded.length === 0) return [];
+  const last = lastPushed(submissions, dueDates.cutoff)?.push;
+  const lateCode =
+    daysLate === 0
+      ? undefined
+      : work.pushes.find(({ commit }) => commit === submission?.first.commit)?.codeHash;
+  return work.ungraded.filter((row) => {
+    const at = row.submittedAt;
+    if (
+      lateCode !== undefined &&
+      row.codeHash === lateCode &&
+      submission !== undefined &&
+      comparePushes({ ...row, at }, submission.first) < 0
+    )
+      return true;
+    if (because === 'chosen') return false;
+    if (at === undefined) return true;
+    return (
+      isBy(at, dueDates.cutoff) &&
+      (last === undefined || comparePushes({ ...row, at, commit: last.commit }, last) >= 0)
+    );
   });
 }
 
@@ -62,16 +122,18 @@ export function versionBlockers(standing: LabStanding, work: OwnerWork | undefin
   return blockers;
 }
 
-export function versionFlags({ counted, submissions }: LabStanding): string[] {
+export function versionFlags({ counted, submissions, daysLate }: LabStanding): string[] {
   const { submission, tooLate, because } = counted;
   const flags: string[] = [];
   if (tooLate.length > 0 && because !== 'chosen')
     flags.push(`${countOf(tooLate.length, 'submission')} after the last day ignored`);
-  for (const one of submissions.filter(({ isRestored }) => isRestored)) {
-    if (one !== submission)
-      flags.push(
-        `the last push restored the files of ${one.first.commit.slice(0, 12)}, but a later version counts; if that is wrong, choose this commit in choices.csv`,
-      );
-  }
+  if (submission?.first.code === undefined || daysLate === 0 || because === 'chosen') return flags;
+  const twin = submissions
+    .slice(0, submissions.indexOf(submission))
+    .find(({ first, points }) => first.code === submission.first.code && points !== submission.points);
+  if (twin !== undefined)
+    flags.push(
+      `late commit ${formatVersion(submission)} and commit ${formatVersion(twin)}, although only comments or formatting differ; grade the lab again, or choose one of them in choices.csv`,
+    );
   return flags;
 }

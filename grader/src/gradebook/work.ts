@@ -1,12 +1,15 @@
 import type { Owner } from './owners.ts';
 import { distinctSubmissions, type Push, type Submission } from './policy/submissions.ts';
+import { pushHistory } from './push-history.ts';
 import { type Graded, unreadableReason } from './results.ts';
-import { isResultOfRow, mostTrusted, type SubmissionRow, TRUST } from './submissions.ts';
+import { isResultOfRow, type SubmissionRow, TRUST } from './submissions.ts';
 
 /** The results and the rows of `submissions.csv` of one lab and owner, matched with each other. */
 export interface Submitted {
   readonly submissions: readonly Submission[];
   readonly graded: readonly Graded[];
+  /** One row for each push, oldest first. */
+  readonly pushes: readonly SubmissionRow[];
   readonly ungraded: readonly SubmissionRow[];
 }
 
@@ -33,6 +36,10 @@ export class OwnerWork implements Owner, Submitted {
     return this.#load().graded;
   }
 
+  get pushes(): readonly SubmissionRow[] {
+    return this.#load().pushes;
+  }
+
   get ungraded(): readonly SubmissionRow[] {
     return this.#load().ungraded;
   }
@@ -45,10 +52,12 @@ export class OwnerWork implements Owner, Submitted {
 
 export function matchResults(results: readonly Graded[], rows: readonly SubmissionRow[]): Submitted {
   const graded = results.filter((one) => !isOutdated(one, rows));
+  const pushes = pushHistory(rows);
   return {
-    submissions: distinctSubmissions(graded.map((one) => pushOf(one, rows))),
+    submissions: distinctSubmissions(graded.flatMap((one) => pushesOf(one, pushes))),
+    pushes,
     graded,
-    ungraded: rows.filter((row) => !graded.some((one) => isResultOfRow(row, one))),
+    ungraded: pushes.filter((row) => !graded.some((one) => isResultOfRow(row, one))),
   };
 }
 
@@ -57,9 +66,17 @@ export function isOutdated(one: Graded, rows: readonly SubmissionRow[]): boolean
   return one.grading.commit === undefined && !rows.some((row) => isResultOfRow(row, one));
 }
 
-function pushOf(one: Graded, rows: readonly SubmissionRow[]): Push {
+function pushesOf(one: Graded, rows: readonly SubmissionRow[]): Push[] {
+  const [first, ...again] = rows.filter((row) => isResultOfRow(row, one));
+  const push = firstPushOf(one, first);
+  return [
+    push,
+    ...again.map(({ submittedAt: at, timeSource, sequence }) => ({ ...push, at, timeSource, sequence })),
+  ];
+}
+
+function firstPushOf(one: Graded, row: SubmissionRow | undefined): Push {
   const { grading } = one;
-  const row = mostTrusted(rows.filter((row) => isResultOfRow(row, one)));
   // submissions.csv can have a newer time than the result, but the date of a commit never replaces the time of a push.
   const isRowBetter =
     row?.submittedAt !== undefined && TRUST[row.timeSource] <= Math.max(1, TRUST[grading.timeSource]);
@@ -69,6 +86,7 @@ function pushOf(one: Graded, rows: readonly SubmissionRow[]): Push {
     commit,
     // The files of unreadable submissions are unknown, so each of them is a distinct submission.
     files: unreadableReason(one) === undefined ? grading.hashes.files : commit,
+    code: grading.hashes.syntax ?? row?.codeHash,
     at,
     timeSource: at === undefined ? 'none' : timeSource,
     sequence: row?.sequence ?? 0,

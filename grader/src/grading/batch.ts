@@ -4,6 +4,7 @@ import { join, resolve } from 'node:path';
 import { readTableFile, tableFiles, type ValidationErrors } from '../files/csv.ts';
 import { makeFolder } from '../files/write.ts';
 import { privateFolderAt } from '../gradebook/location.ts';
+import { groupBy } from '../gradebook/lookup.ts';
 import { rowsThatCount } from '../gradebook/pending.ts';
 import { type Course, hasDates } from '../gradebook/policy/course.ts';
 import { loadResult, readResultFile, withoutTraces } from '../gradebook/result-file.ts';
@@ -56,9 +57,14 @@ interface BatchOptions {
 export async function batch(course: Course, options: BatchOptions): Promise<number> {
   const folder = privateFolderAt(options.private);
   const labs = new Map(chosenLabs(options.labs).map((lab) => [lab.manifest.id, lab]));
-  const all = readRows(folder, course).filter((row) => labs.has(row.lab));
-  const counting = rowsToGradeFirst(folder, course, options);
-  const rows = shardOf(options.counted ? all.filter((row) => counting.has(row.source)) : all, options.shard);
+  const pushes = readRows(folder, course).filter((row) => labs.has(row.lab));
+  const all = oncePerCommit(pushes);
+  const sources = rowsToGradeFirst(folder, course, options);
+  const counting = new Set(pushes.filter(({ source }) => sources.has(source)).map(resultKey));
+  const rows = shardOf(
+    options.counted ? all.filter((row) => counting.has(resultKey(row))) : all,
+    options.shard,
+  );
   const seeds = seedsFor(folder, [...new Set(rows.map((row) => row.lab))], options);
   const store = options.out === undefined ? ResultStore.ofTerm(folder) : ResultStore.at(options.out, folder);
   const out = resolve(store.folder);
@@ -88,7 +94,7 @@ export async function batch(course: Course, options: BatchOptions): Promise<numb
       progress.ended({ row, result: old, how: 'cached', ms: 0 });
     }
   }
-  left.sort((a, b) => Number(counting.has(b.source)) - Number(counting.has(a.source)));
+  left.sort((a, b) => Number(counting.has(resultKey(b))) - Number(counting.has(resultKey(a))));
   if (left.length > 0) {
     if (options.sandbox !== 'none')
       checkPermissions(left.map(({ repository }) => resolve(folder, repository)));
@@ -264,7 +270,7 @@ function readRows(folder: string, course: Course): readonly SubmissionRow[] {
       errors.push(`${source}: "${plainText(commit)}" is not a full commit id of 40 or 64 hexadecimal digits`);
     }
   }
-  if (errors.length === 0) return oncePerCommit(rows);
+  if (errors.length === 0) return rows;
   const more = errors.length > 20 ? `\n… and ${errors.length - 20} more` : '';
   throw new UsageError(`${errors.slice(0, 20).join('\n')}${more}\nNothing was graded.`);
 }
@@ -275,13 +281,12 @@ function isGit(path: string): boolean {
 
 /** A commit can have several rows with different times. Keeps the row whose time the grade book uses. */
 function oncePerCommit(rows: readonly SubmissionRow[]): readonly SubmissionRow[] {
-  const same = new Map<string, SubmissionRow[]>();
-  for (const row of rows) {
-    const what = row.commit === '' ? `folder ${folderName(row.repository)}` : row.commit;
-    const key = `${row.lab} ${row.owner.toLowerCase()} ${what}`;
-    same.set(key, [...(same.get(key) ?? []), row]);
-  }
-  return [...same.values()].flatMap((ones) => mostTrusted(ones) ?? []);
+  return [...groupBy(rows, resultKey).values()].flatMap((ones) => mostTrusted(ones) ?? []);
+}
+
+/** Equal for rows that share a result. */
+function resultKey({ lab, owner, commit, repository }: SubmissionRow): string {
+  return `${lab} ${owner.toLowerCase()} ${commit || `folder ${folderName(repository)}`}`;
 }
 
 function shardOf(rows: readonly SubmissionRow[], shard: string | undefined): readonly SubmissionRow[] {

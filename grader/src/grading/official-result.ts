@@ -10,6 +10,7 @@ import { TOOL } from '../labs/tool.ts';
 import type { Overlay } from '../sandbox/overlay.ts';
 import { UnreadableSubmission } from '../sandbox/selection.ts';
 import type { JudgeReport } from './judge-in-sandbox.ts';
+import { combineHashes, hashSyntax } from './syntax-hash.ts';
 import { checksHash } from './tool-hash.ts';
 
 /** Where a submission comes from. */
@@ -90,6 +91,7 @@ export function officialResult(
       hashes: {
         files: isReadable ? overlay.hash : NO_FILES,
         ...(isReadable && overlay.codeHash !== undefined ? { code: overlay.codeHash } : {}),
+        ...(isReadable ? { syntax: syntaxOf(overlay, lab) } : {}),
         checks: checksHash(lab),
         tool: terms.toolHash,
       },
@@ -97,6 +99,10 @@ export function officialResult(
     },
     judgeStarts: report?.starts ?? 0,
   } satisfies Result);
+}
+
+function syntaxOf({ files }: Overlay, { manifest }: Lab): string {
+  return combineHashes(files.filter(({ path }) => !manifest.given.includes(path)).map(hashSyntax));
 }
 
 /** Larger files would bloat the result. */

@@ -1,83 +1,83 @@
-import { Temporal } from 'temporal-polyfill';
-import { formatCsv, readTableFile } from '../files/csv.ts';
+import { join } from 'node:path';
+import { columnKey, escapeFormula, formatTable, readTableFile } from '../files/csv.ts';
+import { requireSize, requireTableLines } from '../files/limits.ts';
+import { parseWholeNumber } from '../files/numbers.ts';
+import { parseInstant } from '../files/times.ts';
 import { writeFile } from '../files/write.ts';
-import type { TimeSource } from '../gradebook/policy/submissions.ts';
+import { changeFolder } from '../gradebook/change.ts';
 import { parseLabId } from '../gradebook/rows.ts';
+import type { SubmissionRow } from '../gradebook/submissions.ts';
 import { UsageError } from '../usage-error.ts';
 
-const COLUMNS = ['lab', 'owner', 'repository', 'commit', 'submittedAt', 'timeSource', 'sequence'] as const;
+const COLUMNS = [
+  'lab',
+  'owner',
+  'repository',
+  'commit',
+  'submittedAt',
+  'timeSource',
+  'sequence',
+  'codeHash',
+] as const;
+type Column = (typeof COLUMNS)[number];
 
-/** A row of `submissions.csv` as text. Unlike `SubmissionRow`, it may be invalid, so that rows of other labs are kept as they are. */
-export interface SubmissionLine {
-  readonly lab: string;
-  readonly owner: string;
-  /** Relative to the file, with forward slashes. */
-  readonly repository: string;
-  readonly commit: string;
-  /** ISO 8601 in UTC, or empty. */
-  readonly submittedAt: string;
-  readonly timeSource: TimeSource;
-  readonly sequence: number;
-}
-
-/** Returns no lines if the file doesn't exist. Throws `UsageError` if it can't be read. */
-export function readLines(path: string): SubmissionLine[] {
-  const errors: string[] = [];
-  const { rows } = readTableFile(path, errors);
-  if (errors.length > 0) throw new UsageError(errors.join('\n'));
-  return rows.map((row) => ({
-    lab: parseLabId(row.cell('lab')),
-    owner: row.cell('owner'),
-    repository: row.cell('repository'),
-    commit: row.cell('commit'),
-    submittedAt: toUtc(row.cell('submittedAt')),
-    timeSource: (row.cell('timeSource') || 'none') as TimeSource,
-    sequence: Number(row.cell('sequence') || 0),
-  }));
-}
-
-/** Times in the same format can be compared as strings. `grade` reports invalid times. */
-function toUtc(text: string): string {
-  try {
-    return Temporal.Instant.from(text).toString();
-  } catch {
-    return text;
-  }
-}
+/** A push that belongs in `submissions.csv`. */
+export type SubmissionLine = Omit<SubmissionRow, 'source'>;
 
 /**
- * Merges the collected submissions of a lab into the existing ones. Times that staff entered are never replaced. Otherwise, the
- * earliest trusted time of a commit is kept, because GitHub deletes old events.
+ * Appends the lines that `submissions.csv` doesn't have yet, and updates the `codeHash` of the others. All other rows, columns and cells
+ * stay as they are. Throws `UsageError` if the file can't be read.
  */
-export function mergeLines(
-  existing: readonly SubmissionLine[],
-  collected: readonly SubmissionLine[],
-  lab: string,
-): SubmissionLine[] {
-  const isTrusted = (line: SubmissionLine) => ['push', 'workflow', 'staff'].includes(line.timeSource);
-  const key = ({ owner, commit }: SubmissionLine) => `${owner.toLowerCase()} ${commit.toLowerCase()}`;
-  const merged = new Map(
-    existing.filter((line) => line.lab === lab && isTrusted(line)).map((line) => [key(line), line]),
-  );
-  for (const line of collected) {
-    const old = merged.get(key(line));
-    if (
-      old === undefined ||
-      (isTrusted(line) && old.timeSource !== 'staff' && line.submittedAt < old.submittedAt)
-    ) {
-      merged.set(key(line), line);
+export function addLines(folder: string, lines: readonly SubmissionLine[]): void {
+  changeFolder(folder, () => {
+    const path = join(folder, 'submissions.csv');
+    const errors: string[] = [];
+    const table = readTableFile(path, errors);
+    if (errors.length > 0) throw new UsageError(errors.join('\n'));
+    const header = [...table.header, ...COLUMNS.filter((name) => !table.columns.includes(columnKey(name)))];
+    const columns = header.map((title) => COLUMNS.find((name) => columnKey(name) === columnKey(title)));
+    const hashColumn = columns.indexOf('codeHash');
+    const rows = table.rows.map((row) => ({
+      key: keyOf((name) => row.cell(name)),
+      cells: header.map((_, index) => row.cells[index] ?? ''),
+    }));
+    const known = new Map(rows.map(({ key, cells }) => [key, cells]));
+    let isChanged = table.header.length === 0;
+    for (const line of lines) {
+      const cell = (name: Column): string => String(line[name] ?? '');
+      const key = keyOf(cell);
+      const old = known.get(key);
+      if (old === undefined) {
+        const cells = columns.map((name) => (name === undefined ? '' : escapeFormula(cell(name))));
+        rows.push({ key, cells });
+        known.set(key, cells);
+        isChanged = true;
+      } else if (line.codeHash !== undefined && old[hashColumn] !== line.codeHash) {
+        old[hashColumn] = line.codeHash;
+        isChanged = true;
+      }
     }
-  }
-  const own = [...merged.values()].sort(
-    (a, b) => compare(a.owner, b.owner) || compare(a.submittedAt, b.submittedAt) || a.sequence - b.sequence,
-  );
-  return [...existing.filter((line) => line.lab !== lab), ...own].sort((a, b) => compare(a.lab, b.lab));
+    if (!isChanged) return;
+    const text = formatTable({ ...table, header }, rows);
+    const changed = 'With the new rows, submissions.csv';
+    requireSize(Buffer.byteLength(text), 'table', changed);
+    requireTableLines(text, changed);
+    writeFile(path, text);
+  });
 }
 
-export function writeLines(path: string, lines: readonly SubmissionLine[]): void {
-  writeFile(path, formatCsv([COLUMNS, ...lines.map((line) => COLUMNS.map((name) => String(line[name])))]));
-}
-
-function compare(a: string, b: string): number {
-  return a < b ? -1 : a > b ? 1 : 0;
+/** Identifies a push. The repository stands for the owner, whose login can change. */
+function keyOf(cell: (name: Column) => string): string {
+  const at = cell('submittedAt');
+  return [
+    parseLabId(cell('lab')),
+    cell('repository'),
+    cell('commit'),
+    // Parsing is slow, and `collect` writes this form.
+    /^[\d-]{10}T[\d:]{8}Z$/.test(at) ? at : parseInstant(at).value,
+    cell('timeSource'),
+    parseWholeNumber(cell('sequence') || '0'),
+  ]
+    .join('\0')
+    .toLowerCase();
 }

@@ -141,6 +141,8 @@ const Grading = z.object({
     files: Digest,
     /** The same without line ends and trailing spaces, to find identical submissions. Absent for untouched starter code. */
     code: Digest.optional(),
+    /** The same without comments and formatting. Absent for unreadable submissions, and before release 3. */
+    syntax: Digest.optional(),
     /** SHA-256 of checks, manifests and given files, and of the built harness and grader. */
     checks: z.string(),
     tool: z.string(),

@@ -2,7 +2,7 @@ import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'nod
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { collectCommand } from '../../src/cli/collect.ts';
-import { readLines } from '../../src/grading/submissions-file.ts';
+import { openBook } from '../../src/gradebook/book.ts';
 import { writeInto } from '../gradebook/folders.ts';
 import { course2020 } from '../gradebook/records.ts';
 import { git, root } from '../handout/handout.ts';
@@ -66,11 +66,12 @@ const collect = (token = 'good-token', options: object = {}) =>
     { org: 'course', labs: [3], private: privateFolder, ...options },
     { ...github.variables, GITHUB_TOKEN: token },
   );
-const submissions = () => readLines(join(privateFolder, 'submissions.csv'));
+const submissions = () =>
+  ['alpha', 'beta'].flatMap((owner) => openBook(privateFolder, course2020).rowsOf('lab3', owner));
 const respond = (path: string, ...list: Reply[]) => github.replies.set(path, list);
 
 describe('npm run collect', () => {
-  it('lists each distinct version of the student files with the time of its first push', async () => {
+  it('lists each push that changes the student files', async () => {
     const alpha = await repository('lab3-alpha');
     const one = await alpha.commit(`${FOLDER}/leader-node.ts`, 'one\n');
     const otherLab = await alpha.commit('skeletons/lab5-multipaxos/replica.ts', 'work for another lab\n');
@@ -99,15 +100,16 @@ describe('npm run collect', () => {
       ],
     });
     expect(await collect()).toBe(0);
-    expect(readFileSync(join(privateFolder, 'submissions.csv'), 'utf8')).toBe(
-      `lab,owner,repository,commit,submittedAt,timeSource,sequence
+    expect(readFileSync(join(privateFolder, 'submissions.csv'), 'utf8').replace(/,\w{64}$/gm, '')).toBe(
+      `lab,owner,repository,commit,submittedAt,timeSource,sequence,codeHash
 lab3,alpha,repositories/lab3/alpha.git,${one},2026-02-20T09:00:00Z,push,1
 lab3,alpha,repositories/lab3/alpha.git,${two},2026-02-21T10:00:00Z,push,4
+lab3,alpha,repositories/lab3/alpha.git,${oneAgain},2026-02-24T10:00:00Z,push,5
 `,
     );
     expect(printed).toEqual([
       expect.stringMatching(/course .*lab3-beta/),
-      expect.stringMatching(/^lab3: 2 submissions/),
+      expect.stringMatching(/^lab3: 3 submissions/),
     ]);
 
     const clone = join(privateFolder, 'repositories', 'lab3', 'alpha.git');

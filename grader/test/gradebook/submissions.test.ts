@@ -21,8 +21,8 @@ describe('distinct submissions', () => {
   it('keep their first time if the student reverts to them', () => {
     const pushes = ['a', 'b', 'a'].map((files, index) => push(1, at(index), { files }));
     expect(distinctSubmissions(pushes)).toMatchObject([
-      { files: 'a', first: { at: at(0) }, isRestored: true },
-      { files: 'b', first: { at: at(1) }, isRestored: false },
+      { files: 'a', first: { at: at(0) }, pushes: [{ at: at(0) }, { at: at(2) }] },
+      { files: 'b', first: { at: at(1) }, pushes: [{ at: at(1) }] },
     ]);
   });
 

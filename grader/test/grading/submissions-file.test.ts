@@ -1,9 +1,10 @@
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { mergeLines, readLines, type SubmissionLine } from '../../src/grading/submissions-file.ts';
+import { addLines, type SubmissionLine } from '../../src/grading/submissions-file.ts';
 import { folderWith } from '../gradebook/folders.ts';
 
-const line = (more: Partial<SubmissionLine> = {}): SubmissionLine => ({
+const line: SubmissionLine = {
   lab: 'lab3',
   owner: 'alpha',
   repository: 'r',
@@ -11,40 +12,36 @@ const line = (more: Partial<SubmissionLine> = {}): SubmissionLine => ({
   submittedAt: '2026-02-20T10:00:00Z',
   timeSource: 'push',
   sequence: 0,
-  ...more,
-});
+  codeHash: 'h',
+};
 
-describe('merging collected submissions into submissions.csv', () => {
-  it('keeps other labs, rows by staff and earlier push times, and drops old unverified rows', () => {
-    const staff = line({ commit: 'c2', timeSource: 'staff' });
-    const other = line({ lab: 'lab1', owner: 'ann' });
-    const added = line({ commit: 'c4', submittedAt: '2026-02-19T10:00:00Z' });
-    const existing = [line(), staff, other, line({ commit: 'c3', timeSource: 'commit-unverified' })];
-    const collected = [
-      line({ submittedAt: '2026-02-22T10:00:00Z' }),
-      line({ commit: 'c2', submittedAt: '2026-01-01T10:00:00Z' }),
-      added,
+function afterAdding(text: string) {
+  const folder = folderWith({ 'submissions.csv': text });
+  addLines(folder, [line]);
+  addLines(folder, [line]);
+  return readFileSync(join(folder, 'submissions.csv'), 'utf8');
+}
+
+describe('adding collected pushes to submissions.csv', () => {
+  it('keeps the rows, columns, order and style that staff wrote', () => {
+    const header = '\uFEFFOwner;lab;Note;repository;commit;submitted at;timeSource;sequence';
+    const rows = [
+      'bob;Lab 3;"by mail; late";mail/2;;2026-02-21T10:00:00+01:00;staff;',
+      'bob;3;;mail/1;;2026-02-20T10:00:00Z;staff;',
+      'cat;3;ask her;mail/3;;;;',
+      'alpha;3;;r;c0;2026-01-01T10:00:00Z;commit-unverified;0',
     ];
-    expect(mergeLines(existing, collected, 'lab3')).toEqual([other, added, line(), staff]);
+    expect(afterAdding([header, ...rows].join('\r\n')).split('\r\n')).toEqual([
+      `${header};codeHash`,
+      ...rows.map((row) => `${row};`),
+      'alpha;lab3;;r;c1;2026-02-20T10:00:00Z;push;0;h',
+      '',
+    ]);
   });
 
-  it('takes an earlier push of the same commit', () => {
-    const earlier = line({ submittedAt: '2026-02-19T10:00:00Z' });
-    expect(mergeLines([line()], [earlier], 'lab3')).toEqual([earlier]);
-  });
-
-  it('replaces an unverified time by the time of a push', () => {
-    const unverified = line({ timeSource: 'commit-unverified', submittedAt: '2020-01-01T00:00:00Z' });
-    expect(mergeLines([unverified], [line()], 'lab3')).toEqual([line()]);
-  });
-
-  it('compares times with different UTC offsets', () => {
-    const folder = folderWith({
-      'submissions.csv':
-        'lab,owner,repository,commit,submittedAt,timeSource,sequence\nLab 3,alpha,r,c1,2026-02-20T10:30:00+01:00,push,0\n',
-    });
-    const existing = readLines(join(folder, 'submissions.csv'));
-    expect(existing).toEqual([line({ submittedAt: '2026-02-20T09:30:00Z' })]);
-    expect(mergeLines(existing, [line({ submittedAt: '2026-02-20T10:00:00Z' })], 'lab3')).toEqual(existing);
+  it('recognizes a push that is written differently, and adds its hash', () => {
+    const header = 'lab,owner,repository,commit,submittedAt,timeSource,sequence';
+    const row = 'Lab 3,Alpha,r,C1,2026-02-20T11:00:00+01:00,push,';
+    expect(afterAdding(`${header}\n${row}\n`)).toBe(`${header},codeHash\n${row},h\n`);
   });
 });

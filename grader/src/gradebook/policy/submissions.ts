@@ -9,6 +9,8 @@ export interface Push {
   readonly commit: string;
   /** A hash of the student's files for the lab. */
   readonly files: string;
+  /** The same without comments and formatting, if known. */
+  readonly code?: string | undefined;
   /** An instant in UTC, if known. */
   readonly at: string | undefined;
   readonly timeSource: TimeSource;
@@ -20,7 +22,7 @@ export interface Push {
 /** A distinct version of a student's files for one lab. */
 export interface Submission {
   readonly files: string;
-  /** The first push of these files. Pushes with a trusted time take precedence. */
+  /** The first commit with these files, with the time when their code was first pushed. Trusted times take precedence. */
   readonly first: Push;
   readonly at: Temporal.Instant | undefined;
   /** The time comes from the platform or from staff. */
@@ -28,12 +30,14 @@ export interface Submission {
   readonly points: number;
   /** All commits with these files, oldest first. */
   readonly commits: readonly string[];
-  /** The last push went back to these files after other versions. */
-  readonly isRestored: boolean;
+  /** Each push of these files since the first, oldest first. */
+  readonly pushes: readonly Push[];
 }
 
+type Ordered = Pick<Push, 'at' | 'sequence' | 'commit'>;
+
 /** Orders pushes by time, sequence and commit. Those without a time are last. */
-function comparePushes(a: Push, b: Push): number {
+export function comparePushes(a: Ordered, b: Ordered): number {
   if (a.at !== undefined && b.at !== undefined) {
     // Temporal is slow, and only needed within a millisecond.
     const byTime = Date.parse(a.at) - Date.parse(b.at) || Temporal.Instant.compare(a.at, b.at);
@@ -42,43 +46,60 @@ function comparePushes(a: Push, b: Push): number {
   return a.sequence - b.sequence || (a.commit < b.commit ? -1 : a.commit > b.commit ? 1 : 0);
 }
 
+/** Whether a time is known and not after `end`. */
+export function isBy(at: string | undefined, end: Temporal.Instant): boolean {
+  return (
+    at !== undefined && (Date.parse(at) - end.epochMilliseconds || Temporal.Instant.compare(at, end)) <= 0
+  );
+}
+
 /**
- * The distinct submissions among `pushes`, oldest first. A push that doesn't change the lab's files is not a new submission.
- * Submissions without a time are last.
+ * The distinct submissions among `pushes`, in the order of their first push. Submissions without a time are last. One that changes only
+ * comments or formatting has the time of the earlier one, unless its points differ: a comment can suppress a type error.
  */
 export function distinctSubmissions(pushes: readonly Push[]): readonly Submission[] {
-  const ordered = [...pushes].sort(comparePushes);
-  const versions = new Map<string, Push[]>();
-  for (const push of ordered) versions.set(push.files, [...(versions.get(push.files) ?? []), push]);
-  const last = ordered.at(-1)?.files;
-  return [...versions.values()]
-    .flatMap((same): Submission[] => {
-      const first = same.find(isTrusted) ?? same[0];
-      if (first === undefined) return [];
-      return [
-        {
-          files: first.files,
-          first,
-          at: first.at === undefined ? undefined : Temporal.Instant.from(first.at),
-          trusted: isTrusted(first),
-          points: first.points,
-          commits: same.map(({ commit }) => commit),
-          isRestored: first.files === last && hasOthersBetween(ordered, first.files),
-        },
-      ];
+  const byFiles = new Map<string, Push[]>();
+  for (const push of pushes.toSorted(comparePushes))
+    byFiles.set(push.files, [...(byFiles.get(push.files) ?? []), push]);
+  const versions = [...byFiles.values()]
+    .flatMap((same) => {
+      const own = same.find(isTrusted) ?? same[0];
+      return own === undefined ? [] : [{ own, same }];
     })
-    .sort((a, b) => comparePushes(a.first, b.first));
+    .sort((a, b) => comparePushes(a.own, b.own));
+  const origins = new Map<string, Push>();
+  return versions.map(({ own, same }): Submission => {
+    const key = `${same.find(({ code }) => code !== undefined)?.code ?? own.files} ${own.points}`;
+    if (isTrusted(own) && !origins.has(key)) origins.set(key, own);
+    const origin = own.at === undefined ? own : (origins.get(key) ?? own);
+    return {
+      files: own.files,
+      first: { ...own, at: origin.at, timeSource: origin.timeSource },
+      at: origin.at === undefined ? undefined : Temporal.Instant.from(origin.at),
+      trusted: isTrusted(origin),
+      points: own.points,
+      commits: [...new Set(same.map(({ commit }) => commit))],
+      pushes: same.slice(same.indexOf(own)),
+    };
+  });
 }
 
 function isTrusted({ at, timeSource }: Push): boolean {
   return at !== undefined && timeSource !== 'commit-unverified' && timeSource !== 'none';
 }
 
-/** Whether other files were pushed between the first and the last push of `files`. */
-function hasOthersBetween(ordered: readonly Push[], files: string): boolean {
-  const from = ordered.findIndex((push) => push.files === files);
-  const to = ordered.findLastIndex((push) => push.files === files);
-  return ordered.slice(from, to).some((push) => push.files !== files);
+/** The last push until `end`, and its submission. */
+export function lastPushed(
+  submissions: readonly Submission[],
+  end: Temporal.Instant,
+): { readonly submission: Submission; readonly push: Push } | undefined {
+  return submissions
+    .flatMap((submission) => {
+      const push = submission.pushes.findLast(({ at }) => isBy(at, end));
+      return push === undefined ? [] : [{ submission, push }];
+    })
+    .sort((a, b) => comparePushes(a.push, b.push))
+    .at(-1);
 }
 
 /** Why a submission counts, or why none does. */
@@ -95,7 +116,7 @@ export interface Counted {
 }
 
 /**
- * Finds the submission that counts: the last one before `cutoff`, or the one that staff chose by a commit id. Throws
+ * Finds the submission that counts: the one pushed last before `cutoff`, or the one that staff chose by a commit id. Throws
  * `RangeError` if the choice matches no submission or several, or has no time.
  */
 export function countedSubmission(
@@ -104,9 +125,7 @@ export function countedSubmission(
   choice?: string,
 ): Counted {
   const undated = submissions.filter(({ at }) => at === undefined);
-  const tooLate = submissions.filter(
-    ({ at }) => at !== undefined && Temporal.Instant.compare(at, cutoff) > 0,
-  );
+  const tooLate = submissions.filter(({ at, pushes }) => at !== undefined && !isBy(pushes[0]?.at, cutoff));
   const inTime = submissions.filter((one) => one.at !== undefined && !tooLate.includes(one));
   if (choice !== undefined) {
     const chosen = submissions.filter(({ commits }) => commits.some((commit) => commit.startsWith(choice)));
@@ -126,7 +145,7 @@ export function countedSubmission(
       undated,
     };
   }
-  const submission = inTime.at(-1);
+  const submission = lastPushed(inTime, cutoff)?.submission;
   if (submission !== undefined) {
     return { submission, because: inTime.length === 1 ? 'only' : 'last', tooLate, undated };
   }

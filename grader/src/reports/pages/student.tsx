@@ -88,7 +88,10 @@ export function studentPage(view: View, entry: StudentEntry): Page {
             : [
                 `Without exemptions, the lab grade would be ${describeGrade(withoutExemptions)}. An exemption can lower the mean.`,
               ]),
-          ...(isSameGrade(best, standing)
+          ...(best.isOpen
+            ? ['The best choice of submissions is open until all are graded: npm run grade -- batch']
+            : []),
+          ...(best.isOpen || isSameGrade(best, standing)
             ? []
             : [
                 `With the best choice of submissions, the lab grade would be ${describeGrade(best)}: ${best.labs

@@ -226,7 +226,7 @@ function SubmissionsTable({ owner, view }: { readonly owner: OwnerEntry; readonl
         rows={work.submissions}
         columns={[
           {
-            title: 'First push of these files',
+            title: 'First push of this code',
             fit: 'w',
             cell: ({ first }) => <LocalTime view={view} at={first.at} />,
             sort: ({ at }) => at?.epochMilliseconds ?? '',
