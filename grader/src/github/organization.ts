@@ -79,7 +79,7 @@ export function repositoryUrls(folder: string): (work: Work) => string | undefin
     `${known.website ?? DEFAULT_WEBSITE}/${known.organization}/${encodeURIComponent(repositoryName(known.names, work))}`;
 }
 
-function repositoryName(names: string, { lab, owner }: Work): string {
+export function repositoryName(names: string, { lab, owner }: Work): string {
   return names.replaceAll('{lab}', lab).replaceAll('{owner}', owner);
 }
 
