@@ -37,6 +37,24 @@ export class Clone {
     return line(head);
   }
 
+  /** Fetches all branches and returns their heads. */
+  fetchBranches(url: string): { readonly name: string; readonly commit: string }[] {
+    this.#fetch(url, '+refs/heads/*:refs/branches/*', '--prune');
+    const listed = line(
+      this.#git('for-each-ref', '--format=%(objectname) %(refname:strip=2)', 'refs/branches'),
+    );
+    return listed.split('\n').flatMap((one) => {
+      const [commit, name] = one.split(' ');
+      return commit === undefined || name === undefined ? [] : [{ name, commit }];
+    });
+  }
+
+  /** The last common commit. Undefined for unrelated histories. */
+  mergeBase(first: string, second: string): string | undefined {
+    // Unlike `merge-base`, this doesn't fail if there is none.
+    return /^\^(\w+)$/m.exec(line(this.#git('rev-parse', `${first}...${second}`)))?.[1];
+  }
+
   /** Fetches a commit if necessary. Returns false if it no longer exists. */
   fetchCommit(url: string, commit: string): boolean {
     const isDone = (run: () => void): boolean => {
@@ -73,8 +91,8 @@ export class Clone {
     return `${new Date(date).toISOString().slice(0, 19)}Z`;
   }
 
-  #fetch(url: string, refspec: string): void {
-    const options = ['-q', '--no-tags', '--no-recurse-submodules', '--no-write-fetch-head'];
+  #fetch(url: string, refspec: string, ...more: string[]): void {
+    const options = ['-q', '--no-tags', '--no-recurse-submodules', '--no-write-fetch-head', ...more];
     this.#git(
       '-c',
       'transfer.fsckObjects=true',

@@ -7,6 +7,7 @@ import type { TimeSource } from '../gradebook/policy/submissions.ts';
 import { compareRows, isFromPlatform, pushHistory } from '../gradebook/push-history.ts';
 import type { SubmissionLine } from '../grading/submissions-file.ts';
 import type { Lab } from '../labs/catalogue.ts';
+import { type Branch, unmergedBranches } from './branches.ts';
 import type { PushEvent, Repository } from './client.ts';
 import { Clone } from './clone.ts';
 import type { Access } from './organization.ts';
@@ -20,6 +21,8 @@ interface Collected {
   readonly notes: readonly string[];
   /** A submission may be missing or have the wrong time. */
   readonly needsReview: boolean;
+  readonly state: 'unreachable' | 'empty' | 'read';
+  readonly branches: readonly Branch[];
   readonly fetchError?: string;
   /** Pushes whose commit was removed before it could be collected. */
   readonly lost: readonly Pick<PushEvent, 'commit' | 'at'>[];
@@ -56,12 +59,22 @@ export async function collectOne(
   try {
     const clone = new Clone(join(book.folder, place.repository), url, token);
     const head = clone.fetchBranch(url, repository.default_branch);
-    if (head === undefined)
-      return { lines: [], lost: [], notes: [`${owner}: the repository is empty`], needsReview: false };
+    if (head === undefined) {
+      const branches = unmergedBranches(clone, url, head, lab, []);
+      return {
+        state: 'empty',
+        branches,
+        lines: [],
+        lost: [],
+        notes: [`${owner}: the repository is empty`],
+        needsReview: false,
+      };
+    }
     const pushes = await findPushes(collection, place, repository, clone, head);
-    return submissionsAmong(pushes, collection, owner, (commit) =>
+    const found = submissionsAmong(pushes, collection, owner, (commit) =>
       clone.fetchCommit(url, commit) ? versionAt(clone, commit, lab) : undefined,
     );
+    return { ...found, state: 'read', branches: unmergedBranches(clone, url, head, lab, found.lines) };
   } catch (error) {
     if (!(error instanceof GitError)) throw error;
     const fetchError = error.message.split('\n').at(-1) ?? '';
@@ -71,6 +84,8 @@ export async function collectOne(
       notes: [`${owner}: can't be fetched: ${fetchError}`],
       needsReview: true,
       fetchError,
+      state: 'unreachable',
+      branches: [],
     };
   }
 }
@@ -143,7 +158,7 @@ function submissionsAmong(
   collection: Collection,
   owner: string,
   read: (commit: string) => Version | undefined,
-): Collected {
+): Omit<Collected, 'state' | 'branches'> {
   const { id } = collection.lab.manifest;
   const notes: string[] = [];
   const lost: Pick<PushEvent, 'commit' | 'at'>[] = [];

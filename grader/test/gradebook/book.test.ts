@@ -42,8 +42,8 @@ describe('the private folder', () => {
     ['submissions.csv', 'an invalid time', 'lab3,ada,r,abc,yesterday,push,0', /row 2: .*"yesterday"/],
     [
       'submissions.csv',
-      'a repeated commit',
-      'lab3,ada,r,ABCDEF1,2020-02-01T00:00:00Z,push,0\n3,Ada,r,abcdef1,2020-02-02T00:00:00Z,push,1',
+      'a repeated push',
+      'lab3,ada,r,ABCDEF1,2020-02-01T00:00:00Z,push,0\n3,Ada,r,abcdef1,2020-02-01T01:00:00+01:00,push,0',
       /row 3: .*commit.* row 2/,
     ],
     [
