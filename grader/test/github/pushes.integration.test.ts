@@ -1,0 +1,142 @@
+import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { git, line } from '../../src/git.ts';
+import type { GitHub, PushEvent } from '../../src/github/client.ts';
+import { collectOne } from '../../src/github/pushes.ts';
+import { readBook } from '../../src/gradebook/book.ts';
+import { addLines } from '../../src/grading/submissions-file.ts';
+import { readLab } from '../../src/labs/catalogue.ts';
+import { folderWith, ROSTER } from '../gradebook/folders.ts';
+import { course2020, daysAfter } from '../gradebook/records.ts';
+import { root } from '../handout/handout.ts';
+
+const lab = readLab(1);
+const FOLDER = `skeletons/${lab.manifest.folder}`;
+const STARTER = readFileSync(join(root, FOLDER, 'classes.ts'), 'utf8');
+const day = (days: number) => daysAfter('lab1', days);
+
+function student() {
+  const [folder, own] = [folderWith({ 'roster.csv': ROSTER }), folderWith({})];
+  const env = { GIT_COMMITTER_DATE: day(-9) };
+  const run = (...args: string[]) =>
+    line(git(own, ['-c', 'user.name=A', '-c', 'user.email=a@example.org', ...args], { env }));
+  const listed = { pushes: [] as PushEvent[], runs: [] as PushEvent[] };
+  const github = {
+    pushes: async () => listed.pushes,
+    workflowRuns: async () => listed.runs,
+  } as unknown as GitHub;
+  const record = (days?: number) => {
+    const commit = run('rev-parse', 'HEAD');
+    if (days !== undefined) listed.pushes.push({ commit, at: day(days), isForced: false });
+    return commit;
+  };
+  /** Without `days`, GitHub doesn't list the push. Without `text`, it deletes the lab. */
+  const push = (text: string | undefined, days?: number) => {
+    if (text === undefined) rmSync(join(own, FOLDER), { recursive: true });
+    else writeFileSync(join(own, FOLDER, 'classes.ts'), text);
+    run('add', '-A');
+    run('commit', '--allow-empty', '-qm', 'Work');
+    return record(days);
+  };
+  const reset = (commit: string, days?: number) => {
+    run('reset', '--hard', commit);
+    record(days);
+  };
+  const path = join(folder, 'submissions.csv');
+  const edit = (from: string, to: string) =>
+    writeFileSync(path, readFileSync(path, 'utf8').replace(from, to));
+  const collect = async () => {
+    const found = await collectOne(
+      { github, token: '', org: 'course', lab, book: readBook(folder, course2020) },
+      'ada',
+      { name: 'lab1-ada', default_branch: 'main', clone_url: `file://${own}`, html_url: '' },
+    );
+    addLines(folder, found.lines);
+    const rows = readBook(folder, course2020).workOf('ada')[0]?.pushes ?? [];
+    return { ...found, rows, commits: rows.map(({ commit }) => commit), text: readFileSync(path, 'utf8') };
+  };
+  cpSync(join(root, FOLDER), join(own, FOLDER), { recursive: true });
+  run('init', '-b', 'main');
+  run('config', 'uploadpack.allowAnySHA1InWant', 'true');
+  push(STARTER, -9);
+  return { run, listed, push, reset, edit, collect };
+}
+
+describe('collected pushes', () => {
+  it('include a force push back within a second, the starter code again, and a deleted lab', async () => {
+    const { push, reset, collect } = student();
+    const [a, b] = [push('a', 0), push('b', 0)];
+    reset(a, 0);
+    const later = [push(STARTER, 1), push(undefined, 2)];
+    const { commits, text } = await collect();
+    expect(commits).toEqual([a, b, a, ...later]);
+    expect((await collect()).text).toBe(text);
+  });
+
+  it('have the same hash if only comments and formatting differ', async () => {
+    const { push, collect } = student();
+    for (const text of ["f('a');", '// Note\r\nf( "a" )', "f('b');"]) push(text, 0);
+    const hashes = (await collect()).rows.map(({ codeHash }) => codeHash);
+    expect(hashes.map((hash) => hashes.indexOf(hash))).toEqual([0, 0, 2]);
+  });
+
+  it('leave out a late comment on the starter code', async () => {
+    const { push, collect } = student();
+    push(`${STARTER}// Later\n`, 9);
+    expect(await collect()).toMatchObject({ state: 'read', commits: [] });
+  });
+
+  it('stay when GitHub forgets them, or lists only their workflow runs', async () => {
+    const { push, collect, listed } = student();
+    const a = push('a', 0);
+    const { text } = await collect();
+    listed.pushes = [];
+    push('a');
+    expect(await collect()).toMatchObject({ text, needsReview: false });
+    const b = push('b');
+    listed.runs = [a, b].map((commit, days) => ({
+      commit,
+      at: day(days).replace('00Z', '30Z'),
+      isForced: false,
+    }));
+    expect((await collect()).rows).toMatchObject([
+      { submittedAt: day(0) },
+      { commit: b, timeSource: 'workflow' },
+    ]);
+  });
+
+  it('end with an unlisted head, whatever its date, until staff enter its time', async () => {
+    const { push, collect, edit } = student();
+    const commits = [push('a', 0), push('b')];
+    const { text } = await collect();
+    expect(await collect()).toMatchObject({ text, commits, needsReview: true });
+    edit(`${day(0)},commit-unverified`, `${day(1)},staff`);
+    expect(await collect()).toMatchObject({ commits, needsReview: false });
+  });
+
+  it.each([3, undefined])('keep a corrected time apart from a force push back on day %s', async (days) => {
+    const { push, reset, collect, edit } = student();
+    const [a, b] = [push('a', 1), push('b', 2)];
+    await collect();
+    edit(`${day(1)},push`, `${day(0)},staff`);
+    reset(a, days);
+    const { commits, text } = await collect();
+    expect(commits).toEqual([a, b, a]);
+    expect(text).not.toContain(day(1));
+  });
+
+  it('come with the branches whose work never reached the default branch', async () => {
+    const { push, run, collect } = student();
+    run('checkout', '-b', 'squashed');
+    push(STARTER);
+    push('a');
+    run('checkout', 'main');
+    push('draft');
+    run('branch', 'merged');
+    push('a', 0);
+    run('checkout', '--orphan', 'my/work');
+    const commit = push('b');
+    expect((await collect()).branches).toMatchObject([{ name: 'my/work', commit, isNewer: false }]);
+  });
+});
