@@ -17,12 +17,12 @@ import { privateFolderAt } from '../gradebook/location.ts';
 import type { Policy } from '../gradebook/policy.ts';
 import { needsRelease, readiness, release, wasRevealed } from '../gradebook/release.ts';
 import { rememberResults } from '../gradebook/results.ts';
-import type { Term } from '../gradebook/term.ts';
 import { batch } from '../grading/batch.ts';
 import { readLab } from '../labs/catalogue.ts';
-import { counted, plainText } from '../plain-text.ts';
+import { counted } from '../plain-text.ts';
 import { writeTermReport } from '../reports/report.ts';
 import type { Sandbox } from '../sandbox/sandbox.ts';
+import { printAttention, termItems } from './attention.ts';
 import { canvasForDeadline } from './canvas.ts';
 import { nameOf } from './options.ts';
 
@@ -35,8 +35,6 @@ interface DeadlineOptions extends OrganizationOptions {
   readonly sandbox: Sandbox['kind'];
   readonly private?: string | undefined;
 }
-
-const MAX_SHOWN = 12;
 
 /**
  * `npm run deadline`: collects, grades, releases and publishes. Each step does only what is left, so the command can be repeated at any
@@ -82,17 +80,19 @@ async function run(
   });
 
   const { folder: report, term } = writeTermReport(readBook(folder, course, { results }), text, undefined);
-  const attention = attentionIn(term, labs);
-  if (attention.length > 0) {
-    heading('Needs attention');
-    for (const line of attention.slice(0, MAX_SHOWN)) console.log(plainText(line));
-    if (attention.length > MAX_SHOWN) console.log(`… and ${attention.length - MAX_SHOWN} more`);
+  if (printAttention(term.book, termItems(term, labs)))
     console.log(`All details: ${join(report, 'index.html')}`);
-  }
 
   heading('Releasing');
   const toRelease = labs.filter((lab) => needsRelease(term, lab));
-  if (toRelease.length === 0) console.log('Nothing has changed since the last release.');
+  if (toRelease.length === 0) {
+    const isHeld = labs.some((lab) => readiness(term, lab).heldBack > 0);
+    console.log(
+      isHeld
+        ? 'Nothing new can be released until this is settled.'
+        : 'Nothing has changed since the last release.',
+    );
+  }
   for (const lab of toRelease) {
     const { ready, heldBack } = readiness(term, lab);
     const held = heldBack === 0 ? '' : ` ${counted(heldBack, 'student')} will be held back.`;
@@ -103,7 +103,9 @@ async function run(
     const at = Temporal.Now.instant().round('second').toString();
     const row = { lab, by: options.by, at, reveal: wasRevealed(term, lab) };
     changeFolder(folder, () => release(readBook(folder, course, { results }), row));
-    console.log(`${lab} is released to ${counted(ready, 'student')}.`);
+    console.log(
+      `${lab} is released to ${counted(ready, 'student')}.${heldBack === 0 ? '' : ` Held back: ${heldBack}.`}`,
+    );
   }
 
   // The feedback shows the steps of failing runs, so this reads the complete results.
@@ -115,26 +117,9 @@ async function run(
 
   heading('Publishing to students');
   const problems = await publishLabs(access, organization, repositories, released, labs);
-  return needsReview || attentionIn(released, labs).length + problems > 0 ? 1 : 0;
-}
-
-/** Everything that staff should look at, one line for each reason. Identical submissions are reported when they are graded. */
-function attentionIn({ labs }: Term, ids: readonly string[]): readonly string[] {
-  const owners = new Map<string, Set<string>>();
-  for (const { id, owners: all } of labs.filter((lab) => ids.includes(lab.id))) {
-    for (const { work, members } of all) {
-      const own = members.flatMap((one) => one.labs.filter(({ standing }) => standing.lab === id));
-      const reasons = own.flatMap(({ blockers, flags }) => [
-        ...blockers,
-        ...flags.filter(({ kind }) => kind !== 'identical').map(({ text }) => text),
-      ]);
-      for (const reason of reasons) {
-        const line = `${id}: ${reason}`;
-        owners.set(line, (owners.get(line) ?? new Set()).add(work.owner));
-      }
-    }
-  }
-  return [...owners].map(([line, names]) => `${[...names].join(', ')}, ${line}`);
+  return needsReview || released.book.warnings().length + termItems(released, labs).length + problems > 0
+    ? 1
+    : 0;
 }
 
 function heading(text: string): void {

@@ -22,8 +22,10 @@ import { writeTermReport } from '../reports/report.ts';
 import { serveReport } from '../reports/serve.ts';
 import { UsageError } from '../usage-error.ts';
 import { untilInterrupted } from '../viewer/page/local-server.ts';
+import { printAttention, termItems } from './attention.ts';
 import { openCanvas } from './canvas.ts';
 import { type Command, command, flag, integer, text } from './command.ts';
+import { CONFIRM_COMMAND } from './confirm.ts';
 import { limitHeapGrowth } from './heap.ts';
 import { BY, COLUMN, LAB, labId, labIds, nameOf, ORGANIZATION, PRIVATE, SANDBOX } from './options.ts';
 
@@ -104,6 +106,7 @@ const OTHER_COMMANDS: readonly Command[] = [
       return 0;
     },
   }),
+  CONFIRM_COMMAND,
   command({
     name: 'publish',
     purpose: "Publishes released results on the branch `feedback` of the students' repositories.",
@@ -312,6 +315,14 @@ export const REPORT_COMMANDS: readonly Command[] = [
       const blocked = term.students.filter(({ labs }) => labs.some((one) => one.blockers.length > 0)).length;
       console.log(`Wrote the report: ${join(folder, 'index.html')}`);
       if (blocked > 0) console.log(`Students who need attention: ${blocked}`);
+      const items = termItems(
+        term,
+        term.labs.map(({ id }) => id),
+      );
+      printAttention(
+        term.book,
+        items.filter(({ kind }) => kind === 'anomaly'),
+      );
       return 0;
     },
   }),

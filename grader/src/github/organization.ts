@@ -117,11 +117,15 @@ export interface Target {
 }
 
 /** The repositories for some labs, in the order of the labs and owners. */
-export function targetsOf({ work }: Book, labs: readonly string[], names: string): readonly Target[] {
+export function targetsOf(
+  { work, repositoryOf }: Book,
+  labs: readonly string[],
+  names: string,
+): readonly Target[] {
   const targets = new Map<string, Target>();
   for (const { lab, owner, members } of work) {
     if (!labs.includes(lab)) continue;
-    const name = repositoryName(names, { lab, owner });
+    const name = repositoryOf(lab, owner, names) ?? repositoryName(names, { lab, owner });
     const known = targets.get(name.toLowerCase());
     targets.set(name.toLowerCase(), { name, owner, members, labs: [...(known?.labs ?? []), lab] });
   }

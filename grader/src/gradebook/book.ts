@@ -1,13 +1,15 @@
 import { join } from 'node:path';
 import { UsageError } from '../usage-error.ts';
+import { type Anomaly, anomaliesIn } from './anomalies.ts';
+import type { Search } from './collected.ts';
 import { type Facts, openFacts, readAll } from './facts.ts';
 import { validated } from './folder-errors.ts';
 import { byLogin, byOwner, once } from './lookup.ts';
-import { notesOf } from './notes.ts';
+import { departuresOf, notesOf, warningsOf } from './notes.ts';
 import { type Owner, ownersOf } from './owners.ts';
 import type { Adjustment } from './policy/adjustments.ts';
 import type { DatedCourse } from './policy/course.ts';
-import type { StudentRecord } from './policy/standing.ts';
+import type { LabStanding, StudentRecord } from './policy/standing.ts';
 import { checkChoices, recordsOf } from './records.ts';
 import { type RegradeRequest, readRegradeRequests } from './regrades.ts';
 import type { Release } from './releases.ts';
@@ -21,7 +23,7 @@ export { PrivateFolderError } from './folder-errors.ts';
 export type { OwnerWork };
 
 /** The validated contents of the private folder. */
-export interface Book {
+export interface Book extends Pick<Facts, 'collected' | 'confirmations' | 'enrollment' | 'withOwnerNow'> {
   readonly folder: string;
   readonly course: DatedCourse;
   /** In the order of the roster. */
@@ -40,7 +42,18 @@ export interface Book {
   readonly releases: readonly Release[];
   /** Open issues in the students' repositories. */
   readonly regradeRequests: readonly RegradeRequest[];
-  /** Warnings about the private folder. */
+  /** What `collect` found, first under today's name and then under earlier ones. */
+  readonly searchesOf: (lab: string, owner: string) => readonly Search[];
+  /** The name in `repositories.csv`. */
+  readonly assignedRepository: (lab: string, owner: string) => string | undefined;
+  /** The name of the repository that staff assigned, or that `collect` found with the pattern `names`. */
+  readonly repositoryOf: (lab: string, owner: string, names: string) => string | undefined;
+  readonly anomaliesOf: (login: string, standing: LabStanding) => readonly Anomaly[];
+  /** Problems of the private folder that need attention. */
+  readonly warnings: () => readonly string[];
+  /** Notes about the rows of students who left. */
+  readonly departures: () => readonly string[];
+  /** Remarks about the private folder, including `departures`. */
   readonly notes: () => readonly string[];
 }
 
@@ -99,6 +112,11 @@ function bookOf(facts: Facts, withChoices: boolean): Book {
   const membershipsOf = byLogin(work.flatMap((one) => one.members.map((login) => ({ login, one }))));
   const workOf = (login: string): OwnerWork[] => membershipsOf(login).map(({ one }) => one);
   const recordWith = recordsOf(withChoices ? facts : { ...facts, choices: [] });
+  const { collected, confirmations, enrollment, withOwnerNow } = facts;
+  const anomalies = once(() => anomaliesIn(facts, index().rowsOf));
+  const searchesOf = byOwner(facts.searches);
+  const assignedTo = byOwner(facts.assigned);
+  const assignedRepository: Book['assignedRepository'] = (lab, owner) => assignedTo(lab, owner)[0]?.name;
   return {
     folder,
     course,
@@ -115,8 +133,24 @@ function bookOf(facts: Facts, withChoices: boolean): Book {
     adjustments,
     choices,
     releases,
-    regradeRequests: readRegradeRequests(folder),
-    notes: once(() => notesOf(facts, work, rows(), resultsIn(folders()))),
+    regradeRequests: readRegradeRequests(folder).map(withOwnerNow),
+    collected,
+    confirmations,
+    enrollment,
+    withOwnerNow,
+    searchesOf,
+    assignedRepository,
+    repositoryOf: (lab, owner, names) =>
+      assignedRepository(lab, owner) ??
+      searchesOf(lab, owner).find((one) => one.names === names && one.repository !== undefined)?.repository
+        ?.name,
+    anomaliesOf: (login, standing) =>
+      workOf(login)
+        .filter(({ lab }) => lab === standing.lab)
+        .flatMap((one) => anomalies()(login, standing, one)),
+    warnings: once(() => warningsOf(facts)),
+    departures: () => departuresOf(facts),
+    notes: once(() => [...departuresOf(facts), ...notesOf(facts, work, rows(), resultsIn(folders()))]),
   };
 }
 

@@ -10,7 +10,11 @@ import { keepReleasedCourse } from './policy.ts';
 
 /** With these lines, git keeps the rows that both sides added, and shares no locks or reports. */
 const GIT_SETTINGS: Readonly<Record<string, readonly string[]>> = {
-  '.gitattributes': ['/adjustments.csv merge=union', '/releases.jsonl merge=union'],
+  '.gitattributes': [
+    '/adjustments.csv merge=union',
+    '/releases.jsonl merge=union',
+    '/confirmations.csv merge=union',
+  ],
   '.gitignore': ['/*.lock.*', '*.scratch', '/report/'],
 };
 

@@ -1,12 +1,21 @@
 import { join } from 'node:path';
 import { readTableFile, type Table, tableFiles, type ValidationErrors } from '../files/csv.ts';
 import { readAdjustments } from './adjustment-rows.ts';
+import { type Collected, readCollected, type Search } from './collected.ts';
+import {
+  type AssignedRepository,
+  type Confirmation,
+  readAssignedRepositories,
+  readConfirmations,
+} from './decisions.ts';
+import { type Enrollment, loginIn, readEnrollment } from './enrollment.ts';
 import { PrivateFolderError } from './folder-errors.ts';
-import { byOwner } from './lookup.ts';
-import { type Owner, readGroups, unknownOwner } from './owners.ts';
+import { byOwner, once } from './lookup.ts';
+import { type Owner, ownersOf, readGroups, unknownOwner } from './owners.ts';
 import type { Adjustment } from './policy/adjustments.ts';
 import type { DatedCourse } from './policy/course.ts';
 import { type Release, readReleases } from './releases.ts';
+import { currentName, withCurrentLogins } from './renames.ts';
 import type { ListResults, ResultFolder } from './results.ts';
 import { type Roster, readRoster } from './roster.ts';
 import {
@@ -32,6 +41,18 @@ export interface Facts {
   readonly choices: readonly ChoiceRow[];
   readonly marks: readonly Marks[];
   readonly releases: readonly Release[];
+  readonly enrollment: Enrollment;
+  /** The ignored rows of students who left. */
+  readonly formerRows: readonly { readonly login: string; readonly source: string }[];
+  /** As stored, with the names of that time. */
+  readonly collected: Collected;
+  /** With today's names. Those that were stored under today's name come first. */
+  readonly searches: readonly Search[];
+  readonly confirmations: readonly Confirmation[];
+  readonly assigned: readonly AssignedRepository[];
+  readonly isOwner: (lab: string, name: string) => boolean;
+  /** Replaces an earlier name of a student or group. */
+  readonly withOwnerNow: <T extends Pick<Owner, 'lab' | 'owner'>>(row: T) => T;
   readonly readSubmissions: (errors: ValidationErrors) => readonly SubmissionRow[];
   readonly listResults: (errors: ValidationErrors) => readonly ResultFolder[];
 }
@@ -48,36 +69,64 @@ export function openFacts(
     );
   }
   const roster = readRoster(readTableFile(join(folder, 'roster.csv'), errors), 'roster.csv', errors);
-  const known = {
-    course,
-    students: new Map(roster.students.map((student) => [student.login.toLowerCase(), student])),
+  const collected = readCollected(folder);
+  const releases = readReleases(folder, course, errors);
+  const enrollment = readEnrollment(folder, course, roster.students, collected, releases, errors);
+  const { students, renames, loginNow, isFormer } = enrollment;
+  const known = { course, students: enrollment.byLogin };
+  type Parse<T> = (table: Table, file: string, names: KnownNames, errors: ValidationErrors) => T;
+  const readRows = <T>(file: string, parse: Parse<T>, found: ValidationErrors = errors): T =>
+    parse(readTableFile(join(folder, file), found), file, known, found);
+  const formerRows: { login: string; source: string }[] = [];
+  const formerGroups = new Set<string>();
+  const readStudentRows = <T>(file: string, parse: Parse<T>): T =>
+    readRows(file, (table, ...rest) => {
+      for (const row of table.rows.filter((one) => isFormer(loginIn(one)))) {
+        formerRows.push({ login: loginIn(row), source: row.source });
+        formerGroups.add(row.cell('group').toLowerCase());
+      }
+      return parse({ ...table, rows: table.rows.filter((row) => !isFormer(loginIn(row))) }, ...rest);
+    });
+
+  const groups = readStudentRows('groups.csv', readGroups);
+  const ownersNamed = once(() => byOwner(ownersOf(course, students, groups)));
+  const isOwner = (lab: string, name: string): boolean => ownersNamed()(lab, name).length > 0;
+  const withOwnerNow: Facts['withOwnerNow'] = (row) => {
+    if (!renames.has(row.owner.toLowerCase()) || isOwner(row.lab, row.owner)) return row;
+    const name = currentName(renames, row.owner, (one) => isOwner(row.lab, one)) ?? loginNow(row.owner);
+    return { ...row, owner: ownersNamed()(row.lab, name)[0]?.owner ?? name };
   };
-  const readRows = <T>(
-    file: string,
-    parse: (table: Table, file: string, names: KnownNames, errors: ValidationErrors) => T,
-    found: ValidationErrors = errors,
-  ): T => parse(readTableFile(join(folder, file), found), file, known, found);
+  const hasOwner = ({ lab, owner, source }: ChoiceRow | AssignedRepository): boolean => {
+    const name = owner.toLowerCase();
+    if (known.students.has(name) || isOwner(lab, owner)) return true;
+    if (formerGroups.has(name) || isFormer(name)) formerRows.push({ login: name, source });
+    else errors.push(`${source}: ${unknownOwner(course, lab, owner)}`);
+    return false;
+  };
   const labs = course.labs.map(({ id }) => id);
-  const facts: Facts = {
+  const age = ({ lab, owner }: Search): number => (isOwner(lab, owner) ? 0 : 1);
+  return {
     folder,
     course,
-    roster,
-    groups: readRows('groups.csv', readGroups),
-    extensions: readRows('extensions.csv', readExtensions),
-    exemptions: readRows('exemptions.csv', readExemptions),
-    adjustments: readRows('adjustments.csv', readAdjustments),
-    choices: readRows('choices.csv', readChoices),
-    marks: readRows('marks.csv', readMarks),
-    releases: readReleases(folder, course, errors),
-    readSubmissions: (found) => readRows('submissions.csv', readSubmissions, found),
-    listResults: (found) => list(folder, labs, found),
+    roster: { ...roster, students },
+    groups,
+    extensions: readStudentRows('extensions.csv', readExtensions),
+    exemptions: readStudentRows('exemptions.csv', readExemptions),
+    adjustments: readStudentRows('adjustments.csv', readAdjustments),
+    choices: readRows('choices.csv', readChoices).map(withOwnerNow).filter(hasOwner),
+    marks: readStudentRows('marks.csv', readMarks),
+    confirmations: readStudentRows('confirmations.csv', readConfirmations),
+    assigned: readRows('repositories.csv', readAssignedRepositories).map(withOwnerNow).filter(hasOwner),
+    releases: renames.size === 0 ? releases : releases.map((one) => withCurrentLogins(one, loginNow)),
+    enrollment,
+    formerRows,
+    collected,
+    searches: [...collected.searches].sort((a, b) => age(a) - age(b)).map(withOwnerNow),
+    isOwner,
+    withOwnerNow,
+    readSubmissions: (found) => readRows('submissions.csv', readSubmissions, found).map(withOwnerNow),
+    listResults: (found) => list(folder, labs, found).map(withOwnerNow),
   };
-  const groupsNamed = byOwner(facts.groups);
-  for (const { lab, owner, source } of facts.choices) {
-    if (groupsNamed(lab, owner).length === 0 && !known.students.has(owner.toLowerCase()))
-      errors.push(`${source}: ${unknownOwner(course, lab, owner)}`);
-  }
-  return facts;
 }
 
 /** Reads the submissions and all results now. */

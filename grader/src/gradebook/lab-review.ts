@@ -1,8 +1,9 @@
+import type { Anomaly } from './anomalies.ts';
 import type { Book, OwnerWork } from './book.ts';
 import { findIdentical, formatIdentical } from './identical.ts';
 import { byOwner, once } from './lookup.ts';
 import { openRequests } from './open-requests.ts';
-import { dueDatesOf, type LabStanding, type Standing, standingOf } from './policy/standing.ts';
+import { dueDatesOf, type LabStanding, type Standing } from './policy/standing.ts';
 import { type Counted, countedSubmission } from './policy/submissions.ts';
 import { type ReleasedScore, releaseFor } from './releases.ts';
 import type { Graded } from './results.ts';
@@ -14,7 +15,7 @@ import {
   openMisconduct,
   usualConditions,
 } from './review.ts';
-import { changesSince, releasedScore } from './score.ts';
+import { changesSince, releasedScore, standingForLab } from './score.ts';
 import { flagHarmfulSubmission } from './version-review.ts';
 
 /** Compares a student's lab with those of the class. The first call reads all results of the lab. */
@@ -29,9 +30,15 @@ export function reviewOf(book: Book, lab: string): LabReview {
   );
   const identical = once(() => byOwner(identicalFlags(book, lab)));
   const flag = (kind: Flag['kind']) => (text: string) => ({ kind, text, summary: text });
+  const anomalies = ({ login }: Standing, one: CountedLab, isBlocking: boolean): string[] =>
+    book
+      .anomaliesOf(login, one.standing)
+      .filter((found) => found.isBlocking === isBlocking)
+      .map(({ text }) => text);
   return {
     blockersOf: (standing, one) => [
       ...openMisconduct(standing),
+      ...anomalies(standing, one, true),
       ...(one.standing.exemption === undefined ? findBlockers(one, usual()) : []),
     ],
     flagsOf: (standing, one) => {
@@ -39,6 +46,7 @@ export function reviewOf(book: Book, lab: string): LabReview {
       return [
         ...changesSince(releaseFor(book.releases, lab, login), login, one.standing).map(flag('changed')),
         ...(one.standing.exemption === undefined ? findFlags(one) : []).map(flag('note')),
+        ...anomalies(standing, one, false).map(flag('anomaly')),
         ...identical()(lab, one.work?.owner ?? '').map((found) => found.flag),
         ...flagHarmfulSubmission(book.course, book.recordOf(login), standing, one.standing, one.work),
         ...openRequests(book, one),
@@ -53,17 +61,26 @@ export interface LabScore {
   readonly score: ReleasedScore;
   readonly graded: Graded | undefined;
   readonly blockers: readonly string[];
+  readonly anomalies: readonly Anomaly[];
 }
 
 /** The scores of all students in one lab, in the order of the roster. Reads no results of other labs. */
 export function scoresOf(book: Book, lab: string): LabScore[] {
   const { blockersOf } = reviewOf(book, lab);
   return book.students.flatMap(({ login }) => {
-    const standing = standingOf(book.course, book.recordOf(login, lab));
+    const standing = standingForLab(book, login, lab);
     const own = standing.labs.find((one) => one.lab === lab);
     if (own === undefined) return [];
     const one = countedLab(book, login, own);
-    return [{ login, score: releasedScore(own), graded: one.graded, blockers: blockersOf(standing, one) }];
+    return [
+      {
+        login,
+        score: releasedScore(own),
+        graded: one.graded,
+        blockers: blockersOf(standing, one),
+        anomalies: book.anomaliesOf(login, own),
+      },
+    ];
   });
 }
 

@@ -1,13 +1,15 @@
 import type { Facts } from './facts.ts';
 import { byOwner, groupBy } from './lookup.ts';
+import { misnamedFiles } from './misnamed-files.ts';
 import { type Owner, unknownOwner, withoutGroup } from './owners.ts';
+import { currentName } from './renames.ts';
 import type { Graded } from './results.ts';
 import type { SubmissionRow } from './submissions.ts';
 import { isOutdated } from './work.ts';
 
 /** Warnings about rows and results that are ignored, and about students without a group. */
 export function notesOf(
-  { course, roster, groups }: Facts,
+  { course, roster, groups, withOwnerNow }: Facts,
   owners: readonly Owner[],
   rows: readonly SubmissionRow[],
   results: readonly Graded[],
@@ -16,7 +18,8 @@ export function notesOf(
   const rowsOf = byOwner(rows);
   const current: Pick<SubmissionRow, 'lab' | 'owner' | 'source'>[] = [];
   for (const one of results) {
-    const { lab, owner, path } = one;
+    const { lab, owner } = withOwnerNow({ lab: one.lab, owner: one.owner });
+    const { path } = one;
     if (isOutdated(one, rowsOf(lab, owner)))
       notes.push(`${path}: ignored: submissions.csv has no row with this folder and time`);
     else current.push({ lab, owner, source: path });
@@ -35,4 +38,30 @@ export function notesOf(
       notes.push(`${login} has no group for ${id}`);
   }
   return notes;
+}
+
+/** Files and rows that staff probably meant to have an effect, each with its remedy. */
+export function warningsOf({ folder, course, enrollment, isOwner }: Facts): string[] {
+  const { renames, byLogin, isFormer } = enrollment;
+  const isUsed = (name: string): boolean => course.labs.some(({ id }) => isOwner(id, name));
+  const isKnown = (name: string): boolean => byLogin.has(name) || isUsed(name) || isFormer(name);
+  return [
+    ...misnamedFiles(folder).map(
+      ({ name, expected }) =>
+        `${name} is not read; save its contents as ${expected} if they should count, and move it out of the private folder`,
+    ),
+    ...[...renames].flatMap(([, { to, source }]) =>
+      source === undefined || currentName(renames, to, isKnown) !== undefined
+        ? []
+        : [`${source} has no effect, because ${to} is not in roster.csv or groups.csv; correct the name`],
+    ),
+  ];
+}
+
+/** One note for each student who left and still has rows. */
+export function departuresOf({ formerRows }: Facts): string[] {
+  return [...groupBy(formerRows, ({ login }) => login)].map(
+    ([login, rows]) =>
+      `${login} is no longer in the course, so these rows are ignored: ${rows.map(({ source }) => source).join('; ')}. If only the name changed, add it to renames.csv (old,new).`,
+  );
 }

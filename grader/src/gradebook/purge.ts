@@ -21,7 +21,7 @@ import {
   type Table,
   type ValidationErrors,
 } from '../files/csv.ts';
-import { parseValidJson } from '../files/json.ts';
+import { formatJson, parseValidJson } from '../files/json.ts';
 import { readInput } from '../files/limits.ts';
 import { parseDateOrTime } from '../files/times.ts';
 import { writeFile } from '../files/write.ts';
@@ -29,7 +29,9 @@ import { UsageError } from '../usage-error.ts';
 import { childrenOf, TERM_FILES, termFiles } from './archive.ts';
 import { PrivateFolderError, readBook } from './book.ts';
 import { changeFolder } from './change.ts';
+import { COLLECTED_FILE, readCollected } from './collected.ts';
 import { FORMAT_FILE } from './folder-format.ts';
+import { byOwner } from './lookup.ts';
 import { originalsOf, resultFileOf, unpack } from './originals.ts';
 import type { DatedCourse } from './policy/course.ts';
 import { dateOf } from './policy/dates.ts';
@@ -119,6 +121,9 @@ export function planPurge(folder: string, before: string, course: DatedCourse): 
   };
   deleteRows('submissions.csv', submissions, (row) => oldSubmissions.includes(row));
   deleteRows('extensions.csv', extensions, isOldRow('until'));
+  deleteRows('confirmations.csv', readRows(folder, 'confirmations.csv'), isOldRow('at'));
+  const searches = withoutSearches(folder, oldSubmissions, submissions.rows);
+  if (searches.rows > 0) rewritten.set(COLLECTED_FILE, searches);
   const oldAdjustments = oldCases(adjustments.rows, isOldRow('at'));
   deleteRows('adjustments.csv', adjustments, (row) => oldAdjustments.has(row));
   deleteRows('choices.csv', readRows(folder, 'choices.csv'), (row) =>
@@ -263,6 +268,18 @@ function unusedClones(folder: string, deleted: readonly Row[], all: readonly Row
   return clonesOf(deleted)
     .filter((path) => path.startsWith(folder + sep) && !isUsed(path))
     .map((path) => relative(folder, path));
+}
+
+/** Deletes what `collect` noted about owners who lose all their submissions of a lab. */
+function withoutSearches(folder: string, deleted: readonly Row[], all: readonly Row[]): RewrittenFile {
+  const indexOf = (rows: readonly Row[]) =>
+    byOwner(rows.map((row) => ({ lab: parseLabId(row.cell('lab')), owner: row.cell('owner') })));
+  const [deletedOf, allOf] = [indexOf(deleted), indexOf(all)];
+  const { accounts, searches } = readCollected(folder);
+  const kept = searches.filter(
+    ({ lab, owner }) => deletedOf(lab, owner).length < Math.max(1, allOf(lab, owner).length),
+  );
+  return { text: formatJson({ accounts, searches: kept }), rows: searches.length - kept.length };
 }
 
 /** Old adjustments. An adjustment and the rows that revoke it are deleted together, once all of them are old. */

@@ -2,10 +2,11 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { readInput } from '../files/limits.ts';
 import { writeFile } from '../files/write.ts';
-import { counted } from '../plain-text.ts';
+import { counted, plainText } from '../plain-text.ts';
 import { UsageError } from '../usage-error.ts';
 import type { Book } from './book.ts';
 import { changeFolder } from './change.ts';
+import { HOW_TO_CONFIRM } from './confirm.ts';
 import { scoresOf } from './lab-review.ts';
 import { keepCourse } from './policy.ts';
 import type { Release } from './releases.ts';
@@ -15,6 +16,8 @@ import type { Term } from './term.ts';
 /** A release, and why some students were held back. */
 interface Released {
   readonly release: Release;
+  /** Other things that need attention. */
+  readonly warnings: readonly string[];
   readonly heldBack: readonly { readonly login: string; readonly reasons: readonly string[] }[];
 }
 
@@ -52,7 +55,14 @@ export function release(book: Book, row: Pick<Release, 'lab' | 'by' | 'at' | 're
     const before = existsSync(path) ? readInput(path, 'log').toString().replace(/\n?$/, '\n') : '';
     writeFile(path, `${before}${JSON.stringify(released)}\n`);
   });
-  return { release: released, heldBack };
+  const warnings = [
+    ...book.warnings().map((text) => `Needs attention: ${text}`),
+    ...ready.flatMap(({ login, anomalies }) =>
+      anomalies.map(({ text }) => `Needs attention: ${login}: ${text}`),
+    ),
+    ...(own.some(({ anomalies }) => anomalies.length > 0) ? [HOW_TO_CONFIRM] : []),
+  ];
+  return { release: released, heldBack, warnings };
 }
 
 /** Whether a release now would change anything for any student. */
@@ -82,11 +92,16 @@ function labOf({ students }: Term, lab: string) {
 }
 
 /** Describes a release for staff, with the students who were held back. */
-export function describeRelease({ release: { lab, by, reveal, scores = {} }, heldBack }: Released): string[] {
+export function describeRelease({
+  release: { lab, by, reveal, scores = {} },
+  heldBack,
+  warnings,
+}: Released): string[] {
   const count = counted(Object.keys(scores).length, 'student');
   return [
     `${by} released ${lab} to ${count}${reveal ? ', with hidden checks' : ''}.`,
     ...heldBack.map(({ login, reasons }) => `Held back: ${login}: ${reasons.join('; ')}`),
     ...(heldBack.length === 0 ? [] : ['Release the lab again when this is settled.']),
-  ];
+    ...warnings,
+  ].map((line) => plainText(line));
 }

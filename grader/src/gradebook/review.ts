@@ -17,7 +17,7 @@ export interface CountedLab {
 /** A remark for staff. Unlike a blocker, it doesn't prevent a release. */
 export interface Flag {
   /** `identical` flags contain names of other students, so this student must not see them. */
-  readonly kind: 'regrade' | 'changed' | 'identical' | 'late' | 'note';
+  readonly kind: 'regrade' | 'anomaly' | 'changed' | 'identical' | 'late' | 'note';
   readonly text: string;
   /** Without details that differ between students, so that reports can group students by it. */
   readonly summary: string;

@@ -1,3 +1,4 @@
+import type { Anomaly } from './anomalies.ts';
 import { type BestGrade, bestGrade } from './best-grade.ts';
 import type { Book, OwnerWork } from './book.ts';
 import { countedLab, type LabReview, reviewOf } from './lab-review.ts';
@@ -17,6 +18,8 @@ export interface StudentLab extends CountedLab {
   /** The reasons why the lab can't be released yet. */
   readonly blockers: readonly string[];
   readonly flags: readonly Flag[];
+  /** Each is also among the blockers or flags. */
+  readonly anomalies: readonly Anomaly[];
 }
 
 /** One student in the report. */
@@ -125,6 +128,9 @@ function studentLab(book: Book, standing: Standing, own: LabStanding, review: La
     },
     get blockers() {
       return reviewed().blockers;
+    },
+    get anomalies() {
+      return book.anomaliesOf(standing.login, own);
     },
     get flags() {
       return reviewed().flags;

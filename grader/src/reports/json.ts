@@ -14,7 +14,7 @@ export function reportJson(term: Term): string {
     schema: 'lab-report/1',
     course: book.course,
     releases: book.releases.map(({ scores: _, ...row }) => row),
-    notes: book.notes(),
+    notes: [...book.warnings(), ...book.notes()],
     students: students.map(studentJson),
     labs: labs.map((lab) => ({
       id: lab.id,

@@ -42,10 +42,13 @@ export function personJson(book: Book, login: string): string {
       exam: exam?.toFixed2(),
       source,
     })),
+    confirmations: rowsAbout(book.confirmations),
+    accounts: book.collected.accounts.filter((one) => book.enrollment.byLogin.get(one.login) === student),
     classroom: classroomGrades(book.folder, student.login),
     labs: own.map(({ lab, owner, submissions, graded, ungraded }) => ({
       lab,
       owner,
+      repository: book.searchesOf(lab, owner)[0]?.repository,
       choice: record.work.get(lab)?.choice,
       submissions: submissions.map(({ first: { at, timeSource, files }, commits, points }) => ({
         at,
@@ -60,7 +63,7 @@ export function personJson(book: Book, login: string): string {
         .map((result) => withOldFields(isRevealed(lab) ? revealed(result) : forStudent(result))),
     })),
     regradeRequests: book.regradeRequests.filter(
-      ({ by }) => by.toLowerCase() === student.login.toLowerCase(),
+      ({ by }) => book.enrollment.loginNow(by) === student.login.toLowerCase(),
     ),
     oral: oralOf(book, student.login),
     similarity: similarityOf(book, own),

@@ -13,6 +13,8 @@ export interface Issue {
   /** The submissions in the first of the labs. */
   readonly works: readonly Pick<OwnerWork, 'lab' | 'owner'>[];
   readonly request?: OpenRequest | undefined;
+  /** Whether `report confirm` settles it. */
+  readonly isAnomaly?: boolean;
   readonly pair?: SavedPair;
 }
 
@@ -20,6 +22,7 @@ export interface Issue {
 const ORDER: readonly Issue['kind'][] = [
   'regrade',
   'blocker',
+  'anomaly',
   'changed',
   'similar',
   'identical',
@@ -48,11 +51,22 @@ export function findIssues(
   };
   for (const { student, labs: own } of students) {
     const wanted = own.filter(({ standing }) => labs.includes(standing.lab));
-    for (const { standing, work, blockers, flags } of wanted) {
+    for (const { standing, work, blockers, flags, anomalies } of wanted) {
       const owner = work?.owner ?? student.login;
-      for (const text of blockers) add({ kind: 'blocker', text }, standing.lab, [owner], student.login);
+      for (const text of blockers)
+        add(
+          { kind: 'blocker', text, isAnomaly: anomalies.some((one) => one.text === text) },
+          standing.lab,
+          [owner],
+          student.login,
+        );
       for (const { kind, summary, request, owners = [owner] } of flags)
-        add({ kind, text: summary, request }, standing.lab, owners, student.login);
+        add(
+          { kind, text: summary, request, isAnomaly: kind === 'anomaly' },
+          standing.lab,
+          owners,
+          student.login,
+        );
     }
   }
   const merged = new Map<string, Issue>();

@@ -1,3 +1,4 @@
+import { HOW_TO_CONFIRM } from '../../gradebook/confirm.ts';
 import { plainText } from '../../plain-text.ts';
 import type { Issue } from './issues.ts';
 import { Links, type View, workPath } from './site-view.tsx';
@@ -5,6 +6,7 @@ import { Links, type View, workPath } from './site-view.tsx';
 const TAGS: Readonly<Record<Issue['kind'], readonly [string, string]>> = {
   regrade: ['warn', 'regrade request'],
   blocker: ['bad', 'not released'],
+  anomaly: ['warn', 'check'],
   changed: ['warn', 'changed after release'],
   similar: ['bad', 'similar code'],
   identical: ['bad', 'identical code'],
@@ -17,6 +19,8 @@ interface IssuesProps {
   readonly issues: readonly Issue[];
   /** The labs that the page is about. */
   readonly labs: readonly string[];
+  /** Problems of the private folder, which are listed first. */
+  readonly warnings?: readonly string[];
   /** Whether the page is about one student or group. */
   readonly isAboutOne?: boolean;
 }
@@ -28,7 +32,8 @@ const MAX_LINKS = 3;
 
 /** The issues as a list. Those after the first ones are folded. */
 export function NeedsAttention(props: IssuesProps) {
-  const { issues, isAboutOne } = props;
+  const { view, issues, isAboutOne } = props;
+  const warnings = isAboutOne ? [] : view.term.book.warnings();
   const max = isAboutOne ? MAX_SHOWN_OF_ONE : MAX_SHOWN;
   const held = new Set(
     issues.flatMap(({ kind, works }) => (kind === 'blocker' ? works.map(({ owner }) => owner) : [])),
@@ -40,22 +45,30 @@ export function NeedsAttention(props: IssuesProps) {
         Needs attention
         {held.size === 0 ? null : <small>{held.size} can’t be released until this is settled</small>}
       </h2>
-      {issues.length === 0 ? <p class="soft">Nothing.</p> : null}
-      <IssueList {...props} issues={issues.slice(0, max)} />
+      {issues.length + warnings.length === 0 ? <p class="soft">Nothing.</p> : null}
+      <IssueList {...props} issues={issues.slice(0, max)} warnings={warnings} />
       {rest.length === 0 ? null : (
         <details>
           <summary>{rest.length} more</summary>
           <IssueList {...props} issues={rest} />
         </details>
       )}
+      {issues.some(({ isAnomaly }) => isAnomaly) ? <p class="soft">{HOW_TO_CONFIRM}</p> : null}
     </>
   );
 }
 
-function IssueList({ view, issues, labs }: IssuesProps) {
-  if (issues.length === 0) return null;
+function IssueList({ view, issues, labs, warnings = [] }: IssuesProps) {
+  if (issues.length + warnings.length === 0) return null;
   return (
     <ul class="todo">
+      {warnings.map((text) => (
+        <li>
+          <span class="who">Private folder</span>
+          <span>{plainText(text)}</span>
+          <span class="tag warn">ignored</span>
+        </li>
+      ))}
       {issues.map((issue) => (
         <li>
           <span class="who">
@@ -112,5 +125,7 @@ function Description({ view, issue }: { readonly view: View; readonly issue: Iss
       </>
     );
   if (kind === 'identical') return <>Submitted the same code</>;
+  // These can start with a login or the name of a file.
+  if (issue.isAnomaly) return <>{plainText(text)}</>;
   return <>{plainText(text.slice(0, 1).toUpperCase() + text.slice(1))}</>;
 }

@@ -1,5 +1,5 @@
 import { givenScore } from '../../gradebook/policy/standing.ts';
-import type { StudentEntry } from '../../gradebook/term.ts';
+import type { StudentEntry, StudentLab } from '../../gradebook/term.ts';
 import { plainText } from '../../plain-text.ts';
 import { DataTable } from '../../viewer/page/data-table.tsx';
 import { findIssues } from './issues.ts';
@@ -8,6 +8,7 @@ import { NeedsAttention } from './needs-attention.tsx';
 import type { Page } from './page.tsx';
 import { Histogram } from './plots.tsx';
 import { RequirementsTable } from './result-view.tsx';
+import { StillReleased } from './score.tsx';
 import { LocalTime, Passed, passedSort, searchText, studentPath, type View, workPath } from './site-view.tsx';
 import { distribution, labGrades, labStatistics, mean, median } from './statistics.ts';
 
@@ -184,7 +185,15 @@ function StudentsTable({ view }: { readonly view: View }) {
 function LabCell({ entry, lab }: { readonly entry: StudentEntry; readonly lab: string }) {
   const one = entry.labs.find(({ standing }) => standing.lab === lab);
   if (one === undefined) return null;
-  const { standing, work } = one;
+  return (
+    <>
+      <CurrentScore one={one} />
+      <StillReleased score={one.score} />
+    </>
+  );
+}
+
+function CurrentScore({ one: { standing, work } }: { readonly one: StudentLab }) {
   if (standing.line.work.kind === 'exempt') return <span class="soft">exempt</span>;
   const score = givenScore(standing);
   if (score === undefined || work === undefined) return <span class="soft">–</span>;

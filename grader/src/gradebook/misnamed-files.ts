@@ -1,0 +1,43 @@
+import { readdirSync } from 'node:fs';
+import { distance } from 'fastest-levenshtein';
+
+const TABLES = [
+  'roster',
+  'groups',
+  'extensions',
+  'exemptions',
+  'choices',
+  'marks',
+  'adjustments',
+  'submissions',
+  'renames',
+  'left',
+  'repositories',
+  'confirmations',
+];
+const INPUTS = [...TABLES.map((name) => `${name}.csv`), 'course.json'];
+const READ = new Set([...INPUTS, ...TABLES.map((name) => `${name}.xlsx`), 'released-course.json']);
+/** Backups and lock files of editors, and Classroom's downloads. */
+const UNRELATED = /^[.~#]|^classroom|~$|\.(bak|orig|swp|tmp|scratch)$/i;
+
+/** Files that are never read, although their names are close to that of an input. */
+export function misnamedFiles(folder: string): { readonly name: string; readonly expected: string }[] {
+  return readdirSync(folder, { withFileTypes: true })
+    .filter((entry) => !entry.isDirectory() && !READ.has(entry.name) && !UNRELATED.test(entry.name))
+    .map(({ name }) => name)
+    .sort()
+    .flatMap((name) => {
+      const expected = INPUTS.find((input) => resembles(name.toLowerCase(), input));
+      return expected === undefined ? [] : [{ name, expected }];
+    });
+}
+
+function resembles(name: string, input: string): boolean {
+  const [stem = '', type] = input.split('.');
+  const [own = ''] = name.split('.');
+  const isSameType = (type === 'csv' ? /\.([ct]sv|xls[xmb]?|f?ods|numbers|gsheet)\b/ : /\.json/).test(name);
+  // `extensions (1).csv` is a table of ours, but `course notes.txt` is not.
+  const words = isSameType ? own.split(/[^a-z]+/) : [own];
+  const maxTypos = stem.length > 5 ? 2 : 1;
+  return words.some((word) => distance(word, stem) <= maxTypos);
+}
