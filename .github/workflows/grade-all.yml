@@ -1,5 +1,6 @@
 # Grades all submissions of the private folder, in shards on machines of their own. Logs name nobody (pseudonyms, no points); results are
 # artifacts of this repository, which must be private.
+# The secret LABS_PRIVATE_TOKEN is a token that may read the contents of private-repository.
 name: Grade all
 on:
   workflow_dispatch:
@@ -50,17 +51,17 @@ jobs:
       SHARD: ${{ matrix.shard }}/${{ inputs.shards }}
       LABS_PRIVATE: ${{ github.workspace }}/private
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v5
         with:
           path: staff
           persist-credentials: false
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v5
         with:
           repository: ${{ inputs.private-repository }}
           token: ${{ secrets.LABS_PRIVATE_TOKEN }}
           path: private
           persist-credentials: false
-      - uses: actions/setup-node@v4
+      - uses: actions/setup-node@v5
         with:
           node-version: 22
           cache: npm
@@ -77,7 +78,7 @@ jobs:
           mkdir -p ../results
           npm run --silent grade -- batch --lab "$LABS" --shard "$SHARD" --pseudonyms --out ../results 2> ../results/errors.log || [ $? -eq 1 ]
         working-directory: staff
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v6
         if: always()
         with:
           name: results-${{ matrix.shard }}
@@ -90,22 +91,22 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v4
+      - uses: actions/setup-node@v5
         with:
           node-version: 22
           cache: npm
       - run: npm ci
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v7
         with:
           pattern: results-*
           path: shards
       - run: |
           mkdir -p results
           npm run --silent grade -- merge shards/* --out results 2> results/errors.log
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v6
         if: always()
         with:
           name: results

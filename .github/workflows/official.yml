@@ -12,7 +12,10 @@ on:
       repository: { type: string, required: true }
       commit: { type: string, required: true }
       labs: { type: string, required: true }
+      staff-repository: { description: 'The repository of this workflow, if another one calls it', type: string, default: '' }
+      staff-ref: { description: 'Its branch, tag or commit', type: string, default: '' }
     secrets:
+      STAFF_READ_TOKEN: { description: May read contents of staff-repository, required: false }
       STUDENT_READ_TOKEN: { description: May read contents of the students' repositories and nothing else, required: true }
       LAB_SEEDS: { description: seeds.json of the private folder, required: true }
 permissions:
@@ -28,10 +31,17 @@ jobs:
         run: |
           echo '::error::Official grading belongs in a private repository: its log and artifacts are about people.'
           exit 1
-      - uses: actions/checkout@v4
+      # In a called workflow, github.repository is the caller's.
+      - uses: actions/checkout@v5
         with:
+          repository: ${{ inputs.staff-repository || github.repository }}
+          ref: ${{ inputs.staff-ref }}
+          token: ${{ secrets.STAFF_READ_TOKEN || github.token }}
           persist-credentials: false
-      - uses: actions/setup-node@v4
+      - name: Require the staff repository
+        run: |
+          [ -d solutions-private ] || { echo '::error::This is not the staff repository. Pass staff-repository and STAFF_READ_TOKEN.'; exit 1; }
+      - uses: actions/setup-node@v5
         with:
           node-version: 22
           cache: npm
@@ -78,7 +88,7 @@ jobs:
           # 1 is a result, that the lab is not passed; 2 is none.
           if [ "$status" -gt 1 ]; then cat "$RUNNER_TEMP/errors.txt"; exit "$status"; fi
       - name: Keep the results
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v6
         with:
           name: official-${{ github.run_id }}-${{ github.run_attempt }}
           path: ${{ runner.temp }}/results

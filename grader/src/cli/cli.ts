@@ -52,11 +52,12 @@ const COMMANDS: readonly Command[] = [
         ...text('Check these labs, such as 1,2 or all, instead of those that changed'),
         mayBeEmpty: true as const,
       },
+      total: flag('Also report the points of all labs together, as GitHub Classroom reads them'),
       ...OLD_OPTIONS.feedback,
     }),
-    run: async ({ lab }) => {
+    run: async ({ lab, total }) => {
       const { feedback } = await import('./feedback.ts');
-      return feedback(installationRoot(), readCourseHere(), lab);
+      return feedback(installationRoot(), readCourseHere(), lab, total);
     },
   }),
   command({

@@ -22,23 +22,34 @@ import { formatContextOf } from './surroundings.ts';
 /**
  * `npm run feedback`: checks the labs that a push changed. Prints reports and annotations, and writes the
  * step summary, the step outputs and the results in `.lab/feedback/`. Returns the highest exit code of the
- * checks. `chosen`: lab numbers such as `1,2`, or `all`, instead of the labs that changed.
+ * checks. `chosen`: lab numbers such as `1,2`, or `all`, instead of the labs that changed. `hasTotal`: also reports the points of
+ * all labs together.
  */
-export async function feedback(root: string, course: Course, chosen?: string): Promise<number> {
+export async function feedback(
+  root: string,
+  course: Course,
+  chosen?: string,
+  hasTotal = false,
+): Promise<number> {
   const { labs, title } = chooseLabs(root, chosen);
   const { GITHUB_STEP_SUMMARY: summary, GITHUB_OUTPUT: output } = process.env;
   const list = `${title}: ${labs.map(({ manifest }) => manifest.id).join(', ') || 'none'}`;
   console.log(list);
   const results: Result[] = [];
   for (const lab of labs) results.push(await checkLab(lab, course));
-  for (const line of annotations(results, (result) => folderOf(labs, result))) console.log(line);
+  const scored = hasTotal ? [...results, ...(await checkOthers(labs, course))] : [];
+  for (const line of annotations(results, (result) => folderOf(labs, result), scored)) console.log(line);
   if (summary !== undefined) {
     appendFileSync(summary, results.length === 0 ? `${list}\n` : markdown(results));
   }
   if (output !== undefined) appendFileSync(output, outputs(results));
   for (const result of results) {
     const context = formatContextOf(folderOf(labs, result));
-    for (const [name, format] of Object.entries({ 'result.json': 'json', ...OLD_FEEDBACK_FILES } as const))
+    for (const [name, format] of Object.entries({
+      'result.json': 'json',
+      'classroom50.json': 'classroom50',
+      ...OLD_FEEDBACK_FILES,
+    } as const))
       writeFile(
         join(root, '.lab', 'feedback', result.lab.id, name),
         `${formatResult(result, format, context)}\n`,
@@ -54,6 +65,18 @@ function chooseLabs(root: string, text: string | undefined): ChosenLabs {
   }
   if (text.trim() === 'all') return { labs: all.map(readLab), title: 'All labs' };
   return { labs: parseLabs(text).map(readLab), title: 'Chosen labs' };
+}
+
+/** Classroom shows the score of the last run, so it must include the labs that a push didn't change. */
+async function checkOthers(checked: readonly Lab[], course: Course): Promise<Result[]> {
+  const results: Result[] = [];
+  for (const lab of labNumbers().map(readLab)) {
+    if (checked.some(({ manifest }) => manifest.id === lab.manifest.id)) continue;
+    const result = await judgeSubmission(lab, course, { folder: skeletonFolder(lab) });
+    console.log(`For the total, ${lab.manifest.id} has ${result.points} of ${result.of} points.`);
+    results.push(result);
+  }
+  return results;
 }
 
 function folderOf(labs: readonly Lab[], result: Result): string {

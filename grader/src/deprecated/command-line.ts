@@ -30,7 +30,6 @@ export const OLD_GRADE_COMMANDS = 'archive, purge (use `report archive` and `rep
 
 /** Files that `feedback` writes next to `result.json`, with their formats. */
 export const OLD_FEEDBACK_FILES = {
-  'classroom50.json': 'classroom50',
   'gradescope.json': 'gradescope',
   'junit.xml': 'junit',
 } as const;

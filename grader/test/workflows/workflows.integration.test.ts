@@ -32,6 +32,7 @@ const STAND_INS: Readonly<Record<string, string>> = {
   npm: `case "$*" in
   ci|test|"run lab"*|"exec -- vitest "*|"run setup"|"run grade -- doctor"|"run --silent bench -- "*)
     echo "npm $*" >> "$STAND_IN_LOG"; echo "stand-in for npm $*" ;;
+  "run --silent feedback -- "*) shift 4; exec node grader/bin/run.mjs feedback "$@" ;;
   *) echo "no stand-in for npm $*" >&2; exit 99 ;;
 esac`,
   sudo: 'echo "sudo $*" >> "$STAND_IN_LOG"',
@@ -124,7 +125,7 @@ describe('the workflows', () => {
     expect(readdirSync(join(root, '.github', 'workflows'))).toEqual(
       expect.arrayContaining(['ci.yml', 'official.yml']),
     );
-    expect(WORKFLOWS.map((path) => scripts(path).length)).toEqual([10, 7, 2]);
+    expect(WORKFLOWS.map((path) => scripts(path).length)).toEqual([10, 8, 2]);
   });
 });
 
@@ -186,10 +187,11 @@ describe('classroom.yml', () => {
     expect((await runStep(step(path, 'Install'), clone)).log).toEqual(['npm ci']);
   });
 
-  it('checks nothing in an unchanged repository', async () => {
+  it('reports only the total in an unchanged repository', async () => {
     const done = await runStep(feedback(), clone, { LABS: '' });
     expect(done.exitCode).toBe(0);
     expect(done.output).toBe('labs=\nrunners=\n');
+    expect(done.stdout).toContain('::notice title=Autograding complete::Points 0/145\n');
   });
 
   it('checks the labs that a push has changed', async () => {
@@ -223,6 +225,15 @@ describe('classroom.yml', () => {
       '::error::I was here',
     );
     const annotations = commands.filter((i) => i > resumed).map((i) => lines[i] ?? '');
+    const points = /(\d+) of 70 points/.exec(done.summary)?.[1];
+    const total = annotations.splice(-2);
+    expect(total).toEqual([
+      `::notice title=Autograding complete::Points ${points}/145`,
+      `::notice title=Autograding report::{"totalPoints":${points},"maxPoints":145}`,
+    ]);
+    writeFileSync(event, JSON.stringify({ before: await git(clone, 'rev-parse', 'HEAD') }));
+    const unchanged = await runStep(feedback(), clone, { LABS: '', GITHUB_EVENT_PATH: event });
+    expect(unchanged.stdout.split('\n').slice(-2)).toEqual(total);
     expect(annotations.length).toBeGreaterThan(0);
     for (const line of annotations)
       expect(line).toMatch(
@@ -256,8 +267,46 @@ describe('classroom.yml', () => {
   });
 });
 
+describe('autograder.py', () => {
+  async function grade(assignment: string) {
+    const clone = await cloneOf(handout, join(scratchFolder(), 'clone'));
+    const folder = join(clone, 'skeletons', 'lab3-failure-detector');
+    for (const name of readdirSync(folder)) writeFileSync(join(folder, name), 'const = 1;');
+    const file = join(clone, 'result.json');
+    writeFileSync(file, '{"score":70}');
+    const env = {
+      SCRIPT: join(root, 'grader/handout/autograder.py'),
+      CLASSROOM: 'ds',
+      ASSIGNMENT: assignment,
+    };
+    const { exitCode } = await runStep({ run: 'python3 "$SCRIPT"' }, clone, env);
+    return { exitCode, result: existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : undefined };
+  }
+
+  it.each([
+    ['lab3', 70],
+    ['all-labs', 145],
+  ])('exits with 0 and a score if the code of %s is broken', async (assignment, max) => {
+    expect(await grade(assignment)).toMatchObject({
+      exitCode: 0,
+      result: { classroom: 'ds', assignment, score: 0, 'max-score': max },
+    });
+  });
+
+  it('fails without a result if the template lacks the lab', async () => {
+    expect(await grade('lab1')).toEqual({ exitCode: 1, result: undefined });
+  });
+});
+
 describe('official.yml', () => {
   const path = WORKFLOWS[1]!;
+
+  it("rejects the checkout of a caller's repository", async () => {
+    const script = step(path, 'Require the staff repository');
+    expect([(await runStep(script, root)).exitCode, (await runStep(script, handout)).exitCode]).toEqual([
+      0, 1,
+    ]);
+  });
 
   it('rejects a public repository', async () => {
     const { exitCode, stdout } = await runStep(step(path, 'Refuse a public repository'), root);

@@ -23,6 +23,7 @@ export interface CanvasExport {
   readonly hasDecimalComma: boolean;
   cell(row: number, column: number): string | undefined;
   nameIn(row: number): string;
+  lineOf(row: number): number | undefined;
   pointsPossible(column: number): Rational | undefined;
   /** The file to import: the identifying columns and `columns`, and only the rows of `values`, with their new cells by column. */
   format(columns: readonly number[], values: ReadonlyMap<number, ReadonlyMap<number, string>>): string;
@@ -56,6 +57,7 @@ export function readExport(bytes: Uint8Array, file: string): CanvasExport {
     hasDecimalComma,
     cell,
     nameIn,
+    lineOf: (row) => records[row]?.line,
     pointsPossible: (column) => parseNumber(cell(possibleRow, column) ?? '', hasDecimalComma),
     format(columns, values) {
       const kept = [...header.keys()].filter((column) => isIdentifying(column) || columns.includes(column));

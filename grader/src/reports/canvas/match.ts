@@ -36,7 +36,7 @@ function keyOf(id: string): string {
  */
 export function matchRows(
   students: readonly StudentEntry[],
-  { header, studentRows: rows, cell, nameIn }: CanvasExport,
+  { header, studentRows: rows, cell, nameIn, lineOf }: CanvasExport,
   skipped: string[],
 ): Map<StudentEntry, number> {
   const cellOf = (row: number, name: IdColumn) => cell(row, header.indexOf(name)) ?? '';
@@ -62,7 +62,7 @@ export function matchRows(
       continue;
     }
     if (others.length > 0) {
-      skipped.push(`${name} (${login}) matches rows ${found.map((index) => index + 1).join(', ')}`);
+      skipped.push(`${name} (${login}) matches rows ${found.map(lineOf).join(', ')}`);
       continue;
     }
     const conflict = identifiers.find(({ column, value, isUnique }) => {
@@ -73,7 +73,7 @@ export function matchRows(
     else {
       const { column, value } = conflict;
       skipped.push(
-        `${name} (${login}) matches row ${row + 1}, but its ${column} is ${cellOf(row, column)}, not ${value}`,
+        `${name} (${login}) matches row ${lineOf(row)}, but its ${column} is ${cellOf(row, column)}, not ${value}`,
       );
     }
   }
@@ -83,13 +83,13 @@ export function matchRows(
     if (others.length === 0) matched.set(entry, row);
     else {
       const logins = [entry, ...others].map(({ student }) => student.login).join(' and ');
-      skipped.push(`row ${row + 1} matches ${logins}`);
+      skipped.push(`row ${lineOf(row)} matches ${logins}`);
     }
   }
   for (const row of rows) {
     const name = nameIn(row);
     if (!withStudent.has(row) && !/^(test student|student, test)$/i.test(name))
-      skipped.push(`row ${row + 1}: ${name} is not in the roster`);
+      skipped.push(`row ${lineOf(row)}: ${name} is not in the roster`);
   }
   return matched;
 }

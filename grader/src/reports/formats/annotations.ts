@@ -19,10 +19,17 @@ interface Annotation {
 
 /**
  * Formats failures as workflow commands, which GitHub shows next to the student's code. `folderOf` returns
- * the folder of a lab, relative to the repository.
+ * the folder of a lab, relative to the repository. The total of `scored` is reported to GitHub Classroom.
  */
-export function annotations(results: readonly Result[], folderOf: (result: Result) => string): string[] {
-  const all = results.flatMap((result) => toAnnotations(result, folderOf(result)));
+export function annotations(
+  results: readonly Result[],
+  folderOf: (result: Result) => string,
+  scored: readonly Result[] = [],
+): string[] {
+  const all = [
+    ...scoreNotices(scored),
+    ...results.flatMap((result) => toAnnotations(result, folderOf(result))),
+  ];
   return (['error', 'warning', 'notice'] as const).flatMap((kind) =>
     all
       .filter((one) => one.kind === kind)
@@ -30,6 +37,19 @@ export function annotations(results: readonly Result[], folderOf: (result: Resul
       .slice(0, MAX_PER_KIND)
       .map(formatCommand),
   );
+}
+
+/** Classroom parses these titles and texts. They outweigh all other notices, so that the limit never drops them. */
+function scoreNotices(results: readonly Result[]): Annotation[] {
+  const checks = results.flatMap(checksInScope);
+  const totalPoints = checks.reduce((sum, { earned }) => sum + earned, 0);
+  const maxPoints = checks.reduce((sum, { points }) => sum + points, 0);
+  if (maxPoints === 0) return [];
+  const notice = { kind: 'notice', weight: Number.MAX_SAFE_INTEGER } as const;
+  return [
+    { ...notice, title: 'Autograding complete', text: `Points ${totalPoints}/${maxPoints}` },
+    { ...notice, title: 'Autograding report', text: JSON.stringify({ totalPoints, maxPoints }) },
+  ];
 }
 
 function toAnnotations(result: Result, folder: string): Annotation[] {

@@ -1,7 +1,10 @@
-# Feedback on each push: the public checks of the labs whose files changed. What counts is graded by the course.
-name: Labs
+# Runs the public checks on each push. Staff compute the official score.
+# GitHub Classroom reads a score only from a workflow and a job with these names.
+name: Autograding Tests
 on:
   push:
+    branches: ['**']
+  repository_dispatch:
   workflow_dispatch:
     inputs:
       labs:
@@ -14,29 +17,38 @@ concurrency:
   group: labs-${{ github.ref }}
   cancel-in-progress: true
 jobs:
-  feedback:
-    name: Feedback
+  run-autograding-tests:
+    # To save Actions minutes, staff can set the variable LAB_FEEDBACK to default-branch or manual.
+    if: >-
+      github.event_name != 'push' ||
+      (vars.LAB_FEEDBACK != 'manual' &&
+      (vars.LAB_FEEDBACK != 'default-branch' || github.ref_name == github.event.repository.default_branch))
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v5
         with:
           fetch-depth: 0
           persist-credentials: false
-      - uses: actions/setup-node@v4
+      # Classroom 50 checks each push in its own workflow.
+      - uses: actions/setup-node@v5
+        id: node
+        if: github.event_name != 'push' || hashFiles('.classroom50.yaml') == ''
         with:
           node-version: 22
           cache: npm
       - name: Install
+        if: steps.node.outcome == 'success'
         run: npm ci
       - name: Check
         id: check
+        if: steps.node.outcome == 'success'
         env:
           LABS: ${{ inputs.labs }}
-        run: npm run --silent feedback -- --lab "$LABS"
+        run: npm run --silent feedback -- --lab "$LABS" --total
       - name: Keep results and counterexamples
         if: ${{ !cancelled() && steps.check.outputs.labs != '' }}
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v6
         with:
           name: labs-${{ github.run_attempt }}
           path: .lab
