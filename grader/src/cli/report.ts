@@ -3,10 +3,11 @@ import { Temporal } from 'temporal-polyfill';
 import { OLD_OPTIONS } from '../deprecated/command-line.ts';
 import { writeFile } from '../files/write.ts';
 import { repositoryUrls } from '../github/organization.ts';
-import { adjust, membersOf } from '../gradebook/adjust.ts';
+import { membersOf } from '../gradebook/adjust.ts';
 import { archive } from '../gradebook/archive.ts';
 import { type Book, openBook, readBook } from '../gradebook/book.ts';
 import { changeFolder, upgradeFolder } from '../gradebook/change.ts';
+import { decide, parseRequestName } from '../gradebook/decide.ts';
 import { FORMAT, isArchive } from '../gradebook/folder-format.ts';
 import { outsideRepository, privateFolderAt } from '../gradebook/location.ts';
 import { ADJUSTMENT_KINDS } from '../gradebook/policy/adjustments.ts';
@@ -16,7 +17,7 @@ import { planPurge, purge } from '../gradebook/purge.ts';
 import { describeRelease, release } from '../gradebook/release.ts';
 import { formatScore, releasedScore } from '../gradebook/score.ts';
 import { termOf } from '../gradebook/term.ts';
-import { counted } from '../plain-text.ts';
+import { counted, plainText } from '../plain-text.ts';
 import { personJson } from '../reports/person.ts';
 import { writeTermReport } from '../reports/report.ts';
 import { serveReport } from '../reports/serve.ts';
@@ -134,10 +135,11 @@ const OTHER_COMMANDS: readonly Command[] = [
       kind: { type: 'string', choices: ADJUSTMENT_KINDS, describe: 'Instead of --points, another kind' },
       value: text('With --kind: points, days, or the id of the adjustment to revoke'),
       reason: { ...text('The reason'), demandOption: true },
+      request: text('The regrade request that this answers: the number of its issue, or none'),
       by: BY,
       private: PRIVATE,
     }),
-    run: ({ student, lab, points, kind, value, reason, by, private: named }) => {
+    run: ({ student, lab, points, kind, value, reason, request, by, private: named }) => {
       if ((points === undefined) === (kind === undefined))
         throw new UsageError('Use either --points or --kind.');
       const folder = privateFolderAt(named);
@@ -154,11 +156,11 @@ const OTHER_COMMANDS: readonly Command[] = [
       const before = openBook(folder, course);
       const logins = membersOf(before, student, id);
       const oldScores = new Map(logins.map((login) => [login, scoreOf(before, login, id)]));
-      const rows = adjust(
-        folder,
-        course,
-        logins.map((login) => ({ ...change, login })),
-      );
+      const { rows, notes } = decide(folder, course, {
+        ...change,
+        name: student,
+        request: parseRequestName(request),
+      });
       const after = openBook(folder, course);
       for (const row of rows) {
         const [old, current] = [oldScores.get(row.login), scoreOf(after, row.login, id)];
@@ -167,6 +169,7 @@ const OTHER_COMMANDS: readonly Command[] = [
           `Recorded as ${row.id}: ${row.kind}${id === undefined ? '' : ` in ${id}`} for ${row.login}${effect}`,
         );
       }
+      for (const note of notes) console.log(plainText(note));
       return 0;
     },
   }),
@@ -178,11 +181,16 @@ const OTHER_COMMANDS: readonly Command[] = [
       file: { ...text('The file exported from Canvas'), demandOption: true },
       out: { ...text('The file to write'), demandOption: true },
       column: COLUMN,
+      only: {
+        type: 'string',
+        array: true,
+        describe: 'Fill only this column, such as lab3; labs for the lab grade',
+      },
       ...OLD_OPTIONS.canvas,
       private: PRIVATE,
     }),
-    run: ({ file, out, column, replaceEx, private: folder }) => {
-      openCanvas({ file, out, column, replaceEx }).write(termOf(bookAt(folder)));
+    run: ({ file, out, column, only, replaceEx, private: folder }) => {
+      openCanvas({ file, out, column, only, replaceEx }).write(termOf(bookAt(folder)));
       return 0;
     },
   }),

@@ -230,11 +230,6 @@ export class GitHub {
     return issues.filter((issue) => issue.pull_request === undefined);
   }
 
-  /** The open issues with the label of regrade requests, oldest first. */
-  regradeRequests(org: string, repo: string): Promise<readonly Issue[]> {
-    return this.openIssues(org, repo, REGRADE);
-  }
-
   comments(org: string, repo: string, issue: number): Promise<readonly Comment[]> {
     return this.#api.list(Comment, 'GET /repos/{owner}/{repo}/issues/{issue_number}/comments', {
       owner: org,
@@ -243,13 +238,15 @@ export class GitHub {
     });
   }
 
-  /** Adds a comment to an issue, unless it already has it, and closes the issue. */
-  async answer(org: string, repo: string, issue: number, text: string): Promise<void> {
+  /** Adds the comments that an issue doesn't have yet, and closes the issue. */
+  async answer(org: string, repo: string, issue: number, ...texts: readonly string[]): Promise<void> {
     const target = { owner: org, repo, issue_number: issue };
     const path = '/repos/{owner}/{repo}/issues/{issue_number}';
-    const find = async () =>
-      (await this.comments(org, repo, issue)).find(({ body }) => body?.trim() === text.trim());
-    if (!(await find())) await this.#api.create(`POST ${path}/comments`, { ...target, body: text }, find);
+    for (const text of texts) {
+      const find = async () =>
+        (await this.comments(org, repo, issue)).find(({ body }) => body?.trim() === text.trim());
+      if (!(await find())) await this.#api.create(`POST ${path}/comments`, { ...target, body: text }, find);
+    }
     await this.#api.request(`PATCH ${path}`, { ...target, state: 'closed' });
   }
 

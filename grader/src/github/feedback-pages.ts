@@ -1,93 +1,103 @@
+import { Temporal } from 'temporal-polyfill';
+import type { Book } from '../gradebook/book.ts';
 import { dayCount, localTime, plainTime } from '../gradebook/policy/dates.ts';
-import type { Release } from '../gradebook/releases.ts';
-import { changesSince, formatScore } from '../gradebook/score.ts';
-import type { LabEntry, StudentEntry, StudentLab, Term } from '../gradebook/term.ts';
+import { Rational } from '../gradebook/policy/rational.ts';
+import type { ReleasedScore } from '../gradebook/releases.ts';
+import { formatScore, pointsOf } from '../gradebook/score.ts';
+import type { LabEntry, Term } from '../gradebook/term.ts';
 import { forStudent, revealed } from '../judging/audience.ts';
-import type { CheckResult } from '../judging/schema.ts';
-import { counted } from '../plain-text.ts';
-import { escapeInline, markdown } from '../reports/formats/markdown.ts';
+import type { CheckResult, Result } from '../judging/schema.ts';
+import { FULL_POINTS } from '../labs/catalogue.ts';
+import { markdown } from '../reports/formats/markdown.ts';
+import { escapeInline } from '../reports/formats/markdown-text.ts';
 import { diagramSvg } from '../viewer/diagram/index.ts';
 import { messageLabels, messagesIn } from '../viewer/message-labels.ts';
+import {
+  changesOf,
+  isCurrent,
+  isHeld,
+  type ReleasedLab,
+  type ReleasedWork,
+  releasedLab,
+  releasedWork,
+} from './released-lab.ts';
+import { scoresPage } from './scores-page.ts';
 
 const INTRODUCTION = `# Feedback
 
 Staff publish your results on this branch. Don't change it: your changes would be overwritten. Pushing to it doesn't submit anything.
 `;
+const SCORES = 'scores.md';
 
-/** The pages for one repository, by path. Empty if nothing is released, or if staff still have to settle or release something. */
+/** The text of a page that is already published. */
+export type Published = (path: string) => string | undefined;
+
+/** The lab whose repositories get all personal scores. */
+export function personalLab({ labs }: Term): LabEntry | undefined {
+  return labs.find(({ work }) => work === 'individual');
+}
+
+/** The pages to add or replace in one repository, by path. They show only what was released. */
 export function feedbackPages(
   term: Term,
   labs: readonly string[],
   owner: string,
   repositoryUrl: string,
+  published: Published = () => undefined,
 ): ReadonlyMap<string, string> {
   const pages = new Map<string, string>();
-  const links: string[] = [];
   for (const lab of term.labs.filter(({ id }) => labs.includes(id))) {
-    const work = lab.owners.find((one) => one.work.owner === owner);
-    const members = work?.members ?? [];
+    const members = lab.owners.find((one) => one.work.owner === owner)?.members ?? [];
     const released = members.flatMap((student) => releasedLab(student, lab.id) ?? []);
-    if (released.length === 0) continue;
-    // All members read the page, so it waits until no one is held back. Until then, the old pages stay.
-    if (released.length < members.length || !released.every(isCurrent)) return new Map();
-    for (const [path, text] of labPages(term, lab, released, repositoryUrl)) pages.set(path, text);
-    links.push(`- [${escapeInline(titleOf(lab))}](${lab.id}.md)`);
+    // All members read the page, so it waits until no one is held back. Until then, the old page stays.
+    if (released.length === members.length && !released.some(isHeld))
+      for (const [path, text] of labPages(term, lab, released, repositoryUrl)) pages.set(path, text);
+    const [student] = lab === personalLab(term) ? members : [];
+    const scores = student && scoresPage(term.book, student, published(SCORES) ?? '');
+    if (scores !== undefined) pages.set(SCORES, scores);
   }
-  const student = personalReader(term, labs, owner);
-  if (student !== undefined) {
-    const all = student.labs.flatMap(({ standing }) => releasedLab(student, standing.lab) ?? []);
-    if (!all.every(isCurrent)) return new Map();
-    const text = personalPage(term, student);
-    if (text !== undefined) {
-      pages.set('scores.md', text);
-      links.push('- [All scores and slip days](scores.md)');
-    }
-  }
-  if (pages.size > 0) pages.set('README.md', `${INTRODUCTION}\n${links.join('\n')}\n`);
-  return pages;
+  if (pages.size === 0) return pages;
+  const links = [
+    ...term.labs.map((lab) => ({ path: `${lab.id}.md`, title: titleOf(lab) })),
+    { path: SCORES, title: 'All scores and slip days' },
+  ]
+    .filter(({ path }) => pages.has(path) || published(path) !== undefined)
+    .map(({ path, title }) => `- [${title}](${path})`);
+  return pages.set('README.md', `${INTRODUCTION}\n${links.join('\n')}\n`);
 }
 
-interface ReleasedLab {
-  readonly student: StudentEntry;
-  readonly lab: StudentLab;
-  readonly release: Release;
-}
-
-function releasedLab(student: StudentEntry, id: string): ReleasedLab | undefined {
-  const lab = student.labs.find(({ standing }) => standing.lab === id);
-  return lab?.release === undefined ? undefined : { student, lab, release: lab.release };
-}
-
-/** Whether the student's current score is the released one. Anything newer must not be published. */
-function isCurrent({ student, lab, release }: ReleasedLab): boolean {
-  return lab.blockers.length === 0 && changesSince(release, student.student.login, lab.standing).length === 0;
-}
-
-/** The result of a lab, for all members of a group: nothing on it may depend on the slip days or extensions of one of them. */
+/** The result of a lab, for all members of a group: it must not show the slip days, extensions or adjustments of one of them. */
 function labPages(
-  { book }: Term,
+  term: Term,
   lab: LabEntry,
   released: readonly ReleasedLab[],
   repositoryUrl: string,
 ): ReadonlyMap<string, string> {
+  const { book } = term;
   const pages = new Map<string, string>();
+  const [member] = released;
+  const works = released.flatMap((one) => releasedWork(book, one) ?? []);
   // An extension can make a later submission count for one member.
-  const [first] = [...released].sort((a, b) => compareTimes(a.lab, b.lab));
-  const submission = first?.lab.standing.counted.submission;
-  const due = `Due ${plainTime(lab.deadline)}.`;
-  const at = submission?.at;
-  // In a group, an extension can make it late for some members only.
-  const days = lab.work === 'individual' ? (first?.lab.standing.daysLate ?? 0) : 0;
-  const late = days === 0 ? '' : `, ${dayCount(days)} late`;
+  const [work] = works.sort((a, b) => timeOf(a) - timeOf(b));
+  if (member === undefined || work === undefined) return pages;
+  const isPersonal = lab.work === 'individual';
+  const days = isCurrent(member) ? member.lab.standing.daysLate : member.score.days;
+  const late = isPersonal && days ? `, ${dayCount(days)} late` : '';
+  const time =
+    work.at === undefined ? '' : ` ${localTime(Temporal.Instant.from(work.at), book.course.timeZone)}`;
   const submitted =
-    at === undefined
+    work.commit === undefined
       ? 'Not submitted.'
-      : `Submitted ${localTime(at, book.course.timeZone)}${late}, commit ${submission?.first.commit.slice(0, 12)}.`;
-  const lines = [`# ${escapeInline(titleOf(lab))}`, '', `${due} ${submitted}`];
-  const graded = first?.lab.graded;
-  if (graded !== undefined) {
-    const isRevealed = released.some(({ release }) => release.reveal);
-    const result = isRevealed ? revealed(graded.load()) : forStudent(graded.load());
+      : `Submitted${time}${late}, commit ${work.commit.slice(0, 12)}.`;
+  const complete = work.load?.();
+  const result =
+    complete && (released.some(({ release }) => release.reveal) ? revealed(complete) : forStudent(complete));
+  const blocks = [
+    `# ${titleOf(lab)}`,
+    `Due ${plainTime(lab.deadline)}. ${submitted}`,
+    ...describeScore(term, released, result),
+  ];
+  if (result !== undefined) {
     const after = (check: CheckResult) => {
       const picture = pictureOf(lab, check);
       const path = `pictures/${lab.id}/${check.id}.svg`;
@@ -97,14 +107,46 @@ function labPages(
       const link = `[Ask for a regrade](${repositoryUrl}/issues/new?${query})`;
       return check.hidden && picture === undefined ? ` ${link}` : `${shown}\n\n${link}`;
     };
-    lines.push('', markdown([result], { hasTitle: true, after }).trimEnd());
+    blocks.push(markdown([result], { hasTitle: true, after }).trim());
   }
-  const changes = released.map(({ student }) => changesOf(book.releases, lab.id, student.student.login));
-  const [common = []] = changes;
-  if (common.length > 0 && changes.every((own) => own.join() === common.join()))
-    lines.push('', '## Changes since the first release', '', ...common.map((line) => `- ${line}`));
-  pages.set(`${lab.id}.md`, `${lines.join('\n')}\n`);
-  return pages;
+  const format = (score: ReleasedScore): string => formatScore(isPersonal ? score : { points: score.points });
+  const changes = common(released.map((one) => changesOf(book, one, format).join('\n- ')));
+  if (changes) blocks.push('## Changes since the first release', `- ${changes}`);
+  return pages.set(`${lab.id}.md`, `${blocks.join('\n\n')}\n`);
+}
+
+/** The released score if all members have the same, and the points of the checks if they differ from it. */
+function describeScore(term: Term, released: readonly ReleasedLab[], result: Result | undefined): string[] {
+  const headline = common(released.map(({ score }) => headlineOf(term.book, score)));
+  const shown = headline ? [`**${headline}**`] : [];
+  if (headline !== undefined && released.every(({ score }) => score.points === result?.points.toString()))
+    return shown;
+  const own = personalLab(term);
+  const where =
+    own === undefined
+      ? "the course's gradebook"
+      : `\`${SCORES}\`, in your repository for Lab ${own.id.slice(3)}`;
+  const checks =
+    result === undefined
+      ? ''
+      : `The checks add up to ${result.points}, before any adjustments and late days. `;
+  return [...shown, `${checks}See ${where}${own ? ',' : ''} for ${headline ? 'details' : 'your score'}.`];
+}
+
+function headlineOf({ course: { passAbove } }: Book, score: ReleasedScore): string {
+  const points = pointsOf(score);
+  if (points === undefined) return score.exempt ? 'Exempt.' : '';
+  const text = `${score.points} of ${FULL_POINTS} points`;
+  const limit = Rational.of(passAbove);
+  if (points.exceeds(limit)) return `${text}: passed (more than ${passAbove}).`;
+  // Passing is decided before late days are deducted.
+  if (points.plus(pointsOf({ points: score.deducted }) ?? Rational.ZERO).exceeds(limit))
+    return `${text}: passed.`;
+  return `${text}. You need more than ${passAbove} of ${FULL_POINTS} to pass.`;
+}
+
+function common(texts: readonly string[]): string | undefined {
+  return new Set(texts).size === 1 ? texts[0] : undefined;
 }
 
 function pictureOf(lab: LabEntry, { failure }: CheckResult): string | undefined {
@@ -113,69 +155,10 @@ function pictureOf(lab: LabEntry, { failure }: CheckResult): string | undefined 
   return diagramSvg({ trace, wrong, labels: messageLabels(lab, messagesIn(trace)) });
 }
 
-/** How a student's released score changed, one line for each later release. */
-function changesOf(releases: readonly Release[], lab: string, login: string): readonly string[] {
-  const scores = releases.flatMap((release) => {
-    const score = release.lab === lab ? release.scores?.[login.toLowerCase()] : undefined;
-    return score === undefined ? [] : [{ at: release.at, text: formatScore(score) }];
-  });
-  return scores.flatMap(({ at, text }, i) => {
-    const before = scores[i - 1]?.text;
-    return before === undefined || before === text ? [] : [`${at.slice(0, 10)}: ${before} → ${text}`];
-  });
-}
-
-/** The only reader of a repository, if its pages may contain personal data. It is the one for their first individual lab. */
-function personalReader(term: Term, labs: readonly string[], owner: string): StudentEntry | undefined {
-  const own = term.labs.find(({ work }) => work === 'individual');
-  if (own === undefined || !labs.includes(own.id)) return undefined;
-  return term.students.find(({ student }) => student.login === owner);
-}
-
-/** All released scores of a student, with slip days and adjustments. */
-function personalPage({ book }: Term, student: StudentEntry): string | undefined {
-  const { course, releases } = book;
-  const released = student.labs.filter(({ release }) => release !== undefined);
-  if (released.length === 0) return undefined;
-  const { free } = course.slipDays;
-  const rows = released.map(({ standing, release }) => {
-    const { lab, daysLate, line, adjustment } = standing;
-    const score = release?.scores?.[student.student.login.toLowerCase()];
-    const charged = line.ledger.days === 0 ? '' : `${line.ledger.free} free, ${line.ledger.extra} extra`;
-    const reasons = adjustment.rows
-      .filter(({ kind }) => kind === 'points')
-      .map(({ value, reason }) => `${Number(value) > 0 ? '+' : ''}${value}: ${escapeInline(reason)}`);
-    const cells = [
-      `Lab ${lab.slice(3)}`,
-      score === undefined ? '' : formatScore(score),
-      daysLate === 0 ? 'on time' : `${dayCount(daysLate)} late`,
-      charged,
-      reasons.join('; '),
-    ];
-    return `| ${cells.join(' | ')} |`;
-  });
-  const used = released.reduce((days, { standing }) => days + standing.line.ledger.free, 0);
-  const changes = released.flatMap(({ standing: { lab } }) =>
-    changesOf(releases, lab, student.student.login).map((line) => `- Lab ${lab.slice(3)}, ${line}`),
-  );
-  return `${[
-    '# All scores and slip days',
-    '',
-    `${used} of ${counted(free, 'free slip day')} used in the labs below.`,
-    '',
-    '| Lab | Score | Submitted | Slip days | Adjustments |',
-    '| --- | --- | --- | --- | --- |',
-    ...rows,
-    ...(changes.length === 0 ? [] : ['', '## Changes since the first release', '', ...changes]),
-  ].join('\n')}\n`;
-}
-
-function compareTimes(a: StudentLab, b: StudentLab): number {
-  const timeOf = ({ standing }: StudentLab) =>
-    standing.counted.submission?.at?.epochMilliseconds ?? Number.POSITIVE_INFINITY;
-  return timeOf(a) - timeOf(b);
+function timeOf({ at }: ReleasedWork): number {
+  return at === undefined ? Number.MAX_SAFE_INTEGER : Date.parse(at);
 }
 
 function titleOf({ id, title }: LabEntry): string {
-  return `Lab ${id.slice(3)}: ${title}`;
+  return escapeInline(`Lab ${id.slice(3)}: ${title}`);
 }

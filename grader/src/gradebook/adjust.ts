@@ -10,7 +10,10 @@ import type { Adjustment } from './policy/adjustments.ts';
 import type { DatedCourse } from './policy/course.ts';
 
 /** An adjustment without an id. */
-export type NewAdjustment = Omit<Adjustment, 'id' | 'source'>;
+export interface NewAdjustment extends Omit<Adjustment, 'id' | 'source'> {
+  /** The request that it answers. It becomes part of the id, because git can't merge copies of a file with different columns. */
+  readonly subject?: string | undefined;
+}
 export type RecordedAdjustment = Omit<Adjustment, 'source'>;
 
 /** The start of an id: `oral` if the row was imported from a marking sheet, otherwise `a`. */
@@ -57,7 +60,10 @@ function withNewIds(
   const tag = tagOf(request);
   return rows
     .filter((row) => !earlier.some(({ id, login }) => login === row.login && id.endsWith(tag)))
-    .map((row, i) => ({ ...row, id: `a${last + 1 + i}${tag}` }));
+    .map(({ subject, ...row }, i) => ({
+      ...row,
+      id: `a${last + 1 + i}${subject ? `-${subject}` : ''}${tag}`,
+    }));
 }
 
 /** The same mark gets the same id in each copy of the folder, so it counts once if two assistants import it. */

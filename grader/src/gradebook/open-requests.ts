@@ -1,18 +1,13 @@
 import { forStudent } from '../judging/audience.ts';
 import { placeOf } from '../judging/failure-text.ts';
+import { answersTo, requestsOf } from './answers.ts';
 import type { Book } from './book.ts';
-import { answersTo } from './regrades.ts';
 import type { CountedLab, Flag } from './review.ts';
 
 /** Regrade requests without an answer, with the check and the place in the code. */
 export function openRequests(book: Book, { work, graded }: CountedLab): Flag[] {
   if (work === undefined) return [];
-  const open = book.regradeRequests.filter(
-    (one) =>
-      one.lab === work.lab &&
-      one.owner === work.owner &&
-      answersTo(one, work.members, book.adjustments).length === 0,
-  );
+  const open = requestsOf(book, work).filter((one) => answersTo(book, work, one).length === 0);
   return open.map((request) => {
     const { by, check: named, reason, url } = request;
     // Students see other ids for hidden checks.
@@ -25,7 +20,7 @@ export function openRequests(book: Book, { work, graded }: CountedLab): Flag[] {
     return {
       kind: 'regrade',
       summary,
-      text: `${summary} of ${by} for “${check?.title ?? named}”${where}: ${reason} ${url}`,
+      text: `${summary} of ${by} for “${check?.title ?? named}”${where}: ${reason} ${url} (answer it with \`report adjust --request ${request.issue}\`)`,
       request: { ...request, result: check },
     };
   });

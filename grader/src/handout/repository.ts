@@ -5,7 +5,7 @@ import type { Tree } from '../labs/assignment-manifest.ts';
 
 /** The default date of commits. It is fixed, so that the same files give the same commit. */
 export const DEFAULT_DATE = '2020-01-01T00:00:00Z';
-const AUTHOR = { name: 'Distributed systems labs', email: 'labs@example.invalid' };
+export const AUTHOR = { name: 'Distributed systems labs', email: 'labs@example.invalid' };
 
 /** Environment variables that set author and date of a commit. */
 function identity(date: string): Record<string, string> {

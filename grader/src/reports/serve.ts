@@ -2,9 +2,10 @@ import { randomUUID } from 'node:crypto';
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { extname, join, sep } from 'node:path';
 import { Temporal } from 'temporal-polyfill';
-import { adjust, membersOf } from '../gradebook/adjust.ts';
+import { membersOf } from '../gradebook/adjust.ts';
 import { openBook } from '../gradebook/book.ts';
 import { changeFolder } from '../gradebook/change.ts';
+import { decide, parseRequestName } from '../gradebook/decide.ts';
 import { readPolicy } from '../gradebook/policy.ts';
 import { needsRelease, release, wasRevealed } from '../gradebook/release.ts';
 import { rememberResults } from '../gradebook/results.ts';
@@ -67,13 +68,9 @@ export async function serveReport({ folder, by, repositoryUrl }: ServeOptions): 
     const members = membersOf(book, owner, lab);
     // Nothing is recorded if the grades of these students can't be read.
     for (const login of members) book.recordOf(login);
-    adjust(
-      folder,
-      book.course,
-      members.map((login) => ({ ...row, login })),
-      'a',
-      JSON.stringify([field('form') || serverId, lab, owner, row.value, reason]),
-    );
+    const request = parseRequestName(field('request') || undefined);
+    const key = JSON.stringify([field('form') || serverId, lab, owner, row.value, reason, request]);
+    decide(folder, book.course, { ...row, name: owner, request }, key);
     return { location: `report/${workPath({ lab, owner })}#adjustments` };
   };
   return serveLocally({ answer });

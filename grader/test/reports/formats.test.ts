@@ -320,7 +320,7 @@ describe('the step summary', () => {
           const ticks = /^(`{3,})(text)?$/.exec(line);
           if (fence === '' && ticks?.[2] === 'text') fence = ticks[1] ?? '';
           else if (fence !== '' && line === fence) fence = '';
-          else if (fence === '') expect(line).not.toMatch(/<|(?<!\\)`{3}|@|(?<!\\)\[|:\/\//);
+          else if (fence === '') expect(line.replace(/\\.|`[^`]+`/g, ' ')).not.toMatch(/<|`|@\w|\[|:\/\//);
         }
         expect(fence).toBe('');
       }),

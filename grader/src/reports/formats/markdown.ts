@@ -1,9 +1,9 @@
 import { wasJudged } from '../../judging/final.ts';
 import { causesOf } from '../../judging/same-cause.ts';
 import type { CheckResult, Result } from '../../judging/schema.ts';
-import { plainText } from '../../plain-text.ts';
 import { formatDeadline, formatScore } from '../score-text.ts';
 import { checksInScope, formatDetails, formatProblems } from './check-text.ts';
+import { escapeInline, formatCodeBlock } from './markdown-text.ts';
 
 /** GitHub shows no summary at all above 1,024 KiB for a step. This leaves room for the output of others. */
 export const MAX_BYTES = 1_000_000;
@@ -11,7 +11,7 @@ export const MAX_BYTES = 1_000_000;
 interface MarkdownOptions {
   /** Details of more failures are omitted. */
   readonly maxBytes?: number;
-  /** For a page with its own title. */
+  /** For a page with its own title and score. */
   readonly hasTitle?: boolean;
   /** Markdown to add after the details of a failed check. */
   readonly after?: (check: CheckResult) => string;
@@ -75,8 +75,7 @@ function formatHeader(result: Result, hasTitle: boolean): string {
   const deadline = formatDeadline(result);
   const title = `${result.lab.id.replace('lab', 'Lab ')}: ${result.lab.title}`;
   return [
-    ...(hasTitle ? [] : [`## ${escapeInline(title)}`, '']),
-    `**${escapeInline(formatScore(result))}**`,
+    ...(hasTitle ? [] : [`## ${escapeInline(title)}`, '', `**${escapeInline(formatScore(result))}**`]),
     ...(deadline === '' ? [] : ['', escapeInline(deadline)]),
     ...result.unofficial.flatMap((why) => ['', `Unofficial result: ${escapeInline(why)}.`]),
     ...result.flags.flatMap((flag) => ['', `Note: ${escapeInline(flag)}`]),
@@ -107,24 +106,4 @@ function formatCheck(check: CheckResult, result: Result): string {
   return check.hidden
     ? `- ${title}: ${escapeInline(details)}`
     : `### ${title}\n\n${formatCodeBlock(details)}`;
-}
-
-/** Escapes text for one line of Markdown: without links, mentions, HTML or other markup. */
-export function escapeInline(text: string): string {
-  return plainText(text)
-    .replace(/\s+/g, ' ')
-    .replace(/&/g, '&amp;')
-    .replace(/</g, '&lt;')
-    .replace(/>/g, '&gt;')
-    .replace(/@/g, '&#64;')
-    .replace(/[\\`*_{}[\]()#+!|~]/g, '\\$&')
-    .replace(/:\/\//g, '&#58;//')
-    .replace(/\bwww\./gi, 'www&#46;');
-}
-
-/** Formats text as a code block. Its fence is longer than any in the text. */
-function formatCodeBlock(text: string): string {
-  const longest = Math.max(2, ...[...text.matchAll(/`+/g)].map(([run]) => run.length));
-  const fence = '`'.repeat(longest + 1);
-  return `${fence}text\n${plainText(text)}\n${fence}`;
 }

@@ -29,6 +29,7 @@ export function FailureCard({
 }) {
   const [check, ...others] = checks;
   const { failure } = check;
+  const own = requests.filter(({ result }) => checks.some(({ id }) => id === result?.id));
   return (
     <section class="failure" id={check.id}>
       <div>
@@ -37,14 +38,12 @@ export function FailureCard({
             <CheckTitle check={check} />
             <small class="bad">−{lost}</small>
           </h3>
-          {requests
-            .filter(({ result }) => checks.some(({ id }) => id === result?.id))
-            .map(({ by, reason, url }) => (
-              <p class="notice">
-                <a href={url}>{plainText(by)} asks for a regrade</a>: “{plainText(reason)}” To reject it,
-                record 0 points.
-              </p>
-            ))}
+          {own.map(({ issue, by, reason, url }) => (
+            <p class="notice">
+              <a href={url}>{plainText(by)} asks for a regrade</a> (#{issue}): “{plainText(reason)}” To reject
+              it, record 0 points.
+            </p>
+          ))}
           {failure === undefined ? (
             <p class="warn">Inconclusive: {plainText(check.reason ?? '')}</p>
           ) : (
@@ -67,7 +66,14 @@ export function FailureCard({
         </div>
         <FailingCode graded={graded} failure={failure} shown={shown} />
       </div>
-      {view.isServed ? <AnswerForm work={graded} check={check} /> : null}
+      {view.isServed ? (
+        <AnswerForm
+          work={graded}
+          check={check}
+          requests={requests}
+          suggested={own.length === 1 ? own[0] : undefined}
+        />
+      ) : null}
     </section>
   );
 }

@@ -111,7 +111,7 @@ function Description({ view, issue }: { readonly view: View; readonly issue: Iss
       <>
         {plainText(by)} asks for a regrade of{' '}
         <a href={view.up + workPath(work) + target}>{plainText(result?.title ?? check)}</a>: “
-        {plainText(reason)}”
+        {plainText(reason)}” (#{request.issue})
       </>
     );
   }

@@ -27,6 +27,7 @@ import {
 export function submissionPage(view: View, lab: LabEntry, owner: OwnerEntry): Page {
   const { work, counted: results, members } = owner;
   const issues = findIssues(members, [lab.id], view.similar);
+  const requests = issues.flatMap(({ request }) => request ?? []);
   const repository = view.repositoryUrl(work);
   const adjustments = view.term.book.adjustments.filter(
     (row) => work.members.includes(row.login) && (row.lab === undefined || row.lab === lab.id),
@@ -55,7 +56,7 @@ export function submissionPage(view: View, lab: LabEntry, owner: OwnerEntry): Pa
           <ResultView
             view={view}
             graded={graded}
-            requests={issues.flatMap(({ request }) => request ?? [])}
+            requests={requests}
             name={results.length === 1 ? '' : `Submission ${index + 1} of ${results.length}: `}
           />
         ))}
@@ -67,7 +68,7 @@ export function submissionPage(view: View, lab: LabEntry, owner: OwnerEntry): Pa
         )}
         {view.isServed ? (
           <section class="failure">
-            <AnswerForm work={work} />
+            <AnswerForm work={work} requests={requests} />
           </section>
         ) : (
           <pre>

@@ -7,7 +7,7 @@ body:
     id: lab
     attributes:
       label: Lab
-      placeholder: lab3
+      description: The number of the lab
     validations:
       required: true
   - type: input

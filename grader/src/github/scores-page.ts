@@ -1,0 +1,45 @@
+import type { Book } from '../gradebook/book.ts';
+import { dayCount } from '../gradebook/policy/dates.ts';
+import { formatScore } from '../gradebook/score.ts';
+import type { StudentEntry } from '../gradebook/term.ts';
+import { counted } from '../plain-text.ts';
+import { escapeInline } from '../reports/formats/markdown-text.ts';
+import { changesOf, isCurrent, isHeld, type ReleasedLab, releasedLab } from './released-lab.ts';
+
+/** All released scores of a student, with slip days and adjustments. No one else may read it. `published` is its last version. */
+export function scoresPage(book: Book, student: StudentEntry, published: string): string | undefined {
+  const released = student.labs.flatMap(({ standing }) => releasedLab(student, standing.lab) ?? []);
+  if (released.every(isHeld)) return undefined;
+  const { free } = book.course.slipDays;
+  const used = released.reduce((days, { score, lab }) => {
+    const { ledger } = lab.standing.line;
+    const charged = score.days ?? 0;
+    return days + (charged === ledger.days ? ledger.free : charged);
+  }, 0);
+  const changes = released.flatMap((one) =>
+    changesOf(book, one, formatScore).map((line) => `- Lab ${one.release.lab.slice(3)}, ${line}`),
+  );
+  return `${[
+    '# All scores and slip days',
+    '',
+    `${Math.min(used, free)} of ${counted(free, 'free slip day')} used in the labs below.`,
+    '',
+    '| Lab | Score | Submitted | Slip days | Adjustments |',
+    '| --- | --- | --- | --- | --- |',
+    ...released.map((one) => rowOf(one, published)),
+    ...(changes.length === 0 ? [] : ['', '## Changes since the first release', '', ...changes]),
+  ].join('\n')}\n`;
+}
+
+function rowOf(one: ReleasedLab, published: string): string {
+  const { lab, daysLate, line, adjustment } = one.lab.standing;
+  const start = `| Lab ${lab.slice(3)} | ${formatScore(one.score)} |`;
+  // A release doesn't record the other cells, and their current values are drafts.
+  if (!isCurrent(one)) return published.split('\n').find((row) => row.startsWith(start)) ?? `${start} | | |`;
+  const late = daysLate === 0 ? 'on time' : `${dayCount(daysLate)} late`;
+  const charged = line.ledger.days === 0 ? '' : `${line.ledger.free} free, ${line.ledger.extra} extra`;
+  const reasons = adjustment.rows
+    .filter(({ kind }) => kind === 'points')
+    .map(({ value, reason }) => `${Number(value) > 0 ? '+' : ''}${value}: ${escapeInline(reason)}`);
+  return `${start} ${late} | ${charged} | ${reasons.join('; ')} |`;
+}
