@@ -13,7 +13,7 @@ interface CanvasOptions {
   readonly file: string;
   readonly out: string;
   readonly column?: readonly string[] | undefined;
-  readonly replaceEx?: boolean;
+  readonly replaceEx?: boolean | undefined;
   /** The columns to fill, such as `lab3`, or `labs` for the lab grade. Default: all. */
   readonly only?: readonly string[] | undefined;
 }
