@@ -14,6 +14,11 @@ export function parseDecimal(text: string): string | undefined {
   return PLAIN.test(plain) ? plain : undefined;
 }
 
+/** An id without the `.0` of a program that took it for a number. Leading zeros stay. */
+export function plainId(text: string): string {
+  return text.replace(/^(\d+)[.,]00?$/, '$1');
+}
+
 /** A whole number, also as `3.0` or `3,00`. Undefined for any other text, and for `1,000`, which is ambiguous. */
 export function parseWholeNumber(text: string): number | undefined {
   const value = Number(parseDecimal(text));

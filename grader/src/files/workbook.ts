@@ -94,7 +94,7 @@ function cellsOf(sheet: SheetJs.WorkSheet | undefined): SheetJs.CellObject[][] {
   return sheet?.['!data'] ?? [];
 }
 
-/** The only visible sheet with content, or the one that is named like the file. */
+/** The visible sheet that is named like the file, or the only one with a table. */
 function chooseSheet(book: SheetJs.WorkBook, file: string): SheetJs.WorkSheet | undefined {
   const names = book.SheetNames.filter(
     (name, index) =>
@@ -103,11 +103,18 @@ function chooseSheet(book: SheetJs.WorkBook, file: string): SheetJs.WorkSheet | 
   );
   const wanted = parse(file).name;
   const named = names.find((name) => name.trim().toLowerCase() === wanted.toLowerCase());
-  if (named === undefined && names.length > 1)
+  const tables = names.filter((name) => !isNotes(book.Sheets[name]));
+  if (named === undefined && names.length > 1 && tables.length !== 1)
     throw new UsageError(
       `${file} has several sheets (${names.join(', ')}); name the one with the table "${wanted}", or hide the others`,
     );
-  return book.Sheets[named ?? names[0] ?? ''];
+  return book.Sheets[named ?? tables[0] ?? names[0] ?? ''];
+}
+
+/** Whether a sheet is one column with sentences. A column of single words may be a list of logins. */
+function isNotes(sheet: SheetJs.WorkSheet | undefined): boolean {
+  const rows = cellsOf(sheet).map((row) => row.filter(({ v }) => v !== undefined));
+  return rows.every((row) => row.length <= 1) && rows.some(([cell]) => /\S \S/.test(String(cell?.v)));
 }
 
 function formatCell({ SSF }: typeof SheetJs, cell: SheetJs.CellObject, epoch: number): string {

@@ -9,7 +9,7 @@ import {
   readConfirmations,
 } from './decisions.ts';
 import { type Enrollment, loginIn, readEnrollment } from './enrollment.ts';
-import { PrivateFolderError } from './folder-errors.ts';
+import { PrivateFolderError, requireValid } from './folder-errors.ts';
 import { byOwner, once } from './lookup.ts';
 import { type Owner, ownersOf, readGroups, unknownOwner } from './owners.ts';
 import type { Adjustment } from './policy/adjustments.ts';
@@ -69,6 +69,8 @@ export function openFacts(
     );
   }
   const roster = readRoster(readTableFile(join(folder, 'roster.csv'), errors), 'roster.csv', errors);
+  // Other files refer to students and groups, so their errors would only hide the cause.
+  requireValid(folder, errors);
   const collected = readCollected(folder);
   const releases = readReleases(folder, course, errors);
   const enrollment = readEnrollment(folder, course, roster.students, collected, releases, errors);
@@ -88,7 +90,9 @@ export function openFacts(
       return parse({ ...table, rows: table.rows.filter((row) => !isFormer(loginIn(row))) }, ...rest);
     });
 
+  requireValid(folder, errors);
   const groups = readStudentRows('groups.csv', readGroups);
+  const areGroupsValid = errors.length === 0;
   const ownersNamed = once(() => byOwner(ownersOf(course, students, groups)));
   const isOwner = (lab: string, name: string): boolean => ownersNamed()(lab, name).length > 0;
   const withOwnerNow: Facts['withOwnerNow'] = (row) => {
@@ -100,7 +104,7 @@ export function openFacts(
     const name = owner.toLowerCase();
     if (known.students.has(name) || isOwner(lab, owner)) return true;
     if (formerGroups.has(name) || isFormer(name)) formerRows.push({ login: name, source });
-    else errors.push(`${source}: ${unknownOwner(course, lab, owner)}`);
+    else if (areGroupsValid) errors.push(`${source}: ${unknownOwner(course, lab, owner)}`);
     return false;
   };
   const labs = course.labs.map(({ id }) => id);

@@ -1,4 +1,5 @@
 import { columnKey, type Row, type Table, type ValidationErrors } from '../files/csv.ts';
+import { plainId } from '../files/numbers.ts';
 
 /** A student in the roster. Unknown fields are empty. */
 export interface Student {
@@ -60,7 +61,7 @@ const FORMATS: readonly { readonly columns: readonly string[]; readonly read: Re
     columns: ['login'],
     read: (row) => ({
       name: row.cell('name'),
-      studentId: row.cell('studentId'),
+      studentId: plainId(row.cell('studentId')),
       login: row.cell('login'),
       email: row.cell('email'),
       section: row.cell('section'),
@@ -117,7 +118,7 @@ export function readRoster(table: Table, file: string, errors: ValidationErrors)
       notes.push(
         `${row.source}: a spreadsheet has rounded the student id to ${read.studentId}; format the column as text and enter it again`,
       );
-    const canvasId = row.cell('canvasId');
+    const canvasId = plainId(row.cell('canvasId'));
     const sisLogin = row.cell('sisLogin') || row.cell('sisLoginId');
     for (const [what, value] of [
       ['login', login],
@@ -143,6 +144,6 @@ export function readRoster(table: Table, file: string, errors: ValidationErrors)
       source: row.source,
     });
   }
-  if (students.length === 0 && errors.length === 0) errors.push(`${file} has no students`);
+  if (students.length === 0 && errors.length === 0) errors.push(`${table.workbook ?? file} has no students`);
   return { students, notes };
 }

@@ -58,7 +58,7 @@ describe('an unreadable table', () => {
     'groups.csv': 'lab,group,login\nlab3,north,ada\n',
     'choices.csv': 'lab,owner,commit,reason\nlab3,north,abcdef1,asked\n',
   };
-  const bomb = Buffer.from(zipSync({ 'a.xml': Buffer.from('a') }));
+  const bomb = Buffer.from(zipSync({ 'a.xml': Buffer.from('a') }, { level: 0 }));
   bomb.writeUInt32LE(2 ** 30, bomb.indexOf('PK\x01\x02') + 24);
   it.each([
     [/not UTF-8.*line 2/, 'roster.csv', Buffer.from('login,name\nada,Åda', 'latin1')],
@@ -98,6 +98,10 @@ describe('a workbook', () => {
       [number(0.855, '0%'), number(7, '000'), 0.1 + 0.2, { t: 'e', v: 0x2a }],
     );
     expect(cellsOf(workbook({ a }))).toEqual([['85.5%', '007', '0.3', '#N/A']]);
+  });
+
+  it('skips a sheet with notes', () => {
+    expect(cellsOf(workbook({ a: sheet(['Read me']), b: sheet(['login'], ['ada']) }))).toEqual([['ada']]);
   });
 
   it('repeats a merged cell in each row', () => {
