@@ -1,9 +1,12 @@
 import { existsSync } from 'node:fs';
 import { basename } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { stringify } from 'csv-stringify/sync';
 import { UsageError } from '../usage-error.ts';
 import { MAX_TABLE_COLUMNS, readInput, requireSize, requireTableLines } from './limits.ts';
+import { parseDecimal } from './numbers.ts';
 import { type Csv, type CsvStyle, PLAIN, parseCsv } from './records.ts';
+import { parseDateOrTime } from './times.ts';
 import { isWorkbook } from './workbook.ts';
 import { writeFile } from './write.ts';
 
@@ -58,7 +61,7 @@ export interface Row {
 export interface Table {
   /** The file and line of the header. Absent if there is no file. */
   readonly source?: string;
-  /** The name of the file, if it is a workbook. */
+  /** The name of the workbook that has this table, if any. */
   readonly workbook?: string | undefined;
   readonly titles?: Csv['titles'];
   readonly header: readonly string[];
@@ -82,11 +85,29 @@ export function tableFiles(path: string): string[] {
 /** Reads the table `NAME.csv` from that file or from `NAME.xlsx`. A missing table has no columns and no rows. */
 export function readTableFile(path: string, errors: ValidationErrors): Table {
   const [first = path, second] = tableFiles(path);
-  if (second === undefined) return readExactFile(first, errors);
+  const table = readExactFile(first, errors);
+  if (second === undefined || table.columns.length === 0) return table;
+  // People keep the workbook from which they saved the CSV file.
+  const copy = readExactFile(second, []);
+  if (isSameTable(table, copy)) return { ...table, workbook: copy.workbook };
   errors.push(
-    `${basename(first)} and ${basename(second)} both exist; keep the one that is up to date, and move the other out of the folder`,
+    `${basename(first)} and ${basename(second)} both exist, and differ; keep the one that is up to date, and move the other out of the folder`,
   );
   return newTable([]);
+}
+
+function isSameTable(a: Table, b: Table): boolean {
+  const meaning = (text: string) =>
+    parseDateOrTime(text).value?.replace(/(?<=T\d\d:\d\d):00$/, '') ?? Number(parseDecimal(text));
+  const isSame = (x: string, y: string) => x === y || meaning(x) === meaning(y);
+  const columns = a.columns.filter(Boolean);
+  return (
+    isDeepStrictEqual(columns, b.columns.filter(Boolean)) &&
+    a.rows.length === b.rows.length &&
+    a.rows.every((row, index) =>
+      columns.every((name) => isSame(row.cell(name), b.rows[index]?.cell(name) ?? '')),
+    )
+  );
 }
 
 /** Like `readTableFile`, but ignores a copy in another format. */

@@ -7,6 +7,7 @@ import { addRows, readTable } from '../../src/files/csv.ts';
 import { termFiles } from '../../src/gradebook/archive.ts';
 import { readPolicy } from '../../src/gradebook/policy.ts';
 import { planPurge } from '../../src/gradebook/purge.ts';
+import { readExport } from '../../src/reports/canvas/export.ts';
 import { bookOf, errorsOf, folderWith, ROSTER } from '../gradebook/folders.ts';
 import { course2020 } from '../gradebook/records.ts';
 
@@ -104,6 +105,14 @@ describe('a workbook', () => {
     expect(cellsOf(workbook({ a: sheet(['Read me']), b: sheet(['login'], ['ada']) }))).toEqual([['ada']]);
   });
 
+  it('can stay next to the CSV file that was saved from it', () => {
+    const files = { 'roster.xlsx': roster, 'extensions.xlsx': workbook({ a: extensions(MARCH_2) }) };
+    const errorsWith = (day: string) =>
+      errorsOf({ ...files, 'extensions.csv': `lab;login;until;reason\n3;ada;${day} 23:59;ill` });
+    expect(errorsWith('02.03.2020')).toBe('');
+    expect(errorsWith('03.03.2020')).toContain('differ');
+  });
+
   it('repeats a merged cell in each row', () => {
     const a = sheet(['group', 'login'], ['north', 'ada'], [null, 'bob']);
     a['!merges'] = [utils.decode_range('A2:A3')];
@@ -141,4 +150,11 @@ it('reads course.json with a byte order mark, and in UTF-16', () => {
   const text = JSON.stringify(course2020);
   for (const content of [`\uFEFF${text}`, utf16(text)])
     expect(readPolicy(folderWith({ 'course.json': content })).course).toEqual(course2020);
+});
+
+it('restores the names, order and ids of an edited Canvas export', () => {
+  const edited = readExport(utf16('Lab 1 (5),id,STUDENT\n100,,Points Possible\n,12.0,Ada\n'), 'x.csv');
+  expect(edited.format([0], new Map([[2, new Map([[0, '85']])]]))).toBe(
+    '\uFEFFStudent,ID,Lab 1 (5)\nPoints Possible,,100\nAda,12,85\n',
+  );
 });

@@ -29,7 +29,12 @@ describe('the private folder', () => {
     ['adjustments.csv', 'huge points', `1,ada,lab3,points,${'9'.repeat(400)},r,ta,2020-05-01`, /"9{40}…"/],
     ['adjustments.csv', 'points without a lab', '1,ada,,points,5,r,ta,2020-05-01', /row 2: .*lab/],
     ['adjustments.csv', 'no author', '1,ada,lab3,points,5,r,,2020-05-01', /row 2: .*"by"/],
-    ['adjustments.csv', 'an invalid date', '1,ada,lab3,points,5,r,ta,5 May 2020', /row 2: .*"5 May 2020"/],
+    [
+      'adjustments.csv',
+      'an ambiguous date',
+      '1,ada,lab3,points,5,r,ta,1/5/2020',
+      /row 2: .*2020-05-01 or 2020-01-05/,
+    ],
     ['adjustments.csv', 'a row that revokes itself', '1,ada,,revoke,1,r,ta,2020-05-01', /row 2: revokes 1/],
     [
       'adjustments.csv',

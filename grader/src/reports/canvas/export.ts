@@ -1,4 +1,5 @@
-import { formatCsv, parseCsv } from '../../files/csv.ts';
+import { columnKey, formatCsv, parseCsv } from '../../files/csv.ts';
+import { plainId } from '../../files/numbers.ts';
 import type { Rational } from '../../gradebook/policy/rational.ts';
 import { UsageError } from '../../usage-error.ts';
 import { parseNumber, usesDecimalComma } from './numbers.ts';
@@ -32,15 +33,25 @@ export interface CanvasExport {
 /** Throws `UsageError` if the file is not an export. */
 export function readExport(bytes: Uint8Array, file: string): CanvasExport {
   const { style, records } = parseCsv(bytes, file);
-  const sheet = records.map(({ cells }) => cells);
-  const header = sheet[0]?.map((name) => name.trim()) ?? [];
+  const header =
+    records[0]?.cells.map(
+      (name) => IDENTIFYING.find((one) => columnKey(one) === columnKey(name)) ?? name.trim(),
+    ) ?? [];
   const names = header.includes('Student') ? ['Student'] : ['LastName', 'FirstName'];
   if (![...names, 'ID'].every((name) => header.includes(name))) {
     throw new UsageError(
       `${file} has no columns "Student" and "ID", or "LastName", "FirstName" and "ID". Set the language of Canvas to English, and export the gradebook as CSV.`,
     );
   }
-  const possibleRow = sheet.findIndex(([first = '']) => /^\s*Points Possible\s*$/i.test(first));
+  const sheet = [
+    header,
+    ...records
+      .slice(1)
+      .map(({ cells }) =>
+        cells.map((text, column) => (header[column]?.endsWith('ID') ? plainId(text) : text)),
+      ),
+  ];
+  const possibleRow = sheet.findIndex((cells) => cells.some((text) => columnKey(text) === 'pointspossible'));
   if (possibleRow === -1)
     throw new UsageError(`${file} has no row "Points Possible". Export the gradebook again.`);
   const isIdentifying = (column: number) => IDENTIFYING.includes(header[column] ?? '');
@@ -61,6 +72,9 @@ export function readExport(bytes: Uint8Array, file: string): CanvasExport {
     pointsPossible: (column) => parseNumber(cell(possibleRow, column) ?? '', hasDecimalComma),
     format(columns, values) {
       const kept = [...header.keys()].filter((column) => isIdentifying(column) || columns.includes(column));
+      const rank = (column: number) =>
+        isIdentifying(column) ? IDENTIFYING.indexOf(header[column] ?? '') : IDENTIFYING.length;
+      kept.sort((a, b) => rank(a) - rank(b));
       const rows = [0, possibleRow, ...studentRows.filter((row) => values.has(row))];
       return formatCsv(
         rows.map((row) => kept.map((column) => values.get(row)?.get(column) ?? sheet[row]?.[column] ?? '')),
