@@ -1,9 +1,10 @@
-import { collectLab } from '../github/collect.ts';
+import { collectLabs } from '../github/collect.ts';
 import { connect, findOrganization, type OrganizationOptions } from '../github/organization.ts';
-import { readBook } from '../gradebook/book.ts';
+import { openBook } from '../gradebook/book.ts';
 import { privateFolderAt } from '../gradebook/location.ts';
 import type { DatedCourse } from '../gradebook/policy/course.ts';
 import { readLab } from '../labs/catalogue.ts';
+import { anomalyItems, printAttention } from './attention.ts';
 
 /** The options of `npm run collect`. */
 interface CollectOptions extends OrganizationOptions {
@@ -11,7 +12,7 @@ interface CollectOptions extends OrganizationOptions {
   readonly private?: string | undefined;
 }
 
-/** `npm run collect`. Returns the exit code: 1 if a submission needs review. */
+/** `npm run collect`. Returns the exit code: 1 if something needs attention. */
 export async function collectCommand(
   course: DatedCourse,
   options: CollectOptions,
@@ -21,10 +22,12 @@ export async function collectCommand(
   const access = connect(variables);
   const folder = privateFolderAt(options.private);
   const organization = findOrganization(folder, options);
-  const book = readBook(folder, course);
   const repositories = await access.github.repositories(organization.organization);
-  let needsReview = false;
-  for (const lab of labs)
-    needsReview = (await collectLab(access, organization, repositories, book, lab)) || needsReview;
-  return needsReview ? 1 : 0;
+  const needsReview = await collectLabs(access, organization, repositories, folder, course, labs);
+  const book = openBook(folder, course, { withChoices: false });
+  const items = anomalyItems(
+    book,
+    labs.map(({ manifest }) => manifest.id),
+  );
+  return printAttention(book, items) || needsReview ? 1 : 0;
 }

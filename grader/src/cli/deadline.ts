@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline/promises';
 import { Temporal } from 'temporal-polyfill';
 import { withLock } from '../files/lock.ts';
-import { collectLab } from '../github/collect.ts';
+import { collectLabs } from '../github/collect.ts';
 import {
   type Access,
   connect,
@@ -68,10 +68,14 @@ async function run(
   const canvas = canvasForDeadline(options, course, labs);
   heading('Collecting submissions');
   const repositories = await access.github.repositories(organization.organization);
-  const book = readBook(folder, course, { withChoices: false });
-  let needsReview = false;
-  for (const lab of options.labs.map(readLab))
-    needsReview = (await collectLab(access, organization, repositories, book, lab)) || needsReview;
+  const needsReview = await collectLabs(
+    access,
+    organization,
+    repositories,
+    folder,
+    course,
+    options.labs.map(readLab),
+  );
 
   heading('Grading');
   const { sandbox } = options;

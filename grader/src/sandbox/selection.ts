@@ -109,7 +109,7 @@ function placeOf(
 }
 
 /** The student's files below `prefix` that differ from the starter code, as sorted text. */
-function workIn(entries: readonly Entry[], lab: Wanted, prefix: string): readonly string[] {
+export function workIn(entries: readonly Entry[], lab: Wanted, prefix: string): readonly string[] {
   const isStudents = matcherOf(lab);
   return entries
     .filter(({ path }) => path.startsWith(prefix))

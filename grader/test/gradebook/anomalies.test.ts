@@ -1,0 +1,123 @@
+import { describe, expect, it } from 'vitest';
+import { adjust } from '../../src/gradebook/adjust.ts';
+import { termFiles } from '../../src/gradebook/archive.ts';
+import { readBook } from '../../src/gradebook/book.ts';
+import { storeCollected } from '../../src/gradebook/collected.ts';
+import { confirm, openAnomalies } from '../../src/gradebook/confirm.ts';
+import { misnamedFiles } from '../../src/gradebook/misnamed-files.ts';
+import { needsRelease, release } from '../../src/gradebook/release.ts';
+import { termOf } from '../../src/gradebook/term.ts';
+import { errorsOf, type FileContents, folderWith, ROSTER, resultFiles, writeInto } from './folders.ts';
+import { course2020 } from './records.ts';
+
+const RECORD = { lab: 'lab3', by: 'ta', at: '2020-03-01T10:00:00Z' };
+const extensions = (...dates: string[]) => ({
+  'extensions.csv': `lab,login,until,reason\n${dates.map((date) => `3,ada,${date}T23:59,ill\n`).join('')}`,
+});
+
+/** Ada is late, and the group of Bob and Cleo is on time. */
+function term(files: FileContents = {}) {
+  const folder = folderWith({
+    'roster.csv': ROSTER,
+    'groups.csv': 'lab,group,login\n3,north,bob\n3,north,cleo\n',
+    ...resultFiles(
+      { at: '2020-02-22T10:00:00Z' },
+      { owner: 'north', commit: 'b'.repeat(40), at: '2020-02-10T10:00:00Z' },
+    ),
+    ...files,
+  });
+  const book = () => readBook(folder, course2020);
+  return {
+    folder,
+    book,
+    released: () => release(book(), { ...RECORD, reveal: false }).release,
+    kinds: (login: string) => openAnomalies(book(), login, 'lab3').map(({ kind }) => kind),
+  };
+}
+
+describe('anomalies', () => {
+  it.each([
+    [['2019-02-25'], ['idle-extension'], ['ada']],
+    [['2021-02-25'], ['distant-extension'], []],
+    [['2020-02-27', '2020-02-25'], ['idle-extension'], []],
+    [['2020-02-25', '2020-02-27'], [], []],
+  ])('of extensions until %j are %j', (dates, expected, held) => {
+    const { kinds, released } = term(extensions(...dates));
+    expect([kinds('ada'), released().held]).toEqual([expected, held]);
+  });
+
+  it('leave an unchanged release as it is', () => {
+    const { folder, kinds, released } = term();
+    released();
+    writeInto(folder, extensions('2019-02-25'));
+    expect([kinds('ada'), released().held]).toEqual([['idle-extension'], []]);
+  });
+
+  it('keep a released score from vanishing until staff confirm it', () => {
+    const { folder, book, released } = term();
+    released();
+    writeInto(folder, { 'groups.csv': 'lab,group,login\n3,north,cleo\n' });
+    expect(released().held).toEqual(['bob']);
+    confirm(book(), ['bob'], { ...RECORD, reason: 'did not take part' });
+    expect(released().scores?.bob).toEqual({});
+    storeCollected(folder, {});
+    expect(termFiles(folder)).toEqual(expect.arrayContaining(['confirmations.csv', 'collected.json']));
+  });
+
+  it('hold back a new login until renames.csv gives it the work, rows and releases of the old one', () => {
+    const { folder, book, released } = term(extensions('2020-02-25'));
+    released();
+    writeInto(folder, { 'roster.csv': ROSTER.replace(',ada,', ',Countess,') });
+    expect(released().held).toEqual(['countess']);
+    writeInto(folder, { 'renames.csv': 'old,new\nada,countes\n' });
+    expect(book().warnings()).toEqual([expect.stringContaining('renames.csv, row 2')]);
+    writeInto(folder, { 'renames.csv': 'old,new\nada,lady\nlady,countess\n' });
+    expect(needsRelease(termOf(book()), 'lab3')).toBe(false);
+    expect(released().scores?.countess).toEqual({ points: '80' });
+  });
+});
+
+describe('a student who leaves', () => {
+  it('becomes a note, and the others keep their grades', () => {
+    const { folder, book, released } = term();
+    adjust(folder, course2020, [{ ...RECORD, login: 'bob', kind: 'points', value: '5', reason: 'bonus' }]);
+    writeInto(folder, { 'roster.csv': ROSTER.replace(/^Bob.*\n/m, '') });
+    expect(book().departures()).toEqual([expect.stringMatching(/^bob .*groups.csv.*adjustments.csv/)]);
+    expect(released()).toMatchObject({ held: [], scores: { cleo: { points: '80' } } });
+  });
+
+  it('must be in left.csv if the login could be a typo', () => {
+    const files = { 'roster.csv': 'login\nadda\n', ...extensions('2020-02-25') };
+    expect(errorsOf(files)).toContain('left.csv');
+    expect(errorsOf({ ...files, 'left.csv': 'login\nAda\n' })).toBe('');
+  });
+});
+
+describe('files in the private folder', () => {
+  it.each([
+    'extension.csv',
+    'extensions (1).csv',
+    'Copy of extensions.xlsx',
+    'extentions.csv',
+    'extensions.csv.txt',
+    'extensions.ods',
+    'extensions.xls',
+    'extensions',
+  ])('%s is taken for extensions.csv', (name) => {
+    expect(misnamedFiles(folderWith({ [name]: '' }))).toEqual([{ name, expected: 'extensions.csv' }]);
+  });
+
+  it.each([
+    'extensions.xlsx',
+    '~$extensions.xlsx',
+    'roster.csv~',
+    'canvas-export.csv',
+    'grades.csv',
+    'classroom_roster.csv',
+    'course notes.txt',
+    'released-course.json',
+    'repositories/x',
+  ])('%s is not reported', (name) => {
+    expect(misnamedFiles(folderWith({ [name]: '' }))).toEqual([]);
+  });
+});
