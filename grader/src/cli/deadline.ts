@@ -114,16 +114,13 @@ async function run(
 
   // The feedback shows the steps of failing runs, so this reads the complete results.
   const { term: released } = writeTermReport(readBook(folder, course), text, undefined);
-  if (canvas !== undefined) {
-    heading('Filling in Canvas scores');
-    canvas.write(released);
-  }
+  if (canvas !== undefined) heading('Filling in Canvas scores');
+  const undelivered = canvas?.write(released) ?? 0;
 
   heading('Publishing to students');
   const problems = await publishLabs(access, organization, repositories, released, labs);
-  return needsReview || released.book.warnings().length + termItems(released, labs).length + problems > 0
-    ? 1
-    : 0;
+  const open = released.book.warnings().length + termItems(released, labs).length;
+  return needsReview || open + undelivered + problems > 0 ? 1 : 0;
 }
 
 function heading(text: string): void {

@@ -55,22 +55,6 @@ export class Clone {
     return /^\^(\w+)$/m.exec(line(this.#git('rev-parse', `${first}...${second}`)))?.[1];
   }
 
-  /** The commit ids of all branches of the student's repository, by name. */
-  branches(url: string): ReadonlyMap<string, string> {
-    const listed = this.#git('ls-remote', '--heads', url).toString('utf8');
-    return new Map(
-      [...listed.matchAll(/^([0-9a-f]+)\trefs\/heads\/(.+)$/gm)].map(([, commit = '', name = '']) => [
-        name,
-        commit,
-      ]),
-    );
-  }
-
-  /** Whether `head` has all commits up to `commit` that change some folders. */
-  isMerged(commit: string, head: string, folders: readonly string[]): boolean {
-    return line(this.#git('rev-list', '-1', `${head}..${commit}`, '--', ...folders)) === '';
-  }
-
   /** Fetches a commit if necessary. Returns false if it no longer exists. */
   fetchCommit(url: string, commit: string): boolean {
     const isDone = (run: () => void): boolean => {

@@ -11,7 +11,7 @@ import { findAccounts } from './accounts.ts';
 import { Refused, unless } from './api.ts';
 import type { Repository, User } from './client.ts';
 import { followRenames, type Located, locate } from './locate.ts';
-import type { Access, Organization } from './organization.ts';
+import { type Access, type Organization, rememberOrganization } from './organization.ts';
 import { collectOne } from './pushes.ts';
 import { requestsIn } from './requests.ts';
 import { findStrayWork, type Inspection } from './stray-work.ts';
@@ -37,6 +37,7 @@ export async function collectLabs(
   labs: readonly Lab[],
 ): Promise<boolean> {
   const before = readBook(folder, course, { withChoices: false });
+  rememberOrganization(folder, organization, repositories.values());
   storeCollected(folder, {
     accounts: await findAccounts(access.github, before),
     searches: followRenames(before.collected.searches, repositories),
@@ -86,7 +87,7 @@ async function collectOwner(
   const findings: Finding[] = [];
   let requests = book.regradeRequests.filter((one) => one.lab === lab && one.owner === owner);
   if (repository === undefined) {
-    const stray = await findStrayWork(inspection, owner, undefined, others, []);
+    const stray = await findStrayWork(inspection, owner, undefined, others);
     findings.push({ kind: 'missing-repository', name }, ...stray);
     const search = {
       names: organization.names,
@@ -99,19 +100,16 @@ async function collectOwner(
     return { search, lines: [], requests, needsReview: false };
   }
 
-  const { lines, notes, lost, fetchError, needsReview } = await collectOne(inspection, owner, repository);
+  const { lines, notes, lost, branches, fetchError, needsReview } = await collectOne(
+    inspection,
+    owner,
+    repository,
+  );
   for (const note of notes) console.log(plainText(note));
   findings.push(...lost.map(({ commit }): Finding => ({ kind: 'lost-push', name: commit })));
+  const commits = lines.map(({ commit }) => commit);
   if (fetchError === undefined)
-    findings.push(
-      ...(await findStrayWork(
-        inspection,
-        owner,
-        repository,
-        others,
-        lines.map(({ commit }) => commit),
-      )),
-    );
+    findings.push(...(await findStrayWork(inspection, owner, repository, others, commits, branches)));
   else findings.push({ kind: 'unfetchable', name: repository.name });
 
   let isRefused = false;

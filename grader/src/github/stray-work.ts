@@ -7,6 +7,7 @@ import type { Finding } from '../gradebook/collected.ts';
 import type { Lab } from '../labs/catalogue.ts';
 import { wantedOf } from '../sandbox/overlay.ts';
 import { type Entry, prefixesOf, workIn } from '../sandbox/selection.ts';
+import type { Branch } from './branches.ts';
 import type { Repository } from './client.ts';
 import { Clone } from './clone.ts';
 import type { Access } from './organization.ts';
@@ -20,42 +21,29 @@ export interface Inspection extends Access {
 /** Folders of an assignment repository whose files can be named like those of a lab. */
 const TOOL_FOLDER = /(^|\/)(harness|grader|node_modules|\.[^/]+)\/|^(labs|docs)\/(?!.*skeletons\/)/;
 
-/** Looks for work that was not collected: on other branches, in other folders, and in `others`. `commits` are the submissions, oldest first. */
+/** Looks for work that was not collected: on other branches, in other folders, and in `others`. `commits` are the submissions. */
 export async function findStrayWork(
   inspection: Inspection,
   owner: string,
   repository: Repository | undefined,
   others: readonly Repository[],
-  commits: readonly string[],
+  commits: readonly string[] = [],
+  branches: readonly Branch[] = [],
 ): Promise<Finding[]> {
   const { github, org, lab, book, token } = inspection;
   const findings: Finding[] = [];
   const collected = new Set<string>();
   const isNew = (file: string): boolean => !collected.has(file);
   if (repository !== undefined) {
-    const { clone_url: url, default_branch: main } = repository;
+    const url = repository.clone_url;
     const path = `repositories/${lab.manifest.id}/${owner}.git`;
     try {
       const clone = new Clone(join(book.folder, path), url, token);
-      const all = clone.branches(url);
-      const head = all.get(main);
-      const withWork = [...all].flatMap(([name, commit]) => {
-        if (commit === head) return [];
-        const files = workAt(clone, url, commit, lab);
-        return files.length === 0 ||
-          (head !== undefined && clone.isMerged(commit, head, prefixesOf(lab.manifest)))
-          ? []
-          : [{ name, commit, files }];
-      });
-      const known =
-        withWork.length + others.length === 0
-          ? []
-          : commits.filter((commit) => clone.fetchCommit(url, commit));
-      for (const file of known.flatMap((commit) => workAt(clone, url, commit, lab))) collected.add(file);
-      const last = known.at(-1);
-      for (const { name, commit } of withWork.filter(({ files }) => files.some(isNew))) {
-        // A branch that is older than the last submission is an abandoned attempt.
-        if (last !== undefined && clone.commitDate(commit) < clone.commitDate(last)) continue;
+      for (const commit of others.length === 0 ? [] : commits) {
+        if (clone.fetchCommit(url, commit))
+          for (const file of workAt(clone, commit, lab)) collected.add(file);
+      }
+      for (const { name, commit } of branches.filter(({ isNewer }) => isNewer)) {
         const pushes = await github.pushes(org, { ...repository, default_branch: name });
         findings.push({
           kind: 'other-branch',
@@ -67,7 +55,7 @@ export async function findStrayWork(
       }
       if (commits.length === 0) {
         const file = misplacedFile(
-          [...new Set(all.values())].flatMap((commit) => clone.entries(commit, [])),
+          clone.fetchBranches(url).flatMap(({ commit }) => clone.entries(commit, [])),
           lab,
         );
         if (file !== undefined)
@@ -84,9 +72,10 @@ export async function findStrayWork(
     try {
       const url = other.clone_url;
       const clone = new Clone(folder, url, token);
-      const commit = [...clone.branches(url).values()].find(
-        (head) => !rows.has(head) && workAt(clone, url, head, lab).some(isNew),
-      );
+      const commit = clone
+        .fetchBranches(url)
+        .map(({ commit }) => commit)
+        .find((head) => !rows.has(head) && workAt(clone, head, lab).some(isNew));
       if (commit !== undefined) findings.push({ kind: 'second-repository', name: other.name, commit });
     } catch (error) {
       findings.push(unfetchable(error, other));
@@ -103,8 +92,7 @@ function unfetchable(error: unknown, { name }: Repository): Finding {
 }
 
 /** The paths and ids of the student's files that differ from the starter code. */
-function workAt(clone: Clone, url: string, commit: string, lab: Lab): readonly string[] {
-  if (!clone.fetchCommit(url, commit)) throw new GitError(`can't fetch ${commit}`);
+function workAt(clone: Clone, commit: string, lab: Lab): readonly string[] {
   const prefixes = prefixesOf(lab.manifest);
   const entries = clone.entries(commit, prefixes);
   return entries.length === 0 ? [] : prefixes.flatMap((prefix) => workIn(entries, wantedOf(lab), prefix));

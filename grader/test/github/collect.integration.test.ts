@@ -215,7 +215,7 @@ lab3,alpha,repositories/lab3/alpha.git,${oneAgain},2026-02-24T10:00:00Z,push,5
     const before = github.requests.length;
     await expect(collect()).rejects.toThrow('Try again later');
     expect(github.requests.length - before).toBe(6);
-    expect(readdirSync(privateFolder).sort()).toEqual(['github.json', 'groups.csv', 'roster.csv']);
+    expect(readdirSync(privateFolder)).not.toContain('submissions.csv');
   });
 
   it.each([
