@@ -21,7 +21,6 @@ interface Collected {
   readonly notes: readonly string[];
   /** A submission may be missing or have the wrong time. */
   readonly needsReview: boolean;
-  readonly state: 'unreachable' | 'empty' | 'read';
   readonly branches: readonly Branch[];
   readonly fetchError?: string;
   /** Pushes whose commit was removed before it could be collected. */
@@ -62,7 +61,6 @@ export async function collectOne(
     if (head === undefined) {
       const branches = unmergedBranches(clone, url, head, lab, []);
       return {
-        state: 'empty',
         branches,
         lines: [],
         lost: [],
@@ -74,7 +72,7 @@ export async function collectOne(
     const found = submissionsAmong(pushes, collection, owner, (commit) =>
       clone.fetchCommit(url, commit) ? versionAt(clone, commit, lab) : undefined,
     );
-    return { ...found, state: 'read', branches: unmergedBranches(clone, url, head, lab, found.lines) };
+    return { ...found, branches: unmergedBranches(clone, url, head, lab, found.lines) };
   } catch (error) {
     if (!(error instanceof GitError)) throw error;
     const fetchError = error.message.split('\n').at(-1) ?? '';
@@ -84,7 +82,6 @@ export async function collectOne(
       notes: [`${owner}: can't be fetched: ${fetchError}`],
       needsReview: true,
       fetchError,
-      state: 'unreachable',
       branches: [],
     };
   }
@@ -158,7 +155,7 @@ function submissionsAmong(
   collection: Collection,
   owner: string,
   read: (commit: string) => Version | undefined,
-): Omit<Collected, 'state' | 'branches'> {
+): Omit<Collected, 'branches'> {
   const { id } = collection.lab.manifest;
   const notes: string[] = [];
   const lost: Pick<PushEvent, 'commit' | 'at'>[] = [];

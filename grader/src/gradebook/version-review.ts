@@ -52,7 +52,7 @@ export function flagHarmfulSubmission(
     if (punctual !== undefined && isWorse(standing, instead(punctual), lab))
       return flag(
         'the late version gives a worse grade than the last punctual one',
-        `commit ${formatVersion(counted.submission)} and costs ${countOf(line.ledger.days, 'day')}, commit ${formatVersion(punctual)}; choose one of them for ${record.login} in choices.csv`,
+        `commit ${formatVersion(counted.submission)} and costs ${countOf(line.ledger.days, 'day')}, commit ${formatVersion(punctual)}; choose one of them in choices.csv`,
       );
   }
 

@@ -84,7 +84,7 @@ describe('collected pushes', () => {
   it('leave out a late comment on the starter code', async () => {
     const { push, collect } = student();
     push(`${STARTER}// Later\n`, 9);
-    expect(await collect()).toMatchObject({ state: 'read', commits: [] });
+    expect(await collect()).toMatchObject({ commits: [] });
   });
 
   it('stay when GitHub forgets them, or lists only their workflow runs', async () => {
