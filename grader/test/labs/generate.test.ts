@@ -124,11 +124,13 @@ describe('skeletons/', () => {
 
   it('contains no solution code', () => {
     const solutions = join(root, 'solutions-private');
-    const files = readdirSync(solutions).flatMap((lab) =>
-      readdirSync(join(root, 'skeletons', lab), { recursive: true, encoding: 'utf8' })
-        .filter((name) => name.endsWith('.ts'))
-        .map((name) => ({ lab, name })),
-    );
+    const files = readdirSync(solutions)
+      .filter((name) => name.startsWith('lab'))
+      .flatMap((lab) =>
+        readdirSync(join(root, 'skeletons', lab), { recursive: true, encoding: 'utf8' })
+          .filter((name) => name.endsWith('.ts'))
+          .map((name) => ({ lab, name })),
+      );
     expect(files.length).toBeGreaterThan(0);
     for (const { lab, name } of files) {
       const solution = readFileSync(join(solutions, lab, 'solution', name), 'utf8');

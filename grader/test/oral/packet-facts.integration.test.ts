@@ -66,8 +66,8 @@ describe("the examiner's packet", () => {
       score: '57.50',
       passed: false,
       adjustments: [
-        expect.stringMatching(/^a1: .*copied/),
-        expect.stringMatching(/^a2: .*like that of Fred/),
+        expect.stringMatching(/^a1-\w+: .*copied/),
+        expect.stringMatching(/^a2-\w+: .*like that of Fred/),
       ],
       checks: [
         { id: 'right', verdict: 'pass', earned: 70 },
@@ -78,7 +78,7 @@ describe("the examiner's packet", () => {
     expect(packet.result?.flags).toHaveLength(3);
     const page = pageText('ada.html');
     expect(page).toContain('70 of 100 points, 57.50 with adjustments, not passed');
-    expect(page).toMatch(/a1: points -12.5: copied .* Failed checks: /);
+    expect(page).toMatch(/a1-\w+: points -12.5: copied .* Failed checks: /);
   });
 
   it('warns that the code ran without a jail', () => {
