@@ -6,6 +6,8 @@ import { UsageError } from '../usage-error.ts';
 import { keepOriginal } from './originals.ts';
 import { formatScores, parseResultFile, resultFilesIn } from './result-file.ts';
 
+const PROGRESS_INTERVAL = 1000;
+
 /**
  * Splits each complete result into its scores and a compressed original, and returns their number. The original is written
  * first, and both forms can be read, so a migration can be killed and repeated at any time.
@@ -21,6 +23,7 @@ export function migrateResults(folder: string): number {
     // `purge` uses the date of the file if a result has no submission time.
     utimesSync(path, atime, mtime);
     count++;
+    if (count % PROGRESS_INTERVAL === 0) console.error(`Upgrading the private folder: ${count} results done`);
   }
   return count;
 }
