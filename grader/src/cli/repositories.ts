@@ -1,17 +1,20 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { findAccounts } from '../github/accounts.ts';
 import { Refused } from '../github/api.ts';
+import { currentTargets } from '../github/current-targets.ts';
+import { followRenames } from '../github/locate.ts';
 import {
   chooseOrganization,
   connect,
   type OrganizationOptions,
   rememberOrganization,
-  targetsOf,
 } from '../github/organization.ts';
 import { preflight } from '../github/preflight.ts';
 import { createRepository, updateRepository } from '../github/repositories.ts';
-import { readBook } from '../gradebook/book.ts';
+import { openBook, readBook } from '../gradebook/book.ts';
+import { storeCollected } from '../gradebook/collected.ts';
 import { privateFolderAt } from '../gradebook/location.ts';
 import type { DatedCourse } from '../gradebook/policy/course.ts';
 import type { Tree } from '../labs/assignment-manifest.ts';
@@ -40,10 +43,9 @@ export async function repositoriesCommand(
   const access = connect(variables);
   const folder = privateFolderAt(options.private);
   const organization = chooseOrganization(folder, options);
-  const { organization: org, names } = organization;
+  const { organization: org } = organization;
   const ids = labs.map((number) => `lab${number}`);
   const book = readBook(folder, course);
-  const targets = targetsOf(book, ids, names);
   const existing = await access.github.repositories(org);
   const trees = new Map<string, Promise<Tree>>();
   const treeOf = (of: readonly string[]) => {
@@ -51,7 +53,8 @@ export async function repositoriesCommand(
     trees.set(of.join(), tree);
     return tree;
   };
-  const students = new Set(book.work.flatMap(({ members }) => members.map((login) => login.toLowerCase())));
+  const accounts = await findAccounts(access.github, book);
+  const students = new Set(accounts.map(({ login, renamedTo }) => renamedTo?.toLowerCase() ?? login));
   const checked = what === 'create' ? await preflight(access.github, org, [...students]) : undefined;
   const printed = new Set<string>();
   const printOnce = (notes: readonly string[] = []): void => {
@@ -61,6 +64,17 @@ export async function repositoriesCommand(
     }
   };
   printOnce(checked?.notes);
+  // With the ids, later commands recognize a login that changes before the first collection.
+  if (!isDryRun)
+    storeCollected(folder, { accounts, searches: followRenames(book.collected.searches, existing) });
+  const targets = await currentTargets(
+    access.github,
+    organization,
+    existing,
+    openBook(folder, course),
+    accounts,
+    ids,
+  );
   // An assignment that can't be handed out must not leave an empty repository behind.
   if (what === 'create' && !isDryRun)
     for (const target of targets) if (!existing.has(target.name.toLowerCase())) await treeOf(target.labs);

@@ -4,6 +4,7 @@ import { z } from 'zod';
 import { readJson, writeJson } from '../files/json.ts';
 import type { Book } from '../gradebook/book.ts';
 import { changeFolder } from '../gradebook/change.ts';
+import { readCollected } from '../gradebook/collected.ts';
 import { UsageError } from '../usage-error.ts';
 import { GitHub, type Repository } from './client.ts';
 
@@ -74,9 +75,12 @@ interface Work {
 /** Returns a function for the addresses of repositories. They are undefined if no command has used GitHub yet. */
 export function repositoryUrls(folder: string): (work: Work) => string | undefined {
   const known = rememberedOrganization(folder);
+  if (known === undefined) return () => undefined;
+  const { website = DEFAULT_WEBSITE, organization, names } = known;
+  const keyOf = ({ lab, owner }: Work): string => `${lab} ${owner.toLowerCase()}`;
+  const found = new Map(readCollected(folder).searches.map((one) => [keyOf(one), one.repository?.name]));
   return (work) =>
-    known &&
-    `${known.website ?? DEFAULT_WEBSITE}/${known.organization}/${encodeURIComponent(repositoryName(known.names, work))}`;
+    `${website}/${organization}/${encodeURIComponent(found.get(keyOf(work)) ?? repositoryName(names, work))}`;
 }
 
 export function repositoryName(names: string, { lab, owner }: Work): string {

@@ -139,6 +139,28 @@ describe('npm run repositories -- create', () => {
     expect(writes()).toHaveLength(8);
   });
 
+  it('follows a renamed login, and does not invite the stranger who took it over', async () => {
+    await create();
+    server.renameUser('ann', 'anna');
+    server.accounts.add('ann');
+    expect(await create()).toBe(0);
+    writeInto(folder, { 'roster.csv': 'login,name\nanna,Ann\nbob_uni,Bob\n' });
+    expect(await create()).toBe(0);
+    expect(invited()).toEqual(['anna', 'bob_uni']);
+  });
+
+  it("keeps a renamed repository, unless it is an earlier student's", async () => {
+    for (const [owner, login] of [
+      ['ann', 'ann'],
+      ['bob_uni', 'earlier'],
+    ] as const) {
+      server.create(`lab1-${owner}`).members.add(login);
+      server.renameRepository(`lab1-${owner}`, `of-${login}`);
+    }
+    expect(await create()).toBe(0);
+    expect([...server.repositories.keys()]).toEqual(['of-ann', 'of-earlier', 'lab1-bob_uni']);
+  });
+
   it('links to the host of the repositories', async () => {
     await create();
     expect(repositoryUrls(folder)({ lab: 'lab1', owner: 'ann' })).toBe(
