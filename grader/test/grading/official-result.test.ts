@@ -13,7 +13,12 @@ describe('an official result', () => {
       timeSource: 'push',
       sandbox: 'bubblewrap',
       seeds: [3, SECRET],
-      hashes: { files: overlay.hash, checks: checksHash(lab), tool: 'tool' },
+      hashes: {
+        files: overlay.hash,
+        syntax: expect.stringMatching(/^[0-9a-f]{64}$/),
+        checks: checksHash(lab),
+        tool: 'tool',
+      },
       code: [],
     });
   });
@@ -46,4 +51,12 @@ describe('an official result', () => {
     const { flags } = result([outcome('highest-leads', { printed: 3_000_000 })]);
     expect(flags).toEqual([expect.stringContaining('3.0 MB')]);
   });
+});
+
+it('hashes the code of a result without its comments', () => {
+  const hashOf = (text: string) =>
+    officialResult(lab, { ...overlay, files: [{ path: 'own.ts', text }] }, undefined, provenance, terms)
+      .grading?.hashes.syntax;
+  expect(hashOf('f(1) // One')).toBe(hashOf('f(1);'));
+  expect(hashOf('f(2);')).not.toBe(hashOf('f(1);'));
 });
