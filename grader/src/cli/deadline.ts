@@ -97,7 +97,11 @@ async function run(
         : 'Nothing has changed since the last release.',
     );
   }
-  for (const lab of toRelease) {
+  const empty = term.labs
+    .filter(({ id, owners }) => toRelease.includes(id) && owners.every((one) => one.counted.length === 0))
+    .map(({ id }) => id);
+  for (const lab of empty) console.log(`${lab} has no results to release.`);
+  for (const lab of toRelease.filter((one) => !empty.includes(one))) {
     const { ready, heldBack } = readiness(term, lab);
     const held = heldBack === 0 ? '' : ` ${counted(heldBack, 'student')} will be held back.`;
     if (!options.yes && !(await ask(`Release ${lab} to ${counted(ready, 'student')}?${held}`))) {
@@ -120,7 +124,7 @@ async function run(
   heading('Publishing to students');
   const problems = await publishLabs(access, organization, repositories, released, labs);
   const open = released.book.warnings().length + termItems(released, labs).length;
-  return needsReview || open + undelivered + problems > 0 ? 1 : 0;
+  return needsReview || open + empty.length + undelivered + problems > 0 ? 1 : 0;
 }
 
 function heading(text: string): void {

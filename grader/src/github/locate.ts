@@ -36,16 +36,7 @@ export async function locate(
 ): Promise<Located[]> {
   const { organization: org, names } = organization;
   const nameOf = (owner: string): string => repositoryName(names, { lab, owner }).toLowerCase();
-  const targets = book.work
-    .filter((one) => one.lab === lab)
-    .map(
-      ({ owner, members }): Target => ({
-        owner,
-        members,
-        labs: [lab],
-        name: book.repositoryOf(lab, owner, names) ?? repositoryName(names, { lab, owner }),
-      }),
-    );
+  const targets = targetsOf(book, [lab], names);
   const earlier = groupBy(
     [...book.enrollment.renames.keys()],
     (owner) => book.withOwnerNow({ lab, owner }).owner,

@@ -131,6 +131,10 @@ export function targetsOf(
     if (!labs.includes(lab)) continue;
     const name = repositoryOf(lab, owner, names) ?? repositoryName(names, { lab, owner });
     const known = targets.get(name.toLowerCase());
+    if (known?.labs.includes(lab))
+      throw new UsageError(
+        `${name} is the repository of both ${known.owner} and ${owner} in ${lab}. Give each their own in repositories.csv.`,
+      );
     targets.set(name.toLowerCase(), { name, owner, members, labs: [...(known?.labs ?? []), lab] });
   }
   return [...targets.values()];

@@ -161,13 +161,17 @@ function repositories({ searches, enrollment }: Facts): Rule {
 }
 
 function groups({ searches, enrollment, isOwner }: Facts): Rule {
+  const searchesOf = byOwner(searches);
   const authoredBy = byLogin(
     searches.flatMap((search) =>
       search.authors.map((login) => ({ login: enrollment.loginNow(login), search })),
     ),
   );
   return ({ login, work: { lab, owner } }) => {
+    // If the repository was renamed with its group, no work is lost.
+    const id = searchesOf(lab, owner)[0]?.repository?.id;
     const others = authoredBy(login.toLowerCase())
+      .filter(({ search }) => id === undefined || search.repository?.id !== id)
       .filter(({ search }) => search.lab === lab && search.owner.toLowerCase() !== owner.toLowerCase())
       .map(({ search }) => search.owner);
     return [...new Set(others)].map((other) => {

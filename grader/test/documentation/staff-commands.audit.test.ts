@@ -73,9 +73,14 @@ beforeAll(async () => {
 });
 afterAll(() => github.stop());
 
-const forTeachers = ['setting-up', 'grading', 'grades', 'oral-exams', 'private-folder'].map(
-  (name) => `docs/for-teachers/${name}.md`,
-);
+const forTeachers = [
+  'setting-up',
+  'grading',
+  'grades',
+  'needs-attention',
+  'oral-exams',
+  'private-folder',
+].map((name) => `docs/for-teachers/${name}.md`);
 const others = [
   'docs/for-lab-authors.md',
   'docs/checks-with-sockets.md',

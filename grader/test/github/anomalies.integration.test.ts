@@ -154,6 +154,14 @@ describe('what collect finds', () => {
     expect([await collect(), rowCount('alder')]).toEqual([0, 2]);
   });
 
+  it('rejects one repository for two students', async () => {
+    writeInto(folder, {
+      'roster.csv': 'login\nann\nbob\n',
+      'repositories.csv': 'lab,owner,repository\n3,ann,lab3-bob\n',
+    });
+    await expect(collect()).rejects.toThrow(/both ann and bob/);
+  });
+
   it('asks about a new login that no id explains', async () => {
     repository('lab3-ann')();
     await collect();
@@ -181,5 +189,8 @@ describe('what collect finds', () => {
     expect(found()).toContain('held group-changed');
     writeInto(folder, { 'renames.csv': 'old,new\nnorth,west\n' });
     expect([await collect(), rowCount('west')]).toEqual([0, 1]);
+    groups('east', 'east');
+    github.renameRepository('lab3-north', 'lab3-east');
+    expect([await collect(), rowCount('east')]).toEqual([0, 1]);
   });
 });

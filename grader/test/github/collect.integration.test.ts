@@ -99,7 +99,8 @@ describe('npm run collect', () => {
         { ...push(two, '2026-02-02T10:00:00Z'), ref: 'refs/heads/elsewhere' },
       ],
     });
-    expect(await collect()).toBe(0);
+    // The repository of beta is missing.
+    expect(await collect()).toBe(1);
     expect(readFileSync(join(privateFolder, 'submissions.csv'), 'utf8').replace(/,\w{64}$/gm, '')).toBe(
       `lab,owner,repository,commit,submittedAt,timeSource,sequence,codeHash
 lab3,alpha,repositories/lab3/alpha.git,${one},2026-02-20T09:00:00Z,push,1
@@ -107,10 +108,7 @@ lab3,alpha,repositories/lab3/alpha.git,${two},2026-02-21T10:00:00Z,push,4
 lab3,alpha,repositories/lab3/alpha.git,${oneAgain},2026-02-24T10:00:00Z,push,5
 `,
     );
-    expect(printed).toEqual([
-      expect.stringMatching(/course .*lab3-beta/),
-      expect.stringMatching(/^lab3: 3 submissions/),
-    ]);
+    expect(printed.join('\n')).toMatch(/^lab3: 3 submissions.*lab3-beta/s);
 
     const clone = join(privateFolder, 'repositories', 'lab3', 'alpha.git');
     expect(await git(clone, 'show', `${two}:${FOLDER}/leader-node.ts`)).toBe('two');
@@ -160,6 +158,7 @@ lab3,alpha,repositories/lab3/alpha.git,${oneAgain},2026-02-24T10:00:00Z,push,5
     respond('/orgs/course/repos', { body: [alpha.entry] });
     respond('/repos/course/lab3-alpha/activity', { body: [push(commit, '2026-02-20T10:00:00Z')] });
     mkdirSync(join(privateFolder, 'repositories', 'lab3', 'alpha.git'), { recursive: true });
+    writeInto(privateFolder, { 'left.csv': 'login\ncat\n' });
     expect(await collect()).toBe(0);
     expect(submissions()).toMatchObject([{ commit }]);
   });
@@ -205,6 +204,7 @@ lab3,alpha,repositories/lab3/alpha.git,${oneAgain},2026-02-24T10:00:00Z,push,5
       { body: [alpha.entry] },
     );
     respond('/repos/course/lab3-alpha/activity', { body: [push(alpha.first, '2026-02-01T10:00:00Z')] });
+    writeInto(privateFolder, { 'left.csv': 'login\ncat\n' });
     expect(await collect()).toBe(0);
     // The repository contains only starter code.
     expect(submissions()).toEqual([]);
