@@ -115,7 +115,8 @@ async function collectOwner(
   let isRefused = false;
   const ask = async <T>(what: string, request: Promise<T>): Promise<T | undefined> => {
     try {
-      return await unless([404, 410], request);
+      // 410 means that issues are turned off.
+      return await unless([410], request);
     } catch (error) {
       if (!(error instanceof Refused)) throw error;
       isRefused = true;

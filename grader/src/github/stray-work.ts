@@ -19,7 +19,7 @@ export interface Inspection extends Access {
 }
 
 /** Folders of an assignment repository whose files can be named like those of a lab. */
-const TOOL_FOLDER = /(^|\/)(harness|grader|node_modules|\.[^/]+)\/|^(labs|docs)\/(?!.*skeletons\/)/;
+const TOOL_FOLDER = /(^|\/)(harness|grader|dist|node_modules|\.[^/]+)\/|^(labs|docs)\/(?!.*skeletons\/)/;
 
 /** Looks for work that was not collected: on other branches, in other folders, and in `others`. `commits` are the submissions. */
 export async function findStrayWork(

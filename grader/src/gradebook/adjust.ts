@@ -4,7 +4,7 @@ import { addRows } from '../files/csv.ts';
 import { isOldOralImport } from '../formats/gradebook.ts';
 import { UsageError } from '../usage-error.ts';
 import { ADJUSTMENT_COLUMNS, adjustmentErrors, timeErrors } from './adjustment-rows.ts';
-import { type Book, findStudent, openBook } from './book.ts';
+import { type Book, findStudent, openBook, requireWholeGroup } from './book.ts';
 import { changeFolder } from './change.ts';
 import type { Adjustment } from './policy/adjustments.ts';
 import type { DatedCourse } from './policy/course.ts';
@@ -87,6 +87,7 @@ function tagOf(value: unknown, length = 8): string {
 
 /** The logins of a student, or of the members of a group. */
 export function membersOf(book: Book, name: string, lab: string | undefined): readonly string[] {
+  requireWholeGroup(book, name);
   const isNamed = ({ owner }: Book['work'][number]) => owner.toLowerCase() === name.toLowerCase();
   const group = book.work.find((one) => isNamed(one) && one.lab === lab);
   if (group !== undefined) return group.members;

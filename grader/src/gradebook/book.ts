@@ -23,7 +23,8 @@ export { PrivateFolderError } from './folder-errors.ts';
 export type { OwnerWork };
 
 /** The validated contents of the private folder. */
-export interface Book extends Pick<Facts, 'collected' | 'confirmations' | 'enrollment' | 'withOwnerNow'> {
+export interface Book
+  extends Pick<Facts, 'collected' | 'confirmations' | 'enrollment' | 'formerRows' | 'withOwnerNow'> {
   readonly folder: string;
   readonly course: DatedCourse;
   /** In the order of the roster. */
@@ -137,6 +138,7 @@ function bookOf(facts: Facts, withChoices: boolean): Book {
     collected,
     confirmations,
     enrollment,
+    formerRows: facts.formerRows,
     withOwnerNow,
     searchesOf,
     assignedRepository,
@@ -168,4 +170,19 @@ export function findStudent(book: Book, login: string): { student: Student; read
       return book.recordOf(student.login);
     },
   };
+}
+
+/** Throws `UsageError` if a group lacks a member only because their new login is not linked to the old one yet. */
+export function requireWholeGroup({ formerRows, enrollment, collected, students }: Book, name: string): void {
+  for (const { login, group, source } of formerRows) {
+    if (group !== name.toLowerCase() || enrollment.left.has(login)) continue;
+    const { studentId, email } = collected.accounts.find((one) => one.login === login) ?? {};
+    const same = students.find(
+      (one) => (studentId && one.studentId === studentId) || (email && one.email === email),
+    );
+    if (same !== undefined)
+      throw new UsageError(
+        `${source}: ${login} seems to be ${same.login} now. First add "${login},${same.login}" to renames.csv (old,new).`,
+      );
+  }
 }

@@ -8,7 +8,7 @@ import { CONFIRMATION_COLUMNS, type Confirmation } from './decisions.ts';
 import { standingForLab } from './score.ts';
 
 export const HOW_TO_CONFIRM =
-  'To confirm a grade as it is, also "no submission": npm run report -- confirm --student NAME --lab N --reason TEXT';
+  'To confirm a grade: npm run report -- confirm --student NAME --lab N --reason TEXT';
 
 /** A student's anomalies in one lab. */
 export function openAnomalies(book: Book, login: string, lab: string): readonly Anomaly[] {

@@ -43,7 +43,11 @@ export interface Facts {
   readonly releases: readonly Release[];
   readonly enrollment: Enrollment;
   /** The ignored rows of students who left. */
-  readonly formerRows: readonly { readonly login: string; readonly source: string }[];
+  readonly formerRows: readonly {
+    readonly login: string;
+    readonly source: string;
+    readonly group?: string;
+  }[];
   /** As stored, with the names of that time. */
   readonly collected: Collected;
   /** With today's names. Those that were stored under today's name come first. */
@@ -79,13 +83,11 @@ export function openFacts(
   type Parse<T> = (table: Table, file: string, names: KnownNames, errors: ValidationErrors) => T;
   const readRows = <T>(file: string, parse: Parse<T>, found: ValidationErrors = errors): T =>
     parse(readTableFile(join(folder, file), found), file, known, found);
-  const formerRows: { login: string; source: string }[] = [];
-  const formerGroups = new Set<string>();
+  const formerRows: Facts['formerRows'][number][] = [];
   const readStudentRows = <T>(file: string, parse: Parse<T>): T =>
     readRows(file, (table, ...rest) => {
       for (const row of table.rows.filter((one) => isFormer(loginIn(one)))) {
-        formerRows.push({ login: loginIn(row), source: row.source });
-        formerGroups.add(row.cell('group').toLowerCase());
+        formerRows.push({ login: loginIn(row), source: row.source, group: row.cell('group').toLowerCase() });
       }
       return parse({ ...table, rows: table.rows.filter((row) => !isFormer(loginIn(row))) }, ...rest);
     });
@@ -103,7 +105,8 @@ export function openFacts(
   const hasOwner = ({ lab, owner, source }: ChoiceRow | AssignedRepository): boolean => {
     const name = owner.toLowerCase();
     if (known.students.has(name) || isOwner(lab, owner)) return true;
-    if (formerGroups.has(name) || isFormer(name)) formerRows.push({ login: name, source });
+    if (formerRows.some(({ group }) => group === name) || isFormer(name))
+      formerRows.push({ login: name, source });
     else if (areGroupsValid) errors.push(`${source}: ${unknownOwner(course, lab, owner)}`);
     return false;
   };

@@ -1,8 +1,15 @@
 import { isDeepStrictEqual } from 'node:util';
 import { counted } from '../plain-text.ts';
-import type { Book } from './book.ts';
+import type { DatedCourse } from './policy/course.ts';
 import { Rational } from './policy/rational.ts';
-import { deductionOf, givenScore, type LabStanding, type Standing, standingOf } from './policy/standing.ts';
+import {
+  deductionOf,
+  givenScore,
+  type LabStanding,
+  type Standing,
+  type StudentRecord,
+  standingOf,
+} from './policy/standing.ts';
 import type { Release, ReleasedScore } from './releases.ts';
 
 /** A student's current score in one lab, as a release records it. */
@@ -60,7 +67,14 @@ export function changesSince(release: Release | undefined, login: string, standi
 }
 
 /** The grades that decide one lab's score. Reads the results of other labs only if their late days can change it. */
-export function standingForLab({ course, recordOf }: Book, login: string, lab: string): Standing {
+export function standingForLab(
+  {
+    course,
+    recordOf,
+  }: { readonly course: DatedCourse; readonly recordOf: (login: string, lab?: string) => StudentRecord },
+  login: string,
+  lab: string,
+): Standing {
   const alone = standingOf(course, recordOf(login, lab));
   const sharesDays =
     course.slipDays.mode === 'lab-score' && alone.labs.some(({ line }) => line.ledger.days > 0);

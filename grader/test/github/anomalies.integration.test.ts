@@ -189,6 +189,7 @@ describe('what collect finds', () => {
     expect(found()).toContain('held group-changed');
     writeInto(folder, { 'renames.csv': 'old,new\nnorth,west\n' });
     expect([await collect(), rowCount('west')]).toEqual([0, 1]);
+    rmSync(join(folder, 'renames.csv'));
     groups('east', 'east');
     github.renameRepository('lab3-north', 'lab3-east');
     expect([await collect(), rowCount('east')]).toEqual([0, 1]);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { adjust } from '../../src/gradebook/adjust.ts';
+import { adjust, membersOf } from '../../src/gradebook/adjust.ts';
 import { termFiles } from '../../src/gradebook/archive.ts';
 import { readBook } from '../../src/gradebook/book.ts';
 import { storeCollected } from '../../src/gradebook/collected.ts';
@@ -84,6 +84,14 @@ describe('a student who leaves', () => {
     writeInto(folder, { 'roster.csv': ROSTER.replace(/^Bob.*\n/m, '') });
     expect(book().departures()).toEqual([expect.stringMatching(/^bob .*groups.csv.*adjustments.csv/)]);
     expect(released()).toMatchObject({ held: [], scores: { cleo: { points: '80' } } });
+  });
+
+  it('is not left out of a group adjustment if only the login changed', () => {
+    const { folder, book } = term({ 'roster.csv': ROSTER.replace(',bob,', ',rob,') });
+    storeCollected(folder, { accounts: [{ login: 'bob', studentId: '1002', email: '' }] });
+    expect(() => membersOf(book(), 'north', 'lab3')).toThrow('bob,rob');
+    writeInto(folder, { 'renames.csv': 'old,new\nbob,rob\n' });
+    expect(membersOf(book(), 'north', 'lab3')).toEqual(['rob', 'Cleo']);
   });
 
   it('must be in left.csv if the login could be a typo', () => {
