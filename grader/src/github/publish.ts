@@ -8,6 +8,8 @@ import { feedbackPages, personalLab } from './feedback-pages.ts';
 import { type Access, type Organization, targetsOf } from './organization.ts';
 import { postAnswers } from './post-answers.ts';
 
+const MAX_NAMED = 10;
+
 /** Publishes the released results of some labs, answers regrade requests, and prints what happened. Returns the number of problems. */
 export async function publishLabs(
   { github, token }: Access,
@@ -19,7 +21,8 @@ export async function publishLabs(
   const wanted = [...labs, personalLab(term)?.id];
   const branches: (string | undefined)[] = [];
   let [answerCount, problemCount] = [0, 0];
-  for (const [repository, all] of ownersByRepository(term, names, repositories)) {
+  const found = ownersByRepository(term, names, repositories);
+  for (const [repository, all] of found) {
     const report = (problem: string): void => {
       problemCount++;
       console.log(`${repository.name}: ${problem}`);
@@ -67,9 +70,25 @@ export async function publishLabs(
     console.log(
       `In ${otherCount} of them, the results are on the branch ${other}, because ${usual} has other contents`,
     );
+  printUnreached(term, new Set([...found.values()].flat()));
   const open = term.book.regradeRequests.filter(({ lab }) => labs.includes(lab));
   if (open.length > 0) console.log(`${answerCount} of ${counted(open.length, 'regrade request')} answered`);
   return problemCount;
+}
+
+/** Collecting a later lab doesn't look for the repositories that get the personal scores. */
+function printUnreached(term: Term, reached: ReadonlySet<OwnerEntry>): void {
+  const lab = personalLab(term);
+  const logins = (lab?.owners ?? [])
+    .filter((one) => !reached.has(one))
+    .flatMap(({ members }) => members)
+    .filter(({ labs }) => labs.some(({ release }) => release !== undefined))
+    .map(({ student }) => student.login);
+  if (lab === undefined || logins.length === 0) return;
+  const more = logins.length > MAX_NAMED ? ` and ${logins.length - MAX_NAMED} more` : '';
+  console.log(
+    `scores.md is not published to ${logins.slice(0, MAX_NAMED).join(', ')}${more}: found no repository for ${lab.id}. To look for it, run \`npm run collect -- --lab ${lab.id.slice(3)}\`.`,
+  );
 }
 
 /** The work of all labs in each repository. If its name doesn't contain the lab, different students can use it for different labs. */

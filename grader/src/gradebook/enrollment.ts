@@ -64,7 +64,9 @@ export function readEnrollment(
     ]);
   });
   const isFormer = (login: string): boolean =>
-    login !== '' && !byLogin.has(login.toLowerCase()) && everEnrolled().has(login.toLowerCase());
+    login !== '' &&
+    !byLogin.has(login.toLowerCase()) &&
+    currentName(renames, login, (name) => everEnrolled().has(name)) !== undefined;
   return { students, byLogin, renames, left, loginNow, isFormer };
 }
 

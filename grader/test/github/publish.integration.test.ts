@@ -80,6 +80,12 @@ function createBranch(branch: string, files: Record<string, string>) {
   git(bare, ['branch', branch, storeCommit(bare, tree, [], 'Earlier', SIGNED.at)]);
 }
 
+it('names the students whose personal scores have no repository', async () => {
+  github.create('lab1-ada');
+  await deadline();
+  expect(console.log).toHaveBeenCalledWith(expect.stringMatching(/^scores\.md .* to bob\b.*--lab 1/));
+});
+
 describe('requests', () => {
   it('are found without the label, with the wrong lab, with headings and without the form', async () => {
     ask({ labels: [], title: 'Please look' });

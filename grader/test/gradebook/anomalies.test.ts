@@ -94,6 +94,11 @@ describe('a student who leaves', () => {
     expect(membersOf(book(), 'north', 'lab3')).toEqual(['rob', 'Cleo']);
   });
 
+  it('can have rows under an earlier login', () => {
+    const files = { 'roster.csv': 'login\nbob\n', 'renames.csv': 'old,new\nada,eda\n' };
+    expect(errorsOf({ ...files, ...extensions('2020-02-25'), 'left.csv': 'login\neda\n' })).toBe('');
+  });
+
   it('must be in left.csv if the login could be a typo', () => {
     const files = { 'roster.csv': 'login\nadda\n', ...extensions('2020-02-25') };
     expect(errorsOf(files)).toContain('left.csv');
