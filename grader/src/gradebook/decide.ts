@@ -1,6 +1,6 @@
-import { parseDecimal } from '../files/numbers.ts';
 import { UsageError } from '../usage-error.ts';
 import { adjust, membersOf, type NewAdjustment, type RecordedAdjustment } from './adjust.ts';
+import { plainValue } from './adjustment-rows.ts';
 import { answersTo, NO_REQUEST, requestsOf, subjectFor, unnamedSince } from './answers.ts';
 import { type Book, type OwnerWork, openBook } from './book.ts';
 import { changeFolder } from './change.ts';
@@ -38,7 +38,7 @@ export function decide(
   const isPoints = given.kind === 'points' && given.lab !== undefined;
   if (typeof request === 'number' && !isPoints)
     throw new UsageError('--request requires --lab and --points.');
-  const change = { ...given, value: (isPoints ? parseDecimal(given.value) : undefined) ?? given.value };
+  const change = { ...given, value: plainValue(given.kind, given.value) };
   return changeFolder(folder, () => {
     const book = openBook(folder, course);
     const logins = membersOf(book, name, change.lab);
