@@ -1,4 +1,4 @@
-// `npm run setup`: installs the programs that tests and grading need, Chromium and bubblewrap, if they are missing.
+// `npm run setup`: installs the programs that tests and grading need, if they are missing.
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
@@ -22,6 +22,14 @@ const PROGRAMS = [
     isInstalled: () => isOnPath('bwrap'),
     apt: 'bubblewrap',
     manually: { linux: 'sudo apt-get install bubblewrap' },
+    onlyLinux: true,
+  },
+  {
+    name: 'OpenSSL (certificates for tests)',
+    program: 'openssl',
+    isInstalled: () => isOnPath('openssl'),
+    apt: 'openssl',
+    manually: { linux: 'sudo apt-get install openssl' },
     onlyLinux: true,
   },
 ];
