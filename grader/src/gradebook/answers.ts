@@ -7,6 +7,9 @@ import type { RegradeRequest } from './regrades.ts';
 /** The subject of an adjustment that answers no request. */
 export const NO_REQUEST = 'norequest';
 
+/** Ends the subject of an answer that is meant for one member, even if the others leave the group later. */
+export const PERSONAL = '-personal';
+
 /** Points that staff gave to one or more students at once. */
 export interface Decision extends Pick<Adjustment, 'value' | 'reason'> {
   /** Only such a decision may be shown where all members can read it. */
@@ -24,7 +27,7 @@ export function subjectFor({ course }: Book, { lab, owner, issue, at }: RegradeR
 
 /** Undefined if the row doesn't say whether it answers a request. */
 function subjectOf({ id }: Adjustment): string | undefined {
-  return /^a\d+-(norequest|request\d+-[0-9a-f]{4})-/.exec(id)?.[1];
+  return /^a\d+-(norequest|request\d+-[0-9a-f]{4}(?:-personal)?)-/.exec(id)?.[1];
 }
 
 export function requestsOf(book: Book, { lab, owner }: OwnerWork): RegradeRequest[] {
@@ -36,8 +39,10 @@ export function requestsOf(book: Book, { lab, owner }: OwnerWork): RegradeReques
 /** The decisions that name a request. Without any, the only later decision answers it, if it is for all members and fits no other request. */
 export function answersTo(book: Book, work: OwnerWork, request: RegradeRequest): Decision[] {
   const subject = subjectFor(book, request);
-  const named = pointsOf(book, work).filter((row) => subjectOf(row) === subject);
+  const named = pointsOf(book, work).filter((row) => subjectOf(row)?.startsWith(subject));
   if (named.length > 0) return decisionsIn(named, work);
+  // A single row may be personal, and former members can still read the issue.
+  if (work.members.length === 1 && !work.members.includes(work.owner)) return [];
   const others = requestsOf(book, work).filter(({ issue }) => issue !== request.issue);
   const ambiguousSince = Math.min(
     ...[request.otherRequestAt ?? [], ...others.map(({ at }) => at)].flat().map(Date.parse),
@@ -64,9 +69,10 @@ function pointsOf({ adjustments }: Book, { lab, members }: OwnerWork): Adjustmen
 
 function decisionsIn(rows: readonly Adjustment[], { members }: OwnerWork): Decision[] {
   const keyOf = ({ value, reason, at }: Adjustment): string => JSON.stringify([Number(value), reason, at]);
+  const shared = rows.filter((row) => !subjectOf(row)?.endsWith(PERSONAL));
   return [...new Map(rows.map((row) => [keyOf(row), row]))].map(([key, { value, reason }]) => ({
     value,
     reason,
-    isForAll: members.every((login) => rows.some((row) => row.login === login && keyOf(row) === key)),
+    isForAll: members.every((login) => shared.some((row) => row.login === login && keyOf(row) === key)),
   }));
 }

@@ -1,7 +1,7 @@
 import { UsageError } from '../usage-error.ts';
 import { adjust, membersOf, type NewAdjustment, type RecordedAdjustment } from './adjust.ts';
 import { plainValue } from './adjustment-rows.ts';
-import { answersTo, NO_REQUEST, requestsOf, subjectFor, unnamedSince } from './answers.ts';
+import { answersTo, NO_REQUEST, PERSONAL, requestsOf, subjectFor, unnamedSince } from './answers.ts';
 import { type Book, type OwnerWork, openBook } from './book.ts';
 import { changeFolder } from './change.ts';
 import type { DatedCourse } from './policy/course.ts';
@@ -66,10 +66,11 @@ export function decide(
         `${name} has no open regrade request #${request} in ${change.lab} (open: ${list(open) || 'none'}). Run \`npm run collect\` to fetch new requests.`,
       );
     if (work === undefined) return record();
-    const isForAll = logins.length === work.members.length;
+    const isForAll =
+      name.toLowerCase() === work.owner.toLowerCase() || work.members.every((login) => login === work.owner);
     if (named !== undefined)
       return record(
-        subjectFor(book, named),
+        subjectFor(book, named) + (isForAll ? '' : PERSONAL),
         [describe(named, isForAll)],
         logins.flatMap((login) => revokeUnnamed(book, work, named, { ...change, login })),
       );
@@ -77,7 +78,7 @@ export function decide(
     const [only] = unanswered;
     if (only === undefined) return record();
     if (unanswered.length === 1 && isForAll) return record(subjectFor(book, only), [describe(only, true)]);
-    const why = isForAll ? `${work.owner} has several` : `it is not for all members of ${work.owner}`;
+    const why = isForAll ? `${work.owner} has several` : `it is for one member of ${work.owner}`;
     return record(NO_REQUEST, [
       `This answers no regrade request, because ${why}. Still open: ${list(unanswered)}.`,
       'To make it an answer, repeat the command with --request NUMBER. The points then count once.',

@@ -196,6 +196,20 @@ describe('an answer', () => {
     expect(show('feedback:scores.md', 'lab1-bob')).toMatch(/53 points.*hospital/);
   });
 
+  it('stays personal in a group that has one member left', async () => {
+    writeInto(folder, { 'groups.csv': 'lab,group,login\nlab3,north,bob\n' });
+    const issue = ask();
+    give('bob', '1', 'hospital');
+    await collect();
+    give('bob', '2', 'hospital');
+    await deadline();
+    expect(issue.state).toBe('open');
+    give('bob', '3', 'hospital', 1);
+    give('north', '4', 'Right', 1);
+    await deadline();
+    expect(issue.comments).toEqual([expect.not.stringContaining('hospital'), '+4 points: Right']);
+  });
+
   it('is posted once after an interruption, and leaves a reopened issue open', async () => {
     const issue = ask();
     give('north', '5', 'Right');
