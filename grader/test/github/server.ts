@@ -353,12 +353,22 @@ function describe({ id, name, folder }: Repository) {
 function activityOf(folder: string): readonly object[] {
   const log = join(folder, 'logs', 'refs', 'heads', 'main');
   if (!existsSync(log)) return [];
-  return readFileSync(log, 'utf8')
-    .split('\n')
-    .filter((entry) => entry !== '')
-    .map((entry) => {
-      const [, before, after, seconds] = /^(\w+) (\w+) .*> (\d+) /.exec(entry) ?? [];
-      const timestamp = new Date(Number(seconds) * 1000).toISOString();
-      return { before, after, timestamp, ref: 'refs/heads/main', activity_type: 'push' };
-    });
+  return (
+    readFileSync(log, 'utf8')
+      .split('\n')
+      .filter((entry) => entry !== '')
+      .map((entry) => {
+        const [, before, after, seconds] = /^(\w+) (\w+) .*> (\d+) /.exec(entry) ?? [];
+        const timestamp = new Date(Number(seconds) * 1000).toISOString();
+        return { before, after, timestamp, ref: 'refs/heads/main', activity_type: 'push' };
+      })
+      // The assignment is pushed today, and students push in the past. GitHub's times never go back.
+      .map((push, i, all) => ({
+        ...push,
+        timestamp: all
+          .slice(i)
+          .map(({ timestamp }) => timestamp)
+          .sort()[0],
+      }))
+  );
 }
