@@ -123,7 +123,7 @@ describe('adjust', () => {
     ['unknown labs', { lab: 'lab8' }, /lab8/],
     ['unknown adjustments', { kind: 'revoke', value: 'a1' }, /a1/],
     ['unknown students', { login: 'dan' }, /roster/],
-    ['invalid dates', { at: '23.04.2020' }, /23\.04\.2020/],
+    ['invalid dates', { at: '31.04.2020' }, /31\.04\.2020/],
   ])('rejects %s', (_, change, message) => {
     const folder = folderWith({ 'roster.csv': ROSTER });
     expect(() => adjust(folder, course2020, [{ ...given, ...change }])).toThrow(message);
