@@ -24,14 +24,17 @@ const PROGRAMS = [
     manually: { linux: 'sudo apt-get install bubblewrap' },
     onlyLinux: true,
   },
-  {
-    name: 'OpenSSL (certificates for tests)',
-    program: 'openssl',
-    isInstalled: () => isOnPath('openssl'),
-    apt: 'openssl',
-    manually: { linux: 'sudo apt-get install openssl' },
+  ...[
+    ['OpenSSL (certificates for tests)', 'openssl'],
+    ['Python (tests of the autograder for Classroom 50)', 'python3'],
+  ].map(([name, program]) => ({
+    name,
+    program,
+    isInstalled: () => isOnPath(program),
+    apt: program,
+    manually: { linux: `sudo apt-get install ${program}` },
     onlyLinux: true,
-  },
+  })),
 ];
 
 const isOnPath = (command) =>
