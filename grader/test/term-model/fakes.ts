@@ -1,0 +1,155 @@
+/** GitHub, git and the jail, in memory. */
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { GitHub } from '../../src/github/client.ts';
+import type { Clone } from '../../src/github/clone.ts';
+import type { pushPages as realPushPages } from '../../src/github/feedback-branch.ts';
+import type { judgeInSandbox } from '../../src/grading/judge-in-sandbox.ts';
+import { readLab, skeletonFolder } from '../../src/labs/catalogue.ts';
+import { blobIds, overlay, wantedOf } from '../../src/sandbox/overlay.ts';
+import type { readRepository as realReadRepository } from '../../src/sandbox/read-repository.ts';
+import type { Entry } from '../../src/sandbox/selection.ts';
+import { POINTS, type Repository, required, type Student, type World } from './world.ts';
+
+let world: World;
+export function showWorld(next: World) {
+  world = next;
+}
+
+export const utc = (time: number) => new Date(time).toISOString().replace('.000', '');
+const find = (name: string) =>
+  world.repositories.find((one) => one.name.toLowerCase() === name.toLowerCase());
+const at = (url: string) => required(find(required(url.split('/').at(-1))));
+const urlOf = (name: string) => `https://github.example/course/${name}`;
+const userOf = ({ id, githubLogin }: Student) => ({ id, login: githubLogin });
+const describe = ({ id, name }: Repository) => ({
+  id,
+  name,
+  default_branch: 'main',
+  clone_url: urlOf(name),
+  html_url: urlOf(name),
+});
+
+function write({ name, readers }: Repository, place: string, text: string) {
+  world.written.push({ text, place: `${name} ${place}`, readers: [...readers] });
+}
+
+export const github = {
+  repositories: async () => new Map(world.repositories.map((one) => [one.name.toLowerCase(), describe(one)])),
+  repository: async (_, name) => find(name) && describe(at(name)),
+  user: async (login) =>
+    world.accounts.map(userOf).find((one) => one.login.toLowerCase() === login.toLowerCase()),
+  userById: async (id) => world.accounts.map(userOf).find((one) => one.id === id),
+  collaborators: async (_, name) => [...at(name).readers].map(userOf),
+  invitations: async () => [],
+  pushes: async (_, { name }) =>
+    at(name).pushes.map(({ commit, at, isForced }) => ({ commit, at: utc(at), isForced })),
+  workflowRuns: async () => [],
+  openIssues: async (_, name) =>
+    at(name)
+      .requests.filter(({ isOpen }) => isOpen)
+      .map(({ number, by, at: time }) => ({
+        ...{ number, title: 'Regrade request', labels: ['regrade'], user: userOf(by) },
+        ...{ created_at: utc(time), html_url: `${urlOf(name)}/issues/${number}` },
+        body: `### Lab\n\n${at(name).lab}\n\n### Check\n\nany\n\n### Why is your code right?\n\nIt works.`,
+      })),
+  comments: async (_, name, issue) =>
+    required(at(name).requests[issue - 1]).comments.map((body) => ({ body })),
+  async answer(_, name, issue, ...texts) {
+    const request = required(at(name).requests[issue - 1]);
+    for (const text of texts) {
+      if (!request.comments.includes(text)) request.comments.push(text);
+      write(at(name), `#${issue}`, text);
+    }
+    request.isOpen = false;
+  },
+} satisfies Partial<GitHub>;
+
+const blobs = new Map<string, Buffer>();
+const trees = new Map<string, Entry[]>();
+
+/** The starter code, with the version of the code and a comment at the end of one file. */
+function treeOf(commit: string): Entry[] {
+  const { lab: id, code, comment } = required(world.commits.get(commit));
+  const added = (code ? `export const version = ${code};\n` : '') + (comment ? `// Note ${comment}\n` : '');
+  const lab = readLab(Number(id.slice(3)));
+  const paths = Object.keys(wantedOf(lab).starterCode);
+  const edited = paths.find((path) => path.endsWith('.ts') && !lab.manifest.given.includes(path));
+  const tree =
+    trees.get(id + added) ??
+    paths.map((path): Entry => {
+      const content = Buffer.from(
+        readFileSync(join(skeletonFolder(lab), path), 'utf8') + (path === edited ? added : ''),
+      );
+      const [blob] = blobIds(content);
+      blobs.set(blob, content);
+      return {
+        path: `skeletons/${lab.manifest.folder}/${path}`,
+        mode: '100644',
+        id: blob,
+        size: content.length,
+      };
+    });
+  trees.set(id + added, tree);
+  return tree;
+}
+
+export class FakeClone implements Pick<Clone, keyof Clone> {
+  constructor(folder: string) {
+    mkdirSync(join(folder, 'objects'), { recursive: true });
+    writeFileSync(join(folder, 'HEAD'), '');
+  }
+  fetchBranch = (url: string) => required(at(url).pushes.at(-1)).commit;
+  fetchBranches(url: string) {
+    const other = at(url).otherBranch;
+    return [
+      { name: 'main', commit: this.fetchBranch(url) },
+      ...(other ? [{ name: 'work', commit: other.commit }] : []),
+    ];
+  }
+  /** Other branches start at the starter code. */
+  mergeBase = (head: string) =>
+    world.repositories.find(({ pushes }) => pushes.some(({ commit }) => commit === head))?.pushes[0]?.commit;
+  fetchCommit = (_: string, commit: string) => world.commits.has(commit);
+  entries = (commit: string, folders: readonly string[]) =>
+    treeOf(commit).filter(({ path }) => folders.length === 0 || folders.some((one) => path.startsWith(one)));
+  text = (blob: string) => required(blobs.get(blob)).toString();
+  commitDate = (commit: string) => utc(required(world.commits.get(commit)).at);
+}
+
+export const pushPages: typeof realPushPages = ({ name }, _, pagesFor) => {
+  const { pages } = at(name);
+  const changed = [...pagesFor((path) => pages.get(path))].filter(([path, text]) => pages.get(path) !== text);
+  for (const [path, text] of changed) {
+    pages.set(path, text);
+    write(at(name), path, text);
+  }
+  return changed.length === 0 ? undefined : 'feedback';
+};
+
+const overlays = new Map<Entry[], ReturnType<typeof overlay>>();
+
+export const readRepository: typeof realReadRepository = async (_sandbox, _path, commit, labs) => {
+  const [lab, tree] = [required(labs[0]), treeOf(commit)];
+  const files = overlays.get(tree) ?? overlay(tree, lab, ({ id }) => required(blobs.get(id)));
+  overlays.set(tree, files);
+  return { commit, labs: new Map([[lab.manifest.id, files]]) };
+};
+
+export const judge: typeof judgeInSandbox = async (_sandbox, _lab, files, { checks }) => {
+  const code = /export const version = (\d+)/.exec(files.map(({ text }) => text).join())?.[1] ?? 0;
+  let left = required(POINTS[Number(code)]);
+  const outcomes = checks.map(({ id, points }) => {
+    const run = { id, runs: 1, ms: 0, output: '' };
+    const failure = { kind: 'thrown' as const, message: 'wrong', counterexample: [] };
+    if (points > left) return { ...run, verdict: 'fail' as const, failure };
+    left -= points;
+    return { ...run, verdict: 'pass' as const };
+  });
+  return {
+    problems: [],
+    outcomes: new Map(outcomes.map((one) => [one.id, one])),
+    declared: checks.map(({ id }) => id),
+    starts: 1,
+  };
+};

@@ -1,0 +1,132 @@
+/** What really happened in a term. The model and the fakes read this; the tool sees only the fakes and the private folder. */
+import { createHash } from 'node:crypto';
+
+export const MINUTE = 60_000;
+export const DAY = 24 * 60 * MINUTE;
+
+/** The first is individual, the second for groups. */
+export const LABS = ['lab3', 'lab4'] as const;
+export type LabId = (typeof LABS)[number];
+const FIRST_DUE = Date.parse('2020-02-06T23:59+01:00');
+export const DUE = { lab3: FIRST_DUE, lab4: FIRST_DUE + 2 * DAY };
+export const LAST_DAY = FIRST_DUE + 8 * DAY;
+export const WEIGHTS = { lab3: 25, lab4: 75 };
+export const POINTS_PER_DAY = 5;
+/** The points of each version of the code. Version 0 is the starter code. */
+export const POINTS = [0, 100, 100, 80, 60, 20];
+
+export interface Rules {
+  readonly mode: 'lab-grade' | 'lab-score';
+  readonly freeDays: number;
+  readonly isFirstPassFail: boolean;
+}
+
+export interface Student {
+  readonly id: number;
+  /** In the roster. */
+  login: string;
+  githubLogin: string;
+  /** Whether a `deadline` has seen the account under the roster's login. */
+  isKnown: boolean;
+  /** The login has changed in the roster, and only the next `deadline` can know that it is the same account. */
+  isRenamePending?: boolean;
+  readonly repository: Record<LabId, Repository>;
+  readonly formerGroups: Repository[];
+  /** The repositories in which a `deadline` found work while the student was a member. */
+  readonly seenWorkingIn: Set<Repository>;
+  readonly extensions: { lab: LabId; until: number }[];
+  readonly adjustments: { lab: LabId; points: number; reason: string; id: string }[];
+  readonly confirmed: Set<LabId>;
+}
+
+export interface Push {
+  readonly commit: string;
+  readonly code: number;
+  readonly comment: number;
+  readonly at: number;
+  readonly isForced: boolean;
+}
+
+export interface Request {
+  readonly number: number;
+  readonly at: number;
+  readonly by: Student;
+  readonly comments: string[];
+  isOpen: boolean;
+  isCollected: boolean;
+  /** The reasons of the decisions that name it. */
+  readonly answers: string[];
+  /** Later decisions that name no request, and so may be meant for this one. */
+  readonly unnamed: string[];
+}
+
+export interface Repository {
+  readonly id: number;
+  readonly lab: LabId;
+  name: string;
+  readonly group?: string | undefined;
+  readonly readers: Set<Student>;
+  /** The first one has the starter code. */
+  readonly pushes: Push[];
+  /** The pushes that staff have fetched. */
+  collected: Push[];
+  /** It was renamed before staff first saw it. */
+  isLost: boolean;
+  otherBranch?: Push;
+  hasCopy?: boolean;
+  readonly requests: Request[];
+  readonly pages: Map<string, string>;
+}
+
+export class World {
+  now = FIRST_DUE - 2 * DAY;
+  students: Student[];
+  readonly accounts: readonly Student[];
+  readonly repositories: Repository[] = [];
+  readonly commits = new Map<string, Push & { lab: LabId }>();
+  /** All pages and comments, with those who could read them when they were written. */
+  readonly written: { text: string; place: string; readers: Student[] }[] = [];
+  readonly rules: Rules;
+
+  constructor(rules: Rules) {
+    this.rules = rules;
+    const [north, south] = [this.create('lab4', 'north'), this.create('lab4', 'south')];
+    this.students = ['ann', 'Bob', 'cyd'].map((login, i) => ({
+      ...{ id: 101 + i, login, githubLogin: login, isKnown: false, confirmed: new Set() },
+      ...{ formerGroups: [], seenWorkingIn: new Set(), extensions: [], adjustments: [] },
+      repository: { lab3: this.create('lab3', login), lab4: i < 2 ? north : south },
+    }));
+    this.accounts = this.students;
+    for (const one of this.students) for (const lab of LABS) one.repository[lab].readers.add(one);
+  }
+
+  create(lab: LabId, owner: string): Repository {
+    const repository = {
+      ...{ id: this.repositories.length + 1, lab, name: `${lab}-${owner}`, isLost: false },
+      ...{ group: lab === 'lab4' ? owner : undefined, readers: new Set<Student>(), pages: new Map() },
+      ...{ pushes: [this.commit(lab, 0, 0)], collected: [], requests: [] },
+    };
+    this.repositories.push(repository);
+    return repository;
+  }
+
+  commit(lab: LabId, code: number, comment: number, isForced = false): Push {
+    // The order of ids says nothing about the order of commits.
+    const commit = createHash('sha1').update(String(this.commits.size)).digest('hex');
+    const push = { commit, code, comment, at: this.now, isForced };
+    this.commits.set(commit, { ...push, lab });
+    return push;
+  }
+
+  membersOf(repository: Repository): Student[] {
+    return this.students.filter((one) => one.repository[repository.lab] === repository);
+  }
+}
+
+/** Only this student may read it. */
+export const secretOf = ({ id }: Student) => `hospital${id}`;
+
+export function required<T>(value: T | undefined): T {
+  if (value === undefined) throw new Error('A value is missing.');
+  return value;
+}
