@@ -8,8 +8,10 @@ import type { Book } from './book.ts';
 import { changeFolder } from './change.ts';
 import { HOW_TO_CONFIRM } from './confirm.ts';
 import { scoresOf } from './lab-review.ts';
+import { findOriginal } from './originals.ts';
 import { keepCourse } from './policy.ts';
 import type { Release } from './releases.ts';
+import type { Graded } from './results.ts';
 import { changesSince } from './score.ts';
 import type { Term } from './term.ts';
 
@@ -68,8 +70,27 @@ export function release(book: Book, row: Pick<Release, 'lab' | 'by' | 'at' | 're
 /** Whether a release now would change anything for any student. */
 export function needsRelease(term: Term, lab: string): boolean {
   return labOf(term, lab).some(
-    ({ login, one: { blockers, release: last, standing } }) =>
-      blockers.length === 0 && (last === undefined || changesSince(last, login, standing).length > 0),
+    ({ login, one: { blockers, release: last, standing, graded } }) =>
+      blockers.length === 0 &&
+      (last === undefined ||
+        changesSince(last, login, standing).length > 0 ||
+        isOtherSubmission(term.book, last, login, graded)),
+  );
+}
+
+/** Pages show the released submission, so another one needs a release even if it has the same score. */
+function isOtherSubmission(
+  { folder }: Book,
+  { results }: Release,
+  login: string,
+  graded: Graded | undefined,
+): boolean {
+  const digest = results?.[login.toLowerCase()];
+  if (results === undefined || digest === graded?.digest) return false;
+  return (
+    digest === undefined ||
+    graded === undefined ||
+    findOriginal(join(folder, graded.path), digest) === undefined
   );
 }
 

@@ -6,7 +6,7 @@ import { requestsIn } from '../../src/github/requests.ts';
 import { readBook } from '../../src/gradebook/book.ts';
 import { decide } from '../../src/gradebook/decide.ts';
 import { writeRegradeRequests } from '../../src/gradebook/regrades.ts';
-import { release } from '../../src/gradebook/release.ts';
+import { needsRelease, release } from '../../src/gradebook/release.ts';
 import { termOf } from '../../src/gradebook/term.ts';
 import { storeCommit, storeTree } from '../../src/handout/repository.ts';
 import { serveReport } from '../../src/reports/serve.ts';
@@ -84,6 +84,18 @@ it('names the students whose personal scores have no repository', async () => {
   github.create('lab1-ada');
   await deadline();
   expect(console.log).toHaveBeenCalledWith(expect.stringMatching(/^scores\.md .* to bob\b.*--lab 1/));
+});
+
+it('needs another release for the page of a new group with the same score', () => {
+  releaseLab();
+  expect(needsRelease(termOf(book()), 'lab3')).toBe(false);
+  writeInto(folder, {
+    'groups.csv': 'lab,group,login\nlab3,north,ada\nlab3,south,bob\n',
+    ...resultFiles({ ...NORTH, owner: 'south' }),
+  });
+  expect(needsRelease(termOf(book()), 'lab3')).toBe(true);
+  releaseLab();
+  expect(needsRelease(termOf(book()), 'lab3')).toBe(false);
 });
 
 describe('requests', () => {

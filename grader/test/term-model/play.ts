@@ -78,13 +78,13 @@ export function play(world: World, staff: Staff, event: TermEvent): boolean {
       break;
     }
     case 'rename login':
+      if (student.isRenamePending) return false;
       student.githubLogin = `x${student.githubLogin}`;
       // Staff don't always hear of it.
       if (choice % 3 === 2) break;
       student.login = student.githubLogin;
       staff.writeRoster();
-      if (!student.isKnown || student.isRenamePending)
-        staff.addRow('renames.csv', { old: login, new: student.login });
+      if (!student.isKnown) staff.addRow('renames.csv', { old: login, new: student.login });
       student.isRenamePending = student.isKnown;
       break;
     case 'rename repository':
