@@ -198,6 +198,7 @@ export function comparisonOf(world: World, staff: Staff, reach: Reach) {
       if (one.isLost)
         staff.addRow('repositories.csv', { lab, owner: one.group ?? student.login, repository: one.name });
       one.isLost = false;
+      one.isAssigned = true;
     }
     if (lost.length > 0) held = await deadline(labs);
     for (const { student, lab } of held) {

@@ -88,6 +88,8 @@ export function play(world: World, staff: Staff, event: TermEvent): boolean {
       student.isRenamePending = student.isKnown;
       break;
     case 'rename repository':
+      // A name in repositories.csv overrides the id, so staff would be asked to correct their row.
+      if (repository.isAssigned) return false;
       repository.name = `my-${repository.id}-${world.now}`;
       repository.isLost = repository.collected.length === 0;
       break;

@@ -72,6 +72,8 @@ export interface Repository {
   collected: Push[];
   /** It was renamed before staff first saw it. */
   isLost: boolean;
+  /** It has a row in `repositories.csv`. */
+  isAssigned?: boolean;
   otherBranch?: Push;
   hasCopy?: boolean;
   readonly requests: Request[];
