@@ -16,9 +16,10 @@ export function decodeText(bytes: Uint8Array, file: string, format = 'UTF-8'): s
     const line = text.slice(0, text.indexOf('\uFFFD')).split(/\r\n?|\n/).length;
     throw fail(` (line ${line} has a character in another encoding)`);
   }
+  const decoder = new TextDecoder(encoding, { ignoreBOM: true, fatal: true });
   let text: string;
   try {
-    text = new TextDecoder(encoding, { fatal: true, ignoreBOM: true }).decode(bytes);
+    text = decoder.decode(bytes);
   } catch {
     throw fail('');
   }

@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import { labNumbers } from '../../src/labs/catalogue.ts';
 import { runCommand } from '../run-command.ts';
 import { scratchFolder } from '../scratch-folder.ts';
-import { cloneOf, root, writeAssignment } from './handout.ts';
+import { cloneOf, root } from './handout.ts';
 
 it('writes no assignment repository that contains a secret', async () => {
   const space = scratchFolder();
@@ -23,10 +23,14 @@ it('writes no assignment repository that contains a secret', async () => {
   expect(existsSync(out)).toBe(false);
 });
 
-it('writes an assignment repository without type errors', async () => {
+it('writes an assignment repository without leaks or type errors', async () => {
   const space = scratchFolder();
   const repository = join(space, 'repository');
-  await writeAssignment(repository, labNumbers());
+  const labs = labNumbers().join();
+  expect(await runCommand(root, 'handout', '--lab', labs, '--out', repository)).toMatchObject({
+    exitCode: 0,
+    stderr: '',
+  });
   const clone = await cloneOf(repository, join(space, 'clone'));
   const compiler = join(root, 'node_modules', 'typescript', 'bin', 'tsc');
   const { stdout } = await execa(process.execPath, [compiler, '--noEmit'], { cwd: clone, reject: false });
