@@ -202,7 +202,7 @@ describe.skipIf(process.platform !== 'linux')('a batch', () => {
       `lab3,dora,one,${good.slice(0, 7)},,,1`,
       `lab3,emil,,${good},yesterday,push,1`,
       `lab3,anna,one,${good},,,1`,
-      `lab3,ANNA,one,${good},,,2`,
+      `lab3,ANNA,one,${good},,,1`,
       'lab3,fred,one,,2026-02-01T10:00:00Z,push,1',
     );
     const before = readdirSync(folder).sort();

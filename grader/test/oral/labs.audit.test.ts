@@ -71,12 +71,15 @@ describe.each(LABS)('the oral exam of Lab $number', ({ number, indication, hasQu
   });
 });
 
-it('a run with an endless loop is retried with four times the limit, then reported as missing', async () => {
+it('a run with an endless loop has its trace and names the loop', async () => {
   const lab = readLab(4);
   const text = reference('learner.ts');
   const endless = text.replace(/handleLearn\(.*\{\n/, '$&    for (;;) this.accepted.clear();\n');
   expect(endless).not.toBe(text);
   const { id, oral } = oneScenario(lab);
   const runs = await sequencesOf(sandbox, lab, oral, submission({ 'learner.ts': endless }));
-  expect(await runs.run(id)).toMatch(/a loop does not end/);
+  expect(await runs.run(id)).toMatchObject({
+    trace: {},
+    broken: expect.stringMatching(/a loop does not end/),
+  });
 });
