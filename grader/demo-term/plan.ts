@@ -101,7 +101,7 @@ const GROUP_PATTERNS: readonly Pattern[] = [
     lab4: onTime,
     lab5: onTime,
   },
-  // The last push restores earlier files, but the version before it counts.
+  // The last push restores earlier files, which then count.
   {
     lab3: onTime,
     lab4: [

@@ -40,15 +40,14 @@ describe.skipIf(process.platform !== 'linux')('the frame finds', () => {
 
   it('a process outside of the jail by its name', async () => {
     // Unique, because other test runs on this machine see the same processes.
-    const seconds = `613.${process.pid}0001`;
-    const child = spawn('sleep', [seconds]);
-    await once(child, 'spawn');
-    expect(leftBehind(seconds, '/no tree', '/nowhere')).toEqual([
-      expect.stringContaining(`sleep ${seconds}`),
-    ]);
+    const token = `613.${process.pid}0001`;
+    const child = spawn('sh', ['-c', 'echo started; read line', token]);
+    // At `spawn`, the kernel may not have set the command line yet.
+    await once(child.stdout, 'data');
+    expect(leftBehind(token, '/no tree', '/nowhere')).toEqual([expect.stringContaining(token)]);
     child.kill();
     await once(child, 'close');
-    expect(leftBehind(seconds, '/no tree', '/nowhere')).toEqual([]);
+    expect(leftBehind(token, '/no tree', '/nowhere')).toEqual([]);
   });
 
   it('a port on which a child process listens as the user of the jail', async () => {

@@ -36,7 +36,12 @@ describe('a synthetic term of 6 students', () => {
           if (lab.line.ledger.extra > 0) cases.add('extra days');
           if (tooLate.length > 0) cases.add('ignored submission');
           if (submission?.trusted === false) cases.add('unverified time');
-          if (lab.submissions.some(({ isRestored }) => isRestored)) cases.add('reverted files');
+          if (
+            because === 'last' &&
+            submission.commits.length > 1 &&
+            lab.submissions.some(({ first }) => first.at > submission.first.at)
+          )
+            cases.add('reverted files');
           if (flags.some(({ text, summary }) => text !== summary)) cases.add('harmful submission');
         }
       }
