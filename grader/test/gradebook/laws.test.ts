@@ -20,7 +20,7 @@ describe('the lab grade', () => {
         };
         const hoursAfter = (at: string) => new Date(Date.parse(at) + hours * HOUR).toISOString();
         expect(gradeWith(push(100, hoursAfter('2020-04-22T22:00:00Z')))).toBe(gradeWith());
-        const newest = pushes[lab]?.at(-1);
+        const newest = pushes[lab]?.toSorted((a, b) => Date.parse(a.at) - Date.parse(b.at)).at(-1);
         if (newest?.at === undefined) return;
         const sameFiles = push(newest.points, hoursAfter(newest.at), { files: newest.files });
         expect(gradeWith(sameFiles)).toBe(gradeWith());
