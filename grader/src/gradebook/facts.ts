@@ -105,7 +105,11 @@ export function openFacts(
   const hasOwner = ({ lab, owner, source }: ChoiceRow | AssignedRepository): boolean => {
     const name = owner.toLowerCase();
     if (known.students.has(name) || isOwner(lab, owner)) return true;
-    if (formerRows.some(({ group }) => group === name) || isFormer(name))
+    // A group that was collected and has no members now is not a typo.
+    const wasCollected = collected.searches.some(
+      (one) => one.lab === lab && one.owner.toLowerCase() === name,
+    );
+    if (wasCollected || formerRows.some(({ group }) => group === name) || isFormer(name))
       formerRows.push({ login: name, source });
     else if (areGroupsValid) errors.push(`${source}: ${unknownOwner(course, lab, owner)}`);
     return false;

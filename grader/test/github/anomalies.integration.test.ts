@@ -162,6 +162,17 @@ describe('what collect finds', () => {
     await expect(collect()).rejects.toThrow(/both ann and bob/);
   });
 
+  it('ignores the repository of a dissolved group, and holds its member back', async () => {
+    repository('ours')();
+    writeInto(folder, {
+      'groups.csv': 'lab,group,login\n3,south,ann\n',
+      'repositories.csv': 'lab,owner,repository\n3,south,ours\n',
+    });
+    await collect();
+    writeInto(folder, { 'groups.csv': 'lab,group,login\n3,north,ann\n' });
+    expect(found()).toContainEqual(expect.stringMatching(/^held /));
+  });
+
   it('asks about a new login that no id explains', async () => {
     repository('lab3-ann')();
     await collect();
