@@ -43,6 +43,7 @@ const NOT_RUN: readonly (readonly [RegExp, string])[] = [
   [/^npm (test|run test:)/, 'runs this test'],
   [/^sudo /, 'changes the settings of the machine'],
   [/--cluster --load$/, 'takes a minute, and load.audit.test.ts runs it'],
+  [/ bench -- loops$/, 'takes minutes, and endless-loops.integration.test.ts runs its loops'],
   [/ bench -- linearizability$/, 'measures recorded histories that are not in this repository'],
 ];
 

@@ -50,7 +50,7 @@ async function writeFiles(): Promise<void> {
   );
   writeFileSync(
     join(home, 'export.csv'),
-    'Student,ID,SIS User ID,SIS Login ID,Section,Lab 3 (503)\n    Points Possible,,,,,100\nAda,5,1,,A,\n',
+    'Student,ID,SIS User ID,SIS Login ID,Section,Lab 3 (503)\n    Points Possible,,,,,100\nAda,5,1,,A,\nBob,6,2,,A,\nEve,7,3,,A,\n',
   );
   for (const path of ['submissions/lab3', 'earlier/2026/p1'])
     cpSync(solutionOf(3), join(home, path), { recursive: true });
