@@ -2,6 +2,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { readTableFile } from '../files/csv.ts';
 import type { LabEntry } from '../gradebook/term.ts';
+import { plainText } from '../plain-text.ts';
 import { UsageError } from '../usage-error.ts';
 
 /** `labs[].firstWrongSteps` of `report.json`: the broken rules of a lab, the most frequent first. */
@@ -12,7 +13,7 @@ export function firstWrongSteps({ id: lab, owners }: LabEntry): object[] {
       const violation = failure?.run?.firstViolation;
       if (violation === undefined) continue;
       const found = rules.get(violation.rule) ?? {
-        example: violation.text,
+        example: plainText(violation.text),
         checks: new Set(),
         owners: new Set(),
       };
