@@ -55,6 +55,8 @@ const CourseFile = z
       .optional(),
     /** A score or grade must be more than this to pass, in points. */
     passAbove: z.number().min(0).max(100),
+    /** Limits a score to `passAbove` if a public check shows that the code is unsafe or stuck. Off if absent. */
+    safetyLimit: z.boolean().optional(),
     labs: z.array(CourseLab).min(1),
     /** No submissions are accepted after this. */
     lastDay: writtenTime,
