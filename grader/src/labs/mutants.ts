@@ -5,6 +5,9 @@ import { z } from 'zod';
 import { readJson } from '../files/json.ts';
 import { type Lab, privateFolder } from './catalogue.ts';
 
+/** What a bug really does, whatever the checks find. `audit/classes.ts` has the points that each class deserves. */
+export const BugClass = z.enum(['unsafe', 'stuck', 'liveness', 'harmless', 'unsafe-optional', 'wrong']);
+
 /** A small change that breaks the reference solution, as text edits. */
 export const Mutant = z.strictObject({
   name: z.string(),
@@ -16,6 +19,10 @@ export const Mutant = z.strictObject({
   breaks: z.string().optional(),
   /** Without `breaks`: the part whose checks run first. */
   part: z.string().optional(),
+  /** Required in a lab with guarantees. */
+  class: BugClass.optional(),
+  /** The public checks are known not to show the harm of this unsafe change. It must still lose points. */
+  isMissed: z.boolean().optional(),
   edits: z.array(z.strictObject({ find: z.string(), replace: z.string() })).min(1),
 });
 export type Mutant = z.infer<typeof Mutant>;
