@@ -1,4 +1,4 @@
-import type { CheckFailure, CheckResult, Result } from './schema.ts';
+import type { CheckFailure, CheckResult, Deduction, Result } from './schema.ts';
 
 /**
  * Whether a student sees a field: `yes`, `no`, or `part` where the code below decides. The type requires
@@ -17,12 +17,17 @@ export const RESULT = {
   unofficial: 'yes',
   problems: 'yes',
   points: 'yes',
+  pointsBeforeLimit: 'yes',
+  // Only a public check with the public seed sets it.
+  limit: 'yes',
+  deductions: 'part',
   of: 'yes',
   hiddenNotRun: 'yes',
   passAbove: 'yes',
   outlook: 'yes',
   provisional: 'yes',
-  parts: 'yes',
+  parts: 'part',
+  stages: 'yes',
   checks: 'part',
   flags: 'part',
   lateness: 'yes',
@@ -51,6 +56,7 @@ export const GRADING = {
 export const PUBLIC_CHECK = {
   id: 'yes',
   part: 'yes',
+  stage: 'yes',
   title: 'yes',
   hint: 'yes',
   hidden: 'yes',
@@ -97,6 +103,8 @@ export const SECRET_FAILURE = {
   kind: 'yes',
   message: 'part',
   property: 'no',
+  guarantee: 'no',
+  requirement: 'no',
   cause: 'no',
   expected: 'no',
   received: 'no',
@@ -114,6 +122,7 @@ export const SECRET_FAILURE = {
 const NOT_SHOWN = 'not shown';
 const UNDER_SECRET_SEEDS =
   'failed in a random run with a secret seed. Try more seeds: npm run labN -- --check --runs 20';
+const SECRETLY_UNSAFE = 'a hidden check or a run with a secret seed broke a safety guarantee';
 const NO_VERDICT = 'inconclusive when it was graded';
 
 /**
@@ -122,15 +131,14 @@ const NO_VERDICT = 'inconclusive when it was graded';
  */
 export function forStudent(result: Result): Result {
   const { grading, lab, seed, submission } = result;
-  let hidden = 0;
   return {
     ...pick(result, RESULT),
     // The hash covers the hidden checks, so it would confirm a correct guess.
     lab: { ...lab, hash: NOT_SHOWN },
     flags: submission.flags ?? [],
-    checks: result.checks.map((check) =>
-      check.hidden ? hiddenCheck(check, ++hidden) : publicCheck(check, result),
-    ),
+    parts: result.parts.map((part) => shownPart(part, result)),
+    checks: result.checks.map((check) => (check.hidden ? hiddenCheck : publicCheck)(check, result)),
+    ...(result.deductions && { deductions: result.deductions.map((one) => shownDeduction(one, result)) }),
     judgeStarts: 0,
     ...(grading === undefined
       ? {}
@@ -151,8 +159,33 @@ export function revealed(result: Result): Result {
 
 const NOTHING = { runs: 0, ms: 0, output: '' };
 
-function hiddenCheck(check: CheckResult, number: number): CheckResult {
-  return { ...NOTHING, ...pick(check, HIDDEN_CHECK), id: `hidden-${number}` };
+function hiddenCheck(check: CheckResult, result: Result): CheckResult {
+  return { ...NOTHING, ...pick(check, HIDDEN_CHECK), id: shownId(check.id, result) };
+}
+
+function shownId(id: string, { checks }: Result): string {
+  const index = checks.filter(({ hidden }) => hidden).findIndex((check) => check.id === id);
+  return index < 0 ? id : `hidden-${index + 1}`;
+}
+
+function shownPart(part: Result['parts'][number], result: Result): Result['parts'][number] {
+  const { forfeited } = part;
+  if (forfeited === undefined || isPublicFinding(forfeited, result)) return part;
+  return { ...part, forfeited: { check: shownId(forfeited.check, result), text: SECRETLY_UNSAFE } };
+}
+
+/** Students always learn which requirement cost points, but see only public runs. */
+function shownDeduction(deduction: Deduction, result: Result): Deduction {
+  if (isPublicFinding(deduction, result)) return deduction;
+  const { requirement, points, check } = deduction;
+  return { requirement, points, check: shownId(check, result) };
+}
+
+function isPublicFinding(found: Pick<Deduction, 'check' | 'failure'>, result: Result): boolean {
+  const check = result.checks.find(({ id }) => id === found.check);
+  return (
+    check?.hidden === false && endedPublicly({ ...check, failure: found.failure ?? check.failure }, result)
+  );
 }
 
 /** Whether a check ended with the public seed. */

@@ -39,6 +39,10 @@ export const CheckFailure = z.object({
   message: z.string(),
   /** The name of the property or expectation that failed. */
   property: z.string().optional(),
+  /** The guarantee of the lab that this run broke. `text` says what happened. */
+  guarantee: z.object({ id: z.string(), kind: z.enum(['safety', 'progress']), text: z.string() }).optional(),
+  /** The requirement that was broken, if the check or the first wrong step names one. */
+  requirement: z.string().optional(),
   cause: StopCause.optional(),
   expected: z.string().optional(),
   received: z.string().optional(),
@@ -84,10 +88,12 @@ export const CheckFailure = z.object({
 const CheckResult = z.object({
   id: z.string(),
   part: z.string(),
+  stage: z.string().optional(),
   title: z.string(),
   hint: z.string(),
   hidden: z.boolean(),
   points: z.int(),
+  /** With `deductions`, a failed check can earn points, and a passed one can lose some. */
   earned: z.int(),
   /** `not-run`: excluded by --only, or the submission could not be judged. */
   verdict: z.enum(['pass', 'fail', 'inconclusive', 'not-run']),
@@ -104,6 +110,25 @@ const CheckResult = z.object({
   reason: z.string().optional(),
   /** The size of an exploration. */
   note: z.string().optional(),
+});
+
+/** The failed check that limits the score or costs a whole part. */
+const Reason = z.object({
+  check: z.string(),
+  /** The id of the guarantee that it broke. */
+  guarantee: z.string().optional(),
+  /** What happened, such as `nodes 0 and 2 decided different values`. */
+  text: z.string(),
+});
+
+/** The cost of a broken requirement that did no harm. It is already subtracted from `earned` of the checks that saw it. */
+const Deduction = z.object({
+  requirement: z.string(),
+  points: z.int(),
+  /** The check that shows it. */
+  check: z.string(),
+  /** The wrong step, if that check passed. Otherwise the check has the failure. */
+  failure: CheckFailure.optional(),
 });
 
 export const ResultProblem = z.object({
@@ -182,7 +207,13 @@ export const Result = z.object({
   unofficial: z.array(z.string()),
   /** Errors in files that checks load, which block these checks; or why the submission can't be read. */
   problems: z.array(ResultProblem),
+  /** The score that counts. */
   points: z.int(),
+  /** The sum of the checks, of the parts, and of the stages. Only for labs with guarantees. */
+  pointsBeforeLimit: z.int().optional(),
+  /** The score can't exceed these points until the check is fixed. Also present if the score is lower anyway. */
+  limit: Reason.extend({ points: z.int() }).optional(),
+  deductions: z.array(Deduction).optional(),
   /** Points of the checks in scope. */
   of: z.int(),
   /** Points of hidden checks, if they are not available here. */
@@ -201,8 +232,12 @@ export const Result = z.object({
       of: z.int(),
       /** Not counted in the result's points. */
       bonus: z.boolean().optional(),
+      /** This optional part broke a safety guarantee, so none of its checks earn points. */
+      forfeited: Reason.optional(),
     }),
   ),
+  /** The steps in which the handout recommends building the lab. */
+  stages: z.array(z.object({ id: z.string(), title: z.string(), points: z.int(), of: z.int() })).optional(),
   checks: z.array(CheckResult),
   /** Notes for staff and students: unexpected or duplicate checks, files outside the manifest. */
   flags: z.array(z.string()),
@@ -241,6 +276,8 @@ export const Result = z.object({
 export type Result = z.infer<typeof Result>;
 export type CheckResult = z.infer<typeof CheckResult>;
 export type CheckFailure = z.infer<typeof CheckFailure>;
+export type Deduction = z.infer<typeof Deduction>;
+export type Reason = z.infer<typeof Reason>;
 export type ResultProblem = z.infer<typeof ResultProblem>;
 
 /** Reads a result of any version. Marked as pure, so that upgrades are not part of the hash of the tool. */
