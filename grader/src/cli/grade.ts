@@ -112,6 +112,7 @@ function termsOf(
       seeds: [lab.manifest.seed, ...(secret ?? [])],
       toolHash: hash,
       passAbove: course.passAbove,
+      safetyLimit: course.safetyLimit,
       unofficial: secret === undefined ? ['the private folder is missing, so there are no secret seeds'] : [],
     };
   };

@@ -22,9 +22,9 @@ import { type ReadSubmission, readRepository } from '../sandbox/read-repository.
 import type { Sandbox } from '../sandbox/sandbox.ts';
 import { UnavailableSubmission, UnreadableSubmission, unreadable } from '../sandbox/selection.ts';
 import { UsageError } from '../usage-error.ts';
-import { Cache, reportOf } from './cache.ts';
+import { Cache } from './cache.ts';
 import { type Alone, gradeLab } from './grade.ts';
-import { officialResult, type Provenance, type Terms } from './official-result.ts';
+import { type Provenance, reusedResult, type Terms } from './official-result.ts';
 import { BatchProgress, type Ended } from './progress.ts';
 import { pseudonyms } from './pseudonyms.ts';
 import { formatKept } from './replacement.ts';
@@ -75,6 +75,7 @@ export async function batch(course: Course, options: BatchOptions): Promise<numb
     seeds: [lab.manifest.seed, ...(seeds[lab.manifest.id] ?? [])],
     toolHash: hash,
     passAbove: course.passAbove,
+    safetyLimit: course.safetyLimit,
     unofficial: [],
   });
   const cache = new Cache(out);
@@ -180,8 +181,7 @@ async function gradeRow(
   for (let other = underWay.get(key); other !== undefined; other = underWay.get(key))
     await slots.aside(other);
   const same = cache.ofFiles(lab, overlay.hash, terms);
-  if (same !== undefined)
-    return write(officialResult(lab, overlay, reportOf(same), provenance, terms), 'reused');
+  if (same !== undefined) return write(reusedResult(lab, overlay, same, provenance, terms), 'reused');
   const graded = grade();
   underWay.set(key, graded);
   try {

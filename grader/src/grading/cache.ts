@@ -4,7 +4,6 @@ import { loadResult, type ResultFile, resultFilesIn } from '../gradebook/result-
 import { isFinal } from '../judging/final.ts';
 import type { Result } from '../judging/schema.ts';
 import type { Lab } from '../labs/catalogue.ts';
-import type { JudgeReport } from './judge-in-sandbox.ts';
 import type { Terms } from './official-result.ts';
 import { pathOf, resultPath } from './result-path.ts';
 import { readExisting } from './result-store.ts';
@@ -88,22 +87,4 @@ function stands(result: Result, lab: Lab, owner: string, terms: Terms): boolean 
 /** The major version of Node, such as `v20` for `v20.19.0`. */
 export function major(version: string): string {
   return version.split('.')[0] ?? version;
-}
-
-/** Converts a result back to the report of the sandbox. */
-export function reportOf(result: Result): JudgeReport {
-  const outcomes = result.checks.flatMap(
-    ({ id, verdict, runs, ms, output, failure, cause, reason, note, steps, worlds, printed }) => {
-      if (verdict === 'not-run') return [];
-      const told = { failure, cause, reason, note, steps, worlds, printed };
-      const given = Object.fromEntries(Object.entries(told).filter(([, value]) => value !== undefined));
-      return [[id, { id, verdict, runs, ms, output, ...given }] as const];
-    },
-  );
-  return {
-    problems: result.problems,
-    outcomes: new Map(outcomes),
-    declared: outcomes.map(([id]) => id),
-    starts: result.judgeStarts,
-  };
 }

@@ -31,6 +31,7 @@ export interface Terms {
   readonly seeds: readonly number[];
   readonly toolHash: string;
   readonly passAbove: number;
+  readonly safetyLimit?: boolean | undefined;
   /** Additional reasons why results are unofficial. */
   readonly unofficial: readonly string[];
 }
@@ -99,6 +100,31 @@ export function officialResult(
     },
     judgeStarts: report?.starts ?? 0,
   } satisfies Result);
+}
+
+/** The result of a submission with the same files as `same`, which must be complete and have the same terms. */
+export function reusedResult(
+  lab: Lab,
+  overlay: Overlay,
+  same: Result,
+  provenance: Provenance,
+  terms: Terms,
+): Result {
+  const own = officialResult(lab, overlay, undefined, provenance, terms);
+  return Result.parse({
+    ...same,
+    tool: own.tool,
+    lab: own.lab,
+    submission: own.submission,
+    unofficial: own.unofficial,
+    // Titles and hints can change without outdating a result.
+    checks: same.checks.map((check) => {
+      const { title, hint } = own.checks.find(({ id }) => id === check.id) ?? check;
+      return { ...check, title, hint };
+    }),
+    flags: [...overlay.flags, ...same.flags.filter((flag) => !same.submission.flags?.includes(flag))],
+    grading: { ...own.grading, code: same.grading?.code },
+  });
 }
 
 function syntaxOf({ files }: Overlay, { manifest }: Lab): string {

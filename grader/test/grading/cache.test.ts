@@ -1,7 +1,7 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { Cache, reportOf } from '../../src/grading/cache.ts';
-import { officialResult } from '../../src/grading/official-result.ts';
+import { Cache } from '../../src/grading/cache.ts';
+import { reusedResult } from '../../src/grading/official-result.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 import {
   lab,
@@ -81,6 +81,15 @@ describe('the cache', () => {
   });
 });
 
-it('a result can be rebuilt from its own report', () => {
-  expect(officialResult(lab, overlay, reportOf(finished), provenance, terms)).toEqual(finished);
+it('a reused result has the score of the original, and its own owner and flags', () => {
+  const limited = { ...finished, limit: { points: 60, check: 'highest-leads', text: 'two leaders' } };
+  const copy = reusedResult(
+    lab,
+    { ...overlay, flags: ['a link'] },
+    limited,
+    { ...provenance, owner: 'other' },
+    terms,
+  );
+  expect(copy).toMatchObject({ limit: limited.limit, flags: ['a link'], grading: { owner: 'other' } });
+  expect(reusedResult(lab, overlay, copy, provenance, terms)).toEqual(limited);
 });
