@@ -1,14 +1,26 @@
 import { types } from 'node:util';
 import { withBudget } from '../node/counter.ts';
+import type { Ending, Findings, Lead } from '../sim/findings.ts';
+import type { FirstViolation } from '../sim/monitor-set.ts';
 import type { RunReport } from '../sim/run-report.ts';
+import type { Simulation } from '../sim/simulation.ts';
 import { formatValue, truncate } from './format-value.ts';
 
 /** The simulation of a run, for its report. */
 export interface RunReporter {
+  readonly simulation: Simulation;
+  readonly findings: Findings;
   /** One line for each step. */
-  readonly lines: () => readonly string[];
-  readonly report: () => RunReport;
-  readonly steps: () => number;
+  readonly lines: (ending: Ending) => readonly string[];
+  readonly report: (ending: Ending) => RunReport;
+}
+
+/** What the simulations of a run showed, besides a failure. */
+export interface RunSummary {
+  readonly steps: number;
+  /** The first wrong step of each simulation. */
+  readonly wrongSteps: readonly FirstViolation[];
+  readonly leads: readonly Lead[];
 }
 
 /** Further lines are only counted. */
@@ -23,8 +35,7 @@ export class CallLog {
   readonly #names = new Map<string, number>();
   #dropped = 0;
   #depth = 0;
-  #simulation: RunReporter | undefined;
-  #stepsBefore = 0;
+  readonly #simulations: RunReporter[] = [];
   /** The calls that returned a promise which is still pending, by its name in the log. */
   readonly #pending = new Map<string, () => string>();
   #promises = 0;
@@ -73,22 +84,33 @@ export class CallLog {
 
   /** Adds a simulation. Only the last one is reported in detail. */
   attach(simulation: RunReporter): void {
-    this.#stepsBefore = this.steps;
-    this.#simulation = simulation;
+    this.#simulations.push(simulation);
   }
 
-  /** The number of simulated steps, of all simulations. */
-  get steps(): number {
-    return this.#stepsBefore + (this.#simulation?.steps() ?? 0);
+  get summary(): RunSummary {
+    return {
+      steps: this.#simulations.reduce((sum, { simulation }) => sum + simulation.steps, 0),
+      wrongSteps: this.#simulations.flatMap(({ findings }) => findings.wrongStep ?? []),
+      leads: this.#simulations.flatMap(({ findings }) => findings.leads),
+    };
   }
 
-  lines(): readonly string[] {
+  /** Whether the check forged a message in the last simulation. */
+  get isForged(): boolean {
+    return this.#simulations.at(-1)?.simulation.isForged ?? false;
+  }
+
+  lines(ending: Ending = {}): readonly string[] {
     const own = this.#dropped === 0 ? this.#lines : [...this.#lines, `… and ${this.#dropped} more`];
-    return this.#simulation === undefined ? own : [...own, ...this.#simulation.lines().map(truncate)];
+    return [...own, ...(this.#reported?.lines(ending).map(truncate) ?? [])];
   }
 
-  report(): RunReport | undefined {
-    return this.#simulation?.report();
+  report(ending: Ending): RunReport | undefined {
+    return this.#reported?.report(ending);
+  }
+
+  get #reported(): RunReporter | undefined {
+    return this.#simulations.find(({ findings }) => findings.fatal !== undefined) ?? this.#simulations.at(-1);
   }
 
   /** Calls whose promise is pending, oldest first: `p2 = channel.receive()`. */

@@ -16,6 +16,8 @@ export interface RunOptions {
   readonly lost: readonly Loss[];
   /** End a simulation at the first step that breaks a rule. */
   readonly stopAtViolation: boolean;
+  /** With `stopAtViolation`: only this rule ends it. */
+  readonly rule?: string | undefined;
   /** It only matters whether the run fails: nodes may share their modules, and calls aren't logged. */
   readonly isTrial?: boolean;
   /** End a simulation after this step. A longer run is of no interest. */

@@ -17,6 +17,8 @@ export const ExpectedCheck = z.strictObject({
   requires: z.array(Requirement.shape.id).default([]),
   /** Where to look when it fails. Students see only this of a hidden check. */
   hint: z.string().default(''),
+  stage: z.string().optional(),
+  isBasic: z.boolean().optional(),
   hidden: z.boolean(),
   kind: z.enum(['example', 'property', 'exploration']).default('example'),
 });
@@ -46,13 +48,19 @@ export function expectedChecks(
       const kind = typeof body === 'object' ? body.kind : undefined;
       const parsed = ExpectedCheck.safeParse({ ...spec, hidden: file.hidden, kind });
       if (!parsed.success) throw new Error(`${at}: ${z.prettifyError(parsed.error)}`);
-      const { id, part, requires, hint } = parsed.data;
+      const { id, part, requires, hint, stage, isBasic } = parsed.data;
       if (seen.has(id) || declared.indexOf(id) !== declared.lastIndexOf(id))
         throw new Error(`${at} is declared twice`);
       if (!manifest.parts.some((known) => known.id === part)) throw new Error(`${at}: unknown part ${part}`);
       const unknown = requires.find((one) => !requirements.some((known) => known.id === one));
       if (unknown !== undefined) throw new Error(`${at}: the handout has no requirement ${unknown}`);
       if (file.hidden && hint === '') throw new Error(`${at}: a hidden check needs a hint`);
+      const stages = manifest.stages?.map((known) => known.id) ?? [];
+      if (stage === undefined ? stages.length > 0 : !stages.includes(stage))
+        throw new Error(
+          `${at}: \`stage\` must be one of the manifest's stages: ${stages.join(', ') || 'it has none'}`,
+        );
+      if (file.hidden && isBasic) throw new Error(`${at}: a basic scenario must be public`);
       seen.add(id);
       return parsed.data;
     });

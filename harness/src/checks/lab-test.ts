@@ -16,6 +16,10 @@ export interface CheckText {
   readonly requires?: readonly string[];
   /** Where to look when it fails. Required for a hidden check, of which students see nothing else. A broken rule has its own hint. */
   readonly hint?: string;
+  /** The id of a stage in the lab's manifest. The check needs nothing of later stages. */
+  readonly stage?: string;
+  /** A basic scenario, in which nodes must make progress: a failure counts like a broken safety guarantee. */
+  readonly isBasic?: boolean;
 }
 
 export interface CheckSpec extends CheckText {

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { Guarantee } from '../node/guarantee.ts';
 
 const id = z.string().regex(/^[a-z][a-z0-9-]*$/, 'an id consists of lower-case words, separated by dashes');
 /**
@@ -16,6 +17,8 @@ const PartEntry = z.strictObject({
   mode: Mode.optional(),
   /** Shown separately, and not part of the 100 points. */
   bonus: z.boolean().optional(),
+  /** A safety guarantee that breaks only in its checks costs the points of this part, and doesn't limit the score. */
+  isOptional: z.boolean().optional(),
 });
 
 /** A lab's manifest, without its checks. */
@@ -53,5 +56,12 @@ export const LabManifest = z.strictObject({
   /** Seed of the public checks. */
   seed: z.int().nonnegative(),
   parts: z.array(PartEntry).min(1),
+  /** With guarantees, outcomes decide the points. Without, each check earns its points or none. */
+  guarantees: z.array(Guarantee).min(1).optional(),
+  /** The steps of the work, in the recommended order. */
+  stages: z
+    .array(z.strictObject({ id, title: z.string().min(1) }))
+    .min(1)
+    .optional(),
 });
 export type LabManifest = z.infer<typeof LabManifest>;

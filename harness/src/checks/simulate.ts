@@ -1,8 +1,9 @@
 import type { NodeHandlers } from '../node/handlers.ts';
 import type { Env, NodeId } from '../node/node.ts';
+import { type Ending, Findings } from '../sim/findings.ts';
 import type { Monitor } from '../sim/monitor.ts';
 import type { Conditions } from '../sim/network.ts';
-import { formatRun, reportRun } from '../sim/run-report.ts';
+import { type Focus, formatRun, reportRun } from '../sim/run-report.ts';
 import { Scenario } from '../sim/scenario.ts';
 import { type Schedule, STABLE } from '../sim/schedule.ts';
 import { Simulation } from '../sim/simulation.ts';
@@ -59,11 +60,20 @@ export function simulate<S>(options: ScenarioOptions<S>): Scenario {
     ...(maxSteps === undefined ? {} : { maxSteps }),
   });
   for (const loss of options.isLossless === true ? [] : run.lost) simulation.network.withhold(loss);
-  const last = options.shownSteps ?? Number.POSITIVE_INFINITY;
-  run.log.attach({
-    lines: () => formatRun(simulation, last),
-    report: () => reportRun(simulation, last, run.tracing === 'whole'),
-    steps: () => simulation.steps,
+  const findings = new Findings(simulation);
+  const focusOf = (ending: Ending): Focus => ({
+    firstViolation: findings.causeOf(ending),
+    isUnsafe: ending.guarantee?.kind === 'safety',
+    maxSteps: options.shownSteps ?? Number.POSITIVE_INFINITY,
   });
-  return new Scenario(simulation, schedule, run, schedule?.seed ?? options.seed ?? 0);
+  run.log.attach({
+    simulation,
+    findings,
+    lines: (ending) => formatRun(simulation, focusOf(ending)),
+    report: (ending) => ({
+      ...reportRun(simulation, focusOf(ending), run.tracing === 'whole'),
+      ...(findings.adversary && run.tracing === 'steps' && { moves: findings.adversary.moves }),
+    }),
+  });
+  return new Scenario(simulation, schedule, run, schedule?.seed ?? options.seed ?? 0, findings);
 }

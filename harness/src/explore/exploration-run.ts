@@ -1,3 +1,4 @@
+import type { Guarantee } from '../node/guarantee.ts';
 import { markProgress } from '../node/progress.ts';
 import { HandlerFailure, NonDeterminism, OrderMatters } from './errors.ts';
 import { formatCount, formatGrowth, formatSearched, formatUnusedEvents } from './format-summary.ts';
@@ -40,7 +41,9 @@ export class ExplorationRun {
   /** Counts of the previous stages. */
   #previousWorlds = 0;
   #previousTransitions = 0;
-  #violation: { readonly name: string; readonly outcome: boolean | string } | undefined;
+  #violation:
+    | { readonly guarantee: Guarantee | undefined; readonly name: string; readonly outcome: boolean | string }
+    | undefined;
 
   constructor(setup: Setup, stages: readonly SearchStage[], options: RunOptions) {
     this.#setup = setup;
@@ -110,18 +113,19 @@ export class ExplorationRun {
   }
 
   #filterFor({ goal, stage }: SearchStage): WorldFilter {
-    const invariants = (stage.invariants ?? []).map(({ name, holds }) => ({
+    const invariants = (stage.invariants ?? []).map(({ name, holds, guarantee }) => ({
       name,
+      guarantee,
       property: new Property(holds, this.#system),
     }));
     const wanted = goal === undefined ? undefined : new Property(goal.holds, this.#system);
     const within = stage.within === undefined ? undefined : new Property(stage.within, this.#system);
     const isFound = (world: Int32Array): boolean => {
       for (let i = 0; i < invariants.length; i++) {
-        const { name, property } = invariants[i] as (typeof invariants)[number];
+        const { name, property, guarantee } = invariants[i] as (typeof invariants)[number];
         const outcome = property.evaluate(world);
         if (outcome === true) continue;
-        this.#violation = { name, outcome };
+        this.#violation = { name, outcome, guarantee };
         return true;
       }
       return wanted?.evaluate(world) === true;
@@ -191,14 +195,23 @@ export class ExplorationRun {
   }
 
   #violated(steps: readonly Step[], world: Int32Array): Result {
-    const { name, outcome } = this.#violation ?? { name: '', outcome: false };
+    const { name, outcome, guarantee } = this.#violation ?? { name: '', outcome: false };
     const message = typeof outcome === 'string' ? outcome : `${name} does not hold`;
     const views = this.#viewsOf(world);
     return this.#result(
       'fail',
       'violation',
       `${name}: ${message}, after ${formatCount(steps.length, 'step')}`,
-      { failure: { type: 'invariant', invariant: name, message, steps, views } },
+      {
+        failure: {
+          type: 'invariant',
+          invariant: name,
+          message,
+          steps,
+          views,
+          ...(guarantee && { guarantee }),
+        },
+      },
     );
   }
 

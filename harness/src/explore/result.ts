@@ -1,3 +1,4 @@
+import type { Guarantee } from '../node/guarantee.ts';
 import type { NodeId } from '../node/node.ts';
 import type { Envelope } from './envelopes.ts';
 import type { StateOrder } from './node-states.ts';
@@ -18,6 +19,7 @@ export type SearchFailure = { readonly steps: readonly Step[] } & (
   | {
       readonly type: 'invariant';
       readonly invariant: string;
+      readonly guarantee?: Guarantee;
       readonly message: string;
       /** What each node shows at the end. */
       readonly views: readonly unknown[];

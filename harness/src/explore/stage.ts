@@ -1,3 +1,4 @@
+import type { Guarantee } from '../node/guarantee.ts';
 import type { NodeId } from '../node/node.ts';
 import type { Links, NetworkKind } from './network.ts';
 import type { Bounds } from './node-system.ts';
@@ -11,6 +12,8 @@ export interface Invariant {
   readonly name: string;
   /** Returns `true`, or what is wrong. It must depend only on the world. */
   readonly holds: Predicate;
+  /** The guarantee that is broken if it doesn't hold. */
+  readonly guarantee?: Guarantee;
 }
 
 /** A property of the world to find. */

@@ -1,6 +1,6 @@
 import type { NodeEvent } from '../node/handlers.ts';
 import type { Monitor } from '../sim/monitor.ts';
-import { type FirstViolation, MonitorSet } from '../sim/monitor-set.ts';
+import { canBreak, type FirstViolation, MonitorSet } from '../sim/monitor-set.ts';
 import { detailsOf } from '../sim/step-details.ts';
 import { type Trace, toJson } from '../sim/trace.ts';
 import { type RecordedStep, type SentMessage, TraceRecorder } from '../sim/trace-recorder.ts';
@@ -70,10 +70,11 @@ function newState(
   return state;
 }
 
-/** The first step of a path that breaks a rule of `monitors`, with its number in the path's trace. */
+/** The first step of a path that breaks a rule of `monitors`, with its number in the path's trace. With `guarantee`, only rules that can explain its loss count. */
 export function firstViolationOf(
   steps: readonly (Step | NetworkStep)[],
   monitors: readonly Monitor[],
+  guarantee?: string,
 ): FirstViolation | undefined {
   const all = new MonitorSet(monitors);
   let number = 0;
@@ -85,7 +86,8 @@ export function firstViolationOf(
     if (event.type !== 'drop')
       all.observe(number, { node, time: 0, event, effects: asked, done: effects.length });
     if (undone !== undefined) all.observe(++number, { node, time: 0, event: CRASH, effects: [], done: 0 });
-    if (all.first !== undefined) return all.first;
+    const first = all.violations.find((one) => guarantee === undefined || canBreak(one, guarantee));
+    if (first !== undefined) return first;
   }
   return undefined;
 }

@@ -12,8 +12,9 @@ import { RunFailed, Subject } from '../run/subject.ts';
 import { RECORD_FD, writeRecord } from '../run/write-record.ts';
 import { judgeProcesses } from './judge-processes.ts';
 import type { Job, JudgeRecord, Outcome } from './records.ts';
-import { runBody, type Usage } from './run-body.ts';
+import { runBody } from './run-body.ts';
 import { Inconclusive } from './run-exploration.ts';
+import type { Usage } from './runs.ts';
 import { type Task, taskOf } from './tasks.ts';
 
 const ALIVE_INTERVAL_MS = 1000;
@@ -118,13 +119,16 @@ async function runCheck(
 ): Promise<Outcome> {
   const startedAt = performance.now();
   const usage: Usage = { runs: 0, steps: 0, worlds: 0 };
-  const end = (outcome: Pick<Outcome, 'verdict' | 'failure' | 'cause' | 'reason' | 'note'>): Outcome => {
+  const end = (
+    outcome: Pick<Outcome, 'verdict' | 'failure' | 'cause' | 'reason' | 'note' | 'wrongSteps'>,
+  ): Outcome => {
     const { text, printed, isTruncated } = subject.console.take();
     return {
       id,
       runs: usage.runs,
       ...(usage.steps === 0 ? {} : { steps: usage.steps }),
       ...(usage.worlds === 0 ? {} : { worlds: usage.worlds }),
+      ...(usage.stepsToFailure ? { stepsToFailure: usage.stepsToFailure } : {}),
       ...(isTruncated ? { printed } : {}),
       ms: Math.round(performance.now() - startedAt),
       output: text,
@@ -132,7 +136,7 @@ async function runCheck(
     };
   };
   try {
-    await runBody(
+    const wrongSteps = await runBody(
       body,
       subject,
       {
@@ -140,12 +144,18 @@ async function runCheck(
         replays: job.replays?.[check],
         maxRuns: job.maxRuns,
         deep: job.deep,
+        plainSchedules: job.plainSchedules,
+        skipsExplaining: job.skipsExplaining,
         remembersLoops: job.remembersLoops,
       },
       usage,
     );
     const { note } = usage;
-    return end({ verdict: 'pass', ...(note === undefined ? {} : { note }) });
+    return end({
+      verdict: 'pass',
+      ...(note === undefined ? {} : { note }),
+      ...(wrongSteps.length > 0 && { wrongSteps }),
+    });
   } catch (error) {
     const seed = usage.seed === undefined ? {} : { seed: usage.seed };
     if (error instanceof RunFailed) {

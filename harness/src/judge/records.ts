@@ -11,8 +11,12 @@ export const Job = z.object({
   others: z.record(z.string(), z.string()).optional(),
   /** Skip the remaining checks of one of the other submissions after its first failure. */
   untilFirstFailure: z.boolean().optional(),
-  /** Ignore bounds that only keep explorations short. */
+  /** Ignore bounds that only keep explorations short, and give adversaries more runs. */
   deep: z.boolean().optional(),
+  /** Replace each adversary by faults that are drawn before the run, to compare the two. */
+  plainSchedules: z.boolean().optional(),
+  /** Report failures as they were found, without shrinking or a trace. */
+  skipsExplaining: z.boolean().optional(),
   /** The maximum number of runs of a property for each seed. */
   maxRuns: z.int().positive().optional(),
   /** Maps each export that checks use to the student file that should have it. */
@@ -84,6 +88,10 @@ export const Outcome = z.object({
   output: z.string(),
   /** An inconclusive check has one too if it was stopped. */
   failure: Failure.optional(),
+  /** Simulated steps until the failure was first seen. */
+  stepsToFailure: z.int().optional(),
+  /** Of a check that passed: runs with a wrong step that did no harm, one for each requirement. */
+  wrongSteps: z.array(Failure).readonly().optional(),
   /** Why the check is inconclusive. `reason` is a sentence for people. */
   cause: InconclusiveCause.optional(),
   reason: z.string().optional(),

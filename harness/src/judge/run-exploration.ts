@@ -4,6 +4,7 @@ import { formatValue } from '../checks/format-value.ts';
 import { formatCount } from '../explore/format-summary.ts';
 import type { Result, StartState } from '../explore/result.ts';
 import { firstViolationOf, traceOf } from '../explore/trace-of.ts';
+import { broken } from '../node/guarantee.ts';
 import { describeFailure } from '../run/describe-error.ts';
 import type { Failure } from '../run/failure.ts';
 import { RunFailed, type Subject } from '../run/subject.ts';
@@ -42,7 +43,8 @@ function describeResult(
 ): Failure {
   const nodeCount = 1 + Math.max(0, ...failure.steps.map(({ node }) => node));
   const trace = traceOf(failure.steps, nodeCount);
-  const wrong = firstViolationOf(failure.steps, body.monitors());
+  const guarantee = failure.type === 'invariant' ? failure.guarantee : undefined;
+  const wrong = firstViolationOf(failure.steps, body.monitors(), guarantee?.id);
   const run: RunReport = { steps: trace.steps.length, trace };
   if (wrong !== undefined) {
     run.firstViolation = reportViolation(wrong);
@@ -56,6 +58,7 @@ function describeResult(
         kind: 'property',
         message: `${invariant}: ${message} (${searched})`,
         property: invariant,
+        ...broken(guarantee, message),
         ...common,
       };
     }

@@ -1,10 +1,10 @@
 import { isDeepStrictEqual } from 'node:util';
 import { PLAIN, type RunOptions } from '../checks/current-run.ts';
-import type { Failure, Replay } from '../run/failure.ts';
+import { type Failure, isUnsafe } from '../run/failure.ts';
 import { RunFailed } from '../run/subject.ts';
+import { branchAt } from '../sim/adversary-plan.ts';
 import type { Loss } from '../sim/network.ts';
-import type { RunReport } from '../sim/run-report.ts';
-import { isSchedule, lastDeliveries } from '../sim/shrink.ts';
+import { hasAdversary, isSchedule, lastDeliveries, withSchedule } from '../sim/shrink.ts';
 
 /** Runs the body of a check once, with the values of a property. Returns the number of simulated steps. */
 export type Run = (values: readonly unknown[], options: RunOptions) => Promise<number>;
@@ -12,14 +12,19 @@ export type Run = (values: readonly unknown[], options: RunOptions) => Promise<n
 type Recording = Pick<RunOptions, 'tracing' | 'detailedSteps' | 'isTrial' | 'lastStep'>;
 
 /** The input of one run. */
-interface Input {
+export interface Input {
   readonly values: readonly unknown[];
   readonly lost: readonly Loss[];
   readonly stopAtViolation: boolean;
+  readonly rule?: string | undefined;
 }
 
 /** The limits for removing faults and messages. */
 const MAX_WORK = { runs: 200, steps: 60_000 };
+/** The harm that an adversary finds takes more steps than a broken rule, and most of its moves don't matter. */
+const MAX_WORK_FOR_HARM = { runs: 800, steps: 120_000 };
+/** The share of this for trying other moves. */
+const MAX_BRANCH_WORK = { runs: 200, steps: 25_000 };
 /** With fewer faults or messages, a violation can come a little later. */
 const SLACK_STEPS = 20;
 /** After each success with a trace of up to so many steps, later messages are tried again: it is cheap, and finds shorter traces. */
@@ -61,91 +66,31 @@ export interface FailedRun {
   readonly failure: Failure;
 }
 
-/**
- * Prepares a failure for the report. A simulated run is shrunk further, and repeated to record its trace. The message is that of the first
- * failure, the violated rule that of the smallest run.
- */
-export async function explainFailure(run: Run, first: FailedRun, smallest: FailedRun): Promise<Failure> {
-  const { values } = smallest;
-  if (first.failure.run === undefined || smallest.failure.run === undefined) {
-    return { ...smallest.failure, ...replayOf({ values, lost: [], stopAtViolation: false }) };
-  }
-  // A loop is not shrunk: each try could use up the whole budget.
-  if (first.failure.cause === 'loop')
-    return addTrace(run, { values, lost: [], stopAtViolation: false }, first.failure);
-  const hasViolation = first.failure.run.firstViolation !== undefined;
-  const shrunk = await shrink(run, { values, lost: [], stopAtViolation: hasViolation });
-  // Smaller runs were stopped at a violation. Without that, the check might pass.
-  const drawn = hasViolation ? first.values : values;
-  const traced = await addTrace(run, shrunk.input, shrunk.failure ?? smallest.failure, drawn);
-  if (traced.run === undefined) return traced;
-  const { kind, message, property, expected, received, call } = hasViolation ? first.failure : traced;
+/** How to repeat a failure with these values. An unsafe run goes on to the harm; any other ends at its wrong step. */
+export function inputOf(values: readonly unknown[], failure: Failure): Input {
+  const wrong = isUnsafe(failure) ? undefined : failure.run?.firstViolation;
   return {
-    ...traced,
-    ...(traced.kind === 'check' ? {} : { kind, message }),
-    ...(property === undefined ? {} : { property }),
-    ...(expected === undefined ? {} : { expected }),
-    ...(received === undefined ? {} : { received }),
-    ...(call === undefined ? {} : { call }),
-    run: {
-      ...traced.run,
-      shrunkFrom: first.failure.run.steps,
-      ...(await originalRun(run, first, traced.run)),
-    },
+    values,
+    lost: [],
+    stopAtViolation: wrong !== undefined,
+    ...(wrong?.explains && { rule: wrong.rule }),
   };
 }
 
-/** Repeats a failed run to record its trace. `drawn`: values with which the check fails, even if no run is stopped early. */
-export async function addTrace(
-  run: Run,
-  input: Input,
-  failure: Failure,
-  drawn: readonly unknown[] = input.values,
-): Promise<Failure> {
-  const replay = replayOf(input, drawn);
-  if (failure.run === undefined) return { ...failure, ...replay };
-  // The first run shows which steps are reported, the second one records their details.
-  const outline = failure.run.trace ? failure : await findFailure(run, input, { tracing: 'steps' });
-  if (outline !== undefined) {
-    const detailedSteps = new Set(outline.run?.shownSteps);
-    const traced = await findFailure(run, input, { tracing: 'places', detailedSteps });
-    if (traced !== undefined) return { ...traced, ...replay };
-  }
-  const message = `${failure.message} — but the same run passed when it was repeated: the check is not deterministic`;
-  return { ...failure, kind: 'check', message };
-}
-
-/** The whole trace of the first failure, if it is longer than the shrunk one. */
-async function originalRun(
-  run: Run,
-  { values, failure }: FailedRun,
-  shrunk: RunReport,
-): Promise<Pick<RunReport, 'original' | 'originalViolation'>> {
-  // A trace ends with the first violation, but the run may take many more steps.
-  const stopAtViolation = failure.run?.firstViolation !== undefined;
-  const recorded = await findFailure(run, { values, lost: [], stopAtViolation }, { tracing: 'whole' });
-  if (recorded === undefined) return {};
-  const { trace: original, firstViolation } = recorded.run ?? {};
-  if (original === undefined || original.length <= (shrunk.trace?.steps.length ?? 0)) return {};
-  if (firstViolation === undefined) return { original };
-  const { step, node, text } = firstViolation;
-  return { original, originalViolation: { step, node, text } };
-}
-
 /** Removes faults and messages while the run still fails in the same way. Returns the smallest input, with its failure. */
-async function shrink(
+export async function shrink(
   run: Run,
   input: Input,
 ): Promise<{ readonly input: Input; readonly failure?: Failure }> {
   const first = await findFailure(run, input, { tracing: 'steps' });
   if (first === undefined) return { input };
-  const budget = new Budget(MAX_WORK);
+  const budget = new Budget(isUnsafe(first) && hasAdversary(input.values) ? MAX_WORK_FOR_HARM : MAX_WORK);
   const paidRun: Run = (...args) => budget.pay(() => run(...args));
   let best = input;
   let failure = first;
   /** Whether a run still fails in the same way without a trace, which is faster. */
   const failsInTrial = async (candidate: Input) => {
-    const lastStep = failure.run && lastStepOf(failure.run);
+    const lastStep = lastStepOf(failure);
     const other = await findFailure(paidRun, candidate, { tracing: 'off', isTrial: true, lastStep });
     return other !== undefined && isSameFailure(failure, other);
   };
@@ -160,13 +105,29 @@ async function shrink(
     failure = other;
     return true;
   };
-  const removeFaults = async (): Promise<boolean> => {
+  /** Lets the adversary continue differently from earlier steps: it may reach the same harm sooner. */
+  const tryBranches = async (): Promise<void> => {
+    for (
+      let i = 0, steps = 0;
+      i < MAX_BRANCH_WORK.runs && steps < MAX_BRANCH_WORK.steps && !budget.isSpent;
+      i++
+    ) {
+      const length = failure.run?.steps ?? 0;
+      steps += length;
+      const step = Math.floor((length * (i % 5)) / 5);
+      const values = withSchedule(best.values, ({ adversary }) => ({
+        ...(adversary && { adversary: branchAt(adversary, step, i) }),
+      }));
+      await accept({ ...best, values }, traceLength(failure) - 1);
+    }
+  };
+  const removeFaults = async (size = 1): Promise<boolean> => {
     let hasProgress = false;
     for (let i = 0; !budget.isSpent; ) {
-      const candidate = withoutFault(best, i);
+      const candidate = withoutFaults(best, i, size);
       if (candidate === undefined) break;
       if (await accept(candidate, traceLength(failure))) hasProgress = true;
-      else i++;
+      else i += size;
     }
     return hasProgress;
   };
@@ -185,6 +146,15 @@ async function shrink(
     }
     return hasProgress;
   };
+  if (hasAdversary(input.values)) {
+    if (isUnsafe(first)) await tryBranches();
+    const moves = failure.run?.moves ?? [];
+    const values = withSchedule(best.values, ({ adversary }) => ({
+      ...(adversary && { adversary: { ...adversary, seeds: [], moves } }),
+    }));
+    await accept({ ...best, values }, traceLength(failure));
+    for (let size = moves.length; size > 1; size = Math.floor(size / 3)) await removeFaults(size);
+  }
   // First many messages at once, then single ones (delta debugging, Zeller and Hildebrandt 2002).
   await removeFaults();
   for (let size = failure.run?.trace?.steps.length ?? 0; size > 1; size = Math.ceil(size / 2))
@@ -194,32 +164,41 @@ async function shrink(
 }
 
 /** When to end a smaller run than this one: if it breaks no rule until then, it will hardly have a shorter trace. */
-export function lastStepOf({ steps, trace, firstViolation }: RunReport): number | undefined {
+export function lastStepOf(failure: Failure): number | undefined {
+  if (failure.run === undefined) return undefined;
+  const { steps, trace, firstViolation } = failure.run;
+  if (isUnsafe(failure)) return steps + SLACK_STEPS;
   if (firstViolation === undefined) return undefined;
   // With a trace, the run ended at the violation.
   return (trace === undefined ? firstViolation.step : steps) + SLACK_STEPS;
 }
 
-/** The input without one fault of its schedule. Undefined if there is no fault with this index. */
-function withoutFault(input: Input, index: number): Input | undefined {
-  const schedule = input.values.find(isSchedule);
-  if (schedule?.faults[index] === undefined) return undefined;
-  const smaller = { ...schedule, faults: schedule.faults.toSpliced(index, 1) };
-  return { ...input, values: input.values.map((value) => (value === schedule ? smaller : value)) };
+/** The input without `count` faults of its schedule, or moves of its adversary. Undefined if there is none with this index. */
+function withoutFaults(input: Input, index: number, count: number): Input | undefined {
+  const { faults = [], adversary } = input.values.find(isSchedule) ?? {};
+  if (index >= (adversary?.moves ?? faults).length) return undefined;
+  const change =
+    adversary?.moves === undefined
+      ? { faults: faults.toSpliced(index, count) }
+      : { adversary: { ...adversary, moves: adversary.moves.toSpliced(index, count) } };
+  return { ...input, values: withSchedule(input.values, () => change) };
 }
 
 /** The last `count` deliveries before a step of the failed run that may be lost instead. */
 function removableDeliveries(
   input: Input,
-  { run, liveness }: Failure,
+  { run, liveness, guarantee }: Failure,
   beforeStep: number,
   count: number,
 ): ReturnType<typeof lastDeliveries> {
   if (run?.trace === undefined) return [];
+  if (isUnsafe({ guarantee }) && liveness !== true)
+    return lastDeliveries(run.trace, beforeStep, Number.POSITIVE_INFINITY, count);
   const schedule = input.values.find(isSchedule);
   // Liveness needs a network that delivers messages after the stabilization time. A scripted scenario without a schedule is stable from
   // the start. Safety must hold in any network.
-  const needsNetwork = liveness === true || run.firstViolation?.liveness === true;
+  const needsNetwork =
+    liveness === true || guarantee?.kind === 'progress' || run.firstViolation?.liveness === true;
   const stableAt = schedule === undefined ? 0 : needsNetwork ? schedule.stableAt : Number.POSITIVE_INFINITY;
   const until = input.stopAtViolation && !needsNetwork ? Number.POSITIVE_INFINITY : stableAt;
   return lastDeliveries(run.trace, beforeStep, until, count);
@@ -232,36 +211,27 @@ function traceLength({ run }: Failure): number {
 /** Returns the failure of a run, if it fails. */
 export async function findFailure(
   run: Run,
-  { values, lost, stopAtViolation }: Input,
+  { values, lost, stopAtViolation, rule }: Input,
   recording: Recording = { tracing: 'off' },
 ): Promise<Failure | undefined> {
   try {
-    await run(values, { ...PLAIN, ...recording, lost, stopAtViolation });
+    await run(values, { ...PLAIN, ...recording, lost, stopAtViolation, rule });
   } catch (error) {
     if (!(error instanceof RunFailed)) throw error;
     // Without a violation, the lost messages themselves may be the cause.
-    const counts = !stopAtViolation || error.failure.run?.firstViolation !== undefined;
+    const wrong = error.failure.run?.firstViolation;
+    const counts = !stopAtViolation || (wrong !== undefined && (rule === undefined || wrong.rule === rule));
     return counts ? error.failure : undefined;
   }
   return undefined;
 }
 
-/** Whether both runs broke the same rule in the same handler or, without a rule, the same property or line. */
+/** Whether both runs broke the same safety guarantee, or the same rule in the same handler or, without a rule, the same property or line. */
 function isSameFailure(a: Failure, b: Failure): boolean {
+  if (isUnsafe(a) || isUnsafe(b)) return a.guarantee?.id === b.guarantee?.id;
   const identify = ({ kind, property, frames, run }: Failure) =>
     run?.firstViolation === undefined
       ? [kind, property, frames[0]]
       : [run.firstViolation.rule, run.firstViolation.handlers];
   return isDeepStrictEqual(identify(a), identify(b));
-}
-
-/** The replay of a run, if its values are plain JSON. */
-function replayOf(
-  { values, lost, stopAtViolation }: Input,
-  drawn: readonly unknown[] = values,
-): Pick<Failure, 'replay'> {
-  if (values.length === 0 && lost.length === 0) return {};
-  const json: Pick<Replay, 'values' | 'drawn'> = JSON.parse(JSON.stringify({ values, drawn }));
-  if (!isDeepStrictEqual(json, { values, drawn })) return {};
-  return { replay: { ...json, lost, stopAtViolation } };
 }

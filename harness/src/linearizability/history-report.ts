@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { type Claim, titleOf } from '../node/guarantee.ts';
 import { type CheckOptions, checkLinearizability, type Verdict } from './check.ts';
 import { DEFAULT_FORMAT, formatIllegal, type HistoryFormat } from './format-violation.ts';
 import type { Model } from './model.ts';
@@ -40,11 +41,15 @@ export class NotLinearizable extends Error {
   override readonly name = 'NotLinearizable';
 
   constructor(
-    readonly property: string,
+    readonly claim: Claim,
     explanation: string,
     readonly report: HistoryReport,
   ) {
-    super(`${property}: ${explanation}`);
+    super(`${titleOf(claim)}: ${explanation}`);
+  }
+
+  get property(): string {
+    return titleOf(this.claim);
   }
 }
 
@@ -57,7 +62,7 @@ export class LinearizabilityUnknown extends Error {
  * Throws `NotLinearizable` if the history is not linearizable, or `LinearizabilityUnknown` if the budget is too small to decide.
  */
 export function expectLinearizable<Input, Output, State>(
-  property: string,
+  property: Claim,
   model: Model<Input, Output, State>,
   history: History<Input, Output>,
   format: HistoryFormat<Input, Output, State> = DEFAULT_FORMAT,
@@ -66,7 +71,9 @@ export function expectLinearizable<Input, Output, State>(
   const verdict = checkLinearizability(model, history, options);
   if (verdict.verdict === 'ok') return;
   if (verdict.verdict === 'unknown') {
-    throw new LinearizabilityUnknown(`${property}: not decided within ${verdict.steps} search steps`);
+    throw new LinearizabilityUnknown(
+      `${titleOf(property)}: not decided within ${verdict.steps} search steps`,
+    );
   }
   throw new NotLinearizable(
     property,

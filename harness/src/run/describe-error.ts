@@ -4,10 +4,12 @@ import type { CallLog } from '../checks/call-log.ts';
 import { failedExpectation } from '../checks/expect.ts';
 import { MissingExport } from '../checks/exports.ts';
 import { formatValue } from '../checks/format-value.ts';
+import { requirementOf } from '../checks/requirement.ts';
 import { LinearizabilityUnknown, NotLinearizable } from '../linearizability/history-report.ts';
 import { type Frame, submissionFrames, wholeStack } from '../load/stack.ts';
 import { EndlessLoop } from '../node/counter.ts';
 import { EnvError, TooManyEffects } from '../node/env-error.ts';
+import { broken } from '../node/guarantee.ts';
 import { MessageError } from '../node/message.ts';
 import { StateError } from '../node/state/state-error.ts';
 import { HandlerError, PropertyViolation, TooManySteps } from '../sim/errors.ts';
@@ -29,32 +31,55 @@ const UNREADABLE = 'threw an error that throws when it is read';
  * Describes an error that a run threw. It may call getters of the submission. Never throws.
  */
 export function describeFailure(error: unknown, log: CallLog): Failure {
-  const run = log.report();
-  const context = {
-    counterexample: [...log.lines()],
+  const { guarantee: claimed, ...description } = describeSafely(error, log);
+  const guarantee = log.isForged ? undefined : claimed;
+  const requirement = requirementOf(error);
+  const ending = { guarantee, hasThrown: description.frames.length > 0 };
+  const run = log.report(ending);
+  return {
+    ...description,
+    ...(guarantee === undefined ? {} : { guarantee }),
+    ...(requirement === undefined ? {} : { requirement }),
+    counterexample: [...log.lines(ending)],
     ...(log.lastCall === undefined ? {} : { call: log.lastCall }),
     ...(run === undefined ? {} : { run }),
   };
-  try {
-    // If an async function has no body yet, nothing that a check expects of it is of interest.
-    const unwritten = log.rejections.find(isNotImplemented);
-    return { ...describe(unwritten ?? error), ...context };
-  } catch {
-    return { kind: 'thrown', message: UNREADABLE, frames: [], ...context };
-  }
 }
 
 type Description = Omit<Failure, 'counterexample' | 'call' | 'run'>;
 
+function describeSafely(error: unknown, log: CallLog): Description {
+  try {
+    // If an async function has no body yet, nothing that a check expects of it is of interest.
+    return describe(log.rejections.find(isNotImplemented) ?? error);
+  } catch {
+    return { kind: 'thrown', message: UNREADABLE, frames: [] };
+  }
+}
+
 function describe(error: unknown): Description {
   // Our own classes. A submission can't reach them, but it could copy a name.
   if (error instanceof PropertyViolation) {
-    const { message, property, liveness } = error;
-    return { kind: 'property', message, property, frames: [], ...(liveness ? { liveness } : {}) };
+    const { message, property, liveness, claim, outcome } = error;
+    return {
+      kind: 'property',
+      message,
+      property,
+      frames: [],
+      ...(liveness ? { liveness } : {}),
+      ...broken(claim, outcome),
+    };
   }
   if (error instanceof NotLinearizable) {
-    const { message, property, report } = error;
-    return { kind: 'property', message, property, frames: [], history: report };
+    const { message, property, report, claim } = error;
+    return {
+      kind: 'property',
+      message,
+      property,
+      frames: [],
+      history: report,
+      ...broken(claim, "no order of the clients' operations explains their answers"),
+    };
   }
   if (error instanceof LinearizabilityUnknown) {
     return { kind: 'property', message: error.message, frames: [], undecided: true };

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { Choice } from '../explore/choice.ts';
 import { HistoryReport } from '../linearizability/history-report.ts';
+import { BrokenGuarantee } from '../node/guarantee.ts';
 import { Frame, RunReport } from '../sim/run-report.ts';
 
 /** Repeats one run of a check. */
@@ -16,6 +17,8 @@ export const Replay = z.object({
   lost: z.array(z.object({ from: z.int(), to: z.int(), count: z.int() })).readonly(),
   /** End the run at the first step that breaks a rule: later expectations need the lost messages. */
   stopAtViolation: z.boolean(),
+  /** With `stopAtViolation`: only this rule ends the run. */
+  rule: z.string().optional(),
   /** The steps that were chosen in an interactive run. */
   path: z.array(Choice).readonly().optional(),
 });
@@ -36,6 +39,10 @@ export const Failure = z.object({
   message: z.string(),
   /** The name of the property or expectation. It is the beginning of `message`. */
   property: z.string().optional(),
+  /** The guarantee that the run broke. */
+  guarantee: BrokenGuarantee.optional(),
+  /** The one requirement that the failed expectation is about. */
+  requirement: z.string().optional(),
   cause: StopCause.optional(),
   /** The name of the missing export. */
   missing: z.string().optional(),
@@ -61,3 +68,8 @@ export const Failure = z.object({
   liveness: z.literal(true).optional(),
 });
 export type Failure = z.infer<typeof Failure>;
+
+/** Whether a run broke a safety guarantee. */
+export function isUnsafe({ guarantee }: Pick<Failure, 'guarantee'>): boolean {
+  return guarantee?.kind === 'safety';
+}

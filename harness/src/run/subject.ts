@@ -1,4 +1,4 @@
-import { CallLog } from '../checks/call-log.ts';
+import { CallLog, type RunSummary } from '../checks/call-log.ts';
 import { enterRun, leaveRun, PLAIN, type RunOptions } from '../checks/current-run.ts';
 import { exportsObject, loggedExports } from '../checks/exports.ts';
 import type { Mode } from '../checks/manifest.ts';
@@ -20,6 +20,7 @@ export class RunFailed extends Error {
     readonly failure: Failure,
     /** The number of simulated steps, of all simulations. */
     readonly steps = failure.run?.steps ?? 0,
+    readonly leads: RunSummary['leads'] = [],
   ) {
     super(failure.message);
   }
@@ -48,8 +49,8 @@ export class Subject {
     this.#mode = mode;
   }
 
-  /** Loads the submission and calls `body` with its exports. Returns the number of simulated steps. Throws `RunFailed`. */
-  async run(body: SubjectBody, options: RunOptions = PLAIN): Promise<number> {
+  /** Loads the submission and calls `body` with its exports. Throws `RunFailed`. */
+  async run(body: SubjectBody, options: RunOptions = PLAIN): Promise<RunSummary> {
     const log = new CallLog(options.isTrial !== true);
     const knownBefore = knownLoopCount();
     let failure: Failure | undefined;
@@ -62,22 +63,23 @@ export class Subject {
       return this.run(body, options);
     }
     if (failure?.undecided === true) throw new LinearizabilityUnknown(failure.message);
-    if (failure !== undefined) throw new RunFailed(failure, log.steps);
-    return log.steps;
+    const { summary } = log;
+    if (failure !== undefined) throw new RunFailed(failure, summary.steps, summary.leads);
+    return summary;
   }
 
-  /** Runs bodies until one fails, and returns the simulated steps of those that passed. Repeat the failed one with `run`, for its failure. */
-  async runWhilePassing(bodies: readonly SubjectBody[]): Promise<readonly number[]> {
-    const steps: number[] = [];
+  /** Runs bodies until one fails, and returns those that passed. Repeat the failed one with `run`, for its failure. */
+  async runWhilePassing(bodies: readonly SubjectBody[]): Promise<readonly RunSummary[]> {
+    const passed: RunSummary[] = [];
     await this.#inTask(() => {
       for (const body of bodies) {
         const log = new CallLog(false);
         if (this.#execute(body, log, TRIAL) !== undefined) return;
-        steps.push(log.steps);
+        passed.push(log.summary);
       }
     });
-    this.hasFailed ||= steps.length < bodies.length;
-    return steps;
+    this.hasFailed ||= passed.length < bodies.length;
+    return passed;
   }
 
   /** Loads the submission and searches with it. Throws `RunFailed`. */

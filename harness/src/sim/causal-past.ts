@@ -34,6 +34,12 @@ export function withoutBackground(trace: Trace, background: readonly string[]): 
   return { ...trace, steps };
 }
 
+/** Whether a timer fired, and the node only set it again. */
+export function isIdle({ event, effects }: TraceStep): boolean {
+  if (event.type !== 'timer' || effects.length === 0) return false;
+  return effects.every((effect) => effect.type === 'setTimer' && effect.name === event.name);
+}
+
 function typeOf(message: JsonValue): string {
   return typeof message === 'object' && message !== null && 'type' in message ? String(message.type) : '';
 }

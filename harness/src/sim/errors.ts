@@ -1,17 +1,24 @@
+import { type Claim, titleOf } from '../node/guarantee.ts';
 import type { NodeId } from '../node/node.ts';
 
 /** Thrown when a property of a run is violated. */
 export class PropertyViolation extends Error {
   constructor(
-    /** The name of the property, as in the textbook. */
-    readonly property: string,
+    /** A guarantee, or the name of the property as in the textbook. */
+    readonly claim: Claim,
     /** The mistake, with nodes and values; empty if the first wrong step explains it. */
     readonly mistake: string,
     /** A liveness property only holds while the network delivers messages. */
     readonly liveness = false,
+    /** The mistake without the time that the check waited. */
+    readonly outcome: string = mistake,
   ) {
-    super(mistake === '' ? property : `${property}: ${mistake}`);
+    super(mistake === '' ? titleOf(claim) : `${titleOf(claim)}: ${mistake}`);
     this.name = 'PropertyViolation';
+  }
+
+  get property(): string {
+    return titleOf(this.claim);
   }
 }
 

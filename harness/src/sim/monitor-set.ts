@@ -14,14 +14,17 @@ export interface FirstViolation extends FaultLocation {
 
 /** The monitors of one run, and the violations that they found. */
 export class MonitorSet {
-  first: FirstViolation | undefined;
-  /** The names of all rules that were broken. */
-  readonly brokenRules = new Set<string>();
+  /** For each rule that was broken: the first step that broke it, in the order of the run. */
+  readonly violations: FirstViolation[] = [];
   readonly #monitors: readonly Monitor[];
   readonly #locator = new FaultLocator();
 
   constructor(monitors: readonly Monitor[]) {
     this.#monitors = monitors;
+  }
+
+  get first(): FirstViolation | undefined {
+    return this.violations[0];
   }
 
   /** Passes a step to all monitors. `number` is its number in the trace. */
@@ -30,10 +33,20 @@ export class MonitorSet {
     for (const monitor of this.#monitors) {
       const violation = monitor.step(observed);
       if (violation === undefined) continue;
-      this.brokenRules.add(violation.rule);
-      if (this.first !== undefined) continue;
+      if (this.violations.some((known) => known.violation.rule === violation.rule)) continue;
       const { node, time } = observed;
-      this.first = { step: number, time, node, violation, ...this.#locator.locate(violation, observed) };
+      this.violations.push({
+        step: number,
+        time,
+        node,
+        violation,
+        ...this.#locator.locate(violation, observed),
+      });
     }
   }
+}
+
+/** Whether a wrong step can lead to the loss of a guarantee. A rule that doesn't say so may. */
+export function canBreak({ violation }: FirstViolation, guarantee: string): boolean {
+  return violation.explains?.includes(guarantee) ?? true;
 }

@@ -28,6 +28,8 @@ export interface Violation {
   readonly hint?: string;
   /** The requirement of the handout that the step breaks, such as `3.6`. */
   readonly requirement?: string;
+  /** The ids of the guarantees that this step can lead to break. See `Rule`. */
+  readonly explains?: readonly string[];
   /** Index of the wrong effect, if there is one. */
   readonly effect?: number;
   /** The wrong part of this effect. Reports name the method that returned it, if there is one. */

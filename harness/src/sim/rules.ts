@@ -1,7 +1,7 @@
 import type { Monitor, ObservedStep, Violation } from './monitor.ts';
 
 /** How a step broke a rule. */
-export type Mistake = Omit<Violation, 'rule' | 'hint' | 'requirement'>;
+export type Mistake = Omit<Violation, 'rule' | 'hint' | 'requirement' | 'explains'>;
 
 /** A rule of an algorithm. `H` is what the run's history says about it. */
 export interface Rule<H> {
@@ -9,6 +9,11 @@ export interface Rule<H> {
   readonly id: string;
   /** The requirement of the handout, such as `3.6`. */
   readonly requirement?: string;
+  /**
+   * The ids of the guarantees that a wrong step can lead to break; empty if it is always harmless. With this field, a wrong step is also
+   * reported if its check passes.
+   */
+  readonly explains?: readonly string[];
   /** One sentence that states the rule. */
   readonly statement: string;
   /** Where to look in the code when the rule is broken. */
@@ -32,8 +37,14 @@ export function ruleMonitor<H>(
     for (let i = 0; i < checks.length; i++) {
       const mistake = checks[i]?.(observed, history);
       if (mistake === undefined) continue;
-      const { id = '', hint = '', requirement } = rules[i] ?? {};
-      return { rule: id, hint, ...(requirement === undefined ? {} : { requirement }), ...mistake };
+      const { id = '', hint = '', requirement, explains } = rules[i] ?? {};
+      return {
+        rule: id,
+        hint,
+        ...(requirement === undefined ? {} : { requirement }),
+        ...(explains && { explains }),
+        ...mistake,
+      };
     }
     return undefined;
   };

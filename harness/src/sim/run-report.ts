@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { submissionFrames } from '../load/stack.ts';
-import { causalPast, isFault, renumber, withoutBackground } from './causal-past.ts';
+import { Move } from './adversary-plan.ts';
+import { causalPast, isFault, isIdle, renumber, withoutBackground } from './causal-past.ts';
 import { formatTrace } from './format-trace.ts';
 import type { FirstViolation } from './monitor-set.ts';
 import type { Simulation } from './simulation.ts';
@@ -27,6 +28,8 @@ export const RunReport = z.object({
   shownSteps: z.array(z.int()).readonly().optional(),
   /** All steps of the run before shrinking, or the last ones, for a diagram. */
   original: Trace.optional(),
+  /** The moves of the adversary. Only for shrinking them. */
+  moves: z.array(Move).readonly().optional(),
   /** The first violation in `original`. */
   originalViolation: z.object({ step: z.int(), node: z.int(), text: z.string() }).optional(),
   /** The first step that broke a rule of the algorithm. */
@@ -40,6 +43,8 @@ export const RunReport = z.object({
       hint: z.string().optional(),
       /** The requirement of the handout that the step broke. */
       requirement: z.string().optional(),
+      /** The guarantees that the step can lead to break. */
+      explains: z.array(z.string()).readonly().optional(),
       /** The functions that the rule is about. Reports name the first one that exists. */
       handlers: z.array(z.string()).readonly(),
       /** The stack at the wrong effect. */
@@ -53,6 +58,16 @@ export const RunReport = z.object({
 });
 export type RunReport = z.infer<typeof RunReport>;
 
+/** What the report of a run is about. */
+export interface Focus {
+  /** The wrong step that explains the failure. */
+  readonly firstViolation: FirstViolation | undefined;
+  /** A safety guarantee is broken: show the run up to the harm. */
+  readonly isUnsafe: boolean;
+  /** Otherwise, without a wrong step: show only so many steps, the last ones. */
+  readonly maxSteps: number;
+}
+
 /** A longer trace is not reported. */
 const MAX_REPORTED_STEPS = 2000;
 /** A liveness rule is broken by something that never happens. The last steps explain it best. */
@@ -62,9 +77,9 @@ const MAX_ORIGINAL_STEPS = 3000;
 /** A trace that is too long is formatted with its first and last steps. */
 const MAX_LINES = 200;
 
-/** Formats the steps that led to the failure, or the last `maxSteps` if no step broke a rule. */
-export function formatRun(simulation: Simulation, maxSteps: number): readonly string[] {
-  const shown = relevantTrace(simulation, maxSteps);
+/** Formats the steps that led to the failure. */
+export function formatRun(simulation: Simulation, focus: Focus): readonly string[] {
+  const shown = relevantTrace(simulation, focus);
   if (shown === undefined) {
     return [`… a run of ${simulation.ids.length} nodes: ${simulation.steps} steps in ${simulation.time} ms`];
   }
@@ -77,8 +92,9 @@ export function formatRun(simulation: Simulation, maxSteps: number): readonly st
 }
 
 /** Reports a run: the steps that led to the failure or, with `isWhole`, all steps. */
-export function reportRun(simulation: Simulation, maxSteps: number, isWhole: boolean): RunReport {
-  const { steps, trace: recorder, details, firstViolation } = simulation;
+export function reportRun(simulation: Simulation, focus: Focus, isWhole: boolean): RunReport {
+  const { steps, trace: recorder, details } = simulation;
+  const { firstViolation, isUnsafe } = focus;
   if (isWhole && recorder !== undefined) {
     const whole = recorder.trace();
     return {
@@ -87,9 +103,10 @@ export function reportRun(simulation: Simulation, maxSteps: number, isWhole: boo
       ...(firstViolation && { firstViolation: reportViolation(firstViolation) }),
     };
   }
-  const shown = relevantTrace(simulation, maxSteps);
+  const shown = relevantTrace(simulation, focus);
   const isShort = shown !== undefined && shown.steps.length <= MAX_REPORTED_STEPS;
-  const waitingClients = firstViolation === undefined ? simulation.waitingClients?.() : undefined;
+  const waitingClients =
+    firstViolation === undefined && !isUnsafe ? simulation.waitingClients?.() : undefined;
   return {
     steps,
     ...(waitingClients !== undefined && waitingClients.length > 0 && { waitingClients }),
@@ -98,7 +115,7 @@ export function reportRun(simulation: Simulation, maxSteps: number, isWhole: boo
     ...(firstViolation && {
       firstViolation: reportViolation({
         ...firstViolation,
-        step: shown?.steps.length ?? firstViolation.step,
+        step: shown?.steps.filter(({ step }) => step <= firstViolation.step).length ?? firstViolation.step,
       }),
     }),
   };
@@ -106,25 +123,33 @@ export function reportRun(simulation: Simulation, maxSteps: number, isWhole: boo
 
 /** Reports a violation, with the stack at the wrong effect. */
 export function reportViolation(first: FirstViolation): NonNullable<RunReport['firstViolation']> {
-  const { rule, text, hint, requirement, handlers, liveness } = first.violation;
+  const { rule, text, hint, requirement, handlers, liveness, explains } = first.violation;
   return {
     ...{ step: first.step, node: first.node, rule, text, handlers: [...handlers] },
     frames: submissionFrames(first.stack ?? ''),
     ...(first.calls === undefined ? {} : { calls: [...first.calls] }),
     ...(hint === undefined ? {} : { hint }),
     ...(requirement === undefined ? {} : { requirement }),
+    ...(explains === undefined ? {} : { explains }),
     ...(liveness === undefined ? {} : { liveness }),
   };
 }
 
 /**
- * The steps that could have led to the first violation. If there is none, the steps of a request without an answer, otherwise the
- * last `maxSteps`.
+ * The steps that could have led to the harm or to the first violation. If there is none, the steps of a request without an answer,
+ * otherwise the last `maxSteps`.
  */
-function relevantTrace(simulation: Simulation, maxSteps: number): Trace | undefined {
-  const { trace: recorder, firstViolation } = simulation;
+function relevantTrace(simulation: Simulation, focus: Focus): Trace | undefined {
+  const { trace: recorder } = simulation;
+  const { firstViolation, isUnsafe, maxSteps } = focus;
   if (recorder === undefined) return undefined;
   const whole = recorder.trace();
+  // Nodes that contradict each other may never have heard of each other, so the causal past isn't enough.
+  if (isUnsafe)
+    return {
+      ...whole,
+      steps: whole.steps.filter((one) => one.step === firstViolation?.step || !isIdle(one)),
+    };
   if (firstViolation === undefined) {
     const stalled = new Set(stalledRequest(whole, simulation.waitingClients?.() ?? []));
     const steps =

@@ -1,7 +1,11 @@
+import type { Claim } from '../node/guarantee.ts';
 import type { Message, NodeId, Value } from '../node/node.ts';
 import { encodeState } from '../node/state/encode.ts';
+import { Adversary, type OwnMoves } from './adversary.ts';
 import { Clients, type ClientsOptions } from './clients.ts';
 import { PropertyViolation } from './errors.ts';
+import { Findings } from './findings.ts';
+import { stream } from './random.ts';
 import { plan, type Schedule, stabilize } from './schedule.ts';
 import type { Simulation } from './simulation.ts';
 import { toJson } from './trace.ts';
@@ -12,8 +16,12 @@ export type Holds = () => true | string;
 /** When a scenario ends early, besides at a failure. */
 interface ScenarioEnd {
   readonly stopAtViolation: boolean;
+  readonly rule?: string | undefined;
   readonly lastStep?: number | undefined;
 }
+
+/** Without an adversary, each of a check's own moves is made so often, at random times. */
+const BLIND_MOVE_COUNT = 10;
 
 /** A run that a check controls: start, run, crash, partition, heal, expect. All times are in virtual ms. */
 export class Scenario {
@@ -21,10 +29,18 @@ export class Scenario {
   readonly #schedule: Schedule | undefined;
   readonly #end: ScenarioEnd;
   readonly #seed: number;
-  readonly #always: { readonly property: string; readonly holds: Holds }[] = [];
+  readonly #findings: Findings;
+  readonly #always: { readonly property: Claim; readonly holds: Holds }[] = [];
   #strict: { readonly property: string; readonly rules: readonly string[] } | undefined;
 
-  constructor(simulation: Simulation, schedule: Schedule | undefined, end: ScenarioEnd, seed: number) {
+  constructor(
+    simulation: Simulation,
+    schedule: Schedule | undefined,
+    end: ScenarioEnd,
+    seed: number,
+    findings: Findings = new Findings(simulation),
+  ) {
+    this.#findings = findings;
     this.#simulation = simulation;
     this.#schedule = schedule;
     this.#end = end;
@@ -67,12 +83,24 @@ export class Scenario {
     this.#simulation.runUntil(this.time + ms);
   }
 
-  /** Starts all nodes and runs the schedule until all faults stop. */
-  play(): void {
+  /** Starts all nodes and runs the schedule until all faults stop. Its adversary also makes `moves`. */
+  play(moves: OwnMoves = {}): void {
     if (this.#schedule === undefined) throw new Error('play() requires a schedule');
+    const { adversary, stableAt } = this.#schedule;
     this.start();
-    this.#simulation.runUntil(this.#schedule.stableAt);
+    if (adversary === undefined) {
+      this.#planMoves(moves, stableAt);
+      this.#simulation.runUntil(stableAt);
+    } else {
+      this.#findings.adversary = new Adversary(adversary, this.#simulation, moves);
+      this.#findings.adversary.play(stableAt);
+    }
     stabilize(this.#schedule, this.#simulation);
+  }
+
+  /** Fires a timer of a node now, if it is set. */
+  fireTimer(id: NodeId, name: string): void {
+    this.#simulation.fireTimer(id, name);
   }
 
   /** Crashes a node, which keeps only its durable storage. With `afterEffects`, it crashes in its next handler, after so many effects. */
@@ -141,7 +169,7 @@ export class Scenario {
     this.#simulation.recordNetworkChange({ type: 'deliverAll' });
   }
 
-  /** Delivers a message now, as if `from` had sent it. */
+  /** Delivers a message now, as if `from` had sent it. No guarantee counts as broken in such a run. */
   deliver(from: NodeId, to: NodeId, message: Message): void {
     this.#simulation.deliver(from, to, message);
   }
@@ -193,8 +221,9 @@ export class Scenario {
     return this.#simulation.indications(id).findLast((indication) => indication.type === type);
   }
 
-  /** Checks a safety property now and after each later step. `property` is its name in the textbook. */
-  expectAlways(property: string, holds: Holds): void {
+  /** Checks a safety property now and after each later step. `property` is a guarantee, or its name in the textbook. */
+  expectAlways(property: Claim, holds: Holds): void {
+    if (typeof property === 'object' && property.kind === 'safety') this.#findings.guarded.add(property.id);
     this.#always.push({ property, holds });
     this.#checkStep();
   }
@@ -210,7 +239,7 @@ export class Scenario {
    * and then holds for `stays` ms.
    */
   expectEventually(
-    property: string,
+    property: Claim,
     holds: Holds,
     { within, stays = 0 }: { readonly within: number; readonly stays?: number },
   ): void {
@@ -223,31 +252,47 @@ export class Scenario {
       if (since !== undefined && this.time - since >= stays) return;
       const left = startTime + within + (since === undefined ? 0 : stays) - this.time;
       if (mistake !== true && left <= 0)
-        throw new PropertyViolation(property, `${this.time - startTime} ms later: ${mistake}`, true);
+        throw new PropertyViolation(property, `${this.time - startTime} ms later: ${mistake}`, true, mistake);
       this.runFor(Math.max(1, Math.min(interval, left)));
     }
   }
 
   /** Checks a property now. */
-  expectNow(property: string, holds: Holds): void {
+  expectNow(property: Claim, holds: Holds): void {
     const mistake = holds();
     if (mistake !== true) throw new PropertyViolation(property, mistake);
   }
 
   #checkStep(): void {
-    const { firstViolation, brokenRules, steps } = this.#simulation;
-    const { stopAtViolation, lastStep = Number.POSITIVE_INFINITY } = this.#end;
-    if (steps > lastStep) throw new PropertyViolation(`The run ends at step ${lastStep}`, '');
-    if (firstViolation !== undefined) {
-      if (stopAtViolation) throw new PropertyViolation('A step broke a rule of the algorithm', '');
-      const { property, rules } = this.#strict ?? { property: '', rules: [] };
-      if (property !== '' && (rules.length === 0 || rules.some((rule) => brokenRules.has(rule)))) {
-        throw new PropertyViolation(property, '');
-      }
-    }
+    const { stopAtViolation, rule, lastStep = Number.POSITIVE_INFINITY } = this.#end;
+    if (this.#simulation.steps > lastStep)
+      throw new PropertyViolation(`The run ends at step ${lastStep}`, '');
+    if (stopAtViolation)
+      this.#failAtRules('A step broke a rule of the algorithm', rule === undefined ? [] : [rule]);
+    if (this.#strict !== undefined) this.#failAtRules(this.#strict.property, this.#strict.rules);
     for (const { property, holds } of this.#always) {
       const mistake = holds();
       if (mistake !== true) throw new PropertyViolation(property, mistake);
+    }
+  }
+
+  /** Throws if one of `rules` is broken, or any rule if there are none. */
+  #failAtRules(property: string, rules: readonly string[]): void {
+    for (const one of this.#simulation.violations) {
+      if (rules.length > 0 && !rules.includes(one.violation.rule)) continue;
+      this.#findings.fatal = one;
+      throw new PropertyViolation(property, '');
+    }
+  }
+
+  #planMoves(moves: OwnMoves, until: number): void {
+    if (until <= this.time) return;
+    for (const [name, move] of Object.entries(moves)) {
+      const random = stream(this.#seed, `move ${name}`);
+      for (let i = 0; i < BLIND_MOVE_COUNT; i++) {
+        const time = this.time + (random.next() % (until - this.time));
+        this.#simulation.at(time, () => move(this.ids[random.next() % this.ids.length] ?? 0, random.next()));
+      }
     }
   }
 

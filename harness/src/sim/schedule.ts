@@ -1,3 +1,4 @@
+import type { AdversaryPlan } from './adversary-plan.ts';
 import type { Conditions } from './network.ts';
 import type { LinkFault } from './network-change.ts';
 import type { Simulation } from './simulation.ts';
@@ -31,6 +32,8 @@ export interface Schedule {
   /** How many ms each node's clock counts in 1000 ms. */
   readonly clockRates: readonly number[];
   readonly stableAt: number;
+  /** Causes further faults during `play`. Then `stableAt` counts from that call. */
+  readonly adversary?: AdversaryPlan;
 }
 
 /** A stable network: no message is lost, and each arrives within 10 ms. */

@@ -38,3 +38,18 @@ export function lastDeliveries(
 export function isSchedule(value: unknown): value is Schedule {
   return typeof value === 'object' && value !== null && Reflect.get(value, 'kind') === 'schedule';
 }
+
+export function hasAdversary(values: readonly unknown[]): boolean {
+  return values.find(isSchedule)?.adversary !== undefined;
+}
+
+/** The values of a run, with changes to its schedule. */
+export function withSchedule(
+  values: readonly unknown[],
+  change: (schedule: Schedule) => Partial<Schedule>,
+): readonly unknown[] {
+  const schedule = values.find(isSchedule);
+  return values.map((value) =>
+    schedule !== undefined && value === schedule ? { ...schedule, ...change(schedule) } : value,
+  );
+}

@@ -2,40 +2,20 @@ import type { DurableStore } from '../node/durable-store.ts';
 import type { Effect } from '../node/effect.ts';
 import { dispatch, HANDLERS, type HandledEvent, type NodeHandlers } from '../node/handlers.ts';
 import { toMessage } from '../node/message.ts';
-import type { Env, Message, NodeId } from '../node/node.ts';
+import type { Message, NodeId } from '../node/node.ts';
 import { withOutput } from '../node/output.ts';
 import { CallRecorder } from './call-recorder.ts';
 import { HandlerError } from './errors.ts';
 import { EventQueue } from './event-queue.ts';
 import { Host } from './host.ts';
-import type { Monitor } from './monitor.ts';
 import { type FirstViolation, MonitorSet } from './monitor-set.ts';
-import { type Conditions, Network } from './network.ts';
+import { Network } from './network.ts';
 import type { NetworkChange } from './network-change.ts';
+import type { Interceptor, SimulationOptions } from './simulation-options.ts';
 import { StepDetailsRecorder, stateOf } from './step-details.ts';
 import { StepLimit } from './step-limit.ts';
 import type { TraceEvent } from './trace.ts';
 import { type RecordedStep, type SentMessage, TraceRecorder } from './trace-recorder.ts';
-
-export interface SimulationOptions {
-  /** The ids of all nodes, ascending. */
-  readonly nodes: readonly NodeId[];
-  /** Makes a node at each start and restart. */
-  readonly make: (env: Env) => NodeHandlers;
-  readonly seed: number;
-  readonly conditions: Conditions;
-  readonly monitors?: readonly Monitor[];
-  /** How many ms a node's local clock counts in 1000 ms, by id. Default 1000. */
-  readonly clockRates?: Readonly<Record<NodeId, number>>;
-  /** `places` also records node states, calls, and the stack at each effect. */
-  readonly tracing?: 'off' | 'steps' | 'places';
-  /** With `places`: record the details of only these steps. */
-  readonly detailedSteps?: ReadonlySet<number> | undefined;
-  /** A run with more steps throws `TooManySteps`. */
-  readonly maxSteps?: number;
-  /** Called with the name of each handler before it runs, such as `LeaderNode.onTimer`. */
-  readonly onCall?: (call: string) => void;
-}
 
 /** Ten times the steps of a long run of a lab. */
 const MAX_STEPS = 50_000;
@@ -70,6 +50,9 @@ export class Simulation {
   afterStep: (() => void) | undefined;
   /** Whether a message is dropped. */
   drops: ((from: NodeId, to: NodeId, message: Message) => boolean) | undefined;
+  interceptor: Interceptor | undefined;
+  /** Whether a node got a message that no node sent. Such a run may be impossible. */
+  isForged = false;
   readonly #options: SimulationOptions;
   readonly #hosts: ReadonlyMap<NodeId, Host>;
   readonly #queue = new EventQueue<QueuedEvent>();
@@ -106,14 +89,14 @@ export class Simulation {
     return this.#steps;
   }
 
-  /** The first step that broke a rule of a monitor. The trace ends there. */
+  /** The first step that broke a rule of a monitor. */
   get firstViolation(): FirstViolation | undefined {
     return this.#monitors.first;
   }
 
-  /** The names of all rules that were broken so far. */
-  get brokenRules(): ReadonlySet<string> {
-    return this.#monitors.brokenRules;
+  /** For each rule that was broken so far: the first step that broke it, in the order of the run. */
+  get violations(): readonly FirstViolation[] {
+    return this.#monitors.violations;
   }
 
   /** All indications that a node emitted so far, in order. */
@@ -224,6 +207,7 @@ export class Simulation {
     const host = this.#host(to);
     if (host.node === undefined || host.isPaused) return;
     this.delivered++;
+    this.isForged = true;
     this.#run(host, { type: 'deliver', from, message: toMessage(message) });
   }
 
@@ -232,6 +216,12 @@ export class Simulation {
     const host = this.#host(to);
     if (host.node === undefined || host.isPaused) return;
     this.#run(host, { type: 'request', client, request: toMessage(request) });
+  }
+
+  /** Fires a timer now, if it is set and its node isn't paused. */
+  fireTimer(id: NodeId, name: string): void {
+    const host = this.#host(id);
+    if (!host.isPaused && host.timers.delete(name)) this.#run(host, { type: 'timer', name });
   }
 
   /** Runs all events until `time`, inclusive. */
@@ -269,6 +259,7 @@ export class Simulation {
       this.#recordDetails(host, call, this.#calls?.take().stacks);
       throw new HandlerError(host.id, call, error);
     }
+    this.interceptor?.afterHandler(host.id, event, effects);
     const { crashAfter } = host;
     const done = Math.min(crashAfter ?? effects.length, effects.length);
     const observed = { node: host.id, time: this.#time, event, effects, done, state: node };
@@ -314,7 +305,11 @@ export class Simulation {
     const { to, message } = effect;
     const target = this.#host(to);
     this.#sentByType.set(message.type, (this.#sentByType.get(message.type) ?? 0) + 1);
-    const routed = this.network.route(host.index, target.index);
+    const routed = this.network.route(
+      host.index,
+      target.index,
+      to === host.id ? undefined : this.interceptor?.nextDetour(),
+    );
     const isInFlight = routed === 'sent' || routed === 'duplicated';
     const fate = isInFlight && this.drops?.(host.id, to, message) === true ? 'lost' : routed;
     const sent = step === undefined ? undefined : this.trace?.addSend(step, effect, fate);
@@ -339,20 +334,13 @@ export class Simulation {
     const setting = this.#sequence;
     host.timers.set(name, setting);
     this.#schedule(this.#time + host.toVirtualMs(ms), host, () => {
-      if (host.timers.get(name) !== setting) return;
-      host.timers.delete(name);
-      this.#run(host, { type: 'timer', name });
+      if (host.timers.get(name) === setting) this.fireTimer(host.id, name);
     });
-  }
-
-  /** The trace ends with the first violation. */
-  get #isRecording(): boolean {
-    return this.firstViolation === undefined || this.firstViolation.step === this.#steps;
   }
 
   #fault(host: Host | undefined, event: TraceEvent): void {
     this.#steps++;
-    if (this.#isRecording) this.trace?.addFault(this.#time, host?.id, event);
+    this.trace?.addFault(this.#time, host?.id, event);
   }
 
   #recordStep(
@@ -361,14 +349,14 @@ export class Simulation {
     received: SentMessage | undefined,
     printed: readonly string[],
   ): RecordedStep | undefined {
-    if (this.trace === undefined || !this.#isRecording) return undefined;
+    if (this.trace === undefined) return undefined;
     const step = this.trace.addStep(this.#time, host.id, event, received);
     for (const text of printed) this.trace.addEffect(step, { type: 'log', text });
     return step;
   }
 
   #recordDetails({ id, node, store, recorder }: Host, handler?: string, stacks: readonly Error[] = []): void {
-    if (this.details === undefined || !this.#isRecording) return;
+    if (this.details === undefined) return;
     if (this.#options.detailedSteps?.has(this.#steps) === false) return;
     this.details.keep(this.#steps, id, handler, stacks, () => stateOf(node, store, new Set([recorder.env])));
   }
@@ -393,7 +381,7 @@ export class Simulation {
       clockRate: clockRates?.[id] ?? 1000,
       now: () => this.#time,
       onPrint: (host, line) => this.#print(host, line),
-      onEffect: () => this.#calls?.addEffect(this.#isRecording && this.#steps <= MAX_STEPS_WITH_STACKS),
+      onEffect: () => this.#calls?.addEffect(this.#steps <= MAX_STEPS_WITH_STACKS),
       onRead: (value) => this.#calls?.addRead(value),
     });
   }

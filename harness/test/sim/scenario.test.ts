@@ -4,6 +4,7 @@ import { PropertyViolation } from '../../src/sim/errors.ts';
 import type { Monitor } from '../../src/sim/monitor.ts';
 import { type Holds, Scenario } from '../../src/sim/scenario.ts';
 import type { SimulationOptions } from '../../src/sim/simulation.ts';
+import type { SimulationOptions } from '../../src/sim/simulation-options.ts';
 import { type Script, simulate } from './scripted-node.ts';
 
 /** Node 0 sends a numbered ping to node 1 every 20 ms. Each ping takes 10 ms. */

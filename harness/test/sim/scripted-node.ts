@@ -3,7 +3,8 @@ import type { Env, NodeId, Value } from '../../src/node/node.ts';
 import { currentOutput, type Print } from '../../src/node/output.ts';
 import { formatTrace } from '../../src/sim/format-trace.ts';
 import type { Conditions } from '../../src/sim/network.ts';
-import { Simulation, type SimulationOptions } from '../../src/sim/simulation.ts';
+import { Simulation } from '../../src/sim/simulation.ts';
+import type { SimulationOptions } from '../../src/sim/simulation-options.ts';
 import type { Trace } from '../../src/sim/trace.ts';
 
 /** Every message takes exactly 10 ms, and none is lost. */

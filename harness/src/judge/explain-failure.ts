@@ -1,0 +1,89 @@
+import { isDeepStrictEqual } from 'node:util';
+import type { Failure, Replay } from '../run/failure.ts';
+import type { RunReport } from '../sim/run-report.ts';
+import { type FailedRun, findFailure, type Input, inputOf, type Run, shrink } from './shrink-failure.ts';
+
+/**
+ * Prepares a failure for the report. A simulated run is shrunk further, and repeated to record its trace. The message is that of the first
+ * failure, the violated rule that of the smallest run.
+ */
+export async function explainFailure(run: Run, first: FailedRun, smallest: FailedRun): Promise<Failure> {
+  const { values } = smallest;
+  if (first.failure.run === undefined || smallest.failure.run === undefined) {
+    return { ...smallest.failure, ...replayOf({ values, lost: [], stopAtViolation: false }) };
+  }
+  // A loop is not shrunk: each try could use up the whole budget.
+  if (first.failure.cause === 'loop')
+    return addTrace(run, { values, lost: [], stopAtViolation: false }, first.failure);
+  const input = inputOf(values, first.failure);
+  const hasViolation = input.stopAtViolation;
+  const shrunk = await shrink(run, input);
+  // Smaller runs were stopped at a violation. Without that, the check might pass.
+  const drawn = hasViolation ? first.values : values;
+  const traced = await addTrace(run, shrunk.input, shrunk.failure ?? smallest.failure, drawn);
+  if (traced.run === undefined) return traced;
+  const { kind, message, property, expected, received, call, guarantee, requirement } = hasViolation
+    ? first.failure
+    : traced;
+  return {
+    ...traced,
+    ...(traced.kind === 'check' ? {} : { kind, message }),
+    ...(property === undefined ? {} : { property }),
+    ...(expected === undefined ? {} : { expected }),
+    ...(received === undefined ? {} : { received }),
+    ...(guarantee === undefined ? {} : { guarantee }),
+    ...(requirement === undefined ? {} : { requirement }),
+    ...(call === undefined ? {} : { call }),
+    run: {
+      ...traced.run,
+      shrunkFrom: first.failure.run.steps,
+      ...(await originalRun(run, first, traced.run)),
+    },
+  };
+}
+
+/** Repeats a failed run to record its trace. `drawn`: values with which the check fails, even if no run is stopped early. */
+export async function addTrace(
+  run: Run,
+  input: Input,
+  failure: Failure,
+  drawn: readonly unknown[] = input.values,
+): Promise<Failure> {
+  const replay = replayOf(input, drawn);
+  if (failure.run === undefined) return { ...failure, ...replay };
+  // The first run shows which steps are reported, the second one records their details.
+  const outline = failure.run.trace ? failure : await findFailure(run, input, { tracing: 'steps' });
+  if (outline !== undefined) {
+    const detailedSteps = new Set(outline.run?.shownSteps);
+    const traced = await findFailure(run, input, { tracing: 'places', detailedSteps });
+    if (traced !== undefined) return { ...traced, ...replay };
+  }
+  const message = `${failure.message} — but the same run passed when it was repeated: the check is not deterministic`;
+  return { ...failure, kind: 'check', message };
+}
+
+/** The whole trace of the first failure, if it is longer than the shrunk one. */
+async function originalRun(
+  run: Run,
+  { values, failure }: FailedRun,
+  shrunk: RunReport,
+): Promise<Pick<RunReport, 'original' | 'originalViolation'>> {
+  const recorded = await findFailure(run, inputOf(values, failure), { tracing: 'whole' });
+  if (recorded === undefined) return {};
+  const { trace: original, firstViolation } = recorded.run ?? {};
+  if (original === undefined || original.length <= (shrunk.trace?.steps.length ?? 0)) return {};
+  if (firstViolation === undefined) return { original };
+  const { step, node, text } = firstViolation;
+  return { original, originalViolation: { step, node, text } };
+}
+
+/** The replay of a run, if its values are plain JSON. */
+function replayOf(
+  { values, lost, stopAtViolation, rule }: Input,
+  drawn: readonly unknown[] = values,
+): Pick<Failure, 'replay'> {
+  if (values.length === 0 && lost.length === 0 && rule === undefined) return {};
+  const json: Pick<Replay, 'values' | 'drawn'> = JSON.parse(JSON.stringify({ values, drawn }));
+  if (!isDeepStrictEqual(json, { values, drawn })) return {};
+  return { replay: { ...json, lost, stopAtViolation, ...(rule !== undefined && { rule }) } };
+}

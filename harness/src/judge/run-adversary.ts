@@ -1,0 +1,49 @@
+import { isUnsafe } from '../run/failure.ts';
+import { HarmSearch } from './harm-search.ts';
+import type { Runs } from './runs.ts';
+import type { FailedRun } from './shrink-failure.ts';
+
+/** The steps for searching on from wrong steps, and for searching on after a failure that broke no safety guarantee. */
+const MAX_EXTRA_STEPS = 80_000;
+/** A run counts as at least so many steps, because starting it takes time too. */
+const MIN_RUN_STEPS = 100;
+const BRANCHES_PER_RUN = 2;
+
+/**
+ * Runs a property with an adversary. Returns the run that broke a safety guarantee, otherwise the first one that failed: a run without
+ * progress must not hide an unsafe one. `effort` multiplies the budget.
+ */
+export async function findHarm(
+  runs: Runs,
+  samples: readonly (readonly unknown[])[],
+  seed: number,
+  effort: number,
+): Promise<FailedRun | undefined> {
+  const search = new HarmSearch(seed);
+  let stepsLeft = MAX_EXTRA_STEPS * effort;
+  let found: FailedRun | undefined;
+  function* candidates(): Generator<{ readonly values: readonly unknown[]; readonly isBranch: boolean }> {
+    for (const [i, sample] of samples.entries()) {
+      yield { values: sample, isBranch: false };
+      for (let count = 0; stepsLeft > 0 && (count < BRANCHES_PER_RUN || i === samples.length - 1); count++) {
+        const values = search.next();
+        if (values === undefined) break;
+        yield { values, isBranch: true };
+      }
+    }
+  }
+  for (const { values, isBranch } of candidates()) {
+    const { steps, leads, failure } = await runs.attempt(values);
+    if (isBranch || found !== undefined) stepsLeft -= Math.max(steps, MIN_RUN_STEPS);
+    search.add(values, leads);
+    if (failure === undefined) continue;
+    if (found === undefined || isUnsafe(failure)) {
+      found = { values, failure };
+      runs.usage.stepsToFailure = runs.usage.steps;
+    }
+    const isFutile =
+      failure.cause !== undefined || !['property', 'expectation', 'thrown'].includes(failure.kind);
+    if (isUnsafe(failure) || isFutile || stepsLeft <= 0) break;
+  }
+  return found;
+}

@@ -1,0 +1,108 @@
+import type { RunSummary } from '../checks/call-log.ts';
+import { PLAIN, type RunOptions } from '../checks/current-run.ts';
+import type { Body } from '../checks/lab-test.ts';
+import type { Failure } from '../run/failure.ts';
+import { RunFailed, type Subject, type SubjectBody } from '../run/subject.ts';
+import type { Run } from './shrink-failure.ts';
+
+/** What a check has used so far. */
+export interface Usage {
+  runs: number;
+  steps: number;
+  worlds: number;
+  /** The steps until the failure was first seen. */
+  stepsToFailure?: number;
+  /** What an exploration searched. */
+  note?: string;
+  /** The seed of the current property. */
+  seed?: number;
+}
+
+/** A run that passed although it broke a rule. */
+export interface WrongRun {
+  readonly values: readonly unknown[];
+  readonly rule: string;
+  readonly step: number;
+  readonly seed: number | undefined;
+}
+
+type Values = readonly unknown[];
+type RunnableBody = Exclude<Body<unknown>, { readonly kind: 'exploration' }>;
+
+/** Runs the body of one check. Counts what it uses, and notes the wrong steps of runs that pass. */
+export class Runs {
+  readonly usage: Usage;
+  readonly subject: Subject;
+  /** By requirement: the run that broke it soonest, of the first seed that broke it. */
+  readonly wrongRuns = new Map<string, WrongRun>();
+  readonly #body: RunnableBody;
+
+  constructor(body: RunnableBody, subject: Subject, usage: Usage) {
+    this.#body = body;
+    this.subject = subject;
+    this.usage = usage;
+  }
+
+  /** Repeats a run, or tries a smaller one. Throws `RunFailed`. */
+  readonly repeat: Run = async (values, options) => (await this.#run(values, options)).steps;
+
+  /** Makes a new run with a log of its calls. */
+  async logged(values: Values): Promise<RunSummary & { readonly failure?: Failure }> {
+    this.usage.runs++;
+    try {
+      const summary = await this.#run(values, PLAIN);
+      this.#note(values, summary);
+      return summary;
+    } catch (error) {
+      if (!(error instanceof RunFailed)) throw error;
+      this.usage.stepsToFailure ??= this.usage.steps;
+      return { steps: error.steps, wrongSteps: [], leads: error.leads, failure: error.failure };
+    }
+  }
+
+  /** Makes new runs without a log, which is faster, until one fails. Returns those that passed. */
+  async whilePassing(samples: readonly Values[]): Promise<readonly RunSummary[]> {
+    this.subject.console.take();
+    const passed = await this.subject.runWhilePassing(samples.map((values) => this.#bodyWith(values)));
+    for (const [i, summary] of passed.entries()) {
+      this.usage.runs++;
+      this.usage.steps += summary.steps;
+      this.#note(samples[i] ?? [], summary);
+    }
+    return passed;
+  }
+
+  /** Makes a new run that will probably pass. */
+  async attempt(values: Values): ReturnType<Runs['logged']> {
+    const [passed] = await this.whilePassing([values]);
+    return passed ?? this.logged(values);
+  }
+
+  async #run(values: Values, options: RunOptions): Promise<RunSummary> {
+    // Only the output of the last run is reported.
+    this.subject.console.take();
+    try {
+      const summary = await this.subject.run(this.#bodyWith(values), options);
+      this.usage.steps += summary.steps;
+      return summary;
+    } catch (error) {
+      if (error instanceof RunFailed) this.usage.steps += error.steps;
+      throw error;
+    }
+  }
+
+  #bodyWith(values: Values): SubjectBody {
+    const body = this.#body;
+    return typeof body === 'object' ? (student) => body.run(student, ...values) : body;
+  }
+
+  #note(values: Values, { wrongSteps }: RunSummary): void {
+    const { seed } = this.usage;
+    for (const { step, violation } of wrongSteps) {
+      const { rule, requirement = rule } = violation;
+      const known = this.wrongRuns.get(requirement);
+      if (known === undefined || (known.seed === seed && step < known.step))
+        this.wrongRuns.set(requirement, { values, rule, step, seed });
+    }
+  }
+}

@@ -1,0 +1,159 @@
+import type { Effect } from '../node/effect.ts';
+import type { HandledEvent } from '../node/handlers.ts';
+import type { NodeId } from '../node/node.ts';
+import type { Action, AdversaryPlan, Move } from './adversary-plan.ts';
+import type { Detour } from './network.ts';
+import type { Simulation } from './simulation.ts';
+import type { Interceptor } from './simulation-options.ts';
+import { Tactic } from './tactic.ts';
+
+/** Moves that a check adds to those of the adversary, such as a change of the leader. `choice` is a random integer from 0. */
+export type OwnMoves = Readonly<Record<string, (node: NodeId, choice: number) => void>>;
+
+interface Isolation {
+  readonly node: NodeId;
+}
+
+/** How often a run has had a kind of step. */
+interface Counts {
+  all: number;
+  readonly byNode: Map<NodeId, number>;
+}
+
+/** Causes faults in reaction to the steps of a run. It sees only the types of events and effects, and knows no protocol. */
+export class Adversary implements Interceptor {
+  /** Its moves so far. */
+  readonly moves: Move[] = [];
+  /** When it started, in virtual ms. */
+  readonly startTime: number;
+  /** The last step that it has seen. */
+  lastStep: number;
+  readonly #plan: AdversaryPlan;
+  readonly #run: Simulation;
+  readonly #own: OwnMoves;
+  readonly #counts = new Map<string, Counts>();
+  /** Oldest first. */
+  readonly #isolations = new Set<Isolation>();
+  #tactic: Tactic | undefined;
+  #usedSeedCount = 0;
+  /** The actions for the current step, and how many of its messages were routed. */
+  #actions: readonly Action[] = [];
+  #routedCount = 0;
+
+  constructor(plan: AdversaryPlan, run: Simulation, own: OwnMoves) {
+    this.#plan = plan;
+    this.#run = run;
+    this.#own = own;
+    this.startTime = run.time;
+    this.lastStep = run.steps;
+  }
+
+  /** Runs the simulation for `ms` with this adversary. Afterwards, the caller heals the network. */
+  play(ms: number): void {
+    this.#run.interceptor = this;
+    this.#run.runUntil(this.startTime + ms);
+    this.#run.interceptor = undefined;
+    this.#isolations.clear();
+  }
+
+  afterHandler(node: NodeId, event: HandledEvent, effects: readonly Effect[]): void {
+    this.lastStep = this.#run.steps;
+    const kind = kindOf(event, effects);
+    const counts = this.#counts.get(kind) ?? { all: 0, byNode: new Map<NodeId, number>() };
+    if (counts.all++ === 0) this.#counts.set(kind, counts);
+    const count = (counts.byNode.get(node) ?? 0) + 1;
+    counts.byNode.set(node, count);
+    this.#routedCount = 0;
+    this.#actions =
+      this.#plan.moves
+        ?.filter((move) => move.count === count && move.node === node && move.kind === kind)
+        .map(({ action }) => action) ?? this.#draw(node, effects, counts.all);
+    for (const action of this.#actions) {
+      this.moves.push({ node, kind, count, action });
+      this.#perform(action, node, effects);
+    }
+  }
+
+  nextDetour(): Detour | undefined {
+    if (this.#actions.length === 0) return undefined;
+    const bit = 1 << (this.#routedCount++ % 32);
+    for (const action of this.#actions)
+      if ('messages' in action && (action.messages & bit) !== 0) return action;
+    return undefined;
+  }
+
+  #draw(node: NodeId, effects: readonly Effect[], count: number): readonly Action[] {
+    const next = this.#plan.seeds[this.#usedSeedCount];
+    if (next === undefined || next.step > this.#run.steps)
+      return this.#tactic?.draw(node, effects, count) ?? [];
+    this.#usedSeedCount++;
+    this.#tactic = new Tactic(next.seed, this.#plan, this.#run.ids, Object.keys(this.#own));
+    // A run branches at a step of interest, so that step counts as rare.
+    return this.#draw(node, effects, 1);
+  }
+
+  #perform(action: Action, node: NodeId, effects: readonly Effect[]): void {
+    const run = this.#run;
+    if (action.type === 'isolate') this.#isolate(action.node, action.ms);
+    if (action.type === 'own') this.#afterStep(() => this.#own[action.name]?.(action.node, action.choice));
+    if (action.type !== 'restart') return;
+    const up = action.nodes.filter((id) => run.isUp(id));
+    if (up.includes(node)) run.crash(node, positionAfter(effects, action.afterEffects));
+    this.#afterStep(() => {
+      for (const id of up) run.crash(id);
+      for (const id of up) run.start(id);
+    });
+  }
+
+  /** A majority stays connected: without progress, there is no harm. */
+  #isolate(node: NodeId, ms: number): void {
+    const current = [...this.#isolations];
+    if (current.some((other) => other.node === node)) return;
+    if (current[0] !== undefined && 2 * (current.length + 1) >= this.#run.ids.length)
+      this.#release(current[0]);
+    const isolation = { node };
+    this.#isolations.add(isolation);
+    this.#changeLinks(node, 'cut');
+    this.#run.at(this.#run.time + ms, () => this.#release(isolation));
+  }
+
+  #release(isolation: Isolation): void {
+    if (this.#isolations.delete(isolation)) this.#changeLinks(isolation.node, 'restore');
+  }
+
+  #changeLinks(node: NodeId, change: 'cut' | 'restore'): void {
+    const { ids, network } = this.#run;
+    const index = ids.indexOf(node);
+    for (const other of ids.keys()) {
+      if (other === index) continue;
+      network[change](index, other);
+      network[change](other, index);
+    }
+    const isOver = change === 'restore' || undefined;
+    this.#afterStep(() =>
+      this.#run.recordNetworkChange({ type: 'isolate', node, direction: 'both' }, isOver),
+    );
+  }
+
+  #afterStep(action: () => void): void {
+    this.#run.at(this.#run.time, action);
+  }
+}
+
+/** The type of a step's event, and the types of its effects. Prints don't count: adding one must not change the run. */
+function kindOf(event: HandledEvent, effects: readonly Effect[]): string {
+  const types: string[] = [];
+  for (const effect of effects) {
+    if (effect.type === 'log') continue;
+    const { type } =
+      effect.type === 'send' ? effect.message : effect.type === 'emit' ? effect.indication : effect;
+    if (!types.includes(type)) types.push(type);
+  }
+  return `${event.type === 'deliver' ? event.message.type : event.type}: ${types.join(' ')}`;
+}
+
+/** The position in `effects` after `count` of them that aren't prints. */
+function positionAfter(effects: readonly Effect[], count: number): number {
+  const positions = [...effects.keys()].filter((i) => effects[i]?.type !== 'log');
+  return positions[count] ?? effects.length;
+}

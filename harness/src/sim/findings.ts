@@ -1,0 +1,63 @@
+import type { BrokenGuarantee } from '../node/guarantee.ts';
+import type { Adversary } from './adversary.ts';
+import { canBreak, type FirstViolation } from './monitor-set.ts';
+import type { Simulation } from './simulation.ts';
+
+/** How a run failed. */
+export interface Ending {
+  readonly guarantee?: BrokenGuarantee | undefined;
+  /** The submission threw at a known line. */
+  readonly hasThrown?: boolean;
+}
+
+/** A wrong step after which an adversary may be able to break a safety guarantee. */
+export interface Lead {
+  readonly rule: string;
+  readonly step: number;
+  /** For how long the adversary had acted, in ms. */
+  readonly elapsed: number;
+}
+
+/** Relates the wrong steps of a simulation to its outcome. */
+export class Findings {
+  /** The ids of the safety guarantees that the check watches. */
+  readonly guarded = new Set<string>();
+  adversary: Adversary | undefined;
+  /** The wrong step at which the check ended the run. */
+  fatal: FirstViolation | undefined;
+  readonly #simulation: Simulation;
+
+  constructor(simulation: Simulation) {
+    this.#simulation = simulation;
+  }
+
+  /** The wrong step to report if the run passes. Later ones may only be its consequences. */
+  get wrongStep(): FirstViolation | undefined {
+    return this.#simulation.violations.find(isWatched);
+  }
+
+  get leads(): readonly Lead[] {
+    const { adversary } = this;
+    if (adversary === undefined) return [];
+    return this.#simulation.violations
+      .filter((one) => one.step <= adversary.lastStep && [...this.guarded].some((id) => canBreak(one, id)))
+      .map(({ violation, step, time }) => ({
+        rule: violation.rule,
+        step,
+        elapsed: time - adversary.startTime,
+      }));
+  }
+
+  /** The first wrong step that can explain a failure. */
+  causeOf({ guarantee, hasThrown = false }: Ending): FirstViolation | undefined {
+    return this.#simulation.violations.find((one) => {
+      if (!isWatched(one)) return true;
+      if (this.fatal !== undefined) return one === this.fatal;
+      return guarantee === undefined ? !hasThrown : canBreak(one, guarantee.id);
+    });
+  }
+}
+
+function isWatched({ violation }: FirstViolation): boolean {
+  return violation.explains !== undefined;
+}

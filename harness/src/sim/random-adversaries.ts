@@ -1,0 +1,52 @@
+import fc, { type Arbitrary } from 'fast-check';
+import { ADVERSARY_FAULTS, type AdversaryFault } from './adversary-plan.ts';
+import { type FaultKind, schedules } from './random-schedules.ts';
+import { type Schedule, STABLE } from './schedule.ts';
+
+export interface AdversaryOptions {
+  /** The minimum and maximum number of nodes. Three find most bugs soonest. */
+  readonly nodes: readonly [number, number];
+  /** For how long the adversary acts after the call of `play`, in virtual ms. */
+  readonly duration: number;
+  /** About how long nodes wait before they retry, in ms. Faults last up to a few times as long. */
+  readonly timeout: number;
+  /** The possible faults. By default: all. */
+  readonly faults?: readonly AdversaryFault[];
+}
+
+/** Random schedules whose faults an adversary chooses during the run. The judge shrinks them by removing moves. */
+export function adversaries(options: AdversaryOptions): Arbitrary<Schedule> {
+  const { duration, timeout, faults = ADVERSARY_FAULTS } = options;
+  const [min, max] = options.nodes;
+  // The conditions of the network also apply to clients, which the adversary doesn't reach.
+  const sometimes = (fault: AdversaryFault, usual: number, faulty: number): Arbitrary<number> =>
+    faults.includes(fault) ? fc.constantFrom(usual, usual, usual, faulty) : fc.constant(usual);
+  const drawn = fc.record({
+    nodes: fc.integer({ min, max }),
+    seed: fc.maxSafeNat(),
+    loss: sometimes('loss', 0, 100),
+    duplication: sometimes('duplication', 0, 200),
+    maxDelay: sometimes('delay', STABLE.delay.max, Math.ceil(timeout / 3)),
+  });
+  return fc.noBias(fc.noShrink(drawn)).map(({ nodes, seed, loss, duplication, maxDelay }) => ({
+    kind: 'schedule',
+    nodes,
+    seed,
+    conditions: { delay: { ...STABLE.delay, max: maxDelay }, loss, duplication },
+    faults: [],
+    clockRates: [],
+    stableAt: duration,
+    adversary: { faults: [...faults], timeout, seeds: [{ step: 0, seed }] },
+  }));
+}
+
+/** A schedule of the same size whose faults are drawn before the run, to measure what the adversary adds. */
+export function withoutAdversary(schedule: Schedule): Schedule {
+  const { adversary, nodes, stableAt, seed } = schedule;
+  if (adversary === undefined) return schedule;
+  const faults = adversary.faults.flatMap((fault): FaultKind[] =>
+    fault === 'isolate' ? ['isolate', 'partition', 'one-way'] : [fault],
+  );
+  const plain = fc.noBias(schedules({ nodes: [nodes, nodes], faults, stableWithin: stableAt }));
+  return fc.sample(plain, { seed, numRuns: 1 })[0] as Schedule;
+}
