@@ -75,7 +75,7 @@ describe('a monitor', () => {
 });
 
 describe('the first violation', () => {
-  it('is the earliest one, and the trace ends there', () => {
+  it('is the earliest one, and the trace goes on', () => {
     const monitors = [violationFrom(40, 'late'), violationFrom(30, 'early'), violationFrom(30, 'second')];
     const run = startAndRun(simulate(2, pinger, { monitors }), 100);
     expect(run.firstViolation).toEqual({
@@ -84,8 +84,8 @@ describe('the first violation', () => {
       node: 1,
       violation: { rule: 'early', text: 'at 30', handlers: [], effect: 0 },
     });
-    expect(traceOf(run).steps.at(-1)).toMatchObject({ step: 5, node: 1, time: 30 });
-    expect(run.steps).toBe(12);
+    expect(traceOf(run).steps[4]).toMatchObject({ step: 5, node: 1, time: 30 });
+    expect(traceOf(run).steps).toHaveLength(12);
   });
 
   it('has the same step number as in the trace, whatever faults precede it', () => {
@@ -108,10 +108,10 @@ describe('the first violation', () => {
         }
         startAndRun(run, 100);
         const last = traceOf(run).steps.at(-1);
-        if (run.firstViolation === undefined) expect(last?.step).toBe(run.steps);
-        else {
+        expect(last?.step).toBe(run.steps);
+        if (run.firstViolation !== undefined) {
           const { step, node, time } = run.firstViolation;
-          expect(last).toMatchObject({ step, node, time });
+          expect(traceOf(run).steps[step - 1]).toMatchObject({ step, node, time });
         }
       }),
     );

@@ -3,7 +3,6 @@ import { type Message, Node, type NodeId } from '../../src/node/node.ts';
 import { PropertyViolation } from '../../src/sim/errors.ts';
 import type { Monitor } from '../../src/sim/monitor.ts';
 import { type Holds, Scenario } from '../../src/sim/scenario.ts';
-import type { SimulationOptions } from '../../src/sim/simulation.ts';
 import type { SimulationOptions } from '../../src/sim/simulation-options.ts';
 import { type Script, simulate } from './scripted-node.ts';
 
