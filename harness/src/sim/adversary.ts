@@ -2,7 +2,6 @@ import type { Effect } from '../node/effect.ts';
 import type { HandledEvent } from '../node/handlers.ts';
 import type { NodeId } from '../node/node.ts';
 import type { Action, AdversaryPlan, Move } from './adversary-plan.ts';
-import type { Detour } from './network.ts';
 import type { Simulation } from './simulation.ts';
 import type { Interceptor } from './simulation-options.ts';
 import { Tactic } from './tactic.ts';
@@ -74,12 +73,15 @@ export class Adversary implements Interceptor {
     }
   }
 
-  nextDetour(): Detour | undefined {
-    if (this.#actions.length === 0) return undefined;
+  reroute(delays: readonly number[]): readonly number[] {
     const bit = 1 << (this.#routedCount++ % 32);
-    for (const action of this.#actions)
-      if ('messages' in action && (action.messages & bit) !== 0) return action;
-    return undefined;
+    for (const action of this.#actions) {
+      if (!('messages' in action) || (action.messages & bit) === 0) continue;
+      if (action.type === 'loss') return [];
+      const later = delays.slice(0, 1).map((delay) => delay + action.ms);
+      return action.type === 'delay' ? later : [...delays.slice(0, 1), ...later];
+    }
+    return delays;
   }
 
   #draw(node: NodeId, effects: readonly Effect[], count: number): readonly Action[] {

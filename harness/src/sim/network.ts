@@ -29,11 +29,6 @@ export interface Loss {
  */
 export type Fate = 'sent' | 'duplicated' | 'lost' | 'cut' | 'withheld';
 
-/** A message is lost, or it or a copy of it arrives `ms` later. */
-export type Detour =
-  | { readonly type: 'loss' }
-  | { readonly type: 'delay' | 'duplication'; readonly ms: number };
-
 const DELAYS = 64;
 
 /** A table of integer delays, because floating-point distributions differ between engines. */
@@ -113,7 +108,7 @@ export class Network {
   }
 
   /** Decides the fate of the next message on a link and sets `delay` and `secondDelay`. */
-  route(from: number, to: number, detour?: Detour): Fate {
+  route(from: number, to: number): Fate {
     const link = from * this.#count + to;
     const number = this.#sent[link] ?? 0;
     this.#sent[link] = number + 1;
@@ -126,14 +121,10 @@ export class Network {
     const bits = this.#streams[link].next();
     if ((this.#cuts[link] ?? 0) > 0) return 'cut';
     const { loss, duplication } = this.#conditions;
-    if ((bits & 1023) * 1000 < loss * 1024 || detour?.type === 'loss') return 'lost';
+    if ((bits & 1023) * 1000 < loss * 1024) return 'lost';
     if (this.#isWithheld(link, number)) return 'withheld';
-    const extraDelay = (this.#extraDelays[link] ?? 0) + (detour?.type === 'delay' ? detour.ms : 0);
+    const extraDelay = this.#extraDelays[link] ?? 0;
     this.delay = (this.#delays[(bits >>> 20) & 63] ?? 0) + extraDelay;
-    if (detour?.type === 'duplication') {
-      this.secondDelay = this.delay + detour.ms;
-      return 'duplicated';
-    }
     if (((bits >>> 10) & 1023) * 1000 >= duplication * 1024) return 'sent';
     this.secondDelay = (this.#delays[bits >>> 26] ?? 0) + extraDelay;
     return 'duplicated';

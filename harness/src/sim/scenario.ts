@@ -8,6 +8,7 @@ import { Findings } from './findings.ts';
 import { stream } from './random.ts';
 import { plan, type Schedule, stabilize } from './schedule.ts';
 import type { Simulation } from './simulation.ts';
+import type { Router } from './simulation-options.ts';
 import { toJson } from './trace.ts';
 
 /** Returns `true` or describes the mistake, with values. */
@@ -160,18 +161,29 @@ export class Scenario {
    * as `every prepare`.
    */
   drop(messages: string, matches: (from: NodeId, to: NodeId, message: Message) => boolean): void {
-    this.#simulation.drops = matches;
+    this.#simulation.router = (from, to, message) => (matches(from, to, message) ? [] : undefined);
     this.#simulation.recordNetworkChange({ type: 'drop', messages });
   }
 
+  /** Like `drop`, but `router` can also delay and duplicate messages. `text` says so in the trace: `promises of node 1 arrive late`. */
+  route(text: string, router: Router): void {
+    this.#simulation.router = router;
+    this.#simulation.recordNetworkChange({ type: 'other', text });
+  }
+
   dropNothing(): void {
-    this.#simulation.drops = undefined;
+    this.#simulation.router = undefined;
     this.#simulation.recordNetworkChange({ type: 'deliverAll' });
   }
 
   /** Delivers a message now, as if `from` had sent it. No guarantee counts as broken in such a run. */
   deliver(from: NodeId, to: NodeId, message: Message): void {
     this.#simulation.deliver(from, to, message);
+  }
+
+  /** Delivers a late copy of a message now. Pass the object that a monitor saw `from` send to `to` in this run. */
+  redeliver(from: NodeId, to: NodeId, message: Message): void {
+    this.#simulation.redeliver(from, to, message);
   }
 
   /** Delivers a client's request now. */

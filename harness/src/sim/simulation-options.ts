@@ -1,8 +1,8 @@
 import type { Effect } from '../node/effect.ts';
 import type { HandledEvent, NodeHandlers } from '../node/handlers.ts';
-import type { Env, NodeId } from '../node/node.ts';
+import type { Env, Message, NodeId } from '../node/node.ts';
 import type { Monitor } from './monitor.ts';
-import type { Conditions, Detour } from './network.ts';
+import type { Conditions } from './network.ts';
 
 export interface SimulationOptions {
   /** The ids of all nodes, ascending. */
@@ -27,6 +27,9 @@ export interface SimulationOptions {
 /** Causes faults between a handler and its effects. */
 export interface Interceptor {
   afterHandler(node: NodeId, event: HandledEvent, effects: readonly Effect[]): void;
-  /** Called for each message of that handler to another node, in order. */
-  nextDetour(): Detour | undefined;
+  /** Called for each message of that handler, in order, with the delay of each copy in ms. Returns the delays to use. */
+  reroute(delays: readonly number[]): readonly number[];
 }
+
+/** Returns the delay of each copy of a message in ms, none if it is lost, or `undefined` to leave it to the network. */
+export type Router = (from: NodeId, to: NodeId, message: Message) => readonly number[] | undefined;

@@ -11,7 +11,7 @@ import { Host } from './host.ts';
 import { type FirstViolation, MonitorSet } from './monitor-set.ts';
 import { Network } from './network.ts';
 import type { NetworkChange } from './network-change.ts';
-import type { Interceptor, SimulationOptions } from './simulation-options.ts';
+import type { Interceptor, Router, SimulationOptions } from './simulation-options.ts';
 import { StepDetailsRecorder, stateOf } from './step-details.ts';
 import { StepLimit } from './step-limit.ts';
 import type { TraceEvent } from './trace.ts';
@@ -23,6 +23,8 @@ const MAX_STEPS = 50_000;
 const MAX_STEPS_WITH_STACKS = 10_000;
 /** The most lines that are kept of a constructor: as many as of a handler. */
 const MAX_LINES = 10_000;
+/** The fate of a message, by the number of its copies. */
+const FATES = ['lost', 'sent'] as const;
 
 interface QueuedEvent {
   readonly time: number;
@@ -48,8 +50,7 @@ export class Simulation {
   waitingClients: (() => readonly number[]) | undefined;
   /** Called after each step of a node. */
   afterStep: (() => void) | undefined;
-  /** Whether a message is dropped. */
-  drops: ((from: NodeId, to: NodeId, message: Message) => boolean) | undefined;
+  router: Router | undefined;
   interceptor: Interceptor | undefined;
   /** Whether a node got a message that no node sent. Such a run may be impossible. */
   isForged = false;
@@ -211,6 +212,13 @@ export class Simulation {
     this.#run(host, { type: 'deliver', from, message: toMessage(message) });
   }
 
+  /** Like `deliver`, for a late copy of a message that `from` has really sent to `to`. */
+  redeliver(from: NodeId, to: NodeId, message: Message): void {
+    const host = this.#host(to);
+    if (host.node !== undefined && !host.isPaused)
+      this.#receive(host, from, message, this.trace?.addCopy(from, to, message));
+  }
+
   /** Delivers a client's request now. A node that is down or paused misses it. */
   request(client: NodeId, to: NodeId, request: Message): void {
     const host = this.#host(to);
@@ -305,19 +313,16 @@ export class Simulation {
     const { to, message } = effect;
     const target = this.#host(to);
     this.#sentByType.set(message.type, (this.#sentByType.get(message.type) ?? 0) + 1);
-    const routed = this.network.route(
-      host.index,
-      target.index,
-      to === host.id ? undefined : this.interceptor?.nextDetour(),
-    );
+    const routed = this.network.route(host.index, target.index);
     const isInFlight = routed === 'sent' || routed === 'duplicated';
-    const fate = isInFlight && this.drops?.(host.id, to, message) === true ? 'lost' : routed;
-    const sent = step === undefined ? undefined : this.trace?.addSend(step, effect, fate);
-    if (fate !== 'sent' && fate !== 'duplicated') return;
     const { delay, secondDelay } = this.network;
+    const usual = routed === 'sent' ? [delay] : [delay, secondDelay];
+    const planned = isInFlight ? (this.router?.(host.id, to, message) ?? usual) : [];
+    const delays = this.interceptor?.reroute(planned) ?? planned;
+    const fate = isInFlight ? (FATES[delays.length] ?? 'duplicated') : routed;
+    const sent = step === undefined ? undefined : this.trace?.addSend(step, effect, fate);
     const arrive = () => this.#receive(target, host.id, message, sent);
-    this.#schedule(this.#time + delay, target, arrive);
-    if (fate === 'duplicated') this.#schedule(this.#time + secondDelay, target, arrive);
+    for (const ms of delays) this.#schedule(this.#time + ms, target, arrive);
   }
 
   #receive(host: Host, from: NodeId, message: Message, sent: SentMessage | undefined): void {

@@ -64,7 +64,7 @@ export class Tactic {
       const count = effects.filter((effect) => effect.type !== 'log').length;
       return { type, nodes, afterEffects: this.#chance(0.5) ? count : this.#below(count + 1) };
     }
-    if (!effects.some((effect) => effect.type === 'send' && effect.to !== node)) return undefined;
+    if (!effects.some((effect) => effect.type === 'send')) return undefined;
     const messages = this.#chance(0.3) ? ALL_MESSAGES : this.#random.next();
     return type === 'loss' ? { type, messages } : { type, messages, ms: this.#duration() };
   }

@@ -70,6 +70,18 @@ export class TraceRecorder {
     return { step, effect };
   }
 
+  /** Notes that one more copy of an earlier message arrives. */
+  addCopy(from: NodeId, to: NodeId, message: Value): SentMessage | undefined {
+    const json = this.#toJson(message);
+    for (const step of this.#steps.filter(({ node }) => node === from)) {
+      const effect = step.effects.find((one) => one.type === 'send' && one.to === to && one.message === json);
+      if (effect?.type !== 'send') continue;
+      effect.fate = effect.fate === 'sent' || effect.fate === 'duplicated' ? 'duplicated' : 'sent';
+      return { step, effect };
+    }
+    return undefined;
+  }
+
   /** The trace so far. */
   trace(): Trace {
     return { schema: 'trace/1', nodes: this.#nodes, length: this.#steps.length, steps: this.#steps };

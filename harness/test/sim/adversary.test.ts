@@ -89,7 +89,7 @@ describe('the adversary', () => {
     [{ type: 'duplication', ms: 5 }, [30, 35]],
   ])('applies %o to the selected messages', (action, times) => {
     const moves = [
-      { node: 0, kind: 'timer: ping setTimer', count: 1, action: { ...action, messages: 0b10 } },
+      { node: 0, kind: 'timer: ping setTimer', count: 1, action: { ...action, messages: 0b100 } },
     ];
     const { steps } = traceOf(play({ ...planOf(0), moves }, { ms: 39 }).run);
     const arrivals = (to) =>

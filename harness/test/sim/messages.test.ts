@@ -89,7 +89,7 @@ describe('messages', () => {
 
   it('are lost if `drops` matches them', () => {
     const run = simulate(2, sendNumbers(4));
-    run.drops = (from, to, { n }) => from === 0 && to === 1 && Number(n) % 2 === 1;
+    run.router = (from, to, { n }) => (from === 0 && to === 1 && Number(n) % 2 === 1 ? [] : undefined);
     startAndRun(run, 100);
     expect(emittedBy(1, run)).toEqual([0, 2]);
     expect([run.sent('number'), run.delivered]).toEqual([4, 2]);
@@ -156,4 +156,26 @@ it('rejects unknown nodes', () => {
   ]) {
     expect(call).toThrow('there is no node 2');
   }
+});
+
+describe('late copies of a message', () => {
+  const sender = (env) => ({
+    onStart: () => env.id === 0 && env.send(1, { type: 'ping' }),
+    onMessage: () => {},
+  });
+  const arrivals = (run) =>
+    run.trace.trace().steps.flatMap(({ time, event }) => (event.send === 1 ? [time] : []));
+
+  it('arrive when the router says', () => {
+    const run = simulate(2, sender);
+    run.router = () => [5, 300];
+    expect(arrivals(startAndRun(run, 400))).toEqual([5, 300]);
+  });
+
+  it('belong to the step that sent the message, and forge nothing', () => {
+    const run = simulate(2, sender);
+    run.router = (from, to, message) => run.at(70, () => run.redeliver(from, to, message));
+    expect(arrivals(startAndRun(run, 400))).toEqual([10, 70]);
+    expect(run.isForged).toBe(false);
+  });
 });
