@@ -50,7 +50,7 @@ export function officialResult(
   const { owner, folder, commit, plainFolder, submittedAt, timeSource } = provenance;
   const isReadable = !(overlay instanceof UnreadableSubmission);
   const problems = isReadable ? (report?.problems ?? []) : [unreadable(overlay)];
-  const scored = score(lab, lab.expected, isReadable ? findingsOf(lab, report) : undefined, terms.passAbove);
+  const scored = score(lab, lab.expected, isReadable ? findingsOf(lab, report) : undefined, terms);
   return Result.parse({
     schema: 'lab-result/1',
     tool: TOOL,
@@ -160,12 +160,7 @@ function findingsOf(lab: Lab, report: JudgeReport | undefined): Parameters<typeo
       ? []
       : [{ id, verdict: 'inconclusive', runs: 0, ms: 0, output: '', cause: 'not-run', reason: cut }];
   });
-  const failures = new Map(outcomes.map(({ id, failure }) => [id, failure]));
-  return {
-    outcomes: outcomes.map(({ failure: _, ...outcome }) => outcome),
-    declared: report?.declared ?? lab.expected.map(({ id }) => id),
-    explain: ({ id }) => failures.get(id),
-  };
+  return { outcomes, declared: report?.declared ?? lab.expected.map(({ id }) => id) };
 }
 
 /** Flags checks whose output was truncated. */

@@ -24,6 +24,7 @@ export const RESULT = {
   of: 'yes',
   hiddenNotRun: 'yes',
   passAbove: 'yes',
+  safetyLimit: 'yes',
   outlook: 'yes',
   provisional: 'yes',
   parts: 'part',
@@ -60,6 +61,7 @@ export const PUBLIC_CHECK = {
   title: 'yes',
   hint: 'yes',
   hidden: 'yes',
+  isBasic: 'yes',
   points: 'yes',
   earned: 'yes',
   verdict: 'yes',
@@ -189,7 +191,7 @@ function isPublicFinding(found: Pick<Deduction, 'check' | 'failure'>, result: Re
 }
 
 /** Whether a check ended with the public seed. */
-function endedPublicly({ runs, failure }: CheckResult, { seed, grading }: Result): boolean {
+export function endedPublicly({ runs, failure }: CheckResult, { seed, grading }: Result): boolean {
   const hasSecretSeeds = grading?.seeds.some((one) => one !== seed) === true;
   if (!hasSecretSeeds) return true;
   // A random check that passed or is inconclusive may have ended with any of its seeds.

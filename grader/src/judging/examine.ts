@@ -5,7 +5,6 @@ import {
   inProcess,
   inspectStructure,
   NotExamined,
-  type Outcome,
   type Problem,
   problemsIn,
   promisesAllowed,
@@ -17,7 +16,7 @@ import {
 } from 'harness/runtime';
 import { type ExpectedCheck, type JudgedLab, modeOf } from '../labs/catalogue.ts';
 import { codeFrame } from './code-frame.ts';
-import { explainer } from './explain.ts';
+import { type Explain, explainer } from './explain.ts';
 import { type Judged, prepareJudges, runJudges } from './judges.ts';
 import type { JudgingOptions } from './options.ts';
 import { exporting } from './own-lab.ts';
@@ -25,9 +24,6 @@ import type { Gate } from './progress-gate.ts';
 import type { SavedFailure } from './saved-failures.ts';
 import type { CheckFailure, Result } from './schema.ts';
 import { findTypeErrors } from './type-errors.ts';
-
-/** Converts an outcome to a failure with places in the student's files. */
-export type Explain = (outcome: Outcome) => CheckFailure | undefined;
 
 interface Examination {
   /** Errors in files that checks load. Each error blocks only the checks that load its file. */

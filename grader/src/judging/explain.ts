@@ -1,10 +1,30 @@
 import type { Outcome, SourceMap, Structure, Trace } from 'harness/runtime';
 import type { StepDetails } from 'harness/trace';
+import type { ReportedOutcome } from './judging-records.ts';
 import type { CheckFailure } from './schema.ts';
 
 type Place = NonNullable<CheckFailure['place']>;
 type At = NonNullable<StepDetails['entered']>;
 type Frames = NonNullable<Outcome['failure']>['frames'];
+
+/** Converts an outcome to a failure with places in the student's files. */
+export type Explain = (outcome: Outcome) => CheckFailure | undefined;
+
+/** Explains the failure and the wrong steps of an outcome. By default, they get no places. */
+export function reportOutcome(
+  outcome: Outcome,
+  explain: Explain = explainer(() => undefined, []),
+): ReportedOutcome {
+  const { failure: _, wrongSteps, ...rest } = outcome;
+  const failure = explain(outcome);
+  return {
+    ...rest,
+    ...(failure && { failure }),
+    ...(wrongSteps && {
+      wrongSteps: wrongSteps.flatMap((step) => explain({ ...rest, failure: step }) ?? []),
+    }),
+  };
+}
 
 /**
  * Returns a function that converts outcomes to failures with places in the student's files: where the code
@@ -14,7 +34,7 @@ type Frames = NonNullable<Outcome['failure']>['frames'];
 export function explainer(
   mapOf: (check: string) => SourceMap | undefined,
   outline: Structure['outline'],
-): (outcome: Outcome) => CheckFailure | undefined {
+): Explain {
   const enclosing = (path: string, line: number) =>
     outline
       .filter((known) => known.path === path && known.line <= line && line <= known.endLine)
@@ -82,11 +102,16 @@ export function explainer(
     const run = runOf(failure.run, map);
     const isPlaced = place !== undefined || run?.firstViolation !== undefined;
     const lastCall = isPlaced ? undefined : declared(failure.call);
+    const hint = failure.run?.firstViolation?.hint;
+    const requirement = failure.requirement ?? failure.run?.firstViolation?.requirement;
     return {
       kind: failure.kind,
       message: failure.message,
       counterexample: [...failure.counterexample],
       ...(failure.property === undefined ? {} : { property: failure.property }),
+      ...(failure.guarantee === undefined ? {} : { guarantee: failure.guarantee }),
+      ...(requirement === undefined ? {} : { requirement }),
+      ...(hint === undefined ? {} : { hint }),
       ...(failure.cause === undefined ? {} : { cause: failure.cause }),
       ...(failure.expected === undefined ? {} : { expected: failure.expected }),
       ...(failure.received === undefined ? {} : { received: failure.received }),

@@ -4,7 +4,8 @@
  */
 import { NotExamined, type Outcome } from 'harness/runtime';
 import { readRequest, writeRecord } from '../sandbox/records.ts';
-import { type Explain, examine } from './examine.ts';
+import { examine } from './examine.ts';
+import { type Explain, reportOutcome } from './explain.ts';
 import { JudgingRequest, type ReportedOutcome } from './judging-records.ts';
 import { Gate } from './progress-gate.ts';
 
@@ -18,11 +19,7 @@ async function judge(): Promise<void> {
   const folder = '';
 
   let explain: Explain = () => undefined;
-  const withPlaces = (outcome: Outcome): ReportedOutcome => {
-    const { failure: _, ...rest } = outcome;
-    const failure = explain(outcome);
-    return { ...rest, ...(failure === undefined ? {} : { failure }) };
-  };
+  const withPlaces = (outcome: Outcome): ReportedOutcome => reportOutcome(outcome, explain);
   const gate = new Gate((progress) => {
     if (progress.type === 'started') writeRecord({ type: 'started', id: progress.check.id });
     if (progress.type === 'ended') writeRecord({ type: 'ended', outcome: withPlaces(progress.outcome) });

@@ -27,7 +27,10 @@ export const JudgingRequest = z.object({
 export type JudgingRequest = z.infer<typeof JudgingRequest>;
 
 /** The outcome of a check, with places in the student's files. */
-export const ReportedOutcome = Outcome.extend({ failure: CheckFailure.optional() });
+export const ReportedOutcome = Outcome.extend({
+  failure: CheckFailure.optional(),
+  wrongSteps: z.array(CheckFailure).optional(),
+});
 export type ReportedOutcome = z.infer<typeof ReportedOutcome>;
 
 /** The records that the program in the jail writes, one JSON line each. */

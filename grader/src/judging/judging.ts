@@ -5,6 +5,7 @@ import type { ExpectedCheck, Lab } from '../labs/catalogue.ts';
 import { TOOL } from '../labs/tool.ts';
 import { UsageError } from '../usage-error.ts';
 import { examine } from './examine.ts';
+import { reportOutcome } from './explain.ts';
 import type { Extra } from './extra-runs.ts';
 import type { Judged } from './judges.ts';
 import { latenessNow } from './lateness-now.ts';
@@ -52,8 +53,13 @@ export async function judgeSubmission(
   const scored = score(
     lab,
     chosen,
-    { outcomes: judged.outcomes, declared: judged.declared, explain },
-    course.passAbove,
+    { outcomes: judged.outcomes.map((one) => reportOutcome(one, explain)), declared: judged.declared },
+    // One repeated run says nothing about the score of the lab.
+    {
+      passAbove: course.passAbove,
+      safetyLimit: course.safetyLimit === true && options.replay === undefined,
+      seed,
+    },
   );
   const result = Result.parse({
     schema: 'lab-result/1',

@@ -92,6 +92,8 @@ const CheckResult = z.object({
   title: z.string(),
   hint: z.string(),
   hidden: z.boolean(),
+  /** A basic scenario: failing it limits the score. */
+  isBasic: z.boolean().optional(),
   points: z.int(),
   /** With `deductions`, a failed check can earn points, and a passed one can lose some. */
   earned: z.int(),
@@ -211,6 +213,8 @@ export const Result = z.object({
   points: z.int(),
   /** The sum of the checks, of the parts, and of the stages. Only for labs with guarantees. */
   pointsBeforeLimit: z.int().optional(),
+  /** The course's setting when this was scored. Only for labs with guarantees. */
+  safetyLimit: z.boolean().optional(),
   /** The score can't exceed these points until the check is fixed. Also present if the score is lower anyway. */
   limit: Reason.extend({ points: z.int() }).optional(),
   deductions: z.array(Deduction).optional(),
@@ -232,6 +236,7 @@ export const Result = z.object({
       of: z.int(),
       /** Not counted in the result's points. */
       bonus: z.boolean().optional(),
+      isOptional: z.boolean().optional(),
       /** This optional part broke a safety guarantee, so none of its checks earn points. */
       forfeited: Reason.optional(),
     }),

@@ -1,103 +1,203 @@
-import { budgetsOf, type Outcome } from 'harness/runtime';
+import { budgetsOf } from 'harness/runtime';
 import type { ExpectedCheck, Lab } from '../labs/catalogue.ts';
 import { FULL_POINTS } from '../labs/catalogue.ts';
-import type { CheckFailure, CheckResult, Result } from './schema.ts';
+import { type ChargedCheck, deduct } from './deductions.ts';
+import type { ReportedOutcome } from './judging-records.ts';
+import { isUnwritten, reasonToForfeit, reasonToLimit } from './limit.ts';
+import type { CheckFailure, CheckResult, Deduction, Reason, Result } from './schema.ts';
 
 export type Score = Pick<
   Result,
-  'points' | 'of' | 'hiddenNotRun' | 'outlook' | 'provisional' | 'parts' | 'checks' | 'flags' | 'scope'
+  | 'points'
+  | 'pointsBeforeLimit'
+  | 'safetyLimit'
+  | 'limit'
+  | 'deductions'
+  | 'of'
+  | 'hiddenNotRun'
+  | 'outlook'
+  | 'provisional'
+  | 'parts'
+  | 'stages'
+  | 'checks'
+  | 'flags'
+  | 'scope'
 >;
 
 /** The findings of the judge processes. */
 interface Findings {
-  readonly outcomes: readonly Outcome[];
+  readonly outcomes: readonly ReportedOutcome[];
   readonly declared: readonly string[];
-  /** Adds places in the student's files to a failure. */
-  readonly explain: (outcome: Outcome) => CheckFailure | undefined;
+}
+
+interface ScoringRules {
+  readonly passAbove: number;
+  readonly safetyLimit?: boolean | undefined;
+  /** Failures with other seeds never limit the score. By default, the public seed of the lab. */
+  readonly seed?: number | undefined;
 }
 
 /**
  * Computes points from outcomes. An expected check earns its points if it passes. Missing, duplicate and
- * unknown checks earn nothing and are flagged. `chosen`: the checks in scope.
+ * unknown checks earn nothing and are flagged. A lab with guarantees also has deductions, forfeited parts and
+ * the limit. `chosen`: the checks in scope.
  */
 export function score(
   lab: Lab,
   chosen: readonly ExpectedCheck[],
   findings: Findings | undefined,
-  passAbove: number,
+  { passAbove, safetyLimit = false, seed = lab.manifest.seed }: ScoringRules,
 ): Score {
-  const outcomes = new Map(findings?.outcomes.map((outcome) => [outcome.id, outcome]));
+  const { parts, stages } = lab.manifest;
   const declaredTimes = countDeclared(findings?.declared ?? []);
-  const flags = findings === undefined ? [] : declarationFlags(chosen, declaredTimes);
   const chosenIds = new Set(chosen.map((check) => check.id));
-  const checks = lab.expected.map(({ requires, ...check }): CheckResult => {
-    const none = { ...check, earned: 0, runs: 0, ms: 0, output: '' };
-    if (findings === undefined || !chosenIds.has(check.id)) return { ...none, verdict: 'not-run' };
-    const times = declaredTimes.get(check.id) ?? 0;
-    const outcome = outcomes.get(check.id);
-    if (times !== 1 || outcome === undefined) {
-      const reason =
-        times > 1 ? 'declared more than once' : times === 0 ? 'no check file declares it' : 'not run';
-      return { ...none, verdict: 'inconclusive', cause: 'not-run', reason };
-    }
-    const { verdict, runs, ms, output, cause, reason, note } = outcome;
-    const failure = explained(findings.explain(outcome), outcome, requires, lab);
-    return {
+  const counting = new Set(chosen.filter(({ bonus }) => !bonus).map(({ id }) => id));
+  const judged = lab.expected.map((check): ChargedCheck => {
+    const isOptional = parts.some(({ id, isOptional }) => id === check.part && isOptional === true);
+    const unjudged: ChargedCheck = {
       ...check,
-      earned: verdict === 'pass' ? check.points : 0,
-      verdict,
-      runs,
-      ...budgetsOf(outcome),
-      ms,
-      output,
-      ...(failure === undefined ? {} : { failure }),
-      ...(cause === undefined ? {} : { cause }),
-      ...(reason === undefined ? {} : { reason }),
-      ...(note === undefined ? {} : { note }),
+      isOptional,
+      verdict: 'not-run',
+      earned: 0,
+      runs: 0,
+      ms: 0,
+      output: '',
+      wrongSteps: [],
     };
+    if (findings === undefined || !chosenIds.has(check.id)) return unjudged;
+    const outcome = findings.outcomes.findLast(({ id }) => id === check.id);
+    return withOutcome(unjudged, outcome, declaredTimes.get(check.id) ?? 0, lab);
   });
-  const inScope = checks.filter((check) => chosenIds.has(check.id));
-  const counting = new Set(lab.expected.filter(({ bonus }) => !bonus).map(({ id }) => id));
-  const counted = inScope.filter(({ id }) => counting.has(id));
-  const points = sum(counted.map((check) => check.earned));
+  const weighed = hasGuarantees(lab)
+    ? weigh(
+        judged.filter(({ id }) => counting.has(id)),
+        seed,
+      )
+    : undefined;
+  const checks = judged.map(
+    ({ requires: _, wrongSteps: __, isOptional: ___, ...check }): CheckResult => ({
+      ...check,
+      earned: weighed?.forfeits.has(check.part) ? 0 : (weighed?.earned.get(check.id) ?? check.earned),
+    }),
+  );
+  const counted = checks.filter(({ id }) => counting.has(id));
+  const { points: pointsBeforeLimit, of } = totalOf(counted);
+  const limit =
+    safetyLimit && weighed?.limit ? { points: Math.floor(passAbove), ...weighed.limit } : undefined;
+  const points = Math.min(pointsBeforeLimit, limit?.points ?? pointsBeforeLimit);
   const hiddenNotRun = lab.staff ? 0 : lab.hiddenPoints;
   return {
     points,
-    of: sum(counted.map((check) => check.points)),
+    ...(weighed && { pointsBeforeLimit, safetyLimit, deductions: weighed.deductions }),
+    ...(limit && { limit }),
+    of,
     hiddenNotRun,
     scope: lab.staff ? 'all' : 'public',
-    outlook: outlookOf(points, hiddenNotRun, passAbove),
+    outlook: limit && hiddenNotRun > 0 ? 'out-of-reach' : outlookOf(points, hiddenNotRun, passAbove),
     provisional: counted.some(({ verdict, cause }) => verdict === 'inconclusive' && cause !== 'search'),
-    parts: lab.manifest.parts.map(({ id, title, bonus }) => {
-      const own = inScope.filter((check) => check.part === id);
-      return {
-        id,
-        title,
-        points: sum(own.map((check) => check.earned)),
-        of: sum(own.map((check) => check.points)),
-        ...(bonus === true ? { bonus } : {}),
-      };
-    }),
+    parts: parts.map(({ id, title, bonus, isOptional }) => ({
+      id,
+      title,
+      ...totalOf(checks.filter((check) => check.part === id && chosenIds.has(check.id))),
+      ...(bonus === true ? { bonus } : {}),
+      ...(isOptional === true ? { isOptional } : {}),
+      ...(weighed?.forfeits.has(id) && { forfeited: weighed.forfeits.get(id) }),
+    })),
+    ...(stages !== undefined &&
+      stages.length > 0 && {
+        stages: stages.map(({ id, title }) => ({
+          id,
+          title,
+          ...totalOf(counted.filter(({ stage }) => stage === id)),
+        })),
+      }),
     checks,
-    flags,
+    flags: findings === undefined ? [] : declarationFlags(chosen, declaredTimes),
   };
 }
 
-/** Adds the requirements of the check, or the requirement and the hint of the rule that was broken. */
-function explained(
-  failure: CheckFailure | undefined,
-  outcome: Outcome,
+/** Whether the lab is scored by outcomes. Otherwise each check earns all of its points or none. */
+export function hasGuarantees({ manifest }: Pick<Lab, 'manifest'>): boolean {
+  return (manifest.guarantees?.length ?? 0) > 0;
+}
+
+/** How bad the failures of a submission are. */
+interface Weighed {
+  readonly limit: Reason | undefined;
+  /** By part. */
+  readonly forfeits: ReadonlyMap<string, Reason>;
+  readonly deductions: Deduction[];
+  /** The points of the checks that deductions affect. */
+  readonly earned: ReadonlyMap<string, number>;
+}
+
+function weigh(checks: readonly ChargedCheck[], seed: number): Weighed {
+  const forfeits = new Map<string, Reason>();
+  for (const part of new Set(checks.filter(({ isOptional }) => isOptional).map(({ part }) => part))) {
+    const reason = reasonToForfeit(
+      checks.filter((check) => check.part === part),
+      seed,
+    );
+    if (reason !== undefined) forfeits.set(part, reason);
+  }
+  const isUntouched = checks.every((check) => check.hidden || isUnwritten(check));
+  return {
+    limit: isUntouched
+      ? undefined
+      : reasonToLimit(
+          checks.filter(({ isOptional }) => !isOptional),
+          seed,
+        ),
+    forfeits,
+    ...deduct(
+      checks.filter(({ part }) => !forfeits.has(part)),
+      seed,
+    ),
+  };
+}
+
+/** `times`: how often the check files declare the check. */
+function withOutcome(
+  check: ChargedCheck,
+  outcome: ReportedOutcome | undefined,
+  times: number,
+  lab: Lab,
+): ChargedCheck {
+  if (times !== 1 || outcome === undefined) {
+    const reason =
+      times > 1 ? 'declared more than once' : times === 0 ? 'no check file declares it' : 'not run';
+    return { ...check, verdict: 'inconclusive', cause: 'not-run', reason };
+  }
+  const { verdict, runs, ms, output, failure, wrongSteps = [], cause, reason, note } = outcome;
+  return {
+    ...check,
+    earned: verdict === 'pass' ? check.points : 0,
+    verdict,
+    runs,
+    ...budgetsOf(outcome),
+    ms,
+    output,
+    wrongSteps: wrongSteps.map((step) => withRequirements(step, [], lab)),
+    ...(failure === undefined ? {} : { failure: withRequirements(failure, check.requires, lab) }),
+    ...(cause === undefined ? {} : { cause }),
+    ...(reason === undefined ? {} : { reason }),
+    ...(note === undefined ? {} : { note }),
+  };
+}
+
+/** Adds the text of the requirement that was broken, or of those that the check `requires`. */
+export function withRequirements(
+  failure: CheckFailure,
   requires: readonly string[],
   { requirements }: Pick<Lab, 'requirements'>,
-): CheckFailure | undefined {
-  if (failure === undefined) return undefined;
-  const { hint, requirement } = outcome.failure?.run?.firstViolation ?? {};
-  const broken = requirement === undefined ? requires : [requirement];
-  return {
-    ...failure,
-    ...(broken.length === 0 ? {} : { requirements: requirements.filter(({ id }) => broken.includes(id)) }),
-    ...(hint === undefined ? {} : { hint }),
-  };
+): CheckFailure {
+  const broken = failure.requirement === undefined ? requires : [failure.requirement];
+  if (broken.length === 0) return failure;
+  return { ...failure, requirements: requirements.filter(({ id }) => broken.includes(id)) };
+}
+
+function totalOf(checks: readonly CheckResult[]): Pick<Result, 'points' | 'of'> {
+  return { points: sum(checks.map(({ earned }) => earned)), of: sum(checks.map(({ points }) => points)) };
 }
 
 /** Returns whether `points` are enough to pass, if `hiddenNotRun` more points are possible. */

@@ -60,12 +60,7 @@ function scoreOf(
     ms: 1,
     output: '',
   }));
-  const findings = {
-    outcomes,
-    declared,
-    explain: () => undefined,
-  };
-  return score(lab, chosen, findings, PASS_ABOVE);
+  return score(lab, chosen, { outcomes, declared }, { passAbove: PASS_ABOVE });
 }
 
 describe('score', () => {
