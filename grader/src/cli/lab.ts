@@ -50,7 +50,7 @@ const OPTIONS = {
     ...integer('seed', 0, 'use this seed for the random checks (unofficial result)'),
     needs: CHECK,
   },
-  deep: { ...flag('explore all states, which can take minutes (unofficial result)'), needs: CHECK },
+  deep: { ...flag('search longer for violations, which can take minutes (unofficial result)'), needs: CHECK },
   debug: { ...flag('wait for a debugger (unofficial result)'), needs: CHECK_OR_REPLAY },
   json: { ...flag('print the result as JSON'), needs: CHECK_OR_REPLAY },
   format: {
@@ -164,6 +164,7 @@ function submissionFolder(lab: Lab, options: LabOptions): string {
 /** 0: passed, 1: not passed, 2: could not be graded. Without hidden checks, 0 means that all public checks passed. */
 export function exitCode(result: Result): number {
   if (!wasJudged(result)) return 2;
+  if (result.limit !== undefined) return 1;
   const complete = result.scope === 'all' && result.only === undefined;
   return (complete ? result.outlook === 'passed' : result.points === result.of && !result.provisional)
     ? 0
@@ -180,9 +181,9 @@ async function checkOnce(lab: Lab, course: Course, folder: string, options: LabO
       : await readOwnLab(lab, folder, options.own === '' ? undefined : resolve(options.own));
   const memory = !options.debug;
   const seed = options.seed === undefined ? '' : ` --seed ${options.seed}`;
-  const again = (check: string, isSaved = true) =>
+  const again = (check: string, isSaved = true, name = check) =>
     isSaved && memory
-      ? commandFor(lab, options, `--replay ${check}`)
+      ? commandFor(lab, options, `--replay ${name}`)
       : `${commandFor(lab, options, '--check')} --only ${check}${seed}`;
   const draw: CheckOptions['draw'] = (result, judged, memory) =>
     drawFailures(lab, result, judged, memory, again, folder);
@@ -206,6 +207,7 @@ async function checkOnce(lab: Lab, course: Course, folder: string, options: LabO
     source: sourceOf(folder, lab),
     labels: (trace: Trace) => messageLabels(lab.manifest, messagesIn(trace)),
     example: lab.manifest.example && `npm run ${lab.manifest.id} -- --example`,
+    hasOtherRuns: options.deep === true || (options.seed ?? lab.manifest.seed) !== lab.manifest.seed,
     verbose: options.verbose || options.replay !== undefined,
     ms: performance.now() - start,
     ...(memory ? { picture: (check: string) => saved.pictureOf(check) } : {}),

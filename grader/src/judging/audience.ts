@@ -64,6 +64,7 @@ export const PUBLIC_CHECK = {
   isBasic: 'yes',
   points: 'yes',
   earned: 'yes',
+  chargedFor: 'yes',
   verdict: 'yes',
   runs: 'yes',
   steps: 'yes',

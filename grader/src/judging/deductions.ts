@@ -3,7 +3,7 @@ import { isPublicFailure } from './limit.ts';
 import type { CheckFailure, CheckResult, Deduction } from './schema.ts';
 
 /** What a requirement costs at most, however many checks fail because of it. */
-export const MAX_DEDUCTION = 5;
+const MAX_DEDUCTION = 5;
 /** What a requirement costs if no check fails because of it. */
 const WRONG_STEP_DEDUCTION = 2;
 
@@ -19,11 +19,14 @@ interface Charge extends Deduction {
   readonly shares: Map<string, number>;
 }
 
-/** Returns the deductions, and the points of the checks that they affect, by id. `seed` is the public seed. */
-export function deduct(
-  checks: readonly ChargedCheck[],
-  seed: number,
-): { readonly deductions: Deduction[]; readonly earned: ReadonlyMap<string, number> } {
+export interface Deducted {
+  readonly deductions: Deduction[];
+  /** The checks that share them, by id. */
+  readonly charged: ReadonlyMap<string, Pick<CheckResult, 'earned' | 'chargedFor'>>;
+}
+
+/** `seed` is the public seed. */
+export function deduct(checks: readonly ChargedCheck[], seed: number): Deducted {
   // Required parts pay first. Then come public checks, which students can repeat.
   const ordered = checks.toSorted(
     (a, b) => Number(a.isOptional) - Number(b.isOptional) || Number(a.hidden) - Number(b.hidden),
@@ -35,11 +38,14 @@ export function deduct(
     ...failed.flatMap(({ failure }) => failure?.requirement ?? []),
   ]);
   const charges = [...chargeFailures(harmless), ...chargeWrongSteps(ordered, paid, seed)];
-  const earned = checks.flatMap(({ id, points }) => {
-    const losses = charges.flatMap(({ shares }) => shares.get(id) ?? []);
-    return losses.length === 0 ? [] : [[id, losses.reduce((left, loss) => left - loss, points)] as const];
+  const charged = checks.flatMap(({ id, points }) => {
+    const own = charges.filter(({ shares }) => shares.has(id));
+    const earned = own.reduce((left, { shares }) => left - (shares.get(id) ?? 0), points);
+    return own.length === 0
+      ? []
+      : [[id, { earned, chargedFor: own.map(({ requirement }) => requirement) }] as const];
   });
-  return { deductions: charges.map(({ shares: _, ...deduction }) => deduction), earned: new Map(earned) };
+  return { deductions: charges.map(({ shares: _, ...deduction }) => deduction), charged: new Map(charged) };
 }
 
 /** The requirements that may have failed a check. */
@@ -148,7 +154,7 @@ function chargeWrongSteps(
     };
     charges.set(requirement, charge);
     const share = Math.min(points, WRONG_STEP_DEDUCTION - charge.points);
-    pay(charge, check.id, share);
+    if (share > 0) pay(charge, check.id, share);
     left.set(check.id, points - share);
   }
   return [...charges.values()];

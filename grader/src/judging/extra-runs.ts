@@ -1,6 +1,8 @@
 import { randomInt } from 'node:crypto';
 import { type Job, type Judgement, type Outcome, type SupervisorOptions, supervise } from 'harness/runtime';
-import type { SavedFailure } from './saved-failures.ts';
+import type { ExpectedCheck } from '../labs/catalogue.ts';
+import { isUnsafe } from './limit.ts';
+import { isViolation, type SavedFailure } from './saved-failures.ts';
 
 /** The results of unscored runs: repeated failures and new seeds. */
 export interface Extra {
@@ -8,6 +10,8 @@ export interface Extra {
   readonly seeds: number;
   /** The number of saved failures that were repeated. */
   readonly replayed: number;
+  /** The checks that searched again for a saved violation. */
+  readonly searched?: readonly string[];
   readonly outcomes: readonly { readonly outcome: Outcome; readonly saved: boolean }[];
 }
 
@@ -24,7 +28,7 @@ export async function repeat(
 ): Promise<Judgement> {
   const judged = await supervise(replayJob(job, saved.map(asDrawn)), supervisor);
   const failed = new Set(judged.outcomes.flatMap(({ id, verdict }) => (verdict === 'fail' ? [id] : [])));
-  if (failed.size === 0) return judged;
+  if (failed.size === 0 || saved.some(({ wrongStep }) => wrongStep !== undefined)) return judged;
   const { onProgress: _, ...quiet } = supervisor;
   const explained = await supervise(
     replayJob(
@@ -33,10 +37,13 @@ export async function repeat(
     ),
     quiet,
   );
-  const better = new Map(
-    explained.outcomes.flatMap((one) => (one.verdict === 'fail' ? [[one.id, one]] : [])),
-  );
-  return { ...judged, outcomes: judged.outcomes.map((one) => better.get(one.id) ?? one) };
+  const outcomes = judged.outcomes.map((whole) => {
+    const shrunk = explained.outcomes.find(({ id, verdict }) => id === whole.id && verdict === 'fail');
+    // After an edit, the shrunk run may end before the harm.
+    const hidesHarm = isUnsafe(whole) && shrunk !== undefined && !isUnsafe(shrunk);
+    return shrunk === undefined || hidesHarm ? whole : shrunk;
+  });
+  return { ...judged, outcomes };
 }
 
 /**
@@ -70,10 +77,13 @@ export async function trySaved(
   supervisor: SupervisorOptions,
   saved: readonly SavedFailure[],
 ): Promise<Extra> {
-  const tried = saved.filter(
-    ({ check, failure: { replay, seed } }) =>
-      job.ids.includes(check) && (replay === undefined ? seed !== undefined : replay.values.length > 0),
-  );
+  const tried = saved.filter((one) => {
+    const { replay, seed } = one.failure;
+    if (!job.ids.includes(one.check) || one.wrongStep !== undefined) return false;
+    // The violation may lie beyond the bounds of the exploration, if --deep found it.
+    if (replay?.path !== undefined) return isViolation(one);
+    return replay === undefined ? seed !== undefined : replay.values.length > 0;
+  });
   if (tried.length === 0) return NOTHING;
   const { outcomes } = await repeat(job, supervisor, tried);
   return {
@@ -81,6 +91,42 @@ export async function trySaved(
     replayed: tried.length,
     outcomes: outcomes.map((outcome) => ({ outcome, saved: true })),
   };
+}
+
+/** The checks that search again share these seeds, so that fixing a bug that failed many of them doesn't take minutes. */
+const SEARCH_SEEDS = 12;
+const MIN_SEARCH_SEEDS = 3;
+/** A large prime, so that the seeds are far apart. */
+const SEED_STRIDE = 179_424_673;
+
+/**
+ * Searches again for saved violations of guarantees whose checks passed in all of `outcomes`. Any edit can change the schedule
+ * of a saved run, which then passes although the bug is still there. Random checks get the saved seed and several others.
+ */
+export async function searchAgain(
+  job: Job,
+  supervisor: SupervisorOptions,
+  saved: readonly SavedFailure[],
+  checks: readonly ExpectedCheck[],
+  outcomes: readonly Outcome[],
+): Promise<Extra> {
+  const gone = saved.filter(
+    (one) =>
+      isViolation(one) &&
+      checks.some(({ id }) => id === one.check) &&
+      outcomes.every(({ id, verdict }) => id !== one.check || verdict === 'pass'),
+  );
+  if (gone.length === 0) return NOTHING;
+  const length = 1 + Math.max(MIN_SEARCH_SEEDS, Math.floor(SEARCH_SEEDS / gone.length));
+  const seedsOf = Object.fromEntries(
+    gone.map(({ check, failure: { seed = job.seeds[0] ?? 0 } }) => [
+      check,
+      Array.from({ length }, (_, i) => (seed + i * SEED_STRIDE) % 2 ** 31),
+    ]),
+  );
+  const searched = Object.keys(seedsOf);
+  const found = await supervise({ ...job, ids: searched, seedsOf, deep: false }, supervisor);
+  return { ...NOTHING, searched, outcomes: found.outcomes.map((outcome) => ({ outcome, saved: true })) };
 }
 
 /** Runs the random checks of `job` with `seeds` new seeds. Each check stops at its first failure. */

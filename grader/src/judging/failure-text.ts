@@ -11,6 +11,19 @@ export function formatFailure({ kind, message, expected, received }: CheckFailur
   return plainText(message + values);
 }
 
+/** The step after which a safety guarantee is broken. Its trace ends there. */
+export function harmOf({
+  guarantee,
+  run,
+  history,
+}: CheckFailure): { readonly step: number; readonly text: string } | undefined {
+  const step = run?.trace?.steps.at(-1)?.step;
+  // A history is wrong as a whole.
+  return guarantee?.kind === 'safety' && history === undefined && step !== undefined
+    ? { step, text: guarantee.text }
+    : undefined;
+}
+
 /** The first step that broke a rule, if there is one. */
 export function formatViolation({ run }: CheckFailure): string | undefined {
   if (run?.firstViolation === undefined) return undefined;

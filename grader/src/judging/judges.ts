@@ -13,11 +13,13 @@ import {
   superviseAlone,
 } from 'harness/runtime';
 import { type ExpectedCheck, type JudgedLab, modeOf } from '../labs/catalogue.ts';
-import { type Extra, NOTHING, repeat, tryFresh, trySaved } from './extra-runs.ts';
+import { type Extra, NOTHING, repeat, searchAgain, tryFresh, trySaved } from './extra-runs.ts';
 import type { JudgingOptions } from './options.ts';
 import { exporting } from './own-lab.ts';
 import type { Gate } from './progress-gate.ts';
+import { type Judge, publicFirst, untilLimitIsKnown } from './public-first.ts';
 import type { SavedFailure } from './saved-failures.ts';
+import { hasGuarantees } from './score.ts';
 
 /** The combined results of all judge processes for a submission. */
 export interface Judged {
@@ -119,6 +121,7 @@ function together(extras: readonly Extra[]): Extra {
   return {
     seeds: Math.max(...extras.map(({ seeds }) => seeds)),
     replayed: extras.reduce((count, { replayed }) => count + replayed, 0),
+    searched: extras.flatMap(({ searched }) => searched ?? []),
     outcomes: extras.flatMap(({ outcomes }) => outcomes),
   };
 }
@@ -155,7 +158,6 @@ async function judgeMode(
   gate: Gate,
 ): Promise<Judged> {
   const patience = options.patience ?? 1;
-  const isAlone = options.guarded === 'alone';
   const cpuLimitMs = options.deep === true ? DEEP_CPU_LIMIT_MS : CPU_LIMIT_MS;
   const job: Job = {
     submission: bundles.get(mode)?.code ?? '',
@@ -187,21 +189,37 @@ async function judgeMode(
     if (progress.type === 'start') gate.tell({ type: 'started', check });
     else gate.tell({ type: 'ended', check, outcome: progress.outcome });
   };
-  if (options.replay !== undefined) return repeat(job, { ...supervisor, onProgress }, [options.replay]);
+  if (options.replay !== undefined) {
+    const repeated = await repeat(job, { ...supervisor, onProgress }, [options.replay]);
+    // A scripted check has only one run, and a debugger should stop only in the saved one.
+    const searching = chosen.filter(({ kind }) => kind !== 'example' && options.inspect === undefined);
+    const search = await searchAgain(job, supervisor, [options.replay], searching, repeated.outcomes);
+    if (search === NOTHING) return repeated;
+    return { ...repeated, outcomes: search.outcomes.map(({ outcome }) => outcome), extra: search };
+  }
   const replayed = await trySaved(job, supervisor, saved);
-  const judge = isAlone ? superviseAlone : supervise;
-  const judged = await judge(job, { ...supervisor, onProgress });
+  const judged = await judgeOf(lab, chosen, options)(job, { ...supervisor, onProgress });
   const random = chosen.filter(({ kind }) => kind === 'property');
   const fresh = await tryFresh(
     { ...job, ids: random.map((check) => check.id) },
     supervisor,
     options.runs ?? 0,
   );
-  if (replayed === NOTHING && fresh === NOTHING) return judged;
-  const extra = {
-    seeds: fresh.seeds,
-    replayed: replayed.replayed,
-    outcomes: [...replayed.outcomes, ...fresh.outcomes],
-  };
-  return { ...judged, extra };
+  const soFar = [
+    ...judged.outcomes,
+    ...[...replayed.outcomes, ...fresh.outcomes].map(({ outcome }) => outcome),
+  ];
+  const extras = [replayed, fresh, await searchAgain(job, supervisor, saved, random, soFar)];
+  return extras.every((extra) => extra === NOTHING) ? judged : { ...judged, extra: together(extras) };
+}
+
+function judgeOf(lab: JudgedLab, chosen: readonly ExpectedCheck[], { guarded }: JudgingOptions): Judge {
+  const judge = guarded === 'alone' ? superviseAlone : supervise;
+  if (!hasGuarantees(lab)) return judge;
+  if (guarded !== undefined) return publicFirst(judge, chosen, lab.manifest.seed);
+  const required = lab.manifest.parts.filter(({ bonus, isOptional }) => !bonus && !isOptional);
+  return untilLimitIsKnown(
+    judge,
+    chosen.filter(({ hidden, part }) => !hidden && required.some(({ id }) => id === part)),
+  );
 }

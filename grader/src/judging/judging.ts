@@ -11,9 +11,10 @@ import type { Judged } from './judges.ts';
 import { latenessNow } from './lateness-now.ts';
 import type { JudgingOptions } from './options.ts';
 import { Gate, type Progress } from './progress-gate.ts';
+import { remember, rememberWrongSteps } from './remember.ts';
 import { type SavedFailure, SavedFailures } from './saved-failures.ts';
 import { type CheckFailure, Result } from './schema.ts';
-import { score } from './score.ts';
+import { score, withRequirements } from './score.ts';
 import { readStudentFiles } from './student-files.ts';
 
 export interface CheckOptions extends JudgingOptions {
@@ -80,7 +81,7 @@ export async function judgeSubmission(
     unofficial: [
       ...(debug ? ['it ran in the debugger, without limits'] : []),
       ...(options.only === undefined ? [] : ['only some checks were run']),
-      ...(options.deep === true ? ['more states were explored than the lab requires'] : []),
+      ...(options.deep === true ? ['it searched longer than grading does'] : []),
       ...(options.own === undefined ? [] : ['it used your own solution of the earlier lab']),
       ...(options.replay === undefined ? [] : ['only a saved failure was repeated']),
       ...(options.seed === undefined || options.seed === lab.manifest.seed
@@ -98,28 +99,15 @@ export async function judgeSubmission(
   if (memory !== undefined && options.replay === undefined) {
     remember(memory, result, judged.extra, saved);
     options.draw?.(result, judged, memory);
+  } else if (memory !== undefined) {
+    // A replay keeps its saved run, but it can find new ones.
+    const found = result.extra?.failures ?? [];
+    for (const { id, failure } of found) memory.save(id, true, failure, true);
+    rememberWrongSteps(memory, result);
+    if (found.length > 0 || result.deductions?.some(({ failure }) => failure !== undefined))
+      options.draw?.(result, judged, memory);
   }
   return result;
-}
-
-/** Saves new failures, and deletes those of checks that pass now. */
-function remember(
-  memory: SavedFailures,
-  result: Result,
-  extra: Extra | undefined,
-  saved: readonly SavedFailure[],
-): void {
-  const found = new Map(result.extra?.failures.map((one) => [one.id, one]));
-  const tried = new Set(extra?.outcomes.filter((one) => one.saved).map(({ outcome }) => outcome.id));
-  for (const { id, verdict, failure } of result.checks) {
-    const other = found.get(id);
-    if (verdict === 'fail' && failure !== undefined) {
-      if (failure.kind !== 'not-implemented' && failure.kind !== 'blocked') memory.save(id, false, failure);
-    } else if (other !== undefined) memory.save(id, true, other.failure);
-    else if (verdict === 'pass' && (tried.has(id) || !saved.some((one) => one.check === id && one.fresh))) {
-      memory.forget(id);
-    }
-  }
 }
 
 function replayed(
@@ -160,11 +148,14 @@ function extraResult(
   return {
     seeds: extra.seeds,
     replayed: extra.replayed,
+    ...(extra.searched?.length ? { searched: [...extra.searched] } : {}),
     unfinished: extra.outcomes.filter(({ outcome }) => outcome.verdict === 'inconclusive').length,
     failures: extra.outcomes.flatMap(({ outcome, saved }) => {
       const failure = outcome.verdict === 'fail' ? explain(outcome) : undefined;
       const title = lab.expected.find((check) => check.id === outcome.id)?.title ?? outcome.id;
-      return failure === undefined ? [] : [{ id: outcome.id, title, saved, failure }];
+      return failure === undefined
+        ? []
+        : [{ id: outcome.id, title, saved, failure: withRequirements(failure, [], lab) }];
     }),
   };
 }

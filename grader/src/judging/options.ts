@@ -15,7 +15,7 @@ export interface JudgingOptions {
   readonly inspect?: string | undefined;
   /** Repeat saved failures first, and save new ones. */
   readonly memory?: boolean | undefined;
-  /** Explore all states. */
+  /** Explore all states, and let adversaries search longer. */
   readonly deep?: boolean | undefined;
   /** The group's own earlier lab, which the checks use instead of the given one. */
   readonly own?: OwnLab | undefined;

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { CheckFailure, CheckResult } from './schema.ts';
+import type { CheckFailure, CheckResult, Result } from './schema.ts';
 
 /** Checks that failed because of the same bug. The first one explains it. */
 export interface Cause {
@@ -7,20 +7,40 @@ export interface Cause {
   readonly others: readonly CheckResult[];
 }
 
-/** Groups failed checks by cause, in the order of the checks. */
-export function causesOf(checks: readonly CheckResult[]): readonly Cause[] {
+/** Groups failed checks by cause, in the order of the checks. Those in `first` come first, and explain their causes. */
+export function causesOf(checks: readonly CheckResult[], first: readonly string[] = []): readonly Cause[] {
   const causes: { check: Cause['check']; others: CheckResult[] }[] = [];
-  for (const check of checks) {
+  const leading = first.flatMap((id) => checks.filter((check) => check.id === id));
+  for (const check of new Set([...leading, ...checks])) {
     const { failure } = check;
     if (failure === undefined) continue;
-    const known = causes.find((cause) => isSameCause(cause.check.failure, failure));
+    const known = leading.includes(check)
+      ? undefined
+      : causes.find((cause) => isSameCharge(cause.check, check) || isSameCause(cause.check.failure, failure));
     if (known === undefined) causes.push({ check: { ...check, failure }, others: [] });
     else known.others.push(check);
   }
   return causes;
 }
 
+/** The checks that limit the score or cost a whole part. */
+export function gravestChecks({ limit, parts }: Pick<Result, 'limit' | 'parts'>): string[] {
+  return [limit, ...parts.map(({ forfeited }) => forfeited)].flatMap((reason) => reason?.check ?? []);
+}
+
+/** Whether both broke the same requirement, and share its deduction. */
+function isSameCharge(a: CheckResult, b: CheckResult): boolean {
+  return (
+    a.chargedFor !== undefined &&
+    b.chargedFor !== undefined &&
+    a.failure?.requirement !== undefined &&
+    a.failure.requirement === b.failure?.requirement
+  );
+}
+
 function isSameCause(earlier: CheckFailure, later: CheckFailure): boolean {
+  // A violation of safety is never filed under a milder failure.
+  if (later.guarantee?.kind === 'safety' && earlier.guarantee?.kind !== 'safety') return false;
   const [rule, other] = [earlier, later].map(({ run }) => run?.firstViolation?.rule);
   if (rule !== undefined && other !== undefined) return rule === other;
   if (earlier.kind === 'thrown' || later.kind === 'thrown') return isSameError(earlier, later);

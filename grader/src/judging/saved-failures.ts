@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
+import { Requirement } from 'harness/runtime';
 import { z } from 'zod';
 import { readJson, writeJson } from '../files/json.ts';
 import { upgradeSavedFailure } from '../formats/check-values.ts';
@@ -18,12 +19,26 @@ const SavedFailure = z.strictObject({
   /** Whether it was found in an unscored run. */
   fresh: z.boolean(),
   failure: CheckFailure,
+  /** The check passed, but a step broke this requirement. */
+  wrongStep: Requirement.shape.id.optional(),
+  /** This failure replaced a violation of a guarantee, which may not be fixed. */
+  hidesViolation: z.literal(true).optional(),
   /** The check has changed, and has no such run anymore. */
   isOutdated: z.literal(true).optional(),
   /** A replay has the same faults, but other random delays and losses. */
   hasOtherDelays: z.literal(true).optional(),
 });
 export type SavedFailure = z.infer<typeof SavedFailure>;
+
+/** Whether the check broke a guarantee. Then one passing run doesn't show that it is fixed. */
+export function isViolation({ failure, hidesViolation }: SavedFailure): boolean {
+  return failure.guarantee !== undefined || hidesViolation === true;
+}
+
+/** A check can see several wrong steps, so they are saved under this name instead of its id. */
+export function nameOfWrongStep(requirement: string): string {
+  return `requirement-${requirement.replace(/\W/g, '-')}`;
+}
 
 /** Reads a saved failure of any version. Throws `UsageError` if the file is missing or damaged. */
 export function readFailure(path: string): SavedFailure {
@@ -86,9 +101,24 @@ export class SavedFailures {
     return relative(process.cwd(), this.#picture(check));
   }
 
-  save(check: string, fresh: boolean, failure: CheckFailure): void {
+  save(check: string, fresh: boolean, failure: CheckFailure, wasViolation = false): void {
     const saved: SavedFailure = { schema: SCHEMA, lab: this.#lab, check, fresh, failure };
-    writeJson(this.#path(check), saved);
+    writeJson(
+      this.#path(check),
+      wasViolation && !isViolation(saved) ? { ...saved, hidesViolation: true } : saved,
+    );
+  }
+
+  saveWrongStep(requirement: string, check: string, failure: CheckFailure): void {
+    const saved: SavedFailure = {
+      schema: SCHEMA,
+      lab: this.#lab,
+      check,
+      fresh: false,
+      failure,
+      wrongStep: requirement,
+    };
+    writeJson(this.#path(nameOfWrongStep(requirement)), saved);
   }
 
   forget(check: string): void {

@@ -97,6 +97,8 @@ const CheckResult = z.object({
   points: z.int(),
   /** With `deductions`, a failed check can earn points, and a passed one can lose some. */
   earned: z.int(),
+  /** The requirements of the `deductions` that this check shares. */
+  chargedFor: z.array(z.string()).optional(),
   /** `not-run`: excluded by --only, or the submission could not be judged. */
   verdict: z.enum(['pass', 'fail', 'inconclusive', 'not-run']),
   /** Counted budgets: runs of the body, simulated steps, and explored worlds. */
@@ -262,6 +264,8 @@ export const Result = z.object({
     .object({
       seeds: z.int(),
       replayed: z.int(),
+      /** Checks that searched again for a saved violation of a guarantee, because its run passes now. */
+      searched: z.array(z.string()).optional(),
       /** Checks that were stopped before they ran with all seeds. */
       unfinished: z.int().default(0),
       failures: z.array(

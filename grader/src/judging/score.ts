@@ -1,10 +1,10 @@
 import { budgetsOf } from 'harness/runtime';
 import type { ExpectedCheck, Lab } from '../labs/catalogue.ts';
 import { FULL_POINTS } from '../labs/catalogue.ts';
-import { type ChargedCheck, deduct } from './deductions.ts';
+import { type ChargedCheck, type Deducted, deduct } from './deductions.ts';
 import type { ReportedOutcome } from './judging-records.ts';
 import { isUnwritten, reasonToForfeit, reasonToLimit } from './limit.ts';
-import type { CheckFailure, CheckResult, Deduction, Reason, Result } from './schema.ts';
+import type { CheckFailure, CheckResult, Reason, Result } from './schema.ts';
 
 export type Score = Pick<
   Result,
@@ -77,7 +77,7 @@ export function score(
   const checks = judged.map(
     ({ requires: _, wrongSteps: __, isOptional: ___, ...check }): CheckResult => ({
       ...check,
-      earned: weighed?.forfeits.has(check.part) ? 0 : (weighed?.earned.get(check.id) ?? check.earned),
+      ...(weighed?.forfeits.has(check.part) ? { earned: 0 } : weighed?.charged.get(check.id)),
     }),
   );
   const counted = checks.filter(({ id }) => counting.has(id));
@@ -122,13 +122,10 @@ export function hasGuarantees({ manifest }: Pick<Lab, 'manifest'>): boolean {
 }
 
 /** How bad the failures of a submission are. */
-interface Weighed {
+interface Weighed extends Deducted {
   readonly limit: Reason | undefined;
   /** By part. */
   readonly forfeits: ReadonlyMap<string, Reason>;
-  readonly deductions: Deduction[];
-  /** The points of the checks that deductions affect. */
-  readonly earned: ReadonlyMap<string, number>;
 }
 
 function weigh(checks: readonly ChargedCheck[], seed: number): Weighed {

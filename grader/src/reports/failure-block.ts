@@ -7,7 +7,7 @@ import {
   type TraceStep,
 } from 'harness/trace';
 import { codeFrame } from '../judging/code-frame.ts';
-import { formatFailure, placeOf, placesOf } from '../judging/failure-text.ts';
+import { formatFailure, harmOf, placeOf, placesOf } from '../judging/failure-text.ts';
 import type { CheckFailure } from '../judging/schema.ts';
 import { labelled, type Paper, paragraph, truncated } from '../paper.ts';
 import { counted, formatNumber, plainText } from '../plain-text.ts';
@@ -42,19 +42,24 @@ export function failureParagraphs(
   options: FailureOptions,
 ): readonly string[] {
   const { paper, verbose } = options;
-  const { run, counterexample } = failure;
+  const { run, counterexample, guarantee } = failure;
   const violation = run?.firstViolation;
   return [
-    // Why the check failed in the end matters less than the first wrong step.
+    // Unless a guarantee broke, why the check failed in the end matters less than the first wrong step.
+    violation === undefined || guarantee !== undefined ? outcomeOf(failure, title, paper) : '',
     violation === undefined
-      ? outcomeOf(failure, title, paper)
-      : paragraph(paper, plainText(`Node ${violation.node} ${violation.text}.`), INDENT),
+      ? ''
+      : paragraph(
+          paper,
+          plainText(`${guarantee ? 'First wrong step: node' : 'Node'} ${violation.node} ${violation.text}.`),
+          INDENT,
+        ),
     codeOf(failure, options),
     run?.trace === undefined
       ? shorten(counterexample, verbose)
           .map((line) => truncated(paper, INDENT + plainText(line)))
           .join('\n')
-      : stepsOf(run.trace, run, options),
+      : stepsOf(run.trace, failure, options),
   ].filter((text) => text !== '');
 }
 
@@ -93,12 +98,10 @@ export function frameLines(paper: Paper, frame: string): readonly string[] {
     .map((line) => (line.startsWith(`${INDENT}▸`) ? paper.colour.bold(line) : line));
 }
 
-/** The steps up to the first wrong one. */
-function stepsOf(
-  trace: Trace,
-  { firstViolation, shrunkFrom = 0 }: NonNullable<CheckFailure['run']>,
-  { paper, verbose, labels }: FailureOptions,
-): string {
+/** The steps up to the first wrong one, and those up to the harm that it did. */
+function stepsOf(trace: Trace, failure: CheckFailure, { paper, verbose, labels }: FailureOptions): string {
+  const { firstViolation, shrunkFrom = 0 } = failure.run ?? {};
+  const harm = harmOf(failure);
   const known = labels?.(trace);
   const format = ({ effects, ...step }: TraceStep) => {
     // Shrinking withholds messages that don't matter.
@@ -109,24 +112,36 @@ function stepsOf(
     return plainText(formatStepWithEffects({ ...step, effects: shown }, label));
   };
   const wrong = trace.steps.findIndex(({ step }) => step === firstViolation?.step);
-  const steps = wrong < 0 || verbose === true ? trace.steps : trace.steps.slice(0, wrong + 1);
-  const shown = verbose === true ? steps : steps.slice(-MAX_STEPS);
+  const upToWrong = wrong < 0 ? trace.steps : trace.steps.slice(0, wrong + 1);
+  const later = failure.guarantee?.kind === 'safety' ? trace.steps.slice(upToWrong.length) : [];
+  const shown =
+    verbose === true
+      ? trace.steps
+      : later.length === 0
+        ? upToWrong.slice(-MAX_STEPS)
+        : [...upToWrong.slice(-MAX_STEPS / 2), ...later.slice(-MAX_STEPS)];
   const width = Math.max(0, ...shown.map((step) => timeOf(trace, step).length));
   const lines = shown.map((step) => {
     const isWrong = step.step === firstViolation?.step;
-    const at = `${isWrong ? '▸' : ' '} ${timeOf(trace, step).padStart(width)}  `;
-    if (isWrong || verbose === true) {
+    const isMarked = isWrong || step.step === harm?.step;
+    const at = `${isWrong ? '▸' : isMarked ? '✗' : ' '} ${timeOf(trace, step).padStart(width)}  `;
+    if (isMarked || verbose === true) {
       const block = paragraph(paper, format(step), ' '.repeat(INDENT.length + at.length), INDENT + at);
-      return isWrong ? paper.colour.bold(block) : block;
+      return isMarked ? paper.colour.bold(block) : block;
     }
     const effects = step.effects.filter(({ type }) => !BACKGROUND.includes(type));
     return truncated(paper, INDENT + at + format({ ...step, effects }));
   });
-  const before = steps.length - shown.length;
+  const between = verbose === true ? 0 : later.length - MAX_STEPS;
+  if (between > 0)
+    lines.splice(-MAX_STEPS, 0, paper.colour.dim(`${INDENT}  … ${counted(between, 'more step')} …`));
+  const omittedCount = upToWrong.length + later.length - shown.length;
   const from = shrunkFrom > trace.steps.length ? `, shrunk from ${formatNumber(shrunkFrom)}` : '';
   const all = `${counted(trace.steps.length, 'step')}${from}`;
   return [
-    paper.colour.dim(`${INDENT}  ${before > 0 ? `… the last ${shown.length} of ${all}` : all}`),
+    paper.colour.dim(
+      `${INDENT}  ${omittedCount > 0 ? `… ${later.length > 0 ? '' : 'the last '}${shown.length} of ${all}` : all}`,
+    ),
     ...lines,
   ].join('\n');
 }

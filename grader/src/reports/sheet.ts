@@ -1,20 +1,32 @@
 import { join, relative } from 'node:path';
 import { wasJudged } from '../judging/final.ts';
-import { type Cause, causesOf } from '../judging/same-cause.ts';
+import { isUnwritten } from '../judging/limit.ts';
+import { type Cause, causesOf, gravestChecks } from '../judging/same-cause.ts';
+import { nameOfWrongStep } from '../judging/saved-failures.ts';
 import type { CheckFailure, CheckResult, Result, ResultProblem } from '../judging/schema.ts';
 import { labelled, type Paper, paragraph, row, table, truncated } from '../paper.ts';
 import { counted, plainText } from '../plain-text.ts';
 import { type FailureOptions, failureParagraphs, frameLines } from './failure-block.ts';
-import { formatDeadline, formatScore } from './score-text.ts';
+import {
+  formatDeadline,
+  formatDeduction,
+  formatForfeit,
+  formatLimit,
+  formatScore,
+  formatSearches,
+  sentence,
+} from './score-text.ts';
 
 /** Options that depend on where a sheet is shown. */
 interface SheetOptions extends Pick<FailureOptions, 'paper' | 'source' | 'labels' | 'verbose'> {
-  /** Returns the command that repeats a check. `isSaved`: its failure was saved. */
-  readonly again?: (check: string, isSaved: boolean) => string;
+  /** Returns the command that repeats a check. `isSaved`: its failure was saved, by default with its id as `name`. */
+  readonly again?: (check: string, isSaved: boolean, name?: string) => string;
   /** Returns the path of the page for a check's failure. */
   readonly picture?: (check: string) => string;
   /** The command that shows a correct run, for students who haven't started. */
   readonly example?: string | undefined;
+  /** Whether the checks tried other runs than a plain `--check`. */
+  readonly hasOtherRuns?: boolean;
   /** How long the checks took. */
   readonly ms?: number;
 }
@@ -42,8 +54,9 @@ export function sheet(result: Result, options: SheetOptions): string {
         ...problems,
         toDo(result, options),
         ...failureBlocks(result, options),
+        ...wrongStepBlocks(result, options),
         ...extraBlocks(result, options),
-        closing(result, paper),
+        closing(result, options),
       ]
     : [
         ...problems,
@@ -83,14 +96,18 @@ function partList(result: Result, paper: Paper): string {
     const passedCount = checks.filter(({ verdict }) => verdict === 'pass').length;
     const verdict = verdictOf(checks);
     const note = {
-      pass: '',
+      pass: part.points < part.of ? 'deduction' : '',
       'not-run': 'to do',
       fail: `${passedCount} of ${counted(checks.length, 'check')}`,
       inconclusive: `${passedCount} of ${counted(checks.length, 'check')}`,
     }[verdict];
     const points = `${String(part.points).padStart(2)} of ${String(part.of).padStart(2)}`;
     const bonus = part.bonus === true ? ' (bonus)' : '';
-    return [`  ${colouredMark(paper, verdict)} ${part.title}${bonus}`, points, paper.colour.dim(note)];
+    return [
+      `  ${colouredMark(paper, verdict)} ${part.title}${bonus}`,
+      points,
+      paper.colour.dim(part.forfeited ? 'unsafe' : note),
+    ];
   });
   // Narrow terminals have no room for the number of checks.
   const texts = [table(rows), table(rows.map((cells) => cells.slice(0, 2)))];
@@ -154,12 +171,9 @@ function toDo(result: Result, { paper, example }: SheetOptions): string {
 function failureBlocks(result: Result, options: SheetOptions): readonly string[] {
   const { paper, verbose } = options;
   const open = result.checks.filter(
-    ({ verdict, failure }) =>
-      (verdict === 'fail' || verdict === 'inconclusive') &&
-      failure?.kind !== 'not-implemented' &&
-      failure?.kind !== 'blocked',
+    (check) => (check.verdict === 'fail' || check.verdict === 'inconclusive') && !isUnwritten(check),
   );
-  const causes = causesOf(open);
+  const causes = causesOf(open, gravestChecks(result));
   const explained = verbose === true ? causes : causes.slice(0, MAX_EXPLAINED);
   const rest = causes.slice(explained.length);
   const blocked = result.checks.filter(({ failure }) => failure?.kind === 'blocked');
@@ -199,6 +213,28 @@ function causeBlock({ check, others }: Cause, result: Result, options: SheetOpti
   ]
     .filter((block) => block !== '')
     .join('\n\n');
+}
+
+/** Deductions for wrong steps in checks that passed. */
+function wrongStepBlocks(result: Result, options: SheetOptions): readonly string[] {
+  const { paper, again, verbose } = options;
+  const passed = new Set(result.checks.filter(({ verdict }) => verdict === 'pass').map(({ id }) => id));
+  return (result.deductions ?? [])
+    .filter(({ check }) => passed.has(check))
+    .map(({ requirement, points, check, failure }, i) => {
+      const title = `${paper.colour.bold(`Requirement ${requirement}`)}  a wrong step in ${check}`;
+      const head = row(paper, `${paper.colour.yellow('!')} ${title}`, `−${points}`, '  ');
+      if (failure === undefined) return head;
+      const name = nameOfWrongStep(requirement);
+      const isExplained = verbose === true || i < MAX_EXPLAINED;
+      return [
+        head,
+        ...(isExplained
+          ? failureParagraphs(failure, '', { ...options, pathOf: (path) => pathOf(result, path) })
+          : []),
+        labels(name, failure, { hint: '', output: '' }, options, again?.(check, true, name)),
+      ].join('\n\n');
+    });
 }
 
 /** The last lines about a failure: requirement, hint, output, and how to continue. */
@@ -274,11 +310,23 @@ function unofficial({ unofficial }: Result): readonly string[] {
   return unofficial.length === 0 ? [] : [`Unofficial result: ${unofficial.join('; ')}.`];
 }
 
-function closing(result: Result, paper: Paper): string {
+function closing(result: Result, { paper, hasOtherRuns }: SheetOptions): string {
   const { colour } = paper;
   const isPartial = result.only !== undefined;
-  const score = isPartial ? `${result.points} of ${result.of} points of these checks.` : formatScore(result);
+  const limit = formatLimit(result);
+  const partial = limit === '' ? `${result.points} of ${result.of} points of these checks.` : sentence(limit);
+  const score = isPartial ? partial : formatScore(result);
+  const isShared = (id: string): boolean =>
+    result.checks.some(
+      ({ verdict, chargedFor, earned }) => verdict === 'fail' && earned > 0 && chargedFor?.includes(id),
+    );
   const notes = [
+    ...(result.deductions ?? []).filter(({ requirement }) => isShared(requirement)).map(formatDeduction),
+    ...result.parts.map(formatForfeit).filter((text) => text !== ''),
+    ...formatSearches(result),
+    ...(limit !== '' && hasOtherRuns === true
+      ? ['In grading, only the runs of a plain --check can limit the score.']
+      : []),
     ...notices(result),
     ...unofficial(result),
     ...(result.provisional ? ['Provisional: a check was inconclusive and needs attention.'] : []),

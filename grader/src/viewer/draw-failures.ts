@@ -1,8 +1,8 @@
 import { resolve } from 'node:path';
 import type { Trace } from 'harness/runtime';
-import { formatFailure, placesOf } from '../judging/failure-text.ts';
+import { formatFailure, harmOf, placesOf } from '../judging/failure-text.ts';
 import type { Judged } from '../judging/judges.ts';
-import type { SavedFailures } from '../judging/saved-failures.ts';
+import { nameOfWrongStep, type SavedFailures } from '../judging/saved-failures.ts';
 import type { CheckFailure, Result } from '../judging/schema.ts';
 import { readStudentFiles } from '../judging/student-files.ts';
 import type { Lab } from '../labs/catalogue.ts';
@@ -22,7 +22,7 @@ export interface StudentCode {
   readonly files: readonly { readonly path: string; readonly text: string }[];
 }
 
-/** Writes a page for each failed check, next to its saved failure. Checks of missing or broken code need none. */
+/** Writes a page for each failed check and each wrong step that costs points, next to its saved failure. Checks of missing or broken code need none. */
 export function drawFailures(
   lab: Pick<Lab, 'manifest' | 'expected'>,
   result: Result,
@@ -43,7 +43,8 @@ export function drawFailures(
     const { original, originalViolation } = failure?.run ?? {};
     if (original !== undefined) originals.set(id, { original, originalViolation });
   }
-  if (failed.size === 0) return;
+  const { deductions = [] } = result;
+  if (failed.size + deductions.length === 0) return;
   const code = { folder: resolve(folder), files: readStudentFiles(folder, lab).files };
   for (const [id, failure] of failed) {
     if (failure.kind === 'not-implemented' || failure.kind === 'blocked') continue;
@@ -51,6 +52,11 @@ export function drawFailures(
       memory.pictureOf(id),
       pageOf(lab, id, failure, { ...originals.get(id), replay: again(id), code }),
     );
+  }
+  for (const { requirement, check, failure } of deductions) {
+    if (failure === undefined) continue;
+    const name = nameOfWrongStep(requirement);
+    writePicturePage(memory.pictureOf(name), pageOf(lab, check, failure, { replay: again(name), code }));
   }
 }
 
@@ -77,6 +83,7 @@ export function pageOf(
     hint: failure.hint ?? check?.hint ?? '',
     message: formatFailure(failure),
     places,
+    ...(failure.guarantee && { breaksGuarantee: true, harm: harmOf(failure) }),
     ...(requirements === undefined ? {} : { requirements }),
     ...(code === undefined
       ? {}

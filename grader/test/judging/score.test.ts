@@ -97,7 +97,7 @@ describe('score', () => {
 
   it('gives no points if nothing was judged', () => {
     const lab = labOf([100]);
-    expect(score(lab, lab.expected, undefined, PASS_ABOVE)).toMatchObject({
+    expect(score(lab, lab.expected, undefined, { passAbove: PASS_ABOVE })).toMatchObject({
       points: 0,
       of: 100,
       outlook: 'failed',

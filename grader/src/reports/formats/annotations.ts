@@ -1,7 +1,9 @@
 import { wasJudged } from '../../judging/final.ts';
+import { gravestChecks } from '../../judging/same-cause.ts';
 import type { CheckResult, Result } from '../../judging/schema.ts';
 import { plainText } from '../../plain-text.ts';
-import { annotatedPlace, checksInScope, formatDetails } from './check-text.ts';
+import { annotatedPlace, checksInScope, formatDetails, wrongStepsOf } from './check-text.ts';
+import { countedChecks } from './counted-checks.ts';
 
 /** GitHub shows at most 10 annotations of each kind for a step. */
 const MAX_PER_KIND = 10;
@@ -41,7 +43,7 @@ export function annotations(
 
 /** Classroom parses these titles and texts. They outweigh all other notices, so that the limit never drops them. */
 function scoreNotices(results: readonly Result[]): Annotation[] {
-  const checks = results.flatMap(checksInScope);
+  const checks = results.flatMap(countedChecks);
   const totalPoints = checks.reduce((sum, { earned }) => sum + earned, 0);
   const maxPoints = checks.reduce((sum, { points }) => sum + points, 0);
   if (maxPoints === 0) return [];
@@ -76,12 +78,18 @@ function toAnnotations(result: Result, folder: string): Annotation[] {
       const place = annotatedPlace(check);
       return {
         kind: check.verdict === 'fail' ? 'error' : 'warning',
-        weight: check.points - check.earned,
+        weight: gravestChecks(result).includes(check.id) ? result.of : check.points - check.earned,
         title: `${check.title} (${check.earned} of ${check.points} points)`,
         text: formatDetails(check, result),
         ...(place === undefined ? {} : { ...at(place.path), line: place.line, column: place.column }),
       };
     }),
+    ...wrongStepsOf(result).map(
+      ({ title, points, details, place }): Annotation => ({
+        ...{ kind: 'warning', weight: points, title, text: details },
+        ...(place === undefined ? {} : { ...at(place.path), line: place.line, column: place.column }),
+      }),
+    ),
     ...unwrittenAnnotations(unwritten, at),
   ];
 }

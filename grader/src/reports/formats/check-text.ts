@@ -1,7 +1,8 @@
 import { formatFailure, formatViolation, placeOf } from '../../judging/failure-text.ts';
 import { wasJudged } from '../../judging/final.ts';
-import type { CheckResult, Result } from '../../judging/schema.ts';
+import type { CheckFailure, CheckResult, Result } from '../../judging/schema.ts';
 import { plainText } from '../../plain-text.ts';
+import { formatDeduction, formatForfeit, formatLimit, sentence } from '../score-text.ts';
 
 const MAX_COUNTEREXAMPLE_LINES = 60;
 
@@ -18,9 +19,53 @@ export function annotatedPlace({ failure, hidden }: CheckResult) {
   return hidden || failure === undefined ? undefined : placeOf(failure);
 }
 
+/** Why a check has other points than its verdict says, or affects those of others. */
+function formatCosts({ id, part, earned, chargedFor = [] }: CheckResult, result: Result): string[] {
+  const isCut = result.checks.some((check) => check.id === id && check.earned > earned);
+  return [
+    isCut || result.limit?.check === id ? formatLimit(result) : '',
+    ...result.parts.filter((one) => one.id === part).map(formatForfeit),
+    ...(result.deductions ?? [])
+      .filter(({ requirement }) => chargedFor.includes(requirement))
+      .map(formatDeduction),
+  ]
+    .filter((text) => text !== '')
+    .map(sentence);
+}
+
+/** A deduction for a wrong step in a check that passed. */
+interface WrongStep {
+  readonly check: string;
+  readonly title: string;
+  readonly points: number;
+  readonly details: string;
+  readonly place: CheckFailure['place'];
+}
+
+export function wrongStepsOf({ deductions = [], checks }: Result): WrongStep[] {
+  return deductions.flatMap(({ requirement, points, check, failure }) => {
+    const { verdict, hidden } = checks.find(({ id }) => id === check) ?? {};
+    if (verdict !== 'pass') return [];
+    const shown = hidden ? undefined : failure;
+    const details =
+      shown === undefined
+        ? 'A hidden check or a run with a secret seed found a step that breaks it.'
+        : runLines(shown, '').join('\n');
+    return [
+      {
+        check,
+        title: `Requirement ${requirement} (−${points})`,
+        points,
+        details,
+        place: shown && placeOf(shown),
+      },
+    ];
+  });
+}
+
 /** Describes a failure in one line that is safe to print. For a hidden check, only its hint. */
 export function formatMessage(check: CheckResult, result: Result): string {
-  if (check.verdict === 'pass') return '';
+  if (check.verdict === 'pass') return formatCosts(check, result).join(' ');
   if (check.hidden) return check.hint;
   const [problem] = result.problems;
   if (check.verdict === 'not-run' && problem !== undefined) {
@@ -33,22 +78,34 @@ export function formatMessage(check: CheckResult, result: Result): string {
 
 /** Describes a failure with its first wrong step, place, counterexample and hint. */
 export function formatDetails(check: CheckResult, result: Result): string {
-  if (check.verdict === 'pass' || check.hidden) return formatMessage(check, result);
-  const { failure } = check;
+  const message = formatMessage(check, result);
+  if (check.hidden) return message;
+  const lines =
+    check.verdict === 'pass'
+      ? wrongStepsOf(result)
+          .filter((step) => step.check === check.id)
+          .map(({ details }) => details)
+      : [...runLines(check.failure, check.hint), ...formatCosts(check, result)];
+  return [message, ...lines].join('\n');
+}
+
+function runLines(failure: CheckFailure | undefined, checkHint: string): string[] {
   const violation = failure && formatViolation(failure);
-  const { requirements = [], hint = check.hint } = failure ?? {};
-  const place = annotatedPlace(check);
+  const { requirements = [], hint = checkHint } = failure ?? {};
+  const place = failure && placeOf(failure);
   const counterexample = (failure?.counterexample ?? []).map(plainText);
   const omittedCount = counterexample.length - MAX_COUNTEREXAMPLE_LINES;
+  // The harm is at the end of the run.
+  const keptCount = MAX_COUNTEREXAMPLE_LINES / (failure?.guarantee === undefined ? 1 : 2);
   return [
-    formatMessage(check, result),
     ...(violation === undefined ? [] : [violation]),
     ...(place === undefined ? [] : [`Where: ${plainText(`${place.path}:${place.line} ${place.fn}`)}`]),
-    ...counterexample.slice(0, MAX_COUNTEREXAMPLE_LINES),
-    ...(omittedCount > 0 ? [`… ${omittedCount} more lines`] : []),
+    ...(omittedCount > 0
+      ? counterexample.toSpliced(keptCount, omittedCount, `… ${omittedCount} more lines`)
+      : counterexample),
     ...requirements.map(({ id, text }) => `Handout: ${id} ${text}`),
     ...(hint === '' ? [] : [`Hint: ${hint}`]),
-  ].join('\n');
+  ];
 }
 
 /** Formats the problems that prevented judging, one per line. */

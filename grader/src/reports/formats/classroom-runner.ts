@@ -1,5 +1,6 @@
 import type { CheckResult, Result } from '../../judging/schema.ts';
-import { annotatedPlace, checksInScope, formatMessage } from './check-text.ts';
+import { annotatedPlace, formatMessage } from './check-text.ts';
+import { countedChecks } from './counted-checks.ts';
 
 /** The output `result` of a runner of GitHub Classroom, before it is encoded. */
 interface RunnerResult {
@@ -25,7 +26,7 @@ interface RunnerTest {
  * per point. Parts without points are omitted, because the reporter would divide by zero.
  */
 export function classroomRunners(result: Result): ReadonlyMap<string, RunnerResult> {
-  const checks = checksInScope(result);
+  const checks = countedChecks(result);
   return new Map(
     result.parts.flatMap(({ id }): [string, RunnerResult][] => {
       const own = checks.filter(({ part }) => part === id);

@@ -1,5 +1,6 @@
 import type { Result } from '../../judging/schema.ts';
-import { checksInScope, formatMessage } from './check-text.ts';
+import { formatMessage } from './check-text.ts';
+import { countedChecks } from './counted-checks.ts';
 import type { Variables } from './variables.ts';
 
 /**
@@ -14,7 +15,7 @@ export function classroom50(
 ): string {
   const { GITHUB_SERVER_URL = '', GITHUB_REPOSITORY = 'local/local', GITHUB_SHA = 'local' } = variables;
   const commit = variables.COMMIT_URL || `${GITHUB_SERVER_URL}/${GITHUB_REPOSITORY}/commit/${GITHUB_SHA}`;
-  const tests = checksInScope(result).map((check) => ({
+  const tests = countedChecks(result).map((check) => ({
     'test-name': check.title,
     passed: check.verdict === 'pass',
     score: check.earned,

@@ -1,5 +1,7 @@
 import type { Result } from '../../judging/schema.ts';
-import { checksInScope, formatDetails, formatProblems } from './check-text.ts';
+import { formatDeduction, formatForfeit, formatLimit } from '../score-text.ts';
+import { formatDetails, formatProblems } from './check-text.ts';
+import { countedChecks } from './counted-checks.ts';
 
 /**
  * Formats `results.json` for Gradescope, which adds up the scores of the tests. Output of the submission is
@@ -7,7 +9,7 @@ import { checksInScope, formatDetails, formatProblems } from './check-text.ts';
  */
 export function gradescope(result: Result): string {
   const parts = new Map(result.parts.map(({ id, title }) => [id, title]));
-  const tests = checksInScope(result).map((check, i) => ({
+  const tests = countedChecks(result).map((check, i) => ({
     score: check.earned,
     max_score: check.points,
     status: check.verdict === 'pass' ? 'passed' : 'failed',
@@ -22,6 +24,8 @@ export function gradescope(result: Result): string {
   }));
   const output = [
     `${result.lab.id}: ${result.points} of ${result.of} points`,
+    ...[formatLimit(result), ...result.parts.map(formatForfeit)].filter((text) => text !== ''),
+    ...(result.deductions ?? []).map(formatDeduction),
     ...(result.hiddenNotRun > 0 ? [`${result.hiddenNotRun} hidden points not checked`] : []),
     ...formatProblems(result),
     ...result.flags,

@@ -1,16 +1,18 @@
 import type { CheckResult, Result } from '../../judging/schema.ts';
 import { plainText } from '../../plain-text.ts';
-import { annotatedPlace, checksInScope, formatDetails, formatMessage, formatProblems } from './check-text.ts';
+import { annotatedPlace, formatDetails, formatMessage, formatProblems } from './check-text.ts';
+import { countedChecks } from './counted-checks.ts';
 
 /**
  * Formats a result as JUnit XML, with a suite for each part and a test case for each check. Inconclusive
  * checks and checks that were not run are errors.
  */
 export function junit(result: Result): string {
-  const checks = checksInScope(result);
-  const suites = result.parts.flatMap(({ id, title, points, of }) => {
+  const checks = countedChecks(result);
+  const suites = result.parts.flatMap(({ id, title, of }) => {
     const own = checks.filter(({ part }) => part === id);
     if (own.length === 0) return [];
+    const points = own.reduce((sum, { earned }) => sum + earned, 0);
     return [
       element('testsuite', { name: title, ...counts(own) }, [
         element('properties', {}, [property('points', points), property('of', of)]),
@@ -50,6 +52,7 @@ function testCase(check: CheckResult, suite: string, result: Result): string {
       property('id', check.id),
       property('points', check.earned),
       property('of', check.points),
+      ...(kind === undefined && check.earned < check.points ? [property('reason', failure.message)] : []),
     ]),
     ...(kind === undefined ? [] : [element(kind, failure, [escapeXml(text.join('\n'))])]),
     ...(check.output === '' || check.hidden ? [] : [element('system-out', {}, [escapeXml(check.output)])]),

@@ -1,8 +1,8 @@
 import { wasJudged } from '../../judging/final.ts';
-import { causesOf } from '../../judging/same-cause.ts';
+import { causesOf, gravestChecks } from '../../judging/same-cause.ts';
 import type { CheckResult, Result } from '../../judging/schema.ts';
-import { formatDeadline, formatScore } from '../score-text.ts';
-import { checksInScope, formatDetails, formatProblems } from './check-text.ts';
+import { formatDeadline, formatForfeit, formatLimit, formatScore } from '../score-text.ts';
+import { checksInScope, formatDetails, formatProblems, wrongStepsOf } from './check-text.ts';
 import { escapeInline, formatCodeBlock } from './markdown-text.ts';
 
 /** GitHub shows no summary at all above 1,024 KiB for a step. This leaves room for the output of others. */
@@ -31,9 +31,10 @@ export function markdown(
       const open = checksInScope(result)
         .filter(({ verdict }) => verdict !== 'pass' && verdict !== 'not-run')
         .filter(({ failure }) => failure?.kind !== 'not-implemented' && failure?.kind !== 'blocked');
-      const causes = causesOf(open);
+      const gravest = gravestChecks(result);
+      const causes = causesOf(open, gravest);
       const isExplained = new Set(causes.flatMap(({ others }) => others));
-      return open
+      const failures = open
         .filter((check) => !isExplained.has(check))
         .map((check) => {
           const others = causes.find((cause) => cause.check.id === check.id)?.others ?? [];
@@ -41,12 +42,18 @@ export function markdown(
           const same = others.length === 0 ? '' : `\n\nSame cause: ${titles}`;
           return {
             isHidden: check.hidden,
+            rank: gravest.toReversed().indexOf(check.id),
             lost: [check, ...others].reduce((sum, { points, earned }) => sum + points - earned, 0),
             text: `${formatCheck(check, result)}${same}${after(check)}`,
           };
         });
+      const wrongSteps = wrongStepsOf(result).map(({ title, points, details }) => ({
+        ...{ isHidden: false, rank: -1, lost: points },
+        text: `### ${escapeInline(title)}\n\n${formatCodeBlock(details)}`,
+      }));
+      return [...failures, ...wrongSteps];
     })
-    .sort((a, b) => Number(a.isHidden) - Number(b.isHidden) || b.lost - a.lost)
+    .sort((a, b) => Number(a.isHidden) - Number(b.isHidden) || b.rank - a.rank || b.lost - a.lost)
     .map(({ text, isHidden }, i, all) =>
       isHidden && all[i - 1]?.isHidden !== true ? `### Hidden checks\n\n${text}` : text,
     );
@@ -76,6 +83,9 @@ function formatHeader(result: Result, hasTitle: boolean): string {
   const title = `${result.lab.id.replace('lab', 'Lab ')}: ${result.lab.title}`;
   return [
     ...(hasTitle ? [] : [`## ${escapeInline(title)}`, '', `**${escapeInline(formatScore(result))}**`]),
+    ...[hasTitle ? formatLimit(result) : '', ...result.parts.map(formatForfeit)].flatMap((text) =>
+      text === '' ? [] : ['', escapeInline(text)],
+    ),
     ...(deadline === '' ? [] : ['', escapeInline(deadline)]),
     ...result.unofficial.flatMap((why) => ['', `Unofficial result: ${escapeInline(why)}.`]),
     ...result.flags.flatMap((flag) => ['', `Note: ${escapeInline(flag)}`]),

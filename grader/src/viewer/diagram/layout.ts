@@ -76,7 +76,7 @@ export function layOut(
   filter: Filter = { hiddenTypes: new Set() },
   fit: number = GOOD_WIDTH,
 ): Layout {
-  const { trace, labels, wrong } = picture;
+  const { trace, labels, wrong, harm } = picture;
   const isTimed = axis === 'time' && trace.untimed !== true;
   const count = trace.nodes.length;
   const column = Math.max(
@@ -108,9 +108,10 @@ export function layOut(
   for (const { x, y } of marks.values()) placer.addLabel({ x1: x, x2: x, y1: y, y2: y });
   const events = [...marks.values()].map((mark): EventShape => {
     const { step, x, y } = mark;
-    const isWrong = step.step === wrong?.step;
+    const marked = [wrong, harm].find((one) => one?.step === step.step);
+    const isWrong = marked !== undefined;
     const own = textOf(step, labels, step.event.type === 'deliver' && marks.has(step.event.send ?? -1));
-    const text = isWrong ? `✗ ${wrong?.text ?? (own === '' ? 'first wrong step' : own)}` : own;
+    const text = isWrong ? `✗ ${marked.text ?? (own === '' ? 'first wrong step' : own)}` : own;
     return {
       step: step.step,
       node: step.node,

@@ -8,6 +8,8 @@ export interface Picture {
   readonly trace: Trace;
   /** The first step that broke a rule of the algorithm, with a text to show beside it. */
   readonly wrong?: { readonly step: number; readonly text?: string | undefined } | undefined;
+  /** The step after which a safety guarantee is broken. */
+  readonly harm?: { readonly step: number; readonly text: string } | undefined;
   readonly labels?: MessageLabels | undefined;
 }
 

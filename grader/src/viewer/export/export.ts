@@ -1,3 +1,4 @@
+import { harmOf } from '../../judging/failure-text.ts';
 import type { SavedFailure } from '../../judging/saved-failures.ts';
 import { UsageError } from '../../usage-error.ts';
 import { diagramSvg } from '../diagram/index.ts';
@@ -15,7 +16,7 @@ export function formatRun({ lab, check, failure }: SavedFailure, format: Format)
     throw new UsageError(`${check} can't be exported: the check failed without running any nodes.`);
   }
   const labels = messageLabels({ id: lab }, messagesIn(run.trace));
-  const picture = { trace: run.trace, wrong: run.firstViolation, labels };
+  const picture = { trace: run.trace, wrong: run.firstViolation, harm: harmOf(failure), labels };
   switch (format) {
     case 'shiviz':
       return shivizLog(run.trace);

@@ -1,5 +1,5 @@
 import type { HistoryReport, Trace } from 'harness/trace';
-import type { MessageLabels } from '../diagram/index.ts';
+import type { MessageLabels, Picture } from '../diagram/index.ts';
 
 /** A place in the student's files. */
 interface PagePlace {
@@ -25,6 +25,9 @@ export interface PageData {
   /** The requirements of the handout that may not be met. */
   readonly requirements?: readonly { readonly id: string; readonly text: string }[] | undefined;
   readonly wrong?: { readonly step: number; readonly node: number; readonly text: string } | undefined;
+  /** Then `message` is the harm, and `wrong` explains it. */
+  readonly breaksGuarantee?: boolean | undefined;
+  readonly harm?: Picture['harm'];
   /** The shrunk run, and the run that failed first. */
   readonly trace?: Trace | undefined;
   readonly original?: Trace | undefined;

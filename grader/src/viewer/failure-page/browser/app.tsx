@@ -33,7 +33,7 @@ function readAddress(): Link {
 /** The page for one run. Its address keeps the selected step, such as `#12` or `#original-12`. */
 export function App({ data }: { readonly data: PageData }): JSX.Element {
   const [{ run, first }, setLink] = useState(readAddress);
-  const { trace, original, wrong, originalViolation, labels } = data;
+  const { trace, original, wrong, harm, originalViolation, labels } = data;
   const shown = run === 'original' && original !== undefined ? original : trace;
   const picture = useMemo((): Picture | undefined => {
     if (shown === undefined) return undefined;
@@ -41,9 +41,10 @@ export function App({ data }: { readonly data: PageData }): JSX.Element {
     return {
       trace: { ...shown, steps: shown.steps.slice(-MAX_EVENTS) },
       wrong: violation && { step: violation.step },
+      harm: run === 'original' ? undefined : harm,
       labels,
     };
-  }, [shown, run, wrong, originalViolation, labels]);
+  }, [shown, run, wrong, harm, originalViolation, labels]);
   const timer = useRef<ReturnType<typeof setTimeout> | undefined>(undefined);
   const keepStep = useCallback(
     (step: number) => {
@@ -123,8 +124,8 @@ function Header({
   readonly data: PageData;
   readonly children: ComponentChildren;
 }): JSX.Element {
-  const { wrong, message, title, requirements = [], trace } = data;
-  const headline = wrong === undefined ? message : `Node ${wrong.node} ${wrong.text}`;
+  const { wrong, message, title, requirements = [], trace, harm, breaksGuarantee } = data;
+  const headline = wrong === undefined || breaksGuarantee ? message : `Node ${wrong.node} ${wrong.text}`;
   // Otherwise, the hint is shown in the code.
   const hasNoMark =
     data.places.length === 0 || data.files === undefined || (trace !== undefined && wrong === undefined);
@@ -137,6 +138,15 @@ function Header({
         {headline === '' ? '' : ` · ${label(title, 200)}`}
       </p>
       <h1>{label(headline === '' ? title : headline, 400)}</h1>
+      {breaksGuarantee && wrong !== undefined ? (
+        <p class="why">
+          <a href={`#${wrong.step}`}>First wrong step</a>
+          {`: node ${wrong.node} ${label(wrong.text, 400)}. `}
+          {harm === undefined ? null : (
+            <a href={`#${harm.step}`}>{`The guarantee breaks at step ${harm.step}.`}</a>
+          )}
+        </p>
+      ) : null}
       {requirements.map(({ id, text }) => (
         <p key={id} class="why">
           <span class="requirement">{id}</span>

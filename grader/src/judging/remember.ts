@@ -1,0 +1,37 @@
+import type { Extra } from './extra-runs.ts';
+import { isUnwritten } from './limit.ts';
+import { isViolation, nameOfWrongStep, type SavedFailure, type SavedFailures } from './saved-failures.ts';
+import type { Result } from './schema.ts';
+
+/** Saves new failures and wrong steps, and deletes those that are fixed. `saved`: those from before this result. */
+export function remember(
+  memory: SavedFailures,
+  result: Result,
+  extra: Extra | undefined,
+  saved: readonly SavedFailure[],
+): void {
+  for (const check of result.checks) {
+    const { id, verdict, failure } = check;
+    const before = saved.find((one) => one.check === id && one.wrongStep === undefined);
+    const wasViolation = before !== undefined && isViolation(before);
+    const other = result.extra?.failures.findLast((one) => one.id === id);
+    const tries = extra?.outcomes.filter((one) => one.saved && one.outcome.id === id) ?? [];
+    const isFixed =
+      tries.length === 0 ? before?.fresh !== true : tries.every(({ outcome }) => outcome.verdict === 'pass');
+    if (verdict === 'fail' && failure !== undefined) {
+      if (!isUnwritten(check)) memory.save(id, false, failure, wasViolation);
+    } else if (other !== undefined) memory.save(id, true, other.failure, wasViolation);
+    else if (verdict === 'pass' && isFixed) memory.forget(id);
+  }
+  for (const { check, wrongStep } of saved) {
+    const hasPassed = result.checks.some(({ id, verdict }) => id === check && verdict === 'pass');
+    if (wrongStep !== undefined && hasPassed) memory.forget(nameOfWrongStep(wrongStep));
+  }
+  rememberWrongSteps(memory, result);
+}
+
+export function rememberWrongSteps(memory: SavedFailures, result: Result): void {
+  for (const { requirement, check, failure } of result.deductions ?? []) {
+    if (failure !== undefined) memory.saveWrongStep(requirement, check, failure);
+  }
+}
