@@ -1,4 +1,11 @@
 import { defineLab } from 'harness/author';
+import { ACCURACY, AGREEMENT, COMPLETENESS } from './guarantees.ts';
+
+const PARTS = [
+  { id: 'failure-detector', title: 'Failure detector ◇P' },
+  { id: 'leader-detector', title: 'Leader detector Ω' },
+  { id: 'leader-node', title: 'Leader election over the network' },
+];
 
 export default defineLab({
   id: 'lab3',
@@ -17,18 +24,7 @@ export default defineLab({
     state: ['failureDetector.alive', 'failureDetector.suspected', 'failureDetector.delay'],
   },
   seed: 3,
-  parts: [
-    {
-      id: 'failure-detector',
-      title: 'Failure detector ◇P',
-    },
-    {
-      id: 'leader-detector',
-      title: 'Leader detector Ω',
-    },
-    {
-      id: 'leader-node',
-      title: 'Leader election over the network',
-    },
-  ],
+  guarantees: [COMPLETENESS, ACCURACY, AGREEMENT],
+  parts: PARTS,
+  stages: PARTS,
 });

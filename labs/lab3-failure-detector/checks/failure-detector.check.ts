@@ -1,7 +1,8 @@
-import { checksOf, expect, type Scenario } from 'harness/author';
+import { checksOf, expect } from 'harness/author';
 import { REPLY, REQUEST } from './history.ts';
 import type { Lab3 } from './interface.ts';
-import { callsOf, DELTA, runDetectors } from './runs.ts';
+import { expectRightSuspicions } from './properties.ts';
+import { callsOf, DELTA, type Run, runDetectors } from './runs.ts';
 
 const check = checksOf<Lab3>('failure-detector');
 
@@ -9,10 +10,25 @@ const reply = { type: REPLY };
 const request = { type: REQUEST };
 
 /** Starts only node 0 of the nodes 0, 4, 9 and 10. The checks send it the messages of the others. */
-function startNode0({ delta = DELTA } = {}): Scenario {
+function startNode0({ delta = DELTA } = {}): Run {
   const run = runDetectors({ nodes: [0, 4, 9, 10], delta });
   run.start(0);
   return run;
+}
+
+/** Runs until the timer of node 0 has fired `count` times, whatever its delay is. */
+function runTimeouts(run: Run, count = 1): void {
+  for (let i = 0; i < count; i++) {
+    const { timerAt = -1 } = run.outputs.of(0);
+    run.expectNow('There is a next timeout', () => timerAt > run.time || 'node 0 set no timer for it');
+    run.runFor(timerAt - run.time);
+  }
+}
+
+function readDelay(run: Run): number {
+  const delay = run.read(0, 'delay');
+  expect(typeof delay, 'the type of delay').toBe('number');
+  return Number(delay);
 }
 
 check(
@@ -20,6 +36,7 @@ check(
   {
     title: 'At the start, all nodes are alive and no node is suspected',
     points: 1,
+    stage: 'failure-detector',
     requires: ['3.1', '3.4'],
   },
   () => {
@@ -32,7 +49,12 @@ check(
 
 check(
   'fd-answers',
-  { title: 'A heartbeat request is answered with one reply to its sender', points: 2, requires: ['3.2'] },
+  {
+    title: 'A heartbeat request is answered with one reply to its sender',
+    points: 2,
+    stage: 'failure-detector',
+    requires: ['3.2'],
+  },
   () => {
     const run = startNode0();
     run.expectRules('A request is answered with one reply to its sender', 'answer-requests');
@@ -49,6 +71,7 @@ check(
   {
     title: 'Between timeouts, a heartbeat reply only makes its sender alive',
     points: 1,
+    stage: 'failure-detector',
     requires: ['3.3', '3.4'],
   },
   () => {
@@ -63,7 +86,7 @@ check(
     for (const from of [4, 4, 9]) run.deliver(from, 0, reply);
     run.deliver(10, 0, { type: 'other' });
     run.runFor(DELTA);
-    expect(callsOf(run, 0), 'calls when nodes 0, 4 and 9 replied').toEqual(['suspect(10)']);
+    expect([...run.outputs.of(0).suspected], 'the suspected nodes when nodes 4 and 9 replied').toEqual([10]);
     run.deliver(10, 0, reply);
   },
 );
@@ -73,22 +96,17 @@ check(
   {
     title: 'A node that did not reply since the last timeout is suspected, once',
     points: 2,
+    stage: 'failure-detector',
     requires: ['3.5'],
   },
   () => {
     const run = startNode0();
-    run.expectRules('Silent nodes are suspected', 'suspect-silent-nodes');
-    run.runFor(DELTA);
-    for (const from of [9, 10]) run.deliver(from, 0, reply);
-    run.runFor(DELTA);
-    expect(callsOf(run, 0), 'calls when node 4 is silent').toEqual(['suspect(4)']);
-    run.deliver(10, 0, reply);
-    run.runFor(2 * DELTA);
-    expect(callsOf(run, 0), 'calls when nodes 9 and 10 become silent too').toEqual([
-      'suspect(10)',
-      'suspect(4)',
-      'suspect(9)',
-    ]);
+    expectRightSuspicions(run);
+    run.start(9);
+    expectRightSuspicions(run);
+    run.crash(9);
+    expectRightSuspicions(run);
+    run.expectRules('Silent nodes are suspected, once', 'suspect-silent-nodes');
   },
 );
 
@@ -97,22 +115,19 @@ check(
   {
     title: 'A suspected node that replies is restored at the next timeout, once',
     points: 2,
+    stage: 'failure-detector',
     requires: ['3.4', '3.6'],
   },
   () => {
     const run = startNode0();
-    run.expectRules('Live nodes are restored', 'restore-live-nodes');
-    const suspects = ['suspect(10)', 'suspect(4)', 'suspect(9)'];
-    run.runFor(2 * DELTA);
-    run.deliver(4, 0, reply);
-    expect(callsOf(run, 0), 'calls before the timeout').toEqual(suspects);
-    run.runFor(DELTA);
-    expect(callsOf(run, 0), 'calls after the timeout').toEqual(['restore(4)', ...suspects]);
-    for (const time of [DELTA, DELTA]) {
-      run.deliver(4, 0, reply);
-      run.runFor(time);
-    }
-    expect(callsOf(run, 0), 'calls when node 4 replies again').toEqual(['restore(4)', ...suspects]);
+    expectRightSuspicions(run);
+    run.start(4);
+    expectRightSuspicions(run, 5 * DELTA);
+    run.expectRules(
+      'Live nodes are restored at the next timeout, once',
+      'restore-live-nodes',
+      'only-timeouts-judge',
+    );
   },
 );
 
@@ -121,39 +136,38 @@ check(
   {
     title: 'The delay grows by delta, once, at each timeout that restores nodes',
     points: 4,
+    stage: 'failure-detector',
     requires: ['3.7'],
   },
   () => {
     const run = startNode0();
     run.expectRules('The delay grows after wrong suspicions', 'increase-delay');
-    run.runFor(2 * DELTA);
-    expect(run.read(0, 'delay'), 'the delay after three suspicions').toBe(DELTA);
-    for (const from of [4, 9, 10]) run.deliver(from, 0, reply);
-    run.runFor(DELTA);
-    expect(run.read(0, 'delay'), 'the delay after three nodes are restored').toBe(2 * DELTA);
-    for (const from of [4, 9, 10]) run.deliver(from, 0, reply);
-    run.runFor(2 * DELTA);
-    expect(run.read(0, 'delay'), 'the delay after a timeout without changes').toBe(2 * DELTA);
+    runTimeouts(run, 2);
+    const increased = readDelay(run) + DELTA;
+    for (const note of ['the delay after three silent nodes replied', 'the delay after they replied again']) {
+      for (const from of [4, 9, 10]) run.deliver(from, 0, reply);
+      runTimeouts(run);
+      expect(readDelay(run), note).toBe(increased);
+    }
   },
 );
 
 check(
   'fd-delay-unbounded',
-  { title: 'The delay grows without a limit', points: 2, requires: ['3.7'] },
+  { title: 'The delay grows without a limit', points: 2, stage: 'failure-detector', requires: ['3.7'] },
   () => {
     const delta = 60_000;
-    const run = runDetectors({ nodes: [0, 4], delta });
+    const run = runDetectors({ nodes: [0, 4, 9], delta });
     run.drop('all messages', () => true);
     run.start(0);
     run.expectRules('The delay grows without a limit', 'increase-delay');
-    run.runFor(2 * delta);
-    // Nodes 0 and 4 are suspected, and from now on one of them is restored at each timeout.
+    runTimeouts(run, 2);
+    const first = readDelay(run);
+    // Nodes 4 and 9 are suspected, and from now on one of them is restored at each timeout.
     for (let mistakes = 1; mistakes <= 100; mistakes++) {
-      run.deliver(mistakes % 2 === 0 ? 0 : 4, 0, reply);
-      run.runFor(mistakes * delta);
-      expect(run.read(0, 'delay'), `the delay after ${mistakes} wrong suspicions`).toBe(
-        (mistakes + 1) * delta,
-      );
+      run.deliver(mistakes % 2 === 0 ? 9 : 4, 0, reply);
+      runTimeouts(run);
+      expect(readDelay(run), `the delay after ${mistakes} wrong suspicions`).toBe(first + mistakes * delta);
     }
   },
 );
@@ -163,24 +177,30 @@ check(
   {
     title: 'Each timeout sends one request to each node, suspected or not',
     points: 2,
+    stage: 'failure-detector',
     requires: ['3.8'],
   },
   () => {
     const run = startNode0();
     run.expectRules('Each timeout sends one request to each node', 'request-all');
-    for (let timeouts = 1; timeouts <= 3; timeouts++) {
-      run.runFor(DELTA);
-      expect(run.sent(REQUEST), `requests to 4 nodes at ${timeouts} timeouts`).toBe(4 * timeouts);
+    for (let timeout = 1; timeout <= 5; timeout++) {
+      // This timeout restores node 4.
+      if (timeout === 4) run.deliver(4, 0, reply);
+      const before = run.sent(REQUEST);
+      runTimeouts(run);
+      expect(run.sent(REQUEST) - before, `requests to 4 nodes for timeout ${timeout}`).toBe(4);
     }
-    // The next timeout restores node 4, and there is another one after it.
-    run.deliver(4, 0, reply);
-    run.runFor(3 * DELTA);
   },
 );
 
 check(
   'fd-itself',
-  { title: 'A node treats itself like any other node', points: 1, requires: ['3.5', '3.8'] },
+  {
+    title: 'A node treats itself like any other node',
+    points: 1,
+    stage: 'failure-detector',
+    requires: ['3.5', '3.8'],
+  },
   () => {
     const run = runDetectors({ nodes: [0, 4] });
     run.drop('all messages', () => true);
@@ -196,13 +216,20 @@ check(
 
 check(
   'fd-timer',
-  { title: 'Each timeout sets the timer to the new delay', points: 2, requires: ['3.9'] },
+  {
+    title: 'Each timeout sets the timer to the new delay',
+    points: 2,
+    stage: 'failure-detector',
+    requires: ['3.9'],
+  },
   () => {
     const run = startNode0();
     run.expectRules('Each timeout sets the timer to the new delay', 'set-timer');
-    run.runFor(2 * DELTA);
-    run.deliver(4, 0, reply);
-    run.runFor(7 * DELTA);
-    expect(run.sent(REQUEST), 'requests to 4 nodes in at least 6 timeouts').toBeGreaterThanOrEqual(24);
+    for (let timeout = 1; timeout <= 5; timeout++) {
+      if (timeout === 3) run.deliver(4, 0, reply);
+      runTimeouts(run);
+      const { timerAt = run.time } = run.outputs.of(0);
+      expect(timerAt - run.time, `the timer after timeout ${timeout}, in ms`).toBe(readDelay(run));
+    }
   },
 );

@@ -1,4 +1,5 @@
-import type { NodeEvent, NodeId, ObservedStep } from 'harness/author';
+import type { Message, NodeEvent, NodeId, ObservedStep } from 'harness/author';
+import type { Lab3 } from './interface.ts';
 
 export const REQUEST = 'heartbeat-request';
 export const REPLY = 'heartbeat-reply';
@@ -11,10 +12,15 @@ interface DetectorState {
   readonly delay: number;
 }
 
+/** The instance of the submission that each node was created from. */
+export type Submissions = ReadonlyMap<NodeId, Lab3>;
+
 /** The correct state of each node after the steps so far. The handout's requirements define it. */
 export class History {
   /** The class that the run tests. */
-  readonly className: string;
+  readonly className: 'EvtFailureDetector' | 'LeaderNode';
+  readonly submissions: Submissions;
+  readonly #detectorFields = new Map<NodeId, string>();
   readonly nodes: readonly NodeId[];
   readonly #delta: number;
   readonly #initial: DetectorState;
@@ -23,7 +29,13 @@ export class History {
   #step: ObservedStep | undefined;
   #after: DetectorState;
 
-  constructor(className: string, nodes: readonly NodeId[], delta: number) {
+  constructor(
+    className: History['className'],
+    nodes: readonly NodeId[],
+    delta: number,
+    submissions: Submissions,
+  ) {
+    this.submissions = submissions;
     this.className = className;
     this.nodes = nodes;
     this.#delta = delta;
@@ -33,6 +45,24 @@ export class History {
 
   add(step: ObservedStep): void {
     this.#states.set(step.node, this.after(step));
+  }
+
+  /** The failure detector of the step's node, if it is visible: the node itself, or one of its fields. */
+  detectorOf({ node, state, event }: ObservedStep): object | undefined {
+    if (state === undefined || this.className === 'EvtFailureDetector') return state;
+    if (event.type === 'start') this.#findDetector(node, state);
+    const field = this.#detectorFields.get(node);
+    if (field === undefined) return undefined;
+    return field === '' ? state : Object(Reflect.get(state, field));
+  }
+
+  #findDetector(node: NodeId, state: object): void {
+    const Detector = this.submissions.get(node)?.EvtFailureDetector;
+    if (typeof Detector !== 'function') return;
+    const found = [['', state] as const, ...Object.entries(state)].find(
+      ([, value]) => value instanceof Detector,
+    );
+    if (found !== undefined) this.#detectorFields.set(node, found[0]);
   }
 
   before({ node }: ObservedStep): DetectorState {
@@ -87,4 +117,8 @@ export function isTimeout(event: NodeEvent): boolean {
 
 export function isRequest(event: NodeEvent): event is Extract<NodeEvent, { type: 'deliver' }> {
   return event.type === 'deliver' && event.message.type === REQUEST;
+}
+
+export function isHeartbeat({ type }: Message): boolean {
+  return type === REQUEST || type === REPLY;
 }

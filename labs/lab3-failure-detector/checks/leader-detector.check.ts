@@ -1,11 +1,17 @@
 import { checksOf, expect, fc, listener, property } from 'harness/author';
 import { type Lab3, type LeaderObserver, leaders } from './interface.ts';
+import { expectLeader, expectNotified } from './leader-expectations.ts';
 
 const check = checksOf<Lab3>('leader-detector');
 
 check(
   'highest-leads',
-  { title: 'At the start, the node with the highest id is the leader', points: 1, requires: ['3.10'] },
+  {
+    title: 'At the start, the node with the highest id is the leader',
+    points: 1,
+    stage: 'leader-detector',
+    requires: ['3.10'],
+  },
   (student) => {
     for (const ids of [[0, 1, 2], [2, 1, 0], [5, 9, 7], [4]]) {
       const detector = new student.MonLeaderDetector([...ids]);
@@ -19,6 +25,7 @@ check(
   {
     title: 'Ids are compared as numbers: 10 is higher than 9',
     points: 1,
+    stage: 'leader-detector',
     requires: ['3.10'],
     hint: 'Without a function, `sort()` compares strings.',
   },
@@ -34,7 +41,12 @@ check(
 
 check(
   'suspected-is-replaced',
-  { title: 'A suspected leader is replaced by the next highest node', points: 1, requires: ['3.10'] },
+  {
+    title: 'A suspected leader is replaced by the next highest node',
+    points: 1,
+    stage: 'leader-detector',
+    requires: ['3.10'],
+  },
   (student) => {
     const detector = new student.MonLeaderDetector([3, 0, 2, 1]);
     for (const id of [3, 2, 1]) {
@@ -49,6 +61,7 @@ check(
   {
     title: 'Suspicions of lower nodes keep the leader, but are remembered',
     points: 1,
+    stage: 'leader-detector',
     requires: ['3.10'],
   },
   (student) => {
@@ -65,7 +78,12 @@ check(
 
 check(
   'restored-leads-again',
-  { title: 'A restored node with a higher id is the leader again', points: 1, requires: ['3.10'] },
+  {
+    title: 'A restored node with a higher id is the leader again',
+    points: 1,
+    stage: 'leader-detector',
+    requires: ['3.10'],
+  },
   (student) => {
     const detector = new student.MonLeaderDetector([0, 1, 2]);
     detector.suspect(2);
@@ -79,32 +97,42 @@ check(
 
 check(
   'none-left',
-  { title: 'If all nodes are suspected, the leader is UNKNOWN_ID', points: 1, requires: ['3.11'] },
+  {
+    title: 'If all nodes are suspected, the leader is UNKNOWN_ID',
+    points: 1,
+    stage: 'leader-detector',
+    requires: ['3.11'],
+  },
   (student) => {
     expect(student.UNKNOWN_ID, 'UNKNOWN_ID').toBe(-1);
     const detector = new student.MonLeaderDetector([0, 1, 2]);
     for (const id of [1, 0, 2]) detector.suspect(id);
-    expect(detector.leader(), 'the leader while all nodes are suspected').toBe(-1);
+    expectLeader(detector, -1, 'the leader while all nodes are suspected');
     detector.restore(0);
     expect(detector.leader(), 'the leader after restore(0)').toBe(0);
-    expect(new student.MonLeaderDetector([]).leader(), 'the leader of no nodes').toBe(-1);
+    expectLeader(new student.MonLeaderDetector([]), -1, 'the leader of no nodes');
   },
 );
 
-check('negative-ignored', { title: 'Negative ids are ignored', points: 1, requires: ['3.12'] }, (student) => {
-  const detector = new student.MonLeaderDetector([-3, 1, -7, 0]);
-  expect(detector.leader(), 'the leader of -3, 1, -7 and 0').toBe(1);
-  detector.suspect(1);
-  detector.suspect(0);
-  expect(detector.leader(), 'the leader while nodes 0 and 1 are suspected').toBe(-1);
-  expect(new student.MonLeaderDetector([-5, -2]).leader(), 'the leader of -5 and -2').toBe(-1);
-});
+check(
+  'negative-ignored',
+  { title: 'Negative ids are ignored', points: 1, stage: 'leader-detector', requires: ['3.12'] },
+  (student) => {
+    const detector = new student.MonLeaderDetector([-3, 1, -7, 0]);
+    expect(detector.leader(), 'the leader of -3, 1, -7 and 0').toBe(1);
+    detector.suspect(1);
+    detector.suspect(0);
+    expectLeader(detector, -1, 'the leader while nodes 0 and 1 are suspected');
+    expectLeader(new student.MonLeaderDetector([-5, -2]), -1, 'the leader of -5 and -2');
+  },
+);
 
 check(
   'unknown-ids',
   {
     title: 'Repeated calls and unknown ids have no effect',
     points: 1,
+    stage: 'leader-detector',
     requires: ['3.13'],
   },
   (student) => {
@@ -125,7 +153,12 @@ check(
 
 check(
   'own-copy-of-ids',
-  { title: "The caller's array is neither changed nor kept", points: 1, requires: ['3.14'] },
+  {
+    title: "The caller's array is neither changed nor kept",
+    points: 1,
+    stage: 'leader-detector',
+    requires: ['3.14'],
+  },
   (student) => {
     const ids = [1, 2, 0];
     const detector = new student.MonLeaderDetector(ids);
@@ -143,6 +176,7 @@ check(
   {
     title: 'Each observer is notified once of each change of the leader',
     points: 1,
+    stage: 'leader-detector',
     requires: ['3.15'],
   },
   (student) => {
@@ -152,20 +186,26 @@ check(
     detector.subscribe(a.observer);
     detector.subscribe(b.observer);
     detector.suspect(2);
-    expect(leaders(a.heard), 'the leaders that A was notified of').toEqual([1]);
+    expectNotified('A', a.heard, [1]);
     detector.suspect(1);
     detector.restore(2);
-    expect(leaders(a.heard), 'the leaders that A was notified of').toEqual([1, 0, 2]);
+    expectNotified('A', a.heard, [1, 0, 2]);
     detector.suspect(0);
     detector.suspect(2);
-    expect(leaders(a.heard), 'the leaders that A was notified of').toEqual([1, 0, 2, -1]);
-    expect(leaders(b.heard), 'the leaders that B was notified of').toEqual([1, 0, 2, -1]);
+    expectLeader(detector, -1, 'the leader while all nodes are suspected');
+    expectNotified('A', a.heard, [1, 0, 2, -1]);
+    expectNotified('B', b.heard, [1, 0, 2, -1]);
   },
 );
 
 check(
   'no-change-no-call',
-  { title: 'Observers are not notified while the leader stays the same', points: 1, requires: ['3.16'] },
+  {
+    title: 'Observers are not notified while the leader stays the same',
+    points: 1,
+    stage: 'leader-detector',
+    requires: ['3.16'],
+  },
   (student) => {
     const detector = new student.MonLeaderDetector([0, 1, 2, 3]);
     const a = listener<LeaderObserver>('A', 'onTrust');
@@ -189,6 +229,7 @@ check(
   {
     title: 'An observer that throws affects neither the caller nor the other observers',
     points: 1,
+    stage: 'leader-detector',
     requires: ['3.15', '3.18'],
   },
   (student) => {
@@ -198,11 +239,11 @@ check(
     detector.subscribe(bad.observer);
     detector.subscribe(good.observer);
     detector.suspect(2);
-    expect(leaders(good.heard), 'the leaders that Good was notified of').toEqual([1]);
+    expectNotified('Good', good.heard, [1]);
     expect(detector.leader(), 'the leader after suspect(2)').toBe(1);
     detector.restore(2);
-    expect(leaders(bad.heard), 'the leaders that Bad was notified of').toEqual([1, 2]);
-    expect(leaders(good.heard), 'the leaders that Good was notified of').toEqual([1, 2]);
+    expectNotified('Bad', bad.heard, [1, 2]);
+    expectNotified('Good', good.heard, [1, 2]);
   },
 );
 
@@ -215,7 +256,8 @@ check(
   {
     title: 'The same suspicions lead to the same leader, in any order',
     points: 1,
-    requires: ['3.10'],
+    stage: 'leader-detector',
+    requires: ['3.10', '3.13'],
   },
   property(
     [ids, fc.array(index, { maxLength: 8 }), fc.array(index, { maxLength: 4 })],
@@ -229,8 +271,8 @@ check(
       const other = new student.MonLeaderDetector([...nodes].reverse());
       for (const id of left) other.suspect(id);
       const highest = Math.max(-1, ...nodes.filter((id) => !left.includes(id)));
-      expect(one.leader(), 'the leader').toBe(highest);
-      expect(other.leader(), 'the leader of a detector with the same suspicions').toBe(highest);
+      expectLeader(one, highest, 'the leader');
+      expectLeader(other, highest, 'the leader of a detector with the same suspicions');
     },
     { runs: 300 },
   ),

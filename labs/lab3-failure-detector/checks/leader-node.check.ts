@@ -1,21 +1,28 @@
-import { checksOf, expect, fc, property, schedules } from 'harness/author';
+import { checksOf, expect, fc, formatNodes, property, schedules } from 'harness/author';
+import { AGREEMENT, COMPLETENESS } from '../guarantees.ts';
 import type { Lab3 } from './interface.ts';
 import {
-  expectAdaptiveTimeouts,
-  expectPatience,
-  expectPatienceWithSlowLeader,
-  expectQuickReplacement,
+  allTrust,
+  allTrustHighest,
+  during,
+  expectAgreement,
+  expectReplacement,
+  GENEROUS_MS,
+  timeLimit,
 } from './properties.ts';
-import { allTrust, allTrustHighest, announced, DELTA, runLeaders } from './runs.ts';
+import { announced, DELTA, runLeaders } from './runs.ts';
+import { expectAdaptiveTimeouts, expectPatience, tooSlowFor } from './slow-leader.ts';
 
 const check = checksOf<Lab3>('leader-node');
 
-/** Time for one request, one reply and the next timeout. */
-const SOON = 3 * DELTA;
-
 check(
   'ln-start',
-  { title: 'At the start, each node announces the highest id, once', points: 1, requires: ['3.19'] },
+  {
+    title: 'At the start, each node announces the highest id, once',
+    points: 1,
+    stage: 'leader-node',
+    requires: ['3.19'],
+  },
   () => {
     const run = runLeaders({ nodes: [3, 9, 10] });
     run.start();
@@ -26,14 +33,29 @@ check(
 
 check(
   'ln-stays',
-  { title: 'The leader stays the same while no node fails', points: 1, requires: ['3.20', '3.23'] },
+  {
+    title: 'The leader stays the same until it crashes, and is replaced within 3 × delta',
+    points: 1,
+    stage: 'leader-node',
+    requires: ['3.20', '3.23'],
+  },
   () => {
     const run = runLeaders({ nodes: [0, 1, 2, 3, 4] });
     run.start();
     run.runFor(20 * DELTA);
+    run.expectNow(AGREEMENT, () => {
+      const silent = run.ids.filter((id) => announced(run, id).length === 0);
+      return (
+        silent.length === 0 || `${formatNodes(silent)} announced no leader in ${run.time} ms without faults`
+      );
+    });
     for (const id of run.ids)
       expect(announced(run, id), `the leaders that node ${id} announced`).toEqual([4]);
-    expectQuickReplacement(run);
+    run.crash(4);
+    run.expectEventually('A crashed leader is replaced within 3 × delta', () => allTrustHighest(run), {
+      within: 3 * DELTA,
+      stays: 5 * DELTA,
+    });
     expect(announced(run, 0), 'the leaders that node 0 announced, after a crash of node 4').toEqual([4, 3]);
   },
 );
@@ -43,6 +65,7 @@ check(
   {
     title: 'Each timeout costs one request and one reply for each node',
     points: 1,
+    stage: 'leader-node',
     requires: ['3.21'],
   },
   () => {
@@ -58,13 +81,20 @@ check(
 
 check(
   'ln-crash',
-  { title: 'A crashed leader is replaced at all nodes', points: 2, requires: ['3.23'] },
+  {
+    title: 'A crashed leader is replaced at all nodes',
+    points: 2,
+    stage: 'leader-node',
+    isBasic: true,
+    requires: ['3.23'],
+  },
   () => {
     const run = runLeaders({ nodes: [0, 1, 2, 3] });
     run.start();
-    run.runFor(5 * DELTA);
-    expectQuickReplacement(run);
-    expectQuickReplacement(run);
+    expectAgreement(run, 'without faults');
+    expectReplacement(run, GENEROUS_MS);
+    expectReplacement(run);
+    expectReplacement(run);
   },
 );
 
@@ -73,6 +103,7 @@ check(
   {
     title: 'A node that receives no messages announces UNKNOWN_ID',
     points: 1,
+    stage: 'leader-node',
     requires: ['3.20'],
   },
   () => {
@@ -80,43 +111,32 @@ check(
     run.drop('all messages', () => true);
     run.start();
     run.expectEventually('Without messages, no node has a leader', () => allTrust(run, [0, 1], -1), {
-      within: SOON,
+      within: GENEROUS_MS,
     });
     run.dropNothing();
-    run.expectEventually('With messages again, all nodes trust the highest one', () => allTrustHighest(run), {
-      within: SOON,
-      stays: 10 * DELTA,
-    });
+    expectAgreement(run, 'after all messages were lost for a while', 10 * DELTA);
   },
 );
 
 check(
   'ln-restart',
   {
-    title: 'A restarted node begins like a new one, and can be the leader again',
+    title: 'A restarted node finds the leader, and can be the leader again',
     points: 2,
+    stage: 'leader-node',
+    isBasic: true,
     requires: ['3.22', '3.25'],
   },
   () => {
     const run = runLeaders({ nodes: [0, 1, 2] });
-    run.start(0);
-    run.runFor(2 * DELTA);
+    run.start();
+    expectAgreement(run, 'without faults');
+    expectReplacement(run);
     run.crash(0);
     run.restart(0);
-    // Before the crash, node 0 was alone and trusted itself.
-    expect(announced(run, 0).at(-1), 'the first leader that node 0 announced after its restart').toBe(2);
-    run.start(1, 2);
-    run.runFor(2 * DELTA);
-    expectQuickReplacement(run);
+    expectAgreement(run, 'after node 0 restarted');
     run.restart(2);
-    run.expectEventually(
-      'Eventual agreement: a restarted leader is trusted again',
-      () => allTrustHighest(run),
-      {
-        within: SOON,
-        stays: 10 * DELTA,
-      },
-    );
+    expectAgreement(run, 'after node 2 restarted', 10 * DELTA);
   },
 );
 
@@ -125,23 +145,27 @@ check(
   {
     title: 'Each side of a partition has a leader, and all nodes agree after it heals',
     points: 2,
+    stage: 'leader-node',
+    isBasic: true,
     requires: ['3.25'],
   },
   () => {
     const run = runLeaders({ nodes: [0, 1, 2, 3, 4] });
     run.start();
-    run.runFor(DELTA);
+    expectAgreement(run, 'without faults');
     run.partition([0, 1, 2], [3, 4]);
-    run.expectEventually('Each side trusts its highest node', () => allTrust(run, [0, 1, 2], 2), {
-      within: SOON,
-      stays: 5 * DELTA,
-    });
-    run.expectNow('Each side trusts its highest node', () => allTrust(run, [3, 4], 4));
+    for (const side of [
+      [0, 1, 2],
+      [3, 4],
+    ]) {
+      run.expectEventually(
+        { ...COMPLETENESS, title: 'Each side of a partition trusts its highest node' },
+        () => during('in a partition', allTrust(run, side, Math.max(...side))),
+        { within: timeLimit(run), stays: 3 * DELTA },
+      );
+    }
     run.heal();
-    run.expectEventually('Eventual agreement after a partition', () => allTrustHighest(run), {
-      within: SOON,
-      stays: 20 * DELTA,
-    });
+    expectAgreement(run, 'after a partition healed', 20 * DELTA);
   },
 );
 
@@ -150,6 +174,7 @@ check(
   {
     title: 'A node whose replies are lost is suspected until they arrive again',
     points: 2,
+    stage: 'leader-node',
     requires: ['3.25'],
   },
   () => {
@@ -158,15 +183,12 @@ check(
     run.runFor(DELTA);
     run.cut(2, 0);
     run.expectEventually('Node 0 gets no replies from node 2', () => allTrust(run, [0], 1), {
-      within: SOON,
+      within: GENEROUS_MS,
       stays: 5 * DELTA,
     });
     run.expectNow('Nodes 1 and 2 get replies from node 2', () => allTrust(run, [1, 2], 2));
     run.heal();
-    run.expectEventually('Eventual agreement after a lossy link', () => allTrustHighest(run), {
-      within: SOON,
-      stays: 20 * DELTA,
-    });
+    expectAgreement(run, 'after a link healed', 20 * DELTA);
   },
 );
 
@@ -175,14 +197,17 @@ check(
   {
     title: 'A slow leader is suspected a few times, then never again',
     points: 8,
+    stage: 'leader-node',
+    isBasic: true,
     requires: ['3.24'],
   },
   () => {
-    const run = runLeaders({ nodes: [0, 1, 2, 3] });
+    const run = runLeaders({ nodes: [0, 1, 2] });
     run.start();
-    run.runFor(2 * DELTA);
-    expectQuickReplacement(run);
-    expectPatienceWithSlowLeader(run, 15 * DELTA);
+    expectAgreement(run, 'without faults');
+    expectReplacement(run);
+    // The second level finds an upper limit of the delay.
+    expectPatience(run, { ms: GENEROUS_MS + 5 * DELTA }, { ms: 200 * DELTA, maxSteps: 25_000 });
   },
 );
 
@@ -191,19 +216,17 @@ check(
   {
     title: 'A leader with late messages is suspected a few times, then never again',
     points: 6,
+    stage: 'leader-node',
+    isBasic: true,
     requires: ['3.24'],
   },
   () => {
-    const run = runLeaders({ nodes: [0, 1, 2, 3] });
+    const run = runLeaders({ nodes: [0, 1, 2] });
     run.start();
-    run.runFor(2 * DELTA);
-    expectQuickReplacement(run);
-    expectPatience(run, {
-      ms: 5 * DELTA,
-      observers: [0],
-      begin: () => run.slow(2, 0, 4 * DELTA),
-      end: () => run.heal(),
-    });
+    expectAgreement(run, 'without faults');
+    const ms = tooSlowFor(expectReplacement(run), 5 * DELTA);
+    // The long rests find a delay that shrinks again.
+    expectPatience(run, { ms, restMs: ms + 40 * DELTA, isLate: true });
   },
 );
 
@@ -212,6 +235,7 @@ check(
   {
     title: 'After crashes, losses and partitions, all correct nodes trust the highest one',
     points: 12,
+    stage: 'leader-node',
     requires: ['3.23', '3.24', '3.25'],
   },
   property(
@@ -226,16 +250,9 @@ check(
     (_student, schedule, slowness) => {
       const run = runLeaders({ schedule });
       run.play();
-      run.expectEventually(
-        'Eventual agreement: all correct nodes trust the highest one',
-        () => allTrustHighest(run),
-        {
-          within: 60 * DELTA,
-          stays: 2 * DELTA,
-        },
-      );
+      expectAgreement(run, 'after the faults stopped');
       expectAdaptiveTimeouts(run, slowness * DELTA);
     },
-    { runs: 60 },
+    { runs: 50 },
   ),
 );

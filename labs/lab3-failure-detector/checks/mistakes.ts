@@ -6,7 +6,7 @@ import {
   type NodeId,
   type ObservedStep,
 } from 'harness/author';
-import type { History } from './history.ts';
+import { type History, isHeartbeat } from './history.ts';
 
 const HANDLERS: Readonly<Record<string, string>> = {
   start: 'onStart',
@@ -20,7 +20,7 @@ export function mistake({ event }: ObservedStep, { className }: History, text: s
   return effect < 0 ? { text, handlers } : { text, handlers, effect };
 }
 
-/** Requires one message of this type to each of these nodes, and no other message. Without a type, no message is allowed. */
+/** Requires one message of this type to each of these nodes, and no other heartbeat. Without a type, no heartbeat is allowed. */
 export function requireMessages(
   step: ObservedStep,
   history: History,
@@ -28,6 +28,10 @@ export function requireMessages(
   nodes: readonly NodeId[],
 ): Mistake | undefined {
   const expected = type === undefined ? 'no message' : `only ${type}`;
+  // A message of another kind is a mistake here only if it replaces the right one. Extra ones have a rule of their own.
+  const isMissing =
+    type !== undefined &&
+    !step.effects.some((effect) => effect.type === 'send' && effect.message.type === type);
   return (
     forbid(
       step,
@@ -35,21 +39,23 @@ export function requireMessages(
       (effect) =>
         effect.type === 'send' &&
         effect.message.type !== type &&
+        (isMissing || isHeartbeat(effect.message)) &&
         `sent ${formatValue(effect.message.type)} to node ${effect.to}; expected ${expected}`,
     ) ??
     requireNodes(step, history, `sent ${type} to`, nodes, (effect) =>
-      effect.type === 'send' ? effect.to : undefined,
+      effect.type === 'send' && effect.message.type === type ? effect.to : undefined,
     )
   );
 }
 
-/** Requires one call of `suspect` or `restore` for each of these nodes. */
+/** Requires one call of `suspect` or `restore` for each of these nodes. The calls inside a `LeaderNode` are not visible. */
 export function requireCalls(
   step: ObservedStep,
   history: History,
   method: 'suspect' | 'restore',
   nodes: readonly NodeId[],
 ): Mistake | undefined {
+  if (history.className === 'LeaderNode') return undefined;
   return requireNodes(step, history, `called ${method} for`, nodes, (effect) =>
     effect.type === 'emit' && effect.indication.type === method ? Number(effect.indication.id) : undefined,
   );
@@ -75,17 +81,20 @@ export function requireSet(
   field: 'alive' | 'suspected',
   nodes: ReadonlySet<NodeId>,
 ): Mistake | undefined {
-  if (step.state === undefined) return undefined;
-  const actual = readNodes(fieldOf(step, field));
+  const detector = history.detectorOf(step);
+  if (detector === undefined) return undefined;
+  const actual = readNodes(Reflect.get(detector, field));
   if (actual === undefined) return mistake(step, history, `has no Set of node ids in ${field}`);
   if (actual.length === nodes.size && actual.every((id) => nodes.has(id))) return undefined;
   return mistake(step, history, `has ${field} = ${formatSet(actual)}; expected ${formatSet(nodes)}`);
 }
 
 export function requireDelay(step: ObservedStep, history: History): Mistake | undefined {
-  if (step.state === undefined) return undefined;
-  const actual = fieldOf(step, 'delay');
+  const detector = history.detectorOf(step);
+  if (detector === undefined) return undefined;
+  const actual = Reflect.get(detector, 'delay');
   if (actual === history.after(step).delay) return undefined;
+  if (typeof actual !== 'number') return mistake(step, history, 'has no number in delay');
   return mistake(
     step,
     history,
@@ -107,26 +116,23 @@ export function requireSuspected(
   nodes: readonly NodeId[],
   expected: boolean,
 ): Mistake | undefined {
-  if (step.state === undefined) return undefined;
-  const suspected = readNodes(fieldOf(step, 'suspected'));
+  const detector = history.detectorOf(step);
+  if (detector === undefined) return undefined;
+  const suspected = readNodes(Reflect.get(detector, 'suspected'));
   const wrong = nodes.find((id) => suspected?.includes(id) !== expected);
   if (wrong === undefined) return undefined;
   const text = expected
-    ? `did not add node ${wrong} to suspected`
-    : `did not remove node ${wrong} from suspected`;
+    ? `does not have node ${wrong} in suspected, although it did not reply`
+    : `has node ${wrong} in suspected, although it counts as alive`;
   return mistake(step, history, text);
 }
 
 /** Reads a Set of node ids from the submission. Returns `undefined` for any other value. */
-export function readNodes(value: unknown): readonly NodeId[] | undefined {
+function readNodes(value: unknown): readonly NodeId[] | undefined {
   if (!(value instanceof Set)) return undefined;
   // The submission may have changed the methods of its Set.
   const ids: unknown[] = [...Set.prototype.values.call(value)];
   return ids.every((id) => typeof id === 'number') ? ids : undefined;
-}
-
-function fieldOf({ state }: ObservedStep, name: string): unknown {
-  return Reflect.get(state ?? {}, name);
 }
 
 function requireNodes(

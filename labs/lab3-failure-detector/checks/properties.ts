@@ -1,81 +1,83 @@
-/** The properties of failure detectors and leader detectors, with time limits. */
-import type { NodeId, Scenario } from 'harness/author';
-import { allTrust, allTrustHighest, announced, DELTA } from './runs.ts';
+/** The guarantees, judged by what the nodes emit. Their time limits leave room for other designs than the handout's. */
+import { formatNodes, formatValue, type NodeId } from 'harness/author';
+import { ACCURACY, AGREEMENT, COMPLETENESS } from '../guarantees.ts';
+import { DELTA, type Run } from './runs.ts';
 
-/** Crashes the leader. No node may have been suspected wrongly before, because that increases the delay. */
-export function expectQuickReplacement(run: Scenario): void {
-  run.crash(Math.max(...run.up));
-  run.expectEventually('Strong completeness: a crashed leader is replaced', () => allTrustHighest(run), {
-    within: 3 * DELTA,
-    stays: 5 * DELTA,
-  });
+/** Ten times what the handout's algorithm needs to notice a crash, before its delay has grown. */
+export const GENEROUS_MS = 20 * DELTA;
+
+/** How long "eventually" may take now: nodes that have learned to wait longer also react later. */
+export function timeLimit(run: Run): number {
+  return 3 * GENEROUS_MS + 8 * Math.min(run.outputs.maxTimer, 100 * run.time);
 }
 
-/** The highest node stops responding for `ms`, again and again. */
-export function expectPatienceWithSlowLeader(run: Scenario, ms: number): void {
-  const leader = Math.max(...run.up);
-  expectPatience(run, {
-    ms,
-    observers: run.up.filter((id) => id !== leader),
-    begin: () => run.pause(leader),
-    end: () => run.resume(leader),
-  });
-}
-
-interface Slowness {
-  /** How long the leader's replies are delayed at a time. */
-  readonly ms: number;
-  /** The nodes that notice it. */
-  readonly observers: readonly NodeId[];
-  readonly begin: () => void;
-  readonly end: () => void;
-}
-
-/**
- * The leader is slow again and again. Each wrong suspicion increases the delay, so there are only a few. With a fixed timeout below
- * `ms`, each slow phase causes one.
- */
-export function expectPatience(run: Scenario, { ms, observers, begin, end }: Slowness): void {
-  const leader = Math.max(...run.up);
-  const changesBefore = observers.map((id) => announced(run, id).length);
-  // A clock may be 10 % fast, and a reply takes up to 20 ms anyway.
-  const maxSuspicions = Math.ceil(ms / DELTA) + 3;
-  const phases = 2 * maxSuspicions;
-  for (let phase = 0; phase < phases; phase++) {
-    begin();
-    run.runFor(ms);
-    end();
-    run.runFor(DELTA);
+/** Whether all the given nodes trust `leader` now. Until a node announces a leader, it trusts the highest id. */
+export function allTrust(run: Run, ids: readonly NodeId[], leader: NodeId): true | string {
+  const wrong = new Map<string, NodeId[]>();
+  for (const id of ids) {
+    const last = run.outputs.of(id).trusts.at(-1);
+    if ((last === undefined ? run.ids.at(-1) : last.leader) === leader) continue;
+    const trusted = last === undefined ? '' : formatValue(last.leader);
+    wrong.set(trusted, [...(wrong.get(trusted) ?? []), id]);
   }
-  run.expectNow('Eventual strong accuracy: a slow leader is suspected a few times, then never again', () => {
-    for (const [i, id] of observers.entries()) {
-      const changes = announced(run, id).length - (changesBefore[i] ?? 0);
-      // A wrong suspicion changes the leader twice.
-      if (changes > 2 * maxSuspicions) {
-        return `node ${id} changed its leader ${changes} times while node ${leader} was slow ${phases} times, for ${ms} ms each; expected at most ${2 * maxSuspicions} changes`;
-      }
-    }
-    return true;
-  });
+  if (wrong.size === 0) return true;
+  const groups = [...wrong].map(([trusted, nodes]) =>
+    trusted === ''
+      ? `${formatNodes(nodes)} announced no leader`
+      : `${formatNodes(nodes)} ${nodes.length === 1 ? 'trusts' : 'trust'} ${trusted}`,
+  );
+  return `${groups.join(', ')}; expected ${leader}`;
+}
+
+/** Whether all running nodes trust the highest one. */
+export function allTrustHighest(run: Run): true | string {
+  return allTrust(run, run.up, Math.max(...run.up));
+}
+
+/** `when` describes the situation, such as `after a partition`. */
+export function expectAgreement(run: Run, when: string, stays = 2 * DELTA): void {
   run.expectEventually(
-    'Eventual agreement: all nodes trust the slow leader',
-    () => allTrust(run, run.up, leader),
+    { ...AGREEMENT, title: `${AGREEMENT.title} ${when}` },
+    () => during(when, allTrustHighest(run)),
     {
-      within: 60 * DELTA,
-      stays: 20 * DELTA,
+      within: timeLimit(run),
+      stays,
     },
   );
 }
 
-/**
- * For the end of a run with faults: the nodes adapt to a leader that is slow for `ms`, and after a restart they replace a crashed
- * leader quickly. A fixed timeout can't do both.
- */
-export function expectAdaptiveTimeouts(run: Scenario, ms: number): void {
-  if (run.up.length > 1) expectPatienceWithSlowLeader(run, ms);
-  if (run.ids.length === 1) return;
-  for (const id of run.up) run.crash(id);
-  run.start();
-  run.runFor(2 * DELTA);
-  expectQuickReplacement(run);
+/** Crashes the leader. Returns how long the others took to replace it, in ms. */
+export function expectReplacement(run: Run, within = timeLimit(run)): number {
+  const leader = Math.max(...run.up);
+  const crashedAt = run.time;
+  run.crash(leader);
+  run.expectEventually(
+    { ...COMPLETENESS, title: `${COMPLETENESS.title}: a crashed leader is replaced` },
+    () => during(`after node ${leader} crashed`, allTrustHighest(run)),
+    { within, stays: 3 * DELTA },
+  );
+  return Math.max(...run.up.map((id) => run.outputs.of(id).trusts.at(-1)?.time ?? crashedAt)) - crashedAt;
+}
+
+/** For failure detectors that run alone: in the end, each suspects exactly the nodes that are down. */
+export function expectRightSuspicions(run: Run, stays = 3 * DELTA): void {
+  const areRight = (ids: readonly NodeId[], isDown: boolean): true | string => {
+    for (const by of run.up) {
+      const id = ids.find((other) => run.outputs.of(by).suspected.has(other) !== isDown);
+      if (id === undefined) continue;
+      return isDown
+        ? `node ${by} does not suspect node ${id}, which is down`
+        : `node ${by} suspects node ${id}, which is correct`;
+    }
+    return true;
+  };
+  const { up } = run;
+  const down = run.ids.filter((id) => !up.includes(id));
+  run.expectEventually(ACCURACY, () => areRight(up, false), { within: timeLimit(run), stays });
+  run.expectEventually(COMPLETENESS, () => areRight(down, true), { within: timeLimit(run), stays });
+}
+
+/** Adds the situation to a mistake, which is also shown without its check. */
+export function during(when: string, result: true | string): true | string {
+  return result === true || `${when}, ${result}`;
 }

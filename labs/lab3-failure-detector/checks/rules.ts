@@ -1,10 +1,30 @@
 /**
- * The rules that each step of a node must follow. If a check fails, the report names the first step that broke a rule.
+ * The rules that each step of a node must follow. They explain a broken guarantee, and name the requirement that a harmless
+ * deviation is charged to.
  *
  * A rule compares a step with the correct state before and after it, which comes from `history`.
  */
-import { formatValue, type Monitor, type NodeId, type Rule, ruleMonitor } from 'harness/author';
-import { History, isRequest, isTimeout, REPLY, REQUEST, TIMEOUT } from './history.ts';
+import {
+  formatValue,
+  type Mistake,
+  type Monitor,
+  type NodeId,
+  type ObservedStep,
+  type Rule,
+  ruleMonitor,
+} from 'harness/author';
+import { ACCURACY, AGREEMENT, COMPLETENESS } from '../guarantees.ts';
+import {
+  History,
+  isHeartbeat,
+  isRequest,
+  isTimeout,
+  REPLY,
+  REQUEST,
+  type Submissions,
+  TIMEOUT,
+} from './history.ts';
+import { LEADER_RULES } from './leader-rules.ts';
 import {
   forbid,
   formatDelay,
@@ -16,11 +36,26 @@ import {
   requireSuspected,
 } from './mistakes.ts';
 
-/** The rules about messages and timers. They hold for `EvtFailureDetector` and for `LeaderNode`, which contains one. */
-const NETWORK_RULES: readonly Rule<History>[] = [
+const ALL = [COMPLETENESS.id, ACCURACY.id, AGREEMENT.id];
+
+/**
+ * The rules of an `EvtFailureDetector`. They are the same, in the same order, whether it runs alone or in a `LeaderNode`, so both
+ * kinds of runs name the same requirement for a mistake.
+ */
+const DETECTOR_RULES: readonly Rule<History>[] = [
+  {
+    id: 'restart-like-new',
+    requirement: '3.22',
+    explains: [COMPLETENESS.id, AGREEMENT.id],
+    statement: 'A restarted node has the state of a new one',
+    hint: 'This lab needs no storage.',
+    check: (step, history) =>
+      step.event.type === 'start' && step.event.again ? requireInitialState(step, history) : undefined,
+  },
   {
     id: 'answer-requests',
     requirement: '3.2',
+    explains: ALL,
     statement: 'A heartbeat request is answered with one heartbeat reply to its sender',
     hint: 'Reply to `from`, in `onMessage`.',
     check: (step, history) =>
@@ -29,6 +64,7 @@ const NETWORK_RULES: readonly Rule<History>[] = [
   {
     id: 'only-timeouts-request',
     requirement: '3.4',
+    explains: [],
     statement: 'Only a timeout sends heartbeat requests',
     hint: '`onStart` and replies send nothing. The first requests are sent by the first timeout.',
     check: (step, history) =>
@@ -39,14 +75,94 @@ const NETWORK_RULES: readonly Rule<History>[] = [
   {
     id: 'request-all',
     requirement: '3.8',
+    explains: ALL,
     statement: 'Each timeout sends one heartbeat request to each node',
     hint: 'Send to all of `env.nodes`: also to this node, and to suspected nodes.',
     check: (step, history) =>
       isTimeout(step.event) ? requireMessages(step, history, REQUEST, history.nodes) : undefined,
   },
   {
+    id: 'initial-state',
+    requirement: '3.1',
+    explains: [COMPLETENESS.id],
+    statement: 'At the start, all nodes are alive, no node is suspected, and the delay is delta',
+    hint: 'Set the three fields in the constructor. A `LeaderNode` passes on its own `delta`.',
+    check: (step, history) => {
+      if (step.event.type !== 'start') return undefined;
+      const wrong = requireInitialState(step, history);
+      return wrong && { ...wrong, handlers: ['EvtFailureDetector'] };
+    },
+  },
+  {
+    id: 'only-timeouts-judge',
+    requirement: '3.4',
+    explains: ALL,
+    statement: 'Only a timeout suspects and restores nodes',
+    hint: 'A reply only adds its sender to `alive`. The next timeout does the rest.',
+    check: (step, history) => {
+      if (step.event.type !== 'start' && step.event.type !== 'deliver') return undefined;
+      return (
+        requireCalls(step, history, 'suspect', []) ??
+        requireCalls(step, history, 'restore', []) ??
+        requireSet(step, history, 'suspected', history.after(step).suspected) ??
+        requireDelay(step, history)
+      );
+    },
+  },
+  {
+    id: 'suspect-silent-nodes',
+    requirement: '3.5',
+    explains: ALL,
+    statement: 'A timeout suspects each node that is neither alive nor suspected',
+    hint: 'Add the node to `suspected`, and call `suspect(id)`.',
+    check: (step, history) => {
+      if (!isTimeout(step.event)) return undefined;
+      const { alive, suspected } = history.before(step);
+      const trusted = [...alive].filter((id) => !suspected.has(id));
+      const silent = history.newSuspects(step);
+      return (
+        requireCalls(step, history, 'suspect', silent) ??
+        requireSuspected(step, history, silent, true) ??
+        requireSuspected(step, history, trusted, false)
+      );
+    },
+  },
+  {
+    id: 'restore-live-nodes',
+    requirement: '3.6',
+    explains: ALL,
+    statement: 'A timeout restores each node that is both alive and suspected',
+    hint: 'Remove the node from `suspected`, and call `restore(id)`.',
+    check: (step, history) => {
+      if (!isTimeout(step.event)) return undefined;
+      const restored = history.restored(step);
+      return (
+        requireCalls(step, history, 'restore', restored) ??
+        requireSuspected(step, history, restored, false) ??
+        requireSet(step, history, 'suspected', history.after(step).suspected)
+      );
+    },
+  },
+  {
+    id: 'increase-delay',
+    requirement: '3.7',
+    explains: [COMPLETENESS.id, ACCURACY.id],
+    statement: 'A timeout that restores nodes increases the delay by delta, once',
+    hint: 'Look for nodes in both sets before you change either set.',
+    check: (step, history) => (isTimeout(step.event) ? requireDelay(step, history) : undefined),
+  },
+  {
+    id: 'track-replies',
+    requirement: '3.3',
+    explains: ALL,
+    statement: '`alive` contains the nodes that replied since the last timeout',
+    hint: 'Add the sender of each reply. Empty the set at the end of `onTimer`.',
+    check: (step, history) => requireSet(step, history, 'alive', history.after(step).alive),
+  },
+  {
     id: 'set-timer',
     requirement: '3.9',
+    explains: ALL,
     statement: 'The start and each timeout set the timer to the current delay',
     hint: 'A timer fires once. Set it again at the end of `onTimer`, after `delay` has grown.',
     check: (step, history) => {
@@ -63,144 +179,68 @@ const NETWORK_RULES: readonly Rule<History>[] = [
   },
 ];
 
-/** The rules of an `EvtFailureDetector` that runs alone, with its fields and its calls of `suspect` and `restore`. */
-const DETECTOR_RULES: readonly Rule<History>[] = [
-  {
-    id: 'initial-state',
-    requirement: '3.1',
-    statement: 'At the start, all nodes are alive, no node is suspected, and the delay is delta',
-    hint: 'Set the three fields in the constructor.',
-    check: (step, history) => {
-      if (step.event.type !== 'start') return undefined;
-      const { alive, suspected } = history.after(step);
-      const wrong =
-        requireSet(step, history, 'alive', alive) ??
-        requireSet(step, history, 'suspected', suspected) ??
-        requireDelay(step, history);
-      return wrong && { ...wrong, handlers: [history.className] };
-    },
-  },
-  {
-    id: 'only-timeouts-judge',
-    requirement: '3.4',
-    statement: 'Only a timeout suspects and restores nodes',
-    hint: 'A reply only adds its sender to `alive`. The next timeout does the rest.',
-    check: (step, history) => {
-      if (step.event.type !== 'start' && step.event.type !== 'deliver') return undefined;
-      return (
-        requireCalls(step, history, 'suspect', []) ??
-        requireCalls(step, history, 'restore', []) ??
-        requireSet(step, history, 'suspected', history.after(step).suspected) ??
-        requireDelay(step, history)
-      );
-    },
-  },
-  {
-    id: 'suspect-silent-nodes',
-    requirement: '3.5',
-    statement: 'A timeout suspects each node that is neither alive nor suspected',
-    hint: 'Add the node to `suspected`, and call `suspect(id)`.',
-    check: (step, history) => {
-      const silent = history.newSuspects(step);
-      return requireCalls(step, history, 'suspect', silent) ?? requireSuspected(step, history, silent, true);
-    },
-  },
-  {
-    id: 'restore-live-nodes',
-    requirement: '3.6',
-    statement: 'A timeout restores each node that is both alive and suspected',
-    hint: 'Remove the node from `suspected`, and call `restore(id)`.',
-    check: (step, history) => {
-      const restored = history.restored(step);
-      return (
-        requireCalls(step, history, 'restore', restored) ?? requireSuspected(step, history, restored, false)
-      );
-    },
-  },
-  {
-    id: 'increase-delay',
-    requirement: '3.7',
-    statement: 'A timeout that restores nodes increases the delay by delta, once',
-    hint: 'Look for nodes in both sets before you change either set.',
-    check: (step, history) => (isTimeout(step.event) ? requireDelay(step, history) : undefined),
-  },
-  {
-    id: 'track-replies',
-    requirement: '3.3',
-    statement: '`alive` contains the nodes that replied since the last timeout',
-    hint: 'Add the sender of each reply. Empty the set at the end of `onTimer`.',
-    check: (step, history) => requireSet(step, history, 'alive', history.after(step).alive),
-  },
-  ...NETWORK_RULES,
-];
+const NO_OTHER_MESSAGES: Rule<History> = {
+  id: 'no-other-messages',
+  requirement: '3.21',
+  explains: [],
+  statement: 'A node sends only heartbeat requests and replies',
+  hint: 'Each node computes its own leader, so the nodes need no messages about it.',
+  // Only the first timeout shows whether another message is an extra one, or replaces the requests.
+  check: (step, history) =>
+    step.event.type === 'start' || (step.event.type === 'deliver' && !isHeartbeat(step.event.message))
+      ? undefined
+      : forbid(
+          step,
+          history,
+          (effect) =>
+            effect.type === 'send' &&
+            !isHeartbeat(effect.message) &&
+            `sent ${formatValue(effect.message.type)} to node ${effect.to}`,
+        ),
+};
 
-/** The rules of a `LeaderNode`. */
-const LEADER_RULES: readonly Rule<History>[] = [
-  {
-    id: 'no-other-messages',
-    requirement: '3.21',
-    statement: 'A node sends only the messages of its failure detector',
-    hint: 'Each node computes its own leader, so the nodes need no messages about it.',
-    check: (step, history) =>
-      forbid(
-        step,
-        history,
-        (effect) =>
-          effect.type === 'send' &&
-          ![REQUEST, REPLY].includes(effect.message.type) &&
-          `sent ${formatValue(effect.message.type)} to node ${effect.to}`,
-      ),
-  },
-  ...NETWORK_RULES,
-  {
-    id: 'announce-first-leader',
-    requirement: '3.19',
-    statement: 'At the start, a node announces its first leader',
-    hint: 'Emit `trust` in `onStart`: observers are notified of changes only.',
-    check: (step, history) => {
-      if (step.event.type !== 'start') return undefined;
-      const leaders = step.effects.flatMap((effect) =>
-        effect.type === 'emit' ? [effect.indication.leader] : [],
-      );
-      const expected = history.leaderIn(history.after(step));
-      if (leaders.length === 1 && leaders[0] === expected) return undefined;
-      const text = `announced ${leaders.length === 0 ? 'no leader' : leaders.map(formatValue).join(', ')}; expected ${expected}, once`;
-      return mistake(step, history, text);
-    },
-  },
-  {
-    id: 'announce-changes',
-    requirement: '3.20',
-    statement: 'A node announces each change of its leader, and nothing else',
-    hint: 'Does the leader detector get each `suspect` and `restore`, and does it call `onTrust` of this node?',
-    check: (step, history) => {
-      if (step.event.type === 'start') return undefined;
-      let leader: unknown = history.leaderIn(history.before(step));
-      // A timeout with several suspicions may change the leader several times, in any order.
-      const repeated = forbid(step, history, (effect) => {
-        if (effect.type !== 'emit') return false;
-        const { indication } = effect;
-        if (indication.type !== 'trust')
-          return `emitted ${formatValue(indication.type)}; expected only trust`;
-        if (indication.leader === leader) return `announced leader ${formatValue(leader)} again`;
-        leader = indication.leader;
-        return false;
-      });
-      const expected = history.leaderIn(history.after(step));
-      if (repeated !== undefined || leader === expected) return repeated;
-      return mistake(step, history, `trusts ${formatValue(leader)}; expected ${expected}`);
-    },
-  },
-];
+function requireInitialState(step: ObservedStep, history: History): Mistake | undefined {
+  const { alive, suspected } = history.after(step);
+  return (
+    requireSet(step, history, 'alive', alive) ??
+    requireSet(step, history, 'suspected', suspected) ??
+    requireDelay(step, history)
+  );
+}
 
 export function detectorRules(nodes: readonly NodeId[], delta: number): Monitor {
-  return monitor(new History('EvtFailureDetector', nodes, delta), DETECTOR_RULES);
+  return monitor(new History('EvtFailureDetector', nodes, delta, new Map()), [DETECTOR_RULES]);
 }
 
-export function leaderRules(nodes: readonly NodeId[], delta: number): Monitor {
-  return monitor(new History('LeaderNode', nodes, delta), LEADER_RULES);
+export function leaderRules(
+  nodes: readonly NodeId[],
+  delta: number,
+  submissions: Submissions = new Map(),
+): Monitor {
+  return monitor(new History('LeaderNode', nodes, delta, submissions), [
+    DETECTOR_RULES,
+    LEADER_RULES,
+    [NO_OTHER_MESSAGES],
+  ]);
 }
 
-function monitor(history: History, rules: readonly Rule<History>[]): Monitor {
+/**
+ * Watches layers of rules, lowest first. After a mistake, `history` no longer describes that layer and those above it. Their rules
+ * would then report its consequences as new mistakes, so they stop.
+ */
+function monitor(history: History, layers: readonly (readonly Rule<History>[])[]): Monitor {
+  let intactCount = layers.length;
+  const rules = layers.flatMap((layer, index) =>
+    layer.map(
+      (rule): Rule<History> => ({
+        ...rule,
+        check: (step) => {
+          const wrong = index < intactCount ? rule.check(step, history) : undefined;
+          if (wrong !== undefined) intactCount = index;
+          return wrong;
+        },
+      }),
+    ),
+  );
   return ruleMonitor(history, (_, step) => history.add(step), rules);
 }

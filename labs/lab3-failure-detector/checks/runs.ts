@@ -1,9 +1,12 @@
 import { type Env, formatValue, type NodeId, type Scenario, type Schedule, simulate } from 'harness/author';
 import type { Lab3, SuspectRestorer } from './interface.ts';
+import { Outputs } from './outputs.ts';
 import { detectorRules, leaderRules } from './rules.ts';
 
 /** The default `delta`, in virtual ms. */
 export const DELTA = 100;
+
+export type Run = Scenario & { readonly outputs: Outputs };
 
 type Setting = { readonly delta?: number } & (
   | { readonly nodes: readonly NodeId[] }
@@ -11,21 +14,29 @@ type Setting = { readonly delta?: number } & (
 );
 
 /** Runs an `EvtFailureDetector` on each node. */
-export function runDetectors({ delta = DELTA, ...setting }: Setting): Scenario {
-  return simulate<Lab3>({
+export function runDetectors({ delta = DELTA, ...setting }: Setting): Run {
+  const outputs = new Outputs();
+  const run = simulate<Lab3>({
     ...setting,
     node: (student, env) => new student.EvtFailureDetector(env, delta, emitCalls(env)),
-    monitors: [detectorRules(nodesOf(setting), delta)],
+    monitors: [detectorRules(nodesOf(setting), delta), outputs],
   });
+  return Object.assign(run, { outputs });
 }
 
 /** Runs a `LeaderNode` on each node. */
-export function runLeaders({ delta = DELTA, ...setting }: Setting): Scenario {
-  return simulate<Lab3>({
+export function runLeaders({ delta = DELTA, ...setting }: Setting): Run {
+  const submissions = new Map<NodeId, Lab3>();
+  const outputs = new Outputs();
+  const run = simulate<Lab3>({
     ...setting,
-    node: (student, env) => new student.LeaderNode(env, delta),
-    monitors: [leaderRules(nodesOf(setting), delta)],
+    node: (student, env) => {
+      submissions.set(env.id, student);
+      return new student.LeaderNode(env, delta);
+    },
+    monitors: [leaderRules(nodesOf(setting), delta, submissions), outputs],
   });
+  return Object.assign(run, { outputs });
 }
 
 function nodesOf(setting: Setting): readonly NodeId[] {
@@ -50,20 +61,4 @@ export function callsOf(run: Scenario, id: NodeId): readonly string[] {
 /** The leaders that a node announced, in order. */
 export function announced(run: Scenario, id: NodeId): readonly unknown[] {
   return run.emitted(id, 'trust').map(({ leader }) => leader);
-}
-
-/** Whether all the given nodes trust `leader` now. */
-export function allTrust(run: Scenario, ids: readonly NodeId[], leader: NodeId): true | string {
-  const others = ids.filter((id) => run.last(id, 'trust')?.leader !== leader);
-  if (others.length === 0) return true;
-  const trusted = others.map((id) => {
-    const last = run.last(id, 'trust');
-    return `node ${id} trusts ${last === undefined ? 'no node' : formatValue(last.leader)}`;
-  });
-  return `${trusted.join(', ')}; expected ${leader}`;
-}
-
-/** Whether all running nodes trust the highest one. */
-export function allTrustHighest(run: Scenario): true | string {
-  return allTrust(run, run.up, Math.max(...run.up));
 }

@@ -1,9 +1,9 @@
 import { checksOf, expect, fc, listener, type ObservedCall, property } from 'harness/author';
+import type { Lab3, LeaderObserver } from '../../../labs/lab3-failure-detector/checks/interface.ts';
 import {
-  type Lab3,
-  type LeaderObserver,
-  leaders,
-} from '../../../labs/lab3-failure-detector/checks/interface.ts';
+  expectLeader,
+  expectNotified,
+} from '../../../labs/lab3-failure-detector/checks/leader-expectations.ts';
 
 const check = checksOf<Lab3>('leader-detector');
 
@@ -62,6 +62,7 @@ check(
   {
     title: 'The leader is correct after any sequence of suspicions',
     points: 1,
+    stage: 'leader-detector',
     requires: ['3.10', '3.11', '3.12', '3.13'],
     hint: 'Try long sequences of `suspect` and `restore`, with negative, large and unknown ids.',
   },
@@ -70,10 +71,10 @@ check(
     (student, nodes, sequence) => {
       const detector = new student.MonLeaderDetector([...nodes]);
       const suspicions = new Suspicions(nodes);
-      expect(detector.leader(), 'the leader at the start').toBe(suspicions.leader);
+      expectLeader(detector, suspicions.leader, 'the leader at the start');
       for (const next of sequence) {
         detector[next.type](suspicions.add(next));
-        expect(detector.leader(), 'the leader').toBe(suspicions.leader);
+        expectLeader(detector, suspicions.leader, 'the leader');
       }
     },
     { runs: 200 },
@@ -85,7 +86,8 @@ check(
   {
     title: 'Each observer is notified of exactly the changes since it subscribed',
     points: 1,
-    requires: ['3.15', '3.16', '3.18'],
+    stage: 'leader-detector',
+    requires: ['3.10', '3.13', '3.15', '3.16', '3.18'],
     hint: 'Try observers that subscribe late, and observers that throw.',
   },
   property(
@@ -105,9 +107,10 @@ check(
         const before = suspicions.leader;
         detector[next.type](suspicions.add(next));
         const { leader } = suspicions;
+        expectLeader(detector, leader, 'the leader');
         for (const { name, heard, expected } of observers) {
           if (leader !== before) expected.push(leader);
-          expect(leaders(heard), `the leaders that ${name} was notified of`).toEqual(expected);
+          expectNotified(name, heard, expected);
         }
       }
     },
@@ -120,6 +123,7 @@ check(
   {
     title: 'leader() returns the new leader while observers are notified',
     points: 1,
+    stage: 'leader-detector',
     requires: ['3.17'],
     hint: 'Update the state before you call `onTrust`.',
   },
@@ -130,6 +134,8 @@ check(
       andThen: () => seen.push(detector.leader()),
     });
     detector.subscribe(observer);
+    // A call from `subscribe` breaks another requirement.
+    seen.length = 0;
     detector.suspect(2);
     detector.suspect(1);
     detector.restore(2);

@@ -1,14 +1,13 @@
 import { checksOf, fc, type Message, property, schedules } from 'harness/author';
 import { REPLY, REQUEST } from '../../../labs/lab3-failure-detector/checks/history.ts';
 import type { Lab3 } from '../../../labs/lab3-failure-detector/checks/interface.ts';
-import { readNodes } from '../../../labs/lab3-failure-detector/checks/mistakes.ts';
-import { expectAdaptiveTimeouts } from '../../../labs/lab3-failure-detector/checks/properties.ts';
 import {
-  allTrustHighest,
-  DELTA,
-  runDetectors,
-  runLeaders,
-} from '../../../labs/lab3-failure-detector/checks/runs.ts';
+  expectAgreement,
+  expectReplacement,
+  expectRightSuspicions,
+} from '../../../labs/lab3-failure-detector/checks/properties.ts';
+import { DELTA, runDetectors, runLeaders } from '../../../labs/lab3-failure-detector/checks/runs.ts';
+import { expectAdaptiveTimeouts } from '../../../labs/lab3-failure-detector/checks/slow-leader.ts';
 
 const failureDetector = checksOf<Lab3>('failure-detector');
 const leaderNode = checksOf<Lab3>('leader-node');
@@ -25,6 +24,7 @@ failureDetector(
   {
     title: 'The failure detector follows the algorithm for any sequence of messages',
     points: 3,
+    stage: 'failure-detector',
     requires: ['3.1', '3.2', '3.3', '3.4', '3.5', '3.6', '3.7', '3.8', '3.9'],
     hint: 'Try long sequences of requests, replies and timeouts, and other values of `delta`.',
   },
@@ -55,6 +55,7 @@ failureDetector(
   {
     title: 'After all faults, exactly the crashed nodes are suspected',
     points: 2,
+    stage: 'failure-detector',
     requires: ['3.5', '3.6', '3.7', '3.8'],
     hint: 'Crashed nodes must stay suspected. Correct nodes must be restored, and the delay must grow until they stay so.',
   },
@@ -80,23 +81,7 @@ failureDetector(
     (_student, schedule) => {
       const run = runDetectors({ schedule });
       run.play();
-      run.expectEventually(
-        'Strong completeness and eventual strong accuracy',
-        () => {
-          for (const by of run.up) {
-            const suspected = readNodes(run.read(by, 'suspected'));
-            for (const id of run.ids) {
-              const isUp = run.up.includes(id);
-              if (suspected?.includes(id) !== isUp) continue;
-              return isUp
-                ? `node ${by} suspects node ${id}, which is correct`
-                : `node ${by} does not suspect node ${id}, which has crashed`;
-            }
-          }
-          return true;
-        },
-        { within: 60 * DELTA, stays: 20 * DELTA },
-      );
+      expectRightSuspicions(run, 10 * DELTA);
     },
     { runs: 60 },
   ),
@@ -127,8 +112,9 @@ const slowness = fc.integer({ min: 4, max: 8 });
 leaderNode(
   'ln-every-step',
   {
-    title: 'The node follows both algorithms at each step, with faults of all kinds',
+    title: 'Each node announces exactly the changes of its leader, with faults of all kinds',
     points: 6,
+    stage: 'leader-node',
     requires: ['3.19', '3.20', '3.21', '3.22'],
     hint: 'Messages may arrive twice, late and out of order. Nodes may pause and restart.',
   },
@@ -136,9 +122,17 @@ leaderNode(
     [allFaults, fc.constantFrom(DELTA, 70, 150)],
     (_student, schedule, delta) => {
       const run = runLeaders({ schedule, delta });
-      run.expectRules('Increasing Timeout and Monarchical Leader Detection');
       run.play();
-      run.runFor(20 * DELTA);
+      expectAgreement(run, 'after the faults stopped', 10 * DELTA);
+      if (run.up.length > 1) expectReplacement(run);
+      run.expectRules(
+        'A node announces exactly the changes of its leader, and has no messages or storage of its own',
+        'announce-first-leader',
+        'announce-changes',
+        'no-other-messages',
+        'restart-like-new',
+        'announce-like-new',
+      );
     },
     { runs: 80 },
   ),
@@ -149,6 +143,7 @@ leaderNode(
   {
     title: 'All correct nodes trust the highest one after faults of all kinds',
     points: 9,
+    stage: 'leader-node',
     requires: ['3.23', '3.24', '3.25'],
     hint: 'The faults include crashes in the middle of a handler, drifting clocks and slow links.',
   },
@@ -157,14 +152,7 @@ leaderNode(
     (_student, schedule, slow) => {
       const run = runLeaders({ schedule });
       run.play();
-      run.expectEventually(
-        'Eventual agreement: all correct nodes trust the highest one',
-        () => allTrustHighest(run),
-        {
-          within: 100 * DELTA,
-          stays: 2 * DELTA,
-        },
-      );
+      expectAgreement(run, 'after the faults stopped');
       expectAdaptiveTimeouts(run, slow * DELTA);
     },
     { runs: 60 },
@@ -176,6 +164,7 @@ leaderNode(
   {
     title: 'All nodes agree on a leader after they crash and restart in any order',
     points: 7,
+    stage: 'leader-node',
     requires: ['3.22', '3.25'],
     hint: 'A restarted node is a new one: it suspects no node, and its delay is `delta`.',
   },
@@ -195,14 +184,7 @@ leaderNode(
         if (run.up.length === 0) run.start();
       }
       run.start();
-      run.expectEventually(
-        'Eventual agreement: restarted nodes trust the highest one',
-        () => allTrustHighest(run),
-        {
-          within: 20 * DELTA,
-          stays: 2 * DELTA,
-        },
-      );
+      expectAgreement(run, 'after the faults stopped');
       expectAdaptiveTimeouts(run, slow * DELTA);
     },
     { runs: 100 },
