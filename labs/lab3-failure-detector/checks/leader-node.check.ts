@@ -137,6 +137,7 @@ check(
     expectAgreement(run, 'after node 0 restarted');
     run.restart(2);
     expectAgreement(run, 'after node 2 restarted', 10 * DELTA);
+    expectReplacement(run);
   },
 );
 
