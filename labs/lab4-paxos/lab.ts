@@ -1,4 +1,5 @@
 import { defineLab } from 'harness/author';
+import { AGREEMENT, DURABILITY, PROGRESS, VALIDITY } from './guarantees.ts';
 
 export default defineLab({
   id: 'lab4',
@@ -19,6 +20,15 @@ export default defineLab({
     state: ['proposer.crnd', 'proposer.clientValue'],
   },
   seed: 4,
+  guarantees: [AGREEMENT, VALIDITY, DURABILITY, PROGRESS],
+  stages: [
+    { id: 'roles', title: 'The roles' },
+    { id: 'one-leader', title: 'One leader, no faults' },
+    { id: 'retries', title: 'New leaders and retries' },
+    { id: 'catch-up', title: 'Missed decisions' },
+    { id: 'stored-acceptor', title: 'A stored acceptor' },
+    { id: 'restarts', title: 'Stored rounds and decisions' },
+  ],
   parts: [
     {
       id: 'acceptor',

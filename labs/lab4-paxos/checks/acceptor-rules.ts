@@ -1,74 +1,90 @@
-import {
-  type Effect,
-  formatValue,
-  type Message,
-  type Mistake,
-  type ObservedStep,
-  type Rule,
-} from 'harness/author';
-import { type Accepted, type History, isReported, type NodeHistory } from './history.ts';
-import { NO_ROUND } from './interface.ts';
-import { contentOf, keyOf, roundOf, sentIn } from './messages.ts';
+import { formatValue, type Message, type Mistake, type ObservedStep, type Rule } from 'harness/author';
+import { PROGRESS, SECOND_VALUE, VALIDITY } from '../guarantees.ts';
+import { includes, type Origin, type Vote, voteIn } from './acceptor-history.ts';
+import { inTime } from './duties.ts';
+import type { Duty, History } from './history.ts';
+import { NO_ROUND, NO_VALUE } from './interface.ts';
+import { contentOf, isDecide, keyOf, received, roundOf, sentIn } from './messages.ts';
 
 const PREPARE = 'Acceptor.handlePrepare';
 const ACCEPT = 'Acceptor.handleAccept';
+
+/** A wrong answer, and the earlier answer that it contradicts, if any. */
+interface WrongAnswer {
+  readonly text: string;
+  readonly earlier?: Origin & { readonly rnd: number; readonly val?: string };
+}
+
+type AnswerCheck = (answer: Message, step: ObservedStep, history: History) => WrongAnswer | undefined;
+
+const promisedTooLow: AnswerCheck = (promise, step, history) => {
+  const rnd = roundOf(promise);
+  const { answered, pending, putsAtArrival } = history.of(step.node).acceptor;
+  if (pending.has(rnd) || history.mayBeHidden('prepare', step.node, rnd)) return undefined;
+  if (received(step, 'prepare')?.crnd !== rnd) {
+    // A node may repeat a promise.
+    if (putsAtArrival.has(keyOf({ type: 'prepare', crnd: rnd }))) return undefined;
+    return { text: `sent a promise for round ${rnd} without a prepare for it` };
+  }
+  if (rnd >= answered.rnd) return undefined;
+  return {
+    text: `promised round ${rnd}, after it had promised or accepted round ${answered.rnd}`,
+    earlier: answered,
+  };
+};
+
+const reportedWrongly: AnswerCheck = (promise, step, history) => {
+  const vote = voteIn(promise);
+  const last = history.of(step.node).acceptor.lastVoteBelow(roundOf(promise));
+  if (includes([last], vote) || (vote.rnd >= last.rnd && history.mayHaveVoted(step.node, vote, step)))
+    return undefined;
+  const truth = vote.rnd > last.rnd ? 'it had not accepted that' : `it had accepted ${formatVote(last)}`;
+  return {
+    text: `reported ${formatVote(vote)} in its promise for round ${promise.rnd}; ${truth}`,
+    earlier: last,
+  };
+};
+
+const acceptedTooLow: AnswerCheck = (learn, step, history) => {
+  const vote = voteIn(learn);
+  const { acceptor, decision } = history.of(step.node);
+  if (vote.val === decision || history.mayHaveVoted(step.node, vote, step)) return undefined;
+  const { answered, putsAtArrival } = acceptor;
+  const isAsked =
+    received(step, 'accept')?.rnd === vote.rnd || putsAtArrival.has(keyOf({ ...learn, type: 'accept' }));
+  if (!isAsked || vote.rnd >= answered.rnd)
+    return { text: `sent a learn for ${formatVote(vote)} without an accept for that` };
+  return {
+    text: `accepted round ${vote.rnd}, after it had promised or accepted round ${answered.rnd}`,
+    earlier: answered,
+  };
+};
 
 /** What an acceptor may answer. */
 export const ACCEPTOR_RULES: readonly Rule<History>[] = [
   {
     id: 'promise-higher-rounds',
     requirement: '4.1',
-    statement: 'An acceptor promises only rounds that are higher than any it has promised or accepted',
+    explains: SECOND_VALUE,
+    statement: 'An acceptor promises no round that is lower than one it has promised or accepted',
     hint: 'Compare with `rnd`, and raise it. An accept raises it too.',
-    check: (step, history) =>
-      eachAnswer(step, 'promise', ({ rnd }) => {
-        const { answered, received: earlier } = history.of(step.node);
-        if (received(step, 'prepare')?.crnd !== rnd) {
-          // A node may repeat its last promise.
-          if (rnd === answered && earlier.has(keyOf({ type: 'prepare', crnd: rnd }))) return undefined;
-          return { text: `sent a promise for round ${rnd} without a prepare for it`, handlers: [PREPARE] };
-        }
-        if (Number(rnd) > answered) return undefined;
-        return {
-          text: `promised round ${rnd}, after it had promised or accepted round ${answered}`,
-          handlers: [PREPARE],
-        };
-      }),
+    check: withinOneLife('promise', promisedTooLow),
   },
   {
     id: 'report-accepted-value',
     requirement: '4.2',
+    explains: [...SECOND_VALUE, VALIDITY.id],
     statement: 'A promise reports the last accepted round and its value',
     hint: 'Only `handleAccept` changes `vrnd` and `vval`, and it changes both.',
-    check: (step, history) =>
-      eachAnswer(step, 'promise', (promise) => {
-        const node = history.of(step.node);
-        return node.accepted.life === node.life ? wrongReport(promise, node) : undefined;
-      }),
+    check: withinOneLife('promise', reportedWrongly),
   },
   {
     id: 'accept-current-rounds',
     requirement: '4.3',
+    explains: [...SECOND_VALUE, VALIDITY.id],
     statement: 'An acceptor accepts no round that is lower than one it has promised or accepted',
-    hint: 'Compare with the highest promised round, not with the last accepted one.',
-    check: (step, history) =>
-      eachAnswer(step, 'learn', (learn) => {
-        const node = history.of(step.node);
-        const accept = received(step, 'accept');
-        const { rnd, val } = learn;
-        if (accept?.rnd === rnd && accept?.val === val) {
-          if (Number(rnd) >= node.answered) return undefined;
-          return {
-            text: `accepted round ${rnd}, after it had promised or accepted round ${node.answered}`,
-            handlers: [ACCEPT],
-          };
-        }
-        // A node may repeat a learn at any time.
-        if (node.learnsSent.has(`${rnd} ${val}`)) return undefined;
-        if (node.maybeAccepted.some((one) => one.rnd === rnd && one.val === val)) return undefined;
-        const text = `sent a learn for round ${rnd} with ${formatValue(val)}; it has not accepted that`;
-        return { text, handlers: [ACCEPT] };
-      }),
+    hint: 'Compare with `rnd`, which both a promise and an accept raise.',
+    check: withinOneLife('learn', acceptedTooLow),
   },
 ];
 
@@ -77,145 +93,127 @@ export const STORAGE_RULES: readonly Rule<History>[] = [
   {
     id: 'remember-answers',
     requirement: '4.24',
+    explains: [...SECOND_VALUE, VALIDITY.id],
     statement: 'A restarted acceptor knows what it has promised and accepted',
     hint: 'Read the state of the acceptor in `onStart`. Store a round and its value with one put.',
-    check: (step, history) => {
-      const node = history.of(step.node);
-      return (
-        eachAnswer(step, 'promise', (promise) => {
-          if (Number(promise.rnd) > node.answeredBefore)
-            return node.accepted.life < node.life ? wrongReport(promise, node) : undefined;
-          return forgotten(`promised round ${promise.rnd}`, node);
-        }) ??
-        eachAnswer(step, 'learn', (learn) => {
-          const isNew = received(step, 'accept')?.rnd === learn.rnd;
-          if (!isNew || Number(learn.rnd) >= node.answeredBefore) return undefined;
-          return forgotten(`accepted round ${learn.rnd}`, node);
-        })
-      );
-    },
+    check: (step, history) =>
+      // An acceptor that answers low prepares without a crash has not forgotten anything, so only votes count.
+      forgotten('promise', reportedWrongly, step, history) ??
+      forgotten('learn', acceptedTooLow, step, history),
   },
   {
     id: 'store-before-answer',
     requirement: '4.23',
+    explains: SECOND_VALUE,
     statement: 'An acceptor stores its new state before it answers',
-    hint: 'In one handler: put, sync, then send.',
+    hint: 'Put, sync, then send.',
     check: storedTooLate,
   },
 ];
 
-/** An acceptor that doesn't answer is safe, but it stops progress. */
+/** An acceptor that doesn't answer is safe, but it can stop progress. */
 export const ANSWER_RULES: readonly Rule<History>[] = [
   {
     id: 'answer-prepares',
     requirement: '4.1',
+    explains: [PROGRESS.id],
     statement: 'An acceptor promises each round that is higher than all others it has received',
     hint: '`NO_ROUND` is lower than every round.',
-    check: (step, history) => {
-      const prepare = received(step, 'prepare');
-      const { highestReceived, hasEverDecided } = history.of(step.node);
-      if (prepare === undefined || hasEverDecided || Number(prepare.crnd) <= highestReceived)
-        return undefined;
-      return requireAnswer(step, prepare, 'promise', highestReceived, PREPARE);
-    },
+    check: inTime((step, history) => dutyToAnswer('prepare', step, history)),
   },
   {
     id: 'answer-accepts',
     requirement: '4.3',
+    explains: [PROGRESS.id],
     statement: 'An acceptor accepts each round that is at least as high as all others it has received',
-    hint: 'The promised round itself is accepted, and so is a repeated accept.',
-    check: (step, history) => {
-      const accept = received(step, 'accept');
-      const { highestReceived, hasEverDecided } = history.of(step.node);
-      if (accept === undefined || hasEverDecided || Number(accept.rnd) < highestReceived) return undefined;
-      return requireAnswer(step, accept, 'learn', highestReceived, ACCEPT);
-    },
+    hint: 'The promised round itself is accepted, and so are a higher one and a repeated accept.',
+    check: inTime((step, history) => dutyToAnswer('accept', step, history)),
   },
 ];
 
-function received({ event }: ObservedStep, type: string): Message | undefined {
-  return event.type === 'deliver' && event.message.type === type ? event.message : undefined;
+function withinOneLife(type: 'promise' | 'learn', check: AnswerCheck): Rule<History>['check'] {
+  const handlers = [type === 'promise' ? PREPARE : ACCEPT];
+  return (step, history) => {
+    for (const { message, index } of sentIn(step.effects, type)) {
+      const { text, earlier } = check(message, step, history) ?? {};
+      if (text === undefined || (earlier !== undefined && earlier.life < history.of(step.node).life))
+        continue;
+      return { text, handlers, effect: index, wrong: contentOf(message) };
+    }
+    return undefined;
+  };
 }
 
-function eachAnswer(
-  { effects }: ObservedStep,
+function forgotten(
   type: 'promise' | 'learn',
-  check: (message: Message) => Mistake | undefined,
+  check: AnswerCheck,
+  step: ObservedStep,
+  history: History,
 ): Mistake | undefined {
-  for (const { message, index } of sentIn(effects, type)) {
-    const mistake = check(message);
-    if (mistake !== undefined) return { effect: index, wrong: contentOf(message), ...mistake };
+  const { life } = history.of(step.node);
+  if (life === 0) return undefined;
+  for (const { message, index } of sentIn(step.effects, type)) {
+    const { text, earlier } = check(message, step, history) ?? {};
+    if (earlier === undefined || earlier.life === life) continue;
+    const { rnd, val, step: cause } = earlier;
+    return {
+      text: `${text} before its crash`,
+      handlers: ['PaxosNode.onStart'],
+      effect: index,
+      wrong: contentOf(message),
+      ...(cause && { cause, forgotten: val === undefined ? [rnd] : [rnd, val] }),
+    };
   }
   return undefined;
 }
 
-function wrongReport(promise: Message, node: NodeHistory): Mistake | undefined {
-  const { accepted, maybeAccepted, life, answeredIn } = node;
-  const cause = accepted.step ?? answeredIn;
-  if (isReported(promise, accepted) || maybeAccepted.some((one) => isReported(promise, one)))
+function formatVote({ rnd, val }: Vote): string {
+  return rnd === NO_ROUND && val === NO_VALUE ? 'nothing' : `${formatValue(val)} in round ${rnd}`;
+}
+
+function dutyToAnswer(type: 'prepare' | 'accept', step: ObservedStep, history: History): Duty | undefined {
+  const message = received(step, type);
+  if (message === undefined || message.from === step.node) return undefined;
+  const { acceptor, hasEverDecided, life } = history.of(step.node);
+  const rnd = roundOf(message);
+  // A restarted node may have stored a round or a decision that no step has shown.
+  if (hasEverDecided || life > 0 || rnd < acceptor.highestKnown + (type === 'prepare' ? 1 : 0))
     return undefined;
-  const reported = formatAccepted({ rnd: Number(promise.vrnd), val: String(promise.vval) });
-  const text = `reported ${reported} in its promise for round ${promise.rnd}; it has accepted ${formatAccepted(accepted)}`;
-  return accepted.life < life
-    ? {
-        text: `${text} before its crash`,
-        handlers: ['PaxosNode.onStart'],
-        ...(cause && { cause, forgotten: [accepted.rnd, accepted.val] }),
-      }
-    : { text, handlers: [PREPARE] };
-}
-
-function formatAccepted({ rnd, val }: Pick<Accepted, 'rnd' | 'val'>): string {
-  return rnd === NO_ROUND && val === '' ? 'nothing' : `${formatValue(val)} in round ${rnd}`;
-}
-
-function forgotten(action: string, { answeredBefore, answeredIn: cause }: NodeHistory): Mistake {
+  const answer = type === 'prepare' ? 'promise' : 'learn';
   return {
-    text: `${action}; before its crash, it had promised or accepted round ${answeredBefore}`,
-    handlers: ['PaxosNode.onStart'],
-    ...(cause && { cause, forgotten: [answeredBefore] }),
+    mistake: {
+      text: `did not answer the ${type} for round ${rnd} with a ${answer}, although it knew no higher round`,
+      handlers: [type === 'prepare' ? PREPARE : ACCEPT, 'PaxosNode.onMessage'],
+      ignored: contentOf(message),
+    },
+    isEndedBy: ({ effects }) =>
+      effects.some(isDecide) ||
+      sentIn(effects, answer).length > 0 ||
+      sentIn(effects, 'prepare', 'promise', 'learn').some((sent) => roundOf(sent.message) > rnd),
   };
 }
 
-function requireAnswer(
-  { effects }: ObservedStep,
-  message: Message,
-  answer: string,
-  highest: number,
-  handler: string,
-): Mistake | undefined {
-  if (sentIn(effects, answer).length > 0) return undefined;
-  const others = highest === NO_ROUND ? 'its first' : `the highest before was ${highest}`;
-  return {
-    text: `sent no ${answer} after the ${message.type} for round ${roundOf(message)} (${others})`,
-    handlers: [handler, 'PaxosNode.onMessage'],
-    ignored: contentOf(message),
-  };
-}
-
-/**
- * Storage is seen only from outside: whether the last put before an answer is synced, and whether one comes later. Deleting a key stores
- * nothing that the answer says.
- */
+/** The format of the storage is up to the node. So this only requires a put and a sync between a message and its answer. */
 function storedTooLate(step: ObservedStep, history: History): Mistake | undefined {
-  const { effects, event } = step;
-  const [answer] = sentIn(effects, 'promise', 'learn');
-  if (answer === undefined || event.type !== 'deliver') return undefined;
-  if (event.message.type !== 'prepare' && event.message.type !== 'accept') return undefined;
-  const { message, index } = answer;
-  const before = effects.slice(0, index);
-  const isPut = (effect: Effect) => effect.type === 'put' && effect.value !== undefined;
-  const lastPut = before.findLastIndex(isPut);
-  const isSynced = before.slice(lastPut + 1).some(({ type }) => type === 'sync');
-  const isPutLater = effects.slice(index).some(isPut);
-  const isNew = !history.of(step.node).received.has(keyOf(event.message));
-  const sent = `sent a ${message.type} for round ${roundOf(message)}`;
-  const mistake = (text: string, effect = index) => ({
-    text: `${sent} ${text}`,
-    effect,
-    handlers: ['PaxosNode.onMessage'],
-  });
-  if (isPutLater) return mistake('before it had stored everything');
-  if (lastPut >= 0 && !isSynced) return mistake('without a sync after the last put', lastPut);
-  return lastPut < 0 && isNew ? mistake('without storing it') : undefined;
+  const node = history.of(step.node);
+  for (const { message, index } of sentIn(step.effects, 'promise', 'learn')) {
+    const rnd = roundOf(message);
+    const type = message.type === 'promise' ? 'prepare' : 'accept';
+    // It may have stored its own round when it started it. A node that has decided may keep only the decision.
+    if (rnd % history.setting.nodeCount === step.node || node.decision !== undefined) continue;
+    if (type === 'prepare' && rnd <= node.acceptor.answered.rnd) continue;
+    const atArrival = node.acceptor.putsAtArrival.get(keyOf({ type, rnd, crnd: rnd })) ?? node.putCount;
+    if (node.lastSyncedPut > atArrival) continue;
+    const before = step.effects.slice(0, index).map((effect) => effect.type);
+    const put = before.indexOf('put');
+    const wasPut = node.lastPut > atArrival;
+    if ((wasPut || put >= 0) && before.includes('sync', wasPut ? 0 : put)) continue;
+    const missing = wasPut || put >= 0 ? 'without a sync after the put' : 'before it had stored it';
+    return {
+      text: `sent a ${message.type} for round ${rnd} ${missing}`,
+      effect: put >= 0 ? put : index,
+      handlers: ['PaxosNode.onMessage'],
+    };
+  }
+  return undefined;
 }

@@ -1,6 +1,7 @@
-import { checksOf, expect, fc, property } from 'harness/author';
+import { checksOf, expect, fc, property, requirement } from 'harness/author';
 import { type Lab4, NO_ROUND, NO_VALUE } from './interface.ts';
-import { type AcceptorInput, acceptorAnswer } from './oracle.ts';
+import type { AcceptorInput } from './oracle.ts';
+import { expectAcceptorAnswer } from './role-answers.ts';
 
 const check = checksOf<Lab4>('acceptor');
 
@@ -9,7 +10,7 @@ const accept = (rnd: number, val: string, from = rnd % 3) => Object.freeze({ fro
 
 check(
   'ac-promise',
-  { title: 'An acceptor promises only higher rounds', points: 3, requires: ['4.1'] },
+  { title: 'An acceptor promises only higher rounds', points: 3, stage: 'roles', requires: ['4.1'] },
   (student) => {
     const acceptor = new student.Acceptor(0);
     const promised = (crnd: number) => acceptor.handlePrepare(prepare(crnd))?.rnd;
@@ -18,7 +19,12 @@ check(
     expect(promised(3), 'the promise for round 3, after one for round 4').toBeUndefined();
     expect(promised(4), 'the second promise for round 4').toBeUndefined();
     expect(promised(5), 'the promise for round 5, after a prepare for round 3').toBe(5);
-    acceptor.handleAccept(accept(8, 'a'));
+    requirement('4.3', () =>
+      expect(
+        acceptor.handleAccept(accept(8, 'a'))?.rnd,
+        'the learn for round 8, after a promise for round 5',
+      ).toBe(8),
+    );
     expect(promised(7), 'the promise for round 7, after round 8 was accepted').toBeUndefined();
     expect(promised(8), 'the promise for round 8, after round 8 was accepted').toBeUndefined();
     expect(promised(9), 'the promise for round 9, after round 8 was accepted').toBe(9);
@@ -27,7 +33,7 @@ check(
 
 check(
   'ac-report',
-  { title: 'A promise reports the last accepted value', points: 3, requires: ['4.2'] },
+  { title: 'A promise reports the last accepted value', points: 3, stage: 'roles', requires: ['4.2'] },
   (student) => {
     const acceptor = new student.Acceptor(1);
     const promise = (crnd: number) => acceptor.handlePrepare(prepare(crnd, 2));
@@ -38,6 +44,7 @@ check(
       vrnd: NO_ROUND,
       vval: NO_VALUE,
     });
+    acceptor.handlePrepare(prepare(4));
     acceptor.handleAccept(accept(4, 'a'));
     const reported = { vrnd: 4, vval: 'a' };
     expect(promise(5), "the promise after 'a' was accepted in round 4").toEqual({
@@ -59,7 +66,12 @@ check(
 
 check(
   'ac-accept',
-  { title: 'An acceptor accepts no round that is lower than a promised one', points: 3, requires: ['4.3'] },
+  {
+    title: 'An acceptor accepts no round that is lower than a promised one',
+    points: 3,
+    stage: 'roles',
+    requires: ['4.3'],
+  },
   (student) => {
     const acceptor = new student.Acceptor(2);
     const learn = (rnd: number, val: string) => acceptor.handleAccept(accept(rnd, val));
@@ -98,6 +110,7 @@ check(
   {
     title: 'An acceptor answers random sequences correctly',
     points: 1,
+    stage: 'roles',
     requires: ['4.1', '4.2', '4.3'],
     hint: 'The report shows a shortest sequence. Write down rnd, vrnd and vval after each call.',
   },
@@ -108,8 +121,11 @@ check(
       for (const [i, input] of all.entries()) {
         const answer =
           'accept' in input ? acceptor.handleAccept(input.accept) : acceptor.handlePrepare(input.prepare);
-        expect(answer, `the answer to the last ${'accept' in input ? 'accept' : 'prepare'}`).toEqual(
-          acceptorAnswer(id, all.slice(0, i + 1)),
+        expectAcceptorAnswer(
+          answer,
+          `the answer to the last ${'accept' in input ? 'accept' : 'prepare'}`,
+          id,
+          all.slice(0, i + 1),
         );
       }
     },

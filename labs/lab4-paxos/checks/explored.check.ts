@@ -1,23 +1,25 @@
 import {
+  type Collection,
   canReach,
   checksOf,
   type Env,
   exploration,
   explore,
-  indications,
   type Monitor,
   reach,
+  type WorldView,
 } from 'harness/author';
-import { accepted, agreement, chosenIn } from '../../paxos-common/accepted-values.ts';
+import { clientValueOf, finalsIn, GUARANTEES, IDS, outcomes } from './explored-outcomes.ts';
 import type { Lab4 } from './interface.ts';
-import { equalDecisions, RolesNode, type Shape, validDecision } from './roles-node.ts';
+import { sentIn } from './messages.ts';
+import { isDecision } from './outcomes.ts';
+import { RolesNode, type Shape } from './roles-node.ts';
 import { SAFETY, SAFETY_WITHOUT_CRASHES, safetyRules } from './rules.ts';
 import { SteeredNode } from './steered-node.ts';
 
 const check = checksOf<Lab4>('explored');
 
 const MS = 100;
-const IDS = [0, 1, 2];
 
 /** They find the first wrong step of a counterexample. */
 function rules(watched: Parameters<typeof safetyRules>[1]) {
@@ -30,7 +32,7 @@ function proposals(ids: readonly number[]) {
     name: `a client proposes "v${node}"`,
     node,
     client: 100 + node,
-    request: { type: 'propose', value: `v${node}` },
+    request: { type: 'propose', value: clientValueOf(node) },
   }));
 }
 
@@ -41,8 +43,8 @@ function roles(student: Lab4, shape: Shape, proposers: readonly number[]) {
     make: (env: Env) => new RolesNode(student, env, shape),
     network: { kind: 'unordered', duplicates: true, loses: true },
     events: proposals(proposers),
-    observers: [accepted, indications('indications', ['decide'])],
-    invariants: [agreement(shape.nodes), validDecision(shape.nodes)],
+    observers: [outcomes],
+    invariants: GUARANTEES,
   } as const;
 }
 
@@ -54,6 +56,7 @@ check(
   {
     title: 'The roles agree with two proposers, in every order of messages',
     points: 3,
+    stage: 'roles',
     requires: ['4.1', '4.2', '4.3', '4.7'],
     hint: 'The report shows a shortest run. Which step accepts a second value, and what did that node forget?',
   },
@@ -74,6 +77,7 @@ check(
   {
     title: 'The roles agree with three proposers',
     points: 1,
+    stage: 'roles',
     requires: ['4.7'],
     hint: 'A proposer can receive reports of two different values.',
   },
@@ -98,40 +102,60 @@ function nodes(student: Lab4) {
       ...proposals([0, 1]),
       ...[0, 1].map((node) => ({ name: `trust(${node})`, node, run: (one: SteeredNode) => one.trust(node) })),
     ],
-    observers: [accepted, indications('indications', ['decide'])],
+    observers: [outcomes],
   } as const;
 }
 
-const invariants = [agreement(3), equalDecisions];
+const DECIDED = { name: 'a node decides', holds: (world: WorldView) => finalsIn(world).some(isDecision) };
+const CHOSEN = { name: 'a value is chosen', holds: (world: WorldView) => finalsIn(world).length > 0 };
+
+const prepared: Collection<{ readonly node: number; readonly crnd: number }> = {
+  name: 'prepared',
+  itemsOf: ({ node, effects }) =>
+    sentIn(effects, 'prepare').map(({ message }) => ({ node, crnd: Number(message.crnd) })),
+};
+
+/**
+ * For nodes that get nowhere without timers, such as those that delay their answers. Timers create too many worlds for a complete
+ * search, so this takes random walks. Retries are left out: at random times, they would interrupt almost every round.
+ */
+function withTimers(student: Lab4) {
+  return {
+    ...nodes(student),
+    observers: [outcomes, prepared],
+    invariants: GUARANTEES,
+    within: (world: WorldView) => {
+      const rounds = world.observed(prepared.name) as readonly { readonly node: number }[];
+      return new Set(rounds.map(({ node }) => node)).size === rounds.length;
+    },
+    drops: 0,
+    search: { walks: 60, length: 120, seed: 4 },
+  } as const;
+}
 
 check(
   'ex-node-leaders',
   {
     title: 'Nodes agree with two leaders, in every order of messages',
     points: 2,
+    stage: 'retries',
     requires: ['4.20'],
     hint: 'The election decides which node proposes. It must not matter for the value.',
   },
   exploration((student, depth) => {
     const all = explore({
       ...nodes(student),
-      invariants,
+      invariants: GUARANTEES,
       timers: 0,
       drops: 1,
       ...depth.within(12),
-      minWorlds: 1000,
     });
     if (all.verdict !== 'pass') return all;
     // Nodes that never decide always agree.
-    const decided = canReach(
-      {
-        name: 'a node decides',
-        holds: (world) => (world.observed('indications') as readonly unknown[]).length > 0,
-      },
-      { ...nodes(student), timers: 0, drops: 0 },
-    );
-    return decided.verdict === 'pass' ? all : decided;
-  }, rules(SAFETY)),
+    const decided = canReach(DECIDED, { ...nodes(student), timers: 0, drops: 0 });
+    if (decided.verdict === 'pass') return all;
+    return canReach(DECIDED, withTimers(student)).verdict === 'pass' ? explore(withTimers(student)) : decided;
+  }, rules(SAFETY_WITHOUT_CRASHES)),
 );
 
 check(
@@ -139,24 +163,23 @@ check(
   {
     title: 'A chosen value survives a crash at any point',
     points: 3,
+    stage: 'stored-acceptor',
     requires: ['4.23', '4.24'],
     hint: 'Store and sync before you answer, and read the state in `onStart`.',
   },
-  exploration(
-    (student, depth) =>
-      reach(
-        { name: 'a value is chosen', holds: (world) => chosenIn(world, 3).length > 0 },
-        { ...nodes(student), timers: 0, drops: 0 },
-        // Then node 0 is isolated. One of the others crashes, perhaps between two effects, and restarts.
-      ).explore({
-        invariants,
-        timers: 0,
-        drops: 0,
-        links: (from, to) => from !== 0 && to !== 0,
-        crashes: { max: 1, nodes: [1, 2] },
-        ...depth.within(18),
-        minWorlds: 100,
-      }),
-    rules(SAFETY),
-  ),
+  exploration((student, depth) => {
+    const crashes = { max: 1, nodes: [1, 2] };
+    // Once a value is chosen, node 0 is isolated. One of the others crashes, perhaps between two effects, and restarts.
+    const all = reach(CHOSEN, { ...nodes(student), timers: 0, drops: 0 }).explore({
+      invariants: GUARANTEES,
+      timers: 0,
+      drops: 0,
+      links: (from, to) => from !== 0 && to !== 0,
+      crashes,
+      ...depth.within(18),
+    });
+    if (all.failure?.type !== 'unreached' || canReach(CHOSEN, withTimers(student)).verdict !== 'pass')
+      return all;
+    return explore({ ...withTimers(student), crashes });
+  }, rules(SAFETY)),
 );

@@ -1,7 +1,8 @@
-import type { Effect, Message, NodeId, ObservedStep } from 'harness/author';
+import type { Effect, Message, Mistake, NodeId, ObservedStep } from 'harness/author';
 import { type LastTimer, lastTimer } from '../../paxos-common/last-timer.ts';
-import { NO_ROUND, NO_VALUE, quorumOf } from './interface.ts';
-import { isHeartbeat, isOfRoles, keyOf, roundOf, sentIn } from './messages.ts';
+import { AcceptorHistory, includes, type Vote, voteIn } from './acceptor-history.ts';
+import { NO_ROUND, quorumOf } from './interface.ts';
+import { isHeartbeat, isOfRoles, keyOf, received, roundOf, sentIn } from './messages.ts';
 
 /** What the rules must know about the run. */
 export interface Setting {
@@ -13,17 +14,12 @@ export interface Setting {
   readonly hasHeartbeats: boolean;
 }
 
-/** A value that an acceptor has accepted, and the life of the node in which it did. A crash ends a life. */
-export interface Accepted {
-  readonly rnd: number;
-  readonly val: string;
-  readonly life: number;
-  readonly step?: ObservedStep;
-}
-
-export interface Report {
-  readonly vrnd: number;
-  readonly vval: string;
+/** Something that a node has to do because of a step. */
+export interface Duty {
+  /** The report if it doesn't. */
+  readonly mistake: Mistake;
+  /** Whether this step of the node, the first one included, fulfills the duty or makes it pointless. */
+  isEndedBy(step: ObservedStep): boolean;
 }
 
 /** The effect that sent a message. */
@@ -32,26 +28,21 @@ export interface Source {
   readonly effect: number;
 }
 
-const NOTHING: Accepted = { rnd: NO_ROUND, val: NO_VALUE, life: 0 };
-
 /** One node, seen from outside. */
 export class NodeHistory {
   life = 0;
-  isUp = true;
 
-  // Acceptor. Only answers that have left the node bind it.
-  /** The highest round that it has promised or accepted in this life, and in earlier ones. */
-  answered = NO_ROUND;
-  answeredBefore = NO_ROUND;
-  /** The step of the highest answer. */
-  answeredIn: ObservedStep | undefined;
-  accepted = NOTHING;
-  /** Values that it may have accepted and stored before it crashed, without saying so. */
-  maybeAccepted: readonly Accepted[] = [];
-  readonly learnsSent = new Set<string>();
-  /** The prepares and accepts that it has received. */
-  readonly received = new Set<string>();
-  highestReceived = NO_ROUND;
+  readonly acceptor = new AcceptorHistory();
+  /** Its open duties, at most one for each rule. */
+  readonly duties = new Map<object, { readonly duty: Duty; readonly cause: ObservedStep }>();
+  /** The receivers of each of its prepares, accepts and learns. */
+  readonly receivers = new Map<string, Set<NodeId>>();
+
+  // Storage.
+  putCount = 0;
+  /** The number of the last put that is synced, and of the last one that no crash has dropped. */
+  lastSyncedPut = 0;
+  lastPut = 0;
 
   // Proposer.
   /** The client values, and those that arrived in this life. */
@@ -64,7 +55,7 @@ export class NodeHistory {
   /** The last round that it has prepared in this life. */
   crnd = NO_ROUND;
   /** The promises that it has received, by round and sender. */
-  readonly promises = new Map<number, Map<NodeId, Report>>();
+  readonly promises = new Map<number, Map<NodeId, Vote>>();
 
   // Learner.
   /** The learns that it has received, by round and sender. */
@@ -82,25 +73,29 @@ export class NodeHistory {
   decidedIn: ObservedStep | undefined;
 
   // Progress.
+  /** Until when it may send a new prepare, in ms. */
+  mayProposeUntil = -1;
+  /** Whether it has started a round since it last came to trust itself. */
+  isRetrying = false;
   /** When it retried in this life, in ms. */
   roundStarts: readonly number[] = [];
   /** For how long it should have started a round, in ms. */
   idle = 0;
-  /** For how long no node has told it a known decision, in ms, and whether it has asked in this time. */
+  /** For how long it has neither asked for a known decision nor been told it, in ms. */
   uninformed = 0;
-  hasAsked = false;
-  /** Where it asked, and where a node that has decided did not answer. */
-  question: Source | undefined;
-  ignored: ObservedStep | undefined;
+  /** Since when nodes that have decided have ignored its questions, in ms. */
+  ignoredSince: number | undefined;
   timer: LastTimer = {};
   lastStep = 0;
 
   /** Starts a new life. What the node has said still binds it. */
   crash(): void {
-    this.isUp = false;
     this.life++;
-    this.answeredBefore = Math.max(this.answeredBefore, this.answered);
-    this.answered = NO_ROUND;
+    this.duties.clear();
+    this.lastPut = this.lastSyncedPut;
+    this.mayProposeUntil = -1;
+    this.idle = 0;
+    this.isRetrying = false;
     this.requestsInThisLife = 0;
     this.messagesInThisLife = 0;
     this.crnd = NO_ROUND;
@@ -114,6 +109,7 @@ export class NodeHistory {
 /** What all nodes have done so far, without the current step. */
 export class History {
   readonly setting: Setting;
+  readonly ids: readonly NodeId[];
   readonly quorum: number;
   readonly nodes = new Map<NodeId, NodeHistory>();
   /** The node that prepared a round, and in which of its lives. */
@@ -122,12 +118,13 @@ export class History {
   readonly sources = new Map<Message, Source>();
   /** The value that was proposed in a round. */
   readonly proposed = new Map<number, string>();
-  /** The acceptors of a round. */
-  readonly acceptors = new Map<number, Set<NodeId>>();
+  /** The types of messages that nodes have sent to themselves. */
+  private readonly looped = new Set<string>();
   readonly clientValues = new Set<string>();
 
   constructor(setting: Setting) {
     this.setting = setting;
+    this.ids = Array.from({ length: setting.nodeCount }, (_, id) => id);
     this.quorum = quorumOf(setting.nodeCount);
   }
 
@@ -139,18 +136,40 @@ export class History {
     return created;
   }
 
-  isChosen(value: string): boolean {
-    return [...this.acceptors].some(
-      ([rnd, nodes]) => nodes.size >= this.quorum && this.proposed.get(rnd) === value,
+  /** Whether a node may have handled its own message for a round directly, which no step shows. */
+  mayBeHidden(type: 'prepare' | 'promise' | 'accept', node: NodeId, rnd: number): boolean {
+    return rnd % this.setting.nodeCount === node && !this.looped.has(type);
+  }
+
+  /** Whether a node may have cast a vote, up to and including `step`. */
+  mayHaveVoted(node: NodeId, vote: Vote, step: ObservedStep): boolean {
+    const { possible, announced, answered } = this.of(node).acceptor;
+    if (includes(possible, vote) || includes(announced, vote)) return true;
+    if (this.mayBeHidden('accept', node, vote.rnd))
+      return (this.proposed.get(vote.rnd) ?? vote.val) === vote.val;
+    if (node !== step.node || vote.rnd < answered.rnd) return false;
+    const accepts = [
+      received(step, 'accept'),
+      ...sentIn(step.effects, 'accept').map(({ message }) => message),
+    ];
+    return accepts.some((accept) => accept !== undefined && includes([voteIn(accept)], vote));
+  }
+
+  /** False only if the value is certainly not chosen. */
+  mayBeChosen(val: string, step: ObservedStep): boolean {
+    if (this.quorum === 1) return this.clientValues.has(val) || step.event.type === 'request';
+    const known = [...this.nodes.values()].flatMap(({ acceptor }) => acceptor.possible.map(({ rnd }) => rnd));
+    return [...new Set([...this.proposed.keys(), ...known])].some(
+      (rnd) => this.ids.filter((id) => this.mayHaveVoted(id, { rnd, val }, step)).length >= this.quorum,
     );
   }
 
   /** The promises for a round that the node of `step` has received, this step included. */
-  promisesFor(rnd: number, { node, event }: ObservedStep): ReadonlyMap<NodeId, Report> {
-    const before = this.of(node).promises.get(rnd) ?? new Map<NodeId, Report>();
+  promisesFor(rnd: number, { node, event }: ObservedStep): ReadonlyMap<NodeId, Vote> {
+    const before = this.of(node).promises.get(rnd) ?? new Map<NodeId, Vote>();
     if (event.type !== 'deliver' || event.message.type !== 'promise' || event.message.rnd !== rnd)
       return before;
-    return new Map([[event.from, reportIn(event.message)], ...before]);
+    return new Map([[event.from, voteIn(event.message)], ...before]);
   }
 
   /** The learns for a round that the node of `step` has received, this step included. */
@@ -164,13 +183,15 @@ export class History {
   /** Adds a step. If the node crashed in the middle of it, only the first effects happened. */
   add(step: ObservedStep): void {
     const node = this.of(step.node);
-    const effects = step.effects.slice(0, step.done);
+    const effects = step.done < step.effects.length ? step.effects.slice(0, step.done) : step.effects;
+    for (const [rule, { duty }] of node.duties) if (duty.isEndedBy(step)) node.duties.delete(rule);
     this.addEvent(node, step);
-    this.addAnswers(node, step, effects);
+    this.addSent(node, step, effects);
     this.addProposals(node, step, effects);
-    this.addQuestions(node, step, effects);
     node.timer = lastTimer(step, node.timer);
     for (const effect of effects) {
+      if (effect.type === 'put') node.lastPut = ++node.putCount;
+      if (effect.type === 'sync') node.lastSyncedPut = node.lastPut;
       if (effect.type !== 'emit' || effect.indication.type !== 'decide') continue;
       node.decision ??= String(effect.indication.value);
       node.hasEverDecided = true;
@@ -182,9 +203,6 @@ export class History {
   private addEvent(node: NodeHistory, step: ObservedStep): void {
     const { event } = step;
     switch (event.type) {
-      case 'start':
-        node.isUp = true;
-        break;
       case 'crash':
         node.crash();
         break;
@@ -201,44 +219,22 @@ export class History {
     }
   }
 
-  private addAnswers(node: NodeHistory, step: ObservedStep, effects: readonly Effect[]): void {
-    const { node: id, event } = step;
-    const answers = sentIn(effects, 'promise', 'learn');
-    const received = event.type === 'deliver' && event.message.type === 'accept' ? event.message : undefined;
-    const highest = Math.max(node.answered, node.answeredBefore);
-    if (received !== undefined && answers.length === 0 && Number(received.rnd) >= highest) {
-      const accepted = { rnd: Number(received.rnd), val: String(received.val), life: node.life, step };
-      node.maybeAccepted = [...node.maybeAccepted, accepted];
-    }
-    for (const { message } of answers) {
-      const rnd = Number(message.rnd);
-      if (rnd >= Math.max(node.answered, node.answeredBefore)) node.answeredIn = step;
-      node.answered = Math.max(node.answered, rnd);
-      if (message.type === 'learn') {
-        const val = String(message.val);
-        node.learnsSent.add(`${rnd} ${val}`);
-        if (rnd >= node.accepted.rnd) node.accepted = { rnd, val, life: node.life, step };
-        this.acceptors.set(rnd, (this.acceptors.get(rnd) ?? new Set()).add(id));
-      } else {
-        // The report shows whether it has stored the values that it never announced.
-        const known = node.maybeAccepted.find((one) => isReported(message, one));
-        if (known !== undefined) node.accepted = known;
-        node.maybeAccepted = [];
+  private addSent(node: NodeHistory, step: ObservedStep, effects: readonly Effect[]): void {
+    for (const { to, message, index } of sentIn(effects)) {
+      if (isHeartbeat(message)) continue;
+      if (!isOfRoles(message)) {
+        this.sources.set(message, { cause: step, effect: index });
+        continue;
       }
+      if (to === step.node) this.looped.add(message.type);
+      const key = keyOf(message);
+      node.receivers.set(key, (node.receivers.get(key) ?? new Set<NodeId>()).add(to));
+      if (message.type === 'promise' || message.type === 'learn')
+        node.acceptor.answer(message, { life: node.life, step });
     }
-  }
-
-  private addQuestions(node: NodeHistory, step: ObservedStep, effects: readonly Effect[]): void {
-    const others = sentIn(effects).filter(({ message }) => !isHeartbeat(message) && !isOfRoles(message));
-    for (const { message, index } of others) {
-      const source = { cause: step, effect: index };
-      this.sources.set(message, source);
-      node.question = source;
-    }
-    const { event } = step;
-    if (event.type !== 'deliver' || isHeartbeat(event.message) || isOfRoles(event.message)) return;
-    if (node.decision !== undefined && others.every(({ to }) => to !== event.from))
-      this.of(event.from).ignored = step;
+    // The node may have promised its own round directly, even if it crashed before the prepare left.
+    for (const { message } of sentIn(step.effects, 'prepare'))
+      node.acceptor.highestKnown = Math.max(node.acceptor.highestKnown, roundOf(message));
   }
 
   private addProposals(node: NodeHistory, step: ObservedStep, effects: readonly Effect[]): void {
@@ -259,11 +255,10 @@ function addMessage(node: NodeHistory, from: NodeId, message: Message): void {
   switch (message.type) {
     case 'prepare':
     case 'accept':
-      node.received.add(keyOf(message));
-      node.highestReceived = Math.max(node.highestReceived, roundOf(message));
+      node.acceptor.receive(message, node.putCount);
       break;
     case 'promise':
-      addOnce(node.promises, Number(message.rnd), from, reportIn(message));
+      addOnce(node.promises, Number(message.rnd), from, voteIn(message));
       break;
     case 'learn': {
       const rnd = Number(message.rnd);
@@ -278,16 +273,8 @@ function addMessage(node: NodeHistory, from: NodeId, message: Message): void {
   }
 }
 
-function reportIn({ vrnd, vval }: Message): Report {
-  return { vrnd: Number(vrnd), vval: String(vval) };
-}
-
 function addOnce<T>(rounds: Map<number, Map<NodeId, T>>, rnd: number, from: NodeId, what: T): void {
   const senders = rounds.get(rnd) ?? new Map<NodeId, T>();
   if (!senders.has(from)) senders.set(from, what);
   rounds.set(rnd, senders);
-}
-
-export function isReported({ vrnd, vval }: Message, { rnd, val }: Accepted): boolean {
-  return vrnd === rnd && vval === val;
 }

@@ -1,6 +1,6 @@
 import { checksOf, expect, fc, property } from 'harness/author';
 import { type Lab4, type Learn, quorumOf } from './interface.ts';
-import { learnerAnswer } from './oracle.ts';
+import { expectLearnerAnswers } from './role-answers.ts';
 
 const check = checksOf<Lab4>('learner');
 
@@ -8,7 +8,12 @@ const learn = (from: number, rnd: number, val: string): Learn => Object.freeze({
 
 check(
   'le-quorum',
-  { title: 'A learner returns a value that a quorum has accepted', points: 2, requires: ['4.8'] },
+  {
+    title: 'A learner returns a value that a quorum has accepted',
+    points: 2,
+    stage: 'roles',
+    requires: ['4.8'],
+  },
   (student) => {
     for (const nodeCount of [1, 2, 3, 4, 5, 6, 7]) {
       const learner = new student.Learner(0, nodeCount);
@@ -24,7 +29,12 @@ check(
 
 check(
   'le-count',
-  { title: 'A learner counts each node once, and only in the highest round', points: 3, requires: ['4.9'] },
+  {
+    title: 'A learner counts each node once, and each round separately',
+    points: 3,
+    stage: 'roles',
+    requires: ['4.9'],
+  },
   (student) => {
     const repeated = new student.Learner(1, 5);
     for (const from of [3, 3, 3, 4, 3, 4])
@@ -38,9 +48,9 @@ check(
     for (const [from, rnd] of [
       [0, 1],
       [1, 2],
-      [2, 1],
+      [2, 0],
       [2, 5],
-      [0, 2],
+      [0, 3],
     ] as const) {
       expect(
         learner.handleLearn(learn(from, rnd, 'a')),
@@ -53,7 +63,7 @@ check(
 
 check(
   'le-once',
-  { title: 'A learner returns a value only once', points: 1, requires: ['4.10'] },
+  { title: 'A learner returns a value only once', points: 1, stage: 'roles', requires: ['4.10'] },
   (student) => {
     const learner = new student.Learner(2, 3);
     learner.handleLearn(learn(0, 1, 'a'));
@@ -80,6 +90,7 @@ check(
   {
     title: 'A learner answers random learns correctly',
     points: 1,
+    stage: 'roles',
     requires: ['4.8', '4.9', '4.10'],
     hint: 'The report shows a shortest sequence. Write down the highest round and its nodes after each call.',
   },
@@ -88,11 +99,7 @@ check(
     (student, nodeCount, hasOneValue, drawn) => {
       const learner = new student.Learner(0, nodeCount);
       const all = drawn.map(({ from, rnd }) => learn(from % nodeCount, rnd, hasOneValue ? 'a' : `v${rnd}`));
-      for (const [i, next] of all.entries()) {
-        expect(learner.handleLearn(next), `the answer to learn ${i + 1}, with ${nodeCount} nodes`).toEqual(
-          learnerAnswer(nodeCount, all.slice(0, i + 1)),
-        );
-      }
+      expectLearnerAnswers(learner, nodeCount, all);
     },
     { runs: 300 },
   ),

@@ -1,4 +1,4 @@
-import type { Effect, Message, NodeId } from 'harness/author';
+import type { Effect, Message, NodeId, ObservedStep, Value } from 'harness/author';
 
 export interface Sent {
   readonly to: NodeId;
@@ -47,4 +47,19 @@ function allSentIn(effects: readonly Effect[]): readonly Sent[] {
 /** A message as the roles return it. */
 export function contentOf({ type: _type, ...content }: Message): Omit<Message, 'type'> {
   return content;
+}
+
+/** The message of this type that a step handles. */
+export function received({ event }: ObservedStep, type: string): Message | undefined {
+  return event.type === 'deliver' && event.message.type === type ? event.message : undefined;
+}
+
+export function isDecide(effect: Effect): boolean {
+  return effect.type === 'emit' && effect.indication.type === 'decide';
+}
+
+export function contains(part: Value | Message, value: string): boolean {
+  if (typeof part === 'string') return part.includes(value);
+  if (typeof part !== 'object' || part === null) return false;
+  return Object.values(part).some((inner) => contains(inner, value));
 }

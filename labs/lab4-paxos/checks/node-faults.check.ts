@@ -1,35 +1,18 @@
-import { checksOf, expect, fc, property, schedules } from 'harness/author';
-import { ANSWER_RULES } from './acceptor-rules.ts';
+import { adversaries, checksOf, fc, property, schedules } from 'harness/author';
+import { progress } from '../guarantees.ts';
+import { playWithHeartbeats, playWithLeaders, restartAll } from './fault-runs.ts';
 import type { Lab4 } from './interface.ts';
 import { sentIn } from './messages.ts';
-import { ROUND_RULES } from './node-rules.ts';
-import { SAFETY_WITHOUT_CRASHES } from './rules.ts';
-import {
-  allDecided,
-  decisions,
-  draws,
-  heartbeats,
-  MS,
-  noneDecided,
-  propose,
-  requireProgress,
-  restless,
-  runPaxos,
-  SOON,
-  trusting,
-} from './runs.ts';
+import { allDecided, draws, MS, propose, runPaxos, SOON, trusting } from './runs.ts';
 
 const check = checksOf<Lab4>('node');
-
-function rulesWith(rule: string) {
-  return [...SAFETY_WITHOUT_CRASHES, ...ROUND_RULES.filter(({ id }) => id === rule)];
-}
 
 check(
   'pn-high-round',
   {
     title: 'A new round is higher than all rounds that the node has promised or accepted',
-    points: 2,
+    points: 1,
+    stage: 'retries',
     requires: ['4.16'],
   },
   property(
@@ -37,16 +20,19 @@ check(
     (_student, draw, k, isAccepted) => {
       // Node 1 has started many rounds before it crashed. Node 2 has seen only the last one.
       const run = runPaxos(draw, {
+        stage: 'retries',
         nodes: 3,
         elections: trusting(() => 2),
-        rules: rulesWith('raise-rounds'),
+        forgedValues: draw.values,
+        about: ['raise-rounds'],
       });
       run.start(0, 2);
       const rnd = 3 * k + 1;
       if (isAccepted) run.deliver(1, 2, { type: 'accept', from: 1, rnd, val: draw.values[1] ?? '' });
       else run.deliver(1, 2, { type: 'prepare', from: 1, crnd: rnd });
+      run.runFor(MS);
       propose(run, draw);
-      run.expectEventually('The nodes decide', () => allDecided(run), { within: SOON });
+      run.expectEventually(progress('the nodes decide'), () => allDecided(run), { within: SOON });
     },
     { runs: 4 },
   ),
@@ -55,27 +41,61 @@ check(
 check(
   'pn-lost',
   {
-    title: 'Nodes recover from lost messages',
-    points: 1,
-    requires: ['4.17', '4.22'],
-    hint: 'Set a timer. When it fires, the leader starts a higher round, and the others ask for the decision.',
+    title: 'The leader recovers from lost messages',
+    points: 2,
+    stage: 'retries',
+    isBasic: true,
+    requires: ['4.17'],
+    hint: 'Set a timer. When it fires, the leader starts a higher round.',
   },
   property(
     [draws],
     (_student, draw) => {
       for (const type of ['prepare', 'promise', 'accept', 'learn']) {
-        const run = runPaxos(draw, { nodes: 3, elections: trusting(() => 2), rules: SAFETY_WITHOUT_CRASHES });
+        const run = runPaxos(draw, { stage: 'retries', nodes: 3, elections: trusting(() => 2) });
         run.drop(`every ${type}`, (_from, _to, message) => message.type === type);
         run.start();
         propose(run, draw);
         run.runFor(20 * MS);
         run.dropNothing();
-        run.expectEventually(`When no ${type} is lost anymore, all nodes decide`, () => allDecided(run), {
-          within: 30 * MS,
-        });
+        run.expectEventually(
+          progress(`when no ${type} is lost anymore, the leader decides`),
+          () => allDecided(run, [2]),
+          {
+            within: 2 * SOON,
+          },
+        );
       }
     },
     { runs: 2 },
+  ),
+);
+
+check(
+  'pn-failover',
+  {
+    title: 'When the leader crashes, the next one decides with the remaining majority',
+    points: 1,
+    stage: 'retries',
+    isBasic: true,
+    requires: ['4.11', '4.13', '4.15'],
+    hint: 'A node keeps its client value until it leads. With one of three nodes down, each quorum includes the leader itself.',
+  },
+  property(
+    [draws],
+    (_student, draw) => {
+      const run = runPaxos(draw, { stage: 'retries', nodes: 3 });
+      run.start();
+      propose(run, draw);
+      run.runFor(draw.crashAt);
+      run.crash(2);
+      run.expectEventually(
+        progress('with one of three nodes down, the next leader decides'),
+        () => allDecided(run, [1]),
+        { within: 2 * SOON },
+      );
+    },
+    { runs: 3 },
   ),
 );
 
@@ -84,20 +104,30 @@ check(
   {
     title: 'A leader without a quorum keeps trying',
     points: 1,
+    stage: 'retries',
     requires: ['4.17'],
     hint: 'The delay must stop growing: after a long outage, the next round has to start soon.',
   },
   property(
     [draws],
     (_student, draw) => {
-      const run = runPaxos(draw, { nodes: 3, elections: trusting(() => 2), rules: rulesWith('keep-trying') });
+      const run = runPaxos(draw, {
+        stage: 'retries',
+        nodes: 3,
+        elections: trusting(() => 2),
+        about: ['keep-trying'],
+      });
       run.start(2);
       propose(run, draw, [2]);
       run.runFor(300 * MS);
       run.start(0, 1);
-      run.expectEventually('When the other nodes are up, all nodes decide', () => allDecided(run), {
-        within: 50 * MS,
-      });
+      run.expectEventually(
+        progress('when the other nodes are up, the leader decides'),
+        () => allDecided(run, [2]),
+        {
+          within: SOON,
+        },
+      );
     },
     { runs: 2 },
   ),
@@ -108,29 +138,41 @@ check(
   {
     title: 'Retries back off, and two competing leaders decide',
     points: 1,
+    stage: 'retries',
     requires: ['4.18'],
     hint: 'Wait longer after each round. A round takes four messages in a row.',
   },
   property(
     [draws],
     (_student, draw) => {
-      const alone = runPaxos(draw, { nodes: 3, elections: trusting(() => 2), rules: rulesWith('back-off') });
+      const alone = runPaxos(draw, {
+        stage: 'retries',
+        nodes: 3,
+        elections: trusting(() => 2),
+        about: ['back-off'],
+      });
       alone.start(2);
       propose(alone, draw, [2]);
       alone.runFor(30 * MS);
-      expect(alone.sent('prepare') / 3, 'rounds that a leader without a quorum starts').toBeGreaterThan(1);
+      alone.start();
+      alone.expectEventually(
+        progress('when the other nodes are up, the leader decides'),
+        () => allDecided(alone, [2]),
+        { within: SOON },
+      );
 
       const run = runPaxos(draw, {
+        stage: 'retries',
         nodes: 3,
         elections: trusting((id) => id),
-        rules: rulesWith('back-off'),
+        about: ['back-off'],
       });
       for (const from of run.ids) for (const to of run.ids) if (from !== to) run.slow(from, to, 45);
       run.start();
       propose(run, draw, [0]);
       run.runFor(30);
       propose(run, draw, [1]);
-      run.expectEventually('Nodes 0 and 1 trust themselves, and all nodes decide', () => allDecided(run), {
+      run.expectEventually('Nodes 0 and 1 trust themselves, and decide', () => allDecided(run, [0, 1]), {
         within: 2 * SOON,
       });
     },
@@ -143,6 +185,7 @@ check(
   {
     title: 'A leader that is interrupted in each round backs off',
     points: 1,
+    stage: 'retries',
     requires: ['4.1', '4.18'],
     hint: 'Wait for the timer before you start another round, also if you know that a round has failed.',
   },
@@ -151,9 +194,10 @@ check(
     (_student, draw) => {
       let round: number | undefined;
       const run = runPaxos(draw, {
+        stage: 'retries',
         nodes: 3,
         elections: trusting(() => 2),
-        rules: [...rulesWith('back-off'), ...ANSWER_RULES],
+        about: ['back-off', 'answer-prepares'],
         onStep: ({ node, effects }) => {
           const [prepare] = sentIn(effects, 'prepare');
           if (node === 2 && prepare !== undefined) round = Number(prepare.message.crnd);
@@ -168,7 +212,7 @@ check(
         for (const to of [0, 2]) run.deliver(1, to, { type: 'prepare', from: 1, crnd: round + 2 });
         round = undefined;
       }
-      run.expectEventually('When node 1 is silent, the others decide', () => allDecided(run), {
+      run.expectEventually(progress('when node 1 is silent, the others decide'), () => allDecided(run), {
         within: SOON,
       });
     },
@@ -178,34 +222,50 @@ check(
 
 check(
   'pn-minority',
-  { title: 'A minority decides nothing', points: 1, requires: ['4.20'] },
+  {
+    title: 'Only a majority decides, and the others catch up',
+    points: 2,
+    stage: 'catch-up',
+    requires: ['4.20', '4.22'],
+  },
   property(
     [draws],
     (_student, draw) => {
-      const rules = SAFETY_WITHOUT_CRASHES;
-      const two = runPaxos(draw, { nodes: 5, elections: trusting(() => 4), rules });
-      two.start(3, 4);
-      propose(two, draw, [3, 4]);
-      two.runFor(50 * MS);
-      two.expectNow('Two of five nodes decide nothing', () => noneDecided(two));
-
-      const one = runPaxos(draw, { nodes: 3, elections: trusting(() => 2), rules });
-      one.start(0, 1);
-      one.deliver(2, 0, { type: 'accept', from: 2, rnd: 5, val: draw.values[2] ?? '' });
-      one.deliver(2, 1, { type: 'prepare', from: 2, crnd: 5 });
-      one.runFor(50 * MS);
-      one.expectNow('A value that only node 0 has accepted is not decided', () => noneDecided(one));
-
-      const cut = runPaxos(draw, { nodes: 3, elections: trusting((id) => (id === 0 ? 0 : 2)), rules });
-      cut.partition([0], [1, 2]);
-      cut.start();
-      propose(cut, draw, [0, 2]);
-      cut.expectEventually('A majority decides', () => allDecided(cut, [1, 2]), { within: SOON });
-      expect(decisions(cut, 0), 'the decisions of node 0, which reaches no other node').toEqual([]);
-      cut.heal();
-      cut.expectEventually('When the partition is healed, all nodes decide', () => allDecided(cut), {
-        within: SOON,
-      });
+      // Each side of the partition has its own leader. Half of the nodes are no majority.
+      for (const [small, large] of [
+        [[0], [1, 2]],
+        [
+          [0, 1],
+          [2, 3],
+        ],
+        [
+          [0, 1],
+          [2, 3, 4],
+        ],
+      ] as const) {
+        let isHealed = false;
+        const run = runPaxos(draw, {
+          stage: 'catch-up',
+          nodes: small.length + large.length,
+          elections: trusting((id) => (id < small.length && !isHealed ? 0 : 2)),
+        });
+        run.partition(small, large);
+        run.start();
+        propose(run, draw);
+        run.runFor(10 * MS);
+        if (large.length > small.length)
+          run.expectEventually(progress('a majority decides'), () => allDecided(run, large), {
+            within: SOON,
+          });
+        isHealed = true;
+        run.runFor(5 * MS);
+        run.heal();
+        run.expectEventually(
+          progress('when the partition is healed, all nodes decide'),
+          () => allDecided(run),
+          { within: SOON },
+        );
+      }
     },
     { runs: 2 },
   ),
@@ -216,25 +276,29 @@ check(
   {
     title: 'The next leader completes the round of a crashed one',
     points: 2,
+    stage: 'catch-up',
     requires: ['4.20', '4.22'],
     hint: 'The value of the crashed leader may already be chosen.',
   },
   property(
     [draws, fc.nat(32), fc.nat(6)],
     (_student, draw, at, afterEffects) => {
-      const run = runPaxos(draw, { nodes: 3, elections: trusting(() => Math.max(...run.up)) });
+      const run = runPaxos(draw, {
+        stage: 'catch-up',
+        nodes: 3,
+        elections: trusting(() => Math.max(...run.up)),
+      });
       run.start();
       if (at === 0) run.crash(2, { afterEffects });
       propose(run, draw);
       run.runFor(at);
       run.crash(2, { afterEffects });
       run.runFor(2 * MS);
-      run.expectEventually('The other nodes decide', () => allDecided(run, [0, 1]), { within: SOON });
-      run.restart(2);
-      propose(run, draw, [2]);
-      run.expectEventually('The restarted node decides too', () => allDecided(run), { within: SOON });
+      run.expectEventually(progress('the other nodes decide'), () => allDecided(run, [0, 1]), {
+        within: SOON,
+      });
     },
-    { runs: 40 },
+    { runs: 30 },
   ),
 );
 
@@ -242,7 +306,8 @@ check(
   'pn-learns-later',
   {
     title: 'A node that missed the decision learns it later',
-    points: 2,
+    points: 4,
+    stage: 'catch-up',
     requires: ['4.21', '4.22'],
     hint: 'Undecided nodes can ask, or nodes that have decided can tell the others, until all have decided.',
   },
@@ -251,17 +316,17 @@ check(
     (_student, draw, isLeader) => {
       // Node 0 has no client value, but it may trust itself.
       const setting = {
+        stage: 'catch-up' as const,
         nodes: 3,
         elections: trusting((id) => (id === 0 && isLeader ? 0 : 2)),
-        rules: SAFETY_WITHOUT_CRASHES,
       };
       const deaf = runPaxos(draw, setting);
       deaf.drop('every learn to node 0', (_from, to, { type }) => type === 'learn' && to === 0);
       deaf.start();
       propose(deaf, draw, [2]);
-      deaf.runFor(MS / 2);
+      deaf.expectEventually(progress('the leader decides'), () => allDecided(deaf, [2]), { within: SOON });
       deaf.crash(1);
-      deaf.expectEventually('A node that received no learns decides', () => allDecided(deaf), {
+      deaf.expectEventually(progress('a node that received no learns decides'), () => allDecided(deaf), {
         within: SOON,
       });
 
@@ -273,9 +338,13 @@ check(
       cut.runFor(25 * MS);
       cut.crash(2);
       cut.heal();
-      cut.expectEventually('A node that received no messages for a while decides', () => allDecided(cut), {
-        within: SOON,
-      });
+      cut.expectEventually(
+        progress('a node that received no messages for a while decides'),
+        () => allDecided(cut),
+        {
+          within: SOON,
+        },
+      );
 
       const down = runPaxos(draw, setting);
       down.start(1, 2);
@@ -283,7 +352,9 @@ check(
       down.runFor(5 * MS);
       down.start(0);
       propose(down, draw, [0]);
-      down.expectEventually('A node that was down decides', () => allDecided(down), { within: SOON });
+      down.expectEventually(progress('a node that was down decides'), () => allDecided(down), {
+        within: SOON,
+      });
     },
     { runs: 4 },
   ),
@@ -296,26 +367,22 @@ check(
   {
     title: 'Under faults, no two nodes decide differently',
     points: 5,
+    stage: 'restarts',
     requires: ['4.20', '4.24', '4.25'],
-    hint: 'The trace ends at the first step that broke a rule.',
+    hint: 'Start at the first wrong step of the trace. The later steps show the harm that it does.',
   },
   property(
     [
       draws,
-      schedules({ nodes: [2, 5], faults: [...FAULTS], stableWithin: 20 * MS }),
+      fc.oneof(
+        { weight: 4, arbitrary: adversaries({ nodes: [3, 3], duration: 6 * MS, timeout: MS }) },
+        { weight: 1, arbitrary: adversaries({ nodes: [4, 5], duration: 4 * MS, timeout: MS }) },
+      ),
       fc.boolean(),
       fc.integer({ min: 1, max: 5 }),
     ],
-    (_student, draw, schedule, isRestless, clients) => {
-      requireProgress(draw);
-      const run = runPaxos(draw, { schedule, elections: isRestless ? restless : heartbeats });
-      run.start();
-      propose(run, draw, run.ids.slice(-clients));
-      run.play();
-      propose(run, draw);
-      run.runFor(10 * MS);
-    },
-    { runs: 60 },
+    (_student, draw, schedule, isRestless, clients) => playWithLeaders(draw, schedule, isRestless, clients),
+    { runs: 120 },
   ),
 );
 
@@ -323,22 +390,17 @@ check(
   'pn-termination',
   {
     title: 'When the faults stop, all nodes decide',
-    points: 4,
+    points: 3,
+    stage: 'restarts',
     requires: ['4.17', '4.22'],
     hint: 'The leader starts rounds until one succeeds, and all other nodes learn the decision.',
   },
   property(
     [draws, schedules({ nodes: [2, 5], faults: [...FAULTS], stableWithin: 20 * MS, correct: 'majority' })],
     (_student, draw, schedule) => {
-      const run = runPaxos(draw, { schedule });
-      run.start();
-      propose(run, draw);
-      run.play();
-      propose(run, draw);
-      run.expectEventually('Termination: all nodes that are up decide', () => allDecided(run), {
-        within: 150 * MS,
-      });
+      restartAll(draw);
+      playWithHeartbeats(draw, schedule);
     },
-    { runs: 40 },
+    { runs: 25 },
   ),
 );

@@ -2,15 +2,24 @@ import {
   formatNodes,
   formatValue,
   type Message,
-  type Mistake,
   type NodeId,
   type ObservedStep,
   type Rule,
 } from 'harness/author';
 import { lastTimer } from '../../paxos-common/last-timer.ts';
-import type { Accepted, History } from './history.ts';
-import { contentOf, sentIn } from './messages.ts';
-import { BACK_OFF, idleAfter, MAX_WAIT, roundStartsAfter, shouldPropose } from './progress.ts';
+import { PROGRESS, VALIDITY } from '../guarantees.ts';
+import { inTime } from './duties.ts';
+import type { History } from './history.ts';
+import { contentOf, isDecide, keyOf, sentIn } from './messages.ts';
+import {
+  BACK_OFF,
+  idleAfter,
+  MAX_WAIT,
+  newPrepare,
+  roundStartsAfter,
+  shouldPropose,
+  whyNotPropose,
+} from './progress.ts';
 import { eachAccept } from './proposer-rules.ts';
 
 const FIELDS: Readonly<Record<string, Readonly<Record<string, 'number' | 'string'>>>> = {
@@ -25,6 +34,7 @@ export const MESSAGE_RULES: readonly Rule<History>[] = [
   {
     id: 'send-complete-messages',
     requirement: '4.11',
+    explains: [PROGRESS.id, VALIDITY.id],
     statement: 'The messages of the roles have the fields of `messages.ts`',
     hint: "Send `{ type: 'prepare', ...prepare }`, and likewise for the others.",
     check: ({ node, effects }) => {
@@ -49,29 +59,42 @@ function problemIn(message: Message, node: NodeId, to: NodeId): string | undefin
   return undefined;
 }
 
-/** Requirements that safety doesn't depend on. */
+/** How a leader runs a round. */
 export const ROUND_RULES: readonly Rule<History>[] = [
   {
     id: 'send-to-all',
     requirement: '4.11',
+    explains: [PROGRESS.id],
     statement: 'Prepares, accepts and learns go to all nodes',
     hint: 'Use `env.broadcast`, which includes this node.',
-    check: (step, history) => {
-      for (const type of ['prepare', 'accept', 'learn']) {
-        const messages = sentIn(step.effects, type);
-        const [first] = messages;
-        if (first === undefined || isRepeated(first.message, step, history)) continue;
-        const receivers = new Set(messages.map(({ to }) => to));
-        if (receivers.size >= history.setting.nodeCount) continue;
-        const text = `sent its ${type} only to ${formatNodes(receivers)}; expected all nodes`;
-        return { text, effect: first.index, handlers: [] };
+    check: inTime((step, history) => {
+      const { receivers, decision, life } = history.of(step.node);
+      // A node may repeat a message to some nodes only, also one that a crash has kept from leaving.
+      if (decision !== undefined || life > 0) return undefined;
+      for (const { message, index } of sentIn(step.effects, 'prepare', 'accept', 'learn')) {
+        const key = keyOf(message);
+        if (receivers.has(key)) continue;
+        const missingAfter = ({ effects }: ObservedStep): readonly NodeId[] => {
+          const sent = sentIn(effects, message.type);
+          return history.ids.filter(
+            (id) => id !== step.node && !receivers.get(key)?.has(id) && !sent.some(({ to }) => to === id),
+          );
+        };
+        const missing = missingAfter(step);
+        if (missing.length === 0) continue;
+        const text = `did not send its ${message.type} to ${formatNodes(missing)}; expected all nodes`;
+        return {
+          mistake: { text, effect: index, handlers: [] },
+          isEndedBy: (later) => missingAfter(later).length === 0,
+        };
       }
       return undefined;
-    },
+    }),
   },
   {
     id: 'propose-first-value',
     requirement: '4.13',
+    explains: [],
     statement: 'A node proposes the first value that it receives from a client',
     hint: 'Ignore later requests.',
     check: (step, history) => {
@@ -79,8 +102,8 @@ export const ROUND_RULES: readonly Rule<History>[] = [
       const { requests, requestSteps, life } = history.of(step.node);
       const [first] = requests;
       if (life > 0) return undefined;
-      const mistake = eachAccept(step, 'val', (rnd, val) => {
-        const isReported = [...history.promisesFor(rnd, step).values()].some(({ vval }) => vval === val);
+      const mistake = eachAccept(step, 'val', (_rnd, val) => {
+        const isReported = [...history.proposed.values()].includes(val);
         if (isReported || val === first || !requests.includes(val)) return undefined;
         return `proposed ${formatValue(val)}; its first client value was ${formatValue(first)}`;
       });
@@ -93,52 +116,64 @@ export const ROUND_RULES: readonly Rule<History>[] = [
   {
     id: 'propose-only-if-needed',
     requirement: '4.14',
+    explains: [VALIDITY.id],
     statement: 'A node starts rounds only while it trusts itself, has a client value and is undecided',
     hint: 'Check all three before each round, also when a timer fires.',
     check: (step, history) => {
-      const [prepare] = sentIn(step.effects, 'prepare');
-      const leader = history.setting.leaderOf(step.node);
-      const { decision, requests } = history.of(step.node);
-      if (prepare === undefined || leader === undefined) return undefined;
-      const mistake = (text: string): Mistake => ({
-        text: `prepared round ${prepare.message.crnd}, although ${text}`,
+      const prepare = newPrepare(step, history);
+      const reason = prepare && whyNotPropose(step, history);
+      if (prepare === undefined || reason === undefined || step.time <= history.of(step.node).mayProposeUntil)
+        return undefined;
+      return {
+        text: `prepared round ${prepare.message.crnd}, although ${reason}`,
         effect: prepare.index,
         handlers: [],
-      });
-      if (leader !== step.node) return mistake(leader < 0 ? 'it trusts no node' : `it trusts node ${leader}`);
-      if (decision !== undefined) return mistake(`it has decided ${formatValue(decision)}`);
-      const hasValue = requests.length > 0 || step.event.type === 'request';
-      return hasValue ? undefined : mistake('it has no client value');
+      };
     },
   },
   {
     id: 'start-first-round',
     requirement: '4.15',
-    statement: 'A node starts its first round immediately',
+    explains: [PROGRESS.id],
+    statement: 'A node starts its first round without waiting for a retry',
     hint: 'Try to start a round in `onRequest` and in `onTrust`.',
-    check: (step, history) => {
-      const hasStarted = history.of(step.node).crnd >= 0 || sentIn(step.effects, 'prepare').length > 0;
-      if (step.event.type === 'crash' || hasStarted || !shouldPropose(step, history)) return undefined;
+    check: inTime((step, history) => {
+      const { crnd, receivers, life } = history.of(step.node);
+      const hasStarted = life > 0 || crnd >= 0 || receivers.has(keyOf({ type: 'accept', rnd: 0 }));
+      if (hasStarted || !shouldPropose(step, history)) return undefined;
       return {
-        text: 'started no round, although it trusts itself and has a client value',
-        handlers: [handlerOf(step)],
-        ...(step.event.type === 'request'
-          ? { ignored: contentOf(step.event.request) }
-          : { isIncomplete: true }),
+        mistake: {
+          text: `started no round within ${history.setting.ms} ms, although it trusted itself and had a client value`,
+          handlers: [handlerOf(step)],
+          ...(step.event.type === 'request'
+            ? { ignored: contentOf(step.event.request) }
+            : { isIncomplete: true }),
+        },
+        isEndedBy: (later) =>
+          sentIn(later.effects, 'prepare', 'accept').length > 0 ||
+          later.effects.some(isDecide) ||
+          !shouldPropose(later, history),
       };
-    },
+    }),
   },
+];
+
+/** How a leader repeats rounds. */
+export const RETRY_RULES: readonly Rule<History>[] = [
   {
     id: 'raise-rounds',
     requirement: '4.16',
+    explains: [PROGRESS.id],
     statement: 'A new round is higher than every round that the node has promised or accepted',
     hint: 'Call `increaseCrnd` until `crnd` is high enough.',
     check: (step, history) => {
-      const { answered, answeredBefore, crnd } = history.of(step.node);
-      const highest = Math.max(answered, answeredBefore);
+      const { acceptor, crnd, life } = history.of(step.node);
+      const highest = acceptor.answered.rnd;
+      // The rules of the storage report what a node has forgotten.
+      if (acceptor.answered.life < life) return undefined;
       for (const { message, index } of sentIn(step.effects, 'prepare')) {
         const round = Number(message.crnd);
-        if (round > highest || round === crnd) continue;
+        if (round >= highest || round === crnd) continue;
         const text = `prepared round ${round}; it has promised or accepted round ${highest}`;
         return { text, effect: index, handlers: [] };
       }
@@ -148,6 +183,7 @@ export const ROUND_RULES: readonly Rule<History>[] = [
   {
     id: 'back-off',
     requirement: '4.18',
+    explains: [PROGRESS.id],
     statement: 'The time between rounds grows',
     hint: 'Double the delay after each round.',
     check: (step, history) => {
@@ -156,7 +192,7 @@ export const ROUND_RULES: readonly Rule<History>[] = [
       const minSpan = BACK_OFF.minSpan * history.setting.ms;
       const isNew = starts !== history.of(step.node).roundStarts;
       if (!isNew || starts.length < BACK_OFF.rounds || step.time - first >= minSpan) return undefined;
-      const text = `started its fifth round in a row ${step.time - first} ms after the first; expected at least ${minSpan} ms`;
+      const text = `started its fifth retry in a row ${step.time - first} ms after the first; expected at least ${minSpan} ms`;
       // A retry comes too early if its timer was too short.
       return step.event.type === 'timer'
         ? { text, handlers: ['PaxosNode.onTimer'], ...history.of(step.node).timer }
@@ -166,6 +202,7 @@ export const ROUND_RULES: readonly Rule<History>[] = [
   {
     id: 'keep-trying',
     requirement: '4.17',
+    explains: [PROGRESS.id],
     statement: 'A leader with a client value starts rounds until it has decided',
     hint: 'Set the timer again whenever it fires, and limit its delay.',
     check: (step, history) => {
@@ -189,6 +226,7 @@ export const ELECTION_RULES: readonly Rule<History>[] = [
   {
     id: 'run-election',
     requirement: '4.12',
+    explains: [PROGRESS.id],
     statement: 'A node starts its election, and passes on its messages and its timer',
     hint: 'Call `onStart`, `onMessage` and `onTimer` of `election`.',
     check: ({ event, effects }, { setting }) => {
@@ -208,15 +246,6 @@ export const ELECTION_RULES: readonly Rule<History>[] = [
     },
   },
 ];
-
-/** A node may send a message again, to some nodes only. */
-function isRepeated(message: Message, step: ObservedStep, history: History): boolean {
-  const { crnd, accepted, maybeAccepted, learnsSent } = history.of(step.node);
-  if (message.type === 'prepare') return message.crnd === crnd;
-  if (message.type === 'accept') return history.proposed.has(Number(message.rnd));
-  const isSame = ({ rnd, val }: Accepted) => rnd === message.rnd && val === message.val;
-  return learnsSent.has(`${message.rnd} ${message.val}`) || [accepted, ...maybeAccepted].some(isSame);
-}
 
 function handlerOf({ event }: ObservedStep): string {
   return event.type === 'request' ? 'PaxosNode.onRequest' : 'PaxosNode.onTrust';

@@ -1,9 +1,9 @@
-import { checksOf, expect, fc, type Message, property } from 'harness/author';
-import { ANSWER_RULES } from './acceptor-rules.ts';
+import { checksOf, fc, type Message, property } from 'harness/author';
+import { progress } from '../guarantees.ts';
+import { restartAll } from './fault-runs.ts';
 import type { Lab4 } from './interface.ts';
 import { sentIn } from './messages.ts';
-import { SAFETY } from './rules.ts';
-import { allDecided, decisions, draws, MS, propose, runPaxos, SOON, trusting } from './runs.ts';
+import { allDecided, draws, MS, propose, runPaxos, SOON, trusting } from './runs.ts';
 
 const check = checksOf<Lab4>('node');
 
@@ -11,15 +11,30 @@ const prepare = (from: number, crnd: number): Message => ({ type: 'prepare', fro
 const accept = (from: number, rnd: number, val = ''): Message => ({ type: 'accept', from, rnd, val });
 
 check(
+  'pn-restart',
+  {
+    title: 'After a restart of all nodes, they decide the value that was chosen',
+    points: 1,
+    stage: 'stored-acceptor',
+    isBasic: true,
+    requires: ['4.23', '4.24'],
+    hint: 'Store the acceptor before it answers, and read it in `onStart`. A restarted node takes part like any other.',
+  },
+  property([draws], (_student, draw) => restartAll(draw), { runs: 3 }),
+);
+
+check(
   'pn-durable',
   {
     title: 'After a crash, an acceptor remembers its promises and accepted values',
-    points: 5,
+    points: 3,
+    stage: 'stored-acceptor',
     requires: ['4.23', '4.24'],
   },
   property(
     [draws, fc.noShrink(fc.nat(300))],
     (_student, draw, k) => {
+      restartAll(draw);
       // Only node 0 is up. The check delivers the messages of nodes 1 and 2. Node 1 has the rounds 3k + 1.
       const low = 3 * k;
       const [, a, b] = draw.values;
@@ -38,29 +53,31 @@ check(
         prepare(2, low + 11),
       ];
       for (const at of before.keys()) {
-        // First without a crash: a failure of that run has nothing to do with the storage.
-        for (const afterEffects of [undefined, 99, 0, 1, 2, 3, 4, 5]) {
+        for (const afterEffects of [99, 0, 1, 2, 3, 4, 5]) {
           const run = runPaxos(draw, {
+            stage: 'stored-acceptor',
             nodes: 3,
             elections: trusting(() => 2),
-            rules: [...SAFETY, ...ANSWER_RULES],
+            about: ['remember-answers', 'store-before-answer'],
+            forgedValues: draw.values,
           });
           const deliver = (messages: readonly Message[]) => {
-            for (const message of messages) run.deliver(Number(message.from), 0, message);
+            for (const message of messages) {
+              run.deliver(Number(message.from), 0, message);
+              run.runFor(MS);
+            }
           };
           run.start(0);
           deliver(before.slice(0, at));
-          if (afterEffects !== undefined) run.crash(0, { afterEffects });
+          run.crash(0, { afterEffects });
           deliver(before.slice(at, at + 1));
-          if (afterEffects !== undefined) {
-            run.crash(0);
-            run.restart(0);
-          }
+          run.crash(0);
+          run.restart(0);
           deliver(after);
         }
       }
     },
-    { runs: 2 },
+    { runs: 1 },
   ),
 );
 
@@ -68,7 +85,8 @@ check(
   'pn-own-rounds',
   {
     title: 'After a crash, a proposer prepares none of its earlier rounds',
-    points: 3,
+    points: 2,
+    stage: 'restarts',
     requires: ['4.25'],
     hint: 'Store `crnd` before you send the prepare.',
   },
@@ -77,7 +95,12 @@ check(
     (_student, draw) => {
       for (const afterEffects of [99, 0, 1, 2, 3, 4]) {
         // Only node 2 is up, and it doesn't even reach itself, so all its rounds fail.
-        const run = runPaxos(draw, { nodes: 3, elections: trusting(() => 2) });
+        const run = runPaxos(draw, {
+          stage: 'restarts',
+          nodes: 3,
+          elections: trusting(() => 2),
+          about: ['never-reuse-rounds'],
+        });
         run.drop('every message', () => true);
         run.start(2);
         run.crash(2, { afterEffects });
@@ -89,10 +112,10 @@ check(
           const before = run.sent('prepare');
           propose(run, draw, [2]);
           run.runFor(30 * MS);
-          expect(
-            run.sent('prepare'),
-            `prepares of node 2, after ${before} before its restart`,
-          ).toBeGreaterThan(before);
+          run.expectNow(
+            'A restarted leader starts rounds',
+            () => run.sent('prepare') > before || 'node 2 has sent no prepare since its restart',
+          );
         }
       }
     },
@@ -105,6 +128,7 @@ check(
   {
     title: 'After a crash, a proposer does not propose a second value in an earlier round',
     points: 1,
+    stage: 'restarts',
     requires: ['4.25'],
     hint: 'A restarted proposer has lost its promises. Move it to its next round, so that late ones are ignored.',
   },
@@ -115,8 +139,11 @@ check(
       let leader = 4;
       let round = -1;
       const run = runPaxos(draw, {
+        stage: 'restarts',
         nodes: 5,
         elections: trusting(() => leader),
+        about: ['leave-old-rounds'],
+        forgedValues: draw.values,
         onStep: ({ effects }) => {
           for (const { message } of sentIn(effects, 'prepare')) round = Number(message.crnd);
         },
@@ -143,23 +170,31 @@ check(
   'pn-keep-decision',
   {
     title: 'After a crash, a node emits its decision again',
-    points: 2,
+    points: 1,
+    stage: 'restarts',
     requires: ['4.26'],
     hint: 'Store and sync the decision, also if another node told it.',
   },
   property(
     [draws],
     (_student, draw) => {
-      const run = runPaxos(draw, { nodes: 3, elections: trusting(() => 2) });
+      const run = runPaxos(draw, {
+        stage: 'restarts',
+        nodes: 3,
+        elections: trusting(() => 2),
+        about: ['repeat-decision'],
+      });
       run.drop('every learn to node 0', (_from, to, { type }) => type === 'learn' && to === 0);
       run.start();
       propose(run, draw);
-      run.expectEventually('All nodes decide', () => allDecided(run), { within: SOON });
+      run.expectEventually(progress('all nodes decide'), () => allDecided(run), { within: SOON });
+      run.runFor(MS);
       for (const id of run.ids) run.crash(id);
       for (const id of run.ids) {
         run.restart(id);
-        run.runFor(MS);
-        expect(decisions(run, id).length, `decisions of node ${id}, before and after its crash`).toBe(2);
+        run.runFor(2 * MS);
+        // The rule needs a step of the node to notice that the time is up.
+        propose(run, draw, [id]);
         run.crash(id);
       }
     },

@@ -61,13 +61,17 @@ export function proposerAnswer(
   return { from: id, rnd: crnd, val: highest.vrnd === NO_ROUND ? clientValue : highest.vval };
 }
 
-/** The answer of a learner to the last of `learns`. */
+/** Whether a quorum has sent learns for the round of the last one. */
+export function isLearnable(nodeCount: number, learns: readonly Learn[]): boolean {
+  const senders = learns.filter(({ rnd }) => rnd === learns.at(-1)?.rnd).map(({ from }) => from);
+  return new Set(senders).size >= quorumOf(nodeCount);
+}
+
+/** The answer to the last of `learns`, from a learner that counts only the highest round. */
 export function learnerAnswer(nodeCount: number, learns: readonly Learn[]): string | undefined {
   const completesQuorum = ({ rnd }: Learn, index: number) => {
     const soFar = learns.slice(0, index + 1);
-    if (soFar.some((other) => other.rnd > rnd)) return false;
-    const acceptors = new Set(soFar.filter((other) => other.rnd === rnd).map(({ from }) => from));
-    return acceptors.size >= quorumOf(nodeCount);
+    return soFar.every((other) => other.rnd <= rnd) && isLearnable(nodeCount, soFar);
   };
   const first = learns.findIndex(completesQuorum);
   return first >= 0 && first === learns.length - 1 ? learns[first]?.val : undefined;

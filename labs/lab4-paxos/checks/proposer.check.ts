@@ -14,7 +14,7 @@ type Report = readonly [vrnd?: number, vval?: string];
 
 check(
   'pr-rounds',
-  { title: 'A proposer moves through its own rounds', points: 1, requires: ['4.4'] },
+  { title: 'A proposer moves through its own rounds', points: 1, stage: 'roles', requires: ['4.4'] },
   (student) => {
     for (const [id, nodeCount] of [
       [0, 3],
@@ -35,7 +35,12 @@ check(
 
 check(
   'pr-quorum',
-  { title: 'The promise that completes a quorum returns the accept', points: 2, requires: ['4.5'] },
+  {
+    title: 'The promise that completes a quorum returns the accept',
+    points: 2,
+    stage: 'roles',
+    requires: ['4.5'],
+  },
   (student) => {
     for (const nodeCount of [1, 2, 3, 4, 5, 6, 7]) {
       const proposer = new student.Proposer(0, nodeCount);
@@ -53,7 +58,12 @@ check(
 
 check(
   'pr-count',
-  { title: 'A proposer counts each node once, and only in the current round', points: 2, requires: ['4.6'] },
+  {
+    title: 'A proposer counts each node once, and only in the current round',
+    points: 2,
+    stage: 'roles',
+    requires: ['4.6'],
+  },
   (student) => {
     const proposer = new student.Proposer(1, 5);
     proposer.clientValue = 'a';
@@ -79,7 +89,12 @@ check(
 
 check(
   'pr-client-value',
-  { title: 'Without a reported value, a proposer proposes the client value', points: 1, requires: ['4.7'] },
+  {
+    title: 'Without a reported value, a proposer proposes the client value',
+    points: 1,
+    stage: 'roles',
+    requires: ['4.7'],
+  },
   (student) => {
     const proposer = new student.Proposer(1, 3);
     proposer.increaseCrnd();
@@ -103,7 +118,12 @@ check(
 
 check(
   'pr-value',
-  { title: 'A proposer proposes the value with the highest vrnd', points: 3, requires: ['4.7'] },
+  {
+    title: 'A proposer proposes the value with the highest vrnd',
+    points: 3,
+    stage: 'roles',
+    requires: ['4.7'],
+  },
   (student) => {
     const high: Report = [3, 'b'];
     const low: Report = [2, 'c'];
@@ -140,6 +160,7 @@ check(
   {
     title: 'A proposer answers random promises correctly',
     points: 1,
+    stage: 'roles',
     requires: ['4.5', '4.6', '4.7'],
     hint: 'The report shows a shortest sequence. Write down the nodes that have promised crnd after each call.',
   },

@@ -1,6 +1,4 @@
-import type { Env, Indicated, Message, NodeEvent, NodeId, WorldView } from 'harness/author';
-import { formatValue } from 'harness/author';
-import { chosenIn } from '../../paxos-common/accepted-values.ts';
+import type { Env, Message, NodeEvent, NodeId } from 'harness/author';
 import { roleHandler } from '../../paxos-common/role-handlers.ts';
 import type {
   Accept,
@@ -67,33 +65,4 @@ export class RolesNode {
 
 function body<T>(message: Message): T {
   return message as unknown as T;
-}
-
-function decisionsIn(world: WorldView) {
-  const indications = world.observed('indications') as readonly Indicated[];
-  return indications.map(({ node, indication }) => ({ node, value: String(indication.value) }));
-}
-
-export const equalDecisions = {
-  name: 'Agreement: no two nodes decide differently',
-  holds: (world: WorldView): true | string => {
-    const [first, ...others] = decisionsIn(world);
-    const other = others.find(({ value }) => value !== first?.value);
-    if (first === undefined || other === undefined) return true;
-    return `node ${first.node} decided ${formatValue(first.value)}, node ${other.node} decided ${formatValue(other.value)}`;
-  },
-};
-
-export function validDecision(nodeCount: number) {
-  return {
-    name: 'Integrity: the learner decides once, on a value that is chosen',
-    holds: (world: WorldView): true | string => {
-      const values = decisionsIn(world).map(({ value }) => value);
-      const [value] = values;
-      if (value === undefined) return true;
-      if (values.length > 1) return `it decided ${values.map(formatValue).join(' and ')}`;
-      const isChosen = chosenIn(world, nodeCount).some(({ val }) => val === value);
-      return isChosen || `it decided ${formatValue(value)}, which no quorum has accepted in one round`;
-    },
-  };
 }

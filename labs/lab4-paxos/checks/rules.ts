@@ -1,13 +1,17 @@
 import { type Monitor, type NodeId, type ObservedStep, type Rule, ruleMonitor } from 'harness/author';
 import { ACCEPTOR_RULES, ANSWER_RULES, STORAGE_RULES } from './acceptor-rules.ts';
-import { DECISION_RULES, SPREADING_RULES } from './decision-rules.ts';
+import { DECISION_RULES, DECISION_STORAGE_RULES, LEARNER_RULES, SPREADING_RULES } from './decision-rules.ts';
 import { History, type Setting } from './history.ts';
-import { ELECTION_RULES, MESSAGE_RULES, ROUND_RULES } from './node-rules.ts';
+import { ELECTION_RULES, MESSAGE_RULES, RETRY_RULES, ROUND_RULES } from './node-rules.ts';
 import { advanceWaits } from './progress.ts';
 import { PROPOSER_RULES, ROUND_STORAGE_RULES } from './proposer-rules.ts';
 
-/** They guarantee agreement, validity and integrity if no node crashes. */
-export const SAFETY_WITHOUT_CRASHES = [
+export type Rules = readonly Rule<History>[];
+
+// A step can break several rules, and only the first one is reported. So those of safety come first.
+
+/** If no node crashes, these rules imply agreement and validity. */
+export const SAFETY_WITHOUT_CRASHES: Rules = [
   // The other rules rely on the fields of the messages.
   ...MESSAGE_RULES,
   ...ACCEPTOR_RULES,
@@ -15,23 +19,33 @@ export const SAFETY_WITHOUT_CRASHES = [
   ...DECISION_RULES,
 ];
 
-/** They guarantee agreement, validity and integrity. */
-export const SAFETY = [...MESSAGE_RULES, ...STORAGE_RULES, ...ROUND_STORAGE_RULES, ...SAFETY_WITHOUT_CRASHES];
+/** These rules don't depend on times or leaders. */
+export const SAFETY: Rules = [...SAFETY_WITHOUT_CRASHES, ...STORAGE_RULES, ...ROUND_STORAGE_RULES];
 
-/** Safety comes first: a step can break several rules, and only the first one is reported. */
-const ALL = [...SAFETY, ...ELECTION_RULES, ...ANSWER_RULES, ...ROUND_RULES, ...SPREADING_RULES];
+const ONE_LEADER: Rules = [...ELECTION_RULES, ...ANSWER_RULES, ...LEARNER_RULES, ...ROUND_RULES];
+const CATCH_UP: Rules = [...ONE_LEADER, ...RETRY_RULES, ...SPREADING_RULES];
+
+/** The rules that a node follows once it has finished a stage. */
+export const RULES_OF = {
+  'one-leader': [...SAFETY_WITHOUT_CRASHES, ...ONE_LEADER],
+  retries: [...SAFETY_WITHOUT_CRASHES, ...ONE_LEADER, ...RETRY_RULES],
+  'catch-up': [...SAFETY_WITHOUT_CRASHES, ...CATCH_UP],
+  'stored-acceptor': [...SAFETY_WITHOUT_CRASHES, ...STORAGE_RULES, ...CATCH_UP],
+  restarts: [...SAFETY, ...DECISION_STORAGE_RULES, ...CATCH_UP],
+} satisfies Readonly<Record<string, Rules>>;
+
+export type Stage = keyof typeof RULES_OF;
+
+/** For runs without a clock. `rules` must be among those of `SAFETY`. */
+export function safetyRules(nodes: readonly NodeId[], rules: Rules = SAFETY): Monitor {
+  return paxosRules(
+    { nodeCount: nodes.length, ms: 0, leaderOf: () => undefined, hasHeartbeats: false },
+    rules,
+  );
+}
 
 /** Compares each step with the requirements. It sees only events and effects: how a node works inside is up to the student. */
-export function paxosRules(setting: Setting): Monitor {
-  return monitor(setting, ALL);
-}
-
-/** Only `rules`, which must not depend on times or leaders. */
-export function safetyRules(nodes: readonly NodeId[], rules: readonly Rule<History>[] = SAFETY): Monitor {
-  return monitor({ nodeCount: nodes.length, ms: 0, leaderOf: () => undefined, hasHeartbeats: false }, rules);
-}
-
-function monitor(setting: Setting, rules: readonly Rule<History>[]): Monitor {
+export function paxosRules(setting: Setting, rules: Rules = RULES_OF.restarts): Monitor {
   const advance = (history: History, step: ObservedStep) => {
     advanceWaits(history, step);
     history.add(step);

@@ -6,12 +6,8 @@ import {
   NO_VALUE,
   type PromiseReport,
 } from '../../../labs/lab4-paxos/checks/interface.ts';
-import {
-  type AcceptorInput,
-  acceptorAnswer,
-  learnerAnswer,
-  proposerAnswer,
-} from '../../../labs/lab4-paxos/checks/oracle.ts';
+import { type AcceptorInput, proposerAnswer } from '../../../labs/lab4-paxos/checks/oracle.ts';
+import { expectAcceptorAnswer, expectLearnerAnswers } from '../../../labs/lab4-paxos/checks/role-answers.ts';
 
 const acceptor = checksOf<Lab4>('acceptor');
 const proposer = checksOf<Lab4>('proposer');
@@ -39,6 +35,7 @@ acceptor(
   {
     title: 'Two acceptors answer random sequences with large rounds',
     points: 2,
+    stage: 'roles',
     requires: ['4.1', '4.2', '4.3'],
     hint: 'Keep all state in the fields of each acceptor. Rounds may skip any number of rounds.',
   },
@@ -59,7 +56,7 @@ acceptor(
           'accept' in input
             ? role.handleAccept(Object.freeze({ ...input.accept }))
             : role.handlePrepare(Object.freeze({ ...input.prepare }));
-        expect(answer, `the answer of acceptor ${id} to the last message`).toEqual(acceptorAnswer(id, given));
+        expectAcceptorAnswer(answer, `the answer of acceptor ${id} to the last message`, id, given);
       }
     },
     { runs: 300 },
@@ -80,6 +77,7 @@ proposer(
   {
     title: 'A proposer with up to nine nodes uses the client value at the time of the accept',
     points: 2,
+    stage: 'roles',
     requires: ['4.4', '4.5', '4.6', '4.7'],
     hint: 'Read `clientValue` when the quorum is complete. It can change before that.',
   },
@@ -130,6 +128,7 @@ learner(
   {
     title: 'A learner with up to nine nodes answers random learns with large rounds',
     points: 1,
+    stage: 'roles',
     requires: ['4.8', '4.9', '4.10'],
     hint: 'Try even numbers of nodes, repeated learns, and rounds that skip numbers.',
   },
@@ -147,10 +146,8 @@ learner(
         const rnd = drawnRound > 12 ? drawnRound : drawnRound % (maxRound + 1);
         const learn = Object.freeze({ from: from % nodeCount, rnd, val: hasOneValue ? 'a' : `v${rnd}` });
         given.push(learn);
-        expect(role.handleLearn(learn), `the answer to the last learn, with ${nodeCount} nodes`).toEqual(
-          learnerAnswer(nodeCount, given),
-        );
       }
+      expectLearnerAnswers(role, nodeCount, given);
     },
     { runs: 300 },
   ),

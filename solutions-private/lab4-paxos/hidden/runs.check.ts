@@ -1,21 +1,17 @@
-import { checksOf, fc, type Message, property, schedules } from 'harness/author';
-import type { Lab4 } from '../../../labs/lab4-paxos/checks/interface.ts';
+import { adversaries, checksOf, fc, type Message, property, schedules } from 'harness/author';
 import {
-  allDecided,
-  draws,
-  heartbeats,
-  MS,
-  propose,
-  requireProgress,
-  restless,
-  runPaxos,
-  trusting,
-} from '../../../labs/lab4-paxos/checks/runs.ts';
+  playWithHeartbeats,
+  playWithLeaders,
+  restartAll,
+} from '../../../labs/lab4-paxos/checks/fault-runs.ts';
+import type { Lab4 } from '../../../labs/lab4-paxos/checks/interface.ts';
+import { allDecided, draws, MS, propose, runPaxos, trusting } from '../../../labs/lab4-paxos/checks/runs.ts';
+import { progress } from '../../../labs/lab4-paxos/guarantees.ts';
 
 const check = checksOf<Lab4>('node');
 
 const allFaults = schedules({
-  nodes: [1, 5],
+  nodes: [2, 5],
   faults: [
     'loss',
     'duplication',
@@ -40,21 +36,25 @@ check(
   {
     title: 'Under faults of all kinds, no two nodes decide differently',
     points: 5,
+    stage: 'restarts',
     requires: ['4.20', '4.24', '4.25'],
     hint: 'Agreement must not depend on the leader election: any number of nodes can trust themselves.',
   },
   property(
-    [draws, allFaults, fc.boolean(), fc.integer({ min: 1, max: 5 })],
+    [
+      draws,
+      fc.oneof(
+        { weight: 1, arbitrary: allFaults },
+        { weight: 5, arbitrary: adversaries({ nodes: [2, 5], duration: 8 * MS, timeout: MS }) },
+      ),
+      fc.boolean(),
+      fc.integer({ min: 1, max: 5 }),
+    ],
     (_student, draw, schedule, isRestless, clients) => {
-      requireProgress(draw);
-      const run = runPaxos(draw, { schedule, elections: isRestless ? restless : heartbeats });
-      run.start();
-      propose(run, draw, run.ids.slice(-clients));
-      run.play();
-      propose(run, draw);
-      run.runFor(10 * MS);
+      restartAll(draw);
+      playWithLeaders(draw, schedule, isRestless, clients);
     },
-    { runs: 60 },
+    { runs: 80 },
   ),
 );
 
@@ -70,15 +70,22 @@ check(
   {
     title: 'An acceptor keeps its promises in any sequence of messages and crashes',
     points: 5,
+    stage: 'stored-acceptor',
     requires: ['4.23', '4.24'],
     hint: 'A node can crash between any two effects of a handler, several times.',
   },
   property(
     [draws, fc.array(nextEvent, { maxLength: 16, size: 'max' })],
     (_student, draw, events) => {
-      requireProgress(draw);
+      restartAll(draw);
       // Only node 0 is up. The check delivers the messages of nodes 1 and 2.
-      const run = runPaxos(draw, { nodes: 3, elections: trusting(() => 2) });
+      const run = runPaxos(draw, {
+        stage: 'stored-acceptor',
+        nodes: 3,
+        elections: trusting(() => 2),
+        about: ['remember-answers', 'store-before-answer'],
+        forgedValues: Array.from({ length: 12 }, (_, rnd) => `v${rnd}`),
+      });
       run.start(0);
       for (const next of events) {
         if (next.type === 'crash') {
@@ -93,10 +100,11 @@ check(
             ? { type: 'prepare', from, crnd: rnd }
             : { type: 'accept', from, rnd, val: `v${rnd}` };
         run.deliver(from, 0, message);
+        run.runFor(MS / 2);
         run.restart(0);
       }
     },
-    { runs: 200 },
+    { runs: 150 },
   ),
 );
 
@@ -105,20 +113,15 @@ check(
   {
     title: 'When faults of all kinds stop, all nodes decide',
     points: 5,
+    stage: 'restarts',
     requires: ['4.17', '4.22'],
     hint: 'The faults include crashes within a handler, clocks that drift, slow links, and partitions in which some nodes can reach both sides.',
   },
   property(
     [draws, allFaults],
     (_student, draw, schedule) => {
-      const run = runPaxos(draw, { schedule });
-      run.start();
-      propose(run, draw);
-      run.play();
-      propose(run, draw);
-      run.expectEventually('Termination: all nodes that are up decide', () => allDecided(run), {
-        within: 200 * MS,
-      });
+      restartAll(draw);
+      playWithHeartbeats(draw, schedule);
     },
     { runs: 50 },
   ),
@@ -129,6 +132,7 @@ check(
   {
     title: 'After a crash of all nodes, the decision stays the same',
     points: 5,
+    stage: 'restarts',
     requires: ['4.24', '4.26'],
     hint: 'A quorum has stored the chosen value, so the next round finds it.',
   },
@@ -142,7 +146,7 @@ check(
       }),
     ],
     (_student, draw, nodes, crashes) => {
-      const run = runPaxos(draw, { nodes });
+      const run = runPaxos(draw, { stage: 'restarts', nodes });
       run.start();
       propose(run, draw);
       for (const { node, wait, afterEffects } of crashes) {
@@ -157,8 +161,9 @@ check(
       // Now each client proposes the value of another one. A node that has forgotten everything decides it.
       for (const id of run.ids)
         run.request(200 + id, id, { type: 'propose', value: draw.values[(id + 1) % nodes] ?? '' });
-      run.expectEventually('When all nodes are up again, they decide', () => allDecided(run), {
-        within: 100 * MS,
+      run.runFor(MS);
+      run.expectEventually(progress('when all nodes are up again, they decide'), () => allDecided(run), {
+        within: 200 * MS,
       });
     },
     { runs: 80 },
