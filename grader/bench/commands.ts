@@ -1,13 +1,13 @@
 /** Wall-clock times of whole commands. */
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { installationRoot } from 'harness/runtime';
 import { labNumbers, privateFolder, readLab } from '../src/labs/catalogue.ts';
 import { UsageError } from '../src/usage-error.ts';
 
-const program = (): string => join(installationRoot(), 'grader', 'bin', 'run.mjs');
+const program = (root: string = installationRoot()): string => join(root, 'grader', 'bin', 'run.mjs');
 
 /** Compares the start of the command line and a whole check with an empty process. */
 export function benchStart(): number {
@@ -16,6 +16,22 @@ export function benchStart(): number {
     'lab3 --help': [program(), 'lab3', '--help'],
     'lab3 --check --solution': [program(), 'lab3', '--check', '--solution'],
   });
+  return 0;
+}
+
+/** Times `--check` of the reference solutions, in turns with those of the checkout `against`. */
+export function benchCheck(labs: readonly number[] | undefined, against: string | undefined): number {
+  const other = against === undefined ? undefined : program(resolve(against));
+  if (other !== undefined && !existsSync(other))
+    throw new UsageError(`--against requires a checkout of this project, not ${against}.`);
+  for (const { manifest } of (labs ?? labNumbers()).map(readLab)) {
+    const args = [manifest.id, '--check', '--solution'];
+    // The median ignores a first run that builds a checkout or fills its code cache.
+    compare(5, {
+      ...(other === undefined ? {} : { [`${manifest.id}, the other checkout`]: [other, ...args] }),
+      [`${manifest.id} --check --solution`]: [program(), ...args],
+    });
+  }
   return 0;
 }
 

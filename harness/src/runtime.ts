@@ -20,8 +20,9 @@ export {
   problemsIn,
   promisesAllowed,
 } from './judge/bundles.ts';
+export { hasFinding } from './judge/findings.ts';
 export { type JudgeProcessOptions, prepareJudgeProcesses } from './judge/judge-process.ts';
-export { Budgets, budgetsOf, InconclusiveCause, Outcome } from './judge/records.ts';
+export { Budgets, budgetsOf, type Finding, InconclusiveCause, Outcome } from './judge/records.ts';
 export type {
   Judgement,
   SupervisorOptions,

@@ -2,19 +2,33 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Outcome } from 'harness/runtime';
 import { formatMatrix } from '../deprecated/audit-matrix.ts';
 import type { Course } from '../gradebook/policy/course.ts';
-import { type Audited, audit } from '../labs/audit/audit.ts';
+import { audit } from '../labs/audit/audit.ts';
 import { compareUnderLoad } from '../labs/audit/busy.ts';
+import { classFaults } from '../labs/audit/classes.ts';
 import { auditFaults } from '../labs/audit/faults.ts';
+import { implementations, parseSelection, type Selection } from '../labs/audit/implementations.ts';
 import { listRequirements, requirementFaults } from '../labs/audit/requirements.ts';
 import { RUNS_EACH, soak } from '../labs/audit/soak.ts';
+import { stageFaults, untestedStages } from '../labs/audit/stages.ts';
+import {
+  classSummary,
+  formatFindings,
+  mutantSummary,
+  mutantTable,
+  pointsTable,
+} from '../labs/audit/tables.ts';
 import { type Lab, readLab } from '../labs/catalogue.ts';
-import { type Paper, paperOf, table } from '../paper.ts';
+import { paperOf } from '../paper.ts';
 import { counted } from '../plain-text.ts';
 import { UsageError } from '../usage-error.ts';
 
-interface AuditCommand {
+interface AuditCommand extends Selection {
   readonly labs: readonly number[];
-  readonly only?: string | undefined;
+  /** Print points and failed checks, without counterexamples. */
+  readonly points?: boolean;
+  /** Go on when the range of points is certain. */
+  readonly exact?: boolean;
+  readonly jobs?: number | undefined;
   /** List requirements with their checks and mutants, instead of the audit. */
   readonly requirements?: boolean;
   /** Run correct solutions with the seeds up to this one, instead of the audit. */
@@ -36,37 +50,43 @@ export async function auditCommand(course: Course, options: AuditCommand): Promi
     for (const lab of labs) console.log(listRequirements(lab));
     return 0;
   }
-  if (options.busy === true) return busyCommand(labs, options.only);
+  if (options.busy === true) return busyCommand(labs, course, options);
   let exitCode = 0;
   for (const lab of labs) {
     const failed =
       options.soak === undefined
         ? await auditLab(lab, course, options)
-        : await soakCommand(lab, options.from, options.soak);
+        : await soakCommand(lab, options.soak, options);
     exitCode = Math.max(exitCode, failed);
   }
   return exitCode;
 }
 
-async function auditLab(
-  lab: Lab,
-  { passAbove }: Course,
-  { only = '', full = false }: AuditCommand,
-): Promise<number> {
+async function auditLab(lab: Lab, { passAbove }: Course, options: AuditCommand): Promise<number> {
   const begun = performance.now();
-  const audited = await audit(lab, { full, includes: ({ name }) => name.includes(only) });
+  const { full = false, exact = false, points: isPointsOnly = false, jobs: lanes } = options;
+  const includes = parseSelection(options);
+  if (!implementations(lab).some(includes)) {
+    const name = options.only === undefined ? [] : [`"${options.only}" in its name`];
+    const wanted = options.class === undefined ? name : [...name, `the class ${options.class}`];
+    throw new UsageError(`No implementation of ${lab.manifest.id} has ${wanted.join(' and ')}.`);
+  }
+  const audited = await audit(lab, passAbove, { full: full || exact, includes, isPointsOnly, lanes });
   const mutants = audited.filter(({ kind }) => kind === 'mutant');
-  if (audited.length === 1)
-    throw new UsageError(`No implementation of ${lab.manifest.id} has "${only}" in its name.`);
   const paper = paperOf(process.stdout);
-  const others = audited.filter(({ kind }) => kind !== 'mutant');
-  console.log(table(others.map(({ name, points, title = '' }) => [name, points, 'points', title])));
-  if (mutants.length > 0) console.log(`\n${mutantTable(mutants, paper)}\n`);
-  if (full) console.log(formatMatrix(lab, mutants));
-  if (mutants.length > 0) console.log(summary(mutants));
+  if (isPointsOnly) console.log(`${audited.map(formatFindings).join('\n')}\n`);
+  else {
+    console.log(pointsTable(audited.filter(({ kind }) => kind !== 'mutant')));
+    if (mutants.length > 0) console.log(`\n${mutantTable(mutants, paper)}\n`);
+    if (full) console.log(formatMatrix(lab, mutants));
+    if (mutants.length > 0) console.log(mutantSummary(mutants));
+  }
+  for (const line of classSummary(audited)) console.log(line);
   const faults = [
     ...auditFaults(audited, passAbove),
-    ...(only === '' ? requirementFaults(lab, audited) : []),
+    ...classFaults(lab, audited, passAbove),
+    ...stageFaults(lab, audited),
+    ...(hasSelection(options) ? [] : [...requirementFaults(lab, audited), ...untestedStages(lab, audited)]),
   ];
   for (const fault of faults) console.log(`${paper.colour.red('✗')} ${fault}`);
   const seconds = ((performance.now() - begun) / 1000).toFixed(1);
@@ -78,47 +98,21 @@ async function auditLab(
   return faults.length === 0 ? 0 : 1;
 }
 
-/** One line per mutant: the check that catches it, its cost, the length of the counterexample, and the function it names. */
-function mutantTable(mutants: readonly Audited[], { colour }: Paper): string {
-  const head = ['mutant', 'caught by', 'where', 'runs', 'ms', 'steps', 'named'].map((title) =>
-    colour.bold(title),
-  );
-  const rows = mutants.map(({ name, caught }) => {
-    if (caught === undefined) return [name, colour.red('not caught')];
-    const { check, outcome, steps, places, isRight } = caught;
-    const where = check.hidden ? 'hidden' : 'public';
-    return [
-      name,
-      check.id,
-      where,
-      outcome.runs,
-      outcome.ms,
-      steps,
-      `${isRight ? '✓' : '·'} ${places[0] ?? ''}`,
-    ];
-  });
-  return table([head, ...rows]);
+function hasSelection(selection: Selection): boolean {
+  return Boolean(selection.only || selection.class);
 }
 
-function summary(mutants: readonly Audited[]): string {
-  const caught = mutants.flatMap((one) => one.caught ?? []);
-  const steps = caught.map((one) => one.steps).sort((a, b) => a - b);
-  const hidden = caught.filter(({ check }) => check.hidden).length;
-  const byRule = caught.filter((one) => one.byRule);
-  const right = (some: typeof caught) => some.filter((one) => one.isRight).length;
-  return [
-    `${caught.length} of ${counted(mutants.length, 'mutant')} caught, ${caught.length - hidden} of them by public checks`,
-    `counterexamples: median ${steps[steps.length >> 1] ?? 0} steps, longest ${steps.at(-1) ?? 0}`,
-    `the report names the changed function, or one that calls it, for ${right(caught)} (${right(byRule)} of the ${byRule.length} caught by a rule)`,
-  ].join('\n');
-}
-
-async function soakCommand(lab: Lab, from: number, last: number): Promise<number> {
+async function soakCommand(lab: Lab, last: number, options: AuditCommand): Promise<number> {
+  const { from } = options;
   if (from > last) throw new UsageError(`--from ${from} is after the last seed, ${last}.`);
   const shown = process.stderr.isTTY === true;
   const seeds = Array.from({ length: last - from + 1 }, (_, i) => from + i);
-  const { checks, implementations, runs, falsePositives } = await soak(lab, seeds, (done) => {
-    if (shown) process.stderr.write(`\r${done} of ${seeds.length} seeds`);
+  const { checks, implementations, runs, falsePositives } = await soak(lab, seeds, {
+    includes: hasSelection(options) ? parseSelection(options) : undefined,
+    lanes: options.jobs,
+    onProgress: (done) => {
+      if (shown) process.stderr.write(`\r${done} of ${seeds.length} seeds`);
+    },
   });
   if (shown) process.stderr.write('\r\u001b[K');
   for (const { name, check, seed, message } of falsePositives) {
@@ -130,8 +124,16 @@ async function soakCommand(lab: Lab, from: number, last: number): Promise<number
   return falsePositives.length === 0 ? 0 : 1;
 }
 
-async function busyCommand(labs: readonly Lab[], only?: string): Promise<number> {
-  const { implementations, outcomes, differences } = await compareUnderLoad(labs, only);
+async function busyCommand(
+  labs: readonly Lab[],
+  { passAbove }: Course,
+  selection: Selection,
+): Promise<number> {
+  const { implementations, outcomes, differences } = await compareUnderLoad(
+    labs,
+    passAbove,
+    parseSelection(selection),
+  );
   const text = (outcome: Outcome | undefined) =>
     outcome === undefined
       ? 'not run'

@@ -160,12 +160,16 @@ const COMMANDS: readonly Command[] = [
   command({
     name: 'audit <labs>',
     purpose:
-      "Staff: tests a lab's checks. Correct solutions must pass, and each seeded bug must fail at least one check.",
+      "Staff: tests a lab's checks. Correct solutions must pass, and each seeded bug must be caught and get the points of its class.",
     example: 'lab3 --only restore',
     options: () => ({
       labs: { ...text('The labs, such as lab3 or 3,4'), demandOption: true },
       requirements: flag('Instead, list the requirements with their checks and seeded bugs'),
-      only: text('Use only submissions whose name contains this text'),
+      only: text('Use only submissions whose name contains this text, or one of several, such as a,b'),
+      class: text('Use only these classes or kinds of submissions, such as unsafe,stuck or design'),
+      points: flag('Print only points and failed checks, which is faster'),
+      exact: flag('Run all checks on a seeded bug, even when its range of points is certain'),
+      jobs: integer('jobs', 1, 'Run this many judge processes at a time (default: 2)'),
       soak: integer('soak', 1, 'Instead, run correct solutions with this many seeds'),
       from: integer('from', 1, '--soak: begin with this seed (default: 1)'),
       busy: flag('Instead, compare the results of an idle machine with those of a busy one'),
@@ -240,17 +244,41 @@ const COMMANDS: readonly Command[] = [
     options: () => ({
       what: {
         type: 'string',
-        choices: ['sim', 'explore', 'linearizability', 'loops', 'start', 'grade', 'gradebook'] as const,
+        choices: [
+          'sim',
+          'explore',
+          'linearizability',
+          'loops',
+          'start',
+          'grade',
+          'gradebook',
+          'check',
+          'bugs',
+        ] as const,
         demandOption: true,
         describe: 'What to measure',
       },
       students: integer('students', 2, 'gradebook: the size of the class (default: 200 and 2000)'),
-      against: text('gradebook: also measure this other checkout, and print the ratios'),
+      against: text('gradebook, check: also measure this other checkout, and print the ratios'),
+      lab: text('check, bugs: measure only these labs, such as 4 or 4,5'),
+      only: text('bugs: use only seeded bugs whose name contains this text, or one of several, such as a,b'),
+      seeds: integer('seeds', 1, 'bugs: the number of searches for each bug (default: 3)'),
+      budget: integer('budget', 1, 'bugs: the handler calls after which a search gives up (default: 200000)'),
     }),
-    run: async ({ what, students, against }) => {
-      if (what !== 'gradebook' && (students ?? against) !== undefined)
-        throw new UsageError('--students and --against require `gradebook`.');
+    run: async ({ what, students, against, lab, only, seeds, budget }) => {
+      const allow = (options: object, ...names: (typeof what)[]) => {
+        const [given] = Object.entries(options).find(([, value]) => value !== undefined) ?? [];
+        if (given !== undefined && !names.includes(what))
+          throw new UsageError(`--${given} requires \`${names.join('` or `')}\`.`);
+      };
+      allow({ students }, 'gradebook');
+      allow({ against }, 'gradebook', 'check');
+      allow({ lab }, 'check', 'bugs');
+      allow({ only, seeds, budget }, 'bugs');
+      const labs = lab === undefined ? undefined : parseLabs(lab);
       const benchmarks = {
+        check: async () => (await import('../../bench/commands.ts')).benchCheck(labs, against),
+        bugs: async () => (await import('../../bench/bugs.ts')).benchBugs({ labs, only, seeds, budget }),
         start: async () => (await import('../../bench/commands.ts')).benchStart(),
         grade: async () => (await import('../../bench/commands.ts')).benchGrade(),
         sim: async () => (await import('../../bench/sim.ts')).benchSim(),

@@ -16,7 +16,7 @@ export interface Leak {
 
 /** Names of files and folders for staff, in any place. */
 const PRIVATE_PATH =
-  /(^|\/)(solutions-private|solution|hidden|mutants|variants|results|(?:roster|groups|submissions|extensions|exemptions|adjustments|choices|marks)\.(?:csv|xlsx)|seeds\.json|releases\.jsonl)(\/|$)/;
+  /(^|\/)(solutions-private|solution|hidden|mutants|designs|variants|results|(?:roster|groups|submissions|extensions|exemptions|adjustments|choices|marks)\.(?:csv|xlsx)|seeds\.json|releases\.jsonl)(\/|$)/;
 const COLUMNS =
   'name|studentId|login|email|section|lab|group|owner|repository|commit|submittedAt|timeSource|sequence|until|reason|kind|value|by|at|project|exam|username|identifier|github_username|first_name|last_name';
 /** The header of a table with personal data: three of its columns, separated as in CSV. */

@@ -30,10 +30,18 @@ export type Design = z.infer<typeof Design>;
 export function readDesigns(lab: Lab): readonly Design[] {
   const folder = join(privateFolder(lab), 'designs');
   if (!existsSync(folder)) return [];
-  return readdirSync(folder)
+  const designs = readdirSync(folder)
     .filter((name) => name.endsWith('.json'))
     .sort()
     .flatMap((name) => readJson(join(folder, name), z.array(Design)));
+  const stages = lab.manifest.stages?.map(({ id }) => id) ?? [];
+  for (const { name, stage } of designs) {
+    if (stage !== undefined && !stages.includes(stage))
+      throw new UsageError(
+        `Design ${name}: unknown stage "${stage}". The stages are: ${stages.join(', ') || 'none'}`,
+      );
+  }
+  return designs;
 }
 
 /** The files of a design. Its changes apply last, so they can edit starter code too. */

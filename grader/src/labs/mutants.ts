@@ -3,6 +3,7 @@ import { dirname, join } from 'node:path';
 import { readSubmission, type SourceFile } from 'harness/runtime';
 import { z } from 'zod';
 import { readJson } from '../files/json.ts';
+import { UsageError } from '../usage-error.ts';
 import { type Lab, privateFolder } from './catalogue.ts';
 
 /** What a bug really does, whatever the checks find. `audit/classes.ts` has the points that each class deserves. */
@@ -43,12 +44,14 @@ export function mutated(
 ): readonly SourceFile[] {
   const changed = reference.find((file) => file.path === mutant.file);
   if (changed === undefined)
-    throw new Error(`mutant ${mutant.name}: the reference has no file ${mutant.file}`);
+    throw new UsageError(`Can't apply ${mutant.name}: the solution has no file ${mutant.file}.`);
   let { text } = changed;
   for (const { find, replace } of mutant.edits) {
     const pieces = text.split(find);
     if (pieces.length !== 2) {
-      throw new Error(`mutant ${mutant.name}: "${find}" is ${pieces.length - 1} times in ${mutant.file}`);
+      throw new UsageError(
+        `Can't apply ${mutant.name}: "${find}" is ${pieces.length - 1} times in ${mutant.file}. It must be there once.`,
+      );
     }
     text = pieces.join(replace);
   }

@@ -4,9 +4,11 @@ import { describe, expect, it } from 'vitest';
 import { Result } from '../../src/judging/schema.ts';
 import { manifestErrors } from '../../src/judging/score.ts';
 import { audit } from '../../src/labs/audit/audit.ts';
+import { classFaults } from '../../src/labs/audit/classes.ts';
 import { auditFaults } from '../../src/labs/audit/faults.ts';
 import { requirementFaults } from '../../src/labs/audit/requirements.ts';
 import { soak } from '../../src/labs/audit/soak.ts';
+import { stageFaults, untestedStages } from '../../src/labs/audit/stages.ts';
 import { exampleFile, readLab } from '../../src/labs/catalogue.ts';
 import { recordExample } from '../../src/labs/examples.ts';
 import { applyMutant, readMutants } from '../../src/labs/mutants.ts';
@@ -27,8 +29,10 @@ export function auditLab(number: number, mutantNames: readonly string[]): void {
     });
 
     it('reject every mutant and accept every correct solution', async () => {
-      const audited = await audit(lab);
+      const audited = await audit(lab, 60);
       expect(auditFaults(audited, 60)).toEqual([]);
+      expect(classFaults(lab, audited, 60)).toEqual([]);
+      expect([...stageFaults(lab, audited), ...untestedStages(lab, audited)]).toEqual([]);
       expect(requirementFaults(lab, audited)).toEqual([]);
       expect(audited.filter(({ kind }) => kind === 'variant').length).toBeGreaterThanOrEqual(2);
       expect(audited.filter(({ kind }) => kind === 'trivial').length).toBeGreaterThanOrEqual(4);

@@ -12,6 +12,8 @@ describe('an audit reports', () => {
     files: [],
     outcomes: new Map(),
     points: 100,
+    pointsBeforeLimit: 100,
+    isPartial: false,
     refused: [],
     ...over,
   });

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
-import { audit, implementations } from '../../src/labs/audit/audit.ts';
+import { audit } from '../../src/labs/audit/audit.ts';
 import { auditFaults } from '../../src/labs/audit/faults.ts';
+import { implementations } from '../../src/labs/audit/implementations.ts';
 import { labNumbers, readLab } from '../../src/labs/catalogue.ts';
 
 /** `npm run test:full` tries all mutants, with all runs. */
@@ -14,7 +15,11 @@ it.concurrent.each(labNumbers())(
     const mutants = implementations(lab).filter(({ kind }) => kind === 'mutant');
     const distance = Math.floor(mutants.length / MUTANTS);
     const sample = new Set(mutants.filter((_, i) => i % distance === 0).map(({ name }) => name));
-    const audited = await audit(lab, { includes: ({ name }) => sample.has(name), maxRuns: MAX_RUNS });
+    const audited = await audit(lab, 60, {
+      stopsWhenCaught: true,
+      includes: ({ name }) => sample.has(name),
+      maxRuns: MAX_RUNS,
+    });
     expect(audited.length).toBe(sample.size + 1);
     expect(auditFaults(audited, 60)).toEqual([]);
   },

@@ -10,6 +10,7 @@ import { describeFailure } from '../run/describe-error.ts';
 import type { Failure } from '../run/failure.ts';
 import { RunFailed, Subject } from '../run/subject.ts';
 import { RECORD_FD, writeRecord } from '../run/write-record.ts';
+import { hasFinding } from './findings.ts';
 import { judgeProcesses } from './judge-processes.ts';
 import type { Job, JudgeRecord, Outcome } from './records.ts';
 import { runBody } from './run-body.ts';
@@ -66,14 +67,14 @@ async function judgeChecks(
   nextId: () => string | undefined,
 ): Promise<void> {
   const subjects = new Map<string, Subject | Failure>();
-  const failed = new Set<string>();
+  const stopped = new Set<string>();
   const ids = [...job.ids];
   for (let id = ids.shift() ?? nextId(); id !== undefined; id = ids.shift() ?? nextId()) {
     const task = taskOf(id, job);
     if (task === undefined) continue;
     const { check, name, code } = task;
     const body = bodies.get(check);
-    if (body === undefined || (job.untilFirstFailure === true && failed.has(name))) continue;
+    if (body === undefined || stopped.has(name)) continue;
     const subject = subjects.get(name) ?? loadSubmission(code, job);
     subjects.set(name, subject);
     write({ type: 'start', id });
@@ -81,7 +82,9 @@ async function judgeChecks(
       subject instanceof Subject
         ? await runCheck(task, body, job, subject)
         : { id, verdict: 'fail', runs: 0, ms: 0, output: '', failure: subject };
-    if (outcome.verdict !== 'pass') failed.add(name);
+    const finding = job.stopAt?.[id];
+    if (finding !== undefined && hasFinding(outcome, finding)) stopped.add(name);
+    if (job.untilFirstFailure === true && outcome.verdict !== 'pass') stopped.add(name);
     // Callbacks that the body left behind run now, before its verdict is written.
     await new Promise((resolve) => setImmediate(resolve));
     markIdle();

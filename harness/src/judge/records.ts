@@ -3,6 +3,10 @@ import { Mode } from '../checks/manifest.ts';
 import { Failure, Replay } from '../run/failure.ts';
 import { StallSchema } from '../sockets/reply-schema.ts';
 
+/** What a check can find, from mild to severe: a wrong step, a failure, or a broken safety guarantee. */
+const Finding = z.enum(['wrong-step', 'failure', 'unsafe']);
+export type Finding = z.infer<typeof Finding>;
+
 /** The input of a judge process. */
 export const Job = z.object({
   /** The bundled submission, an expression that evaluates to its factory. */
@@ -11,6 +15,8 @@ export const Job = z.object({
   others: z.record(z.string(), z.string()).optional(),
   /** Skip the remaining checks of one of the other submissions after its first failure. */
   untilFirstFailure: z.boolean().optional(),
+  /** By id: skip them after this finding, or a worse one. Checks with processes all run. */
+  stopAt: z.record(z.string(), Finding).optional(),
   /** Ignore bounds that only keep explorations short, and give adversaries more runs. */
   deep: z.boolean().optional(),
   /** Replace each adversary by faults that are drawn before the run, to compare the two. */

@@ -2,7 +2,8 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { isDeepStrictEqual } from 'node:util';
 import type { Outcome } from 'harness/runtime';
 import type { Lab } from '../catalogue.ts';
-import { type Audited, type AuditOptions, audit, implementations } from './audit.ts';
+import { type Audited, type AuditOptions, audit } from './audit.ts';
+import { type Filter, implementations } from './implementations.ts';
 
 /** An outcome that depends on how busy the machine is. */
 interface Difference {
@@ -25,14 +26,22 @@ const MAX_MUTANTS = 15;
 
 /**
  * Runs all checks on the reference, the variants and some mutants twice, the second time with busy loops running beside them.
- * Everything but times must be equal. `only`: use only implementations whose names contain this text.
+ * Everything but times must be equal.
  */
-export async function compareUnderLoad(labs: readonly Lab[], only = ''): Promise<Comparison> {
-  const samples = labs.map((lab) => ({ lab, names: sampleOf(lab, only) }));
+export async function compareUnderLoad(
+  labs: readonly Lab[],
+  passAbove: number,
+  includes: Filter,
+): Promise<Comparison> {
+  const samples = labs.map((lab) => ({ lab, names: sampleOf(lab, includes) }));
   const judge = async (options: AuditOptions) => {
     const outcomes = new Map<string, Outcome>();
     for (const { lab, names } of samples) {
-      const audited = await audit(lab, { ...options, full: true, includes: ({ name }) => names.has(name) });
+      const audited = await audit(lab, passAbove, {
+        ...options,
+        full: true,
+        includes: ({ name }) => names.has(name),
+      });
       for (const [id, outcome] of outcomesOf(lab, audited)) outcomes.set(id, outcome);
     }
     return outcomes;
@@ -57,8 +66,8 @@ export async function compareUnderLoad(labs: readonly Lab[], only = ''): Promise
 }
 
 /** The names of the reference, the variants and some mutants. */
-function sampleOf(lab: Lab, only: string): ReadonlySet<string> {
-  const all = implementations(lab).filter(({ name, kind }) => kind === 'reference' || name.includes(only));
+function sampleOf(lab: Lab, includes: Filter): ReadonlySet<string> {
+  const all = implementations(lab).filter((one) => one.kind === 'reference' || includes(one));
   const mutants = all.filter(({ kind }) => kind === 'mutant');
   const every = Math.max(1, Math.floor(mutants.length / MAX_MUTANTS));
   const sample = mutants.filter((_, i) => i % every === 0);

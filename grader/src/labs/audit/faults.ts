@@ -1,13 +1,18 @@
+import { hasFinding } from 'harness/runtime';
 import { FULL_POINTS } from '../catalogue.ts';
 import type { Audited } from './audit.ts';
+import { isCorrect } from './implementations.ts';
 
 const MAX_SKELETON_POINTS = 5;
 /** Nobody reads a longer counterexample. */
 const MAX_STEPS = 25;
+/** The run of a broken guarantee goes on after the wrong step, often through another election. */
+const MAX_STEPS_TO_HARM = 60;
 
 /** Lists the problems that an audit found in a lab's checks. A submission passes with more than `passAbove` points. */
 export function auditFaults(audited: readonly Audited[], passAbove: number): string[] {
-  return audited.flatMap(({ name, kind, points, outcomes, refused, caught }): string[] => {
+  return audited.flatMap((one): string[] => {
+    const { name, kind, points, outcomes, refused, caught } = one;
     const subject = `${kind === 'reference' || kind === 'skeleton' ? 'the' : `the ${kind}`} ${name}`;
     if (refused.length > 0) return refused.map((what) => `${subject} is not allowed: ${what}`);
     if (kind === 'skeleton') {
@@ -18,19 +23,24 @@ export function auditFaults(audited: readonly Audited[], passAbove: number): str
     if (kind === 'trivial') {
       return points <= passAbove ? [] : [`the trivial submission ${name} passes with ${points} points`];
     }
-    if (kind !== 'mutant') {
-      const lost = [...outcomes].filter(([, { verdict }]) => verdict !== 'pass').map(([id]) => id);
+    if (isCorrect(one)) {
+      const lost = [...outcomes]
+        .filter(([, outcome]) => outcome.verdict !== 'pass' || hasFinding(outcome, 'wrong-step'))
+        .map(([id]) => id);
       return points === FULL_POINTS && lost.length === 0
         ? []
         : [`${subject} loses ${FULL_POINTS - points} points: ${lost.join(', ')}`];
     }
-    if (caught === undefined) return [`${subject} passes all checks`];
-    if (caught.outcome.failure?.kind === 'check') {
-      return [`${subject}: the check ${caught.check.id} itself fails: ${caught.outcome.failure.message}`];
-    }
-    if (caught.steps <= MAX_STEPS) return [];
+    const seen = [...outcomes.values(), ...(caught === undefined ? [] : [caught.outcome])];
+    const broken = seen.find(({ failure }) => failure?.kind === 'check');
+    if (broken !== undefined)
+      return [`${subject}: the check ${broken.id} itself fails: ${broken.failure?.message}`];
+    if (kind === 'design') return [];
+    if (!seen.some((outcome) => hasFinding(outcome, 'wrong-step'))) return [`${subject} passes all checks`];
+    const maxSteps = caught?.outcome.failure?.guarantee === undefined ? MAX_STEPS : MAX_STEPS_TO_HARM;
+    if (caught === undefined || caught.steps <= maxSteps) return [];
     return [
-      `${subject}: the counterexample of ${caught.check.id} has ${caught.steps} steps, more than ${MAX_STEPS}`,
+      `${subject}: the counterexample of ${caught.check.id} has ${caught.steps} steps, more than ${maxSteps}`,
     ];
   });
 }

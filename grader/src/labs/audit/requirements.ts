@@ -27,13 +27,22 @@ export function listRequirements(lab: Lab): string {
 /** Lists requirements without a check, or without a mutant that one of their checks catches. */
 export function requirementFaults(lab: Lab, audited: readonly Audited[]): string[] {
   return lab.requirements.flatMap(({ id }) => {
-    if (checksFor(lab, id).length === 0) return [`requirement ${id} has no check`];
     const mutants = audited.filter(({ mutant }) => mutant?.breaks === id);
+    if (mutants.some((one) => isCaughtFor(lab, one, id))) return [];
+    if (checksFor(lab, id).length === 0) return [`requirement ${id} has no check`];
     if (mutants.length === 0) return [`requirement ${id} has no mutant that breaks it`];
-    return mutants.some(({ caught }) => caught?.check.requires.includes(id))
-      ? []
-      : [`requirement ${id}: none of its checks catches a mutant that breaks it`];
+    return [`requirement ${id}: none of its checks catches a mutant that breaks it`];
   });
+}
+
+/** Whether a check of the requirement fails, or any check names the requirement. */
+function isCaughtFor(lab: Lab, { outcomes }: Audited, id: string): boolean {
+  return (
+    checksFor(lab, id).some((check) => outcomes.get(check.id)?.verdict === 'fail') ||
+    [...outcomes.values()]
+      .flatMap(({ failure, wrongSteps = [] }) => [failure, ...wrongSteps])
+      .some((failure) => (failure?.requirement ?? failure?.run?.firstViolation?.requirement) === id)
+  );
 }
 
 function checksFor({ expected }: Lab, requirement: string) {

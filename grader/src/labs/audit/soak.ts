@@ -1,8 +1,9 @@
-import type { Bundles } from 'harness/runtime';
+import { UsageError } from '../../usage-error.ts';
 import type { ExpectedCheck, Lab } from '../catalogue.ts';
-import { bundled, implementations, judgeBundles } from './audit.ts';
+import { type Filter, implementations, isCorrect } from './implementations.ts';
+import { bundled, type Entry, judgeMany, LANES } from './judge-many.ts';
 
-/** A check that fails on a correct implementation. */
+/** A check that fails on a correct implementation, or sees a wrong step. */
 interface FalsePositive {
   readonly name: string;
   readonly check: string;
@@ -21,19 +22,28 @@ interface SoakResult {
 /** Runs of each check per seed. More seeds find more than more runs with the same seed. */
 export const RUNS_EACH = 10;
 const SEEDS_AT_ONCE = 25;
-const LANES = 2;
 
-/** Runs the property-based checks on the reference and the variants with these seeds, in order. */
+interface SoakOptions {
+  /** Chooses among the correct implementations. By default: the reference and the variants. */
+  readonly includes?: Filter | undefined;
+  readonly lanes?: number | undefined;
+  readonly onProgress?: (done: number) => void;
+}
+
+/** Runs the property-based checks on correct implementations with these seeds, in order. */
 export async function soak(
   lab: Lab,
   seeds: readonly number[],
-  onProgress: (done: number) => void = () => {},
+  { includes = ({ kind }) => kind !== 'design', lanes = LANES, onProgress = () => {} }: SoakOptions = {},
 ): Promise<SoakResult> {
-  const correct = implementations(lab).filter(({ kind }) => kind === 'reference' || kind === 'variant');
-  const bundles = new Map<string, Bundles>();
-  for (const { name, files } of correct) bundles.set(name, await bundled(lab, name, files));
+  const correct = implementations(lab).filter(isCorrect).filter(includes);
+  if (correct.length === 0)
+    throw new UsageError(`--only and --class match no correct solution of ${lab.manifest.id}.`);
   const checks = lab.expected.filter(({ kind }) => kind === 'property');
   if (checks.length === 0) throw new Error(`no check of ${lab.manifest.id} depends on a seed`);
+  const entries: (Entry & { readonly name: string })[] = [];
+  for (const { name, files } of correct)
+    entries.push({ name, checks, bundles: await bundled(lab, name, files) });
   const chunks: number[][] = [];
   for (let at = 0; at < seeds.length; at += SEEDS_AT_ONCE) chunks.push(seeds.slice(at, at + SEEDS_AT_ONCE));
   const falsePositives: FalsePositive[] = [];
@@ -41,18 +51,20 @@ export async function soak(
   let done = 0;
   const lane = async () => {
     for (let chunk = chunks.shift(); chunk !== undefined; chunk = chunks.shift()) {
-      const { outcomes } = await judgeBundles(lab, bundles, checks, { seeds: chunk, maxRuns: RUNS_EACH });
-      for (const outcome of outcomes) {
-        runs += outcome.runs;
-        if (outcome.verdict === 'pass') continue;
-        const [name = '', check = ''] = outcome.id.split('/');
-        const message = outcome.failure?.message ?? outcome.reason ?? outcome.verdict;
-        falsePositives.push({ name, check, seed: outcome.failure?.seed, message });
+      const job = { seeds: chunk, maxRuns: RUNS_EACH, skipsExplaining: true };
+      for (const { name, outcomes } of await judgeMany(lab, entries, job, 1)) {
+        for (const [check, outcome] of outcomes) {
+          runs += outcome.runs;
+          const failure = outcome.failure ?? outcome.wrongSteps?.[0];
+          if (outcome.verdict === 'pass' && failure === undefined) continue;
+          const message = failure?.message ?? outcome.reason ?? outcome.verdict;
+          falsePositives.push({ name, check, seed: failure?.seed, message });
+        }
       }
       done += chunk.length;
       onProgress(done);
     }
   };
-  await Promise.all(Array.from({ length: LANES }, lane));
+  await Promise.all(Array.from({ length: lanes }, lane));
   return { checks, implementations: correct.length, runs, falsePositives };
 }

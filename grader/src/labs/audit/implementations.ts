@@ -1,0 +1,75 @@
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { readSubmission, type SourceFile } from 'harness/runtime';
+import { UsageError } from '../../usage-error.ts';
+import { type Lab, privateFolder, skeletonFolder } from '../catalogue.ts';
+import { type Design, DesignClass, filesOfDesign, readDesigns } from '../designs.ts';
+import { type Mutant, mutated, readMutants, readReference } from '../mutants.ts';
+import { readTrivial } from './trivial.ts';
+
+const KINDS = ['reference', 'variant', 'skeleton', 'trivial', 'design', 'mutant'] as const;
+
+/** A solution, correct or not, that the checks are tested on. */
+export interface Implementation extends Pick<Design, 'isMissed' | 'base' | 'stage'> {
+  readonly name: string;
+  readonly kind: (typeof KINDS)[number];
+  readonly class?: DesignClass | undefined;
+  /** For a trivial submission or a design: what it does. */
+  readonly title?: string;
+  readonly files: readonly SourceFile[];
+  readonly mutant?: Mutant;
+}
+
+export function implementations(lab: Lab): readonly Implementation[] {
+  const reference = readReference(lab);
+  const variants = join(privateFolder(lab), 'variants');
+  const read = (folder: string) => readSubmission(folder, lab.manifest.files).files;
+  return [
+    { name: 'reference', kind: 'reference', files: reference },
+    ...readdirSync(variants)
+      .sort()
+      .map((name): Implementation => ({ name, kind: 'variant', files: read(join(variants, name)) })),
+    { name: 'skeleton', kind: 'skeleton', files: read(skeletonFolder(lab)) },
+    ...readTrivial(lab, reference).map(
+      ({ name, title, files }): Implementation => ({ name, kind: 'trivial', files, title }),
+    ),
+    ...readDesigns(lab).map(
+      (design): Implementation => ({ ...design, kind: 'design', files: filesOfDesign(lab, design) }),
+    ),
+    ...readMutants(lab).map(
+      (mutant): Implementation => ({
+        name: mutant.name,
+        kind: 'mutant',
+        class: mutant.class,
+        isMissed: mutant.isMissed,
+        files: mutated(reference, mutant),
+        mutant,
+      }),
+    ),
+  ];
+}
+
+/** Whether no check may fail on it or see a wrong step. */
+export function isCorrect(one: Implementation): boolean {
+  return one.kind === 'reference' || one.kind === 'variant' || one.class === 'allowed';
+}
+
+export type Filter = (one: Implementation) => boolean;
+
+/** The values of `--only` and `--class`: lists with commas. */
+export interface Selection {
+  readonly only?: string | undefined;
+  readonly class?: string | undefined;
+}
+
+/** Returns a filter for the implementations that a command line selects. */
+export function parseSelection(selection: Selection): Filter {
+  const parse = (list = '') => list.split(',').flatMap((word) => word.trim() || []);
+  const [names, classes] = [parse(selection.only), parse(selection.class)];
+  const known: readonly string[] = [...DesignClass.options, ...KINDS];
+  const unknown = classes.find((word) => !known.includes(word));
+  if (unknown !== undefined) throw new UsageError(`Unknown --class "${unknown}". Use: ${known.join(', ')}`);
+  return (one) =>
+    (names.length === 0 || names.some((name) => one.name.includes(name))) &&
+    (classes.length === 0 || classes.some((word) => word === one.class || word === one.kind));
+}

@@ -1,0 +1,100 @@
+import {
+  type Bundles,
+  builtFile,
+  bundleForModes,
+  CPU_LIMIT_MS,
+  exportsFor,
+  type Finding,
+  type Job,
+  modesOf,
+  type Outcome,
+  problemsIn,
+  type SourceFile,
+  supervise,
+} from 'harness/runtime';
+import { type ExpectedCheck, type Lab, modeOf } from '../catalogue.ts';
+
+/** A bundled implementation with the checks to run on it, in order. */
+export interface Entry {
+  readonly bundles: Bundles;
+  readonly checks: readonly ExpectedCheck[];
+  /** The finding of a check after which the remaining checks are skipped. */
+  readonly stopAt?: (check: ExpectedCheck) => Finding | undefined;
+}
+
+/** By check id, in the order in which the checks ran. */
+export type Outcomes = ReadonlyMap<string, Outcome>;
+
+const WAIT_MS = 5000;
+const GUARD_MS = 60_000;
+const HEAP_MIB = 1024;
+export const LANES = 2;
+
+/** Bundles an implementation for each mode. Throws if that fails. */
+export async function bundled(lab: Lab, name: string, files: readonly SourceFile[]): Promise<Bundles> {
+  const bundles = await bundleForModes(files, lab.manifest);
+  const [problem] = problemsIn(bundles);
+  if (problem === undefined) return bundles;
+  throw new Error(`${name}: ${problem.path}:${problem.line} ${problem.message}`);
+}
+
+/** Judges many implementations in `lanes` judge processes, by default with the public seed. Adds the outcomes to each entry. */
+export async function judgeMany<E extends Entry>(
+  lab: Lab,
+  entries: readonly E[],
+  job: Partial<Job>,
+  lanes: number = LANES,
+): Promise<(E & { readonly outcomes: Outcomes })[]> {
+  const all = entries.map((entry) => ({ ...entry, outcomes: new Map<string, Outcome>() }));
+  await Promise.all(
+    Array.from({ length: Math.min(lanes, all.length) }, (_, lane) =>
+      judgeLane(
+        lab,
+        all.filter((_, i) => i % lanes === lane),
+        job,
+      ),
+    ),
+  );
+  return all;
+}
+
+async function judgeLane(
+  lab: Lab,
+  entries: readonly (Entry & { readonly outcomes: Map<string, Outcome> })[],
+  job: Partial<Job>,
+): Promise<void> {
+  for (const mode of modesOf(lab.manifest)) {
+    const tasks = new Map(
+      entries.flatMap((entry, i) =>
+        entry.checks
+          .filter(({ id }) => entry.bundles.has(mode) && modeOf(lab, id) === mode)
+          .map((check) => [`${i}/${check.id}` as string, { entry, check }] as const),
+      ),
+    );
+    if (tasks.size === 0) continue;
+    const stops = [...tasks].flatMap(([id, { entry, check }]) => {
+      const finding = entry.stopAt?.(check);
+      return finding === undefined ? [] : [[id, finding] as const];
+    });
+    const { outcomes } = await supervise(
+      {
+        submission: '',
+        others: Object.fromEntries(entries.map(({ bundles }, i) => [i, bundles.get(mode)?.code ?? ''])),
+        exports: exportsFor(lab.manifest, mode),
+        checks: [...lab.checks],
+        ids: [...tasks.keys()],
+        stopAt: Object.fromEntries(stops),
+        seeds: [lab.manifest.seed],
+        limitMs: mode === 'processes' ? WAIT_MS : CPU_LIMIT_MS,
+        locked: true,
+        mode,
+        ...job,
+      },
+      { program: builtFile('judge.cjs'), guardMs: GUARD_MS, heapMiB: HEAP_MIB, confirm: 'all' },
+    );
+    for (const outcome of outcomes) {
+      const task = tasks.get(outcome.id);
+      task?.entry.outcomes.set(task.check.id, { ...outcome, id: task.check.id });
+    }
+  }
+}

@@ -1,0 +1,52 @@
+/** Which checks to run on an implementation, in which order, and when its range of points is certain. */
+import type { Finding } from 'harness/runtime';
+import type { ExpectedCheck, Lab } from '../catalogue.ts';
+import type { Implementation } from './implementations.ts';
+import type { Outcomes } from './judge-many.ts';
+
+/** Checks with more runs, steps and worlds than this in total count as medium or large. */
+const SIZES = [250, 2500];
+
+/** Whether a failure of the check can limit the score. */
+export function canLimit({ manifest }: Lab, { hidden, bonus, part }: ExpectedCheck): boolean {
+  return !hidden && !bonus && !manifest.parts.some(({ id, isOptional }) => id === part && isOptional);
+}
+
+/** The finding of `check` that settles the range of a mutant. A range with a lower bound needs all checks. */
+export function decisiveFinding(lab: Lab, one: Implementation, check: ExpectedCheck): Finding | undefined {
+  switch (one.class) {
+    case 'unsafe':
+      return canLimit(lab, check) ? 'unsafe' : undefined;
+    case 'stuck':
+      return canLimit(lab, check) && check.isBasic ? 'failure' : undefined;
+    case 'liveness':
+    case 'wrong':
+      return check.points > 0 && !check.bonus ? 'wrong-step' : undefined;
+    default:
+      return undefined;
+  }
+}
+
+/**
+ * The checks for a mutant: first those for what it breaks, then those that can settle its range. Most mutants fail a small
+ * check, so these come early. `reference` has the sizes, if the reference was judged.
+ */
+export function likeliestFirst(lab: Lab, one: Implementation, reference: Outcomes): readonly ExpectedCheck[] {
+  const { breaks, part } = one.mutant ?? {};
+  const size = ({ id, kind }: ExpectedCheck) => {
+    const outcome = reference.get(id);
+    if (outcome === undefined) return kind === 'example' ? 0 : SIZES.length;
+    const { runs, steps = 0, worlds = 0 } = outcome;
+    return SIZES.filter((max) => runs + steps + worlds > max).length;
+  };
+  const isAbout = (check: ExpectedCheck) =>
+    breaks === undefined ? check.part === part : check.requires.includes(breaks);
+  const isDecisive = (check: ExpectedCheck) => decisiveFinding(lab, one, check) !== undefined;
+  return lab.expected.toSorted(
+    (a, b) =>
+      Number(isAbout(b)) - Number(isAbout(a)) ||
+      (isAbout(a) ? 0 : Number(isDecisive(b)) - Number(isDecisive(a))) ||
+      Number(a.hidden) - Number(b.hidden) ||
+      size(a) - size(b),
+  );
+}

@@ -1,0 +1,104 @@
+import type { Outcome } from 'harness/runtime';
+import { type Paper, table } from '../../paper.ts';
+import { counted } from '../../plain-text.ts';
+import type { Audited } from './audit.ts';
+
+/** Such as `60 (91 before the limit)`, or `≤ 97` if some checks were skipped. */
+function formatPoints({ points, pointsBeforeLimit, isPartial }: Audited): string {
+  if (isPartial) return `≤ ${points}`;
+  return pointsBeforeLimit > points ? `${points} (${pointsBeforeLimit} before the limit)` : `${points}`;
+}
+
+/** One line for each implementation. */
+export function pointsTable(audited: readonly Audited[]): string {
+  return table(
+    audited.map(({ name, points, pointsBeforeLimit, title = '', ...one }) => [
+      name,
+      points,
+      pointsBeforeLimit > points ? `points (${pointsBeforeLimit} before the limit)` : 'points',
+      one.class === undefined ? title : `${one.class}: ${title}`,
+    ]),
+  );
+}
+
+/** The points of an implementation, and a line for each check that found something. */
+export function formatFindings(one: Audited): string {
+  const lines = [...one.outcomes.values()].flatMap(formatOutcome);
+  return [`${one.name} (${one.class ?? one.kind}): ${formatPoints(one)}`, ...lines].join('\n  ');
+}
+
+function formatOutcome({ id, verdict, failure, reason, wrongSteps = [] }: Outcome): string[] {
+  if (verdict === 'inconclusive') return [`? ${id}: ${reason}`];
+  return (failure === undefined ? wrongSteps : [failure]).map(
+    ({ guarantee, requirement, run, kind, message }) => {
+      const about = [guarantee?.id, requirement ?? run?.firstViolation?.requirement]
+        .filter(Boolean)
+        .join(', ');
+      return `${verdict === 'fail' ? '✗' : '·'} ${id} [${about || kind}] ${message.split('\n')[0]}`;
+    },
+  );
+}
+
+/** How many implementations each class has, and how many unsafe ones the public checks show. */
+export function classSummary(audited: readonly Audited[]): string[] {
+  const classes = audited.flatMap((one) => one.class ?? []).sort();
+  if (classes.length === 0) return [];
+  const counts = [...new Set(classes)].map(
+    (name) => `${classes.filter((one) => one === name).length} ${name}`,
+  );
+  const unsafe = audited.filter((one) => one.class === 'unsafe');
+  const shown = unsafe.filter(({ shownBy }) => shownBy !== undefined);
+  return [
+    `classes: ${counts.join(', ')}`,
+    ...(unsafe.length === 0
+      ? []
+      : [
+          `public checks show a broken safety guarantee for ${shown.length} of the ${unsafe.length} unsafe ones`,
+        ]),
+  ];
+}
+
+/** One line per mutant: the check that catches it, its cost, the length of the counterexample, and the function it names. */
+export function mutantTable(mutants: readonly Audited[], { colour }: Paper): string {
+  const hasClasses = mutants.some((one) => one.class !== undefined);
+  const head = [
+    'mutant',
+    ...(hasClasses ? ['class', 'points'] : []),
+    'caught by',
+    'where',
+    'runs',
+    'ms',
+    'steps',
+    'named',
+  ].map((title) => colour.bold(title));
+  const rows = mutants.map((one) => {
+    const { name, caught } = one;
+    const start = hasClasses ? [name, one.class ?? '', formatPoints(one)] : [name];
+    if (caught === undefined) return [...start, colour.red('not caught')];
+    const { check, outcome, steps, places, isRight } = caught;
+    const where = check.hidden ? 'hidden' : 'public';
+    return [
+      ...start,
+      check.id,
+      where,
+      outcome.runs,
+      outcome.ms,
+      steps,
+      `${isRight ? '✓' : '·'} ${places[0] ?? ''}`,
+    ];
+  });
+  return table([head, ...rows]);
+}
+
+export function mutantSummary(mutants: readonly Audited[]): string {
+  const caught = mutants.flatMap((one) => one.caught ?? []);
+  const steps = caught.map((one) => one.steps).sort((a, b) => a - b);
+  const hidden = caught.filter(({ check }) => check.hidden).length;
+  const byRule = caught.filter((one) => one.byRule);
+  const right = (some: typeof caught) => some.filter((one) => one.isRight).length;
+  return [
+    `${caught.length} of ${counted(mutants.length, 'mutant')} caught, ${caught.length - hidden} of them by public checks`,
+    `counterexamples: median ${steps[steps.length >> 1] ?? 0} steps, longest ${steps.at(-1) ?? 0}`,
+    `the report names the changed function, or one that calls it, for ${right(caught)} (${right(byRule)} of the ${byRule.length} caught by a rule)`,
+  ].join('\n');
+}
