@@ -1,7 +1,7 @@
 import { defineCluster } from 'harness/author';
 import { HeartbeatElection } from '../paxos-common/heartbeat-election.ts';
 import type { Lab5 } from './checks/interface.ts';
-import { DUTIES, multiPaxosRules } from './checks/rules.ts';
+import { multiPaxosRules } from './checks/rules.ts';
 
 /** Base of all timers, in ms. */
 const MS = 200;
@@ -15,7 +15,6 @@ export default defineCluster<Lab5>({
   monitors: (nodes) => [
     multiPaxosRules({ nodes, replicas: REPLICAS, leadersOf: () => undefined }, [
       'leader-trusts-itself',
-      ...DUTIES,
     ]),
   ],
   load: {

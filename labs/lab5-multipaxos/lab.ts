@@ -1,4 +1,5 @@
 import { defineLab } from 'harness/author';
+import { AGREEMENT, DURABILITY, EXACTLY_ONCE, LINEARIZABILITY, PROGRESS, VALIDITY } from './guarantees.ts';
 
 export default defineLab({
   id: 'lab5',
@@ -18,6 +19,8 @@ export default defineLab({
     text: 'Node 2 leads. A client deposits 5, gets no reply in time, and repeats its request. It gets the same answer, and the account still has 5.',
   },
   seed: 5,
+guarantees: [AGREEMENT, VALIDITY, EXACTLY_ONCE, DURABILITY, LINEARIZABILITY, PROGRESS],
+stages: [{ id: 'roles', title: 'The roles and the bank' },{ id: 'one-leader', title: 'One leader' },{ id: 'new-leader', title: 'A new leader' },{ id: 'repeated-requests', title: 'Repeated requests' },{ id: 'disk', title: 'The disk' },{ id: 'catching-up', title: 'Catching up' },{ id: 'forgetting', title: 'Forgetting' },{ id: 'reconfiguration', title: 'Reconfiguration' },],
   parts: [
     {
       id: 'roles',
@@ -30,6 +33,7 @@ export default defineLab({
     {
       id: 'reconfiguration',
       title: 'Reconfiguration',
+isOptional: true,
     },
     {
       id: 'efficiency',

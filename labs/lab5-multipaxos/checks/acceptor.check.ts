@@ -1,4 +1,4 @@
-import { checksOf, expect, fc, property } from 'harness/author';
+import { checksOf, expect, fc, property, requirement } from 'harness/author';
 import { type Accept, type Lab5, type Prepare, request } from './interface.ts';
 import { type AcceptorInput, acceptorAnswer } from './oracle.ts';
 
@@ -13,7 +13,7 @@ const accept = (from: number, slot: number, rnd: number): Accept =>
 
 check(
   'ac-promise',
-  { title: 'The acceptor promises a higher round', points: 1, requires: ['5.1', '5.4'] },
+  { title: 'The acceptor promises a higher round', points: 1, stage: 'roles', requires: ['5.1', '5.4'] },
   (student) => {
     const acceptor = new student.Acceptor(1);
     expect(acceptor.handlePrepare(prepare(2, 1, 5)), 'the answer to the first prepare, of round 5').toEqual({
@@ -22,7 +22,7 @@ check(
       rnd: 5,
       slots: [],
     });
-    expect(acceptor.handlePrepare(prepare(2, 1, 5)), 'the answer to round 5 after round 5').toBeUndefined();
+    requirement('5.1', () => expect(acceptor.handlePrepare(prepare(2, 1, 5)), 'the answer to round 5 after round 5').toBeUndefined());
     expect(acceptor.handlePrepare(prepare(0, 7, 3)), 'the answer to round 3 after round 5').toBeUndefined();
     expect(acceptor.handlePrepare(prepare(0, 7, 6))?.to, 'the receiver of the promise of round 6').toBe(0);
   },
@@ -30,7 +30,7 @@ check(
 
 check(
   'ac-accept',
-  { title: 'The acceptor accepts the promised round and higher ones', points: 1, requires: ['5.3'] },
+  { title: 'The acceptor accepts the promised round and higher ones', points: 1, stage: 'roles', requires: ['5.3'] },
   (student) => {
     const acceptor = new student.Acceptor(0);
     acceptor.handlePrepare(prepare(1, 1, 4));
@@ -47,7 +47,7 @@ check(
 
 check(
   'ac-one-round',
-  { title: 'One promise holds for all slots', points: 1, requires: ['5.1', '5.3'] },
+  { title: 'One promise holds for all slots', points: 1, stage: 'roles', requires: ['5.1', '5.3'] },
   (student) => {
     const acceptor = new student.Acceptor(0);
     acceptor.handlePrepare(prepare(2, 5, 8));
@@ -71,7 +71,7 @@ check(
 
 check(
   'ac-reports',
-  { title: 'A promise reports all votes from the requested slot on', points: 1, requires: ['5.2'] },
+  { title: 'A promise reports all votes from the requested slot on', points: 1, stage: 'roles', requires: ['5.2'] },
   (student) => {
     const acceptor = new student.Acceptor(0);
     for (const [slot, rnd] of [
@@ -101,7 +101,7 @@ check(
   },
 );
 
-check('ac-forgets', { title: 'Forgotten slots don’t come back', points: 1, requires: ['5.5'] }, (student) => {
+check('ac-forgets', { title: 'Forgotten slots don’t come back', points: 1, stage: 'roles', requires: ['5.5'] }, (student) => {
   const acceptor = new student.Acceptor(0);
   for (const slot of [1, 2, 3, 4]) acceptor.handleAccept(accept(1, slot, 1));
   acceptor.forget(2);
@@ -145,11 +145,18 @@ const input: fc.Arbitrary<AcceptorInput> = fc.oneof(
   { weight: 1, arbitrary: fc.nat(3).map((forget) => ({ forget })) },
 );
 
+/** The requirement that a wrong last answer breaks. A shrunk sequence forgets slots only if that matters. */
+function requirementOf(inputs: readonly AcceptorInput[], isContentWrong: boolean): string {
+  if (inputs.some((one) => 'forget' in one)) return '5.5';
+  if ('accept' in (inputs.at(-1) ?? {})) return '5.3';
+  return isContentWrong ? '5.2' : '5.1';
+}
+
 check(
   'ac-sequence',
   {
     title: 'The acceptor is right after every sequence of messages',
-    points: 1,
+    points: 1, stage: 'roles',
     requires: ['5.1', '5.2', '5.3', '5.4', '5.5'],
     hint: 'This is the shortest sequence that fails. Follow rnd and the votes on paper.',
   },
@@ -175,7 +182,8 @@ check(
           'accept' in next
             ? role.handleAccept(next.accept)
             : role.handlePrepare(Object.freeze({ ...next.prepare }));
-        expect(answer, `the last answer of acceptor ${id}`).toEqual(acceptorAnswer(id, inputs));
+const due = acceptorAnswer(id, inputs);
+requirement(requirementOf(inputs, answer !== undefined && due !== undefined), () => expect(answer, `the last answer of acceptor ${id}`).toEqual(due));
       }
     },
     { runs: 400 },

@@ -31,19 +31,17 @@ export function execute(balances: Balances, account: string, transaction: Transa
   return to === account ? accept(balance) : accept(balance - amount, [to, amount + (balances.get(to) ?? 0)]);
 }
 
-/** The bank as its clients see it. Their reconfigurations are valid. */
+/** The bank as its clients see it. */
 export const replicatedBank: Model<Order, Result, Balances> = {
   init: new Map(),
   step(balances, { account, transaction }, output) {
     const { result, changes } =
-      transaction.type === 'reconfigure'
-        ? { result: { ok: true, balance: 0, reason: '' }, changes: [] }
-        : execute(balances, account, transaction);
+execute(balances, account, transaction);
     if (output !== undefined && !isSameResult(result, output)) return IMPOSSIBLE;
     return changes.length === 0 ? balances : new Map([...balances, ...changes]);
   },
   observes: ({ transaction }, output) =>
-    transaction.type === 'balance' || transaction.type === 'reconfigure' || output?.ok === false,
+    transaction.type === 'balance' || output?.ok === false,
   key: (balances) =>
     [...balances]
       .filter(([, balance]) => balance !== 0)
@@ -84,6 +82,7 @@ export function formatResult(result: Result | undefined): string {
   return ok ? String(balance) : `refused (${reason}), balance ${balance}`;
 }
 
+/** The details of a refusal are left to the checks of `Bank`: a wrong one moves no money. */
 export function isSameResult(a: Result, b: Result): boolean {
-  return a.ok === b.ok && a.balance === b.balance && a.reason === b.reason;
+  return a.ok === b.ok && (!a.ok || a.balance === b.balance);
 }

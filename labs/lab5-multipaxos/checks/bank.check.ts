@@ -10,7 +10,7 @@ const refused = (left: number, reason: string) => ({ reason, ok: false, balance:
 
 check(
   'bk-transactions',
-  { title: 'Deposit, withdrawal, transfer and balance', points: 1, requires: ['5.14', '5.16'] },
+  { title: 'Deposit, withdrawal, transfer and balance', points: 1, stage: 'roles', requires: ['5.14', '5.16'] },
   (student) => {
     const bank = new student.Bank();
     expect(bank.execute('a', balance), 'the balance of a new account').toEqual(done(0));
@@ -27,7 +27,7 @@ check(
 
 check(
   'bk-amounts',
-  { title: 'Amounts are positive safe integers', points: 1, requires: ['5.15'] },
+  { title: 'Amounts are positive safe integers', points: 1, stage: 'roles', requires: ['5.15'] },
   (student) => {
     const bank = new student.Bank();
     bank.execute('a', deposit(6));
@@ -52,7 +52,7 @@ check(
   'bk-sequence',
   {
     title: 'The balances are right after every sequence of transactions',
-    points: 1,
+    points: 1, stage: 'roles',
     requires: ['5.14', '5.15', '5.16'],
     hint: 'This is the shortest sequence that fails.',
   },

@@ -1,98 +1,36 @@
-import { checksOf, expect } from 'harness/author';
-import { type Lab5, request, type Transaction } from './interface.ts';
-import {
-  answers,
-  ask,
-  type Bank,
-  expectCaughtUp,
-  expectServed,
-  learn,
-  MS,
-  promise,
-  runBank,
-  runLeader,
-  SOON,
-  serve,
-  trusting,
-} from './runs.ts';
-import { balance, deposit, deposits, withdrawal } from './transactions.ts';
+import { SOON, answers, send, waitFor } from './runs.ts';
+import { expectOneBank, expectProgress, expectAnswer, mustServe } from './expectations.ts';
+import { deposit, withdrawal, balance, refused } from './transactions.ts';
+import { type Lab5, type Value, request } from './interface.ts';
+import { Script } from './script.ts';
+import { checksOf, expect, requirement } from 'harness/author';
 
 const check = checksOf<Lab5>('bank');
 
-const done = (left: number) => ({ ok: true, balance: left, reason: '' });
-
-/** A leader whose first slots were already used by another one for these requests of client 95. */
-function runSuccessor(
-  ...requests: readonly (readonly [clientSeq: number, transaction: Transaction])[]
-): Bank {
-  const bank = runLeader();
-  const votes = requests.map(([clientSeq, transaction], i) => ({
-    slot: i + 1,
-    vrnd: i % 2,
-    vval: request(95, clientSeq, 'a', transaction),
-  }));
-  promise(bank, 0, 2, votes);
-  promise(bank, 1, 2);
-  for (const { slot } of votes) learn(bank, slot, 0, 1);
-  return bank;
-}
-
-/** The balance of "a", which a new client reads in the next slot. */
-function readBalance(bank: Bank): unknown {
-  ask(bank, 2, 100, 1, balance);
-  learn(bank, bank.facts.last + 1, 0, 1);
-  return answers(bank, 2, 100, 1)[0];
-}
-
 check(
-  'cl-decided-twice',
-  {
-    title: 'A request that is decided in two slots takes effect once',
-    points: 6,
-    requires: ['5.18'],
-    hint: 'Two leaders may have proposed it. Look for repeated requests when you execute a slot, too.',
-  },
+  'cl-redirects',
+  { title: 'Other replicas redirect clients to the leader', points: 1, requires: ['5.20', '5.21', '5.27'], stage: 'new-leader' },
   () => {
-    const bank = runSuccessor([1, deposit(4)], [1, deposit(4)]);
-    expect(readBalance(bank), 'the balance after one deposit of 4, decided in slots 1 and 2').toEqual(
-      done(4),
-    );
-    const later = runSuccessor([1, deposit(4)], [2, withdrawal(1)], [2, withdrawal(1)]);
-    expect(readBalance(later), 'the balance after 4 − 1, with the withdrawal in slots 2 and 3').toEqual(
-      done(3),
-    );
-  },
-);
-
-check(
-  'cl-outdated',
-  { title: 'A request that its client has given up has no effect', points: 1, requires: ['5.19'] },
-  () => {
-    const bank = runSuccessor([2, deposit(1)], [1, deposit(4)]);
-    expect(readBalance(bank), 'the balance after request 2, a deposit of 1, and then request 1').toEqual(
-      done(1),
-    );
-  },
-);
-
-check(
-  'cl-repeated',
-  { title: 'A client that asks again gets the same answer', points: 1, requires: ['5.18'] },
-  () => {
-    const bank = runLeader();
-    promise(bank, 0, 2);
-    promise(bank, 1, 2);
-    ask(bank, 2, 100, 1, deposit(5));
-    ask(bank, 2, 100, 1, deposit(5));
-    expect(bank.facts.proposals(2).length, 'the number of proposals for a repeated request').toBe(1);
-    learn(bank, 1, 0, 1);
-    ask(bank, 2, 101, 1, deposit(2));
-    learn(bank, 2, 0, 1);
-    const before = answers(bank, 2, 100, 1).length;
-    ask(bank, 2, 100, 1, deposit(5));
-    const all = answers(bank, 2, 100, 1);
-    expect(all.length, 'the number of answers after the request came again').toBeGreaterThan(before);
-    for (const answer of all) expect(answer, 'an answer to the deposit of 5').toEqual(done(5));
+    const script = new Script();
+    const { bank } = script;
+    const expectRedirect = (id: number, clientId: number, leader: number, what: string): void => {
+      const redirect = () => bank.run.emitted(id, 'redirect').findLast((one) => one.clientId === clientId);
+      waitFor(bank, () => redirect() !== undefined);
+      expect(redirect(), what).toEqual({ type: 'redirect', clientId, clientSeq: 1, leader });
+    };
+    script.trust(2, [1, 2]);
+    expectAnswer(bank, 'In a reliable network', 2, refused(99));
+    requirement('5.20', () => {
+      send(bank, 1, refused(100));
+      expectRedirect(1, 100, 2, 'the redirect of node 1, which trusts node 2');
+    });
+    script.propose(2, refused(101), []);
+    script.trust(1, [1, 2]);
+    requirement('5.21', () => expectRedirect(2, 101, 1, 'the redirect of a waiting client when node 1 takes over'));
+    // The rules watch a former leader, and a node that trusts none.
+    for (const id of [2, 0]) send(bank, id, refused(102));
+    script.finish(2);
+    expectAnswer(bank, 'When node 2 leads again', 2, refused(101));
   },
 );
 
@@ -100,72 +38,26 @@ check(
   'cl-lost-slot',
   {
     title: 'A request whose slot got another value is proposed again',
-    points: 2,
+    points: 1,
     requires: ['5.17'],
     hint: 'Another leader may win the slot. Keep a request until it is executed.',
+    stage: 'new-leader',
   },
   () => {
-    let isOver = false;
-    const bank = runBank(
-      { nodes: 3 },
-      trusting((id) => (id === 2 || isOver ? 2 : 1)),
-    );
-    const { run, facts } = bank;
-    run.start();
-    run.runFor(MS / 2);
-    run.drop(
-      'every prepare, promise and accept of node 2 to others',
-      (from, to, { type }) => from === 2 && to !== 2 && ['prepare', 'promise', 'accept'].includes(type),
-    );
-    ask(bank, 2, 100, 1, deposit(5));
-    ask(bank, 1, 101, 1, deposit(1));
-    run.expectEventually(
-      'Node 1 wins the first slot',
-      () => facts.executed(2) > 0 || 'node 2 has executed no slot',
-      { within: SOON },
-    );
+    mustServe();
+    const script = new Script();
+    const { run } = script.bank;
+    script.elect(1, [0]);
+    script.propose(1, refused(100), []);
+    script.spreadsNews = true;
+    script.elect(2, [0]);
+    script.propose(2, refused(101), [0]);
     run.dropNothing();
-    isOver = true;
-    run.expectEventually(
-      'Node 2 answers its client, which does not ask again',
-      () => answers(bank, 2, 100, 1).length > 0 || 'node 2 has not answered client 100',
-      { within: SOON },
-    );
-  },
-);
-
-check(
-  'cl-redirects',
-  { title: 'Other replicas redirect clients to the leader', points: 1, requires: ['5.20', '5.21', '5.27'] },
-  () => {
-    let leader = 2;
-    const election = trusting(() => leader);
-    const follower = runBank({ nodes: 3, isStrict: true }, election);
-    follower.run.start(1);
-    ask(follower, 1, 100, 3, balance);
-    expect(follower.run.emitted(1, 'redirect'), 'the redirects of node 1, which trusts node 2').toEqual([
-      { type: 'redirect', clientId: 100, clientSeq: 3, leader: 2 },
-    ]);
-
-    const bank = runLeader(election);
-    promise(bank, 0, 2);
-    promise(bank, 1, 2);
-    ask(bank, 2, 100, 1, deposit(5));
-    leader = 1;
-    bank.run.runFor(2 * MS);
-    expect(bank.run.last(2, 'redirect')?.leader, 'the new leader in the redirect of node 2').toBe(1);
-    ask(bank, 2, 101, 1, deposit(5));
-    expect(bank.run.last(2, 'redirect')?.clientId, 'the client that node 2 redirects when node 1 leads').toBe(
-      101,
-    );
-    leader = 2;
-    bank.run.runFor(2 * MS);
-    promise(bank, 0, 2);
-    promise(bank, 1, 2);
-    ask(bank, 2, 100, 1, deposit(5));
-    learn(bank, 1, 0, 1);
-    expect(answers(bank, 2, 100, 1).length, 'the number of answers when node 2 leads again').toBeGreaterThan(
-      0,
+    script.trust(1);
+    const isAnswered = (): true | string =>
+      answers(script.bank, 1, 100, 1).length > 0 || 'node 1 has not answered client 100';
+    requirement('5.17', () =>
+      run.expectEventually('Node 1 answers its client, which does not ask again', isAnswered, { within: 2 * SOON }),
     );
   },
 );
@@ -173,31 +65,94 @@ check(
 check(
   'cl-stale-read',
   {
-    title: 'A leader that is cut off gives no stale answers',
-    points: 3,
+    title: 'Neither an old leader nor a new one gives stale answers',
+    points: 1,
     requires: ['5.22'],
-    hint: 'Another replica may lead by now. Reading a balance takes a slot too.',
+    hint: 'Another replica may have led meanwhile. The simplest solution gives each read a slot too.',
+    stage: 'new-leader',
   },
   () => {
-    let isIsolated = false;
-    const bank = runBank(
-      { nodes: 3 },
-      trusting((id) => (isIsolated && id !== 2 ? 1 : 2)),
-    );
-    const { run } = bank;
-    run.start();
-    const clients = serve(run, [deposits(2)]);
-    expectServed(run, 'In a reliable network', clients);
-    run.isolate(2);
-    isIsolated = true;
-    ask(bank, 2, 200, 1, balance);
-    run.runFor(2 * MS);
-    const others = serve(run, [[{ account: 'a', transaction: withdrawal(2) }]], { firstId: 110 });
-    expectServed(run, 'With two of three replicas', others);
-    ask(bank, 2, 200, 1, balance);
-    run.runFor(2 * MS);
-    expect(answers(bank, 2, 200, 1), 'the answers of node 2 while it is cut off').toEqual([]);
-    run.heal();
-    expectCaughtUp(bank, 'After the network heals', () => [0, 1]);
+    const script = new Script();
+    const { bank } = script;
+    script.elect(0, [1]);
+    script.propose(0, request(100, 1, 'a', deposit(2)), [1]);
+    script.elect(2, [1]);
+    script.propose(2, request(101, 1, 'a', deposit(3)), [1]);
+    // Node 0 is cut off, and still trusts itself.
+    script.propose(0, request(102, 1, 'a', balance), []);
+    // Node 1 has its promises, but has not finished the reported slots.
+    script.spreadsNews = true;
+    script.elect(1, [0], []);
+    script.propose(1, request(103, 1, 'a', balance), []);
+    expectOneBank(bank);
+    script.finish(1);
+  },
+);
+
+/** Node 0 proposes `early`, but only it votes. Node 2 decides `late` in the first of these slots, and node 0 then finishes the rest. */
+function decideAfter(late: readonly Value[], early: Value): void {
+  const script = new Script();
+  script.elect(0, [1]);
+  for (const i of late.keys()) script.propose(0, refused(200 + i), []);
+  script.propose(0, early, []);
+  script.trust(-1);
+  script.elect(2, [1]);
+  for (const val of late) script.propose(2, val, [1]);
+  script.elect(0, [1]);
+  script.finish(0);
+}
+
+const first = request(100, 1, 'a', deposit(4));
+const second = request(100, 2, 'a', deposit(1));
+const other = request(101, 1, 'a', deposit(2));
+
+check(
+  'cl-decided-twice',
+  {
+    title: 'A request that is decided in two slots takes effect once',
+    points: 3,
+    requires: ['5.18'],
+    hint: 'Two leaders may have proposed it. Look for repeated requests when you execute a slot, too.',
+    stage: 'repeated-requests',
+  },
+  () => {
+    decideAfter([first], first);
+    decideAfter([first, other], first);
+    // A refused request stays refused, even if the money is there by now.
+    const early = request(100, 1, 'a', withdrawal(1));
+    decideAfter([early, other], early);
+  },
+);
+
+check(
+  'cl-outdated',
+  { title: 'A request that its client has given up has no effect', points: 1, requires: ['5.19'], stage: 'repeated-requests' },
+  () => {
+    decideAfter([first, second], first);
+    // It was never executed. The rules watch its slot.
+    decideAfter([second], first);
+  },
+);
+
+check(
+  'cl-repeated',
+  { title: 'A client that asks again gets the same answer', points: 2, requires: ['5.18'], stage: 'repeated-requests' },
+  () => {
+    const script = new Script();
+    const { bank } = script;
+    script.trust(1);
+    send(bank, 1, first);
+    expectAnswer(bank, 'In a reliable network', 1, first);
+    expectAnswer(bank, 'In a reliable network', 1, other);
+    for (const leader of [1, 2]) {
+      script.trust(leader);
+      expectAnswer(bank, 'In a reliable network', leader, refused(110 + leader));
+      const count = answers(bank, leader, 100, 1).length;
+      send(bank, leader, first);
+      const isAnswered = (): true | string =>
+        answers(bank, leader, 100, 1).length > count || `node ${leader} has not answered the repeated request`;
+      expectProgress(bank, 'A client whose answer was lost gets it again', isAnswered);
+    }
+    script.finish(2);
   },
 );

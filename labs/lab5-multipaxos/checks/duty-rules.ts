@@ -1,4 +1,6 @@
-import { type Effect, formatNodes, type Rule } from 'harness/author';
+import { NO_PROGRESS } from '../guarantees.ts';
+import type { Duty } from './duty.ts';
+import { type Effect, type Message, formatNodes, type Rule } from 'harness/author';
 import type { RunHistory } from './history.ts';
 import { ALPHA, quorumOf } from './interface.ts';
 import { contentOf, isSameValue, isValue } from './values.ts';
@@ -6,8 +8,8 @@ import { contentOf, isSameValue, isValue } from './values.ts';
 /** The handout allows 20 times `ms` between two attempts. The rest is for drifting clocks. */
 const MAX_WAIT = 24;
 
-/** Steps that a replica must take at once. A missing one explains why a run makes no progress. */
-export const DUTY_RULES: readonly Rule<RunHistory>[] = [
+/** Steps that a replica must take. A missing one explains why a run makes no progress. */
+export const DUTIES: readonly Duty[] = [
   {
     id: 'answers-prepare',
     requirement: '5.1',
@@ -19,7 +21,7 @@ export const DUTY_RULES: readonly Rule<RunHistory>[] = [
       const { crnd, slot } = event.message;
       if (Number(crnd) <= node.receivedRound || mayIgnore(history, Number(slot), effects)) return undefined;
       const text = `did not answer the prepare of round ${String(crnd)}; the highest round before was ${node.receivedRound}`;
-      return { text, handlers: ['Acceptor.handlePrepare'], ignored: contentOf(event.message) };
+      return { text, isSettled: () => isAnswered(history, 'promise', event.message), handlers: ['Acceptor.handlePrepare'], ignored: contentOf(event.message) };
     },
   },
   {
@@ -33,7 +35,7 @@ export const DUTY_RULES: readonly Rule<RunHistory>[] = [
       const { rnd, slot } = event.message;
       if (Number(rnd) < node.receivedRound || mayIgnore(history, Number(slot), effects)) return undefined;
       const text = `did not answer the accept of slot ${String(slot)} in round ${String(rnd)}; the highest round before was ${node.receivedRound}`;
-      return { text, handlers: ['Acceptor.handleAccept'], ignored: contentOf(event.message) };
+      return { text, isSettled: () => isAnswered(history, 'learn', event.message), handlers: ['Acceptor.handleAccept'], ignored: contentOf(event.message) };
     },
   },
   {
@@ -52,26 +54,29 @@ export const DUTY_RULES: readonly Rule<RunHistory>[] = [
         ({ indication }) => indication.type === 'redirect' && indication.clientId === clientId,
       );
       const cause = node.requestedIn.get(`${clientId}/${clientSeq}`);
+const isSettled = (): boolean => history.now.leader === id || isServed(history, clientId, clientSeq);
       // It redirects an earlier request, so it has not kept this one.
       return isOtherRedirected && cause?.event.type === 'request'
-        ? { text, handlers: ['Replica.onRequest'], cause, ignored: contentOf(cause.event.request) }
-        : { text, handlers: ['Replica.onTrust'], isIncomplete: true };
+        ? { text, isSettled, handlers: ['Replica.onRequest'], cause, ignored: contentOf(cause.event.request) }
+        : { text, isSettled, handlers: ['Replica.onTrust'], isIncomplete: true };
     },
   },
   {
     id: 'starts-phase-1',
     requirement: '5.28',
-    statement: 'A replica starts phase 1 as soon as it trusts itself',
+    statement: 'A replica starts phase 1 when it trusts itself',
     hint: 'In onStart, look at election.leader(): onTrust only reports changes.',
-    check(_, { now, log }) {
-      const { id, node, event, executed, leader, sent } = now;
+    check(_, history) {
+const { now, log } = history;
+      const { id, node, event, executed, leader } = now;
       if (leader !== id || !log.isReplicaFrom(1, id) || (node.leader === id && event.type !== 'start'))
         return undefined;
-      const asked = new Set(sent.filter(({ message }) => message.type === 'prepare').map(({ to }) => to));
-      if (asked.size >= quorumOf(log.replicasOf(executed + 1).length)) return undefined;
-      const text = `trusts itself now, but sent prepares to ${formatNodes([...asked])}`;
+// A single replica needs no messages.
+const isSettled = (): boolean => history.now.leader !== id || log.replicasOf(executed + 1).length === 1 || history.now.sent.some(({ message }) => message.type === 'prepare');
+if (isSettled()) return undefined;
+const text = 'trusts itself, but sent no prepare';
       const handler = event.type === 'start' ? 'Replica.onStart' : 'Replica.onTrust';
-      return { text, handlers: [handler], isIncomplete: true };
+      return { text, isSettled, handlers: [handler], isIncomplete: true };
     },
   },
   {
@@ -90,7 +95,8 @@ export const DUTY_RULES: readonly Rule<RunHistory>[] = [
         if (sent.some(({ message }) => message.type === 'accept' && message.slot === slot)) continue;
         if (history.isDecided(slot) || node.proposed.get(slot)?.rnd === node.crnd) continue;
         const text = `did not propose slot ${slot}, although a quorum has promised round ${node.crnd} and reported slots up to ${reported}`;
-        return { text, handlers: [], ignored: contentOf(event.message) };
+const isSettled = inRound(history, () => history.isDecided(slot) || node.proposed.get(slot)?.rnd === node.crnd);
+return { text, isSettled, handlers: [], ignored: contentOf(event.message) };
       }
       return undefined;
     },
@@ -98,9 +104,10 @@ export const DUTY_RULES: readonly Rule<RunHistory>[] = [
   {
     id: 'executes-next',
     requirement: '5.24',
-    statement: 'The leader executes the next slot as soon as a quorum has accepted it',
-    hint: 'Pass each learn to the learner, and execute its decision at once.',
-    check(_, { now, log }) {
+    statement: 'The leader executes the next slot when a quorum has accepted it',
+    hint: 'Pass each learn to the learner, and execute its decision.',
+    check(_, history) {
+const { now, log } = history;
       const { id, node, event, leader, emitted } = now;
       if (leader !== id || event.type !== 'deliver' || event.message.type !== 'learn') return undefined;
       const slot = node.executed + 1;
@@ -111,7 +118,8 @@ export const DUTY_RULES: readonly Rule<RunHistory>[] = [
       if (emitted.some(({ indication }) => indication.type === 'apply' || indication.type === 'state'))
         return undefined;
       const text = `did not execute slot ${slot}, although ${formatNodes([...acceptors])} have accepted it in round ${node.crnd}`;
-      return { text, handlers: [], ignored: contentOf(event.message) };
+const isSettled = inRound(history, () => history.now.executed >= slot);
+return { text, isSettled, handlers: [], ignored: contentOf(event.message) };
     },
   },
   {
@@ -119,7 +127,8 @@ export const DUTY_RULES: readonly Rule<RunHistory>[] = [
     requirement: '5.18',
     statement: 'A repeated request gets the same answer again',
     hint: 'Remember the result of each client’s last request.',
-    check(_, { now, log }) {
+    check(_, history) {
+const { now, log } = history;
       const { id, node, event, leader, emitted, sent } = now;
       if (leader !== id || event.type !== 'request' || event.request.type !== 'request') return undefined;
       const promises = node.promises.get(node.crnd);
@@ -137,16 +146,17 @@ export const DUTY_RULES: readonly Rule<RunHistory>[] = [
       const session = log.session(clientId);
       const cause = node.life === 0 ? node.executedIn.get(session?.slot ?? 0) : undefined;
       const isProposedAgain = sent.some(({ message }) => isRequest(message.val, clientId, clientSeq));
+const isSettled = inRound(history, () => isServed(history, clientId, clientSeq));
       // The node has forgotten the result since it executed the request.
       return isProposedAgain && session !== undefined && cause !== undefined
-        ? { text, handlers: [], cause, wrong: { ...session.result } }
-        : { text, handlers: [], ignored: contentOf(event.request) };
+        ? { text, isSettled, handlers: [], cause, wrong: { ...session.result } }
+        : { text, isSettled, handlers: [], ignored: contentOf(event.request) };
     },
   },
   {
     id: 'proposes-request',
     requirement: '5.30',
-    statement: 'The leader proposes a new request at once if a slot is free',
+    statement: 'The leader proposes a new request if a slot is free',
     hint: 'Call propose in onRequest, and after each executed slot.',
     check(_, history) {
       const { log, now } = history;
@@ -170,58 +180,17 @@ export const DUTY_RULES: readonly Rule<RunHistory>[] = [
       for (let slot = node.executed + 1; slot <= Math.max(last, log.last + ALPHA); slot++) {
         const proposal = node.proposed.get(slot);
         if (proposal?.rnd === node.crnd && proposal.val.clientId === clientId) return undefined;
-        if (history.chosenIn(slot).some((val) => isSameValue(val, request))) return undefined;
+        if (isSameValue(history.votes.chosenIn(slot, true), request)) return undefined;
       }
+// A read needs no slot.
+if (request?.transaction.type === 'balance' || isServed(history, clientId, clientSeq)) return undefined;
+const isSettled = inRound(history, () => node.lastProposed > last || history.now.executed > last || isServed(history, clientId, clientSeq));
       const lost = node.proposals.findLast(({ val }) => isSameValue(val, request));
       const text =
         lost === undefined
           ? `did not propose request ${clientSeq} of client ${clientId}, although slot ${last + 1} is free`
-          : `did not propose request ${clientSeq} of client ${clientId} again, which it had proposed for slot ${lost.slot}, where another value was decided`;
-      return { text, handlers: [], ignored: contentOf(event.request) };
-    },
-  },
-  {
-    id: 'keeps-trying',
-    requirement: '5.31',
-    statement: 'A leader makes attempts until its clients have their answers',
-    hint: 'Start a higher round after a backoff, which has a limit.',
-    check({ time }, history) {
-      const { ms } = history.options;
-      if (ms === undefined || history.now.event.type !== 'timer') return undefined;
-      if (history.idleMsAfter(time) <= MAX_WAIT * ms) return undefined;
-      const text = `has not sent a prepare or accept for more than ${MAX_WAIT * ms} ms, although it leads and client ${history.waitingClient()?.[0]} waits`;
-      const { event, node } = history.now;
-      const isOwn = event.name !== 'timeout';
-      return {
-        ...{ text, handlers: [], liveness: true, background: [...history.background] },
-        ...(isOwn ? { isIncomplete: true } : node.timer),
-      };
-    },
-  },
-];
-
-function isRequest(val: unknown, clientId: number, clientSeq: number): boolean {
-  return isValue(val) && val.clientId === clientId && val.clientSeq === clientSeq;
-}
-
-/** These explain why a run fails. No check requires them, because a replica may do it otherwise. */
-export const DIAGNOSES: readonly Rule<RunHistory>[] = [
-  {
-    id: 'accepts-once',
-    requirement: '5.47',
-    statement: 'While a leader makes progress, it sends each accept once',
-    hint: 'Remember the last slot that you have sent.',
-    check({ time }, { now, options }) {
-      const { node, event, proposals } = now;
-      if (options.ms === undefined || event.type === 'timer') return undefined;
-      for (const { message, effect } of proposals) {
-        const sentAt = node.proposed.get(Number(message.slot));
-        if (sentAt === undefined || sentAt.rnd !== message.rnd || time - sentAt.time > options.ms / 2)
-          continue;
-        const text = `sent the accept for slot ${String(message.slot)} again after ${time - sentAt.time} ms`;
-        return { text, handlers: [], effect };
-      }
-      return undefined;
+          : `did not propose request ${clientSeq} of client ${clientId} again, which it had proposed for slot ${lost.slot}`;
+      return { text, isSettled, handlers: [], ignored: contentOf(event.request) };
     },
   },
   {
@@ -243,6 +212,52 @@ export const DIAGNOSES: readonly Rule<RunHistory>[] = [
         );
         if (!isWaiting || isAnswered) continue;
         const text = `executed request ${clientSeq} of client ${clientId} in slot ${String(slot)}, and did not answer it`;
+        return { text, isSettled: () => history.now.leader !== id || isServed(history, clientId, clientSeq), handlers: [], effect };
+      }
+      return undefined;
+    },
+  },
+];
+
+function isRequest(val: unknown, clientId: number, clientSeq: number): boolean {
+  return isValue(val) && val.clientId === clientId && val.clientSeq === clientSeq;
+}
+
+/** How often a leader repeats itself. `accepts-once` holds only while no message is lost. */
+export const RETRY_RULES: readonly Rule<RunHistory>[] = [
+  {
+    id: 'keeps-trying',
+    requirement: '5.31',
+explains: NO_PROGRESS,
+    statement: 'A leader makes attempts until its clients have their answers',
+    hint: 'Start a higher round after a backoff, which has a limit.',
+    check({ time }, history) {
+      const { ms } = history.options;
+      if (ms === undefined || history.now.event.type !== 'timer') return undefined;
+      if (history.idleMsAfter(time) <= MAX_WAIT * ms) return undefined;
+      const text = `has not sent a prepare or accept for more than ${MAX_WAIT * ms} ms, although it leads and client ${history.waitingClient()?.[0]} waits`;
+      const { event, node } = history.now;
+      const isOwn = event.name !== 'timeout';
+      return {
+        ...{ text, handlers: [], liveness: true, background: [...history.background] },
+        ...(isOwn ? { isIncomplete: true } : node.timer),
+      };
+    },
+  },
+  {
+    id: 'accepts-once',
+    requirement: '5.47',
+explains: [],
+    statement: 'While a leader makes progress, it sends each accept once',
+    hint: 'Remember the last slot that you have sent.',
+    check({ time }, { now, options }) {
+      const { node, event, proposals } = now;
+      if (options.ms === undefined || event.type === 'timer') return undefined;
+      for (const { message, effect } of proposals) {
+        const sentAt = node.proposed.get(Number(message.slot));
+        if (sentAt === undefined || sentAt.rnd !== message.rnd || time - sentAt.time > options.ms / 2)
+          continue;
+        const text = `sent the accept for slot ${String(message.slot)} again after ${time - sentAt.time} ms`;
         return { text, handlers: [], effect };
       }
       return undefined;
@@ -256,9 +271,32 @@ function mayIgnore({ log, now }: RunHistory, slot: number, effects: readonly Eff
   // A new replica may not know yet that it is one, and one that lags doesn't know the replicas of later slots.
   const isNew = !log.isReplicaFrom(1, id);
   return (
-    slot <= node.executed ||
+(event.type === 'deliver' && event.from === id) ||
+    slot <= node.everExecuted ||
     slot > node.executed + ALPHA ||
     isNew ||
     effects.some((effect) => effect.type === 'send' && event.type === 'deliver' && effect.to === event.from)
   );
+}
+
+/** Whether the current step answers a prepare or accept, or the node may have moved on. */
+function isAnswered({ now }: RunHistory, type: string, { slot, rnd, crnd }: Message): boolean {
+  const { node, sent, executed } = now;
+  const round = Number(rnd ?? crnd);
+  // Its own acceptor may have promised a round that no message shows.
+  const mayHaveLed = !node.showsOwnPromises && node.hasLed;
+  if (node.receivedRound > round || executed >= Number(slot) || mayHaveLed) return true;
+  return sent.some(({ message }) => message.type === type && message.rnd === round);
+}
+
+/** Whether the current step answers or redirects a request, or its client has given it up. */
+function isServed({ now, latest }: RunHistory, clientId: number, clientSeq: number): boolean {
+  return latest.get(clientId) !== clientSeq || now.emitted.some(({ indication }) => indication.clientId === clientId && indication.clientSeq === clientSeq);
+}
+
+/** A leader's duty ends when it loses the lead, or any node starts a higher round. */
+function inRound(history: RunHistory, isDone: () => boolean): () => boolean {
+  const { id, node } = history.now;
+const { crnd } = node;
+  return () => history.now.leader !== id || history.highestRound > crnd || isDone();
 }

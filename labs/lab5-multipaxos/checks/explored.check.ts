@@ -2,14 +2,14 @@ import { checksOf, type Env, exploration, type Monitor, reach } from 'harness/au
 import { acceptancesIn, accepted, agreement } from '../../paxos-common/accepted-values.ts';
 import type { Lab5 } from './interface.ts';
 import { RolesNode } from './roles-node.ts';
-import { DUTIES, multiPaxosRules } from './rules.ts';
+import { DISK, multiPaxosRules } from './rules.ts';
 
 const check = checksOf<Lab5>('roles');
 
 /** The rules for counterexamples. Explored nodes have no election, storage and clients. */
 const rules = (): readonly Monitor[] => {
   const nodes = [0, 1, 2];
-  const except = ['sync-before-send', 'remembers', 'leader-trusts-itself', 'validity', ...DUTIES];
+  const except = [...DISK, 'leader-trusts-itself', 'validity'];
   return [multiPaxosRules({ nodes, replicas: nodes, leadersOf: () => undefined }, except)];
 };
 
@@ -17,7 +17,7 @@ check(
   'ex-leader-change',
   {
     title: 'The roles agree when the leader changes, in every order of messages',
-    points: 1,
+    points: 1, stage: 'roles',
     requires: ['5.1', '5.3', '5.7', '5.8', '5.9'],
     hint: 'The model checker found a shortest trace. Find the step that lets a second value through.',
   },

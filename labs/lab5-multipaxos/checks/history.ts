@@ -1,10 +1,11 @@
 import type { Message, NodeEvent, NodeId, ObservedStep } from 'harness/author';
 import { lastTimer } from '../../paxos-common/last-timer.ts';
 import { DecidedLog } from './decided-log.ts';
-import { NO_ROUND, quorumOf, type Value } from './interface.ts';
+import { NO_ROUND, type Value } from './interface.ts';
 import type { Leaders } from './leaders.ts';
 import { NodeHistory, type Reports } from './node-history.ts';
 import { isSameValue, isValue } from './values.ts';
+import { Votes } from './votes.ts';
 
 export interface RunOptions {
   /** All nodes, replicas or not. */
@@ -50,12 +51,6 @@ export interface Step {
   readonly hasNoLeader: boolean;
 }
 
-interface SlotVotes {
-  readonly rnd: number;
-  readonly val: Value;
-  readonly acceptors: Set<NodeId>;
-}
-
 /** How many slots the sender of a message had executed, and the receiver as far as the sender knew. */
 interface Origin {
   readonly executed: number;
@@ -89,15 +84,26 @@ export class RunHistory {
   readonly latest = new Map<number, number>();
   /** Timers, and types of messages that don't belong to the roles. */
   readonly background = new Set<string>();
+/** For each request, `id/seq`: the highest slot whose request was answered before it first arrived. */
+readonly answeredBefore = new Map<string, number>();
+readonly votes: Votes;
+/** The highest round that any node has prepared. */
+highestRound = NO_ROUND;
+/** A single replica decided a slot without any message, and crashed before it emitted it. The rules can't follow the log. */
+isBlind = false;
   private readonly byNode = new Map<NodeId, NodeHistory>();
-  private readonly votes = new Map<number, SlotVotes[]>();
   private readonly requests = new Map<string, Value>();
   private readonly origins = new Map<Message, Origin>();
+private lastAnswered = 0;
   private current: Step | undefined;
 
   constructor(options: RunOptions) {
     this.options = options;
     this.log = new DecidedLog(options.nodes, options.replicas);
+this.votes = new Votes(this.log, (rnd) => {
+  const owner = this.owners.get(rnd)?.node;
+  return owner === undefined || this.node(owner).showsOwnVotes ? undefined : owner;
+});
   }
 
   get now(): Step {
@@ -122,19 +128,9 @@ export class RunHistory {
     return this.origins.get(message);
   }
 
-  /** The values that a quorum of the slot's replicas accepted in one round. */
-  chosenIn(slot: number): readonly Value[] {
-    const votes = this.votes.get(slot);
-    if (votes === undefined) return [];
-    const replicas = this.log.replicasOf(slot);
-    const quorum = quorumOf(replicas.length);
-    return votes
-      .filter(({ acceptors }) => replicas.filter((id) => acceptors.has(id)).length >= quorum)
-      .map(({ val }) => val);
-  }
-
+/** Whether the slot may be decided. */
   isDecided(slot: number): boolean {
-    return slot <= this.log.last || this.chosenIn(slot).length > 0;
+    return slot <= this.log.last || this.votes.chosenIn(slot, true) !== undefined;
   }
 
   /** Begins a step: adds its event, and the votes that it sends. */
@@ -158,19 +154,24 @@ export class RunHistory {
         }
         const entry = { to, message, effect };
         sent.push(entry);
-        if (message.type === 'learn' && effect < done) this.addVote(message);
+        if (to === id && message.type === 'promise') node.showsOwnPromises = true;
+if (to === id && message.type === 'learn') node.showsOwnVotes = true;
+if (message.type === 'learn' && effect < done) this.votes.add(id, message);
         if (message.type === 'accept' && !isCopy(message, proposals.at(-1)?.message)) proposals.push(entry);
       } else if (one.type === 'emit') {
         const { indication } = one;
         emitted.push({ indication, effect, executed });
         const { type, slot } = indication;
-        if ((type === 'apply' || type === 'state') && typeof slot === 'number') executed = slot;
+        if ((type !== 'apply' && type !== 'state') || typeof slot !== 'number') continue;
+executed = slot;
+if (slot > this.log.last) this.addHiddenVotes(slot, effect < done ? indication.val : undefined);
       } else if (one.type === 'setTimer') this.background.add(one.name);
     }
     const leaders = this.options.leadersOf(id);
     const leader = leaders?.now ?? -1;
     const recent = leaders?.takeRecent() ?? new Set();
     const mayLead = recent.has(id);
+node.hasLed ||= mayLead;
     const hasNoLeader = recent.size === 1 && recent.has(-1) && leader === -1;
     this.current = { id, node, event, executed, sent, proposals, emitted, leader, mayLead, hasNoLeader };
   }
@@ -179,8 +180,11 @@ export class RunHistory {
   end(step: ObservedStep): void {
     const { time, effects, done } = step;
     const { node, event, sent, proposals, emitted, leader, id } = this.now;
-    if (event.type === 'deliver' && isOfRoles(event.message))
-      this.addReceived(node, event.message, effects.slice(0, done));
+if (event.type === 'deliver' && isOfRoles(event.message)) this.addReceived(node, event.message);
+for (let i = 0; i < done; i++) {
+  const type = effects[i]?.type;
+  if (type === 'put' || type === 'sync') node.store(type);
+}
     for (const { message, effect } of sent) if (effect < done) this.addSent(step, node, message);
     for (const { message, effect } of proposals) if (effect < done) this.addProposal(node, message, time);
     for (const { indication, effect } of emitted)
@@ -247,7 +251,9 @@ export class RunHistory {
       const { clientId, clientSeq, account, transaction } = event.request;
       const val = { clientId, clientSeq, noop: false, account, transaction };
       if (!isValue(val)) return;
-      this.requests.set(`${val.clientId}/${val.clientSeq}`, val);
+const name = `${val.clientId}/${val.clientSeq}`;
+if (!this.requests.has(name)) this.answeredBefore.set(name, this.lastAnswered);
+this.requests.set(name, val);
       this.latest.set(val.clientId, Math.max(val.clientSeq, this.latest.get(val.clientId) ?? 0));
     }
     if (event.type !== 'deliver') return;
@@ -258,7 +264,7 @@ export class RunHistory {
     if (message.type !== 'learn') return;
     const place = placeOf(message);
     node.learns.set(place, (node.learns.get(place) ?? new Set()).add(from));
-    this.addVote(message);
+this.votes.add(from, message);
   }
 
   private addPromise(node: NodeHistory, from: NodeId, { rnd, slots }: Message): void {
@@ -276,47 +282,38 @@ export class RunHistory {
     if (!promises.has(from)) promises.set(from, reports);
   }
 
-  private addVote(learn: Message): void {
-    const { val } = learn;
-    const slot = Number(learn.slot);
-    const rnd = Number(learn.rnd);
-    if (!isValue(val)) return;
-    const votes = this.votes.get(slot) ?? [];
-    this.votes.set(slot, votes);
-    let same = votes.find((one) => one.rnd === rnd && isSameValue(one.val, val));
-    if (same === undefined) {
-      same = { rnd, val, acceptors: new Set() };
-      votes.push(same);
-    }
-    same.acceptors.add(Number(learn.from));
-    for (;;) {
-      const [chosen] = this.chosenIn(this.log.last + 1);
-      if (chosen === undefined) return;
-      this.log.append(chosen);
-    }
-  }
+/** A node has executed a slot for which no quorum has sent learns. */
+private addHiddenVotes(slot: number, val: unknown): void {
+  this.votes.extendLog(slot);
+  const [only, ...others] = this.log.replicasOf(this.log.last + 1);
+  if (slot <= this.log.last || only === undefined || others.length > 0 || this.node(only).showsOwnVotes) return;
+  if (slot === this.log.last + 1 && isValue(val)) this.log.append(val);
+  else this.isBlind = true;
+}
 
-  private addReceived(node: NodeHistory, message: Message, effects: ObservedStep['effects']): void {
+private addReceived(node: NodeHistory, message: Message): void {
     const { type } = message;
     const rnd = type === 'prepare' ? message.crnd : type === 'accept' ? message.rnd : undefined;
     if (typeof rnd === 'number') node.receivedRound = Math.max(node.receivedRound, rnd);
     if (type === 'prepare') node.prepares.set(Number(rnd), message);
     else if (type === 'accept') node.accepts.set(placeOf(message), message.val);
     else return;
-    const put = effects.findIndex((effect) => effect.type === 'put');
-    if (put >= 0 && effects.slice(put).some((effect) => effect.type === 'sync'))
-      node.stored.add(answerOf(message));
+const answer = answerOf(message);
+node.unwritten.add(answer);
+if (Number(rnd) >= node.seenRound + (type === 'prepare' ? 1 : 0)) node.timely.add(answer);
   }
 
   private addSent(step: ObservedStep, node: NodeHistory, message: Message): void {
     if (message.type === 'prepare') {
       node.crnd = Number(message.crnd);
+this.highestRound = Math.max(this.highestRound, node.crnd);
       if (!this.owners.has(node.crnd)) {
         this.owners.set(node.crnd, { node: step.node, life: node.life, cause: step });
       }
     }
     if (message.type !== 'promise' && message.type !== 'learn') return;
     const rnd = Number(message.rnd);
+if (message.type === 'promise') node.timely.delete(answerOf(message));
     if (rnd > node.seenRound) {
       node.seenRound = rnd;
       node.seenLife = node.life;
@@ -339,7 +336,9 @@ export class RunHistory {
     node.lastProposed = Math.max(node.lastProposed, proposal.slot);
   }
 
-  private addIndication(node: NodeHistory, step: ObservedStep, { type, slot }: Message): void {
+  private addIndication(node: NodeHistory, step: ObservedStep, { type, slot, clientId, clientSeq }: Message): void {
+const session = type === 'reply' ? this.log.session(Number(clientId)) : undefined;
+if (session !== undefined && session.clientSeq === clientSeq) this.lastAnswered = Math.max(this.lastAnswered, session.slot);
     if ((type !== 'apply' && type !== 'state') || typeof slot !== 'number') return;
     if (type === 'state' && step.event.type !== 'start') {
       for (let skipped = node.everExecuted + 1; skipped <= slot; skipped++) node.skipped.add(skipped);

@@ -1,3 +1,4 @@
+import { LINEARIZABILITY, NO_PROGRESS, VALIDITY, WRONG_LOG } from '../guarantees.ts';
 import { formatNodes, formatValue, type Message, type Mistake, type Rule } from 'harness/author';
 import { placeOf, type RunHistory, type Sent } from './history.ts';
 import { ALPHA, quorumOf } from './interface.ts';
@@ -22,29 +23,29 @@ export const LEADER_RULES: readonly Rule<RunHistory>[] = [
   {
     id: 'leader-trusts-itself',
     requirement: '5.27',
-    statement: 'Only a replica that trusts itself sends prepares and accepts, and answers clients',
+explains: NO_PROGRESS,
+    statement: 'Only a replica that trusts itself sends prepares and accepts',
     hint: 'Stop leading in onTrust when another node is trusted.',
     check(_, { now }) {
       if (now.mayLead) return undefined;
       const sent = now.sent.find(({ message }) => message.type === 'prepare' || message.type === 'accept');
-      const reply = now.emitted.find(({ indication }) => indication.type === 'reply');
-      if (sent === undefined && reply === undefined) return undefined;
-      const what = sent === undefined ? 'answered a client' : `sent a message ${sent.message.type}`;
+if (sent === undefined) return undefined;
       const { lostLeadIn } = now.node;
       const isLate = lostLeadIn !== undefined && now.event.type !== 'request';
       return {
-        text: `${what}, but does not trust itself`,
+        text: `sent a message ${sent.message.type}, but does not trust itself`,
         handlers: ['Replica.onTrust'],
-        ...(isLate ? { cause: lostLeadIn, isIncomplete: true } : { effect: (sent ?? reply)?.effect ?? -1 }),
+        ...(isLate ? { cause: lostLeadIn, isIncomplete: true } : { effect: sent.effect }),
       };
     },
   },
   {
     id: 'own-round',
     requirement: '5.29',
+explains: WRONG_LOG,
     statement: 'Node i of n uses the rounds i, i + n, i + 2n, …, and each of them in one life only',
     hint: 'Store crnd before you send the prepares, and continue above it after a crash.',
-    check(_, { now, options, owners }) {
+    check(_, { now, options, owners, log }) {
       const { id, node } = now;
       const count = options.nodes.length;
       const handlers = ['Proposer.increaseCrnd'];
@@ -52,7 +53,7 @@ export const LEADER_RULES: readonly Rule<RunHistory>[] = [
         if (message.type === 'accept') {
           const rnd = Number(message.rnd);
           const owner = owners.get(rnd);
-          const isPrepared = owner?.node === id || now.sent.some((one) => one.message.crnd === rnd);
+          const isPrepared = log.replicasOf(Number(message.slot)).length === 1 || owner?.node === id || now.sent.some((one) => one.message.crnd === rnd);
           if (!isPrepared)
             return { text: `sent an accept of round ${rnd}, which it did not prepare`, handlers, effect };
         }
@@ -74,6 +75,7 @@ export const LEADER_RULES: readonly Rule<RunHistory>[] = [
   {
     id: 'to-replicas',
     requirement: '5.26',
+explains: NO_PROGRESS,
     statement: 'Prepares and accepts go only to the replicas of their slot',
     hint: 'Send them to the configuration of the slot, not to all nodes.',
     check(_, { now, log }) {
@@ -93,13 +95,15 @@ export const LEADER_RULES: readonly Rule<RunHistory>[] = [
   {
     id: 'quorum-first',
     requirement: '5.30',
+explains: WRONG_LOG,
     statement: 'The leader proposes after a quorum of the replicas of the slot has promised its round',
     hint: 'Count the promises of the replicas of the slot. A new configuration needs its own phase 1.',
     check: eachProposal((accept, { now, log }) => {
       const replicas = log.replicasOf(Number(accept.slot));
       const promises = now.node.promises.get(Number(accept.rnd));
       const promised = replicas.filter((id) => promises?.has(id));
-      if (promised.length >= quorumOf(replicas.length)) return undefined;
+const hidden = !now.node.showsOwnPromises && !promised.includes(now.id) ? 1 : 0;
+      if (promised.length + hidden >= quorumOf(replicas.length)) return undefined;
       const text = `proposed slot ${String(accept.slot)} in round ${String(accept.rnd)} after promises of ${formatNodes(promised)}; a quorum is ${quorumOf(replicas.length)} of the replicas ${replicas.join(', ')}`;
       return { text, handlers: [] };
     }),
@@ -107,6 +111,7 @@ export const LEADER_RULES: readonly Rule<RunHistory>[] = [
   {
     id: 'one-value',
     requirement: '5.29',
+explains: WRONG_LOG,
     statement: 'A round has one value for each slot',
     hint: 'Start a new round before you propose another value.',
     check: eachProposal((accept, { proposed }, earlier) => {
@@ -121,11 +126,14 @@ export const LEADER_RULES: readonly Rule<RunHistory>[] = [
   {
     id: 'highest-vrnd',
     requirement: '5.8',
+explains: WRONG_LOG,
     statement: 'The leader proposes the reported value with the highest vrnd of the slot',
     hint: 'Compare vrnd slot by slot. A client’s request only fits into a slot without reports.',
     check: eachProposal((accept, history) => {
       const reported = reportsFor(accept, history);
       if (reported === undefined || reported.isFree || reported.isHighest) return undefined;
+// A leader may know the decision from elsewhere.
+if (isSameValue(history.log.at(Number(accept.slot))?.val, accept.val)) return undefined;
       const { highest } = reported;
       const text = `proposed ${formatRequest(accept.val)} for slot ${String(accept.slot)}; the highest vrnd reported there is ${highest?.vrnd}, for ${formatRequest(highest?.val)}`;
       return { text, handlers: proposerHandlers };
@@ -134,6 +142,7 @@ export const LEADER_RULES: readonly Rule<RunHistory>[] = [
   {
     id: 'validity',
     requirement: '5.17',
+explains: [VALIDITY.id, LINEARIZABILITY.id],
     statement: 'A proposed value is a reported one, a no-op, or the request of a client',
     hint: 'Copy clientId, clientSeq, account and transaction from the request.',
     check: eachProposal((accept, history) => {
@@ -149,6 +158,7 @@ export const LEADER_RULES: readonly Rule<RunHistory>[] = [
   {
     id: 'window',
     requirement: '5.30',
+explains: [],
     statement: `At most ${ALPHA} slots are in flight beyond the decided ones`,
     hint: 'Stop at adu + ALPHA, also with reported values.',
     check: eachProposal((accept, { log }) => {
@@ -160,6 +170,7 @@ export const LEADER_RULES: readonly Rule<RunHistory>[] = [
   {
     id: 'no-gaps',
     requirement: '5.30',
+explains: NO_PROGRESS,
     statement: 'The leader proposes slots in ascending order, without gaps',
     hint: 'Fill a slot without a value with a no-op.',
     check: eachProposal((accept, history, earlier) => {
@@ -194,7 +205,9 @@ function reportsFor(accept: Message, { now, log, proposed }: RunHistory) {
     const promise = promises?.get(id);
     return promise === undefined ? [] : [promise.get(slot)];
   });
-  if (reports.length < quorum) return undefined;
+// The leader may have used its own promise without a message.
+  const isOwnHidden = !now.node.showsOwnPromises && !promises?.has(now.id);
+  if (reports.length < quorum || isOwnHidden) return undefined;
   const votes = reports.filter((vote) => vote !== undefined);
   const isHighest = votes.some(
     ({ vrnd, val }) =>

@@ -1,122 +1,90 @@
-import { checksOf, expect } from 'harness/author';
-import { ALPHA, type Lab5, type PromiseSlot, request } from './interface.ts';
-import {
-  answers,
-  ask,
-  expectCaughtUp,
-  expectOneBank,
-  expectServed,
-  fixed,
-  learn,
-  MS,
-  promise,
-  runBank,
-  runLeader,
-  serve,
-} from './runs.ts';
-import { balance, deposit, transfer, withdrawal } from './transactions.ts';
+import { MS, SOON, fixed, type Bank, runBank, serve, send, waitFor } from './runs.ts';
+import { expectOneBank, expectProgress, expectServed, expectAnswer, expectCaughtUp } from './expectations.ts';
+import { deposit, withdrawal, balance, transfer, refused, deposits } from './transactions.ts';
+import { type Lab5, ALPHA } from './interface.ts';
+import { checksOf, expect, requirement } from 'harness/author';
 
 const check = checksOf<Lab5>('bank');
+const stage = 'one-leader';
 
-const vote = (slot: number, vrnd: number): PromiseSlot => ({
-  slot,
-  vrnd,
-  vval: request(90 + vrnd, slot, 'a', deposit(slot + 10 * vrnd + 1)),
-});
+function expectService(bank: Bank, when: string): void {
+  const clients = serve(bank.run, [
+    [
+      { account: 'a', transaction: deposit(5) },
+      { account: 'a', transaction: transfer(2, 'b') },
+      { account: 'b', transaction: balance },
+    ],
+    [{ account: 'b', transaction: withdrawal(1) }, ...deposits(ALPHA)],
+  ]);
+  expectServed(bank, when, clients, 5 * SOON);
+  expectOneBank(bank);
+}
 
 check(
   'rp-serves',
   {
-    title: 'In a reliable network, replicas serve clients and execute the same log',
-    points: 1,
+    title: 'In a reliable network, replicas serve clients',
+    points: 3,
     requires: ['5.17', '5.24', '5.26', '5.28'],
+    stage,
+    isBasic: true,
   },
   () => {
-    for (const nodes of [1, 2, 3, 5]) {
-      const bank = runBank({ nodes, isStrict: true }, fixed(nodes - 1));
+    for (const nodes of [3, 5]) {
+      const bank = runBank({ nodes }, fixed(nodes - 1));
       bank.run.start();
-      const clients = serve(bank.run, [
-        [
-          { account: 'a', transaction: deposit(5) },
-          { account: 'a', transaction: balance },
-        ],
-        [
-          { account: 'b', transaction: withdrawal(1) },
-          { account: 'a', transaction: transfer(2, 'b') },
-        ],
-      ]);
-      expectServed(bank.run, 'In a reliable network', clients, 10 * MS);
-      expectOneBank(clients);
-      expectCaughtUp(bank, 'In a reliable network', () => bank.run.ids, 10 * MS);
+      expectService(bank, 'In a reliable network');
     }
   },
 );
 
 check(
-  'rp-leads',
-  {
-    title: 'A new leader finishes the reported slots, and then serves clients',
-    points: 1,
-    requires: ['5.28', '5.30'],
-  },
+  'rp-majority',
+  { title: 'A majority serves clients while the others are down', points: 1, requires: ['5.23', '5.30'], stage, isBasic: true },
   () => {
-    const bank = runLeader();
-    ask(bank, 2, 100, 1, deposit(5));
-    promise(bank, 0, 2, [vote(1, 0), vote(3, 1)]);
-    promise(bank, 1, 2, [vote(1, 1)]);
-    const proposals = bank.facts.proposals(2);
-    expect(
-      proposals.map(({ slot }) => slot),
-      'the proposed slots after reports of slots 1 and 3, and a request',
-    ).toEqual([1, 2, 3, 4]);
-    expect(proposals[1]?.val.noop, 'whether slot 2, which was not reported, gets a no-op').toBe(true);
-    for (const slot of [1, 2, 3, 4]) learn(bank, slot, 0, 1);
-    expect(bank.facts.executed(2), 'the last executed slot').toBe(4);
-    expect(answers(bank, 2, 100, 1).length, 'the number of answers to client 100').toBe(1);
+    for (const up of [[1, 2], [0, 2, 3]]) {
+      const bank = runBank({ nodes: 2 * up.length - 1 }, fixed(2));
+      bank.run.start(...up);
+      expectService(bank, 'With a minority down');
+    }
   },
 );
 
 check(
-  'rp-in-order',
-  {
-    title: 'Replicas execute slots in ascending order, including no-ops',
-    points: 1,
-    requires: ['5.24'],
-  },
+  'rp-same-log',
+  { title: 'All replicas execute the log, even if there are only one or two', points: 1, requires: ['5.24', '5.35'], stage },
   () => {
-    const bank = runLeader();
-    promise(bank, 0, 2, [vote(1, 0), vote(3, 0)]);
-    promise(bank, 1, 2);
-    learn(bank, 3, 0, 1);
-    expect(bank.facts.executed(2), 'the last executed slot when only slot 3 is decided').toBe(0);
-    learn(bank, 1, 0, 1);
-    expect(bank.facts.executed(2), 'the last executed slot when slots 1 and 3 are decided').toBe(1);
-    learn(bank, 2, 0, 1);
-    expect(bank.facts.executed(2), 'the last executed slot when slots 1 to 3 are decided').toBe(3);
+    for (const nodes of [1, 2, 3]) {
+      const bank = runBank({ nodes }, fixed(nodes - 1));
+      bank.run.start();
+      expectService(bank, 'In a reliable network');
+      requirement('5.24', () => expect(bank.outcomes.last, 'the last slot in an apply').toBeGreaterThan(0));
+      expectCaughtUp(bank, 'In a reliable network', () => bank.run.ids);
+    }
   },
 );
 
 check(
   'rp-window',
-  { title: `At most ${ALPHA} slots are in flight, and later requests wait`, points: 1, requires: ['5.30'] },
+  { title: `Up to ${ALPHA} slots are in flight, and later requests wait`, points: 1, requires: ['5.30'], stage },
   () => {
-    const bank = runLeader();
-    promise(bank, 0, 2);
-    promise(bank, 1, 2);
-    for (let client = 0; client < ALPHA + 2; client++) ask(bank, 2, 100 + client, 1, deposit(1));
-    const count = () => bank.facts.proposals(2).length;
-    expect(count(), `the number of proposals after ${ALPHA + 2} requests`).toBe(ALPHA);
-    learn(bank, 1, 0, 1);
-    expect(count(), 'the number of proposals when slot 1 is decided').toBe(ALPHA + 1);
-    learn(bank, 2, 0, 1);
-    expect(count(), 'the number of proposals when slots 1 and 2 are decided').toBe(ALPHA + 2);
-    const successor = runLeader();
-    const votes = Array.from({ length: ALPHA + 2 }, (_, i) => vote(i + 1, 0));
-    promise(successor, 0, 2, votes);
-    promise(successor, 1, 2);
-    expect(
-      successor.facts.proposals(2).length,
-      `the number of proposals after reports of ${ALPHA + 2} slots`,
-    ).toBe(ALPHA);
+    const bank = runBank({ nodes: 3, delay: 10 }, fixed(2));
+    const { run, facts, outcomes } = bank;
+    run.start();
+    expectAnswer(bank, 'In a reliable network', 2, refused(99));
+    let most = 0;
+    const requests = Array.from({ length: ALPHA + 2 }, (_, i) => refused(100 + i));
+    for (const val of requests) send(bank, 2, val);
+    const isFull = (): boolean => {
+      most = Math.max(most, ...facts.proposals(2).map(({ slot }) => slot - outcomes.last));
+      return most >= ALPHA;
+    };
+    waitFor(bank, isFull, 2 * MS);
+    for (const val of requests) {
+      const isAnswered = (): true | string =>
+        outcomes.answerTo(val) !== undefined || `client ${val.clientId} got no answer`;
+      expectProgress(bank, 'Requests that had to wait are answered', isAnswered);
+    }
+    requirement('5.30', () => expect(most, `the number of slots in flight after ${ALPHA + 2} requests`).toBe(ALPHA));
   },
 );

@@ -1,4 +1,4 @@
-import { checksOf, expect, fc, property } from 'harness/author';
+import { checksOf, expect, fc, property, requirement } from 'harness/author';
 import { type Lab5, type Learn, quorumOf, request } from './interface.ts';
 import { type LearnerInput, learnerAnswer } from './oracle.ts';
 
@@ -9,7 +9,7 @@ const val = (slot: number, rnd: number) =>
 const learn = (from: number, slot: number, rnd: number): Learn =>
   Object.freeze({ from, slot, rnd, val: val(slot, rnd) });
 
-check('le-quorum', { title: 'A quorum decides a slot, once', points: 1, requires: ['5.12'] }, (student) => {
+check('le-quorum', { title: 'A quorum decides a slot, once', points: 1, stage: 'roles', requires: ['5.12'] }, (student) => {
   for (const nodeCount of [1, 2, 3, 4, 5, 7]) {
     const learner = new student.Learner(0, nodeCount);
     const quorum = quorumOf(nodeCount);
@@ -28,7 +28,7 @@ check('le-quorum', { title: 'A quorum decides a slot, once', points: 1, requires
 
 check(
   'le-rounds',
-  { title: 'The learner counts votes of one slot and one round', points: 1, requires: ['5.12'] },
+  { title: 'The learner counts votes of one slot and one round', points: 1, stage: 'roles', requires: ['5.12'] },
   (student) => {
     const learner = new student.Learner(1, 3);
     const votes: readonly (readonly [from: number, slot: number, rnd: number, isDecided?: true])[] = [
@@ -66,7 +66,7 @@ check(
   'le-sequence',
   {
     title: 'The learner is right after every sequence of votes',
-    points: 1,
+    points: 1, stage: 'roles',
     requires: ['5.12', '5.13'],
     hint: 'This is the shortest sequence that fails. Write down the votes of each slot.',
   },
@@ -84,9 +84,9 @@ check(
         const { from, slot, rnd } = one.learn;
         const vote = learn(from % nodeCount, slot, rnd);
         inputs.push({ learn: vote });
-        expect(learner.handleLearn(vote), `the last answer of a learner of ${nodeCount} nodes`).toEqual(
+        requirement(inputs.some((given) => 'forget' in given) ? '5.13' : '5.12', () => expect(learner.handleLearn(vote), `the last answer of a learner of ${nodeCount} nodes`).toEqual(
           learnerAnswer(nodeCount, inputs),
-        );
+        ));
       }
     },
     { runs: 400 },

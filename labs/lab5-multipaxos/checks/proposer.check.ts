@@ -28,7 +28,7 @@ const accept = (from: number, slot: number, rnd: number, value = val(slot, rnd))
 
 check(
   'pr-quorum',
-  { title: 'A quorum of promises starts phase 2, once', points: 1, requires: ['5.6', '5.7'] },
+  { title: 'A quorum of promises starts phase 2, once', points: 1, stage: 'roles', requires: ['5.6', '5.7'] },
   (student) => {
     const proposer = new student.Proposer(1, 5, 0);
     for (const from of [3, 3, 4, 3, 4])
@@ -70,7 +70,7 @@ check(
 
 check(
   'pr-highest',
-  { title: 'The proposer takes the value with the highest vrnd, slot by slot', points: 1, requires: ['5.8'] },
+  { title: 'The proposer takes the value with the highest vrnd, slot by slot', points: 1, stage: 'roles', requires: ['5.8'] },
   (student) => {
     const reports = [
       promise(2, 0, 8, report(1, 3), report(2, 1)),
@@ -95,7 +95,7 @@ check(
 
 check(
   'pr-no-ops',
-  { title: 'Slots without a report get a no-op', points: 1, requires: ['5.9'] },
+  { title: 'Slots without a report get a no-op', points: 1, stage: 'roles', requires: ['5.9'] },
   (student) => {
     const proposer = new student.Proposer(0, 3, 0);
     for (let k = 0; k < 2; k++) proposer.increaseCrnd();
@@ -115,7 +115,7 @@ check(
 
 check(
   'pr-window',
-  { title: 'New values get the next slots within the window', points: 1, requires: ['5.10', '5.11'] },
+  { title: 'New values get the next slots within the window', points: 1, stage: 'roles', requires: ['5.10', '5.11'] },
   (student) => {
     const proposer = new student.Proposer(1, 3, 5);
     proposer.handlePromise(promise(1, 0, 1, report(6, 0)));
@@ -159,7 +159,7 @@ check(
   'pr-sequence',
   {
     title: 'The proposer is right after every sequence of calls',
-    points: 1,
+    points: 1, stage: 'roles',
     requires: ['5.6', '5.7', '5.8', '5.9', '5.10', '5.11'],
     hint: 'This is the shortest sequence that fails. Write down the promises, adu and the next slot.',
   },

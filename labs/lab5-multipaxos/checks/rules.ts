@@ -1,13 +1,14 @@
+import { WRONG_LOG } from '../guarantees.ts';
+import { handlerOf, ruleOf } from './duty.ts';
 import {
   formatValue,
   type Monitor,
-  type NodeEvent,
   type NodeId,
   type Rule,
   ruleMonitor,
 } from 'harness/author';
 import { ACCEPTOR_RULES } from './acceptor-rules.ts';
-import { DIAGNOSES, DUTY_RULES } from './duty-rules.ts';
+import { DUTIES, RETRY_RULES } from './duty-rules.ts';
 import { EXECUTION_RULES } from './execution-rules.ts';
 import { RunHistory, type RunOptions } from './history.ts';
 import { LEADER_RULES } from './leader-rules.ts';
@@ -27,6 +28,7 @@ const FIELDS: ReadonlyMap<string, readonly Field[]> = new Map([
 const MESSAGE_FORM: Rule<RunHistory> = {
   id: 'message-form',
   requirement: '5.26',
+explains: WRONG_LOG,
   statement: 'Messages have the fields that messages.ts declares',
   hint: 'Send the message of the role with its type: { type: "learn", ...learn }.',
   check(_, { now }) {
@@ -45,17 +47,11 @@ const MESSAGE_FORM: Rule<RunHistory> = {
 
 const SAFETY_RULES = [MESSAGE_FORM, ...ACCEPTOR_RULES, ...LEADER_RULES, ...EXECUTION_RULES];
 
-/** The names of the rules that hold in every run, whatever the network does. */
-export const SAFETY = SAFETY_RULES.map(({ id }) => id);
-/** The names of the steps that a replica must take at once. */
-export const DUTIES = DUTY_RULES.map(({ id }) => id);
+/** The names of the rules that need the storage. */
+export const DISK: readonly string[] = ['sync-before-send', 'remembers'];
 
 /** The monitor's view of a run, for the properties of a check. */
 export interface Facts {
-  /** The highest slot that any node has executed. */
-  readonly last: number;
-  /** The last slot that a node has executed since it started. */
-  executed(node: NodeId): number;
   /** The last round that a node prepared since it started, or -1. */
   round(node: NodeId): number;
   /** All proposals of a node since it started, in order. */
@@ -75,33 +71,24 @@ export function multiPaxosRules(
       (_, step) => history.end(step),
       rules.filter(({ id }) => !except.includes(id)),
     );
-  const all = monitorOf([...SAFETY_RULES, ...DUTY_RULES, ...DIAGNOSES]);
+const { ms } = options;
+const timed = ms === undefined ? [] : [...DUTIES.map((duty) => ruleOf(duty, ms)), ...RETRY_RULES];
+const all = monitorOf([...SAFETY_RULES, ...timed]);
   // Most steps only exchange heartbeats and the like. Such a step can't break a safety rule.
-  const duties = monitorOf(DUTY_RULES);
+  const duties = monitorOf(timed);
   return {
     step(observed) {
       if (observed.event.type === 'crash') return undefined;
       history.begin(observed);
       const { sent, emitted } = history.now;
       const violation = (sent.length + emitted.length > 0 ? all : duties).step(observed);
-      if (violation === undefined) return undefined;
-      return { ...violation, handlers: [...violation.handlers, `Replica.${handlerOf(observed.event)}`] };
+      if (violation === undefined || history.isBlind) return undefined;
+      return { ...violation, handlers: [...violation.handlers, handlerOf(observed)] };
     },
     facts: {
-      get last() {
-        return Math.max(0, ...options.nodes.map((id) => history.node(id).everExecuted));
-      },
-      executed: (id) => history.node(id).executed,
       round: (id) => history.node(id).crnd,
       proposals: (id) => history.node(id).proposals,
       replicasOf: (slot) => history.log.replicasOf(slot),
     },
   };
-}
-
-function handlerOf({ type }: NodeEvent): string {
-  if (type === 'start') return 'onStart';
-  if (type === 'timer') return 'onTimer';
-  if (type === 'request') return 'onRequest';
-  return type === 'scenario' ? 'onTrust' : 'onMessage';
 }

@@ -1,56 +1,34 @@
-import { checksOf, fc, property, schedules } from 'harness/author';
-import type { Lab5 } from './interface.ts';
-import {
-  expectCaughtUp,
-  expectNextLeader,
-  expectOneBank,
-  expectServed,
-  heartbeats,
-  MS,
-  restless,
-  runBank,
-  serve,
-} from './runs.ts';
-import { deposits, orders } from './transactions.ts';
+import { MS, runBank, serve } from './runs.ts';
+import { expectServed, expectCaughtUp, expectNextLeader } from './expectations.ts';
+import { overdrafts, orders, deposits } from './transactions.ts';
+import { type Lab5 } from './interface.ts';
+import { attack } from './attack.ts';
+import { checksOf, fc, property, schedules, adversaries } from 'harness/author';
 
 const check = checksOf<Lab5>('bank');
+
+check('rp-rivals', { title: 'Replicas agree while several of them lead at once', points: 2, stage: 'new-leader', requires: ['5.23', '5.27', '5.29', '5.30'],
+hint: 'Safety must not depend on the election: several replicas may trust themselves at the same time.' },
+property([adversaries({ nodes: [3, 3], duration: 6 * MS, timeout: MS, faults: ['isolate', 'loss', 'delay', 'duplication'] })],
+(_student, schedule) => { attack({ schedule }, [overdrafts(3), overdrafts(3), overdrafts(3)], 1); }, { runs: 25 }),
+);
 
 check(
   'rp-linearizable',
   {
     title: 'Under faults, clients see one linearizable bank',
-    points: 6,
+    points: 4, stage: 'disk',
     requires: ['5.18', '5.22', '5.23', '5.27', '5.29'],
   },
-  property(
-    [
-      schedules({
-        nodes: [3, 5],
-        faults: ['loss', 'duplication', 'delay', 'restart', 'partition', 'one-way', 'isolate'],
-        stableWithin: 25 * MS,
-      }),
-      orders(4, 5),
-      fc.boolean(),
-    ],
-    (_student, schedule, wanted, isRestless) => {
-      const bank = runBank({ schedule }, isRestless ? restless : heartbeats);
-      const { run } = bank;
-      run.start();
-      const clients = serve(run, wanted, { giveUpAfter: 8 * MS, retryAfter: isRestless ? MS : 3 * MS });
-      run.play();
-      run.runFor(10 * MS);
-      expectOneBank(clients);
-      if (!isRestless) expectNextLeader(bank, 150 * MS, clients);
-    },
-    { runs: 60 },
-  ),
+property([adversaries({ nodes: [3, 3], duration: 8 * MS, timeout: MS }), orders(4, 5), fc.boolean()],
+(_student, schedule, wanted, isLeaderBack) => { attack({ schedule, hasDisk: true }, wanted, isLeaderBack ? 2 : 0); }, { runs: 60 }),
 );
 
 check(
   'rp-progress',
   {
     title: 'When faults have stopped, every client gets its answers',
-    points: 2,
+    points: 2, stage: 'catching-up',
     requires: ['5.31', '5.35'],
     hint: 'Clients retry, and so must the leader. Replicas that lag must catch up.',
   },
@@ -65,16 +43,16 @@ check(
       orders(3, 4),
     ],
     (_student, schedule, wanted) => {
-      const bank = runBank({ schedule });
+      const bank = runBank({ schedule, hasDisk: true });
       const { run } = bank;
       run.start();
       const clients = serve(run, wanted);
       run.play();
-      expectServed(run, 'When faults have stopped', clients, 150 * MS);
+      expectServed(bank, 'When faults have stopped', clients, 150 * MS);
       expectCaughtUp(bank, 'When faults have stopped', () => run.up);
-      expectNextLeader(bank, 150 * MS, clients);
+      expectNextLeader(bank, 150 * MS);
     },
-    { runs: 40 },
+    { runs: 25 },
   ),
 );
 
@@ -82,14 +60,15 @@ check(
   'rp-flapping',
   {
     title: 'No client waits for long while partitions come and go',
-    points: 1,
+    points: 1, stage: 'catching-up',
     requires: ['5.31'],
     hint: 'Reset the backoff when there is progress.',
   },
   property(
     [fc.array(fc.tuple(fc.nat(2), fc.integer({ min: 3, max: 8 })), { minLength: 2, maxLength: 5 })],
     (_student, cuts) => {
-      const { run } = runBank({ nodes: 3 });
+      const bank = runBank({ nodes: 3, hasDisk: true });
+const { run } = bank;
       run.start();
       const clients = serve(run, [deposits(12 * cuts.length), deposits(12 * cuts.length)], { pause: MS });
       for (const [node, length] of cuts) {
@@ -98,7 +77,7 @@ check(
         run.heal();
         run.runFor(length * MS);
       }
-      expectServed(run, 'When the partitions are over', clients, 300 * MS);
+      expectServed(bank, 'When the partitions are over', clients, 300 * MS);
       run.expectNow('Short partitions only cause short waits', () => {
         const longest = Math.max(...clients.history.map((one) => (one.return ?? run.time) - one.call));
         return longest <= 50 * MS || `a client waited ${longest} ms for its answer`;

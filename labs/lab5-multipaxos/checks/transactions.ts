@@ -1,12 +1,21 @@
 import { fc, type NodeId } from 'harness/author';
 import type { Order } from './bank-model.ts';
-import type { Transaction } from './interface.ts';
+import { request, type Transaction, type Value } from './interface.ts';
 
 export const deposit = (amount: number): Transaction => ({ type: 'deposit', amount });
 export const withdrawal = (amount: number): Transaction => ({ type: 'withdrawal', amount });
 export const balance: Transaction = Object.freeze({ type: 'balance' });
 export const transfer = (amount: number, to: string): Transaction => ({ type: 'transfer', amount, to });
 export const reconfigure = (...replicas: NodeId[]): Transaction => ({ type: 'reconfigure', replicas });
+
+/** Needs a slot, but changes nothing even if it is executed twice. For the stages before repeated requests. */
+export const overdraft: Transaction = Object.freeze(withdrawal(1000));
+/** The first request of a client, an overdraft. */
+export const refused = (clientId: number): Value => request(clientId, 1, 'a', overdraft);
+
+export function overdrafts(count: number): readonly Order[] {
+  return Array.from({ length: count }, () => ({ account: 'a', transaction: overdraft }));
+}
 
 const account = fc.constantFrom('a', 'b', 'c');
 const amount = fc.integer({ min: 1, max: 9 });
@@ -44,3 +53,6 @@ export function reconfigurations(sets: readonly (readonly NodeId[])[], nodeCount
     .filter((replicas) => replicas.length > 0)
     .map((replicas) => ({ account: '', transaction: reconfigure(...replicas) }));
 }
+
+/** The only request of client 150, which changes the replicas. */
+export const change = (...replicas: NodeId[]): Value => request(150, 1, '', reconfigure(...replicas));

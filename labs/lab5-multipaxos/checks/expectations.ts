@@ -1,0 +1,113 @@
+import { type Clients, expect, requirement, type Scenario, expectLinearizable, type Guarantee, type Holds, type NodeId } from 'harness/author';
+import { DURABILITY, LINEARIZABILITY, PROGRESS } from '../guarantees.ts';
+import { bankFormat, type Order, replicatedBank } from './bank-model.ts';
+import { ALPHA, quorumOf, type Result, type Value } from './interface.ts';
+import { type Bank, fixed, MS, runBank, SOON, send, serve, waitFor } from './runs.ts';
+import { balance, deposits } from './transactions.ts';
+import { formatRequest } from './values.ts';
+
+/** Fails the check, with the history, if no order of all operations so far explains all answers. */
+export function expectOneBank({ outcomes }: Bank, guarantee: Guarantee = LINEARIZABILITY): void {
+  expectLinearizable(guarantee, replicatedBank, outcomes.history, bankFormat);
+}
+
+export function expectProgress(bank: Bank, title: string, holds: Holds, within: number = SOON): void {
+  const deadline = bank.run.time + within;
+  const holdsSafely = (): true | string => {
+    const verdict = holds();
+    // A missing answer must not hide a wrong one.
+    if (verdict !== true && bank.run.time >= deadline) expectOneBank(bank);
+    return verdict;
+  };
+  bank.run.expectEventually({ ...PROGRESS, title }, holdsSafely, { within });
+}
+
+/** All clients get their answers within this time. */
+export function expectServed(bank: Bank, when: string, clients: Clients<Order, Result>, within: number = SOON): void {
+  expectProgress(bank, `${when}, every client gets its answers`, () => clients.finished, within);
+}
+
+/** Sends a request to the leader, and runs until its answer. The client repeats it while it waits. */
+export function expectAnswer(bank: Bank, when: string, leader: NodeId, val: Value): void {
+  const isAnswered = (): boolean => bank.outcomes.answerTo(val) !== undefined;
+  send(bank, leader, val);
+  let sentAt = bank.run.time;
+  if (waitFor(bank, isAnswered)) return;
+  const holds = (): true | string => {
+    if (!isAnswered() && bank.run.time >= sentAt + 5 * MS) {
+      sentAt = bank.run.time;
+      send(bank, leader, val);
+    }
+    return isAnswered() || `node ${leader} has not answered ${formatRequest(val)}`;
+  };
+  expectProgress(bank, `${when}, the leader answers`, holds, 3 * SOON);
+}
+
+/** These nodes execute every slot that any node has executed. */
+export function expectCaughtUp(bank: Bank, when: string, ids: () => readonly NodeId[], within: number = SOON): void {
+  const { outcomes } = bank;
+  // A leader may keep adding no-ops, so the goal doesn't move.
+  const { last } = outcomes;
+  const holds = (): true | string => {
+    const late = ids().filter((id) => outcomes.executed(id) < last);
+    const positions = late.map((id) => `node ${id} has executed ${outcomes.executed(id)} of ${last} slots`);
+    return late.length === 0 || positions.join(', ');
+  };
+  expectProgress(bank, `${when}, the replicas execute all slots`, holds, within);
+}
+
+/** Silent replicas are safe. So a check of safety first requires an answer in a reliable network. */
+export function mustServe(): void {
+  const bank = runBank({ nodes: 3, isLossless: true }, fixed(2));
+  bank.run.start();
+  expectServed(bank, 'In a reliable network', serve(bank.run, [deposits(1)]), 20 * MS);
+}
+
+/** New clients read all balances, and get answers that agree with all earlier ones. */
+export function expectReads(bank: Bank, when: string, within: number = SOON, guarantee: Guarantee = LINEARIZABILITY): void {
+  const orders = ['a', 'b', 'c'].map((account) => [{ account, transaction: balance }]);
+  expectServed(bank, when, serve(bank.run, orders, { firstId: 900 }), within);
+  expectOneBank(bank, guarantee);
+}
+
+/** All nodes crash, and all but `down` restart: their disks have every result that a client received. */
+export function expectRecovery(bank: Bank, down: NodeId | undefined, within: number): void {
+  const { run } = bank;
+  expectOneBank(bank);
+  for (const id of run.ids) run.crash(id);
+  run.start(...run.ids.filter((id) => id !== down));
+  expectReads(bank, 'After a crash of all nodes', within, DURABILITY);
+}
+
+/** The leader crashes if the others are a quorum, and clients get their answers from the next one. */
+export function expectNextLeader(bank: Bank, within: number): void {
+  const { run, facts, outcomes } = bank;
+  const replicas = facts.replicasOf(outcomes.last + 1);
+  const up = replicas.filter((id) => run.up.includes(id));
+  // Around a reconfiguration, the leader may be the only one with the state.
+  const isStable = [...up.map((id) => outcomes.executed(id) + 1), outcomes.last + ALPHA].every(
+    (slot) => facts.replicasOf(slot) === replicas,
+  );
+  if (isStable && up.length > quorumOf(replicas.length)) run.crash(Math.max(...up));
+  expectReads(bank, 'After the last leader crashed', within);
+}
+
+/** The replicas forget the log: `sizeOf`, in characters, doesn't grow with it. No balance is lost. */
+export function expectBounded(what: string, sizeOf: (run: Scenario, id: NodeId) => number): void {
+  const bank = runBank({ nodes: 3, hasDisk: true });
+  const { run } = bank;
+  const sizesAfter = (count: number, firstId: number): readonly number[] => {
+    const clients = serve(run, [deposits(count / 2), deposits(count / 2)], { firstId });
+    expectServed(bank, 'In a reliable network', clients, 300 * MS);
+    run.runFor(10 * MS);
+    return run.ids.map((id) => sizeOf(run, id));
+  };
+  run.start();
+  const before = sizesAfter(20, 100);
+  const after = sizesAfter(200, 102);
+  expectRecovery(bank, 2, 60 * MS);
+  for (const [id, size] of after.entries()) {
+    const growth = `the growth of the ${what} of node ${id} after 200 requests that all replicas have executed, in characters`;
+    requirement('5.37', () => expect(size - (before[id] ?? 0), growth).toBeLessThan(4000));
+  }
+}
