@@ -13,9 +13,7 @@ export default defineCluster<Lab5>({
   node: (student, env) => new student.Replica(env, new HeartbeatElection(env, MS), MS, REPLICAS),
   // The monitor doesn't know which leaders the processes trust.
   monitors: (nodes) => [
-    multiPaxosRules({ nodes, replicas: REPLICAS, leadersOf: () => undefined }, [
-      'leader-trusts-itself',
-    ]),
+    multiPaxosRules({ nodes, replicas: REPLICAS, leadersOf: () => undefined }, ['leader-trusts-itself']),
   ],
   load: {
     node: (student, env) => new student.Replica(env, new HeartbeatElection(env, MS), MS, env.nodes),

@@ -8,7 +8,12 @@ export const LINEARIZABILITY: Guarantee = { id: 'linearizability', title: 'Linea
 export const PROGRESS: Guarantee = { id: 'progress', title: 'Progress', kind: 'progress' };
 
 /** What can break when a replica has the wrong balances or sessions. */
-export const WRONG_STATE: readonly string[] = [AGREEMENT.id, EXACTLY_ONCE.id, DURABILITY.id, LINEARIZABILITY.id];
+export const WRONG_STATE: readonly string[] = [
+  AGREEMENT.id,
+  EXACTLY_ONCE.id,
+  DURABILITY.id,
+  LINEARIZABILITY.id,
+];
 /** What can break when a slot can get a second value. */
 export const WRONG_LOG: readonly string[] = [...WRONG_STATE, PROGRESS.id];
 export const NO_PROGRESS: readonly string[] = [PROGRESS.id];

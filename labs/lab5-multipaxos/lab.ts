@@ -19,8 +19,17 @@ export default defineLab({
     text: 'Node 2 leads. A client deposits 5, gets no reply in time, and repeats its request. It gets the same answer, and the account still has 5.',
   },
   seed: 5,
-guarantees: [AGREEMENT, VALIDITY, EXACTLY_ONCE, DURABILITY, LINEARIZABILITY, PROGRESS],
-stages: [{ id: 'roles', title: 'The roles and the bank' },{ id: 'one-leader', title: 'One leader' },{ id: 'new-leader', title: 'A new leader' },{ id: 'repeated-requests', title: 'Repeated requests' },{ id: 'disk', title: 'The disk' },{ id: 'catching-up', title: 'Catching up' },{ id: 'forgetting', title: 'Forgetting' },{ id: 'reconfiguration', title: 'Reconfiguration' },],
+  guarantees: [AGREEMENT, VALIDITY, EXACTLY_ONCE, DURABILITY, LINEARIZABILITY, PROGRESS],
+  stages: [
+    { id: 'roles', title: 'The roles and the bank' },
+    { id: 'one-leader', title: 'One leader' },
+    { id: 'new-leader', title: 'A new leader' },
+    { id: 'repeated-requests', title: 'Repeated requests' },
+    { id: 'disk', title: 'The disk' },
+    { id: 'catching-up', title: 'Catching up' },
+    { id: 'forgetting', title: 'Forgetting' },
+    { id: 'reconfiguration', title: 'Reconfiguration' },
+  ],
   parts: [
     {
       id: 'roles',
@@ -33,7 +42,7 @@ stages: [{ id: 'roles', title: 'The roles and the bank' },{ id: 'one-leader', ti
     {
       id: 'reconfiguration',
       title: 'Reconfiguration',
-isOptional: true,
+      isOptional: true,
     },
     {
       id: 'efficiency',

@@ -1,5 +1,5 @@
-import { NO_PROGRESS, WRONG_LOG } from '../guarantees.ts';
 import { formatValue, type Message, type Mistake, type Rule } from 'harness/author';
+import { NO_PROGRESS, WRONG_LOG } from '../guarantees.ts';
 import { answerOf, placeOf, type RunHistory, type Sent, type Step } from './history.ts';
 import type { Vote } from './node-history.ts';
 import { contentOf, formatRequest, isSameValue, isValue } from './values.ts';
@@ -23,7 +23,7 @@ export const ACCEPTOR_RULES: readonly Rule<RunHistory>[] = [
   {
     id: 'promise-answers',
     requirement: '5.26',
-explains: NO_PROGRESS,
+    explains: NO_PROGRESS,
     statement: 'A promise answers a prepare',
     hint: 'Send the promise to the sender of the prepare, with the same round.',
     check: eachSent('promise', ({ to, message }, step) => {
@@ -35,45 +35,56 @@ explains: NO_PROGRESS,
   {
     id: 'promise-higher',
     requirement: '5.1',
-explains: WRONG_LOG,
+    explains: WRONG_LOG,
     statement: 'A promised round is higher than all rounds that the acceptor promised or accepted before',
     hint: 'Compare the round with one rnd for all slots.',
     check: eachSent('promise', ({ message }, { node }) => {
       const rnd = Number(message.rnd);
-      if (rnd >= node.seenRound || node.seenLife < node.life || node.timely.has(answerOf(message))) return undefined;
+      if (rnd >= node.seenRound || node.seenLife < node.life || node.timely.has(answerOf(message)))
+        return undefined;
       const text = `promised round ${rnd}, but had promised or accepted round ${node.seenRound}`;
       return { text, handlers: ['Acceptor.handlePrepare'] };
     }),
   },
-{
-id: 'promise-once', requirement: '5.1', explains: [], statement: 'An acceptor does not promise the round that it is in',
-hint: 'An equal round is not higher.',
-check: eachSent('promise', ({ message }, { node }) => {
-  if (message.rnd !== node.seenRound || node.seenLife < node.life || node.timely.has(answerOf(message))) return undefined;
-  return { text: `promised round ${node.seenRound}, which it had already promised or accepted`, handlers: ['Acceptor.handlePrepare'] };
-}),
-},
-{
-id: 'promise-order', requirement: '5.2', explains: [], statement: 'A promise reports slots from the requested one on, in ascending order',
-hint: 'Filter and sort the votes in each promise.',
-check: eachSent('promise', ({ message }, step) => {
-  const first = Number(prepareOf(message, step)?.slot ?? 1);
-  let previous = first - 1;
-  for (const report of Array.isArray(message.slots) ? message.slots : []) {
-    const slot = Number(report?.slot);
-    if (slot <= previous) {
-      const text = `reported slot ${slot} ${slot < first ? `to a prepare of slot ${first}` : `after slot ${previous}`}`;
-      return { text, handlers: ['Acceptor.handlePrepare'] };
-    }
-    previous = slot;
-  }
-  return undefined;
-}),
-},
+  {
+    id: 'promise-once',
+    requirement: '5.1',
+    explains: [],
+    statement: 'An acceptor does not promise the round that it is in',
+    hint: 'An equal round is not higher.',
+    check: eachSent('promise', ({ message }, { node }) => {
+      if (message.rnd !== node.seenRound || node.seenLife < node.life || node.timely.has(answerOf(message)))
+        return undefined;
+      return {
+        text: `promised round ${node.seenRound}, which it had already promised or accepted`,
+        handlers: ['Acceptor.handlePrepare'],
+      };
+    }),
+  },
+  {
+    id: 'promise-order',
+    requirement: '5.2',
+    explains: [],
+    statement: 'A promise reports slots from the requested one on, in ascending order',
+    hint: 'Filter and sort the votes in each promise.',
+    check: eachSent('promise', ({ message }, step) => {
+      const first = Number(prepareOf(message, step)?.slot ?? 1);
+      let previous = first - 1;
+      for (const report of Array.isArray(message.slots) ? message.slots : []) {
+        const slot = Number(report?.slot);
+        if (slot <= previous) {
+          const text = `reported slot ${slot} ${slot < first ? `to a prepare of slot ${first}` : `after slot ${previous}`}`;
+          return { text, handlers: ['Acceptor.handlePrepare'] };
+        }
+        previous = slot;
+      }
+      return undefined;
+    }),
+  },
   {
     id: 'promise-reports',
     requirement: '5.2',
-explains: WRONG_LOG,
+    explains: WRONG_LOG,
     statement: 'A promise reports the last vote in each slot from the requested one on',
     hint: 'Keep the last vote of each slot, and report all that the prepare asks for.',
     check: eachSent('promise', ({ message }, step, { options }) => {
@@ -85,7 +96,7 @@ explains: WRONG_LOG,
   {
     id: 'vote-in-round',
     requirement: '5.3',
-explains: WRONG_LOG,
+    explains: WRONG_LOG,
     statement:
       'An acceptor only accepts rounds that are at least as high as all that it promised or accepted before',
     hint: 'A higher round in one slot also stops lower rounds in the others.',
@@ -99,12 +110,12 @@ explains: WRONG_LOG,
   {
     id: 'learn-answers',
     requirement: '5.26',
-explains: WRONG_LOG,
+    explains: WRONG_LOG,
     statement: 'A learn answers an accept, with its slot, round and value',
     hint: 'Return slot, rnd and val as they were in the accept.',
     check: eachSent('learn', ({ message }, { id, node, event }, { options }) => {
-// A leader may pass its accepts to its own acceptor directly.
-if (Number(message.rnd) % options.nodes.length === id) return undefined;
+      // A leader may pass its accepts to its own acceptor directly.
+      if (Number(message.rnd) % options.nodes.length === id) return undefined;
       const place = placeOf(message);
       const isAnswer =
         event.type === 'deliver' && event.message.type === 'accept' && placeOf(event.message) === place;
@@ -118,7 +129,7 @@ if (Number(message.rnd) % options.nodes.length === id) return undefined;
   {
     id: 'remembers',
     requirement: '5.33',
-explains: WRONG_LOG,
+    explains: WRONG_LOG,
     statement: 'After a crash, an acceptor keeps its earlier promises and votes',
     hint: 'Store rnd and each vote, and load them in onStart.',
     check(_, { now, options }) {
@@ -128,8 +139,7 @@ explains: WRONG_LOG,
         const { type } = message;
         if (type !== 'promise' && type !== 'learn') continue;
         const rnd = Number(message.rnd);
-        const isLower =
-          rnd < node.seenRound && !isRepeated(message, node);
+        const isLower = rnd < node.seenRound && !isRepeated(message, node);
         if (isLower && node.seenLife < node.life) {
           const what =
             type === 'promise'
@@ -155,23 +165,24 @@ explains: WRONG_LOG,
   {
     id: 'sync-before-send',
     requirement: '5.32',
-explains: WRONG_LOG,
+    explains: WRONG_LOG,
     statement: 'A replica puts and syncs a promise or a vote before it sends it',
     hint: 'Put, sync, then send: a crash may come between any two effects.',
     check({ effects }, { now }) {
-const { id, node } = now;
-for (const { to, message, effect } of now.sent) {
-  const { type } = message;
-  // A crash also ends what the node has told itself.
-  if ((type !== 'promise' && type !== 'learn') || to === id) continue;
-  const answer = answerOf(message);
-  if (node.stored.has(answer) || (type === 'promise' && message.rnd === node.seenRound)) continue;
-  const put = effects.findIndex((one) => one.type === 'put');
-  const wasPut = node.unsynced.has(answer);
-  const isStored = wasPut || (put >= 0 && put < effect);
-  if (isStored && effects.slice(wasPut ? 0 : put, effect).some((one) => one.type === 'sync')) continue;
+      const { id, node } = now;
+      for (const { to, message, effect } of now.sent) {
+        const { type } = message;
+        // A crash also ends what the node has told itself.
+        if ((type !== 'promise' && type !== 'learn') || to === id) continue;
+        const answer = answerOf(message);
+        if (node.stored.has(answer) || (type === 'promise' && message.rnd === node.seenRound)) continue;
+        const put = effects.findIndex((one) => one.type === 'put');
+        const wasPut = node.unsynced.has(answer);
+        const isStored = wasPut || (put >= 0 && put < effect);
+        if (isStored && effects.slice(wasPut ? 0 : put, effect).some((one) => one.type === 'sync')) continue;
         const text = `sent a ${type} of round ${String(message.rnd)} before it had ${isStored ? 'synced' : 'stored'} it: a crash loses it`;
-        const isNeverSynced = isStored && !wasPut && !effects.slice(effect).some((one) => one.type === 'sync');
+        const isNeverSynced =
+          isStored && !wasPut && !effects.slice(effect).some((one) => one.type === 'sync');
         return { text, handlers: [], effect: isNeverSynced ? put : effect };
       }
       return undefined;
@@ -180,7 +191,7 @@ for (const { to, message, effect } of now.sent) {
   {
     id: 'votes-as-replica',
     requirement: '5.43',
-explains: [],
+    explains: [],
     statement: 'Only replicas of a slot promise or vote for it',
     hint: 'Look up the replicas of the slot before you pass a prepare or an accept to the acceptor.',
     check(_, { now, log }) {
@@ -207,7 +218,7 @@ function prepareOf({ rnd }: Message, { event, node }: Step): Message | undefined
 
 /** A learn may be sent long after the vote, for example when several votes are synced together. */
 function mayVote(learn: Message, node: Step['node']): boolean {
-return node.timely.has(placeOf(learn)) || isRepeated(learn, node);
+  return node.timely.has(placeOf(learn)) || isRepeated(learn, node);
 }
 
 /** An acceptor may send the same learn again. */
@@ -220,7 +231,7 @@ function isRepeated(learn: Message, { votes }: Step['node']): boolean {
 function wrongReport(
   promise: Message,
   step: Step,
-nodeCount: number,
+  nodeCount: number,
 ): { readonly text: string; readonly life: number; readonly vote?: Vote | undefined } | undefined {
   const { rnd, slots } = promise;
   const { node } = step;
@@ -235,18 +246,22 @@ nodeCount: number,
     reported.add(slot);
     const vote = node.votes.get(slot);
     const isLast =
-      vote === undefined || vote.vrnd >= Number(rnd) || vrnd > vote.vrnd || (vrnd === vote.vrnd && isSameValue(vval, vote.val));
-const isOwn = vrnd % nodeCount === step.id && !node.accepts.has(`${slot} ${vrnd}`);
-if (isLast && (isOwn || isSameValue(node.accepts.get(`${slot} ${vrnd}`), vval))) continue;
-    const known =
-      isLast ? 'it had received no such accept' : `its last vote there was for ${formatRequest(vote.val)} in round ${vote.vrnd}`;
+      vote === undefined ||
+      vote.vrnd >= Number(rnd) ||
+      vrnd > vote.vrnd ||
+      (vrnd === vote.vrnd && isSameValue(vval, vote.val));
+    const isOwn = vrnd % nodeCount === step.id && !node.accepts.has(`${slot} ${vrnd}`);
+    if (isLast && (isOwn || isSameValue(node.accepts.get(`${slot} ${vrnd}`), vval))) continue;
+    const known = isLast
+      ? 'it had received no such accept'
+      : `its last vote there was for ${formatRequest(vote.val)} in round ${vote.vrnd}`;
     const text = `reported ${formatRequest(vval)} of round ${vrnd} for slot ${slot}, but ${known}`;
     return { text, life: vote?.life ?? node.life, vote };
   }
   for (const [slot, vote] of node.votes) {
     const { vrnd, life } = vote;
     // A promise that is sent late lacks the votes since then.
-if (slot < first || reported.has(slot) || vrnd >= Number(rnd)) continue;
+    if (slot < first || reported.has(slot) || vrnd >= Number(rnd)) continue;
     const text = `promised round ${String(rnd)} without reporting slot ${slot}, where it had voted in round ${vrnd}`;
     return { text, life, vote };
   }

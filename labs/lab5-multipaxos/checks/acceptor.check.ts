@@ -22,7 +22,9 @@ check(
       rnd: 5,
       slots: [],
     });
-    requirement('5.1', () => expect(acceptor.handlePrepare(prepare(2, 1, 5)), 'the answer to round 5 after round 5').toBeUndefined());
+    requirement('5.1', () =>
+      expect(acceptor.handlePrepare(prepare(2, 1, 5)), 'the answer to round 5 after round 5').toBeUndefined(),
+    );
     expect(acceptor.handlePrepare(prepare(0, 7, 3)), 'the answer to round 3 after round 5').toBeUndefined();
     expect(acceptor.handlePrepare(prepare(0, 7, 6))?.to, 'the receiver of the promise of round 6').toBe(0);
   },
@@ -30,7 +32,12 @@ check(
 
 check(
   'ac-accept',
-  { title: 'The acceptor accepts the promised round and higher ones', points: 1, stage: 'roles', requires: ['5.3'] },
+  {
+    title: 'The acceptor accepts the promised round and higher ones',
+    points: 1,
+    stage: 'roles',
+    requires: ['5.3'],
+  },
   (student) => {
     const acceptor = new student.Acceptor(0);
     acceptor.handlePrepare(prepare(1, 1, 4));
@@ -71,7 +78,12 @@ check(
 
 check(
   'ac-reports',
-  { title: 'A promise reports all votes from the requested slot on', points: 1, stage: 'roles', requires: ['5.2'] },
+  {
+    title: 'A promise reports all votes from the requested slot on',
+    points: 1,
+    stage: 'roles',
+    requires: ['5.2'],
+  },
   (student) => {
     const acceptor = new student.Acceptor(0);
     for (const [slot, rnd] of [
@@ -101,29 +113,36 @@ check(
   },
 );
 
-check('ac-forgets', { title: 'Forgotten slots don’t come back', points: 1, stage: 'roles', requires: ['5.5'] }, (student) => {
-  const acceptor = new student.Acceptor(0);
-  for (const slot of [1, 2, 3, 4]) acceptor.handleAccept(accept(1, slot, 1));
-  acceptor.forget(2);
-  expect(
-    acceptor.handleAccept(accept(1, 2, 1)),
-    'the answer to an accept of the forgotten slot 2',
-  ).toBeUndefined();
-  expect(acceptor.handlePrepare(prepare(2, 2, 5)), 'the answer to a prepare from slot 2 on').toBeUndefined();
-  expect(
-    acceptor.handlePrepare(prepare(2, 3, 5))?.slots.map(({ slot }) => slot),
-    'the reported slots from slot 3 on',
-  ).toEqual([3, 4]);
-  acceptor.forget(1);
-  expect(
-    acceptor.handleAccept(accept(2, 2, 5)),
-    'the answer for slot 2 after forget(2) and forget(1)',
-  ).toBeUndefined();
-  expect(
-    acceptor.handleAccept(accept(1, 5, 1)),
-    'the answer to round 1 after a promise of round 5',
-  ).toBeUndefined();
-});
+check(
+  'ac-forgets',
+  { title: 'Forgotten slots don’t come back', points: 1, stage: 'roles', requires: ['5.5'] },
+  (student) => {
+    const acceptor = new student.Acceptor(0);
+    for (const slot of [1, 2, 3, 4]) acceptor.handleAccept(accept(1, slot, 1));
+    acceptor.forget(2);
+    expect(
+      acceptor.handleAccept(accept(1, 2, 1)),
+      'the answer to an accept of the forgotten slot 2',
+    ).toBeUndefined();
+    expect(
+      acceptor.handlePrepare(prepare(2, 2, 5)),
+      'the answer to a prepare from slot 2 on',
+    ).toBeUndefined();
+    expect(
+      acceptor.handlePrepare(prepare(2, 3, 5))?.slots.map(({ slot }) => slot),
+      'the reported slots from slot 3 on',
+    ).toEqual([3, 4]);
+    acceptor.forget(1);
+    expect(
+      acceptor.handleAccept(accept(2, 2, 5)),
+      'the answer for slot 2 after forget(2) and forget(1)',
+    ).toBeUndefined();
+    expect(
+      acceptor.handleAccept(accept(1, 5, 1)),
+      'the answer to round 1 after a promise of round 5',
+    ).toBeUndefined();
+  },
+);
 
 const round = fc.oneof(
   { weight: 9, arbitrary: fc.nat(12) },
@@ -156,7 +175,8 @@ check(
   'ac-sequence',
   {
     title: 'The acceptor is right after every sequence of messages',
-    points: 1, stage: 'roles',
+    points: 1,
+    stage: 'roles',
     requires: ['5.1', '5.2', '5.3', '5.4', '5.5'],
     hint: 'This is the shortest sequence that fails. Follow rnd and the votes on paper.',
   },
@@ -182,8 +202,10 @@ check(
           'accept' in next
             ? role.handleAccept(next.accept)
             : role.handlePrepare(Object.freeze({ ...next.prepare }));
-const due = acceptorAnswer(id, inputs);
-requirement(requirementOf(inputs, answer !== undefined && due !== undefined), () => expect(answer, `the last answer of acceptor ${id}`).toEqual(due));
+        const due = acceptorAnswer(id, inputs);
+        requirement(requirementOf(inputs, answer !== undefined && due !== undefined), () =>
+          expect(answer, `the last answer of acceptor ${id}`).toEqual(due),
+        );
       }
     },
     { runs: 400 },

@@ -1,8 +1,8 @@
-import { MS, type Bank, type Setting, runBank, serve } from './runs.ts';
-import { expectReads } from './expectations.ts';
-import { type Order } from './bank-model.ts';
+import type { NodeId } from 'harness/author';
 import { SteeredLeaders } from '../../paxos-common/steered-leaders.ts';
-import { type NodeId } from 'harness/author';
+import type { Order } from './bank-model.ts';
+import { expectReads } from './expectations.ts';
+import { type Bank, MS, runBank, type Setting, serve } from './runs.ts';
 
 /** Lets the adversary act on replicas and their clients. It also changes the leaders. Afterwards, all nodes trust `leader`. */
 export function attack(setting: Setting, wanted: readonly (readonly Order[])[], leader: NodeId): Bank {

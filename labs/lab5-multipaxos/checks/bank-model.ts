@@ -35,13 +35,11 @@ export function execute(balances: Balances, account: string, transaction: Transa
 export const replicatedBank: Model<Order, Result, Balances> = {
   init: new Map(),
   step(balances, { account, transaction }, output) {
-    const { result, changes } =
-execute(balances, account, transaction);
+    const { result, changes } = execute(balances, account, transaction);
     if (output !== undefined && !isSameResult(result, output)) return IMPOSSIBLE;
     return changes.length === 0 ? balances : new Map([...balances, ...changes]);
   },
-  observes: ({ transaction }, output) =>
-    transaction.type === 'balance' || output?.ok === false,
+  observes: ({ transaction }, output) => transaction.type === 'balance' || output?.ok === false,
   key: (balances) =>
     [...balances]
       .filter(([, balance]) => balance !== 0)

@@ -10,7 +10,12 @@ const refused = (left: number, reason: string) => ({ reason, ok: false, balance:
 
 check(
   'bk-transactions',
-  { title: 'Deposit, withdrawal, transfer and balance', points: 1, stage: 'roles', requires: ['5.14', '5.16'] },
+  {
+    title: 'Deposit, withdrawal, transfer and balance',
+    points: 1,
+    stage: 'roles',
+    requires: ['5.14', '5.16'],
+  },
   (student) => {
     const bank = new student.Bank();
     expect(bank.execute('a', balance), 'the balance of a new account').toEqual(done(0));
@@ -52,7 +57,8 @@ check(
   'bk-sequence',
   {
     title: 'The balances are right after every sequence of transactions',
-    points: 1, stage: 'roles',
+    points: 1,
+    stage: 'roles',
     requires: ['5.14', '5.15', '5.16'],
     hint: 'This is the shortest sequence that fails.',
   },

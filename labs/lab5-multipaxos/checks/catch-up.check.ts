@@ -1,9 +1,9 @@
-import { MS, SOON, trusting, fixed, runBank, serve, ask } from './runs.ts';
-import { expectServed, expectAnswer, expectCaughtUp, expectReads, expectBounded } from './expectations.ts';
-import { deposit, refused, deposits } from './transactions.ts';
-import { type Lab5, request } from './interface.ts';
-import { Script } from './script.ts';
 import { checksOf } from 'harness/author';
+import { expectAnswer, expectBounded, expectCaughtUp, expectReads, expectServed } from './expectations.ts';
+import { type Lab5, request } from './interface.ts';
+import { ask, fixed, MS, runBank, SOON, serve, trusting } from './runs.ts';
+import { Script } from './script.ts';
+import { deposit, deposits, refused } from './transactions.ts';
 
 const check = checksOf<Lab5>('bank');
 
@@ -11,16 +11,18 @@ check(
   'rp-high-round',
   {
     title: 'A leader finds a round above those that others have promised',
-    points: 1, stage: 'catching-up',
+    points: 1,
+    stage: 'catching-up',
     requires: ['5.31'],
     hint: 'Replicas must tell the leader which rounds they have promised. It can skip many rounds at once.',
   },
   () => {
     const bank = runBank({ nodes: 3, hasDisk: true }, fixed(2));
-const { run } = bank;
+    const { run } = bank;
     run.start();
     run.runFor(MS / 2);
-    for (const to of [0, 1]) run.deliver(1, to, { type: 'prepare', from: 1, slot: bank.outcomes.last + 1, crnd: 301 });
+    for (const to of [0, 1])
+      run.deliver(1, to, { type: 'prepare', from: 1, slot: bank.outcomes.last + 1, crnd: 301 });
     const clients = serve(run, [deposits(1)]);
     expectServed(bank, 'When nodes 0 and 1 have promised round 301', clients);
   },
@@ -30,14 +32,16 @@ check(
   'rp-catches-up',
   {
     title: 'A replica that was cut off or down catches up, and can lead',
-    points: 1, stage: 'catching-up',
+    points: 1,
+    stage: 'catching-up',
     requires: ['5.35'],
     hint: 'The others have the log. A message holds 64 KiB, so send it in parts.',
   },
   () => {
     for (const state of ['cut off', 'down'] as const) {
       let leader = 2;
-      const bank = runBank({ nodes: 3, hasDisk: true },
+      const bank = runBank(
+        { nodes: 3, hasDisk: true },
         trusting(() => leader),
       );
       const { run } = bank;
@@ -59,17 +63,22 @@ check(
 
 check(
   'rp-keeps-log',
-  { title: 'Replicas keep the log until all of them have executed it', points: 1, stage: 'catching-up', requires: ['5.36'] },
+  {
+    title: 'Replicas keep the log until all of them have executed it',
+    points: 1,
+    stage: 'catching-up',
+    requires: ['5.36'],
+  },
   () => {
     const bank = runBank({ nodes: 3, hasDisk: true }, fixed(2));
     const { run } = bank;
     run.start(1, 2);
     run.runFor(MS / 2);
-expectAnswer(bank, 'With two of three replicas', 2, request(100, 1, 'a', deposit(1)));
+    expectAnswer(bank, 'With two of three replicas', 2, request(100, 1, 'a', deposit(1)));
     run.runFor(2 * MS);
     run.start(0);
     expectCaughtUp(bank, 'When node 0 starts later', () => run.ids);
-run.expectRules('A replica that lags gets the log', 'keeps-log');
+    run.expectRules('A replica that lags gets the log', 'keeps-log');
   },
 );
 
@@ -77,7 +86,8 @@ check(
   'rp-reported-slots',
   {
     title: 'A replica doesn’t lose slots that it reported as executed',
-    points: 1, stage: 'catching-up',
+    points: 1,
+    stage: 'catching-up',
     requires: ['5.36'],
     hint: 'Others forget these slots. Sync them before you report them, and load them in onStart.',
   },
@@ -92,36 +102,44 @@ check(
       run.crash(0);
       run.runFor(MS);
       run.restart(0);
-expectAnswer(bank, 'After a crash of node 0', 1, request(101, 1, 'a', deposit(1)));
-expectCaughtUp(bank, 'After a crash of node 0', () => run.ids);
-run.expectRules('A replica that lags gets the log', 'keeps-log');
+      expectAnswer(bank, 'After a crash of node 0', 1, request(101, 1, 'a', deposit(1)));
+      expectCaughtUp(bank, 'After a crash of node 0', () => run.ids);
+      run.expectRules('A replica that lags gets the log', 'keeps-log');
     }
   },
 );
 
-check('rp-forgets', { title: 'Replicas free their storage, and continue from the state', points: 3, stage: 'forgetting', requires: ['5.37'],
-hint: 'Store the state first. Then free the votes and decisions with put(key, undefined).' }, () => {
-  // Node 0 loses what it has not synced, and leads when the others may have forgotten the log.
-  for (const ticks of [1, 2, 3]) {
+check(
+  'rp-forgets',
+  {
+    title: 'Replicas free their storage, and continue from the state',
+    points: 3,
+    stage: 'forgetting',
+    requires: ['5.37'],
+    hint: 'Store the state first. Then free the votes and decisions with put(key, undefined).',
+  },
+  () => {
+    // Node 0 loses what it has not synced, and leads when the others may have forgotten the log.
+    for (const ticks of [1, 2, 3]) {
+      const script = new Script({ hasDisk: true });
+      script.trust(2);
+      expectAnswer(script.bank, 'In a reliable network', 2, request(100, 1, 'a', deposit(5)));
+      script.bank.run.runFor(ticks * MS);
+      script.restart(0);
+      script.elect(0, [2]);
+      script.finish(0);
+    }
+    // Node 0 keeps its old round, while the others promise a higher one and then forget the log.
     const script = new Script({ hasDisk: true });
-    script.trust(2);
-    expectAnswer(script.bank, 'In a reliable network', 2, request(100, 1, 'a', deposit(5)));
-    script.bank.run.runFor(ticks * MS);
-    script.restart(0);
-    script.elect(0, [2]);
-    script.finish(0);
-  }
-  // Node 0 keeps its old round, while the others promise a higher one and then forget the log.
-  const script = new Script({ hasDisk: true });
-  script.trust(0);
-  expectAnswer(script.bank, 'In a reliable network', 0, refused(100));
-  script.spreadsNews = true;
-  script.elect(2, [1]);
-  script.bank.run.runFor(4 * MS);
-  script.spreadsNews = false;
-  script.propose(0, refused(101), [1]);
-  script.propose(2, refused(102), [1]);
-  script.finish(2);
-  expectBounded('storage', (run, id) => run.storedSize(id).characters);
-},
+    script.trust(0);
+    expectAnswer(script.bank, 'In a reliable network', 0, refused(100));
+    script.spreadsNews = true;
+    script.elect(2, [1]);
+    script.bank.run.runFor(4 * MS);
+    script.spreadsNews = false;
+    script.propose(0, refused(101), [1]);
+    script.propose(2, refused(102), [1]);
+    script.finish(2);
+    expectBounded('storage', (run, id) => run.storedSize(id).characters);
+  },
 );

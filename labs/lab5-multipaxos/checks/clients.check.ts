@@ -1,15 +1,20 @@
-import { SOON, answers, send, waitFor } from './runs.ts';
-import { expectOneBank, expectProgress, expectAnswer, mustServe } from './expectations.ts';
-import { deposit, withdrawal, balance, refused } from './transactions.ts';
-import { type Lab5, type Value, request } from './interface.ts';
-import { Script } from './script.ts';
 import { checksOf, expect, requirement } from 'harness/author';
+import { expectAnswer, expectOneBank, expectProgress, mustServe } from './expectations.ts';
+import { type Lab5, request, type Value } from './interface.ts';
+import { answers, SOON, send, waitFor } from './runs.ts';
+import { Script } from './script.ts';
+import { balance, deposit, refused, withdrawal } from './transactions.ts';
 
 const check = checksOf<Lab5>('bank');
 
 check(
   'cl-redirects',
-  { title: 'Other replicas redirect clients to the leader', points: 1, requires: ['5.20', '5.21', '5.27'], stage: 'new-leader' },
+  {
+    title: 'Other replicas redirect clients to the leader',
+    points: 1,
+    requires: ['5.20', '5.21', '5.27'],
+    stage: 'new-leader',
+  },
   () => {
     const script = new Script();
     const { bank } = script;
@@ -26,7 +31,9 @@ check(
     });
     script.propose(2, refused(101), []);
     script.trust(1, [1, 2]);
-    requirement('5.21', () => expectRedirect(2, 101, 1, 'the redirect of a waiting client when node 1 takes over'));
+    requirement('5.21', () =>
+      expectRedirect(2, 101, 1, 'the redirect of a waiting client when node 1 takes over'),
+    );
     // The rules watch a former leader, and a node that trusts none.
     for (const id of [2, 0]) send(bank, id, refused(102));
     script.finish(2);
@@ -57,7 +64,9 @@ check(
     const isAnswered = (): true | string =>
       answers(script.bank, 1, 100, 1).length > 0 || 'node 1 has not answered client 100';
     requirement('5.17', () =>
-      run.expectEventually('Node 1 answers its client, which does not ask again', isAnswered, { within: 2 * SOON }),
+      run.expectEventually('Node 1 answers its client, which does not ask again', isAnswered, {
+        within: 2 * SOON,
+      }),
     );
   },
 );
@@ -126,7 +135,12 @@ check(
 
 check(
   'cl-outdated',
-  { title: 'A request that its client has given up has no effect', points: 1, requires: ['5.19'], stage: 'repeated-requests' },
+  {
+    title: 'A request that its client has given up has no effect',
+    points: 1,
+    requires: ['5.19'],
+    stage: 'repeated-requests',
+  },
   () => {
     decideAfter([first, second], first);
     // It was never executed. The rules watch its slot.
@@ -136,7 +150,12 @@ check(
 
 check(
   'cl-repeated',
-  { title: 'A client that asks again gets the same answer', points: 2, requires: ['5.18'], stage: 'repeated-requests' },
+  {
+    title: 'A client that asks again gets the same answer',
+    points: 2,
+    requires: ['5.18'],
+    stage: 'repeated-requests',
+  },
   () => {
     const script = new Script();
     const { bank } = script;
@@ -150,7 +169,8 @@ check(
       const count = answers(bank, leader, 100, 1).length;
       send(bank, leader, first);
       const isAnswered = (): true | string =>
-        answers(bank, leader, 100, 1).length > count || `node ${leader} has not answered the repeated request`;
+        answers(bank, leader, 100, 1).length > count ||
+        `node ${leader} has not answered the repeated request`;
       expectProgress(bank, 'A client whose answer was lost gets it again', isAnswered);
     }
     script.finish(2);

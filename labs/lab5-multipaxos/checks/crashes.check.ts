@@ -1,11 +1,11 @@
-import { MS, SOON, fixed, runBank, serve, ask } from './runs.ts';
-import { expectOneBank, expectServed, expectAnswer, mustServe, expectRecovery } from './expectations.ts';
-import { deposit, balance, deposits } from './transactions.ts';
-import { type Lab5, type Value, request } from './interface.ts';
-import { Script } from './script.ts';
-import { terms, playTerms } from './terms.ts';
+import { checksOf, type NodeId, property } from 'harness/author';
 import { DURABILITY } from '../guarantees.ts';
-import { checksOf, property, type NodeId } from 'harness/author';
+import { expectAnswer, expectOneBank, expectRecovery, expectServed, mustServe } from './expectations.ts';
+import { type Lab5, request, type Value } from './interface.ts';
+import { ask, fixed, MS, runBank, SOON, serve } from './runs.ts';
+import { Script } from './script.ts';
+import { playTerms, terms } from './terms.ts';
+import { balance, deposit, deposits } from './transactions.ts';
 
 const check = checksOf<Lab5>('bank');
 
@@ -13,11 +13,12 @@ check(
   'rp-durable',
   {
     title: 'A replica keeps its promises and votes after a crash',
-    points: 1, stage: 'disk',
+    points: 1,
+    stage: 'disk',
     requires: ['5.32', '5.33'],
   },
   () => {
-mustServe();
+    mustServe();
     // Only node 0 runs. The check plays nodes 1 and 2.
     const value = (slot: number, rnd: number) => request(90 + rnd, slot, 'a', deposit(rnd + 1));
     const prepare = (from: number, crnd: number) => [from, { type: 'prepare', from, slot: 1, crnd }] as const;
@@ -29,20 +30,20 @@ mustServe();
       // First without a crash, to tell other mistakes from lost memory.
       for (const afterEffects of [undefined, 99, 0, 1, 2, 3, 4, 5]) {
         const bank = runBank({ nodes: 3, isForged: true, hasDisk: true }, fixed(2));
-const { run } = bank;
-run.expectRules('Promises and votes are durable', 'sync-before-send', 'remembers');
-run.start(0);
+        const { run } = bank;
+        run.expectRules('Promises and votes are durable', 'sync-before-send', 'remembers');
+        run.start(0);
         for (const [i, [from, message]] of before.slice(0, crashing + 1).entries()) {
           if (i === crashing && afterEffects !== undefined) run.crash(0, { afterEffects });
-run.deliver(from, 0, message);
-run.runFor(MS / 10);
+          run.deliver(from, 0, message);
+          run.runFor(MS / 10);
         }
         if (afterEffects !== undefined) {
           run.crash(0);
           run.restart(0);
         }
         for (const [from, message] of after) run.deliver(from, 0, message);
-run.runFor(MS / 10);
+        run.runFor(MS / 10);
       }
     }
   },
@@ -55,9 +56,9 @@ check(
     mustServe();
     for (const afterEffects of [99, 0, 1, 2, 3, 4]) {
       const bank = runBank({ nodes: 3, hasDisk: true }, fixed(2));
-const { run } = bank;
-run.expectRules('No round is used twice', 'own-round');
-run.start(2);
+      const { run } = bank;
+      run.expectRules('No round is used twice', 'own-round');
+      run.start(2);
       for (let life = 0; life < 3; life++) {
         run.crash(2, { afterEffects });
         run.runFor(20 * MS);
@@ -72,7 +73,8 @@ check(
   'rp-comes-back',
   {
     title: 'Balances and answers survive a crash',
-    points: 2, stage: 'disk',
+    points: 2,
+    stage: 'disk',
     requires: ['5.25', '5.34'],
     hint: 'Store the state, or execute the stored log again. Both include the clients’ last requests.',
   },
@@ -84,8 +86,8 @@ check(
       run.start();
       run.runFor(MS / 2);
       ask(bank, 0, 100, 1, deposit(5));
-ask(bank, 0, 102, 1, deposit(2));
-run.runFor(MS / 4);
+      ask(bank, 0, 102, 1, deposit(2));
+      run.runFor(MS / 4);
       if (afterEffects !== undefined) run.crash(0, { afterEffects });
       run.runFor(2 * MS);
       run.crash(0);
@@ -93,70 +95,89 @@ run.runFor(MS / 4);
       run.runFor(MS);
       ask(bank, 0, 100, 1, deposit(5));
       run.runFor(MS);
-expectAnswer(bank, 'After a crash', 0, request(101, 1, 'a', balance));
-expectOneBank(bank, DURABILITY);
+      expectAnswer(bank, 'After a crash', 0, request(101, 1, 'a', balance));
+      expectOneBank(bank, DURABILITY);
     }
   },
 );
 
-
-
-
-
-
-
-
-check('rp-restarts', { title: 'Replicas serve clients again after all of them have restarted', points: 2, stage: 'disk', isBasic: true, requires: ['5.33', '5.34'] }, () => {
-  for (const wait of [0, 5 * MS]) {
-    const bank = runBank({ nodes: 3, hasDisk: true }, fixed(2));
-    bank.run.start();
-    expectServed(bank, 'In a reliable network', serve(bank.run, [deposits(3)]), 5 * SOON);
-    bank.run.runFor(wait);
-    expectRecovery(bank, undefined, 5 * SOON);
-  }
-},
+check(
+  'rp-restarts',
+  {
+    title: 'Replicas serve clients again after all of them have restarted',
+    points: 2,
+    stage: 'disk',
+    isBasic: true,
+    requires: ['5.33', '5.34'],
+  },
+  () => {
+    for (const wait of [0, 5 * MS]) {
+      const bank = runBank({ nodes: 3, hasDisk: true }, fixed(2));
+      bank.run.start();
+      expectServed(bank, 'In a reliable network', serve(bank.run, [deposits(3)]), 5 * SOON);
+      bank.run.runFor(wait);
+      expectRecovery(bank, undefined, 5 * SOON);
+    }
+  },
 );
 
 const depositOf = (clientId: number): Value => request(clientId, 1, 'a', deposit(clientId - 99));
 
-check('rp-power-cut', { title: 'No slot gets two values when a replica crashes right after it has answered', points: 1, stage: 'disk', requires: ['5.29', '5.32', '5.33'],
-hint: 'Put, sync, then send: a crash may come between any two effects.' }, () => {
-  for (const afterEffects of [undefined, 1, 2, 3, 4, 5]) {
-    /** Node 1, which both quorums share, gets the last message of a type and crashes. */
-    const crashAt = (script: Script, type: string, from: NodeId): void => {
-      if (afterEffects !== undefined) script.bank.run.crash(1, { afterEffects });
-      script.deliver(script.messages(type, from, 1).slice(-1));
-      script.restart(1);
-    };
-    const vote = new Script({ hasDisk: true });
-    vote.elect(0, [1]);
-    vote.propose(0, depositOf(100), []);
-    crashAt(vote, 'accept', 0);
-    vote.bank.run.crash(0);
-    vote.finish(2);
+check(
+  'rp-power-cut',
+  {
+    title: 'No slot gets two values when a replica crashes right after it has answered',
+    points: 1,
+    stage: 'disk',
+    requires: ['5.29', '5.32', '5.33'],
+    hint: 'Put, sync, then send: a crash may come between any two effects.',
+  },
+  () => {
+    for (const afterEffects of [undefined, 1, 2, 3, 4, 5]) {
+      /** Node 1, which both quorums share, gets the last message of a type and crashes. */
+      const crashAt = (script: Script, type: string, from: NodeId): void => {
+        if (afterEffects !== undefined) script.bank.run.crash(1, { afterEffects });
+        script.deliver(script.messages(type, from, 1).slice(-1));
+        script.restart(1);
+      };
+      const vote = new Script({ hasDisk: true });
+      vote.elect(0, [1]);
+      vote.propose(0, depositOf(100), []);
+      crashAt(vote, 'accept', 0);
+      vote.bank.run.crash(0);
+      vote.finish(2);
 
-    const promise = new Script({ hasDisk: true });
-    promise.elect(0, [1]);
-    promise.elect(2, []);
-    crashAt(promise, 'prepare', 2);
-    promise.propose(0, depositOf(100), [1]);
-    promise.propose(2, depositOf(101), [1]);
-    promise.finish(2);
-  }
-  // The leader crashes before it gets its own messages. Then the promises arrive again.
-  const round = new Script({ hasDisk: true });
-  round.delaysOwnMessages = true;
-  round.elect(2, [0, 1]);
-  round.propose(2, depositOf(100), [0, 1]);
-  round.restart(2);
-  round.delaysOwnMessages = false;
-  round.elect(2, []);
-  round.deliver(round.messages('promise', 1, 2));
-  round.propose(2, depositOf(101), [1]);
-  round.finish(1);
-},
+      const promise = new Script({ hasDisk: true });
+      promise.elect(0, [1]);
+      promise.elect(2, []);
+      crashAt(promise, 'prepare', 2);
+      promise.propose(0, depositOf(100), [1]);
+      promise.propose(2, depositOf(101), [1]);
+      promise.finish(2);
+    }
+    // The leader crashes before it gets its own messages. Then the promises arrive again.
+    const round = new Script({ hasDisk: true });
+    round.delaysOwnMessages = true;
+    round.elect(2, [0, 1]);
+    round.propose(2, depositOf(100), [0, 1]);
+    round.restart(2);
+    round.delaysOwnMessages = false;
+    round.elect(2, []);
+    round.deliver(round.messages('promise', 1, 2));
+    round.propose(2, depositOf(101), [1]);
+    round.finish(1);
+  },
 );
 
-check('rp-restarted-terms', { title: 'Replicas agree when they restart between the turns of leaders', points: 1, stage: 'disk', requires: ['5.18', '5.33', '5.34'] },
-  property([terms(true)], (_student, drawn) => playTerms(new Script({ hasDisk: true }), drawn, depositOf), { runs: 30 }),
+check(
+  'rp-restarted-terms',
+  {
+    title: 'Replicas agree when they restart between the turns of leaders',
+    points: 1,
+    stage: 'disk',
+    requires: ['5.18', '5.33', '5.34'],
+  },
+  property([terms(true)], (_student, drawn) => playTerms(new Script({ hasDisk: true }), drawn, depositOf), {
+    runs: 30,
+  }),
 );

@@ -1,6 +1,6 @@
+import { type Effect, formatNodes, type Message, type Rule } from 'harness/author';
 import { NO_PROGRESS } from '../guarantees.ts';
 import type { Duty } from './duty.ts';
-import { type Effect, type Message, formatNodes, type Rule } from 'harness/author';
 import type { RunHistory } from './history.ts';
 import { ALPHA, quorumOf } from './interface.ts';
 import { contentOf, isSameValue, isValue } from './values.ts';
@@ -21,7 +21,12 @@ export const DUTIES: readonly Duty[] = [
       const { crnd, slot } = event.message;
       if (Number(crnd) <= node.receivedRound || mayIgnore(history, Number(slot), effects)) return undefined;
       const text = `did not answer the prepare of round ${String(crnd)}; the highest round before was ${node.receivedRound}`;
-      return { text, isSettled: () => isAnswered(history, 'promise', event.message), handlers: ['Acceptor.handlePrepare'], ignored: contentOf(event.message) };
+      return {
+        text,
+        isSettled: () => isAnswered(history, 'promise', event.message),
+        handlers: ['Acceptor.handlePrepare'],
+        ignored: contentOf(event.message),
+      };
     },
   },
   {
@@ -35,7 +40,12 @@ export const DUTIES: readonly Duty[] = [
       const { rnd, slot } = event.message;
       if (Number(rnd) < node.receivedRound || mayIgnore(history, Number(slot), effects)) return undefined;
       const text = `did not answer the accept of slot ${String(slot)} in round ${String(rnd)}; the highest round before was ${node.receivedRound}`;
-      return { text, isSettled: () => isAnswered(history, 'learn', event.message), handlers: ['Acceptor.handleAccept'], ignored: contentOf(event.message) };
+      return {
+        text,
+        isSettled: () => isAnswered(history, 'learn', event.message),
+        handlers: ['Acceptor.handleAccept'],
+        ignored: contentOf(event.message),
+      };
     },
   },
   {
@@ -54,7 +64,7 @@ export const DUTIES: readonly Duty[] = [
         ({ indication }) => indication.type === 'redirect' && indication.clientId === clientId,
       );
       const cause = node.requestedIn.get(`${clientId}/${clientSeq}`);
-const isSettled = (): boolean => history.now.leader === id || isServed(history, clientId, clientSeq);
+      const isSettled = (): boolean => history.now.leader === id || isServed(history, clientId, clientSeq);
       // It redirects an earlier request, so it has not kept this one.
       return isOtherRedirected && cause?.event.type === 'request'
         ? { text, isSettled, handlers: ['Replica.onRequest'], cause, ignored: contentOf(cause.event.request) }
@@ -67,14 +77,17 @@ const isSettled = (): boolean => history.now.leader === id || isServed(history, 
     statement: 'A replica starts phase 1 when it trusts itself',
     hint: 'In onStart, look at election.leader(): onTrust only reports changes.',
     check(_, history) {
-const { now, log } = history;
+      const { now, log } = history;
       const { id, node, event, executed, leader } = now;
       if (leader !== id || !log.isReplicaFrom(1, id) || (node.leader === id && event.type !== 'start'))
         return undefined;
-// A single replica needs no messages.
-const isSettled = (): boolean => history.now.leader !== id || log.replicasOf(executed + 1).length === 1 || history.now.sent.some(({ message }) => message.type === 'prepare');
-if (isSettled()) return undefined;
-const text = 'trusts itself, but sent no prepare';
+      // A single replica needs no messages.
+      const isSettled = (): boolean =>
+        history.now.leader !== id ||
+        log.replicasOf(executed + 1).length === 1 ||
+        history.now.sent.some(({ message }) => message.type === 'prepare');
+      if (isSettled()) return undefined;
+      const text = 'trusts itself, but sent no prepare';
       const handler = event.type === 'start' ? 'Replica.onStart' : 'Replica.onTrust';
       return { text, isSettled, handlers: [handler], isIncomplete: true };
     },
@@ -95,8 +108,11 @@ const text = 'trusts itself, but sent no prepare';
         if (sent.some(({ message }) => message.type === 'accept' && message.slot === slot)) continue;
         if (history.isDecided(slot) || node.proposed.get(slot)?.rnd === node.crnd) continue;
         const text = `did not propose slot ${slot}, although a quorum has promised round ${node.crnd} and reported slots up to ${reported}`;
-const isSettled = inRound(history, () => history.isDecided(slot) || node.proposed.get(slot)?.rnd === node.crnd);
-return { text, isSettled, handlers: [], ignored: contentOf(event.message) };
+        const isSettled = inRound(
+          history,
+          () => history.isDecided(slot) || node.proposed.get(slot)?.rnd === node.crnd,
+        );
+        return { text, isSettled, handlers: [], ignored: contentOf(event.message) };
       }
       return undefined;
     },
@@ -107,7 +123,7 @@ return { text, isSettled, handlers: [], ignored: contentOf(event.message) };
     statement: 'The leader executes the next slot when a quorum has accepted it',
     hint: 'Pass each learn to the learner, and execute its decision.',
     check(_, history) {
-const { now, log } = history;
+      const { now, log } = history;
       const { id, node, event, leader, emitted } = now;
       if (leader !== id || event.type !== 'deliver' || event.message.type !== 'learn') return undefined;
       const slot = node.executed + 1;
@@ -118,8 +134,8 @@ const { now, log } = history;
       if (emitted.some(({ indication }) => indication.type === 'apply' || indication.type === 'state'))
         return undefined;
       const text = `did not execute slot ${slot}, although ${formatNodes([...acceptors])} have accepted it in round ${node.crnd}`;
-const isSettled = inRound(history, () => history.now.executed >= slot);
-return { text, isSettled, handlers: [], ignored: contentOf(event.message) };
+      const isSettled = inRound(history, () => history.now.executed >= slot);
+      return { text, isSettled, handlers: [], ignored: contentOf(event.message) };
     },
   },
   {
@@ -128,7 +144,7 @@ return { text, isSettled, handlers: [], ignored: contentOf(event.message) };
     statement: 'A repeated request gets the same answer again',
     hint: 'Remember the result of each client’s last request.',
     check(_, history) {
-const { now, log } = history;
+      const { now, log } = history;
       const { id, node, event, leader, emitted, sent } = now;
       if (leader !== id || event.type !== 'request' || event.request.type !== 'request') return undefined;
       const promises = node.promises.get(node.crnd);
@@ -146,7 +162,7 @@ const { now, log } = history;
       const session = log.session(clientId);
       const cause = node.life === 0 ? node.executedIn.get(session?.slot ?? 0) : undefined;
       const isProposedAgain = sent.some(({ message }) => isRequest(message.val, clientId, clientSeq));
-const isSettled = inRound(history, () => isServed(history, clientId, clientSeq));
+      const isSettled = inRound(history, () => isServed(history, clientId, clientSeq));
       // The node has forgotten the result since it executed the request.
       return isProposedAgain && session !== undefined && cause !== undefined
         ? { text, isSettled, handlers: [], cause, wrong: { ...session.result } }
@@ -182,9 +198,13 @@ const isSettled = inRound(history, () => isServed(history, clientId, clientSeq))
         if (proposal?.rnd === node.crnd && proposal.val.clientId === clientId) return undefined;
         if (isSameValue(history.votes.chosenIn(slot, true), request)) return undefined;
       }
-// A read needs no slot.
-if (request?.transaction.type === 'balance' || isServed(history, clientId, clientSeq)) return undefined;
-const isSettled = inRound(history, () => node.lastProposed > last || history.now.executed > last || isServed(history, clientId, clientSeq));
+      // A read needs no slot.
+      if (request?.transaction.type === 'balance' || isServed(history, clientId, clientSeq)) return undefined;
+      const isSettled = inRound(
+        history,
+        () =>
+          node.lastProposed > last || history.now.executed > last || isServed(history, clientId, clientSeq),
+      );
       const lost = node.proposals.findLast(({ val }) => isSameValue(val, request));
       const text =
         lost === undefined
@@ -212,7 +232,12 @@ const isSettled = inRound(history, () => node.lastProposed > last || history.now
         );
         if (!isWaiting || isAnswered) continue;
         const text = `executed request ${clientSeq} of client ${clientId} in slot ${String(slot)}, and did not answer it`;
-        return { text, isSettled: () => history.now.leader !== id || isServed(history, clientId, clientSeq), handlers: [], effect };
+        return {
+          text,
+          isSettled: () => history.now.leader !== id || isServed(history, clientId, clientSeq),
+          handlers: [],
+          effect,
+        };
       }
       return undefined;
     },
@@ -228,7 +253,7 @@ export const RETRY_RULES: readonly Rule<RunHistory>[] = [
   {
     id: 'keeps-trying',
     requirement: '5.31',
-explains: NO_PROGRESS,
+    explains: NO_PROGRESS,
     statement: 'A leader makes attempts until its clients have their answers',
     hint: 'Start a higher round after a backoff, which has a limit.',
     check({ time }, history) {
@@ -247,7 +272,7 @@ explains: NO_PROGRESS,
   {
     id: 'accepts-once',
     requirement: '5.47',
-explains: [],
+    explains: [],
     statement: 'While a leader makes progress, it sends each accept once',
     hint: 'Remember the last slot that you have sent.',
     check({ time }, { now, options }) {
@@ -271,7 +296,7 @@ function mayIgnore({ log, now }: RunHistory, slot: number, effects: readonly Eff
   // A new replica may not know yet that it is one, and one that lags doesn't know the replicas of later slots.
   const isNew = !log.isReplicaFrom(1, id);
   return (
-(event.type === 'deliver' && event.from === id) ||
+    (event.type === 'deliver' && event.from === id) ||
     slot <= node.everExecuted ||
     slot > node.executed + ALPHA ||
     isNew ||
@@ -291,12 +316,17 @@ function isAnswered({ now }: RunHistory, type: string, { slot, rnd, crnd }: Mess
 
 /** Whether the current step answers or redirects a request, or its client has given it up. */
 function isServed({ now, latest }: RunHistory, clientId: number, clientSeq: number): boolean {
-  return latest.get(clientId) !== clientSeq || now.emitted.some(({ indication }) => indication.clientId === clientId && indication.clientSeq === clientSeq);
+  return (
+    latest.get(clientId) !== clientSeq ||
+    now.emitted.some(
+      ({ indication }) => indication.clientId === clientId && indication.clientSeq === clientSeq,
+    )
+  );
 }
 
 /** A leader's duty ends when it loses the lead, or any node starts a higher round. */
 function inRound(history: RunHistory, isDone: () => boolean): () => boolean {
   const { id, node } = history.now;
-const { crnd } = node;
+  const { crnd } = node;
   return () => history.now.leader !== id || history.highestRound > crnd || isDone();
 }

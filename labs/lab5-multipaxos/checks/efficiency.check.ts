@@ -1,8 +1,8 @@
-import { MS, trusting, fixed, runBank, requestOf, serve } from './runs.ts';
-import { expectServed, expectAnswer, expectBounded } from './expectations.ts';
-import { deposit, refused, deposits } from './transactions.ts';
-import { type Lab5 } from './interface.ts';
 import { checksOf, expect, requirement } from 'harness/author';
+import { expectAnswer, expectBounded, expectServed } from './expectations.ts';
+import type { Lab5 } from './interface.ts';
+import { fixed, MS, requestOf, runBank, serve, trusting } from './runs.ts';
+import { deposit, deposits, refused } from './transactions.ts';
 
 const check = checksOf<Lab5>('efficiency');
 
@@ -11,22 +11,31 @@ const DELAY = 10;
 
 check(
   'ef-delays',
-  { title: 'A request is answered after two message delays', points: 1, stage: 'one-leader', requires: ['5.46'] },
+  {
+    title: 'A request is answered after two message delays',
+    points: 1,
+    stage: 'one-leader',
+    requires: ['5.46'],
+  },
   () => {
     for (const nodes of [3, 5]) {
       const leader = nodes - 1;
       const bank = runBank({ nodes, delay: DELAY }, fixed(leader));
-const { run } = bank;
+      const { run } = bank;
       run.start();
-expectAnswer(bank, 'In a reliable network', leader, refused(99));
-run.runFor(10 * DELAY);
+      expectAnswer(bank, 'In a reliable network', leader, refused(99));
+      run.runFor(10 * DELAY);
       for (let seq = 1; seq <= 5; seq++) {
         run.request(100, leader, requestOf(100, seq, 'a', deposit(1)));
         run.runFor(2 * DELAY);
-        requirement('5.46', () => expect(
-          run.emitted(leader, 'reply').filter(({ clientId, clientSeq }) => clientId === 100 && clientSeq === seq).length,
-          `the number of answers to request ${seq} after two message delays, with ${nodes} replicas`,
-        ).toBe(1));
+        requirement('5.46', () =>
+          expect(
+            run
+              .emitted(leader, 'reply')
+              .filter(({ clientId, clientSeq }) => clientId === 100 && clientSeq === seq).length,
+            `the number of answers to request ${seq} after two message delays, with ${nodes} replicas`,
+          ).toBe(1),
+        );
         run.runFor(3 * DELAY);
       }
     }
@@ -37,14 +46,15 @@ check(
   'ef-messages',
   {
     title: 'A request takes at most 3n messages',
-    points: 1, stage: 'one-leader',
+    points: 1,
+    stage: 'one-leader',
     requires: ['5.47'],
     hint: 'n accepts, n learns to the leader, and n messages that announce the decision.',
   },
   () => {
     for (const nodes of [3, 5]) {
       const bank = runBank({ nodes, isSteady: true }, fixed(nodes - 1));
-const { run } = bank;
+      const { run } = bank;
       run.start();
       run.runFor(5 * MS);
       const before = run.sent();
@@ -53,42 +63,51 @@ const { run } = bank;
       expectServed(bank, 'In a reliable network', clients, 100 * MS);
       const ticks = Math.ceil((run.time - start) / MS) + 1;
       run.runFor(DELAY);
-      requirement('5.47', () => expect(
-        run.sent() - before,
-        `the number of messages of ${nodes} replicas for 50 requests in ${run.time - start} ms`,
-      ).toBeLessThanOrEqual(3 * nodes * 50 + 4 * nodes * ticks));
+      requirement('5.47', () =>
+        expect(
+          run.sent() - before,
+          `the number of messages of ${nodes} replicas for 50 requests in ${run.time - start} ms`,
+        ).toBeLessThanOrEqual(3 * nodes * 50 + 4 * nodes * ticks),
+      );
     }
   },
 );
 
-check('ef-phase1', { title: 'A leader runs phase 1 once', points: 1, stage: 'new-leader', requires: ['5.48'] }, () => {
-  let leader = 2;
-  const bank = runBank(
-    { nodes: 3 },
-    trusting(() => leader),
-  );
-const { run } = bank;
-  run.start();
-  for (const [i, next] of [2, 1].entries()) {
-    leader = next;
-    run.runFor(5 * MS);
-    const clients = serve(run, [deposits(10), deposits(10)], { firstId: 100 + 10 * i });
-    expectServed(bank, `While node ${next} leads`, clients, 100 * MS);
-    run.runFor(20 * MS);
-    requirement('5.48', () => expect(
-      run.sent('prepare'),
-      `the number of prepares to 3 replicas after ${i + 1} leaders`,
-    ).toBeLessThanOrEqual(3 * (i + 1)));
-  }
-});
+check(
+  'ef-phase1',
+  { title: 'A leader runs phase 1 once', points: 1, stage: 'new-leader', requires: ['5.48'] },
+  () => {
+    let leader = 2;
+    const bank = runBank(
+      { nodes: 3 },
+      trusting(() => leader),
+    );
+    const { run } = bank;
+    run.start();
+    for (const [i, next] of [2, 1].entries()) {
+      leader = next;
+      run.runFor(5 * MS);
+      const clients = serve(run, [deposits(10), deposits(10)], { firstId: 100 + 10 * i });
+      expectServed(bank, `While node ${next} leads`, clients, 100 * MS);
+      run.runFor(20 * MS);
+      requirement('5.48', () =>
+        expect(
+          run.sent('prepare'),
+          `the number of prepares to 3 replicas after ${i + 1} leaders`,
+        ).toBeLessThanOrEqual(3 * (i + 1)),
+      );
+    }
+  },
+);
 
 check(
   'ef-memory',
   {
     title: 'Replicas forget the log that all have executed, and lose no balance',
-    points: 2, stage: 'forgetting',
+    points: 2,
+    stage: 'forgetting',
     requires: ['5.37'],
     hint: 'Free the votes and decisions in all roles, and keep the state that the log led to.',
   },
-() => expectBounded('memory', (run, id) => run.stateSize(id)),
+  () => expectBounded('memory', (run, id) => run.stateSize(id)),
 );

@@ -1,5 +1,5 @@
-import { LINEARIZABILITY, NO_PROGRESS, WRONG_LOG, WRONG_STATE } from '../guarantees.ts';
 import { formatValue, type Message, type Mistake, type Rule } from 'harness/author';
+import { LINEARIZABILITY, NO_PROGRESS, WRONG_LOG, WRONG_STATE } from '../guarantees.ts';
 import { formatResult, isSameResult } from './bank-model.ts';
 import { isOfRoles, type RunHistory } from './history.ts';
 import { contentOf, formatRequest, isSameValue, toResult } from './values.ts';
@@ -21,16 +21,25 @@ function eachEmitted(
 
 /** Replicas execute the decided log, and clients get its results. */
 export const EXECUTION_RULES: readonly Rule<RunHistory>[] = [
-{
-id: 'announces-state', requirement: '5.25', explains: [], statement: 'A replica that continues from a state emits it',
-hint: 'Emit the state in onStart, after you have loaded it.',
-check: eachEmitted('apply', ({ slot }, { now }, executed) => now.node.life > 0 && executed === 0 && Number(slot) > 1 ? `continued with slot ${formatValue(slot)} after its crash, but emitted no state` : undefined,
-() => ({ effect: -1, handlers: ['Replica.onStart'] })),
-},
+  {
+    id: 'announces-state',
+    requirement: '5.25',
+    explains: [],
+    statement: 'A replica that continues from a state emits it',
+    hint: 'Emit the state in onStart, after you have loaded it.',
+    check: eachEmitted(
+      'apply',
+      ({ slot }, { now }, executed) =>
+        now.node.life > 0 && executed === 0 && Number(slot) > 1
+          ? `continued with slot ${formatValue(slot)} after its crash, but emitted no state`
+          : undefined,
+      () => ({ effect: -1, handlers: ['Replica.onStart'] }),
+    ),
+  },
   {
     id: 'in-order',
     requirement: '5.24',
-explains: WRONG_LOG,
+    explains: WRONG_LOG,
     statement: 'Slots are executed in ascending order, without gaps, each once',
     hint: 'Execute up to the first gap, and keep later decisions until it is filled.',
     check: eachEmitted('apply', ({ slot }, _, executed) =>
@@ -40,7 +49,7 @@ explains: WRONG_LOG,
   {
     id: 'decided-first',
     requirement: '5.23',
-explains: WRONG_LOG,
+    explains: WRONG_LOG,
     statement: 'A slot is executed after a quorum of its replicas has accepted its value in one round',
     hint: 'Count votes slot by slot, of one round, and of the replicas of the slot.',
     check: eachEmitted(
@@ -65,7 +74,7 @@ explains: WRONG_LOG,
   {
     id: 'once',
     requirement: '5.18',
-explains: WRONG_STATE,
+    explains: WRONG_STATE,
     statement: 'A request that is decided in two slots takes effect once',
     hint: 'Compare clientSeq with the client’s last request when you execute a slot, not only when a request arrives.',
     check: eachEmitted(
@@ -79,15 +88,25 @@ explains: WRONG_STATE,
       returned,
     ),
   },
-{
-id: 'outdated', requirement: '5.19', explains: WRONG_STATE, statement: 'A request that is older than the client’s last executed one has no result',
-hint: 'Compare clientSeq with the client’s last request when you execute a slot.',
-check: eachEmitted('apply', ({ slot, val, result }, { log }) => log.at(Number(slot))?.repeats === 'later' && toResult(result)?.ok ? `executed ${formatRequest(val)} in slot ${formatValue(slot)} with a result, after a later request of this client` : undefined, returned),
-},
+  {
+    id: 'outdated',
+    requirement: '5.19',
+    explains: WRONG_STATE,
+    statement: 'A request that is older than the client’s last executed one has no result',
+    hint: 'Compare clientSeq with the client’s last request when you execute a slot.',
+    check: eachEmitted(
+      'apply',
+      ({ slot, val, result }, { log }) =>
+        log.at(Number(slot))?.repeats === 'later' && toResult(result)?.ok
+          ? `executed ${formatRequest(val)} in slot ${formatValue(slot)} with a result, after a later request of this client`
+          : undefined,
+      returned,
+    ),
+  },
   {
     id: 'result',
     requirement: '5.24',
-explains: WRONG_STATE,
+    explains: WRONG_STATE,
     statement: 'The result of a slot follows from the log before it',
     hint: 'All replicas must execute the same requests on the same balances.',
     check: eachEmitted(
@@ -108,7 +127,7 @@ explains: WRONG_STATE,
   {
     id: 'state',
     requirement: '5.25',
-explains: WRONG_LOG,
+    explains: WRONG_LOG,
     statement: 'A state has the balances after its slot',
     hint: 'Store and send balances, sessions and slot together, as of one slot.',
     check: eachEmitted(
@@ -130,7 +149,7 @@ explains: WRONG_LOG,
   {
     id: 'keeps-log',
     requirement: '5.36',
-explains: [],
+    explains: [],
     statement: 'Replicas keep the log until all of them have executed it',
     hint: 'Forget the minimum of the slots that all replicas have executed. A silent replica counts as 0.',
     check: eachEmitted(
@@ -147,43 +166,51 @@ explains: [],
       lostLog,
     ),
   },
-{
-id: 'read-fresh', requirement: '5.22', explains: [LINEARIZABILITY.id], statement: 'A read without a slot reflects all requests that were answered before it',
-hint: 'Another leader may have changed the balance. Give the read a slot, or confirm your round with a quorum first.',
-check: eachEmitted('reply', ({ clientId, clientSeq }, history) => {
-  const [client, seq] = [Number(clientId), Number(clientSeq)];
-  const { log, now } = history;
-  const needed = history.answeredBefore.get(`${client}/${seq}`) ?? 0;
-  // A node that has not asked the others can only answer from its own state.
-  if (now.event.type !== 'request' || Math.max(now.executed, now.node.everExecuted) >= needed || log.resultOf(client, seq, log.last) !== undefined) return undefined;
-  return `answered request ${seq} of client ${client} from its state after slot ${now.executed}, but the request in slot ${needed} had been answered before`;
-}),
-},
+  {
+    id: 'read-fresh',
+    requirement: '5.22',
+    explains: [LINEARIZABILITY.id],
+    statement: 'A read without a slot reflects all requests that were answered before it',
+    hint: 'Another leader may have changed the balance. Give the read a slot, or confirm your round with a quorum first.',
+    check: eachEmitted('reply', ({ clientId, clientSeq }, history) => {
+      const [client, seq] = [Number(clientId), Number(clientSeq)];
+      const { log, now } = history;
+      const needed = history.answeredBefore.get(`${client}/${seq}`) ?? 0;
+      // A node that has not asked the others can only answer from its own state.
+      if (
+        now.event.type !== 'request' ||
+        Math.max(now.executed, now.node.everExecuted) >= needed ||
+        log.resultOf(client, seq, log.last) !== undefined
+      )
+        return undefined;
+      return `answered request ${seq} of client ${client} from its state after slot ${now.executed}, but the request in slot ${needed} had been answered before`;
+    }),
+  },
   {
     id: 'reply-executed',
     requirement: '5.17',
-explains: WRONG_STATE,
+    explains: WRONG_STATE,
     statement: 'A client gets an answer after its request was decided, with the result of that slot',
     hint: 'Answer when you execute the slot, and keep the result for a repeated request.',
     check: eachEmitted(
       'reply',
       ({ clientId, clientSeq, result }, history) => {
-const { log } = history;
-// A read needs no slot, and a client ignores the answers to its earlier requests.
-const isRead = history.requestOf(Number(clientId), Number(clientSeq))?.transaction.type === 'balance';
-if (isRead || Number(clientSeq) < (history.latest.get(Number(clientId)) ?? 0)) return undefined;
-const due = log.resultOf(Number(clientId), Number(clientSeq), log.last);
+        const { log } = history;
+        // A read needs no slot, and a client ignores the answers to its earlier requests.
+        const isRead = history.requestOf(Number(clientId), Number(clientSeq))?.transaction.type === 'balance';
+        if (isRead || Number(clientSeq) < (history.latest.get(Number(clientId)) ?? 0)) return undefined;
+        const due = log.resultOf(Number(clientId), Number(clientSeq), log.last);
         const request = `request ${formatValue(clientSeq)} of client ${formatValue(clientId)}`;
         if (due === undefined) return `answered ${request} before its slot and all earlier ones were decided`;
         return wrongResult(due, result, `answered ${request}`);
       },
-returned,
+      returned,
     ),
   },
   {
     id: 'redirect-form',
     requirement: '5.20',
-explains: NO_PROGRESS,
+    explains: NO_PROGRESS,
     statement: 'A redirect names a node or -1',
     hint: 'Use the id that election.leader() returns.',
     check: eachEmitted('redirect', ({ clientId, leader }, { options, now }) => {

@@ -1,4 +1,13 @@
-import { type Clients, expect, requirement, type Scenario, expectLinearizable, type Guarantee, type Holds, type NodeId } from 'harness/author';
+import {
+  type Clients,
+  expect,
+  expectLinearizable,
+  type Guarantee,
+  type Holds,
+  type NodeId,
+  requirement,
+  type Scenario,
+} from 'harness/author';
 import { DURABILITY, LINEARIZABILITY, PROGRESS } from '../guarantees.ts';
 import { bankFormat, type Order, replicatedBank } from './bank-model.ts';
 import { ALPHA, quorumOf, type Result, type Value } from './interface.ts';
@@ -23,7 +32,12 @@ export function expectProgress(bank: Bank, title: string, holds: Holds, within: 
 }
 
 /** All clients get their answers within this time. */
-export function expectServed(bank: Bank, when: string, clients: Clients<Order, Result>, within: number = SOON): void {
+export function expectServed(
+  bank: Bank,
+  when: string,
+  clients: Clients<Order, Result>,
+  within: number = SOON,
+): void {
   expectProgress(bank, `${when}, every client gets its answers`, () => clients.finished, within);
 }
 
@@ -44,7 +58,12 @@ export function expectAnswer(bank: Bank, when: string, leader: NodeId, val: Valu
 }
 
 /** These nodes execute every slot that any node has executed. */
-export function expectCaughtUp(bank: Bank, when: string, ids: () => readonly NodeId[], within: number = SOON): void {
+export function expectCaughtUp(
+  bank: Bank,
+  when: string,
+  ids: () => readonly NodeId[],
+  within: number = SOON,
+): void {
   const { outcomes } = bank;
   // A leader may keep adding no-ops, so the goal doesn't move.
   const { last } = outcomes;
@@ -64,7 +83,12 @@ export function mustServe(): void {
 }
 
 /** New clients read all balances, and get answers that agree with all earlier ones. */
-export function expectReads(bank: Bank, when: string, within: number = SOON, guarantee: Guarantee = LINEARIZABILITY): void {
+export function expectReads(
+  bank: Bank,
+  when: string,
+  within: number = SOON,
+  guarantee: Guarantee = LINEARIZABILITY,
+): void {
   const orders = ['a', 'b', 'c'].map((account) => [{ account, transaction: balance }]);
   expectServed(bank, when, serve(bank.run, orders, { firstId: 900 }), within);
   expectOneBank(bank, guarantee);

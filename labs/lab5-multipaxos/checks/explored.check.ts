@@ -17,7 +17,8 @@ check(
   'ex-leader-change',
   {
     title: 'The roles agree when the leader changes, in every order of messages',
-    points: 1, stage: 'roles',
+    points: 1,
+    stage: 'roles',
     requires: ['5.1', '5.3', '5.7', '5.8', '5.9'],
     hint: 'The model checker found a shortest trace. Find the step that lets a second value through.',
   },

@@ -84,26 +84,26 @@ export class RunHistory {
   readonly latest = new Map<number, number>();
   /** Timers, and types of messages that don't belong to the roles. */
   readonly background = new Set<string>();
-/** For each request, `id/seq`: the highest slot whose request was answered before it first arrived. */
-readonly answeredBefore = new Map<string, number>();
-readonly votes: Votes;
-/** The highest round that any node has prepared. */
-highestRound = NO_ROUND;
-/** A single replica decided a slot without any message, and crashed before it emitted it. The rules can't follow the log. */
-isBlind = false;
+  /** For each request, `id/seq`: the highest slot whose request was answered before it first arrived. */
+  readonly answeredBefore = new Map<string, number>();
+  readonly votes: Votes;
+  /** The highest round that any node has prepared. */
+  highestRound = NO_ROUND;
+  /** A single replica decided a slot without any message, and crashed before it emitted it. The rules can't follow the log. */
+  isBlind = false;
   private readonly byNode = new Map<NodeId, NodeHistory>();
   private readonly requests = new Map<string, Value>();
   private readonly origins = new Map<Message, Origin>();
-private lastAnswered = 0;
+  private lastAnswered = 0;
   private current: Step | undefined;
 
   constructor(options: RunOptions) {
     this.options = options;
     this.log = new DecidedLog(options.nodes, options.replicas);
-this.votes = new Votes(this.log, (rnd) => {
-  const owner = this.owners.get(rnd)?.node;
-  return owner === undefined || this.node(owner).showsOwnVotes ? undefined : owner;
-});
+    this.votes = new Votes(this.log, (rnd) => {
+      const owner = this.owners.get(rnd)?.node;
+      return owner === undefined || this.node(owner).showsOwnVotes ? undefined : owner;
+    });
   }
 
   get now(): Step {
@@ -128,7 +128,7 @@ this.votes = new Votes(this.log, (rnd) => {
     return this.origins.get(message);
   }
 
-/** Whether the slot may be decided. */
+  /** Whether the slot may be decided. */
   isDecided(slot: number): boolean {
     return slot <= this.log.last || this.votes.chosenIn(slot, true) !== undefined;
   }
@@ -155,23 +155,23 @@ this.votes = new Votes(this.log, (rnd) => {
         const entry = { to, message, effect };
         sent.push(entry);
         if (to === id && message.type === 'promise') node.showsOwnPromises = true;
-if (to === id && message.type === 'learn') node.showsOwnVotes = true;
-if (message.type === 'learn' && effect < done) this.votes.add(id, message);
+        if (to === id && message.type === 'learn') node.showsOwnVotes = true;
+        if (message.type === 'learn' && effect < done) this.votes.add(id, message);
         if (message.type === 'accept' && !isCopy(message, proposals.at(-1)?.message)) proposals.push(entry);
       } else if (one.type === 'emit') {
         const { indication } = one;
         emitted.push({ indication, effect, executed });
         const { type, slot } = indication;
         if ((type !== 'apply' && type !== 'state') || typeof slot !== 'number') continue;
-executed = slot;
-if (slot > this.log.last) this.addHiddenVotes(slot, effect < done ? indication.val : undefined);
+        executed = slot;
+        if (slot > this.log.last) this.addHiddenVotes(slot, effect < done ? indication.val : undefined);
       } else if (one.type === 'setTimer') this.background.add(one.name);
     }
     const leaders = this.options.leadersOf(id);
     const leader = leaders?.now ?? -1;
     const recent = leaders?.takeRecent() ?? new Set();
     const mayLead = recent.has(id);
-node.hasLed ||= mayLead;
+    node.hasLed ||= mayLead;
     const hasNoLeader = recent.size === 1 && recent.has(-1) && leader === -1;
     this.current = { id, node, event, executed, sent, proposals, emitted, leader, mayLead, hasNoLeader };
   }
@@ -180,11 +180,11 @@ node.hasLed ||= mayLead;
   end(step: ObservedStep): void {
     const { time, effects, done } = step;
     const { node, event, sent, proposals, emitted, leader, id } = this.now;
-if (event.type === 'deliver' && isOfRoles(event.message)) this.addReceived(node, event.message);
-for (let i = 0; i < done; i++) {
-  const type = effects[i]?.type;
-  if (type === 'put' || type === 'sync') node.store(type);
-}
+    if (event.type === 'deliver' && isOfRoles(event.message)) this.addReceived(node, event.message);
+    for (let i = 0; i < done; i++) {
+      const type = effects[i]?.type;
+      if (type === 'put' || type === 'sync') node.store(type);
+    }
     for (const { message, effect } of sent) if (effect < done) this.addSent(step, node, message);
     for (const { message, effect } of proposals) if (effect < done) this.addProposal(node, message, time);
     for (const { indication, effect } of emitted)
@@ -251,9 +251,9 @@ for (let i = 0; i < done; i++) {
       const { clientId, clientSeq, account, transaction } = event.request;
       const val = { clientId, clientSeq, noop: false, account, transaction };
       if (!isValue(val)) return;
-const name = `${val.clientId}/${val.clientSeq}`;
-if (!this.requests.has(name)) this.answeredBefore.set(name, this.lastAnswered);
-this.requests.set(name, val);
+      const name = `${val.clientId}/${val.clientSeq}`;
+      if (!this.requests.has(name)) this.answeredBefore.set(name, this.lastAnswered);
+      this.requests.set(name, val);
       this.latest.set(val.clientId, Math.max(val.clientSeq, this.latest.get(val.clientId) ?? 0));
     }
     if (event.type !== 'deliver') return;
@@ -264,7 +264,7 @@ this.requests.set(name, val);
     if (message.type !== 'learn') return;
     const place = placeOf(message);
     node.learns.set(place, (node.learns.get(place) ?? new Set()).add(from));
-this.votes.add(from, message);
+    this.votes.add(from, message);
   }
 
   private addPromise(node: NodeHistory, from: NodeId, { rnd, slots }: Message): void {
@@ -282,38 +282,39 @@ this.votes.add(from, message);
     if (!promises.has(from)) promises.set(from, reports);
   }
 
-/** A node has executed a slot for which no quorum has sent learns. */
-private addHiddenVotes(slot: number, val: unknown): void {
-  this.votes.extendLog(slot);
-  const [only, ...others] = this.log.replicasOf(this.log.last + 1);
-  if (slot <= this.log.last || only === undefined || others.length > 0 || this.node(only).showsOwnVotes) return;
-  if (slot === this.log.last + 1 && isValue(val)) this.log.append(val);
-  else this.isBlind = true;
-}
+  /** A node has executed a slot for which no quorum has sent learns. */
+  private addHiddenVotes(slot: number, val: unknown): void {
+    this.votes.extendLog(slot);
+    const [only, ...others] = this.log.replicasOf(this.log.last + 1);
+    if (slot <= this.log.last || only === undefined || others.length > 0 || this.node(only).showsOwnVotes)
+      return;
+    if (slot === this.log.last + 1 && isValue(val)) this.log.append(val);
+    else this.isBlind = true;
+  }
 
-private addReceived(node: NodeHistory, message: Message): void {
+  private addReceived(node: NodeHistory, message: Message): void {
     const { type } = message;
     const rnd = type === 'prepare' ? message.crnd : type === 'accept' ? message.rnd : undefined;
     if (typeof rnd === 'number') node.receivedRound = Math.max(node.receivedRound, rnd);
     if (type === 'prepare') node.prepares.set(Number(rnd), message);
     else if (type === 'accept') node.accepts.set(placeOf(message), message.val);
     else return;
-const answer = answerOf(message);
-node.unwritten.add(answer);
-if (Number(rnd) >= node.seenRound + (type === 'prepare' ? 1 : 0)) node.timely.add(answer);
+    const answer = answerOf(message);
+    node.unwritten.add(answer);
+    if (Number(rnd) >= node.seenRound + (type === 'prepare' ? 1 : 0)) node.timely.add(answer);
   }
 
   private addSent(step: ObservedStep, node: NodeHistory, message: Message): void {
     if (message.type === 'prepare') {
       node.crnd = Number(message.crnd);
-this.highestRound = Math.max(this.highestRound, node.crnd);
+      this.highestRound = Math.max(this.highestRound, node.crnd);
       if (!this.owners.has(node.crnd)) {
         this.owners.set(node.crnd, { node: step.node, life: node.life, cause: step });
       }
     }
     if (message.type !== 'promise' && message.type !== 'learn') return;
     const rnd = Number(message.rnd);
-if (message.type === 'promise') node.timely.delete(answerOf(message));
+    if (message.type === 'promise') node.timely.delete(answerOf(message));
     if (rnd > node.seenRound) {
       node.seenRound = rnd;
       node.seenLife = node.life;
@@ -336,9 +337,14 @@ if (message.type === 'promise') node.timely.delete(answerOf(message));
     node.lastProposed = Math.max(node.lastProposed, proposal.slot);
   }
 
-  private addIndication(node: NodeHistory, step: ObservedStep, { type, slot, clientId, clientSeq }: Message): void {
-const session = type === 'reply' ? this.log.session(Number(clientId)) : undefined;
-if (session !== undefined && session.clientSeq === clientSeq) this.lastAnswered = Math.max(this.lastAnswered, session.slot);
+  private addIndication(
+    node: NodeHistory,
+    step: ObservedStep,
+    { type, slot, clientId, clientSeq }: Message,
+  ): void {
+    const session = type === 'reply' ? this.log.session(Number(clientId)) : undefined;
+    if (session !== undefined && session.clientSeq === clientSeq)
+      this.lastAnswered = Math.max(this.lastAnswered, session.slot);
     if ((type !== 'apply' && type !== 'state') || typeof slot !== 'number') return;
     if (type === 'state' && step.event.type !== 'start') {
       for (let skipped = node.everExecuted + 1; skipped <= slot; skipped++) node.skipped.add(skipped);

@@ -1,5 +1,5 @@
-import { LINEARIZABILITY, NO_PROGRESS, VALIDITY, WRONG_LOG } from '../guarantees.ts';
 import { formatNodes, formatValue, type Message, type Mistake, type Rule } from 'harness/author';
+import { LINEARIZABILITY, NO_PROGRESS, VALIDITY, WRONG_LOG } from '../guarantees.ts';
 import { placeOf, type RunHistory, type Sent } from './history.ts';
 import { ALPHA, quorumOf } from './interface.ts';
 import { formatRequest, isSameValue, isValue } from './values.ts';
@@ -23,13 +23,13 @@ export const LEADER_RULES: readonly Rule<RunHistory>[] = [
   {
     id: 'leader-trusts-itself',
     requirement: '5.27',
-explains: NO_PROGRESS,
+    explains: NO_PROGRESS,
     statement: 'Only a replica that trusts itself sends prepares and accepts',
     hint: 'Stop leading in onTrust when another node is trusted.',
     check(_, { now }) {
       if (now.mayLead) return undefined;
       const sent = now.sent.find(({ message }) => message.type === 'prepare' || message.type === 'accept');
-if (sent === undefined) return undefined;
+      if (sent === undefined) return undefined;
       const { lostLeadIn } = now.node;
       const isLate = lostLeadIn !== undefined && now.event.type !== 'request';
       return {
@@ -42,7 +42,7 @@ if (sent === undefined) return undefined;
   {
     id: 'own-round',
     requirement: '5.29',
-explains: WRONG_LOG,
+    explains: WRONG_LOG,
     statement: 'Node i of n uses the rounds i, i + n, i + 2n, …, and each of them in one life only',
     hint: 'Store crnd before you send the prepares, and continue above it after a crash.',
     check(_, { now, options, owners, log }) {
@@ -53,7 +53,10 @@ explains: WRONG_LOG,
         if (message.type === 'accept') {
           const rnd = Number(message.rnd);
           const owner = owners.get(rnd);
-          const isPrepared = log.replicasOf(Number(message.slot)).length === 1 || owner?.node === id || now.sent.some((one) => one.message.crnd === rnd);
+          const isPrepared =
+            log.replicasOf(Number(message.slot)).length === 1 ||
+            owner?.node === id ||
+            now.sent.some((one) => one.message.crnd === rnd);
           if (!isPrepared)
             return { text: `sent an accept of round ${rnd}, which it did not prepare`, handlers, effect };
         }
@@ -75,7 +78,7 @@ explains: WRONG_LOG,
   {
     id: 'to-replicas',
     requirement: '5.26',
-explains: NO_PROGRESS,
+    explains: NO_PROGRESS,
     statement: 'Prepares and accepts go only to the replicas of their slot',
     hint: 'Send them to the configuration of the slot, not to all nodes.',
     check(_, { now, log }) {
@@ -95,14 +98,14 @@ explains: NO_PROGRESS,
   {
     id: 'quorum-first',
     requirement: '5.30',
-explains: WRONG_LOG,
+    explains: WRONG_LOG,
     statement: 'The leader proposes after a quorum of the replicas of the slot has promised its round',
     hint: 'Count the promises of the replicas of the slot. A new configuration needs its own phase 1.',
     check: eachProposal((accept, { now, log }) => {
       const replicas = log.replicasOf(Number(accept.slot));
       const promises = now.node.promises.get(Number(accept.rnd));
       const promised = replicas.filter((id) => promises?.has(id));
-const hidden = !now.node.showsOwnPromises && !promised.includes(now.id) ? 1 : 0;
+      const hidden = !now.node.showsOwnPromises && !promised.includes(now.id) ? 1 : 0;
       if (promised.length + hidden >= quorumOf(replicas.length)) return undefined;
       const text = `proposed slot ${String(accept.slot)} in round ${String(accept.rnd)} after promises of ${formatNodes(promised)}; a quorum is ${quorumOf(replicas.length)} of the replicas ${replicas.join(', ')}`;
       return { text, handlers: [] };
@@ -111,7 +114,7 @@ const hidden = !now.node.showsOwnPromises && !promised.includes(now.id) ? 1 : 0;
   {
     id: 'one-value',
     requirement: '5.29',
-explains: WRONG_LOG,
+    explains: WRONG_LOG,
     statement: 'A round has one value for each slot',
     hint: 'Start a new round before you propose another value.',
     check: eachProposal((accept, { proposed }, earlier) => {
@@ -126,14 +129,14 @@ explains: WRONG_LOG,
   {
     id: 'highest-vrnd',
     requirement: '5.8',
-explains: WRONG_LOG,
+    explains: WRONG_LOG,
     statement: 'The leader proposes the reported value with the highest vrnd of the slot',
     hint: 'Compare vrnd slot by slot. A client’s request only fits into a slot without reports.',
     check: eachProposal((accept, history) => {
       const reported = reportsFor(accept, history);
       if (reported === undefined || reported.isFree || reported.isHighest) return undefined;
-// A leader may know the decision from elsewhere.
-if (isSameValue(history.log.at(Number(accept.slot))?.val, accept.val)) return undefined;
+      // A leader may know the decision from elsewhere.
+      if (isSameValue(history.log.at(Number(accept.slot))?.val, accept.val)) return undefined;
       const { highest } = reported;
       const text = `proposed ${formatRequest(accept.val)} for slot ${String(accept.slot)}; the highest vrnd reported there is ${highest?.vrnd}, for ${formatRequest(highest?.val)}`;
       return { text, handlers: proposerHandlers };
@@ -142,7 +145,7 @@ if (isSameValue(history.log.at(Number(accept.slot))?.val, accept.val)) return un
   {
     id: 'validity',
     requirement: '5.17',
-explains: [VALIDITY.id, LINEARIZABILITY.id],
+    explains: [VALIDITY.id, LINEARIZABILITY.id],
     statement: 'A proposed value is a reported one, a no-op, or the request of a client',
     hint: 'Copy clientId, clientSeq, account and transaction from the request.',
     check: eachProposal((accept, history) => {
@@ -158,7 +161,7 @@ explains: [VALIDITY.id, LINEARIZABILITY.id],
   {
     id: 'window',
     requirement: '5.30',
-explains: [],
+    explains: [],
     statement: `At most ${ALPHA} slots are in flight beyond the decided ones`,
     hint: 'Stop at adu + ALPHA, also with reported values.',
     check: eachProposal((accept, { log }) => {
@@ -170,7 +173,7 @@ explains: [],
   {
     id: 'no-gaps',
     requirement: '5.30',
-explains: NO_PROGRESS,
+    explains: NO_PROGRESS,
     statement: 'The leader proposes slots in ascending order, without gaps',
     hint: 'Fill a slot without a value with a no-op.',
     check: eachProposal((accept, history, earlier) => {
@@ -205,7 +208,7 @@ function reportsFor(accept: Message, { now, log, proposed }: RunHistory) {
     const promise = promises?.get(id);
     return promise === undefined ? [] : [promise.get(slot)];
   });
-// The leader may have used its own promise without a message.
+  // The leader may have used its own promise without a message.
   const isOwnHidden = !now.node.showsOwnPromises && !promises?.has(now.id);
   if (reports.length < quorum || isOwnHidden) return undefined;
   const votes = reports.filter((vote) => vote !== undefined);

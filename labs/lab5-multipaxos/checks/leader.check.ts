@@ -1,8 +1,8 @@
-import { MS, SOON, fixed, type Bank, runBank, serve, send, waitFor } from './runs.ts';
-import { expectOneBank, expectProgress, expectServed, expectAnswer, expectCaughtUp } from './expectations.ts';
-import { deposit, withdrawal, balance, transfer, refused, deposits } from './transactions.ts';
-import { type Lab5, ALPHA } from './interface.ts';
 import { checksOf, expect, requirement } from 'harness/author';
+import { expectAnswer, expectCaughtUp, expectOneBank, expectProgress, expectServed } from './expectations.ts';
+import { ALPHA, type Lab5 } from './interface.ts';
+import { type Bank, fixed, MS, runBank, SOON, send, serve, waitFor } from './runs.ts';
+import { balance, deposit, deposits, refused, transfer, withdrawal } from './transactions.ts';
 
 const check = checksOf<Lab5>('bank');
 const stage = 'one-leader';
@@ -40,9 +40,18 @@ check(
 
 check(
   'rp-majority',
-  { title: 'A majority serves clients while the others are down', points: 1, requires: ['5.23', '5.30'], stage, isBasic: true },
+  {
+    title: 'A majority serves clients while the others are down',
+    points: 1,
+    requires: ['5.23', '5.30'],
+    stage,
+    isBasic: true,
+  },
   () => {
-    for (const up of [[1, 2], [0, 2, 3]]) {
+    for (const up of [
+      [1, 2],
+      [0, 2, 3],
+    ]) {
       const bank = runBank({ nodes: 2 * up.length - 1 }, fixed(2));
       bank.run.start(...up);
       expectService(bank, 'With a minority down');
@@ -52,7 +61,12 @@ check(
 
 check(
   'rp-same-log',
-  { title: 'All replicas execute the log, even if there are only one or two', points: 1, requires: ['5.24', '5.35'], stage },
+  {
+    title: 'All replicas execute the log, even if there are only one or two',
+    points: 1,
+    requires: ['5.24', '5.35'],
+    stage,
+  },
   () => {
     for (const nodes of [1, 2, 3]) {
       const bank = runBank({ nodes }, fixed(nodes - 1));
@@ -66,7 +80,12 @@ check(
 
 check(
   'rp-window',
-  { title: `Up to ${ALPHA} slots are in flight, and later requests wait`, points: 1, requires: ['5.30'], stage },
+  {
+    title: `Up to ${ALPHA} slots are in flight, and later requests wait`,
+    points: 1,
+    requires: ['5.30'],
+    stage,
+  },
   () => {
     const bank = runBank({ nodes: 3, delay: 10 }, fixed(2));
     const { run, facts, outcomes } = bank;
@@ -85,6 +104,8 @@ check(
         outcomes.answerTo(val) !== undefined || `client ${val.clientId} got no answer`;
       expectProgress(bank, 'Requests that had to wait are answered', isAnswered);
     }
-    requirement('5.30', () => expect(most, `the number of slots in flight after ${ALPHA + 2} requests`).toBe(ALPHA));
+    requirement('5.30', () =>
+      expect(most, `the number of slots in flight after ${ALPHA + 2} requests`).toBe(ALPHA),
+    );
   },
 );

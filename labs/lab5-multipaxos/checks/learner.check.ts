@@ -9,26 +9,38 @@ const val = (slot: number, rnd: number) =>
 const learn = (from: number, slot: number, rnd: number): Learn =>
   Object.freeze({ from, slot, rnd, val: val(slot, rnd) });
 
-check('le-quorum', { title: 'A quorum decides a slot, once', points: 1, stage: 'roles', requires: ['5.12'] }, (student) => {
-  for (const nodeCount of [1, 2, 3, 4, 5, 7]) {
-    const learner = new student.Learner(0, nodeCount);
-    const quorum = quorumOf(nodeCount);
-    for (let from = 0; from < quorum; from++) {
-      const decision = from + 1 === quorum ? { slot: 3, val: val(3, 2) } : undefined;
-      const answer = learner.handleLearn(learn(from, 3, 2));
-      expect(answer, `the answer to vote ${from + 1} of ${nodeCount} nodes`).toEqual(decision);
+check(
+  'le-quorum',
+  { title: 'A quorum decides a slot, once', points: 1, stage: 'roles', requires: ['5.12'] },
+  (student) => {
+    for (const nodeCount of [1, 2, 3, 4, 5, 7]) {
+      const learner = new student.Learner(0, nodeCount);
+      const quorum = quorumOf(nodeCount);
+      for (let from = 0; from < quorum; from++) {
+        const decision = from + 1 === quorum ? { slot: 3, val: val(3, 2) } : undefined;
+        const answer = learner.handleLearn(learn(from, 3, 2));
+        expect(answer, `the answer to vote ${from + 1} of ${nodeCount} nodes`).toEqual(decision);
+      }
+      expect(
+        learner.handleLearn(learn(nodeCount - 1, 3, 2)),
+        'the answer after the decision',
+      ).toBeUndefined();
+      expect(
+        learner.handleLearn(learn(0, 3, 7)),
+        'the answer after the decision, in a higher round',
+      ).toBeUndefined();
     }
-    expect(learner.handleLearn(learn(nodeCount - 1, 3, 2)), 'the answer after the decision').toBeUndefined();
-    expect(
-      learner.handleLearn(learn(0, 3, 7)),
-      'the answer after the decision, in a higher round',
-    ).toBeUndefined();
-  }
-});
+  },
+);
 
 check(
   'le-rounds',
-  { title: 'The learner counts votes of one slot and one round', points: 1, stage: 'roles', requires: ['5.12'] },
+  {
+    title: 'The learner counts votes of one slot and one round',
+    points: 1,
+    stage: 'roles',
+    requires: ['5.12'],
+  },
   (student) => {
     const learner = new student.Learner(1, 3);
     const votes: readonly (readonly [from: number, slot: number, rnd: number, isDecided?: true])[] = [
@@ -66,7 +78,8 @@ check(
   'le-sequence',
   {
     title: 'The learner is right after every sequence of votes',
-    points: 1, stage: 'roles',
+    points: 1,
+    stage: 'roles',
     requires: ['5.12', '5.13'],
     hint: 'This is the shortest sequence that fails. Write down the votes of each slot.',
   },
@@ -84,9 +97,11 @@ check(
         const { from, slot, rnd } = one.learn;
         const vote = learn(from % nodeCount, slot, rnd);
         inputs.push({ learn: vote });
-        requirement(inputs.some((given) => 'forget' in given) ? '5.13' : '5.12', () => expect(learner.handleLearn(vote), `the last answer of a learner of ${nodeCount} nodes`).toEqual(
-          learnerAnswer(nodeCount, inputs),
-        ));
+        requirement(inputs.some((given) => 'forget' in given) ? '5.13' : '5.12', () =>
+          expect(learner.handleLearn(vote), `the last answer of a learner of ${nodeCount} nodes`).toEqual(
+            learnerAnswer(nodeCount, inputs),
+          ),
+        );
       }
     },
     { runs: 400 },

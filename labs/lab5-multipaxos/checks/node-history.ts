@@ -25,7 +25,7 @@ export class NodeHistory {
   life = 0;
   /** The leader that it trusted after its last step. */
   leader: NodeId = -1;
-hasLed = false;
+  hasLed = false;
   /** The last step in which it lost the lead. */
   lostLeadIn: ObservedStep | undefined;
 
@@ -40,15 +40,15 @@ hasLed = false;
   readonly prepares = new Map<number, Message>();
   /** The accepts that it received, by `slot round`. */
   readonly accepts = new Map<string, unknown>();
-/** The answers that it may send: it had not sent a higher round when the prepare or accept arrived. */
-readonly timely = new Set<string>();
-/** The answers to the prepares and accepts that it received: before its next put, before the sync after that, and afterwards. */
-readonly unwritten = new Set<string>();
-readonly unsynced = new Set<string>();
-readonly stored = new Set<string>();
-/** It has sent itself a promise, or a learn. Until then, it may be passing them to its own roles directly. */
-showsOwnPromises = false;
-showsOwnVotes = false;
+  /** The answers that it may send: it had not sent a higher round when the prepare or accept arrived. */
+  readonly timely = new Set<string>();
+  /** The answers to the prepares and accepts that it received: before its next put, before the sync after that, and afterwards. */
+  readonly unwritten = new Set<string>();
+  readonly unsynced = new Set<string>();
+  readonly stored = new Set<string>();
+  /** It has sent itself a promise, or a learn. Until then, it may be passing them to its own roles directly. */
+  showsOwnPromises = false;
+  showsOwnVotes = false;
 
   crnd = NO_ROUND;
   /** The promises that it received, by round and sender. */
@@ -80,18 +80,18 @@ showsOwnVotes = false;
   /** How long it has led without an attempt while a client waits, in ms. */
   idleMs = 0;
 
-/** Follows a put or a sync. */
-store(type: 'put' | 'sync'): void {
-  const from = type === 'put' ? this.unwritten : this.unsynced;
-  if (from.size === 0) return;
-  for (const answer of from) (type === 'put' ? this.unsynced : this.stored).add(answer);
-  from.clear();
-}
+  /** Follows a put or a sync. */
+  store(type: 'put' | 'sync'): void {
+    const from = type === 'put' ? this.unwritten : this.unsynced;
+    if (from.size === 0) return;
+    for (const answer of from) (type === 'put' ? this.unsynced : this.stored).add(answer);
+    from.clear();
+  }
 
-restart(): void {
-this.life++;
-this.unwritten.clear();
-this.unsynced.clear();
+  restart(): void {
+    this.life++;
+    this.unwritten.clear();
+    this.unsynced.clear();
     this.crnd = NO_ROUND;
     this.promises = new Map();
     this.learns = new Map();

@@ -128,7 +128,10 @@ export class Outcomes implements Monitor {
       const text = `${one} was executed in slot ${slot} and answered, but after a crash node ${node} executed ${other} there`;
       this.report(DURABILITY, text);
     } else {
-      this.report(AGREEMENT, `node ${first.node} executed ${one} in slot ${slot}, and then node ${node} executed ${other} there`);
+      this.report(
+        AGREEMENT,
+        `node ${first.node} executed ${one} in slot ${slot}, and then node ${node} executed ${other} there`,
+      );
     }
   }
 
@@ -137,7 +140,10 @@ export class Outcomes implements Monitor {
     if (request === undefined || !isSameValue(request.val, val)) {
       // A replica may put entries of its own into the log, if they move no money.
       if ('amount' in val.transaction)
-        this.report(VALIDITY, `node ${node} executed ${formatRequest(val)} in slot ${slot}, but no client sent this transaction`);
+        this.report(
+          VALIDITY,
+          `node ${node} executed ${formatRequest(val)} in slot ${slot}, but no client sent this transaction`,
+        );
       return;
     }
     if (result === undefined || val.transaction.type === 'balance') return;
@@ -147,7 +153,10 @@ export class Outcomes implements Monitor {
     const both = `${formatResult(first.result)}, and then ${formatResult(result)}`;
     if (first.slot === slot) {
       const nodes = first.node === node ? `node ${node}` : `nodes ${first.node} and ${node}`;
-      this.report(AGREEMENT, `${nodes} got different results for ${formatRequest(val)} in slot ${slot}: ${both}`);
+      this.report(
+        AGREEMENT,
+        `${nodes} got different results for ${formatRequest(val)} in slot ${slot}: ${both}`,
+      );
     } else if (first.result.ok && result.ok && this.latest.get(val.clientId) === val.clientSeq) {
       const text = `${formatRequest(val)} was executed twice, in slots ${first.slot} and ${slot}: its balance was ${both}`;
       this.report(EXACTLY_ONCE, text);

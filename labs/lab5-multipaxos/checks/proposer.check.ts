@@ -70,7 +70,12 @@ check(
 
 check(
   'pr-highest',
-  { title: 'The proposer takes the value with the highest vrnd, slot by slot', points: 1, stage: 'roles', requires: ['5.8'] },
+  {
+    title: 'The proposer takes the value with the highest vrnd, slot by slot',
+    points: 1,
+    stage: 'roles',
+    requires: ['5.8'],
+  },
   (student) => {
     const reports = [
       promise(2, 0, 8, report(1, 3), report(2, 1)),
@@ -115,7 +120,12 @@ check(
 
 check(
   'pr-window',
-  { title: 'New values get the next slots within the window', points: 1, stage: 'roles', requires: ['5.10', '5.11'] },
+  {
+    title: 'New values get the next slots within the window',
+    points: 1,
+    stage: 'roles',
+    requires: ['5.10', '5.11'],
+  },
   (student) => {
     const proposer = new student.Proposer(1, 3, 5);
     proposer.handlePromise(promise(1, 0, 1, report(6, 0)));
@@ -159,7 +169,8 @@ check(
   'pr-sequence',
   {
     title: 'The proposer is right after every sequence of calls',
-    points: 1, stage: 'roles',
+    points: 1,
+    stage: 'roles',
     requires: ['5.6', '5.7', '5.8', '5.9', '5.10', '5.11'],
     hint: 'This is the shortest sequence that fails. Write down the promises, adu and the next slot.',
   },

@@ -1,10 +1,26 @@
-import { MS, SOON, fixed, runBank, serve } from './runs.ts';
-import { expectServed, expectAnswer, expectCaughtUp, expectReads, expectRecovery, expectNextLeader } from './expectations.ts';
-import { deposit, balance, reconfigure, orders, deposits, reconfigurations, change } from './transactions.ts';
-import { type Lab5, ALPHA, request } from './interface.ts';
-import { Script } from './script.ts';
+import {
+  adversaries,
+  checksOf,
+  expect,
+  fc,
+  type NodeId,
+  property,
+  requirement,
+  schedules,
+} from 'harness/author';
 import { FixedElection } from '../../paxos-common/scripted-elections.ts';
-import { checksOf, expect, fc, property, schedules, adversaries, requirement, type NodeId } from 'harness/author';
+import {
+  expectAnswer,
+  expectCaughtUp,
+  expectNextLeader,
+  expectReads,
+  expectRecovery,
+  expectServed,
+} from './expectations.ts';
+import { ALPHA, type Lab5, request } from './interface.ts';
+import { fixed, MS, runBank, SOON, serve } from './runs.ts';
+import { Script } from './script.ts';
+import { balance, change, deposit, deposits, orders, reconfigurations, reconfigure } from './transactions.ts';
 
 const check = checksOf<Lab5>('reconfiguration');
 
@@ -12,29 +28,30 @@ check(
   'rc-from-alpha',
   {
     title: `A configuration starts ${ALPHA} slots after its request, with its own phase 1`,
-    points: 1, stage: 'reconfiguration',
+    points: 1,
+    stage: 'reconfiguration',
     requires: ['5.26', '5.29', '5.39'],
   },
-() => {
-  // The slot after the request is decided first. Node 2, the only new replica, has seen neither.
-  const script = new Script({ hasDisk: true });
-  script.elect(0, [1]);
-  script.propose(0, change(2), []);
-  script.propose(0, request(100, 1, 'a', deposit(5)), [1]);
-  script.deliver(script.messages('accept', 0, 1));
-  script.elect(2, [1]);
-  script.finish(2);
+  () => {
+    // The slot after the request is decided first. Node 2, the only new replica, has seen neither.
+    const script = new Script({ hasDisk: true });
+    script.elect(0, [1]);
+    script.propose(0, change(2), []);
+    script.propose(0, request(100, 1, 'a', deposit(5)), [1]);
+    script.deliver(script.messages('accept', 0, 1));
+    script.elect(2, [1]);
+    script.finish(2);
 
-  const bank = runBank({ nodes: 4, replicas: [0, 1, 2], hasDisk: true }, fixed(2));
-  const { run } = bank;
-  run.start();
-  expectAnswer(bank, 'In a reliable network', 2, change(2, 3));
-  expectServed(bank, 'While the replicas change', serve(run, [deposits(ALPHA), deposits(ALPHA)]));
-  expectCaughtUp(bank, 'When the replicas are 2 and 3', () => [2, 3]);
-  run.crash(0);
-  run.crash(1);
-  expectReads(bank, 'With only the new replicas');
-},
+    const bank = runBank({ nodes: 4, replicas: [0, 1, 2], hasDisk: true }, fixed(2));
+    const { run } = bank;
+    run.start();
+    expectAnswer(bank, 'In a reliable network', 2, change(2, 3));
+    expectServed(bank, 'While the replicas change', serve(run, [deposits(ALPHA), deposits(ALPHA)]));
+    expectCaughtUp(bank, 'When the replicas are 2 and 3', () => [2, 3]);
+    run.crash(0);
+    run.crash(1);
+    expectReads(bank, 'With only the new replicas');
+  },
 );
 
 /** Always trusts node 2, and records the last call of `among`. */
@@ -53,28 +70,40 @@ class RecordingElection extends FixedElection {
 
 check(
   'rc-election',
-  { title: 'Only replicas of the next slot can be elected', points: 1, stage: 'reconfiguration', requires: ['5.45'] },
-() => {
-  const eligible = { nodes: [] as readonly NodeId[] };
-  const bank = runBank({ nodes: 4, replicas: [0, 1, 2], hasDisk: true }, (env) => env.id === 2 ? new RecordingElection(eligible) : new FixedElection(2));
-  const expectEligible = (): void => {
-    const slot = bank.outcomes.executed(2);
-    requirement('5.45', () => expect(eligible.nodes, `the last argument of election.among after ${slot} slots`).toEqual(bank.facts.replicasOf(slot + 1)));
-  };
-  bank.run.start();
-  expectEligible();
-  expectAnswer(bank, 'In a reliable network', 2, change(1, 2, 3));
-  expectEligible();
-  expectServed(bank, 'While the replicas change', serve(bank.run, [deposits(ALPHA)]));
-  expectEligible();
-},
+  {
+    title: 'Only replicas of the next slot can be elected',
+    points: 1,
+    stage: 'reconfiguration',
+    requires: ['5.45'],
+  },
+  () => {
+    const eligible = { nodes: [] as readonly NodeId[] };
+    const bank = runBank({ nodes: 4, replicas: [0, 1, 2], hasDisk: true }, (env) =>
+      env.id === 2 ? new RecordingElection(eligible) : new FixedElection(2),
+    );
+    const expectEligible = (): void => {
+      const slot = bank.outcomes.executed(2);
+      requirement('5.45', () =>
+        expect(eligible.nodes, `the last argument of election.among after ${slot} slots`).toEqual(
+          bank.facts.replicasOf(slot + 1),
+        ),
+      );
+    };
+    bank.run.start();
+    expectEligible();
+    expectAnswer(bank, 'In a reliable network', 2, change(1, 2, 3));
+    expectEligible();
+    expectServed(bank, 'While the replicas change', serve(bank.run, [deposits(ALPHA)]));
+    expectEligible();
+  },
 );
 
 check(
   'rc-no-ops',
   {
     title: 'A new configuration starts even if no client needs the slots before it',
-    points: 1, stage: 'reconfiguration',
+    points: 1,
+    stage: 'reconfiguration',
     requires: ['5.41'],
   },
   () => {
@@ -82,9 +111,12 @@ check(
     bank.run.start();
     const clients = serve(bank.run, [[{ account: '', transaction: reconfigure(1, 2) }]]);
     expectServed(bank, 'In a reliable network', clients);
-const { run, facts, outcomes } = bank;
-const hasStarted = (): true | string => !facts.replicasOf(outcomes.last + 1).includes(0) || `the last executed slot is ${outcomes.last}`;
-requirement('5.41', () => run.expectEventually('The leader fills the slots of the old replicas', hasStarted, { within: SOON }));
+    const { run, facts, outcomes } = bank;
+    const hasStarted = (): true | string =>
+      !facts.replicasOf(outcomes.last + 1).includes(0) || `the last executed slot is ${outcomes.last}`;
+    requirement('5.41', () =>
+      run.expectEventually('The leader fills the slots of the old replicas', hasStarted, { within: SOON }),
+    );
   },
 );
 
@@ -92,25 +124,32 @@ check(
   'rc-refused',
   {
     title: 'A configuration without replicas or with unknown nodes is refused',
-    points: 1, stage: 'reconfiguration',
+    points: 1,
+    stage: 'reconfiguration',
     requires: ['5.40'],
   },
-() => {
-  const bank = runBank({ nodes: 3, hasDisk: true }, fixed(2));
-  bank.run.start();
-  for (const [i, replicas] of [[], [1, 2, 7]].entries()) {
-    const val = request(100, i + 1, '', reconfigure(...replicas));
-    expectAnswer(bank, 'In a reliable network', 2, val);
-    requirement('5.40', () => expect(bank.outcomes.answerTo(val), `the answer to a reconfiguration to [${replicas.join(', ')}]`).toEqual({ ok: false, balance: 0, reason: 'replicas' }));
-  }
-},
+  () => {
+    const bank = runBank({ nodes: 3, hasDisk: true }, fixed(2));
+    bank.run.start();
+    for (const [i, replicas] of [[], [1, 2, 7]].entries()) {
+      const val = request(100, i + 1, '', reconfigure(...replicas));
+      expectAnswer(bank, 'In a reliable network', 2, val);
+      requirement('5.40', () =>
+        expect(
+          bank.outcomes.answerTo(val),
+          `the answer to a reconfiguration to [${replicas.join(', ')}]`,
+        ).toEqual({ ok: false, balance: 0, reason: 'replicas' }),
+      );
+    }
+  },
 );
 
 check(
   'rc-changes',
   {
     title: 'The replicas change again and again',
-    points: 1, stage: 'reconfiguration',
+    points: 1,
+    stage: 'reconfiguration',
     requires: ['5.39', '5.41', '5.45'],
     hint: 'The election must trust a replica of the next slot: call election.among.',
   },
@@ -118,7 +157,7 @@ check(
     const bank = runBank({ nodes: 7, replicas: [0, 1, 2], hasDisk: true });
     const { run } = bank;
     run.start();
-let firstId = 100;
+    let firstId = 100;
     for (const replicas of [
       [0, 1, 2, 3, 4],
       [0, 1, 2, 3, 4, 5, 6],
@@ -131,7 +170,7 @@ let firstId = 100;
       expectServed(bank, `While the replicas become ${replicas.join(', ')}`, clients);
       expectCaughtUp(bank, `When the replicas are ${replicas.join(', ')}`, () => replicas);
     }
-expectRecovery(bank, 4, SOON);
+    expectRecovery(bank, 4, SOON);
   },
 );
 
@@ -139,7 +178,8 @@ check(
   'rc-replaces',
   {
     title: 'A new replica replaces a dead one, even a dead leader',
-    points: 1, stage: 'reconfiguration',
+    points: 1,
+    stage: 'reconfiguration',
     requires: ['5.45'],
   },
   () => {
@@ -163,14 +203,12 @@ check(
   },
 );
 
-
-
-
 check(
   'rc-hands-over',
   {
     title: 'Removed replicas wait until a new one has all slots',
-    points: 1, stage: 'reconfiguration',
+    points: 1,
+    stage: 'reconfiguration',
     requires: ['5.44'],
   },
   () => {
@@ -183,7 +221,7 @@ check(
     run.runFor(10 * MS);
     run.heal();
     expectReads(bank, 'When the new replicas are connected', 2 * SOON);
-expectCaughtUp(bank, 'When the new replicas are connected', () => [3, 4]);
+    expectCaughtUp(bank, 'When the new replicas are connected', () => [3, 4]);
   },
 );
 
@@ -191,7 +229,8 @@ check(
   'rc-removed',
   {
     title: 'A removed replica stops, and the others don’t need it',
-    points: 1, stage: 'reconfiguration',
+    points: 1,
+    stage: 'reconfiguration',
     requires: ['5.43', '5.44'],
   },
   () => {
@@ -214,10 +253,12 @@ check(
       const more = serve(run, [deposits(3)], { firstId: 110 });
       expectServed(bank, `After node ${removed} was removed`, more);
       run.runFor(3 * MS);
-      requirement('5.44', () => expect(
-        bank.outcomes.executed(removed),
-        `the last executed slot of node ${removed}, which was removed`,
-      ).toBe(executed));
+      requirement('5.44', () =>
+        expect(
+          bank.outcomes.executed(removed),
+          `the last executed slot of node ${removed}, which was removed`,
+        ).toBe(executed),
+      );
       run.isolate(removed);
       const last = serve(run, [[{ account: 'a', transaction: balance }]], { firstId: 120 });
       expectServed(bank, `Without node ${removed}`, last);
@@ -229,17 +270,20 @@ check(
   'rc-random',
   {
     title: 'Under faults, no slot ever has two configurations',
-    points: 1, stage: 'reconfiguration',
+    points: 1,
+    stage: 'reconfiguration',
     requires: ['5.23', '5.39', '5.42'],
   },
   property(
     [
-fc.oneof(adversaries({ nodes: [4, 4], duration: 10 * MS, timeout: MS }), schedules({
-        nodes: [4, 5],
-        faults: ['loss', 'duplication', 'delay', 'restart', 'partition', 'isolate'],
-        stableWithin: 25 * MS,
-      }),
-),
+      fc.oneof(
+        adversaries({ nodes: [4, 4], duration: 10 * MS, timeout: MS }),
+        schedules({
+          nodes: [4, 5],
+          faults: ['loss', 'duplication', 'delay', 'restart', 'partition', 'isolate'],
+          stableWithin: 25 * MS,
+        }),
+      ),
       orders(2, 5),
       fc.array(fc.subarray([0, 1, 2, 3, 4], { minLength: 1, maxLength: 4 }), { minLength: 1, maxLength: 3 }),
     ],
@@ -249,8 +293,13 @@ fc.oneof(adversaries({ nodes: [4, 4], duration: 10 * MS, timeout: MS }), schedul
       run.start();
       const clients = serve(run, [reconfigurations(sets, schedule.nodes), ...wanted]);
       run.play();
-expectServed(bank, 'When faults have stopped', clients, 200 * MS);
-      expectCaughtUp(bank, 'When faults have stopped', () => facts.replicasOf(bank.outcomes.last + 1), 40 * MS);
+      expectServed(bank, 'When faults have stopped', clients, 200 * MS);
+      expectCaughtUp(
+        bank,
+        'When faults have stopped',
+        () => facts.replicasOf(bank.outcomes.last + 1),
+        40 * MS,
+      );
       expectNextLeader(bank, 200 * MS);
     },
     { runs: 30 },

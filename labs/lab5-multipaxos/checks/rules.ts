@@ -1,13 +1,7 @@
+import { formatValue, type Monitor, type NodeId, type Rule, ruleMonitor } from 'harness/author';
 import { WRONG_LOG } from '../guarantees.ts';
-import { handlerOf, ruleOf } from './duty.ts';
-import {
-  formatValue,
-  type Monitor,
-  type NodeId,
-  type Rule,
-  ruleMonitor,
-} from 'harness/author';
 import { ACCEPTOR_RULES } from './acceptor-rules.ts';
+import { handlerOf, ruleOf } from './duty.ts';
 import { DUTIES, RETRY_RULES } from './duty-rules.ts';
 import { EXECUTION_RULES } from './execution-rules.ts';
 import { RunHistory, type RunOptions } from './history.ts';
@@ -28,7 +22,7 @@ const FIELDS: ReadonlyMap<string, readonly Field[]> = new Map([
 const MESSAGE_FORM: Rule<RunHistory> = {
   id: 'message-form',
   requirement: '5.26',
-explains: WRONG_LOG,
+  explains: WRONG_LOG,
   statement: 'Messages have the fields that messages.ts declares',
   hint: 'Send the message of the role with its type: { type: "learn", ...learn }.',
   check(_, { now }) {
@@ -71,9 +65,10 @@ export function multiPaxosRules(
       (_, step) => history.end(step),
       rules.filter(({ id }) => !except.includes(id)),
     );
-const { ms } = options;
-const timed = ms === undefined ? [] : [...DUTIES.map((duty) => ruleOf(duty, ms)), ...RETRY_RULES];
-const all = monitorOf([...SAFETY_RULES, ...timed]);
+  const { ms } = options;
+  const timed = ms === undefined ? [] : [...DUTIES.map((duty) => ruleOf(duty, ms)), ...RETRY_RULES];
+  // Duties come first, because they must see every step.
+  const all = monitorOf([...timed, ...SAFETY_RULES]);
   // Most steps only exchange heartbeats and the like. Such a step can't break a safety rule.
   const duties = monitorOf(timed);
   return {

@@ -1,34 +1,60 @@
-import { MS, runBank, serve } from './runs.ts';
-import { expectServed, expectCaughtUp, expectNextLeader } from './expectations.ts';
-import { overdrafts, orders, deposits } from './transactions.ts';
-import { type Lab5 } from './interface.ts';
+import { adversaries, checksOf, fc, property, schedules } from 'harness/author';
 import { attack } from './attack.ts';
-import { checksOf, fc, property, schedules, adversaries } from 'harness/author';
+import { expectCaughtUp, expectNextLeader, expectServed } from './expectations.ts';
+import type { Lab5 } from './interface.ts';
+import { MS, runBank, serve } from './runs.ts';
+import { deposits, orders, overdrafts } from './transactions.ts';
 
 const check = checksOf<Lab5>('bank');
 
-check('rp-rivals', { title: 'Replicas agree while several of them lead at once', points: 2, stage: 'new-leader', requires: ['5.23', '5.27', '5.29', '5.30'],
-hint: 'Safety must not depend on the election: several replicas may trust themselves at the same time.' },
-property([adversaries({ nodes: [3, 3], duration: 6 * MS, timeout: MS, faults: ['isolate', 'loss', 'delay', 'duplication'] })],
-(_student, schedule) => { attack({ schedule }, [overdrafts(3), overdrafts(3), overdrafts(3)], 1); }, { runs: 25 }),
+check(
+  'rp-rivals',
+  {
+    title: 'Replicas agree while several of them lead at once',
+    points: 2,
+    stage: 'new-leader',
+    requires: ['5.23', '5.27', '5.29', '5.30'],
+    hint: 'Safety must not depend on the election: several replicas may trust themselves at the same time.',
+  },
+  property(
+    [
+      adversaries({
+        nodes: [3, 3],
+        duration: 6 * MS,
+        timeout: MS,
+        faults: ['isolate', 'loss', 'delay', 'duplication'],
+      }),
+    ],
+    (_student, schedule) => {
+      attack({ schedule }, [overdrafts(3), overdrafts(3), overdrafts(3)], 1);
+    },
+    { runs: 25 },
+  ),
 );
 
 check(
   'rp-linearizable',
   {
     title: 'Under faults, clients see one linearizable bank',
-    points: 4, stage: 'disk',
+    points: 4,
+    stage: 'disk',
     requires: ['5.18', '5.22', '5.23', '5.27', '5.29'],
   },
-property([adversaries({ nodes: [3, 3], duration: 8 * MS, timeout: MS }), orders(4, 5), fc.boolean()],
-(_student, schedule, wanted, isLeaderBack) => { attack({ schedule, hasDisk: true }, wanted, isLeaderBack ? 2 : 0); }, { runs: 60 }),
+  property(
+    [adversaries({ nodes: [3, 3], duration: 8 * MS, timeout: MS }), orders(4, 5), fc.boolean()],
+    (_student, schedule, wanted, isLeaderBack) => {
+      attack({ schedule, hasDisk: true }, wanted, isLeaderBack ? 2 : 0);
+    },
+    { runs: 60 },
+  ),
 );
 
 check(
   'rp-progress',
   {
     title: 'When faults have stopped, every client gets its answers',
-    points: 2, stage: 'catching-up',
+    points: 2,
+    stage: 'catching-up',
     requires: ['5.31', '5.35'],
     hint: 'Clients retry, and so must the leader. Replicas that lag must catch up.',
   },
@@ -60,7 +86,8 @@ check(
   'rp-flapping',
   {
     title: 'No client waits for long while partitions come and go',
-    points: 1, stage: 'catching-up',
+    points: 1,
+    stage: 'catching-up',
     requires: ['5.31'],
     hint: 'Reset the backoff when there is progress.',
   },
@@ -68,7 +95,7 @@ check(
     [fc.array(fc.tuple(fc.nat(2), fc.integer({ min: 3, max: 8 })), { minLength: 2, maxLength: 5 })],
     (_student, cuts) => {
       const bank = runBank({ nodes: 3, hasDisk: true });
-const { run } = bank;
+      const { run } = bank;
       run.start();
       const clients = serve(run, [deposits(12 * cuts.length), deposits(12 * cuts.length)], { pause: MS });
       for (const [node, length] of cuts) {

@@ -3,9 +3,9 @@ import {
   type Clients,
   type ClientsOptions,
   type Env,
-type Monitor,
   facade,
   type Message,
+  type Monitor,
   type NodeId,
   type Scenario,
   type Schedule,
@@ -13,12 +13,12 @@ type Monitor,
 } from 'harness/author';
 import { HeartbeatElection } from '../../paxos-common/heartbeat-election.ts';
 import { FixedElection, RestlessElection, ScriptedElection } from '../../paxos-common/scripted-elections.ts';
+import { AGREEMENT, DURABILITY, EXACTLY_ONCE, VALIDITY } from '../guarantees.ts';
 import type { Order } from './bank-model.ts';
 import type { Lab5, LeaderElection, Result, Transaction, Value } from './interface.ts';
 import { Leaders } from './leaders.ts';
-import { DISK, type Facts, multiPaxosRules } from './rules.ts';
 import { Outcomes } from './outcomes.ts';
-import { AGREEMENT, DURABILITY, EXACTLY_ONCE, VALIDITY } from '../guarantees.ts';
+import { DISK, type Facts, multiPaxosRules } from './rules.ts';
 import { toResult } from './values.ts';
 
 /** The `ms` of all replicas, and the `delta` of their failure detectors, in virtual ms. */
@@ -50,7 +50,7 @@ export function fixed(leader: NodeId): Elections {
 export interface Bank {
   readonly run: Scenario;
   readonly facts: Facts;
-readonly outcomes: Outcomes;
+  readonly outcomes: Outcomes;
 }
 
 export interface Setting {
@@ -61,13 +61,13 @@ export interface Setting {
   /** How long each message takes, in ms. Default: up to 10. */
   readonly delay?: number;
   readonly isLossless?: boolean;
-/** The check comes after the stage of the disk, or belongs to it. */
-readonly hasDisk?: boolean;
-/** The check plays other nodes, so the run can't break a guarantee. */
-readonly isForged?: boolean;
-/** One leader stays, and no message is lost. */
-readonly isSteady?: boolean;
-readonly monitor?: Monitor;
+  /** The check comes after the stage of the disk, or belongs to it. */
+  readonly hasDisk?: boolean;
+  /** The check plays other nodes, so the run can't break a guarantee. */
+  readonly isForged?: boolean;
+  /** One leader stays, and no message is lost. */
+  readonly isSteady?: boolean;
+  readonly monitor?: Monitor;
 }
 
 /** A `Replica` on each node, by default with heartbeats. The run fails when it breaks a safety guarantee. */
@@ -76,10 +76,10 @@ export function runBank(setting: Setting, elections: Elections = heartbeats): Ba
   const nodes = Array.from({ length: count }, (_, i) => i);
   const replicas = Object.freeze([...(setting.replicas ?? nodes)]);
   const leaders = new Map<NodeId, Leaders>();
-const { schedule, delay, isLossless, hasDisk, isForged, isSteady, monitor } = setting;
-const except = [...(hasDisk ? [] : DISK), ...(isSteady ? [] : ['accepts-once'])];
-const rules = multiPaxosRules({ nodes, replicas, leadersOf: (id) => leaders.get(id), ms: MS }, except);
-const outcomes = new Outcomes(replicas);
+  const { schedule, delay, isLossless, hasDisk, isForged, isSteady, monitor } = setting;
+  const except = [...(hasDisk ? [] : DISK), ...(isSteady ? [] : ['accepts-once'])];
+  const rules = multiPaxosRules({ nodes, replicas, leadersOf: (id) => leaders.get(id), ms: MS }, except);
+  const outcomes = new Outcomes(replicas);
   const run = simulate<Lab5>({
     node: (student, env) => {
       const election = elections(env);
@@ -92,9 +92,9 @@ const outcomes = new Outcomes(replicas);
     ...(isLossless === undefined ? {} : { isLossless }),
     ...(delay === undefined ? {} : { conditions: { delay: { min: delay, max: delay, shape: 'even' } } }),
   });
-for (const guarantee of isForged ? [] : [AGREEMENT, VALIDITY, EXACTLY_ONCE, DURABILITY])
-run.expectAlways(guarantee, () => outcomes.holds(guarantee));
-return { run, facts: rules.facts, outcomes };
+  for (const guarantee of isForged ? [] : [AGREEMENT, VALIDITY, EXACTLY_ONCE, DURABILITY])
+    run.expectAlways(guarantee, () => outcomes.holds(guarantee));
+  return { run, facts: rules.facts, outcomes };
 }
 
 /** Only node 2 of three runs, and leads. The check plays the other two. */

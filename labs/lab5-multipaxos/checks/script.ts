@@ -119,10 +119,13 @@ export class Script implements Monitor {
       ...(spreadsNews ? [] : ['promises and learns']),
     ];
     const lost = `every ${spreadsNews ? 'prepare and accept' : 'message'}${delaysOwnMessages ? '' : ' to another node'}`;
-    this.bank.run.drop(exceptions.length > 0 ? `${lost} (except ${exceptions.join(', ')})` : lost, (from, to, { type }) => {
-      if (type === 'promise' || type === 'learn' || (from === to && !delaysOwnMessages)) return false;
-      if (type !== 'prepare' && type !== 'accept') return !spreadsNews;
-      return from !== leader || !(type === 'prepare' ? promisers : voters).includes(to);
-    });
+    this.bank.run.drop(
+      exceptions.length > 0 ? `${lost} (except ${exceptions.join(', ')})` : lost,
+      (from, to, { type }) => {
+        if (type === 'promise' || type === 'learn' || (from === to && !delaysOwnMessages)) return false;
+        if (type !== 'prepare' && type !== 'accept') return !spreadsNews;
+        return from !== leader || !(type === 'prepare' ? promisers : voters).includes(to);
+      },
+    );
   }
 }

@@ -1,10 +1,10 @@
-import { MS, SOON, fixed, runBank, serve, ask, send, waitFor } from './runs.ts';
-import { expectServed, expectAnswer, expectCaughtUp } from './expectations.ts';
-import { deposit, balance, overdrafts, change } from './transactions.ts';
-import { type Lab5, ALPHA, request } from './interface.ts';
-import { Script } from './script.ts';
-import { DURABILITY } from '../guarantees.ts';
 import { checksOf } from 'harness/author';
+import { DURABILITY } from '../guarantees.ts';
+import { expectAnswer, expectCaughtUp, expectServed } from './expectations.ts';
+import { ALPHA, type Lab5, request } from './interface.ts';
+import { ask, fixed, MS, runBank, SOON, send, serve, waitFor } from './runs.ts';
+import { Script } from './script.ts';
+import { balance, change, deposit, overdrafts } from './transactions.ts';
 
 const check = checksOf<Lab5>('reconfiguration');
 
@@ -12,83 +12,105 @@ check(
   'rc-joins',
   {
     title: 'A new replica continues from the state of another one',
-    points: 1, stage: 'reconfiguration',
+    points: 1,
+    stage: 'reconfiguration',
     requires: ['5.25', '5.42'],
     hint: 'Send balances, the clients’ last requests and configurations as of one slot.',
   },
-() => {
-  const script = new Script({ nodes: 2, replicas: [0], hasDisk: true });
-  const { bank } = script;
-  const first = request(100, 1, 'a', deposit(5));
-  script.trust(0);
-  expectAnswer(bank, 'In a reliable network', 0, first);
-  // Node 0 forgets the log.
-  bank.run.runFor(10 * MS);
-  expectAnswer(bank, 'In a reliable network', 0, change(1));
-  expectServed(bank, 'While node 1 replaces node 0', serve(bank.run, [overdrafts(ALPHA)], { firstId: 110 }));
-  expectCaughtUp(bank, 'When node 1 has replaced node 0', () => [1]);
-  script.trust(1);
-  send(bank, 1, first);
-  // The state arrives again when it is out of date: just after an answer, and when the log is forgotten too.
-  const old = script.sent.filter(({ from, to }) => from === 0 && to === 1);
-  for (const [i, wait] of [0, 10 * MS].entries()) {
-    expectAnswer(bank, 'When node 1 leads', 1, request(101 + i, 1, 'a', deposit(1)));
-    bank.run.runFor(wait);
-    script.deliver(old);
-  }
-  script.finish(1);
-},
+  () => {
+    const script = new Script({ nodes: 2, replicas: [0], hasDisk: true });
+    const { bank } = script;
+    const first = request(100, 1, 'a', deposit(5));
+    script.trust(0);
+    expectAnswer(bank, 'In a reliable network', 0, first);
+    // Node 0 forgets the log.
+    bank.run.runFor(10 * MS);
+    expectAnswer(bank, 'In a reliable network', 0, change(1));
+    expectServed(
+      bank,
+      'While node 1 replaces node 0',
+      serve(bank.run, [overdrafts(ALPHA)], { firstId: 110 }),
+    );
+    expectCaughtUp(bank, 'When node 1 has replaced node 0', () => [1]);
+    script.trust(1);
+    send(bank, 1, first);
+    // The state arrives again when it is out of date: just after an answer, and when the log is forgotten too.
+    const old = script.sent.filter(({ from, to }) => from === 0 && to === 1);
+    for (const [i, wait] of [0, 10 * MS].entries()) {
+      expectAnswer(bank, 'When node 1 leads', 1, request(101 + i, 1, 'a', deposit(1)));
+      bank.run.runFor(wait);
+      script.deliver(old);
+    }
+    script.finish(1);
+  },
 );
 
 check(
   'rc-large-state',
   {
     title: 'A state can be larger than a message or a stored value',
-    points: 1, stage: 'reconfiguration',
+    points: 1,
+    stage: 'reconfiguration',
     requires: ['5.38'],
     hint: 'Split the state into parts of less than 64 KiB.',
   },
-() => {
-  const script = new Script({ nodes: 2, replicas: [0], hasDisk: true });
-  const { bank } = script;
-  const { run } = bank;
-  const accounts = Array.from({ length: 700 }, (_, i) => String(i).padEnd(100, '.'));
-  script.trust(0);
-  for (const [i, account] of accounts.entries()) expectAnswer(bank, 'In a reliable network', 0, request(100, i + 1, account, deposit(1)));
-  run.runFor(10 * MS);
-  // The messages to the new replica arrive twice, and overtake each other.
-  let count = script.sent.length;
-  run.drop('the first copy of every message from node 0 to node 1', (from, to) => from === 0 && to === 1);
-  expectAnswer(bank, 'When the only replica is replaced', 0, change(1));
-  const hasJoined = (): boolean => {
-    const fresh = script.sent.slice(count).filter(({ from, to }) => from === 0 && to === 1);
-    count = script.sent.length;
-    script.deliver([...fresh.slice(0, 1), ...fresh.slice(1).reverse()].flatMap((one) => [one, one]));
-    return bank.outcomes.executed(1) >= accounts.length;
-  };
-  waitFor(bank, hasJoined, SOON);
-  run.dropNothing();
-  const expectAccounts = (when: string, firstId: number): void => {
-    const some = accounts.filter((_, i) => i % 100 === 0 || i === accounts.length - 1);
-    expectServed(bank, when, serve(run, [[...overdrafts(ALPHA), ...some.map((account) => ({ account, transaction: balance }))]], { firstId }), 3 * SOON);
-    for (const { input, output } of bank.outcomes.history.filter(({ client, input }) => client === firstId && some.includes(input.account))) {
-      run.expectNow(DURABILITY, () => output?.balance === 1 || `a deposit of 1 to account number ${accounts.indexOf(input.account)} was answered, but after the state transfer its balance is ${output?.balance}`);
-    }
-  };
-  expectAccounts('When the only replica is replaced', 200);
-  run.runFor(5 * MS);
-  run.crash(0);
-  script.restart(1);
-  script.trust(1);
-  expectAccounts('After a crash of the new replica', 201);
-},
+  () => {
+    const script = new Script({ nodes: 2, replicas: [0], hasDisk: true });
+    const { bank } = script;
+    const { run } = bank;
+    const accounts = Array.from({ length: 700 }, (_, i) => String(i).padEnd(100, '.'));
+    script.trust(0);
+    for (const [i, account] of accounts.entries())
+      expectAnswer(bank, 'In a reliable network', 0, request(100, i + 1, account, deposit(1)));
+    run.runFor(10 * MS);
+    // The messages to the new replica arrive twice, and overtake each other.
+    let count = script.sent.length;
+    run.drop('the first copy of every message from node 0 to node 1', (from, to) => from === 0 && to === 1);
+    expectAnswer(bank, 'When the only replica is replaced', 0, change(1));
+    const hasJoined = (): boolean => {
+      const fresh = script.sent.slice(count).filter(({ from, to }) => from === 0 && to === 1);
+      count = script.sent.length;
+      script.deliver([...fresh.slice(0, 1), ...fresh.slice(1).reverse()].flatMap((one) => [one, one]));
+      return bank.outcomes.executed(1) >= accounts.length;
+    };
+    waitFor(bank, hasJoined, SOON);
+    run.dropNothing();
+    const expectAccounts = (when: string, firstId: number): void => {
+      const some = accounts.filter((_, i) => i % 100 === 0 || i === accounts.length - 1);
+      expectServed(
+        bank,
+        when,
+        serve(run, [[...overdrafts(ALPHA), ...some.map((account) => ({ account, transaction: balance }))]], {
+          firstId,
+        }),
+        3 * SOON,
+      );
+      for (const { input, output } of bank.outcomes.history.filter(
+        ({ client, input }) => client === firstId && some.includes(input.account),
+      )) {
+        run.expectNow(
+          DURABILITY,
+          () =>
+            output?.balance === 1 ||
+            `a deposit of 1 to account number ${accounts.indexOf(input.account)} was answered, but after the state transfer its balance is ${output?.balance}`,
+        );
+      }
+    };
+    expectAccounts('When the only replica is replaced', 200);
+    run.runFor(5 * MS);
+    run.crash(0);
+    script.restart(1);
+    script.trust(1);
+    expectAccounts('After a crash of the new replica', 201);
+  },
 );
 
 check(
   'rc-others-lag',
   {
     title: 'The log is kept for a replica that lags while another one joins',
-    points: 1, stage: 'reconfiguration',
+    points: 1,
+    stage: 'reconfiguration',
     requires: ['5.36'],
     hint: 'A replica that received a state never had the log before it.',
   },
@@ -101,11 +123,11 @@ check(
     run.runFor(3 * MS);
     run.isolate(0);
     ask(bank, 2, 100, 2, deposit(1));
-expectAnswer(bank, 'With two of three replicas', 2, change(0, 1, 2, 3));
+    expectAnswer(bank, 'With two of three replicas', 2, change(0, 1, 2, 3));
     expectCaughtUp(bank, 'When node 3 joins', () => [3]);
     run.runFor(4 * MS);
     run.heal();
     expectCaughtUp(bank, 'When node 0 is back', () => [0]);
-run.expectRules('A replica that lags gets the log', 'keeps-log');
+    run.expectRules('A replica that lags gets the log', 'keeps-log');
   },
 );

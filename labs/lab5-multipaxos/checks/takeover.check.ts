@@ -1,10 +1,10 @@
-import { MS, SOON, trusting, fixed, runBank, runLeader, serve, waitFor } from './runs.ts';
-import { expectServed, expectAnswer, expectReads } from './expectations.ts';
-import { deposit, refused, overdrafts } from './transactions.ts';
-import { type Lab5, ALPHA, request } from './interface.ts';
-import { Script } from './script.ts';
-import { terms, playTerms } from './terms.ts';
 import { checksOf, property } from 'harness/author';
+import { expectAnswer, expectReads, expectServed } from './expectations.ts';
+import { ALPHA, type Lab5, request } from './interface.ts';
+import { fixed, MS, runBank, runLeader, SOON, serve, trusting, waitFor } from './runs.ts';
+import { Script } from './script.ts';
+import { playTerms, terms } from './terms.ts';
+import { deposit, overdrafts, refused } from './transactions.ts';
 
 const check = checksOf<Lab5>('bank');
 const stage = 'new-leader';
@@ -54,7 +54,10 @@ check(
     for (const time of [20, 32, 44]) {
       for (const afterEffects of [0, 1, 2, 4]) {
         let leader = 2;
-        const bank = runBank({ nodes: 3 }, trusting(() => leader));
+        const bank = runBank(
+          { nodes: 3 },
+          trusting(() => leader),
+        );
         const { run } = bank;
         run.start();
         const clients = serve(run, [overdrafts(3), overdrafts(3)]);
@@ -69,7 +72,11 @@ check(
     const { run, facts } = bank;
     waitFor(bank, () => facts.round(2) >= 0);
     run.expectRules('Reported slots wait for the window too', 'window');
-    const slots = Array.from({ length: ALPHA + 2 }, (_, i) => ({ slot: i + 1, vrnd: 0, vval: refused(90 + i) }));
+    const slots = Array.from({ length: ALPHA + 2 }, (_, i) => ({
+      slot: i + 1,
+      vrnd: 0,
+      vval: refused(90 + i),
+    }));
     run.deliver(0, 2, { type: 'promise', to: 2, from: 0, rnd: facts.round(2), slots });
     run.runFor(MS);
   },
@@ -77,7 +84,12 @@ check(
 
 check(
   'rp-in-order',
-  { title: 'Replicas execute slots in ascending order, including no-ops', points: 1, requires: ['5.24'], stage },
+  {
+    title: 'Replicas execute slots in ascending order, including no-ops',
+    points: 1,
+    requires: ['5.24'],
+    stage,
+  },
   () => {
     const script = new Script();
     script.elect(0, [1]);
@@ -210,7 +222,10 @@ check(
   { title: 'A minority makes no progress and does no harm', points: 1, requires: ['5.23'], stage },
   () => {
     // Nodes 0 and 1 are half of four, and a minority of five. Each of their messages arrives twice.
-    for (const others of [[2, 3], [2, 3, 4]]) {
+    for (const others of [
+      [2, 3],
+      [2, 3, 4],
+    ]) {
       const script = new Script({ nodes: 2 + others.length });
       const { bank } = script;
       const peers = others.slice(1);

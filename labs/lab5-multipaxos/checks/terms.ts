@@ -32,7 +32,9 @@ export function terms(hasRestarts: boolean): fc.Arbitrary<readonly Term[]> {
     resumes: rarely,
     finishes: fc.boolean(),
     spreadsNews: rarely,
-    requests: fc.array(fc.record({ client: fc.nat(4), voter: fc.constantFrom(0, 0, 1, 2) }), { maxLength: 3 }),
+    requests: fc.array(fc.record({ client: fc.nat(4), voter: fc.constantFrom(0, 0, 1, 2) }), {
+      maxLength: 3,
+    }),
     flooded: fc.constantFrom(null, null, null, ...NODES),
     restarts: hasRestarts ? fc.subarray([...NODES]) : fc.constant([]),
   });
@@ -40,7 +42,11 @@ export function terms(hasRestarts: boolean): fc.Arbitrary<readonly Term[]> {
 }
 
 /** Plays the terms, and finishes the run. */
-export function playTerms(script: Script, all: readonly Term[], requestOf: (clientId: number) => Value): void {
+export function playTerms(
+  script: Script,
+  all: readonly Term[],
+  requestOf: (clientId: number) => Value,
+): void {
   const leading = new Set<NodeId>();
   for (const { leader, peer, resumes, finishes, spreadsNews, requests, flooded, restarts } of all) {
     const after = (distance: number): readonly NodeId[] => (distance === 0 ? [] : [(leader + distance) % 3]);
@@ -50,7 +56,9 @@ export function playTerms(script: Script, all: readonly Term[], requestOf: (clie
     for (const { client, voter } of requests) script.propose(leader, requestOf(100 + client), after(voter));
     script.restart(...restarts);
     for (const id of restarts) leading.delete(id);
-    const old = script.sent.filter(({ from, to, message }) => to === flooded && from !== to && isOfRoles(message));
+    const old = script.sent.filter(
+      ({ from, to, message }) => to === flooded && from !== to && isOfRoles(message),
+    );
     script.deliver(old.slice(-MAX_FLOOD).reverse());
   }
   script.finish(((all.at(-1)?.leader ?? 0) + 1) % 3);

@@ -1,8 +1,40 @@
-import { MS, heartbeats, restless, trusting, fixed, type Bank, runBank, runLeader, serve, ask } from '../../../labs/lab5-multipaxos/checks/runs.ts';
-import { expectOneBank, expectServed, expectCaughtUp, mustServe, expectReads, expectNextLeader } from '../../../labs/lab5-multipaxos/checks/expectations.ts';
-import { deposit, orders, deposits, reconfigurations } from '../../../labs/lab5-multipaxos/checks/transactions.ts';
+import {
+  adversaries,
+  checksOf,
+  expect,
+  fc,
+  type Message,
+  property,
+  requirement,
+  schedules,
+} from 'harness/author';
+import {
+  expectCaughtUp,
+  expectNextLeader,
+  expectOneBank,
+  expectReads,
+  expectServed,
+  mustServe,
+} from '../../../labs/lab5-multipaxos/checks/expectations.ts';
 import { type Lab5, type PromiseSlot, request } from '../../../labs/lab5-multipaxos/checks/interface.ts';
-import { checksOf, expect, fc, property, schedules, adversaries, requirement, type Message } from 'harness/author';
+import {
+  ask,
+  type Bank,
+  fixed,
+  heartbeats,
+  MS,
+  restless,
+  runBank,
+  runLeader,
+  serve,
+  trusting,
+} from '../../../labs/lab5-multipaxos/checks/runs.ts';
+import {
+  deposit,
+  deposits,
+  orders,
+  reconfigurations,
+} from '../../../labs/lab5-multipaxos/checks/transactions.ts';
 
 const check = checksOf<Lab5>('bank');
 const reconfiguration = checksOf<Lab5>('reconfiguration');
@@ -54,7 +86,9 @@ class PlayedAcceptor {
     const rnd = facts.round(2);
     if (rnd < Math.max(0, this.rnd)) return;
     this.rnd = rnd;
-    const slots = [...this.votes.values()].filter(({ slot, vrnd }) => slot > this.bank.outcomes.executed(2) && vrnd < rnd);
+    const slots = [...this.votes.values()].filter(
+      ({ slot, vrnd }) => slot > this.bank.outcomes.executed(2) && vrnd < rnd,
+    );
     slots.sort((a, b) => a.slot - b.slot);
     run.deliver(this.id, 2, { type: 'promise', to: 2, from: this.id, rnd, slots });
   }
@@ -95,18 +129,27 @@ check(
   'rp-any-order',
   {
     title: 'A leader follows Multi-Paxos for promises, learns and requests in any order',
-    points: 2, stage: 'repeated-requests',
+    points: 2,
+    stage: 'repeated-requests',
     requires: ['5.18', '5.21', '5.24', '5.28', '5.30'],
     hint: 'Messages may come late or twice, and the leader may change in between.',
   },
   property(
     [votedRounds, votedRounds, fc.array(leaderEvent, { maxLength: 40, size: 'max' })],
     (_student, first, second, events) => {
-mustServe();
-let leader = 2;
+      mustServe();
+      let leader = 2;
       const alone = runLeader(trusting(() => leader));
-alone.run.expectRules('The leader executes the decided log', 'one-value', 'highest-vrnd', 'decided-first', 'once', 'outdated', 'result');
-const others = [new PlayedAcceptor(alone, 0, first), new PlayedAcceptor(alone, 1, second)];
+      alone.run.expectRules(
+        'The leader executes the decided log',
+        'one-value',
+        'highest-vrnd',
+        'decided-first',
+        'once',
+        'outdated',
+        'result',
+      );
+      const others = [new PlayedAcceptor(alone, 0, first), new PlayedAcceptor(alone, 1, second)];
       const next = [1, 1, 1, 1];
       for (const event of events) {
         if (event.type === 'promise') others[event.from]?.promise();
@@ -153,18 +196,19 @@ check(
   'rp-every-crash',
   {
     title: 'A replica keeps its promises, wherever it crashes',
-    points: 3, stage: 'disk',
+    points: 3,
+    stage: 'disk',
     requires: ['5.32', '5.33'],
     hint: 'The trace has prepares, accepts, crashes within handlers, and restarts.',
   },
   property(
     [fc.array(acceptorEvent, { maxLength: 18, size: 'max' })],
     (_student, events) => {
-mustServe();
+      mustServe();
       const bank = runBank({ nodes: 3, isForged: true, hasDisk: true }, fixed(2));
-const { run } = bank;
-run.expectRules('Promises and votes are durable', 'sync-before-send', 'remembers');
-run.start(0);
+      const { run } = bank;
+      run.expectRules('Promises and votes are durable', 'sync-before-send', 'remembers');
+      run.start(0);
       for (const event of events) {
         if (event.type === 'crash') {
           run.crash(0, { afterEffects: event.afterEffects });
@@ -176,8 +220,8 @@ run.start(0);
         const message: Message =
           type === 'prepare' ? { type, from, slot, crnd: rnd } : { type, from, slot, rnd, val };
         run.deliver(from, 0, message);
-run.runFor(MS / 10);
-run.restart(0);
+        run.runFor(MS / 10);
+        run.restart(0);
       }
     },
     { runs: 100 },
@@ -188,18 +232,23 @@ check(
   'rp-everything',
   {
     title: 'Under all kinds of faults clients see one bank, even with several leaders at once',
-    points: 4, stage: 'catching-up',
+    points: 4,
+    stage: 'catching-up',
     requires: ['5.18', '5.22', '5.23', '5.27', '5.29', '5.35'],
     hint: 'Safety must not depend on the election: several replicas may trust themselves at the same time.',
   },
   property(
-    [fc.oneof(allFaults([3, 5]), adversaries({ nodes: [3, 5], duration: 15 * MS, timeout: MS })), orders(4, 6), fc.boolean()],
+    [
+      fc.oneof(allFaults([3, 5]), adversaries({ nodes: [3, 5], duration: 15 * MS, timeout: MS })),
+      orders(4, 6),
+      fc.boolean(),
+    ],
     (_student, schedule, wanted, isRestless) => {
       mustServe();
       const bank = runBank({ schedule, hasDisk: true }, isRestless ? restless : heartbeats);
       const { run } = bank;
       run.start();
-      const clients = serve(run, wanted, { giveUpAfter: 10 * MS, retryAfter: isRestless ? MS : 3 * MS });
+      serve(run, wanted, { giveUpAfter: 10 * MS, retryAfter: isRestless ? MS : 3 * MS });
       run.play();
       run.runFor(20 * MS);
       expectOneBank(bank);
@@ -215,7 +264,8 @@ check(
   'rp-all-restart',
   {
     title: 'No answer is lost when all replicas crash and restart',
-    points: 5, stage: 'disk',
+    points: 5,
+    stage: 'disk',
     requires: ['5.34'],
     hint: 'The storages of a quorum hold every decided slot. The next leader must find it there.',
   },
@@ -251,7 +301,8 @@ reconfiguration(
   'rc-everything',
   {
     title: 'Reconfiguration works under all kinds of faults, even if all replicas are new',
-    points: 2, stage: 'reconfiguration',
+    points: 2,
+    stage: 'reconfiguration',
     requires: ['5.39', '5.42', '5.44', '5.45'],
     hint: 'A removed replica must pass on its state first. A new one may have to lead at once.',
   },
@@ -275,7 +326,12 @@ reconfiguration(
       const clients = serve(run, [reconfigurations(sets, schedule.nodes), ...wanted]);
       run.play();
       expectServed(bank, 'When faults have stopped', clients, 250 * MS);
-      expectCaughtUp(bank, 'When faults have stopped', () => facts.replicasOf(bank.outcomes.last + 1), 60 * MS);
+      expectCaughtUp(
+        bank,
+        'When faults have stopped',
+        () => facts.replicasOf(bank.outcomes.last + 1),
+        60 * MS,
+      );
       expectNextLeader(bank, 250 * MS);
     },
     { runs: 30 },
@@ -286,14 +342,15 @@ efficiency(
   'ef-seven',
   {
     title: 'Two dead replicas of seven cause no extra messages',
-    points: 1, stage: 'one-leader',
+    points: 1,
+    stage: 'one-leader',
     requires: ['5.47', '5.48'],
     hint: 'Missing answers of a minority are no reason to start another round.',
   },
   () => {
     const nodes = 7;
     const bank = runBank({ nodes }, fixed(6));
-const { run } = bank;
+    const { run } = bank;
     run.start(2, 3, 4, 5, 6);
     run.runFor(5 * MS);
     const before = run.sent();
@@ -301,11 +358,15 @@ const { run } = bank;
     const clients = serve(run, [deposits(20), deposits(20), deposits(20)]);
     expectServed(bank, 'With five of seven replicas', clients, 60 * MS);
     const ticks = Math.ceil((run.time - start) / MS) + 1;
-    requirement('5.47', () => expect(
-      run.sent() - before,
-      `the number of messages of 7 replicas, two of them dead, for 60 requests in ${run.time - start} ms`,
-    ).toBeLessThanOrEqual(3 * nodes * 60 + 4 * nodes * ticks));
+    requirement('5.47', () =>
+      expect(
+        run.sent() - before,
+        `the number of messages of 7 replicas, two of them dead, for 60 requests in ${run.time - start} ms`,
+      ).toBeLessThanOrEqual(3 * nodes * 60 + 4 * nodes * ticks),
+    );
     run.runFor(20 * MS);
-    requirement('5.48', () => expect(run.sent('prepare'), 'the number of prepares').toBeLessThanOrEqual(nodes));
+    requirement('5.48', () =>
+      expect(run.sent('prepare'), 'the number of prepares').toBeLessThanOrEqual(nodes),
+    );
   },
 );
