@@ -137,7 +137,7 @@ function weigh(checks: readonly ChargedCheck[], seed: number): Weighed {
     );
     if (reason !== undefined) forfeits.set(part, reason);
   }
-  const isUntouched = checks.every((check) => check.hidden || isUnwritten(check));
+  const isUntouched = checks.every((check) => check.earned === 0 && (check.hidden || isUnwritten(check)));
   return {
     limit: isUntouched
       ? undefined

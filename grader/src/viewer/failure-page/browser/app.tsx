@@ -143,7 +143,7 @@ function Header({
           <a href={`#${wrong.step}`}>First wrong step</a>
           {`: node ${wrong.node} ${label(wrong.text, 400)}. `}
           {harm === undefined ? null : (
-            <a href={`#${harm.step}`}>{`The guarantee breaks at step ${harm.step}.`}</a>
+            <a href={`#${harm.step}`}>{`The guarantee is broken after step ${harm.step}.`}</a>
           )}
         </p>
       ) : null}

@@ -1,0 +1,203 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { forStudent } from '../../src/judging/audience.ts';
+import {
+  broken,
+  HARM,
+  PUBLIC_SEED,
+  REQUIREMENTS,
+  type Row,
+  SECRET_SEED,
+  STUCK,
+  scored,
+  UNSAFE,
+  UNWRITTEN,
+} from './scored-lab.ts';
+
+const RUNS = { numRuns: 200 };
+const requirement = fc.constantFrom(...REQUIREMENTS);
+const seed = fc.constantFrom(PUBLIC_SEED, SECRET_SEED);
+const failure = fc
+  .tuple(
+    fc.constantFrom(broken(), broken(), broken(), UNSAFE, STUCK, UNWRITTEN),
+    fc.option(requirement, { nil: undefined, freq: 2 }),
+    seed,
+  )
+  .map(([base, requirement, seed]) => ({ ...base, requirement, seed }));
+const anyRows: fc.Arbitrary<Row[]> = fc.array(
+  fc.record({
+    points: fc.nat(9),
+    part: fc.constantFrom('core', 'core', 'extra'),
+    stage: fc.constantFrom('first', 'second'),
+    hidden: fc.constantFrom(false, false, true),
+    isBasic: fc.constantFrom(false, false, false, false, true),
+    requires: fc.subarray(REQUIREMENTS),
+    failure: fc.option(failure, { nil: undefined, freq: 2 }),
+    wrongSteps: fc.array(
+      fc.tuple(requirement, seed).map(([id, seed]) => broken(id, { seed })),
+      { maxLength: 2 },
+    ),
+  }),
+  { minLength: 1, maxLength: 14, size: 'max' },
+);
+const always = (law: (rows: Row[]) => void) => fc.assert(fc.property(anyRows, law), RUNS);
+const total = (list: readonly { points: number }[] = []) => list.reduce((sum, { points }) => sum + points, 0);
+
+describe('laws of scoring', () => {
+  it('attempting an optional part is never worse than leaving it out', () =>
+    always((rows) => {
+      const without = rows.map((row) => (row.part === 'extra' ? { ...row, failure: UNWRITTEN } : row));
+      for (const passAbove of [3, 60])
+        expect(scored(rows, { passAbove }).points).toBeGreaterThanOrEqual(
+          scored(without, { passAbove }).points,
+        );
+    }));
+
+  it('one harmless requirement costs at most 5 points', () =>
+    always((rows) => {
+      const buggy = rows.map((row) => ({
+        ...row,
+        isBasic: false,
+        stage: 'first',
+        requires: [...(row.requires ?? []), '3.4'],
+        failure: row.failure && broken(row.failure.requirement && '3.4'),
+        wrongSteps: row.wrongSteps?.map(() => broken('3.4')),
+      }));
+      const { points, of } = scored([{ points: 1 }, ...buggy]);
+      expect(of - points).toBeLessThanOrEqual(5);
+    }));
+
+  it('parts, stages and checks add up to the points before the limit', () =>
+    always((rows) => {
+      const { parts, stages, checks, deductions, pointsBeforeLimit } = scored(rows, { passAbove: 5 });
+      for (const list of [parts, stages, checks.map(({ earned }) => ({ points: earned }))])
+        expect(total(list)).toBe(pointsBeforeLimit);
+      expect(checks.every(({ earned, points }) => earned >= 0 && earned <= points)).toBe(true);
+      const charged = checks.filter(({ chargedFor }) => chargedFor !== undefined);
+      expect(total(deductions)).toBe(
+        total(charged.map(({ points, earned }) => ({ points: points - earned }))),
+      );
+    }));
+
+  it('a lab without guarantees earns the points of its passed checks', () =>
+    always((rows) => {
+      const result = scored(rows, { hasGuarantees: false, passAbove: 5 });
+      expect(result.points).toBe(total(rows.filter(({ failure }) => failure === undefined)));
+      expect(result.limit ?? result.deductions ?? result.pointsBeforeLimit).toBeUndefined();
+    }));
+
+  it('the limit never raises points, and a limited lab fails with any pass mark', () =>
+    always((rows) => {
+      const { points, pointsBeforeLimit, limit, outlook } = scored(rows, { passAbove: 9.5 });
+      const free = scored(rows, { passAbove: 9.5, safetyLimit: false });
+      expect([free.points, free.limit]).toEqual([pointsBeforeLimit, undefined]);
+      expect(points).toBe(limit ? Math.min(9, free.points) : free.points);
+      if (limit) expect(outlook).toBe('failed');
+    }));
+
+  it('students see the same limit as staff, and hidden points do not lift it', () =>
+    always((rows) => {
+      const all = [{ points: 1 }, ...rows, { points: 70, hidden: true }];
+      const own = scored(
+        all.map((row: Row) => (row.failure?.seed === SECRET_SEED ? { ...row, failure: undefined } : row)),
+        { staff: false },
+      );
+      expect(own.limit).toEqual(scored(all).limit);
+      expect(own.outlook === 'out-of-reach').toBe(own.limit !== undefined);
+    }));
+
+  it('students see no hidden check and no secret run', () =>
+    always((rows) => {
+      const marked = rows.map((row, i) => {
+        const mark = (one: typeof UNSAFE) =>
+          row.hidden || one.seed === SECRET_SEED
+            ? {
+                ...one,
+                message: 'classified',
+                guarantee: one.guarantee && { ...one.guarantee, text: 'classified' },
+              }
+            : one;
+        return {
+          ...row,
+          ...(row.hidden && { id: `classified-${i}` }),
+          failure: row.failure && mark(row.failure),
+          wrongSteps: row.wrongSteps?.map(mark),
+        };
+      });
+      const hashes = { files: 'f', checks: 'c', tool: 't' };
+      const seeds = [PUBLIC_SEED, SECRET_SEED];
+      const shown = forStudent({
+        ...scored(marked),
+        grading: { owner: 'a', timeSource: 'none', sandbox: 'none', seeds, hashes },
+      });
+      expect(JSON.stringify(shown)).not.toMatch(new RegExp(`classified|${SECRET_SEED}`));
+    }));
+});
+
+describe('with 80 points of passed checks', () => {
+  const twice = (row: Omit<Row, 'points'>): Row[] => [
+    { points: 10, ...row },
+    { points: 10, ...row },
+  ];
+  it.each<[string, Row[], number]>([
+    ['a public safety violation limits', twice({ failure: UNSAFE }), 60],
+    ['a failed basic check limits', twice({ failure: UNWRITTEN, isBasic: true }), 60],
+    ['no progress elsewhere costs the checks', twice({ failure: STUCK, requires: ['3.1'] }), 80],
+    ['a hidden violation costs the checks', twice({ failure: UNSAFE, hidden: true }), 80],
+    [
+      'a secret seed costs the checks',
+      twice({ failure: { ...UNSAFE, seed: SECRET_SEED }, isBasic: true }),
+      80,
+    ],
+    [
+      'an inconclusive check never limits',
+      twice({ failure: UNSAFE, isBasic: true, verdict: 'inconclusive' }),
+      80,
+    ],
+    [
+      'an exhausted jail never limits',
+      twice({ failure: broken(undefined, { kind: 'thrown' }), isBasic: true, runs: 0 }),
+      80,
+    ],
+    ['a harmless requirement costs 5', twice({ failure: broken('3.1') }), 95],
+    ['a stage that is not built earns nothing', twice({ failure: broken('3.1'), stage: 'second' }), 80],
+    ['throwing earns nothing', twice({ failure: broken('3.1', { kind: 'thrown' }) }), 80],
+    ['achieving nothing earns nothing', twice({ failure: broken('3.1', { kind: 'property' }) }), 80],
+    ['a wrong step costs 2', twice({ wrongSteps: [broken('3.1')] }), 98],
+    [
+      'a wrong step is free if a failure pays for it',
+      [
+        { points: 17, wrongSteps: [broken('3.1')] },
+        { points: 3, failure: broken('3.1') },
+      ],
+      97,
+    ],
+    [
+      'a harmful requirement costs all its checks',
+      [
+        { points: 17, failure: broken('3.1') },
+        { points: 3, failure: { ...STUCK, requirement: '3.1' } },
+      ],
+      80,
+    ],
+    [
+      'an unsafe optional part is forfeited',
+      [
+        { points: 17, part: 'extra' },
+        { points: 3, part: 'extra', failure: UNSAFE },
+      ],
+      80,
+    ],
+  ])('%s', (_, rows, points) => {
+    expect(scored([{ points: 80 }, ...rows]).points).toBe(points);
+  });
+
+  it('the limit names a safety violation before a basic check', () => {
+    const { limit } = scored([
+      { points: 80 },
+      { points: 1, isBasic: true, failure: STUCK },
+      { points: 1, failure: UNSAFE },
+    ]);
+    expect(limit).toEqual({ points: 60, check: 'c2', guarantee: 'agreement', text: HARM });
+  });
+});

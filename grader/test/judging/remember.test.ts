@@ -1,0 +1,44 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Outcome } from 'harness/runtime';
+import { beforeEach, expect, it, vi } from 'vitest';
+import { remember } from '../../src/judging/remember.ts';
+import { isViolation, SavedFailures } from '../../src/judging/saved-failures.ts';
+import { broken, type Row, scored, UNSAFE } from './scored-lab.ts';
+
+let memory: SavedFailures;
+beforeEach(() => {
+  const folder = mkdtempSync(join(tmpdir(), 'remember-'));
+  const cwd = vi.spyOn(process, 'cwd').mockReturnValue(folder);
+  memory = new SavedFailures('lab3');
+  cwd.mockRestore();
+  return () => rmSync(folder, { recursive: true });
+});
+
+/** Returns what is saved after a check. `tries`: the verdicts of the replay and of the new search. */
+function check(row: Omit<Row, 'points'>, ...tries: Outcome['verdict'][]) {
+  const outcomes = tries.map((verdict) => ({
+    saved: true,
+    outcome: { id: 'c0', verdict, runs: 1, ms: 0, output: '' },
+  }));
+  remember(memory, scored([{ points: 9, ...row }]), { seeds: 0, replayed: 1, outcomes }, memory.read(['c0']));
+  return memory.read(['c0']);
+}
+
+it('keeps a violation until a new search has passed', () => {
+  check({ failure: UNSAFE });
+  expect(check({}, 'pass', 'inconclusive')).toHaveLength(1);
+  expect(check({}, 'pass', 'pass')).toEqual([]);
+});
+
+it('remembers a violation that another failure hides', () => {
+  expect(check({ failure: broken() }).map(isViolation)).toEqual([false]);
+  check({ failure: UNSAFE });
+  expect(check({ failure: broken() }).map(isViolation)).toEqual([true]);
+});
+
+it('saves each wrong step of a check until it is fixed', () => {
+  expect(check({ wrongSteps: [broken('3.1'), broken('3.2')] })).toHaveLength(2);
+  expect(check({ wrongSteps: [broken('3.2')] })).toEqual([memory.find('requirement-3-2')]);
+});
