@@ -42,7 +42,7 @@ check(
   'pn-lost',
   {
     title: 'The leader recovers from lost messages',
-    points: 2,
+    points: 1,
     stage: 'retries',
     isBasic: true,
     requires: ['4.17'],
@@ -275,7 +275,7 @@ check(
   'pn-crashed-leader',
   {
     title: 'The next leader completes the round of a crashed one',
-    points: 2,
+    points: 1,
     stage: 'catch-up',
     requires: ['4.20', '4.22'],
     hint: 'The value of the crashed leader may already be chosen.',
@@ -306,7 +306,7 @@ check(
   'pn-learns-later',
   {
     title: 'A node that missed the decision learns it later',
-    points: 4,
+    points: 3,
     stage: 'catch-up',
     requires: ['4.21', '4.22'],
     hint: 'Undecided nodes can ask, or nodes that have decided can tell the others, until all have decided.',
@@ -390,7 +390,7 @@ check(
   'pn-termination',
   {
     title: 'When the faults stop, all nodes decide',
-    points: 3,
+    points: 4,
     stage: 'restarts',
     requires: ['4.17', '4.22'],
     hint: 'The leader starts rounds until one succeeds, and all other nodes learn the decision.',
