@@ -3,8 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Course } from '../gradebook/policy/course.ts';
 import { judgeSubmission } from '../judging/judging.ts';
+import type { Result } from '../judging/schema.ts';
 import { readStudentFiles } from '../judging/student-files.ts';
-import { privateFolder, readLab } from '../labs/catalogue.ts';
+import { FULL_POINTS, privateFolder, readLab } from '../labs/catalogue.ts';
 import { applyMutant, readMutants } from '../labs/mutants.ts';
 import { paperOf } from '../paper.ts';
 import { sheet } from '../reports/sheet.ts';
@@ -15,12 +16,10 @@ import { sourceOf } from './lab.ts';
 
 const LAB = 4;
 const MUTANT = 'ignores-reported-values';
-/** A run in which the bug breaks agreement. */
-const SHOWN = 'pn-agreement';
 
 /**
  * Checks a submission with a bug, then the reference solution, prints both results, and writes a page about the bug. Returns the
- * exit code: 0 if only the reference solution gets all points.
+ * exit code: 0 if a broken guarantee limits the first score, and the reference solution gets all points.
  */
 export async function demo(course: Course): Promise<number> {
   const lab = readLab(LAB);
@@ -38,20 +37,20 @@ export async function demo(course: Course): Promise<number> {
       { title: 'The reference solution', folder: join(privateFolder(lab), 'solution') },
     ];
     const page = join(tmpdir(), 'distributed-systems-labs-demo.html');
-    const points: number[] = [];
+    const results: Result[] = [];
     for (const { title, folder } of runs) {
       console.log(`${'─'.repeat(paper.width)}\n${paper.colour.bold(title)}\n`);
-      const result = await judgeSubmission(lab, course, { folder });
-      points.push(result.points);
+      const result = await judgeSubmission(lab, { ...course, safetyLimit: true }, { folder });
+      results.push(result);
       console.log(`${sheet(result, { paper, source: sourceOf(folder, lab) })}\n`);
-      const failure = result.checks.find(({ id }) => id === SHOWN)?.failure;
-      if (failure === undefined) continue;
+      const shown = result.checks.find(({ id }) => id === result.limit?.check);
+      if (shown?.failure === undefined) continue;
       const code = { folder, files: readStudentFiles(folder, lab).files };
-      writePicturePage(page, pageOf(lab, SHOWN, failure, { replay: '', code }));
+      writePicturePage(page, pageOf(lab, shown.id, shown.failure, { replay: '', code }));
     }
     console.log(`See the bug in your browser:  ${page}`);
-    const [withBug = 0, reference = 0] = points;
-    return reference === 100 && withBug < reference ? 0 : 1;
+    const [withBug, reference] = results;
+    return withBug?.limit?.guarantee !== undefined && reference?.points === FULL_POINTS ? 0 : 1;
   } finally {
     rmSync(buggy, { recursive: true, force: true });
   }

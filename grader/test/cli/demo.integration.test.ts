@@ -2,10 +2,12 @@ import { expect, it } from 'vitest';
 import { runCommand } from '../run-command.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 
-it('shows a submission with a bug, and the reference solution with all points', async () => {
+it('limits an unsafe submission, and gives the reference solution all points', async () => {
   const { stdout, stderr, exitCode } = await runCommand(scratchFolder(), 'demo');
   expect(stderr).toBe('');
   expect(stdout).toContain('▸');
   expect(stdout).toContain('100 of 100 points: passed');
+  expect(stdout).toContain('limited to 60 until this is fixed');
+  expect(stdout.match(/points: passed/g)).toHaveLength(1);
   expect(exitCode).toBe(0);
 });

@@ -57,6 +57,8 @@ const REPLACEMENTS: readonly (readonly [string | RegExp, string])[] = [
   [/ deadline -- .*/, '$& --yes'],
   [/ audit -- lab3$/, '$& --only restore'],
   [/ bench -- gradebook$/, '$& --students 2'],
+  [/ bench -- bugs$/, '$& --lab 4 --only ignores-reported-values --seeds 1 --budget 5000'],
+  [/ bench -- check$/, '$& --lab 1'],
   ['--soak 1000', '--soak 1 --only restore'],
   [/ demo -- term.*/, ' demo -- term --students 2 --groups 1'],
 ];

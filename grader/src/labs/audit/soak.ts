@@ -1,4 +1,3 @@
-import { UsageError } from '../../usage-error.ts';
 import type { ExpectedCheck, Lab } from '../catalogue.ts';
 import { type Filter, implementations, isCorrect } from './implementations.ts';
 import { bundled, type Entry, judgeMany, LANES } from './judge-many.ts';
@@ -24,7 +23,7 @@ export const RUNS_EACH = 10;
 const SEEDS_AT_ONCE = 25;
 
 interface SoakOptions {
-  /** Chooses among the correct implementations. By default: the reference and the variants. */
+  /** Chooses the correct implementations besides the reference. By default: the variants. */
   readonly includes?: Filter | undefined;
   readonly lanes?: number | undefined;
   readonly onProgress?: (done: number) => void;
@@ -36,9 +35,9 @@ export async function soak(
   seeds: readonly number[],
   { includes = ({ kind }) => kind !== 'design', lanes = LANES, onProgress = () => {} }: SoakOptions = {},
 ): Promise<SoakResult> {
-  const correct = implementations(lab).filter(isCorrect).filter(includes);
-  if (correct.length === 0)
-    throw new UsageError(`--only and --class match no correct solution of ${lab.manifest.id}.`);
+  const correct = implementations(lab).filter(
+    (one) => one.kind === 'reference' || (isCorrect(one) && includes(one)),
+  );
   const checks = lab.expected.filter(({ kind }) => kind === 'property');
   if (checks.length === 0) throw new Error(`no check of ${lab.manifest.id} depends on a seed`);
   const entries: (Entry & { readonly name: string })[] = [];
