@@ -221,7 +221,7 @@ interface EventProps {
 
 function EventPart({ event, width, isSelected, isDim, onSelect }: EventProps): JSX.Element {
   const { step, x, y, mark, label, isWrong } = event;
-  const names = `event ${mark}${isSelected ? ' selected' : ''}${isWrong ? ' wrong' : ''}${isDim ? ' dim' : ''}`;
+  const names = `event ${mark}${isSelected ? ' selected' : ''}${isWrong ? ' wrong' : ''}${isDim && !isWrong ? ' dim' : ''}`;
   const hit = onSelect === undefined ? {} : { onClick: () => onSelect(step) };
   const isNetwork = mark === 'network';
   const left = Math.min(x - 18, label?.x1 ?? x);
