@@ -14,7 +14,7 @@ interface Item {
 }
 
 /** These can mean that a wrong grade is released, so none is left out. */
-const URGENT: readonly Item['kind'][] = ['anomaly', 'late', 'changed'];
+const URGENT: readonly Item['kind'][] = ['anomaly', 'late', 'limit', 'changed'];
 const MAX_SHOWN = 12;
 
 /** The anomalies of some labs, which need not be graded yet. */

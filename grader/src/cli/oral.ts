@@ -4,8 +4,9 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { formatTrace, type Trace } from 'harness/trace';
 import { writeJson } from '../files/json.ts';
 import { writeFile } from '../files/write.ts';
-import { type Book, findStudent } from '../gradebook/book.ts';
+import { type Book, findStudent, openBook } from '../gradebook/book.ts';
 import { changeFolder } from '../gradebook/change.ts';
+import { limitWarnings } from '../gradebook/limit-text.ts';
 import { outsideRepository } from '../gradebook/location.ts';
 import { packetPath } from '../gradebook/packet-files.ts';
 import { sourceOf } from '../gradebook/source.ts';
@@ -162,7 +163,8 @@ export function importCommand(book: Book, file: string, now: string): number {
   const { rows, skipped } = importMarks(book.folder, book.course, file, now);
   for (const { id, login, lab, kind, value } of rows)
     console.log(`${id}: ${kind}${value === '' ? '' : ` ${value}`} for ${login} in ${lab}`);
-  for (const line of skipped) console.log(line);
+  for (const line of [...skipped, ...limitWarnings(openBook(book.folder, book.course), rows)])
+    console.log(line);
   if (basename(file) === 'marking.csv' && existsSync(join(dirname(file), 'index.html')))
     writeIndex(dirname(file));
   console.log(rows.length === 0 ? 'No new marks.' : `Added ${rows.length} rows to adjustments.csv.`);

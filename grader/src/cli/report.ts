@@ -9,6 +9,7 @@ import { type Book, openBook, readBook } from '../gradebook/book.ts';
 import { changeFolder, upgradeFolder } from '../gradebook/change.ts';
 import { decide, parseRequestName } from '../gradebook/decide.ts';
 import { FORMAT, isArchive } from '../gradebook/folder-format.ts';
+import { limitWarnings } from '../gradebook/limit-text.ts';
 import { outsideRepository, privateFolderAt } from '../gradebook/location.ts';
 import { ADJUSTMENT_KINDS } from '../gradebook/policy/adjustments.ts';
 import { standingOf } from '../gradebook/policy/standing.ts';
@@ -133,7 +134,9 @@ const OTHER_COMMANDS: readonly Command[] = [
       lab: LAB,
       points: text('Add these points, such as +5 or -5'),
       kind: { type: 'string', choices: ADJUSTMENT_KINDS, describe: 'Instead of --points, another kind' },
-      value: text('With --kind: points, days, or the id of the adjustment to revoke'),
+      value: text(
+        'With --kind: points, days, the commit whose limit to lift, or the id of the adjustment to revoke',
+      ),
       reason: { ...text('The reason'), demandOption: true },
       request: text('The regrade request that this answers: the number of its issue, or none'),
       by: BY,
@@ -169,7 +172,7 @@ const OTHER_COMMANDS: readonly Command[] = [
           `Recorded as ${row.id}: ${row.kind}${id === undefined ? '' : ` in ${id}`} for ${row.login}${effect}`,
         );
       }
-      for (const note of notes) console.log(plainText(note));
+      for (const note of [...notes, ...limitWarnings(after, rows)]) console.log(plainText(note));
       return 0;
     },
   }),
@@ -329,7 +332,7 @@ export const REPORT_COMMANDS: readonly Command[] = [
       );
       printAttention(
         term.book,
-        items.filter(({ kind }) => kind === 'anomaly'),
+        items.filter(({ kind }) => kind === 'anomaly' || kind === 'limit'),
       );
       return 0;
     },

@@ -107,7 +107,8 @@ function labPages(
       const link = `[Ask for a regrade](${repositoryUrl}/issues/new?${query})`;
       return check.hidden && picture === undefined ? ` ${link}` : `${shown}\n\n${link}`;
     };
-    blocks.push(markdown([result], { hasTitle: true, after }).trim());
+    // The limit is explained above, where it is known whether staff have lifted it.
+    blocks.push(markdown([{ ...result, limit: undefined }], { hasTitle: true, after }).trim());
   }
   const format = (score: ReleasedScore): string => formatScore(isPersonal ? score : { points: score.points });
   const changes = common(released.map((one) => changesOf(book, one, format).join('\n- ')));
@@ -119,6 +120,7 @@ function labPages(
 function describeScore(term: Term, released: readonly ReleasedLab[], result: Result | undefined): string[] {
   const headline = common(released.map(({ score }) => headlineOf(term.book, score)));
   const shown = headline ? [`**${headline}**`] : [];
+  if (result !== undefined) shown.push(...explainLimit(released, result));
   if (headline !== undefined && released.every(({ score }) => score.points === result?.points.toString()))
     return shown;
   const own = personalLab(term);
@@ -129,8 +131,23 @@ function describeScore(term: Term, released: readonly ReleasedLab[], result: Res
   const checks =
     result === undefined
       ? ''
-      : `The checks add up to ${result.points}, before any adjustments and late days. `;
+      : `The checks add up to ${result.pointsBeforeLimit ?? result.points}, before any ${result.limit ? 'limit, ' : ''}adjustments and late days. `;
   return [...shown, `${checks}See ${where}${own ? ',' : ''} for ${headline ? 'details' : 'your score'}.`];
+}
+
+/** A lift for only some members is personal. */
+function explainLimit(
+  released: readonly ReleasedLab[],
+  { limit, points, pointsBeforeLimit = points }: Result,
+): string[] {
+  if (limit === undefined) return [];
+  const why = escapeInline(limit.text);
+  if (released.every(({ score }) => score.limitLifted))
+    return [`Staff lifted the limit of ${limit.points} points. Its reason was: ${why}`];
+  const isCostly = pointsBeforeLimit > points || released.every(({ score }) => score.limitedTo !== undefined);
+  return isCostly
+    ? [`${pointsBeforeLimit} points, limited to ${limit.points} until this is fixed: ${why}`]
+    : [];
 }
 
 function headlineOf({ course: { passAbove } }: Book, score: ReleasedScore): string {

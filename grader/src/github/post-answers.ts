@@ -6,6 +6,8 @@ import type { GitHub } from './client.ts';
 import { isCurrent, releasedLab } from './released-lab.ts';
 
 const PERSONAL = 'Staff have decided on this request. The decision is personal, so it is not shown here.';
+const LIMITED =
+  "Your score is still limited, and added points don't raise it above the limit. Your feedback says why.";
 
 /**
  * Posts the released answers to the requests of a student or group, and closes their issues. An issue that was reopened after its
@@ -23,6 +25,7 @@ export async function postAnswers(
   const isReleased = members
     .map((one) => releasedLab(one, work.lab))
     .every((one) => one !== undefined && isCurrent(one));
+  const isCutOff = members.every((one) => releasedLab(one, work.lab)?.score.limitedTo !== undefined);
   for (const request of requestsOf(book, work)) {
     const answers = answersTo(book, work, request);
     if (answers.length === 0 || (!isReleased && answers.some(({ value }) => Number(value) !== 0))) continue;
@@ -44,6 +47,7 @@ export async function postAnswers(
       repository,
       request.issue,
       ...missing.map((one) => commentFor(one, escapeLines)),
+      ...(isCutOff && missing.some(({ value, isForAll }) => isForAll && Number(value) > 0) ? [LIMITED] : []),
     );
     forgetRegradeRequest(book.folder, request);
     answered.push(request.issue);

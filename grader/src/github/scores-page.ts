@@ -1,4 +1,5 @@
 import type { Book } from '../gradebook/book.ts';
+import { describeLimit } from '../gradebook/limit-text.ts';
 import { dayCount } from '../gradebook/policy/dates.ts';
 import { formatScore } from '../gradebook/score.ts';
 import type { StudentEntry } from '../gradebook/term.ts';
@@ -41,5 +42,7 @@ function rowOf(one: ReleasedLab, published: string): string {
   const reasons = adjustment.rows
     .filter(({ kind }) => kind === 'points')
     .map(({ value, reason }) => `${Number(value) > 0 ? '+' : ''}${value}: ${escapeInline(reason)}`);
+  const limit = describeLimit(one.lab.standing);
+  if (limit !== undefined) reasons.push(escapeInline(limit));
   return `${start} ${late} | ${charged} | ${reasons.join('; ')} |`;
 }

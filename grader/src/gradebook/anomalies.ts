@@ -6,6 +6,7 @@ import { byLogin, byOwner, once } from './lookup.ts';
 import { plainTime } from './policy/dates.ts';
 import type { LabStanding } from './policy/standing.ts';
 import { releaseFor } from './releases.ts';
+import { hiddenViolations, idleLifts, type SafetyAnomaly } from './safety-review.ts';
 import { changesSince, releasedScore } from './score.ts';
 import type { SubmissionRow } from './submissions.ts';
 import type { OwnerWork } from './work.ts';
@@ -14,6 +15,7 @@ import type { OwnerWork } from './work.ts';
 export interface Anomaly {
   readonly kind:
     | Finding['kind']
+    | SafetyAnomaly['kind']
     | 'not-collected'
     | 'group-changed'
     | 'renamed-login'
@@ -27,6 +29,8 @@ export interface Anomaly {
   readonly isBlocking: boolean;
   /** The problem and its remedy. */
   readonly text: string;
+  /** The check whose run shows it. */
+  readonly check?: string;
 }
 
 /** One lab of one student. */
@@ -44,7 +48,7 @@ export function anomaliesIn(
   facts: Facts,
   rowsOf: (lab: string, owner: string) => readonly SubmissionRow[],
 ): (login: string, standing: LabStanding, work: OwnerWork) => Anomaly[] {
-  const rules = [logins, groups, repositories, vanishedScores, extensions].map((rule) => rule(facts));
+  const rules = [logins, groups, repositories, vanishedScores, extensions, safety].map((rule) => rule(facts));
   const confirmationsOf = byLogin(facts.confirmations);
   return (login, standing, work) => {
     if (standing.exemption !== undefined) return [];
@@ -64,6 +68,10 @@ export function anomaliesIn(
 
 function anomaly(kind: Anomaly['kind'], subject: string, isBlocking: boolean, text: string): Anomaly {
   return { kind, key: `${kind} ${subject}`.trim(), isBlocking, text };
+}
+
+function safety({ course }: Facts): Rule {
+  return ({ standing, work }) => [...hiddenViolations(course, standing, work), ...idleLifts(standing)];
 }
 
 function repositories({ searches, enrollment }: Facts): Rule {

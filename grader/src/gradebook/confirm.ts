@@ -5,16 +5,14 @@ import type { Anomaly } from './anomalies.ts';
 import type { Book } from './book.ts';
 import { changeFolder } from './change.ts';
 import { CONFIRMATION_COLUMNS, type Confirmation } from './decisions.ts';
-import { standingForLab } from './score.ts';
+import { labStandingOf } from './score.ts';
 
 export const HOW_TO_CONFIRM =
   'To confirm a grade: npm run report -- confirm --student NAME --lab N --reason TEXT';
 
 /** A student's anomalies in one lab. */
 export function openAnomalies(book: Book, login: string, lab: string): readonly Anomaly[] {
-  const own = standingForLab(book, login, lab).labs.find((one) => one.lab === lab);
-  if (own === undefined) throw new UsageError(`The course has no ${lab}.`);
-  return book.anomaliesOf(login, own);
+  return book.anomaliesOf(login, labStandingOf(book, login, lab));
 }
 
 /** Records that the grades of some students are right despite their current anomalies. Read `book` within the same `changeFolder`. */

@@ -4,6 +4,7 @@ import { plainValue } from './adjustment-rows.ts';
 import { answersTo, NO_REQUEST, PERSONAL, requestsOf, subjectFor, unnamedSince } from './answers.ts';
 import { type Book, type OwnerWork, openBook } from './book.ts';
 import { changeFolder } from './change.ts';
+import { liftsFor } from './lift.ts';
 import type { DatedCourse } from './policy/course.ts';
 import type { RegradeRequest } from './regrades.ts';
 
@@ -42,6 +43,10 @@ export function decide(
   return changeFolder(folder, () => {
     const book = openBook(folder, course);
     const logins = membersOf(book, name, change.lab);
+    if (change.kind === 'lift-limit' && change.lab !== undefined) {
+      const lifts = liftsFor(book, logins, change.lab, change.value).map((lift) => ({ ...change, ...lift }));
+      return { rows: adjust(folder, course, lifts, 'a', key), notes: [] };
+    }
     const record = (
       subject?: string,
       notes: readonly string[] = [],

@@ -1,10 +1,11 @@
 import type { Anomaly } from './anomalies.ts';
-import type { Book, OwnerWork } from './book.ts';
+import type { Book } from './book.ts';
 import { findIdentical, formatIdentical } from './identical.ts';
+import { ignoredPointsNotes } from './limit-text.ts';
 import { byOwner, once } from './lookup.ts';
 import { openRequests } from './open-requests.ts';
 import { dueDatesOf, type LabStanding, type Standing } from './policy/standing.ts';
-import { type Counted, countedSubmission } from './policy/submissions.ts';
+import { countedSubmission } from './policy/submissions.ts';
 import { type ReleasedScore, releaseFor } from './releases.ts';
 import type { Graded } from './results.ts';
 import {
@@ -39,13 +40,14 @@ export function reviewOf(book: Book, lab: string): LabReview {
     blockersOf: (standing, one) => [
       ...openMisconduct(standing),
       ...anomalies(standing, one, true),
-      ...(one.standing.exemption === undefined ? findBlockers(one, usual()) : []),
+      ...(one.standing.exemption === undefined ? findBlockers(one, usual(), book.course) : []),
     ],
     flagsOf: (standing, one) => {
       const { login } = standing;
       return [
         ...changesSince(releaseFor(book.releases, lab, login), login, one.standing).map(flag('changed')),
         ...(one.standing.exemption === undefined ? findFlags(one) : []).map(flag('note')),
+        ...ignoredPointsNotes(login, one.standing).map(flag('limit')),
         ...anomalies(standing, one, false).map(flag('anomaly')),
         ...identical()(lab, one.work?.owner ?? '').map((found) => found.flag),
         ...flagHarmfulSubmission(book.course, book.recordOf(login), standing, one.standing, one.work),
@@ -86,7 +88,7 @@ export function scoresOf(book: Book, lab: string): LabScore[] {
 
 export function countedLab(book: Book, login: string, standing: LabStanding): CountedLab {
   const work = book.workOf(login).find(({ lab }) => lab === standing.lab);
-  return { standing, work, graded: resultOf(work, standing.counted) };
+  return { standing, work, graded: work?.resultOf(standing.counted.submission) };
 }
 
 /** The result that counts for a student, without computing any grade. */
@@ -95,11 +97,7 @@ function countedResult(book: Book, login: string, lab: string): Graded | undefin
   const { submissions = [], choice } = record.work.get(lab) ?? {};
   const { cutoff } = dueDatesOf(book.course, lab, record.extensions);
   const work = book.workOf(login).find((one) => one.lab === lab);
-  return resultOf(work, countedSubmission(submissions, cutoff, choice?.commit));
-}
-
-function resultOf(work: OwnerWork | undefined, { submission }: Counted): Graded | undefined {
-  return work?.graded.find(({ grading, key }) => (grading.commit ?? key) === submission?.first.commit);
+  return work?.resultOf(countedSubmission(submissions, cutoff, choice?.commit).submission);
 }
 
 function identicalFlags(book: Book, lab: string): { lab: string; owner: string; flag: Flag }[] {

@@ -1,4 +1,5 @@
-import { counted } from '../plain-text.ts';
+import { counted, plainText } from '../plain-text.ts';
+import { describeLimit } from './limit-text.ts';
 import type { Course } from './policy/course.ts';
 import { dayCount, localTime, plainTime } from './policy/dates.ts';
 import { hasGradedLabs } from './policy/lab-grade.ts';
@@ -17,11 +18,16 @@ export function ledgerText(course: Course, standing: Standing, releases: readonl
   const lines = [
     `${counted(free, 'free slip day')} for the whole term, used in the order of the labs. Each extra day takes ${pointsPerExtraDay} points off ${deductedFrom}.`,
     '',
-    ...standing.labs.map((one) => {
+    ...standing.labs.flatMap((one) => {
       const release = releaseFor(releases, one.lab, standing.login);
       const released =
         release === undefined ? '' : ` Released by ${release.by}, ${localTime(release.at, course.timeZone)}.`;
-      return `${labLine(course, one)}${scoreText(scoreIn(one))}${released}`;
+      const score = scoreIn(one);
+      const limit = score.status === 'released' ? describeLimit(one) : undefined;
+      return [
+        `${labLine(course, one)}${scoreText(score)}${released}`,
+        ...(limit === undefined ? [] : [`       ${plainText(limit)}`]),
+      ];
     }),
     '',
     extraDays === 0 ? `${dayCount(left)} left.` : `All free days used, plus ${extraDays} extra.`,

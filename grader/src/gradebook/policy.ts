@@ -27,6 +27,7 @@ export function readPolicy(folder: string): Policy {
   const course = readDatedCourse(text, own ?? FILE);
   if (own === undefined) requireSameTerm(folder, course);
   else if (own === join(folder, RELEASED_COURSE)) warnOfChanges(own, course);
+  else warnOfUnseenLimit(own, course);
   return { text, course };
 }
 
@@ -74,13 +75,30 @@ const warned = new Set<string>();
 /** A deadline that staff move during the term must not be ignored in silence. */
 function warnOfChanges(path: string, kept: DatedCourse): void {
   const here = readCourseHere();
-  const isLaterTerm = here.labs.every(({ deadline }) => deadline === undefined || deadline > kept.lastDay);
-  const changed = (Object.keys(here) as (keyof Course)[]).filter(
-    (key) => key !== '$schema' && !isDeepStrictEqual(here[key], kept[key]),
+  const [now, then] = [
+    { safetyLimit: false, ...here },
+    { safetyLimit: false, ...kept },
+  ];
+  const changed = (Object.keys(now) as (keyof Course)[]).filter(
+    (key) => key !== '$schema' && !isDeepStrictEqual(now[key], then[key]),
   );
-  if (isLaterTerm || changed.length === 0 || warned.has(path)) return;
+  if (isLaterTerm(here, kept) || changed.length === 0 || warned.has(path)) return;
   warned.add(path);
   console.error(
     `Warning: ${FILE} differs from the dates and rules of this term in: ${changed.join(', ')}. Grades use ${path}. If the change is for this term, make it there too.`,
   );
+}
+
+/** Assignment repositories get the course of the checkout, and students must see a limit before they submit. */
+function warnOfUnseenLimit(path: string, own: DatedCourse): void {
+  if (own.safetyLimit !== true || warned.has(path)) return;
+  if (readCourseHere().safetyLimit === true) return;
+  warned.add(path);
+  console.error(
+    `Warning: safetyLimit is on in ${path}, but off in ${FILE}, so students don't see the limit before they submit. Turn it on there too, and update the assignment repositories.`,
+  );
+}
+
+function isLaterTerm({ labs }: Course, { lastDay }: DatedCourse): boolean {
+  return labs.every(({ deadline }) => deadline === undefined || deadline > lastDay);
 }

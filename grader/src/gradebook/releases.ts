@@ -18,6 +18,9 @@ export const ReleasedScore = z.strictObject({
   deducted: z.string().optional(),
   /** Late days that were charged. */
   days: z.int().positive().optional(),
+  /** The safety limit, if it lowered the score. */
+  limitedTo: z.number().optional(),
+  limitLifted: z.literal(true).optional(),
   oralNotPassed: z.literal(true).optional(),
   exempt: z.literal(true).optional(),
 });

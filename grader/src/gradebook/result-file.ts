@@ -17,6 +17,9 @@ const UntracedFailure = CheckFailure.omit({ replay: true, history: true }).exten
 /** Skips the steps of failing runs, which take most of the time to validate. Official results have no `extra` runs. */
 const Untraced = Result.omit({ extra: true }).extend({
   checks: z.array(Result.shape.checks.element.extend({ failure: UntracedFailure.optional() })),
+  deductions: z
+    .array(Result.shape.deductions.unwrap().element.extend({ failure: UntracedFailure.optional() }))
+    .optional(),
 });
 const StoredUntraced: z.ZodType<Result> = anyVersion(
   Result.shape.schema.value,
@@ -88,6 +91,12 @@ export function loadResult(
       const { output, failure } = checks.get(check.id) ?? check;
       return { ...check, output, ...(check.failure && failure && { failure }) };
     }),
+    ...(result.deductions && {
+      deductions: result.deductions.map((one, index) => {
+        const failure = original.deductions?.[index]?.failure;
+        return { ...one, ...(failure && { failure }) };
+      }),
+    }),
     ...(original.extra && { extra: original.extra }),
     ...(result.grading && code && { grading: { ...result.grading, code } }),
   };
@@ -101,9 +110,14 @@ export function withoutTraces(result: Result): Result {
       ...(check.failure && { failure: withoutTrace(check.failure) }),
     }),
   );
-  if (result.grading === undefined) return { ...result, checks };
+  const deductions = result.deductions?.map((one) => ({
+    ...one,
+    ...(one.failure && { failure: withoutTrace(one.failure) }),
+  }));
+  const untraced = { ...result, checks, ...(deductions && { deductions }) };
+  if (result.grading === undefined) return untraced;
   const { code: _, ...grading } = result.grading;
-  return { ...result, checks, grading };
+  return { ...untraced, grading };
 }
 
 function withoutTrace({ replay: _replay, history: _history, ...failure }: CheckFailure): CheckFailure {

@@ -1,9 +1,11 @@
 import { wasJudged } from '../judging/final.ts';
 import type { CheckResult } from '../judging/schema.ts';
 import type { OwnerWork } from './book.ts';
+import type { Course } from './policy/course.ts';
 import type { LabStanding, Standing } from './policy/standing.ts';
 import type { RegradeRequest } from './regrades.ts';
 import { type Graded, unreadableReason } from './results.ts';
+import { hasOtherRules } from './safety-review.ts';
 import { versionBlockers, versionFlags } from './version-review.ts';
 
 /** One lab of one student, with the submission that counts. */
@@ -17,7 +19,7 @@ export interface CountedLab {
 /** A remark for staff. Unlike a blocker, it doesn't prevent a release. */
 export interface Flag {
   /** `identical` flags contain names of other students, so this student must not see them. */
-  readonly kind: 'regrade' | 'anomaly' | 'changed' | 'identical' | 'late' | 'note';
+  readonly kind: 'regrade' | 'anomaly' | 'changed' | 'identical' | 'late' | 'limit' | 'note';
   readonly text: string;
   /** Without details that differ between students, so that reports can group students by it. */
   readonly summary: string;
@@ -68,6 +70,7 @@ export function usualConditions(graded: readonly Graded[]): Conditions | undefin
 export function findBlockers(
   { standing, work, graded }: CountedLab,
   usual: Conditions | undefined,
+  course: Course,
 ): string[] {
   const { counted } = standing;
   const blockers: string[] = [];
@@ -89,6 +92,10 @@ export function findBlockers(
     if (differences.length > 0)
       blockers.push(
         `graded differently from most submissions (${differences.join(', ')}); grade the lab again`,
+      );
+    if (hasOtherRules(result, course))
+      blockers.push(
+        'graded before `safetyLimit` or `passAbove` changed in course.json; run `npm run grade -- batch`',
       );
     if (grading.sandbox === 'none') blockers.push('graded without the jail; grade the submission again');
     blockers.push(...result.unofficial.map((reason) => `unofficial result: ${reason}`));

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { counted } from '../plain-text.ts';
+import { UsageError } from '../usage-error.ts';
 import type { DatedCourse } from './policy/course.ts';
 import { Rational } from './policy/rational.ts';
 import {
@@ -22,15 +23,24 @@ export function releasedScore(standing: LabStanding): ReleasedScore {
     ...(points === undefined ? {} : { points }),
     ...(deducted === undefined ? {} : { deducted }),
     ...(days === 0 ? {} : { days }),
+    ...(standing.limit?.isCostly ? { limitedTo: standing.limit.points } : {}),
+    ...(standing.limit?.liftedBy ? { limitLifted: true } : {}),
     ...(standing.adjustment.oralNotPassed ? { oralNotPassed: true } : {}),
   };
 }
 
-export function formatScore({ points = 'no', days, deducted, oralNotPassed, exempt }: ReleasedScore): string {
+export function formatScore(score: ReleasedScore): string {
+  const { points = 'no', days, deducted, oralNotPassed, exempt } = score;
   if (exempt) return 'exempt';
   const late = days === undefined ? '' : `, ${counted(days, 'day')} charged`;
   const cost = deducted === undefined ? '' : ` (${deducted} deducted)`;
-  return `${points} ${points === '1' ? 'point' : 'points'}${late}${cost}${oralNotPassed ? ', oral exam not passed' : ''}`;
+  return `${points} ${points === '1' ? 'point' : 'points'}${limitSuffix(score)}${late}${cost}${oralNotPassed ? ', oral exam not passed' : ''}`;
+}
+
+/** Follows the points of a score. */
+export function limitSuffix({ limitedTo, limitLifted }: ReleasedScore): string {
+  if (limitLifted) return ' (limit lifted)';
+  return limitedTo === undefined ? '' : ' (limited)';
 }
 
 /** A student's score in one lab, for all outputs. */
@@ -66,15 +76,20 @@ export function changesSince(release: Release | undefined, login: string, standi
   ];
 }
 
+export interface Records {
+  readonly course: DatedCourse;
+  readonly recordOf: (login: string, lab?: string) => StudentRecord;
+}
+
+/** Throws `UsageError` if the course has no such lab. */
+export function labStandingOf(book: Records, login: string, lab: string): LabStanding {
+  const own = standingForLab(book, login, lab).labs.find((one) => one.lab === lab);
+  if (own === undefined) throw new UsageError(`The course has no ${lab}.`);
+  return own;
+}
+
 /** The grades that decide one lab's score. Reads the results of other labs only if their late days can change it. */
-export function standingForLab(
-  {
-    course,
-    recordOf,
-  }: { readonly course: DatedCourse; readonly recordOf: (login: string, lab?: string) => StudentRecord },
-  login: string,
-  lab: string,
-): Standing {
+export function standingForLab({ course, recordOf }: Records, login: string, lab: string): Standing {
   const alone = standingOf(course, recordOf(login, lab));
   const sharesDays =
     course.slipDays.mode === 'lab-score' && alone.labs.some(({ line }) => line.ledger.days > 0);

@@ -68,7 +68,7 @@ export function flagHarmfulSubmission(
 }
 
 function formatVersion({ first, points }: Submission): string {
-  return `${first.commit.slice(0, 12)} has ${countOf(points, 'point')}`;
+  return `${first.commit.slice(0, 12)} has ${countOf(points, 'point')}${(first.limit?.pointsBefore ?? 0) > points ? ' (limited)' : ''}`;
 }
 
 function isWorse(actual: Standing, other: Standing, lab: string): boolean {

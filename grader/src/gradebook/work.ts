@@ -44,6 +44,10 @@ export class OwnerWork implements Owner, Submitted {
     return this.#load().ungraded;
   }
 
+  resultOf(submission: Submission | undefined): Graded | undefined {
+    return this.graded.find(({ grading, key }) => (grading.commit ?? key) === submission?.first.commit);
+  }
+
   #load(): Submitted {
     this.#submitted ??= this.#read(this);
     return this.#submitted;
@@ -77,6 +81,7 @@ function pushesOf(one: Graded, rows: readonly SubmissionRow[]): Push[] {
 
 function firstPushOf(one: Graded, row: SubmissionRow | undefined): Push {
   const { grading } = one;
+  const { points, pointsBeforeLimit = points, limit } = one.result;
   // submissions.csv can have a newer time than the result, but the date of a commit never replaces the time of a push.
   const isRowBetter =
     row?.submittedAt !== undefined && TRUST[row.timeSource] <= Math.max(1, TRUST[grading.timeSource]);
@@ -90,6 +95,7 @@ function firstPushOf(one: Graded, row: SubmissionRow | undefined): Push {
     at,
     timeSource: at === undefined ? 'none' : timeSource,
     sequence: row?.sequence ?? 0,
-    points: one.result.points,
+    points,
+    ...(limit && { limit: { ...limit, pointsBefore: pointsBeforeLimit } }),
   };
 }

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { findOriginal } from '../gradebook/originals.ts';
 import { loadResult, type ResultFile, resultFilesIn } from '../gradebook/result-file.ts';
+import { hasOtherRules } from '../gradebook/safety-review.ts';
 import { isFinal } from '../judging/final.ts';
 import type { Result } from '../judging/schema.ts';
 import type { Lab } from '../labs/catalogue.ts';
@@ -10,8 +11,8 @@ import { readExisting } from './result-store.ts';
 import { checksHash } from './tool-hash.ts';
 
 /**
- * Existing results. A result is valid if it is final and the files, checks, harness, grader, seeds and major
- * version of Node have not changed.
+ * Existing results. A result is valid if it is final and the files, checks, harness, grader, seeds, rules and
+ * major version of Node have not changed.
  */
 export class Cache {
   readonly #folder: string;
@@ -79,6 +80,7 @@ function stands(result: Result, lab: Lab, owner: string, terms: Terms): boolean 
     grading.seeds.join() === terms.seeds.join() &&
     major(result.tool.node) === major(process.version) &&
     result.passAbove === terms.passAbove &&
+    !hasOtherRules(result, terms) &&
     // After a timeout or a read error, the next result may be different.
     isFinal(result)
   );

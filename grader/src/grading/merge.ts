@@ -145,6 +145,8 @@ function differenceOf(a: Result, b: Result): string | undefined {
   const ways = {
     seeds: ({ grading }: Result) => grading?.seeds.join(),
     'versions of Node': ({ tool }: Result) => major(tool.node),
+    'values of passAbove or safetyLimit': ({ safetyLimit, passAbove }: Result) =>
+      safetyLimit === true && passAbove,
     checks: ({ grading }: Result) => grading?.hashes.checks,
     'versions of the harness or grader': ({ grading }: Result) => grading?.hashes.tool,
   };
@@ -155,6 +157,8 @@ function agree(a: Result, b: Result): boolean {
   const verdicts = ({ checks }: Result) =>
     checks.map(({ id, verdict, earned }) => `${id} ${verdict} ${earned}`).join();
   return (
-    verdicts(a) === verdicts(b) && JSON.stringify(a.grading?.hashes) === JSON.stringify(b.grading?.hashes)
+    a.points === b.points &&
+    verdicts(a) === verdicts(b) &&
+    JSON.stringify(a.grading?.hashes) === JSON.stringify(b.grading?.hashes)
   );
 }

@@ -96,7 +96,7 @@ export function officialResult(
         checks: checksHash(lab),
         tool: terms.toolHash,
       },
-      code: isReadable ? failingFiles(overlay.files, scored.checks) : [],
+      code: isReadable ? failingFiles(overlay.files, [...scored.checks, ...(scored.deductions ?? [])]) : [],
     },
     judgeStarts: report?.starts ?? 0,
   } satisfies Result);

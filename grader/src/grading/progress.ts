@@ -102,7 +102,7 @@ export class BatchProgress {
           ? how
           : !wasJudged(result)
             ? `not judged: ${this.#told(result.problems[0]?.message ?? '')}`
-            : `${result.points} of ${result.of}${result.provisional ? ' provisional' : ''}${how === 'reused' ? ' (same files)' : ''}`;
+            : `${result.points} of ${result.of}${(result.pointsBeforeLimit ?? 0) > result.points ? ' (limited)' : ''}${result.provisional ? ' provisional' : ''}${how === 'reused' ? ' (same files)' : ''}`;
     const remaining = process.stdout.isTTY === true ? '' : this.#remaining();
     return `${of}  ${this.#named(row, '  ')}  ${what}  ${(ms / 1000).toFixed(1)} s${remaining}`;
   }

@@ -11,18 +11,31 @@ import type { Replacement, ResultStore } from './result-store.ts';
 /** Lists the scores that grading again has changed. With `pseudonymOf`, the lines contain no names, commits or points. */
 export function describeChanges(store: ResultStore, pseudonymOf?: (owner: string) => string): string[] {
   const all = store.replacements();
-  const changed = all.filter(({ before, after }) => before.points !== after.points);
-  if (changed.length === 0) return [];
+  const changed = all.filter(
+    ({ before, after }) => before.points !== after.points || sumOf(before) !== sumOf(after),
+  );
+  // A new limit can cut off adjustments without changing the points.
+  if (changed.length === 0 && all.every(({ before, after }) => before.limit?.points === after.limit?.points))
+    return [];
   const lines = changed.map(({ before, after }) => {
     const grading = gradingOf(after);
     const what =
       pseudonymOf?.(grading.owner) ??
-      `${grading.owner} ${resultId(grading).slice(0, 12)}  from ${before.points} to ${counted(after.points, 'point')}`;
+      `${grading.owner} ${resultId(grading).slice(0, 12)}  from ${before.points}${formatSum(before)} to ${counted(after.points, 'point')}${formatSum(after)}`;
     return `Score changed: ${after.lab.id} ${what}`;
   });
   const failing = failingStudents(store.term, all) ?? failingOwners(changed);
   const named = pseudonymOf === undefined || failing.length === 0 ? failing : [`${failing.length} in total`];
   return [...lines, ...named.map((one) => `From passed to failed: ${one}`)];
+}
+
+/** The score if staff lift its limit. */
+function sumOf({ points, pointsBeforeLimit }: Result): number {
+  return pointsBeforeLimit ?? points;
+}
+
+function formatSum(result: Result): string {
+  return sumOf(result) === result.points ? '' : ` (${sumOf(result)} before the limit)`;
 }
 
 /** Considers groups, adjustments, and which submission counts. Undefined if there are no grades: grading needs no roster. */

@@ -26,10 +26,10 @@ export function Header({ packet: { lab, student } }: { readonly packet: PacketOf
 /** Formats points with adjustments and whether the student passed. */
 export function formatPoints(
   result:
-    | Pick<NonNullable<Packet['result']>, 'points' | 'of' | 'score' | 'passed' | 'adjustments'>
+    | Pick<NonNullable<Packet['result']>, 'points' | 'of' | 'score' | 'passed' | 'adjustments' | 'limit'>
     | undefined,
 ): string {
   if (result === undefined) return 'No result';
-  const { points, of, score, passed, adjustments } = result;
-  return `${points} of ${of} points${adjustments.length > 0 ? `, ${score} with adjustments` : ''}${passed ? '' : ', not passed'}`;
+  const { points, of, score, passed, adjustments, limit } = result;
+  return `${points} of ${of} points${adjustments.length > 0 ? `, ${score} with adjustments` : ''}${passed ? '' : ', not passed'}${limit === undefined ? '' : ` (${limit})`}`;
 }

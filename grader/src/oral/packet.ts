@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { describeLimit } from '../gradebook/limit-text.ts';
 import { packetId } from '../gradebook/packet-files.ts';
 import type { Adjustment } from '../gradebook/policy/adjustments.ts';
 import { scoreOf } from '../gradebook/policy/standing.ts';
@@ -45,6 +46,8 @@ export interface Packet {
         readonly passed: boolean;
         /** The adjustments that apply, as text. */
         readonly adjustments: readonly string[];
+        /** Why the score is limited, or no longer is. */
+        readonly limit?: string | undefined;
         readonly checks: readonly CheckResult[];
         readonly problems: readonly string[];
         readonly flags: readonly string[];
@@ -133,6 +136,7 @@ export class PacketMaker {
           (row) =>
             `${row.id}: ${row.kind}${row.value === '' ? '' : ` ${row.value}`}: ${row.reason} (${row.by}, ${row.at})`,
         ),
+        limit: own && describeLimit(own.standing),
         checks: graded.result.checks,
         problems: graded.result.problems.map(({ path, line, message }) => `${path}:${line} ${message}`),
         flags: graded.result.flags,

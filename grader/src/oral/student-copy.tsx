@@ -38,6 +38,7 @@ export function studentCopy({ course, lab, student, group, result, written }: Pa
       of: result.of,
       score: result.score,
       passed: result.passed,
+      limit: result.limit,
       adjustments: result.toStudent.adjustments,
       problems: result.problems,
       flags: result.toStudent.flags,

@@ -59,6 +59,13 @@ export function studentJson({ student, standing, labs, best, withoutExemptions }
       because: one.counted.because,
       score: scoreOf(one)?.toString(),
       deducted: deductionOf(one)?.toString(),
+      limit: one.limit && {
+        points: one.limit.points,
+        pointsBefore: one.limit.pointsBefore,
+        check: one.limit.check,
+        text: one.limit.text,
+        liftedBy: one.limit.liftedBy?.id,
+      },
       counted: one.line.counted === undefined ? undefined : String(one.line.counted),
       weight: one.line.weight === undefined ? undefined : String(one.line.weight),
       passed: one.passed,

@@ -61,10 +61,14 @@ export async function serveReport({ folder, by, repositoryUrl }: ServeOptions): 
       if (!isRepeated) release(book, { lab, by, at, reveal: wasRevealed(term, lab) });
       return { location: `report/labs/${lab}.html` };
     }
-    if (name !== 'adjust') return undefined;
+    if (name !== 'adjust' && name !== 'lift') return undefined;
     const owner = field('owner');
     const reason = [field('check'), field('comment')].filter(Boolean).join(': ');
-    const row = { lab, kind: 'points', value: field('points'), reason, by, at } as const;
+    const change =
+      name === 'lift'
+        ? ({ kind: 'lift-limit', value: field('commit') } as const)
+        : ({ kind: 'points', value: field('points') } as const);
+    const row = { ...change, lab, reason, by, at };
     const members = membersOf(book, owner, lab);
     // Nothing is recorded if the grades of these students can't be read.
     for (const login of members) book.recordOf(login);

@@ -1,5 +1,6 @@
 import { escapeFormula, FOR_EXCEL, formatCsv } from '../files/csv.ts';
 import { ADJUSTMENT_COLUMNS } from '../gradebook/adjustment-rows.ts';
+import { describeLimit } from '../gradebook/limit-text.ts';
 import type { ReleasedScore } from '../gradebook/releases.ts';
 import { pointsOf } from '../gradebook/score.ts';
 import type { StudentEntry, Term } from '../gradebook/term.ts';
@@ -98,6 +99,8 @@ function labsCsv({ students }: Term): string {
     deducted: ({ score }) => score.current.deducted,
     released: ({ score }) => formatScore(score.released),
     status: ({ score }) => score.status,
+    pointsBeforeLimit: ({ first }) => first?.limit?.pointsBefore ?? first?.points,
+    limit: ({ standing }) => describeLimit(standing),
   });
 }
 

@@ -65,3 +65,10 @@ it('a change in the checkout during the term causes a warning', () => {
   expect(readPolicy(folder).course.passAbove).toBe(60);
   expect(error).toHaveBeenCalledWith(expect.stringContaining('in: passAbove.'));
 });
+
+it.each(['course.json', 'released-course.json'])('a limit that only %s has causes a warning', (name) => {
+  const error = vi.fn();
+  vi.stubGlobal('console', { error });
+  readPolicy(term({ [name]: JSON.stringify({ ...JSON.parse(POLICY_2020), safetyLimit: true }) }));
+  expect(error).toHaveBeenCalledWith(expect.stringContaining('safetyLimit'));
+});

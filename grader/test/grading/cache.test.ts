@@ -93,3 +93,21 @@ it('a reused result has the score of the original, and its own owner and flags',
   expect(copy).toMatchObject({ limit: limited.limit, flags: ['a link'], grading: { owner: 'other' } });
   expect(reusedResult(lab, overlay, copy, provenance, terms)).toEqual(limited);
 });
+
+it('a change of safetyLimit outdates only the results that depend on it', () => {
+  const isValid = (safetyLimit, now) => {
+    writeResult(folder, { ...finished, safetyLimit });
+    return new Cache(folder).ofCommit(lab, 'group-1', COMMIT, { ...terms, safetyLimit: now }) !== undefined;
+  };
+  expect([isValid(true, true), isValid(false, undefined), isValid(undefined, true)]).not.toContain(false);
+  expect([isValid(true, undefined), isValid(false, true)]).not.toContain(true);
+});
+
+it('the run of a deduction is loaded only with the complete result', () => {
+  const failure = { kind: 'property', message: 'wrong', counterexample: ['a step'] };
+  const deductions = [{ requirement: '3.1', points: 2, check: 'highest-leads', failure }];
+  writeResult(folder, { ...finished, deductions });
+  const cache = new Cache(folder);
+  expect(cache.ofCommit(lab, 'group-1', COMMIT, terms)?.deductions[0].failure.counterexample).toEqual([]);
+  expect(cache.ofFiles(lab, overlay.hash, terms)?.deductions).toEqual(deductions);
+});

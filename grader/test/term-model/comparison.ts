@@ -1,9 +1,11 @@
 import { equal, ok } from 'node:assert/strict';
 import {
   hasAnomaly,
+  hasHiddenViolation,
   hasStrayWork,
   isPassFail,
   labGradeOf,
+  limitOf,
   type Score,
   scoreOf,
   submissionOf,
@@ -25,6 +27,9 @@ import {
 export const SITUATIONS = [
   'held back',
   'settled',
+  'limited',
+  'lifted',
+  'hidden violation',
   'changed score',
   'extra days in lab-grade',
   'extra days in lab-score',
@@ -91,7 +96,7 @@ export function comparisonOf(world: World, staff: Staff, reach: Reach) {
     const { holdReason, canvas } = run.of(student, lab);
     const who = `${student.login}, ${lab}`;
     reach('held back');
-    ok(hasAnomaly(student, lab), `${who} is held back without an anomaly: ${holdReason}`);
+    ok(hasAnomaly(rules, student, lab), `${who} is held back without an anomaly: ${holdReason}`);
     same(run.exitCode, 1, `${who} is held back; exit code`);
     same(canvas, undefined, `${who} is held back; Canvas`);
   }
@@ -122,9 +127,20 @@ export function comparisonOf(world: World, staff: Staff, reach: Reach) {
     else same(shown.scoresPage, score.points, `${who}, scores.md`);
 
     const submission = submissionOf(student, lab);
-    if (submission?.isWorse) {
+    if (submission?.isWorse(rules)) {
       reach('worse late version');
       ok(shown.flags !== '' && run.exitCode === 1, `${who}: staff are not told of a worse late version`);
+    }
+    const limit = limitOf(rules, student, lab, submission?.code);
+    if (limit) reach(limit);
+    same(/limited|lifted/.exec(shown.limit)?.[0], limit, `${who}, limit`);
+    student.liftable[lab] = limit === 'limited' ? submission?.code : undefined;
+    if (hasHiddenViolation(rules, student, lab)) {
+      reach('hidden violation');
+      ok(
+        student.confirmed.has(lab) || (before !== undefined && shown.flags !== ''),
+        `${who} is released with a violation that staff haven't seen`,
+      );
     }
     if (submission?.isLateForFree) reach('late push without cost');
     if (score.extraDays > 0) reach(`extra days in ${rules.mode}`);

@@ -9,7 +9,7 @@ import { readLab, skeletonFolder } from '../../src/labs/catalogue.ts';
 import { blobIds, overlay, wantedOf } from '../../src/sandbox/overlay.ts';
 import type { readRepository as realReadRepository } from '../../src/sandbox/read-repository.ts';
 import type { Entry } from '../../src/sandbox/selection.ts';
-import { POINTS, type Repository, required, type Student, type World } from './world.ts';
+import { POINTS, type Repository, required, type Student, UNSAFE, type World } from './world.ts';
 
 let world: World;
 export function showWorld(next: World) {
@@ -136,12 +136,19 @@ export const readRepository: typeof realReadRepository = async (_sandbox, _path,
   return { commit, labs: new Map([[lab.manifest.id, files]]) };
 };
 
-export const judge: typeof judgeInSandbox = async (_sandbox, _lab, files, { checks }) => {
+export const judge: typeof judgeInSandbox = async (_sandbox, _lab, files, { checks, seeds }) => {
   const code = /export const version = (\d+)/.exec(files.map(({ text }) => text).join())?.[1] ?? 0;
   let left = required(POINTS[Number(code)]);
   const outcomes = checks.map(({ id, points }) => {
     const run = { id, runs: 1, ms: 0, output: '' };
-    const failure = { kind: 'thrown' as const, message: 'wrong', counterexample: [] };
+    const unsafe = UNSAFE[Number(code)];
+    const guarantee = { id: 'agreement', kind: 'safety' as const, text: 'two values' };
+    const failure = {
+      kind: 'thrown' as const,
+      message: 'wrong',
+      counterexample: [],
+      ...(unsafe && { kind: 'property' as const, guarantee, seed: seeds[unsafe === 'public' ? 0 : 1] }),
+    };
     if (points > left) return { ...run, verdict: 'fail' as const, failure };
     left -= points;
     return { ...run, verdict: 'pass' as const };

@@ -10,6 +10,7 @@ import {
   type Rules,
   required,
   type Student,
+  UNSAFE,
   WEIGHTS,
 } from './world.ts';
 
@@ -25,8 +26,30 @@ const sum = (numbers: number[]) => numbers.reduce((a, b) => a + b, 0);
 const clamp = (points: number) => Math.max(0, Math.min(100, points));
 export const isPassFail = (rules: Rules, lab: LabId) => lab === 'lab3' && rules.isFirstPassFail;
 
+export function limitOf(rules: Rules, { lifts, repository }: Student, lab: LabId, code = 0) {
+  if (!rules.safetyLimit || UNSAFE[code] !== 'public') return undefined;
+  return lifts.some((one) => one.repository === repository[lab] && one.code === code) ? 'lifted' : 'limited';
+}
+
+/** Adjustments start from the limited points, and can't exceed the limit. */
+function earnedBy(rules: Rules, student: Student, lab: LabId, code = 0): number {
+  const max = limitOf(rules, student, lab, code) === 'limited' ? 60 : 100;
+  const added = sum(student.adjustments.filter((one) => one.lab === lab).map((one) => one.points));
+  return clamp(Math.min(max, Math.min(max, required(POINTS[code])) + added));
+}
+
+/** Staff must see it before the first release. */
+export function hasHiddenViolation(rules: Rules, student: Student, lab: LabId): boolean {
+  return (
+    rules.safetyLimit &&
+    UNSAFE[submissionOf(student, lab)?.code ?? 0] === 'secret' &&
+    scoreOf(rules, student, lab).isPassed
+  );
+}
+
 /** The last push counts, at the time of the first push of its code. */
-export function submissionOf({ repository, extensions, adjustments }: Student, lab: LabId) {
+export function submissionOf(student: Student, lab: LabId) {
+  const { repository, extensions } = student;
   const due = Math.max(DUE[lab], ...extensions.filter((one) => one.lab === lab).map(({ until }) => until));
   const all = repository[lab].collected.filter(({ at }) => at <= Math.max(LAST_DAY, due));
   const start = all.findIndex(({ code, comment, at }) => code !== 0 || (comment !== 0 && at <= DUE[lab]));
@@ -34,13 +57,12 @@ export function submissionOf({ repository, extensions, adjustments }: Student, l
   const pushes = all.slice(start);
   const last = required(pushes.at(-1));
   const first = required(pushes.find(({ code }) => code === last.code));
-  const points = required(POINTS[last.code]);
   const daysLate = Math.max(0, Math.ceil((first.at - due) / DAY));
   const punctual = pushes.findLast(({ at }) => at <= due);
-  const added = sum(adjustments.filter((one) => one.lab === lab).map((one) => one.points));
-  const isWorse =
-    punctual !== undefined && clamp(points + added) < clamp(required(POINTS[punctual.code]) + added);
-  return { points, daysLate, isWorse, isLateForFree: last.at > due && daysLate === 0 };
+  const isWorse = (rules: Rules) =>
+    punctual !== undefined &&
+    earnedBy(rules, student, lab, last.code) < earnedBy(rules, student, lab, punctual.code);
+  return { code: last.code, daysLate, isWorse, isLateForFree: last.at > due && daysLate === 0 };
 }
 
 export function scoreOf(rules: Rules, student: Student, lab: LabId): Score {
@@ -51,7 +73,7 @@ export function scoreOf(rules: Rules, student: Student, lab: LabId): Score {
     submissionOf(student, lab) ?? [],
     student.adjustments.filter((one) => one.lab === lab),
   ].flat();
-  const earned = clamp(sum(parts.map(({ points }) => points)));
+  const earned = earnedBy(rules, student, lab, submissionOf(student, lab)?.code);
   const cost = rules.mode === 'lab-score' && !isPassFail(rules, lab) ? extraDays * POINTS_PER_DAY : 0;
   const points = parts.length === 0 ? undefined : clamp(earned - cost);
   return { points, daysLate: daysIn(lab), extraDays, isPassed: earned > 60 };
@@ -76,12 +98,16 @@ export function hasStrayWork(student: Student, lab: LabId): boolean {
 }
 
 /** Only these students may be held back. */
-export function hasAnomaly(student: Student, lab: LabId): boolean {
+export function hasAnomaly(rules: Rules, student: Student, lab: LabId): boolean {
   const { isLost, otherBranch, hasCopy = false } = student.repository[lab];
   const hasOnlyBranch = otherBranch !== undefined && submissionOf(student, lab) === undefined;
   const hasLeftWork = student.formerGroups.some(
     (old) => old.lab === lab && old !== student.repository[lab] && old.pushes.length > 1,
   );
   const hasIdleExtension = student.extensions.some((one) => one.lab === lab && one.until <= DUE[lab]);
+  const hasIdleLift =
+    student.lifts.some((one) => one.lab === lab) &&
+    limitOf(rules, student, lab, submissionOf(student, lab)?.code) === 'limited';
+  if (hasIdleLift || hasHiddenViolation(rules, student, lab)) return true;
   return isLost || hasCopy || hasOnlyBranch || hasLeftWork || hasIdleExtension;
 }

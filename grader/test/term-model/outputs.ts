@@ -38,6 +38,7 @@ export function readOutputs(folder: string) {
       ...{
         holdReason: required(row.open),
         flags: required(row.flags),
+        limit: required(row.limit),
         status: row.status,
         daysLate: Number(row.daysLate),
       },

@@ -1,9 +1,11 @@
 import { UsageError } from '../../src/usage-error.ts';
 import type { TermEvent } from './events.ts';
+import { submissionOf } from './model.ts';
 import { localTime, type Staff } from './staff.ts';
 import {
   DAY,
   DUE,
+  LABS,
   type Repository,
   type Request,
   required,
@@ -138,6 +140,27 @@ export function play(world: World, staff: Staff, event: TermEvent): boolean {
       if (one === undefined) return false;
       const { id } = required(one.adjustments.pop());
       staff.adjust({ name: one.login, lab: undefined, kind: 'revoke', value: id, reason: secretOf(one) });
+      break;
+    }
+    case 'switch limit':
+      staff.switchLimit();
+      for (const one of world.students) one.liftable = {};
+      break;
+    case 'lift limit': {
+      const found = pick(
+        world.students.flatMap((one) =>
+          LABS.flatMap((id) => {
+            const limited = one.liftable[id];
+            return !one.isRenamePending && limited !== undefined && limited === submissionOf(one, id)?.code
+              ? [{ one, id, limited }]
+              : [];
+          }),
+        ),
+      );
+      if (found === undefined) return false;
+      const { one, id, limited } = found;
+      staff.adjust({ name: one.login, lab: id, kind: 'lift-limit', value: '', reason: secretOf(one) });
+      one.lifts.push({ lab: id, code: limited, repository: one.repository[id] });
       break;
     }
     case 'request':

@@ -8,6 +8,7 @@ import { openBook } from '../../src/gradebook/book.ts';
 import { confirm } from '../../src/gradebook/confirm.ts';
 import { decide } from '../../src/gradebook/decide.ts';
 import { type Policy, readPolicy } from '../../src/gradebook/policy.ts';
+import { batch } from '../../src/grading/batch.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 import { utc } from './fakes.ts';
 import { isPassFail } from './model.ts';
@@ -30,7 +31,8 @@ export const localTime = (time: number) => utc(time + 60 * MINUTE).slice(0, 16);
 export class Staff {
   readonly folder = scratchFolder();
   readonly #world: World;
-  readonly #policy: Policy;
+  #policy: Policy;
+  #hasNewRules = false;
 
   constructor(world: World) {
     this.#world = world;
@@ -49,6 +51,7 @@ export class Staff {
         mode: rules.mode,
         graceMinutes: 0,
       },
+      safetyLimit: rules.safetyLimit,
       finalGrade: { labs: 30, project: 10, exam: 60 },
     };
     this.#write('course.json', [JSON.stringify(course)]);
@@ -59,6 +62,14 @@ export class Staff {
     ]);
     this.writeRoster();
     this.writeGroups();
+    this.#policy = readPolicy(this.folder);
+  }
+
+  switchLimit() {
+    const { rules } = this.#world;
+    rules.safetyLimit = !rules.safetyLimit;
+    this.#hasNewRules = existsSync(join(this.folder, 'submissions.csv'));
+    this.#write('course.json', [JSON.stringify({ ...this.#policy.course, safetyLimit: rules.safetyLimit })]);
     this.#policy = readPolicy(this.folder);
   }
 
@@ -103,6 +114,9 @@ export class Staff {
     vi.setSystemTime(this.#world.now);
     const log = vi.spyOn(console, 'log').mockImplementation(() => {});
     try {
+      if (this.#hasNewRules)
+        await batch(this.#policy.course, { private: this.folder, sandbox: 'bubblewrap', pseudonyms: false });
+      this.#hasNewRules = false;
       const exitCode = await deadlineCommand(
         this.#policy,
         {

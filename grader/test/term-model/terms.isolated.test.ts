@@ -8,7 +8,7 @@ import { FREQUENCIES, terms } from './events.ts';
 import { showWorld } from './fakes.ts';
 import { play } from './play.ts';
 import { Staff } from './staff.ts';
-import { DAY, DUE, LABS, MINUTE, World } from './world.ts';
+import { DAY, DUE, LABS, MINUTE, required, World } from './world.ts';
 
 vi.mock('../../src/github/client.ts', async (original) => {
   const { github } = await import('./fakes.ts');
@@ -41,7 +41,10 @@ vi.mock(import('../../src/labs/catalogue.ts'), async (original) => {
   const real = await original();
   const shorten = (lab: Lab): Lab => ({
     ...lab,
-    expected: lab.expected.slice(0, 3).map((check, i) => ({ ...check, points: i === 0 ? 60 : 20 })),
+    manifest: { ...lab.manifest, guarantees: [{ id: 'agreement', title: 'Agreement', kind: 'safety' }] },
+    expected: lab.expected
+      .slice(0, 3)
+      .map((check, i) => ({ ...check, hidden: false, isBasic: false, points: i === 0 ? 60 : 20 })),
   });
   const labs = new Map([3, 4].map((number) => [number, shorten(real.readLab(number))]));
   return { ...real, readLab: (number: number) => labs.get(number) ?? real.readLab(number) };
@@ -92,8 +95,12 @@ test("each student has the model's score in every output, or is held back for an
           await (choice < 9 ? deadline : deadlineWithRemedies)(choice % 2 === 0 ? LABS : [lab]);
         else if (!play(world, staff, event)) continue;
         reach(kind);
+        // Most limits are lifted right after staff first see them.
+        if (kind === 'deadline' && event.code % 2 === 0) play(world, staff, { ...event, kind: 'lift limit' });
       }
       await deadlineWithRemedies(LABS);
+      if (play(world, staff, { ...required(earlyPushes[0]), kind: 'lift limit' }))
+        await deadlineWithRemedies(LABS);
       checkTerminal();
       reach('term');
     } finally {

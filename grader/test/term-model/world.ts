@@ -13,12 +13,15 @@ export const LAST_DAY = FIRST_DUE + 8 * DAY;
 export const WEIGHTS = { lab3: 25, lab4: 75 };
 export const POINTS_PER_DAY = 5;
 /** The points of each version of the code. Version 0 is the starter code. */
-export const POINTS = [0, 100, 100, 80, 60, 20];
+export const POINTS = [0, 100, 100, 80, 60, 20, 80, 80, 80];
+/** The versions that break a safety guarantee, and the seed that shows it. */
+export const UNSAFE: Record<number, 'public' | 'secret'> = { 6: 'public', 7: 'public', 8: 'secret' };
 
 export interface Rules {
   readonly mode: 'lab-grade' | 'lab-score';
   readonly freeDays: number;
   readonly isFirstPassFail: boolean;
+  safetyLimit: boolean;
 }
 
 export interface Student {
@@ -36,6 +39,9 @@ export interface Student {
   readonly seenWorkingIn: Set<Repository>;
   readonly extensions: { lab: LabId; until: number }[];
   readonly adjustments: { lab: LabId; points: number; reason: string; id: string }[];
+  readonly lifts: { lab: LabId; code: number; repository: Repository }[];
+  /** The code that was last released with a limit, unless the rules have changed since. */
+  liftable: Partial<Record<LabId, number | undefined>>;
   readonly confirmed: Set<LabId>;
 }
 
@@ -91,11 +97,18 @@ export class World {
   readonly rules: Rules;
 
   constructor(rules: Rules) {
-    this.rules = rules;
+    this.rules = { ...rules };
     const [north, south] = [this.create('lab4', 'north'), this.create('lab4', 'south')];
     this.students = ['ann', 'Bob', 'cyd'].map((login, i) => ({
       ...{ id: 101 + i, login, githubLogin: login, isKnown: false, confirmed: new Set() },
-      ...{ formerGroups: [], seenWorkingIn: new Set(), extensions: [], adjustments: [] },
+      ...{
+        formerGroups: [],
+        seenWorkingIn: new Set(),
+        extensions: [],
+        adjustments: [],
+        lifts: [],
+        liftable: {},
+      },
       repository: { lab3: this.create('lab3', login), lab4: i < 2 ? north : south },
     }));
     this.accounts = this.students;

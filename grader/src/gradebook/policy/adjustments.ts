@@ -6,6 +6,7 @@ export const ADJUSTMENT_KINDS = [
   'points',
   'misconduct',
   'late-registration',
+  'lift-limit',
   'revoke',
 ] as const;
 export type AdjustmentKind = (typeof ADJUSTMENT_KINDS)[number];
@@ -21,6 +22,7 @@ export interface Adjustment {
    * - `points`: added to the lab's score, from -100 to 100.
    * - `misconduct`: the lab's new score, or empty while the case is open. An open case blocks all releases to the student.
    * - `late-registration`: late days that are not charged, because the student registered late.
+   * - `lift-limit`: the commit whose safety limit is lifted, or empty for all submissions of the lab.
    * - `revoke`: the id of the row to revoke.
    * - `oral-not-passed`: empty.
    */

@@ -4,6 +4,7 @@ import type { DatedCourse } from './course.ts';
 import { gradeLabs, type LabGrade, type LabLine, type Work } from './lab-grade.ts';
 import { type Deadline, daysLate, lastInstant } from './lateness.ts';
 import { labNumber } from './ledger.ts';
+import { type AppliedLimit, limitedScore } from './limit.ts';
 import { Rational } from './rational.ts';
 import { type Counted, countedSubmission, type Submission } from './submissions.ts';
 
@@ -68,6 +69,7 @@ export interface LabStanding {
   readonly choice: Choice | undefined;
   readonly exemption: Exemption | undefined;
   readonly adjustment: LabAdjustment;
+  readonly limit: AppliedLimit | undefined;
   /** Including days that are not charged. */
   readonly daysLate: number;
   /** False if the oral exam was not passed. */
@@ -136,6 +138,7 @@ export function standingOf(course: DatedCourse, record: StudentRecord, pick?: Pi
       counted: { ...counted, submission },
       exemption,
       adjustment,
+      limit: exemption === undefined ? submission && limitedScore(submission, adjustment).limit : undefined,
       daysLate,
     };
     return { inputs, work };
@@ -178,7 +181,7 @@ export function workOf(
   if (submission === undefined) return { kind: 'nothing', score: adjustedScore(Rational.ZERO, adjustment) };
   return {
     kind: 'handed-in',
-    score: adjustedScore(Rational.of(submission.points), adjustment),
+    score: limitedScore(submission, adjustment).score,
     days: Math.max(0, late - adjustment.forgivenDays),
   };
 }

@@ -3,6 +3,14 @@ import { Temporal } from 'temporal-polyfill';
 /** Where the time of a submission comes from. `commit-unverified` is the commit's own date, which can be set to anything. */
 export type TimeSource = 'push' | 'workflow' | 'staff' | 'commit-unverified' | 'none';
 
+/** A public check showed that the code is unsafe or stuck, so the score is at most `points`. */
+export interface Limit {
+  readonly points: number;
+  readonly pointsBefore: number;
+  readonly check: string;
+  readonly text: string;
+}
+
 /** A graded push. */
 export interface Push {
   /** The commit id, or a hash for a plain folder. */
@@ -17,6 +25,7 @@ export interface Push {
   /** Orders pushes with the same time. */
   readonly sequence: number;
   readonly points: number;
+  readonly limit?: Limit | undefined;
 }
 
 /** A distinct version of a student's files for one lab. */
@@ -30,6 +39,8 @@ export interface Submission {
   readonly points: number;
   /** All commits with these files, oldest first. */
   readonly commits: readonly string[];
+  /** The same, and those with equal points that differ only in comments or formatting. */
+  readonly equivalentCommits: readonly string[];
   /** Each push of these files since the first, oldest first. */
   readonly pushes: readonly Push[];
 }
@@ -64,12 +75,16 @@ export function distinctSubmissions(pushes: readonly Push[]): readonly Submissio
   const versions = [...byFiles.values()]
     .flatMap((same) => {
       const own = same.find(isTrusted) ?? same[0];
-      return own === undefined ? [] : [{ own, same }];
+      if (own === undefined) return [];
+      const code = same.find((push) => push.code !== undefined)?.code ?? own.files;
+      return [{ own, same, key: `${code} ${own.points} ${own.limit?.pointsBefore ?? own.points}` }];
     })
     .sort((a, b) => comparePushes(a.own, b.own));
   const origins = new Map<string, Push>();
-  return versions.map(({ own, same }): Submission => {
-    const key = `${same.find(({ code }) => code !== undefined)?.code ?? own.files} ${own.points}`;
+  const equivalents = new Map<string, string[]>();
+  for (const { key, same } of versions)
+    equivalents.set(key, [...(equivalents.get(key) ?? []), ...same.map(({ commit }) => commit)]);
+  return versions.map(({ own, same, key }): Submission => {
     if (isTrusted(own) && !origins.has(key)) origins.set(key, own);
     const origin = own.at === undefined ? own : (origins.get(key) ?? own);
     return {
@@ -79,6 +94,7 @@ export function distinctSubmissions(pushes: readonly Push[]): readonly Submissio
       trusted: isTrusted(origin),
       points: own.points,
       commits: [...new Set(same.map(({ commit }) => commit))],
+      equivalentCommits: equivalents.get(key) ?? [],
       pushes: same.slice(same.indexOf(own)),
     };
   });

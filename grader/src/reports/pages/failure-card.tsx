@@ -15,7 +15,7 @@ const CONTEXT = 9;
 export function FailureCard({
   view,
   graded,
-  group: { checks, lost },
+  group: { checks, lost, anchor, note },
   shown,
   requests,
 }: {
@@ -31,13 +31,14 @@ export function FailureCard({
   const { failure } = check;
   const own = requests.filter(({ result }) => checks.some(({ id }) => id === result?.id));
   return (
-    <section class="failure" id={check.id}>
+    <section class="failure" id={anchor}>
       <div>
         <div class="why">
           <h3>
             <CheckTitle check={check} />
             <small class="bad">−{lost}</small>
           </h3>
+          {note === undefined ? null : <p class="soft">{note}</p>}
           {own.map(({ issue, by, reason, url }) => (
             <p class="notice">
               <a href={url}>{plainText(by)} asks for a regrade</a> (#{issue}): “{plainText(reason)}” To reject

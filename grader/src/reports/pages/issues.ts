@@ -15,6 +15,8 @@ export interface Issue {
   readonly request?: OpenRequest | undefined;
   /** Whether `report confirm` settles it. */
   readonly isAnomaly?: boolean;
+  /** The check whose run shows it. */
+  readonly check?: string | undefined;
   readonly pair?: SavedPair;
 }
 
@@ -23,6 +25,7 @@ const ORDER: readonly Issue['kind'][] = [
   'regrade',
   'blocker',
   'anomaly',
+  'limit',
   'changed',
   'similar',
   'identical',
@@ -53,16 +56,22 @@ export function findIssues(
     const wanted = own.filter(({ standing }) => labs.includes(standing.lab));
     for (const { standing, work, blockers, flags, anomalies } of wanted) {
       const owner = work?.owner ?? student.login;
+      const checkOf = (text: string): string | undefined => anomalies.find((one) => one.text === text)?.check;
       for (const text of blockers)
         add(
-          { kind: 'blocker', text, isAnomaly: anomalies.some((one) => one.text === text) },
+          {
+            kind: 'blocker',
+            text,
+            check: checkOf(text),
+            isAnomaly: anomalies.some((one) => one.text === text),
+          },
           standing.lab,
           [owner],
           student.login,
         );
       for (const { kind, summary, request, owners = [owner] } of flags)
         add(
-          { kind, text: summary, request, isAnomaly: kind === 'anomaly' },
+          { kind, text: summary, request, check: checkOf(summary), isAnomaly: kind === 'anomaly' },
           standing.lab,
           owners,
           student.login,

@@ -9,7 +9,7 @@ import type { Page } from './page.tsx';
 import { Histogram, percent } from './plots.tsx';
 import { ReleaseForm } from './release-form.tsx';
 import { CheckTitle, RequirementsTable } from './result-view.tsx';
-import { StillReleased } from './score.tsx';
+import { LimitMark, StillReleased } from './score.tsx';
 import {
   Links,
   PacketLinks,
@@ -156,6 +156,7 @@ function OwnersTable({ view, lab }: { readonly view: View; readonly lab: LabEntr
                   ) : (
                     <PointsBar points={points} isPassed={standing.passed} />
                   )}
+                  <LimitMark score={score} />
                   <StillReleased score={score} />
                 </div>
               );

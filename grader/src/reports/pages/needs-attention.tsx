@@ -7,6 +7,7 @@ const TAGS: Readonly<Record<Issue['kind'], readonly [string, string]>> = {
   regrade: ['warn', 'regrade request'],
   blocker: ['bad', 'not released'],
   anomaly: ['warn', 'check'],
+  limit: ['warn', 'no effect'],
   changed: ['warn', 'changed after release'],
   similar: ['bad', 'similar code'],
   identical: ['bad', 'identical code'],
@@ -125,6 +126,12 @@ function Description({ view, issue }: { readonly view: View; readonly issue: Iss
       </>
     );
   if (kind === 'identical') return <>Submitted the same code</>;
+  if (issue.check !== undefined && work !== undefined)
+    return (
+      <>
+        {plainText(text)} · <a href={`${view.up}${workPath(work)}#${issue.check}`}>see the run</a>
+      </>
+    );
   // These can start with a login or the name of a file.
   if (issue.isAnomaly) return <>{plainText(text)}</>;
   return <>{plainText(text.slice(0, 1).toUpperCase() + text.slice(1))}</>;

@@ -8,7 +8,7 @@ import { NeedsAttention } from './needs-attention.tsx';
 import type { Page } from './page.tsx';
 import { Histogram } from './plots.tsx';
 import { RequirementsTable } from './result-view.tsx';
-import { StillReleased } from './score.tsx';
+import { LimitMark, StillReleased } from './score.tsx';
 import { LocalTime, Passed, passedSort, searchText, studentPath, type View, workPath } from './site-view.tsx';
 import { distribution, labGrades, labStatistics, mean, median } from './statistics.ts';
 
@@ -188,6 +188,7 @@ function LabCell({ entry, lab }: { readonly entry: StudentEntry; readonly lab: s
   return (
     <>
       <CurrentScore one={one} />
+      <LimitMark score={one.score} />
       <StillReleased score={one.score} />
     </>
   );

@@ -1,5 +1,5 @@
 import type { ReleasedScore } from '../../gradebook/releases.ts';
-import { pointsOf, type ShownScore } from '../../gradebook/score.ts';
+import { limitSuffix, pointsOf, type ShownScore } from '../../gradebook/score.ts';
 
 function formatPoints(score: ReleasedScore): string {
   return score.exempt ? 'exempt' : (pointsOf(score)?.toFixed2() ?? '–');
@@ -10,10 +10,16 @@ export function Score({ score }: { readonly score: ShownScore }) {
   return (
     <>
       {formatPoints(score.current)}
+      <LimitMark score={score} />
       {deducted === undefined ? null : <small class="soft"> after −{deducted} for extra days</small>}
       <StillReleased score={score} />
     </>
   );
+}
+
+export function LimitMark({ score }: { readonly score: ShownScore }) {
+  const text = limitSuffix(score.current);
+  return text === '' ? null : <small class="soft">{text}</small>;
 }
 
 /** Follows a score that isn't the one that the student sees. */

@@ -123,7 +123,7 @@ interface ViolatedRequirement {
   readonly id: string;
   readonly text: string;
   readonly owners: readonly string[];
-  /** A check that failed for the first of the owners. */
+  /** The anchor of the failure on the page of the first of the owners. */
   readonly check: string;
 }
 
@@ -132,7 +132,11 @@ export function violatedRequirements(labs: readonly LabEntry[]): readonly Violat
   const found = new Map<string, ViolatedRequirement & { owners: string[] }>();
   for (const { id: lab, owners } of labs) {
     for (const { result, owner } of owners.flatMap(({ counted }) => counted)) {
-      for (const { id: check, failure } of result.checks) {
+      const wrongSteps = (result.deductions ?? []).map(({ requirement, failure }) => ({
+        id: `requirement-${requirement}`,
+        failure,
+      }));
+      for (const { id: check, failure } of [...result.checks, ...wrongSteps]) {
         const [requirement] = failure?.requirements ?? [];
         if (requirement === undefined || failure?.kind === 'not-implemented') continue;
         const key = `${lab} ${requirement.id}`;

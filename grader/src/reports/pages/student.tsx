@@ -1,4 +1,5 @@
 import { noGradeText } from '../../gradebook/ledger-text.ts';
+import { describeLimit } from '../../gradebook/limit-text.ts';
 import { plainTime } from '../../gradebook/policy/dates.ts';
 import { Rational } from '../../gradebook/policy/rational.ts';
 import type { Standing } from '../../gradebook/policy/standing.ts';
@@ -66,6 +67,16 @@ export function studentPage(view: View, entry: StudentEntry): Page {
         <section class="scroll" aria-label="Slip days">
           <SlipDays view={view} labs={labs} />
         </section>
+        {standing.labs.map((one) => {
+          const limit = describeLimit(one);
+          return (
+            limit && (
+              <p class="notice">
+                Lab {one.lab.slice(3)} · {plainText(limit)}
+              </p>
+            )
+          );
+        })}
         <p>
           <PolicyLink view={view} path="slipDays.free">
             {counted(free, 'free slip day')}

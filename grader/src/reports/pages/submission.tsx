@@ -10,6 +10,7 @@ import { AnswerForm } from './answer-form.tsx';
 import { FailureCard } from './failure-card.tsx';
 import { groupFailures, hasSamePlace } from './failures.ts';
 import { findIssues } from './issues.ts';
+import { LimitCard } from './limit.tsx';
 import { NeedsAttention } from './needs-attention.tsx';
 import type { Page } from './page.tsx';
 import { Score } from './score.tsx';
@@ -55,6 +56,7 @@ export function submissionPage(view: View, lab: LabEntry, owner: OwnerEntry): Pa
         {results.map((graded, index) => (
           <ResultView
             view={view}
+            owner={owner}
             graded={graded}
             requests={requests}
             name={results.length === 1 ? '' : `Submission ${index + 1} of ${results.length}: `}
@@ -66,6 +68,7 @@ export function submissionPage(view: View, lab: LabEntry, owner: OwnerEntry): Pa
         ) : (
           <AdjustmentsTable members={members} rows={adjustments} />
         )}
+        {issues.map(({ kind, text }) => kind === 'limit' && <p class="notice">{plainText(text)}</p>)}
         {view.isServed ? (
           <section class="failure">
             <AnswerForm work={work} requests={requests} />
@@ -133,26 +136,32 @@ function MembersTable({
 /** A result: each cause of lost points, then all checks, and everything that is needed to reproduce it. */
 function ResultView({
   view,
+  owner,
   graded,
   requests,
   name,
 }: {
   readonly view: View;
+  readonly owner: OwnerEntry;
   readonly graded: Graded;
   readonly requests: readonly OpenRequest[];
   readonly name: string;
 }) {
   const { result, grading, path, key } = graded;
   // Only failures need the counterexamples and the code.
-  const hasFailures = result.checks.some(({ failure }) => failure !== undefined);
+  const hasFailures = [...result.checks, ...(result.deductions ?? [])].some(
+    ({ failure }) => failure !== undefined,
+  );
   const detailed = hasFailures ? graded.load({ traces: false }) : result;
   const failures = groupFailures(detailed);
   return (
     <>
       <h2>
         {name}
-        {result.points} of {result.of} points
+        {result.pointsBeforeLimit ?? result.points} of {result.of} points
+        {(result.pointsBeforeLimit ?? 0) > result.points ? ' before the limit' : ''}
       </h2>
+      <LimitCard view={view} owner={owner} graded={graded} />
       {result.problems.length === 0 ? null : (
         <>
           <p class="bad">{wasJudged(result) ? 'Errors that block checks:' : 'Not graded:'}</p>
@@ -172,7 +181,7 @@ function ResultView({
           graded={{ ...graded, grading: detailed.grading ?? grading }}
           group={group}
           requests={requests}
-          shown={failures.slice(0, index).find((one) => hasSamePlace(one, group))?.checks[0].id}
+          shown={failures.slice(0, index).find((one) => hasSamePlace(one, group))?.anchor}
         />
       ))}
       <CheckList title="Passed" checks={result.checks.filter(({ verdict }) => verdict === 'pass')} />
