@@ -14,7 +14,7 @@ export interface Round {
 const MAX_ATTEMPTS = 6;
 
 /**
- * A run of three nodes in which the check decides when each message of the roles arrives. It is a real run: it forges nothing, and
+ * A run in which the check decides when each message of the roles arrives. It is a real run: it forges nothing, and
  * skips a message that the nodes don't send. So a safe design passes any script, whatever it makes of it.
  */
 export class DirectedRun {
@@ -25,19 +25,20 @@ export class DirectedRun {
   private readonly withValue = new Set<NodeId>();
   /** The highest round that each node has started. */
   private readonly started = new Map<NodeId, number>();
+  private uninformed: readonly NodeId[] = [];
   private restartCount = 0;
 
-  constructor(draw: Draw, stage: Stage) {
+  constructor(draw: Draw, stage: Stage, nodes = 3) {
     this.draw = draw;
     this.run = runPaxos(draw, {
       stage,
-      nodes: 3,
+      nodes,
       isLossless: true,
       elections: trusting((id) => (this.leaders.has(id) ? id : ([...this.leaders].at(-1) ?? -1))),
       onStep: (step) => this.record(step),
     });
-    this.run.route('messages arrive late, twice or never', (_from, _to, message) =>
-      isOfRoles(message) ? [] : undefined,
+    this.run.route('messages arrive late, twice or never', (_from, to, message) =>
+      isOfRoles(message) || this.uninformed.includes(to) ? [] : undefined,
     );
     this.run.start();
   }
@@ -95,6 +96,11 @@ export class DirectedRun {
   propose(node: NodeId): void {
     if (!this.withValue.has(node)) propose(this.run, this.draw, [node], this.restartCount);
     this.withValue.add(node);
+  }
+
+  /** Messages of the student's own types, which could tell a decision, no longer reach these nodes. */
+  keepUninformed(...nodes: readonly NodeId[]): void {
+    this.uninformed = nodes;
   }
 
   wait(ms: number): void {

@@ -1,24 +1,24 @@
+import { restartAll } from './fault-runs.ts';
 import { checksOf, property } from 'harness/author';
 import { DirectedRun } from './directed-run.ts';
 import type { Lab4 } from './interface.ts';
-import { CASTS, CRASH_RACES, RACES, type Race } from './races.ts';
+import { CASTS, CRASH_RACES, RACES, RACES_OF_FIVE, type Race } from './races.ts';
 import type { Stage } from './rules.ts';
 import { type Draw, draws, MS } from './runs.ts';
 
 const check = checksOf<Lab4>('node');
 
+/** Time for delayed learns, which count too. */
+const AFTERMATH = MS / 2;
+
 function playAll(races: readonly Race[], stage: Stage, draw: Draw): void {
-  let last: DirectedRun | undefined;
   for (const race of races) {
     for (const [a, b, c] of CASTS) {
-      last = new DirectedRun(draw, stage);
-      race(last, a, b, c);
-      // Delayed learns count too.
-      last.wait(MS / 2);
+      const run = new DirectedRun(draw, stage);
+      race(run, a, b, c);
+      run.wait(AFTERMATH);
     }
   }
-  // Only now: a lack of progress must not hide a second value in a later race.
-  last?.finish(0);
 }
 
 check(
@@ -30,7 +30,15 @@ check(
     requires: ['4.20'],
     hint: 'Write down rnd, vrnd and vval of each node after each step. Which node should have stopped the second value?',
   },
-  property([draws], (_student, draw) => playAll(RACES, 'retries', draw), { runs: 1 }),
+  property([draws], (_student, draw) => {
+      playAll(RACES, 'retries', draw);
+      for (const race of RACES_OF_FIVE) {
+        const run = new DirectedRun(draw, 'retries', 5);
+        race(run);
+        run.wait(AFTERMATH);
+        if (race === RACES_OF_FIVE.at(-1)) run.finish(3);
+      }
+    }, { runs: 1 }),
 );
 
 check(
@@ -42,5 +50,8 @@ check(
     requires: ['4.23', '4.24', '4.25'],
     hint: 'Compare what the node knew before its crash with what it knows afterwards.',
   },
-  property([draws], (_student, draw) => playAll(CRASH_RACES, 'restarts', draw), { runs: 1 }),
+  property([draws], (_student, draw) => {
+playAll(CRASH_RACES, 'restarts', draw);
+restartAll(draw);
+}, { runs: 1 }),
 );

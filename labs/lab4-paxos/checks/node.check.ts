@@ -144,7 +144,6 @@ check(
         stage: 'retries',
         nodes: 3,
         elections: trusting(() => leader),
-        about: ['propose-only-if-needed'],
       });
       run.start();
       propose(run, draw, [1, 2]);

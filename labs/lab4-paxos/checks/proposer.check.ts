@@ -1,3 +1,4 @@
+import { createProposer, increaseCrnd } from './role-answers.ts';
 import { checksOf, expect, fc, property } from 'harness/author';
 import { type Lab4, NO_ROUND, NO_VALUE, type PromiseReport, quorumOf } from './interface.ts';
 import { proposerAnswer } from './oracle.ts';
@@ -43,7 +44,7 @@ check(
   },
   (student) => {
     for (const nodeCount of [1, 2, 3, 4, 5, 6, 7]) {
-      const proposer = new student.Proposer(0, nodeCount);
+      const proposer = createProposer(student, 0, nodeCount);
       proposer.clientValue = 'a';
       for (let from = 0; from < nodeCount; from++) {
         const isComplete = from + 1 === quorumOf(nodeCount);
@@ -65,18 +66,18 @@ check(
     requires: ['4.6'],
   },
   (student) => {
-    const proposer = new student.Proposer(1, 5);
+    const proposer = createProposer(student, 1, 5);
     proposer.clientValue = 'a';
     const handle = (from: number, rnd: number, ...report: Report) =>
       proposer.handlePromise(promise(1, from, rnd, ...report));
     for (const from of [2, 2, 2, 4, 2, 4])
       expect(handle(from, 1), 'the answer while only nodes 2 and 4 of 5 have promised').toBeUndefined();
     expect(handle(0, 6), 'the answer to a promise for round 6, in round 1').toBeUndefined();
-    proposer.increaseCrnd();
+    increaseCrnd(proposer, 5);
     expect(handle(0, 1), 'the answer to a promise for round 1, in round 6').toBeUndefined();
     expect(handle(0, 6), 'the answer to the first promise for round 6').toBeUndefined();
     expect(handle(1, 6, 4, 'old'), 'the answer to the second promise for round 6').toBeUndefined();
-    proposer.increaseCrnd();
+    increaseCrnd(proposer, 5);
     expect(handle(2, 11), 'the answer to the first promise for round 11').toBeUndefined();
     expect(handle(3, 11), 'the answer to the second promise for round 11').toBeUndefined();
     expect(handle(4, 11), 'the answer to the third promise for round 11').toEqual({
@@ -96,18 +97,18 @@ check(
     requires: ['4.7'],
   },
   (student) => {
-    const proposer = new student.Proposer(1, 3);
-    proposer.increaseCrnd();
+    const proposer = createProposer(student, 1, 3);
+    increaseCrnd(proposer, 3);
     proposer.handlePromise(promise(1, 0, 4));
     proposer.clientValue = 'new';
     expect(
       proposer.handlePromise(promise(1, 2, 4)),
       'the accept, after the client value arrived between the two promises',
     ).toEqual({ from: 1, rnd: 4, val: 'new' });
-    proposer.increaseCrnd();
+    increaseCrnd(proposer, 3);
     proposer.handlePromise(promise(1, 0, 7, 5, 'old'));
     proposer.handlePromise(promise(1, 2, 7));
-    proposer.increaseCrnd();
+    increaseCrnd(proposer, 3);
     proposer.handlePromise(promise(1, 1, 10));
     expect(
       proposer.handlePromise(promise(1, 2, 10)),
@@ -135,7 +136,7 @@ check(
       [[], low, 'c'],
     ];
     for (const [first, second, val] of cases) {
-      const proposer = new student.Proposer(4, 5);
+      const proposer = createProposer(student, 4, 5);
       proposer.handlePromise(promise(4, 4, 4));
       proposer.handlePromise(promise(4, 0, 4, ...first));
       const reports = [first, second].map(([vrnd, vval]) =>
@@ -173,13 +174,13 @@ check(
     ],
     (student, nodeCount, anyId, acceptedRounds, steps) => {
       const id = anyId % nodeCount;
-      const proposer = new student.Proposer(id, nodeCount);
+      const proposer = createProposer(student, id, nodeCount);
       proposer.clientValue = 'client';
       let crnd = id;
       let promises: PromiseReport[] = [];
       for (const next of steps) {
         if (next === 'increase') {
-          proposer.increaseCrnd();
+          increaseCrnd(proposer, nodeCount);
           crnd += nodeCount;
           promises = [];
           continue;

@@ -66,12 +66,20 @@ const promiseForOldRound: Race = (run, a, b, c) => {
   run.accept(next, a, b);
 };
 
-/** Meanwhile, nodes may ask each other for the decision. */
-const singleVote: Race = (run, a, b, c) => {
+const repeatedLearn: Race = (run, a, b, c) => {
   const round = run.round(a, [a, b], [a]);
-  for (const to of [a, a]) run.learn(round, a, to);
+  run.keepUninformed(b, c);
+  run.learn(round, a, a);
+  run.learn(round, a, a);
+  run.round(c, [c, b], [c, b]);
+};
+
+/** Nodes have time to ask each other for a decision that doesn't exist yet. */
+const questionAfterOneVote: Race = (run, a, b, c) => {
+  run.round(a, [a, b], [a]);
+  run.keepUninformed(c);
   run.resign(a);
-  run.wait(6 * MS);
+  run.wait(8 * MS);
   run.round(c, [c, b], [c, b]);
 };
 
@@ -106,9 +114,30 @@ export const RACES: readonly Race[] = [
   staleVoteLast,
   promiseAfterQuorum,
   promiseForOldRound,
-  singleVote,
+  repeatedLearn,
+  questionAfterOneVote,
   votesInTwoRounds,
   reportsOfTwoRounds,
+];
+
+/** With three nodes, a leader that handles its own messages directly is half of each quorum, which hides these races. */
+export const RACES_OF_FIVE: readonly ((run: DirectedRun) => void)[] = [
+  function acceptAfterHigherVote(run) {
+    const low = run.round(0, [0, 1, 2], [0]);
+    run.round(4, [4, 3, 2], [4, 3, 1]);
+    run.accept(low, 1);
+    run.round(2, [2, 1, 0], [2, 1, 0]);
+  },
+  function repeatedPromise(run) {
+    run.round(0, [0, 1, 2], [0, 1, 2]);
+    run.round(4, [4, 3, 3], [4, 3, 2]);
+  },
+  function twoStaleVotes(run) {
+    const low = run.round(0, [0, 1, 2], [0, 1]);
+    run.round(4, [4, 3, 2], [4, 3, 2]);
+    for (const from of [0, 1, 1]) run.learn(low, from, 0);
+    run.round(0, [0, 2, 1], [0, 2, 1]);
+  },
 ];
 
 function crashInPromise(afterEffects: number): Race {
@@ -137,10 +166,28 @@ function crashInVote(afterEffects: number): Race {
   };
 }
 
+function crashInLastVote(afterEffects: number): Race {
+  return (run, a, b, c) => {
+    const round = run.round(a, [a, b], [a]);
+    run.crashAfter(b, afterEffects);
+    run.accept(round, b);
+    run.restart(b);
+    run.round(c, [c, b], [c, b]);
+  };
+}
+
 const restartAfterVote: Race = (run, a, b, c) => {
   run.round(a, [a, b], [a, b]);
   run.restart(b);
   run.round(c, [c, b], [c, b]);
+};
+
+const restartAfterPromise: Race = (run, a, b, c) => {
+  const low = run.round(a, [a, b], [a]);
+  const high = run.round(c, [c, b], [c]);
+  run.restart(b);
+  run.accept(low, b);
+  run.accept(high, b);
 };
 
 const restartAfterVoteWithoutPromise: Race = (run, a, b, c) => {
@@ -201,7 +248,9 @@ export const CRASH_RACES: readonly Race[] = [
   restartAfterVote,
   restartAfterVoteWithoutPromise,
   restartWithStaleVote,
-  ...[99, 1, 2].map(crashInPromise),
+  restartAfterPromise,
+  ...[1, 2].map(crashInPromise),
+  crashInLastVote(3),
   ...[2, 4].map(crashInVote),
   ...[true, false].flatMap((leadsAgain) => [
     oldPromisesAgain(leadsAgain),

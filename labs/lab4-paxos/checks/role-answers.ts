@@ -3,7 +3,7 @@
  * sees it, so that one mistake is charged once.
  */
 import { expect, requirement } from 'harness/author';
-import type { Learn, Learner } from './interface.ts';
+import type { Lab4, Learn, Learner, Proposer } from './interface.ts';
 import { type AcceptorInput, acceptorAnswer, isLearnable, learnerAnswer } from './oracle.ts';
 
 export function expectAcceptorAnswer(
@@ -31,4 +31,20 @@ export function expectLearnerAnswers(learner: Learner, nodeCount: number, learns
       expect(answer, note).toEqual(learnerAnswer(nodeCount, soFar));
     hasReturned ||= answer !== undefined;
   }
+}
+
+/** Creates a proposer for a check that relies on its rounds. */
+export function createProposer(student: Lab4, id: number, nodeCount: number): Proposer {
+  return expectRound(new student.Proposer(id, nodeCount), id, `the first crnd of node ${id}`);
+}
+
+export function increaseCrnd(proposer: Proposer, nodeCount: number): void {
+  const { crnd } = proposer;
+  proposer.increaseCrnd();
+  expectRound(proposer, crnd + nodeCount, `the crnd after ${crnd}, with ${nodeCount} nodes`);
+}
+
+function expectRound(proposer: Proposer, expected: number, note: string): Proposer {
+  requirement('4.4', () => expect(proposer.crnd, note).toBe(expected));
+  return proposer;
 }

@@ -7,7 +7,7 @@ import {
   type PromiseReport,
 } from '../../../labs/lab4-paxos/checks/interface.ts';
 import { type AcceptorInput, proposerAnswer } from '../../../labs/lab4-paxos/checks/oracle.ts';
-import { expectAcceptorAnswer, expectLearnerAnswers } from '../../../labs/lab4-paxos/checks/role-answers.ts';
+import { createProposer, increaseCrnd, expectAcceptorAnswer, expectLearnerAnswers } from '../../../labs/lab4-paxos/checks/role-answers.ts';
 
 const acceptor = checksOf<Lab4>('acceptor');
 const proposer = checksOf<Lab4>('proposer');
@@ -90,17 +90,16 @@ proposer(
     ],
     (student, nodeCount, anyId, acceptedRounds, steps) => {
       const id = anyId % nodeCount;
-      const role = new student.Proposer(id, nodeCount);
+      const role = createProposer(student, id, nodeCount);
       let clientValue = 'client';
       role.clientValue = clientValue;
       let crnd = id;
       let promises: PromiseReport[] = [];
       for (const step of steps) {
         if (step === 'increase') {
-          role.increaseCrnd();
+          increaseCrnd(role, nodeCount);
           crnd += nodeCount;
           promises = [];
-          expect(role.crnd, `crnd of node ${id} of ${nodeCount} after increaseCrnd`).toBe(crnd);
         } else if ('value' in step) {
           clientValue = step.value;
           role.clientValue = clientValue;

@@ -129,3 +129,36 @@ it('a huge value is shortened in the report', () => {
 function prepares(crnd: number): readonly Effect[] {
   return [0, 1, 2].map((to) => send(to, { type: 'prepare', from: 2, crnd }));
 }
+
+describe('an acceptor that answers in a later step', () => {
+  const deliver = (message: Message): NodeEvent => ({ type: 'deliver', from: Number(message.from), message });
+  const accept = deliver({ type: 'accept', from: 1, rnd: 1, val: 'a' });
+  const prepare = deliver({ type: 'prepare', from: 2, crnd: 2 });
+  const learns = [0, 1, 2].map((to) => send(to, { type: 'learn', from: 0, rnd: 1, val: 'a' }));
+  const promise = (vrnd: number, vval: string) => send(2, { type: 'promise', to: 2, from: 0, rnd: 2, vrnd, vval });
+  const put = { type: 'put', key: 'state', value: 1 } as Effect;
+  const sync: Effect = { type: 'sync' };
+
+  it.each([
+    ['may announce its vote after a higher promise that reports it', [sync, promise(1, 'a')], []],
+    ['must not announce a vote that its promise denied', [sync, promise(-1, '')], ['accept-current-rounds']],
+    ['must sync first', [promise(1, 'a'), sync], ['store-before-answer']],
+  ])('%s', (_name, flushed, broken) => {
+    const run = new Run();
+    run.start(0, 0);
+    run.step(1, 0, accept, put);
+    run.step(2, 0, prepare, put);
+    run.step(5, 0, timer('flush'), ...flushed);
+    run.step(6, 0, timer('flush'), ...learns);
+    run.step(4 * MS, 0, timer('timeout'));
+    expect(run.broken).toEqual(broken);
+  });
+
+  it('must answer within ms', () => {
+    const run = new Run();
+    run.start(0, 0);
+    run.step(1, 0, prepare, put);
+    run.step(MS + 2, 0, timer('flush'), sync, promise(-1, ''));
+    expect(run.violations).toMatchObject([{ rule: 'answer-prepares', cause: { time: 1 } }]);
+  });
+});
