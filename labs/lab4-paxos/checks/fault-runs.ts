@@ -13,6 +13,9 @@ import {
   trusting,
 } from './runs.ts';
 
+/** A new leader causes steps, at which the adversary can change the leader again. Without a limit, that may never end. */
+const MAX_LEADER_CHANGES = 10;
+
 /**
  * Runs a schedule while leaders change. `clients` nodes start with a client value. A decision soon ends all rounds, so a restless run
  * tries to prevent it: more rounds are more chances to choose a second value.
@@ -49,8 +52,10 @@ export function playWithLeaders(draw: Draw, schedule: Schedule, isRestless: bool
   run.start();
   if (isRestless) run.drop('every learn', (_from, _to, { type }) => type === 'learn');
   propose(run, draw, [...run.ids.slice(first), ...run.ids.slice(0, first)].slice(0, clients));
+  let changeCount = 0;
   run.play({
     lead: (node, choice) => {
+      if (++changeCount > MAX_LEADER_CHANGES) return;
       leaders.change(run, node, choice);
       proposeAgain();
     },

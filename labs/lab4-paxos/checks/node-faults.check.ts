@@ -3,6 +3,7 @@ import { progress } from '../guarantees.ts';
 import { playWithHeartbeats, playWithLeaders, restartAll } from './fault-runs.ts';
 import type { Lab4 } from './interface.ts';
 import { sentIn } from './messages.ts';
+import { COUNT_ITSELF } from './node-rules.ts';
 import { allDecided, draws, MS, propose, runPaxos, SOON, trusting } from './runs.ts';
 
 const check = checksOf<Lab4>('node');
@@ -84,7 +85,7 @@ check(
   property(
     [draws],
     (_student, draw) => {
-      const run = runPaxos(draw, { stage: 'retries', nodes: 3 });
+      const run = runPaxos(draw, { stage: 'retries', nodes: 3, moreRules: [COUNT_ITSELF] });
       run.start();
       propose(run, draw);
       run.runFor(draw.crashAt);

@@ -1,6 +1,6 @@
-import { restartAll } from './fault-runs.ts';
 import { checksOf, property } from 'harness/author';
 import { DirectedRun } from './directed-run.ts';
+import { restartAll } from './fault-runs.ts';
 import type { Lab4 } from './interface.ts';
 import { CASTS, CRASH_RACES, RACES, RACES_OF_FIVE, type Race } from './races.ts';
 import type { Stage } from './rules.ts';
@@ -30,7 +30,9 @@ check(
     requires: ['4.20'],
     hint: 'Write down rnd, vrnd and vval of each node after each step. Which node should have stopped the second value?',
   },
-  property([draws], (_student, draw) => {
+  property(
+    [draws],
+    (_student, draw) => {
       playAll(RACES, 'retries', draw);
       for (const race of RACES_OF_FIVE) {
         const run = new DirectedRun(draw, 'retries', 5);
@@ -38,7 +40,9 @@ check(
         run.wait(AFTERMATH);
         if (race === RACES_OF_FIVE.at(-1)) run.finish(3);
       }
-    }, { runs: 1 }),
+    },
+    { runs: 1 },
+  ),
 );
 
 check(
@@ -50,8 +54,12 @@ check(
     requires: ['4.23', '4.24', '4.25'],
     hint: 'Compare what the node knew before its crash with what it knows afterwards.',
   },
-  property([draws], (_student, draw) => {
-playAll(CRASH_RACES, 'restarts', draw);
-restartAll(draw);
-}, { runs: 1 }),
+  property(
+    [draws],
+    (_student, draw) => {
+      playAll(CRASH_RACES, 'restarts', draw);
+      restartAll(draw);
+    },
+    { runs: 1 },
+  ),
 );

@@ -10,7 +10,7 @@ import { lastTimer } from '../../paxos-common/last-timer.ts';
 import { PROGRESS, VALIDITY } from '../guarantees.ts';
 import { inTime } from './duties.ts';
 import type { History } from './history.ts';
-import { contentOf, isDecide, keyOf, sentIn } from './messages.ts';
+import { contentOf, isDecide, keyOf, received, sentIn } from './messages.ts';
 import {
   BACK_OFF,
   idleAfter,
@@ -138,9 +138,10 @@ export const ROUND_RULES: readonly Rule<History>[] = [
     statement: 'A node starts its first round without waiting for a retry',
     hint: 'Try to start a round in `onRequest` and in `onTrust`.',
     check: inTime((step, history) => {
-      const { crnd, receivers, life } = history.of(step.node);
+      const { crnd, receivers, life, messagesInThisLife } = history.of(step.node);
       const hasStarted = life > 0 || crnd >= 0 || receivers.has(keyOf({ type: 'accept', rnd: 0 }));
-      if (hasStarted || !shouldPropose(step, history)) return undefined;
+      // It may give the round of another node time to finish.
+      if (hasStarted || messagesInThisLife > 0 || !shouldPropose(step, history)) return undefined;
       return {
         mistake: {
           text: `started no round within ${history.setting.ms} ms, although it trusted itself and had a client value`,
@@ -157,6 +158,30 @@ export const ROUND_RULES: readonly Rule<History>[] = [
     }),
   },
 ];
+
+/** Only for runs with a single leader: otherwise a node may have given up its round for reasons that no step shows. */
+export const COUNT_ITSELF: Rule<History> = {
+  id: 'count-itself',
+  requirement: '4.11',
+  explains: [PROGRESS.id],
+  statement: "A leader's own acceptor takes part in its rounds",
+  hint: 'Use `env.broadcast`, which includes this node.',
+  check: inTime((step, history) => {
+    const { crnd, acceptor, decision } = history.of(step.node);
+    if (received(step, 'promise')?.rnd !== crnd || acceptor.highestKnown > crnd || decision !== undefined)
+      return undefined;
+    if (!history.mayBeHidden('prepare', step.node, crnd) || history.proposed.has(crnd)) return undefined;
+    const promises = history.promisesFor(crnd, step);
+    const owner = history.owners.get(crnd);
+    if (owner === undefined || promises.has(step.node) || promises.size + 1 !== history.quorum)
+      return undefined;
+    const text = `neither sent its prepare for round ${crnd} to itself nor counted its own promise, which would complete a quorum`;
+    return {
+      mistake: { text, handlers: [], cause: owner.cause, effect: owner.effect },
+      isEndedBy: ({ effects }) => sentIn(effects, 'accept').length > 0 || effects.some(isDecide),
+    };
+  }),
+};
 
 /** How a leader repeats rounds. */
 export const RETRY_RULES: readonly Rule<History>[] = [

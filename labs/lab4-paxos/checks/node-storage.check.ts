@@ -135,6 +135,7 @@ check(
   property(
     [draws],
     (_student, draw) => {
+      restartAll(draw);
       // Only node 4 of five is up. The check delivers the promises of the others.
       let leader = 4;
       let round = -1;

@@ -1,7 +1,7 @@
-import { createProposer, increaseCrnd } from './role-answers.ts';
 import { checksOf, expect, fc, property } from 'harness/author';
 import { type Lab4, NO_ROUND, NO_VALUE, type PromiseReport, quorumOf } from './interface.ts';
 import { proposerAnswer } from './oracle.ts';
+import { createProposer, increaseCrnd } from './role-answers.ts';
 
 const check = checksOf<Lab4>('proposer');
 

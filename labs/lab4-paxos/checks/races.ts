@@ -26,6 +26,13 @@ const acceptAfterHigherPromise: Race = (run, a, b, c) => {
 };
 
 const acceptAfterHigherVote: Race = (run, a, b, c) => {
+  const low = run.round(a, [a, b], []);
+  run.round(c, [c, b], [c, a]);
+  run.accept(low, a);
+  run.round(b, [b, a], [b, a]);
+};
+
+const replacedVote: Race = (run, a, b, c) => {
   const low = run.round(a, [a, b], [a]);
   run.round(c, [c, b], [c, a]);
   run.accept(low, a);
@@ -110,6 +117,7 @@ export const RACES: readonly Race[] = [
   takeover,
   acceptAfterHigherPromise,
   acceptAfterHigherVote,
+  replacedVote,
   staleVoteFirst,
   staleVoteLast,
   promiseAfterQuorum,

@@ -16,7 +16,7 @@ import { AGREEMENT, DURABILITY, VALIDITY } from '../guarantees.ts';
 import type { Lab4 } from './interface.ts';
 import { OutcomeObserver } from './outcomes.ts';
 import { OwnElection } from './own-election.ts';
-import { paxosRules, RULES_OF, SAFETY, type Stage } from './rules.ts';
+import { paxosRules, RULES_OF, type Rules, SAFETY, type Stage } from './rules.ts';
 
 /** The `ms` of all nodes, and the `delta` of their failure detectors, in virtual ms. */
 export const MS = 100;
@@ -77,6 +77,8 @@ type Setting = ({ readonly nodes: number } | { readonly schedule: Schedule }) & 
   readonly isLossless?: boolean;
   /** The run is watched with the rules of this stage and the earlier ones. */
   readonly stage: Stage;
+  /** Further rules that hold in this run. */
+  readonly moreRules?: Rules;
   /** The ids of the rules that the check is about. Only these fail the run. */
   readonly about?: readonly string[];
   /** The values in messages that the check forges. */
@@ -88,12 +90,20 @@ type Setting = ({ readonly nodes: number } | { readonly schedule: Schedule }) & 
 /** Creates a run with a `PaxosNode` on each node. The safety guarantees are checked after each step. */
 export function runPaxos(
   draw: Draw,
-  { elections = heartbeats, stage, about = [], forgedValues, onStep = () => {}, ...setting }: Setting,
+  {
+    elections = heartbeats,
+    stage,
+    moreRules = [],
+    about = [],
+    forgedValues,
+    onStep = () => {},
+    ...setting
+  }: Setting,
 ): Scenario {
   const elected = new Map<NodeId, LeaderElection>();
   const nodeCount = 'schedule' in setting ? setting.schedule.nodes : setting.nodes;
   const isTimed = !('schedule' in setting) || hasTrueClocks(setting.schedule);
-  const rules = RULES_OF[stage].filter((rule) => isTimed || SAFETY.includes(rule));
+  const rules = [...RULES_OF[stage], ...moreRules].filter((rule) => isTimed || SAFETY.includes(rule));
   const outcomes = new OutcomeObserver(nodeCount, forgedValues);
   const run = simulate<Lab4>({
     seed: draw.seed,

@@ -7,7 +7,12 @@ import {
   type PromiseReport,
 } from '../../../labs/lab4-paxos/checks/interface.ts';
 import { type AcceptorInput, proposerAnswer } from '../../../labs/lab4-paxos/checks/oracle.ts';
-import { createProposer, increaseCrnd, expectAcceptorAnswer, expectLearnerAnswers } from '../../../labs/lab4-paxos/checks/role-answers.ts';
+import {
+  createProposer,
+  expectAcceptorAnswer,
+  expectLearnerAnswers,
+  increaseCrnd,
+} from '../../../labs/lab4-paxos/checks/role-answers.ts';
 
 const acceptor = checksOf<Lab4>('acceptor');
 const proposer = checksOf<Lab4>('proposer');

@@ -135,7 +135,8 @@ describe('an acceptor that answers in a later step', () => {
   const accept = deliver({ type: 'accept', from: 1, rnd: 1, val: 'a' });
   const prepare = deliver({ type: 'prepare', from: 2, crnd: 2 });
   const learns = [0, 1, 2].map((to) => send(to, { type: 'learn', from: 0, rnd: 1, val: 'a' }));
-  const promise = (vrnd: number, vval: string) => send(2, { type: 'promise', to: 2, from: 0, rnd: 2, vrnd, vval });
+  const promise = (vrnd: number, vval: string) =>
+    send(2, { type: 'promise', to: 2, from: 0, rnd: 2, vrnd, vval });
   const put = { type: 'put', key: 'state', value: 1 } as Effect;
   const sync: Effect = { type: 'sync' };
 
