@@ -6,11 +6,11 @@ import { Students } from '../checks/students.ts';
 import { type Output, truncated } from '../run/captured-console.ts';
 import { describeFailure } from '../run/describe-error.ts';
 import type { Failure } from '../run/failure.ts';
-import { isMachineBusy } from '../run/machine-load.ts';
 import { OwnSocketError, WaitTimeout } from '../sockets/errors.ts';
 import type { RunnerProcess } from '../sockets/runner-process.ts';
 import { Scope } from '../sockets/scope.ts';
 import type { Program } from '../sockets/student-process.ts';
+import { isMachineBusy } from '../system/machine-load.ts';
 import type { Job, JudgeRecord, Outcome } from './records.ts';
 import { type Task, tasksOf } from './tasks.ts';
 
