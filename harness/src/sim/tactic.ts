@@ -14,6 +14,8 @@ const WEIGHTS: Readonly<Record<AdversaryFault, number>> = {
 const OWN_WEIGHT = 1;
 /** The chance of a move after any step, if rare steps aren't preferred. */
 const BLIND_CHANCE = 0.1;
+/** Moves cause steps, which attract more moves. After so many, the chances have halved, so this can't grow into a storm. */
+const TIRING_MOVES = 15;
 const ALL_MESSAGES = -1;
 
 /**
@@ -27,6 +29,7 @@ export class Tactic {
   readonly #prefersRareSteps: boolean;
   readonly #faults: readonly (readonly [AdversaryFault, number])[];
   readonly #own: readonly (readonly [string, number])[];
+  #moveCount = 0;
 
   constructor(
     seed: number,
@@ -44,7 +47,8 @@ export class Tactic {
 
   /** The actions after a handler of `node`. The run has had `count` steps of this kind, including this one. */
   draw(node: NodeId, effects: readonly Effect[], count: number): readonly Action[] {
-    const chance = this.#prefersRareSteps ? 1 / count : BLIND_CHANCE;
+    const chance =
+      (this.#prefersRareSteps ? 1 / count : BLIND_CHANCE) / (1 + (this.#moveCount / TIRING_MOVES) ** 2);
     const actions: Action[] = [];
     for (const [fault, weight] of this.#faults) {
       const action = this.#chance(chance * weight) ? this.#action(fault, node, effects) : undefined;
@@ -54,6 +58,7 @@ export class Tactic {
       if (this.#chance(chance * weight))
         actions.push({ type: 'own', name, node: this.#victim(node), choice: this.#random.next() });
     }
+    this.#moveCount += actions.length;
     return actions;
   }
 
