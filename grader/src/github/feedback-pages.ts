@@ -108,7 +108,7 @@ function labPages(
       return check.hidden && picture === undefined ? ` ${link}` : `${shown}\n\n${link}`;
     };
     // The limit is explained above, where it is known whether staff have lifted it.
-    blocks.push(markdown([{ ...result, limit: undefined }], { hasTitle: true, after }).trim());
+    blocks.push(markdown([result], { hasTitle: true, after }).trim());
   }
   const format = (score: ReleasedScore): string => formatScore(isPersonal ? score : { points: score.points });
   const changes = common(released.map((one) => changesOf(book, one, format).join('\n- ')));

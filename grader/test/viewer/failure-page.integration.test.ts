@@ -71,8 +71,9 @@ describe('the picture of a failed check', () => {
 
   it('opens at the first wrong step, with the code, its effects and the changes', async () => {
     const page = await openPage(pathToFileURL(file).href);
-    expect(await page.getByRole('heading', { level: 1 }).textContent()).toMatch(
-      /^Node \d proposed "v\d-\d+" in round \d+/,
+    expect(await page.getByRole('heading', { level: 1 }).textContent()).toMatch(/^Agreement: /);
+    expect(await page.locator('.why').first().textContent()).toMatch(
+      /^First wrong step: node \d proposed "v\d-\d+" in round \d+/,
     );
     const side = page.getByRole('complementary', { name: 'Selected step' });
     expect(await side.locator('.line.wrong').textContent()).toContain('chooseValue');
@@ -82,7 +83,10 @@ describe('the picture of a failed check', () => {
     expect(await side.locator('tr.changed th').allTextContents()).toContainEqual(
       expect.stringMatching(/^proposer\.promises\(\d\)$/),
     );
-    expect(await page.locator('.event.wrong').textContent()).toBe('✗ first wrong step');
+    expect(await page.locator('.event.wrong').allTextContents()).toEqual([
+      '✗ first wrong step',
+      expect.stringMatching(/^✗ /),
+    ]);
     expect(await page.locator('.arrow', { hasText: /^promise \d+ · accepted/ }).count()).toBeGreaterThan(0);
     expect(await violationsOf(page)).toEqual([]);
     await page.getByRole('button', { name: /Original run/ }).click();

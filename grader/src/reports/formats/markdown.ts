@@ -1,7 +1,7 @@
 import { wasJudged } from '../../judging/final.ts';
 import { causesOf, gravestChecks } from '../../judging/same-cause.ts';
 import type { CheckResult, Result } from '../../judging/schema.ts';
-import { formatDeadline, formatForfeit, formatLimit, formatScore } from '../score-text.ts';
+import { formatDeadline, formatForfeit, formatScore } from '../score-text.ts';
 import { checksInScope, formatDetails, formatProblems, wrongStepsOf } from './check-text.ts';
 import { escapeInline, formatCodeBlock } from './markdown-text.ts';
 
@@ -11,7 +11,7 @@ export const MAX_BYTES = 1_000_000;
 interface MarkdownOptions {
   /** Details of more failures are omitted. */
   readonly maxBytes?: number;
-  /** For a page with its own title and score. */
+  /** For a page with its own title and score. It also states the limit, which staff may have lifted. */
   readonly hasTitle?: boolean;
   /** Markdown to add after the details of a failed check. */
   readonly after?: (check: CheckResult) => string;
@@ -44,7 +44,7 @@ export function markdown(
             isHidden: check.hidden,
             rank: gravest.toReversed().indexOf(check.id),
             lost: [check, ...others].reduce((sum, { points, earned }) => sum + points - earned, 0),
-            text: `${formatCheck(check, result)}${same}${after(check)}`,
+            text: `${formatCheck(check, hasTitle ? { ...result, limit: undefined } : result)}${same}${after(check)}`,
           };
         });
       const wrongSteps = wrongStepsOf(result).map(({ title, points, details }) => ({
@@ -83,9 +83,7 @@ function formatHeader(result: Result, hasTitle: boolean): string {
   const title = `${result.lab.id.replace('lab', 'Lab ')}: ${result.lab.title}`;
   return [
     ...(hasTitle ? [] : [`## ${escapeInline(title)}`, '', `**${escapeInline(formatScore(result))}**`]),
-    ...[hasTitle ? formatLimit(result) : '', ...result.parts.map(formatForfeit)].flatMap((text) =>
-      text === '' ? [] : ['', escapeInline(text)],
-    ),
+    ...result.parts.map(formatForfeit).flatMap((text) => (text === '' ? [] : ['', escapeInline(text)])),
     ...(deadline === '' ? [] : ['', escapeInline(deadline)]),
     ...result.unofficial.flatMap((why) => ['', `Unofficial result: ${escapeInline(why)}.`]),
     ...result.flags.flatMap((flag) => ['', `Note: ${escapeInline(flag)}`]),
