@@ -32,7 +32,7 @@ check(
   'rp-catches-up',
   {
     title: 'A replica that was cut off or down catches up, and can lead',
-    points: 1,
+    points: 2,
     stage: 'catching-up',
     requires: ['5.35'],
     hint: 'The others have the log. A message holds 64 KiB, so send it in parts.',

@@ -31,9 +31,10 @@ check(
     });
     script.propose(2, refused(101), []);
     script.trust(1, [1, 2]);
-    requirement('5.21', () =>
-      expectRedirect(2, 101, 1, 'the redirect of a waiting client when node 1 takes over'),
-    );
+    if (bank.outcomes.answerTo(refused(101)) === undefined)
+      requirement('5.21', () =>
+        expectRedirect(2, 101, 1, 'the redirect of a waiting client when node 1 takes over'),
+      );
     // The rules watch a former leader, and a node that trusts none.
     for (const id of [2, 0]) send(bank, id, refused(102));
     script.finish(2);

@@ -155,6 +155,15 @@ check(
       promise.propose(2, depositOf(101), [1]);
       promise.finish(2);
     }
+    // Node 1 knows a round only from its vote, and gets an older accept after its crash.
+    const missed = new Script({ hasDisk: true });
+    missed.elect(0, [1]);
+    missed.elect(2, [0]);
+    missed.propose(2, depositOf(100), [1]);
+    missed.restart(1);
+    missed.propose(0, depositOf(101), [1]);
+    missed.bank.run.crash(2);
+    missed.finish(0);
     // The leader crashes before it gets its own messages. Then the promises arrive again.
     const round = new Script({ hasDisk: true });
     round.delaysOwnMessages = true;

@@ -22,6 +22,28 @@ function eachEmitted(
 /** Replicas execute the decided log, and clients get its results. */
 export const EXECUTION_RULES: readonly Rule<RunHistory>[] = [
   {
+    id: 'state',
+    requirement: '5.25',
+    explains: WRONG_LOG,
+    statement: 'A state has the balances after its slot',
+    hint: 'Store and send balances, sessions and slot together, as of one slot.',
+    check: eachEmitted(
+      'state',
+      ({ slot, accounts }, { log }, executed) => {
+        if (typeof slot !== 'number' || !Array.isArray(accounts))
+          return 'emitted a state without slot or accounts';
+        if (slot > log.last)
+          return `continued from a state after slot ${slot}, but only ${log.last} slots are decided`;
+        if (slot < executed)
+          return `continued from a state after slot ${slot}, but had executed slot ${executed}`;
+        const wrong = wrongBalance(log.balancesAfter(slot), accounts);
+        return wrong && `continued from a state after slot ${slot} with ${wrong}`;
+      },
+      (_, { now }) =>
+        now.event.type === 'deliver' ? { effect: -1, handlers: ['StateMachine.restore'] } : {},
+    ),
+  },
+  {
     id: 'announces-state',
     requirement: '5.25',
     explains: [],
@@ -122,28 +144,6 @@ export const EXECUTION_RULES: readonly Rule<RunHistory>[] = [
         );
       },
       returned,
-    ),
-  },
-  {
-    id: 'state',
-    requirement: '5.25',
-    explains: WRONG_LOG,
-    statement: 'A state has the balances after its slot',
-    hint: 'Store and send balances, sessions and slot together, as of one slot.',
-    check: eachEmitted(
-      'state',
-      ({ slot, accounts }, { log }, executed) => {
-        if (typeof slot !== 'number' || !Array.isArray(accounts))
-          return 'emitted a state without slot or accounts';
-        if (slot > log.last)
-          return `continued from a state after slot ${slot}, but only ${log.last} slots are decided`;
-        if (slot < executed)
-          return `continued from a state after slot ${slot}, but had executed slot ${executed}`;
-        const wrong = wrongBalance(log.balancesAfter(slot), accounts);
-        return wrong && `continued from a state after slot ${slot} with ${wrong}`;
-      },
-      (_, { now }) =>
-        now.event.type === 'deliver' ? { effect: -1, handlers: ['StateMachine.restore'] } : {},
     ),
   },
   {

@@ -17,10 +17,20 @@ import {
   expectRecovery,
   expectServed,
 } from './expectations.ts';
+import { isOfRoles } from './history.ts';
 import { ALPHA, type Lab5, request } from './interface.ts';
-import { fixed, MS, runBank, SOON, serve } from './runs.ts';
+import { fixed, MS, runBank, SOON, send, serve } from './runs.ts';
 import { Script } from './script.ts';
-import { balance, change, deposit, deposits, orders, reconfigurations, reconfigure } from './transactions.ts';
+import {
+  balance,
+  change,
+  deposit,
+  deposits,
+  orders,
+  reconfigurations,
+  reconfigure,
+  refused,
+} from './transactions.ts';
 
 const check = checksOf<Lab5>('reconfiguration');
 
@@ -33,14 +43,37 @@ check(
     requires: ['5.26', '5.29', '5.39'],
   },
   () => {
-    // The slot after the request is decided first. Node 2, the only new replica, has seen neither.
-    const script = new Script({ hasDisk: true });
-    script.elect(0, [1]);
-    script.propose(0, change(2), []);
-    script.propose(0, request(100, 1, 'a', deposit(5)), [1]);
-    script.deliver(script.messages('accept', 0, 1));
-    script.elect(2, [1]);
-    script.finish(2);
+    // The slot after the request is decided first. Node 2, the only new replica, hears only of the request.
+    const early = new Script({ hasDisk: true });
+    early.elect(0, [1]);
+    early.propose(0, change(2), []);
+    const late = early.messages('accept', 0, 1);
+    early.propose(0, request(100, 1, 'a', deposit(5)), [1]);
+    const count = early.sent.length;
+    early.deliver(late);
+    early.deliver(
+      early.sent
+        .slice(count)
+        .filter(({ to }) => to === 2)
+        .slice(0, 1),
+    );
+    early.elect(2, []);
+    early.propose(2, refused(101), []);
+    early.finish(2);
+
+    // The leader stays, and reaches only old replicas that lag. The new ones are a quorum without it.
+    const split = new Script({ nodes: 5, replicas: [0, 1, 2], hasDisk: true });
+    split.bank.run.drop(
+      'every message to nodes 1 and 2, except those of the roles',
+      (_from, to, message) => (to === 1 || to === 2) && !isOfRoles(message),
+    );
+    split.trust(0);
+    send(split.bank, 0, change(0, 3, 4));
+    split.bank.run.runFor(5 * MS);
+    split.propose(0, refused(100), [1, 2]);
+    split.elect(3, [4]);
+    split.propose(3, refused(101), [4]);
+    split.finish(3);
 
     const bank = runBank({ nodes: 4, replicas: [0, 1, 2], hasDisk: true }, fixed(2));
     const { run } = bank;

@@ -53,7 +53,7 @@ check(
   'rp-progress',
   {
     title: 'When faults have stopped, every client gets its answers',
-    points: 2,
+    points: 1,
     stage: 'catching-up',
     requires: ['5.31', '5.35'],
     hint: 'Clients retry, and so must the leader. Replicas that lag must catch up.',

@@ -119,13 +119,24 @@ const STORIES: readonly ((script: Script) => void)[] = [
     script.propose(2, refused(101), [1]);
   },
   // Two votes are reported, in both orders. The later one is chosen.
-  ...[0, 1].map((last) => (script: Script) => {
+  ...[0, 1].map((old) => (script: Script) => {
+    script.elect(old, [2]);
+    script.propose(old, refused(100), []);
+    script.trust(-1);
+    script.elect(2, [1 - old]);
+    script.propose(2, refused(101), [1 - old]);
+    script.elect(0, [1]);
+  }),
+  // Node 1 votes in two of three open slots.
+  (script) => {
     script.elect(0, [1]);
     script.propose(0, refused(100), []);
-    script.elect(2, [1]);
-    script.propose(2, refused(101), [1]);
-    script.elect(last, [1 - last]);
-  }),
+    const late = script.messages('accept', 0, 1);
+    script.propose(0, refused(101), [1]);
+    script.propose(0, refused(102), []);
+    script.deliver(late);
+    script.bank.run.crash(0);
+  },
   // Node 0 votes twice in a slot, and is the only one to report it.
   (script) => {
     script.elect(0, [1]);
@@ -157,10 +168,10 @@ const STORIES: readonly ((script: Script) => void)[] = [
     script.bank.run.cut(1, 0);
     script.elect(2, [0]);
     script.propose(0, refused(100), [1]);
-    script.trust(-1, [2]);
+    script.trust(-1);
     script.elect(0, [2], []);
-    script.propose(0, refused(101), []);
     script.deliver(script.messages('learn', 1, 0));
+    script.propose(0, refused(101), []);
     script.bank.run.heal();
     script.elect(2, [1]);
   },

@@ -7,6 +7,7 @@ import { deposit } from '../../../labs/lab5-multipaxos/checks/transactions.ts';
 import { ScriptedElection } from '../../../labs/paxos-common/scripted-elections.ts';
 
 const START = { type: 'start', again: false } as const;
+const TICK = { type: 'timer', name: 'tick' } as const;
 const SYNC: Effect = { type: 'sync' };
 const put = (key: string): Effect => ({ type: 'put', key, value: 1 });
 const send = (to: NodeId, message: Message): Effect => ({ type: 'send', to, message });
@@ -38,6 +39,18 @@ class Run {
 
   step(node: NodeId, event: NodeEvent, effects: readonly Effect[] = [], done = effects.length) {
     return this.rules.step({ node, time: this.time, event, effects, done })?.rule;
+  }
+
+  /** Lets the time for a step pass, and returns the broken rules. */
+  wait(node: NodeId) {
+    return [1, 2, 3, 4].flatMap(() => {
+      this.time += 100;
+      return this.step(node, TICK) ?? [];
+    });
+  }
+
+  lead(): void {
+    this.step(2, START, [send(0, { type: 'prepare', from: 2, slot: 1, crnd: 2 })]);
   }
 
   trust(leader: NodeId): void {
@@ -89,18 +102,20 @@ describe('rules of Lab 5', () => {
       [1, 'redirects-waiting'],
     ] as const) {
       const run = new Run();
-      run.step(2, START);
+      run.lead();
       run.ask(1);
       run.ask(2);
       run.trust(1);
-      expect(run.step(2, { type: 'timer', name: 'timeout' }, [redirect(redirected)])).toBe(broken);
+      expect(run.step(2, { type: 'timer', name: 'timeout' })).toBeUndefined();
+      run.step(2, TICK, [redirect(redirected)]);
+      expect(run.wait(2)[0]).toBe(broken);
     }
   });
 
   it('require an attempt every 20 times ms while a client waits', () => {
     const rulesBrokenWith = (interval: number) => {
       const run = new Run();
-      run.step(2, START);
+      run.lead();
       run.ask(1);
       const broken = new Set<string | undefined>();
       for (let tick = 1; tick <= 60; tick++) {
@@ -204,6 +219,30 @@ describe('rules of Lab 5', () => {
     run.trust(2);
     expect(run.step(1, tick, [prepare])).toBeUndefined();
     expect(run.step(1, tick, [prepare])).toBe('leader-trusts-itself');
+  });
+
+  it('accept a learn that is sent after a higher promise only if the vote came before it', () => {
+    const vote = { slot: 1, rnd: 2, val: first };
+    const accept = deliver(2, { type: 'accept', from: 2, ...vote });
+    const learn = send(2, { type: 'learn', from: 0, ...vote });
+    for (const isEarly of [true, false]) {
+      const run = new Run();
+      if (isEarly) run.step(0, accept, [put('vote')]);
+      const slots = isEarly ? [{ slot: 1, vrnd: 2, vval: first }] : [];
+      const promise = send(1, { type: 'promise', from: 0, to: 1, rnd: 4, slots });
+      run.step(0, deliver(1, { type: 'prepare', from: 1, slot: 1, crnd: 4 }), [put('rnd'), SYNC, promise]);
+      if (!isEarly) run.step(0, accept, [put('vote'), SYNC]);
+      expect(run.step(0, TICK, [learn])).toBe(isEarly ? undefined : 'vote-in-round');
+    }
+  });
+
+  it('count the vote of a leader that sends no messages to itself', () => {
+    const run = new Run();
+    run.lead();
+    expect(
+      run.step(2, deliver(0, { type: 'learn', from: 0, slot: 1, rnd: 2, val: first }), [apply(1, first, 1)]),
+    ).toBeUndefined();
+    expect(run.step(2, TICK, [apply(2, second, 2)])).toBe('decided-first');
   });
 
   it('require a node or -1 in a redirect', () => {
