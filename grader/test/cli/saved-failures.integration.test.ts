@@ -17,7 +17,7 @@ const lab3 = (...args: string[]) => runCommand(home, 'lab3', ...args);
 const check = (...args: string[]) => runForResult(home, 'lab3', '--check', ...args);
 
 describe('a failed check', () => {
-  const file = '.lab/lab3-ln-every-step.json';
+  const file = '.lab/lab3-ln-agreement.json';
   let broken = '';
   let text = '';
   let saved: SavedFailure;
@@ -25,7 +25,7 @@ describe('a failed check', () => {
   beforeAll(async () => {
     broken = copySolution(scratch, 3);
     replaceIn(broken, 'evt-failure-detector.ts', 'this.delay += this.delta', 'this.delay += 0');
-    await runForResult(scratch, 'lab3', '--check', '--impl', broken, '--only', 'ln-every-step');
+    await runForResult(scratch, 'lab3', '--check', '--impl', broken, '--only', 'ln-agreement');
     text = readFileSync(join(scratch, file), 'utf8');
     saved = readFailure(join(scratch, file));
   });
@@ -33,28 +33,28 @@ describe('a failed check', () => {
 
   it('is saved with its trace and picture', () => {
     expect(readdirSync(join(scratch, '.lab')).sort()).toEqual([
-      'lab3-ln-every-step.html',
-      'lab3-ln-every-step.json',
+      'lab3-ln-agreement.html',
+      'lab3-ln-agreement.json',
     ]);
-    expect(saved).toMatchObject({ lab: 'lab3', check: 'ln-every-step', fresh: false });
+    expect(saved).toMatchObject({ lab: 'lab3', check: 'ln-agreement', fresh: false });
     expect(saved.failure.run?.trace?.steps).toHaveLength(saved.failure.run?.firstViolation?.step ?? 0);
   });
 
   it('is repeated first by the next --check', async () => {
-    const { result } = await check('--impl', broken, '--only', 'ln-every-step', '--seed', '77');
+    const { result } = await check('--impl', broken, '--only', 'ln-agreement', '--seed', '77');
     expect(result.extra?.failures).toMatchObject([
-      { id: 'ln-every-step', saved: true, failure: { counterexample: saved.failure.counterexample } },
+      { id: 'ln-agreement', saved: true, failure: { counterexample: saved.failure.counterexample } },
     ]);
   });
 
   it('is deleted when the check passes', async () => {
-    const { result } = await check('--solution', '--only', 'ln-every-step');
+    const { result } = await check('--solution', '--only', 'ln-agreement');
     expect(result.extra).toMatchObject({ replayed: 1, failures: [] });
     expect(readdirSync(join(home, '.lab'))).toEqual([]);
   });
 
   it('is repeated by --replay, which exits with 1', async () => {
-    const { stdout, exitCode } = await lab3('--impl', broken, '--replay', 'ln-every-step');
+    const { stdout, exitCode } = await lab3('--impl', broken, '--replay', 'ln-agreement');
     expect(stdout).toContain(saved.failure.run?.firstViolation?.text);
     expect(stdout).toContain(`${saved.failure.run?.trace?.steps.length} steps`);
     expect(exitCode).toBe(1);
@@ -62,7 +62,7 @@ describe('a failed check', () => {
 
   it('passes in --replay with correct code, and stays saved', async () => {
     const { result, checks, exitCode } = await runForResult(home, 'lab3', '--solution', '--replay', file);
-    expect(checks).toMatchObject([{ id: 'ln-every-step', verdict: 'pass' }]);
+    expect(checks).toMatchObject([{ id: 'ln-agreement', verdict: 'pass' }]);
     expect(result.unofficial).toHaveLength(1);
     expect(exitCode).toBe(0);
     expect(existsSync(join(home, file))).toBe(true);

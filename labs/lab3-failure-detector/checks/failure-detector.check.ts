@@ -182,7 +182,7 @@ check(
   },
   () => {
     const run = startNode0();
-    run.expectRules('Each timeout sends one request to each node', 'request-all');
+    run.expectRules('Each timeout sends one request to each node', 'request-itself', 'request-all');
     for (let timeout = 1; timeout <= 5; timeout++) {
       // This timeout restores node 4.
       if (timeout === 4) run.deliver(4, 0, reply);
@@ -205,7 +205,12 @@ check(
     const run = runDetectors({ nodes: [0, 4] });
     run.drop('all messages', () => true);
     run.start(0);
-    run.expectRules('A node treats itself like any other node', 'suspect-silent-nodes', 'request-all');
+    run.expectRules(
+      'A node treats itself like any other node',
+      'suspect-silent-nodes',
+      'request-itself',
+      'request-all',
+    );
     run.runFor(2 * DELTA);
     expect(callsOf(run, 0), 'calls of node 0 when all messages are lost').toEqual([
       'suspect(0)',

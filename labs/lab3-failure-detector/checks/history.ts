@@ -82,7 +82,7 @@ export class History {
     const before = this.before(step);
     if (event.type === 'start') return this.#initial;
     if (event.type === 'deliver' && event.message.type === REPLY) {
-      return { ...before, alive: new Set([...before.alive, event.from]) };
+      return { ...before, alive: new Set(before.alive).add(event.from) };
     }
     if (!isTimeout(event)) return before;
     return {

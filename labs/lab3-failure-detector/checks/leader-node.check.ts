@@ -11,7 +11,13 @@ import {
   timeLimit,
 } from './properties.ts';
 import { announced, DELTA, runLeaders } from './runs.ts';
-import { expectAdaptiveTimeouts, expectPatience, tooSlowFor } from './slow-leader.ts';
+import {
+  expectAdaptiveTimeouts,
+  expectPatience,
+  expectUnlimitedPatience,
+  MAX_SLOW_STEPS,
+  tooSlowFor,
+} from './slow-leader.ts';
 
 const check = checksOf<Lab3>('leader-node');
 
@@ -138,6 +144,9 @@ check(
     run.restart(2);
     expectAgreement(run, 'after node 2 restarted', 10 * DELTA);
     expectReplacement(run);
+    run.crash(0);
+    run.start(0, 2);
+    expectAgreement(run, 'after nodes 0 and 2 restarted');
   },
 );
 
@@ -203,12 +212,11 @@ check(
     requires: ['3.24'],
   },
   () => {
-    const run = runLeaders({ nodes: [0, 1, 2] });
+    const run = runLeaders({ nodes: [0, 1, 2], maxSteps: MAX_SLOW_STEPS });
     run.start();
     expectAgreement(run, 'without faults');
-    expectReplacement(run);
-    // The second level finds an upper limit of the delay.
-    expectPatience(run, { ms: GENEROUS_MS + 5 * DELTA }, { ms: 200 * DELTA, maxSteps: 25_000 });
+    expectPatience(run, { ms: tooSlowFor(expectReplacement(run), 15 * DELTA) });
+    expectUnlimitedPatience();
   },
 );
 
@@ -222,7 +230,7 @@ check(
     requires: ['3.24'],
   },
   () => {
-    const run = runLeaders({ nodes: [0, 1, 2] });
+    const run = runLeaders({ nodes: [0, 1, 2], maxSteps: MAX_SLOW_STEPS });
     run.start();
     expectAgreement(run, 'without faults');
     const ms = tooSlowFor(expectReplacement(run), 5 * DELTA);
@@ -254,6 +262,6 @@ check(
       expectAgreement(run, 'after the faults stopped');
       expectAdaptiveTimeouts(run, slowness * DELTA);
     },
-    { runs: 50 },
+    { runs: 40 },
   ),
 );

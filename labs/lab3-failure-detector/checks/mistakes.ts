@@ -27,6 +27,7 @@ export function requireMessages(
   type: string | undefined,
   nodes: readonly NodeId[],
 ): Mistake | undefined {
+  if (step.effects.length === 0 && nodes.length === 0) return undefined;
   const expected = type === undefined ? 'no message' : `only ${type}`;
   // A message of another kind is a mistake here only if it replaces the right one. Extra ones have a rule of their own.
   const isMissing =

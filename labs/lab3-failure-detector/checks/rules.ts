@@ -73,6 +73,22 @@ const DETECTOR_RULES: readonly Rule<History>[] = [
         : requireMessages(step, history, undefined, []),
   },
   {
+    // Apart from the next rule, because it is common, and never the reason why another node is suspected.
+    id: 'request-itself',
+    requirement: '3.8',
+    explains: [AGREEMENT.id],
+    statement: 'Each timeout sends a heartbeat request to this node too',
+    hint: 'Treat `env.id` like any other node.',
+    check: (step, history) => {
+      const wrong = isTimeout(step.event)
+        ? requireMessages(step, history, REQUEST, history.nodes)
+        : undefined;
+      if (wrong === undefined) return undefined;
+      const others = history.nodes.filter((id) => id !== step.node);
+      return requireMessages(step, history, REQUEST, others) === undefined ? wrong : undefined;
+    },
+  },
+  {
     id: 'request-all',
     requirement: '3.8',
     explains: ALL,
@@ -229,18 +245,16 @@ export function leaderRules(
  * would then report its consequences as new mistakes, so they stop.
  */
 function monitor(history: History, layers: readonly (readonly Rule<History>[])[]): Monitor {
-  let intactCount = layers.length;
-  const rules = layers.flatMap((layer, index) =>
-    layer.map(
-      (rule): Rule<History> => ({
-        ...rule,
-        check: (step) => {
-          const wrong = index < intactCount ? rule.check(step, history) : undefined;
-          if (wrong !== undefined) intactCount = index;
-          return wrong;
-        },
-      }),
-    ),
-  );
-  return ruleMonitor(history, (_, step) => history.add(step), rules);
+  const intact = layers.map((rules) => ruleMonitor(history, () => undefined, rules));
+  return {
+    step(step) {
+      let violation: ReturnType<Monitor['step']>;
+      for (let index = 0; index < intact.length; index++) {
+        violation = intact[index]?.step(step);
+        if (violation !== undefined) intact.length = index;
+      }
+      history.add(step);
+      return violation;
+    },
+  };
 }

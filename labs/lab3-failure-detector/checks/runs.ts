@@ -6,9 +6,12 @@ import { detectorRules, leaderRules } from './rules.ts';
 /** The default `delta`, in virtual ms. */
 export const DELTA = 100;
 
+/** A run without progress is long, and its end shows the state that it is stuck in. */
+const SHOWN_STEPS = 20;
+
 export type Run = Scenario & { readonly outputs: Outputs };
 
-type Setting = { readonly delta?: number } & (
+type Setting = { readonly delta?: number; readonly maxSteps?: number } & (
   | { readonly nodes: readonly NodeId[] }
   | { readonly schedule: Schedule }
 );
@@ -18,6 +21,7 @@ export function runDetectors({ delta = DELTA, ...setting }: Setting): Run {
   const outputs = new Outputs();
   const run = simulate<Lab3>({
     ...setting,
+    shownSteps: SHOWN_STEPS,
     node: (student, env) => new student.EvtFailureDetector(env, delta, emitCalls(env)),
     monitors: [detectorRules(nodesOf(setting), delta), outputs],
   });
@@ -30,6 +34,7 @@ export function runLeaders({ delta = DELTA, ...setting }: Setting): Run {
   const outputs = new Outputs();
   const run = simulate<Lab3>({
     ...setting,
+    shownSteps: SHOWN_STEPS,
     node: (student, env) => {
       submissions.set(env.id, student);
       return new student.LeaderNode(env, delta);

@@ -2,7 +2,7 @@
 import type { NodeId } from 'harness/author';
 import { ACCURACY } from '../guarantees.ts';
 import { expectAgreement, expectReplacement, GENEROUS_MS } from './properties.ts';
-import { DELTA, type Run } from './runs.ts';
+import { DELTA, type Run, runLeaders } from './runs.ts';
 
 /** After so many slow phases in a row without a suspicion, the nodes have adapted. */
 const QUIET_PHASES = 5;
@@ -20,6 +20,7 @@ interface Slowness {
   readonly isLate?: boolean;
   /** Nodes that are still adapting after so many steps of the run pass. */
   readonly maxSteps?: number;
+  readonly minSuspicions?: number;
 }
 
 /** How long a node waited for the slow leader before each suspicion. */
@@ -38,8 +39,8 @@ class Patience {
    * A wait lasts one to two periods, depending on when the phase starts. A period that grows by a constant has tripled after three
    * times as many suspicions, so it sets a new record by then.
    */
-  get isGrowing(): boolean {
-    return this.suspicionCount < MIN_SUSPICIONS + 3 * this.#record.suspicionCount;
+  isGrowing(minSuspicions = MIN_SUSPICIONS): boolean {
+    return this.suspicionCount < minSuspicions + 3 * this.#record.suspicionCount;
   }
 }
 
@@ -62,13 +63,26 @@ export function expectPatience(run: Run, ...levels: readonly Slowness[]): void {
         run.expectNow(
           accuracy,
           () =>
-            patience.isGrowing ||
+            patience.isGrowing(level.minSuspicions) ||
             `node ${id} keeps suspecting node ${leader}, which is only slow, for ${ms} ms at a time: in ${patience.suspicionCount} suspicions, it never waited longer than ${patience.maxWait} ms`,
         );
       }
     }
   }
   expectAgreement(run, 'after the leader was slow');
+}
+
+/** Designs with frequent heartbeats take many steps while the leader is slow. */
+export const MAX_SLOW_STEPS = 300_000;
+
+/** Finds an upper limit of the delay, up to about 100 × `delta` or 100 s. No finite run finds each limit. */
+export function expectUnlimitedPatience(): void {
+  const delta = 1000;
+  const run = runLeaders({ nodes: [0, 1], delta, maxSteps: MAX_SLOW_STEPS });
+  run.start();
+  // A delay that grows by a few ms needs many suspicions to show it.
+  const level = { restMs: 2 * delta, minSuspicions: 200, maxSteps: 25_000 };
+  expectPatience(run, { ...level, ms: 25 * delta }, { ...level, ms: 150 * delta });
 }
 
 function runSlowPhase(run: Run, leader: NodeId, { ms, restMs = 2 * DELTA, isLate = false }: Slowness): void {

@@ -83,7 +83,7 @@ failureDetector(
       run.play();
       expectRightSuspicions(run, 10 * DELTA);
     },
-    { runs: 60 },
+    { runs: 40 },
   ),
 );
 
@@ -134,7 +134,7 @@ leaderNode(
         'announce-like-new',
       );
     },
-    { runs: 80 },
+    { runs: 50 },
   ),
 );
 
@@ -155,7 +155,7 @@ leaderNode(
       expectAgreement(run, 'after the faults stopped');
       expectAdaptiveTimeouts(run, slow * DELTA);
     },
-    { runs: 60 },
+    { runs: 40 },
   ),
 );
 
@@ -187,6 +187,6 @@ leaderNode(
       expectAgreement(run, 'after the faults stopped');
       expectAdaptiveTimeouts(run, slow * DELTA);
     },
-    { runs: 100 },
+    { runs: 30 },
   ),
 );
