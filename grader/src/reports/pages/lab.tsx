@@ -165,14 +165,14 @@ function OwnersTable({ view, lab }: { readonly view: View; readonly lab: LabEntr
             labsOf(owner).flatMap(({ standing }) => scoreOf(standing)?.toNumber() ?? [])[0] ?? '',
         },
         {
-          title: 'Most expensive failure',
+          title: 'Worst failure',
           fit: 'wide',
           cell: ({ work, counted: [graded] }) => {
             const [worst] = graded === undefined ? [] : groupFailures(graded.result);
             if (worst === undefined) return null;
             const [check] = worst.checks;
             return (
-              <a href={`${view.up}${workPath(work)}#${check.id}`}>
+              <a href={`${view.up}${workPath(work)}#${worst.anchor}`}>
                 {check.title} −{worst.lost}
               </a>
             );
