@@ -87,8 +87,8 @@ function expectTermination(run: Scenario): void {
   );
 }
 
-/** A value is chosen, no node learns that, and all nodes crash. Neither a node that forgets nor one that gives up gets through this. */
-export function restartAll(draw: Draw): void {
+/** A value is chosen, no node learns that, all nodes crash, and two restart. Nodes that forget or give up fail here. */
+export function survivePowerCut(draw: Draw): void {
   let leader = 2;
   const run = runPaxos(draw, {
     stage: 'stored-acceptor',
@@ -96,16 +96,23 @@ export function restartAll(draw: Draw): void {
     elections: trusting(() => leader),
     isLossless: true,
   });
-  run.drop('every learn', (_from, _to, { type }) => type === 'learn');
+  run.drop(
+    'every message except prepares, promises and accepts',
+    (_from, _to, { type }) => !['prepare', 'promise', 'accept'].includes(type),
+  );
   run.start();
   propose(run, draw, [2]);
   run.runFor(MS - 1);
   for (const id of run.ids) run.crash(id);
   run.dropNothing();
   leader = 1;
-  run.start();
+  run.start(0, 1);
   propose(run, draw);
-  run.expectEventually(progress('after all nodes have restarted, they decide'), () => allDecided(run), {
-    within: SOON,
-  });
+  run.expectEventually(
+    progress('after a crash of all nodes, a restarted majority decides'),
+    () => allDecided(run),
+    {
+      within: SOON,
+    },
+  );
 }

@@ -1,6 +1,6 @@
 import { adversaries, checksOf, fc, property, schedules } from 'harness/author';
 import { progress } from '../guarantees.ts';
-import { playWithHeartbeats, playWithLeaders, restartAll } from './fault-runs.ts';
+import { playWithHeartbeats, playWithLeaders, survivePowerCut } from './fault-runs.ts';
 import type { Lab4 } from './interface.ts';
 import { sentIn } from './messages.ts';
 import { COUNT_ITSELF } from './node-rules.ts';
@@ -367,7 +367,7 @@ check(
   'pn-agreement',
   {
     title: 'Under faults, no two nodes decide differently',
-    points: 5,
+    points: 4,
     stage: 'restarts',
     requires: ['4.20', '4.24', '4.25'],
     hint: 'Start at the first wrong step of the trace. The later steps show the harm that it does.',
@@ -391,7 +391,7 @@ check(
   'pn-termination',
   {
     title: 'When the faults stop, all nodes decide',
-    points: 4,
+    points: 3,
     stage: 'restarts',
     requires: ['4.17', '4.22'],
     hint: 'The leader starts rounds until one succeeds, and all other nodes learn the decision.',
@@ -399,7 +399,7 @@ check(
   property(
     [draws, schedules({ nodes: [2, 5], faults: [...FAULTS], stableWithin: 20 * MS, correct: 'majority' })],
     (_student, draw, schedule) => {
-      restartAll(draw);
+      survivePowerCut(draw);
       playWithHeartbeats(draw, schedule);
     },
     { runs: 25 },

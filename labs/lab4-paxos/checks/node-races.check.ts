@@ -1,6 +1,6 @@
 import { checksOf, property } from 'harness/author';
 import { DirectedRun } from './directed-run.ts';
-import { restartAll } from './fault-runs.ts';
+import { survivePowerCut } from './fault-runs.ts';
 import type { Lab4 } from './interface.ts';
 import { CASTS, CRASH_RACES, RACES, RACES_OF_FIVE, type Race } from './races.ts';
 import type { Stage } from './rules.ts';
@@ -49,7 +49,7 @@ check(
   'pn-crash-races',
   {
     title: 'Messages from before a crash choose no second value',
-    points: 1,
+    points: 2,
     stage: 'restarts',
     requires: ['4.23', '4.24', '4.25'],
     hint: 'Compare what the node knew before its crash with what it knows afterwards.',
@@ -58,7 +58,7 @@ check(
     [draws],
     (_student, draw) => {
       playAll(CRASH_RACES, 'restarts', draw);
-      restartAll(draw);
+      survivePowerCut(draw);
     },
     { runs: 1 },
   ),

@@ -1,6 +1,6 @@
 import { checksOf, fc, type Message, property } from 'harness/author';
 import { progress } from '../guarantees.ts';
-import { restartAll } from './fault-runs.ts';
+import { survivePowerCut } from './fault-runs.ts';
 import type { Lab4 } from './interface.ts';
 import { sentIn } from './messages.ts';
 import { allDecided, draws, MS, propose, runPaxos, SOON, trusting } from './runs.ts';
@@ -13,14 +13,14 @@ const accept = (from: number, rnd: number, val = ''): Message => ({ type: 'accep
 check(
   'pn-restart',
   {
-    title: 'After a restart of all nodes, they decide the value that was chosen',
+    title: 'After a crash of all nodes, a restarted majority decides the chosen value',
     points: 1,
     stage: 'stored-acceptor',
     isBasic: true,
     requires: ['4.23', '4.24'],
     hint: 'Store the acceptor before it answers, and read it in `onStart`. A restarted node takes part like any other.',
   },
-  property([draws], (_student, draw) => restartAll(draw), { runs: 3 }),
+  property([draws], (_student, draw) => survivePowerCut(draw), { runs: 3 }),
 );
 
 check(
@@ -34,7 +34,7 @@ check(
   property(
     [draws, fc.noShrink(fc.nat(300))],
     (_student, draw, k) => {
-      restartAll(draw);
+      survivePowerCut(draw);
       // Only node 0 is up. The check delivers the messages of nodes 1 and 2. Node 1 has the rounds 3k + 1.
       const low = 3 * k;
       const [, a, b] = draw.values;
@@ -135,7 +135,7 @@ check(
   property(
     [draws],
     (_student, draw) => {
-      restartAll(draw);
+      survivePowerCut(draw);
       // Only node 4 of five is up. The check delivers the promises of the others.
       let leader = 4;
       let round = -1;
@@ -171,7 +171,7 @@ check(
   'pn-keep-decision',
   {
     title: 'After a crash, a node emits its decision again',
-    points: 1,
+    points: 2,
     stage: 'restarts',
     requires: ['4.26'],
     hint: 'Store and sync the decision, also if another node told it.',

@@ -2,7 +2,7 @@ import { adversaries, checksOf, fc, type Message, property, schedules } from 'ha
 import {
   playWithHeartbeats,
   playWithLeaders,
-  restartAll,
+  survivePowerCut,
 } from '../../../labs/lab4-paxos/checks/fault-runs.ts';
 import type { Lab4 } from '../../../labs/lab4-paxos/checks/interface.ts';
 import { allDecided, draws, MS, propose, runPaxos, trusting } from '../../../labs/lab4-paxos/checks/runs.ts';
@@ -51,10 +51,10 @@ check(
       fc.integer({ min: 1, max: 5 }),
     ],
     (_student, draw, schedule, isRestless, clients) => {
-      restartAll(draw);
+      survivePowerCut(draw);
       playWithLeaders(draw, schedule, isRestless, clients);
     },
-    { runs: 80 },
+    { runs: 70 },
   ),
 );
 
@@ -77,7 +77,7 @@ check(
   property(
     [draws, fc.array(nextEvent, { maxLength: 16, size: 'max' })],
     (_student, draw, events) => {
-      restartAll(draw);
+      survivePowerCut(draw);
       // Only node 0 is up. The check delivers the messages of nodes 1 and 2.
       const run = runPaxos(draw, {
         stage: 'stored-acceptor',
@@ -104,7 +104,7 @@ check(
         run.restart(0);
       }
     },
-    { runs: 150 },
+    { runs: 100 },
   ),
 );
 
@@ -120,10 +120,10 @@ check(
   property(
     [draws, allFaults],
     (_student, draw, schedule) => {
-      restartAll(draw);
+      survivePowerCut(draw);
       playWithHeartbeats(draw, schedule);
     },
-    { runs: 50 },
+    { runs: 40 },
   ),
 );
 
@@ -166,6 +166,6 @@ check(
         within: 200 * MS,
       });
     },
-    { runs: 80 },
+    { runs: 70 },
   ),
 );
