@@ -15,7 +15,7 @@ import { writePicturePage } from '../viewer/failure-page/write.ts';
 import { sourceOf } from './lab.ts';
 
 const LAB = 4;
-const MUTANT = 'ignores-reported-values';
+const MUTANT = 'lowest-round-wins';
 
 /**
  * Checks a submission with a bug, then the reference solution, prints both results, and writes a page about the bug. Returns the

@@ -68,12 +68,14 @@ export function auditLab(number: number, mutantNames: readonly string[]): void {
         const failures = result.checks.flatMap(({ verdict, failure }) =>
           verdict === 'fail' && failure !== undefined ? [failure] : [],
         );
+        failures.push(...(result.deductions ?? []).flatMap(({ failure }) => failure ?? []));
         expect(failures.map(({ kind }) => kind)).not.toContain('check');
         const steps = failures.map(({ run: simulated }) => simulated?.trace?.steps.length ?? 0);
         expect(failures.every(({ counterexample }) => counterexample.length > 0)).toBe(true);
         expect(Math.min(...steps)).toBeLessThanOrEqual(25);
-        // In Lab 5, some checks run whole replicas with clients.
-        if (number !== 5) expect(Math.max(...steps)).toBeLessThanOrEqual(25);
+        // In Lab 5, some checks run whole replicas with clients. The run of a guarantee goes on to the harm.
+        const untilWrongStep = steps.filter((_, i) => failures[i].guarantee === undefined);
+        if (number !== 5) expect(Math.max(...untilWrongStep)).toBeLessThanOrEqual(25);
         const places = failures.flatMap(({ run: simulated, place, lastCall }) => [
           ...(simulated?.firstViolation?.places ?? []),
           ...(place === undefined ? [] : [place]),
