@@ -38,7 +38,10 @@ export class HarmSearch {
   /** The values of the next run, if any step was wrong. */
   next(): Values | undefined {
     const [trail] = [...this.#trails.values()].sort((a, b) => a.branchCount - b.branchCount);
-    const run = trail?.runs[this.#random.next() % trail.runs.length];
+    // The earlier of two wrong steps: less is settled there, and repeating the run costs less.
+    const [run] = [0, 1]
+      .flatMap(() => trail?.runs[this.#random.next() % trail.runs.length] ?? [])
+      .sort((a, b) => a.lead.step - b.lead.step);
     if (trail === undefined || run === undefined) return undefined;
     trail.branchCount++;
     const { step, elapsed } = run.lead;

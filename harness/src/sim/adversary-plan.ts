@@ -14,6 +14,8 @@ const Action = z.discriminatedUnion('type', [
   z.object({ type: z.literal('loss'), messages }),
   z.object({ type: z.literal('delay'), messages, ms: z.int() }),
   z.object({ type: z.literal('duplication'), messages, ms: z.int() }),
+  /** A copy of an earlier message arrives now. */
+  z.object({ type: z.literal('late'), node: z.int(), message: z.string() }),
   /** One of the check's own moves. */
   z.object({ type: z.literal('own'), name: z.string(), node: z.int(), choice: z.int() }),
 ]);

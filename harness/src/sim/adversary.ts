@@ -1,10 +1,11 @@
 import type { Effect } from '../node/effect.ts';
 import type { HandledEvent } from '../node/handlers.ts';
-import type { NodeId } from '../node/node.ts';
+import type { Message, NodeId } from '../node/node.ts';
 import type { Action, AdversaryPlan, Move } from './adversary-plan.ts';
+import { Backlog } from './backlog.ts';
 import type { Simulation } from './simulation.ts';
 import type { Interceptor } from './simulation-options.ts';
-import { Tactic } from './tactic.ts';
+import { type Occasion, Tactic } from './tactic.ts';
 
 /** Moves that a check adds to those of the adversary, such as a change of the leader. `choice` is a random integer from 0. */
 export type OwnMoves = Readonly<Record<string, (node: NodeId, choice: number) => void>>;
@@ -31,11 +32,13 @@ export class Adversary implements Interceptor {
   readonly #run: Simulation;
   readonly #own: OwnMoves;
   readonly #counts = new Map<string, Counts>();
+  readonly #backlogs: ReadonlyMap<NodeId, Backlog>;
   /** Oldest first. */
   readonly #isolations = new Set<Isolation>();
   #tactic: Tactic | undefined;
   #usedSeedCount = 0;
-  /** The actions for the current step, and how many of its messages were routed. */
+  /** The name of the current step, its actions, and how many of its messages were routed. */
+  #stepName = '';
   #actions: readonly Action[] = [];
   #routedCount = 0;
 
@@ -43,6 +46,7 @@ export class Adversary implements Interceptor {
     this.#plan = plan;
     this.#run = run;
     this.#own = own;
+    this.#backlogs = new Map(run.ids.map((id) => [id, new Backlog()]));
     this.startTime = run.time;
     this.lastStep = run.steps;
   }
@@ -55,26 +59,40 @@ export class Adversary implements Interceptor {
     this.#isolations.clear();
   }
 
-  afterHandler(node: NodeId, event: HandledEvent, effects: readonly Effect[]): void {
+  afterHandler(node: NodeId, event: HandledEvent, all: readonly Effect[]): void {
+    // Adding a print must not change the run.
+    const effects = all.filter(({ type }) => type !== 'log');
     this.lastStep = this.#run.steps;
     const kind = kindOf(event, effects);
     const counts = this.#counts.get(kind) ?? { all: 0, byNode: new Map<NodeId, number>() };
     if (counts.all++ === 0) this.#counts.set(kind, counts);
     const count = (counts.byNode.get(node) ?? 0) + 1;
     counts.byNode.set(node, count);
+    this.#stepName = `${node} ${kind} ${count}`;
     this.#routedCount = 0;
     this.#actions =
       this.#plan.moves
         ?.filter((move) => move.count === count && move.node === node && move.kind === kind)
-        .map(({ action }) => action) ?? this.#draw(node, effects, counts.all);
+        .map(({ action }) => action) ??
+      this.#draw({ node, isDelivery: event.type === 'deliver', effects, kind, count: counts.all });
     for (const action of this.#actions) {
       this.moves.push({ node, kind, count, action });
-      this.#perform(action, node, effects);
+      this.#perform(action, node, all);
     }
   }
 
-  reroute(delays: readonly number[]): readonly number[] {
-    const bit = 1 << (this.#routedCount++ % 32);
+  reroute(from: NodeId, to: NodeId, message: Message, planned: readonly number[]): readonly number[] {
+    const position = this.#routedCount++;
+    const delays = this.#delaysOf(1 << position, planned);
+    // A message that the check drops must stay lost.
+    if (planned.length > 0 || (this.#run.router === undefined && this.#isIsolated(from, to)))
+      this.#backlogs
+        .get(to)
+        ?.add({ id: `${this.#stepName} ${position}`, from, message, isMissing: delays.length === 0 });
+    return delays;
+  }
+
+  #delaysOf(bit: number, delays: readonly number[]): readonly number[] {
     for (const action of this.#actions) {
       if (!('messages' in action) || (action.messages & bit) === 0) continue;
       if (action.type === 'loss') return [];
@@ -84,20 +102,25 @@ export class Adversary implements Interceptor {
     return delays;
   }
 
-  #draw(node: NodeId, effects: readonly Effect[], count: number): readonly Action[] {
+  #draw(occasion: Occasion): readonly Action[] {
     const next = this.#plan.seeds[this.#usedSeedCount];
-    if (next === undefined || next.step > this.#run.steps)
-      return this.#tactic?.draw(node, effects, count) ?? [];
+    if (next === undefined || next.step > this.#run.steps) return this.#tactic?.draw(occasion) ?? [];
     this.#usedSeedCount++;
-    this.#tactic = new Tactic(next.seed, this.#plan, this.#run.ids, Object.keys(this.#own));
-    // A run branches at a step of interest, so that step counts as rare.
-    return this.#draw(node, effects, 1);
+    this.#tactic = new Tactic(next.seed, this.#plan, {
+      nodes: this.#run.ids,
+      backlogs: this.#backlogs,
+      own: Object.keys(this.#own),
+    });
+    // A run branches at a step of interest, so all steps count as rare again.
+    for (const counts of this.#counts.values()) counts.all = 0;
+    return this.#draw({ ...occasion, count: 1 });
   }
 
   #perform(action: Action, node: NodeId, effects: readonly Effect[]): void {
     const run = this.#run;
     if (action.type === 'isolate') this.#isolate(action.node, action.ms);
     if (action.type === 'own') this.#afterStep(() => this.#own[action.name]?.(action.node, action.choice));
+    if (action.type === 'late') this.#afterStep(() => this.#deliver(action.node, action.message));
     if (action.type !== 'restart') return;
     const up = action.nodes.filter((id) => run.isUp(id));
     if (up.includes(node)) run.crash(node, positionAfter(effects, action.afterEffects));
@@ -107,10 +130,21 @@ export class Adversary implements Interceptor {
     });
   }
 
+  #deliver(to: NodeId, id: string): void {
+    const envelope = this.#backlogs.get(to)?.find(id);
+    if (envelope === undefined) return;
+    envelope.isMissing = false;
+    this.#run.redeliver(envelope.from, to, envelope.message);
+  }
+
+  #isIsolated(...nodes: readonly NodeId[]): boolean {
+    return [...this.#isolations].some(({ node }) => nodes.includes(node));
+  }
+
   /** A majority stays connected: without progress, there is no harm. */
   #isolate(node: NodeId, ms: number): void {
     const current = [...this.#isolations];
-    if (current.some((other) => other.node === node)) return;
+    if (this.#isIsolated(node)) return;
     if (current[0] !== undefined && 2 * (current.length + 1) >= this.#run.ids.length)
       this.#release(current[0]);
     const isolation = { node };
@@ -142,11 +176,10 @@ export class Adversary implements Interceptor {
   }
 }
 
-/** The type of a step's event, and the types of its effects. Prints don't count: adding one must not change the run. */
+/** The type of a step's event, and the types of its effects. */
 function kindOf(event: HandledEvent, effects: readonly Effect[]): string {
   const types: string[] = [];
   for (const effect of effects) {
-    if (effect.type === 'log') continue;
     const { type } =
       effect.type === 'send' ? effect.message : effect.type === 'emit' ? effect.indication : effect;
     if (!types.includes(type)) types.push(type);

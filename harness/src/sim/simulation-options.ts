@@ -28,7 +28,7 @@ export interface SimulationOptions {
 export interface Interceptor {
   afterHandler(node: NodeId, event: HandledEvent, effects: readonly Effect[]): void;
   /** Called for each message of that handler, in order, with the delay of each copy in ms. Returns the delays to use. */
-  reroute(delays: readonly number[]): readonly number[];
+  reroute(from: NodeId, to: NodeId, message: Message, delays: readonly number[]): readonly number[];
 }
 
 /** Returns the delay of each copy of a message in ms, none if it is lost, or `undefined` to leave it to the network. */

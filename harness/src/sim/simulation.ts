@@ -318,7 +318,7 @@ export class Simulation {
     const { delay, secondDelay } = this.network;
     const usual = routed === 'sent' ? [delay] : [delay, secondDelay];
     const planned = isInFlight ? (this.router?.(host.id, to, message) ?? usual) : [];
-    const delays = this.interceptor?.reroute(planned) ?? planned;
+    const delays = this.interceptor?.reroute(host.id, to, message, planned) ?? planned;
     const fate = isInFlight ? (FATES[delays.length] ?? 'duplicated') : routed;
     const sent = step === undefined ? undefined : this.trace?.addSend(step, effect, fate);
     const arrive = () => this.#receive(target, host.id, message, sent);

@@ -74,13 +74,34 @@ describe('the adversary', () => {
     expect([...types].sort()).toEqual(['delay', 'own', 'poke', 'restart']);
   });
 
-  it('strikes a rare step several times as often as a common one', () => {
+  it('strikes a rare step twice as often as a common one', () => {
     const moves = Array.from(
       { length: 60 },
-      (_, seed) => play(planOf(seed, ['loss', 'delay']), { ms: 510 }).moves,
+      (_, seed) => play(planOf(seed, ['delay', 'duplication']), { ms: 510 }).moves,
     ).flat();
     const struck = (type) => moves.filter(({ kind }) => kind === `timer: ${type} setTimer`).length;
-    expect(struck('rare')).toBeGreaterThan((3 * struck('ping')) / 74);
+    expect(struck('rare')).toBeGreaterThan((2 * struck('ping')) / 74);
+  });
+
+  it('delivers a lost message at a later step', () => {
+    const beat = { node: 0, kind: 'timer: ping setTimer' };
+    const moves = [
+      { ...beat, count: 1, action: { type: 'loss', messages: 0b100 } },
+      { ...beat, count: 2, action: { type: 'late', node: 2, message: `0 ${beat.kind} 1 2` } },
+    ];
+    const { steps } = traceOf(play({ ...planOf(0), moves }, { ms: 45 }).run);
+    expect(steps.filter(({ node, event }) => node === 2 && event.from === 0)).toMatchObject([
+      { time: 40, event: { send: 4 } },
+    ]);
+  });
+
+  it('causes no storm if each of its moves causes many steps', () => {
+    forSeeds((seed) => {
+      const run = startAll(simulate(5, pinger(false), { tracing: 'off' }));
+      const hurry = () => [...run.ids, ...run.ids].map((id) => run.fireTimer(id, 'beat'));
+      new Adversary(planOf(seed), run, { hurry }).play(200);
+      expect(run.steps).toBeLessThan(10_000);
+    });
   });
 
   it.each([
