@@ -51,6 +51,7 @@ describe('the result for a student', () => {
       const [, expected] = lab.expected;
       expect(shown.checks[1]).toEqual({
         id: 'hidden-1',
+        stage: 'leader-detector',
         part: 'leader-detector',
         title: expected?.title,
         hint: expected?.hint,

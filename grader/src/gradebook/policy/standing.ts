@@ -138,7 +138,10 @@ export function standingOf(course: DatedCourse, record: StudentRecord, pick?: Pi
       counted: { ...counted, submission },
       exemption,
       adjustment,
-      limit: exemption === undefined ? submission && limitedScore(submission, adjustment).limit : undefined,
+      limit:
+        exemption === undefined
+          ? submission?.first.limit && limitedScore(submission, adjustment).limit
+          : undefined,
       daysLate,
     };
     return { inputs, work };
