@@ -33,7 +33,10 @@ const UNREADABLE = 'threw an error that throws when it is read';
 export function describeFailure(error: unknown, log: CallLog): Failure {
   const { guarantee: claimed, ...description } = describeSafely(error, log);
   const guarantee = log.isForged ? undefined : claimed;
-  const requirement = requirementOf(error);
+  // A rule or a guarantee can end a run at any time, whatever the check was looking at.
+  const isInterrupted =
+    guarantee?.kind === 'safety' || (error instanceof PropertyViolation && error.mistake === '');
+  const requirement = isInterrupted ? undefined : requirementOf(error);
   const ending = { guarantee, hasThrown: description.frames.length > 0 };
   const run = log.report(ending);
   return {

@@ -33,6 +33,8 @@ export class Adversary implements Interceptor {
   readonly #own: OwnMoves;
   readonly #counts = new Map<string, Counts>();
   readonly #backlogs: ReadonlyMap<NodeId, Backlog>;
+  /** The actions of the plan's moves, by the name of their step. */
+  readonly #planned = new Map<string, readonly Action[]>();
   /** Oldest first. */
   readonly #isolations = new Set<Isolation>();
   #tactic: Tactic | undefined;
@@ -46,6 +48,8 @@ export class Adversary implements Interceptor {
     this.#plan = plan;
     this.#run = run;
     this.#own = own;
+    for (const move of plan.moves ?? [])
+      this.#planned.set(nameOfStep(move), [...(this.#planned.get(nameOfStep(move)) ?? []), move.action]);
     this.#backlogs = new Map(run.ids.map((id) => [id, new Backlog()]));
     this.startTime = run.time;
     this.lastStep = run.steps;
@@ -68,13 +72,12 @@ export class Adversary implements Interceptor {
     if (counts.all++ === 0) this.#counts.set(kind, counts);
     const count = (counts.byNode.get(node) ?? 0) + 1;
     counts.byNode.set(node, count);
-    this.#stepName = `${node} ${kind} ${count}`;
+    this.#stepName = nameOfStep({ node, kind, count });
     this.#routedCount = 0;
     this.#actions =
-      this.#plan.moves
-        ?.filter((move) => move.count === count && move.node === node && move.kind === kind)
-        .map(({ action }) => action) ??
-      this.#draw({ node, isDelivery: event.type === 'deliver', effects, kind, count: counts.all });
+      this.#plan.moves === undefined
+        ? this.#draw({ node, isDelivery: event.type === 'deliver', effects, kind, count: counts.all })
+        : (this.#planned.get(this.#stepName) ?? []);
     for (const action of this.#actions) {
       this.moves.push({ node, kind, count, action });
       this.#perform(action, node, all);
@@ -174,6 +177,10 @@ export class Adversary implements Interceptor {
   #afterStep(action: () => void): void {
     this.#run.at(this.#run.time, action);
   }
+}
+
+function nameOfStep({ node, kind, count }: Omit<Move, 'action'>): string {
+  return `${node} ${kind} ${count}`;
 }
 
 /** The type of a step's event, and the types of its effects. */

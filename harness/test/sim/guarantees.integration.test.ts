@@ -53,7 +53,7 @@ const checks = `
     run.expectEventually(PROGRESS, () => 'never', { within: 10 });
   }));
   labTest('stuck', () => vote(false, [QUIET, SYNC]).expectEventually(PROGRESS, () => 'never', { within: 100 }));
-  labTest('harmless', () => vote(false, [SYNC]).runFor(100));
+  labTest('harmless', () => requirement('1.9', () => vote(false, [SYNC]).runFor(100)));
   labTest('forged', () => {
     const run = vote(true, []);
     for (const to of [0, 1]) run.deliver(2, to, { type: 'vote' });
@@ -111,6 +111,7 @@ describe('checks with guarantees', () => {
       verdict: 'pass',
       wrongSteps: [{ run: { firstViolation: { requirement: '1.2' } }, replay: { rule: 'sync' } }],
     });
+    expect(judged.outcome('harmless').wrongSteps[0].requirement).toBeUndefined();
   });
 
   it('count no guarantee as broken after a forged message', () => {
