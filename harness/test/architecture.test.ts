@@ -50,14 +50,12 @@ const RULES: readonly ImportRule[] = [
     files: /^solutions-private\/([^/]+)\/(?:hidden|oral|example)\/.*\.ts$/,
     names: ['harness/author'],
     relative: (match) =>
-      new RegExp(
-        `^(labs/(${match[1]}/checks|${SHARED})|solutions-private/${match[1]}/(hidden|oral|example))/`,
-      ),
+      new RegExp(`^(labs/(${match[1]}|${SHARED})|solutions-private/${match[1]}/(hidden|oral|example))/`),
   },
   {
     files: /^solutions-private\/([^/]+)\/test\/.*\.ts$/,
-    names: ['harness/author', 'vitest'],
-    relative: (match) => new RegExp(`^labs/(${match[1]}/checks|${SHARED})/`),
+    names: ['harness/author', 'vitest', 'fast-check'],
+    relative: (match) => new RegExp(`^labs/(${match[1]}|${SHARED})/`),
   },
   { files: /^harness\/.*\.ts$/, names: [], packages: true, relative: () => /^harness\// },
   {

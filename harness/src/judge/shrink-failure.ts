@@ -226,9 +226,9 @@ export async function findFailure(
   return undefined;
 }
 
-/** Whether both runs broke the same safety guarantee, or the same rule in the same handler or, without a rule, the same property or line. */
+/** Whether both runs broke a safety guarantee, or the same rule in the same handler or, without a rule, the same property or line. */
 function isSameFailure(a: Failure, b: Failure): boolean {
-  if (isUnsafe(a) || isUnsafe(b)) return a.guarantee?.id === b.guarantee?.id;
+  if (isUnsafe(a) || isUnsafe(b)) return isUnsafe(a) && isUnsafe(b);
   const identify = ({ kind, property, frames, run }: Failure) =>
     run?.firstViolation === undefined
       ? [kind, property, frames[0]]
