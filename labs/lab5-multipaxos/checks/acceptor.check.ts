@@ -59,20 +59,26 @@ check(
     const acceptor = new student.Acceptor(0);
     acceptor.handlePrepare(prepare(2, 5, 8));
     for (const slot of [1, 5, 9]) {
-      expect(
-        acceptor.handleAccept(accept(1, slot, 7)),
-        `the answer to an accept of slot ${slot} in round 7, after a promise of round 8`,
-      ).toBeUndefined();
+      requirement('5.3', () =>
+        expect(
+          acceptor.handleAccept(accept(1, slot, 7)),
+          `the answer to an accept of slot ${slot} in round 7, after a promise of round 8`,
+        ).toBeUndefined(),
+      );
     }
     acceptor.handleAccept(accept(1, 3, 10));
-    expect(
-      acceptor.handleAccept(accept(2, 4, 8)),
-      'the answer to an accept of slot 4 in round 8, after a vote in slot 3 and round 10',
-    ).toBeUndefined();
-    expect(
-      acceptor.handlePrepare(prepare(0, 9, 9)),
-      'the answer to a prepare of round 9, after a vote in round 10',
-    ).toBeUndefined();
+    requirement('5.3', () =>
+      expect(
+        acceptor.handleAccept(accept(2, 4, 8)),
+        'the answer to an accept of slot 4 in round 8, after a vote in slot 3 and round 10',
+      ).toBeUndefined(),
+    );
+    requirement('5.1', () =>
+      expect(
+        acceptor.handlePrepare(prepare(0, 9, 9)),
+        'the answer to a prepare of round 9, after a vote in round 10',
+      ).toBeUndefined(),
+    );
   },
 );
 
@@ -164,9 +170,14 @@ const input: fc.Arbitrary<AcceptorInput> = fc.oneof(
   { weight: 1, arbitrary: fc.nat(3).map((forget) => ({ forget })) },
 );
 
-/** The requirement that a wrong last answer breaks. A shrunk sequence forgets slots only if that matters. */
+/** The requirement that a wrong last answer breaks. */
 function requirementOf(inputs: readonly AcceptorInput[], isContentWrong: boolean): string {
-  if (inputs.some((one) => 'forget' in one)) return '5.5';
+  const withoutForgetting = acceptorAnswer(
+    0,
+    inputs.filter((one) => !('forget' in one)),
+  );
+  if (!isContentWrong && (withoutForgetting === undefined) !== (acceptorAnswer(0, inputs) === undefined))
+    return '5.5';
   if ('accept' in (inputs.at(-1) ?? {})) return '5.3';
   return isContentWrong ? '5.2' : '5.1';
 }

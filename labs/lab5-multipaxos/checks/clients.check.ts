@@ -1,9 +1,10 @@
-import { checksOf, expect, requirement } from 'harness/author';
+import { checksOf, expect, type NodeId, requirement } from 'harness/author';
 import { expectAnswer, expectOneBank, expectProgress, mustServe } from './expectations.ts';
 import { type Lab5, request, type Value } from './interface.ts';
-import { answers, SOON, send, waitFor } from './runs.ts';
+import { answers, type Bank, SOON, send, waitFor } from './runs.ts';
 import { Script } from './script.ts';
 import { balance, deposit, refused, withdrawal } from './transactions.ts';
+import { formatRequest } from './values.ts';
 
 const check = checksOf<Lab5>('bank');
 
@@ -18,29 +19,42 @@ check(
   () => {
     const script = new Script();
     const { bank } = script;
-    const expectRedirect = (id: number, clientId: number, leader: number, what: string): void => {
+    const expectRedirect = (
+      about: string,
+      id: number,
+      clientId: number,
+      leader: number,
+      what: string,
+    ): void => {
       const redirect = () => bank.run.emitted(id, 'redirect').findLast((one) => one.clientId === clientId);
       waitFor(bank, () => redirect() !== undefined);
-      expect(redirect(), what).toEqual({ type: 'redirect', clientId, clientSeq: 1, leader });
+      requirement(about, () =>
+        expect(redirect(), what).toEqual({ type: 'redirect', clientId, clientSeq: 1, leader }),
+      );
     };
     script.trust(2, [1, 2]);
     expectAnswer(bank, 'In a reliable network', 2, refused(99));
-    requirement('5.20', () => {
-      send(bank, 1, refused(100));
-      expectRedirect(1, 100, 2, 'the redirect of node 1, which trusts node 2');
-    });
+    send(bank, 1, refused(100));
+    expectRedirect('5.20', 1, 100, 2, 'the redirect of node 1, which trusts node 2');
     script.propose(2, refused(101), []);
     script.trust(1, [1, 2]);
     if (bank.outcomes.answerTo(refused(101)) === undefined)
-      requirement('5.21', () =>
-        expectRedirect(2, 101, 1, 'the redirect of a waiting client when node 1 takes over'),
-      );
+      expectRedirect('5.21', 2, 101, 1, 'the redirect of a waiting client when node 1 takes over');
     // The rules watch a former leader, and a node that trusts none.
     for (const id of [2, 0]) send(bank, id, refused(102));
     script.finish(2);
     expectAnswer(bank, 'When node 2 leads again', 2, refused(101));
   },
 );
+
+/** The leader answers a request that its client does not repeat. */
+function expectKept(bank: Bank, leader: NodeId, val: Value): void {
+  const { run, outcomes } = bank;
+  const isAnswered = (): true | string =>
+    outcomes.answerTo(val) !== undefined || `node ${leader} has not answered ${formatRequest(val)}`;
+  waitFor(bank, () => isAnswered() === true, 2 * SOON);
+  requirement('5.17', () => run.expectNow('A client need not repeat a request that has arrived', isAnswered));
+}
 
 check(
   'cl-lost-slot',
@@ -62,13 +76,7 @@ check(
     script.propose(2, refused(101), [0]);
     run.dropNothing();
     script.trust(1);
-    const isAnswered = (): true | string =>
-      answers(script.bank, 1, 100, 1).length > 0 || 'node 1 has not answered client 100';
-    requirement('5.17', () =>
-      run.expectEventually('Node 1 answers its client, which does not ask again', isAnswered, {
-        within: 2 * SOON,
-      }),
-    );
+    expectKept(script.bank, 1, refused(100));
   },
 );
 
@@ -139,13 +147,18 @@ check(
   {
     title: 'A request that its client has given up has no effect',
     points: 1,
-    requires: ['5.19'],
+    requires: ['5.17', '5.19'],
     stage: 'repeated-requests',
   },
   () => {
     decideAfter([first, second], first);
     // It was never executed. The rules watch its slot.
     decideAfter([second], first);
+    // The client gives up while its request is in flight.
+    const script = new Script();
+    script.trust(2);
+    for (const val of [first, second]) send(script.bank, 2, val);
+    expectKept(script.bank, 2, second);
   },
 );
 

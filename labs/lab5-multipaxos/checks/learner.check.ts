@@ -97,7 +97,7 @@ check(
         const { from, slot, rnd } = one.learn;
         const vote = learn(from % nodeCount, slot, rnd);
         inputs.push({ learn: vote });
-        requirement(inputs.some((given) => 'forget' in given) ? '5.13' : '5.12', () =>
+        requirement(inputs.some((given) => 'forget' in given && given.forget >= slot) ? '5.13' : '5.12', () =>
           expect(learner.handleLearn(vote), `the last answer of a learner of ${nodeCount} nodes`).toEqual(
             learnerAnswer(nodeCount, inputs),
           ),

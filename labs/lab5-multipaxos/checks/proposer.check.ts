@@ -1,4 +1,4 @@
-import { checksOf, expect, fc, property } from 'harness/author';
+import { checksOf, expect, fc, property, requirement } from 'harness/author';
 import {
   type Accept,
   ALPHA,
@@ -32,12 +32,14 @@ check(
   (student) => {
     const proposer = new student.Proposer(1, 5, 0);
     for (const from of [3, 3, 4, 3, 4])
-      expect(
-        proposer.handlePromise(promise(1, from, 1)),
-        'the answer to promises of 2 of 5 nodes',
-      ).toBeUndefined();
+      requirement('5.7', () =>
+        expect(
+          proposer.handlePromise(promise(1, from, 1)),
+          'the answer to promises of 2 of 5 nodes',
+        ).toBeUndefined(),
+      );
     proposer.increaseCrnd();
-    expect(proposer.crnd, 'the second round of node 1 of 5').toBe(6);
+    requirement('5.6', () => expect(proposer.crnd, 'the second round of node 1 of 5').toBe(6));
     for (const [from, rnd] of [
       [0, 1],
       [3, 6],
@@ -45,23 +47,29 @@ check(
       [4, 6],
     ] as const) {
       const answer = proposer.handlePromise(promise(1, from, rnd));
-      expect(answer, 'the answer when at most 2 of 5 nodes have promised round 6').toBeUndefined();
+      requirement('5.7', () =>
+        expect(answer, 'the answer when at most 2 of 5 nodes have promised round 6').toBeUndefined(),
+      );
     }
-    expect(proposer.handlePromise(promise(1, 0, 6)), 'the answer to the third promise of round 6').toEqual(
-      [],
+    requirement('5.7', () =>
+      expect(proposer.handlePromise(promise(1, 0, 6)), 'the answer to the third promise of round 6').toEqual(
+        [],
+      ),
     );
     const spaced = new student.Proposer(1, 3, 0, 7);
     spaced.increaseCrnd();
-    expect(spaced.crnd, 'the second round of node 1 with a step of 7').toBe(8);
+    requirement('5.6', () => expect(spaced.crnd, 'the second round of node 1 with a step of 7').toBe(8));
     for (const nodeCount of [1, 2, 3, 4, 5]) {
       const id = nodeCount - 1;
       const one = new student.Proposer(id, nodeCount, 3);
-      expect(one.crnd, 'the first round').toBe(id);
+      requirement('5.6', () => expect(one.crnd, 'the first round').toBe(id));
       for (let from = 0; from < nodeCount; from++) {
         const answer = one.handlePromise(promise(id, from, id));
         const isQuorum = from + 1 === quorumOf(nodeCount);
-        expect(answer, `the answer to promise ${from + 1} of ${nodeCount} nodes`).toEqual(
-          isQuorum ? [] : undefined,
+        requirement('5.7', () =>
+          expect(answer, `the answer to promise ${from + 1} of ${nodeCount} nodes`).toEqual(
+            isQuorum ? [] : undefined,
+          ),
         );
       }
     }
@@ -129,22 +137,32 @@ check(
   (student) => {
     const proposer = new student.Proposer(1, 3, 5);
     proposer.handlePromise(promise(1, 0, 1, report(6, 0)));
-    expect(proposer.propose(mine(1)), 'the proposal after one promise of 3 nodes').toBeUndefined();
+    requirement('5.11', () =>
+      expect(proposer.propose(mine(1)), 'the proposal after one promise of 3 nodes').toBeUndefined(),
+    );
     proposer.handlePromise(promise(1, 2, 1));
     for (let slot = 7; slot <= 5 + ALPHA; slot++) {
       const proposal = proposer.propose(mine(slot));
-      expect(proposal, `a proposal when adu is 5 and slots 6 to ${slot - 1} are proposed`).toEqual(
-        accept(1, slot, 1, mine(slot)),
+      requirement('5.10', () =>
+        expect(proposal, `a proposal when adu is 5 and slots 6 to ${slot - 1} are proposed`).toEqual(
+          accept(1, slot, 1, mine(slot)),
+        ),
       );
     }
-    expect(proposer.propose(mine(20)), `a proposal when ${ALPHA} slots are in flight`).toBeUndefined();
+    requirement('5.11', () =>
+      expect(proposer.propose(mine(20)), `a proposal when ${ALPHA} slots are in flight`).toBeUndefined(),
+    );
     proposer.adu = 6;
-    expect(proposer.propose(mine(20)), 'a proposal after slot 6 is decided').toEqual(
-      accept(1, 6 + ALPHA, 1, mine(20)),
+    requirement('5.10', () =>
+      expect(proposer.propose(mine(20)), 'a proposal after slot 6 is decided').toEqual(
+        accept(1, 6 + ALPHA, 1, mine(20)),
+      ),
     );
     proposer.increaseCrnd();
     proposer.adu = 7;
-    expect(proposer.propose(mine(21)), 'a proposal without promises of the new round').toBeUndefined();
+    requirement('5.11', () =>
+      expect(proposer.propose(mine(21)), 'a proposal without promises of the new round').toBeUndefined(),
+    );
   },
 );
 
@@ -164,6 +182,13 @@ const step = fc.oneof(
   { weight: 5, arbitrary: fc.constant('propose' as const) },
   { weight: 1, arbitrary: fc.constant('increase' as const) },
 );
+
+/** The requirement that an answer breaks if it is wrong. */
+function requirementOf(isProposal: boolean, answer: unknown, due: unknown): string {
+  if (isProposal) return due === undefined ? '5.11' : '5.10';
+  if (!Array.isArray(answer) || !Array.isArray(due)) return '5.7';
+  return answer.length === due.length ? '5.8' : '5.9';
+}
 
 check(
   'pr-sequence',
@@ -190,7 +215,9 @@ check(
           proposer.increaseCrnd();
           crnd += nodeCount;
           inputs = [{ adu }];
-          expect(proposer.crnd, `the next round of node ${id} of ${nodeCount}`).toBe(crnd);
+          requirement('5.6', () =>
+            expect(proposer.crnd, `the next round of node ${id} of ${nodeCount}`).toBe(crnd),
+          );
           continue;
         }
         if (typeof next === 'number') {
@@ -214,8 +241,9 @@ check(
           inputs.push({ promise: made });
           answer = proposer.handlePromise(made);
         }
-        expect(answer, `the last answer of proposer ${id} of ${nodeCount}`).toEqual(
-          proposerAnswer(id, nodeCount, crnd, first, inputs),
+        const due = proposerAnswer(id, nodeCount, crnd, first, inputs);
+        requirement(requirementOf(next === 'propose', answer, due), () =>
+          expect(answer, `the last answer of proposer ${id} of ${nodeCount}`).toEqual(due),
         );
       }
     },

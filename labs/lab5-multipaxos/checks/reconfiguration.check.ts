@@ -73,7 +73,7 @@ check(
     split.propose(0, refused(100), [1, 2]);
     split.elect(3, [4]);
     split.propose(3, refused(101), [4]);
-    split.finish(3);
+    split.finish(0);
 
     const bank = runBank({ nodes: 4, replicas: [0, 1, 2], hasDisk: true }, fixed(2));
     const { run } = bank;
@@ -147,9 +147,7 @@ check(
     const { run, facts, outcomes } = bank;
     const hasStarted = (): true | string =>
       !facts.replicasOf(outcomes.last + 1).includes(0) || `the last executed slot is ${outcomes.last}`;
-    requirement('5.41', () =>
-      run.expectEventually('The leader fills the slots of the old replicas', hasStarted, { within: SOON }),
-    );
+    run.expectEventually('The leader fills the slots of the old replicas', hasStarted, { within: SOON });
   },
 );
 
