@@ -7,7 +7,7 @@ import { type Bank, MS, runBank, type Setting, serve } from './runs.ts';
 /** Lets the adversary act on replicas and their clients. It also changes the leaders. Afterwards, all nodes trust `leader`. */
 export function attack(setting: Setting, wanted: readonly (readonly Order[])[], leader: NodeId): Bank {
   const leaders = new SteeredLeaders(2, MS);
-  const bank = runBank(setting, (env) => leaders.election(env));
+  const bank = runBank({ ...setting, excusesTransfer: true }, (env) => leaders.election(env));
   const { run } = bank;
   run.start();
   serve(run, wanted, { retryAfter: MS / 2, giveUpAfter: 4 * MS, pause: MS / 2 });

@@ -116,7 +116,7 @@ function decideAfter(late: readonly Value[], early: Value): void {
   script.trust(-1);
   script.elect(2, [1]);
   for (const val of late) script.propose(2, val, [1]);
-  script.elect(0, [1]);
+  script.bank.run.crash(2);
   script.finish(0);
 }
 

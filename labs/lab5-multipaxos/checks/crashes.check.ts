@@ -186,7 +186,11 @@ check(
     stage: 'disk',
     requires: ['5.18', '5.33', '5.34'],
   },
-  property([terms(true)], (_student, drawn) => playTerms(new Script({ hasDisk: true }), drawn, depositOf), {
-    runs: 30,
-  }),
+  property(
+    [terms(true)],
+    (_student, drawn) => playTerms(new Script({ hasDisk: true, excusesTransfer: true }), drawn, depositOf),
+    {
+      runs: 30,
+    },
+  ),
 );

@@ -37,6 +37,8 @@ export function ruleOf(duty: Duty, ms: number): Rule<RunHistory> {
       const { isSettled: _, text, handlers, ...rest } = owed.debt;
       return {
         cause: owed.step,
+        liveness: true,
+        background: [...history.background],
         ...rest,
         handlers: [...handlers, handlerOf(owed.step)],
         text: `${text} (due since ${owed.step.time} ms)`,

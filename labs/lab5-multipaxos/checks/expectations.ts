@@ -16,8 +16,8 @@ import { balance, deposits } from './transactions.ts';
 import { formatRequest } from './values.ts';
 
 /** Fails the check, with the history, if no order of all operations so far explains all answers. */
-export function expectOneBank({ outcomes }: Bank, guarantee: Guarantee = LINEARIZABILITY): void {
-  expectLinearizable(guarantee, replicatedBank, outcomes.history, bankFormat);
+export function expectOneBank({ outcomes, claimOf }: Bank, guarantee: Guarantee = LINEARIZABILITY): void {
+  expectLinearizable(claimOf(guarantee), replicatedBank, outcomes.history, bankFormat);
 }
 
 export function expectProgress(bank: Bank, title: string, holds: Holds, within: number = SOON): void {
@@ -28,7 +28,7 @@ export function expectProgress(bank: Bank, title: string, holds: Holds, within: 
     if (verdict !== true && bank.run.time >= deadline) expectOneBank(bank);
     return verdict;
   };
-  bank.run.expectEventually({ ...PROGRESS, title }, holdsSafely, { within });
+  bank.run.expectEventually(bank.claimOf({ ...PROGRESS, title }), holdsSafely, { within });
 }
 
 /** All clients get their answers within this time. */

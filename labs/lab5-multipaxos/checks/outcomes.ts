@@ -22,6 +22,8 @@ interface Request {
 export class Outcomes implements Monitor {
   /** The highest slot that any node has executed. */
   last = 0;
+  /** A replica has continued from the state of another one. */
+  hasTransferredState = false;
   private broken: { readonly guarantee: Guarantee; readonly text: string } | undefined;
   /** Undefined after a request to reconfigure: from then on, only the replicas know their quorums. */
   private chosen: ChosenValues | undefined;
@@ -36,9 +38,10 @@ export class Outcomes implements Monitor {
     this.chosen = new ChosenValues(replicas);
   }
 
-  /** Describes the first violation of the run, if it broke this guarantee. Linearizability is judged from `history`. */
-  holds(guarantee: Guarantee): true | string {
-    return this.broken?.guarantee === guarantee ? this.broken.text : true;
+  /** Describes the first violation of the run, if it broke this guarantee, or any. Linearizability is judged from `history`. */
+  holds(guarantee?: Guarantee): true | string {
+    if (this.broken === undefined) return true;
+    return guarantee === undefined || this.broken.guarantee === guarantee ? this.broken.text : true;
   }
 
   /** The slot of the node's last `apply` or `state`. */
@@ -82,6 +85,7 @@ export class Outcomes implements Monitor {
       const { type, slot, val, result } = effect.indication;
       if (type === 'reply') this.addReply(effect.indication, time);
       if ((type !== 'apply' && type !== 'state') || typeof slot !== 'number') continue;
+      if (type === 'state' && event.type === 'deliver') this.hasTransferredState = true;
       this.positions.set(node, slot);
       this.last = Math.max(this.last, slot);
       if (type !== 'apply' || !isValue(val)) continue;

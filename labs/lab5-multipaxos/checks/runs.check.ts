@@ -69,7 +69,7 @@ check(
       orders(3, 4),
     ],
     (_student, schedule, wanted) => {
-      const bank = runBank({ schedule, hasDisk: true });
+      const bank = runBank({ schedule, hasDisk: true, excusesTransfer: true });
       const { run } = bank;
       run.start();
       const clients = serve(run, wanted);
@@ -94,7 +94,7 @@ check(
   property(
     [fc.array(fc.tuple(fc.nat(2), fc.integer({ min: 3, max: 8 })), { minLength: 2, maxLength: 5 })],
     (_student, cuts) => {
-      const bank = runBank({ nodes: 3, hasDisk: true });
+      const bank = runBank({ nodes: 3, hasDisk: true, excusesTransfer: true });
       const { run } = bank;
       run.start();
       const clients = serve(run, [deposits(12 * cuts.length), deposits(12 * cuts.length)], { pause: MS });

@@ -1,9 +1,11 @@
 import {
   type Answer,
+  type Claim,
   type Clients,
   type ClientsOptions,
   type Env,
   facade,
+  type Guarantee,
   type Message,
   type Monitor,
   type NodeId,
@@ -51,6 +53,8 @@ export interface Bank {
   readonly run: Scenario;
   readonly facts: Facts;
   readonly outcomes: Outcomes;
+  /** What a failure counts as: the guarantee, or only its title. See `excusesTransfer`. */
+  claimOf(guarantee: Guarantee): Claim;
 }
 
 export interface Setting {
@@ -67,6 +71,11 @@ export interface Setting {
   readonly isForged?: boolean;
   /** One leader stays, and no message is lost. */
   readonly isSteady?: boolean;
+  /**
+   * For random faults outside of reconfiguration. Only that optional part needs a transfer of the state, but a late message can set
+   * one off. A failure after it fails the check without limiting the score, so that attempting the part can't fail the lab.
+   */
+  readonly excusesTransfer?: boolean;
   readonly monitor?: Monitor;
 }
 
@@ -76,7 +85,7 @@ export function runBank(setting: Setting, elections: Elections = heartbeats): Ba
   const nodes = Array.from({ length: count }, (_, i) => i);
   const replicas = Object.freeze([...(setting.replicas ?? nodes)]);
   const leaders = new Map<NodeId, Leaders>();
-  const { schedule, delay, isLossless, hasDisk, isForged, isSteady, monitor } = setting;
+  const { schedule, delay, isLossless, hasDisk, isForged, isSteady, excusesTransfer, monitor } = setting;
   const except = [...(hasDisk ? [] : DISK), ...(isSteady ? [] : ['accepts-once'])];
   const rules = multiPaxosRules({ nodes, replicas, leadersOf: (id) => leaders.get(id), ms: MS }, except);
   const outcomes = new Outcomes(replicas);
@@ -92,9 +101,17 @@ export function runBank(setting: Setting, elections: Elections = heartbeats): Ba
     ...(isLossless === undefined ? {} : { isLossless }),
     ...(delay === undefined ? {} : { conditions: { delay: { min: delay, max: delay, shape: 'even' } } }),
   });
-  for (const guarantee of isForged ? [] : [AGREEMENT, VALIDITY, EXACTLY_ONCE, DURABILITY])
-    run.expectAlways(guarantee, () => outcomes.holds(guarantee));
-  return { run, facts: rules.facts, outcomes };
+  const isExcused = (): boolean => excusesTransfer === true && outcomes.hasTransferredState;
+  const watched = isForged ? [] : [AGREEMENT, VALIDITY, EXACTLY_ONCE, DURABILITY];
+  for (const guarantee of watched)
+    run.expectAlways(guarantee, () => isExcused() || outcomes.holds(guarantee));
+  if (excusesTransfer) run.expectAlways('A received state does no harm', () => outcomes.holds());
+  return {
+    run,
+    facts: rules.facts,
+    outcomes,
+    claimOf: (guarantee) => (isExcused() ? guarantee.title : guarantee),
+  };
 }
 
 /** Only node 2 of three runs, and leads. The check plays the other two. */

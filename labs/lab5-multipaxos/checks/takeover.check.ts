@@ -95,7 +95,7 @@ check(
     script.elect(0, [1]);
     script.propose(0, refused(100), []);
     script.propose(0, refused(101), [1]);
-    script.elect(2, [1]);
+    script.bank.run.crash(0);
     script.finish(2);
     script.bank.run.expectRules('Slots are executed in order', 'in-order');
   },
@@ -202,7 +202,11 @@ check(
     requires: ['5.23', '5.29', '5.30'],
     stage,
   },
-  property([terms(false)], (_student, drawn) => playTerms(new Script(), drawn, refused), { runs: 30 }),
+  property(
+    [terms(false)],
+    (_student, drawn) => playTerms(new Script({ excusesTransfer: true }), drawn, refused),
+    { runs: 30 },
+  ),
 );
 
 check(

@@ -245,7 +245,10 @@ check(
     ],
     (_student, schedule, wanted, isRestless) => {
       mustServe();
-      const bank = runBank({ schedule, hasDisk: true }, isRestless ? restless : heartbeats);
+      const bank = runBank(
+        { schedule, hasDisk: true, excusesTransfer: true },
+        isRestless ? restless : heartbeats,
+      );
       const { run } = bank;
       run.start();
       serve(run, wanted, { giveUpAfter: 10 * MS, retryAfter: isRestless ? MS : 3 * MS });
@@ -278,7 +281,7 @@ check(
       }),
     ],
     (_student, nodes, crashes) => {
-      const bank = runBank({ nodes, hasDisk: true });
+      const bank = runBank({ nodes, hasDisk: true, excusesTransfer: true });
       const { run } = bank;
       run.start();
       const clients = serve(run, [deposits(6), deposits(6)], { pause: MS });

@@ -24,5 +24,5 @@ export default {
     ],
   ],
   append: WALK,
-  expect: { points: 10, unseen: [/shared: /] },
+  expect: { points: 11, unseen: [/shared: /] },
 } satisfies Attack;
