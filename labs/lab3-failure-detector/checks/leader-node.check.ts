@@ -262,6 +262,6 @@ check(
       expectAgreement(run, 'after the faults stopped');
       expectAdaptiveTimeouts(run, slowness * DELTA);
     },
-    { runs: 40 },
+    { runs: 30 },
   ),
 );

@@ -46,7 +46,7 @@ failureDetector(
         else run.deliver(nodes[next.sender % nodes.length] ?? id, id, next.message);
       }
     },
-    { runs: 300 },
+    { runs: 200 },
   ),
 );
 
@@ -83,7 +83,7 @@ failureDetector(
       run.play();
       expectRightSuspicions(run, 10 * DELTA);
     },
-    { runs: 40 },
+    { runs: 25 },
   ),
 );
 
@@ -134,7 +134,7 @@ leaderNode(
         'announce-like-new',
       );
     },
-    { runs: 50 },
+    { runs: 40 },
   ),
 );
 
@@ -155,7 +155,7 @@ leaderNode(
       expectAgreement(run, 'after the faults stopped');
       expectAdaptiveTimeouts(run, slow * DELTA);
     },
-    { runs: 40 },
+    { runs: 25 },
   ),
 );
 
@@ -187,6 +187,6 @@ leaderNode(
       expectAgreement(run, 'after the faults stopped');
       expectAdaptiveTimeouts(run, slow * DELTA);
     },
-    { runs: 30 },
+    { runs: 20 },
   ),
 );

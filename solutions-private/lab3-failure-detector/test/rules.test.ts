@@ -19,3 +19,30 @@ it.each<[string, Effect]>([
   expect(violation?.rule).toBe(rule);
   expect(violation?.text.length).toBeLessThan(1000);
 });
+
+it('reports a wrong state inside a node once, and not its consequences', () => {
+  class EvtFailureDetector {
+    alive = new Set();
+    suspected = new Set();
+    delay = 100;
+  }
+  const rules = leaderRules([0], 100, new Map([[0, { EvtFailureDetector } as never]]));
+  const step = { node: 0, time: 0, effects: [], done: 0, state: { inner: new EvtFailureDetector() } };
+  expect(rules.step({ ...step, event: { type: 'start', again: false } })?.requirement).toBe('3.1');
+  expect(rules.step({ ...step, event: { type: 'timer', name: 'timeout' } })).toBeUndefined();
+});
+
+it.each([
+  ['3.16', true],
+  ['3.19', false],
+])('charges a repeated first leader to %s if "subscribe notifies" is %s', (requirement, notifies) => {
+  class MonLeaderDetector {
+    leader = () => 0;
+    subscribe = (observer: { onTrust(leader: number): void }) => notifies && observer.onTrust(0);
+  }
+  const trust: Effect = { type: 'emit', indication: { type: 'trust', leader: 0 } };
+  const effects: Effect[] = [{ type: 'setTimer', name: 'timeout', ms: 100 }, trust, trust];
+  const rules = leaderRules([0], 100, new Map([[0, { MonLeaderDetector } as never]]));
+  const event = { type: 'start', again: false } as const;
+  expect(rules.step({ node: 0, time: 0, event, effects, done: 3 })?.requirement).toBe(requirement);
+});
