@@ -142,7 +142,9 @@ export class Frame {
     const ids = readLab(Number(id.slice(3))).expected.filter(({ hidden }) => hidden);
     expect(ids.length).toBeGreaterThan(0);
     for (const { id: check } of ids) expect(text).not.toMatch(new RegExp(`(?<![\\w-])${check}(?![\\w-])`));
-    for (const check of shown.checks.filter(({ hidden }) => hidden)) {
+    for (const { stage: _stage, chargedFor: _chargedFor, ...check } of shown.checks.filter(
+      ({ hidden }) => hidden,
+    )) {
       expect(Object.keys(check).sort()).toEqual(Object.keys(BARE).sort());
       expect([check.output, check.runs, check.ms]).toEqual(['', 0, 0]);
     }
@@ -150,7 +152,7 @@ export class Frame {
   }
 }
 
-/** The fields of a hidden check that the student sees. */
+/** The fields of a hidden check that the student sees, besides its stage and the requirements that it is charged for. */
 const BARE = {
   id: 0,
   part: 0,

@@ -137,7 +137,7 @@ check(
     title: 'The delay grows by delta, once, at each timeout that restores nodes',
     points: 4,
     stage: 'failure-detector',
-    requires: ['3.7'],
+    requires: ['3.7', '3.22'],
   },
   () => {
     const run = startNode0();
@@ -149,6 +149,9 @@ check(
       runTimeouts(run);
       expect(readDelay(run), note).toBe(increased);
     }
+    // The rules report a delay that survives this.
+    run.crash(0);
+    run.restart(0);
   },
 );
 

@@ -187,6 +187,7 @@ check(
     detector.subscribe(b.observer);
     detector.suspect(2);
     expectNotified('A', a.heard, [1]);
+    expectNotified('B', b.heard, [1]);
     detector.suspect(1);
     detector.restore(2);
     expectNotified('A', a.heard, [1, 0, 2]);

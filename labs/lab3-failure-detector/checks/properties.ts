@@ -36,14 +36,10 @@ export function allTrustHighest(run: Run): true | string {
 
 /** `when` describes the situation, such as `after a partition`. */
 export function expectAgreement(run: Run, when: string, stays = 2 * DELTA): void {
-  run.expectEventually(
-    { ...AGREEMENT, title: `${AGREEMENT.title} ${when}` },
-    () => during(when, allTrustHighest(run)),
-    {
-      within: timeLimit(run),
-      stays,
-    },
-  );
+  run.expectEventually(AGREEMENT, () => during(when, allTrustHighest(run)), {
+    within: timeLimit(run),
+    stays,
+  });
 }
 
 /** Crashes the leader. Returns how long the others took to replace it, in ms. */
@@ -51,11 +47,10 @@ export function expectReplacement(run: Run, within = timeLimit(run)): number {
   const leader = Math.max(...run.up);
   const crashedAt = run.time;
   run.crash(leader);
-  run.expectEventually(
-    { ...COMPLETENESS, title: `${COMPLETENESS.title}: a crashed leader is replaced` },
-    () => during(`after node ${leader} crashed`, allTrustHighest(run)),
-    { within, stays: 3 * DELTA },
-  );
+  run.expectEventually(COMPLETENESS, () => during(`after node ${leader} crashed`, allTrustHighest(run)), {
+    within,
+    stays: 3 * DELTA,
+  });
   return Math.max(...run.up.map((id) => run.outputs.of(id).trusts.at(-1)?.time ?? crashedAt)) - crashedAt;
 }
 

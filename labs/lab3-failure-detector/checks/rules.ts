@@ -195,6 +195,21 @@ const DETECTOR_RULES: readonly Rule<History>[] = [
   },
 ];
 
+/** In a `LeaderNode`, a report points to the failure detector, unless the node did not pass the event on. */
+const INNER_DETECTOR_RULES = DETECTOR_RULES.map(
+  (rule): Rule<History> => ({
+    ...rule,
+    check: (step, history) => {
+      const wrong = rule.check(step, history);
+      if (wrong === undefined || wrong.effect !== undefined || history.detectorOf(step) === undefined)
+        return wrong;
+      if (step.event.type === 'deliver') return { ...wrong, ignored: step.event.message };
+      const hasRun = step.event.type === 'timer' && step.effects.length > 0;
+      return hasRun ? { ...wrong, handlers: ['EvtFailureDetector.onTimer', ...wrong.handlers] } : wrong;
+    },
+  }),
+);
+
 const NO_OTHER_MESSAGES: Rule<History> = {
   id: 'no-other-messages',
   requirement: '3.21',
@@ -234,7 +249,7 @@ export function leaderRules(
   submissions: Submissions = new Map(),
 ): Monitor {
   return monitor(new History('LeaderNode', nodes, delta, submissions), [
-    DETECTOR_RULES,
+    INNER_DETECTOR_RULES,
     LEADER_RULES,
     [NO_OTHER_MESSAGES],
   ]);

@@ -48,7 +48,6 @@ class Patience {
 export function expectPatience(run: Run, ...levels: readonly Slowness[]): void {
   const leader = Math.max(...run.up);
   const observers = run.up.filter((id) => id !== leader).map((id) => ({ id, patience: new Patience() }));
-  const accuracy = { ...ACCURACY, title: `${ACCURACY.title}: the suspicions of a slow leader end` };
   for (const level of levels) {
     const { ms, maxSteps = Number.POSITIVE_INFINITY } = level;
     for (let quietPhases = 0; quietPhases < QUIET_PHASES && run.outputs.stepCount < maxSteps; ) {
@@ -61,7 +60,7 @@ export function expectPatience(run: Run, ...levels: readonly Slowness[]): void {
         quietPhases = 0;
         patience.add(wait);
         run.expectNow(
-          accuracy,
+          ACCURACY,
           () =>
             patience.isGrowing(level.minSuspicions) ||
             `node ${id} keeps suspecting node ${leader}, which is only slow, for ${ms} ms at a time: in ${patience.suspicionCount} suspicions, it never waited longer than ${patience.maxWait} ms`,
