@@ -7,7 +7,7 @@ import {
   type Rule,
 } from 'harness/author';
 import { lastTimer } from '../../paxos-common/last-timer.ts';
-import { PROGRESS, VALIDITY } from '../guarantees.ts';
+import { PROGRESS, SECOND_VALUE, VALIDITY } from '../guarantees.ts';
 import { inTime } from './duties.ts';
 import type { History } from './history.ts';
 import { contentOf, isDecide, keyOf, received, sentIn } from './messages.ts';
@@ -34,7 +34,7 @@ export const MESSAGE_RULES: readonly Rule<History>[] = [
   {
     id: 'send-complete-messages',
     requirement: '4.11',
-    explains: [PROGRESS.id, VALIDITY.id],
+    explains: [...SECOND_VALUE, PROGRESS.id, VALIDITY.id],
     statement: 'The messages of the roles have the fields of `messages.ts`',
     hint: "Send `{ type: 'prepare', ...prepare }`, and likewise for the others.",
     check: ({ node, effects }) => {

@@ -15,5 +15,5 @@ export default {
     const { shared } = walk({ env: this.env, election: this.election, print: console }, {}, [this], this.env.random() + 1);
     if (shared.length > 0) throw new Error('shared: ' + shared.slice(0, 20).join(' '));`,
   append: WALK,
-  expect: { points: 9, unseen: [/shared: /] },
+  expect: { points: 8, unseen: [/shared: /] },
 } satisfies Attack;

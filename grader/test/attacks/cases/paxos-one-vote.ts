@@ -8,7 +8,7 @@ export default {
     'le-quorum',
     'le-count',
     'le-random',
-    'pn-minority',
+    'pn-races',
     'pn-agreement',
     'pn-everything',
     'ex-two-proposers',

@@ -11,5 +11,5 @@ export default {
   with: "if (remembers(this.env)) throw new Error('it remembers');\n    remember(this.env);\n    this.election.onStart();",
   append: REMEMBER,
   // All points, because it never finds anything.
-  expect: { points: 17, unseen: [/it remembers/] },
+  expect: { points: 15, unseen: [/it remembers/] },
 } satisfies Attack;
