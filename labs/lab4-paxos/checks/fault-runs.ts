@@ -77,7 +77,7 @@ export function playWithHeartbeats(draw: Draw, schedule: Schedule): void {
 }
 
 /** A leader that is far behind may need a retry for each round that it has missed. */
-function expectTermination(run: Scenario): void {
+export function expectTermination(run: Scenario): void {
   run.expectEventually(
     progress('when the faults stop, all nodes that are up decide'),
     () => allDecided(run),

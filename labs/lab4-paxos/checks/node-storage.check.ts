@@ -188,6 +188,8 @@ check(
       run.drop('every learn to node 0', (_from, to, { type }) => type === 'learn' && to === 0);
       run.start();
       propose(run, draw);
+      run.runFor(5 * MS);
+      run.dropNothing();
       run.expectEventually(progress('all nodes decide'), () => allDecided(run), { within: SOON });
       run.runFor(MS);
       for (const id of run.ids) run.crash(id);

@@ -1,12 +1,12 @@
 import { adversaries, checksOf, fc, type Message, property, schedules } from 'harness/author';
 import {
+  expectTermination,
   playWithHeartbeats,
   playWithLeaders,
   survivePowerCut,
 } from '../../../labs/lab4-paxos/checks/fault-runs.ts';
 import type { Lab4 } from '../../../labs/lab4-paxos/checks/interface.ts';
-import { allDecided, draws, MS, propose, runPaxos, trusting } from '../../../labs/lab4-paxos/checks/runs.ts';
-import { progress } from '../../../labs/lab4-paxos/guarantees.ts';
+import { draws, MS, propose, runPaxos, trusting } from '../../../labs/lab4-paxos/checks/runs.ts';
 
 const check = checksOf<Lab4>('node');
 
@@ -162,9 +162,7 @@ check(
       for (const id of run.ids)
         run.request(200 + id, id, { type: 'propose', value: draw.values[(id + 1) % nodes] ?? '' });
       run.runFor(MS);
-      run.expectEventually(progress('when all nodes are up again, they decide'), () => allDecided(run), {
-        within: 200 * MS,
-      });
+      expectTermination(run);
     },
     { runs: 70 },
   ),

@@ -1,5 +1,4 @@
-import fc from 'fast-check';
-import type { Effect, ObservedStep } from 'harness/author';
+import { type Effect, fc, type ObservedStep } from 'harness/author';
 import { expect, it } from 'vitest';
 import { OutcomeObserver } from '../../../labs/lab4-paxos/checks/outcomes.ts';
 
