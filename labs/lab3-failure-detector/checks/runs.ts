@@ -11,7 +11,7 @@ const SHOWN_STEPS = 20;
 
 export type Run = Scenario & { readonly outputs: Outputs };
 
-type Setting = { readonly delta?: number; readonly maxSteps?: number } & (
+type Setting = { readonly delta?: number; readonly maxSteps?: number; readonly shownSteps?: number } & (
   | { readonly nodes: readonly NodeId[] }
   | { readonly schedule: Schedule }
 );
@@ -20,8 +20,8 @@ type Setting = { readonly delta?: number; readonly maxSteps?: number } & (
 export function runDetectors({ delta = DELTA, ...setting }: Setting): Run {
   const outputs = new Outputs();
   const run = simulate<Lab3>({
-    ...setting,
     shownSteps: SHOWN_STEPS,
+    ...setting,
     node: (student, env) => new student.EvtFailureDetector(env, delta, emitCalls(env)),
     monitors: [detectorRules(nodesOf(setting), delta), outputs],
   });
@@ -33,8 +33,8 @@ export function runLeaders({ delta = DELTA, ...setting }: Setting): Run {
   const submissions = new Map<NodeId, Lab3>();
   const outputs = new Outputs();
   const run = simulate<Lab3>({
-    ...setting,
     shownSteps: SHOWN_STEPS,
+    ...setting,
     node: (student, env) => {
       submissions.set(env.id, student);
       return new student.LeaderNode(env, delta);

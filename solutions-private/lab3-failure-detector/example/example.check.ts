@@ -5,7 +5,7 @@ import { DELTA, runLeaders } from '../../../labs/lab3-failure-detector/checks/ru
 labTest<Lab3>(
   'example',
   property([fc.constant(null)], () => {
-    const run = runLeaders({ nodes: [0, 1] });
+    const run = runLeaders({ nodes: [0, 1], shownSteps: Number.POSITIVE_INFINITY });
     run.start();
     run.runFor(1.5 * DELTA);
     run.crash(1);
