@@ -19,7 +19,7 @@ import {
 } from './expectations.ts';
 import { isOfRoles } from './history.ts';
 import { ALPHA, type Lab5, request } from './interface.ts';
-import { fixed, MS, runBank, SOON, send, serve } from './runs.ts';
+import { fixed, MS, runBank, SOON, send, serve, waitFor } from './runs.ts';
 import { Script } from './script.ts';
 import {
   balance,
@@ -43,6 +43,11 @@ check(
     requires: ['5.26', '5.29', '5.39'],
   },
   () => {
+    // The rules watch the prepares and rounds of a leader that is the only replica of two nodes.
+    const alone = new Script({ nodes: 2, replicas: [0], hasDisk: true });
+    alone.elect(0, []);
+    alone.finish(0);
+
     // The slot after the request is decided first. Node 2, the only new replica, hears only of the request.
     const early = new Script({ hasDisk: true });
     early.elect(0, [1]);
@@ -61,18 +66,18 @@ check(
     early.propose(2, refused(101), []);
     early.finish(2);
 
-    // The leader stays, and reaches only old replicas that lag. The new ones are a quorum without it.
-    const split = new Script({ nodes: 5, replicas: [0, 1, 2], hasDisk: true });
+    // The leader stays, and reaches only an old replica that lags. The new ones are a quorum without it.
+    const split = new Script({ nodes: 4, replicas: [0, 1], hasDisk: true });
     split.bank.run.drop(
-      'every message to nodes 1 and 2, except those of the roles',
-      (_from, to, message) => (to === 1 || to === 2) && !isOfRoles(message),
+      'every message to node 1, except those of the roles',
+      (_from, to, message) => to === 1 && !isOfRoles(message),
     );
     split.trust(0);
-    send(split.bank, 0, change(0, 3, 4));
-    split.bank.run.runFor(5 * MS);
-    split.propose(0, refused(100), [1, 2]);
-    split.elect(3, [4]);
-    split.propose(3, refused(101), [4]);
+    send(split.bank, 0, change(0, 2, 3));
+    waitFor(split.bank, () => [2, 3].every((id) => split.bank.outcomes.executed(id) >= ALPHA), 5 * MS);
+    split.propose(0, refused(100), [1]);
+    split.elect(3, [2]);
+    split.propose(3, refused(101), [2]);
     split.finish(0);
 
     const bank = runBank({ nodes: 4, replicas: [0, 1, 2], hasDisk: true }, fixed(2));

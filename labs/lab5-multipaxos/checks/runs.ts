@@ -86,7 +86,13 @@ export function runBank(setting: Setting, elections: Elections = heartbeats): Ba
   const replicas = Object.freeze([...(setting.replicas ?? nodes)]);
   const leaders = new Map<NodeId, Leaders>();
   const { schedule, delay, isLossless, hasDisk, isForged, isSteady, excusesTransfer, monitor } = setting;
-  const except = [...(hasDisk ? [] : DISK), ...(isSteady ? [] : ['accepts-once'])];
+  // After random crashes and late messages, the rule can't tell which position a state answers.
+  const isRandom = schedule !== undefined || excusesTransfer === true;
+  const except = [
+    ...(isRandom ? ['keeps-log'] : []),
+    ...(hasDisk ? [] : DISK),
+    ...(isSteady ? [] : ['accepts-once']),
+  ];
   const rules = multiPaxosRules({ nodes, replicas, leadersOf: (id) => leaders.get(id), ms: MS }, except);
   const outcomes = new Outcomes(replicas);
   const run = simulate<Lab5>({
