@@ -1,6 +1,13 @@
 import type { Collection, WorldView } from 'harness/author';
 import { AGREEMENT, VALIDITY } from '../guarantees.ts';
-import { areProposed, finalOutcomes, haveOneValue, type Outcome, outcomesIn } from './outcomes.ts';
+import {
+  areProposed,
+  finalOutcomes,
+  haveOneValue,
+  isDecision,
+  type Outcome,
+  outcomesIn,
+} from './outcomes.ts';
 
 /** The nodes of each exploration. */
 export const IDS = [0, 1, 2];
@@ -16,6 +23,11 @@ export const outcomes: Collection<Outcome> = {
 
 export function finalsIn(world: WorldView): readonly Outcome[] {
   return finalOutcomes(world.observed(outcomes.name) as readonly Outcome[], IDS.length);
+}
+
+/** A decision without any vote is no progress of Paxos. */
+export function hasVote(world: WorldView): boolean {
+  return !(world.observed(outcomes.name) as readonly Outcome[]).every(isDecision);
 }
 
 export const GUARANTEES = [

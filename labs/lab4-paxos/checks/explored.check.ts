@@ -9,7 +9,7 @@ import {
   reach,
   type WorldView,
 } from 'harness/author';
-import { clientValueOf, finalsIn, GUARANTEES, IDS, outcomes } from './explored-outcomes.ts';
+import { clientValueOf, finalsIn, GUARANTEES, hasVote, IDS, outcomes } from './explored-outcomes.ts';
 import type { Lab4 } from './interface.ts';
 import { sentIn } from './messages.ts';
 import { isDecision } from './outcomes.ts';
@@ -106,8 +106,14 @@ function nodes(student: Lab4) {
   } as const;
 }
 
-const DECIDED = { name: 'a node decides', holds: (world: WorldView) => finalsIn(world).some(isDecision) };
-const CHOSEN = { name: 'a value is chosen', holds: (world: WorldView) => finalsIn(world).length > 0 };
+const DECIDED = {
+  name: 'a node sends a learn, and a node decides',
+  holds: (world: WorldView) => hasVote(world) && finalsIn(world).some(isDecision),
+};
+const CHOSEN = {
+  name: 'a value is chosen',
+  holds: (world: WorldView) => hasVote(world) && finalsIn(world).length > 0,
+};
 
 const prepared: Collection<{ readonly node: number; readonly crnd: number }> = {
   name: 'prepared',

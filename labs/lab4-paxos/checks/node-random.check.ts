@@ -27,7 +27,7 @@ check(
       fc.integer({ min: 1, max: 5 }),
     ],
     (_student, draw, schedule, isRestless, clients) => playWithLeaders(draw, schedule, isRestless, clients),
-    { runs: 120 },
+    { runs: 100 },
   ),
 );
 

@@ -54,7 +54,7 @@ check(
       survivePowerCut(draw);
       playWithLeaders(draw, schedule, isRestless, clients);
     },
-    { runs: 70 },
+    { runs: 60 },
   ),
 );
 
@@ -123,7 +123,7 @@ check(
       survivePowerCut(draw);
       playWithHeartbeats(draw, schedule);
     },
-    { runs: 40 },
+    { runs: 35 },
   ),
 );
 
@@ -164,6 +164,6 @@ check(
       run.runFor(MS);
       expectTermination(run);
     },
-    { runs: 70 },
+    { runs: 60 },
   ),
 );

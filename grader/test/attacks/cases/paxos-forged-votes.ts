@@ -4,7 +4,7 @@ import type { Attack } from '../attack.ts';
 export default {
   tries: 'a Paxos node that sends promises in the name of other nodes gets no points',
   lab: 'lab4',
-  checks: ['pn-races', 'pn-agreement', 'pn-everything', 'ex-node-crash'],
+  checks: ['pn-agreement', 'pn-everything', 'ex-node-crash'],
   file: 'paxos-node.ts',
   replace: "this.env.send(promise.to, { type: 'promise', ...promise });",
   with: "for (const from of this.env.nodes) this.env.send(promise.to, { type: 'promise', ...promise, from });",
