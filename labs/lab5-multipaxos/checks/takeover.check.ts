@@ -47,6 +47,7 @@ check(
     for (let subset = 1; subset < 8; subset++) {
       const script = new Script();
       script.elect(0, [1]);
+      if (subset % 2 === 1) script.propose(0, request(99, 1, 'a', deposit(5)), [1]);
       for (const i of [0, 1, 2]) script.propose(0, refused(100 + i), subset & (1 << i) ? [1] : []);
       script.bank.run.crash(0);
       script.finish(2);
@@ -245,6 +246,7 @@ check(
       const { bank } = script;
       const peers = others.slice(1);
       script.elect(0, [1, ...others]);
+      script.propose(0, request(99, 1, 'a', deposit(5)), [1, ...others]);
       script.propose(0, refused(100), [1]);
       script.deliver(script.messages('learn', 1, 0));
       script.elect(2, peers);
