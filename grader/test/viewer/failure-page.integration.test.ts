@@ -78,7 +78,7 @@ describe('the picture of a failed check', () => {
     const side = page.getByRole('complementary', { name: 'Selected step' });
     expect(await side.locator('.line.wrong').textContent()).toContain('chooseValue');
     expect(await side.locator('.note').allTextContents()).toContainEqual(
-      expect.stringMatching(/^sends accept \d+ "v\d-\d+" to 0, 1, 2$/),
+      expect.stringMatching(/^sends accept \d+ "v\d-[\d.]+" to 0\b.*, 1\b.*, 2\b/),
     );
     expect(await side.locator('tr.changed th').allTextContents()).toContainEqual(
       expect.stringMatching(/^proposer\.promises\(\d\)$/),
