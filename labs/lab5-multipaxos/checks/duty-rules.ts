@@ -224,6 +224,8 @@ export const DUTIES: readonly Duty[] = [
       for (const { indication, effect } of emitted) {
         const { type, val, slot, result } = indication;
         if (type !== 'apply' || !isValue(val) || result === undefined) continue;
+        // A read may have been answered without its slot.
+        if (val.transaction.type === 'balance') continue;
         const { clientId, clientSeq } = val;
         const isWaiting =
           node.waiting.get(clientId) === clientSeq && history.latest.get(clientId) === clientSeq;

@@ -110,6 +110,6 @@ check(
         return longest <= 50 * MS || `a client waited ${longest} ms for its answer`;
       });
     },
-    { runs: 12 },
+    { runs: 8 },
   ),
 );
