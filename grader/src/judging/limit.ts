@@ -20,6 +20,15 @@ export function isUnsafe({
   return verdict === 'fail' && failure?.guarantee?.kind === 'safety';
 }
 
+/** The optional part whose feature broke a guarantee in a check of another part. */
+export function blamedPart({
+  failure,
+}: {
+  failure?: Pick<CheckFailure, 'guarantee'> | undefined;
+}): string | undefined {
+  return failure?.guarantee?.part;
+}
+
 /** Whether a check failed because its code is still to be written or doesn't compile. It has no run to show. */
 export function isUnwritten({ failure }: Pick<CheckResult, 'failure'>): boolean {
   return failure?.kind === 'not-implemented' || failure?.kind === 'blocked';
@@ -27,7 +36,9 @@ export function isUnwritten({ failure }: Pick<CheckResult, 'failure'>): boolean 
 
 /** Why the score is limited, if it is. `checks`: those of the required parts. */
 export function reasonToLimit(checks: readonly CheckResult[], seed: number): Reason | undefined {
-  const failed = checks.filter((check) => check.verdict === 'fail' && isPublicFailure(check, seed));
+  const failed = checks.filter(
+    (check) => check.verdict === 'fail' && isPublicFailure(check, seed) && blamedPart(check) === undefined,
+  );
   const stuck = failed.filter((check) => check.isBasic === true && !isStoppedByJail(check));
   const check = failed.find(isUnsafe) ?? stuck.find((one) => !isUnwritten(one)) ?? stuck[0];
   return check && reasonOf(check);
@@ -35,7 +46,7 @@ export function reasonToLimit(checks: readonly CheckResult[], seed: number): Rea
 
 /** Why an optional part with these checks earns nothing, if it does. */
 export function reasonToForfeit(checks: readonly CheckResult[], seed: number): Reason | undefined {
-  const unsafe = checks.filter(isUnsafe);
+  const unsafe = checks.filter((check) => isUnsafe(check) || blamedPart(check) !== undefined);
   const check = unsafe.find((one) => isPublicFailure(one, seed)) ?? unsafe[0];
   return check && reasonOf(check);
 }

@@ -4,7 +4,7 @@
  */
 import type { Job, Judgement, Outcome, SupervisorOptions } from 'harness/runtime';
 import type { ExpectedCheck } from '../labs/catalogue.ts';
-import { isUnsafe } from './limit.ts';
+import { blamedPart, isUnsafe } from './limit.ts';
 
 export type Judge = (job: Job, options: SupervisorOptions) => Promise<Judgement>;
 
@@ -80,7 +80,11 @@ export function untilLimitIsKnown(judge: Judge, deciding: readonly ExpectedCheck
     const outcomeOf = (id: string): Outcome | undefined => outcomes.find((outcome) => outcome.id === id);
     const limits = ({ id, isBasic }: ExpectedCheck): boolean => {
       const outcome = outcomeOf(id);
-      return outcome?.verdict === 'fail' && (isBasic === true || isUnsafe(outcome));
+      return (
+        outcome?.verdict === 'fail' &&
+        (isBasic === true || isUnsafe(outcome)) &&
+        blamedPart(outcome) === undefined
+      );
     };
     for (const { id } of deciding.toSorted(
       (a, b) => Number(b.isBasic === true) - Number(a.isBasic === true),

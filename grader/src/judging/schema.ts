@@ -1,4 +1,5 @@
 import {
+  BrokenGuarantee,
   Budgets,
   HistoryReport,
   InconclusiveCause,
@@ -40,7 +41,7 @@ export const CheckFailure = z.object({
   /** The name of the property or expectation that failed. */
   property: z.string().optional(),
   /** The guarantee of the lab that this run broke. `text` says what happened. */
-  guarantee: z.object({ id: z.string(), kind: z.enum(['safety', 'progress']), text: z.string() }).optional(),
+  guarantee: BrokenGuarantee.optional(),
   /** The requirement that was broken, if the check or the first wrong step names one. */
   requirement: z.string().optional(),
   cause: StopCause.optional(),

@@ -3,7 +3,7 @@ import type { ExpectedCheck, Lab } from '../labs/catalogue.ts';
 import { FULL_POINTS } from '../labs/catalogue.ts';
 import { type ChargedCheck, type Deducted, deduct } from './deductions.ts';
 import type { ReportedOutcome } from './judging-records.ts';
-import { isUnwritten, reasonToForfeit, reasonToLimit } from './limit.ts';
+import { blamedPart, isUnwritten, reasonToForfeit, reasonToLimit } from './limit.ts';
 import type { CheckFailure, CheckResult, Reason, Result } from './schema.ts';
 
 export type Score = Pick<
@@ -132,11 +132,19 @@ function weigh(checks: readonly ChargedCheck[], seed: number): Weighed {
   const forfeits = new Map<string, Reason>();
   for (const part of new Set(checks.filter(({ isOptional }) => isOptional).map(({ part }) => part))) {
     const reason = reasonToForfeit(
-      checks.filter((check) => check.part === part),
+      checks.filter((check) => (blamedPart(check) ?? check.part) === part),
       seed,
     );
     if (reason !== undefined) forfeits.set(part, reason);
   }
+  // A part pays for the harm that its feature does elsewhere, if it has earned points to pay with.
+  const excused = checks.filter((check) =>
+    checks.some(({ part, earned }) => part === blamedPart(check) && forfeits.has(part) && earned > 0),
+  );
+  const { deductions, charged } = deduct(
+    checks.filter((check) => !forfeits.has(check.part) && !excused.includes(check)),
+    seed,
+  );
   const isUntouched = checks.every((check) => check.earned === 0 && (check.hidden || isUnwritten(check)));
   return {
     limit: isUntouched
@@ -146,10 +154,8 @@ function weigh(checks: readonly ChargedCheck[], seed: number): Weighed {
           seed,
         ),
     forfeits,
-    ...deduct(
-      checks.filter(({ part }) => !forfeits.has(part)),
-      seed,
-    ),
+    deductions,
+    charged: new Map([...charged, ...excused.map(({ id, points }) => [id, { earned: points }] as const)]),
   };
 }
 

@@ -181,6 +181,22 @@ describe('with 80 points of passed checks', () => {
       80,
     ],
     [
+      'an optional part pays for the harm of its feature in another part',
+      [
+        { points: 17, part: 'extra' },
+        { points: 3, failure: { ...UNSAFE, guarantee: { ...UNSAFE.guarantee, part: 'extra' } } },
+      ],
+      83,
+    ],
+    [
+      'the check pays if that part has earned nothing',
+      [
+        { points: 17, part: 'extra', failure: STUCK },
+        { points: 3, failure: { ...UNSAFE, guarantee: { ...UNSAFE.guarantee, part: 'extra' } } },
+      ],
+      80,
+    ],
+    [
       'an unsafe optional part is forfeited',
       [
         { points: 17, part: 'extra' },

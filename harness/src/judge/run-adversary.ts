@@ -1,4 +1,4 @@
-import { isUnsafe } from '../run/failure.ts';
+import { type Failure, isUnsafe } from '../run/failure.ts';
 import { HarmSearch } from './harm-search.ts';
 import type { Runs } from './runs.ts';
 import type { FailedRun } from './shrink-failure.ts';
@@ -8,6 +8,7 @@ const MAX_EXTRA_STEPS = 80_000;
 /** A run counts as at least so many steps, because starting it takes time too. */
 const MIN_RUN_STEPS = 100;
 const BRANCHES_PER_RUN = 2;
+const GRAVITY = { inOptionalPart: 0, other: 1, unsafe: 2 };
 
 /**
  * Runs a property with an adversary. Returns the run that broke a safety guarantee, otherwise the first one that failed: a run without
@@ -37,13 +38,18 @@ export async function findHarm(
     if (isBranch || found !== undefined) stepsLeft -= Math.max(steps, MIN_RUN_STEPS);
     search.add(values, leads);
     if (failure === undefined) continue;
-    if (found === undefined || isUnsafe(failure)) {
+    if (found === undefined || gravityOf(failure) > gravityOf(found.failure)) {
       found = { values, failure };
       runs.usage.stepsToFailure = runs.usage.steps;
     }
     const isFutile =
       failure.cause !== undefined || !['property', 'expectation', 'thrown'].includes(failure.kind);
-    if (isUnsafe(failure) || isFutile || stepsLeft <= 0) break;
+    if (gravityOf(failure) === GRAVITY.unsafe || isFutile || stepsLeft <= 0) break;
   }
   return found;
+}
+
+function gravityOf(failure: Failure): number {
+  if (failure.guarantee?.part !== undefined) return GRAVITY.inOptionalPart;
+  return isUnsafe(failure) ? GRAVITY.unsafe : GRAVITY.other;
 }

@@ -228,6 +228,7 @@ export async function findFailure(
 
 /** Whether both runs broke a safety guarantee, or the same rule in the same handler or, without a rule, the same property or line. */
 function isSameFailure(a: Failure, b: Failure): boolean {
+  if (a.guarantee?.part !== b.guarantee?.part) return false;
   if (isUnsafe(a) || isUnsafe(b)) return isUnsafe(a) && isUnsafe(b);
   const identify = ({ kind, property, frames, run }: Failure) =>
     run?.firstViolation === undefined

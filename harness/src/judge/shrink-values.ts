@@ -54,5 +54,9 @@ export async function shrinkValues(
 function isOtherBug(first: Failure, other: Failure): boolean {
   if (other.cause === 'loop') return true;
   if (inputOf([], first).stopAtViolation) return false;
-  return first.guarantee?.id !== other.guarantee?.id || first.requirement !== other.requirement;
+  return (
+    first.guarantee?.part !== other.guarantee?.part ||
+    first.guarantee?.id !== other.guarantee?.id ||
+    first.requirement !== other.requirement
+  );
 }

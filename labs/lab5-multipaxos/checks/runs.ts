@@ -53,7 +53,7 @@ export interface Bank {
   readonly run: Scenario;
   readonly facts: Facts;
   readonly outcomes: Outcomes;
-  /** What a failure counts as: the guarantee, or only its title. See `excusesTransfer`. */
+  /** What a failure counts as: the guarantee, with the part that pays for it. See `excusesTransfer`. */
   claimOf(guarantee: Guarantee): Claim;
 }
 
@@ -73,7 +73,7 @@ export interface Setting {
   readonly isSteady?: boolean;
   /**
    * For random faults outside of reconfiguration. Only that optional part needs a transfer of the state, but a late message can set
-   * one off. A failure after it fails the check without limiting the score, so that attempting the part can't fail the lab.
+   * one off. A failure after it costs the points of that part, so that attempting it can't fail the lab.
    */
   readonly excusesTransfer?: boolean;
   readonly monitor?: Monitor;
@@ -108,15 +108,17 @@ export function runBank(setting: Setting, elections: Elections = heartbeats): Ba
     ...(delay === undefined ? {} : { conditions: { delay: { min: delay, max: delay, shape: 'even' } } }),
   });
   const isExcused = (): boolean => excusesTransfer === true && outcomes.hasTransferredState;
+  const excused = (guarantee: Guarantee): Guarantee => ({ ...guarantee, part: 'reconfiguration' });
   const watched = isForged ? [] : [AGREEMENT, VALIDITY, EXACTLY_ONCE, DURABILITY];
   for (const guarantee of watched)
     run.expectAlways(guarantee, () => isExcused() || outcomes.holds(guarantee));
-  if (excusesTransfer) run.expectAlways('A received state does no harm', () => outcomes.holds());
+  for (const guarantee of excusesTransfer ? watched : [])
+    run.expectAlways(excused(guarantee), () => outcomes.holds(guarantee));
   return {
     run,
     facts: rules.facts,
     outcomes,
-    claimOf: (guarantee) => (isExcused() ? guarantee.title : guarantee),
+    claimOf: (guarantee) => (isExcused() ? excused(guarantee) : guarantee),
   };
 }
 
