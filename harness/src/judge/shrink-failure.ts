@@ -21,10 +21,10 @@ export interface Input {
 
 /** The limits for removing faults and messages. */
 const MAX_WORK = { runs: 200, steps: 60_000 };
-/** The harm that an adversary finds takes more steps than a broken rule, and most of its moves don't matter. */
-const MAX_WORK_FOR_HARM = { runs: 800, steps: 120_000 };
+/** The runs of an adversary are short, and most of its moves don't matter. */
+const MAX_WORK_FOR_HARM = { runs: 800, steps: 60_000 };
 /** The share of this for trying other moves. */
-const MAX_BRANCH_WORK = { runs: 200, steps: 25_000 };
+const MAX_BRANCH_WORK = { runs: 200, steps: 15_000 };
 /** With fewer faults or messages, a violation can come a little later. */
 const SLACK_STEPS = 20;
 /** After each success with a trace of up to so many steps, later messages are tried again: it is cheap, and finds shorter traces. */

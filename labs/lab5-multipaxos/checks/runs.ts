@@ -6,6 +6,7 @@ import {
   type Env,
   facade,
   type Guarantee,
+  type Holds,
   type Message,
   type Monitor,
   type NodeId,
@@ -15,12 +16,13 @@ import {
 } from 'harness/author';
 import { HeartbeatElection } from '../../paxos-common/heartbeat-election.ts';
 import { FixedElection, RestlessElection, ScriptedElection } from '../../paxos-common/scripted-elections.ts';
-import { AGREEMENT, DURABILITY, EXACTLY_ONCE, VALIDITY } from '../guarantees.ts';
+import { AGREEMENT, DURABILITY, EXACTLY_ONCE, PROGRESS, VALIDITY } from '../guarantees.ts';
 import type { Order } from './bank-model.ts';
 import type { Lab5, LeaderElection, Result, Transaction, Value } from './interface.ts';
 import { Leaders } from './leaders.ts';
 import { Outcomes } from './outcomes.ts';
 import { DISK, type Facts, multiPaxosRules } from './rules.ts';
+import { hasNoStorm } from './storm.ts';
 import { toResult } from './values.ts';
 
 /** The `ms` of all replicas, and the `delta` of their failure detectors, in virtual ms. */
@@ -95,25 +97,34 @@ export function runBank(setting: Setting, elections: Elections = heartbeats): Ba
   ];
   const rules = multiPaxosRules({ nodes, replicas, leadersOf: (id) => leaders.get(id), ms: MS }, except);
   const outcomes = new Outcomes(replicas);
+  const isExcused = (): boolean => excusesTransfer === true && outcomes.hasTransferredState;
+  // The checks of reconfiguration charge for wrong steps in a transfer.
+  const untilExcused: Monitor = {
+    step: (observed) => {
+      const violation = rules.step(observed);
+      return isExcused() ? undefined : violation;
+    },
+  };
   const run = simulate<Lab5>({
     node: (student, env) => {
       const election = elections(env);
       leaders.set(env.id, new Leaders(election));
       return new student.Replica(env, facade(election, METHODS), MS, replicas);
     },
-    monitors: [rules, outcomes, ...(monitor === undefined ? [] : [monitor])],
+    monitors: [outcomes, untilExcused, ...(monitor === undefined ? [] : [monitor])],
     shownSteps: 24,
     ...(schedule === undefined ? { nodes: count } : { schedule }),
     ...(isLossless === undefined ? {} : { isLossless }),
     ...(delay === undefined ? {} : { conditions: { delay: { min: delay, max: delay, shape: 'even' } } }),
   });
-  const isExcused = (): boolean => excusesTransfer === true && outcomes.hasTransferredState;
   const excused = (guarantee: Guarantee): Guarantee => ({ ...guarantee, part: 'reconfiguration' });
-  const watched = isForged ? [] : [AGREEMENT, VALIDITY, EXACTLY_ONCE, DURABILITY];
-  for (const guarantee of watched)
-    run.expectAlways(guarantee, () => isExcused() || outcomes.holds(guarantee));
-  for (const guarantee of excusesTransfer ? watched : [])
-    run.expectAlways(excused(guarantee), () => outcomes.holds(guarantee));
+  const watch = (guarantee: Guarantee, holds: Holds): void => {
+    run.expectAlways(guarantee, () => isExcused() || holds());
+    if (excusesTransfer) run.expectAlways(excused(guarantee), () => !isExcused() || holds());
+  };
+  for (const guarantee of isForged ? [] : [AGREEMENT, VALIDITY, EXACTLY_ONCE, DURABILITY])
+    watch(guarantee, () => outcomes.holds(guarantee));
+  if (isRandom) watch(PROGRESS, hasNoStorm(run, MS));
   return {
     run,
     facts: rules.facts,
