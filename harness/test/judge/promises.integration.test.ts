@@ -163,7 +163,7 @@ describe('a check of mode processes', () => {
         `labTest('never', async () => { await new Promise(() => {}); });`,
         `labTest('wrong', async () => { await sleep(1); expect(1, 'one').toBe(2); });`,
       ),
-      { job: { mode: 'processes', limitMs: 100 } },
+      { job: { mode: 'processes', limitMs: 100, isAlone: true } },
     );
     expect(verdicts).toEqual({ short: 'pass', never: 'fail', wrong: 'fail' });
     expect(outcomes[1]?.failure?.message).toBe('the check did not end within 0.5 s');
