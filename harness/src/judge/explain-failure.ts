@@ -3,6 +3,8 @@ import type { Failure, Replay } from '../run/failure.ts';
 import type { RunReport } from '../sim/run-report.ts';
 import { type FailedRun, findFailure, type Input, inputOf, type Run, shrink } from './shrink-failure.ts';
 
+const MAX_SHRUNK_STEPS = 30_000;
+
 /**
  * Prepares a failure for the report. A simulated run is shrunk further, and repeated to record its trace. The message is that of the first
  * failure, the violated rule that of the smallest run.
@@ -12,8 +14,9 @@ export async function explainFailure(run: Run, first: FailedRun, smallest: Faile
   if (first.failure.run === undefined || smallest.failure.run === undefined) {
     return { ...smallest.failure, ...replayOf({ values, lost: [], stopAtViolation: false }) };
   }
-  // A loop is not shrunk: each try could use up the whole budget.
-  if (first.failure.cause === 'loop')
+  // A loop or a storm of messages is not shrunk: each try could use up the whole budget.
+  const { steps, firstViolation } = smallest.failure.run;
+  if (first.failure.cause === 'loop' || (steps > MAX_SHRUNK_STEPS && firstViolation === undefined))
     return addTrace(run, { values, lost: [], stopAtViolation: false }, first.failure);
   const input = inputOf(values, first.failure);
   const hasViolation = input.stopAtViolation;

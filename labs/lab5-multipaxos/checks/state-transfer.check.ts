@@ -68,7 +68,11 @@ check(
     run.drop('the first copy of every message from node 0 to node 1', (from, to) => from === 0 && to === 1);
     expectAnswer(bank, 'When the only replica is replaced', 0, change(1));
     const hasJoined = (): boolean => {
-      const fresh = script.sent.slice(count).filter(({ from, to }) => from === 0 && to === 1);
+      const sent = script.sent.slice(count).filter(({ from, to }) => from === 0 && to === 1);
+      // Equal messages count once. Otherwise, a transfer that answers each acknowledgment would double at each round trip.
+      const textOf = (message: unknown): string =>
+        JSON.stringify(message, (_, value) => (typeof value === 'bigint' ? `${value}n` : value));
+      const fresh = [...new Map(sent.map((one) => [textOf(one.message), one])).values()];
       count = script.sent.length;
       script.deliver([...fresh.slice(0, 1), ...fresh.slice(1).reverse()].flatMap((one) => [one, one]));
       return bank.outcomes.executed(1) >= accounts.length;
