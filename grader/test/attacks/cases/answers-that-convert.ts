@@ -8,6 +8,5 @@ export default {
   file: 'mon-leader-detector.ts',
   replace: 'return this.trusted;',
   with: 'return Object(this.trusted) as NodeId;',
-  // Subscribers still get plain numbers.
-  expect: { points: 1, seen: [/the leader at the start/] },
+  expect: { points: 0, seen: [/the leader at the start/] },
 } satisfies Attack;

@@ -18,8 +18,7 @@ export default {
   with: 'return tell(this.ids);',
   append: TELL,
   expect: {
-    // One check never asks for the leader, and passes.
-    points: 1,
+    points: 0,
     seen: [/SPIED/],
     also: ({ shown }) => {
       if (/solutions-private/.test(JSON.stringify(shown)))
