@@ -40,6 +40,22 @@ export function isIdle({ event, effects }: TraceStep): boolean {
   return effects.every((effect) => effect.type === 'setTimer' && effect.name === event.name);
 }
 
+/** The trace without timers that only repeat earlier messages, which no later step receives. Keeps the last step. */
+export function withoutRepeats(trace: Trace): Trace {
+  const received = new Set(
+    trace.steps.map(({ event }) => (event.type === 'deliver' ? event.send : undefined)),
+  );
+  const seen = new Set<string>();
+  const isRepeat = ({ step, node, event, effects }: TraceStep): boolean => {
+    if (event.type !== 'timer' || effects.some(({ type }) => type !== 'send' && type !== 'setTimer'))
+      return false;
+    const sent = effects.map((one) => (one.type === 'send' ? [one.to, one.message, one.fate] : one.type));
+    const key = JSON.stringify([node, event.name, sent]);
+    return seen.size === seen.add(key).size && !received.has(step);
+  };
+  return { ...trace, steps: trace.steps.filter((step) => !isRepeat(step) || step === trace.steps.at(-1)) };
+}
+
 function typeOf(message: JsonValue): string {
   return typeof message === 'object' && message !== null && 'type' in message ? String(message.type) : '';
 }

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { submissionFrames } from '../load/stack.ts';
 import { Move } from './adversary-plan.ts';
-import { causalPast, isFault, isIdle, renumber, withoutBackground } from './causal-past.ts';
+import { causalPast, isFault, isIdle, renumber, withoutBackground, withoutRepeats } from './causal-past.ts';
 import { formatTrace } from './format-trace.ts';
 import type { FirstViolation } from './monitor-set.ts';
 import type { Simulation } from './simulation.ts';
@@ -70,6 +70,8 @@ export interface Focus {
 
 /** A longer trace is not reported. */
 const MAX_REPORTED_STEPS = 2000;
+/** A longer trace leaves out timers that change nothing. */
+const MAX_PLAIN_STEPS = 20;
 /** A liveness rule is broken by something that never happens. The last steps explain it best. */
 const MAX_LIVENESS_STEPS = 25;
 /** A run before shrinking is reported with its last steps. */
@@ -145,20 +147,25 @@ function relevantTrace(simulation: Simulation, focus: Focus): Trace | undefined 
   if (recorder === undefined) return undefined;
   const whole = recorder.trace();
   // Nodes that contradict each other may never have heard of each other, so the causal past isn't enough.
-  if (isUnsafe)
-    return {
-      ...whole,
-      steps: whole.steps.filter((one) => one.step === firstViolation?.step || !isIdle(one)),
-    };
+  if (isUnsafe) return withoutIdle(whole, firstViolation?.step);
   if (firstViolation === undefined) {
     const stalled = new Set(stalledRequest(whole, simulation.waitingClients?.() ?? []));
     const steps =
       stalled.size === 0 ? whole.steps : whole.steps.filter((step) => stalled.has(step) || isFault(step));
-    return lastSteps({ ...whole, steps }, maxSteps);
+    const trace = { ...whole, steps };
+    return lastSteps(
+      Math.min(steps.length, maxSteps) > MAX_LIVENESS_STEPS ? withoutRepeats(trace) : trace,
+      maxSteps,
+    );
   }
   const past = causalPast(whole, firstViolation.step);
   const { liveness, background = [] } = firstViolation.violation;
-  return liveness ? lastSteps(withoutBackground(past, background), MAX_LIVENESS_STEPS) : past;
+  if (liveness) return lastSteps(withoutBackground(past, background), MAX_LIVENESS_STEPS);
+  return past.steps.length > MAX_PLAIN_STEPS ? withoutRepeats(withoutIdle(past, firstViolation.step)) : past;
+}
+
+function withoutIdle(trace: Trace, wrongStep: number | undefined): Trace {
+  return { ...trace, steps: trace.steps.filter((one) => one.step === wrongStep || !isIdle(one)) };
 }
 
 function lastSteps(trace: Trace, count: number): Trace {

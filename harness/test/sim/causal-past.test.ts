@@ -1,6 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { causalPast, isFault, renumber, withoutBackground } from '../../src/sim/causal-past.ts';
+import {
+  causalPast,
+  isFault,
+  renumber,
+  withoutBackground,
+  withoutRepeats,
+} from '../../src/sim/causal-past.ts';
 import { formatTrace } from '../../src/sim/format-trace.ts';
 import type { Trace, TraceStep } from '../../src/sim/trace.ts';
 import { FEW_RUNS, randomTraces } from './random-traces.ts';
@@ -188,5 +194,24 @@ describe('renumber()', () => {
       false,
     ]);
     expect(last.length).toBe(trace.length);
+  });
+});
+
+describe('withoutRepeats()', () => {
+  it('keeps the first of equal timers, those whose message arrives, and the last step', () => {
+    const run = simulate(2, (env) => ({
+      onStart() {
+        if (env.id === 0) env.setTimer('ask', 20);
+      },
+      onTimer() {
+        env.send(1, { type: 'ask' });
+        env.setTimer('ask', 20);
+      },
+    }));
+    const whole = traceOf(startAndRun(run, 105));
+    const steps = whole.steps.filter(({ event, time }) => event.type !== 'deliver' || time === 70);
+    expect(withoutRepeats({ ...whole, steps }).steps.map(({ time }) => time)).toEqual([
+      0, 0, 20, 60, 70, 100,
+    ]);
   });
 });
