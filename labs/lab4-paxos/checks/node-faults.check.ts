@@ -209,8 +209,9 @@ check(
         run.runFor(1);
         if (round === undefined) continue;
         // The prepare of node 1 arrives first, and has a higher round.
-        for (const to of [0, 2]) run.deliver(1, to, { type: 'prepare', from: 1, crnd: round + 2 });
+        const crnd = round + 2;
         round = undefined;
+        for (const to of [0, 2]) run.deliver(1, to, { type: 'prepare', from: 1, crnd });
       }
       run.expectEventually(progress('when node 1 is silent, the others decide'), () => allDecided(run), {
         within: SOON,

@@ -187,7 +187,7 @@ check(
       });
       run.drop('every learn to node 0', (_from, to, { type }) => type === 'learn' && to === 0);
       run.start();
-      propose(run, draw);
+      propose(run, draw, [2]);
       run.runFor(5 * MS);
       run.dropNothing();
       run.expectEventually(progress('all nodes decide'), () => allDecided(run), { within: SOON });

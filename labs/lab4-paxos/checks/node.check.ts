@@ -94,6 +94,14 @@ check(
   property(
     [draws],
     (_student, draw) => {
+      // A single node shows most mistakes in a few steps.
+      const alone = runPaxos(draw, { stage: 'one-leader', nodes: 1, about: ['run-election'] });
+      alone.start();
+      propose(alone, draw);
+      alone.runFor(MS / 2);
+      alone.crash(0);
+      alone.restart(0);
+
       const run = runPaxos(draw, { stage: 'one-leader', nodes: 3, about: ['run-election'] });
       run.start();
       run.runFor(3 * MS);
@@ -139,6 +147,11 @@ check(
   property(
     [draws],
     (_student, draw) => {
+      const alone = runPaxos(draw, { stage: 'retries', nodes: 1, elections: trusting(() => 0) });
+      alone.start();
+      propose(alone, draw);
+      alone.runFor(10 * MS);
+
       let leader = 0;
       const run = runPaxos(draw, {
         stage: 'retries',
