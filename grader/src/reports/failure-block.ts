@@ -44,6 +44,8 @@ export function failureParagraphs(
   const { paper, verbose } = options;
   const { run, counterexample, guarantee } = failure;
   const violation = run?.firstViolation;
+  // Shrinking keeps the wrong step, but not the missing progress, so the two may be about different nodes.
+  const inRun = guarantee?.kind === 'progress' && run?.original !== undefined ? ', in a shorter run' : '';
   return [
     // Unless a guarantee broke, why the check failed in the end matters less than the first wrong step.
     violation === undefined || guarantee !== undefined ? outcomeOf(failure, title, paper) : '',
@@ -51,7 +53,9 @@ export function failureParagraphs(
       ? ''
       : paragraph(
           paper,
-          plainText(`${guarantee ? 'First wrong step: node' : 'Node'} ${violation.node} ${violation.text}.`),
+          plainText(
+            `${guarantee ? `First wrong step${inRun}: node` : 'Node'} ${violation.node} ${violation.text}.`,
+          ),
           INDENT,
         ),
     codeOf(failure, options),
