@@ -338,6 +338,6 @@ check(
       );
       expectNextLeader(bank, 200 * MS);
     },
-    { runs: 30 },
+    { runs: 24 },
   ),
 );

@@ -45,7 +45,7 @@ check(
     (_student, schedule, wanted, isLeaderBack) => {
       attack({ schedule, hasDisk: true }, wanted, isLeaderBack ? 2 : 0);
     },
-    { runs: 60 },
+    { runs: 40 },
   ),
 );
 

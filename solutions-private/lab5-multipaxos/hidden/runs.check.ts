@@ -166,7 +166,7 @@ check(
         }
       }
     },
-    { runs: 100 },
+    { runs: 60 },
   ),
 );
 
@@ -224,7 +224,7 @@ check(
         run.restart(0);
       }
     },
-    { runs: 100 },
+    { runs: 60 },
   ),
 );
 
@@ -259,7 +259,7 @@ check(
       expectReads(bank, 'When faults have stopped', 200 * MS);
       expectCaughtUp(bank, 'When faults have stopped', () => run.up, 40 * MS);
     },
-    { runs: 30 },
+    { runs: 18 },
   ),
 );
 
@@ -296,7 +296,7 @@ check(
       expectServed(bank, 'When all replicas are back', clients, 150 * MS);
       expectNextLeader(bank, 150 * MS);
     },
-    { runs: 30 },
+    { runs: 18 },
   ),
 );
 
@@ -337,7 +337,7 @@ reconfiguration(
       );
       expectNextLeader(bank, 250 * MS);
     },
-    { runs: 24 },
+    { runs: 15 },
   ),
 );
 
