@@ -179,26 +179,28 @@ check(
   property(
     [draws],
     (_student, draw) => {
-      const run = runPaxos(draw, {
-        stage: 'restarts',
-        nodes: 3,
-        elections: trusting(() => 2),
-        about: ['repeat-decision'],
-      });
-      run.drop('every learn to node 0', (_from, to, { type }) => type === 'learn' && to === 0);
-      run.start();
-      propose(run, draw, [2]);
-      run.runFor(5 * MS);
-      run.dropNothing();
-      run.expectEventually(progress('all nodes decide'), () => allDecided(run), { within: SOON });
-      run.runFor(MS);
-      for (const id of run.ids) run.crash(id);
-      for (const id of run.ids) {
-        run.restart(id);
-        run.runFor(2 * MS);
-        // The rule needs a step of the node to notice that the time is up.
-        propose(run, draw, [id]);
-        run.crash(id);
+      for (const nodes of [2, 3]) {
+        const run = runPaxos(draw, {
+          stage: 'restarts',
+          nodes,
+          elections: trusting(() => nodes - 1),
+          about: ['repeat-decision'],
+        });
+        run.drop('every learn to node 0', (_from, to, { type }) => type === 'learn' && to === 0);
+        run.start();
+        propose(run, draw, [nodes - 1]);
+        run.runFor(5 * MS);
+        run.dropNothing();
+        run.expectEventually(progress('all nodes decide'), () => allDecided(run), { within: SOON });
+        run.runFor(MS);
+        for (const id of run.ids) run.crash(id);
+        for (const id of run.ids) {
+          run.restart(id);
+          run.runFor(2 * MS);
+          // The rule needs a step of the node to notice that the time is up.
+          propose(run, draw, [id]);
+          run.crash(id);
+        }
       }
     },
     { runs: 2 },
