@@ -113,6 +113,7 @@ export const SECRET_FAILURE = {
   received: 'no',
   place: 'no',
   lastCall: 'no',
+  suspects: 'no',
   counterexample: 'no',
   requirements: 'no',
   hint: 'no',

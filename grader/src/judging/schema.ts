@@ -26,6 +26,17 @@ const Place = z.object({
   fn: z.string(),
 });
 
+/** Code that repeated runs point to. */
+const Suspect = z.object({
+  path: z.string(),
+  line: z.int(),
+  endLine: z.int().optional(),
+  fn: z.string(),
+  /** The evidence, as a short phrase. */
+  reason: z.string(),
+});
+export type Suspect = z.infer<typeof Suspect>;
+
 export const CheckFailure = z.object({
   /** `blocked`: a file that the check loads has one of the result's `problems`. */
   kind: z.enum([
@@ -50,6 +61,8 @@ export const CheckFailure = z.object({
   place: Place.optional(),
   /** The check's last call of the submission, if nothing was thrown. */
   lastCall: Place.optional(),
+  /** The code to show instead of the places, most likely first. Empty: unknown. Absent: not searched for. */
+  suspects: z.array(Suspect).optional(),
   /** The smallest failing run, with a line for each call. */
   counterexample: z.array(z.string()),
   /** The requirements of the handout that may not be met. */
