@@ -16,6 +16,8 @@ export const RESULT = {
   scope: 'yes',
   unofficial: 'yes',
   problems: 'yes',
+  // They depend only on the student's code.
+  hints: 'yes',
   points: 'yes',
   pointsBeforeLimit: 'yes',
   // Only a public check with the public seed sets it.

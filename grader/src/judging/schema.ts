@@ -225,6 +225,8 @@ export const Result = z.object({
   unofficial: z.array(z.string()),
   /** Errors in files that checks load, which block these checks; or why the submission can't be read. */
   problems: z.array(ResultProblem),
+  /** Likely slips that were found by reading the code, each with its fix. Only beside a failure; they never cost points. */
+  hints: z.array(z.object({ path: z.string(), line: z.int(), message: z.string() })).optional(),
   /** The score that counts. */
   points: z.int(),
   /** The sum of the checks, of the parts, and of the stages. Only for labs with guarantees. */
