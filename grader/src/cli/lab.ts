@@ -199,7 +199,10 @@ async function checkOnce(lab: Lab, course: Course, folder: string, options: LabO
   if (options.debug) console.log(WAITING);
   const progress = new ProgressLine(process.stdout, paper);
   const start = performance.now();
-  const result = await judgeSubmission(lab, course, judging, (step) => progress.take(step));
+  const shrinksOnlyNext = memory && !options.verbose && !options.deep;
+  const result = await judgeSubmission(lab, course, { ...judging, shrinksOnlyNext }, (step) =>
+    progress.take(step),
+  );
   progress.clear();
   const view = {
     paper,

@@ -30,13 +30,8 @@ export async function repeat(
   const failed = new Set(judged.outcomes.flatMap(({ id, verdict }) => (verdict === 'fail' ? [id] : [])));
   if (failed.size === 0 || saved.some(({ wrongStep }) => wrongStep !== undefined)) return judged;
   const { onProgress: _, ...quiet } = supervisor;
-  const explained = await supervise(
-    replayJob(
-      job,
-      saved.filter(({ check }) => failed.has(check)),
-    ),
-    quiet,
-  );
+  const shown = saved.filter(({ check }) => failed.has(check)).flatMap((one) => asShown(one) ?? []);
+  const explained = await supervise(replayJob(job, shown), quiet);
   const outcomes = judged.outcomes.map((whole) => {
     const shrunk = explained.outcomes.find(({ id, verdict }) => id === whole.id && verdict === 'fail');
     // After an edit, the shrunk run may end before the harm.
@@ -44,6 +39,23 @@ export async function repeat(
     return shrunk === undefined || hidesHarm ? whole : shrunk;
   });
   return { ...judged, outcomes };
+}
+
+/** Repeats the original run of a saved failure, only for its verdict. */
+export async function verdictOn(
+  job: Job,
+  supervisor: SupervisorOptions,
+  saved: SavedFailure,
+): Promise<Outcome | undefined> {
+  return (await supervise({ ...replayJob(job, [asDrawn(saved)]), skipsExplaining: true }, supervisor))
+    .outcomes[0];
+}
+
+/** A failure that was saved unshrunk is found again with its seed, which shrinks it. Undefined if `asDrawn` does that already. */
+function asShown(saved: SavedFailure): SavedFailure | undefined {
+  const { replay: _, ...failure } = saved.failure;
+  if (failure.run?.isUnshrunk !== true) return saved;
+  return asDrawn(saved).failure.replay === undefined ? undefined : { ...saved, failure };
 }
 
 /**

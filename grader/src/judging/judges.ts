@@ -13,7 +13,7 @@ import {
   superviseAlone,
 } from 'harness/runtime';
 import { type ExpectedCheck, type JudgedLab, modeOf } from '../labs/catalogue.ts';
-import { type Extra, NOTHING, repeat, searchAgain, tryFresh, trySaved } from './extra-runs.ts';
+import { type Extra, NOTHING, repeat, searchAgain, tryFresh, trySaved, verdictOn } from './extra-runs.ts';
 import type { JudgingOptions } from './options.ts';
 import { exporting } from './own-lab.ts';
 import type { Gate } from './progress-gate.ts';
@@ -29,6 +29,8 @@ export interface Judged {
   readonly starts: number;
   /** The results of unscored runs, if there were any. */
   readonly extra?: Extra;
+  /** Runs one check again in a new process, with shrinking and with these changes to its job. */
+  readonly rerun?: (id: string, changes?: Partial<Job>) => Promise<Outcome | undefined>;
 }
 
 /** How long a check with real processes waits for each event. */
@@ -45,7 +47,7 @@ const MAX_LANES = 2;
 const MIN_CHECKS_IN_LANE = 3;
 
 /**
- * Runs the checks of a bundled submission: saved failures first, then the chosen checks in two lanes, then
+ * Runs the checks of a bundled submission: the chosen checks in two lanes, then saved failures, then
  * new seeds. Each mode has its own lanes, so with two modes each has one. `gate` receives the progress of
  * each check; `signal` stops everything.
  */
@@ -68,6 +70,8 @@ export async function runJudges(
   const extras = judged.flatMap(({ extra }) => extra ?? []);
   return {
     outcomes: judged.flatMap(({ outcomes }) => outcomes),
+    rerun: async (id, changes) =>
+      judged[all.findIndex(({ mode }) => mode === modeOf(lab, id))]?.rerun?.(id, changes),
     // The judge processes of each mode load all check files.
     declared: judged[0]?.declared ?? [],
     starts: judged.reduce((starts, one) => starts + one.starts, 0),
@@ -179,7 +183,7 @@ async function judgeMode(
     ...processOptions(options),
     lanes: options.lanes ?? 1,
     guardMs: GUARD_MS * patience,
-    signal,
+    signal: options.signal === undefined ? signal : AbortSignal.any([signal, options.signal]),
     ...(options.guarded === 'open' ? { confirm: 'none' as const } : {}),
   };
   const byId = new Map(chosen.map((check) => [check.id, check]));
@@ -189,16 +193,33 @@ async function judgeMode(
     if (progress.type === 'start') gate.tell({ type: 'started', check });
     else gate.tell({ type: 'ended', check, outcome: progress.outcome });
   };
+  const rerun: Judged['rerun'] = async (id, changes) =>
+    (await supervise({ ...job, ids: [id], ...changes }, supervisor)).outcomes[0];
   if (options.replay !== undefined) {
     const repeated = await repeat(job, { ...supervisor, onProgress }, [options.replay]);
     // A scripted check has only one run, and a debugger should stop only in the saved one.
     const searching = chosen.filter(({ kind }) => kind !== 'example' && options.inspect === undefined);
     const search = await searchAgain(job, supervisor, [options.replay], searching, repeated.outcomes);
-    if (search === NOTHING) return repeated;
-    return { ...repeated, outcomes: search.outcomes.map(({ outcome }) => outcome), extra: search };
+    if (search === NOTHING) return { ...repeated, rerun };
+    return { ...repeated, rerun, outcomes: search.outcomes.map(({ outcome }) => outcome), extra: search };
   }
-  const replayed = await trySaved(job, supervisor, saved);
-  const judged = await judgeOf(lab, chosen, options)(job, { ...supervisor, onProgress });
+  const { first, shrinksOnlyNext = false } = options;
+  const check = first && byId.get(first.check);
+  const outcome = check && (await verdictOn(job, supervisor, first));
+  if (outcome !== undefined && check !== undefined) gate.tell({ type: 'repeated', check, outcome });
+  const judge = judgeOf(lab, chosen, options);
+  const judged = {
+    ...(await judge({ ...job, defersShrinking: shrinksOnlyNext }, { ...supervisor, onProgress })),
+    rerun,
+  };
+  // A new failure replaces the saved one, which the sheet then doesn't show.
+  const isReplaced = ({ check }: SavedFailure): boolean =>
+    shrinksOnlyNext && judged.outcomes.some(({ id, verdict }) => id === check && verdict === 'fail');
+  const replayed = await trySaved(
+    job,
+    supervisor,
+    saved.filter((one) => !isReplaced(one)),
+  );
   const random = chosen.filter(({ kind }) => kind === 'property');
   const fresh = await tryFresh(
     { ...job, ids: random.map((check) => check.id) },

@@ -11,10 +11,11 @@ import type { Judged } from './judges.ts';
 import { latenessNow } from './lateness-now.ts';
 import type { JudgingOptions } from './options.ts';
 import { Gate, type Progress } from './progress-gate.ts';
-import { remember, rememberWrongSteps } from './remember.ts';
+import { remember, rememberShrunk, rememberWrongSteps } from './remember.ts';
 import { type SavedFailure, SavedFailures } from './saved-failures.ts';
 import { type CheckFailure, Result } from './schema.ts';
 import { score, withRequirements } from './score.ts';
+import { shrinkNeeded } from './shrink-needed.ts';
 import { readStudentFiles } from './student-files.ts';
 
 export interface CheckOptions extends JudgingOptions {
@@ -39,28 +40,26 @@ export async function judgeSubmission(
 
   onProgress({ type: 'planned', checks: chosen.length });
   const gate = new Gate(onProgress);
-  const { problems, judged, explain } = await examine(
-    lab,
-    chosen,
-    submission,
-    [seed],
-    options,
-    saved,
-    gate,
-  ).catch((error: unknown) => {
+  const {
+    problems,
+    judged: found,
+    explain,
+  } = await examine(lab, chosen, submission, [seed], options, saved, gate).catch((error: unknown) => {
     if (error instanceof NotExamined) throw new UsageError(`${error.message} Try again.`);
     throw error;
   });
-  const scored = score(
-    lab,
-    chosen,
-    { outcomes: judged.outcomes.map((one) => reportOutcome(one, explain)), declared: judged.declared },
-    // One repeated run says nothing about the score of the lab.
-    {
-      passAbove: course.passAbove,
-      safetyLimit: course.safetyLimit === true && options.replay === undefined,
-      seed,
-    },
+  // One repeated run says nothing about the score of the lab.
+  const safetyLimit = course.safetyLimit === true && options.replay === undefined;
+  const { judged, scored } = await shrinkNeeded(
+    found,
+    (outcome) => reportOutcome(outcome, explain),
+    (outcomes) =>
+      score(
+        lab,
+        chosen,
+        { outcomes, declared: found.declared },
+        { passAbove: course.passAbove, safetyLimit, seed },
+      ),
   );
   const result = Result.parse({
     schema: 'lab-result/1',
@@ -104,7 +103,9 @@ export async function judgeSubmission(
     const found = result.extra?.failures ?? [];
     for (const { id, failure } of found) memory.save(id, true, failure, true);
     rememberWrongSteps(memory, result);
-    if (found.length > 0 || result.deductions?.some(({ failure }) => failure !== undefined))
+    const shrunk = result.checks.find(({ verdict }) => verdict === 'fail');
+    const isShrunkNow = options.replay !== undefined && rememberShrunk(memory, options.replay, shrunk);
+    if (isShrunkNow || found.length > 0 || result.deductions?.some(({ failure }) => failure !== undefined))
       options.draw?.(result, judged, memory);
   }
   return result;

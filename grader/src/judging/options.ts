@@ -13,7 +13,7 @@ export interface JudgingOptions {
   readonly runs?: number | undefined;
   /** The inspector address. Checks then run unlocked and without limits. */
   readonly inspect?: string | undefined;
-  /** Repeat saved failures first, and save new ones. */
+  /** Repeat saved failures, and save new ones. */
   readonly memory?: boolean | undefined;
   /** Explore all states, and let adversaries search longer. */
   readonly deep?: boolean | undefined;
@@ -21,6 +21,12 @@ export interface JudgingOptions {
   readonly own?: OwnLab | undefined;
   /** Repeat only this failure. */
   readonly replay?: SavedFailure | undefined;
+  /** Shrink only the failure that the sheet explains. The others are shrunk when they are replayed. */
+  readonly shrinksOnlyNext?: boolean | undefined;
+  /** Repeat this failure before all checks, and report its outcome as progress. */
+  readonly first?: SavedFailure | undefined;
+  /** Stops the checks, and rejects with its reason. */
+  readonly signal?: AbortSignal | undefined;
   /** Multiplies all timeouts: 4 for checks that run again after a timeout. */
   readonly patience?: number | undefined;
   /**

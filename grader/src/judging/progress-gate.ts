@@ -6,7 +6,8 @@ export type Progress =
   | { readonly type: 'planned'; readonly checks: number }
   | { readonly type: 'started'; readonly check: ExpectedCheck }
   | {
-      readonly type: 'ended';
+      /** `repeated`: the run of the option `first`. */
+      readonly type: 'ended' | 'repeated';
       readonly check: ExpectedCheck;
       readonly outcome: Outcome;
     };

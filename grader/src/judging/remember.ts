@@ -1,7 +1,7 @@
 import type { Extra } from './extra-runs.ts';
 import { isUnwritten } from './limit.ts';
 import { isViolation, nameOfWrongStep, type SavedFailure, type SavedFailures } from './saved-failures.ts';
-import type { Result } from './schema.ts';
+import type { CheckResult, Result } from './schema.ts';
 
 /** Saves new failures and wrong steps, and deletes those that are fixed. `saved`: those from before this result. */
 export function remember(
@@ -28,6 +28,18 @@ export function remember(
     if (wrongStep !== undefined && hasPassed) memory.forget(nameOfWrongStep(wrongStep));
   }
   rememberWrongSteps(memory, result);
+}
+
+/** Replaces a failure that was saved unshrunk by that of its replay. Returns whether it did. */
+export function rememberShrunk(
+  memory: SavedFailures,
+  saved: SavedFailure,
+  check: CheckResult | undefined,
+): boolean {
+  if (saved.failure.run?.isUnshrunk !== true || check?.failure?.run === undefined || isUnwritten(check))
+    return false;
+  memory.save(check.id, saved.fresh, { seed: saved.failure.seed, ...check.failure }, isViolation(saved));
+  return true;
 }
 
 export function rememberWrongSteps(memory: SavedFailures, result: Result): void {

@@ -80,6 +80,8 @@ export const CheckFailure = z.object({
       steps: z.int(),
       /** Steps of the original run, before shrinking. */
       shrunkFrom: z.int().optional(),
+      /** Shrinking was put off until the run is shown. */
+      isUnshrunk: z.literal(true).optional(),
       /** The clients that got no answer, if no step broke a rule. */
       waitingClients: z.array(z.int()).readonly().optional(),
       /** The steps that led to the violation. */

@@ -45,7 +45,10 @@ export function failureParagraphs(
   const { run, counterexample, guarantee } = failure;
   const violation = run?.firstViolation;
   // Shrinking keeps the wrong step, but not the missing progress, so the two may be about different nodes.
-  const inRun = guarantee?.kind === 'progress' && run?.original !== undefined ? ', in a shorter run' : '';
+  const inRun =
+    guarantee?.kind === 'progress' && run !== undefined && (run.shrunkFrom ?? 0) > run.steps
+      ? ', in a shorter run'
+      : '';
   return [
     // Unless a guarantee broke, why the check failed in the end matters less than the first wrong step.
     violation === undefined || guarantee !== undefined ? outcomeOf(failure, title, paper) : '',

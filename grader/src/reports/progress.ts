@@ -3,7 +3,7 @@ import type { Paper } from '../paper.ts';
 
 type Progress =
   | { readonly type: 'planned'; readonly checks: number }
-  | { readonly type: 'started' | 'ended'; readonly check: ExpectedCheck };
+  | { readonly type: 'started' | 'ended' | 'repeated'; readonly check: ExpectedCheck };
 
 /** Shows progress in a single updating line, if the output is a terminal. */
 export class ProgressLine {

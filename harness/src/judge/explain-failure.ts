@@ -9,7 +9,12 @@ const MAX_SHRUNK_STEPS = 30_000;
  * Prepares a failure for the report. A simulated run is shrunk further, and repeated to record its trace. The message is that of the first
  * failure, the violated rule that of the smallest run.
  */
-export async function explainFailure(run: Run, first: FailedRun, smallest: FailedRun): Promise<Failure> {
+export async function explainFailure(
+  run: Run,
+  first: FailedRun,
+  smallest: FailedRun,
+  defersShrinking = false,
+): Promise<Failure> {
   const { values } = smallest;
   if (first.failure.run === undefined || smallest.failure.run === undefined) {
     return { ...smallest.failure, ...replayOf({ values, lost: [], stopAtViolation: false }) };
@@ -20,10 +25,9 @@ export async function explainFailure(run: Run, first: FailedRun, smallest: Faile
     return addTrace(run, { values, lost: [], stopAtViolation: false }, first.failure);
   const input = inputOf(values, first.failure);
   const hasViolation = input.stopAtViolation;
-  const shrunk = await shrink(run, input);
   // Smaller runs were stopped at a violation. Without that, the check might pass.
   const drawn = hasViolation ? first.values : values;
-  const traced = await addTrace(run, shrunk.input, shrunk.failure ?? smallest.failure, drawn);
+  const traced = await (defersShrinking ? outlineOf : shrinkAndTrace)(run, input, smallest.failure, drawn);
   if (traced.run === undefined) return traced;
   const { kind, message, property, expected, received, call, guarantee, requirement } = hasViolation
     ? first.failure
@@ -40,9 +44,32 @@ export async function explainFailure(run: Run, first: FailedRun, smallest: Faile
     run: {
       ...traced.run,
       shrunkFrom: first.failure.run.steps,
-      ...(await originalRun(run, first, traced.run)),
+      ...(defersShrinking ? { isUnshrunk: true } : await originalRun(run, first, traced.run)),
     },
   };
+}
+
+async function shrinkAndTrace(
+  run: Run,
+  input: Input,
+  failure: Failure,
+  drawn: readonly unknown[],
+): Promise<Failure> {
+  const shrunk = await shrink(run, input);
+  return addTrace(run, shrunk.input, shrunk.failure ?? failure, drawn);
+}
+
+/** The run from which shrinking would start, without the details of its steps. */
+async function outlineOf(
+  run: Run,
+  input: Input,
+  failure: Failure,
+  drawn: readonly unknown[],
+): Promise<Failure> {
+  const outline = await findFailure(run, input, { tracing: 'steps' });
+  return outline === undefined
+    ? addTrace(run, input, failure, drawn)
+    : { ...outline, ...replayOf(input, drawn) };
 }
 
 /** Repeats a failed run to record its trace. `drawn`: values with which the check fails, even if no run is stopped early. */

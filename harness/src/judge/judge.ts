@@ -148,6 +148,7 @@ async function runCheck(
         maxRuns: job.maxRuns,
         deep: job.deep,
         plainSchedules: job.plainSchedules,
+        defersShrinking: job.defersShrinking,
         skipsExplaining: job.skipsExplaining,
         remembersLoops: job.remembersLoops,
       },

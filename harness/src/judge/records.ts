@@ -23,6 +23,8 @@ export const Job = z.object({
   plainSchedules: z.boolean().optional(),
   /** Report failures as they were found, without shrinking or a trace. */
   skipsExplaining: z.boolean().optional(),
+  /** Remove no faults and messages from simulated runs. Unlike `skipsExplaining`, this keeps all that points depend on. */
+  defersShrinking: z.boolean().optional(),
   /** The maximum number of runs of a property for each seed. */
   maxRuns: z.int().positive().optional(),
   /** Maps each export that checks use to the student file that should have it. */

@@ -30,6 +30,8 @@ export interface BodyOptions {
   readonly remembersLoops?: boolean | undefined;
   /** Replace each adversary by faults that are drawn before the run. */
   readonly plainSchedules?: boolean | undefined;
+  /** Remove no faults and messages from simulated runs. */
+  readonly defersShrinking?: boolean | undefined;
   /** Report failures as they were found, without shrinking or a trace. */
   readonly skipsExplaining?: boolean | undefined;
 }
@@ -57,7 +59,7 @@ export async function runBody(
   }
   const runs = new Runs(body, subject, usage);
   if (replays !== undefined) {
-    for (const replay of replays) await runReplay(runs, replay);
+    for (const replay of replays) await runReplay(runs, replay, options);
   } else if (typeof body === 'object') {
     for (const seed of options.seeds) await runProperty(body, runs, options, seed);
   } else {
@@ -68,13 +70,14 @@ export async function runBody(
   return wrongStepsOf(runs, options);
 }
 
-async function runReplay(runs: Runs, replay: Replay): Promise<void> {
+async function runReplay(runs: Runs, replay: Replay, options: BodyOptions): Promise<void> {
   // A shrunk run may lack messages that correct nodes need, so only a whole one can show wrong steps.
   const isWhole = !replay.stopAtViolation && replay.lost.length === 0;
   if (!isWhole) runs.usage.runs++;
   const failure = isWhole
     ? (await runs.logged(replay.values)).failure
     : await findFailure(runs.repeat, replay);
+  if (failure !== undefined && options.skipsExplaining === true) throw new RunFailed(failure);
   if (failure !== undefined) throw new RunFailed(await addTrace(runs.repeat, replay, failure, replay.drawn));
 }
 
@@ -108,7 +111,7 @@ async function runProperty(
   if (options.skipsExplaining === true || index < 0 || hasAdversary(found.values))
     throw new RunFailed(await explained(runs, found, options));
   const smallest = await shrinkValues(runs, found, { arbitrary, seed, index });
-  throw new RunFailed(await explainFailure(runs.repeat, found, smallest));
+  throw new RunFailed(await explainFailure(runs.repeat, found, smallest, options.defersShrinking));
 }
 
 function withPlainSchedule(values: readonly unknown[]): readonly unknown[] {
@@ -127,8 +130,14 @@ async function firstFailure(
   return undefined;
 }
 
-async function explained(runs: Runs, failed: FailedRun, { skipsExplaining }: BodyOptions): Promise<Failure> {
-  return skipsExplaining === true ? failed.failure : explainFailure(runs.repeat, failed, failed);
+async function explained(
+  runs: Runs,
+  failed: FailedRun,
+  { skipsExplaining, defersShrinking }: BodyOptions,
+): Promise<Failure> {
+  return skipsExplaining === true
+    ? failed.failure
+    : explainFailure(runs.repeat, failed, failed, defersShrinking);
 }
 
 async function wrongStepsOf(runs: Runs, options: BodyOptions): Promise<readonly Failure[]> {

@@ -20,6 +20,8 @@ export const RunReport = z.object({
   steps: z.int(),
   /** How many steps the run had before shrinking. */
   shrunkFrom: z.int().optional(),
+  /** Shrinking was put off until the run is shown. */
+  isUnshrunk: z.literal(true).optional(),
   /** The clients that got no answer, if no step broke a rule. */
   waitingClients: z.array(z.int()).readonly().optional(),
   /** The steps that led to the failure. */
