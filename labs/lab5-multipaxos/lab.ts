@@ -16,7 +16,7 @@ export default defineLab({
   },
   example: {
     title: 'A repeated request is executed once',
-    text: 'Node 2 leads. A client deposits 5, gets no reply in time, and repeats its request. It gets the same answer, and the account still has 5.',
+    text: 'Node 0 leads. A client deposits 5, but the reply is lost. The client tries node 1, which redirects it to node 0. It gets the same answer, and the account still has 5.',
   },
   seed: 5,
   guarantees: [AGREEMENT, VALIDITY, EXACTLY_ONCE, DURABILITY, LINEARIZABILITY, PROGRESS],

@@ -1,3 +1,4 @@
+import { formatOrder } from './checks/format-order.ts';
 import type { Accept, Decision, Prepare, PromiseReport, Result, Value } from './checks/interface.ts';
 
 type Labeled =
@@ -20,32 +21,16 @@ export default function labelOf(message: Labeled): string | undefined {
     }
     case 'accept':
     case 'learn':
-      return `${message.type} ${message.rnd} · slot ${message.slot}: ${formatRequest(message.val)}`;
+      return `${message.type} ${message.rnd} · slot ${message.slot}: ${formatOrder(message.val)}`;
     case 'apply':
-      return `apply slot ${message.slot}: ${formatRequest(message.val)}`;
+      return `apply slot ${message.slot}: ${formatOrder(message.val)}`;
     case 'request':
-      return formatRequest(message);
+      return formatOrder(message);
     case 'reply':
       return `reply to ${message.clientId}: ${message.result.ok ? message.result.balance : message.result.reason}`;
     case 'redirect':
       return `redirect ${message.clientId} to ${message.leader}`;
     default:
       return undefined;
-  }
-}
-
-function formatRequest({ noop, account, transaction }: Value): string {
-  if (noop) return 'no-op';
-  switch (transaction.type) {
-    case 'deposit':
-      return `${account} + ${transaction.amount}`;
-    case 'withdrawal':
-      return `${account} − ${transaction.amount}`;
-    case 'transfer':
-      return `${account} → ${transaction.to} ${transaction.amount}`;
-    case 'reconfigure':
-      return `replicas ${transaction.replicas.join(' ')}`;
-    default:
-      return `${account} ${transaction.type}`;
   }
 }

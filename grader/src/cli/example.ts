@@ -1,3 +1,4 @@
+import { pathToFileURL } from 'node:url';
 import { Trace } from 'harness/runtime';
 import { readJson } from '../files/json.ts';
 import { SavedFailures } from '../judging/saved-failures.ts';
@@ -6,6 +7,7 @@ import { paperOf, paragraph } from '../paper.ts';
 import { UsageError } from '../usage-error.ts';
 import { writePicturePage } from '../viewer/failure-page/write.ts';
 import { messageLabels, messagesIn } from '../viewer/message-labels.ts';
+import { openBrowser } from '../viewer/page/open-browser.ts';
 
 /** `npm run labN -- --example`: writes the page of the recorded run. Returns the exit code. */
 export function showExample(lab: Lab): number {
@@ -28,5 +30,6 @@ export function showExample(lab: Lab): number {
   const paper = paperOf(process.stdout);
   console.log(`${paper.colour.bold(example.title)}\n\n${paragraph(paper, example.text, '')}\n`);
   console.log(`Open this page in a browser:  ${path}`);
+  openBrowser(pathToFileURL(path).href);
   return 0;
 }

@@ -73,7 +73,7 @@ export function pageOf(
   }: Partial<Original> & { readonly replay: string; readonly code?: StudentCode | undefined },
 ): PageData {
   const check = lab.expected.find((one) => one.id === id);
-  const { run, counterexample, lastCall, requirements } = failure;
+  const { run, counterexample, lastCall, requirements, suspects } = failure;
   const known = placesOf(failure);
   const places = (known.length === 0 && lastCall !== undefined ? [lastCall] : known).slice(0, 3);
   return {
@@ -82,12 +82,12 @@ export function pageOf(
     title: check?.title ?? id,
     hint: failure.hint ?? check?.hint ?? '',
     message: formatFailure(failure),
-    places,
+    ...(suspects === undefined ? { places } : { places: [], suspects }),
     ...(failure.guarantee && { breaksGuarantee: true, harm: harmOf(failure) }),
     ...(requirements === undefined ? {} : { requirements }),
     ...(code === undefined
       ? {}
-      : { folder: code.folder, files: referredFiles(code.files, places, run?.trace, original) }),
+      : { folder: code.folder, files: referredFiles(code.files, suspects ?? places, run?.trace, original) }),
     replay,
     counterexample: run?.trace === undefined ? counterexample : [],
     ...(run?.firstViolation === undefined

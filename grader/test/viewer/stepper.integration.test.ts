@@ -212,3 +212,30 @@ describe('--explore', () => {
     expect(exitCode).toBe(2);
   });
 });
+
+describe('the stepper of Lab 5', () => {
+  it('runs replicas, with a lane for the client and their logs at the selected step', async () => {
+    const { page, complaints } = await open(browser, await explore('lab5', '--solution'));
+    const choices = [
+      ...[
+        /Deliver prepare.* to 0/,
+        /Deliver prepare.* to 1/,
+        /Deliver promise/,
+        /Deliver promise/,
+        'client 100',
+      ],
+      ...[/Deliver accept.* to 0/, /Deliver accept.* to 1/, /Deliver learn/, /Deliver learn/, 'crash node 1'],
+    ];
+    for (const [i, name] of choices.entries()) {
+      await button(page, name).click();
+      await poll(() => page.locator('.step-title small').textContent()).toBe(`step ${4 + i}`);
+    }
+    const cells = () => page.locator('.logs td').evaluateAll((all) => all.map((one) => one.className));
+    expect(await cells()).toEqual(['final', 'stale changed', '']);
+    await page.keyboard.press('ArrowUp');
+    await poll(cells).toEqual(['final changed', 'open', '']);
+    expect(await page.locator('.arrow.client').count()).toBe(2);
+    expect(await page.locator('h1.bad').count()).toBe(0);
+    expect([...complaints, ...(await violationsOf(page))]).toEqual([]);
+  });
+});

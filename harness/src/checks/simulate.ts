@@ -3,9 +3,10 @@ import type { Env, NodeId } from '../node/node.ts';
 import { type Ending, Findings } from '../sim/findings.ts';
 import type { Monitor } from '../sim/monitor.ts';
 import type { Conditions } from '../sim/network.ts';
-import { type Focus, formatRun, reportRun } from '../sim/run-report.ts';
+import { type Focus, formatRun, type RunReport, reportRun } from '../sim/run-report.ts';
 import { Scenario } from '../sim/scenario.ts';
 import { type Schedule, STABLE } from '../sim/schedule.ts';
+import { withRecentSlots } from '../sim/shown-logs.ts';
 import { Simulation } from '../sim/simulation.ts';
 import { currentRun } from './current-run.ts';
 
@@ -71,9 +72,13 @@ export function simulate<S>(options: ScenarioOptions<S>): Scenario {
     findings,
     lines: (ending) => formatRun(simulation, focusOf(ending)),
     report: (ending) => ({
-      ...reportRun(simulation, focusOf(ending), run.tracing === 'whole'),
+      ...withShortLogs(reportRun(simulation, focusOf(ending), run.tracing === 'whole')),
       ...(findings.adversary && run.tracing === 'steps' && { moves: findings.adversary.moves }),
     }),
   });
   return new Scenario(simulation, schedule, run, schedule?.seed ?? options.seed ?? 0, findings);
+}
+
+function withShortLogs(report: RunReport): RunReport {
+  return report.trace === undefined ? report : { ...report, trace: withRecentSlots(report.trace) };
 }

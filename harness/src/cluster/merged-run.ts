@@ -1,6 +1,7 @@
 import type { NodeId } from '../node/node.ts';
 import type { Monitor } from '../sim/monitor.ts';
 import { type FirstViolation, MonitorSet } from '../sim/monitor-set.ts';
+import { viewOf } from '../sim/run-view.ts';
 import type { Trace } from '../sim/trace.ts';
 import { type SentMessage, TraceRecorder } from '../sim/trace-recorder.ts';
 import { type NodeStep, parseEffect, parseEvent } from './records.ts';
@@ -35,7 +36,7 @@ export class MergedRun {
   /** `startTime` is the start of the run on the machine's clock, in ms. */
   constructor(nodes: readonly NodeId[], monitors: readonly Monitor[], startTime: number) {
     this.#monitors = new MonitorSet(monitors);
-    this.#recorder = new TraceRecorder(nodes);
+    this.#recorder = new TraceRecorder(nodes, viewOf(monitors));
     this.#startTime = startTime;
     this.#waiting = new Map(nodes.map((id) => [id, []]));
   }

@@ -1,6 +1,7 @@
 import type { NodeEvent } from '../node/handlers.ts';
 import type { Monitor } from '../sim/monitor.ts';
 import { canBreak, type FirstViolation, MonitorSet } from '../sim/monitor-set.ts';
+import { viewOf } from '../sim/run-view.ts';
 import { detailsOf } from '../sim/step-details.ts';
 import { type Trace, toJson } from '../sim/trace.ts';
 import { type RecordedStep, type SentMessage, TraceRecorder } from '../sim/trace-recorder.ts';
@@ -9,8 +10,15 @@ import type { EffectDetails, NetworkStep, Step } from './step.ts';
 const CRASH: NodeEvent = { type: 'crash' };
 
 /** The steps of a path as a trace without times. A delivery belongs to the first equal message that was sent. */
-export function traceOf(steps: readonly (Step | NetworkStep)[], nodeCount: number): Trace {
-  const recorder = new TraceRecorder(Array.from({ length: nodeCount }, (_, id) => id));
+export function traceOf(
+  steps: readonly (Step | NetworkStep)[],
+  nodeCount: number,
+  monitors: readonly Monitor[] = [],
+): Trace {
+  const recorder = new TraceRecorder(
+    Array.from({ length: nodeCount }, (_, id) => id),
+    viewOf(monitors),
+  );
   const sent = new Map<string, SentMessage>();
   const states = new Map<number, string>();
   for (const step of steps) {

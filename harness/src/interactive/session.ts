@@ -140,7 +140,7 @@ export class StepSession {
     const shown = this.#run.view(position);
     const firstViolation = this.#firstViolation(position);
     const violated = shown.properties.find(({ outcome }) => outcome !== true);
-    const trace = traceOf(position.steps, this.#run.nodeCount);
+    const trace = traceOf(position.steps, this.#run.nodeCount, this.#monitors());
     return {
       at,
       positions: way.map((id) => {

@@ -42,7 +42,7 @@ function describeResult(
   failure: NonNullable<Result['failure']>,
 ): Failure {
   const nodeCount = 1 + Math.max(0, ...failure.steps.map(({ node }) => node));
-  const trace = traceOf(failure.steps, nodeCount);
+  const trace = traceOf(failure.steps, nodeCount, body.monitors());
   const guarantee = failure.type === 'invariant' ? failure.guarantee : undefined;
   const wrong = firstViolationOf(failure.steps, body.monitors(), guarantee?.id);
   const run: RunReport = { steps: trace.steps.length, trace };

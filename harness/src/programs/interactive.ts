@@ -76,7 +76,7 @@ async function begin({ job, check, path, trace }: StepBegin): Promise<Omit<StepA
     throw new ImpossibleChoice(`${check} is not an exploration. Choose one of: ${ids.join(', ')}`);
   await startWatchdog({ fd: RECORD_FD, maxCpuMs: job.limitMs });
   const subject = loadSubject(job);
-  let failure: unknown;
+  let failure: RunFailed | undefined;
   for (const id of wanted) {
     try {
       session = await StepSession.open(explorations.get(id) as Exploration<unknown>, subject);
@@ -84,6 +84,7 @@ async function begin({ job, check, path, trace }: StepBegin): Promise<Omit<StepA
       return {
         view: session.view(at),
         ...(stopped === undefined ? {} : { stopped }),
+        ...(failure && { error: `Skipped ${wanted[0]}: ${failure.message}`, frames: failure.failure.frames }),
         explorations: ids,
         check: id,
       };

@@ -30,6 +30,8 @@ export interface ClientsOptions<Input, Output> {
   readonly pause?: number;
   /** The id of the first client; the others count up from it. Default 100. */
   readonly firstId?: number;
+  /** Loses chosen answers, besides those that the network loses. */
+  readonly isLost?: (answer: Answer<Output>) => boolean;
 }
 
 interface Client<Input, Output> {
@@ -149,9 +151,11 @@ export class Clients<Input, Output> {
     if (answer === undefined) return;
     const client = this.#clients.find(({ id }) => id === answer.clientId);
     if (client === undefined) return;
-    this.#transmit(client, () => {
+    const arrive = (): void => {
       if (client.isOpen && client.seq === answer.clientSeq) this.#handleAnswer(client, answer);
-    });
+    };
+    if (this.#options.isLost?.(answer) || !this.#transmit(client, arrive))
+      this.#simulation.trace?.loseAnswer();
   }
 
   #handleAnswer(client: Client<Input, Output>, answer: Answer<Output>): void {
@@ -186,8 +190,8 @@ export class Clients<Input, Output> {
     this.#next(client);
   }
 
-  /** Transmits a request or an answer. */
-  #transmit(client: Client<Input, Output>, arrive: () => void): void {
+  /** Transmits a request or an answer. Returns whether it will arrive. */
+  #transmit(client: Client<Input, Output>, arrive: () => void): boolean {
     const { delay, loss, duplication } = this.#simulation.network.conditions;
     const isLost = this.#random(client, 1000) < loss;
     const copies = this.#random(client, 1000) < duplication ? 2 : 1;
@@ -195,6 +199,7 @@ export class Clients<Input, Output> {
       const after = delay.min + this.#random(client, delay.max - delay.min + 1);
       if (!isLost) this.#simulation.at(this.#simulation.time + after, arrive);
     }
+    return !isLost;
   }
 
   /** A random number from 0 to `below` - 1. */

@@ -1,6 +1,7 @@
 import type { Effect } from '../node/effect.ts';
 import type { NodeEvent } from '../node/handlers.ts';
 import type { NodeId, Value } from '../node/node.ts';
+import type { RunView } from './run-view.ts';
 
 /** One step of a node, as a monitor sees it. */
 export interface ObservedStep {
@@ -57,4 +58,6 @@ export interface Violation {
 export interface Monitor {
   /** Takes the next step of the run and returns the rule that it broke, if any. Steps after a violation are passed too. */
   step(observed: ObservedStep): Violation | undefined;
+  /** Adds clients and logs to the pictures of the runs that it watches. */
+  readonly view?: RunView;
 }

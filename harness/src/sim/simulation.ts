@@ -11,6 +11,7 @@ import { Host } from './host.ts';
 import { type FirstViolation, MonitorSet } from './monitor-set.ts';
 import { Network } from './network.ts';
 import type { NetworkChange } from './network-change.ts';
+import { viewOf } from './run-view.ts';
 import type { Interceptor, Router, SimulationOptions } from './simulation-options.ts';
 import { StepDetailsRecorder, stateOf } from './step-details.ts';
 import { StepLimit } from './step-limit.ts';
@@ -72,7 +73,7 @@ export class Simulation {
     this.#options = options;
     this.ids = nodes;
     this.network = new Network(nodes.length, seed, conditions);
-    this.trace = tracing === 'off' ? undefined : new TraceRecorder(nodes);
+    this.trace = tracing === 'off' ? undefined : new TraceRecorder(nodes, viewOf(monitors));
     this.details = tracing === 'places' ? new StepDetailsRecorder() : undefined;
     this.#calls = tracing === 'places' ? new CallRecorder() : undefined;
     this.#monitors = new MonitorSet(monitors);
@@ -303,10 +304,10 @@ export class Simulation {
         break;
       case 'emit':
         host.indications.push(effect.indication);
-        for (const listener of this.#listeners) listener(effect.indication, host.id);
         break;
     }
     if (step !== undefined) this.trace?.addEffect(step, effect);
+    if (effect.type === 'emit') for (const listener of this.#listeners) listener(effect.indication, host.id);
   }
 
   #send(host: Host, effect: Extract<Effect, { type: 'send' }>, step: RecordedStep | undefined): void {

@@ -2,6 +2,8 @@ import type { Effect } from '../node/effect.ts';
 import type { NodeEvent } from '../node/handlers.ts';
 import type { NodeId, Value } from '../node/node.ts';
 import type { Fate } from './network.ts';
+import type { RunView } from './run-view.ts';
+import { withLogs } from './shown-logs.ts';
 import {
   type JsonValue,
   type Trace,
@@ -30,8 +32,10 @@ export class TraceRecorder {
   readonly #json = new Map<Value, JsonValue>();
   /** How many messages were sent on each link. */
   readonly #sentCounts = new Map<string, number>();
+  readonly #view: RunView;
 
-  constructor(nodes: readonly NodeId[]) {
+  constructor(nodes: readonly NodeId[], view: RunView = {}) {
+    this.#view = view;
     this.#nodes = nodes;
     this.#clocks = new Map(nodes.map((node) => [node, nodes.map(() => 0)]));
   }
@@ -54,7 +58,7 @@ export class TraceRecorder {
         step.effects.push({ ...effect, value: this.#toJson(effect.value) });
         break;
       case 'emit':
-        step.effects.push({ type: 'emit', indication: this.#toJson(effect.indication) });
+        step.effects.push(this.#toEmit(this.#toJson(effect.indication)));
         break;
       default:
         step.effects.push(effect);
@@ -82,9 +86,28 @@ export class TraceRecorder {
     return undefined;
   }
 
+  /** Notes that the indication that was just added doesn't reach its client. */
+  loseAnswer(): void {
+    const effect = this.#steps.at(-1)?.effects.at(-1);
+    if (effect?.type === 'emit') effect.isLost = true;
+  }
+
   /** The trace so far. */
   trace(): Trace {
-    return { schema: 'trace/1', nodes: this.#nodes, length: this.#steps.length, steps: this.#steps };
+    const { clientOf, updateLog } = this.#view;
+    const trace: Trace = {
+      schema: 'trace/1',
+      nodes: this.#nodes,
+      length: this.#steps.length,
+      ...(clientOf && { hasClients: true }),
+      steps: this.#steps,
+    };
+    return updateLog === undefined ? trace : withLogs(trace, updateLog);
+  }
+
+  #toEmit(indication: JsonValue): TraceEffect {
+    const client = this.#view.clientOf?.(indication) ?? -1;
+    return { type: 'emit', indication, ...(Number.isSafeInteger(client) && client >= 0 && { client }) };
   }
 
   #add(recorded: Omit<RecordedStep, 'step'>): RecordedStep {

@@ -112,7 +112,13 @@ const TraceEffect = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('cancelTimer'), name: z.string() }),
   z.strictObject({ type: z.literal('put'), key: z.string(), value: JsonValue }),
   z.strictObject({ type: z.literal('sync') }),
-  z.strictObject({ type: z.literal('emit'), indication: JsonValue }),
+  z.strictObject({
+    type: z.literal('emit'),
+    indication: JsonValue,
+    /** The client that it answers, and whether the network lost the answer. */
+    client: NodeId.optional(),
+    isLost: z.literal(true).optional(),
+  }),
   z.strictObject({ type: z.literal('log'), text: z.string() }),
 ]);
 
@@ -137,6 +143,24 @@ const StepDetails = z.strictObject({
 });
 export type StepDetails = z.infer<typeof StepDetails>;
 
+/** A slot in the log of a node. */
+const LogEntry = z.strictObject({
+  /** The value. Final entries of a slot with different texts are marked as a conflict. */
+  text: z.string(),
+  /** Shown below the value, such as `term 3`. */
+  note: z.string(),
+  /** `open`: it may still be replaced. `final`: it must never change. `stale`: the node may have lost it. */
+  state: z.enum(['open', 'final', 'stale']),
+});
+export type LogEntry = z.infer<typeof LogEntry>;
+
+const LogChange = z.union([
+  /** Without `entry`, the slot becomes empty. */
+  z.strictObject({ node: NodeId, slot: z.int(), entry: LogEntry.optional() }),
+  z.strictObject({ node: NodeId, snapshot: z.int() }),
+]);
+export type LogChange = z.infer<typeof LogChange>;
+
 const TraceStep = z.strictObject({
   /** From 1, in the order of the run. A shortened trace has new numbers. */
   step: z.int().positive(),
@@ -151,6 +175,8 @@ const TraceStep = z.strictObject({
   undone: z.int().optional(),
   /** Vector clock after the step, in the order of `nodes` (Fidge 1988, Mattern 1989). */
   clock: z.array(z.int()).readonly(),
+  /** How many of the trace's `logChanges` had happened before and after the step. */
+  logRange: z.tuple([z.int(), z.int()]).readonly().optional(),
   details: StepDetails.optional(),
   /** @deprecated Only in printed results; use `details`. */
   inside: StepDetails.optional(),
@@ -164,6 +190,10 @@ export const Trace = z.strictObject({
   length: z.int(),
   /** The run has no clock, as in the model checker: all times are 0. */
   untimed: z.literal(true).optional(),
+  /** Answers to clients are marked, so pictures give clients lanes. */
+  hasClients: z.literal(true).optional(),
+  /** The changes of the nodes' logs in order, including those of steps that are left out. */
+  logChanges: z.array(LogChange).readonly().optional(),
   steps: z.array(TraceStep).readonly(),
 });
 export type Trace = z.infer<typeof Trace>;

@@ -8,6 +8,7 @@ import { RunHistory, type RunOptions } from './history.ts';
 import { LEADER_RULES } from './leader-rules.ts';
 import type { Proposal } from './node-history.ts';
 import { isValue } from './values.ts';
+import { BANK_VIEW } from './view.ts';
 
 type Field = readonly [name: string, isValid: (value: unknown) => boolean];
 
@@ -80,6 +81,7 @@ export function multiPaxosRules(
       if (violation === undefined || history.isBlind) return undefined;
       return { ...violation, handlers: [...violation.handlers, handlerOf(observed)] };
     },
+    view: BANK_VIEW,
     facts: {
       round: (id) => history.node(id).crnd,
       proposals: (id) => history.node(id).proposals,

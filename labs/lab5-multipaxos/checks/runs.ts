@@ -24,6 +24,7 @@ import { Outcomes } from './outcomes.ts';
 import { DISK, type Facts, multiPaxosRules } from './rules.ts';
 import { hasNoStorm } from './storm.ts';
 import { toResult } from './values.ts';
+import { BANK_VIEW } from './view.ts';
 
 /** The `ms` of all replicas, and the `delta` of their failure detectors, in virtual ms. */
 export const MS = 100;
@@ -100,6 +101,7 @@ export function runBank(setting: Setting, elections: Elections = heartbeats): Ba
   const isExcused = (): boolean => excusesTransfer === true && outcomes.hasTransferredState;
   // The checks of reconfiguration charge for wrong steps in a transfer.
   const untilExcused: Monitor = {
+    view: BANK_VIEW,
     step: (observed) => {
       const violation = rules.step(observed);
       return isExcused() ? undefined : violation;

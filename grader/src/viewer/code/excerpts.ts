@@ -2,6 +2,8 @@
 export interface CodeMark {
   readonly path: string;
   readonly line: number;
+  /** Marks all lines up to this one, and shows them without the rest of their function. */
+  readonly endLine?: number | undefined;
   /** What happens there. */
   readonly note?: string | undefined;
   readonly isWrong?: boolean | undefined;
@@ -35,20 +37,20 @@ export function excerptsOf(
     const lines = (files[path] ?? '').split(/\r?\n/);
     const own = marks.filter((mark) => mark.path === path && mark.line <= lines.length);
     const shown = new Set<number>();
-    for (const { line, isWrong } of own) {
+    for (const { line, endLine, isWrong } of own) {
       // The mistake can be anywhere in the function that did something wrong.
-      const head = isWrong ? headOfFunction(lines, line) : line;
-      const end = endOfFunction(lines, head) ?? line + CONTEXT;
+      const head = isWrong && endLine === undefined ? headOfFunction(lines, line) : line;
+      const end = endLine === undefined ? (endOfFunction(lines, head) ?? line + CONTEXT) : endLine + CONTEXT;
       for (let at = Math.max(1, head - CONTEXT); at <= Math.min(lines.length, end); at++) shown.add(at);
     }
     const parts: CodeLine[][] = [];
     for (const number of [...shown].sort((a, b) => a - b)) {
-      const here = own.filter(({ line }) => line === number);
+      const here = own.filter(({ line, endLine = line }) => line <= number && number <= endLine);
       const part = parts.at(-1);
       const line = {
         number,
         text: lines[number - 1] ?? '',
-        notes: [...new Set(here.flatMap(({ note }) => note ?? []))],
+        notes: [...new Set(here.flatMap(({ note, line }) => (line === number ? (note ?? []) : [])))],
         isMarked: here.length > 0,
         isWrong: here.some(({ isWrong }) => isWrong),
       };

@@ -11,8 +11,8 @@ export interface Label extends Line {
 
 /** A message. Equal messages of one step that don't arrive share an arrow. */
 export interface Arrow extends Journey, Line {
-  /** The index of its type in the legend. */
-  readonly color: number;
+  /** The index of its type in the legend. Requests and answers have a color of their own. */
+  readonly color: number | 'client';
   readonly type: string;
   /** The arrow bends out to the right, because the node sent the message to itself. */
   readonly isLoop: boolean;

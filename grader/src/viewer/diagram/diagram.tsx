@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { plainText } from '../../plain-text.ts';
 import { type Arrow, type Label, loopPath } from './arrows.ts';
-import type { BandShape, EventShape, Layout } from './layout.ts';
+import { type BandShape, type EventShape, HEADER, type Layout } from './layout.ts';
 import type { Life } from './lives.ts';
 
 interface DiagramProps {
@@ -82,6 +82,9 @@ export function Diagram(props: DiagramProps): JSX.Element {
             </text>
           </g>
         ))}
+      {layout.lanes.map(({ x }) => (
+        <line key={`c${x}`} class="lane" x1={x} x2={x} y1={HEADER} y2={height} />
+      ))}
       {layout.lives.filter(inSight).map((life) => (
         <LifePart key={`l${life.node}.${life.y1}`} life={life} />
       ))}
@@ -105,6 +108,11 @@ export function Diagram(props: DiagramProps): JSX.Element {
       {props.children}
       {bare === true ? null : (
         <g class="header">
+          {layout.lanes.map(({ name, x }) => (
+            <text key={name} class="client" x={x} y={22} text-anchor="middle">
+              {name}
+            </text>
+          ))}
           {layout.columns.map(({ node, name, x }) => (
             <text key={node} x={x} y={22} text-anchor="middle">
               {name}
@@ -153,16 +161,18 @@ function ArrowPart({ arrow, isDim }: { readonly arrow: Arrow; readonly isDim: bo
   const [ux, uy] = [(x2 - x1) / length, (y2 - y1) / length];
   const gap = arrow.arrived === undefined ? 0 : RADIUS + 3;
   const [ex, ey] = arrow.isLoop ? [x2 + 9, y2 - 4] : [x2 - ux * gap, y2 - uy * gap];
+  const color = arrow.color === 'client' ? 'client' : `c${arrow.color % COLORS}`;
+  const start = arrow.sent === undefined ? 0 : RADIUS;
   const hasArrived = fate === 'delivered' || fate === 'open';
   return (
     <g
-      class={`arrow c${arrow.color % COLORS} ${fate}${fate === 'open' && label === undefined ? ' faint' : ''}${isDim ? ' dim' : ''}`}
+      class={`arrow ${color} ${fate}${fate === 'open' && label === undefined ? ' faint' : ''}${isDim ? ' dim' : ''}`}
     >
       <path
         d={
           arrow.isLoop
             ? loopPath(arrow)
-            : `M${round(x1 + ux * RADIUS)} ${round(y1 + uy * RADIUS)}L${round(ex)} ${round(ey)}`
+            : `M${round(x1 + ux * start)} ${round(y1 + uy * start)}L${round(ex)} ${round(ey)}`
         }
       />
       {hasArrived ? (

@@ -1,6 +1,8 @@
 import type { TraceStep } from 'harness/trace';
 import { type Arrow, arrowsOf, CHARACTER, type Label, type Mark, positionsOn } from './arrows.ts';
 import { type Band, bandsOf } from './bands.ts';
+import { clientArrowsOf } from './client-arrows.ts';
+import { type Lane, lanesOf } from './clients.ts';
 import { label } from './label.ts';
 import { type Life, livesOf } from './lives.ts';
 import { type Axis, type Filter, isShown, messageTypes, type Picture } from './picture.ts';
@@ -39,6 +41,7 @@ export interface Layout {
   readonly width: number;
   readonly height: number;
   readonly columns: readonly Column[];
+  readonly lanes: readonly Lane[];
   readonly events: readonly EventShape[];
   readonly arrows: readonly Arrow[];
   readonly lives: readonly Life[];
@@ -58,6 +61,10 @@ const TOP = HEADER + 30;
 const FIRST = 44;
 /** Space to the right of the last column, for labels. */
 const LAST = 170;
+/** Distance between the last lane of a client and the first column. */
+const AFTER_LANES = 160;
+/** With lanes, labels also have room to the left. */
+const LAST_WITH_LANES = 90;
 const MIN_COLUMN = 110;
 const MAX_COLUMN = 340;
 /** The preferred width of a diagram, in px. */
@@ -79,14 +86,14 @@ export function layOut(
   const { trace, labels, wrong, harm } = picture;
   const isTimed = axis === 'time' && trace.untimed !== true;
   const count = trace.nodes.length;
+  const lanes = lanesOf(trace, GUTTER + FIRST / 2);
+  const lastLane = lanes.at(-1);
+  const left = lastLane === undefined ? GUTTER + FIRST : lastLane.x + AFTER_LANES;
+  const right = lastLane === undefined ? Math.min(LAST, fit / 5) : LAST_WITH_LANES;
   const column = Math.max(
     MIN_COLUMN,
-    Math.min(
-      MAX_COLUMN,
-      Math.floor((fit - GUTTER - FIRST - Math.min(LAST, fit / 5)) / Math.max(1, count - 1)),
-    ),
+    Math.min(MAX_COLUMN, Math.floor((fit - left - right) / Math.max(1, count - 1))),
   );
-  const left = GUTTER + FIRST;
   const width = Math.max(left + (count - 1) * column + 60, Math.min(fit, GOOD_WIDTH));
   const columns = trace.nodes.map((node, i) => ({ node, name: `node ${node}`, x: left + i * column }));
   const xOf = new Map(columns.map(({ node, x }) => [node, x]));
@@ -102,7 +109,10 @@ export function layOut(
       { step, x: step.node === undefined ? GUTTER : (xOf.get(step.node) ?? 0), y: ys[i] ?? 0 },
     ]),
   );
-  const bare = arrowsOf(picture, filter, marks, xOf, column);
+  const bare = [
+    ...clientArrowsOf(picture, marks.values(), lanes),
+    ...arrowsOf(picture, filter, marks, xOf, column),
+  ];
   const placer = new Placer();
   for (const arrow of bare) placer.addLine(arrow);
   for (const { x, y } of marks.values()) placer.addLabel({ x1: x, x2: x, y1: y, y2: y });
@@ -110,7 +120,10 @@ export function layOut(
     const { step, x, y } = mark;
     const marked = [wrong, harm].find((one) => one?.step === step.step);
     const isWrong = marked !== undefined;
-    const own = textOf(step, labels, step.event.type === 'deliver' && marks.has(step.event.send ?? -1));
+    const { event } = step;
+    const hasArrow =
+      event.type === 'deliver' ? marks.has(event.send ?? -1) : event.type === 'request' && lanes.length > 0;
+    const own = textOf(step, labels, hasArrow);
     const text = isWrong ? `✗ ${marked.text ?? (own === '' ? 'first wrong step' : own)}` : own;
     return {
       step: step.step,
@@ -130,6 +143,7 @@ export function layOut(
     width,
     height: end + 12,
     columns,
+    lanes,
     events,
     arrows,
     lives: livesOf(events, shown, columns, HEADER, end),
@@ -173,7 +187,7 @@ function bandShape(
   const yOf = (step: number) => events.find((event) => event.step >= step)?.y ?? end;
   const parts = columns.map(({ node, x }, i) => {
     const at = groups.findIndex((group) => group.includes(node));
-    const from = i === 0 ? GUTTER : x - column / 2;
+    const from = i === 0 ? x - FIRST : x - column / 2;
     const to = i === columns.length - 1 ? width : x + column / 2;
     return { x: from, width: to - from, group: groups.length === 0 ? 0 : at < 0 ? groups.length : at };
   });

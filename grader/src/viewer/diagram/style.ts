@@ -11,6 +11,9 @@ export const DIAGRAM_STYLE = `
 .diagram .striped{fill:url(#stripes);opacity:.45}
 .diagram .band line,.diagram .network line{stroke:var(--soft);stroke-dasharray:2 3}
 .diagram .band .wall{stroke:var(--ink);stroke-width:5;stroke-dasharray:2 4}
+.diagram .header .client{font-size:12px;font-weight:400}
+.diagram .lane{stroke:var(--faint);stroke-width:1}
+.diagram .arrow.client{stroke-width:1.3}
 .diagram .life line{stroke:var(--faint);stroke-width:2}
 .diagram .life rect{fill:var(--panel);stroke:var(--faint);stroke-dasharray:2 3}
 .diagram .life.paused rect{fill:var(--faint);stroke:none}

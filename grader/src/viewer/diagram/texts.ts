@@ -1,10 +1,10 @@
 import { FATES, formatStep, type TraceStep } from 'harness/trace';
 import { labelOf, type MessageLabels } from './picture.ts';
 
-/** The text beside a step. If the message has an arrow with a label, a delivery only shows its indications. */
+/** The text beside a step. It leaves out messages, requests and answers that have an arrow. */
 export function textOf(step: TraceStep, labels: MessageLabels | undefined, hasArrow: boolean): string {
   const indications = step.effects.flatMap((effect) =>
-    effect.type === 'emit' ? labelOf(effect.indication, labels) : [],
+    effect.type === 'emit' && effect.client === undefined ? labelOf(effect.indication, labels) : [],
   );
   const stopped = step.undone === undefined ? [] : [`crashes before ${step.undone} more effects`];
   const event = hasArrow ? [] : eventOf(step, labels);

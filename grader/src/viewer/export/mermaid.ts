@@ -1,4 +1,5 @@
 import { FATES, formatStep } from 'harness/trace';
+import { clientsOf, exchangesOf } from '../diagram/clients.ts';
 import { label, labelOf, type Picture } from '../diagram/index.ts';
 import { type Journey, journeysOf } from '../diagram/messages.ts';
 
@@ -9,7 +10,11 @@ const MAX_LABEL_LENGTH = 60;
  * where it was sent.
  */
 export function mermaidDiagram({ trace, wrong, labels }: Picture, violated?: string): string {
-  const lines = ['sequenceDiagram', ...trace.nodes.map((node) => `  participant n${node} as node ${node}`)];
+  const lines = [
+    'sequenceDiagram',
+    ...clientsOf(trace).map((client) => `  actor c${client} as client ${client}`),
+    ...trace.nodes.map((node) => `  participant n${node} as node ${node}`),
+  ];
   const journeys = journeysOf(trace);
   /** By the step in which they arrive. */
   const arriving = new Map<number, Journey>();
@@ -31,12 +36,21 @@ export function mermaidDiagram({ trace, wrong, labels }: Picture, violated?: str
       lines.push(`  n${event.from}->>n${node}: ${escapeText(labelOf(event.message, labels))}${twice}`);
     } else if (event.type === 'lose' && node !== undefined) {
       lines.push(`  n${event.from}-xn${node}: ${escapeText(labelOf(event.message, labels))}${FATES.lost}`);
-    } else {
+    } else if (event.type !== 'request' || trace.hasClients !== true) {
       lines.push(`  Note over ${node === undefined ? all : `n${node}`}: ${escapeText(formatStep(step))}`);
     }
+    const exchanges = exchangesOf(step, trace);
+    for (const { client, message } of exchanges.filter(({ isRequest }) => isRequest))
+      lines.push(`  c${client}->>n${node}: ${escapeText(labelOf(message, labels))}`);
     for (const effect of effects) {
-      if (effect.type === 'emit' && node !== undefined)
+      if (effect.type === 'emit' && effect.client === undefined && node !== undefined)
         lines.push(`  Note over n${node}: ${escapeText(labelOf(effect.indication, labels))}`);
+    }
+    for (const { client, message, isLost } of exchanges.filter(({ isRequest }) => !isRequest)) {
+      const text = escapeText(labelOf(message, labels));
+      lines.push(
+        isLost ? `  n${node}--xc${client}: ${text}${FATES.lost}` : `  n${node}-->>c${client}: ${text}`,
+      );
     }
     for (const { from, to, message, fate } of lost.get(step.step) ?? []) {
       const mark = fate === 'delivered' || fate === 'open' ? '' : FATES[fate];

@@ -1,5 +1,9 @@
-import { formatTrace, type Trace } from 'harness/trace';
+import { formatMessage, formatTrace, type Trace } from 'harness/trace';
+import { clientsOf, exchangesOf } from '../diagram/clients.ts';
 import { label } from '../diagram/index.ts';
+
+/** A vector clock, in the order of the hosts. */
+type Clock = readonly number[];
 
 /**
  * Formats a run as a log for ShiViz (Beschastnikh et al. 2016), to be parsed with its default expression
@@ -7,22 +11,42 @@ import { label } from '../diagram/index.ts';
  * trace is only a part of a run.
  */
 export function shivizLog(trace: Trace): string {
-  const clocks = new Map(trace.nodes.map((node) => [node, new Map<number, number>()]));
-  const after = new Map<number, ReadonlyMap<number, number>>();
+  const hosts = [
+    ...trace.nodes.map((node) => `node${node}`),
+    ...clientsOf(trace).map((client) => `client${client}`),
+  ];
+  const clocks = new Map<string, Clock>();
+  const after = new Map<number, Clock>();
   const lines: string[] = [];
+  const addEvent = (host: string, text: string, received: Clock = []): Clock => {
+    const before = clocks.get(host) ?? [];
+    const clock = hosts.map(
+      (other, i) => Math.max(before[i] ?? 0, received[i] ?? 0) + (other === host ? 1 : 0),
+    );
+    clocks.set(host, clock);
+    const counts = clock.flatMap((count, i) => (count === 0 ? [] : `"${hosts[i]}":${count}`));
+    lines.push(`${host} {${counts.join(', ')}}`, label(text, 300));
+    return clock;
+  };
   const descriptions = formatTrace({ ...trace, untimed: true });
-  for (const [i, { step, node, event }] of trace.steps.entries()) {
-    const clock = clocks.get(node ?? -1);
+  for (const [i, step] of trace.steps.entries()) {
+    const { node, event } = step;
     // Network events have no host.
-    if (node === undefined || clock === undefined) continue;
-    if (event.type === 'deliver' && event.send !== undefined) {
-      for (const [other, count] of after.get(event.send) ?? [])
-        clock.set(other, Math.max(clock.get(other) ?? 0, count));
-    }
-    clock.set(node, (clock.get(node) ?? 0) + 1);
-    after.set(step, new Map(clock));
-    const counts = [...clock].sort(([a], [b]) => a - b).map(([other, count]) => `"node${other}":${count}`);
-    lines.push(`node${node} {${counts.join(', ')}}`, label(descriptions[i]?.trim() ?? '', 300));
+    if (node === undefined || !trace.nodes.includes(node)) continue;
+    const exchanges = exchangesOf(step, trace);
+    const request = exchanges.find(({ isRequest }) => isRequest);
+    const received =
+      event.type === 'deliver'
+        ? after.get(event.send ?? -1)
+        : request &&
+          addEvent(`client${request.client}`, `sends node ${node} ${formatMessage(request.message)}`);
+    const lost = exchanges.flatMap(({ client, isLost }) =>
+      isLost ? `(answer to client ${client} lost) ` : [],
+    );
+    const clock = addEvent(`node${node}`, lost.join('') + (descriptions[i]?.trim() ?? ''), received);
+    after.set(step.step, clock);
+    for (const { client, message, isRequest, isLost } of exchanges)
+      if (!isRequest && !isLost) addEvent(`client${client}`, `receives ${formatMessage(message)}`, clock);
   }
   return `${lines.join('\n')}\n`;
 }

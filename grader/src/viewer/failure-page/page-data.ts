@@ -8,6 +8,11 @@ interface PagePlace {
   readonly fn: string;
 }
 
+interface PageSuspect extends PagePlace {
+  readonly endLine?: number | undefined;
+  readonly reason: string;
+}
+
 /** The data of the page for one run, embedded as JSON. */
 export interface PageData {
   readonly lab: string;
@@ -19,6 +24,8 @@ export interface PageData {
   readonly hint: string;
   /** The place with the bug, then its callers. */
   readonly places: readonly PagePlace[];
+  /** The lines that probably caused the failure. They replace `places`; empty if the line is unknown. */
+  readonly suspects?: readonly PageSuspect[] | undefined;
   /** The command that repeats the run. */
   readonly replay: string;
   readonly counterexample: readonly string[];

@@ -1,5 +1,7 @@
+import { LOG_STYLE } from '../logs/style.ts';
+
 /** The styles of pages with a run. Their colors are those of `THEME`. */
-export const PAGE_STYLE = `
+export const PAGE_STYLE = `${LOG_STYLE}
 html,body,#root{height:100%}
 .page{display:flex;flex-direction:column;height:100%;min-height:600px}
 .page>header{padding:14px 24px 12px;border-bottom:1px solid var(--line)}
@@ -16,6 +18,7 @@ fieldset{border:0;padding:0;margin:0;display:flex;flex-wrap:wrap;gap:2px 12px;mi
 button[aria-pressed=true]:not(.link){background:var(--ink);border-color:var(--ink);color:var(--paper)}
 .run,.pane{display:flex;flex-direction:column;flex:1;min-height:0;min-width:0}
 .panes{display:grid;grid-template-columns:minmax(0,1.35fr) minmax(380px,1fr);flex:1;min-height:0}
+.panes.wide{grid-template-columns:minmax(0,2fr) minmax(380px,1fr)}
 .toolbar{display:flex;flex-wrap:wrap;gap:6px 16px;align-items:center;padding:8px 12px 8px 24px;font-size:13px;color:var(--soft)}
 .toolbar button{color:var(--ink)}
 .toolbar label{white-space:nowrap}.toolbar input[type=checkbox]{vertical-align:-2px;margin:0 5px 0 0}
@@ -25,6 +28,9 @@ button[aria-pressed=true]:not(.link){background:var(--ink);border-color:var(--in
 .scroller .diagram{display:block;margin-top:-36px}
 .names{position:sticky;top:0;height:36px;z-index:1;background:var(--paper)}
 .names b{position:absolute;top:8px;transform:translateX(-50%);white-space:nowrap;font-weight:650}
+.names .client{top:11px;font-size:12px;font-weight:400}
+.suspects{padding-bottom:14px;border-bottom:1px solid var(--line)}
+.suspects summary{font-weight:600;cursor:pointer}.suspects .code-file{margin-top:8px}
 .side{display:flex;flex-direction:column;gap:18px;padding:14px 20px 20px;overflow:auto;background:var(--panel);border-left:1px solid var(--line);overflow-wrap:anywhere}
 .side h2{margin:0 0 6px;font-size:13px;font-weight:600;color:var(--soft);display:flex;justify-content:space-between;gap:12px}
 .side .step-title{font-size:15px;color:var(--ink)}.step-title small{font-weight:400;color:var(--soft);white-space:nowrap}

@@ -9,6 +9,7 @@ import { HistoryView } from '../../history/history-view.tsx';
 import type { PageData } from '../page-data.ts';
 import { RunView } from './run-view.tsx';
 import { bugOf } from './step-details.tsx';
+import { Suspects } from './suspects.tsx';
 import { Choice } from './toolbar.tsx';
 
 /** Only the last events are drawn, at most this many. */
@@ -70,6 +71,7 @@ export function App({ data }: { readonly data: PageData }): JSX.Element {
     );
   const code = (
     <>
+      <Suspects suspects={data.suspects} files={data.files} folder={data.folder} isOpen />
       <CodeView files={data.files ?? {}} marks={bug === undefined ? [] : [bug]} folder={data.folder} />
       {replay}
     </>
@@ -109,6 +111,7 @@ export function App({ data }: { readonly data: PageData }): JSX.Element {
           files={data.files}
           folder={data.folder}
           bug={bug}
+          suspects={data.suspects}
         >
           {replay}
         </RunView>

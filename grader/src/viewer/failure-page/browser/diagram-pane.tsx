@@ -73,6 +73,11 @@ export function DiagramPane(props: PaneProps): JSX.Element {
       aria-label="Diagram. The list view has the same steps."
     >
       <div class="names" style={{ width: `${layout.width}px` }} aria-hidden="true">
+        {layout.lanes.map(({ name, x }) => (
+          <b key={name} class="client" style={{ left: `${x}px` }}>
+            {name}
+          </b>
+        ))}
         {layout.columns.map(({ node, name, x }) => (
           <b key={node} style={{ left: `${x}px` }}>
             {name}

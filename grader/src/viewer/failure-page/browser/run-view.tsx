@@ -2,16 +2,20 @@ import { formatStep, formatTrace } from 'harness/trace';
 import type { ComponentChildren, JSX } from 'preact';
 import { useCallback, useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import { label, layOut, messageTypes, type Picture } from '../../diagram/index.ts';
+import { LogTable } from '../../logs/log-table.tsx';
+import type { PageData } from '../page-data.ts';
 import { causesOf, stepAfterKey } from '../related-steps.ts';
 import { statesOf } from '../state-changes.ts';
 import { DiagramPane } from './diagram-pane.tsx';
 import { EventList } from './event-list.tsx';
 import { type RunContext, StepDetailsView } from './step-details.tsx';
+import { Suspects } from './suspects.tsx';
 import { Timeline } from './timeline.tsx';
 import { Toolbar, type View } from './toolbar.tsx';
 
 interface RunViewProps extends RunContext {
   readonly picture: Picture;
+  readonly suspects?: PageData['suspects'];
   /** The step to select first. The default is the first wrong step, or the last step. */
   readonly first?: number | undefined;
   readonly onSelect?: ((step: number) => void) | undefined;
@@ -82,7 +86,7 @@ export function RunView(props: RunViewProps): JSX.Element {
   };
   return (
     <div class="run">
-      <div class="panes">
+      <div class={trace.hasClients ? 'panes wide' : 'panes'}>
         <section class="pane" aria-label="Run">
           {hasDiagram ? (
             <Toolbar
@@ -117,8 +121,15 @@ export function RunView(props: RunViewProps): JSX.Element {
               onWidth={setWidth}
             />
           )}
+          <LogTable trace={trace} step={chosen} />
         </section>
         <aside class="side" aria-label="Selected step">
+          <Suspects
+            suspects={props.suspects}
+            files={props.files}
+            folder={props.folder}
+            isOpen={selected === (wrong?.step ?? last)}
+          />
           {chosen === undefined ? null : (
             <StepDetailsView
               key={chosen.step}

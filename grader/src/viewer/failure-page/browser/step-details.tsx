@@ -1,4 +1,4 @@
-import { formatEffect, formatMessage, formatStep, type TraceStep } from 'harness/trace';
+import { FATES, formatEffect, formatMessage, formatStep, type TraceStep } from 'harness/trace';
 import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import { plainText } from '../../../plain-text.ts';
@@ -135,7 +135,8 @@ function effectsOf(step: TraceStep, { labels }: Picture): string[] {
     ...sentBy(step, labels).map(({ message, receivers }) => `sends ${message} to ${receivers.join(', ')}`),
     ...step.effects.flatMap((effect) => {
       if (effect.type === 'send') return [];
-      if (effect.type === 'emit') return [`emits ${labelOf(effect.indication, labels)}`];
+      if (effect.type === 'emit')
+        return [`emits ${labelOf(effect.indication, labels)}${effect.isLost ? FATES.lost : ''}`];
       return [formatEffect(effect)];
     }),
   ];

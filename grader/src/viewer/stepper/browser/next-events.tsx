@@ -50,7 +50,10 @@ export function NextEvents({ position, layout, labels, onChoose }: NextProps): J
             {position.events
               .filter(({ node }) => node === id)
               .map((event) => {
-                const text = event.type === 'scenario' ? event.name : textOf(event.request, labels);
+                const text =
+                  event.type === 'scenario'
+                    ? event.name
+                    : `client ${event.client}: ${textOf(event.request, labels)}`;
                 return (
                   <button key={text} type="button" class="request" onClick={() => onChoose(event)}>
                     <i>■</i>

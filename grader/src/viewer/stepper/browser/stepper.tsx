@@ -8,6 +8,7 @@ import { DiagramPane } from '../../failure-page/browser/diagram-pane.tsx';
 import { bugOf, StepDetailsView } from '../../failure-page/browser/step-details.tsx';
 import { causesOf, stepAfterKey } from '../../failure-page/related-steps.ts';
 import { statesOf } from '../../failure-page/state-changes.ts';
+import { LogTable } from '../../logs/log-table.tsx';
 import type { PageRun } from '../messages.ts';
 import { formatSearch } from '../search-text.ts';
 import { NextEvents } from './next-events.tsx';
@@ -172,7 +173,7 @@ function Run({ run, act }: PartProps): JSX.Element {
     return () => document.removeEventListener('keydown', onKeyDown);
   }, [chosen, layout, wrong]);
   return (
-    <div class="panes">
+    <div class={trace.hasClients ? 'panes wide' : 'panes'}>
       <section class="pane" aria-label="Run">
         <DiagramPane
           layout={layout}
@@ -190,6 +191,7 @@ function Run({ run, act }: PartProps): JSX.Element {
             />
           )}
         </DiagramPane>
+        <LogTable trace={trace} step={chosen} />
       </section>
       <aside class="side" aria-label="Selected step">
         {view.isViolated && wrong === undefined && bug !== undefined ? (

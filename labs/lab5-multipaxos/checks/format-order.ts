@@ -1,0 +1,23 @@
+import type { Value } from './interface.ts';
+
+/** A transaction in a few characters, for pictures. Its fields may hold anything. */
+export function formatOrder({ noop, account, transaction }: Value): string {
+  if (noop) return 'no-op';
+  switch (transaction.type) {
+    case 'deposit':
+      return `${account} + ${formatField(transaction.amount)}`;
+    case 'withdrawal':
+      return `${account} − ${formatField(transaction.amount)}`;
+    case 'transfer':
+      return `${account} → ${formatField(transaction.to)} ${formatField(transaction.amount)}`;
+    case 'reconfigure':
+      return `replicas ${formatField(transaction.replicas)}`;
+    default:
+      return `${account} ${formatField(transaction.type)}`;
+  }
+}
+
+function formatField(field: unknown): string {
+  if (Array.isArray(field)) return field.map(formatField).join(' ');
+  return typeof field === 'object' ? JSON.stringify(field) : String(field);
+}
