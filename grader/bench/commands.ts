@@ -7,7 +7,7 @@ import { installationRoot } from 'harness/runtime';
 import { labNumbers, privateFolder, readLab } from '../src/labs/catalogue.ts';
 import { UsageError } from '../src/usage-error.ts';
 
-const program = (root: string = installationRoot()): string => join(root, 'grader', 'bin', 'run.mjs');
+export const program = (root: string = installationRoot()): string => join(root, 'grader', 'bin', 'run.mjs');
 
 /** Compares the start of the command line and a whole check with an empty process. */
 export function benchStart(): number {
@@ -62,12 +62,16 @@ function compare(runCount: number, commands: Readonly<Record<string, readonly st
   } finally {
     rmSync(cwd, { recursive: true, force: true });
   }
+  printMedians(rows);
+}
+
+export function printMedians(rows: readonly { readonly name: string; readonly times: number[] }[]): void {
   let first: number | undefined;
   for (const { name, times } of rows) {
-    const ms = times.sort((a, b) => a - b)[runCount >> 1] ?? 0;
+    const ms = times.sort((a, b) => a - b)[times.length >> 1] ?? 0;
     first ??= ms;
     console.log(
-      `${name.padEnd(26)}${ms.toFixed(0).padStart(7)} ms  ${(ms / first).toFixed(2)} ×  (median of ${runCount})`,
+      `${name.padEnd(26)}${ms.toFixed(0).padStart(7)} ms  ${(ms / first).toFixed(2)} ×  (median of ${times.length})`,
     );
   }
 }

@@ -70,6 +70,17 @@ export function truncated(paper: Paper, line: string): string {
   return `${first}…`;
 }
 
+export function heightOf(text: string): number {
+  return text === '' ? 0 : text.split('\n').length;
+}
+
+/** Shortens a text to `count` lines, if there is a limit. */
+export function firstLines(text: string, count = Number.POSITIVE_INFINITY): string {
+  const lines = text.split('\n');
+  if (lines.length <= count) return text;
+  return (count > 1 ? [...lines.slice(0, count - 1), '  …'] : lines.slice(0, Math.max(0, count))).join('\n');
+}
+
 /** Wraps a line. Only the first piece keeps its indentation. */
 function wrapped(line: string, room: number): string[] {
   const [first = '', ...rest] = wrapAnsi(line, room, { hard: true, trim: false }).split('\n');

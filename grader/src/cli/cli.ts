@@ -165,7 +165,9 @@ const COMMANDS: readonly Command[] = [
     options: () => ({
       labs: { ...text('The labs, such as lab3 or 3,4'), demandOption: true },
       requirements: flag('Instead, list the requirements with their checks and seeded bugs'),
-      only: text('Use only submissions whose name contains this text, or one of several, such as a,b'),
+      only: text(
+        'Use only submissions whose name contains this text, or one of several, such as a,b; watch: use this one',
+      ),
       class: text('Use only these classes or kinds of submissions, such as unsafe,stuck or design'),
       points: flag('Print only points and failed checks, which is faster'),
       exact: flag('Run all checks on a seeded bug, even when its range of points is certain'),
@@ -254,6 +256,7 @@ const COMMANDS: readonly Command[] = [
           'gradebook',
           'check',
           'bugs',
+          'watch',
         ] as const,
         demandOption: true,
         describe: 'What to measure',
@@ -274,11 +277,13 @@ const COMMANDS: readonly Command[] = [
       allow({ students }, 'gradebook');
       allow({ against }, 'gradebook', 'check');
       allow({ lab }, 'check', 'bugs');
-      allow({ only, seeds, budget }, 'bugs');
+      allow({ only }, 'bugs', 'watch');
+      allow({ seeds, budget }, 'bugs');
       const labs = lab === undefined ? undefined : parseLabs(lab);
       const benchmarks = {
         check: async () => (await import('../../bench/commands.ts')).benchCheck(labs, against),
         bugs: async () => (await import('../../bench/bugs.ts')).benchBugs({ labs, only, seeds, budget }),
+        watch: async () => (await import('../../bench/watch.ts')).benchWatch(only),
         start: async () => (await import('../../bench/commands.ts')).benchStart(),
         grade: async () => (await import('../../bench/commands.ts')).benchGrade(),
         sim: async () => (await import('../../bench/sim.ts')).benchSim(),

@@ -93,6 +93,7 @@ async function checkLab(lab: Lab, course: Course): Promise<Result> {
     draw: (result, judged, memory) => drawFailures(lab, result, judged, memory, () => '', folder),
   });
   const shown = sheet(result, {
+    isReport: true,
     paper,
     source: sourceOf(folder, lab),
     again: (check) => `npm run ${lab.manifest.id} -- --check --only ${check}`,

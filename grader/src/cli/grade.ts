@@ -166,7 +166,8 @@ async function gradeOne(
       },
     );
     progress?.clear();
-    if (!options.json) console.log(`${sheet(shownTo(options.audience, result), { paper })}\n`);
+    if (!options.json)
+      console.log(`${sheet(shownTo(options.audience, result), { paper, isReport: true })}\n`);
     take(result, !(overlay instanceof UnavailableSubmission));
   }
 }

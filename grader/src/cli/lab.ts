@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process';
-import { existsSync, readFileSync, watch } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { createServer } from 'node:net';
 import { dirname, join, resolve } from 'node:path';
@@ -11,7 +11,7 @@ import type { Course } from '../gradebook/policy/course.ts';
 import { wasJudged } from '../judging/final.ts';
 import { type CheckOptions, judgeSubmission } from '../judging/judging.ts';
 import { readOwnLab } from '../judging/own-lab.ts';
-import { SavedFailures } from '../judging/saved-failures.ts';
+import { type SavedFailure, SavedFailures } from '../judging/saved-failures.ts';
 import type { Result } from '../judging/schema.ts';
 import { type Lab, labNumbers, privateFolder, readLab, skeletonFolder } from '../labs/catalogue.ts';
 import { paperOf } from '../paper.ts';
@@ -29,6 +29,7 @@ import { showExample } from './example.ts';
 import { serve } from './serve.ts';
 import { quote, separator } from './shell-text.ts';
 import { formatContextOf } from './surroundings.ts';
+import { atEachChange, type Check, watchChecks } from './watch.ts';
 
 const CHECK = ['check'];
 const CHECK_OR_REPLAY = ['check', 'replay'];
@@ -130,9 +131,14 @@ async function labCommand(lab: Lab, course: Course, options: LabOptions): Promis
   if (mode === 'test') return runOwnTests(folder);
   if (mode === 'cluster') return runAsCluster(lab, folder, options);
   if (mode === 'serve') return serve(lab, folder, options.serve ?? []);
-  if (mode === 'explore') return explore(lab, folder, options);
+  if (mode === 'explore') return explore(lab, course, folder, options);
   if (options.replay !== undefined && options.export !== undefined) {
-    process.stdout.write(formatRun(new SavedFailures(lab.manifest.id).find(options.replay), options.export));
+    process.stdout.write(
+      formatRun(
+        await findShrunk(lab, course, folder, { ...options, replay: options.replay }),
+        options.export,
+      ),
+    );
     return 0;
   }
   if (mode === undefined) {
@@ -140,16 +146,20 @@ async function labCommand(lab: Lab, course: Course, options: LabOptions): Promis
     console.log(describeLab(lab, course, paperOf(process.stdout)));
     return 0;
   }
-  if (options.watch) await checkAtEachChange(lab, course, folder, options);
-  return exitCode(await checkOnce(lab, course, folder, options));
+  const check = checkOf(lab, course, folder, options);
+  if (!options.watch) return exitCode(await checkOnce(check, options));
+  if (formatOf(options) !== undefined || options.debug)
+    return atEachChange(folder, () => checkOnce(check, options));
+  return watchChecks(lab, { folder, deep: options.deep }, check);
 }
 
-async function explore(lab: Lab, folder: string, options: LabOptions): Promise<number> {
+async function explore(lab: Lab, course: Course, folder: string, options: LabOptions): Promise<number> {
   const { only, watch, from } = options;
   const { serveStepper } = await import('../viewer/stepper/command.ts');
   return serveStepper(lab, {
     ...{ folder, only, watch },
-    from: from === undefined ? undefined : new SavedFailures(lab.manifest.id).find(from),
+    from:
+      from === undefined ? undefined : await findShrunk(lab, course, folder, { ...options, replay: from }),
     again: (file) => `${commandFor(lab, options, '--explore')} --from ${quote(file)}`,
   });
 }
@@ -171,52 +181,70 @@ export function exitCode(result: Result): number {
     : 1;
 }
 
-async function checkOnce(lab: Lab, course: Course, folder: string, options: LabOptions): Promise<Result> {
+/** Reads a saved failure. If `--check` only listed it, a replay shrinks it first, as long as the code still fails. */
+async function findShrunk(
+  lab: Lab,
+  course: Course,
+  folder: string,
+  options: LabOptions & { readonly replay: string },
+): Promise<SavedFailure> {
+  const memory = new SavedFailures(lab.manifest.id);
+  if (memory.find(options.replay).failure.run?.isUnshrunk)
+    await checkOf(lab, course, folder, options)({}, () => {});
+  return memory.find(options.replay);
+}
+
+function formatOf({ json, format }: LabOptions): LabOptions['format'] {
+  return json ? 'json' : format;
+}
+
+async function checkOnce(check: Check, options: LabOptions): Promise<Result> {
   const paper = paperOf(process.stdout);
-  const inspect = options.debug ? { inspect: `127.0.0.1:${await debugPort()}` } : {};
-  const saved = new SavedFailures(lab.manifest.id);
-  const own =
-    options.own === undefined
-      ? undefined
-      : await readOwnLab(lab, folder, options.own === '' ? undefined : resolve(options.own));
-  const memory = !options.debug;
-  const seed = options.seed === undefined ? '' : ` --seed ${options.seed}`;
-  const again = (check: string, isSaved = true, name = check) =>
-    isSaved && memory
-      ? commandFor(lab, options, `--replay ${name}`)
-      : `${commandFor(lab, options, '--check')} --only ${check}${seed}`;
-  const draw: CheckOptions['draw'] = (result, judged, memory) =>
-    drawFailures(lab, result, judged, memory, again, folder);
-  const replay = options.replay === undefined ? undefined : saved.find(options.replay);
-  const judging = { ...options, draw, ...inspect, replay, folder, memory, own };
-  const format = options.json ? 'json' : options.format;
-  if (format !== undefined) {
-    const result = await judgeSubmission(lab, course, judging);
-    const text = formatResult(result, format, formatContextOf(folder));
-    process.stdout.write(text === '' ? '' : `${text}\n`);
-    return result;
-  }
-  if (options.debug) console.log(WAITING);
-  const progress = new ProgressLine(process.stdout, paper);
-  const start = performance.now();
-  const shrinksOnlyNext = memory && !options.verbose && !options.deep;
-  const result = await judgeSubmission(lab, course, { ...judging, shrinksOnlyNext }, (step) =>
-    progress.take(step),
-  );
-  progress.clear();
-  const view = {
-    paper,
-    again,
-    source: sourceOf(folder, lab),
-    labels: (trace: Trace) => messageLabels(lab.manifest, messagesIn(trace)),
-    example: lab.manifest.example && `npm run ${lab.manifest.id} -- --example`,
-    hasOtherRuns: options.deep === true || (options.seed ?? lab.manifest.seed) !== lab.manifest.seed,
-    verbose: options.verbose || options.replay !== undefined,
-    ms: performance.now() - start,
-    ...(memory ? { picture: (check: string) => saved.pictureOf(check) } : {}),
-  };
-  console.log(sheet(result, view));
+  const progress = formatOf(options) === undefined ? new ProgressLine(process.stdout, paper) : undefined;
+  if (options.debug && progress !== undefined) console.log(WAITING);
+  const { result, view } = await check({}, (step) => progress?.take(step));
+  progress?.clear();
+  const text = view(paper);
+  process.stdout.write(text === '' ? '' : `${text}\n`);
   return result;
+}
+
+function checkOf(lab: Lab, course: Course, folder: string, options: LabOptions): Check {
+  return async (round, onProgress) => {
+    const inspect = options.debug ? { inspect: `127.0.0.1:${await debugPort()}` } : {};
+    const saved = new SavedFailures(lab.manifest.id);
+    const own =
+      options.own === undefined
+        ? undefined
+        : await readOwnLab(lab, folder, options.own === '' ? undefined : resolve(options.own));
+    const memory = !options.debug;
+    const seed = options.seed === undefined ? '' : ` --seed ${options.seed}`;
+    const again = (check: string, isSaved = true, name = check) =>
+      isSaved && memory
+        ? commandFor(lab, options, `--replay ${name}`)
+        : `${commandFor(lab, options, '--check')} --only ${check}${seed}`;
+    const draw: CheckOptions['draw'] = (result, judged, memory) =>
+      drawFailures(lab, result, judged, memory, again, folder);
+    const replay = options.replay === undefined ? undefined : saved.find(options.replay);
+    const judging = { ...options, draw, ...inspect, replay, folder, memory, own };
+    const format = formatOf(options);
+    const shrinksOnlyNext = format === undefined && memory && !options.verbose && !options.deep;
+    const start = performance.now();
+    const result = await judgeSubmission(lab, course, { ...judging, ...round, shrinksOnlyNext }, onProgress);
+    if (format !== undefined)
+      return { result, view: () => formatResult(result, format, formatContextOf(folder)) };
+    const shown = {
+      again,
+      source: sourceOf(folder, lab),
+      labels: (trace: Trace) => messageLabels(lab.manifest, messagesIn(trace)),
+      example: lab.manifest.example && `npm run ${lab.manifest.id} -- --example`,
+      hasOtherRuns: options.deep === true || (options.seed ?? lab.manifest.seed) !== lab.manifest.seed,
+      verbose: options.verbose || options.replay !== undefined,
+      ms: performance.now() - start,
+      ...(memory ? { picture: (check: string) => saved.pictureOf(check) } : {}),
+    };
+    return { result, view: (paper, maxHeight) => sheet(result, { ...shown, paper, maxHeight }) };
+  };
 }
 
 /** Reads the student's files, to show the code of failures. */
@@ -250,34 +278,6 @@ function commandFor(lab: Lab, options: LabOptions, mode: string): string {
       ? ''
       : ` --own-${lab.manifest.builtOn?.lab}${options.own && ` ${quote(options.own)}`}`;
   return `npm run ${lab.manifest.id} ${separator()} ${mode}${impl}${own}`;
-}
-
-/** Checks now and after each change in the folder, until interrupted. */
-async function checkAtEachChange(
-  lab: Lab,
-  course: Course,
-  folder: string,
-  options: LabOptions,
-): Promise<never> {
-  for (;;) {
-    const changed = nextChange(folder);
-    if (process.stdout.isTTY) process.stdout.write('\u001b[2J\u001b[H');
-    await checkOnce(lab, course, folder, options);
-    if (!options.json && options.format === undefined)
-      console.log('\nWaiting for a change. Press Ctrl+C to stop.');
-    await changed;
-  }
-}
-
-function nextChange(folder: string): Promise<void> {
-  return new Promise((done) => {
-    const watcher = watch(folder, { recursive: true }, (_event, name) => {
-      if (name !== null && !/\.(ts|md)$/.test(name)) return;
-      watcher.close();
-      // Editors write a file in several steps.
-      setTimeout(done, 100);
-    });
-  });
 }
 
 /** Runs the student's own tests with Vitest. Returns the exit code. */

@@ -27,8 +27,30 @@ export function codeFrame(text: string, line: number, column?: number): string {
     .join('\n');
 }
 
+/** The lines of a file with these numbers (1-based), in order. Numbers that it doesn't have are skipped. */
+export function excerpt(
+  lines: readonly string[],
+  numbers: readonly number[],
+  marked: readonly number[],
+): string {
+  const shown = numbers
+    .filter((number) => lines[number - 1] !== undefined)
+    .sort((a, b) => a - b)
+    .map((number) => ({
+      number,
+      code: (lines[number - 1] ?? '').slice(0, MAX_WIDTH).replaceAll('\t', '  '),
+    }));
+  const indent = Math.min(...shown.map(({ code }) => code.search(/\S/)).filter((column) => column >= 0));
+  const width = String(shown.at(-1)?.number).length;
+  return shown
+    .map(({ number, code }) =>
+      `${marked.includes(number) ? '▸' : ' '} ${String(number).padStart(width)} │ ${code.slice(indent)}`.trimEnd(),
+    )
+    .join('\n');
+}
+
 /** The last line to show of the block that a line opens, if it opens one. */
-function endOfBlock(lines: readonly string[], line: number): number | undefined {
+export function endOfBlock(lines: readonly string[], line: number): number | undefined {
   const opening = lines[line - 1] ?? '';
   if (!opening.trimEnd().endsWith('{')) return undefined;
   const end = `${' '.repeat(Math.max(0, opening.search(/\S/)))}}`;

@@ -6,18 +6,17 @@ import {
   type Trace,
   type TraceStep,
 } from 'harness/trace';
-import { codeFrame } from '../judging/code-frame.ts';
-import { formatFailure, harmOf, placeOf, placesOf } from '../judging/failure-text.ts';
+import { formatFailure, harmOf } from '../judging/failure-text.ts';
 import type { CheckFailure } from '../judging/schema.ts';
-import { labelled, type Paper, paragraph, truncated } from '../paper.ts';
+import { firstLines, heightOf, labelled, type Paper, paragraph, truncated } from '../paper.ts';
 import { counted, formatNumber, plainText } from '../plain-text.ts';
+import { type CodeOptions, codeBlock } from './code-block.ts';
 
-export interface FailureOptions {
-  readonly paper: Paper;
-  /** Returns a path that students can open, for a path in the submission. */
-  readonly pathOf: (path: string) => string;
-  /** Returns the text of a student's file, if its code should be shown. */
-  readonly source?: ((path: string) => string | undefined) | undefined;
+export interface FailureOptions extends CodeOptions {
+  /** The lines for what went wrong and the code. The steps come after these. */
+  readonly height?: number;
+  /** Show at most these steps before the wrong one, and as many before the harm. An even number. */
+  readonly maxSteps?: number;
   /** Returns short labels for the messages of a run, by their JSON. */
   readonly labels?: ((trace: Trace) => Readonly<Record<string, string>>) | undefined;
   /** Show all steps. */
@@ -27,6 +26,8 @@ export interface FailureOptions {
 const INDENT = '  ';
 /** The steps that are shown without `verbose`. The page has all of them. */
 const MAX_STEPS = 8;
+/** A longer message would push the code off the screen. */
+const MAX_TEXT_LINES = 6;
 /** Effects that rarely explain a failure. The wrong step is shown with all of its effects. */
 const BACKGROUND: readonly TraceStep['effects'][number]['type'][] = [
   'setTimer',
@@ -41,7 +42,7 @@ export function failureParagraphs(
   title: string,
   options: FailureOptions,
 ): readonly string[] {
-  const { paper, verbose } = options;
+  const { paper, verbose, height = Number.POSITIVE_INFINITY, maxSteps } = options;
   const { run, counterexample, guarantee } = failure;
   const violation = run?.firstViolation;
   // Shrinking keeps the wrong step, but not the missing progress, so the two may be about different nodes.
@@ -49,9 +50,11 @@ export function failureParagraphs(
     guarantee?.kind === 'progress' && run !== undefined && (run.shrunkFrom ?? 0) > run.steps
       ? ', in a shorter run'
       : '';
-  return [
+  const texts = [
     // Unless a guarantee broke, why the check failed in the end matters less than the first wrong step.
-    violation === undefined || guarantee !== undefined ? outcomeOf(failure, title, paper) : '',
+    violation === undefined || guarantee !== undefined
+      ? outcomeOf(failure, title, paper, verbose ? undefined : MAX_TEXT_LINES)
+      : '',
     violation === undefined
       ? ''
       : paragraph(
@@ -61,52 +64,43 @@ export function failureParagraphs(
           ),
           INDENT,
         ),
-    codeOf(failure, options),
-    run?.trace === undefined
-      ? shorten(counterexample, verbose)
-          .map((line) => truncated(paper, INDENT + plainText(line)))
-          .join('\n')
-      : stepsOf(run.trace, failure, options),
+  ].filter((text) => text !== '');
+  const code = codeBlock(failure, height - heightOf(texts.join('\n\n')) - 1, options);
+  return [
+    ...texts,
+    code,
+    maxSteps === 0
+      ? ''
+      : run?.trace === undefined
+        ? shorten(counterexample, options)
+            .map((line) => truncated(paper, INDENT + plainText(line)))
+            .join('\n')
+        : stepsOf(run.trace, failure, options),
   ].filter((text) => text !== '');
 }
 
 /** What was wrong. Long values are shown below each other. */
-function outcomeOf(failure: CheckFailure, title: string, paper: Paper): string {
+function outcomeOf(failure: CheckFailure, title: string, paper: Paper, maxLines?: number): string {
   const { kind, property, expected, received } = failure;
   // The message starts with the property, which is often the title of the check.
   const message =
     property === title ? failure.message.slice(`${title}: `.length) || failure.message : failure.message;
   const line = formatFailure({ ...failure, message });
   if (kind !== 'expectation' || expected === undefined || line.length + INDENT.length <= paper.width)
-    return paragraph(paper, line, INDENT);
+    return firstLines(paragraph(paper, line, INDENT), maxLines);
   return [
     paragraph(paper, plainText(`${message}:`), INDENT),
-    labelled(paper, 'expected', plainText(expected)),
-    labelled(paper, 'was', plainText(received ?? '')),
+    firstLines(labelled(paper, 'expected', plainText(expected)), maxLines),
+    firstLines(labelled(paper, 'was', plainText(received ?? '')), maxLines),
   ].join('\n');
 }
 
-function codeOf(failure: CheckFailure, { paper, pathOf, source }: FailureOptions): string {
-  const { run, cause } = failure;
-  // If nodes came to a standstill, the last call into the code means nothing.
-  const place = run === undefined || cause !== undefined ? placeOf(failure) : placesOf(failure)[0];
-  if (place === undefined) return '';
-  const where = `${pathOf(place.path)}:${place.line}  ${paper.colour.dim(plainText(place.fn))}`;
-  const text = source?.(place.path);
-  const frame = text === undefined ? [] : frameLines(paper, codeFrame(text, place.line));
-  return [paragraph(paper, where, INDENT), ...frame].join('\n');
-}
-
-/** Indents a code frame and cuts lines that are too long. */
-export function frameLines(paper: Paper, frame: string): readonly string[] {
-  return plainText(frame)
-    .split('\n')
-    .map((line) => truncated(paper, INDENT + line))
-    .map((line) => (line.startsWith(`${INDENT}▸`) ? paper.colour.bold(line) : line));
-}
-
 /** The steps up to the first wrong one, and those up to the harm that it did. */
-function stepsOf(trace: Trace, failure: CheckFailure, { paper, verbose, labels }: FailureOptions): string {
+function stepsOf(
+  trace: Trace,
+  failure: CheckFailure,
+  { paper, verbose, maxSteps = MAX_STEPS, labels }: FailureOptions,
+): string {
   const { firstViolation, shrunkFrom = 0 } = failure.run ?? {};
   const harm = harmOf(failure);
   const known = labels?.(trace);
@@ -125,8 +119,8 @@ function stepsOf(trace: Trace, failure: CheckFailure, { paper, verbose, labels }
     verbose === true
       ? trace.steps
       : later.length === 0
-        ? upToWrong.slice(-MAX_STEPS)
-        : [...upToWrong.slice(-MAX_STEPS / 2), ...later.slice(-MAX_STEPS)];
+        ? upToWrong.slice(-maxSteps)
+        : [...upToWrong.slice(-maxSteps / 2), ...later.slice(-maxSteps)];
   const width = Math.max(0, ...shown.map((step) => timeOf(trace, step).length));
   const lines = shown.map((step) => {
     const isWrong = step.step === firstViolation?.step;
@@ -139,9 +133,9 @@ function stepsOf(trace: Trace, failure: CheckFailure, { paper, verbose, labels }
     const effects = step.effects.filter(({ type }) => !BACKGROUND.includes(type));
     return truncated(paper, INDENT + at + format({ ...step, effects }));
   });
-  const between = verbose === true ? 0 : later.length - MAX_STEPS;
+  const between = verbose === true ? 0 : later.length - maxSteps;
   if (between > 0)
-    lines.splice(-MAX_STEPS, 0, paper.colour.dim(`${INDENT}  … ${counted(between, 'more step')} …`));
+    lines.splice(-maxSteps, 0, paper.colour.dim(`${INDENT}  … ${counted(between, 'more step')} …`));
   const omittedCount = upToWrong.length + later.length - shown.length;
   const from = shrunkFrom > trace.steps.length ? `, shrunk from ${formatNumber(shrunkFrom)}` : '';
   const all = `${counted(trace.steps.length, 'step')}${from}`;
@@ -158,8 +152,11 @@ function timeOf({ untimed }: Trace, { step, time }: TraceStep): string {
 }
 
 /** Keeps the beginning and the end. */
-function shorten(lines: readonly string[], verbose = false): readonly string[] {
-  if (verbose || lines.length <= MAX_STEPS + 1) return lines;
-  const half = MAX_STEPS / 2;
+function shorten(
+  lines: readonly string[],
+  { verbose, maxSteps = MAX_STEPS }: FailureOptions,
+): readonly string[] {
+  if (verbose || lines.length <= maxSteps + 1) return lines;
+  const half = maxSteps / 2;
   return [...lines.slice(0, half), `… ${lines.length - 2 * half} more lines …`, ...lines.slice(-half)];
 }

@@ -1,7 +1,7 @@
 import type { ResultProblem } from '../judging/schema.ts';
 import { type Paper, paragraph, truncated } from '../paper.ts';
 import { counted, plainText } from '../plain-text.ts';
-import { frameLines } from './failure-block.ts';
+import { frameLines } from './code-block.ts';
 
 interface ProblemOptions {
   readonly paper: Paper;

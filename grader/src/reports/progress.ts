@@ -5,12 +5,25 @@ type Progress =
   | { readonly type: 'planned'; readonly checks: number }
   | { readonly type: 'started' | 'ended' | 'repeated'; readonly check: ExpectedCheck };
 
+export class ProgressCount {
+  #planned = 0;
+  #ended = 0;
+
+  /** Returns the progress as a line. */
+  take(progress: Progress): string {
+    if (progress.type === 'planned') this.#planned = progress.checks;
+    if (progress.type === 'ended') this.#ended++;
+    const count = `${String(this.#ended).padStart(String(this.#planned).length)}/${this.#planned}`;
+    const what = progress.type === 'planned' ? 'structure and types' : progress.check.title;
+    return `${count}  ${what}`;
+  }
+}
+
 /** Shows progress in a single updating line, if the output is a terminal. */
 export class ProgressLine {
   readonly #stream: NodeJS.WriteStream;
   readonly #paper: Paper;
-  #planned = 0;
-  #ended = 0;
+  readonly #count = new ProgressCount();
   #shown = false;
 
   constructor(stream: NodeJS.WriteStream, paper: Paper) {
@@ -19,11 +32,8 @@ export class ProgressLine {
   }
 
   take(progress: Progress): void {
-    if (progress.type === 'planned') this.#planned = progress.checks;
-    if (progress.type === 'ended') this.#ended++;
-    const count = `${String(this.#ended).padStart(String(this.#planned).length)}/${this.#planned}`;
-    const what = progress.type === 'planned' ? 'structure and types' : progress.check.title;
-    if (this.#stream.isTTY === true) this.#show(`${count}  ${what}`);
+    const text = this.#count.take(progress);
+    if (this.#stream.isTTY === true) this.#show(text);
   }
 
   /** Clears the updating line. */

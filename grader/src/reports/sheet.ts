@@ -1,12 +1,15 @@
 import { join, relative } from 'node:path';
 import { wasJudged } from '../judging/final.ts';
 import { isUnwritten } from '../judging/limit.ts';
-import { type Cause, causesOf, gravestChecks } from '../judging/same-cause.ts';
-import { nameOfWrongStep } from '../judging/saved-failures.ts';
-import type { CheckFailure, CheckResult, Result, ResultProblem } from '../judging/schema.ts';
-import { labelled, type Paper, paragraph, row, table, truncated } from '../paper.ts';
+import { failuresInOrder, nextFailure } from '../judging/next-failure.ts';
+import type { CheckResult, Result } from '../judging/schema.ts';
+import { firstLines, heightOf, labelled, type Paper, paragraph, row, table, truncated } from '../paper.ts';
 import { counted, plainText } from '../plain-text.ts';
-import { type FailureOptions, failureParagraphs, frameLines } from './failure-block.ts';
+import { codeHintsOf, hintOf, requirementOf } from './advice.ts';
+import { type FailureOptions, failureParagraphs } from './failure-block.ts';
+import { type Finding, findingsOf, lost, newFailures } from './findings.ts';
+import { checkList, checkRow, colouredMark, isInScope, stageLine, stageList, verdictOf } from './overview.ts';
+import { problemBlocks } from './problem-block.ts';
 import {
   formatDeadline,
   formatDeduction,
@@ -29,119 +32,101 @@ interface SheetOptions extends Pick<FailureOptions, 'paper' | 'source' | 'labels
   readonly hasOtherRuns?: boolean;
   /** How long the checks took. */
   readonly ms?: number;
+  /** Explain several causes, because the reader can't ask for the next one. */
+  readonly isReport?: boolean;
+  /** Leave out details until the sheet has at most so many lines. */
+  readonly maxHeight?: number | undefined;
 }
 
-/** More causes are listed without details. Students fix one at a time. */
-const MAX_EXPLAINED = 3;
+/** How much room a sheet takes. */
+interface Layout {
+  /** The code of the explained failure ends within so many lines, empty ones included. */
+  readonly height: number;
+  readonly maxSteps: number;
+  /** No empty lines, one line for the stages, and one for all other causes. */
+  readonly isCompact?: boolean;
+  /** Without notes, and without the labels that a replay shows too. */
+  readonly isBare?: boolean;
+}
+
+const FULL: Layout = { height: 40, maxSteps: 8 };
+/** What a low terminal gives up, in this order. */
+const SHORTER: readonly Layout[] = [
+  ...[8, 4, 2, 0].map((maxSteps) => ({ ...FULL, maxSteps, isCompact: true })),
+  ...Array.from({ length: FULL.height / 2 }, (_, i) => ({
+    height: FULL.height - 2 * i,
+    maxSteps: 0,
+    isCompact: true,
+    isBare: true,
+  })),
+];
+const MAX_IN_REPORT = 6;
+const MAX_NAMED = 3;
 const MAX_TO_DO = 4;
-const MAX_OUTPUT_LINES = 10;
-/** Of more requirements, only the numbers are shown. */
-const MAX_REQUIREMENTS = 2;
-const MARKS = { pass: '✓', fail: '✗', inconclusive: '?', 'not-run': '·' } as const;
+const MIN_OUTPUT_LINES = 2;
 
 /**
- * Formats a result for students: a line for each part, each cause of failures with the student's code, and the
- * score. Lists all checks with `verbose`, and if only some were chosen.
+ * Formats a result for students: a line for each stage, the failure to fix next with the student's code, a line for each other
+ * cause, and the score. Lists all checks with `verbose`, and if only some were chosen.
  */
 export function sheet(result: Result, options: SheetOptions): string {
-  const { paper, ms } = options;
+  const { maxHeight = Number.POSITIVE_INFINITY } = options;
+  let blocks: readonly string[] = [];
+  for (const layout of [FULL, ...SHORTER]) {
+    blocks = blocksOf(result, options, layout).filter((block) => block !== '');
+    const text = blocks.join(layout.isCompact ? '\n' : '\n\n');
+    if (heightOf(text) <= maxHeight) return text;
+  }
+  const score = firstLines(blocks.at(-1) ?? '', Math.ceil(maxHeight / 2));
+  return `${firstLines(blocks.slice(0, -1).join('\n'), maxHeight - heightOf(score))}\n${score}`.trim();
+}
+
+function blocksOf(result: Result, options: SheetOptions, layout: Layout): readonly string[] {
+  const { paper, ms, verbose, isReport } = options;
   const title = paper.colour.bold(`${result.lab.id.replace('lab', 'Lab ')}: ${result.lab.title}`);
   const header = row(paper, title, ms === undefined ? '' : `${(ms / 1000).toFixed(1)} s`, '');
-  const problems = result.problems.map((problem) => problemBlock(problem, result, paper));
-  const blocks = wasJudged(result)
-    ? [
-        options.verbose || result.only !== undefined ? checkList(result, paper) : partList(result, paper),
-        ...problems,
-        toDo(result, options),
-        ...failureBlocks(result, options),
-        ...wrongStepBlocks(result, options),
-        ...extraBlocks(result, options),
-        closing(result, options),
-      ]
-    : [
-        ...problems,
-        [
-          `Not checked yet: fix ${result.problems.length === 1 ? 'this problem' : 'these problems'} first.`,
-          ...notices(result),
-          ...unofficial(result),
-        ].join('\n'),
-      ];
-  return [header, ...blocks].filter((block) => block !== '').join('\n\n');
-}
-
-function isInScope({ verdict }: CheckResult): boolean {
-  return verdict !== 'not-run';
-}
-
-function colouredMark({ colour }: Paper, verdict: CheckResult['verdict']): string {
-  const colours = {
-    pass: colour.green,
-    fail: colour.red,
-    inconclusive: colour.yellow,
-    'not-run': colour.dim,
-  };
-  return colours[verdict](MARKS[verdict]);
-}
-
-/** Whether all checks passed; `not-run` if nothing was written yet. */
-function verdictOf(checks: readonly CheckResult[]): CheckResult['verdict'] {
-  if (checks.every(({ verdict }) => verdict === 'pass')) return 'pass';
-  if (checks.every(({ failure }) => failure?.kind === 'not-implemented')) return 'not-run';
-  return checks.some(({ verdict }) => verdict === 'fail') ? 'fail' : 'inconclusive';
-}
-
-function partList(result: Result, paper: Paper): string {
-  const rows = result.parts.map((part) => {
-    const checks = result.checks.filter((check) => check.part === part.id && isInScope(check));
-    const passedCount = checks.filter(({ verdict }) => verdict === 'pass').length;
-    const verdict = verdictOf(checks);
-    const note = {
-      pass: part.points < part.of ? 'deduction' : '',
-      'not-run': 'to do',
-      fail: `${passedCount} of ${counted(checks.length, 'check')}`,
-      inconclusive: `${passedCount} of ${counted(checks.length, 'check')}`,
-    }[verdict];
-    const points = `${String(part.points).padStart(2)} of ${String(part.of).padStart(2)}`;
-    const bonus = part.bonus === true ? ' (bonus)' : '';
-    return [
-      `  ${colouredMark(paper, verdict)} ${part.title}${bonus}`,
-      points,
-      paper.colour.dim(part.forfeited ? 'unsafe' : note),
-    ];
+  const problems = problemBlocks(result.problems, {
+    paper,
+    verbose: verbose || isReport,
+    pathOf: (path) => pathOf(result, path),
   });
-  // Narrow terminals have no room for the number of checks.
-  const texts = [table(rows), table(rows.map((cells) => cells.slice(0, 2)))];
-  const fitting = texts.find((text) => text.split('\n').every((line) => truncated(paper, line) === line));
-  return fitting ?? rows.map(([title, points]) => `${title}\n    ${points}`).join('\n');
+  if (!wasJudged(result)) {
+    const advice = `Not checked yet: fix ${result.problems.length === 1 ? 'this problem' : 'these problems'} first.`;
+    return [header, ...problems, [advice, ...notices(result), ...unofficial(result)].join('\n')];
+  }
+  const blocked = result.checks.filter(({ failure }) => failure?.kind === 'blocked');
+  const top = [
+    header,
+    overviewOf(result, options, layout),
+    ...problems,
+    groupLine(paper, blocked, 'blocked by the errors above'),
+  ].filter((block) => block !== '');
+  const findings = findingsOf(result, nextFailure(result)?.name, paper);
+  const explained = findings.slice(0, explainedCount(result, options));
+  const height = verbose || isReport ? layout.height : layout.height - heightOf(top.join('\n\n')) - 1;
+  const open = result.checks.filter(
+    ({ verdict, failure }) => !failure && (verdict === 'fail' || verdict === 'inconclusive'),
+  );
+  const isBrief = !verbose && !isReport && explained.length > 0;
+  return [
+    ...top,
+    ...explained.flatMap((finding) => findingBlocks(finding, result, options, { ...layout, height })),
+    layout.isBare && explained.length > 0 ? '' : toDo(result, options),
+    findingList(findings.slice(explained.length), options, layout),
+    ...(isBrief
+      ? [groupLine(paper, open, 'without details')]
+      : open.map((check) => unexplained(check, options))),
+    formatNewSeeds(result),
+    closing(result, options, layout, explained),
+  ];
 }
 
-function checkList(result: Result, paper: Paper): string {
-  const inScope = result.checks.filter(isInScope);
-  // A single failure is explained below.
-  if (inScope.length === 1 && inScope[0]?.failure !== undefined) return '';
-  return result.parts
-    .flatMap((part) => {
-      const checks = result.checks.filter((check) => check.part === part.id && isInScope(check));
-      if (checks.length === 0) return [];
-      return [
-        [
-          row(paper, paper.colour.bold(part.title), `${part.points} of ${part.of}`, ''),
-          ...checks.map((check) => {
-            const head = checkRow(paper, check, `${check.earned} of ${check.points}`);
-            return check.note === undefined
-              ? head
-              : `${head}\n${paragraph(paper, paper.colour.dim(check.note), '    ')}`;
-          }),
-        ].join('\n'),
-      ];
-    })
-    .join('\n\n');
-}
-
-function checkRow(paper: Paper, check: CheckResult, right: string): string {
-  const hidden = check.hidden ? paper.colour.dim(' (hidden)') : '';
-  const title = `${paper.colour.bold(check.id)}  ${check.title}${hidden}`;
-  return row(paper, `${colouredMark(paper, check.verdict)} ${title}`, right, '  ');
+function overviewOf(result: Result, { paper, verbose }: SheetOptions, { isCompact }: Layout): string {
+  if (isCompact) return stageLine(result, paper);
+  if (!verbose && result.only === undefined) return stageList(result, paper);
+  const list = checkList(result, paper);
+  const hidesCode = !verbose && nextFailure(result) !== undefined && heightOf(list) > FULL.height / 3;
+  return hidesCode ? stageLine(result, paper) : list;
 }
 
 /** The functions that have no body yet, in the order of the checks. */
@@ -168,97 +153,80 @@ function toDo(result: Result, { paper, example }: SheetOptions): string {
   ].join('\n');
 }
 
-function failureBlocks(result: Result, options: SheetOptions): readonly string[] {
-  const { paper, verbose } = options;
-  const open = result.checks.filter(
-    (check) => (check.verdict === 'fail' || check.verdict === 'inconclusive') && !isUnwritten(check),
-  );
-  const causes = causesOf(open, gravestChecks(result));
-  const explained = verbose === true ? causes : causes.slice(0, MAX_EXPLAINED);
-  const rest = causes.slice(explained.length);
-  const blocked = result.checks.filter(({ failure }) => failure?.kind === 'blocked');
-  return [
-    groupLine(paper, blocked, 'blocked by the errors above'),
-    ...explained.map((cause) => causeBlock(cause, result, options)),
-    [
-      ...rest.map(({ check, others }) => checkRow(paper, check, lost([check, ...others]))),
-      ...(rest.length === 0 ? [] : [paper.colour.dim('  Use --verbose for the details.')]),
-    ].join('\n'),
-    ...open.filter(({ failure }) => failure === undefined).map((check) => unexplained(check, options)),
-  ];
+function explainedCount(result: Result, { verbose, isReport }: SheetOptions): number {
+  if (verbose) return Number.POSITIVE_INFINITY;
+  if (isReport) return MAX_IN_REPORT;
+  const hasOnlyUnscored = result.problems.length + failuresInOrder(result).length === 0;
+  return nextFailure(result) !== undefined || hasOnlyUnscored ? 1 : 0;
 }
 
-function lost(checks: readonly CheckResult[]): string {
-  const points = checks.reduce((sum, check) => sum + check.points - check.earned, 0);
-  return points === 0 ? '' : `−${points}`;
+/** The other findings, with a line each. */
+function findingList(
+  findings: readonly Finding[],
+  { paper, again, picture }: SheetOptions,
+  { isCompact }: Layout,
+): string {
+  const [first] = findings;
+  if (first === undefined) return '';
+  if (isCompact)
+    return truncated(
+      paper,
+      `${colouredMark(paper, 'fail')} ${counted(findings.length, 'other cause')}: ${findings.map(({ name }) => name).join(', ')}`,
+    );
+  const lines = findings.map(({ head, cost, checks }) => {
+    const right = checks.length > 1 ? `${counted(checks.length, 'check')}  ${lost(checks)}`.trimEnd() : cost;
+    return row(paper, truncated({ ...paper, width: paper.width - right.length - 2 }, head), right, '  ');
+  });
+  // Only saved failures have a picture.
+  const one = again && picture ? `, or --replay ${first.name} for one of them` : '';
+  return [...lines, paper.colour.dim(paragraph(paper, `Use --verbose for the details${one}.`, '  '))].join(
+    '\n',
+  );
 }
 
 function groupLine(paper: Paper, checks: readonly CheckResult[], why: string): string {
   if (checks.length === 0) return '';
   const ids =
-    checks.length > MAX_EXPLAINED ? counted(checks.length, 'check') : checks.map(({ id }) => id).join(', ');
-  return row(paper, `${colouredMark(paper, 'fail')} ${paper.colour.bold(ids)}  ${why}`, lost(checks), '  ');
+    checks.length > MAX_NAMED ? counted(checks.length, 'check') : checks.map(({ id }) => id).join(', ');
+  return row(
+    paper,
+    `${colouredMark(paper, verdictOf(checks))} ${paper.colour.bold(ids)}  ${why}`,
+    lost(checks),
+    '  ',
+  );
 }
 
-function causeBlock({ check, others }: Cause, result: Result, options: SheetOptions): string {
-  const { paper, again } = options;
+/** Explains a finding. Its code ends within `height` lines. */
+function findingBlocks(
+  { name, check, failure, head, cost, checks }: Finding,
+  result: Result,
+  options: SheetOptions,
+  { maxSteps, height, isBare }: Layout,
+): readonly string[] {
+  const { paper, picture, again, source } = options;
+  const title = row(paper, head, cost, '  ');
+  if (failure === undefined) return [title];
+  const hints = codeHintsOf(failure, result.hints ?? [], source);
+  const labels: Readonly<Record<string, string | false | undefined>> = {
+    Printed: !isBare && shortened(check.output, MIN_OUTPUT_LINES + maxSteps),
+    Handout: !isBare && requirementOf(failure),
+    // A slip in the code comes with its own fix.
+    Hint: hints.length === 0 && hintOf(failure, check.hint),
+    Picture: !isBare && picture?.(name),
+    Again: again?.(check.id, true, name),
+  };
   return [
-    checkRow(paper, check, lost([check])),
-    ...failureParagraphs(check.failure, check.title, {
-      ...options,
+    title,
+    ...failureParagraphs(failure, check.title, {
+      ...{ ...options, hints, maxSteps },
+      height: height - heightOf(title) - 1,
       pathOf: (path) => pathOf(result, path),
     }),
-    labels(check.id, check.failure, check, options, again?.(check.id, true)),
-    groupLine(paper, others, 'same cause'),
-  ]
-    .filter((block) => block !== '')
-    .join('\n\n');
-}
-
-/** Deductions for wrong steps in checks that passed. */
-function wrongStepBlocks(result: Result, options: SheetOptions): readonly string[] {
-  const { paper, again, verbose } = options;
-  const passed = new Set(result.checks.filter(({ verdict }) => verdict === 'pass').map(({ id }) => id));
-  return (result.deductions ?? [])
-    .filter(({ check }) => passed.has(check))
-    .map(({ requirement, points, check, failure }, i) => {
-      const title = `${paper.colour.bold(`Requirement ${requirement}`)}  a wrong step in ${check}`;
-      const head = row(paper, `${paper.colour.yellow('!')} ${title}`, `−${points}`, '  ');
-      if (failure === undefined) return head;
-      const name = nameOfWrongStep(requirement);
-      const isExplained = verbose === true || i < MAX_EXPLAINED;
-      return [
-        head,
-        ...(isExplained
-          ? failureParagraphs(failure, '', { ...options, pathOf: (path) => pathOf(result, path) })
-          : []),
-        labels(name, failure, { hint: '', output: '' }, options, again?.(check, true, name)),
-      ].join('\n\n');
-    });
-}
-
-/** The last lines about a failure: requirement, hint, output, and how to continue. */
-function labels(
-  id: string,
-  { requirements = [], hint }: CheckFailure,
-  check: Pick<CheckResult, 'hint' | 'output'>,
-  { paper, picture }: SheetOptions,
-  again: string | undefined,
-): string {
-  const handout =
-    requirements.length > MAX_REQUIREMENTS
-      ? [requirements.map(({ id }) => id).join(', ')]
-      : requirements.map(({ id, text }) => `${id} ${text}`);
-  const lines: readonly (readonly [string, string | undefined])[] = [
-    ['Printed', shortened(check.output)],
-    ...handout.map((text, i) => [i === 0 ? 'Handout' : '', text] as const),
-    ['Hint', hint ?? check.hint],
-    ['Picture', picture?.(id)],
-    ['Again', again],
+    Object.entries(labels)
+      .flatMap(([label, text]) => (text ? [labelled(paper, label, text)] : []))
+      .join('\n'),
+    isBare ? '' : groupLine(paper, checks.slice(1), 'same cause'),
   ];
-  return lines
-    .flatMap(([label, text]) => (text === undefined || text === '' ? [] : [labelled(paper, label, text)]))
-    .join('\n');
 }
 
 /** A check without a verdict, or a hidden one of which students see only the title and the hint. */
@@ -273,33 +241,21 @@ function unexplained(check: CheckResult, { paper, again }: SheetOptions): string
   ].join('\n');
 }
 
-function shortened(output: string): string {
+/** The last prints are closest to the failure. */
+function shortened(output: string, maxLines: number): string {
   const lines = plainText(output.trimEnd()).split('\n');
-  if (lines.length <= MAX_OUTPUT_LINES) return lines.join('\n');
-  return [...lines.slice(0, MAX_OUTPUT_LINES), `… and ${lines.length - MAX_OUTPUT_LINES} more lines`].join(
-    '\n',
-  );
+  if (lines.length <= maxLines) return lines.join('\n');
+  return [
+    `… ${counted(lines.length - maxLines, 'earlier line')}; --replay shows all`,
+    ...lines.slice(-maxLines),
+  ].join('\n');
 }
 
-/** The results of unscored runs, without failures that are already shown above. */
-function extraBlocks(result: Result, options: SheetOptions): readonly string[] {
+function formatNewSeeds(result: Result): string {
   const { extra } = result;
-  if (extra === undefined) return [];
-  const { paper, again } = options;
-  const failed = new Set(result.checks.filter(({ verdict }) => verdict === 'fail').map(({ id }) => id));
-  const failures = extra.failures.filter(({ id }) => !failed.has(id));
+  if (extra === undefined || extra.seeds === 0) return '';
   const unfinished = extra.unfinished > 0 ? `, ${counted(extra.unfinished, 'check')} unfinished` : '';
-  const found = counted(failures.length, 'new failure');
-  return [
-    ...failures.map(({ id, title, failure }) =>
-      [
-        row(paper, `${colouredMark(paper, 'fail')} ${paper.colour.bold(id)}  ${title}`, 'no points', '  '),
-        ...failureParagraphs(failure, title, { ...options, pathOf: (path) => pathOf(result, path) }),
-        labels(id, failure, { hint: '', output: '' }, options, again?.(id, true)),
-      ].join('\n\n'),
-    ),
-    extra.seeds > 0 ? `${counted(extra.seeds, 'new seed')}, for no points: ${found}${unfinished}.` : '',
-  ];
+  return `${counted(extra.seeds, 'new seed')}, for no points: ${counted(newFailures(result).length, 'new failure')}${unfinished}.`;
 }
 
 function notices({ flags }: Result): readonly string[] {
@@ -310,7 +266,12 @@ function unofficial({ unofficial }: Result): readonly string[] {
   return unofficial.length === 0 ? [] : [`Unofficial result: ${unofficial.join('; ')}.`];
 }
 
-function closing(result: Result, { paper, hasOtherRuns }: SheetOptions): string {
+function closing(
+  result: Result,
+  { paper, hasOtherRuns, again }: SheetOptions,
+  { isBare }: Layout,
+  explained: readonly Finding[],
+): string {
   const { colour } = paper;
   const isPartial = result.only !== undefined;
   const limit = formatLimit(result);
@@ -331,35 +292,17 @@ function closing(result: Result, { paper, hasOtherRuns }: SheetOptions): string 
     ...unofficial(result),
     ...(result.provisional ? ['Provisional: a check was inconclusive and needs attention.'] : []),
   ];
-  const deadline = isPartial ? '' : formatDeadline(result);
+  const limiting = result.checks.find((check) => check.id === result.limit?.check && !isUnwritten(check));
+  const run =
+    limiting && !explained.some(({ name }) => name === limiting.id) ? again?.(limiting.id, true) : undefined;
+  const deadline = isPartial || isBare ? '' : formatDeadline(result);
   return [
-    ...notes.map((note) => colour.yellow(paragraph(paper, note, ''))),
+    ...(isBare ? [] : notes).map((note) => colour.yellow(paragraph(paper, note, ''))),
     colour.bold(paragraph(paper, score, '')),
+    ...(run === undefined ? [] : [paragraph(paper, `See that run: ${run}`, '')]),
     ...(deadline === '' ? [] : [paragraph(paper, deadline, '')]),
   ].join('\n');
 }
-
-/** An error that blocks checks, with the code around it. */
-function problemBlock(problem: ResultProblem, result: Result, paper: Paper): string {
-  const { colour } = paper;
-  const at = problem.line > 0 ? `:${problem.line}:${problem.column}` : '';
-  const where = problem.path === '' ? '' : `${colour.bold(`${pathOf(result, problem.path)}${at}`)}  `;
-  return [
-    `${colour.red('✗')} ${where}${KINDS[problem.kind]}`,
-    paragraph(paper, plainText(problem.message), '  '),
-    ...(problem.instead === undefined ? [] : [paragraph(paper, plainText(problem.instead), '  ')]),
-    ...(problem.frame === undefined ? [] : frameLines(paper, problem.frame)),
-  ].join('\n');
-}
-
-const KINDS: Readonly<Record<ResultProblem['kind'], string>> = {
-  missing: 'missing file',
-  syntax: 'syntax error',
-  structure: 'not allowed here',
-  types: 'type error',
-  bundle: 'import',
-  submission: 'unreadable submission',
-};
 
 /** A path in the submission, relative to the current folder. */
 function pathOf({ submission: { folder } }: Result, path: string): string {

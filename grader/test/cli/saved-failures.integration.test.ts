@@ -40,7 +40,7 @@ describe('a failed check', () => {
     expect(saved.failure.run?.trace?.steps).toHaveLength(saved.failure.run?.firstViolation?.step ?? 0);
   });
 
-  it('is repeated first by the next --check', async () => {
+  it('is repeated by the next --check', async () => {
     const { result } = await check('--impl', broken, '--only', 'ln-agreement', '--seed', '77');
     expect(result.extra?.failures).toMatchObject([
       { id: 'ln-agreement', saved: true, failure: { counterexample: saved.failure.counterexample } },
@@ -85,6 +85,18 @@ it('saves a failure that only a new seed finds, until the check passes', async (
   const fixed = await check('--solution', ...only);
   expect(fixed.result.extra).toMatchObject({ seeds: 0, replayed: 1, failures: [] });
   expect(readdirSync(join(home, '.lab'))).toEqual([]);
+});
+
+it('shrinks a failure that the sheet only lists when it is replayed', async () => {
+  const broken = copySolution(scratch, 3);
+  replaceIn(broken, 'evt-failure-detector.ts', 'this.delay += this.delta', 'this.delay += 0');
+  const read = () => readFailure(join(home, '.lab/lab3-ln-agreement.json')).failure;
+  await lab3('--check', '--impl', broken);
+  expect(read().run?.isUnshrunk).toBe(true);
+  await lab3('--impl', broken, '--replay', 'ln-agreement');
+  const replayed = read();
+  await check('--impl', broken, '--only', 'ln-agreement');
+  expect(replayed.run).toEqual(read().run);
 });
 
 it('saves no failure of starter code', async () => {

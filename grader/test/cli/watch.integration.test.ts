@@ -49,7 +49,7 @@ it('--watch checks again after each change, until it is interrupted', async () =
   editDetector('return this.trusted;', 'return 0;');
   expect(await outputUntil(/Waiting for a change/)).toMatch(/✗ highest-leads/);
   editDetector('return 0;', 'return this.trusted;');
-  expect(await outputUntil(/Waiting for a change/)).toMatch(/✓ highest-leads/);
+  expect(await outputUntil(/Waiting for a change/)).toMatch(/✓ highest-leads.*Lab 3.*✓ highest-leads/s);
   child.kill('SIGINT');
   expect((await child).signal).toBe('SIGINT');
 });

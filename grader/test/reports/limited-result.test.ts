@@ -37,6 +37,7 @@ function print(format: Format | 'sheet', shown: Result = result): string {
   return format === 'sheet'
     ? sheet(shown, {
         paper: { width: 200, colour: new Chalk({ level: 0 }) },
+        isReport: true,
         again: (id, _, name = id) => `--replay ${name}`,
       })
     : formatResult(shown, format, { variables: {}, folder: '', submittedAt: '', gradedAt: '' });
@@ -53,12 +54,9 @@ describe('a limited result', () => {
     },
   );
 
-  it.each(['sheet', 'markdown', 'annotations'] as const)(
-    'explains the limiting run first in %s',
-    (format) => {
-      expect(print(format).match(/Check \d/g)).toEqual(['Check 2', 'Check 4', 'Check 1']);
-    },
-  );
+  it.each(['markdown', 'annotations'] as const)('explains the limiting run first in %s', (format) => {
+    expect(print(format).match(/Check \d/g)).toEqual(['Check 2', 'Check 4', 'Check 1']);
+  });
 
   it('adds up to the limit on all platforms', () => {
     const sum = (tests: readonly { score: number }[]) => tests.reduce((all, { score }) => all + score, 0);

@@ -205,9 +205,9 @@ describe('the output of --check', () => {
 
   it('truncates output of the submission and escapes control characters', () => {
     const output = 'line\n'.repeat(20);
-    const text = print({ checks: [{ ...failing, output: `\u001b[31mred\u001b[0m\u202e\n${output}` }] });
-    expect(text).toContain('Printed   \\u{1b}[31mred\\u{1b}[0m\\u{202e}');
-    expect(text).toContain('… and 11 more lines');
+    const text = print({ checks: [{ ...failing, output: `${output}\u001b[31mred\u001b[0m\u202e\n` }] });
+    expect(text).toContain('\\u{1b}[31mred\\u{1b}[0m\\u{202e}');
+    expect(text).toContain('Printed   … 11 earlier lines');
     expect(text).not.toContain('\u001b');
   });
 
