@@ -126,6 +126,7 @@ export async function buildFiles({ students = false, labs = labFolders('labs') }
     ...commonJs,
     entryPoints: {
       'code-cache': 'harness/src/programs/code-cache.ts',
+      'describe-checks': 'harness/src/programs/describe-checks.ts',
       'judge-program': 'harness/src/programs/judge.ts',
     },
   });

@@ -1,6 +1,6 @@
 /** Everything that lab manifests and checks may import from the harness. */
 export { default as fc } from 'fast-check';
-export { note } from './checks/current-run.ts';
+export { consoleOfRun, note } from './checks/current-run.ts';
 export { expect } from './checks/expect.ts';
 export { type Depth, type Exploration, exploration } from './checks/exploration.ts';
 export { formatNodes } from './checks/format-nodes.ts';
@@ -8,6 +8,7 @@ export { formatValue, nameInLog } from './checks/format-value.ts';
 export { type Choices, Interleaving, interleavings } from './checks/interleaving.ts';
 export { type Body, type CheckText, checksOf, labTest } from './checks/lab-test.ts';
 export { listener, type ObservedCall } from './checks/listener.ts';
+export { adversaryOf, scenariosOf } from './checks/own-scenario.ts';
 export { requirement } from './checks/requirement.ts';
 export type { Students } from './checks/students.ts';
 export { type ClusterDefinition, defineCluster } from './cluster/definition.ts';

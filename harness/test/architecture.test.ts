@@ -27,6 +27,12 @@ const SHARED = '(?!lab\\d)[^/]+';
 
 /** The first rule that matches a file's path applies. */
 const RULES: readonly ImportRule[] = [
+  // Sample tests.
+  {
+    files: /^skeletons\/([^/]+)\/.*\.test\.ts$/,
+    names: [],
+    relative: (match) => new RegExp(`^labs/${match[1]}/testing.ts$`),
+  },
   // Student code with sockets.
   {
     files:

@@ -3,14 +3,31 @@ import { defineConfig } from 'vitest/config';
 
 const root = import.meta.dirname;
 
+/** Scenarios need the setup of the labs' checks. Other tests must not get it: it freezes the built-in objects. */
+const scenarios = {
+  name: 'scenarios',
+  transform(code: string, path: string) {
+    if (!path.endsWith('.test.ts') || !/from ['"]((\.\.\/)+labs\/|harness\/author)/.test(code))
+      return undefined;
+    const setup = join(root, 'harness', 'src', 'programs', 'vitest-setup.ts');
+    return { code: `import ${JSON.stringify(setup)}; ${code}`, map: null };
+  },
+};
+
 /** For the editor: the labs' checks, and your own tests beside your code. Points come from `npm run labN -- --check` alone. */
 export default defineConfig({
   test: {
     projects: [
       join(root, 'labs', 'vitest.config.ts'),
       {
+        plugins: [scenarios],
         resolve: { alias: { 'harness/student': join(root, 'harness', 'src', 'student.ts') } },
-        test: { name: 'own tests', root: join(root, 'skeletons'), include: ['**/*.test.ts'] },
+        test: {
+          name: 'own tests',
+          root: join(root, 'skeletons'),
+          include: ['**/*.test.ts'],
+          testTimeout: 60_000,
+        },
       },
     ],
   },

@@ -1,9 +1,7 @@
-import { spawn } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { createServer } from 'node:net';
-import { dirname, join, resolve } from 'node:path';
-import { installationRoot, readOriginals, type Trace } from 'harness/runtime';
+import { join, resolve } from 'node:path';
+import { readOriginals, type Trace } from 'harness/runtime';
 import type { ArgumentsCamelCase, InferredOptionTypes } from 'yargs';
 import { z } from 'zod';
 import { readCourseHere } from '../gradebook/course-here.ts';
@@ -16,6 +14,7 @@ import type { Result } from '../judging/schema.ts';
 import { type Lab, labNumbers, privateFolder, readLab, skeletonFolder } from '../labs/catalogue.ts';
 import { paperOf } from '../paper.ts';
 import { formatResult, FORMATS as RESULT_FORMATS } from '../reports/formats/index.ts';
+import { formatPrints, withoutOutput } from '../reports/prints.ts';
 import { ProgressLine } from '../reports/progress.ts';
 import { sheet } from '../reports/sheet.ts';
 import { UsageError } from '../usage-error.ts';
@@ -34,22 +33,23 @@ import { atEachChange, type Check, watchChecks } from './watch.ts';
 const CHECK = ['check'];
 const CHECK_OR_REPLAY = ['check', 'replay'];
 const CHECK_OR_EXPLORE = ['check', 'explore'];
+const CHECK_OR_TEST = ['check', 'test'];
 const OPTIONS = {
   example: flag('Show a correct run in the browser, before you write any code'),
   check: flag('Check your code and show your points'),
   watch: { ...flag('start again whenever a file changes'), needs: CHECK_OR_EXPLORE },
   only: {
     ...text('use only checks with a word that starts with this text'),
-    ...{ mayBeEmpty: true as const, needs: CHECK_OR_EXPLORE },
+    ...{ mayBeEmpty: true as const, needs: [...CHECK_OR_EXPLORE, 'test'] },
   },
   runs: {
     ...integer('runs', 1, 'also run the random checks with this many new seeds (no points)'),
     needs: CHECK,
   },
-  verbose: { ...flag('list all checks, and explain all failures'), needs: CHECK },
+  verbose: { ...flag('list all checks, and explain all failures'), needs: CHECK_OR_TEST },
   seed: {
     ...integer('seed', 0, 'use this seed for the random checks (unofficial result)'),
-    needs: CHECK,
+    needs: CHECK_OR_TEST,
   },
   deep: { ...flag('search longer for violations, which can take minutes (unofficial result)'), needs: CHECK },
   debug: { ...flag('wait for a debugger (unofficial result)'), needs: CHECK_OR_REPLAY },
@@ -63,7 +63,7 @@ const OPTIONS = {
   replay: text('Repeat the saved failure of this check'),
   export: {
     type: 'string',
-    choices: RUN_FORMATS,
+    choices: [...RUN_FORMATS, 'test'],
     describe: 'print the run in one of these formats',
     needs: ['replay'],
   },
@@ -128,16 +128,20 @@ async function labCommand(lab: Lab, course: Course, options: LabOptions): Promis
   if (other !== undefined) throw new UsageError(`--${mode} and --${other} exclude each other.`);
   const folder = submissionFolder(lab, options);
   if (mode === 'example') return showExample(lab);
-  if (mode === 'test') return runOwnTests(folder);
+  if (mode === 'test') {
+    const { runOwnTests } = await import('../own-tests/run-tests.ts');
+    const command = commandFor(lab, options, '--test');
+    return runOwnTests(lab, course, { ...options, folder, command, source: sourceOf(folder, lab) });
+  }
   if (mode === 'cluster') return runAsCluster(lab, folder, options);
   if (mode === 'serve') return serve(lab, folder, options.serve ?? []);
   if (mode === 'explore') return explore(lab, course, folder, options);
   if (options.replay !== undefined && options.export !== undefined) {
+    const saved = await findShrunk(lab, course, folder, { ...options, replay: options.replay });
     process.stdout.write(
-      formatRun(
-        await findShrunk(lab, course, folder, { ...options, replay: options.replay }),
-        options.export,
-      ),
+      options.export === 'test'
+        ? (await import('../own-tests/export-test.ts')).exportTest(lab, saved)
+        : formatRun(saved, options.export),
     );
     return 0;
   }
@@ -226,7 +230,8 @@ function checkOf(lab: Lab, course: Course, folder: string, options: LabOptions):
     const draw: CheckOptions['draw'] = (result, judged, memory) =>
       drawFailures(lab, result, judged, memory, again, folder);
     const replay = options.replay === undefined ? undefined : saved.find(options.replay);
-    const judging = { ...options, draw, ...inspect, replay, folder, memory, own };
+    const showsPrints = (replay ?? options.only) !== undefined && !options.watch;
+    const judging = { ...options, showsPrints, draw, ...inspect, replay, folder, memory, own };
     const format = formatOf(options);
     const shrinksOnlyNext = format === undefined && memory && !options.verbose && !options.deep;
     const start = performance.now();
@@ -243,6 +248,12 @@ function checkOf(lab: Lab, course: Course, folder: string, options: LabOptions):
       ms: performance.now() - start,
       ...(memory ? { picture: (check: string) => saved.pictureOf(check) } : {}),
     };
+    if (showsPrints)
+      return {
+        result,
+        view: (paper) =>
+          formatPrints(result.checks, paper) + sheet(withoutOutput(result), { ...shown, paper }),
+      };
     return { result, view: (paper, maxHeight) => sheet(result, { ...shown, paper, maxHeight }) };
   };
 }
@@ -278,21 +289,4 @@ function commandFor(lab: Lab, options: LabOptions, mode: string): string {
       ? ''
       : ` --own-${lab.manifest.builtOn?.lab}${options.own && ` ${quote(options.own)}`}`;
   return `npm run ${lab.manifest.id} ${separator()} ${mode}${impl}${own}`;
-}
-
-/** Runs the student's own tests with Vitest. Returns the exit code. */
-function runOwnTests(folder: string): Promise<number> {
-  const root = installationRoot();
-  const vitest = join(
-    dirname(createRequire(join(root, 'package.json')).resolve('vitest/package.json')),
-    'vitest.mjs',
-  );
-  const config = join(root, 'grader', 'vitest', 'own-tests.config.ts');
-  const child = spawn(process.execPath, [vitest, 'run', '--config', config, '--root', folder], {
-    stdio: 'inherit',
-  });
-  return new Promise((done, fail) => {
-    child.once('error', fail);
-    child.once('exit', (code) => done(code === 0 ? 0 : 1));
-  });
 }

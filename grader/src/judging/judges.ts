@@ -174,6 +174,8 @@ async function judgeMode(
       options.inspect === undefined ? (mode === 'processes' ? WAIT_MS * patience : cpuLimitMs) : 2 ** 31 - 1,
     // Only while a user is waiting.
     remembersLoops: options.guarded === undefined,
+    ...(options.guarded === undefined &&
+      options.inspect === undefined && { prints: options.showsPrints ? 'all' : 'failures' }),
     locked: options.inspect === undefined,
     mode,
     ...(options.deep === true ? { deep: true } : {}),
@@ -201,7 +203,12 @@ async function judgeMode(
     const searching = chosen.filter(({ kind }) => kind !== 'example' && options.inspect === undefined);
     const search = await searchAgain(job, supervisor, [options.replay], searching, repeated.outcomes);
     if (search === NOTHING) return { ...repeated, rerun };
-    return { ...repeated, rerun, outcomes: search.outcomes.map(({ outcome }) => outcome), extra: search };
+    // Unless the search found another run, the prints of the saved one are of interest.
+    const output = repeated.outcomes[0]?.output ?? '';
+    const outcomes = search.outcomes.map(({ outcome }) =>
+      outcome.verdict === 'pass' ? { ...outcome, output } : outcome,
+    );
+    return { ...repeated, rerun, outcomes, extra: search };
   }
   const { first, shrinksOnlyNext = false } = options;
   const check = first && byId.get(first.check);

@@ -19,6 +19,8 @@ import { shrinkNeeded } from './shrink-needed.ts';
 import { readStudentFiles } from './student-files.ts';
 
 export interface CheckOptions extends JudgingOptions {
+  /** Run exactly these checks. */
+  readonly ids?: readonly string[];
   /** Called with the result before shrunk traces are forgotten, to draw its saved failures. */
   readonly draw?: ((result: Result, judged: Judged, memory: SavedFailures) => void) | undefined;
 }
@@ -30,8 +32,7 @@ export async function judgeSubmission(
   options: CheckOptions,
   onProgress: (progress: Progress) => void = () => {},
 ): Promise<Result> {
-  const chosen =
-    options.replay === undefined ? chooseChecks(lab, options.only) : replayed(lab, options.replay);
+  const chosen = options.replay === undefined ? chooseChecks(lab, options) : replayed(lab, options.replay);
   const memory = options.memory === true ? new SavedFailures(lab.manifest.id) : undefined;
   const saved = options.replay === undefined ? (memory?.read(lab.expected.map(({ id }) => id)) ?? []) : [];
   const submission = readStudentFiles(options.folder, lab);
@@ -129,7 +130,8 @@ function replayed(
   return chosen;
 }
 
-function chooseChecks(lab: Lab, only: string | undefined): readonly ExpectedCheck[] {
+function chooseChecks(lab: Lab, { only, ids }: CheckOptions): readonly ExpectedCheck[] {
+  if (ids !== undefined) return lab.expected.filter(({ id }) => ids.includes(id));
   if (only === undefined) return lab.expected;
   const wanted = only.toLowerCase();
   // `tp-` is not part of `http-counter`.
@@ -137,8 +139,8 @@ function chooseChecks(lab: Lab, only: string | undefined): readonly ExpectedChec
   const matches = (text: string) => !text.toLowerCase().split(wanted).slice(0, -1).every(splitsWord);
   const chosen = lab.expected.filter(({ id, title, part }) => [id, title, part].some(matches));
   if (chosen.length > 0) return chosen;
-  const ids = lab.expected.map((check) => check.id).join('\n  ');
-  throw new UsageError(`--only ${only} matches no check of this lab. The checks are:\n  ${ids}`);
+  const list = lab.expected.map((check) => check.id).join('\n  ');
+  throw new UsageError(`--only ${only} matches no check of this lab. The checks are:\n  ${list}`);
 }
 
 function extraResult(

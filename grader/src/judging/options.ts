@@ -19,6 +19,8 @@ export interface JudgingOptions {
   readonly deep?: boolean | undefined;
   /** The group's own earlier lab, which the checks use instead of the given one. */
   readonly own?: OwnLab | undefined;
+  /** Report all prints, also of checks that pass. */
+  readonly showsPrints?: boolean | undefined;
   /** Repeat only this failure. */
   readonly replay?: SavedFailure | undefined;
   /** Shrink only the failure that the sheet explains. The others are shrunk when they are replayed. */

@@ -73,6 +73,7 @@ function labsWithSolution(root: string): string[] {
     .sort();
 }
 
+/** Sample tests are written for students, not generated. */
 function sourcesIn(folder: string): string[] {
-  return listFiles(folder).filter((path) => /\.(ts|md)$/.test(path));
+  return listFiles(folder).filter((path) => /\.(ts|md)$/.test(path) && !path.endsWith('.test.ts'));
 }

@@ -143,7 +143,11 @@ import { expect, it } from 'vitest';
 it('finds the harness', () => expect(NotImplemented.name).toBe('NotImplemented'));`,
     );
     const { stdout, exitCode } = await command(clone, 'lab3', '--test');
-    expect([exitCode, stdout]).toEqual([0, expect.stringMatching(/1 passed/)]);
+    // The sample scenarios fail with the starter code.
+    expect([exitCode, stdout]).toEqual([
+      1,
+      expect.stringMatching(/1 passed.*Scenarios: 0 passed, 2 failed/s),
+    ]);
   });
 
   it.each([['audit lab3'], ['lab3 --check --solution']])('rejects the staff command %s', async (line) => {

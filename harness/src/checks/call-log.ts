@@ -95,6 +95,16 @@ export class CallLog {
     };
   }
 
+  /** Makes the first step that broke one of these requirements the failure of the run. Returns whether there is one. */
+  blame(requirements: readonly string[]): boolean {
+    return this.#simulations.some(({ simulation, findings }) => {
+      findings.fatal = simulation.violations.find(({ violation }) =>
+        requirements.includes(violation.requirement ?? ''),
+      );
+      return findings.fatal !== undefined;
+    });
+  }
+
   /** Whether the check forged a message in the last simulation. */
   get isForged(): boolean {
     return this.#simulations.at(-1)?.simulation.isForged ?? false;

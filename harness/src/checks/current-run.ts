@@ -29,6 +29,8 @@ export const PLAIN: RunOptions = { tracing: 'off', lost: [], stopAtViolation: fa
 /** The run that is in progress, for the functions that checks call. */
 export interface CurrentRun extends RunOptions {
   readonly log: CallLog;
+  /** The `console` of the submission. */
+  readonly console?: object;
   /** Loads the submission for one node. */
   readonly makeSubmission: () => object;
 }
@@ -46,11 +48,19 @@ export function leaveRun(): void {
 
 /** Returns the current run. Throws if there is none. */
 export function currentRun(): CurrentRun {
-  if (current === undefined) throw new Error('this function can be called only while a check runs');
+  if (current === undefined)
+    throw new Error(
+      'this function can be called only while a check runs. In your own test, call it inside scenario(…)',
+    );
   return current;
 }
 
 /** Adds a line to the log of the current run. Calls into the submission are logged automatically. */
 export function note(line: string): void {
   currentRun().log.add(() => line);
+}
+
+/** The `console` for a student's test, so that its prints appear among those of the nodes. */
+export function consoleOfRun(): object {
+  return current?.console ?? console;
 }

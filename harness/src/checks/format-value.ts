@@ -24,3 +24,11 @@ export function formatValue(value: unknown): string {
     format(value, { min: true, maxDepth: 4, maxWidth: 50, callToJSON: false, escapeString: true }),
   );
 }
+
+/** Like `formatValue`, with all elements and characters. */
+export function formatWholeValue(value: unknown): string {
+  return (
+    names.get(Object(value)) ??
+    format(value, { min: true, maxDepth: 10, callToJSON: false, escapeString: false })
+  );
+}

@@ -8,6 +8,8 @@ export interface Property<S> {
   /** Throws if the property does not hold for these values. */
   readonly run: (student: S, ...values: readonly unknown[]) => void | Promise<void>;
   readonly runs: number;
+  /** Replaces the seeds of the job, in a student's test. */
+  readonly seed?: number | undefined;
 }
 
 type Arbitraries<T extends readonly unknown[]> = {

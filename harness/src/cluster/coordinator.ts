@@ -4,7 +4,7 @@ import { createInterface } from 'node:readline';
 import { SourceMap } from '../load/source-map.ts';
 import { submissionFrames } from '../load/stack.ts';
 import type { NodeId } from '../node/node.ts';
-import { formatMessage } from '../sim/format-trace.ts';
+import { formatMessage, formatPrint } from '../sim/format-trace.ts';
 import type { JsonValue } from '../sim/trace.ts';
 import { COMMANDS, type Command, CommandError, parseCommand } from './command.ts';
 import { loadDefinition } from './definition.ts';
@@ -172,7 +172,7 @@ export class Coordinator {
     const at = seconds(time);
     if (step.event.type === 'start' && step.event.again) this.#print(`${at}  node ${node} restarts`);
     for (const effect of step.effects) {
-      if (effect.type === 'log') this.#print(`${at}  node ${node} prints ${JSON.stringify(effect.text)}`);
+      if (effect.type === 'log') this.#print(`${at}  node ${node} prints "${formatPrint(effect.text)}"`);
       if (effect.type !== 'emit') continue;
       const { indication } = effect;
       this.#print(`${at}  node ${node}: ${formatMessage(indication)}`);

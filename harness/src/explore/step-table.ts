@@ -2,6 +2,7 @@ import { DurableStore } from '../node/durable-store.ts';
 import type { Effect } from '../node/effect.ts';
 import { handlerFor } from '../node/handlers.ts';
 import type { NodeId } from '../node/node.ts';
+import { withOutput } from '../node/output.ts';
 import { encodeState } from '../node/state/encode.ts';
 import { stateOf } from '../sim/step-details.ts';
 import { Envelopes } from './envelopes.ts';
@@ -46,6 +47,8 @@ const ALWAYS_TWICE = 1_000;
 
 /** A state can have hundreds of insertion orders. Code that depends on them usually does so in the first few. */
 const MAX_VARIANTS = 4;
+/** Of one step in a trace. */
+const MAX_PRINTS = 1_000;
 
 /**
  * Maps the state of a node and an event to a step. Code of a node runs only when a pair is new. States, events, envelopes
@@ -174,9 +177,13 @@ export class StepTable {
     const known = this.#events.get(event);
     const { node, store } = this.states.state(this.packed.next(step));
     const handler = known.type === 'drop' ? undefined : handlerFor(node, known);
+    const prints: string[] = [];
+    const repeat = (): readonly string[] => this.runner.effectStacks(this.#call(state, 0, event));
+    const stacks = known.type === 'crash' ? [] : withOutput((line) => void prints.push(line), repeat);
     return {
       ...(handler === undefined ? {} : { handler }),
-      stacks: known.type === 'crash' ? [] : this.runner.effectStacks(this.#call(state, 0, event)),
+      stacks,
+      ...(prints.length > 0 && { prints: prints.slice(0, MAX_PRINTS) }),
       state: stateOf(node, store, this.runner.constants),
     };
   }

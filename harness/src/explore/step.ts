@@ -33,6 +33,7 @@ export interface EffectDetails {
   readonly handler?: string;
   /** The stacks at which its effects were asked for. */
   readonly stacks: readonly string[];
+  readonly prints?: readonly string[];
   /** The node after it, each field by its path. */
   readonly state: Snapshot;
 }

@@ -60,6 +60,7 @@ function addStep(
   // A crash within a handler is a step of its own, and the state after it belongs there.
   const last = undone === undefined ? recorded : recorder.addStep(0, node, CRASH);
   if (details === undefined) return;
+  for (const text of details.prints ?? []) recorder.addEffect(recorded, { type: 'log', text });
   recorded.details = detailsOf(details.handler, details.stacks, undefined);
   const state = newState(node, details, states);
   if (last !== recorded) last.details = {};

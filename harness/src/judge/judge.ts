@@ -12,6 +12,7 @@ import { RunFailed, Subject } from '../run/subject.ts';
 import { RECORD_FD, writeRecord } from '../run/write-record.ts';
 import { hasFinding } from './findings.ts';
 import { judgeProcesses } from './judge-processes.ts';
+import { withPrints } from './record-prints.ts';
 import type { Job, JudgeRecord, Outcome } from './records.ts';
 import { runBody } from './run-body.ts';
 import { Inconclusive } from './run-exploration.ts';
@@ -80,7 +81,7 @@ async function judgeChecks(
     write({ type: 'start', id });
     const outcome: Outcome =
       subject instanceof Subject
-        ? await runCheck(task, body, job, subject)
+        ? await withPrints(await runCheck(task, body, job, subject), body, subject, job)
         : { id, verdict: 'fail', runs: 0, ms: 0, output: '', failure: subject };
     const finding = job.stopAt?.[id];
     if (finding !== undefined && hasFinding(outcome, finding)) stopped.add(name);

@@ -25,6 +25,8 @@ export const Job = z.object({
   skipsExplaining: z.boolean().optional(),
   /** Remove no faults and messages from simulated runs. Unlike `skipsExplaining`, this keeps all that points depend on. */
   defersShrinking: z.boolean().optional(),
+  /** Repeat runs for an output with the prints of nodes: those of failures, or of all checks. */
+  prints: z.enum(['failures', 'all']).optional(),
   /** The maximum number of runs of a property for each seed. */
   maxRuns: z.int().positive().optional(),
   /** Maps each export that checks use to the student file that should have it. */

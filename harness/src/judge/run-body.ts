@@ -61,7 +61,8 @@ export async function runBody(
   if (replays !== undefined) {
     for (const replay of replays) await runReplay(runs, replay, options);
   } else if (typeof body === 'object') {
-    for (const seed of options.seeds) await runProperty(body, runs, options, seed);
+    for (const seed of body.seed === undefined ? options.seeds : [body.seed])
+      await runProperty(body, runs, options, seed);
   } else {
     // A submission that failed once will probably fail again, and would then run twice.
     const { failure } = await (subject.hasFailed ? runs.logged([]) : runs.attempt([]));

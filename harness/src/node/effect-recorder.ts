@@ -27,7 +27,7 @@ export interface World {
   readonly stored: (key: string) => Value;
   /** The limit of effects in one handler, and of lines that it may print. Default 10,000. */
   readonly maxEffects?: number;
-  /** Called from within the handler at each effect, to record the stack. */
+  /** Called from within the handler at each effect except prints, to record the stack. */
   readonly onEffect?: () => void;
 }
 
@@ -101,7 +101,7 @@ export class EffectRecorder {
   log(text: string): boolean {
     if (!this.#open || this.#lines >= this.#maxEffects) return false;
     this.#lines++;
-    this.#add({ type: 'log', text });
+    this.#effects.push({ type: 'log', text });
     return true;
   }
 

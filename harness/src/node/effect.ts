@@ -14,3 +14,8 @@ export type Effect =
   | { readonly type: 'sync' }
   | { readonly type: 'emit'; readonly indication: Message }
   | { readonly type: 'log'; readonly text: string };
+
+/** Whatever decides about a run must use this: adding a print must not change the run. */
+export function withoutPrints<T extends { readonly type: string }>(effects: readonly T[]): readonly T[] {
+  return effects.some(({ type }) => type === 'log') ? effects.filter(({ type }) => type !== 'log') : effects;
+}

@@ -1,5 +1,13 @@
-/** Receives what a node prints. */
-export type Print = (line: string) => void;
+/** Where and when a line was printed. */
+export interface Origin {
+  readonly node: number;
+  readonly time: number;
+  /** Identifies the simulation: a run can have several. */
+  readonly simulation: object;
+}
+
+/** Receives what a node prints. A run without time has no origin. */
+export type Print = (line: string) => Origin | undefined;
 
 let current: Print | undefined;
 

@@ -1,4 +1,18 @@
-/** Used by the build: reads the checks that a lab's files declare. */
-export * as author from '../author.ts';
+/** Used by the build and by `--test`: reads the checks that a lab's files declare. */
+import * as author from '../author.ts';
+import type { ExpectedCheck } from '../checks/expected.ts';
+import { type BundledFile, loadChecks } from '../checks/load-checks.ts';
+
 export { expectedChecks, requirementsIn } from '../checks/expected.ts';
 export { listedChecks } from '../deprecated/manifest.ts';
+export { author };
+
+/** The scenarios in a student's test file. */
+export function declaredIn(file: BundledFile): readonly ExpectedCheck[] {
+  const { specs, bodies } = loadChecks([file], author);
+  return specs.map(({ id, part, title, points, requires = [] }) => {
+    const body = bodies.get(id);
+    const kind = typeof body === 'object' ? body.kind : 'example';
+    return { id, part, title, points, requires: [...requires], hint: '', hidden: false, kind };
+  });
+}

@@ -1,6 +1,7 @@
-import { formatValue } from '../checks/format-value.ts';
+import { formatValue, formatWholeValue } from '../checks/format-value.ts';
 import { countPrint } from '../node/counter.ts';
 import { currentOutput } from '../node/output.ts';
+import type { Transcript } from './transcript.ts';
 
 /** Longer output of a check is truncated. */
 const MAX_CHARACTERS = 16 * 1024;
@@ -18,16 +19,18 @@ export interface Output {
 export class CapturedConsole {
   #text = '';
   #printed = 0;
+  #hasPrinted = false;
+  #transcript: Transcript | undefined;
   /** The object that the submission gets. */
   readonly endowment: object;
 
   constructor() {
     this.endowment = makeConsole((args) => {
+      this.#hasPrinted = true;
       const print = currentOutput();
-      if (print !== undefined) {
-        print(formatLine(args));
-        return;
-      }
+      const origin = print?.(formatLine(args));
+      this.#transcript?.add(() => formatLine(args, formatWholeValue), origin);
+      if (print !== undefined || this.#transcript !== undefined) return;
       const room = MAX_CHARACTERS - this.#text.length;
       if (room > 0) {
         const line = `${formatLine(args)}\n`;
@@ -41,6 +44,24 @@ export class CapturedConsole {
         );
       }
     });
+  }
+
+  /** Whether anything was printed since the last time, by nodes too. */
+  takeHasPrinted(): boolean {
+    const hasPrinted = this.#hasPrinted;
+    this.#hasPrinted = false;
+    return hasPrinted;
+  }
+
+  /** Adds all prints during `run` to a transcript. */
+  async transcribe(transcript: Transcript, run: () => Promise<void>): Promise<void> {
+    this.#transcript = transcript;
+    try {
+      await run();
+    } finally {
+      this.#transcript = undefined;
+      this.#hasPrinted = false;
+    }
   }
 
   /** Returns and clears the output. */
@@ -67,8 +88,14 @@ export function truncated(beginning: string, printed: number): Output {
 }
 
 /** The line that `console.log(...args)` prints. */
-export function formatLine(args: readonly unknown[]): string {
-  return args.map((arg) => (typeof arg === 'string' ? arg : formatValue(arg))).join(' ');
+export function formatLine(
+  args: readonly unknown[],
+  format: (value: unknown) => string = formatValue,
+): string {
+  const [first = '', ...rest] = args.map((arg) => (typeof arg === 'string' ? arg : format(arg)));
+  const fill = (placeholder: string): string => (placeholder === '%%' ? '%' : (rest.shift() ?? placeholder));
+  const start = typeof args[0] === 'string' && rest.length > 0 ? first.replace(/%[sdifjoO%]/g, fill) : first;
+  return [start, ...rest].join(' ');
 }
 
 /** Creates a `console` whose methods pass their arguments to `print`. */

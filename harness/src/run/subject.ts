@@ -120,7 +120,7 @@ export class Subject {
     // An exploration may have left one behind.
     takeEndlessLoop();
     const makeSubmission = () => exportsObject(this.#load(options), this.#files);
-    enterRun({ log, makeSubmission, ...options });
+    enterRun({ log, makeSubmission, console: this.console.endowment, ...options });
   }
 
   /** Loads the submission again for each run and node, unless a trial can use the shared modules. */

@@ -63,9 +63,7 @@ export class Adversary implements Interceptor {
     this.#isolations.clear();
   }
 
-  afterHandler(node: NodeId, event: HandledEvent, all: readonly Effect[]): void {
-    // Adding a print must not change the run.
-    const effects = all.filter(({ type }) => type !== 'log');
+  afterHandler(node: NodeId, event: HandledEvent, effects: readonly Effect[]): void {
     this.lastStep = this.#run.steps;
     const kind = kindOf(event, effects);
     const counts = this.#counts.get(kind) ?? { all: 0, byNode: new Map<NodeId, number>() };
@@ -80,7 +78,7 @@ export class Adversary implements Interceptor {
         : (this.#planned.get(this.#stepName) ?? []);
     for (const action of this.#actions) {
       this.moves.push({ node, kind, count, action });
-      this.#perform(action, node, all);
+      this.#perform(action, node);
     }
   }
 
@@ -119,14 +117,14 @@ export class Adversary implements Interceptor {
     return this.#draw({ ...occasion, count: 1 });
   }
 
-  #perform(action: Action, node: NodeId, effects: readonly Effect[]): void {
+  #perform(action: Action, node: NodeId): void {
     const run = this.#run;
     if (action.type === 'isolate') this.#isolate(action.node, action.ms);
     if (action.type === 'own') this.#afterStep(() => this.#own[action.name]?.(action.node, action.choice));
     if (action.type === 'late') this.#afterStep(() => this.#deliver(action.node, action.message));
     if (action.type !== 'restart') return;
     const up = action.nodes.filter((id) => run.isUp(id));
-    if (up.includes(node)) run.crash(node, positionAfter(effects, action.afterEffects));
+    if (up.includes(node)) run.crash(node, action.afterEffects);
     this.#afterStep(() => {
       for (const id of up) run.crash(id);
       for (const id of up) run.start(id);
@@ -192,10 +190,4 @@ function kindOf(event: HandledEvent, effects: readonly Effect[]): string {
     if (!types.includes(type)) types.push(type);
   }
   return `${event.type === 'deliver' ? event.message.type : event.type}: ${types.join(' ')}`;
-}
-
-/** The position in `effects` after `count` of them that aren't prints. */
-function positionAfter(effects: readonly Effect[], count: number): number {
-  const positions = [...effects.keys()].filter((i) => effects[i]?.type !== 'log');
-  return positions[count] ?? effects.length;
 }

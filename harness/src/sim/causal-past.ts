@@ -1,3 +1,4 @@
+import { withoutPrints } from '../node/effect.ts';
 import type { JsonValue, Trace, TraceEffect, TraceStep } from './trace.ts';
 
 /**
@@ -24,18 +25,21 @@ export function withoutBackground(trace: Trace, background: readonly string[]): 
   const requests = new Set<string>();
   const isRepeated = ({ node, event, effects }: TraceStep) => {
     if (event.type !== 'request') return false;
-    const key = JSON.stringify([node, event, effects]);
+    const key = JSON.stringify([node, event, withoutPrints(effects)]);
     return requests.size === requests.add(key).size;
   };
   const last = trace.steps.at(-1);
   const steps = trace.steps.filter(
-    (step) => step === last || !([step.event, ...step.effects].every(isBackground) || isRepeated(step)),
+    (step) =>
+      step === last ||
+      !([step.event, ...withoutPrints(step.effects)].every(isBackground) || isRepeated(step)),
   );
   return { ...trace, steps };
 }
 
 /** Whether a timer fired, and the node only set it again. */
-export function isIdle({ event, effects }: TraceStep): boolean {
+export function isIdle({ event, effects: all }: TraceStep): boolean {
+  const effects = withoutPrints(all);
   if (event.type !== 'timer' || effects.length === 0) return false;
   return effects.every((effect) => effect.type === 'setTimer' && effect.name === event.name);
 }
@@ -46,7 +50,8 @@ export function withoutRepeats(trace: Trace): Trace {
     trace.steps.map(({ event }) => (event.type === 'deliver' ? event.send : undefined)),
   );
   const seen = new Set<string>();
-  const isRepeat = ({ step, node, event, effects }: TraceStep): boolean => {
+  const isRepeat = ({ step, node, event, effects: all }: TraceStep): boolean => {
+    const effects = withoutPrints(all);
     if (event.type !== 'timer' || effects.some(({ type }) => type !== 'send' && type !== 'setTimer'))
       return false;
     const sent = effects.map((one) => (one.type === 'send' ? [one.to, one.message, one.fate] : one.type));
@@ -56,7 +61,7 @@ export function withoutRepeats(trace: Trace): Trace {
   return { ...trace, steps: trace.steps.filter((step) => !isRepeat(step) || step === trace.steps.at(-1)) };
 }
 
-function typeOf(message: JsonValue): string {
+export function typeOf(message: JsonValue): string {
   return typeof message === 'object' && message !== null && 'type' in message ? String(message.type) : '';
 }
 

@@ -106,7 +106,7 @@ function formatEffects({ effects, undone }: TraceStep, format: MessageFormat): s
   for (const effect of effects) {
     if (effect.type !== 'send') {
       groups.push({
-        text: effect.type === 'emit' ? format(effect.indication) : formatEffect(effect),
+        text: formatEffect(effect, format),
         receivers: [],
       });
       continue;
@@ -124,7 +124,10 @@ function formatEffects({ effects, undone }: TraceStep, format: MessageFormat): s
   return lines.join('; ');
 }
 
-export function formatEffect(effect: Exclude<TraceEffect, { type: 'send' }>): string {
+export function formatEffect(
+  effect: Exclude<TraceEffect, { type: 'send' }>,
+  format: MessageFormat = formatMessage,
+): string {
   switch (effect.type) {
     case 'setTimer':
       return `timer "${effect.name}" in ${effect.ms} ms`;
@@ -135,10 +138,19 @@ export function formatEffect(effect: Exclude<TraceEffect, { type: 'send' }>): st
     case 'sync':
       return 'sync';
     case 'emit':
-      return formatMessage(effect.indication);
+      return format(effect.indication) + (effect.isLost ? FATES.lost : '');
     case 'log':
-      return `prints ${JSON.stringify(effect.text.trimEnd())}`;
+      return `prints "${formatPrint(effect.text)}"`;
   }
+}
+
+/** A print on one line. Only characters that could control a terminal are escaped. */
+export function formatPrint(text: string): string {
+  return text
+    .trimEnd()
+    .replaceAll('\n', ' ↵ ')
+    .replaceAll('\t', ' ')
+    .replace(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, (character) => `\\u{${character.codePointAt(0)?.toString(16)}}`);
 }
 
 /** Formats a message as its type and fields: `prepare(round: 4)`. */

@@ -3,7 +3,7 @@ import { DurableStore } from '../node/durable-store.ts';
 import { EffectRecorder } from '../node/effect-recorder.ts';
 import type { NodeHandlers } from '../node/handlers.ts';
 import type { Message, NodeId, Value } from '../node/node.ts';
-import type { Print } from '../node/output.ts';
+import type { Origin, Print } from '../node/output.ts';
 import { ownValue } from './own-value.ts';
 import { type Stream, stream } from './random.ts';
 
@@ -17,7 +17,7 @@ export interface HostOptions {
   readonly clockRate: number;
   /** Virtual time in ms. */
   readonly now: () => number;
-  readonly onPrint: (host: Host, line: string) => void;
+  readonly onPrint: (host: Host, line: string) => Origin;
   /** Called from within the handler at each effect. */
   readonly onEffect?: () => void;
   /** Called with each value that the node reads from its storage. */

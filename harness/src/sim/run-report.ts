@@ -1,11 +1,11 @@
 import { z } from 'zod';
 import { submissionFrames } from '../load/stack.ts';
 import { Move } from './adversary-plan.ts';
-import { causalPast, isFault, isIdle, renumber, withoutBackground, withoutRepeats } from './causal-past.ts';
+import { causalPast, isIdle, renumber, withoutBackground, withoutRepeats } from './causal-past.ts';
 import { formatTrace } from './format-trace.ts';
 import type { FirstViolation } from './monitor-set.ts';
 import type { Simulation } from './simulation.ts';
-import { stalledRequest } from './stalled-request.ts';
+import { explainStall, lastStepsAndFaults, stalledRequest } from './stalled-request.ts';
 import { Trace } from './trace.ts';
 
 export const Frame = z.object({
@@ -151,25 +151,17 @@ function relevantTrace(simulation: Simulation, focus: Focus): Trace | undefined 
   // Nodes that contradict each other may never have heard of each other, so the causal past isn't enough.
   if (isUnsafe) return withoutIdle(whole, firstViolation?.step);
   if (firstViolation === undefined) {
-    const stalled = new Set(stalledRequest(whole, simulation.waitingClients?.() ?? []));
-    const steps =
-      stalled.size === 0 ? whole.steps : whole.steps.filter((step) => stalled.has(step) || isFault(step));
-    const trace = { ...whole, steps };
-    return lastSteps(
-      Math.min(steps.length, maxSteps) > MAX_LIVENESS_STEPS ? withoutRepeats(trace) : trace,
-      maxSteps,
-    );
+    const request = stalledRequest(whole, simulation.waitingClients?.() ?? []);
+    if (request.length > 0) return explainStall(whole, request, Math.min(maxSteps, MAX_LIVENESS_STEPS));
+    const isLong = Math.min(whole.steps.length, maxSteps) > MAX_LIVENESS_STEPS;
+    return lastStepsAndFaults(isLong ? withoutRepeats(whole) : whole, maxSteps);
   }
   const past = causalPast(whole, firstViolation.step);
   const { liveness, background = [] } = firstViolation.violation;
-  if (liveness) return lastSteps(withoutBackground(past, background), MAX_LIVENESS_STEPS);
+  if (liveness) return lastStepsAndFaults(withoutBackground(past, background), MAX_LIVENESS_STEPS);
   return past.steps.length > MAX_PLAIN_STEPS ? withoutRepeats(withoutIdle(past, firstViolation.step)) : past;
 }
 
 function withoutIdle(trace: Trace, wrongStep: number | undefined): Trace {
   return { ...trace, steps: trace.steps.filter((one) => one.step === wrongStep || !isIdle(one)) };
-}
-
-function lastSteps(trace: Trace, count: number): Trace {
-  return trace.steps.length <= count ? trace : { ...trace, steps: trace.steps.slice(-count) };
 }

@@ -81,6 +81,7 @@ export class Scenario {
 
   /** Runs for `ms` of virtual time. */
   runFor(ms: number): void {
+    if (!Number.isFinite(ms)) throw new Error(`runFor() requires a number of ms, not ${ms}`);
     this.#simulation.runUntil(this.time + ms);
   }
 

@@ -1,9 +1,9 @@
 import type { DurableStore } from '../node/durable-store.ts';
-import type { Effect } from '../node/effect.ts';
+import { type Effect, withoutPrints } from '../node/effect.ts';
 import { dispatch, HANDLERS, type HandledEvent, type NodeHandlers } from '../node/handlers.ts';
 import { toMessage } from '../node/message.ts';
 import type { Message, NodeId } from '../node/node.ts';
-import { withOutput } from '../node/output.ts';
+import { type Origin, withOutput } from '../node/output.ts';
 import { CallRecorder } from './call-recorder.ts';
 import { HandlerError } from './errors.ts';
 import { EventQueue } from './event-queue.ts';
@@ -260,14 +260,15 @@ export class Simulation {
     this.#calls?.take();
     const printedByConstructor = event.type === 'start' ? [...this.#printed] : [];
     if (this.#printed.length > 0) this.#printed.length = 0;
-    let effects: readonly Effect[];
+    let all: readonly Effect[];
     try {
-      effects = withOutput(host.print, () => host.recorder.invoke(() => dispatch(node, event)));
+      all = withOutput(host.print, () => host.recorder.invoke(() => dispatch(node, event)));
     } catch (error) {
       this.#recordStep(host, event, received, [...printedByConstructor, ...this.#printed]);
       this.#recordDetails(host, call, this.#calls?.take().stacks);
       throw new HandlerError(host.id, call, error);
     }
+    const effects = this.#printed.length === 0 ? all : withoutPrints(all);
     this.interceptor?.afterHandler(host.id, event, effects);
     const { crashAfter } = host;
     const done = Math.min(crashAfter ?? effects.length, effects.length);
@@ -277,7 +278,7 @@ export class Simulation {
     this.#calls?.watch(node);
     this.#monitors.observe(this.#steps, observed, recorded);
     const step = this.#recordStep(host, event, received, printedByConstructor);
-    const carriedOut = done === effects.length ? effects : effects.slice(0, done);
+    const carriedOut = done === effects.length ? all : all.slice(0, all.indexOf(effects[done] as Effect));
     for (const effect of carriedOut) this.#apply(host, effect, step);
     if (step !== undefined && done < effects.length) step.undone = effects.length - done;
     this.#recordDetails(host, call, recorded?.stacks);
@@ -367,9 +368,10 @@ export class Simulation {
     this.details.keep(this.#steps, id, handler, stacks, () => stateOf(node, store, new Set([recorder.env])));
   }
 
-  #print(host: Host, line: string): void {
+  #print(host: Host, line: string): Origin {
     const isConstructor = host.node === undefined && this.#printed.length < MAX_LINES;
     if (host.recorder.log(line) || isConstructor) this.#printed.push(line);
+    return { node: host.id, time: this.#time, simulation: this };
   }
 
   #host(id: NodeId): Host {

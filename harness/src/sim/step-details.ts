@@ -79,6 +79,8 @@ export class StepDetailsRecorder {
     const kept = this.#kept.get(step.step);
     if (kept === undefined) return step;
     const stacks = kept.stacks.map(({ stack }) => stack ?? '');
+    // Prints have no stacks.
+    for (const [i, { type }] of step.effects.entries()) if (type === 'log') stacks.splice(i, 0, '');
     return { ...step, details: detailsOf(kept.handler, stacks, kept.state) };
   }
 }

@@ -128,7 +128,7 @@ describe('the effects of a step', () => {
   });
 
   it('escape line breaks in output', () => {
-    expect(formatEffects({ type: 'log', text: 'a\nb\n' })).toBe(' → prints "a\\nb"');
+    expect(formatEffects({ type: 'log', text: 'a\nb\n' })).toBe(' → prints "a ↵ b"');
   });
 });
 

@@ -1,5 +1,9 @@
+import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { CapturedConsole } from '../../src/run/captured-console.ts';
+import { Transcript } from '../../src/run/transcript.ts';
+import { isIdle } from '../../src/sim/causal-past.ts';
+import { explainStall, stalledRequest } from '../../src/sim/stalled-request.ts';
 import { simulate, startAll, traceOf } from './scripted-node.ts';
 
 it('records the output of nodes with one console in their traces, and keeps the rest', () => {
@@ -20,4 +24,74 @@ it('records the output of nodes with one console in their traces, and keeps the 
     ['made 1', 'starts 1'],
   ]);
   expect(captured.take().text).toBe('done\n');
+});
+
+it('crashes at the same effect wherever a node prints', () => {
+  const console = new CapturedConsole().endowment;
+  const play = (prints, afterEffects) => {
+    const run = simulate(2, (env) => ({
+      onRequest: () => {
+        for (const i of [0, 1, 2, 3]) {
+          if (prints.includes(i)) console.log(i);
+          if (i < 3) env.send(1, { type: 'm', i });
+        }
+      },
+    }));
+    startAll(run);
+    run.crash(0, afterEffects);
+    run.request(9, 0, { type: 'go' });
+    return traceOf(run).steps.map((step) => ({
+      ...step,
+      effects: step.effects.filter(({ type }) => type !== 'log'),
+    }));
+  };
+  fc.assert(
+    fc.property(fc.subarray([0, 1, 2, 3]), fc.nat(4), (prints, count) => {
+      expect(play(prints, count)).toEqual(play([], count));
+    }),
+    { seed: 1, numRuns: 30 },
+  );
+});
+
+it('leaves out an idle timer even if it prints', () => {
+  const effects = [
+    { type: 'log', text: '' },
+    { type: 'setTimer', name: 't', ms: 1 },
+  ];
+  expect(isIdle({ event: { type: 'timer', name: 't' }, effects })).toBe(true);
+});
+
+it('transcribes whole prints with their time and node', async () => {
+  const captured = new CapturedConsole();
+  const transcript = new Transcript(10_000);
+  const long = Array.from({ length: 200 }, (_, i) => i);
+  await captured.transcribe(transcript, async () => {
+    const run = simulate(2, () => ({ onRequest: () => captured.endowment.log('"%d"\nand', 4, long) }));
+    startAll(run);
+    run.runUntil(70);
+    run.request(9, 1, { type: 'go' });
+  });
+  expect(transcript.text).toBe(`   70 ms  node 1  "4"\n                  and [${long.join(', ')}]\n`);
+});
+
+it('keeps the faults and retries of a stalled request among many heartbeats', () => {
+  const run = simulate(3, (env) => ({
+    onStart: () => env.setTimer('beat', 5),
+    onRequest: () => env.setTimer('retry', 100),
+    onTimer: (name) => {
+      env.broadcast({ type: name });
+      env.setTimer(name, name === 'beat' ? 5 : 100);
+    },
+  }));
+  startAll(run);
+  run.crash(2);
+  run.request(9, 0, { type: 'go' });
+  run.runUntil(990);
+  const trace = traceOf(run);
+  const events = explainStall(trace, stalledRequest(trace, [9]), 10).steps.map(
+    ({ event }) => event.name ?? event.type,
+  );
+  expect(events).toHaveLength(10);
+  expect(events.slice(0, 2)).toEqual(['crash', 'request']);
+  expect(events.filter((name) => name === 'retry').length).toBeGreaterThan(2);
 });

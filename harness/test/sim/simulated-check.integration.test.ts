@@ -131,7 +131,7 @@ describe('a simulated check', () => {
 
   it('reports the output of the failing handler', () => {
     expect(failureOf('print')?.counterexample.at(-1)).toBe(
-      '3. 0 ms  node 1 gets go from 0 → prints "got {\\"n\\": [1]} \\ntwice"',
+      '3. 0 ms  node 1 gets go from 0 → prints "got {"n": [1]}  ↵ twice"',
     );
   });
 

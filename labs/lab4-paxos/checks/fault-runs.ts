@@ -14,7 +14,7 @@ import {
 } from './runs.ts';
 
 /** A new leader causes steps, at which the adversary can change the leader again. Without a limit, that may never end. */
-const MAX_LEADER_CHANGES = 10;
+export const MAX_LEADER_CHANGES = 10;
 
 /**
  * Runs a schedule while leaders change. `clients` nodes start with a client value. A decision soon ends all rounds, so a restless run
