@@ -7,6 +7,7 @@ export { Measurement } from './cluster/load.ts';
 export { type ClusterJob, ClusterRecording } from './cluster/records.ts';
 export { LabManifest } from './deprecated/manifest.ts';
 export * from './deprecated/runtime.ts';
+export type { Diagnosis, DiagnosisRequest } from './diagnose/records.ts';
 export { Choice } from './explore/choice.ts';
 export { StepAnswer, StepRequest } from './interactive/protocol.ts';
 export type { SessionView } from './interactive/session.ts';
@@ -21,7 +22,7 @@ export {
   promisesAllowed,
 } from './judge/bundles.ts';
 export { hasFinding } from './judge/findings.ts';
-export { type JudgeProcessOptions, prepareJudgeProcesses } from './judge/judge-process.ts';
+export { type JudgeProcessOptions, prepareJudgeProcesses, runJudgeProcess } from './judge/judge-process.ts';
 export { Budgets, budgetsOf, type Finding, InconclusiveCause, Outcome } from './judge/records.ts';
 export type {
   Judgement,

@@ -23,12 +23,14 @@ import { exporting } from './own-lab.ts';
 import type { Gate } from './progress-gate.ts';
 import type { SavedFailure } from './saved-failures.ts';
 import type { CheckFailure, Result } from './schema.ts';
+import type { JudgedCode } from './suspects.ts';
 import { findTypeErrors } from './type-errors.ts';
 
 interface Examination {
   /** Errors in files that checks load. Each error blocks only the checks that load its file. */
   readonly problems: Result['problems'];
   readonly explain: Explain;
+  readonly code: JudgedCode;
   readonly judged: Judged;
 }
 
@@ -123,6 +125,7 @@ async function examineFiles(
       bundles = await bundle(exports);
       if (Object.keys(exports).length > 0) ({ judging, cancel } = judge(bundles));
     }
+    const outline = [...structure.outline, ...(options.own?.outline ?? [])];
     let explainFailure: Explain | undefined;
     const explain: Explain = (outcome) => {
       if (outcome.failure === undefined) return undefined;
@@ -131,13 +134,12 @@ async function examineFiles(
       if (problem !== undefined) return blockedBy(problem);
       if (explainFailure === undefined) {
         const maps = new Map([...bundles].map(([mode, { map }]) => [mode, new SourceMap(map)]));
-        const outline = [...structure.outline, ...(options.own?.outline ?? [])];
         explainFailure = explainer((id) => maps.get(modeOf(lab, id)), outline);
       }
       return explainFailure(outcome);
     };
     const problems = shown(structural, blocking).map((one) => withFrame(one, submission.files));
-    const examination = { problems, explain };
+    const examination = { code: { bundles, outline }, problems, explain };
     onReady(examination);
     gate.open();
     return {

@@ -36,7 +36,7 @@ export interface Judged {
 /** How long a check with real processes waits for each event. */
 const WAIT_MS = 3000;
 /** A judge process that reports nothing for this long is replaced. This never fails a check. */
-const GUARD_MS = 100_000;
+export const GUARD_MS = 100_000;
 /** A complete exploration can collect garbage for seconds. */
 const DEEP_CPU_LIMIT_MS = 60_000;
 const HEAP_MIB = 512;
@@ -113,7 +113,7 @@ export function prepareJudges(
   return prepareJudgeProcesses(count, processOptions(options));
 }
 
-function processOptions({ deep, inspect }: JudgingOptions): JudgeProcessOptions {
+export function processOptions({ deep, inspect }: JudgingOptions): JudgeProcessOptions {
   return {
     program: builtFile('judge.cjs'),
     heapMiB: deep === true ? DEEP_HEAP_MIB : HEAP_MIB,

@@ -17,6 +17,7 @@ import { type CheckFailure, Result } from './schema.ts';
 import { score, withRequirements } from './score.ts';
 import { shrinkNeeded } from './shrink-needed.ts';
 import { readStudentFiles } from './student-files.ts';
+import { addSuspects } from './suspects.ts';
 
 export interface CheckOptions extends JudgingOptions {
   /** Run exactly these checks. */
@@ -44,6 +45,7 @@ export async function judgeSubmission(
   const {
     problems,
     judged: found,
+    code,
     explain,
   } = await examine(lab, chosen, submission, [seed], options, saved, gate).catch((error: unknown) => {
     if (error instanceof NotExamined) throw new UsageError(`${error.message} Try again.`);
@@ -96,6 +98,7 @@ export async function judgeSubmission(
     ...(judged.extra === undefined ? {} : { extra: extraResult(judged.extra, lab, explain) }),
     judgeStarts: judged.starts,
   } satisfies Result);
+  await addSuspects(result, lab, code, options);
   if (memory !== undefined && options.replay === undefined) {
     remember(memory, result, judged.extra, saved);
     options.draw?.(result, judged, memory);

@@ -1,5 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import type { Readable } from 'node:stream';
+import type { Diagnosis } from '../diagnose/records.ts';
 import type { Frame } from '../load/stack.ts';
 import { formatStall, type Stall } from '../load/watchdog.ts';
 import type { Failure, StopCause } from '../run/failure.ts';
@@ -33,6 +34,7 @@ export interface JudgeProcessResult {
   readonly declared?: readonly string[];
   readonly outcomes: readonly Outcome[];
   readonly stoppedChecks: readonly StoppedCheck[];
+  readonly diagnosis?: Diagnosis;
   /** Set if the process did not finish its job. */
   readonly breakdown?: Breakdown;
 }
@@ -168,6 +170,7 @@ class RecordReader {
   readonly #outcomes: Outcome[] = [];
   /** Checks with processes run concurrently. */
   readonly #current = new Set<string>();
+  #diagnosis: Diagnosis | undefined;
   #partialLine = '';
 
   constructor(onProgress: JudgeProcessOptions['onProgress'], onEnd: () => void, stop: () => void) {
@@ -203,6 +206,7 @@ class RecordReader {
       ...(this.#declared === undefined ? {} : { declared: this.#declared }),
       outcomes: this.#outcomes,
       stoppedChecks: interrupted,
+      ...(this.#diagnosis && { diagnosis: this.#diagnosis }),
       ...(breakdown === undefined ? {} : { breakdown }),
     };
   }
@@ -223,6 +227,9 @@ class RecordReader {
         this.#onEnd();
         this.#outcomes.push(record.outcome);
         this.#onProgress?.({ type: 'end', outcome: record.outcome });
+        break;
+      case 'diagnosed':
+        this.#diagnosis = record.diagnosis;
         break;
       case 'stalled':
         this.stall = record;

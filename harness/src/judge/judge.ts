@@ -2,6 +2,7 @@ import { fileURLToPath } from 'node:url';
 import { CallLog } from '../checks/call-log.ts';
 import type { Body } from '../checks/lab-test.ts';
 import { loadChecks } from '../checks/load-checks.ts';
+import type { DiagnosisRequest } from '../diagnose/records.ts';
 import { LinearizabilityUnknown } from '../linearizability/history-report.ts';
 import { loadFactory, lockRealm, type RealmOptions } from '../load/realm.ts';
 import { startWatchdog } from '../load/watchdog.ts';
@@ -41,6 +42,8 @@ export async function judge(
   write({ type: 'declared', checks: declared });
   if (job.mode === 'processes') {
     await judgeProcesses(job, bodies, fileURLToPath(new URL('./runner.cjs', import.meta.url)), write);
+  } else if (job.diagnose !== undefined) {
+    await diagnoseFailure(job, job.diagnose, bodies);
   } else {
     if (job.locked) await watch(job);
     if (job.locked) lockRealm(realmOptions(job));
@@ -49,6 +52,22 @@ export async function judge(
   beforeEnd();
   write({ type: 'finished' });
   process.exit(0);
+}
+
+async function diagnoseFailure(
+  job: Job,
+  request: DiagnosisRequest,
+  bodies: ReadonlyMap<string, Body<unknown>>,
+): Promise<void> {
+  const { diagnose } = await import('../diagnose/diagnose.ts');
+  // Thousands of runs fail, and nobody reads their stacks.
+  Error.stackTraceLimit = 0;
+  await watch(job);
+  const diagnosis = await diagnose(request, job.submission, bodies, job.seeds[0] ?? 0, (code, counter) => {
+    const factory = loadFactory(code, job.exports, realmOptions(job), counter);
+    return () => new Subject(factory, job.exports, job.mode);
+  });
+  if (diagnosis !== undefined) write({ type: 'diagnosed', diagnosis });
 }
 
 async function watch({ limitMs, locate }: Job): Promise<void> {

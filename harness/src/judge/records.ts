@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { Mode } from '../checks/manifest.ts';
+import { Diagnosis, DiagnosisRequest } from '../diagnose/records.ts';
 import { Failure, Replay } from '../run/failure.ts';
 import { StallSchema } from '../sockets/reply-schema.ts';
 
@@ -55,6 +56,8 @@ export const Job = z.object({
   locate: z.object({ heapMiB: z.number() }).optional(),
   /** Nothing else runs on the machine, so a timeout in a check with processes is a failure. */
   isAlone: z.boolean().optional(),
+  /** Search for the cause of a failure, instead of running `ids`. */
+  diagnose: DiagnosisRequest.optional(),
 });
 export type Job = z.infer<typeof Job>;
 
@@ -118,6 +121,7 @@ export const JudgeRecord = z.discriminatedUnion('type', [
   z.object({ type: z.literal('end'), outcome: Outcome }),
   /** Written about once a second while a check makes progress. */
   z.object({ type: z.literal('alive') }),
+  z.object({ type: z.literal('diagnosed'), diagnosis: Diagnosis }),
   StallSchema,
   z.object({ type: z.literal('finished') }),
 ]);

@@ -2,7 +2,7 @@ import vm from 'node:vm';
 import './ses-freeze.ts';
 import 'ses';
 import './restore-freeze.ts';
-import { type Counter, counter } from '../node/counter.ts';
+import { type Counter, counter as usualCounter } from '../node/counter.ts';
 import { freezeCompletely, freezeExports, reachableFrom } from './freeze-exports.ts';
 import { hideFrames, SUBMISSION_URL } from './stack.ts';
 
@@ -123,6 +123,7 @@ export function loadFactory(
   code: string,
   exports: Readonly<Record<string, string>>,
   options: RealmOptions,
+  counter: Counter = usualCounter,
 ): Factory {
   if (!options.locked) {
     const make = (vm.runInThisContext(code, { filename: SUBMISSION_URL }) as Instrumented)(counter);

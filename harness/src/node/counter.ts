@@ -31,6 +31,7 @@ const LOOP = 'a loop does not end';
 const CALLS = 'a recursion or a loop does not end, or takes millions of steps';
 
 let count = 0;
+let callCount = 0;
 let caughtCount = 0;
 let isInCall = false;
 /** Why the current call was stopped. */
@@ -85,6 +86,7 @@ function stop(cause: string): never {
  */
 export function withBudget<T>(call: () => T): T {
   if (isInCall) return call();
+  callCount++;
   renewBudget(true);
   try {
     const result = call();
@@ -113,6 +115,11 @@ export function takeEndlessLoop(): EndlessLoop | undefined {
   firstStopped = undefined;
   renewBudget(false);
   return first;
+}
+
+/** The number of the latest handler or direct call. */
+export function callNumber(): number {
+  return callCount;
 }
 
 export function knownLoopCount(): number {

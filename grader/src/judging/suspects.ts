@@ -1,0 +1,144 @@
+/** The code to show for the failure that a student should fix next. */
+import {
+  type Bundles,
+  CPU_LIMIT_MS,
+  type Diagnosis,
+  type DiagnosisRequest,
+  exportsFor,
+  runJudgeProcess,
+  type Structure,
+} from 'harness/runtime';
+import { type JudgedLab, modeOf } from '../labs/catalogue.ts';
+import { GUARD_MS, processOptions } from './judges.ts';
+import { failuresInOrder, type NextFailure, nextFailure } from './next-failure.ts';
+import type { JudgingOptions } from './options.ts';
+import { exporting } from './own-lab.ts';
+import type { CheckFailure, Result, Suspect } from './schema.ts';
+
+type Outline = Structure['outline'];
+type Place = NonNullable<CheckFailure['place']>;
+
+/** A submission as it was judged. */
+export interface JudgedCode {
+  readonly bundles: Bundles;
+  readonly outline: Outline;
+}
+
+const MAX_SUSPECTS = 3;
+
+/** Sets `suspects` of the next failure. The search has its own process, and if that breaks down, the failure keeps its places. */
+export async function addSuspects(
+  result: Result,
+  lab: JudgedLab,
+  { bundles, outline }: JudgedCode,
+  options: JudgingOptions,
+): Promise<void> {
+  const next = nextFailure(result);
+  if (next === undefined || options.inspect !== undefined) return;
+  const { check, failure } = next;
+  const mode = modeOf(lab, check.id);
+  const bundle = bundles.get(mode);
+  const isRepeatable =
+    ['expectation', 'property', 'thrown'].includes(failure.kind) && failure.cause === undefined;
+  if (bundle === undefined || mode === 'processes' || !isRepeatable) return;
+  // With public checks only, staff see the same lines as students.
+  const ids = lab.expected
+    .filter(({ id, hidden }) => id !== check.id && !hidden && modeOf(lab, id) === mode)
+    // Direct calls are compared only with each other.
+    .filter(({ part }) => failure.run !== undefined || part === check.part)
+    .sort((a, b) => Number(b.part === check.part) - Number(a.part === check.part))
+    .map(({ id }) => id);
+  const alsoFailed = failuresInOrder(result)
+    .map(failedCheck)
+    .filter(({ id }) => ids.includes(id));
+  const passedDirectly = result.checks.filter(
+    ({ id, verdict, steps }) => ids.includes(id) && verdict === 'pass' && !steps,
+  );
+  const diagnose: DiagnosisRequest = {
+    target: failedCheck(next),
+    alsoFailed,
+    others: [...new Set([...passedDirectly.map(({ id }) => id), ...ids])].filter(
+      (id) => !alsoFailed.some((one) => one.id === id),
+    ),
+    map: bundle.map,
+    paths: [...result.submission.files, ...(options.own?.files ?? [])]
+      .map(({ path }) => path)
+      .filter((path) => !lab.manifest.given.includes(path)),
+    focus: placesOf(failure).flatMap((place) => functionAt(place, outline) ?? []),
+  };
+  const { diagnosis } = await runJudgeProcess(
+    {
+      submission: bundle.code,
+      exports: exportsFor(exporting(lab, options.own), mode),
+      checks: [...lab.checks],
+      ids: [],
+      seeds: [result.seed],
+      limitMs: CPU_LIMIT_MS,
+      locked: true,
+      mode,
+      diagnose,
+    },
+    { ...processOptions(options), ...(options.signal && { signal: options.signal }) },
+    GUARD_MS,
+  );
+  const suspects = diagnosis && chooseSuspects(failure, diagnosis, outline);
+  if (suspects !== undefined) failure.suspects = suspects;
+}
+
+function failedCheck({ check, failure: { seed, replay, run } }: NextFailure): DiagnosisRequest['target'] {
+  return { id: check.id, seed, replay, rule: run?.firstViolation?.rule };
+}
+
+function placesOf({ place, run, lastCall }: CheckFailure): readonly Place[] {
+  if (place !== undefined) return [place];
+  // The last handler of a simulated run has nothing to do with its failure.
+  if (run !== undefined) return run.firstViolation?.places ?? [];
+  return lastCall === undefined ? [] : [lastCall];
+}
+
+function functionAt(
+  { path, line }: Pick<Place, 'path' | 'line'>,
+  outline: Outline,
+): Outline[number] | undefined {
+  return outline.findLast((one) => one.path === path && one.line <= line && line <= one.endLine);
+}
+
+/** Confirmed repairs come before the place at which the failure showed. Other repairs may only hide it, so they need that place to agree. */
+export function chooseSuspects(
+  failure: CheckFailure,
+  { repairs, cleared }: Diagnosis,
+  outline: Outline,
+): Suspect[] {
+  const repaired = (repair: Diagnosis['repairs'][number]): Suspect => ({
+    path: repair.path,
+    line: repair.line,
+    fn: functionAt(repair, outline)?.name ?? '',
+    reason: repair.isConfirmed ? `matters: the run passes ${repair.how}` : 'affects whether the run fails',
+  });
+  const confirmed = repairs.filter(({ isConfirmed }) => isConfirmed).map(repaired);
+  const shown = (place: Place, reason: string): Suspect => {
+    const { path, line, fn } = place;
+    const around = functionAt(place, outline);
+    return { path, line, ...(around?.line === line && { endLine: around.endLine }), fn, reason };
+  };
+  if (failure.place !== undefined) return distinct([shown(failure.place, 'throws the error'), ...confirmed]);
+  const places = placesOf(failure).filter(
+    (place) =>
+      !cleared.some(({ path, line }) => path === place.path && line === functionAt(place, outline)?.line),
+  );
+  const seen = places.map((place) =>
+    shown(place, failure.run === undefined ? 'was called last' : 'takes part in the wrong step'),
+  );
+  const partial = repairs.map(repaired).filter(({ fn }) => places.some((place) => place.fn === fn));
+  return distinct(
+    confirmed.length > 0
+      ? [...confirmed, ...seen.slice(0, 1).filter(({ fn }) => confirmed.every((one) => one.fn !== fn))]
+      : [...seen.slice(0, 1), ...partial.slice(0, 1), ...seen.slice(1)],
+  );
+}
+
+function distinct(suspects: readonly Suspect[]): Suspect[] {
+  return suspects
+    .filter((one, i) => suspects.findIndex(({ path, line }) => path === one.path && line === one.line) === i)
+    .slice(0, MAX_SUSPECTS);
+}

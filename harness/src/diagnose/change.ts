@@ -1,0 +1,36 @@
+import type { Site, Sites } from './sites.ts';
+
+export interface Edit {
+  readonly site: Site;
+  /** Only statements have code before and after them. */
+  readonly where: 'instead' | 'before' | 'after';
+  readonly code: string;
+}
+
+/** An experiment with the student's code. */
+export interface Change extends Edit {
+  /** Continues "the run passes". */
+  readonly how: string;
+  /** How likely it undoes a mistake, relative to 1 for removing a statement. */
+  readonly odds: number;
+  readonly also?: Edit;
+}
+
+/** One bundle with all changes. The field `change` of its counter has the index of the one that is in effect. */
+export function withSwitches(sites: Sites, changes: readonly Change[]): string {
+  const edits = new Map<Site, (Edit & { readonly test: string })[]>();
+  for (const [index, change] of changes.entries()) {
+    for (const edit of change.also === undefined ? [change] : [change, change.also]) {
+      if (!edits.has(edit.site)) edits.set(edit.site, []);
+      edits.get(edit.site)?.push({ ...edit, test: `${sites.counter}.change===${index}` });
+    }
+  }
+  return sites.wrapped((site) => {
+    const here = edits.get(site);
+    if (here === undefined) return undefined;
+    if (!site.isStatement) return [`(${here.map(({ test, code }) => `${test}?(${code}):`).join('')}`, ')'];
+    const branches = (wanted: Edit['where'], end = ''): string =>
+      here.map(({ where, test, code }) => (where === wanted ? `if(${test}){${code}}${end}` : '')).join('');
+    return [branches('before') + branches('instead', 'else '), branches('after')];
+  });
+}

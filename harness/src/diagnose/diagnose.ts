@@ -1,0 +1,60 @@
+/** Finds the code that causes a failure by experiment: which small change makes the failing run pass, and breaks no other? */
+import type { Body } from '../checks/lab-test.ts';
+import { SourceMap } from '../load/source-map.ts';
+import { type Change, withSwitches } from './change.ts';
+import { expressionChanges } from './expression-changes.ts';
+import { Observer } from './observe.ts';
+import type { Diagnosis, DiagnosisRequest } from './records.ts';
+import { RepairSearch } from './repair-search.ts';
+import { type Site, Sites } from './sites.ts';
+import { statementChanges } from './statement-changes.ts';
+import { clearedSites, isConstant, isIn, weigh } from './suspicion.ts';
+import { type Load, Trials } from './trials.ts';
+import { Vocabulary } from './vocabulary.ts';
+
+const MAX_SITES = 1200;
+const MAX_CHANGES = 2000;
+
+/** `code` is the bundle that was judged. Returns `undefined` if the failure can't be repeated in a short run. */
+export async function diagnose(
+  request: DiagnosisRequest,
+  code: string,
+  bodies: ReadonlyMap<string, Body<unknown>>,
+  seed: number,
+  load: Load,
+): Promise<Diagnosis | undefined> {
+  const sites = new Sites(code, new SourceMap(request.map), request.paths);
+  const trials = new Trials();
+  const seen = await new Observer(sites, trials, load, bodies).observe(request, seed);
+  if (seen === undefined) return undefined;
+  const cleared = clearedSites(sites, seen);
+  const changes = likelyChanges(
+    weigh(sites, seen, request.focus, cleared),
+    new Vocabulary(sites, seen.values),
+  );
+  const counter = { ...trials.counter, change: -1 };
+  const newSubject = load(withSwitches(sites, changes), counter);
+  const subject = newSubject();
+  const repairs = await new RepairSearch(trials, seen, request.focus).find(changes, (change) => {
+    counter.change = changes.indexOf(change);
+    return isConstant(change.site) ? newSubject() : subject;
+  });
+  const isCleared = (lines: DiagnosisRequest['focus'][number]): boolean =>
+    [...cleared].some((site) => isIn(site, lines));
+  return {
+    repairs: repairs.filter((repair) => repair.isConfirmed || !isCleared(repair)),
+    cleared: request.focus.filter(isCleared),
+  };
+}
+
+function likelyChanges(weights: ReadonlyMap<Site, number>, words: Vocabulary): readonly Change[] {
+  return [...weights]
+    .sort(([, a], [, b]) => b - a)
+    .slice(0, MAX_SITES)
+    .flatMap(([site, weight]) => {
+      const changes = site.isStatement ? [...statementChanges(site, words)] : expressionChanges(site, words);
+      return changes.map((change) => ({ ...change, odds: change.odds * weight }));
+    })
+    .sort((a, b) => b.odds - a.odds)
+    .slice(0, MAX_CHANGES);
+}

@@ -1,0 +1,243 @@
+import type { BinaryExpression, CallExpression } from 'acorn';
+import type { Change } from './change.ts';
+import { MAX_VALUES } from './observe.ts';
+import type { Site } from './sites.ts';
+import { isTerm, kindOf, likeness, type Vocabulary } from './vocabulary.ts';
+
+type Options = Generator<readonly [code: string, odds: number, how: string]>;
+
+/** Whether a comparison holds if its left side is smaller, equal and larger. */
+const COMPARISONS: Readonly<Record<string, readonly boolean[]>> = {
+  '<': [true, false, false],
+  '<=': [true, true, false],
+  '===': [false, true, false],
+  '!==': [true, false, true],
+  '>=': [false, true, true],
+  '>': [false, false, true],
+};
+const CONFUSED_OPERATORS = [
+  ['+', '-'],
+  ['+', '*'],
+  ['/', '%'],
+  ['&&', '||'],
+  ['||', '??'],
+  ['+=', '-='],
+  ['+=', '*='],
+  ['+=', '='],
+  ['??=', '='],
+];
+const CONFUSED_METHODS = [
+  ['min', 'max'],
+  ['floor', 'ceil'],
+  ['some', 'every'],
+  ['shift', 'pop'],
+  ['push', 'unshift'],
+  ['add', 'delete'],
+  ['keys', 'values'],
+  ['find', 'findLast'],
+  ['slice', 'splice'],
+  ['sort', 'toSorted'],
+];
+const MAX_QUOTE = 32;
+
+/** The changes of an expression that suit the values that it had. */
+export function expressionChanges(site: Site, words: Vocabulary): readonly Change[] {
+  const isUsed = site.parent.type !== 'ExpressionStatement';
+  const options = [...otherForms(site, words), ...(isUsed ? otherValues(site, words) : [])];
+  return options.map(([code, odds, how]) => ({ site, where: 'instead', code, odds, how }));
+}
+
+/** Code in backticks, unless it is long or shows the work of the bundler. */
+export function quote(code: string, otherwise: string): string {
+  const isPlain = code.length <= MAX_QUOTE && !/[^ -~]|[$`]|__|[a-z]\d+\b/i.test(code);
+  return isPlain ? `\`${code.replaceAll('void 0', 'undefined')}\`` : otherwise;
+}
+
+function partners(pairs: readonly (readonly string[])[], one: string): readonly string[] {
+  return pairs.filter((pair) => pair.includes(one)).flatMap((pair) => pair.filter((other) => other !== one));
+}
+
+function* otherValues(site: Site, words: Vocabulary): Options {
+  const { node, parent, text } = site;
+  const values = words.valuesOf(node);
+  const kind = kindOf(values.find((value) => value !== undefined));
+  const isTest = parent.type !== 'SwitchCase' && 'test' in parent && parent.test === node;
+  const isNegated = parent.type === 'UnaryExpression';
+  const it = quote(text, isTest ? 'this condition' : 'a value here');
+  if (isTest || (kind === 'boolean' && !isNegated)) {
+    const outcomes = new Set(values.map(Boolean));
+    for (const seen of outcomes) yield [`${text},${!seen}`, 1, `if ${it} is ${!seen}`];
+    if (node.type !== 'Literal') yield [`!(${text})`, 0.6, `if ${it} is negated`];
+  }
+  if (
+    (isTest || isNegated || parent.type === 'LogicalExpression') &&
+    values.some((one) => one === 0 || one === '')
+  )
+    yield [`(${text})!==undefined`, 2, `if 0 and '' count as true for ${it}`];
+  const accidental = values.find((one) => Number.isNaN(one) || one === 'undefined' || one === 'null');
+  if (accidental !== undefined) {
+    // The expression that makes such a value is more suspect than those that pass it on.
+    const [bad, defaults] =
+      typeof accidental === 'string' ? [`"${accidental}"`, ['""']] : ['NaN', ['0', '-1']];
+    for (const good of defaults)
+      yield [
+        `(v=>Object.is(v,${bad})?${good}:v)(${text})`,
+        isTerm(site) ? 0.5 : 20,
+        `if ${it} is not ${bad}`,
+      ];
+  }
+  if (kind === 'number' && !isNegated) {
+    const fraction = values.find((one) => Number.isFinite(one) && !Number.isInteger(one));
+    if (fraction !== undefined)
+      yield [
+        `Math.floor(${text})`,
+        isTerm(site) ? 0.5 : 5,
+        `if ${it}, which is ${fraction}, is rounded down`,
+      ];
+    const odds = node.type === 'Literal' ? 1 : 0.35;
+    yield [`(${text})+1`, odds, `if ${it} is larger by 1`];
+    yield [`(${text})-1`, odds, `if ${it} is smaller by 1`];
+    if (values.some((one) => one !== 0)) yield ['0', 0.1, `if ${it} is 0`];
+    if (node.type === 'Literal' && Number(node.value) > 1) {
+      yield [`${text}*10`, 0.3, `if ${it} is much larger`];
+      yield [`Math.ceil(${text}/10)`, 0.3, `if ${it} is much smaller`];
+    }
+  }
+  if (node.type === 'Literal' && typeof node.value === 'string') {
+    for (const other of words.strings.filter((one) => one !== node.value)) {
+      const code = JSON.stringify(other);
+      yield [
+        code,
+        0.02 + 3 * likeness(other, node.value) ** 4,
+        `with ${quote(code, 'another text')} for ${it}`,
+      ];
+    }
+  }
+  const isCollection = ['array', 'set', 'map'].includes(kind);
+  if (isCollection && isTerm(site))
+    yield [
+      kind === 'array' ? `[...${text}]` : `new ${text}.constructor(${text})`,
+      0.15,
+      `with a copy of ${it}`,
+    ];
+  if (node.type === 'ThisExpression' || (kind === 'object' && parent.type === 'MemberExpression')) return;
+  const terms = words.termsAt(site, kind).filter((term) => term.text !== text);
+  const key = parent.type === 'Property' ? words.sites.textOf(parent.key) : text;
+  for (const term of terms) {
+    const alike = Math.max(likeness(term.text, text), likeness(term.text, key));
+    const odds =
+      (isTerm(site) ? 1 : 0.5) * (kind === 'object' ? 0.2 : 1) * (0.7 / (1 + terms.length) + alike / 2);
+    const other = quote(term.text, 'another variable');
+    yield [term.text, odds, `with ${other} for ${it}`];
+    if (kind === 'number') yield [`${term.text}+1`, odds / 5, `with ${other} + 1 for ${it}`];
+  }
+}
+
+function* otherForms(site: Site, words: Vocabulary): Options {
+  const { node, text } = site;
+  switch (node.type) {
+    case 'BinaryExpression':
+    case 'LogicalExpression':
+    case 'AssignmentExpression': {
+      if (/Pattern$|^Private/.test(node.left.type)) return;
+      const { operator } = node;
+      const [left, right] = [`(${words.sites.textOf(node.left)})`, `(${words.sites.textOf(node.right)})`];
+      const isNumber = typeof words.valuesOf(node)[0] === 'number';
+      for (const other of partners(CONFUSED_OPERATORS, operator)) {
+        if (other !== '+=' || isNumber)
+          yield [
+            left + other + right,
+            operator === '=' ? 0.15 : 0.6,
+            `with \`${other}\` for \`${operator}\``,
+          ];
+      }
+      if (operator === 'in') yield [`${right}.has${left}`, 5, 'with `has` for `in`'];
+      if (operator === '=' && isNumber)
+        yield [`${left}=Math.max(${left},${right})`, 0.4, 'if this value never decreases'];
+      if (operator === '-') yield [`${right}-${left}`, 0.5, 'if the sides of `-` are swapped'];
+      if (node.type !== 'AssignmentExpression' && isNumber)
+        for (const side of [left, right]) yield [side, 0.4, `with only one side of \`${operator}\``];
+      if (node.type === 'BinaryExpression') yield* otherComparisons(node, words);
+      return;
+    }
+    case 'UpdateExpression':
+      if (site.parent.type !== 'ExpressionStatement' && site.parent.type !== 'ForStatement') {
+        const variable = words.sites.textOf(node.argument);
+        yield [
+          node.prefix ? variable + node.operator : node.operator + variable,
+          1,
+          `with \`${node.operator}\` on the other side`,
+        ];
+      }
+      return;
+    case 'NewExpression':
+    case 'ArrayExpression': {
+      const kind = kindOf(words.valuesOf(node)[0]);
+      if (kind !== 'set' && kind !== 'array') return;
+      const filled = (items: string): string => (kind === 'set' ? `new Set(${items})` : `[...${items}]`);
+      if (text !== '[]' && text !== 'new Set()') yield [filled('[]'), 0.5, 'if this collection starts empty'];
+      for (const term of words.termsAt(site, 'array'))
+        yield [
+          filled(term.text),
+          0.3,
+          `if this collection starts with ${quote(term.text, 'other elements')}`,
+        ];
+      return;
+    }
+    case 'CallExpression':
+      yield* otherCalls(node, words);
+  }
+}
+
+function* otherComparisons({ left, operator, right }: BinaryExpression, words: Vocabulary): Options {
+  const holds = COMPARISONS[operator] ?? COMPARISONS[`${operator}=`];
+  if (holds === undefined) return;
+  const [a, b] = [words.valuesOf(left), words.valuesOf(right)];
+  const [x, y] = [words.sites.textOf(left), words.sites.textOf(right)];
+  if (typeof a[0] === 'object' && typeof b[0] === 'object')
+    yield [
+      `JSON.stringify(${x})${operator}JSON.stringify(${y})`,
+      3,
+      'if these objects are compared by content',
+    ];
+  const length = Math.max(a.length, b.length);
+  const orders = new Set<number>();
+  for (let i = 0; i < length; i++) {
+    const [first, second] = [a[i % a.length], b[i % b.length]];
+    if (typeof first === 'number' && typeof second === 'number') orders.add(1 + Math.sign(first - second));
+  }
+  for (const [other, wouldHold] of Object.entries(COMPARISONS)) {
+    const differences = [0, 1, 2].filter((order) => holds[order] !== wouldHold[order]);
+    if (differences.some((order) => orders.has(order) || (orders.size > 0 && length === MAX_VALUES)))
+      yield [
+        `(${x})${other}(${y})`,
+        differences.length === 1 ? 2.5 : 0.5,
+        `with \`${other}\` for \`${operator}\``,
+      ];
+  }
+}
+
+function* otherCalls(call: CallExpression, words: Vocabulary): Options {
+  const { callee } = call;
+  const args = call.arguments.map((one) => words.sites.textOf(one));
+  const kinds = call.arguments.map((one) => kindOf(words.valuesOf(one)[0]));
+  if (callee.type !== 'Identifier' && callee.type !== 'MemberExpression') return;
+  for (const [i, arg] of args.entries()) {
+    if (kinds[i] === kinds[i + 1])
+      yield [
+        `${words.sites.textOf(callee)}(${args.toSpliced(i, 1).toSpliced(i + 1, 0, arg)})`,
+        0.4,
+        'if two arguments are swapped',
+      ];
+  }
+  if (callee.type !== 'MemberExpression' || callee.computed || callee.object.type === 'Super') return;
+  const [object, method] = [`(${words.sites.textOf(callee.object)})`, words.sites.textOf(callee.property)];
+  for (const other of partners(CONFUSED_METHODS, method))
+    yield [`${object}.${other}(${args})`, 0.8, `with \`${other}\` for \`${method}\``];
+  if (['sort', 'toSorted'].includes(method) && args.length === 0)
+    yield [`${object}.${method}((a,b)=>a-b)`, 5, 'if this sorts by number'];
+  if (method === 'send')
+    yield [`${object}.broadcast(${args.slice(1)})`, 0.4, 'if all nodes get this message'];
+  if ([call, callee.object].every((one) => Array.isArray(words.valuesOf(one)[0])))
+    yield [object, 0.5, `without ${quote(method, 'this call')}`];
+}

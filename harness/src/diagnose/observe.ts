@@ -1,0 +1,148 @@
+import fc from 'fast-check';
+import type { Body } from '../checks/lab-test.ts';
+import { callNumber } from '../node/counter.ts';
+import type { Subject, SubjectBody } from '../run/subject.ts';
+import type { DiagnosisRequest, FailedCheck } from './records.ts';
+import type { Sites } from './sites.ts';
+import type { Load, Trial, Trials } from './trials.ts';
+
+/** A run of the unchanged submission. */
+export interface Observed extends Trial {
+  readonly check: string;
+  readonly body: SubjectBody;
+  /** By site: in how many calls it ran, and the number of the last one. */
+  readonly hits: Int32Array;
+  readonly lastCalls: Int32Array;
+}
+
+export interface Observations {
+  /** The run to explain. */
+  readonly target: Observed;
+  /** The cheapest run that fails in the same way. */
+  readonly shortest: Observed;
+  /** By site: its first values in that run. */
+  readonly values: readonly (readonly unknown[] | undefined)[];
+  readonly failing: readonly Observed[];
+  readonly passing: readonly Observed[];
+}
+
+export const MAX_VALUES = 400;
+/** The most work for one run, and for all runs of a kind. */
+const TARGET = { run: 12_000, all: 15_000 };
+const FAILING = { run: 1500, all: 3500 };
+const PASSING = { run: 250, all: 6000 };
+/** The work for the random runs of one check. */
+const MAX_COST_OF_CHECK = 200;
+const MAX_SAMPLES = 12;
+
+/** Repeats runs with a bundle that notes which sites run, and their values. */
+export class Observer {
+  readonly #trials: Trials;
+  readonly #bodies: ReadonlyMap<string, Body<unknown>>;
+  readonly #subject: Subject;
+  readonly #hits: Int32Array;
+  readonly #lastCalls: Int32Array;
+  #values: unknown[][] | undefined;
+
+  constructor(sites: Sites, trials: Trials, load: Load, bodies: ReadonlyMap<string, Body<unknown>>) {
+    this.#trials = trials;
+    this.#bodies = bodies;
+    this.#hits = new Int32Array(sites.all.length);
+    this.#lastCalls = new Int32Array(sites.all.length);
+    const counter = { ...trials.counter, see: this.#see };
+    const code = sites.wrapped(({ id, isStatement }) =>
+      isStatement ? [`${sites.counter}.see(${id});`, ''] : [`${sites.counter}.see(${id},`, ')'],
+    );
+    this.#subject = load(code, counter)();
+  }
+
+  readonly #see = (id: number, value: unknown): unknown => {
+    const call = callNumber();
+    if (this.#lastCalls[id] !== call) this.#hits[id] = (this.#hits[id] ?? 0) + 1;
+    this.#lastCalls[id] = call;
+    if (this.#values !== undefined) {
+      this.#values[id] ??= [];
+      if (this.#values[id].length < MAX_VALUES) this.#values[id].push(value);
+    }
+    return value;
+  };
+
+  /** Returns `undefined` if the failure can't be repeated within the budget. */
+  async observe(request: DiagnosisRequest, seed: number): Promise<Observations | undefined> {
+    const { rule } = request.target;
+    const alike = request.alsoFailed.filter((one) => rule !== undefined && one.rule === rule);
+    // An exploration has no single run, but another check may see the same wrong step.
+    const repeat = () => this.#firstFailure([request.target, ...alike], seed);
+    let target = await repeat();
+    if (target !== undefined && target.rule !== rule) {
+      // That wrong step is another mistake.
+      this.#trials.strictness = { stopAtViolation: rule !== undefined, rule };
+      target = await repeat();
+    }
+    if (target === undefined) return undefined;
+    const failed = [...new Set([request.target, ...alike, ...request.alsoFailed])];
+    const runs = [
+      ...(await this.#sample(failed, seed, FAILING)),
+      ...(await this.#sample(
+        request.others.map((id) => ({ id })),
+        seed,
+        PASSING,
+      )),
+    ].sort((a, b) => a.cost - b.cost);
+    const { check, cost } = target;
+    const failing = runs.filter(
+      (run) => run.verdict === 'fail' && (run.check !== check || run.cost !== cost),
+    );
+    const shortest =
+      failing.find((run) => rule !== undefined && run.rule === rule && 2 * run.cost < cost) ?? target;
+    const values: unknown[][] = [];
+    this.#values = values;
+    await this.#run(shortest.check, shortest.body, TARGET.run);
+    return { target, shortest, values, failing, passing: runs.filter(({ verdict }) => verdict !== 'fail') };
+  }
+
+  async #firstFailure(checks: readonly FailedCheck[], seed: number): Promise<Observed | undefined> {
+    const end = this.#trials.spent + TARGET.all;
+    for (const check of checks) {
+      for (const body of this.#runsOf(check, seed, Number.POSITIVE_INFINITY)) {
+        const run = await this.#run(check.id, body, TARGET.run);
+        if (run.verdict === 'fail') return run;
+        if (this.#trials.spent > end) return undefined;
+      }
+    }
+    return undefined;
+  }
+
+  async #sample(checks: readonly FailedCheck[], seed: number, budget: typeof TARGET): Promise<Observed[]> {
+    const runs: Observed[] = [];
+    const end = this.#trials.spent + budget.all;
+    for (const check of checks) {
+      const before = this.#trials.spent;
+      if (before > end) break;
+      for (const body of this.#runsOf(check, seed, MAX_SAMPLES)) {
+        runs.push(await this.#run(check.id, body, budget.run));
+        if (this.#trials.spent - before > MAX_COST_OF_CHECK) break;
+      }
+    }
+    return runs;
+  }
+
+  /** Messages that shrinking removed stay in these runs: correct code may need them. */
+  *#runsOf({ id, replay, seed }: FailedCheck, defaultSeed: number, count: number): Generator<SubjectBody> {
+    const body = this.#bodies.get(id);
+    if (typeof body === 'function') yield body;
+    if (typeof body !== 'object' || body.kind === 'exploration') return;
+    for (const values of [replay?.values, replay?.drawn])
+      if (values !== undefined) yield (student) => body.run(student, ...values);
+    const options = { seed: seed ?? defaultSeed, numRuns: Math.min(count, body.runs) };
+    for (const values of fc.sample(fc.tuple(...body.arbitraries), options))
+      yield (student) => body.run(student, ...values);
+  }
+
+  async #run(check: string, body: SubjectBody, maxCost: number): Promise<Observed> {
+    this.#hits.fill(0);
+    this.#lastCalls.fill(0);
+    const trial = await this.#trials.run(this.#subject, body, maxCost);
+    return { ...trial, check, body, hits: this.#hits.slice(), lastCalls: this.#lastCalls.slice() };
+  }
+}

@@ -1,0 +1,175 @@
+import { type AnyNode, parseExpressionAt } from 'acorn';
+import { childrenOf } from '../load/bundle-tree.ts';
+import type { SourceMap } from '../load/source-map.ts';
+
+/** A statement or an expression of the student that can be observed and replaced. */
+export interface Site {
+  readonly id: number;
+  readonly node: AnyNode;
+  readonly parent: AnyNode;
+  readonly text: string;
+  readonly path: string;
+  readonly line: number;
+  readonly isStatement: boolean;
+  /** The outermost function around it. Absent for constants of modules and initial values of fields. */
+  readonly fn: AnyNode | undefined;
+  /** The class around it. */
+  readonly owner: AnyNode | undefined;
+  /** The local variables that are declared before it. */
+  readonly locals: readonly string[];
+  readonly isInLoop: boolean;
+}
+
+type Scope = Pick<Site, 'fn' | 'owner' | 'locals' | 'isInLoop'>;
+
+const STATEMENT = /^((Expression|Return|If|Break|Continue|Throw|Switch)Statement|VariableDeclaration)$/;
+const EXPRESSION =
+  /^(Identifier|(Template)?Literal|(This|Member|Chain|Call|New|Array|Object|Unary|Binary|Logical|Conditional|Assignment|Update)Expression)$/;
+const LOOP = /^(While|DoWhile|For|ForIn|ForOf)Statement$/;
+
+/** The sites of a bundle that `load/instrument.ts` has made. */
+export class Sites {
+  /** Each site comes before those in it. */
+  readonly all: Site[] = [];
+  /** The name by which the bundle knows its counter. */
+  readonly counter: string;
+  readonly #byNode = new Map<AnyNode, Site>();
+  readonly #code: string;
+  readonly #map: SourceMap;
+  readonly #paths: readonly string[];
+
+  constructor(code: string, map: SourceMap, paths: readonly string[]) {
+    this.#code = code;
+    this.#map = map;
+    this.#paths = paths;
+    const tree = parseExpressionAt(code, 0, { ecmaVersion: 'latest', locations: true });
+    if (tree.type !== 'ArrowFunctionExpression' || tree.params[0] === undefined)
+      throw new Error('the bundle takes no counter');
+    this.counter = this.textOf(tree.params[0]);
+    for (const child of childrenOf(tree.body))
+      this.#visit(child, tree.body, { fn: undefined, owner: undefined, locals: [], isInLoop: false });
+  }
+
+  at(node: AnyNode | undefined): Site | undefined {
+    return node && this.#byNode.get(node);
+  }
+
+  textOf({ start, end }: AnyNode): string {
+    return this.#code.slice(start, end);
+  }
+
+  /** The bundle with texts before and after sites. */
+  wrapped(around: (site: Site) => readonly [string, string] | undefined): string {
+    const insertions = this.all.flatMap((site) => {
+      const { id, node, parent, isStatement, text } = site;
+      const texts = around(site);
+      if (texts === undefined) return [];
+      const key = parent.type === 'Property' && parent.shorthand ? `${text}:` : '';
+      const [open, close] = isStatement && statementsOf(parent).length === 0 ? ['{', '}'] : [key, ''];
+      return [
+        { at: node.start, order: id + 1, text: open + texts[0] },
+        { at: node.end, order: -id, text: texts[1] + close },
+      ];
+    });
+    insertions.sort((a, b) => a.at - b.at || a.order - b.order);
+    const pieces = insertions.map(({ at, text }, i) => this.#code.slice(insertions[i - 1]?.at, at) + text);
+    return pieces.join('') + this.#code.slice(insertions.at(-1)?.at);
+  }
+
+  #visit(node: AnyNode, parent: AnyNode, outer: Scope): void {
+    const isCounting = [this.counter, `let ${this.counter}`].some((one) =>
+      this.#code.startsWith(one, node.start),
+    );
+    if (
+      (isCounting && node.type !== 'SequenceExpression') ||
+      /Pattern$|^RestElement$|^MetaProperty$/.test(node.type)
+    )
+      return;
+    this.#add(node, parent, outer);
+    let scope = outer;
+    if (node.type === 'ClassBody') scope = { ...scope, owner: node };
+    if (LOOP.test(node.type)) scope = { ...scope, isInLoop: true };
+    if ('params' in node) {
+      // esbuild wraps each module in a method that is named after its file.
+      const isModule = parent.type === 'Property' && parent.key.type === 'Literal';
+      const locals = [...scope.locals, ...node.params.flatMap(variablesIn)];
+      scope = { ...scope, fn: scope.fn ?? (isModule ? undefined : node), locals, isInLoop: false };
+    }
+    for (const child of node.type === 'Property' ? [node.value] : childrenOf(node)) {
+      this.#visit(child, node, scope);
+      if (child.type === 'VariableDeclaration' && scope.fn !== undefined)
+        scope = {
+          ...scope,
+          locals: [...scope.locals, ...child.declarations.flatMap(({ id }) => variablesIn(id))],
+        };
+    }
+  }
+
+  #add(node: AnyNode, parent: AnyNode, scope: Scope): void {
+    const isStatement = STATEMENT.test(node.type);
+    const isSite = isStatement
+      ? scope.fn !== undefined && !LOOP.test(parent.type)
+      : EXPRESSION.test(node.type) && isValue(node, parent);
+    // The other code of a module is mostly the bundler's.
+    const isConstant = node.type === 'Literal' && parent.type !== 'ExpressionStatement';
+    if (!isSite || !node.loc || !(scope.fn || scope.owner || isConstant)) return;
+    const { line, column } = node.loc.start;
+    const place = this.#map.place([{ fn: '', line, column: column + 1 }]);
+    if (place === undefined || !this.#paths.includes(place.path)) return;
+    const text = this.textOf(node);
+    const site = {
+      ...scope,
+      id: this.all.length,
+      node,
+      parent,
+      text,
+      isStatement,
+      path: place.path,
+      line: place.line,
+    };
+    this.all.push(site);
+    this.#byNode.set(node, site);
+  }
+}
+
+/** Whether `f(node)` can stand in the place of an expression, if `f` returns its argument. */
+function isValue(node: AnyNode, parent: AnyNode): boolean {
+  if (isInChain(node)) return false;
+  if (
+    ['id', 'key', 'label', 'callee', 'tag', 'quasi', 'param'].some(
+      (role) => Reflect.get(parent, role) === node,
+    )
+  )
+    return false;
+  switch (parent.type) {
+    case 'MemberExpression':
+      return parent.computed || parent.object === node;
+    case 'AssignmentExpression':
+    case 'ForInStatement':
+    case 'ForOfStatement':
+      return parent.left !== node;
+    case 'UnaryExpression':
+      return !['delete', 'typeof', 'void'].includes(parent.operator);
+    default:
+      return parent.type !== 'UpdateExpression' && !('params' in parent);
+  }
+}
+
+function isInChain(node: AnyNode): boolean {
+  if (node.type === 'MemberExpression') return node.optional || isInChain(node.object);
+  return node.type === 'CallExpression' && (node.optional || isInChain(node.callee));
+}
+
+/** The variables that a piece of code names. */
+export function variablesIn(node: AnyNode): readonly string[] {
+  if (node.type === 'Identifier') return [node.name];
+  if (node.type === 'Property') return variablesIn(node.value);
+  if (node.type === 'MemberExpression' && !node.computed) return variablesIn(node.object);
+  return childrenOf(node).flatMap(variablesIn);
+}
+
+/** The statements of a block or a `case`. */
+export function statementsOf(node: AnyNode): readonly AnyNode[] {
+  if (node.type === 'SwitchCase') return node.consequent;
+  return node.type === 'BlockStatement' || node.type === 'StaticBlock' ? node.body : [];
+}

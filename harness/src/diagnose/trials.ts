@@ -1,0 +1,81 @@
+import { PLAIN, type RunOptions } from '../checks/current-run.ts';
+import { LinearizabilityUnknown } from '../linearizability/history-report.ts';
+import { type Counter, callNumber } from '../node/counter.ts';
+import { RunFailed, type Subject, type SubjectBody } from '../run/subject.ts';
+
+/** Evaluates a bundle, and returns a function that makes a subject with new modules. */
+export type Load = (code: string, counter: Counter) => () => Subject;
+
+/** Which wrong steps make a run fail. */
+export type Strictness = Pick<RunOptions, 'stopAtViolation' | 'rule'>;
+
+export interface Trial {
+  /** `cut`: it had not failed when it reached its limit. */
+  readonly verdict: 'pass' | 'fail' | 'cut';
+  /** The rule of its wrong step. */
+  readonly rule: string | undefined;
+  readonly steps: number;
+  readonly isSimulated: boolean;
+  /** About one for each call into the submission. */
+  readonly cost: number;
+}
+
+/** Changed code often loops forever, so a call gets much less than its usual budget. */
+const MAX_COUNT_IN_CALL = 20_000;
+/** So many iterations and function calls take as long as a simulated step. */
+const COUNTS_PER_STEP = 300;
+const COST_OF_START = 8;
+const STOP = Object.freeze(new Error('the trial is over'));
+
+/** Makes runs whose only result is whether they pass, and counts their work. */
+export class Trials {
+  spent = 0;
+  strictness: Strictness = { stopAtViolation: true };
+  #call = 0;
+  #countInCall = 0;
+  #limit = Number.POSITIVE_INFINITY;
+  #stopped: 'fail' | 'cut' | undefined;
+
+  readonly #count = (): void => {
+    if (this.#call !== callNumber()) {
+      this.#call = callNumber();
+      this.#countInCall = 0;
+      if (++this.spent > this.#limit) this.#stopped ??= 'cut';
+    }
+    if (++this.#countInCall % COUNTS_PER_STEP === 0) this.spent++;
+    if (this.#countInCall > MAX_COUNT_IN_CALL) this.#stopped ??= 'fail';
+    if (this.#stopped !== undefined) throw STOP;
+  };
+
+  readonly counter: Counter = {
+    call: this.#count,
+    caught: this.#count,
+    iterate: this.#count,
+    enter: () => 0,
+  };
+
+  async run(subject: Subject, body: SubjectBody, maxCost: number): Promise<Trial> {
+    const before = this.spent;
+    this.spent += COST_OF_START;
+    this.#limit = before + maxCost;
+    const end = (verdict: Trial['verdict'], steps: number, rule?: string): Trial => ({
+      verdict: this.#stopped ?? verdict,
+      rule,
+      steps,
+      isSimulated: steps > 0,
+      cost: this.spent - before,
+    });
+    try {
+      return end('pass', (await subject.run(body, { ...PLAIN, ...this.strictness, isTrial: true })).steps);
+    } catch (error) {
+      if (error instanceof LinearizabilityUnknown) return end('cut', 1);
+      if (!(error instanceof RunFailed)) throw error;
+      return end('fail', error.steps, error.failure.run?.firstViolation?.rule);
+    } finally {
+      subject.console.take();
+      this.#stopped = undefined;
+      this.#countInCall = 0;
+      this.#limit = Number.POSITIVE_INFINITY;
+    }
+  }
+}

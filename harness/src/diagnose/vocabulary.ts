@@ -1,0 +1,106 @@
+import { types } from 'node:util';
+import type { AnyNode } from 'acorn';
+import { ownValue } from '../sim/own-value.ts';
+import type { Observations } from './observe.ts';
+import { type Site, type Sites, variablesIn } from './sites.ts';
+
+/** A variable or field, such as `this.log.length`, with a value that it had. */
+export interface Term {
+  readonly text: string;
+  readonly value: unknown;
+  readonly kind: string;
+}
+
+const TERM = /^[\p{ID_Start}_$][\p{ID_Continue}$]*(\.[\p{ID_Start}_$][\p{ID_Continue}$]*)*$/u;
+const MAX_FIELDS = 24;
+
+export function isTerm({ node, text }: Site): boolean {
+  return node.type !== 'Literal' && TERM.test(text);
+}
+
+export function kindOf(value: unknown): string {
+  if (Array.isArray(value)) return 'array';
+  if (types.isSet(value)) return 'set';
+  if (types.isMap(value)) return 'map';
+  return value === null ? 'undefined' : typeof value;
+}
+
+/** From 0 to 1: how alike the last names of two terms are. */
+export function likeness(a: string, b: string): number {
+  const [x = '', y = ''] = [a, b].map((text) => text.slice(text.lastIndexOf('.') + 1).toLowerCase());
+  if (x === y) return 1;
+  let shared = 0;
+  for (let i = 0; i + 1 < x.length; i++) if (y.includes(x.slice(i, i + 2))) shared++;
+  return shared / Math.max(x.length, y.length);
+}
+
+/** What the student could have written at a site: changes are made of the submission's own names. */
+export class Vocabulary {
+  readonly sites: Sites;
+  readonly strings: readonly string[];
+  /** Calls and assignments, with the local variables that they use. */
+  readonly actions: readonly (Site & { readonly needs: readonly string[] })[];
+  readonly #called = new Set<string>();
+  readonly #values: Observations['values'];
+  /** By class for fields of `this`, otherwise by function. */
+  readonly #terms = new Map<AnyNode | undefined, Map<string, Term>>();
+
+  constructor(sites: Sites, values: Observations['values']) {
+    this.sites = sites;
+    this.#values = values;
+    this.actions = sites.all
+      .filter(({ node }) => node.type === 'ExpressionStatement')
+      .map((site) => ({
+        ...site,
+        needs: variablesIn(site.node).filter((name) => site.locals.includes(name)),
+      }));
+    const literals = sites.all.map(({ node }) => node.type === 'Literal' && node.value);
+    this.strings = [...new Set(literals.filter((value) => typeof value === 'string'))];
+    for (const site of sites.all) {
+      const { parent, node } = site;
+      if (site.isStatement)
+        for (const [, name = ''] of site.text.matchAll(/\.([\w$]+)\(/g)) this.#called.add(name);
+      const value = this.valuesOf(node).findLast((one) => one !== undefined);
+      if (isTerm(site)) this.#learn(site, site.text, value);
+      if (parent.type === 'VariableDeclarator') this.#learn(site, sites.textOf(parent.id), value);
+    }
+  }
+
+  /** The values of an expression in the failing run. */
+  valuesOf(node: AnyNode): readonly unknown[] {
+    return node.type === 'Literal' ? [node.value] : (this.#values[this.sites.at(node)?.id ?? -1] ?? []);
+  }
+
+  /** Whether the submission calls a method with this name anywhere. */
+  isUsed(method: string): boolean {
+    return this.#called.has(method);
+  }
+
+  localsAt({ fn, locals }: Site): readonly Term[] {
+    return [...(this.#terms.get(fn)?.values() ?? [])].filter(({ text }) =>
+      locals.includes(text.split('.')[0] ?? ''),
+    );
+  }
+
+  fieldsAt({ owner }: Site): readonly Term[] {
+    return owner === undefined ? [] : [...(this.#terms.get(owner)?.values() ?? [])];
+  }
+
+  termsAt(site: Site, kind: string): readonly Term[] {
+    return [...this.localsAt(site), ...this.fieldsAt(site)].filter((term) => term.kind === kind);
+  }
+
+  #learn({ fn, owner }: Site, name: string, whole: unknown): void {
+    const scope = /^this\b/.test(name) ? owner : fn;
+    const terms = this.#terms.get(scope) ?? new Map<string, Term>();
+    this.#terms.set(scope, terms);
+    const add = (text: string, value: unknown): void => {
+      if (value !== undefined && !terms.has(text) && TERM.test(text))
+        terms.set(text, { text, value, kind: kindOf(value) });
+    };
+    add(name, whole);
+    if (kindOf(whole) !== 'object') return;
+    for (const key of Object.keys(Object(whole)).slice(0, MAX_FIELDS))
+      add(`${name}.${key}`, ownValue(whole, key));
+  }
+}
