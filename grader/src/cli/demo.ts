@@ -42,7 +42,7 @@ export async function demo(course: Course): Promise<number> {
       console.log(`${'─'.repeat(paper.width)}\n${paper.colour.bold(title)}\n`);
       const result = await judgeSubmission(lab, { ...course, safetyLimit: true }, { folder });
       results.push(result);
-      console.log(`${sheet(result, { paper, source: sourceOf(folder, lab) })}\n`);
+      console.log(`${sheet(result, { paper, isReport: true, source: sourceOf(folder, lab) })}\n`);
       const shown = result.checks.find(({ id }) => id === result.limit?.check);
       if (shown?.failure === undefined) continue;
       const code = { folder, files: readStudentFiles(folder, lab).files };

@@ -65,14 +65,12 @@ export function positionOf(
   return index >= 0 ? index : stages.length + parts.findIndex(({ id }) => id === check.part);
 }
 
-/** Plain calls come before runs, runs with a wrong step before others, scripted before random, and short before long. */
+/** Plain calls come before runs, runs with a wrong step before others, scripted before random before explored, and short before long. */
 export function simplestFirst(a: CheckFailure, b: CheckFailure): number {
   const vagueness = ({ run, place }: CheckFailure): number =>
     run === undefined ? 0 : (place ?? run.firstViolation) ? 1 : 2;
+  const breadth = ({ run, seed }: CheckFailure): number =>
+    run?.trace?.untimed ? 2 : Number(seed !== undefined);
   const length = ({ run }: CheckFailure): number => run?.shrunkFrom ?? run?.steps ?? 0;
-  return (
-    vagueness(a) - vagueness(b) ||
-    Number(a.seed !== undefined) - Number(b.seed !== undefined) ||
-    length(a) - length(b)
-  );
+  return vagueness(a) - vagueness(b) || breadth(a) - breadth(b) || length(a) - length(b);
 }

@@ -45,7 +45,7 @@ interface Layout {
   readonly maxSteps: number;
   /** No empty lines, one line for the stages, and one for all other causes. */
   readonly isCompact?: boolean;
-  /** Without notes, and without the labels that a replay shows too. */
+  /** Without notes, prints and the picture. */
   readonly isBare?: boolean;
 }
 
@@ -209,7 +209,7 @@ function findingBlocks(
   const hints = codeHintsOf(failure, result.hints ?? [], source);
   const labels: Readonly<Record<string, string | false | undefined>> = {
     Printed: !isBare && shortened(check.output, MIN_OUTPUT_LINES + maxSteps),
-    Handout: !isBare && requirementOf(failure),
+    Handout: requirementOf(failure),
     // A slip in the code comes with its own fix.
     Hint: hints.length === 0 && hintOf(failure, check.hint),
     Picture: !isBare && picture?.(name),
