@@ -18,6 +18,7 @@ import { score, withRequirements } from './score.ts';
 import { shrinkNeeded } from './shrink-needed.ts';
 import { readStudentFiles } from './student-files.ts';
 import { addSuspects } from './suspects.ts';
+import { withHints } from './with-hints.ts';
 
 export interface CheckOptions extends JudgingOptions {
   /** Run exactly these checks. */
@@ -112,7 +113,7 @@ export async function judgeSubmission(
     if (isShrunkNow || found.length > 0 || result.deductions?.some(({ failure }) => failure !== undefined))
       options.draw?.(result, judged, memory);
   }
-  return result;
+  return withHints(result, submission.files, lab);
 }
 
 function replayed(

@@ -158,6 +158,8 @@ export const ResultProblem = z.object({
   line: z.int(),
   column: z.int(),
   message: z.string(),
+  /** The compiler's number for a type error. */
+  code: z.int().optional(),
   instead: z.string().optional(),
   /** The surrounding lines. */
   frame: z.string().optional(),

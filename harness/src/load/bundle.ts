@@ -6,6 +6,7 @@ import { type Output, resolveImports, runEsbuild } from './esbuild.ts';
 import { instrument } from './instrument.ts';
 import { NotExamined, type Problem } from './problem.ts';
 import { hasPrivateNames, hasRenamedClasses, isRefusedBySes } from './rewrite-needs.ts';
+import { findSimilarFile } from './similar-file.ts';
 import { isCode, type SourceFile } from './source/submission.ts';
 import { SourceMap } from './source-map.ts';
 import { SOURCE_PREFIX } from './stack.ts';
@@ -56,7 +57,12 @@ export async function bundleSubmission(
   const paths = [...new Set(Object.values(exports))];
   const missing = paths.filter((path) => !texts.has(path));
   const existing = paths.filter((path) => texts.has(path));
-  const problems = missing.map(missingFile);
+  const problems = missing.map((path) =>
+    missingFile(
+      path,
+      [...texts.keys()].filter((one) => !paths.includes(one)),
+    ),
+  );
   const loads = new Map(missing.map((path) => [path, new Set([path])]));
   const build = (some: readonly string[]) => buildFiles(texts, some, mode, debuggerFolder === undefined);
   let built = await build(existing);
@@ -189,13 +195,17 @@ function inlineMap(code: string, map: string, folder: string): string {
   return `${code}\n//# sourceMappingURL=data:application/json;base64,${inline}`;
 }
 
-function missingFile(path: string): Problem {
+function missingFile(path: string, paths: Iterable<string>): Problem {
+  const similar = findSimilarFile(path, paths);
   return {
     kind: 'missing',
     path,
     line: 0,
     column: 0,
     message: `${path} is missing`,
-    instead: 'The checks need it under this name: restore it with git, or copy it from the starter code.',
+    instead:
+      similar !== undefined
+        ? `The checks need exactly this name. Rename ${similar}: git mv "${similar}" ${path}`
+        : 'The checks need it under this name: restore it with git, or copy it from the starter code.',
   };
 }

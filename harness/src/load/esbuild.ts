@@ -3,6 +3,7 @@ import { posix } from 'node:path';
 import { type BuildOptions, type BuildResult, build, type Message, type Plugin, stop } from 'esbuild';
 import { ALLOWED_MODULES } from './allowed-modules.ts';
 import { NotExamined, type Problem } from './problem.ts';
+import { findSimilarFile } from './similar-file.ts';
 import { builtFile } from './source/installation.ts';
 import { isCode } from './source/submission.ts';
 import { SOURCE_PREFIX } from './stack.ts';
@@ -98,7 +99,9 @@ export function resolveImports(files: ReadonlyMap<string, string>, isProcess: bo
         const target = posix.join(folder, path).replace(/\/$/, '');
         const file = candidates(target).find((name) => files.has(name));
         if (file !== undefined) return { path: file, namespace: 'submission' };
-        return { errors: [{ text: `"${path}" not found among the files of this lab` }] };
+        const similar = findSimilarFile(target, files.keys());
+        const fix = similar === undefined ? '' : `. There is ${similar}: rename it, or correct the import`;
+        return { errors: [{ text: `"${path}" not found among the files of this lab${fix}` }] };
       });
       onLoad({ filter: /.*/, namespace: 'submission' }, ({ path }) => {
         const text = files.get(path) ?? '';

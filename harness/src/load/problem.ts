@@ -8,6 +8,8 @@ export interface Problem {
   readonly line: number;
   readonly column: number;
   readonly message: string;
+  /** The compiler's number for a type error. */
+  readonly code?: number;
   /** What to write instead. */
   readonly instead?: string;
 }

@@ -101,7 +101,7 @@ function findCompiler(): string {
   return getExePath();
 }
 
-const ERROR_LINE = /^(.+?)\((\d+),(\d+)\): error (TS\d+): (.*)$/;
+const ERROR_LINE = /^(.+?)\((\d+),(\d+)\): error TS(\d+): (.*)$/;
 
 function parseErrors(stdout: string, { folder, files }: Submission): readonly Problem[] {
   const problems: Problem[] = [];
@@ -124,7 +124,8 @@ function parseErrors(stdout: string, { folder, files }: Submission): readonly Pr
       path,
       line: Number(line),
       column: Number(column),
-      message: `${message} (${code})`,
+      message: `${message} (TS${code})`,
+      code: Number(code),
     });
   }
   return problems;

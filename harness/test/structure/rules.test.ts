@@ -162,7 +162,7 @@ const SOURCES: Readonly<Record<string, readonly string[]>> = {
     `///  »@ts-nocheck here\nconst x = 1;`,
     `const x = 1; // @ts-nocheck\n// @ts-ignore\nconst y = '// @ts-nocheck';\n// @ts-expect-error\nconst z = 1;`,
   ],
-  syntax: [`const x = 1 +»;\nlet y = 0;`, `class A {\n  f() {\n»`, `a»\0b`, `const s = 'x»\n;`],
+  syntax: [`const x = 1 +»;\nlet y = 0;`, `class A {\n  f() »{\n`, `a»\0b`, `const s = 'x»\n;`],
 };
 
 describe.each(Object.entries(SOURCES))('rule %s', (rule, sources) => {

@@ -9,6 +9,7 @@ import { moduleState } from './module-state.ts';
 import type { RuleContext } from './rule.ts';
 import type { RuleId, StructureError } from './structure-error.ts';
 import { synchronous } from './synchronous.ts';
+import { findSyntaxCause } from './syntax-cause.ts';
 
 export interface StructureOptions {
   /** Whether a file may use async and promises. */
@@ -51,7 +52,10 @@ function checkTree(path: string, tree: Ts.SourceFile, options: StructureOptions)
     errors.push({ rule, path, line: line + 1, column: character + 1, message, instead });
   };
 
-  for (const { start, message } of syntaxErrors(tree)) report(start, 'syntax', message, '');
+  const invalid = syntaxErrors(tree);
+  const cause = invalid[0] && findSyntaxCause(tree, invalid[0].start);
+  for (const { start, message } of cause === undefined ? invalid : [cause])
+    report(start, 'syntax', message, '');
   if (errors.length > 0) return errors;
 
   if (options.inProcess?.(path) === true) return errors;

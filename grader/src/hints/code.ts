@@ -1,0 +1,91 @@
+import { join, posix } from 'node:path';
+import { installationRoot, isCode, type SourceFile } from 'harness/runtime';
+import { Project, ts } from 'ts-morph';
+
+/** What hints need to know about a lab. */
+export interface LabOutline {
+  /** The files that checks load. */
+  readonly entries: readonly string[];
+  readonly given: readonly string[];
+  readonly requirements: readonly string[];
+}
+
+/** A submission with its types. None of it runs. */
+export interface Code {
+  readonly checker: ts.TypeChecker;
+  /** The loaded files that the student wrote, with their paths. */
+  readonly own: ReadonlyMap<ts.SourceFile, string>;
+  readonly given: ReadonlySet<ts.SourceFile>;
+  /** All syntax nodes of `own`. */
+  readonly nodes: readonly ts.Node[];
+}
+
+/** A likely mistake. The message includes the fix. */
+export interface Slip {
+  readonly at: ts.Node;
+  readonly message: string;
+  /** Whether it causes a type error outside of `at`. */
+  readonly causes?: (error: ts.Node) => boolean;
+}
+
+/** Returns a message if `node` is a slip, or a whole slip to point elsewhere. */
+export type Rule = (node: ts.Node, code: Code) => string | Slip | undefined;
+
+/** Kept, so that `--watch` parses the standard library only once. */
+let project: Project | undefined;
+
+export function readCode(files: readonly SourceFile[], lab: LabOutline): Code {
+  project ??= createProject();
+  for (const old of project.getSourceFiles()) project.removeSourceFile(old);
+  const own = new Map<ts.SourceFile, string>();
+  const given = new Set<ts.SourceFile>();
+  for (const { path, text } of importedFiles(files, lab.entries)) {
+    // The file exists only in memory.
+    const name = join(installationRoot(), '.submission', path);
+    const tree = project.createSourceFile(name, text, { overwrite: true }).compilerNode;
+    if (lab.given.includes(path)) given.add(tree);
+    else own.set(tree, path);
+  }
+  const checker = project.getTypeChecker().compilerObject;
+  return { checker, own, given, nodes: [...own.keys()].flatMap((tree) => descendants(tree)) };
+}
+
+function createProject(): Project {
+  return new Project({
+    compilerOptions: {
+      target: ts.ScriptTarget.ES2023,
+      lib: ['lib.es2023.d.ts'],
+      module: ts.ModuleKind.Preserve,
+      moduleResolution: ts.ModuleResolutionKind.Bundler,
+      types: [],
+      strict: true,
+      noUncheckedIndexedAccess: true,
+      allowImportingTsExtensions: true,
+      paths: { 'harness/student': [join(installationRoot(), 'harness/src/student.ts')] },
+    },
+  });
+}
+
+function importedFiles(files: readonly SourceFile[], entries: readonly string[]): ReadonlySet<SourceFile> {
+  const stem = (path: string): string => path.replace(/(\/index)?\.[jt]s$/, '');
+  const code = files.filter(isCode);
+  const found = new Set(code.filter(({ path }) => entries.includes(path)));
+  for (const { path, text } of found) {
+    for (const { fileName } of ts.preProcessFile(text).importedFiles) {
+      const target = stem(posix.join(posix.dirname(path), fileName));
+      for (const file of code) if (stem(file.path) === target) found.add(file);
+    }
+  }
+  return found;
+}
+
+/** `root` and the nodes in it, in the order of the text. It doesn't look inside nodes that `isOpaque` accepts. */
+export function descendants(root: ts.Node, isOpaque?: (node: ts.Node) => boolean): ts.Node[] {
+  const found: ts.Node[] = [];
+  const visit = (node: ts.Node): void => {
+    found.push(node);
+    if (!isOpaque?.(node)) ts.forEachChild(node, visit);
+  };
+  visit(root);
+  return found;
+}

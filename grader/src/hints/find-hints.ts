@@ -1,0 +1,95 @@
+import type { SourceFile } from 'harness/runtime';
+import type { ts } from 'ts-morph';
+import { CLASS_RULES } from './classes.ts';
+import { type Code, type LabOutline, type Rule, readCode, type Slip } from './code.ts';
+import { COLLECTION_RULES } from './collections.ts';
+import { EXPRESSION_RULES } from './expressions.ts';
+import { unmatchedNames } from './names.ts';
+import { positionOf, startsWith } from './syntax.ts';
+import { FIXES, rulesFor } from './type-error-causes.ts';
+
+export interface Hint {
+  readonly path: string;
+  readonly line: number;
+  readonly column: number;
+  readonly message: string;
+}
+
+export interface CompilerError extends Hint {
+  readonly code?: number | undefined;
+  readonly instead?: string | undefined;
+}
+
+export interface Findings {
+  /** The type errors. Those with the same known cause are one error, at the line of the cause. */
+  readonly errors: readonly CompilerError[];
+  /** The slips that cause no type error. */
+  readonly hints: readonly Hint[];
+}
+
+const RULES: readonly Rule[] = [...CLASS_RULES, ...COLLECTION_RULES, ...EXPRESSION_RULES];
+
+/** Reads a submission for mistakes that are typical of newcomers to TypeScript, and explains its type `errors`. */
+export function findHints(
+  files: readonly SourceFile[],
+  lab: LabOutline,
+  errors: readonly CompilerError[] = [],
+): Findings {
+  const code = readCode(files, lab);
+  const slips = [
+    ...RULES.flatMap((rule) => code.nodes.flatMap((node) => apply(rule, node, code))),
+    ...unmatchedNames(code, lab),
+  ];
+  const toHint = ({ at, message }: Slip): Hint => ({
+    path: code.own.get(at.getSourceFile()) ?? '',
+    ...positionOf(at),
+    message,
+  });
+  const causes = errors.map((error) => causeOf(error, slips, code));
+  const explained = distinct(causes.filter((cause) => cause !== undefined)).map((cause): CompilerError => {
+    const hint = toHint(cause);
+    const effects = errors.filter((_, i) => isSame(cause, causes[i]));
+    const lines = [...new Set(effects.map(({ line }) => line))].filter((line) => line !== hint.line);
+    const instead = `The compiler reports this mistake in ${lines.length === 1 ? 'line' : 'lines'} ${lines.join(', ')}.`;
+    return { ...hint, code: effects[0]?.code, ...(lines.length > 0 && { instead }) };
+  });
+  const others = errors
+    .filter((_, i) => causes[i] === undefined)
+    .map((error) => {
+      const instead = FIXES[error.code ?? 0];
+      return instead === undefined ? error : { ...error, instead };
+    });
+  return {
+    errors: [...explained, ...others],
+    hints: distinct(slips.filter((slip) => !causes.includes(slip))).map(toHint),
+  };
+}
+
+function apply(rule: Rule, node: ts.Node, code: Code): Slip[] {
+  const found = rule(node, code);
+  if (found === undefined) return [];
+  return [typeof found === 'string' ? { at: node, message: found } : found];
+}
+
+function causeOf(error: CompilerError, slips: readonly Slip[], code: Code): Slip | undefined {
+  const token = code.nodes.findLast((node) => {
+    if (node.parent === undefined || code.own.get(node.getSourceFile()) !== error.path) return false;
+    if (node.getWidth() === 0) return false;
+    const { line, column } = positionOf(node);
+    return line === error.line && column === error.column;
+  });
+  if (token === undefined) return undefined;
+  return (
+    slips.find(({ causes }) => causes?.(token)) ??
+    slips.find(({ at }) => startsWith(at, token)) ??
+    rulesFor(error.code ?? 0).flatMap((rule) => apply(rule, token, code))[0]
+  );
+}
+
+function isSame(first: Slip, second: Slip | undefined): boolean {
+  return first.message === second?.message && first.at.getSourceFile() === second.at.getSourceFile();
+}
+
+function distinct(slips: readonly Slip[]): Slip[] {
+  return slips.filter((slip, i) => slips.findIndex((one) => isSame(slip, one)) === i);
+}

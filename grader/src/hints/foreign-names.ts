@@ -1,0 +1,97 @@
+import type { Kind } from './types.ts';
+
+/** Each key lists names from Java or Python. The value is what to write instead. */
+type Translations = Readonly<Record<string, string>>;
+
+const KEYED: Translations = {
+  'length len count': '$.size',
+  'contains containsKey includes': '$.has(x)',
+  'remove discard pop': '$.delete(x)',
+  isEmpty: '$.size === 0',
+  'map filter some every find reduce sort join slice indexOf': '[...$].#(…)',
+};
+
+const INDEXED: Translations = {
+  'size len': '$.length',
+  'contains has': '$.includes(x)',
+  isEmpty: '$.length === 0',
+  index: '$.indexOf(x)',
+};
+
+const MEMBERS: Partial<Record<Kind, Translations>> = {
+  Set: {
+    ...KEYED,
+    'push append put set': '$.add(x)',
+    'copy clone': 'new Set($)',
+    'addAll update union': 'new Set([...$, ...other])',
+    intersection: '[...$].filter((x) => other.has(x))',
+    difference: '[...$].filter((x) => !other.has(x))',
+  },
+  Map: {
+    ...KEYED,
+    'put add push': '$.set(key, value)',
+    getOrDefault: '$.get(key) ?? fallback',
+    'items entrySet': '$.entries()',
+    keySet: '$.keys()',
+    'copy clone': 'new Map($)',
+    'putIfAbsent setdefault computeIfAbsent': 'if (!$.has(key)) $.set(key, value)',
+  },
+  array: {
+    ...INDEXED,
+    'append add': '$.push(x)',
+    'extend addAll': '$.push(...others)',
+    get: '$[index]',
+    set: '$[index] = x',
+    'remove delete': '$.splice(index, 1)',
+    insert: '$.splice(index, 0, x)',
+    clear: '$.length = 0',
+    'copy clone stream': '[...$]',
+    'sort reverse': '[...$].#(…)',
+    'poll popleft': '$.shift()',
+  },
+  string: {
+    ...INDEXED,
+    equals: '$ === other',
+    upper: '$.toUpperCase()',
+    lower: '$.toLowerCase()',
+    strip: '$.trim()',
+    join: 'parts.join($)',
+  },
+  number: { equals: '$ === other', compareTo: '$ - other' },
+};
+
+const GLOBALS: Translations = {
+  self: 'this',
+  True: 'true',
+  False: 'false',
+  'None nil': 'undefined',
+  len: 'array.length` or `set.size',
+  'print println System': 'console.log(…)',
+  range: 'for (let i = 0; i < n; i++)',
+  enumerate: 'array.entries()',
+  'max min': 'Math.#(a, b)` or `Math.#(...numbers)',
+  'abs floor ceil': 'Math.#(x)',
+  sorted: '[...numbers].sort((a, b) => a - b)',
+  'int long Integer': 'number` for the type, or `Math.trunc(x)',
+  'float double': 'number',
+  bool: 'boolean',
+  str: 'string` for the type, or `String(x)',
+  'HashMap TreeMap dict': 'Map',
+  'HashSet TreeSet set': 'Set',
+  'ArrayList LinkedList List list': 'Array',
+};
+
+function translate(translations: Translations, name: string): string | undefined {
+  return Object.entries(translations)
+    .find(([names]) => names.split(' ').includes(name))?.[1]
+    .replaceAll('#', name);
+}
+
+/** The TypeScript for `target.name`. */
+export function translateMember(kind: Kind, target: string, name: string): string | undefined {
+  return translate(MEMBERS[kind] ?? {}, name)?.replaceAll('$', () => target);
+}
+
+export function translateGlobal(name: string): string | undefined {
+  return translate(GLOBALS, name);
+}
