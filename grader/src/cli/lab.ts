@@ -194,7 +194,7 @@ async function findShrunk(
 ): Promise<SavedFailure> {
   const memory = new SavedFailures(lab.manifest.id);
   if (memory.find(options.replay).failure.run?.isUnshrunk)
-    await checkOf(lab, course, folder, options)({}, () => {});
+    await checkOf(lab, course, folder, options)({ skipsSuspects: true }, () => {});
   return memory.find(options.replay);
 }
 

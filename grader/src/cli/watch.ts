@@ -17,7 +17,7 @@ import { type View, WatchScreen } from '../reports/watch-screen.ts';
 import { UsageError } from '../usage-error.ts';
 
 export type Check = (
-  options: Pick<JudgingOptions, 'first' | 'signal'>,
+  options: Pick<JudgingOptions, 'first' | 'signal' | 'skipsSuspects'>,
   onProgress: (progress: Progress) => void,
 ) => Promise<{ readonly result: Result; readonly view: View }>;
 

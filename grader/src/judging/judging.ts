@@ -99,7 +99,7 @@ export async function judgeSubmission(
     ...(judged.extra === undefined ? {} : { extra: extraResult(judged.extra, lab, explain) }),
     judgeStarts: judged.starts,
   } satisfies Result);
-  await addSuspects(result, lab, code, options);
+  if (options.skipsSuspects !== true) await addSuspects(result, lab, code, options);
   if (memory !== undefined && options.replay === undefined) {
     remember(memory, result, judged.extra, saved);
     options.draw?.(result, judged, memory);

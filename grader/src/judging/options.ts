@@ -29,6 +29,8 @@ export interface JudgingOptions {
   readonly first?: SavedFailure | undefined;
   /** Stops the checks, and rejects with its reason. */
   readonly signal?: AbortSignal | undefined;
+  /** Don't search for the faulty line, because only the run is needed. */
+  readonly skipsSuspects?: boolean | undefined;
   /** Multiplies all timeouts: 4 for checks that run again after a timeout. */
   readonly patience?: number | undefined;
   /**
