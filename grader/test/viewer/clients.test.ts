@@ -5,6 +5,7 @@ import { exampleFile, readLab } from '../../src/labs/catalogue.ts';
 import { diagramSvg, layOut } from '../../src/viewer/diagram/index.ts';
 import { mermaidDiagram } from '../../src/viewer/export/mermaid.ts';
 import { shivizLog } from '../../src/viewer/export/shiviz.ts';
+import { causesOf } from '../../src/viewer/failure-page/related-steps.ts';
 import { run } from './runs.ts';
 
 const trace = Trace.parse(JSON.parse(readFileSync(exampleFile(readLab(5)), 'utf8')));
@@ -24,6 +25,11 @@ describe('clients', () => {
       'request 100 0 delivered',
       'reply 0 100 delivered',
     ]);
+  });
+
+  it('pass on causes: a redirect causes the next request', () => {
+    const [redirected, repeated] = trace.steps.slice(-2);
+    expect(causesOf(repeated, trace)).toContain(redirected.step);
   });
 
   it('are in all exports', () => {

@@ -241,3 +241,15 @@ describe('a page', () => {
     expect(await page.locator('.counterexample li').allTextContents()).toEqual(['acceptor.handle(<1>)']);
   });
 });
+
+describe('suspects', () => {
+  const files = { 'a.ts': 'one();\ntwo();\nthree();' };
+
+  it.each([PINGED, undefined])('come first, with their lines and their reason (%#)', async (trace) => {
+    const suspects = [{ path: 'a.ts', line: 2, endLine: 3, fn: 'f', reason: 'sets <b> to 1.5' }];
+    const page = await openPage(written('suspects', { trace, files, suspects }));
+    const first = page.locator('.side > :first-child');
+    expect(await first.locator('.note').innerText()).toBe('sets <b> to 1.5');
+    expect(await first.locator('.line.wrong code').allInnerTexts()).toEqual(['two();', 'three();']);
+  });
+});

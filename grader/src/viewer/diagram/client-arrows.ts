@@ -6,7 +6,7 @@ import { labelOf, type Picture, typeOf } from './picture.ts';
 /** A trace has no steps of clients, so an arrow stays in the row of its node's step. */
 const SLANT = 16;
 /** How far before the lane a lost answer ends. */
-const SHORT = 18;
+const SHORT = 12;
 const MAX_TEXT = 44;
 
 /** The arrows between the clients' lanes and the steps of nodes. */

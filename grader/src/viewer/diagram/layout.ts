@@ -62,7 +62,7 @@ const FIRST = 44;
 /** Space to the right of the last column, for labels. */
 const LAST = 170;
 /** Distance between the last lane of a client and the first column. */
-const AFTER_LANES = 160;
+const AFTER_LANES = 190;
 /** With lanes, labels also have room to the left. */
 const LAST_WITH_LANES = 90;
 const MIN_COLUMN = 110;

@@ -5,7 +5,7 @@ export const DIAGRAM_STYLE = `
 .diagram .header text{font-weight:650;font-size:14px}
 .diagram .tick text{fill:var(--soft);stroke:none;font-size:11px;font-variant-numeric:tabular-nums}
 .diagram .wrong-row{fill:var(--bad-bg)}
-.diagram .selected-row{fill:none;stroke:var(--link);stroke-width:1.5}
+.diagram .selected-row{fill:var(--link);fill-opacity:.08;stroke:var(--link);stroke-opacity:.25}
 .diagram #stripes line{stroke:var(--faint);stroke-width:2}
 .diagram .side0{fill:var(--side0)}.diagram .side1{fill:var(--side1)}.diagram .side2{fill:var(--side2)}
 .diagram .striped{fill:url(#stripes);opacity:.45}

@@ -89,7 +89,7 @@ function titleOf(step: TraceStep, { labels }: Picture): string {
   if (event.type === 'deliver')
     return label(`Node ${node} receives ${labelOf(event.message, labels)} from node ${event.from}`, 300);
   if (event.type === 'request')
-    return label(`Client ${event.client} sends node ${node} ${labelOf(event.request, labels)}`, 300);
+    return label(`Client ${event.client} sends ${labelOf(event.request, labels)} to node ${node}`, 300);
   const text = formatStep(step);
   return label(text.charAt(0).toUpperCase() + text.slice(1), 300);
 }

@@ -19,8 +19,8 @@ ${[0, 1, 2, 3, 4, 5, 6].map((i) => `.flight.c${i}{color:var(--c${i})}`).join('')
 .deliver:hover:enabled{background:var(--paper)}.deliver:hover:enabled::before{border-top-style:solid}
 .icon{position:relative;min-width:26px;height:22px;margin:0 0 2px 6px;padding:0 4px;font-size:11px;line-height:1;color:var(--soft)}
 .local{position:relative;display:grid;padding-top:14px}
-.local fieldset{flex-direction:column;flex-wrap:nowrap;align-items:center;gap:6px;padding:0 6px}
-.local button{max-width:100%;padding:3px 10px;font-size:13px;background:var(--paper);overflow-wrap:anywhere}
+.local fieldset{justify-content:center;align-content:flex-start;justify-self:center;max-width:190px;gap:4px;padding:0 4px}
+.local button{max-width:100%;padding:2px 7px;font-size:13px;background:var(--paper);overflow-wrap:anywhere}
 .local i{margin-right:7px;font-style:normal;font-size:11px}
 .local .fault{color:var(--soft);border-style:dashed}
 .alternatives{display:flex;flex-direction:column;align-items:flex-start;gap:10px;font-size:13px}
