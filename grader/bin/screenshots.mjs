@@ -1,14 +1,28 @@
-// Staff: `node grader/bin/screenshots.mjs` takes the screenshots for docs/ from real failures of mutants and the term of `npm run demo -- term`. Needs Chromium.
+// Staff: `node grader/bin/screenshots.mjs [runs|term]` takes the screenshots for docs/ from real failures of mutants and a synthetic term. Needs Chromium.
+
 import { spawn, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { build } from 'esbuild';
+import { micromark } from 'micromark';
+import { gfm, gfmHtml } from 'micromark-extension-gfm';
 import { chromium } from 'playwright-core';
 import { root } from './build.mjs';
 
 const PROGRAM = join(root, 'grader', 'bin', 'run.mjs');
 const INTO = join(root, 'docs', 'pictures');
+const MUTANT = 'ignores-reported-values';
+/** GitHub renders the feedback. This is close to its look. */
+const MARKDOWN_STYLE = `body{font:16px/1.5 system-ui;margin:28px}table{border-collapse:collapse}td,th{border:1px solid #ccc;padding:4px 12px}
+pre{background:#f5f6f8;padding:16px;overflow:auto}img{max-width:100%}`;
+const [only] = process.argv.slice(2);
+if (![undefined, 'runs', 'term'].includes(only)) {
+  console.error(`Unknown argument: ${only}. Use runs, term, or none for both.`);
+  process.exit(2);
+}
 const home = mkdtempSync(join(tmpdir(), 'lab-screenshots-'));
 
 /** The reference with a mutant's change, in a folder of its own. */
@@ -63,17 +77,52 @@ async function shoot(name, url, { width = 1280, height = 860 }, act = async () =
   console.log(`docs/pictures/${name}.png`);
 }
 
-try {
-  mkdirSync(INTO, { recursive: true });
-  const ignored = failure('lab4-paxos', 'ignores-reported-values', 'pn-agreement');
+function run(...words) {
+  const { status, stdout, stderr } = spawnSync(process.execPath, [PROGRAM, ...words], { cwd: home });
+  // Exit code 1 means that something needs attention, which the term is meant to show.
+  if (status !== 0 && status !== 1) throw new Error(`${words.join(' ')} failed: ${stdout}${stderr}`);
+}
+
+/** The bundle must be inside the project, to find the labs. */
+async function loadPicturedTerm() {
+  const outfile = join(root, 'node_modules', '.cache', 'pictured-term.cjs');
+  await build({
+    entryPoints: [join(root, 'grader', 'demo-term', 'pictured-term.ts')],
+    outfile,
+    bundle: true,
+    platform: 'node',
+    external: ['esbuild', 'ts-morph', 'playwright-core'],
+    logLevel: 'error',
+    define: { 'import.meta.dirname': '__dirname', 'import.meta.url': JSON.stringify(pathToFileURL(outfile)) },
+  });
+  return createRequire(import.meta.url)(outfile);
+}
+
+async function shootRuns() {
+  const ignored = failure('lab4-paxos', MUTANT, 'pn-agreement');
   await shoot('wrong-step', ignored, {});
-  spawnSync(process.execPath, [PROGRAM, 'lab4', '--example'], { cwd: home });
+  run('lab4', '--example');
   const example = pathToFileURL(join(home, '.lab', 'lab4-example.html')).href;
   // The step in which the new leader starts a round.
   await shoot('../for-students/run', `${example}#18`, {});
-  const term = join(home, 'term');
-  const run = (...words) => spawnSync(process.execPath, [PROGRAM, ...words], { cwd: home });
-  run('demo', 'term', '--students', '20', '--groups', '8', '--out', term);
+  run('lab5', '--example');
+  await shoot(
+    '../for-students/lab5',
+    pathToFileURL(join(home, '.lab', 'lab5-example.html')).href,
+    { height: 940 },
+    async (page) => {
+      await page.keyboard.press('End');
+      await page.waitForURL(/#\d+$/);
+    },
+  );
+}
+
+async function shootTerm() {
+  // It stays, so that a second run reuses the results.
+  const term = join(tmpdir(), 'lab-screenshots-term');
+  const { createPicturedTerm, picturedFeedback } = await loadPicturedTerm();
+  createPicturedTerm(term, MUTANT);
+  run('grade', 'batch', '--private', term);
   const report = await serve('report', '--serve', '--by', 'Tove', '--private', term);
   await shoot('report', `${report.address}report/labs/lab4.html`, {});
   await shoot('submission', `${report.address}report/labs/lab4.html`, {}, (page) =>
@@ -82,13 +131,33 @@ try {
   report.stop();
   run('report', 'oral', '--lab', '4', '--private', term);
   const packets = pathToFileURL(join(term, 'oral', 'index.html')).href;
-  await shoot('oral-exam', packets, { width: 900, height: 1000 }, (page) =>
+  await shoot('oral-exam', packets, { width: 900, height: 840 }, (page) =>
     page
+      // Some names in the term test how pages escape them. This group has none of those.
+      .locator('tr', { hasText: 'group-05' })
       .getByRole('link', { name: /^Page: packet/ })
-      // The first names in the term test how pages escape them.
-      .last()
+      .first()
       .click(),
   );
+  run('report', 'release', '--lab', '4', '--by', 'Tove', '--private', term);
+  const pages = picturedFeedback(term);
+  const html = micromark(pages.get('lab4.md'), {
+    allowDangerousHtml: true,
+    extensions: [gfm()],
+    htmlExtensions: [gfmHtml()],
+  });
+  const feedback = `<!doctype html><meta charset="utf-8"><style>${MARKDOWN_STYLE}</style>${html}`;
+  for (const [path, text] of [...pages, ['feedback.html', feedback]]) {
+    mkdirSync(dirname(join(home, path)), { recursive: true });
+    writeFileSync(join(home, path), text);
+  }
+  await shoot('feedback', pathToFileURL(join(home, 'feedback.html')).href, { width: 900, height: 1150 });
+}
+
+try {
+  mkdirSync(INTO, { recursive: true });
+  if (only !== 'term') await shootRuns();
+  if (only !== 'runs') await shootTerm();
 } finally {
   await browser.close();
   rmSync(home, { recursive: true, force: true });

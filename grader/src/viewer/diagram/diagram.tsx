@@ -66,7 +66,14 @@ export function Diagram(props: DiagramProps): JSX.Element {
         ) : null,
       )}
       {chosen === undefined || !inSight({ y1: chosen.y, y2: chosen.y }) ? null : (
-        <rect class="selected-row" x={5} y={chosen.y - 18} width={width - 10} height={36} rx={8} />
+        <rect
+          class={chosen.isWrong ? 'selected-row on-wrong' : 'selected-row'}
+          x={5}
+          y={chosen.y - 18}
+          width={width - 10}
+          height={36}
+          rx={8}
+        />
       )}
       {layout.ticks
         .filter(({ y }) => inSight({ y1: y, y2: y }))

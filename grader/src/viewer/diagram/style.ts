@@ -6,6 +6,7 @@ export const DIAGRAM_STYLE = `
 .diagram .tick text{fill:var(--soft);stroke:none;font-size:11px;font-variant-numeric:tabular-nums}
 .diagram .wrong-row{fill:var(--bad-bg)}
 .diagram .selected-row{fill:var(--link);fill-opacity:.08;stroke:var(--link);stroke-opacity:.25}
+.diagram .on-wrong{fill:none;stroke:var(--bad);stroke-opacity:.5}
 .diagram #stripes line{stroke:var(--faint);stroke-width:2}
 .diagram .side0{fill:var(--side0)}.diagram .side1{fill:var(--side1)}.diagram .side2{fill:var(--side2)}
 .diagram .striped{fill:url(#stripes);opacity:.45}

@@ -107,7 +107,7 @@ function Flight({ flight, isUp, layout, text, onChoose }: FlightProps): JSX.Elem
   const type = typeof message === 'object' && message !== null ? Reflect.get(message, 'type') : undefined;
   const color = Math.max(0, layout.types.indexOf(String(type))) % COLORS;
   const direction = from === to ? 'loop' : from < to ? 'right' : 'left';
-  const name = `${text} from ${from} to ${to}`;
+  const name = `${label(text, 80)} from ${from} to ${to}`;
   return (
     <div class={`flight ${direction} c${color}`} style={{ paddingLeft: `${left}px` }}>
       <button
