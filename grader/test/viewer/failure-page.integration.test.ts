@@ -76,7 +76,7 @@ describe('the picture of a failed check', () => {
       /^First wrong step: node \d proposed "v\d-\d+" in round \d+/,
     );
     const side = page.getByRole('complementary', { name: 'Selected step' });
-    expect(await side.locator('.line.wrong').textContent()).toContain('chooseValue');
+    expect(await side.locator('.suspects .code').first().textContent()).toContain('vrnd');
     expect(await side.locator('.note').allTextContents()).toContainEqual(
       expect.stringMatching(/^sends accept \d+ "v\d-[\d.]+" to 0\b.*, 1\b.*, 2\b/),
     );
