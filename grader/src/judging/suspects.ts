@@ -106,7 +106,7 @@ function functionAt(
 /** Confirmed repairs come before the place at which the failure showed. Other repairs may only hide it, so they need that place to agree. */
 export function chooseSuspects(
   failure: CheckFailure,
-  { repairs, cleared }: Diagnosis,
+  { repairs, cleared, telltale }: Diagnosis,
   outline: Outline,
 ): Suspect[] {
   const repaired = (repair: Diagnosis['repairs'][number]): Suspect => ({
@@ -129,12 +129,21 @@ export function chooseSuspects(
   const seen = places.map((place) =>
     shown(place, failure.run === undefined ? 'was called last' : 'takes part in the wrong step'),
   );
+  if (confirmed.length > 0) {
+    // The wrong step, or the caller in another file, may be the better place for the same repair.
+    const other =
+      failure.run &&
+      seen.find(({ path, fn }, i) => confirmed.every((one) => (i === 0 ? one.fn !== fn : one.path !== path)));
+    return [...distinct(confirmed), ...(other ? [other] : [])];
+  }
   const partial = repairs.map(repaired).filter(({ fn }) => places.some((place) => place.fn === fn));
-  return distinct(
-    confirmed.length > 0
-      ? [...confirmed, ...seen.slice(0, 1).filter(({ fn }) => confirmed.every((one) => one.fn !== fn))]
-      : [...seen.slice(0, 1), ...partial.slice(0, 1), ...seen.slice(1)],
-  );
+  const rare = (telltale === undefined ? [] : [telltale]).map(({ path, line, passed, compared }) => ({
+    path,
+    line,
+    fn: functionAt({ path, line }, outline)?.name ?? '',
+    reason: `runs in the failing runs, but in ${passed} of ${compared} passing ones`,
+  }));
+  return distinct([...seen.slice(0, 1), ...partial.slice(0, 1), ...rare, ...seen.slice(1)]);
 }
 
 function distinct(suspects: readonly Suspect[]): Suspect[] {

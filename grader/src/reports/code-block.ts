@@ -32,6 +32,7 @@ interface Row {
 
 const INDENT = '  ';
 const MAX_CODE_LINES = 20;
+const MAX_DISTANCE = 5;
 const MAX_SPOTS = 5;
 const UNKNOWN = "We don't know which line causes this.";
 
@@ -79,8 +80,20 @@ function spotsOf(failure: CheckFailure, hints: readonly CodeHint[]): readonly Sp
 /** The other lines that help to understand a spot, the most useful first. */
 function surroundings({ line, endLine }: Spot, lines: readonly string[]): number[] {
   const count = Math.min(MAX_CODE_LINES, (endLine ?? endOfBlock(lines, line) ?? line) - line);
-  const numbers = count > 0 ? Array.from({ length: count }, (_, i) => line + 1 + i) : [line - 1, line + 1];
+  const numbers =
+    count > 0
+      ? Array.from({ length: count }, (_, i) => line + 1 + i)
+      : neighbors(line, lines, endLine === undefined ? MAX_DISTANCE : 1);
   return numbers.filter((number) => (lines[number - 1] ?? '').trim() !== '');
+}
+
+/** The nearest lines first, up to an empty line on each side. */
+function neighbors(line: number, lines: readonly string[], distance: number): number[] {
+  const numbers: number[] = [];
+  for (const direction of [-1, 1])
+    for (let i = 1; i <= distance && lines[line + i * direction - 1]?.trim(); i++)
+      numbers.push(line + i * direction);
+  return numbers.sort((a, b) => Math.abs(a - line) - Math.abs(b - line));
 }
 
 /** The spots of one function share a heading and an excerpt. */

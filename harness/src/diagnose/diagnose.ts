@@ -8,7 +8,7 @@ import type { Diagnosis, DiagnosisRequest } from './records.ts';
 import { RepairSearch } from './repair-search.ts';
 import { type Site, Sites } from './sites.ts';
 import { statementChanges } from './statement-changes.ts';
-import { clearedSites, isConstant, isIn, weigh } from './suspicion.ts';
+import { clearedSites, isConstant, isIn, telltaleOf, weigh } from './suspicion.ts';
 import { type Load, Trials } from './trials.ts';
 import { Vocabulary } from './vocabulary.ts';
 
@@ -28,10 +28,8 @@ export async function diagnose(
   const seen = await new Observer(sites, trials, load, bodies).observe(request, seed);
   if (seen === undefined) return undefined;
   const cleared = clearedSites(sites, seen);
-  const changes = likelyChanges(
-    weigh(sites, seen, request.focus, cleared),
-    new Vocabulary(sites, seen.values),
-  );
+  const weights = weigh(sites, seen, request.focus, cleared);
+  const changes = likelyChanges(weights, new Vocabulary(sites, seen.values));
   const counter = { ...trials.counter, change: -1 };
   const newSubject = load(withSwitches(sites, changes), counter);
   const subject = newSubject();
@@ -41,7 +39,9 @@ export async function diagnose(
   });
   const isCleared = (lines: DiagnosisRequest['focus'][number]): boolean =>
     [...cleared].some((site) => isIn(site, lines));
+  const telltale = telltaleOf(weights, seen);
   return {
+    ...(telltale && !isCleared(telltale) && { telltale }),
     repairs: repairs.filter((repair) => repair.isConfirmed || !isCleared(repair)),
     cleared: request.focus.filter(isCleared),
   };

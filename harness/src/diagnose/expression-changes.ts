@@ -184,6 +184,12 @@ function* otherForms(site: Site, words: Vocabulary): Options {
         ];
       return;
     }
+    case 'ObjectExpression': {
+      const made = Object(words.valuesOf(node)[0]);
+      for (const name of site.locals.filter((one) => !Object.hasOwn(made, one)))
+        yield [`{...${text},${name}}`, 0.15, `if this object has ${quote(name, 'one more field')}`];
+      return;
+    }
     case 'CallExpression':
       yield* otherCalls(node, words);
   }

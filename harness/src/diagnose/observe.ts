@@ -50,9 +50,12 @@ export class Observer {
     this.#hits = new Int32Array(sites.all.length);
     this.#lastCalls = new Int32Array(sites.all.length);
     const counter = { ...trials.counter, see: this.#see };
-    const code = sites.wrapped(({ id, isStatement }) =>
-      isStatement ? [`${sites.counter}.see(${id});`, ''] : [`${sites.counter}.see(${id},`, ')'],
-    );
+    const code = sites.wrapped(({ id, isStatement, isEntry, locals, parent }) => {
+      if (!isStatement) return [`${sites.counter}.see(${id},`, ')'];
+      if (!isEntry) return [`${sites.counter}.see(${id});`, ''];
+      const self = sites.textOf(parent).includes('super(') ? [] : ['this:this'];
+      return [`${sites.counter}.see(${id},{${[...self, ...locals]}});`, ''];
+    });
     this.#subject = load(code, counter)();
   }
 

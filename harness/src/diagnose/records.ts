@@ -33,8 +33,6 @@ export type DiagnosisRequest = z.infer<typeof DiagnosisRequest>;
 const Repair = Lines.extend({
   /** Continues "the run passes". */
   how: z.string(),
-  /** It adds a statement, which might as well be a few lines away. */
-  isAddition: z.boolean(),
   /** It also repairs most similar failures, and breaks none of the runs that were tried. */
   isConfirmed: z.boolean(),
 });
@@ -43,6 +41,8 @@ export type Repair = z.infer<typeof Repair>;
 export const Diagnosis = z.object({
   /** The best first. */
   repairs: z.array(Repair),
+  /** Code that runs in all runs that fail alike, and in few of the `compared` ones that pass. */
+  telltale: Lines.extend({ passed: z.int(), compared: z.int() }).optional(),
   /** The functions of `focus` that checks call directly, and whose file is part of no such check that fails. */
   cleared: z.array(Lines),
 });

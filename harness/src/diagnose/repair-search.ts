@@ -71,9 +71,8 @@ export class RepairSearch {
     return findings
       .filter(({ change }, i) => findings.findIndex((other) => isSamePlace(other.change, change)) === i)
       .slice(0, MAX_REPAIRS)
-      .map(({ change: { site, how, where }, isSound, repaired }) => ({
+      .map(({ change: { site, how }, isSound, repaired }) => ({
         ...{ path: site.path, line: site.line, endLine: site.line, how },
-        isAddition: where !== 'instead',
         isConfirmed: isSound && repaired === best,
       }));
   }
@@ -90,9 +89,15 @@ export class RepairSearch {
       .filter((run) => ranIn(run, change.site) || (run.rule && run.rule === target.rule))
       .slice(0, MAX_FAILING.runs);
     let [passed, failed] = [1, 0];
-    for (const run of failing) {
-      if (await passes(run)) passed++;
-      else if (++failed > passed + 1) break;
+    // In unfinished work, most other runs fail for other reasons.
+    const isRelated = ({ rule, check }: Observed): boolean =>
+      check === target.check || (rule !== undefined && rule === target.rule);
+    const unrepaired = new Set(failing.filter(isRelated));
+    for (const run of new Set([...unrepaired, ...failing])) {
+      if (await passes(run)) {
+        passed++;
+        unrepaired.delete(run);
+      } else if (++failed > passed + 1) break;
     }
     const repaired = passed / (1 + failing.length);
     if (target !== shortest && !(await passes(target))) return undefined;
@@ -116,7 +121,7 @@ export class RepairSearch {
     // So far, the run may only not have failed yet.
     const isSound =
       isConvincing &&
-      repaired > 0.5 &&
+      (repaired > 0.5 || (target.isSimulated && unrepaired.size === 0 && passed > 1)) &&
       (first.verdict === 'pass' ||
         (await passes({ ...shortest, cost: shortest.cost + MAX_COST_OF_PASSING })));
     return { change, repaired, isSound };

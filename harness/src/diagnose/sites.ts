@@ -11,6 +11,8 @@ export interface Site {
   readonly path: string;
   readonly line: number;
   readonly isStatement: boolean;
+  /** The counter's statement at the start of a function. Even an empty function has it. */
+  readonly isEntry: boolean;
   /** The outermost function around it. Absent for constants of modules and initial values of fields. */
   readonly fn: AnyNode | undefined;
   /** The class around it. */
@@ -80,6 +82,8 @@ export class Sites {
     const isCounting = [this.counter, `let ${this.counter}`].some((one) =>
       this.#code.startsWith(one, node.start),
     );
+    if (isCounting && parent.type === 'BlockStatement' && parent.end === outer.fn?.end)
+      this.#add(node, parent, outer, true);
     if (
       (isCounting && node.type !== 'SequenceExpression') ||
       /Pattern$|^RestElement$|^MetaProperty$/.test(node.type)
@@ -105,7 +109,7 @@ export class Sites {
     }
   }
 
-  #add(node: AnyNode, parent: AnyNode, scope: Scope): void {
+  #add(node: AnyNode, parent: AnyNode, scope: Scope, isEntry = false): void {
     const isStatement = STATEMENT.test(node.type);
     const isSite = isStatement
       ? scope.fn !== undefined && !LOOP.test(parent.type)
@@ -123,6 +127,7 @@ export class Sites {
       node,
       parent,
       text,
+      isEntry,
       isStatement,
       path: place.path,
       line: place.line,
@@ -163,6 +168,7 @@ function isInChain(node: AnyNode): boolean {
 /** The variables that a piece of code names. */
 export function variablesIn(node: AnyNode): readonly string[] {
   if (node.type === 'Identifier') return [node.name];
+  if (node.type === 'AssignmentPattern') return variablesIn(node.left);
   if (node.type === 'Property') return variablesIn(node.value);
   if (node.type === 'MemberExpression' && !node.computed) return variablesIn(node.object);
   return childrenOf(node).flatMap(variablesIn);

@@ -19,6 +19,12 @@ export function* statementChanges(site: Site, words: Vocabulary): Generator<Chan
   const isAction = node.type === 'ExpressionStatement';
   const isExit = /^(Return|Break|Continue|Throw)/.test(node.type);
   const isLast = index === siblings.length - 1;
+  if (site.isEntry) {
+    if (!isLast) return;
+    for (const [code, odds, how] of missingActions(site, words))
+      yield { site, where: 'after', code, odds: 3 * odds, how: `${how} in here` };
+    return;
+  }
   const removal = { site, where: 'instead', code: '' } as const;
   if (isAction || (isExit && parent.type !== 'IfStatement' && node.type !== 'ReturnStatement'))
     yield { ...removal, odds: 1, how: 'without this statement' };
@@ -29,7 +35,7 @@ export function* statementChanges(site: Site, words: Vocabulary): Generator<Chan
   if (isAction) {
     for (const [i, sibling] of siblings.entries()) {
       const other = words.sites.at(sibling);
-      if (other === undefined || i === index) continue;
+      if (other === undefined || other.isEntry || i === index) continue;
       const also = { site: other, where: i < index ? 'before' : 'after', code: text } as const;
       const how = `if this statement runs ${i < index ? 'earlier' : 'later'}`;
       yield { ...removal, also, odds: 0.4 / Math.abs(i - index), how };
@@ -50,7 +56,7 @@ export function* statementChanges(site: Site, words: Vocabulary): Generator<Chan
     if (isLast && !isExit) yield { site, where: 'after', code, odds, how: `${how} after this` };
   }
   // Guards come before a block's first action.
-  if (previous?.node.type === 'ExpressionStatement') return;
+  if (previous?.node.type === 'ExpressionStatement' && !previous.isEntry) return;
   for (const [test, odds, how] of missingGuards(site, words))
     yield { site, where: 'before', code: `if(${test})${isInLoop ? 'continue' : 'return'}`, odds, how };
 }
@@ -68,13 +74,18 @@ function* missingActions(site: Site, words: Vocabulary): Options {
     const { text, kind } = field;
     for (const [name, arity] of methodsOf(field)) {
       const odds = words.isUsed(name) ? 0.06 / (1 + 4 * arity) : 0.6;
-      for (const arg of arity === 0 ? [''] : locals.map((local) => local.text)) {
+      for (const arg of arity === 0 ? [''] : ['this', ...locals.map((local) => local.text)]) {
         const code = `${text}.${name}(${arg});`;
         if (!copies.has(code)) yield [code, odds, `with a call of ${quote(name, 'a method')}`];
       }
     }
-    if (text.split('.').length !== 2) continue;
     const how = `if ${quote(text, 'a field')} is updated`;
+    if (text.split('.').length !== 2) {
+      for (const local of locals)
+        if (text !== 'this' && local.kind === kind && likeness(text, local.text) === 1)
+          yield [`${text}=${local.text}`, 0.3, how];
+      continue;
+    }
     for (const update of UPDATES[kind] ?? []) yield [text + update, 0.1, how];
     for (const local of locals) {
       if (local.kind === kind) yield [`${text}=${local.text}`, 0.03 + 0.3 * likeness(text, local.text), how];

@@ -1,5 +1,5 @@
 import type { Observations, Observed } from './observe.ts';
-import type { Lines } from './records.ts';
+import type { Diagnosis, Lines } from './records.ts';
 import type { Site, Sites } from './sites.ts';
 
 export function isIn({ path, line }: Site, lines: Lines): boolean {
@@ -48,4 +48,28 @@ export function weigh(
     return spectrum * (0.4 + recency + rarity / 2 + named) * (cleared.has(site) ? 0.05 : 1);
   };
   return new Map(ran.map((site) => [site, weightOf(site)]));
+}
+
+/** Fewer runs say nothing, and neither does code that many passing runs reach. */
+const TELLTALE = { minCompared: 5, maxShare: 0.25 };
+
+/** The statement that tells failing runs from passing ones best, unless another function does that equally well. */
+export function telltaleOf(
+  weights: ReadonlyMap<Site, number>,
+  { target, failing, passing }: Observations,
+): Diagnosis['telltale'] {
+  const alike = failing.filter(
+    ({ rule, isSimulated }) => rule === target.rule && isSimulated === target.isSimulated,
+  );
+  const compared = passing.filter(({ isSimulated }) => isSimulated === target.isSimulated);
+  const ranked = [...weights]
+    .filter(([site]) => site.isStatement && alike.every((run) => ranIn(run, site)))
+    .map(([site, weight]) => ({ site, weight, passed: compared.filter((run) => ranIn(run, site)).length }))
+    .sort((a, b) => a.passed - b.passed || b.weight - a.weight);
+  const [best] = ranked;
+  if (best === undefined || alike.length === 0 || compared.length < TELLTALE.minCompared) return undefined;
+  const { site, passed } = best;
+  const hasRival = ranked.some((other) => other.passed === passed && other.site.fn !== site.fn);
+  if (hasRival || passed > TELLTALE.maxShare * compared.length) return undefined;
+  return { path: site.path, line: site.line, endLine: site.line, passed, compared: compared.length };
 }

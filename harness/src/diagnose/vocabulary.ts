@@ -49,7 +49,7 @@ export class Vocabulary {
     this.sites = sites;
     this.#values = values;
     this.actions = sites.all
-      .filter(({ node }) => node.type === 'ExpressionStatement')
+      .filter(({ node, isEntry }) => node.type === 'ExpressionStatement' && !isEntry)
       .map((site) => ({
         ...site,
         needs: variablesIn(site.node).filter((name) => site.locals.includes(name)),
@@ -61,6 +61,7 @@ export class Vocabulary {
       if (site.isStatement)
         for (const [, name = ''] of site.text.matchAll(/\.([\w$]+)\(/g)) this.#called.add(name);
       const value = this.valuesOf(node).findLast((one) => one !== undefined);
+      if (site.isEntry) for (const [name, one] of Object.entries(Object(value))) this.#learn(site, name, one);
       if (isTerm(site)) this.#learn(site, site.text, value);
       if (parent.type === 'VariableDeclarator') this.#learn(site, sites.textOf(parent.id), value);
     }
