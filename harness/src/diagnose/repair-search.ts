@@ -101,6 +101,7 @@ export class RepairSearch {
     }
     const repaired = passed / (1 + failing.length);
     if (target !== shortest && !(await passes(target))) return undefined;
+    const doubtful = first.verdict === 'pass' ? { change, repaired, isSound: false } : undefined;
     let [compared, altered] = [0, 0];
     const end = this.#trials.spent + MAX_COST_OF_PASSING * repaired;
     for (const run of this.#passing.filter((one) => ranIn(one, change.site))) {
@@ -110,9 +111,10 @@ export class RepairSearch {
         compared++;
         if (steps !== run.steps) altered++;
       }
-      if (verdict !== 'fail') continue;
+      // A storm of messages keeps a run from failing, and from ending.
+      if (verdict === 'pass' || verdict === run.verdict) continue;
       this.#passing = [...new Set([run, ...this.#passing])];
-      return { change, repaired, isSound: false };
+      return doubtful;
     }
     const isConvincing =
       passed >= CONVINCING.repairedRuns ||
@@ -124,7 +126,7 @@ export class RepairSearch {
       (repaired > 0.5 || (target.isSimulated && unrepaired.size === 0 && passed > 1)) &&
       (first.verdict === 'pass' ||
         (await passes({ ...shortest, cost: shortest.cost + MAX_COST_OF_PASSING })));
-    return { change, repaired, isSound };
+    return isSound ? { change, repaired, isSound } : doubtful;
   }
 }
 
