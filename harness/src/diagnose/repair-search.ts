@@ -116,9 +116,13 @@ export class RepairSearch {
       this.#passing = [...new Set([run, ...this.#passing])];
       return doubtful;
     }
+    // One run is too little to blame everyday code instead of the wrong step.
+    const simulated = this.#passing.filter(({ isSimulated }) => isSimulated);
+    const isEveryday = 2 * simulated.filter((run) => ranIn(run, change.site)).length > simulated.length;
+    const isThin = passed === 1 && target.rule !== undefined && isEveryday;
     const isConvincing =
       passed >= CONVINCING.repairedRuns ||
-      altered <= CONVINCING.alteredShare * compared ||
+      (!isThin && altered <= CONVINCING.alteredShare * compared) ||
       this.#focus.some((lines) => isIn(change.site, lines));
     // So far, the run may only not have failed yet.
     const isSound =

@@ -70,11 +70,16 @@ function* missingActions(site: Site, words: Vocabulary): Options {
   const fields = words.fieldsAt(site);
   const locals = words.localsAt(site);
   for (const code of copies) yield [code, 0.2, `with ${quote(code.slice(0, -1), 'one more statement')}`];
+  const pairs = site.locals.flatMap((first, i) =>
+    site.locals.slice(i + 1).map((second) => `${first},${second}`),
+  );
+  const argumentLists = [[''], ['this', ...locals.map(({ text }) => text)], pairs];
   for (const field of fields) {
     const { text, kind } = field;
     for (const [name, arity] of methodsOf(field)) {
-      const odds = words.isUsed(name) ? 0.06 / (1 + 4 * arity) : 0.6;
-      for (const arg of arity === 0 ? [''] : ['this', ...locals.map((local) => local.text)]) {
+      if (arity > 1 && words.isUsed(name)) continue;
+      const odds = words.isUsed(name) ? 0.06 / (1 + 4 * arity) : text === 'this' ? 1.5 : 0.6;
+      for (const arg of argumentLists[arity] ?? []) {
         const code = `${text}.${name}(${arg});`;
         if (!copies.has(code)) yield [code, odds, `with a call of ${quote(name, 'a method')}`];
       }
@@ -104,7 +109,7 @@ const UPDATES: Readonly<Record<string, readonly string[]>> = {
   map: ['.clear()'],
 };
 
-/** The methods with at most one parameter, and their number of parameters. */
+/** The methods of an object, and their number of parameters. */
 function methodsOf({ value, kind }: Term): readonly (readonly [string, number])[] {
   const prototype: unknown = kind === 'object' ? Object.getPrototypeOf(value) : null;
   if (prototype === null || prototype === Object.prototype) return [];
@@ -112,7 +117,7 @@ function methodsOf({ value, kind }: Term): readonly (readonly [string, number])[
     const method = ownValue(prototype, name);
     const arity = typeof method === 'function' ? ownValue(method, 'length') : undefined;
     const isCallable = name !== 'constructor' && /^[a-z_$][\w$]*$/i.test(name) && !/^on[A-Z]/.test(name);
-    return isCallable && (arity === 0 || arity === 1) ? [[name, arity] as const] : [];
+    return isCallable && typeof arity === 'number' ? [[name, arity] as const] : [];
   });
 }
 
