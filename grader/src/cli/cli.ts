@@ -241,7 +241,7 @@ const COMMANDS: readonly Command[] = [
   }),
   command({
     name: 'bench <what>',
-    purpose: 'Staff: measures the speed of the tools.',
+    purpose: 'Staff: measures the speed of the tools, and how well they find bugs.',
     example: 'sim',
     options: () => ({
       what: {
@@ -257,14 +257,17 @@ const COMMANDS: readonly Command[] = [
           'check',
           'bugs',
           'watch',
+          'lines',
         ] as const,
         demandOption: true,
         describe: 'What to measure',
       },
       students: integer('students', 2, 'gradebook: the size of the class (default: 200 and 2000)'),
       against: text('gradebook, check: also measure this other checkout, and print the ratios'),
-      lab: text('check, bugs: measure only these labs, such as 4 or 4,5'),
-      only: text('bugs: use only seeded bugs whose name contains this text, or one of several, such as a,b'),
+      lab: text('check, bugs, lines: measure only these labs, such as 4 or 4,5'),
+      only: text(
+        'bugs, lines: use only seeded bugs whose name contains this text, or one of several, such as a,b',
+      ),
       seeds: integer('seeds', 1, 'bugs: the number of searches for each bug (default: 3)'),
       budget: integer('budget', 1, 'bugs: the handler calls after which a search gives up (default: 200000)'),
     }),
@@ -276,14 +279,15 @@ const COMMANDS: readonly Command[] = [
       };
       allow({ students }, 'gradebook');
       allow({ against }, 'gradebook', 'check');
-      allow({ lab }, 'check', 'bugs');
-      allow({ only }, 'bugs', 'watch');
+      allow({ lab }, 'check', 'bugs', 'lines');
+      allow({ only }, 'bugs', 'watch', 'lines');
       allow({ seeds, budget }, 'bugs');
       const labs = lab === undefined ? undefined : parseLabs(lab);
       const benchmarks = {
         check: async () => (await import('../../bench/commands.ts')).benchCheck(labs, against),
         bugs: async () => (await import('../../bench/bugs.ts')).benchBugs({ labs, only, seeds, budget }),
         watch: async () => (await import('../../bench/watch.ts')).benchWatch(only),
+        lines: async () => (await import('../../bench/lines.ts')).benchLines(labs, only),
         start: async () => (await import('../../bench/commands.ts')).benchStart(),
         grade: async () => (await import('../../bench/commands.ts')).benchGrade(),
         sim: async () => (await import('../../bench/sim.ts')).benchSim(),

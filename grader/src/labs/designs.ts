@@ -60,7 +60,7 @@ export function filesOfDesign(lab: Lab, design: Design): readonly SourceFile[] {
   );
 }
 
-function readBase(lab: Lab, { name, base }: Design): readonly SourceFile[] {
+export function readBase(lab: Lab, { name, base }: Pick<Design, 'name' | 'base'>): readonly SourceFile[] {
   if (base === undefined) return readReference(lab);
   const variants = join(privateFolder(lab), 'variants');
   const names = readdirSync(variants).sort();

@@ -1,0 +1,30 @@
+import { expect, test } from 'vitest';
+import { filesOfMistake, readMistakes, showsFault } from '../../bench/lines/mistakes.ts';
+import { readLab } from '../../src/labs/catalogue.ts';
+import { readBase } from '../../src/labs/designs.ts';
+
+test.each([3, 4, 5])('the mistakes of Lab %i apply, at the lines that they name', (number) => {
+  const lab = readLab(number);
+  const mistakes = readMistakes(lab);
+  expect(mistakes).not.toEqual([]);
+  for (const mistake of mistakes) {
+    const [before = [], after = []] = [readBase(lab, mistake), filesOfMistake(lab, mistake)].map((files) =>
+      files.find(({ path }) => path === mistake.file)?.text.split('\n'),
+    );
+    const changed = after.flatMap((line, index) => (line === before[index] ? [] : index + 1));
+    const [first = 0] = changed;
+    expect(mistake.lines, mistake.name).toEqual(after.length < before.length ? [first - 1, first] : changed);
+  }
+});
+
+test.each([
+  ['the faulty line', 'a.ts\n> 2 │ wrong();', true],
+  ['another file', 'b.ts\n> 2 │ wrong();', false],
+  ['another number', 'a.ts\n> 12 │ wrong();', false],
+  ['other code', 'a.ts\n> 2 │ right();', false],
+  ['the faulty line as line 41', `a.ts${'\n'.repeat(40)}> 2 │ wrong();`, false],
+  ['21 lines of code', `a.ts\n${'1 │ right();\n'.repeat(20)}> 2 │ wrong();`, false],
+])('judges a report with %s', (_, report, isShown) => {
+  const files = [{ path: 'a.ts', text: 'right();\n  wrong();' }];
+  expect(showsFault(report, { file: 'a.ts', lines: [2] }, files)).toBe(isShown);
+});
