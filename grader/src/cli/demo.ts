@@ -8,6 +8,7 @@ import { readStudentFiles } from '../judging/student-files.ts';
 import { FULL_POINTS, privateFolder, readLab } from '../labs/catalogue.ts';
 import { applyMutant, readMutants } from '../labs/mutants.ts';
 import { paperOf } from '../paper.ts';
+import { failureParagraphs } from '../reports/failure-block.ts';
 import { sheet } from '../reports/sheet.ts';
 import { UsageError } from '../usage-error.ts';
 import { pageOf } from '../viewer/draw-failures.ts';
@@ -32,25 +33,34 @@ export async function demo(course: Course): Promise<number> {
   const buggy = mkdtempSync(join(tmpdir(), 'lab-demo-'));
   try {
     applyMutant(lab, mutant, buggy);
-    const runs = [
-      { title: `A submission with a bug: ${mutant.title}`, folder: buggy },
-      { title: 'The reference solution', folder: join(privateFolder(lab), 'solution') },
-    ];
-    const page = join(tmpdir(), 'distributed-systems-labs-demo.html');
-    const results: Result[] = [];
-    for (const { title, folder } of runs) {
+    const heading = (title: string): void =>
       console.log(`${'─'.repeat(paper.width)}\n${paper.colour.bold(title)}\n`);
-      const result = await judgeSubmission(lab, { ...course, safetyLimit: true }, { folder });
-      results.push(result);
-      console.log(`${sheet(result, { paper, isReport: true, source: sourceOf(folder, lab) })}\n`);
-      const shown = result.checks.find(({ id }) => id === result.limit?.check);
-      if (shown?.failure === undefined) continue;
-      const code = { folder, files: readStudentFiles(folder, lab).files };
-      writePicturePage(page, pageOf(lab, shown.id, shown.failure, { replay: '', code }));
-    }
+    const check = async (title: string, folder: string): Promise<Result> => {
+      heading(title);
+      const result = await judgeSubmission(
+        lab,
+        { ...course, safetyLimit: true },
+        { folder, shrinksOnlyNext: true },
+      );
+      console.log(`${sheet(result, { paper, source: sourceOf(folder, lab) })}\n`);
+      return result;
+    };
+    const { limit } = await check(`A submission with a bug: ${mutant.title}`, buggy);
+    if (limit?.guarantee === undefined) return 1;
+
+    heading('The run that limits its score');
+    const { checks } = await judgeSubmission(lab, course, { folder: buggy, ids: [limit.check] });
+    const shown = checks.find(({ id }) => id === limit.check);
+    if (shown?.failure === undefined) return 1;
+    const options = { paper, pathOf: (path: string) => path, source: sourceOf(buggy, lab) };
+    console.log(`${failureParagraphs(shown.failure, shown.title, options).join('\n\n')}\n`);
+    const page = join(tmpdir(), 'distributed-systems-labs-demo.html');
+    const code = { folder: buggy, files: readStudentFiles(buggy, lab).files };
+    writePicturePage(page, pageOf(lab, shown.id, shown.failure, { replay: '', code }));
+
+    const reference = await check('The reference solution', join(privateFolder(lab), 'solution'));
     console.log(`See the bug in your browser:  ${page}`);
-    const [withBug, reference] = results;
-    return withBug?.limit?.guarantee !== undefined && reference?.points === FULL_POINTS ? 0 : 1;
+    return reference.points === FULL_POINTS ? 0 : 1;
   } finally {
     rmSync(buggy, { recursive: true, force: true });
   }
