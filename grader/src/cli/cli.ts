@@ -344,6 +344,7 @@ export async function execute(
 
 /** Runs a command and prints any error. Returns the exit code. */
 export async function runCli(args: readonly string[]): Promise<number> {
+  process.stdout.off('error', ignoreClosedPipe).on('error', ignoreClosedPipe);
   try {
     return await execute(args);
   } catch (error) {
@@ -356,4 +357,9 @@ export async function runCli(args: readonly string[]): Promise<number> {
     }
     return 2;
   }
+}
+
+/** A reader such as `head` may stop early. The command still finishes its work. */
+function ignoreClosedPipe(error: NodeJS.ErrnoException): void {
+  if (error.code !== 'EPIPE') throw error;
 }
