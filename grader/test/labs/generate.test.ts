@@ -128,7 +128,7 @@ describe('skeletons/', () => {
       .filter((name) => name.startsWith('lab'))
       .flatMap((lab) =>
         readdirSync(join(root, 'skeletons', lab), { recursive: true, encoding: 'utf8' })
-          .filter((name) => name.endsWith('.ts'))
+          .filter((name) => name.endsWith('.ts') && !name.endsWith('.test.ts'))
           .map((name) => ({ lab, name })),
       );
     expect(files.length).toBeGreaterThan(0);
