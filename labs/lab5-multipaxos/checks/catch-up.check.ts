@@ -88,7 +88,7 @@ check(
     title: 'A replica doesn’t lose slots that it reported as executed',
     points: 1,
     stage: 'catching-up',
-    requires: ['5.36'],
+    requires: ['5.35', '5.36'],
     hint: 'Others forget these slots. Sync them before you report them, and load them in onStart.',
   },
   () => {

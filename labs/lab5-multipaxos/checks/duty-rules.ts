@@ -75,7 +75,7 @@ export const DUTIES: readonly Duty[] = [
     id: 'starts-phase-1',
     requirement: '5.28',
     statement: 'A replica starts phase 1 when it trusts itself',
-    hint: 'In onStart, look at election.leader(): onTrust only reports changes.',
+    hint: 'Start a new round each time that the replica becomes the leader: in onTrust, and in onStart.',
     check(_, history) {
       const { now, log } = history;
       const { id, node, event, executed, leader } = now;
@@ -87,7 +87,7 @@ export const DUTIES: readonly Duty[] = [
         log.replicasOf(executed + 1).length === 1 ||
         history.now.sent.some(({ message }) => message.type === 'prepare');
       if (isSettled()) return undefined;
-      const text = 'trusts itself, but sent no prepare';
+      const text = 'began to trust itself, but sent no prepare after that';
       const handler = event.type === 'start' ? 'Replica.onStart' : 'Replica.onTrust';
       return { text, isSettled, handlers: [handler], isIncomplete: true };
     },

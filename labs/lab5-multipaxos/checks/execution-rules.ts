@@ -130,7 +130,7 @@ export const EXECUTION_RULES: readonly Rule<RunHistory>[] = [
     requirement: '5.24',
     explains: WRONG_STATE,
     statement: 'The result of a slot follows from the log before it',
-    hint: 'All replicas must execute the same requests on the same balances.',
+    hint: 'A result follows from the request and the earlier slots alone.',
     check: eachEmitted(
       'apply',
       ({ slot, val, result }, { log }) => {
@@ -248,7 +248,9 @@ function wrongResult(
 ): string | undefined {
   const result = toResult(given);
   const isRight = due === undefined || result === undefined ? due === result : isSameResult(due, result);
-  return isRight ? undefined : `${what} with ${formatResult(result)}; expected ${formatResult(due)}`;
+  return isRight
+    ? undefined
+    : `${what} with the result ${formatResult(result)}; expected ${formatResult(due)}`;
 }
 
 function wrongBalance(due: ReadonlyMap<string, number>, accounts: readonly unknown[]): string | undefined {

@@ -18,6 +18,6 @@ export function formatOrder({ noop, account, transaction }: Value): string {
 }
 
 function formatField(field: unknown): string {
-  if (Array.isArray(field)) return field.map(formatField).join(' ');
+  if (Array.isArray(field)) return field.map(formatField).join(' ') || '(none)';
   return typeof field === 'object' ? JSON.stringify(field) : String(field);
 }
