@@ -39,7 +39,7 @@ const OPTIONS = {
   check: flag('Check your code and show your points'),
   watch: { ...flag('start again whenever a file changes'), needs: CHECK_OR_EXPLORE },
   only: {
-    ...text('use only checks with a word that starts with this text'),
+    ...text('use only checks with a word that starts with this text, or a stage, such as stage2'),
     ...{ mayBeEmpty: true as const, needs: [...CHECK_OR_EXPLORE, 'test'] },
   },
   runs: {

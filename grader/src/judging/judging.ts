@@ -99,7 +99,7 @@ export async function judgeSubmission(
     ...(judged.extra === undefined ? {} : { extra: extraResult(judged.extra, lab, explain) }),
     judgeStarts: judged.starts,
   } satisfies Result);
-  if (options.skipsSuspects !== true) await addSuspects(result, lab, code, options);
+  if (options.skipsSuspects !== true) await addSuspects(result, lab, code, submission.files, options);
   if (memory !== undefined && options.replay === undefined) {
     remember(memory, result, judged.extra, saved);
     options.draw?.(result, judged, memory);
@@ -141,7 +141,10 @@ function chooseChecks(lab: Lab, { only, ids }: CheckOptions): readonly ExpectedC
   // `tp-` is not part of `http-counter`.
   const splitsWord = (before: string) => /[a-z0-9]{2}$/.test(before + wanted.charAt(0));
   const matches = (text: string) => !text.toLowerCase().split(wanted).slice(0, -1).every(splitsWord);
-  const chosen = lab.expected.filter(({ id, title, part }) => [id, title, part].some(matches));
+  const stage = lab.manifest.stages?.find((_, index) => wanted === `stage${index + 1}`);
+  const chosen = lab.expected.filter((check) =>
+    stage === undefined ? [check.id, check.title, check.part].some(matches) : check.stage === stage.id,
+  );
   if (chosen.length > 0) return chosen;
   const list = lab.expected.map((check) => check.id).join('\n  ');
   throw new UsageError(`--only ${only} matches no check of this lab. The checks are:\n  ${list}`);

@@ -4,6 +4,7 @@ import { FULL_POINTS } from '../labs/catalogue.ts';
 import { type ChargedCheck, type Deducted, deduct } from './deductions.ts';
 import type { ReportedOutcome } from './judging-records.ts';
 import { blamedPart, isUnwritten, reasonToForfeit, reasonToLimit } from './limit.ts';
+import { positionOf } from './next-failure.ts';
 import type { CheckFailure, CheckResult, Reason, Result } from './schema.ts';
 
 export type Score = Pick<
@@ -72,6 +73,7 @@ export function score(
     ? weigh(
         judged.filter(({ id }) => counting.has(id)),
         seed,
+        lab,
       )
     : undefined;
   const checks = judged.map(
@@ -128,7 +130,7 @@ interface Weighed extends Deducted {
   readonly forfeits: ReadonlyMap<string, Reason>;
 }
 
-function weigh(checks: readonly ChargedCheck[], seed: number): Weighed {
+function weigh(checks: readonly ChargedCheck[], seed: number, lab: Pick<Lab, 'manifest'>): Weighed {
   const forfeits = new Map<string, Reason>();
   for (const part of new Set(checks.filter(({ isOptional }) => isOptional).map(({ part }) => part))) {
     const reason = reasonToForfeit(
@@ -150,7 +152,9 @@ function weigh(checks: readonly ChargedCheck[], seed: number): Weighed {
     limit: isUntouched
       ? undefined
       : reasonToLimit(
-          checks.filter(({ isOptional }) => !isOptional),
+          checks
+            .filter(({ isOptional }) => !isOptional)
+            .sort((a, b) => positionOf(a, lab.manifest) - positionOf(b, lab.manifest)),
           seed,
         ),
     forfeits,

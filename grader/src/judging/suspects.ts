@@ -6,6 +6,7 @@ import {
   type DiagnosisRequest,
   exportsFor,
   runJudgeProcess,
+  type SourceFile,
   type Structure,
 } from 'harness/runtime';
 import { type JudgedLab, modeOf } from '../labs/catalogue.ts';
@@ -31,6 +32,7 @@ export async function addSuspects(
   result: Result,
   lab: JudgedLab,
   { bundles, outline }: JudgedCode,
+  files: readonly SourceFile[],
   options: JudgingOptions,
 ): Promise<void> {
   const next = nextFailure(result);
@@ -82,7 +84,7 @@ export async function addSuspects(
     GUARD_MS,
   );
   const suspects = diagnosis && chooseSuspects(failure, diagnosis, outline);
-  if (suspects !== undefined) failure.suspects = suspects;
+  if (suspects !== undefined) failure.suspects = withCallees(suspects, files, outline);
 }
 
 function failedCheck({ check, failure: { seed, replay, run } }: NextFailure): DiagnosisRequest['target'] {
@@ -127,7 +129,12 @@ export function chooseSuspects(
       !cleared.some(({ path, line }) => path === place.path && line === functionAt(place, outline)?.line),
   );
   const seen = places.map((place) =>
-    shown(place, failure.run === undefined ? 'was called last' : 'takes part in the wrong step'),
+    shown(
+      place,
+      failure.run === undefined
+        ? "was called last. We don't know which line is wrong"
+        : 'takes part in the wrong step',
+    ),
   );
   if (confirmed.length > 0) {
     // The wrong step, or the caller in another file, may be the better place for the same repair.
@@ -144,6 +151,32 @@ export function chooseSuspects(
     reason: `runs in the failing runs, but in ${passed} of ${compared} passing ones`,
   }));
   return distinct([...seen.slice(0, 1), ...partial.slice(0, 1), ...rare, ...seen.slice(1)]);
+}
+
+/** If only a function is known, the mistake may as well be in one that it calls in the same file. */
+export function withCallees(
+  suspects: readonly Suspect[],
+  files: readonly SourceFile[],
+  outline: Outline,
+): Suspect[] {
+  const [first] = suspects;
+  if (first?.endLine === undefined) return [...suspects];
+  const text = files.find(({ path }) => path === first.path)?.text ?? '';
+  const body = text.split('\n').slice(first.line, first.endLine).join('\n');
+  const [owner] = first.fn.split('.');
+  const called = [...body.matchAll(/(?<![.\w$])(this\.)?([#\w$]+)\(/g)].map(([, isMethod, name]) =>
+    isMethod ? `${owner}.${name}` : name,
+  );
+  const callees = outline
+    .filter(({ path, name }) => path === first.path && called.includes(name))
+    .map(({ path, line, endLine, name }) => ({
+      path,
+      line,
+      endLine,
+      fn: name,
+      reason: `is used by ${first.fn}`,
+    }));
+  return distinct([...suspects, ...callees]);
 }
 
 function distinct(suspects: readonly Suspect[]): Suspect[] {

@@ -37,7 +37,11 @@ function importsOf(path: string, text: string): string[] {
 export function requirementOf(failure: CheckFailure): string | undefined {
   const [only, other] = failure.requirements ?? [];
   const isKnown = failure.requirement !== undefined || (other === undefined && isWhatCheckTests(failure));
-  return isKnown && only !== undefined ? `${only.id} ${only.text}` : undefined;
+  if (only === undefined) return undefined;
+  if (isKnown) return `${only.id} ${only.text}`;
+  // A run without a wrong step often stalls because something isn't written yet.
+  const isStalled = failure.guarantee?.kind === 'progress' && !failure.run?.firstViolation;
+  return isStalled ? `This check needs ${failure.requirements?.map(({ id }) => id).join(', ')}.` : undefined;
 }
 
 /** The hint of the broken rule. That of the check is only about its own expectations. */

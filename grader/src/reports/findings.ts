@@ -38,7 +38,7 @@ export function findingsOf(result: Result, next: string | undefined, paper: Pape
     );
   const unscored = newFailures(result).map(
     ({ id, title, failure }): Finding => ({
-      ...{ name: id, failure, cost: 'no points', checks: [] },
+      ...{ name: id, failure, cost: 'not scored', checks: [] },
       check: { id, title, hint: '', output: '' },
       head: `${colouredMark(paper, 'fail')} ${bold(id)}  ${title}`,
     }),

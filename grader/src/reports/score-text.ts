@@ -53,7 +53,10 @@ export function formatSearches({ extra, checks }: Pick<Result, 'extra' | 'checks
   });
   const isBroken = failures.some(({ id, failure }) => failure.guarantee !== undefined && isPassed(id));
   return isBroken
-    ? [...notes, 'A guarantee broke in a run that has no points. In grading, a secret seed may find it too.']
+    ? [
+        ...notes,
+        'A guarantee broke in an extra run that is not scored. In grading, a secret seed may find it too.',
+      ]
     : notes;
 }
 

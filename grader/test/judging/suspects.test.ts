@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { CheckFailure } from '../../src/judging/schema.ts';
-import { chooseSuspects } from '../../src/judging/suspects.ts';
+import { chooseSuspects, withCallees } from '../../src/judging/suspects.ts';
 
 const role = { name: 'Role.handle', path: 'role.ts', line: 3, column: 1, endLine: 9 };
 const node = { name: 'Node.onMessage', path: 'node.ts', line: 20, column: 1, endLine: 30 };
@@ -35,4 +35,15 @@ it('has no suspects for a stall if no repair is confirmed', () => {
   expect(
     chooseSuspects(stall, { repairs: [{ ...repair, isConfirmed: false }], cleared: [] }, outline),
   ).toEqual([]);
+});
+
+it('adds the functions that a suspected function calls, but none to a suspected line', () => {
+  const files = [{ path: 'a.ts', text: 'run() {\n  this.pick(other.add());\n}' }];
+  const known = ['A.pick', 'A.add'].map((name, i) => ({ path: 'a.ts', name, line: 5 + i, endLine: 5 + i }));
+  const line = { path: 'a.ts', line: 1, fn: 'A.run', reason: '' };
+  expect(withCallees([{ ...line, endLine: 3 }], files, known).map(({ fn }) => fn)).toEqual([
+    'A.run',
+    'A.pick',
+  ]);
+  expect(withCallees([line], files, known)).toEqual([line]);
 });

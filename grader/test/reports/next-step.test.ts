@@ -60,6 +60,24 @@ describe('the sheet', () => {
     );
   });
 
+  it('limits the score with the unsafe run of the earliest stage', () => {
+    const result = scored([
+      { points: 80 },
+      { points: 10, stage: 'second', failure: UNSAFE },
+      { points: 10, failure: UNSAFE },
+    ]);
+    expect(result.limit?.check).toBe('c2');
+  });
+
+  it('names what a check needs if its run stalls without a wrong step', () => {
+    const result = staged();
+    nextFailure(result).failure.requirements = [
+      { id: '3.1', text: 'a' },
+      { id: '3.2', text: 'b' },
+    ];
+    expect(print(result)).toContain('This check needs 3.1, 3.2.');
+  });
+
   it('says when the line is unknown', () => expect(print(staged([]))).toContain("don't know which line"));
 
   it('shows only slips in files that the failure uses, before the suspects', () => {

@@ -249,7 +249,7 @@ describe('the output of --check', () => {
       failures: [{ id: 'a', title: 'A property', saved: false, failure }],
     };
     const text = print({ extra });
-    expect(text).toMatch(/✗ a {2}A property +no points/);
+    expect(text).toMatch(/✗ a {2}A property +not scored/);
     expect(text).toContain('--replay a');
     expect(text).toContain('100 new seeds, for no points: 1 new failure, 2 checks unfinished.');
   });
