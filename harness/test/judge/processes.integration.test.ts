@@ -112,7 +112,7 @@ const answers: Record<string, (text: string, reply: (text: string) => void) => v
   loops() { for (;;); },
   exits() { process.exit(0); },
   prints() { for (;;) console.log('x'.repeat(10_000)); },
-  fills() { for (;;) all.push(new Array(1_000_000).fill({})); },
+  fills() { for (;;) all.push(new Array(1_000_000).fill({})); }, // here: allocates
   missing() {
     throw new NotImplemented('serve'); // here: missing
   },
@@ -186,7 +186,9 @@ describe("a student's process that fails", () => {
 
   it.each(failures)('is reported when it %s', (_, id, message) => {
     expect(judged.outcome(id)?.failure?.message).toMatch(message);
-    expect(judged.line(id)).toBe(lineOf(SERVER, id) || undefined);
+    // Filling the heap can use up the processor time first, and only that limit knows the line.
+    const isStopped = id === 'fills' && judged.outcome(id)?.failure?.message.includes('processor');
+    expect(judged.line(id)).toBe(lineOf(SERVER, isStopped ? 'allocates' : id) || undefined);
   });
 
   it('has its output truncated', () => {
