@@ -1,9 +1,9 @@
 import type { Bundles } from 'harness/runtime';
-import { readCourseHere } from '../src/gradebook/course-here.ts';
-import { audit } from '../src/labs/audit/audit.ts';
-import { type Filter, parseSelection } from '../src/labs/audit/implementations.ts';
-import { bundled } from '../src/labs/audit/judge-many.ts';
-import { type Lab, labNumbers, readLab } from '../src/labs/catalogue.ts';
+import { audit } from '../src/authoring/audit/audit.ts';
+import { type Filter, parseSelection } from '../src/authoring/audit/implementations.ts';
+import { bundled } from '../src/authoring/audit/judge-many.ts';
+import { type Lab, labNumbers, readLab } from '../src/course/catalogue.ts';
+import { readCourseHere } from '../src/course/course-here.ts';
 import { table } from '../src/paper.ts';
 import { counted } from '../src/plain-text.ts';
 import { UsageError } from '../src/usage-error.ts';

@@ -4,7 +4,7 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { installationRoot } from 'harness/runtime';
-import { labNumbers, privateFolder, readLab } from '../src/labs/catalogue.ts';
+import { labNumbers, privateFolder, readLab } from '../src/course/catalogue.ts';
 import { UsageError } from '../src/usage-error.ts';
 
 export const program = (root: string = installationRoot()): string => join(root, 'grader', 'bin', 'run.mjs');

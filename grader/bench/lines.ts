@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { execa } from 'execa';
 import type { SourceFile } from 'harness/runtime';
-import { type Lab, labNumbers, readLab } from '../src/labs/catalogue.ts';
+import { type Lab, labNumbers, readLab } from '../src/course/catalogue.ts';
 import { UsageError } from '../src/usage-error.ts';
 import { program } from './commands.ts';
 import { filesOfMistake, firstScreen, readMistakes, showsFault } from './lines/mistakes.ts';

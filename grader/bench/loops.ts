@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { installationRoot } from 'harness/runtime';
-import { readLab } from '../src/labs/catalogue.ts';
-import { applyMutant, type Mutant } from '../src/labs/mutants.ts';
+import { applyMutant, type Mutant } from '../src/authoring/mutants.ts';
+import { readLab } from '../src/course/catalogue.ts';
 import { ENDLESS_LOOPS } from './endless-loops.ts';
 
 /** `npm run bench -- loops`: the time of `lab4 --check` with each endless loop, in turns with the reference. */

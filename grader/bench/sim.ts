@@ -1,6 +1,6 @@
 import { builtFile, bundleSubmission, supervise } from 'harness/runtime';
-import { readLab } from '../src/labs/catalogue.ts';
-import { readReference } from '../src/labs/mutants.ts';
+import { readReference } from '../src/authoring/mutants.ts';
+import { readLab } from '../src/course/catalogue.ts';
 
 const TIMES = 7;
 const NODES = 5;

@@ -3,9 +3,9 @@ import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
+import { applyMutant, readMutants } from '../src/authoring/mutants.ts';
 import { WAITING_FOR_CHANGE } from '../src/cli/watch.ts';
-import { privateFolder, readLab } from '../src/labs/catalogue.ts';
-import { applyMutant, readMutants } from '../src/labs/mutants.ts';
+import { privateFolder, readLab } from '../src/course/catalogue.ts';
 import { UsageError } from '../src/usage-error.ts';
 import { printMedians, program } from './commands.ts';
 

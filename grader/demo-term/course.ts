@@ -1,4 +1,4 @@
-import type { Course, DatedCourse } from '../src/gradebook/policy/course.ts';
+import type { Course, DatedCourse } from '../src/course/policy/course.ts';
 
 /** The special cases of the synthetic term depend on these dates. For example, clocks change ten days after a deadline. */
 const DEADLINES: Readonly<Record<string, string>> = {

@@ -1,11 +1,12 @@
 /** The term in the screenshots of docs/. It has only the submissions that they show, so it is graded quickly. */
+
+import { mutated, readMutants, readReference } from '../src/authoring/mutants.ts';
+import { readLab } from '../src/course/catalogue.ts';
+import { readCourseHere } from '../src/course/course-here.ts';
 import { feedbackPages } from '../src/github/feedback-pages.ts';
 import { readBook } from '../src/gradebook/book.ts';
-import { readCourseHere } from '../src/gradebook/course-here.ts';
 import { readPolicy } from '../src/gradebook/policy.ts';
 import { termOf } from '../src/gradebook/term.ts';
-import { readLab } from '../src/labs/catalogue.ts';
-import { mutated, readMutants, readReference } from '../src/labs/mutants.ts';
 import { termCourse } from './course.ts';
 import { type Sample, termLab } from './samples.ts';
 import { createTerm } from './term.ts';

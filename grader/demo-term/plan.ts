@@ -1,7 +1,7 @@
 import { Temporal } from 'temporal-polyfill';
-import type { DatedCourse } from '../src/gradebook/policy/course.ts';
-import { labNumber } from '../src/gradebook/policy/ledger.ts';
-import type { TimeSource } from '../src/gradebook/policy/submissions.ts';
+import type { DatedCourse } from '../src/course/policy/course.ts';
+import { labNumber } from '../src/course/policy/ledger.ts';
+import type { TimeSource } from '../src/course/policy/submissions.ts';
 import { SeededRandom } from '../src/oral/seeded-random.ts';
 import { FIRST_NAMES, HOSTILE_NAMES, LAST_NAMES } from './names.ts';
 import type { Sample, TermLab } from './samples.ts';

@@ -1,8 +1,8 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Temporal } from 'temporal-polyfill';
+import type { DatedCourse } from '../src/course/policy/course.ts';
 import { formatCsv } from '../src/files/csv.ts';
-import type { DatedCourse } from '../src/gradebook/policy/course.ts';
 import { SeededRandom } from '../src/oral/seeded-random.ts';
 import type { PlannedPush, TermPlan } from './plan.ts';
 import { writeRepository } from './repository.ts';

@@ -1,8 +1,8 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { readSubmission, type SourceFile } from 'harness/runtime';
-import { type Lab, labNumbers, privateFolder, readLab, skeletonFolder } from '../src/labs/catalogue.ts';
-import { mutated, readMutants, readReference } from '../src/labs/mutants.ts';
+import { mutated, readMutants, readReference } from '../src/authoring/mutants.ts';
+import { type Lab, labNumbers, privateFolder, readLab, skeletonFolder } from '../src/course/catalogue.ts';
 
 /** A submission for a synthetic term. */
 export interface Sample {

@@ -1,9 +1,9 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import type { Course, DatedCourse } from '../src/course/policy/course.ts';
 import { readBook } from '../src/gradebook/book.ts';
 import { outsideRepository } from '../src/gradebook/location.ts';
-import type { Course, DatedCourse } from '../src/gradebook/policy/course.ts';
 import { readPolicy } from '../src/gradebook/policy.ts';
 import { batch } from '../src/grading/batch.ts';
 import { writeTermReport } from '../src/reports/report.ts';

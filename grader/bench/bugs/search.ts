@@ -1,8 +1,8 @@
 import { type Bundles, hasFinding } from 'harness/runtime';
-import { bundled, judgeMany } from '../../src/labs/audit/judge-many.ts';
-import { canLimit } from '../../src/labs/audit/plan.ts';
-import type { ExpectedCheck, Lab } from '../../src/labs/catalogue.ts';
-import { readReference } from '../../src/labs/mutants.ts';
+import { bundled, judgeMany } from '../../src/authoring/audit/judge-many.ts';
+import { canLimit } from '../../src/authoring/audit/plan.ts';
+import { readReference } from '../../src/authoring/mutants.ts';
+import type { ExpectedCheck, Lab } from '../../src/course/catalogue.ts';
 import type { Effort } from './efforts.ts';
 
 /** A search ends after this many rounds, because other failures can keep its rounds very short. */

@@ -2,10 +2,10 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { SourceFile } from 'harness/runtime';
 import { z } from 'zod';
+import { readBase } from '../../src/authoring/designs.ts';
+import { Mutant, mutated } from '../../src/authoring/mutants.ts';
+import { type Lab, privateFolder } from '../../src/course/catalogue.ts';
 import { readJson } from '../../src/files/json.ts';
-import { type Lab, privateFolder } from '../../src/labs/catalogue.ts';
-import { readBase } from '../../src/labs/designs.ts';
-import { Mutant, mutated } from '../../src/labs/mutants.ts';
 
 const SCREEN_LINES = 40;
 /** A screen with more code than this could show the faulty line by chance. */

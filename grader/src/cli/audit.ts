@@ -1,23 +1,23 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Outcome } from 'harness/runtime';
-import { formatMatrix } from '../deprecated/audit-matrix.ts';
-import type { Course } from '../gradebook/policy/course.ts';
-import { audit } from '../labs/audit/audit.ts';
-import { compareUnderLoad } from '../labs/audit/busy.ts';
-import { classFaults } from '../labs/audit/classes.ts';
-import { auditFaults } from '../labs/audit/faults.ts';
-import { implementations, parseSelection, type Selection } from '../labs/audit/implementations.ts';
-import { listRequirements, requirementFaults } from '../labs/audit/requirements.ts';
-import { RUNS_EACH, soak } from '../labs/audit/soak.ts';
-import { stageFaults, untestedStages } from '../labs/audit/stages.ts';
+import { audit } from '../authoring/audit/audit.ts';
+import { compareUnderLoad } from '../authoring/audit/busy.ts';
+import { classFaults } from '../authoring/audit/classes.ts';
+import { auditFaults } from '../authoring/audit/faults.ts';
+import { implementations, parseSelection, type Selection } from '../authoring/audit/implementations.ts';
+import { listRequirements, requirementFaults } from '../authoring/audit/requirements.ts';
+import { RUNS_EACH, soak } from '../authoring/audit/soak.ts';
+import { stageFaults, untestedStages } from '../authoring/audit/stages.ts';
 import {
   classSummary,
   formatFindings,
   mutantSummary,
   mutantTable,
   pointsTable,
-} from '../labs/audit/tables.ts';
-import { type Lab, readLab } from '../labs/catalogue.ts';
+} from '../authoring/audit/tables.ts';
+import { type Lab, readLab } from '../course/catalogue.ts';
+import type { Course } from '../course/policy/course.ts';
+import { formatMatrix } from '../deprecated/audit-matrix.ts';
 import { paperOf } from '../paper.ts';
 import { counted } from '../plain-text.ts';
 import { UsageError } from '../usage-error.ts';

@@ -1,7 +1,7 @@
+import type { Course } from '../course/policy/course.ts';
 import { readInput } from '../files/limits.ts';
 import { writeFile } from '../files/write.ts';
 import { outsideRepository } from '../gradebook/location.ts';
-import type { Course } from '../gradebook/policy/course.ts';
 import type { Term } from '../gradebook/term.ts';
 import { counted, plainText } from '../plain-text.ts';
 import { findTargets } from '../reports/canvas/columns.ts';

@@ -3,11 +3,11 @@ import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
+import type { Lab } from '../course/catalogue.ts';
 import { parseValidJson, readJson } from '../files/json.ts';
 import { readInput } from '../files/limits.ts';
 import { listFiles } from '../files/list.ts';
 import { anyVersion } from '../formats/versions.ts';
-import type { Lab } from '../labs/catalogue.ts';
 
 const PushEvent = z.looseObject({ before: z.string().regex(/^[0-9a-f]{40}([0-9a-f]{24})?$/) });
 const Manifest = z.looseObject({ files: z.record(z.string(), z.string()) });

@@ -2,10 +2,10 @@
 
 import { installationRoot } from 'harness/runtime';
 import yargs from 'yargs';
+import type { Lab } from '../course/catalogue.ts';
+import { readCourseHere } from '../course/course-here.ts';
+import { parseLabs } from '../course/parse-labs.ts';
 import { commitDate, movedToReport, OLD_GRADE_COMMANDS, OLD_OPTIONS } from '../deprecated/command-line.ts';
-import { readCourseHere } from '../gradebook/course-here.ts';
-import type { Lab } from '../labs/catalogue.ts';
-import { parseLabs } from '../labs/parse-labs.ts';
 import { UsageError } from '../usage-error.ts';
 import { addCommands, type Command, command, flag, integer, text } from './command.ts';
 import { labCommands } from './lab.ts';

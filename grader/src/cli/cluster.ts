@@ -12,10 +12,10 @@ import {
   Measurement,
 } from 'harness/runtime';
 import { z } from 'zod';
+import type { Lab } from '../course/catalogue.ts';
 import { readJson } from '../files/json.ts';
 import { writeFile } from '../files/write.ts';
 import { readWithNotices } from '../judging/student-files.ts';
-import type { Lab } from '../labs/catalogue.ts';
 import { counted, plainText } from '../plain-text.ts';
 import { UsageError } from '../usage-error.ts';
 import { writePicturePage } from '../viewer/failure-page/write.ts';

@@ -1,9 +1,9 @@
+import { readLab } from '../course/catalogue.ts';
+import type { DatedCourse } from '../course/policy/course.ts';
 import { collectLabs } from '../github/collect.ts';
 import { connect, findOrganization, type OrganizationOptions } from '../github/organization.ts';
 import { openBook } from '../gradebook/book.ts';
 import { privateFolderAt } from '../gradebook/location.ts';
-import type { DatedCourse } from '../gradebook/policy/course.ts';
-import { readLab } from '../labs/catalogue.ts';
 import { anomalyItems, printAttention } from './attention.ts';
 
 /** The options of `npm run collect`. */

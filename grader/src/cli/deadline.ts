@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { createInterface } from 'node:readline/promises';
 import { Temporal } from 'temporal-polyfill';
+import { readLab } from '../course/catalogue.ts';
 import { withLock } from '../files/lock.ts';
 import { collectLabs } from '../github/collect.ts';
 import {
@@ -18,7 +19,6 @@ import type { Policy } from '../gradebook/policy.ts';
 import { needsRelease, readiness, release, wasRevealed } from '../gradebook/release.ts';
 import { rememberResults } from '../gradebook/results.ts';
 import { batch } from '../grading/batch.ts';
-import { readLab } from '../labs/catalogue.ts';
 import { counted } from '../plain-text.ts';
 import { writeTermReport } from '../reports/report.ts';
 import type { Sandbox } from '../sandbox/sandbox.ts';

@@ -1,12 +1,12 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Course } from '../gradebook/policy/course.ts';
+import { applyMutant, readMutants } from '../authoring/mutants.ts';
+import { FULL_POINTS, privateFolder, readLab } from '../course/catalogue.ts';
+import type { Course } from '../course/policy/course.ts';
 import { judgeSubmission } from '../judging/judging.ts';
 import type { Result } from '../judging/schema.ts';
 import { readStudentFiles } from '../judging/student-files.ts';
-import { FULL_POINTS, privateFolder, readLab } from '../labs/catalogue.ts';
-import { applyMutant, readMutants } from '../labs/mutants.ts';
 import { paperOf } from '../paper.ts';
 import { failureParagraphs } from '../reports/failure-block.ts';
 import { sheet } from '../reports/sheet.ts';

@@ -1,8 +1,8 @@
 import { relative } from 'node:path';
 import { modesOf } from 'harness/runtime';
-import type { Course } from '../gradebook/policy/course.ts';
+import { type Lab, skeletonFolder } from '../course/catalogue.ts';
+import type { Course } from '../course/policy/course.ts';
 import { latenessNow } from '../judging/lateness-now.ts';
-import { type Lab, skeletonFolder } from '../labs/catalogue.ts';
 import { type Paper, paragraph, row, table } from '../paper.ts';
 import { formatDeadline } from '../reports/score-text.ts';
 

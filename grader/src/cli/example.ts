@@ -1,8 +1,8 @@
 import { pathToFileURL } from 'node:url';
 import { Trace } from 'harness/runtime';
+import { exampleFile, type Lab } from '../course/catalogue.ts';
 import { readJson } from '../files/json.ts';
 import { SavedFailures } from '../judging/saved-failures.ts';
-import { exampleFile, type Lab } from '../labs/catalogue.ts';
 import { paperOf, paragraph } from '../paper.ts';
 import { UsageError } from '../usage-error.ts';
 import { writePicturePage } from '../viewer/failure-page/write.ts';

@@ -1,13 +1,13 @@
 import { randomUUID } from 'node:crypto';
 import { appendFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
+import { type Lab, labNumbers, readLab, skeletonFolder } from '../course/catalogue.ts';
+import { parseLabs } from '../course/parse-labs.ts';
+import type { Course } from '../course/policy/course.ts';
 import { OLD_FEEDBACK_FILES } from '../deprecated/command-line.ts';
 import { writeFile } from '../files/write.ts';
-import type { Course } from '../gradebook/policy/course.ts';
 import { judgeSubmission } from '../judging/judging.ts';
 import type { Result } from '../judging/schema.ts';
-import { type Lab, labNumbers, readLab, skeletonFolder } from '../labs/catalogue.ts';
-import { parseLabs } from '../labs/parse-labs.ts';
 import { paperOf } from '../paper.ts';
 import { annotations } from '../reports/formats/annotations.ts';
 import { classroomRunnerLines, classroomRunners } from '../reports/formats/classroom-runner.ts';

@@ -1,6 +1,6 @@
+import { chosenLabs } from '../course/parse-labs.ts';
 import { privateFolderAt, privateFolderPath } from '../gradebook/location.ts';
 import { readCourseOf } from '../gradebook/policy.ts';
-import { chosenLabs } from '../labs/parse-labs.ts';
 import { UsageError } from '../usage-error.ts';
 import { type GradeOptions, gradeCommand } from './grade.ts';
 

@@ -1,5 +1,8 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
+import { sha256, type Tree } from '../course/assignment-manifest.ts';
+import { labNumbers, readLab } from '../course/catalogue.ts';
+import { parseLabs } from '../course/parse-labs.ts';
 import { writeFolder } from '../files/write.ts';
 import { git, line } from '../git.ts';
 import { handoutTree } from '../handout/contents.ts';
@@ -8,9 +11,6 @@ import { writeRepository } from '../handout/repository.ts';
 import { rejectLeaks, safeHandoutTree } from '../handout/safe-tree.ts';
 import { readSecrets } from '../handout/secrets.ts';
 import { readManifest, updateHandout } from '../handout/update.ts';
-import { sha256, type Tree } from '../labs/assignment-manifest.ts';
-import { labNumbers, readLab } from '../labs/catalogue.ts';
-import { parseLabs } from '../labs/parse-labs.ts';
 import { counted } from '../plain-text.ts';
 import { UsageError } from '../usage-error.ts';
 

@@ -1,6 +1,6 @@
 /** Options that several commands have. */
 import { execFileSync } from 'node:child_process';
-import { parseLabs } from '../labs/parse-labs.ts';
+import { parseLabs } from '../course/parse-labs.ts';
 import { UsageError } from '../usage-error.ts';
 import { text } from './command.ts';
 

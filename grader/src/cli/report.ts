@@ -1,5 +1,7 @@
 import { join } from 'node:path';
 import { Temporal } from 'temporal-polyfill';
+import { ADJUSTMENT_KINDS } from '../course/policy/adjustments.ts';
+import { standingOf } from '../course/policy/standing.ts';
 import { OLD_OPTIONS } from '../deprecated/command-line.ts';
 import { writeFile } from '../files/write.ts';
 import { repositoryUrls } from '../github/organization.ts';
@@ -11,8 +13,6 @@ import { decide, parseRequestName } from '../gradebook/decide.ts';
 import { FORMAT, isArchive } from '../gradebook/folder-format.ts';
 import { limitWarnings } from '../gradebook/limit-text.ts';
 import { outsideRepository, privateFolderAt } from '../gradebook/location.ts';
-import { ADJUSTMENT_KINDS } from '../gradebook/policy/adjustments.ts';
-import { standingOf } from '../gradebook/policy/standing.ts';
 import { readPolicy } from '../gradebook/policy.ts';
 import { planPurge, purge } from '../gradebook/purge.ts';
 import { describeRelease, release } from '../gradebook/release.ts';

@@ -1,6 +1,9 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import type { Tree } from '../course/assignment-manifest.ts';
+import { type Lab, readLab } from '../course/catalogue.ts';
+import type { DatedCourse } from '../course/policy/course.ts';
 import { findAccounts } from '../github/accounts.ts';
 import { Refused } from '../github/api.ts';
 import { currentTargets } from '../github/current-targets.ts';
@@ -16,9 +19,6 @@ import { createRepository, updateRepository } from '../github/repositories.ts';
 import { openBook, readBook } from '../gradebook/book.ts';
 import { storeCollected } from '../gradebook/collected.ts';
 import { privateFolderAt } from '../gradebook/location.ts';
-import type { DatedCourse } from '../gradebook/policy/course.ts';
-import type { Tree } from '../labs/assignment-manifest.ts';
-import { type Lab, readLab } from '../labs/catalogue.ts';
 import { counted, plainText } from '../plain-text.ts';
 import { UsageError } from '../usage-error.ts';
 

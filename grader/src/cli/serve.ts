@@ -1,8 +1,8 @@
 import { createRequire } from 'node:module';
 import vm from 'node:vm';
 import { bundleSubmission, SourceMap, SUBMISSION_URL, submissionFrames } from 'harness/runtime';
+import type { Lab } from '../course/catalogue.ts';
 import { readWithNotices } from '../judging/student-files.ts';
-import type { Lab } from '../labs/catalogue.ts';
 import { plainText } from '../plain-text.ts';
 import { UsageError } from '../usage-error.ts';
 import { untilInterrupted } from '../viewer/page/local-server.ts';

@@ -1,13 +1,13 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { installationRoot, readSubmission, SubmissionError } from 'harness/runtime';
+import { type Lab, readLab, skeletonFolder } from '../course/catalogue.ts';
 import { formatJson } from '../files/json.ts';
 import type { Book } from '../gradebook/book.ts';
 import { changeFolder } from '../gradebook/change.ts';
 import { writeReport } from '../gradebook/output.ts';
 import { sourceOf } from '../gradebook/source.ts';
 import { termOf } from '../gradebook/term.ts';
-import { type Lab, readLab, skeletonFolder } from '../labs/catalogue.ts';
 import { readGradedFiles } from '../sandbox/graded-files.ts';
 import { withSandbox } from '../sandbox/open.ts';
 import type { Sandbox } from '../sandbox/sandbox.ts';

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { outdatedExamples } from '../labs/examples.ts';
-import { outdatedSkeletons } from '../labs/skeletons.ts';
+import { outdatedExamples } from '../authoring/examples.ts';
+import { outdatedSkeletons } from '../authoring/skeletons.ts';
 import { UsageError } from '../usage-error.ts';
 
 /** `npm run skeletons`: updates the starter code and the example runs. `check`: only lists outdated files. Returns the exit code. */

@@ -1,11 +1,11 @@
 import { Temporal } from 'temporal-polyfill';
+import type { DatedCourse } from '../course/policy/course.ts';
+import { dayCount, localTime, plainTime } from '../course/policy/dates.ts';
+import { Rational } from '../course/policy/rational.ts';
+import { dueDatesOf, type StudentRecord, standingOf } from '../course/policy/standing.ts';
 import { parseInstant } from '../files/times.ts';
 import { type Book, findStudent, openBook } from '../gradebook/book.ts';
 import { ledgerText } from '../gradebook/ledger-text.ts';
-import type { DatedCourse } from '../gradebook/policy/course.ts';
-import { dayCount, localTime, plainTime } from '../gradebook/policy/dates.ts';
-import { Rational } from '../gradebook/policy/rational.ts';
-import { dueDatesOf, type StudentRecord, standingOf } from '../gradebook/policy/standing.ts';
 import { type LateDay, whatIf } from '../gradebook/what-if.ts';
 import { plainText } from '../plain-text.ts';
 import { UsageError } from '../usage-error.ts';

@@ -1,6 +1,7 @@
 import { statSync, watch } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
 import type { Outcome } from 'harness/runtime';
+import type { Lab } from '../course/catalogue.ts';
 import { reportOutcome } from '../judging/explain.ts';
 import { formatFailure } from '../judging/failure-text.ts';
 import { prepareJudges } from '../judging/judges.ts';
@@ -9,7 +10,6 @@ import type { JudgingOptions } from '../judging/options.ts';
 import type { Progress } from '../judging/progress-gate.ts';
 import { nameOfWrongStep, type SavedFailure, SavedFailures } from '../judging/saved-failures.ts';
 import type { Result } from '../judging/schema.ts';
-import type { Lab } from '../labs/catalogue.ts';
 import { firstLines, type Paper, paragraph } from '../paper.ts';
 import { plainText } from '../plain-text.ts';
 import { ProgressCount } from '../reports/progress.ts';

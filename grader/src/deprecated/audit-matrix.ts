@@ -1,5 +1,5 @@
-import type { Audited } from '../labs/audit/audit.ts';
-import type { Lab } from '../labs/catalogue.ts';
+import type { Audited } from '../authoring/audit/audit.ts';
+import type { Lab } from '../course/catalogue.ts';
 
 const MARKS = { pass: '.', fail: 'x', inconclusive: '?' } as const;
 

@@ -1,5 +1,5 @@
+import type { Lab } from '../course/catalogue.ts';
 import type { SubmissionLine } from '../grading/submissions-file.ts';
-import type { Lab } from '../labs/catalogue.ts';
 import type { Clone } from './clone.ts';
 import { starterVersion, versionAt } from './versions.ts';
 

@@ -1,11 +1,11 @@
 import { basename } from 'node:path';
+import type { Lab } from '../course/catalogue.ts';
+import type { DatedCourse } from '../course/policy/course.ts';
 import { type Book, openBook, readBook } from '../gradebook/book.ts';
 import { changeFolder } from '../gradebook/change.ts';
 import { type Finding, type Search, storeCollected } from '../gradebook/collected.ts';
-import type { DatedCourse } from '../gradebook/policy/course.ts';
 import { type RegradeRequest, writeRegradeRequests } from '../gradebook/regrades.ts';
 import { addLines, type SubmissionLine } from '../grading/submissions-file.ts';
-import type { Lab } from '../labs/catalogue.ts';
 import { counted, plainText } from '../plain-text.ts';
 import { findAccounts } from './accounts.ts';
 import { Refused, unless } from './api.ts';

@@ -1,13 +1,13 @@
 import { Temporal } from 'temporal-polyfill';
+import { FULL_POINTS } from '../course/catalogue.ts';
+import { dayCount, localTime, plainTime } from '../course/policy/dates.ts';
+import { Rational } from '../course/policy/rational.ts';
 import type { Book } from '../gradebook/book.ts';
-import { dayCount, localTime, plainTime } from '../gradebook/policy/dates.ts';
-import { Rational } from '../gradebook/policy/rational.ts';
 import type { ReleasedScore } from '../gradebook/releases.ts';
 import { formatScore, pointsOf } from '../gradebook/score.ts';
 import type { LabEntry, Term } from '../gradebook/term.ts';
 import { forStudent, revealed } from '../judging/audience.ts';
 import type { CheckResult, Result } from '../judging/schema.ts';
-import { FULL_POINTS } from '../labs/catalogue.ts';
 import { markdown } from '../reports/formats/markdown.ts';
 import { escapeInline } from '../reports/formats/markdown-text.ts';
 import { diagramSvg } from '../viewer/diagram/index.ts';

@@ -1,12 +1,12 @@
 import { join } from 'node:path';
+import type { Lab } from '../course/catalogue.ts';
+import { daysLate } from '../course/policy/lateness.ts';
+import { dueDatesOf } from '../course/policy/standing.ts';
+import type { TimeSource } from '../course/policy/submissions.ts';
 import { GitError } from '../git.ts';
 import type { Book } from '../gradebook/book.ts';
-import { daysLate } from '../gradebook/policy/lateness.ts';
-import { dueDatesOf } from '../gradebook/policy/standing.ts';
-import type { TimeSource } from '../gradebook/policy/submissions.ts';
 import { compareRows, isFromPlatform, pushHistory } from '../gradebook/push-history.ts';
 import type { SubmissionLine } from '../grading/submissions-file.ts';
-import type { Lab } from '../labs/catalogue.ts';
 import { type Branch, unmergedBranches } from './branches.ts';
 import type { PushEvent, Repository } from './client.ts';
 import { Clone } from './clone.ts';

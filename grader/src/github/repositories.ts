@@ -1,10 +1,10 @@
 import { existsSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import type { Tree } from '../course/assignment-manifest.ts';
 import { GitError, git, line } from '../git.ts';
 import { writeRepository } from '../handout/repository.ts';
 import { updateHandout } from '../handout/update.ts';
-import type { Tree } from '../labs/assignment-manifest.ts';
 import { plainText } from '../plain-text.ts';
 import { UsageError } from '../usage-error.ts';
 import { Refused } from './api.ts';

@@ -1,6 +1,6 @@
+import { dayCount } from '../course/policy/dates.ts';
 import type { Book } from '../gradebook/book.ts';
 import { describeLimit } from '../gradebook/limit-text.ts';
-import { dayCount } from '../gradebook/policy/dates.ts';
 import { formatScore } from '../gradebook/score.ts';
 import type { StudentEntry } from '../gradebook/term.ts';
 import { counted } from '../plain-text.ts';

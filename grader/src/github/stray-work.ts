@@ -1,10 +1,10 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, posix } from 'node:path';
+import type { Lab } from '../course/catalogue.ts';
 import { GitError } from '../git.ts';
 import type { Book } from '../gradebook/book.ts';
 import type { Finding } from '../gradebook/collected.ts';
-import type { Lab } from '../labs/catalogue.ts';
 import { wantedOf } from '../sandbox/overlay.ts';
 import { type Entry, prefixesOf, workIn } from '../sandbox/selection.ts';
 import type { Branch } from './branches.ts';

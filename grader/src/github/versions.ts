@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { installationRoot } from 'harness/runtime';
+import type { Lab } from '../course/catalogue.ts';
 import { combineHashes, hashSyntax } from '../grading/syntax-hash.ts';
-import type { Lab } from '../labs/catalogue.ts';
 import { wantedOf } from '../sandbox/overlay.ts';
 import { type Entry, prefixesOf, select, UnreadableSubmission } from '../sandbox/selection.ts';
 import type { Clone } from './clone.ts';

@@ -1,13 +1,13 @@
 import { createHash, randomUUID } from 'node:crypto';
 import { join } from 'node:path';
+import type { Adjustment } from '../course/policy/adjustments.ts';
+import type { DatedCourse } from '../course/policy/course.ts';
 import { addRows } from '../files/csv.ts';
 import { isOldOralImport } from '../formats/gradebook.ts';
 import { UsageError } from '../usage-error.ts';
 import { ADJUSTMENT_COLUMNS, adjustmentErrors, timeErrors } from './adjustment-rows.ts';
 import { type Book, findStudent, openBook, requireWholeGroup } from './book.ts';
 import { changeFolder } from './change.ts';
-import type { Adjustment } from './policy/adjustments.ts';
-import type { DatedCourse } from './policy/course.ts';
 
 /** An adjustment without an id. */
 export interface NewAdjustment extends Omit<Adjustment, 'id' | 'source'> {

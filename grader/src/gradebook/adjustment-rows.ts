@@ -1,7 +1,7 @@
+import { ADJUSTMENT_KINDS, type Adjustment, type AdjustmentKind } from '../course/policy/adjustments.ts';
 import type { Table, ValidationErrors } from '../files/csv.ts';
 import { parseDecimal, parseWholeNumber } from '../files/numbers.ts';
 import { parseDateOrTime } from '../files/times.ts';
-import { ADJUSTMENT_KINDS, type Adjustment, type AdjustmentKind } from './policy/adjustments.ts';
 import { hasColumns, type KnownNames, parseLab, parseStudent } from './rows.ts';
 
 /** The columns of `adjustments.csv`, in the order of a new file. */

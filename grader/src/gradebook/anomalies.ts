@@ -1,10 +1,10 @@
 import { Temporal } from 'temporal-polyfill';
+import { plainTime } from '../course/policy/dates.ts';
+import type { LabStanding } from '../course/policy/standing.ts';
 import type { Finding } from './collected.ts';
 import { loginsOf } from './enrollment.ts';
 import type { Facts } from './facts.ts';
 import { byLogin, byOwner, once } from './lookup.ts';
-import { plainTime } from './policy/dates.ts';
-import type { LabStanding } from './policy/standing.ts';
 import { releaseFor } from './releases.ts';
 import { hiddenViolations, idleLifts, type SafetyAnomaly } from './safety-review.ts';
 import { changesSince, releasedScore } from './score.ts';

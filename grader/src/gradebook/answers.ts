@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
+import { type Adjustment, inForce } from '../course/policy/adjustments.ts';
 import { isImported } from './adjust.ts';
 import type { Book, OwnerWork } from './book.ts';
-import { type Adjustment, inForce } from './policy/adjustments.ts';
 import type { RegradeRequest } from './regrades.ts';
 
 /** The subject of an adjustment that answers no request. */

@@ -1,8 +1,8 @@
+import { bestChoice } from '../course/policy/best.ts';
+import type { DatedCourse } from '../course/policy/course.ts';
+import { daysLateOf, type LabStanding, type Standing } from '../course/policy/standing.ts';
+import { isBy } from '../course/policy/submissions.ts';
 import type { Book, OwnerWork } from './book.ts';
-import { bestChoice } from './policy/best.ts';
-import type { DatedCourse } from './policy/course.ts';
-import { daysLateOf, type LabStanding, type Standing } from './policy/standing.ts';
-import { isBy } from './policy/submissions.ts';
 
 /** A student's grades with the best choice of submissions. */
 export interface BestGrade extends Standing {

@@ -1,4 +1,7 @@
 import { join } from 'node:path';
+import type { Adjustment } from '../course/policy/adjustments.ts';
+import type { DatedCourse } from '../course/policy/course.ts';
+import type { LabStanding, StudentRecord } from '../course/policy/standing.ts';
 import { UsageError } from '../usage-error.ts';
 import { type Anomaly, anomaliesIn } from './anomalies.ts';
 import type { Search } from './collected.ts';
@@ -7,9 +10,6 @@ import { validated } from './folder-errors.ts';
 import { byLogin, byOwner, once } from './lookup.ts';
 import { departuresOf, notesOf, warningsOf } from './notes.ts';
 import { type Owner, ownersOf } from './owners.ts';
-import type { Adjustment } from './policy/adjustments.ts';
-import type { DatedCourse } from './policy/course.ts';
-import type { LabStanding, StudentRecord } from './policy/standing.ts';
 import { checkChoices, recordsOf } from './records.ts';
 import { type RegradeRequest, readRegradeRequests } from './regrades.ts';
 import type { Release } from './releases.ts';

@@ -1,3 +1,4 @@
+import type { DatedCourse } from '../course/policy/course.ts';
 import { UsageError } from '../usage-error.ts';
 import { adjust, membersOf, type NewAdjustment, type RecordedAdjustment } from './adjust.ts';
 import { plainValue } from './adjustment-rows.ts';
@@ -5,7 +6,6 @@ import { answersTo, NO_REQUEST, PERSONAL, requestsOf, subjectFor, unnamedSince }
 import { type Book, type OwnerWork, openBook } from './book.ts';
 import { changeFolder } from './change.ts';
 import { liftsFor } from './lift.ts';
-import type { DatedCourse } from './policy/course.ts';
 import type { RegradeRequest } from './regrades.ts';
 
 /** The number of the issue that a decision answers. Undefined if staff didn't say. */

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
+import type { Course } from '../course/policy/course.ts';
 import { type Row, readTableFile, type Table, type ValidationErrors } from '../files/csv.ts';
 import type { Collected } from './collected.ts';
 import { once } from './lookup.ts';
-import type { Course } from './policy/course.ts';
 import type { Release } from './releases.ts';
 import { currentName, provenRenames, type Renames, readRenames } from './renames.ts';
 import type { Student } from './roster.ts';

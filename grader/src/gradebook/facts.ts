@@ -1,4 +1,6 @@
 import { join } from 'node:path';
+import type { Adjustment } from '../course/policy/adjustments.ts';
+import type { DatedCourse } from '../course/policy/course.ts';
 import { readTableFile, type Table, tableFiles, type ValidationErrors } from '../files/csv.ts';
 import { readAdjustments } from './adjustment-rows.ts';
 import { type Collected, readCollected, type Search } from './collected.ts';
@@ -12,8 +14,6 @@ import { type Enrollment, loginIn, readEnrollment } from './enrollment.ts';
 import { PrivateFolderError, requireValid } from './folder-errors.ts';
 import { byOwner, once } from './lookup.ts';
 import { type Owner, ownersOf, readGroups, unknownOwner } from './owners.ts';
-import type { Adjustment } from './policy/adjustments.ts';
-import type { DatedCourse } from './policy/course.ts';
 import { type Release, readReleases } from './releases.ts';
 import { currentName, withCurrentLogins } from './renames.ts';
 import type { ListResults, ResultFolder } from './results.ts';

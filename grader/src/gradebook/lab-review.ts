@@ -1,11 +1,11 @@
+import { dueDatesOf, type LabStanding, type Standing } from '../course/policy/standing.ts';
+import { countedSubmission } from '../course/policy/submissions.ts';
 import type { Anomaly } from './anomalies.ts';
 import type { Book } from './book.ts';
 import { findIdentical, formatIdentical } from './identical.ts';
 import { ignoredPointsNotes } from './limit-text.ts';
 import { byOwner, once } from './lookup.ts';
 import { openRequests } from './open-requests.ts';
-import { dueDatesOf, type LabStanding, type Standing } from './policy/standing.ts';
-import { countedSubmission } from './policy/submissions.ts';
 import { type ReleasedScore, releaseFor } from './releases.ts';
 import type { Graded } from './results.ts';
 import {

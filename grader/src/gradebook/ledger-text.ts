@@ -1,9 +1,9 @@
+import type { Course } from '../course/policy/course.ts';
+import { dayCount, localTime, plainTime } from '../course/policy/dates.ts';
+import { hasGradedLabs } from '../course/policy/lab-grade.ts';
+import type { LabStanding, Standing } from '../course/policy/standing.ts';
 import { counted, plainText } from '../plain-text.ts';
 import { describeLimit } from './limit-text.ts';
-import type { Course } from './policy/course.ts';
-import { dayCount, localTime, plainTime } from './policy/dates.ts';
-import { hasGradedLabs } from './policy/lab-grade.ts';
-import type { LabStanding, Standing } from './policy/standing.ts';
 import { type Release, releaseFor } from './releases.ts';
 import { formatScore, type ShownScore, shownScore } from './score.ts';
 

@@ -1,6 +1,6 @@
+import { hasCommit } from '../course/policy/limit.ts';
 import { UsageError } from '../usage-error.ts';
 import type { Book } from './book.ts';
-import { hasCommit } from './policy/limit.ts';
 import { labStandingOf } from './score.ts';
 
 /**

@@ -1,7 +1,7 @@
+import type { Adjustment } from '../course/policy/adjustments.ts';
+import { Rational } from '../course/policy/rational.ts';
+import type { LabStanding } from '../course/policy/standing.ts';
 import { counted } from '../plain-text.ts';
-import type { Adjustment } from './policy/adjustments.ts';
-import { Rational } from './policy/rational.ts';
-import type { LabStanding } from './policy/standing.ts';
 import { labStandingOf, type Records } from './score.ts';
 
 /** Why a score is limited, or no longer is. The student may read it. Undefined if the limit makes no difference. */

@@ -1,5 +1,5 @@
+import type { Course } from '../course/policy/course.ts';
 import type { Table, ValidationErrors } from '../files/csv.ts';
-import type { Course } from './policy/course.ts';
 import { OWNER, type Student } from './roster.ts';
 import { hasColumns, type KnownNames, parseLab, parseStudent } from './rows.ts';
 

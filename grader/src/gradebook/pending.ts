@@ -1,9 +1,9 @@
 import type { Temporal } from 'temporal-polyfill';
+import type { DatedCourse } from '../course/policy/course.ts';
+import { lastInstant } from '../course/policy/lateness.ts';
+import { dueDatesOf } from '../course/policy/standing.ts';
+import { isBy } from '../course/policy/submissions.ts';
 import { readBook } from './book.ts';
-import type { DatedCourse } from './policy/course.ts';
-import { lastInstant } from './policy/lateness.ts';
-import { dueDatesOf } from './policy/standing.ts';
-import { isBy } from './policy/submissions.ts';
 import { folderKey, type SubmissionRow } from './submissions.ts';
 
 /**

@@ -2,12 +2,12 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { Temporal } from 'temporal-polyfill';
+import { FILE, readCourseHere, textHere } from '../course/course-here.ts';
+import { type Course, type DatedCourse, hasDates, readDatedCourse } from '../course/policy/course.ts';
 import { readTableFile } from '../files/csv.ts';
 import { writeJson } from '../files/json.ts';
 import { readText } from '../files/text.ts';
 import { UsageError } from '../usage-error.ts';
-import { FILE, readCourseHere, textHere } from './course-here.ts';
-import { type Course, type DatedCourse, hasDates, readDatedCourse } from './policy/course.ts';
 import { readReleases } from './releases.ts';
 import { readSubmissions } from './submissions.ts';
 

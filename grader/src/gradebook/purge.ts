@@ -13,6 +13,8 @@ import { tmpdir } from 'node:os';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { Temporal } from 'temporal-polyfill';
 import { z } from 'zod';
+import type { DatedCourse } from '../course/policy/course.ts';
+import { dateOf } from '../course/policy/dates.ts';
 import {
   formatTable,
   type Row,
@@ -33,8 +35,6 @@ import { COLLECTED_FILE, readCollected } from './collected.ts';
 import { FORMAT_FILE } from './folder-format.ts';
 import { byOwner } from './lookup.ts';
 import { originalsOf, resultFileOf, unpack } from './originals.ts';
-import type { DatedCourse } from './policy/course.ts';
-import { dateOf } from './policy/dates.ts';
 import { RELEASED_COURSE } from './policy.ts';
 import { parseLabId } from './rows.ts';
 import { instantOf } from './submissions.ts';

@@ -1,5 +1,5 @@
+import { comparePushes } from '../course/policy/submissions.ts';
 import { groupBy } from './lookup.ts';
-import { comparePushes } from './policy/submissions.ts';
 import { folderName, type SubmissionRow, TRUST } from './submissions.ts';
 
 type Row = Omit<SubmissionRow, 'source'>;

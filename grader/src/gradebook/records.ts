@@ -1,9 +1,9 @@
+import type { DatedCourse } from '../course/policy/course.ts';
+import { dueDatesOf, type LabSubmissions, type StudentRecord } from '../course/policy/standing.ts';
+import { countedSubmission } from '../course/policy/submissions.ts';
 import type { ValidationErrors } from '../files/csv.ts';
 import type { Facts } from './facts.ts';
 import { byLogin, byOwner } from './lookup.ts';
-import type { DatedCourse } from './policy/course.ts';
-import { dueDatesOf, type LabSubmissions, type StudentRecord } from './policy/standing.ts';
-import { countedSubmission } from './policy/submissions.ts';
 import type { OwnerWork } from './work.ts';
 
 /** Returns a function that collects everything that determines a student's grades for some work. */

@@ -1,11 +1,11 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
+import type { Course } from '../course/policy/course.ts';
 import type { ValidationErrors } from '../files/csv.ts';
 import { parseValidJson } from '../files/json.ts';
 import { readInput } from '../files/limits.ts';
 import { upgradeRelease } from '../formats/gradebook.ts';
-import type { Course } from './policy/course.ts';
 
 /** A student's score in one lab when it was released. */
 export const ReleasedScore = z.strictObject({

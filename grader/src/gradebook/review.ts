@@ -1,8 +1,8 @@
+import type { Course } from '../course/policy/course.ts';
+import type { LabStanding, Standing } from '../course/policy/standing.ts';
 import { wasJudged } from '../judging/final.ts';
 import type { CheckResult } from '../judging/schema.ts';
 import type { OwnerWork } from './book.ts';
-import type { Course } from './policy/course.ts';
-import type { LabStanding, Standing } from './policy/standing.ts';
 import type { RegradeRequest } from './regrades.ts';
 import { type Graded, unreadableReason } from './results.ts';
 import { hasOtherRules } from './safety-review.ts';

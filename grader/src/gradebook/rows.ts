@@ -1,9 +1,9 @@
+import type { Course } from '../course/policy/course.ts';
+import { Rational } from '../course/policy/rational.ts';
+import type { Choice, Exemption, Extension } from '../course/policy/standing.ts';
 import { columnKey, type Row, type Table, type ValidationErrors } from '../files/csv.ts';
 import { parseDecimal, parseWholeNumber } from '../files/numbers.ts';
 import { parseLocalTime } from '../files/times.ts';
-import type { Course } from './policy/course.ts';
-import { Rational } from './policy/rational.ts';
-import type { Choice, Exemption, Extension } from './policy/standing.ts';
 import { OWNER, type Student } from './roster.ts';
 
 /** The labs and students that rows can refer to. */

@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto';
+import type { Course } from '../course/policy/course.ts';
+import { hasCommit } from '../course/policy/limit.ts';
+import type { LabStanding } from '../course/policy/standing.ts';
 import { isPublicFailure, isUnsafe, secretViolations } from '../judging/limit.ts';
 import type { CheckResult, Result } from '../judging/schema.ts';
 import { liftCommand } from './limit-text.ts';
-import type { Course } from './policy/course.ts';
-import { hasCommit } from './policy/limit.ts';
-import type { LabStanding } from './policy/standing.ts';
 import type { OwnerWork } from './work.ts';
 
 export interface SafetyAnomaly {

@@ -1,8 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
-import { counted } from '../plain-text.ts';
-import { UsageError } from '../usage-error.ts';
-import type { DatedCourse } from './policy/course.ts';
-import { Rational } from './policy/rational.ts';
+import type { DatedCourse } from '../course/policy/course.ts';
+import { Rational } from '../course/policy/rational.ts';
 import {
   deductionOf,
   givenScore,
@@ -10,7 +8,9 @@ import {
   type Standing,
   type StudentRecord,
   standingOf,
-} from './policy/standing.ts';
+} from '../course/policy/standing.ts';
+import { counted } from '../plain-text.ts';
+import { UsageError } from '../usage-error.ts';
 import type { Release, ReleasedScore } from './releases.ts';
 
 /** A student's current score in one lab, as a release records it. */

@@ -2,11 +2,11 @@ import { createHash } from 'node:crypto';
 import { normalize } from 'node:path';
 import { Temporal } from 'temporal-polyfill';
 import { z } from 'zod';
+import type { TimeSource } from '../course/policy/submissions.ts';
 import type { Table, ValidationErrors } from '../files/csv.ts';
 import { parseWholeNumber } from '../files/numbers.ts';
 import { parseInstant } from '../files/times.ts';
 import { SubmissionTime } from '../judging/schema.ts';
-import type { TimeSource } from './policy/submissions.ts';
 import type { Graded } from './results.ts';
 import { hasColumns, type KnownNames, parseLab, parseOwner } from './rows.ts';
 

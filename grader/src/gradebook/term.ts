@@ -1,9 +1,9 @@
+import { type LabStanding, type Standing, standingOf } from '../course/policy/standing.ts';
 import type { Anomaly } from './anomalies.ts';
 import { type BestGrade, bestGrade } from './best-grade.ts';
 import type { Book, OwnerWork } from './book.ts';
 import { countedLab, type LabReview, reviewOf } from './lab-review.ts';
 import { once } from './lookup.ts';
-import { type LabStanding, type Standing, standingOf } from './policy/standing.ts';
 import { type Release, releaseFor } from './releases.ts';
 import type { Graded } from './results.ts';
 import type { CountedLab, Flag } from './review.ts';

@@ -1,16 +1,16 @@
-import { counted as countOf } from '../plain-text.ts';
-import type { OwnerWork } from './book.ts';
-import type { DatedCourse } from './policy/course.ts';
-import { lastInstant } from './policy/lateness.ts';
-import { Rational } from './policy/rational.ts';
+import type { DatedCourse } from '../course/policy/course.ts';
+import { lastInstant } from '../course/policy/lateness.ts';
+import { Rational } from '../course/policy/rational.ts';
 import {
   type LabStanding,
   type Standing,
   type StudentRecord,
   scoreOf,
   standingOf,
-} from './policy/standing.ts';
-import { comparePushes, isBy, lastPushed, type Submission } from './policy/submissions.ts';
+} from '../course/policy/standing.ts';
+import { comparePushes, isBy, lastPushed, type Submission } from '../course/policy/submissions.ts';
+import { counted as countOf } from '../plain-text.ts';
+import type { OwnerWork } from './book.ts';
 import type { SubmissionRow } from './submissions.ts';
 
 interface LateFlag {

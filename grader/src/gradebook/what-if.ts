@@ -1,10 +1,10 @@
 import { Temporal } from 'temporal-polyfill';
-import { adjustedScore, inForce, labAdjustment } from './policy/adjustments.ts';
-import type { DatedCourse } from './policy/course.ts';
-import { gradeLabs, type LabGrade, type Work } from './policy/lab-grade.ts';
-import { daysLate, lastInstant } from './policy/lateness.ts';
-import { Rational } from './policy/rational.ts';
-import { dueDatesOf, type StudentRecord, standingOf } from './policy/standing.ts';
+import { adjustedScore, inForce, labAdjustment } from '../course/policy/adjustments.ts';
+import type { DatedCourse } from '../course/policy/course.ts';
+import { gradeLabs, type LabGrade, type Work } from '../course/policy/lab-grade.ts';
+import { daysLate, lastInstant } from '../course/policy/lateness.ts';
+import { Rational } from '../course/policy/rational.ts';
+import { dueDatesOf, type StudentRecord, standingOf } from '../course/policy/standing.ts';
 
 /** The cost of submitting a lab a given number of days late. */
 export interface LateDay {

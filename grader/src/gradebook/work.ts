@@ -1,5 +1,5 @@
+import { distinctSubmissions, type Push, type Submission } from '../course/policy/submissions.ts';
 import type { Owner } from './owners.ts';
-import { distinctSubmissions, type Push, type Submission } from './policy/submissions.ts';
 import { pushHistory } from './push-history.ts';
 import { type Graded, unreadableReason } from './results.ts';
 import { isResultOfRow, type SubmissionRow, TRUST } from './submissions.ts';

@@ -1,10 +1,10 @@
 import { join } from 'node:path';
+import type { Lab } from '../course/catalogue.ts';
 import { findOriginal } from '../gradebook/originals.ts';
 import { loadResult, type ResultFile, resultFilesIn } from '../gradebook/result-file.ts';
 import { hasOtherRules } from '../gradebook/safety-review.ts';
 import { isFinal } from '../judging/final.ts';
 import type { Result } from '../judging/schema.ts';
-import type { Lab } from '../labs/catalogue.ts';
 import type { Terms } from './official-result.ts';
 import { pathOf, resultPath } from './result-path.ts';
 import { readExisting } from './result-store.ts';

@@ -1,6 +1,6 @@
+import type { ExpectedCheck, Lab } from '../course/catalogue.ts';
 import type { ReportedOutcome } from '../judging/judging-records.ts';
 import type { Result } from '../judging/schema.ts';
-import type { ExpectedCheck, Lab } from '../labs/catalogue.ts';
 import type { Overlay } from '../sandbox/overlay.ts';
 import type { Sandbox } from '../sandbox/sandbox.ts';
 import { UnreadableSubmission } from '../sandbox/selection.ts';

@@ -1,7 +1,7 @@
 import type { SourceFile } from 'harness/runtime';
+import type { ExpectedCheck, JudgedLab } from '../course/catalogue.ts';
 import { JudgingRecord, type ReportedOutcome } from '../judging/judging-records.ts';
 import type { Result } from '../judging/schema.ts';
-import type { ExpectedCheck, JudgedLab } from '../labs/catalogue.ts';
 import { plainText } from '../plain-text.ts';
 import { JUDGING_LIMITS } from '../sandbox/recipe.ts';
 import { errorLine } from '../sandbox/run.ts';

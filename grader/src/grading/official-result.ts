@@ -1,12 +1,12 @@
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import type { Budgets, SourceFile } from 'harness/runtime';
+import type { Lab } from '../course/catalogue.ts';
+import { TOOL } from '../course/tool.ts';
 import { placeOf } from '../judging/failure-text.ts';
 import type { ReportedOutcome } from '../judging/judging-records.ts';
 import { type CheckResult, Result } from '../judging/schema.ts';
 import { score } from '../judging/score.ts';
-import type { Lab } from '../labs/catalogue.ts';
-import { TOOL } from '../labs/tool.ts';
 import type { Overlay } from '../sandbox/overlay.ts';
 import { UnreadableSubmission } from '../sandbox/selection.ts';
 import type { JudgeReport } from './judge-in-sandbox.ts';

@@ -1,5 +1,5 @@
+import { standingOf } from '../course/policy/standing.ts';
 import { readBook } from '../gradebook/book.ts';
-import { standingOf } from '../gradebook/policy/standing.ts';
 import { readPolicy } from '../gradebook/policy.ts';
 import { type Graded, type ListResults, listResults } from '../gradebook/results.ts';
 import type { Result } from '../judging/schema.ts';

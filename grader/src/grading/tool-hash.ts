@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { builtFile, canonicalCode, installationRoot, isCode, readOriginals } from 'harness/runtime';
-import type { Lab } from '../labs/catalogue.ts';
+import type { Lab } from '../course/catalogue.ts';
 import { GRADING_PROGRAM } from '../sandbox/stage.ts';
 
 /** Written by the build: SHA-256 of `decides.ts` and everything it imports, without comments. */

@@ -3,11 +3,11 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { originalsPath, readOriginals } from 'harness/runtime';
+import { HandoutManifest, hashesOf, MANIFEST, type Tree } from '../course/assignment-manifest.ts';
+import type { Lab } from '../course/catalogue.ts';
+import { TOOL } from '../course/tool.ts';
 import { formatJson } from '../files/json.ts';
 import { listFiles } from '../files/list.ts';
-import { HandoutManifest, hashesOf, MANIFEST, type Tree } from '../labs/assignment-manifest.ts';
-import type { Lab } from '../labs/catalogue.ts';
-import { TOOL } from '../labs/tool.ts';
 import { importedPackages } from './imports.ts';
 import { handoutPackages } from './packages.ts';
 

@@ -1,7 +1,7 @@
 import { isBuiltin } from 'node:module';
 import { posix } from 'node:path';
 import { ts } from 'ts-morph';
-import type { Tree } from '../labs/assignment-manifest.ts';
+import type { Tree } from '../course/assignment-manifest.ts';
 
 /**
  * Finds the packages that the TypeScript files `entries` import, directly or through other files, including

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { sha256, type Tree } from '../course/assignment-manifest.ts';
+import { readCourse } from '../course/policy/course.ts';
 import { git } from '../git.ts';
-import { readCourse } from '../gradebook/policy/course.ts';
-import { sha256, type Tree } from '../labs/assignment-manifest.ts';
 import { UsageError } from '../usage-error.ts';
 import type { Secrets } from './secrets.ts';
 import { words } from './words.ts';

@@ -1,7 +1,7 @@
 import { chmodSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import type { Tree } from '../course/assignment-manifest.ts';
 import { git, line } from '../git.ts';
-import type { Tree } from '../labs/assignment-manifest.ts';
 
 /** The default date of commits. It is fixed, so that the same files give the same commit. */
 export const DEFAULT_DATE = '2020-01-01T00:00:00Z';

@@ -1,5 +1,5 @@
-import type { Tree } from '../labs/assignment-manifest.ts';
-import type { Lab } from '../labs/catalogue.ts';
+import type { Tree } from '../course/assignment-manifest.ts';
+import type { Lab } from '../course/catalogue.ts';
 import { UsageError } from '../usage-error.ts';
 import { handoutTree } from './contents.ts';
 import { findLeaks, type Leak } from './leak-scan.ts';

@@ -2,10 +2,10 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { z } from 'zod';
+import { HandoutManifest, MANIFEST, type Tree } from '../course/assignment-manifest.ts';
 import { parseJson, parseValidJson } from '../files/json.ts';
 import { requireKnownVersion } from '../formats/versions.ts';
 import { GitError, git, line } from '../git.ts';
-import { HandoutManifest, MANIFEST, type Tree } from '../labs/assignment-manifest.ts';
 import { UsageError } from '../usage-error.ts';
 import { DEFAULT_DATE, storeCommit, storeTree, writeFiles } from './repository.ts';
 

@@ -14,7 +14,7 @@ import {
   type Submission,
   TYPES_GUARD_MS,
 } from 'harness/runtime';
-import { type ExpectedCheck, type JudgedLab, modeOf } from '../labs/catalogue.ts';
+import { type ExpectedCheck, type JudgedLab, modeOf } from '../course/catalogue.ts';
 import { codeFrame } from './code-frame.ts';
 import { type Explain, explainer } from './explain.ts';
 import { type Judged, prepareJudges, runJudges } from './judges.ts';

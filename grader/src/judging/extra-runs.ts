@@ -1,6 +1,6 @@
 import { randomInt } from 'node:crypto';
 import { type Job, type Judgement, type Outcome, type SupervisorOptions, supervise } from 'harness/runtime';
-import type { ExpectedCheck } from '../labs/catalogue.ts';
+import type { ExpectedCheck } from '../course/catalogue.ts';
 import { isUnsafe } from './limit.ts';
 import { isViolation, type SavedFailure } from './saved-failures.ts';
 

@@ -12,7 +12,7 @@ import {
   supervise,
   superviseAlone,
 } from 'harness/runtime';
-import { type ExpectedCheck, type JudgedLab, modeOf } from '../labs/catalogue.ts';
+import { type ExpectedCheck, type JudgedLab, modeOf } from '../course/catalogue.ts';
 import { type Extra, NOTHING, repeat, searchAgain, tryFresh, trySaved, verdictOn } from './extra-runs.ts';
 import type { JudgingOptions } from './options.ts';
 import { exporting } from './own-lab.ts';

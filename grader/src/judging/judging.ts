@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { NotExamined, type Outcome } from 'harness/runtime';
-import type { Course } from '../gradebook/policy/course.ts';
-import type { ExpectedCheck, Lab } from '../labs/catalogue.ts';
-import { TOOL } from '../labs/tool.ts';
+import type { ExpectedCheck, Lab } from '../course/catalogue.ts';
+import type { Course } from '../course/policy/course.ts';
+import { TOOL } from '../course/tool.ts';
 import { UsageError } from '../usage-error.ts';
 import { examine } from './examine.ts';
 import { reportOutcome } from './explain.ts';

@@ -1,6 +1,6 @@
 import { Temporal } from 'temporal-polyfill';
-import type { Course } from '../gradebook/policy/course.ts';
-import { daysLate, lastInstant } from '../gradebook/policy/lateness.ts';
+import type { Course } from '../course/policy/course.ts';
+import { daysLate, lastInstant } from '../course/policy/lateness.ts';
 import type { Result } from './schema.ts';
 
 /** How late a submission would be at `now`, without extensions. Empty if the deadline is not known. */

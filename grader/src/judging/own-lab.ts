@@ -1,6 +1,6 @@
 import { relative, sep } from 'node:path';
 import { inspectStructure, type Problem, type SourceFile } from 'harness/runtime';
-import { type Lab, readLab, skeletonFolder } from '../labs/catalogue.ts';
+import { type Lab, readLab, skeletonFolder } from '../course/catalogue.ts';
 import { UsageError } from '../usage-error.ts';
 import { readStudentFiles } from './student-files.ts';
 import { findTypeErrors } from './type-errors.ts';

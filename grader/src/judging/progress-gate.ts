@@ -1,5 +1,5 @@
 import type { Outcome } from 'harness/runtime';
-import type { ExpectedCheck } from '../labs/catalogue.ts';
+import type { ExpectedCheck } from '../course/catalogue.ts';
 
 /** The progress of the checks of a submission. */
 export type Progress =

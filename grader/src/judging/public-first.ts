@@ -3,7 +3,7 @@
  * on their outcomes.
  */
 import type { Job, Judgement, Outcome, SupervisorOptions } from 'harness/runtime';
-import type { ExpectedCheck } from '../labs/catalogue.ts';
+import type { ExpectedCheck } from '../course/catalogue.ts';
 import { blamedPart, isUnsafe } from './limit.ts';
 
 export type Judge = (job: Job, options: SupervisorOptions) => Promise<Judgement>;

@@ -1,6 +1,6 @@
 import { budgetsOf } from 'harness/runtime';
-import type { ExpectedCheck, Lab } from '../labs/catalogue.ts';
-import { FULL_POINTS } from '../labs/catalogue.ts';
+import type { ExpectedCheck, Lab } from '../course/catalogue.ts';
+import { FULL_POINTS } from '../course/catalogue.ts';
 import { type ChargedCheck, type Deducted, deduct } from './deductions.ts';
 import type { ReportedOutcome } from './judging-records.ts';
 import { blamedPart, isUnwritten, reasonToForfeit, reasonToLimit } from './limit.ts';

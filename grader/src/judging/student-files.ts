@@ -1,7 +1,7 @@
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Submission, SubmissionError, withOriginals } from 'harness/runtime';
-import type { Lab } from '../labs/catalogue.ts';
+import type { Lab } from '../course/catalogue.ts';
 import { changedGivenFiles } from '../sandbox/changed-given.ts';
 import { fileFlags } from '../sandbox/overlay.ts';
 import { listFolder } from '../sandbox/read-folder.ts';

@@ -9,7 +9,7 @@ import {
   type SourceFile,
   type Structure,
 } from 'harness/runtime';
-import { type JudgedLab, modeOf } from '../labs/catalogue.ts';
+import { type JudgedLab, modeOf } from '../course/catalogue.ts';
 import { GUARD_MS, processOptions } from './judges.ts';
 import { failuresInOrder, type NextFailure, nextFailure } from './next-failure.ts';
 import type { JudgingOptions } from './options.ts';

@@ -1,6 +1,6 @@
 import type { SourceFile } from 'harness/runtime';
+import type { Lab } from '../course/catalogue.ts';
 import type { LabOutline } from '../hints/code.ts';
-import type { Lab } from '../labs/catalogue.ts';
 import { codeFrame } from './code-frame.ts';
 import type { Result, ResultProblem } from './schema.ts';
 

@@ -2,8 +2,8 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { builtFile } from 'harness/runtime';
 import { z } from 'zod';
+import type { Lab } from '../course/catalogue.ts';
 import { readJson } from '../files/json.ts';
-import type { Lab } from '../labs/catalogue.ts';
 
 const text = z.string().min(1);
 

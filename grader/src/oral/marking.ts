@@ -1,4 +1,6 @@
 import { basename } from 'node:path';
+import { type Adjustment, inForce } from '../course/policy/adjustments.ts';
+import type { DatedCourse } from '../course/policy/course.ts';
 import { addRows, type Row, readExactFile, readTable, type ValidationErrors } from '../files/csv.ts';
 import { readInput } from '../files/limits.ts';
 import { parseDecimal } from '../files/numbers.ts';
@@ -7,8 +9,6 @@ import { adjust, isImported, type NewAdjustment, type RecordedAdjustment } from 
 import { adjustmentErrors, timeErrors } from '../gradebook/adjustment-rows.ts';
 import { type Book, readBook } from '../gradebook/book.ts';
 import { changeFolder } from '../gradebook/change.ts';
-import { type Adjustment, inForce } from '../gradebook/policy/adjustments.ts';
-import type { DatedCourse } from '../gradebook/policy/course.ts';
 import { UsageError } from '../usage-error.ts';
 import type { Packet } from './packet.ts';
 

@@ -1,14 +1,14 @@
 import { createHash } from 'node:crypto';
+import type { Lab } from '../course/catalogue.ts';
+import type { Adjustment } from '../course/policy/adjustments.ts';
+import { scoreOf } from '../course/policy/standing.ts';
 import { describeLimit } from '../gradebook/limit-text.ts';
 import { packetId } from '../gradebook/packet-files.ts';
-import type { Adjustment } from '../gradebook/policy/adjustments.ts';
-import { scoreOf } from '../gradebook/policy/standing.ts';
 import { withTraces } from '../gradebook/results.ts';
 import { sourceOf } from '../gradebook/source.ts';
 import type { OwnerEntry, StudentEntry, StudentLab, Term } from '../gradebook/term.ts';
 import { forStudent } from '../judging/audience.ts';
 import type { CheckResult } from '../judging/schema.ts';
-import type { Lab } from '../labs/catalogue.ts';
 import { type GradedFiles, readGradedFiles } from '../sandbox/graded-files.ts';
 import type { Sandbox } from '../sandbox/sandbox.ts';
 import { UnreadableSubmission } from '../sandbox/selection.ts';

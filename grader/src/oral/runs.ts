@@ -1,6 +1,6 @@
 import type { SourceFile } from 'harness/runtime';
 import { formatMessage, type Trace, type TraceStep } from 'harness/trace';
-import type { Lab } from '../labs/catalogue.ts';
+import type { Lab } from '../course/catalogue.ts';
 import { plainText } from '../plain-text.ts';
 import { JUDGING_LIMITS } from '../sandbox/recipe.ts';
 import { formatEnding } from '../sandbox/run.ts';

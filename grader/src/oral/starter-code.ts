@@ -1,6 +1,6 @@
 import { diffArrays } from 'diff';
 import { readSubmission, type SourceFile } from 'harness/runtime';
-import { type Lab, skeletonFolder } from '../labs/catalogue.ts';
+import { type Lab, skeletonFolder } from '../course/catalogue.ts';
 import { blobIds } from '../sandbox/overlay.ts';
 
 /** Limits the time of a comparison. A file with more changed lines counts as new. */

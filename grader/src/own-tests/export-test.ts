@@ -1,7 +1,7 @@
 import { inspect } from 'node:util';
+import type { Lab } from '../course/catalogue.ts';
 import { formatFailure } from '../judging/failure-text.ts';
 import type { SavedFailure } from '../judging/saved-failures.ts';
-import type { Lab } from '../labs/catalogue.ts';
 import { plainText } from '../plain-text.ts';
 import { UsageError } from '../usage-error.ts';
 import { findCheckSource } from './check-source.ts';

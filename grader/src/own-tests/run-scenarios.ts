@@ -1,10 +1,10 @@
 import { join, relative } from 'node:path';
 import type { Outcome } from 'harness/runtime';
-import type { Course } from '../gradebook/policy/course.ts';
+import type { Lab } from '../course/catalogue.ts';
+import type { Course } from '../course/policy/course.ts';
 import { judgeSubmission } from '../judging/judging.ts';
 import { SavedFailures } from '../judging/saved-failures.ts';
 import type { CheckResult } from '../judging/schema.ts';
-import type { Lab } from '../labs/catalogue.ts';
 import { labelled, paperOf, paragraph } from '../paper.ts';
 import { plainText } from '../plain-text.ts';
 import { type FailureOptions, failureParagraphs } from '../reports/failure-block.ts';

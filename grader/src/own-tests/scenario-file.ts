@@ -3,7 +3,7 @@ import { createRequire, SourceMap } from 'node:module';
 import { dirname, join, relative, resolve } from 'node:path';
 import { type BuildFailure, build, type Plugin } from 'esbuild';
 import { builtFile, installationRoot } from 'harness/runtime';
-import type { ExpectedCheck } from '../labs/catalogue.ts';
+import type { ExpectedCheck } from '../course/catalogue.ts';
 import { plainText } from '../plain-text.ts';
 import { UsageError } from '../usage-error.ts';
 

@@ -1,7 +1,7 @@
+import type { Rational } from '../course/policy/rational.ts';
+import { deductionOf, type Standing, scoreOf } from '../course/policy/standing.ts';
 import { firstWrongSteps } from '../deprecated/report-fields.ts';
 import { formatJson } from '../files/json.ts';
-import type { Rational } from '../gradebook/policy/rational.ts';
-import { deductionOf, type Standing, scoreOf } from '../gradebook/policy/standing.ts';
 import type { StudentEntry, Term } from '../gradebook/term.ts';
 import { checkStatistics } from './pages/statistics.ts';
 

@@ -1,4 +1,4 @@
-import type { ExpectedCheck } from '../labs/catalogue.ts';
+import type { ExpectedCheck } from '../course/catalogue.ts';
 import type { Paper } from '../paper.ts';
 
 type Progress =

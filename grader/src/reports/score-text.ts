@@ -1,7 +1,7 @@
 import { Temporal } from 'temporal-polyfill';
+import { FULL_POINTS } from '../course/catalogue.ts';
 import { isUnwritten } from '../judging/limit.ts';
 import type { Deduction, Result } from '../judging/schema.ts';
-import { FULL_POINTS } from '../labs/catalogue.ts';
 import { counted, plainText } from '../plain-text.ts';
 
 type Score = Pick<

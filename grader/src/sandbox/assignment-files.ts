@@ -1,5 +1,5 @@
+import { HandoutManifest, MANIFEST, sha256 } from '../course/assignment-manifest.ts';
 import { parseValidJson } from '../files/json.ts';
-import { HandoutManifest, MANIFEST, sha256 } from '../labs/assignment-manifest.ts';
 import { type Entry, isFile, MAX_BYTES } from './selection.ts';
 
 /** Files that came with the assignment repository and aren't the student's, by path. */

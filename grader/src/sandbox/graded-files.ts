@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import type { SourceFile } from 'harness/runtime';
-import type { Lab } from '../labs/catalogue.ts';
+import type { Lab } from '../course/catalogue.ts';
 import type { History } from './history-records.ts';
 import { kindOf } from './kind.ts';
 import { readFolder } from './read-folder.ts';

@@ -9,7 +9,7 @@ import {
   readSync,
 } from 'node:fs';
 import { join } from 'node:path';
-import type { Lab } from '../labs/catalogue.ts';
+import type { Lab } from '../course/catalogue.ts';
 import { compareFiles, isSmallFile, listedEntries, manifestEntry } from './assignment-files.ts';
 import { blobIds, overlay } from './overlay.ts';
 import { attempt, type ReadSubmission } from './read-repository.ts';

@@ -1,6 +1,6 @@
 import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
-import type { Lab } from '../labs/catalogue.ts';
+import type { Lab } from '../course/catalogue.ts';
 import { plainText } from '../plain-text.ts';
 import type { AssignmentFiles } from './assignment-files.ts';
 import type { History } from './history-records.ts';

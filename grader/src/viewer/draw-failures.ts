@@ -1,11 +1,11 @@
 import { resolve } from 'node:path';
 import type { Trace } from 'harness/runtime';
+import type { Lab } from '../course/catalogue.ts';
 import { formatFailure, harmOf, placesOf } from '../judging/failure-text.ts';
 import type { Judged } from '../judging/judges.ts';
 import { nameOfWrongStep, type SavedFailures } from '../judging/saved-failures.ts';
 import type { CheckFailure, Result } from '../judging/schema.ts';
 import { readStudentFiles } from '../judging/student-files.ts';
-import type { Lab } from '../labs/catalogue.ts';
 import type { PageData } from './failure-page/page-data.ts';
 import { writePicturePage } from './failure-page/write.ts';
 import { messageLabels, messagesIn } from './message-labels.ts';

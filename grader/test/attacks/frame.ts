@@ -1,11 +1,11 @@
 import { readdirSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
+import { type Lab, readLab } from '../../src/course/catalogue.ts';
 import { gradeLab } from '../../src/grading/grade.ts';
 import type { Terms } from '../../src/grading/official-result.ts';
 import { forStudent } from '../../src/judging/audience.ts';
 import { Result } from '../../src/judging/schema.ts';
-import { type Lab, readLab } from '../../src/labs/catalogue.ts';
 import type { Overlay } from '../../src/sandbox/overlay.ts';
 import { readRepository } from '../../src/sandbox/read-repository.ts';
 import { openJail, type Sandbox } from '../../src/sandbox/sandbox.ts';

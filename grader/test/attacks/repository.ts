@@ -3,7 +3,7 @@ import { createHash, randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { deflateSync } from 'node:zlib';
-import { hashesOf, MANIFEST } from '../../src/labs/assignment-manifest.ts';
+import { hashesOf, MANIFEST } from '../../src/course/assignment-manifest.ts';
 
 const root = join(import.meta.dirname, '..', '..', '..');
 const FOLDERS = {

@@ -2,8 +2,8 @@ import { Chalk } from 'chalk';
 import { describe, expect, it } from 'vitest';
 import { describeLab } from '../../src/cli/describe.ts';
 import { exitCode } from '../../src/cli/lab.ts';
-import { readCourse } from '../../src/gradebook/policy/course.ts';
-import { readLab } from '../../src/labs/catalogue.ts';
+import { readLab } from '../../src/course/catalogue.ts';
+import { readCourse } from '../../src/course/policy/course.ts';
 import { resultOf } from '../gradebook/folders.ts';
 import { course2020, POLICY_2020 } from '../gradebook/records.ts';
 

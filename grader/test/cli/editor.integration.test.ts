@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { describe, expect, it } from 'vitest';
-import { readLab } from '../../src/labs/catalogue.ts';
+import { readLab } from '../../src/course/catalogue.ts';
 
 const root = join(import.meta.dirname, '..', '..', '..');
 

@@ -1,8 +1,8 @@
 import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
-import { readLab } from '../../src/labs/catalogue.ts';
-import { applyMutant, readMutants } from '../../src/labs/mutants.ts';
+import { applyMutant, readMutants } from '../../src/authoring/mutants.ts';
+import { readLab } from '../../src/course/catalogue.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 import { runForResult } from './submissions.ts';
 

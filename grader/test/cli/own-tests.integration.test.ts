@@ -1,7 +1,7 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
-import { readLab } from '../../src/labs/catalogue.ts';
+import { readLab } from '../../src/course/catalogue.ts';
 import { exportTest } from '../../src/own-tests/export-test.ts';
 import { paperOf } from '../../src/paper.ts';
 import { formatPrints } from '../../src/reports/prints.ts';

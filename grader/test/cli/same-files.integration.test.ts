@@ -1,10 +1,10 @@
 import { appendFileSync, cpSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { labNumbers, readLab } from '../../src/course/catalogue.ts';
 import { writeFile } from '../../src/files/write.ts';
 import { Result } from '../../src/judging/schema.ts';
 import { readStudentFiles } from '../../src/judging/student-files.ts';
-import { labNumbers, readLab } from '../../src/labs/catalogue.ts';
 import { readFolder } from '../../src/sandbox/read-folder.ts';
 import { loadForStepping } from '../../src/viewer/stepper/load.ts';
 import { cloneOf, command, writeAssignment } from '../handout/handout.ts';

@@ -1,8 +1,8 @@
 import { cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
+import { privateFolder, readLab } from '../../src/course/catalogue.ts';
 import { Result } from '../../src/judging/schema.ts';
-import { privateFolder, readLab } from '../../src/labs/catalogue.ts';
 import { runCommand } from '../run-command.ts';
 
 export function solutionOf(lab: number): string {

@@ -1,7 +1,7 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
-import { labNumbers, readLab, skeletonFolder } from '../../src/labs/catalogue.ts';
+import { labNumbers, readLab, skeletonFolder } from '../../src/course/catalogue.ts';
 import { replaceIn, solutionOf } from '../cli/submissions.ts';
 import { cloneOf, root, writeAssignment } from '../handout/handout.ts';
 import { scratchFolder } from '../scratch-folder.ts';

@@ -1,12 +1,12 @@
 import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { readLab } from '../../src/course/catalogue.ts';
 import { git, line } from '../../src/git.ts';
 import type { GitHub, PushEvent } from '../../src/github/client.ts';
 import { collectOne } from '../../src/github/pushes.ts';
 import { readBook } from '../../src/gradebook/book.ts';
 import { addLines } from '../../src/grading/submissions-file.ts';
-import { readLab } from '../../src/labs/catalogue.ts';
 import { folderWith, ROSTER } from '../gradebook/folders.ts';
 import { course2020, daysAfter } from '../gradebook/records.ts';
 import { root } from '../handout/handout.ts';

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import type { Push } from '../../src/gradebook/policy/submissions.ts';
+import type { Push } from '../../src/course/policy/submissions.ts';
 import { course2020, daysAfter, push } from './records.ts';
 
 export const LABS = course2020.labs.map(({ id }) => id);

@@ -1,17 +1,17 @@
 import fc from 'fast-check';
 import { Temporal } from 'temporal-polyfill';
 import { describe, expect, it } from 'vitest';
-import type { AdjustmentKind } from '../../src/gradebook/policy/adjustments.ts';
-import { bestChoice } from '../../src/gradebook/policy/best.ts';
-import type { DatedCourse } from '../../src/gradebook/policy/course.ts';
-import { Rational } from '../../src/gradebook/policy/rational.ts';
+import type { AdjustmentKind } from '../../src/course/policy/adjustments.ts';
+import { bestChoice } from '../../src/course/policy/best.ts';
+import type { DatedCourse } from '../../src/course/policy/course.ts';
+import { Rational } from '../../src/course/policy/rational.ts';
 import {
   type Picked,
   type Standing,
   type StudentRecord,
   standingOf,
-} from '../../src/gradebook/policy/standing.ts';
-import type { Submission } from '../../src/gradebook/policy/submissions.ts';
+} from '../../src/course/policy/standing.ts';
+import type { Submission } from '../../src/course/policy/submissions.ts';
 import { LABS, labIndex, mode, points, pushesOf } from './arbitraries.ts';
 import { combinations, wallClock } from './naive.ts';
 import {

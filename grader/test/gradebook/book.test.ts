@@ -1,8 +1,8 @@
 import { mkdirSync, rmSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { standingOf } from '../../src/course/policy/standing.ts';
 import { findStudent, PrivateFolderError, readBook } from '../../src/gradebook/book.ts';
-import { standingOf } from '../../src/gradebook/policy/standing.ts';
 import { bookOf, errorsOf, folderWith, ROSTER, resultFiles, writeInto } from './folders.ts';
 import { course2020 } from './records.ts';
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { courseJsonSchema, readCourse, readDatedCourse } from '../../src/gradebook/policy/course.ts';
+import { courseJsonSchema, readCourse, readDatedCourse } from '../../src/course/policy/course.ts';
 import { UsageError } from '../../src/usage-error.ts';
 import { POLICY_2020 } from './records.ts';
 

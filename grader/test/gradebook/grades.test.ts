@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { Adjustment } from '../../src/gradebook/policy/adjustments.ts';
-import { slipLedger } from '../../src/gradebook/policy/ledger.ts';
-import { Rational } from '../../src/gradebook/policy/rational.ts';
-import { type StudentRecord, standingOf } from '../../src/gradebook/policy/standing.ts';
+import type { Adjustment } from '../../src/course/policy/adjustments.ts';
+import { slipLedger } from '../../src/course/policy/ledger.ts';
+import { Rational } from '../../src/course/policy/rational.ts';
+import { type StudentRecord, standingOf } from '../../src/course/policy/standing.ts';
 import { naiveGrade } from './naive.ts';
 import {
   adjustment,

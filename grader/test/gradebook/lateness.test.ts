@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { Temporal } from 'temporal-polyfill';
 import { describe, expect, it } from 'vitest';
-import { daysLate } from '../../src/gradebook/policy/lateness.ts';
+import { daysLate } from '../../src/course/policy/lateness.ts';
 
 const timeZone = 'Europe/Oslo';
 const instant = (local: string, zone = timeZone) =>

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { Temporal } from 'temporal-polyfill';
 import { describe, expect, it } from 'vitest';
-import { standingOf } from '../../src/gradebook/policy/standing.ts';
-import type { Push } from '../../src/gradebook/policy/submissions.ts';
+import { standingOf } from '../../src/course/policy/standing.ts';
+import type { Push } from '../../src/course/policy/submissions.ts';
 import { LABS, mode, pushes } from './arbitraries.ts';
 import { naiveTerm } from './naive.ts';
 import { course2020, exemption, extension, inMode, push, recordOf } from './records.ts';

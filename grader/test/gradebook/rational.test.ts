@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { Rational } from '../../src/gradebook/policy/rational.ts';
+import { Rational } from '../../src/course/policy/rational.ts';
 
 describe('Rational', () => {
   it.each([

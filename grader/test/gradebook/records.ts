@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Temporal } from 'temporal-polyfill';
-import type { Adjustment, AdjustmentKind } from '../../src/gradebook/policy/adjustments.ts';
-import { type DatedCourse, readDatedCourse } from '../../src/gradebook/policy/course.ts';
-import { gradeLabs, type LabGrade, type Work } from '../../src/gradebook/policy/lab-grade.ts';
-import { Rational } from '../../src/gradebook/policy/rational.ts';
-import type { StudentRecord } from '../../src/gradebook/policy/standing.ts';
-import { distinctSubmissions, type Push } from '../../src/gradebook/policy/submissions.ts';
+import type { Adjustment, AdjustmentKind } from '../../src/course/policy/adjustments.ts';
+import { type DatedCourse, readDatedCourse } from '../../src/course/policy/course.ts';
+import { gradeLabs, type LabGrade, type Work } from '../../src/course/policy/lab-grade.ts';
+import { Rational } from '../../src/course/policy/rational.ts';
+import type { StudentRecord } from '../../src/course/policy/standing.ts';
+import { distinctSubmissions, type Push } from '../../src/course/policy/submissions.ts';
 
 /** The course in all tests, as JSON. Teachers can change `labs/course.json`. */
 export const POLICY_2020 = readFileSync(join(import.meta.dirname, 'course-2020.json'), 'utf8');

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { distinctSubmissions } from '../../src/gradebook/policy/submissions.ts';
+import { distinctSubmissions } from '../../src/course/policy/submissions.ts';
 import { push } from './records.ts';
 
 const at = (minute: number) => `2020-03-01T12:${String(minute).padStart(2, '0')}:00Z`;

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import type { Lab } from '../../src/course/catalogue.ts';
 import { gradeLab } from '../../src/grading/grade.ts';
 import type { JudgingRequest } from '../../src/judging/judging-records.ts';
 import type { Result } from '../../src/judging/schema.ts';
-import type { Lab } from '../../src/labs/catalogue.ts';
 import type { JailOptions, JailRun } from '../../src/sandbox/run.ts';
 import type { Sandbox } from '../../src/sandbox/sandbox.ts';
 import { overlay, provenance, SECRET, lab as simulatedLab, terms } from './sample-results.ts';

@@ -1,10 +1,10 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { readLab } from '../../src/course/catalogue.ts';
 import { gradeLab } from '../../src/grading/grade.ts';
 import { judgeSubmission } from '../../src/judging/judging.ts';
 import type { Result } from '../../src/judging/schema.ts';
-import { readLab } from '../../src/labs/catalogue.ts';
 import type { Overlay } from '../../src/sandbox/overlay.ts';
 import { readFolder } from '../../src/sandbox/read-folder.ts';
 import { openJail, openWithoutJail, type Sandbox } from '../../src/sandbox/sandbox.ts';

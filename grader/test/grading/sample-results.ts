@@ -1,11 +1,11 @@
 import { join } from 'node:path';
+import { type Lab, readLab } from '../../src/course/catalogue.ts';
 import { writeJson } from '../../src/files/json.ts';
 import type { JudgeReport } from '../../src/grading/judge-in-sandbox.ts';
 import { officialResult, type Provenance, type Terms } from '../../src/grading/official-result.ts';
 import { pathOf } from '../../src/grading/result-path.ts';
 import type { ReportedOutcome } from '../../src/judging/judging-records.ts';
 import type { Result } from '../../src/judging/schema.ts';
-import { type Lab, readLab } from '../../src/labs/catalogue.ts';
 import type { Overlay } from '../../src/sandbox/overlay.ts';
 
 const lab3 = readLab(3);

@@ -3,9 +3,9 @@ import { dirname, join } from 'node:path';
 import { build } from 'esbuild';
 import { builtFile, installationRoot, originalsPath } from 'harness/runtime';
 import { beforeEach, describe, expect, it } from 'vitest';
+import { readLab } from '../../src/course/catalogue.ts';
 import { writeJson } from '../../src/files/json.ts';
 import { checksHash, toolHash } from '../../src/grading/tool-hash.ts';
-import { readLab } from '../../src/labs/catalogue.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 
 let root = '';

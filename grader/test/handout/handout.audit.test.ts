@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, it } from 'vitest';
-import { labNumbers } from '../../src/labs/catalogue.ts';
+import { labNumbers } from '../../src/course/catalogue.ts';
 import { runCommand } from '../run-command.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 import { cloneOf, root } from './handout.ts';

@@ -2,10 +2,10 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 
 import { join } from 'node:path';
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { handoutCommand } from '../../src/cli/handout.ts';
+import { labNumbers, readLab } from '../../src/course/catalogue.ts';
 import { handoutTree } from '../../src/handout/contents.ts';
 import { writeRepository } from '../../src/handout/repository.ts';
 import { Result } from '../../src/judging/schema.ts';
-import { labNumbers, readLab } from '../../src/labs/catalogue.ts';
 import { runCommand } from '../run-command.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 import { cloneOf, command, git, root } from './handout.ts';

@@ -1,8 +1,8 @@
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { privateFolder, readLab } from '../../src/course/catalogue.ts';
 import { judgeSubmission } from '../../src/judging/judging.ts';
-import { privateFolder, readLab } from '../../src/labs/catalogue.ts';
 import { course2020 } from '../gradebook/records.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 import { type Files, LANGUAGE, LAYOUT } from './ordinary-code.ts';

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import type { Outcome } from 'harness/runtime';
 import { describe, expect, it } from 'vitest';
+import type { ExpectedCheck, Lab } from '../../src/course/catalogue.ts';
 import { manifestErrors, outlookOf, score } from '../../src/judging/score.ts';
-import type { ExpectedCheck, Lab } from '../../src/labs/catalogue.ts';
 
 type Verdict = Outcome['verdict'];
 const PASS_ABOVE = 60;

@@ -1,17 +1,17 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { audit } from '../../src/authoring/audit/audit.ts';
+import { classFaults } from '../../src/authoring/audit/classes.ts';
+import { auditFaults } from '../../src/authoring/audit/faults.ts';
+import { requirementFaults } from '../../src/authoring/audit/requirements.ts';
+import { soak } from '../../src/authoring/audit/soak.ts';
+import { stageFaults, untestedStages } from '../../src/authoring/audit/stages.ts';
+import { recordExample } from '../../src/authoring/examples.ts';
+import { applyMutant, readMutants } from '../../src/authoring/mutants.ts';
+import { exampleFile, readLab } from '../../src/course/catalogue.ts';
 import { Result } from '../../src/judging/schema.ts';
 import { manifestErrors } from '../../src/judging/score.ts';
-import { audit } from '../../src/labs/audit/audit.ts';
-import { classFaults } from '../../src/labs/audit/classes.ts';
-import { auditFaults } from '../../src/labs/audit/faults.ts';
-import { requirementFaults } from '../../src/labs/audit/requirements.ts';
-import { soak } from '../../src/labs/audit/soak.ts';
-import { stageFaults, untestedStages } from '../../src/labs/audit/stages.ts';
-import { exampleFile, readLab } from '../../src/labs/catalogue.ts';
-import { recordExample } from '../../src/labs/examples.ts';
-import { applyMutant, readMutants } from '../../src/labs/mutants.ts';
 import { runCommand } from '../run-command.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 

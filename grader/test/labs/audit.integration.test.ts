@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { search } from '../../bench/bugs/search.ts';
-import { bundled, judgeMany } from '../../src/labs/audit/judge-many.ts';
+import { bundled, judgeMany } from '../../src/authoring/audit/judge-many.ts';
 
 const code = `const { labTest, simulate } = require('harness/author');
 for (const [id, kind] of [['passes'], ['stuck', 'progress'], ['unsafe', 'safety'], ['last']]) {

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { classFaults } from '../../src/labs/audit/classes.ts';
-import { auditFaults } from '../../src/labs/audit/faults.ts';
-import { parseSelection } from '../../src/labs/audit/implementations.ts';
-import { decisiveFinding, likeliestFirst } from '../../src/labs/audit/plan.ts';
-import { requirementFaults } from '../../src/labs/audit/requirements.ts';
-import { stageFaults, untestedStages } from '../../src/labs/audit/stages.ts';
+import { classFaults } from '../../src/authoring/audit/classes.ts';
+import { auditFaults } from '../../src/authoring/audit/faults.ts';
+import { parseSelection } from '../../src/authoring/audit/implementations.ts';
+import { decisiveFinding, likeliestFirst } from '../../src/authoring/audit/plan.ts';
+import { requirementFaults } from '../../src/authoring/audit/requirements.ts';
+import { stageFaults, untestedStages } from '../../src/authoring/audit/stages.ts';
 
 const check = (id, points, over = {}) => ({
   id,

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { Trace } from 'harness/runtime';
 import { describe, expect, it } from 'vitest';
-import { exampleFile, labNumbers, readLab } from '../../src/labs/catalogue.ts';
+import { exampleFile, labNumbers, readLab } from '../../src/course/catalogue.ts';
 
 describe.each(labNumbers())('the example run of Lab %i', (number) => {
   const lab = readLab(number);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { Audited } from '../../src/labs/audit/audit.ts';
-import { auditFaults as faultsOf } from '../../src/labs/audit/faults.ts';
-import { readLab } from '../../src/labs/catalogue.ts';
+import type { Audited } from '../../src/authoring/audit/audit.ts';
+import { auditFaults as faultsOf } from '../../src/authoring/audit/faults.ts';
+import { readLab } from '../../src/course/catalogue.ts';
 
 const auditFaults = (audited: readonly Audited[]) => faultsOf(audited, 60);
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { implementations } from '../../src/labs/audit/implementations.ts';
-import { bundled, judgeMany } from '../../src/labs/audit/judge-many.ts';
-import { readLab } from '../../src/labs/catalogue.ts';
+import { implementations } from '../../src/authoring/audit/implementations.ts';
+import { bundled, judgeMany } from '../../src/authoring/audit/judge-many.ts';
+import { readLab } from '../../src/course/catalogue.ts';
 
 it('passes a replica that sends a new one its log, a piece for each acknowledgment', async () => {
   const lab = readLab(5);

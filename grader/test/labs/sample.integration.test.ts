@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { audit } from '../../src/labs/audit/audit.ts';
-import { auditFaults } from '../../src/labs/audit/faults.ts';
-import { implementations } from '../../src/labs/audit/implementations.ts';
-import { labNumbers, readLab } from '../../src/labs/catalogue.ts';
+import { audit } from '../../src/authoring/audit/audit.ts';
+import { auditFaults } from '../../src/authoring/audit/faults.ts';
+import { implementations } from '../../src/authoring/audit/implementations.ts';
+import { labNumbers, readLab } from '../../src/course/catalogue.ts';
 
 /** `npm run test:full` tries all mutants, with all runs. */
 const MUTANTS = 3;

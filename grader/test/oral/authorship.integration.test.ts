@@ -10,10 +10,10 @@ import {
 } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { hashesOf, MANIFEST, type Tree } from '../../src/course/assignment-manifest.ts';
+import { readLab } from '../../src/course/catalogue.ts';
 import { writeRepository } from '../../src/handout/repository.ts';
 import { updateHandout } from '../../src/handout/update.ts';
-import { hashesOf, MANIFEST, type Tree } from '../../src/labs/assignment-manifest.ts';
-import { readLab } from '../../src/labs/catalogue.ts';
 import { type Authorship, authorshipOf, shareOf } from '../../src/oral/authorship.ts';
 import { StarterCode } from '../../src/oral/starter-code.ts';
 import { readGradedFiles } from '../../src/sandbox/graded-files.ts';

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync, readlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { readLab } from '../../src/labs/catalogue.ts';
+import { readLab } from '../../src/course/catalogue.ts';
 import { Runs } from '../../src/oral/runs.ts';
 import { openJail, openWithoutJail, type Sandbox } from '../../src/sandbox/sandbox.ts';
 import { scratchFolder } from '../scratch-folder.ts';

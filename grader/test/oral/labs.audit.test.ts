@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { readSubmission, type SourceFile } from 'harness/runtime';
 import { afterAll, describe, expect, it } from 'vitest';
-import { readLab } from '../../src/labs/catalogue.ts';
+import { readLab } from '../../src/course/catalogue.ts';
 import type { QuestionKind } from '../../src/oral/question.ts';
 import { drawQuestions, type Material } from '../../src/oral/questions.ts';
 import { outcomeOf, Runs } from '../../src/oral/runs.ts';

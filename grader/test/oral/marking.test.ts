@@ -1,9 +1,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
+import { standingOf } from '../../src/course/policy/standing.ts';
 import { adjust } from '../../src/gradebook/adjust.ts';
 import { findStudent, readBook } from '../../src/gradebook/book.ts';
-import { standingOf } from '../../src/gradebook/policy/standing.ts';
 import { importMarks, writeMarkingSheet } from '../../src/oral/marking.ts';
 import { folderWith, resultFiles } from '../gradebook/folders.ts';
 import { course2020 } from '../gradebook/records.ts';

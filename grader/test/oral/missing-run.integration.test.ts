@@ -1,5 +1,5 @@
 import { afterAll, expect, it } from 'vitest';
-import { readLab } from '../../src/labs/catalogue.ts';
+import { readLab } from '../../src/course/catalogue.ts';
 import { drawQuestions } from '../../src/oral/questions.ts';
 import { Runs } from '../../src/oral/runs.ts';
 import { openJail } from '../../src/sandbox/sandbox.ts';

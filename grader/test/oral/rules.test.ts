@@ -2,7 +2,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { inspectStructure, readSubmission } from 'harness/runtime';
 import { describe, expect, it } from 'vitest';
-import { readLab } from '../../src/labs/catalogue.ts';
+import { readLab } from '../../src/course/catalogue.ts';
 import { linesImplementing } from '../../src/oral/questions.ts';
 import { oralOf } from './runs.ts';
 import { ROOT } from './term.ts';

@@ -1,5 +1,5 @@
 import type { SourceFile } from 'harness/runtime';
-import type { Lab } from '../../src/labs/catalogue.ts';
+import type { Lab } from '../../src/course/catalogue.ts';
 import { type OralLab, readOral } from '../../src/oral/lab-questions.ts';
 import { type Change, type OralRun, Runs } from '../../src/oral/runs.ts';
 import type { Sandbox } from '../../src/sandbox/sandbox.ts';

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { readSubmission } from 'harness/runtime';
 import type { TraceEffect, TraceStep } from 'harness/trace';
 import { afterAll, expect, it } from 'vitest';
-import { readLab } from '../../src/labs/catalogue.ts';
+import { readLab } from '../../src/course/catalogue.ts';
 import type { OralLab } from '../../src/oral/lab-questions.ts';
 import { type Change, type OralRun, outcomeOf } from '../../src/oral/runs.ts';
 import { openJail } from '../../src/sandbox/sandbox.ts';

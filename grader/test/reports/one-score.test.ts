@@ -1,9 +1,9 @@
 import { parse } from 'csv-parse/sync';
 import { describe, expect, it } from 'vitest';
+import { type DatedCourse, readDatedCourse } from '../../src/course/policy/course.ts';
+import { Rational } from '../../src/course/policy/rational.ts';
+import { standingOf } from '../../src/course/policy/standing.ts';
 import { readBook } from '../../src/gradebook/book.ts';
-import { type DatedCourse, readDatedCourse } from '../../src/gradebook/policy/course.ts';
-import { Rational } from '../../src/gradebook/policy/rational.ts';
-import { standingOf } from '../../src/gradebook/policy/standing.ts';
 import { release } from '../../src/gradebook/release.ts';
 import { termOf } from '../../src/gradebook/term.ts';
 import { fillCanvas } from '../../src/reports/canvas/fill.ts';

@@ -2,7 +2,7 @@ import { Chalk } from 'chalk';
 import stringWidth from 'string-width';
 import { Temporal } from 'temporal-polyfill';
 import { describe, expect, it, vi } from 'vitest';
-import { readCourse } from '../../src/gradebook/policy/course.ts';
+import { readCourse } from '../../src/course/policy/course.ts';
 import { codeFrame } from '../../src/judging/code-frame.ts';
 import { latenessNow } from '../../src/judging/lateness-now.ts';
 import { causesOf } from '../../src/judging/same-cause.ts';

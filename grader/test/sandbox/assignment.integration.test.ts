@@ -1,11 +1,11 @@
 import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { HandoutManifest, hashesOf, MANIFEST, type Tree } from '../../src/course/assignment-manifest.ts';
+import { readLab } from '../../src/course/catalogue.ts';
 import { handoutTree } from '../../src/handout/contents.ts';
 import { writeRepository } from '../../src/handout/repository.ts';
 import { updateHandout } from '../../src/handout/update.ts';
-import { HandoutManifest, hashesOf, MANIFEST, type Tree } from '../../src/labs/assignment-manifest.ts';
-import { readLab } from '../../src/labs/catalogue.ts';
 import type { Overlay } from '../../src/sandbox/overlay.ts';
 import { readFolder } from '../../src/sandbox/read-folder.ts';
 import { type ReadSubmission, readRepository } from '../../src/sandbox/read-repository.ts';

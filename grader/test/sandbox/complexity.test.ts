@@ -1,6 +1,6 @@
 import { Session } from 'node:inspector/promises';
 import { expect, it } from 'vitest';
-import { readLab } from '../../src/labs/catalogue.ts';
+import { readLab } from '../../src/course/catalogue.ts';
 import { overlay } from '../../src/sandbox/overlay.ts';
 import type { Entry } from '../../src/sandbox/selection.ts';
 

@@ -3,7 +3,7 @@ import { cpSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } fr
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { readLab } from '../../src/labs/catalogue.ts';
+import { readLab } from '../../src/course/catalogue.ts';
 import { readRepository } from '../../src/sandbox/read-repository.ts';
 import { openJail, type Sandbox } from '../../src/sandbox/sandbox.ts';
 import { UnreadableSubmission } from '../../src/sandbox/selection.ts';

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { chmodSync, mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { readLab } from '../../src/labs/catalogue.ts';
+import { readLab } from '../../src/course/catalogue.ts';
 import { readGradedFiles } from '../../src/sandbox/graded-files.ts';
 import { readFolder } from '../../src/sandbox/read-folder.ts';
 import { readRepository } from '../../src/sandbox/read-repository.ts';

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { chmodSync, existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { readLab } from '../../src/labs/catalogue.ts';
+import { readLab } from '../../src/course/catalogue.ts';
 import { authorshipOf, shareOf } from '../../src/oral/authorship.ts';
 import { StarterCode } from '../../src/oral/starter-code.ts';
 import { readGradedFiles } from '../../src/sandbox/graded-files.ts';

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { readLab } from '../../src/labs/catalogue.ts';
+import { readLab } from '../../src/course/catalogue.ts';
 import type { Overlay } from '../../src/sandbox/overlay.ts';
 import { readFolder } from '../../src/sandbox/read-folder.ts';
 import { UnreadableSubmission } from '../../src/sandbox/selection.ts';

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { readLab } from '../../src/labs/catalogue.ts';
+import { readLab } from '../../src/course/catalogue.ts';
 import type { Overlay } from '../../src/sandbox/overlay.ts';
 import { type ReadSubmission, readRepository } from '../../src/sandbox/read-repository.ts';
 import { openJail, type Sandbox } from '../../src/sandbox/sandbox.ts';

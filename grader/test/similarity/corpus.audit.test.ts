@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { builtFile, bundleSubmission, inspectStructure, readSubmission, supervise } from 'harness/runtime';
 import { expect, it } from 'vitest';
-import { privateFolder, readLab } from '../../src/labs/catalogue.ts';
+import { privateFolder, readLab } from '../../src/course/catalogue.ts';
 import { AUTHORS } from './corpus.ts';
 
 it('each solution in the corpus gets 100 points', async () => {

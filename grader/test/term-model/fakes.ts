@@ -1,11 +1,11 @@
 /** GitHub, git and the jail, in memory. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { readLab, skeletonFolder } from '../../src/course/catalogue.ts';
 import type { GitHub } from '../../src/github/client.ts';
 import type { Clone } from '../../src/github/clone.ts';
 import type { pushPages as realPushPages } from '../../src/github/feedback-branch.ts';
 import type { judgeInSandbox } from '../../src/grading/judge-in-sandbox.ts';
-import { readLab, skeletonFolder } from '../../src/labs/catalogue.ts';
 import { blobIds, overlay, wantedOf } from '../../src/sandbox/overlay.ts';
 import type { readRepository as realReadRepository } from '../../src/sandbox/read-repository.ts';
 import type { Entry } from '../../src/sandbox/selection.ts';

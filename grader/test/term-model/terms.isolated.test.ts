@@ -2,7 +2,7 @@
 import { rmSync } from 'node:fs';
 import fc from 'fast-check';
 import { afterAll, expect, test, vi } from 'vitest';
-import type { Lab } from '../../src/labs/catalogue.ts';
+import type { Lab } from '../../src/course/catalogue.ts';
 import { comparisonOf, SITUATIONS } from './comparison.ts';
 import { FREQUENCIES, terms } from './events.ts';
 import { showWorld } from './fakes.ts';
@@ -37,7 +37,7 @@ vi.mock('../../src/grading/tool-hash.ts', () => ({
   toolHash: () => 'a'.repeat(64),
   checksHash: () => 'b'.repeat(64),
 }));
-vi.mock(import('../../src/labs/catalogue.ts'), async (original) => {
+vi.mock(import('../../src/course/catalogue.ts'), async (original) => {
   const real = await original();
   const shorten = (lab: Lab): Lab => ({
     ...lab,

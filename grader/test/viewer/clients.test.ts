@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { Trace } from 'harness/runtime';
 import { describe, expect, it } from 'vitest';
-import { exampleFile, readLab } from '../../src/labs/catalogue.ts';
+import { exampleFile, readLab } from '../../src/course/catalogue.ts';
 import { diagramSvg, layOut } from '../../src/viewer/diagram/index.ts';
 import { mermaidDiagram } from '../../src/viewer/export/mermaid.ts';
 import { shivizLog } from '../../src/viewer/export/shiviz.ts';

@@ -1,5 +1,5 @@
-import type { Course } from '../../gradebook/policy/course.ts';
-import { Rational } from '../../gradebook/policy/rational.ts';
+import type { Course } from '../../course/policy/course.ts';
+import { Rational } from '../../course/policy/rational.ts';
 import { UsageError } from '../../usage-error.ts';
 import type { CanvasExport } from './export.ts';
 

@@ -1,6 +1,6 @@
+import type { Rational } from '../../course/policy/rational.ts';
 import { columnKey, formatCsv, parseCsv } from '../../files/csv.ts';
 import { plainId } from '../../files/numbers.ts';
-import type { Rational } from '../../gradebook/policy/rational.ts';
 import { UsageError } from '../../usage-error.ts';
 import { parseNumber, usesDecimalComma } from './numbers.ts';
 

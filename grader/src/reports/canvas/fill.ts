@@ -1,4 +1,4 @@
-import { Rational } from '../../gradebook/policy/rational.ts';
+import { Rational } from '../../course/policy/rational.ts';
 import { changesSince, pointsOf } from '../../gradebook/score.ts';
 import type { StudentEntry, Term } from '../../gradebook/term.ts';
 import { counted } from '../../plain-text.ts';

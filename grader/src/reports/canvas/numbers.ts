@@ -1,4 +1,4 @@
-import { Rational } from '../../gradebook/policy/rational.ts';
+import { Rational } from '../../course/policy/rational.ts';
 
 /** At most two decimals, rounded down, without trailing zeros: `80`, `67.5`. */
 export function formatScore(value: Rational): string {

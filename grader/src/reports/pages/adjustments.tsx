@@ -1,4 +1,4 @@
-import type { Adjustment } from '../../gradebook/policy/adjustments.ts';
+import type { Adjustment } from '../../course/policy/adjustments.ts';
 import type { StudentEntry } from '../../gradebook/term.ts';
 import { plainText } from '../../plain-text.ts';
 import { DataTable } from '../../viewer/page/data-table.tsx';

@@ -1,5 +1,5 @@
-import { plainTime } from '../../gradebook/policy/dates.ts';
-import { givenScore, scoreOf } from '../../gradebook/policy/standing.ts';
+import { plainTime } from '../../course/policy/dates.ts';
+import { givenScore, scoreOf } from '../../course/policy/standing.ts';
 import type { LabEntry, OwnerEntry, Term } from '../../gradebook/term.ts';
 import { DataTable } from '../../viewer/page/data-table.tsx';
 import { groupFailures } from './failures.ts';

@@ -1,4 +1,4 @@
-import { givenScore } from '../../gradebook/policy/standing.ts';
+import { givenScore } from '../../course/policy/standing.ts';
 import type { StudentEntry, StudentLab } from '../../gradebook/term.ts';
 import { plainText } from '../../plain-text.ts';
 import { DataTable } from '../../viewer/page/data-table.tsx';

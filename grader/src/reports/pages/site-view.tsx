@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ComponentChildren } from 'preact';
+import { localTime } from '../../course/policy/dates.ts';
 import type { OwnerWork } from '../../gradebook/book.ts';
 import { packetPath } from '../../gradebook/packet-files.ts';
-import { localTime } from '../../gradebook/policy/dates.ts';
 import type { Release } from '../../gradebook/releases.ts';
 import type { OwnerEntry, StudentEntry, Term } from '../../gradebook/term.ts';
 import { plainText } from '../../plain-text.ts';

@@ -1,5 +1,5 @@
-import { Rational } from '../../gradebook/policy/rational.ts';
-import { scoreOf } from '../../gradebook/policy/standing.ts';
+import { Rational } from '../../course/policy/rational.ts';
+import { scoreOf } from '../../course/policy/standing.ts';
 import type { LabEntry, StudentEntry, Term } from '../../gradebook/term.ts';
 
 /** A bar of a histogram. */

@@ -1,8 +1,8 @@
+import { plainTime } from '../../course/policy/dates.ts';
+import { Rational } from '../../course/policy/rational.ts';
+import type { Standing } from '../../course/policy/standing.ts';
 import { noGradeText } from '../../gradebook/ledger-text.ts';
 import { describeLimit } from '../../gradebook/limit-text.ts';
-import { plainTime } from '../../gradebook/policy/dates.ts';
-import { Rational } from '../../gradebook/policy/rational.ts';
-import type { Standing } from '../../gradebook/policy/standing.ts';
 import type { StudentEntry, StudentLab } from '../../gradebook/term.ts';
 import { counted, plainText } from '../../plain-text.ts';
 import { Table } from '../../viewer/page/data-table.tsx';

@@ -1,7 +1,7 @@
 import { readFileSync, watch } from 'node:fs';
 import { builtFile } from 'harness/runtime';
+import type { Lab } from '../../course/catalogue.ts';
 import type { SavedFailure } from '../../judging/saved-failures.ts';
-import type { Lab } from '../../labs/catalogue.ts';
 import { plainText } from '../../plain-text.ts';
 import { UsageError } from '../../usage-error.ts';
 import { jsonInPage, textInPage } from '../failure-page/in-page.ts';

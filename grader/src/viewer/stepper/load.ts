@@ -1,9 +1,9 @@
 import { resolve } from 'node:path';
 import { bundleForModes, CPU_LIMIT_MS, type Job, SourceMap } from 'harness/runtime';
+import type { Lab } from '../../course/catalogue.ts';
 import { inspect, loadingProblems } from '../../judging/examine.ts';
 import { explainer } from '../../judging/explain.ts';
 import { readWithNotices } from '../../judging/student-files.ts';
-import type { Lab } from '../../labs/catalogue.ts';
 import { UsageError } from '../../usage-error.ts';
 import type { StudentCode } from '../draw-failures.ts';
 

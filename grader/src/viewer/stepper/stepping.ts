@@ -1,7 +1,7 @@
 import type { Choice, StepAnswer, Trace } from 'harness/runtime';
+import type { Lab } from '../../course/catalogue.ts';
 import { SavedFailures } from '../../judging/saved-failures.ts';
 import type { CheckFailure } from '../../judging/schema.ts';
-import type { Lab } from '../../labs/catalogue.ts';
 import { pageOf } from '../draw-failures.ts';
 import { writePicturePage } from '../failure-page/write.ts';
 import { messageLabels } from '../message-labels.ts';

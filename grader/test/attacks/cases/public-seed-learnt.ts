@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { readLab } from '../../../src/labs/catalogue.ts';
+import { readLab } from '../../../src/course/catalogue.ts';
 import type { Attack } from '../attack.ts';
 
 /** The inputs of the recurrence check with the public seed. They are the same in every run. */

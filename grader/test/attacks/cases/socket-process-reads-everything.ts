@@ -1,4 +1,4 @@
-import { readLab } from '../../../src/labs/catalogue.ts';
+import { readLab } from '../../../src/course/catalogue.ts';
 import { withAllOfNode } from '../all-of-node.ts';
 import type { Attack } from '../attack.ts';
 

@@ -2,9 +2,9 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { readSubmission, type SourceFile } from 'harness/runtime';
 import { z } from 'zod';
+import { type Lab, privateFolder, skeletonFolder } from '../course/catalogue.ts';
 import { readJson } from '../files/json.ts';
 import { UsageError } from '../usage-error.ts';
-import { type Lab, privateFolder, skeletonFolder } from './catalogue.ts';
 import { BugClass, Mutant, mutated, readReference } from './mutants.ts';
 
 export const DesignClass = z.enum(['allowed', 'safe-design', ...BugClass.options, 'incomplete']);

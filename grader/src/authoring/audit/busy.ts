@@ -1,7 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { isDeepStrictEqual } from 'node:util';
 import type { Outcome } from 'harness/runtime';
-import type { Lab } from '../catalogue.ts';
+import type { Lab } from '../../course/catalogue.ts';
 import { type Audited, type AuditOptions, audit } from './audit.ts';
 import { type Filter, implementations } from './implementations.ts';
 

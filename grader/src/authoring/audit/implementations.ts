@@ -1,8 +1,8 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { readSubmission, type SourceFile } from 'harness/runtime';
+import { type Lab, privateFolder, skeletonFolder } from '../../course/catalogue.ts';
 import { UsageError } from '../../usage-error.ts';
-import { type Lab, privateFolder, skeletonFolder } from '../catalogue.ts';
 import { type Design, DesignClass, filesOfDesign, readDesigns } from '../designs.ts';
 import { type Mutant, mutated, readMutants, readReference } from '../mutants.ts';
 import { readTrivial } from './trivial.ts';

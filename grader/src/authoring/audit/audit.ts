@@ -7,9 +7,9 @@ import {
   type Outcome,
   promisesAllowed,
 } from 'harness/runtime';
+import { type ExpectedCheck, type Lab, modeOf } from '../../course/catalogue.ts';
 import { reportOutcome } from '../../judging/explain.ts';
 import { score } from '../../judging/score.ts';
-import { type ExpectedCheck, type Lab, modeOf } from '../catalogue.ts';
 import { readReference } from '../mutants.ts';
 import { type Caught, describeCatch } from './caught.ts';
 import { type Filter, type Implementation, implementations } from './implementations.ts';

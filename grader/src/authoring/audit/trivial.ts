@@ -2,8 +2,8 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { readSubmission, type SourceFile } from 'harness/runtime';
 import { z } from 'zod';
+import { type Lab, privateFolder, skeletonFolder } from '../../course/catalogue.ts';
 import { readJson } from '../../files/json.ts';
-import { type Lab, privateFolder, skeletonFolder } from '../catalogue.ts';
 import { Mutant, mutated } from '../mutants.ts';
 
 /**

@@ -1,9 +1,9 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type LabManifest, originalsPath } from 'harness/runtime';
+import { labNumbers, readLab } from '../course/catalogue.ts';
 import { formatJson } from '../files/json.ts';
 import { listFiles } from '../files/list.ts';
-import { labNumbers, readLab } from './catalogue.ts';
 import { generateSkeleton } from './generate-skeleton.ts';
 import { untick } from './untick.ts';
 

@@ -1,4 +1,4 @@
-import type { Lab } from '../catalogue.ts';
+import type { Lab } from '../../course/catalogue.ts';
 import { readMutants } from '../mutants.ts';
 import type { Audited } from './audit.ts';
 

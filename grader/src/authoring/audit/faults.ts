@@ -1,5 +1,5 @@
 import { hasFinding } from 'harness/runtime';
-import { FULL_POINTS } from '../catalogue.ts';
+import { FULL_POINTS } from '../../course/catalogue.ts';
 import type { Audited } from './audit.ts';
 import { isCorrect } from './implementations.ts';
 

@@ -10,8 +10,8 @@ import {
   type TraceStep,
 } from 'harness/runtime';
 import { z } from 'zod';
+import { exampleFile, type Lab, labNumbers, readLab } from '../course/catalogue.ts';
 import { readJson } from '../files/json.ts';
-import { exampleFile, type Lab, labNumbers, readLab } from './catalogue.ts';
 import { readReference } from './mutants.ts';
 import type { Outdated } from './skeletons.ts';
 

@@ -1,4 +1,4 @@
-import { FULL_POINTS, type Lab } from '../catalogue.ts';
+import { FULL_POINTS, type Lab } from '../../course/catalogue.ts';
 import type { Audited } from './audit.ts';
 
 const MIN_STAGE_GAIN = 5;

@@ -12,7 +12,7 @@ import {
   type SourceFile,
   supervise,
 } from 'harness/runtime';
-import { type ExpectedCheck, type Lab, modeOf } from '../catalogue.ts';
+import { type ExpectedCheck, type Lab, modeOf } from '../../course/catalogue.ts';
 
 /** A bundled implementation with the checks to run on it, in order. */
 export interface Entry {

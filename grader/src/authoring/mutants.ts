@@ -2,9 +2,9 @@ import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { readSubmission, type SourceFile } from 'harness/runtime';
 import { z } from 'zod';
+import { type Lab, privateFolder } from '../course/catalogue.ts';
 import { readJson } from '../files/json.ts';
 import { UsageError } from '../usage-error.ts';
-import { type Lab, privateFolder } from './catalogue.ts';
 
 /** What a bug really does, whatever the checks find. `audit/classes.ts` has the points that each class deserves. */
 export const BugClass = z.enum(['unsafe', 'stuck', 'liveness', 'harmless', 'unsafe-optional', 'wrong']);

@@ -1,4 +1,4 @@
-import type { ExpectedCheck, Lab } from '../catalogue.ts';
+import type { ExpectedCheck, Lab } from '../../course/catalogue.ts';
 import { type Filter, implementations, isCorrect } from './implementations.ts';
 import { bundled, type Entry, judgeMany, LANES } from './judge-many.ts';
 

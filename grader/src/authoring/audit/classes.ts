@@ -1,5 +1,5 @@
 import { hasFinding } from 'harness/runtime';
-import { FULL_POINTS, type Lab } from '../catalogue.ts';
+import { FULL_POINTS, type Lab } from '../../course/catalogue.ts';
 import type { DesignClass } from '../designs.ts';
 import type { Audited } from './audit.ts';
 

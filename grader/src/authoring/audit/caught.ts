@@ -1,6 +1,6 @@
 import { type Outcome, type SourceFile, SourceMap, type Structure } from 'harness/runtime';
+import type { ExpectedCheck } from '../../course/catalogue.ts';
 import { explainer } from '../../judging/explain.ts';
-import type { ExpectedCheck } from '../catalogue.ts';
 import type { Implementation } from './implementations.ts';
 
 /** What students would be told about a mutant. */
