@@ -214,6 +214,32 @@ describe('import cycles', () => {
   });
 });
 
+/** Each top-level folder imports only from those after it. */
+const LAYERS = {
+  grader:
+    'cli github handout authoring own-tests reports oral similarity grading deprecated gradebook viewer judging hints sandbox course formats files',
+  harness:
+    'programs deprecated judge diagnose cluster interactive run checks explore sim sockets linearizability load node system',
+};
+
+it.each(Object.entries(LAYERS))(
+  'the top-level folders of the %s import only downwards',
+  (project, layers) => {
+    const order = layers.split(' ');
+    const isFolder = (name) => !name.includes('.');
+    const graph = [...importGraph(`${project}/src`, (path) => path.split('/')[2])].filter(([name]) =>
+      isFolder(name),
+    );
+    expect(graph.map(([name]) => name).sort()).toEqual(order.toSorted());
+    const upwards = graph.flatMap(([from, imported]) =>
+      [...imported]
+        .filter((to) => isFolder(to) && order.indexOf(to) < order.indexOf(from))
+        .map((to) => `${from} → ${to}`),
+    );
+    expect(upwards).toEqual([]);
+  },
+);
+
 describe('the import rules reject', () => {
   it.each([
     ['starter code that imports harness/author', 'skeletons/lab3-x/a.ts', 'harness/author'],

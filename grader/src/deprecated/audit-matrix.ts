@@ -1,5 +1,10 @@
-import type { Audited } from '../authoring/audit/audit.ts';
+import type { Outcome } from 'harness/runtime';
 import type { Lab } from '../course/catalogue.ts';
+
+interface Audited {
+  readonly name: string;
+  readonly outcomes: ReadonlyMap<string, Outcome>;
+}
 
 const MARKS = { pass: '.', fail: 'x', inconclusive: '?' } as const;
 
