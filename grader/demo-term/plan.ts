@@ -1,6 +1,6 @@
 import { Temporal } from 'temporal-polyfill';
 import type { DatedCourse } from '../src/course/policy/course.ts';
-import { labNumber } from '../src/course/policy/ledger.ts';
+import { labNumber } from '../src/course/policy/lab-id.ts';
 import type { TimeSource } from '../src/course/policy/submissions.ts';
 import { SeededRandom } from '../src/oral/seeded-random.ts';
 import { FIRST_NAMES, HOSTILE_NAMES, LAST_NAMES } from './names.ts';

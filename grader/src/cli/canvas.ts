@@ -87,7 +87,7 @@ export function canvasForDeadline(
 }
 
 function parseColumn(given: string): [string, string] {
-  const match = /^(lab[1-9]|labs)=(.+)$/.exec(given);
+  const match = /^(lab[1-9]\d{0,2}|labs)=(.+)$/.exec(given);
   if (match === null)
     throw new UsageError(`--column requires a lab and a column, such as lab3="Lab 3 (123)", not "${given}".`);
   return [match[1] ?? '', match[2] ?? ''];

@@ -181,7 +181,7 @@ export async function replayCommand(
   number: number,
   sandboxKind: Sandbox['kind'],
 ): Promise<number> {
-  const [, id, group = '', login = ''] = /^(lab[1-9])\/([\w-]+)\/([\w-]+)$/.exec(packet) ?? [];
+  const [, id, group = '', login = ''] = /^(lab[1-9]\d{0,2})\/([\w-]+)\/([\w-]+)$/.exec(packet) ?? [];
   const file =
     id === undefined ? packet : `${packetPath(join(book.folder, 'oral'), { lab: id, group, login })}.json`;
   const saved = readPacket(file);

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
+import { LAB_ID } from './policy/lab-id.ts';
 
 /** The manifest in the root of an assignment repository. */
 export const MANIFEST = 'handout.json';
@@ -11,7 +12,7 @@ export const MANIFEST = 'handout.json';
 export const HandoutManifest = z.strictObject({
   schema: z.literal('lab-handout/1'),
   tool: z.strictObject({ name: z.string(), version: z.string() }),
-  labs: z.array(z.string().regex(/^lab[1-9]$/)),
+  labs: z.array(z.string().regex(LAB_ID)),
   /** The student's folders. Updates don't change files in them. */
   student: z.array(z.string()),
   /** Files in these folders that students don't change. Updates replace them. */

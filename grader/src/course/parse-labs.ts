@@ -5,7 +5,7 @@ import { type Lab, labNumbers, readLab } from './catalogue.ts';
 export function parseLabs(text: string): number[] {
   const available = labNumbers();
   const numbers = text.split(',').map((part) => {
-    const number = Number(/^\s*(?:lab)?([1-9])\s*$/.exec(part)?.[1]);
+    const number = Number(/^\s*(?:lab)?([1-9]\d{0,2})\s*$/.exec(part)?.[1]);
     if (available.includes(number)) return number;
     throw new UsageError(
       `Unknown lab "${part.trim()}". Write one such as 3, or several such as 1,2. Available labs: ${available.join(', ')}`,

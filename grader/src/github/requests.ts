@@ -55,7 +55,7 @@ function parseRequest(issue: Issue, owner: string): RegradeRequest | undefined {
   if (form === null && !isMarked) return undefined;
   const [, lab = issue.title, check = '', reason = ''] = form ?? [];
   return {
-    lab: `lab${/(?:^|lab)\W*0?(\d)\b/i.exec(lab)?.[1] ?? ''}`,
+    lab: `lab${/(?:^|lab)\W*0?(\d{1,3})\b/i.exec(lab)?.[1] ?? ''}`,
     owner,
     issue: issue.number,
     url: issue.html_url,

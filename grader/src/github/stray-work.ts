@@ -108,7 +108,11 @@ function misplacedFile(entries: readonly Entry[], lab: Lab): string | undefined 
   );
   const unchanged = new Set(Object.values(starterCode).flat());
   return entries.find(({ path, id: blob }) => {
-    const ofLab = path.toLowerCase().match(/lab\d/g)?.at(-1) ?? id;
+    const ofLab =
+      path
+        .toLowerCase()
+        .match(/lab\d+/g)
+        ?.at(-1) ?? id;
     if (ofLab !== id || TOOL_FOLDER.test(path)) return false;
     if (/\.(zip|tar|tgz|tar\.gz|rar|7z)$/i.test(path)) return true;
     return (

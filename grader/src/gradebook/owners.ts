@@ -1,4 +1,5 @@
 import type { Course } from '../course/policy/course.ts';
+import { byLabNumber } from '../course/policy/lab-id.ts';
 import type { Table, ValidationErrors } from '../files/csv.ts';
 import { OWNER, type Student } from './roster.ts';
 import { hasColumns, type KnownNames, parseLab, parseStudent } from './rows.ts';
@@ -52,7 +53,7 @@ export function readGroups(table: Table, file: string, known: KnownNames, errors
 
 /** All groups, and all students without a group, ordered by lab and name. */
 export function ownersOf(course: Course, students: readonly Student[], groups: readonly Owner[]): Owner[] {
-  const labs = course.labs.map(({ id }) => id).sort();
+  const labs = course.labs.map(({ id }) => id).sort(byLabNumber);
   return labs.flatMap((lab) =>
     [
       ...groups.filter((group) => group.lab === lab),

@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { LAB_ID } from '../course/policy/lab-id.ts';
 import { OWNER } from '../gradebook/roster.ts';
 import { folderKey } from '../gradebook/submissions.ts';
 import type { Result } from '../judging/schema.ts';
@@ -13,7 +14,7 @@ export function resultId({ commit, folder, hashes }: NonNullable<Result['grading
 export function resultPath(lab: string, owner: string, id: string): string {
   if (!OWNER.test(owner))
     throw new UsageError(`"${owner}" is not a valid login or group name. Use letters, digits and dashes.`);
-  if (!/^lab[1-9]$/.test(lab) || !/^[\w-]*$/.test(id))
+  if (!LAB_ID.test(lab) || !/^[\w-]*$/.test(id))
     throw new UsageError(`"${lab}" is not a lab, or "${id}" is not a commit.`);
   return join(lab, owner, `${id.slice(0, 12)}.json`);
 }

@@ -21,8 +21,8 @@ const KEY_BYTES = 32;
 const SeedsFile = z
   .object({ pseudonyms: Key.optional() })
   .catchall(z.array(Seed).min(1))
-  .refine((file) => Object.keys(file).every((name) => /^(lab[1-9]|pseudonyms)$/.test(name)), {
-    error: 'has an unknown field; only "lab1" to "lab9" and "pseudonyms" are allowed',
+  .refine((file) => Object.keys(file).every((name) => /^(lab[1-9]\d{0,2}|pseudonyms)$/.test(name)), {
+    error: 'has an unknown field; only lab ids such as "lab1" and "pseudonyms" are allowed',
   });
 
 type LabSeeds = Readonly<Record<string, readonly number[]>>;

@@ -9,11 +9,12 @@ import {
   Trace,
 } from 'harness/runtime';
 import { z } from 'zod';
+import { LAB_ID } from '../course/policy/lab-id.ts';
 import { upgradeResult } from '../formats/result.ts';
 import { anyVersion } from '../formats/versions.ts';
 
 /** These become parts of paths, so they may contain nothing else. */
-const LabId = z.string().regex(/^lab[1-9]$/);
+const LabId = z.string().regex(LAB_ID);
 const CommitId = z.string().regex(/^([0-9a-f]{40}|[0-9a-f]{64})$/);
 const Digest = z.string().regex(/^[\w-]+$/);
 

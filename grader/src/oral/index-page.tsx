@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { byLabNumber } from '../course/policy/lab-id.ts';
 import { readExactFile } from '../files/csv.ts';
 import { writeFile } from '../files/write.ts';
 import { packetPath } from '../gradebook/packet-files.ts';
@@ -57,7 +58,7 @@ export function writeIndex(folder: string): void {
 }
 
 function indexPage(rows: readonly IndexRow[]): string {
-  const labs = [...new Set(rows.map(({ lab }) => lab))].sort();
+  const labs = [...new Set(rows.map(({ lab }) => lab))].sort(byLabNumber);
   return renderDocument(
     'Oral exams',
     <>

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
+import { LAB_ID } from '../course/policy/lab-id.ts';
 import { readExactFile, tableFiles } from '../files/csv.ts';
 import { parseValidJson } from '../files/json.ts';
 import { readInput } from '../files/limits.ts';
@@ -29,7 +30,7 @@ export function oralOf({ folder }: Book, login: string): readonly object[] {
     const entered = ['outcome', 'points', 'reason', 'by', 'at'].map((column) => [column, row.cell(column)]);
     return [{ packet, ...Object.fromEntries(entered), source: row.source }];
   });
-  const labs = childrenOf(join(folder, 'oral')).filter((lab) => /^lab[1-9]$/.test(lab));
+  const labs = childrenOf(join(folder, 'oral')).filter((lab) => LAB_ID.test(lab));
   const packets = labs.flatMap((lab) =>
     childrenOf(join(folder, 'oral', lab)).flatMap((group) => {
       const file = `${packetPath('oral', { lab, group, login })}.json`;

@@ -46,7 +46,7 @@ const MAX_OUTSIDE = 200;
 const MAX_NAMED = 5;
 /** Generated files. */
 const GENERATED = /(^|\/)(node_modules|dist|\.git|\.lab|\.DS_Store)(\/|$)/;
-const LAB_FOLDER = /^(?:skeletons\/)?lab\d-[a-z0-9-]+\//;
+const LAB_FOLDER = /^(?:skeletons\/)?lab\d+-[a-z0-9-]+\//;
 /** Code that its author may expect to be graded. Own tests are not. */
 const CODE = /(?<!\.test)\.[cm]?[jt]sx?$/;
 

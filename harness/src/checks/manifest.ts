@@ -24,10 +24,10 @@ const PartEntry = z.strictObject({
 /** A lab's manifest, without its checks. */
 export const LabManifest = z.strictObject({
   /** `lab1` … `lab5` */
-  id: z.string().regex(/^lab[1-9]$/),
+  id: z.string().regex(/^lab[1-9]\d{0,2}$/),
   title: z.string().min(1),
   /** Folder name under `labs/`, `skeletons/` and `solutions-private/`. */
-  folder: z.string().regex(/^lab[1-9]-[a-z0-9-]+$/),
+  folder: z.string().regex(/^lab[1-9]\d{0,2}-[a-z0-9-]+$/),
   /** Globs of the student's files, relative to the lab's folder. */
   files: z.array(z.string()).min(1),
   /** Globs of the files that may use promises. Only checks of mode `promises` can use their exports. */
@@ -40,7 +40,7 @@ export const LabManifest = z.strictObject({
   exports: z.record(z.string(), z.string()),
   /** An earlier lab. With `--own-lab3`, checks use the group's own solution of it instead of the given one. */
   builtOn: z
-    .strictObject({ lab: z.string().regex(/^lab[1-9]$/), exports: z.array(z.string()).min(1) })
+    .strictObject({ lab: z.string().regex(/^lab[1-9]\d{0,2}$/), exports: z.array(z.string()).min(1) })
     .optional(),
   /** Servers that students can run with `--serve`: the export that starts one on a port, and a command to try it. */
   servers: z.record(z.string(), z.strictObject({ start: z.string(), example: z.string() })).optional(),

@@ -1,7 +1,7 @@
 import { inForce, type LabAdjustment, labAdjustment } from './adjustments.ts';
 import type { DatedCourse } from './course.ts';
 import type { Work } from './lab-grade.ts';
-import { labNumber } from './ledger.ts';
+import { labNumber } from './lab-id.ts';
 import { Rational } from './rational.ts';
 import {
   daysLateOf,

@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { parseJson } from '../../files/json.ts';
 import { UsageError } from '../../usage-error.ts';
 import { resolveDate, WRITTEN_DAY, WRITTEN_TIME, yearOfWeek } from './course-dates.ts';
+import { byLabNumber, LAB_ID } from './lab-id.ts';
 import { Rational } from './rational.ts';
 
 const timeZone = z
@@ -21,7 +22,7 @@ const writtenDay = z.string().regex(WRITTEN_DAY, {
 
 const CourseLab = z
   .strictObject({
-    id: z.string().regex(/^lab[1-9]$/),
+    id: z.string().regex(LAB_ID),
     title: z.string().min(1),
     work: z.enum(['individual', 'group']),
     grading: z.enum(['pass-fail', 'points']),
@@ -117,7 +118,7 @@ const CourseWithDates = CourseFile.transform((file, context): Course => {
     }
   };
   const labs = [...file.labs.entries()]
-    .sort(([, a], [, b]) => (a.id < b.id ? -1 : 1))
+    .sort(([, a], [, b]) => byLabNumber(a.id, b.id))
     .map(([index, lab]) => ({ index, lab, deadline: resolve(lab.deadline, 'labs', index, 'deadline') }))
     .sort((a, b) => a.index - b.index)
     .map(({ lab, deadline }) => ({ ...lab, deadline }));

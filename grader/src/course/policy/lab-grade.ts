@@ -1,5 +1,6 @@
 import type { Course } from './course.ts';
-import { type LedgerLine, labNumber, slipLedger } from './ledger.ts';
+import { labNumber } from './lab-id.ts';
+import { type LedgerLine, slipLedger } from './ledger.ts';
 import { Rational } from './rational.ts';
 
 /** The outcome of a lab for one student. Reports contain `kind` as it is. `days` are the late days that are charged. */

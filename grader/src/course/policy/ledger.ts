@@ -1,3 +1,5 @@
+import { labNumber } from './lab-id.ts';
+
 /** The slip days that one student used for one lab. */
 export interface LedgerLine {
   readonly lab: string;
@@ -7,12 +9,6 @@ export interface LedgerLine {
   readonly freeBefore: number;
   readonly free: number;
   readonly extra: number;
-}
-
-/** The number in a lab id such as `lab3`. Labs use free days in this order. Throws `RangeError` for an invalid id. */
-export function labNumber(lab: string): number {
-  if (!/^lab[1-9]$/.test(lab)) throw new RangeError(`invalid lab id: ${lab}`);
-  return Number(lab[3]);
 }
 
 /** Uses up the `free` days in the order of lab numbers. All further days are extra. */
