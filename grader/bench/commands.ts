@@ -3,11 +3,11 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { installationRoot } from 'harness/runtime';
+import { toolRoot } from 'harness/runtime';
 import { labNumbers, privateFolder, readLab } from '../src/course/catalogue.ts';
 import { UsageError } from '../src/usage-error.ts';
 
-export const program = (root: string = installationRoot()): string => join(root, 'grader', 'bin', 'run.mjs');
+export const program = (root: string = toolRoot()): string => join(root, 'grader', 'bin', 'run.mjs');
 
 /** Compares the start of the command line and a whole check with an empty process. */
 export function benchStart(): number {

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { build } from 'esbuild';
 import { execa } from 'execa';
-import { installationRoot } from 'harness/runtime';
+import { toolRoot } from 'harness/runtime';
 import { UsageError } from '../src/usage-error.ts';
 
 const PROGRAM = 'harness/test/explore/bench.program.ts';
@@ -18,7 +18,7 @@ export async function benchExplore(): Promise<number> {
   try {
     const outfile = join(folder, 'bench.mjs');
     await build({
-      absWorkingDir: installationRoot(),
+      absWorkingDir: toolRoot(),
       entryPoints: [PROGRAM],
       outfile,
       bundle: true,

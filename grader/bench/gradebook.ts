@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
-import { installationRoot } from 'harness/runtime';
+import { toolRoot } from 'harness/runtime';
 import { UsageError } from '../src/usage-error.ts';
 import { type Cost, measureCommand, measureEdit } from './gradebook/measure.ts';
 import { syntheticTerm } from './gradebook/term.ts';
@@ -63,7 +63,7 @@ async function measureTerm(scratch: string, studentCount: number, other: string 
   console.log(`\n${studentCount} students, ${fileCount} files, ${Math.round(size / 2 ** 20)} MB`);
   printRow('', ['wall time', 'CPU time', 'peak memory']);
   for (const [name, measure] of Object.entries(TASKS)) {
-    const own = await measure(installationRoot(), ownFolder);
+    const own = await measure(toolRoot(), ownFolder);
     printRow(name, formatCost(own));
     if (other === undefined) continue;
     const others = await measure(other, otherFolder);

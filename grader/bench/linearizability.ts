@@ -3,10 +3,10 @@ import { join } from 'node:path';
 import {
   casRegister,
   checkLinearizability,
-  installationRoot,
   keyValue,
   parseEtcdLog,
   parseKeyValueLog,
+  toolRoot,
 } from 'harness/runtime';
 
 const WARM_UP_RUNS = 10;
@@ -34,7 +34,7 @@ interface Row {
  * Returns exit code 1 if a verdict is wrong or there are no histories, which are not part of this repository.
  */
 export function benchLinearizability(): number {
-  const folder = join(installationRoot(), '..', 'shared', 'data', 'linearizability');
+  const folder = join(toolRoot(), '..', 'shared', 'data', 'linearizability');
   const groups = ['', 'many-clients'].map((group) => measureAll(folder, group));
   const rows = groups.flat();
   if (rows.length === 0) {

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { installationRoot } from 'harness/runtime';
+import { toolRoot } from 'harness/runtime';
 import { applyMutant, type Mutant } from '../src/authoring/mutants.ts';
 import { readLab } from '../src/course/catalogue.ts';
 import { ENDLESS_LOOPS } from './endless-loops.ts';
@@ -26,7 +26,7 @@ async function timeCheck(mutant: Mutant, expectedExitCode: number): Promise<numb
   const cwd = mkdtempSync(join(tmpdir(), 'bench-loops-'));
   try {
     applyMutant(readLab(4), mutant, join(cwd, 'impl'));
-    const args = [join(installationRoot(), 'grader/bin/run.mjs'), 'lab4', '--check', '--impl', 'impl'];
+    const args = [join(toolRoot(), 'grader/bin/run.mjs'), 'lab4', '--check', '--impl', 'impl'];
     const { exitCode, stderr, durationMs } = await execa(process.execPath, args, { cwd, reject: false });
     if (exitCode !== expectedExitCode) throw new Error(`${mutant.name}: exit code ${exitCode}\n${stderr}`);
     return durationMs;

@@ -38,7 +38,16 @@ export type { Bundle } from './load/bundle.ts';
 export type { Structure } from './load/inspect-structure.ts';
 export { NotExamined, type Problem } from './load/problem.ts';
 export { originalsPath, readOriginals, withOriginals } from './load/source/given.ts';
-export { builtFile, cacheCode, installationRoot } from './load/source/installation.ts';
+export {
+  builtFile,
+  cacheCode,
+  courseRoot,
+  enterCourse,
+  findCourse,
+  hasCourse,
+  isCourseEntered,
+  toolRoot,
+} from './load/source/installation.ts';
 export { canonicalCode, isSameCode } from './load/source/same-code.ts';
 export {
   isCode,

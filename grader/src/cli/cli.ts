@@ -1,6 +1,6 @@
 /** All `npm run` commands, called by bin/run.mjs. Exit codes: 0, 1, and 2 for errors that the user can fix. */
 
-import { installationRoot } from 'harness/runtime';
+import { courseRoot, enterCourse, findCourse, hasCourse } from 'harness/runtime';
 import yargs from 'yargs';
 import type { Lab } from '../course/catalogue.ts';
 import { readCourseHere } from '../course/course-here.ts';
@@ -57,7 +57,7 @@ const COMMANDS: readonly Command[] = [
     }),
     run: async ({ lab, total }) => {
       const { feedback } = await import('./feedback.ts');
-      return feedback(installationRoot(), readCourseHere(), lab, total);
+      return feedback(courseRoot(), readCourseHere(), lab, total);
     },
   }),
   command({
@@ -86,7 +86,7 @@ const COMMANDS: readonly Command[] = [
       const { safeHandoutTree } = await import('../handout/safe-tree.ts');
       const { course } = await policyAt(folder);
       const options = { what, labs: parseLabs(lab), dryRun, org, names, private: folder };
-      const treeOf = (labs: readonly Lab[]) => safeHandoutTree(installationRoot(), labs, folder);
+      const treeOf = (labs: readonly Lab[]) => safeHandoutTree(courseRoot(), labs, folder);
       return repositoriesCommand(course, options, treeOf);
     },
   }),
@@ -137,7 +137,7 @@ const COMMANDS: readonly Command[] = [
     run: async ({ out, update, date, lab, private: folder }) => {
       const { handoutCommand } = await import('./handout.ts');
       const { namedPrivateFolder } = await import('../gradebook/location.ts');
-      return handoutCommand(installationRoot(), {
+      return handoutCommand(courseRoot(), {
         out,
         update,
         date: date && commitDate(date),
@@ -154,7 +154,7 @@ const COMMANDS: readonly Command[] = [
     options: () => ({ check: flag('Only list files that are out of date') }),
     run: async ({ check }) => {
       const { skeletons } = await import('./skeletons.ts');
-      return skeletons(installationRoot(), { check });
+      return skeletons(courseRoot(), { check });
     },
   }),
   command({
@@ -311,7 +311,7 @@ export async function execute(
   const done = (code: number) => {
     exitCode = code;
   };
-  const commands = [...labCommands(), ...COMMANDS].map(change);
+  const commands = [...(hasCourse() ? labCommands() : []), ...COMMANDS].map(change);
   const parser = yargs([...recoverOptions(commands, args)])
     .parserConfiguration({
       'duplicate-arguments-array': true,
@@ -357,6 +357,23 @@ export async function runCli(args: readonly string[]): Promise<number> {
     }
     return 2;
   }
+}
+
+/** `ds-labs`: like `runCli`, for the course that the working directory is part of. */
+export async function runInWorkingDirectory(args: readonly string[]): Promise<number> {
+  enterCourse(findCourse(process.cwd()));
+  if (hasCourse() || !needsCourse(args)) return runCli(args);
+  console.error(
+    `No course found: neither ${process.cwd()} nor a folder above it has labs/course.json.\nChange to the folder of your course, or create one: npx ds-labs init my-course`,
+  );
+  return 2;
+}
+
+function needsCourse(args: readonly string[]): boolean {
+  const [name = 'help'] = args;
+  if (name === 'init' || name === 'help' || args.includes('--version')) return false;
+  // The options of a lab depend on its manifest.
+  return !args.includes('--help') || /^lab\d/.test(name);
 }
 
 /** A reader such as `head` may stop early. The command still finishes its work. */

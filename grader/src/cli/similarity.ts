@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { installationRoot, readSubmission, SubmissionError } from 'harness/runtime';
+import { readSubmission, SubmissionError, toolRoot } from 'harness/runtime';
 import { type Lab, readLab, skeletonFolder } from '../course/catalogue.ts';
 import { formatJson } from '../files/json.ts';
 import type { Book } from '../gradebook/book.ts';
@@ -166,7 +166,7 @@ function foldersIn(folder: string): string[] {
 
 /** Reads the starter code and harness files, which all students may copy. */
 function readPublicCode(lab: Lab): readonly CodeFile[] {
-  const harness = HARNESS_FILES.map((name) => join(installationRoot(), 'harness', 'src', name))
+  const harness = HARNESS_FILES.map((name) => join(toolRoot(), 'harness', 'src', name))
     .filter(existsSync)
     .map((path) => ({ path, text: readFileSync(path, 'utf8') }));
   return [

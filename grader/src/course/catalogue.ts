@@ -3,8 +3,8 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import {
   builtFile,
+  courseRoot,
   type ExpectedCheck as Expected,
-  installationRoot,
   type LabManifest,
   type Mode,
   type Requirement,
@@ -91,15 +91,15 @@ export function modeOf(lab: JudgedLab, id: string): Mode {
 
 /** The default folder for the student's files. */
 export function skeletonFolder(lab: JudgedLab): string {
-  return join(installationRoot(), 'skeletons', lab.manifest.folder);
+  return join(courseRoot(), 'skeletons', lab.manifest.folder);
 }
 
 /** The recorded run of a lab. */
 export function exampleFile({ manifest }: Pick<Lab, 'manifest'>): string {
-  return join(installationRoot(), 'labs', manifest.folder, 'example.json');
+  return join(courseRoot(), 'labs', manifest.folder, 'example.json');
 }
 
 /** The folder with the staff files of a lab. It exists only in a staff checkout. */
 export function privateFolder(lab: Lab): string {
-  return join(installationRoot(), 'solutions-private', lab.manifest.folder);
+  return join(courseRoot(), 'solutions-private', lab.manifest.folder);
 }

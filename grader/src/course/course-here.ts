@@ -1,6 +1,6 @@
 /** Commands of students import this, so it must not import readers of the private folder. */
 import { join } from 'node:path';
-import { installationRoot } from 'harness/runtime';
+import { courseRoot } from 'harness/runtime';
 import { readText } from '../files/text.ts';
 import { type Course, readCourse } from './policy/course.ts';
 
@@ -12,5 +12,5 @@ export function readCourseHere(): Course {
 }
 
 export function textHere(): string {
-  return readText(join(installationRoot(), FILE), 'json');
+  return readText(join(courseRoot(), FILE), 'json');
 }

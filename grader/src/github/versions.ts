@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { installationRoot } from 'harness/runtime';
+import { courseRoot } from 'harness/runtime';
 import type { Lab } from '../course/catalogue.ts';
 import { combineHashes, hashSyntax } from '../grading/syntax-hash.ts';
 import { wantedOf } from '../sandbox/overlay.ts';
@@ -28,7 +28,7 @@ export function starterVersion(lab: Lab): Version {
     ([path, [id = '']]): Entry => ({ path: `skeletons/${folder}/${path}`, mode: '100644', id, size: 0 }),
   );
   return versionOf(entries, lab, ({ path }) =>
-    readFileSync(join(installationRoot(), 'skeletons', folder, path), 'utf8'),
+    readFileSync(join(courseRoot(), 'skeletons', folder, path), 'utf8'),
   );
 }
 

@@ -1,6 +1,6 @@
 import { statSync } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
-import { installationRoot } from 'harness/runtime';
+import { courseRoot } from 'harness/runtime';
 import { UsageError } from '../usage-error.ts';
 import { hasCurrentFormat } from './folder-format.ts';
 
@@ -15,7 +15,7 @@ export function namedPrivateFolder(option: string | undefined): string | undefin
  */
 export function privateFolderPath(option: string | undefined): string {
   const named = namedPrivateFolder(option);
-  if (named === undefined) return join(installationRoot(), '..', 'distributed-systems-labs-private');
+  if (named === undefined) return join(courseRoot(), '..', 'distributed-systems-labs-private');
   return outsideRepository(requireFolder(resolve(named)));
 }
 
@@ -27,7 +27,7 @@ export function privateFolderAt(option: string | undefined): string {
 /** Returns the absolute path. Throws `UsageError` if it is in the repository, where personal data could be published. */
 export function outsideRepository(path: string): string {
   const absolute = resolve(path);
-  const fromRoot = relative(installationRoot(), absolute);
+  const fromRoot = relative(courseRoot(), absolute);
   if (fromRoot !== '..' && !fromRoot.startsWith(`..${sep}`)) {
     throw new UsageError(
       `${path} is inside the repository, where personal data could be published. Choose a path outside.`,

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
-import { builtFile, canonicalCode, installationRoot, isCode, readOriginals } from 'harness/runtime';
+import { builtFile, canonicalCode, courseRoot, isCode, readOriginals, toolRoot } from 'harness/runtime';
 import type { Lab } from '../course/catalogue.ts';
 import { GRADING_PROGRAM } from '../sandbox/stage.ts';
 
@@ -22,7 +22,7 @@ const PACKAGES = ['esbuild', 'typescript', '@types/node', 'undici-types'];
  * the versions of their dependencies, the types that submissions are checked against, and the code outside
  * the jail that reads submissions and computes scores. Comments and code that only prints are not included.
  */
-export function toolHash(root = installationRoot(), dist = dirname(builtFile('judging.mjs'))): string {
+export function toolHash(root = toolRoot(), dist = dirname(builtFile('judging.mjs'))): string {
   const programs = readdirSync(dist).filter((name) => GRADING_PROGRAM.test(name) && name !== PARSER);
   return hashOf([
     hashPrograms(
@@ -62,7 +62,7 @@ const known = new WeakMap<Checks, string>();
 /** SHA-256 of the manifest, checks and given files of a lab, without comments, titles, hints and the handout. */
 export function checksHash(lab: Checks, root?: string): string {
   if (root !== undefined) return hashChecks(lab, root);
-  const hash = known.get(lab) ?? hashChecks(lab, installationRoot());
+  const hash = known.get(lab) ?? hashChecks(lab, courseRoot());
   known.set(lab, hash);
   return hash;
 }

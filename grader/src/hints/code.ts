@@ -1,5 +1,5 @@
 import { join, posix } from 'node:path';
-import { installationRoot, isCode, type SourceFile } from 'harness/runtime';
+import { isCode, type SourceFile, toolRoot } from 'harness/runtime';
 import { Project, ts } from 'ts-morph';
 
 /** What hints need to know about a lab. */
@@ -41,7 +41,7 @@ export function readCode(files: readonly SourceFile[], lab: LabOutline): Code {
   const given = new Set<ts.SourceFile>();
   for (const { path, text } of importedFiles(files, lab.entries)) {
     // The file exists only in memory.
-    const name = join(installationRoot(), '.submission', path);
+    const name = join(toolRoot(), '.submission', path);
     const tree = project.createSourceFile(name, text, { overwrite: true }).compilerNode;
     if (lab.given.includes(path)) given.add(tree);
     else own.set(tree, path);
@@ -61,7 +61,7 @@ function createProject(): Project {
       strict: true,
       noUncheckedIndexedAccess: true,
       allowImportingTsExtensions: true,
-      paths: { 'harness/student': [join(installationRoot(), 'harness/src/student.ts')] },
+      paths: { 'harness/student': [join(toolRoot(), 'harness/src/student.ts')] },
     },
   });
 }

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import { installationRoot } from 'harness/runtime';
+import { courseRoot } from 'harness/runtime';
 import { ts } from 'ts-morph';
 import { listFiles } from '../files/list.ts';
 
@@ -19,8 +19,8 @@ export interface CheckSource {
 /** Finds `check('id', { … }, body)` among the top-level statements of a lab's public check files. */
 export function findCheckSource(labFolder: string, id: string): CheckSource | undefined {
   const folder = `labs/${labFolder}/checks`;
-  for (const name of listFiles(join(installationRoot(), folder)).filter((one) => one.endsWith('.check.ts'))) {
-    const text = readFileSync(join(installationRoot(), folder, name), 'utf8');
+  for (const name of listFiles(join(courseRoot(), folder)).filter((one) => one.endsWith('.check.ts'))) {
+    const text = readFileSync(join(courseRoot(), folder, name), 'utf8');
     if (!text.includes(id)) continue;
     const file = ts.createSourceFile(name, text, ts.ScriptTarget.Latest, true);
     for (const call of file.statements.flatMap((statement) => callIn(statement) ?? [])) {

@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { statSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
-import { installationRoot } from 'harness/runtime';
+import { toolRoot } from 'harness/runtime';
 import { type Lab, skeletonFolder } from '../course/catalogue.ts';
 import type { Course } from '../course/policy/course.ts';
 import { listFiles } from '../files/list.ts';
@@ -44,7 +44,7 @@ export async function runOwnTests(
 }
 
 function runVitest(folder: string, except: readonly string[]): Promise<boolean> {
-  const root = installationRoot();
+  const root = toolRoot();
   const vitest = join(
     dirname(createRequire(join(root, 'package.json')).resolve('vitest/package.json')),
     'vitest.mjs',

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { createRequire, SourceMap } from 'node:module';
 import { dirname, join, relative, resolve } from 'node:path';
 import { type BuildFailure, build, type Plugin } from 'esbuild';
-import { builtFile, installationRoot } from 'harness/runtime';
+import { builtFile, courseRoot } from 'harness/runtime';
 import type { ExpectedCheck } from '../course/catalogue.ts';
 import { plainText } from '../plain-text.ts';
 import { UsageError } from '../usage-error.ts';
@@ -86,7 +86,7 @@ const imports: Plugin = {
   name: 'imports-of-scenarios',
   setup(builder) {
     builder.onResolve({ filter: LABS }, ({ path, kind }) =>
-      builder.resolve(path.replace(LABS, './'), { kind, resolveDir: join(installationRoot(), 'labs') }),
+      builder.resolve(path.replace(LABS, './'), { kind, resolveDir: join(courseRoot(), 'labs') }),
     );
     builder.onResolve({ filter: /^harness\/student$/ }, () => ({ path: builtFile('student.js') }));
     builder.onResolve({ filter: /^vitest$/ }, () => ({

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { installationRoot, type SourceFile, withOriginals } from 'harness/runtime';
+import { courseRoot, type SourceFile, withOriginals } from 'harness/runtime';
 import type { Lab } from '../course/catalogue.ts';
 import { listFiles } from '../files/list.ts';
 import { plainText } from '../plain-text.ts';
@@ -35,7 +35,7 @@ export function wantedOf(lab: Lab): Wanting {
 }
 
 function readWanted({ manifest: { id, folder, files, given } }: Lab): Wanting {
-  const skeleton = join(installationRoot(), 'skeletons', folder);
+  const skeleton = join(courseRoot(), 'skeletons', folder);
   const starterCode = Object.fromEntries(
     listFiles(skeleton).map((path) => [path, [...blobIds(readFileSync(join(skeleton, path)))]]),
   );
@@ -89,7 +89,7 @@ export function overlay(
       lab.manifest,
     ),
     hash: hash.digest('hex'),
-    codeHash: hashCode(students, join(installationRoot(), 'skeletons', lab.manifest.folder)),
+    codeHash: hashCode(students, join(courseRoot(), 'skeletons', lab.manifest.folder)),
     outside: [...outside, ...refused].slice(0, MAX_OUTSIDE).map(shownPath),
     flags: [
       ...(other === undefined ? [] : [`the lab has two folders: graded ${prefix}, ignored ${other}`]),

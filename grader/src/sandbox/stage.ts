@@ -15,7 +15,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
-import { builtFile, cacheCode, cleanUpAtExit, installationRoot } from 'harness/runtime';
+import { builtFile, cacheCode, cleanUpAtExit, courseRoot, toolRoot } from 'harness/runtime';
 import { isRunning } from '../files/write.ts';
 import { MODULES, SOURCE_FILE, SOURCE_FOLDER } from './recipe.ts';
 
@@ -50,7 +50,7 @@ const GITCONFIG = '[safe]\n\tdirectory = *\n';
  * jails run. `jailed`: packages will be mounted.
  */
 export function makeStage(jailed: boolean): Stage {
-  const root = installationRoot();
+  const root = toolRoot();
   removeAbandoned();
   const tree = mkdtempSync(join(tmpdir(), `${PREFIX}${process.pid}-`));
   const remove = () => {
@@ -70,9 +70,10 @@ export function makeStage(jailed: boolean): Stage {
   }
   for (const name of ['judging', 'reader', 'judge']) cacheCode(`${name}-program.cjs`);
   cacheCode('parser.cjs');
-  for (const path of ['harness/src', 'harness/package.json', 'labs', 'package.json', 'tsconfig.json']) {
+  for (const path of ['harness/src', 'harness/package.json', 'package.json', 'tsconfig.json']) {
     copy(path);
   }
+  cpSync(join(courseRoot(), 'labs'), join(tree, 'labs'), { recursive: true, dereference: true });
   mkdirSync(join(tree, 'etc'));
   writeFileSync(join(tree, 'etc/passwd'), PASSWD);
   writeFileSync(join(tree, 'etc/hosts'), HOSTS);

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
-import { fromJson, installationRoot, type LabManifest, type Trace, type Value } from 'harness/runtime';
+import { fromJson, type LabManifest, type Trace, toolRoot, type Value } from 'harness/runtime';
 import type { JsonValue, TraceEffect, TraceEvent } from 'harness/trace';
 import type { MessageLabels } from './diagram/index.ts';
 
@@ -13,7 +13,7 @@ export function messageLabels(
   { id }: Pick<LabManifest, 'id'>,
   messages: readonly JsonValue[],
 ): MessageLabels {
-  const path = join(installationRoot(), 'dist', 'labels', `${id}.cjs`);
+  const path = join(toolRoot(), 'dist', 'labels', `${id}.cjs`);
   if (!existsSync(path)) return {};
   const { default: labelOf } = createRequire(import.meta.url)(path) as { readonly default: LabelOf };
   const labels: Record<string, string> = {};

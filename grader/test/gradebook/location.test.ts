@@ -1,5 +1,5 @@
 import { dirname, join } from 'node:path';
-import { installationRoot } from 'harness/runtime';
+import { courseRoot } from 'harness/runtime';
 import { describe, expect, it, vi } from 'vitest';
 import { namedPrivateFolder, privateFolderAt, privateFolderPath } from '../../src/gradebook/location.ts';
 import { UsageError } from '../../src/usage-error.ts';
@@ -16,7 +16,7 @@ describe('the private folder', () => {
   it.each([undefined, ''])('is next to the checkout if $LABS_PRIVATE is %j', (variable) => {
     vi.stubEnv('LABS_PRIVATE', variable);
     expect(privateFolderPath(undefined)).toBe(
-      join(dirname(installationRoot()), 'distributed-systems-labs-private'),
+      join(dirname(courseRoot()), 'distributed-systems-labs-private'),
     );
     expect(namedPrivateFolder(undefined)).toBeUndefined();
   });

@@ -9,7 +9,7 @@ import { POLICY_2020 } from './records.ts';
 const checkout = vi.hoisted(() => ({ root: undefined }));
 vi.mock('harness/runtime', async (original) => {
   const runtime = await original();
-  return { ...runtime, installationRoot: () => checkout.root ?? runtime.installationRoot() };
+  return { ...runtime, courseRoot: () => checkout.root ?? runtime.courseRoot() };
 });
 
 const setCourse = (text) => {

@@ -1,7 +1,7 @@
 import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { build } from 'esbuild';
-import { builtFile, installationRoot, originalsPath } from 'harness/runtime';
+import { builtFile, originalsPath, toolRoot } from 'harness/runtime';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { readLab } from '../../src/course/catalogue.ts';
 import { writeJson } from '../../src/files/json.ts';
@@ -20,7 +20,7 @@ beforeEach(() => {
     if (/\.(mjs|cjs|js|sha256)$/.test(name)) writeFileSync(join(dist, name), 'start();');
   }
   for (const path of ['harness/src', 'package-lock.json', 'tsconfig.json'])
-    cpSync(join(installationRoot(), path), join(root, path), { recursive: true });
+    cpSync(join(toolRoot(), path), join(root, path), { recursive: true });
 });
 
 describe('the hash of the tool', () => {
@@ -65,7 +65,7 @@ describe('the hash of the tool', () => {
   });
 
   it("covers all types of the students' API, which import no other files", () => {
-    const source = join(installationRoot(), 'harness', 'src');
+    const source = join(toolRoot(), 'harness', 'src');
     const api = readFileSync(join(source, 'student.ts'), 'utf8');
     const files = [...api.matchAll(/from '(.*)'/g)].map(([, path = '']) => path);
     expect(files).toEqual(['./node/node.ts', './node/not-implemented.ts']);
@@ -74,7 +74,7 @@ describe('the hash of the tool', () => {
 
   it('covers the modules that compute a result outside the jail', async () => {
     const { metafile } = await build({
-      absWorkingDir: installationRoot(),
+      absWorkingDir: toolRoot(),
       bundle: true,
       write: false,
       metafile: true,
@@ -115,7 +115,7 @@ it('the hash of the checks covers the check files and the given files', () => {
   expect(checksHash({ ...lab, checks: [] })).not.toBe(before);
   const originals = originalsPath(lab.manifest.folder);
   const given = join(root, originals);
-  cpSync(join(installationRoot(), originals), given);
+  cpSync(join(toolRoot(), originals), given);
   expect(checksHash(lab, root)).toBe(before);
   const texts = JSON.parse(readFileSync(given, 'utf8'));
   writeJson(given, { ...texts, [path]: `// A comment.\n${texts[path]}` });

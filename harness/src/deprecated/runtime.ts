@@ -1,9 +1,11 @@
 /** Names and options of earlier releases in `harness/runtime`. */
+
 import { COMMANDS } from '../cluster/command.ts';
 import type { Job as CurrentJob, Outcome } from '../judge/records.ts';
 import * as supervisor from '../judge/supervisor.ts';
 import * as bundler from '../load/bundle.ts';
 import * as structure from '../load/inspect-structure.ts';
+import { courseRoot } from '../load/source/installation.ts';
 import type { SourceFile } from '../load/source/submission.ts';
 import type { StructureError, StructureOptions } from '../load/structure/index.ts';
 import type { Replay } from '../run/failure.ts';
@@ -100,3 +102,6 @@ function firstEdit({ path, text }: SourceFile, original: string): StructureError
     instead: 'Restore it with git, or copy it from the starter code. Put your own code into other files.',
   };
 }
+
+/** @deprecated Use `courseRoot` or `toolRoot`. */
+export const installationRoot: () => string = courseRoot;

@@ -5,7 +5,7 @@ import { dirname, join, relative, resolve, sep } from 'node:path';
 import { execa } from 'execa';
 import { deleteFolder } from '../system/locked-files.ts';
 import { NotExamined, type Problem } from './problem.ts';
-import { installationRoot } from './source/installation.ts';
+import { toolRoot } from './source/installation.ts';
 import { isCode, type Submission } from './source/submission.ts';
 
 /** Stops a type check that would never end, in ms. The reference takes less than a second. */
@@ -41,7 +41,7 @@ export async function checkTypes(
 }
 
 function createConfig({ folder, files }: Submission, { node = false, only }: TypeCheckOptions): object {
-  const root = installationRoot();
+  const root = toolRoot();
   const checked = files.filter((file) => isCode(file) && (only === undefined || only.has(file.path)));
   return {
     extends: join(root, 'tsconfig.json'),
@@ -93,7 +93,7 @@ async function runTsc(
 
 /** The path of the native compiler. Killing the script that normally starts it would leave the compiler running. */
 function findCompiler(): string {
-  const require = createRequire(join(installationRoot(), 'package.json'));
+  const require = createRequire(join(toolRoot(), 'package.json'));
   const folder = dirname(require.resolve('typescript/package.json'));
   const { default: getExePath }: { readonly default: () => string } = require(
     join(folder, 'lib/getExePath.js'),

@@ -13,7 +13,7 @@ import { judgeTask } from '../judge/judge-processes.ts';
 import { runBody } from '../judge/run-body.ts';
 import { loadFactory } from '../load/realm.ts';
 import { withOriginals } from '../load/source/given.ts';
-import { builtFile, installationRoot } from '../load/source/installation.ts';
+import { builtFile, courseRoot } from '../load/source/installation.ts';
 import { readSubmission } from '../load/source/submission.ts';
 import { SourceMap } from '../load/source-map.ts';
 import type { Failure } from '../run/failure.ts';
@@ -22,7 +22,7 @@ import { RunFailed, Subject } from '../run/subject.ts';
 /** The limit of each wait in a check with processes. */
 const WAIT_MS = 3000;
 
-const root = installationRoot();
+const root = courseRoot();
 const labFolder = /[\\/](lab\d-[a-z0-9-]+)[\\/]/.exec(expect.getState().testPath ?? '')?.[1];
 if (labFolder === undefined) throw new Error('Check files must be in labs/labN-…/checks/.');
 const manifestModule: { default: unknown } = await import(

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { installationRoot } from './installation.ts';
+import { courseRoot } from './installation.ts';
 import { type SourceFile, SubmissionError } from './submission.ts';
 
 interface GivenPaths {
@@ -14,10 +14,7 @@ export function originalsPath(folder: string): string {
 }
 
 /** Reads the originals of a lab's given files. Throws a `SubmissionError` if one is lost. */
-export function readOriginals(
-  { folder, given }: GivenPaths,
-  root: string = installationRoot(),
-): SourceFile[] {
+export function readOriginals({ folder, given }: GivenPaths, root: string = courseRoot()): SourceFile[] {
   const file = join(root, originalsPath(folder));
   const texts = readTexts(file);
   return given.map((path) => {
