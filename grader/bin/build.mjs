@@ -7,7 +7,6 @@ import { mkdir, readdir, readFile, rename, rm, utimes, writeFile } from 'node:fs
 import { isBuiltin } from 'node:module';
 import { dirname, join, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { buildParser } from './parser.mjs';
 
 export const root = join(import.meta.dirname, '..', '..');
 export const dist = join(root, 'dist');
@@ -21,11 +20,7 @@ export function isStale() {
 }
 
 function sources() {
-  const found = [
-    join(root, 'package-lock.json'),
-    import.meta.filename,
-    join(import.meta.dirname, 'parser.mjs'),
-  ].filter(existsSync);
+  const found = [join(root, 'package-lock.json'), import.meta.filename].filter(existsSync);
   const walk = (folder) => {
     if (!existsSync(folder)) return;
     found.push(folder);
@@ -97,7 +92,6 @@ export async function buildFiles({ students = false, labs = labFolders('labs') }
       'process.env.WS_NO_UTF_8_VALIDATE': '"1"',
     },
     external: ['esbuild', 'ts-morph', 'typescript', 'vitest', 'vitest/*', 'playwright-core', 'fsevents'],
-    plugins: [englishOnly, lazyStringWidth],
     banner: {
       js: "import { createRequire as __createRequire } from 'node:module'; const require = __createRequire(import.meta.url);",
     },
@@ -120,7 +114,7 @@ export async function buildFiles({ students = false, labs = labFolders('labs') }
   const programs = await esbuild.build({
     ...commonJs,
     entryPoints: { cli: 'grader/src/cli/cli.ts' },
-    plugins: [englishOnly, lazyStringWidth, ...(students ? [withoutStaffCommands] : [])],
+    plugins: [...(students ? [withoutStaffCommands] : [])],
   });
   const judge = await esbuild.build({
     ...commonJs,
@@ -186,7 +180,6 @@ export async function buildFiles({ students = false, labs = labFolders('labs') }
   });
   const files = new Map();
   files.set('judge.cjs', START_JUDGE);
-  files.set('parser.cjs', await buildParser(esbuild));
   files.set('picture.html', await buildPage(esbuild, 'grader/src/viewer/failure-page/browser/main.tsx'));
   files.set('stepper.html', await buildPage(esbuild, 'grader/src/viewer/stepper/browser/main.tsx'));
   if (!students) for (const name of ['judging', 'reader']) files.set(`${name}.mjs`, startInJail(name));
@@ -226,54 +219,15 @@ export async function buildFiles({ students = false, labs = labFolders('labs') }
   return { files, packages: packagesOf([programs, judge, others, door]) };
 }
 
-/** V8 rejects code that was cached with other flags, also that of Node's modules. The heap keeps its limits. */
-const RESET_FLAGS = ['max-old-space-size', 'min-semi-space-size', 'max-semi-space-size']
-  .map((limit) => `v8.setFlagsFromString('--${limit}=0');`)
-  .join('\n');
-
-const START_JUDGE = `const v8 = require('node:v8');
-${RESET_FLAGS}
-const { load, saveCodeCache } = require('./code-cache.cjs');
-load(require.resolve('./judge-program.cjs'), 'all', process.argv.slice(2)).run(saveCodeCache);
+const START_JUDGE = `const { load, saveCodeCache } = require('./code-cache.cjs');
+load(require.resolve('./judge-program.cjs')).run(saveCodeCache);
 `;
 
 const startInJail = (name) => `import { createRequire } from 'node:module';
-import v8 from 'node:v8';
-${RESET_FLAGS}
 const require = createRequire(import.meta.url);
-const { load, SHORT_RUN } = require('./code-cache.cjs');
-load(require.resolve('./${name}-program.cjs'), 'all', SHORT_RUN);
+const { load } = require('./code-cache.cjs');
+load(require.resolve('./${name}-program.cjs'));
 `;
-
-/** Leaves out the messages of zod in 50 other languages. */
-const englishOnly = {
-  name: 'english-only',
-  setup({ onLoad }) {
-    onLoad({ filter: /zod[\\/]v4[\\/]locales[\\/]index\.c?js$/ }, ({ path }) => ({
-      contents: "export { default as en } from './en.js';",
-      resolveDir: dirname(path),
-    }));
-  },
-};
-
-/** string-width takes 50 ms to load and to measure a first text that isn't ASCII. Most characters need one column. */
-const lazyStringWidth = {
-  name: 'lazy-string-width',
-  setup({ onResolve, onLoad }) {
-    onResolve({ filter: /^string-width$/ }, ({ kind, path }) =>
-      kind === 'import-statement' ? { path, namespace: 'lazy' } : undefined,
-    );
-    onLoad({ filter: /^/, namespace: 'lazy' }, () => ({
-      contents: `import stripAnsi from 'strip-ansi';
-        export default function stringWidth(text, options) {
-          const plain = stripAnsi(text).replaceAll('\\n', '');
-          if (options === undefined && /^[ -~\\u00ae-\\u02ff\\u0370-\\u0482\\u2010-\\u2027\\u2190-\\u2319\\u25a0-\\u25fc\\u2713\\u2717]*$/.test(plain)) return plain.length;
-          return require('string-width').default(text, options);
-        }`,
-      resolveDir: root,
-    }));
-  },
-};
 
 /** Replaces the staff commands of cli.ts with an error message. */
 const withoutStaffCommands = {
@@ -385,7 +339,7 @@ async function evaluate(esbuild, common, entry) {
     sourcemap: false,
     outfile: 'lab.mjs',
     entryPoints: [entry],
-    plugins: [englishOnly, schemaOnly],
+    plugins: [schemaOnly],
   });
   const code = result.outputFiles[0].text;
   const scratch = join(dist, `manifest-${process.pid}-${entry.replace(/[^a-z0-9]+/gi, '-')}.mjs`);

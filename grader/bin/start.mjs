@@ -8,9 +8,9 @@ const dist = join(root, 'dist');
 /** Loads the built command line. A checkout is rebuilt first if a source is newer; a package comes built, and has no grader/src. */
 export async function loadCli() {
   if (existsSync(join(root, 'grader', 'src', 'cli'))) await buildIfStale();
-  const { load, SHORT_RUN } = createRequire(import.meta.url)(join(dist, 'code-cache.cjs'));
+  const { load } = createRequire(import.meta.url)(join(dist, 'code-cache.cjs'));
   const isCheck = process.argv.includes('--check');
-  return load(join(dist, 'cli.cjs'), ...(isCheck ? ['check', SHORT_RUN] : []));
+  return load(join(dist, 'cli.cjs'), isCheck ? 'check' : 'all');
 }
 
 async function buildIfStale() {

@@ -23,6 +23,7 @@ export {
 } from './judge/bundles.ts';
 export { hasFinding } from './judge/findings.ts';
 export { type JudgeProcessOptions, prepareJudgeProcesses, runJudgeProcess } from './judge/judge-process.ts';
+export { cacheJudge, JUDGE_HEAP_MIB } from './judge/node-options.ts';
 export { Budgets, budgetsOf, type Finding, InconclusiveCause, Outcome } from './judge/records.ts';
 export type {
   Judgement,
@@ -37,10 +38,10 @@ export { casRegister } from './linearizability/register.ts';
 export type { Bundle } from './load/bundle.ts';
 export type { Structure } from './load/inspect-structure.ts';
 export { NotExamined, type Problem } from './load/problem.ts';
+export { cacheCode, cacheCompiler } from './load/source/cached-code.ts';
 export { originalsPath, readOriginals, withOriginals } from './load/source/given.ts';
 export {
   builtFile,
-  cacheCode,
   courseRoot,
   enterCourse,
   findCourse,

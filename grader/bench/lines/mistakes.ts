@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { SourceFile } from 'harness/runtime';
-import { z } from 'zod';
+import * as z from 'zod';
 import { readBase } from '../../src/authoring/designs.ts';
 import { Mutant, mutated } from '../../src/authoring/mutants.ts';
 import { type Lab, privateFolder } from '../../src/course/catalogue.ts';

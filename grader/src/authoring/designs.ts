@@ -1,7 +1,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { readSubmission, type SourceFile } from 'harness/runtime';
-import { z } from 'zod';
+import * as z from 'zod';
 import { type Lab, privateFolder, skeletonFolder } from '../course/catalogue.ts';
 import { readJson } from '../files/json.ts';
 import { UsageError } from '../usage-error.ts';

@@ -9,7 +9,7 @@ import {
   supervise,
   type TraceStep,
 } from 'harness/runtime';
-import { z } from 'zod';
+import * as z from 'zod';
 import { exampleFile, type Lab, labNumbers, readLab } from '../course/catalogue.ts';
 import { readJson } from '../files/json.ts';
 import { readReference } from './mutants.ts';

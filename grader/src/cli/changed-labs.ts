@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { z } from 'zod';
+import * as z from 'zod';
 import type { Lab } from '../course/catalogue.ts';
 import { parseValidJson, readJson } from '../files/json.ts';
 import { readInput } from '../files/limits.ts';

@@ -11,7 +11,7 @@ import {
   ClusterRecording,
   Measurement,
 } from 'harness/runtime';
-import { z } from 'zod';
+import * as z from 'zod';
 import type { Lab } from '../course/catalogue.ts';
 import { readJson } from '../files/json.ts';
 import { writeFile } from '../files/write.ts';

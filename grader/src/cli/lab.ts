@@ -3,7 +3,7 @@ import { createServer } from 'node:net';
 import { join, resolve } from 'node:path';
 import { readOriginals, type Trace } from 'harness/runtime';
 import type { ArgumentsCamelCase, InferredOptionTypes } from 'yargs';
-import { z } from 'zod';
+import * as z from 'zod';
 import { type Lab, labNumbers, privateFolder, readLab, skeletonFolder } from '../course/catalogue.ts';
 import { readCourseHere } from '../course/course-here.ts';
 import type { Course } from '../course/policy/course.ts';

@@ -28,7 +28,6 @@ import { printAttention, termItems } from './attention.ts';
 import { openCanvas } from './canvas.ts';
 import { type Command, command, flag, integer, text } from './command.ts';
 import { CONFIRM_COMMAND } from './confirm.ts';
-import { limitHeapGrowth } from './heap.ts';
 import { BY, COLUMN, LAB, labId, labIds, nameOf, ORGANIZATION, PRIVATE, SANDBOX } from './options.ts';
 
 function bookAt(folder: string | undefined, read: typeof readBook = readBook): Book {
@@ -307,7 +306,6 @@ export const REPORT_COMMANDS: readonly Command[] = [
     run: async ({ out, serve, by, private: named }) => {
       const from = privateFolderAt(named);
       const repositoryUrl = repositoryUrls(from);
-      limitHeapGrowth();
       if (serve) {
         if (out !== undefined) throw new UsageError('Use either --out or --serve.');
         const server = await serveReport({ folder: from, by: nameOf(by), repositoryUrl });

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { z } from 'zod';
+import * as z from 'zod';
 import { LAB_ID } from './policy/lab-id.ts';
 
 /** The manifest in the root of an assignment repository. */

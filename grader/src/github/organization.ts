@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { z } from 'zod';
+import * as z from 'zod';
 import { readJson, writeJson } from '../files/json.ts';
 import type { Book } from '../gradebook/book.ts';
 import { changeFolder } from '../gradebook/change.ts';

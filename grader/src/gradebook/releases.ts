@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { z } from 'zod';
+import * as z from 'zod';
 import type { Course } from '../course/policy/course.ts';
 import type { ValidationErrors } from '../files/csv.ts';
 import { parseValidJson } from '../files/json.ts';

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { z } from 'zod';
+import * as z from 'zod';
 import { formatJson, parseJson } from '../files/json.ts';
 import { readInput } from '../files/limits.ts';
 import { upgradeResult } from '../formats/result.ts';

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { normalize } from 'node:path';
 import { Temporal } from 'temporal-polyfill';
-import { z } from 'zod';
+import * as z from 'zod';
 import type { TimeSource } from '../course/policy/submissions.ts';
 import type { Table, ValidationErrors } from '../files/csv.ts';
 import { parseWholeNumber } from '../files/numbers.ts';

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { z } from 'zod';
+import * as z from 'zod';
 import { withOldFields } from '../deprecated/result-fields.ts';
 import { formatJson, parseValidJson } from '../files/json.ts';
 import { readInput } from '../files/limits.ts';

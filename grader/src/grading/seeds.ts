@@ -1,7 +1,7 @@
 import { randomBytes, randomInt } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { z } from 'zod';
+import * as z from 'zod';
 import { readJson, writeJson } from '../files/json.ts';
 import { changeFolder } from '../gradebook/change.ts';
 import { hasCurrentFormat } from '../gradebook/folder-format.ts';

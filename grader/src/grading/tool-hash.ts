@@ -8,14 +8,12 @@ import { GRADING_PROGRAM } from '../sandbox/stage.ts';
 
 /** Written by the build: SHA-256 of `decides.ts` and everything it imports, without comments. */
 const OUTSIDE = 'outside.sha256';
-/** The build has already removed its comments. */
-const PARSER = 'parser.cjs';
 
 /** The sources that the type checker reads for each submission. */
 const STUDENT_TYPES = ['student.ts', 'student-globals.d.ts', 'node/node.ts', 'node/not-implemented.ts'];
 
 /** The packages that the jail loads from node_modules. All others that it uses are part of its programs. */
-const PACKAGES = ['esbuild', 'typescript', '@types/node', 'undici-types'];
+const PACKAGES = ['esbuild', 'ts-morph', '@ts-morph/common', 'typescript', '@types/node', 'undici-types'];
 
 /**
  * SHA-256 of everything except the checks that can affect verdicts and points: the programs in the jail and
@@ -23,13 +21,13 @@ const PACKAGES = ['esbuild', 'typescript', '@types/node', 'undici-types'];
  * the jail that reads submissions and computes scores. Comments and code that only prints are not included.
  */
 export function toolHash(root = toolRoot(), dist = dirname(builtFile('judging.mjs'))): string {
-  const programs = readdirSync(dist).filter((name) => GRADING_PROGRAM.test(name) && name !== PARSER);
+  const programs = readdirSync(dist).filter((name) => GRADING_PROGRAM.test(name));
   return hashOf([
     hashPrograms(
       programs.sort().map((name) => textOf(dist, name)),
       root,
     ),
-    [OUTSIDE, PARSER].map((name) => textOf(dist, name)),
+    textOf(dist, OUTSIDE),
     STUDENT_TYPES.map((name) => typedCode(textOf(root, 'harness', 'src', name))),
     PACKAGES.map((name) => JSON.parse(textOf(root, 'node_modules', name, 'package.json') || '{}').version),
     // The parentheses make JSON with comments an expression.

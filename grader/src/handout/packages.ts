@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { formatJson, parseJson } from '../files/json.ts';
 
 const Dependencies = z.record(z.string(), z.string());

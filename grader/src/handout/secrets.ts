@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { z } from 'zod';
+import * as z from 'zod';
 import { generateSkeleton, solutionParts } from '../authoring/generate-skeleton.ts';
 import { readMutants } from '../authoring/mutants.ts';
 import { starterFiles } from '../authoring/skeletons.ts';

@@ -1,7 +1,7 @@
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { z } from 'zod';
+import * as z from 'zod';
 import { HandoutManifest, MANIFEST, type Tree } from '../course/assignment-manifest.ts';
 import { parseJson, parseValidJson } from '../files/json.ts';
 import { requireKnownVersion } from '../formats/versions.ts';

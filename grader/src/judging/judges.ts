@@ -4,6 +4,7 @@ import {
   CPU_LIMIT_MS,
   exportsFor,
   type Job,
+  JUDGE_HEAP_MIB,
   type JudgeProcessOptions,
   Mode,
   type Outcome,
@@ -39,7 +40,6 @@ const WAIT_MS = 3000;
 export const GUARD_MS = 100_000;
 /** A complete exploration can collect garbage for seconds. */
 const DEEP_CPU_LIMIT_MS = 60_000;
-const HEAP_MIB = 512;
 /** A complete exploration keeps many worlds in memory. */
 const DEEP_HEAP_MIB = 8192;
 const MAX_LANES = 2;
@@ -116,7 +116,7 @@ export function prepareJudges(
 export function processOptions({ deep, inspect }: JudgingOptions): JudgeProcessOptions {
   return {
     program: builtFile('judge.cjs'),
-    heapMiB: deep === true ? DEEP_HEAP_MIB : HEAP_MIB,
+    heapMiB: deep === true ? DEEP_HEAP_MIB : JUDGE_HEAP_MIB,
     ...(inspect === undefined ? {} : { inspect }),
   };
 }

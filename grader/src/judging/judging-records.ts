@@ -1,5 +1,5 @@
 import { ExpectedCheck, LabManifest, Outcome } from 'harness/runtime';
-import { z } from 'zod';
+import * as z from 'zod';
 import { CheckFailure, ResultProblem } from './schema.ts';
 
 /** One submission of one lab, as the program in the jail reads it from standard input. */

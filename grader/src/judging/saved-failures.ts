@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { Requirement } from 'harness/runtime';
-import { z } from 'zod';
+import * as z from 'zod';
 import { readJson, writeJson } from '../files/json.ts';
 import { upgradeSavedFailure } from '../formats/check-values.ts';
 import { anyVersion } from '../formats/versions.ts';

@@ -8,7 +8,7 @@ import {
   StopCause,
   Trace,
 } from 'harness/runtime';
-import { z } from 'zod';
+import * as z from 'zod';
 import { LAB_ID } from '../course/policy/lab-id.ts';
 import { upgradeResult } from '../formats/result.ts';
 import { anyVersion } from '../formats/versions.ts';

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { builtFile } from 'harness/runtime';
-import { z } from 'zod';
+import * as z from 'zod';
 import type { Lab } from '../course/catalogue.ts';
 import { readJson } from '../files/json.ts';
 

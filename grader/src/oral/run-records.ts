@@ -1,5 +1,5 @@
 import { LabManifest, Replay, Trace } from 'harness/runtime';
-import { z } from 'zod';
+import * as z from 'zod';
 import { ResultProblem } from '../judging/schema.ts';
 
 /** A change to a scenario, for a what-if question. */

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { Trace } from 'harness/runtime';
-import { z } from 'zod';
+import * as z from 'zod';
 import { readJson } from '../files/json.ts';
 import { upgradePacket } from '../formats/check-values.ts';
 import { anyVersion } from '../formats/versions.ts';

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { z } from 'zod';
+import * as z from 'zod';
 import { LAB_ID } from '../course/policy/lab-id.ts';
 import { readExactFile, tableFiles } from '../files/csv.ts';
 import { parseValidJson } from '../files/json.ts';

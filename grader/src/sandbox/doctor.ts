@@ -4,7 +4,7 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSy
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { z } from 'zod';
+import * as z from 'zod';
 import { JUDGING_LIMITS, STUDENT_LIMITS } from './recipe.ts';
 import { formatEnding } from './run.ts';
 import { NoJail, openJail, type Sandbox } from './sandbox.ts';

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 
 /** The author of a commit. Students can set it to anything. */
 const Author = { id: z.string(), author: z.string(), email: z.string() };

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { History } from './history-records.ts';
 
 /** What the program in the jail reads from a repository. */

@@ -15,7 +15,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
-import { builtFile, cacheCode, cleanUpAtExit, courseRoot, toolRoot } from 'harness/runtime';
+import { builtFile, cleanUpAtExit, courseRoot, toolRoot } from 'harness/runtime';
 import { isRunning } from '../files/write.ts';
 import { MODULES, SOURCE_FILE, SOURCE_FOLDER } from './recipe.ts';
 
@@ -34,7 +34,7 @@ export interface Stage {
  * to the judge process alone.
  */
 export const GRADING_PROGRAM =
-  /^(judging|reader)\.mjs$|^student\.js$|^((judging|reader|judge)-program|judge|code-cache|runner|parser)\.cjs$/;
+  /^(judging|reader)\.mjs$|^student\.js$|^((judging|reader|judge)-program|judge|code-cache|runner)\.cjs$/;
 /** Other programs that run in the jail. They don't affect scores. */
 const REPORT_PROGRAM = /^(probe|oral-runs|tokens)\.mjs$/;
 
@@ -68,8 +68,6 @@ export function makeStage(jailed: boolean): Stage {
   )) {
     cpSync(join(dist, name), join(tree, 'dist', name));
   }
-  for (const name of ['judging', 'reader', 'judge']) cacheCode(`${name}-program.cjs`);
-  cacheCode('parser.cjs');
   for (const path of ['harness/src', 'harness/package.json', 'package.json', 'tsconfig.json']) {
     copy(path);
   }

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { z } from 'zod';
+import * as z from 'zod';
 import { readJson } from '../files/json.ts';
 import { upgradeComparison } from '../formats/similarity.ts';
 import { anyVersion } from '../formats/versions.ts';

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 
 /** The texts of each submission to split into tokens. */
 export const TokensRequest = z.object({ submissions: z.array(z.array(z.string())) });

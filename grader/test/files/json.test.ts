@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { z } from 'zod';
+import * as z from 'zod';
 import { parseJson } from '../../src/files/json.ts';
 import { jsonLines } from '../../src/files/json-lines.ts';
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { Trace } from 'harness/runtime';
 import { expect, it } from 'vitest';
-import { z } from 'zod';
+import * as z from 'zod';
 import { addRows, readTable, readTableFile } from '../../src/files/csv.ts';
 import { parseJson, parseValidJson, readJson } from '../../src/files/json.ts';
 import {

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { z } from 'zod';
+import * as z from 'zod';
 import { annotations } from '../../src/reports/formats/annotations.ts';
 import { classroomRunnerLines } from '../../src/reports/formats/classroom-runner.ts';
 import { classroom50 } from '../../src/reports/formats/classroom50.ts';

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { type BundledFile, type LoadedChecks, loadChecks } from './load-checks.ts';
 import type { LabManifest } from './manifest.ts';
 

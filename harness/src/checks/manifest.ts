@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { Guarantee } from '../node/guarantee.ts';
 
 const id = z.string().regex(/^[a-z][a-z0-9-]*$/, 'an id consists of lower-case words, separated by dashes');

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { z } from 'zod';
+import * as z from 'zod';
 import { ADVERSARY_FAULTS } from '../sim/adversary-plan.ts';
 import { PropertyViolation } from '../sim/errors.ts';
 import { type AdversaryOptions, adversaries } from '../sim/random-adversaries.ts';

@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { z } from 'zod';
+import * as z from 'zod';
 import type { Message, NodeId } from '../node/node.ts';
 import { fromJson } from '../sim/trace.ts';
 import { deleteFolder } from '../system/locked-files.ts';

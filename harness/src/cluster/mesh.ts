@@ -1,6 +1,6 @@
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import { createInterface } from 'node:readline';
-import { z } from 'zod';
+import * as z from 'zod';
 import type { NodeId } from '../node/node.ts';
 import { JsonValue } from '../sim/trace.ts';
 

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import type { Effect } from '../node/effect.ts';
 import type { HandledEvent } from '../node/handlers.ts';
 import { toMessage } from '../node/message.ts';

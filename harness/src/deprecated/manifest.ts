@@ -1,5 +1,5 @@
 /** In release 1, manifests listed the checks, and check files declared them with `labTest`. */
-import { z } from 'zod';
+import * as z from 'zod';
 import type { CheckSpec } from '../checks/lab-test.ts';
 import { LabManifest as Current } from '../checks/manifest.ts';
 

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { Replay } from '../run/failure.ts';
 
 const Lines = z.object({ path: z.string(), line: z.int(), endLine: z.int() });

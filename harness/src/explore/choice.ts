@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import type { Message } from '../node/node.ts';
 import { type JsonValue, type Trace, toJson } from '../sim/trace.ts';
 import type { Step } from './step.ts';

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { Choice } from '../explore/choice.ts';
 import { Frame } from '../sim/run-report.ts';
 import type { SessionView } from './session.ts';

@@ -6,6 +6,7 @@ import { formatStall, type Stall } from '../load/watchdog.ts';
 import type { Failure, StopCause } from '../run/failure.ts';
 import { cleanUpAtExit } from '../system/interrupts.ts';
 import { killTree } from '../system/process-tree.ts';
+import { nodeOptions } from './node-options.ts';
 import { type Job, JudgeRecord, type Outcome } from './records.ts';
 
 /** How to start a judge process and when to stop it. */
@@ -24,9 +25,6 @@ export interface JudgeProcessOptions {
 const START_PATIENCE = 6;
 /** Error output beyond this length is ignored. */
 const MAX_COMPLAINT = 4000;
-
-/** Later versions have another compiler between Sparkplug and TurboFan, and no such option. */
-const IS_NODE_20 = process.version.startsWith('v20.');
 
 /** The result of one judge process. */
 export interface JudgeProcessResult {
@@ -248,16 +246,8 @@ class RecordReader {
 function nodeArguments(options: JudgeProcessOptions): string[] {
   return [
     ...(options.inspect === undefined ? [] : [`--inspect-brk=${options.inspect}`]),
-    `--max-old-space-size=${options.heapMiB}`,
-    // Simulations allocate much and keep little: with room for more short-lived objects, garbage collection takes half the time.
-    '--min-semi-space-size=32',
-    '--max-semi-space-size=32',
-    '--no-warnings',
+    ...nodeOptions(options.heapMiB),
     options.program,
-    // Checks run for seconds, and most of their code runs rarely. By default, V8 spends a quarter of the time optimizing it.
-    '--always-sparkplug',
-    '--max-inlined-bytecode-size-cumulative=200',
-    ...(IS_NODE_20 ? ['--interrupt-budget=250000'] : []),
   ];
 }
 

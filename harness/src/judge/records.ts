@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { Mode } from '../checks/manifest.ts';
 import { Diagnosis, DiagnosisRequest } from '../diagnose/records.ts';
 import { Failure, Replay } from '../run/failure.ts';

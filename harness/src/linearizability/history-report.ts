@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { type Claim, titleOf } from '../node/guarantee.ts';
 import { type CheckOptions, checkLinearizability, type Verdict } from './check.ts';
 import { DEFAULT_FORMAT, formatIllegal, type HistoryFormat } from './format-violation.ts';

@@ -35,18 +35,18 @@ export function escapeForSes(code: string): string {
 
 function innermostNode(outer: Ts.Node, offset: number): Ts.Node {
   const inner = ts.forEachChild(outer, (child) =>
-    ts.getTokenPosOfNode(child) <= offset && offset < child.end ? child : undefined,
+    child.getStart() <= offset && offset < child.end ? child : undefined,
   );
   return inner === undefined ? outer : innermostNode(inner, offset);
 }
 
 /** `node` is the innermost node at `offset`: between its children there are only punctuation and comments. */
 function isInComment(node: Ts.Node, offset: number): boolean {
-  let start = ts.getTokenPosOfNode(node);
+  let start = node.getStart();
   ts.forEachChild(node, (child) => {
     if (child.end <= offset) start = Math.max(start, child.end);
   });
-  const { text } = ts.getSourceFileOfNode(node);
+  const { text } = node.getSourceFile();
   const { Latest } = ts.ScriptTarget;
   const scanner = ts.createScanner(Latest, false, ts.LanguageVariant.Standard, text, undefined, start);
   let token = scanner.scan();
@@ -74,7 +74,7 @@ export function restoreClassNames(code: string): string {
     if (ts.isIdentifier(node) && node.text === renamed && !isMemberName(node)) {
       // With the same length, the source map stays correct for the rest of the line.
       const text = (names.get(renamed) ?? '').padEnd(renamed.length);
-      edits.push({ start: ts.getTokenPosOfNode(node), end: node.end, text });
+      edits.push({ start: node.getStart(), end: node.end, text });
     }
     ts.forEachChild(node, (child) => visit(child, renamed));
   };
@@ -128,11 +128,11 @@ function exposeInFile(tree: Ts.SourceFile, publicName: (name: Ts.PrivateIdentifi
       const name = publicName(node);
       // `#x in object` becomes `"$x" in object`.
       const isOperand = ts.isBinaryExpression(node.parent) && node.parent.left === node;
-      edits.push({ start: ts.getTokenPosOfNode(node), end: node.end, text: isOperand ? `"${name}"` : name });
+      edits.push({ start: node.getStart(), end: node.end, text: isOperand ? `"${name}"` : name });
     }
     // `accessor x` would store its value in a private field.
     if (node.kind === ts.SyntaxKind.AccessorKeyword) {
-      edits.push({ start: ts.getTokenPosOfNode(node), end: node.end, text: ' '.repeat('accessor'.length) });
+      edits.push({ start: node.getStart(), end: node.end, text: ' '.repeat('accessor'.length) });
     }
     ts.forEachChild(node, visit);
   };

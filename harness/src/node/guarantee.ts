@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 
 /** What the nodes of a lab promise together. Only the outcome of a run can break it, never a single step. */
 export const Guarantee = z.strictObject({

@@ -2,91 +2,118 @@
  * Loads programs with V8's code cache. Compiling them would take longer than most checks. The build turns this file into
  * `dist/code-cache.cjs`.
  */
+import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
+import { existsSync, readFileSync, statSync } from 'node:fs';
+import { createRequire, isBuiltin } from 'node:module';
 import { basename, dirname, join } from 'node:path';
-import v8 from 'node:v8';
 import vm from 'node:vm';
+import { cacheFolder, prepareFolder, readCache, writeCache } from './cache-folder.ts';
 
-interface Unsaved {
-  readonly script: vm.Script;
-  readonly path: string;
-}
+const FOLDER = cacheFolder(dirname(import.meta.dirname));
+/** The only package that is large enough to need the cache. */
+const COMPILER = 'ts-morph';
+/** Node loads the smaller files of the compiler. */
+const MIN_CACHED_BYTES = 500_000;
+/** The use of a file that was only loaded. Its cache serves until there is a better one. */
+const PREFILLED = 'prefilled';
+const PREFILL_GUARD_MS = 60_000;
 
-/**
- * Flags of V8 for programs that run for about a second. Otherwise, it would spend a third of the time on optimizing their code. Later
- * versions of Node have another compiler, and no such flag.
- */
-export const SHORT_RUN = process.version.startsWith('v20.') ? ['--interrupt-budget=1000000'] : [];
-
-const unsaved: Unsaved[] = [];
+const modules = new Map<string, { exports: unknown }>();
+const unsaved = new Map<string, vm.Script>();
+const ownRequire = createRequire(import.meta.url);
 process.once('exit', saveCodeCache);
 
 /**
  * Loads a CommonJS file of `dist/` and returns its exports. The cache has only the functions that its first user called, so uses that
- * differ much have different names. `flags` are flags of V8 for the time after that. They aren't set if the code must still be cached,
- * because V8 rejects code that was cached with other flags.
+ * differ much have different names.
  */
-export function load(file: string, use = 'all', flags: readonly string[] = []): unknown {
-  const text = readFileSync(file, 'utf8');
-  const path = cachePath(file, use, text);
-  const cachedData = readCache(path);
-  const script = new vm.Script(wrap(text), {
-    filename: file,
-    ...(cachedData === undefined ? {} : { cachedData }),
-  });
-  if (cachedData === undefined || script.cachedDataRejected === true) unsaved.push({ script, path });
+export function load(file: string, use = 'all'): unknown {
+  return evaluate(file, use, (id, require) => (id === COMPILER ? loadCompiler() : require(id)));
+}
+
+/** Returns the exports of ts-morph, in a third of the time that `require` takes. */
+export function loadCompiler(use = 'all'): unknown {
+  const loadImport: LoadImport = (id, require) => {
+    const file = require.resolve(id);
+    return isBuiltin(id) || statSync(file).size < MIN_CACHED_BYTES
+      ? require(id)
+      : evaluate(file, use, loadImport);
+  };
+  return loadImport(COMPILER, ownRequire);
+}
+
+type LoadImport = (id: string, require: NodeJS.Require) => unknown;
+
+function evaluate(file: string, use: string, loadImport: LoadImport): unknown {
+  const known = modules.get(file);
+  if (known !== undefined) return known.exports;
+  const nodeRequire = createRequire(file);
+  const script = compile(file, use);
+  if (script === undefined) return nodeRequire(file);
+  const require = Object.assign((id: string) => loadImport(id, nodeRequire), nodeRequire);
   const module = { exports: {} };
-  script.runInThisContext()(module.exports, createRequire(file), module, file, dirname(file));
-  if (unsaved.length === 0) for (const flag of flags) v8.setFlagsFromString(flag);
+  modules.set(file, module);
+  script.runInThisContext().call(module.exports, module.exports, require, module, file, dirname(file));
   return module.exports;
 }
 
-/** Caches all code of a file that will be loaded where nothing can be written, such as in a jail. */
-export function compile(file: string): void {
-  const text = readFileSync(file, 'utf8');
-  const path = cachePath(file, 'all', text);
-  if (existsSync(path)) return;
-  // By default, V8 compiles a function at its first call.
-  v8.setFlagsFromString('--no-lazy');
-  const script = new vm.Script(wrap(text), { filename: file });
-  v8.setFlagsFromString('--lazy');
-  unsaved.push({ script, path });
-  saveCodeCache();
+/** Returns `undefined` if the file is no script. Node can then load it as an ES module, or report the error. */
+function compile(file: string, use: string): vm.Script | undefined {
+  const bytes = readFileSync(file);
+  const pathFor = cachePaths(file, bytes, process.execArgv);
+  const own = readCache(pathFor(use), file);
+  const cachedData = own ?? readCache(pathFor(PREFILLED), file);
+  try {
+    const script = new vm.Script(
+      `(function (exports, require, module, __filename, __dirname) {${bytes}\n})`,
+      {
+        filename: file,
+        ...(cachedData === undefined ? {} : { cachedData }),
+      },
+    );
+    if (own === undefined || script.cachedDataRejected === true) unsaved.set(pathFor(use), script);
+    return script;
+  } catch (error) {
+    if (error instanceof SyntaxError) return undefined;
+    throw error;
+  }
 }
 
-function wrap(text: string): string {
-  return `(function (exports, require, module, __filename, __dirname) {${text}\n})`;
+/**
+ * Caches `ts-morph` or a file of `dist/` for a process that can't write, such as one in a jail. V8 accepts only code that was cached with
+ * the same options, so another process does this. It runs the top level of the file only if `shouldRun`.
+ */
+export function prefill(id: string, nodeOptions: readonly string[], shouldRun: boolean): void {
+  const file = ownRequire.resolve(id);
+  if (existsSync(cachePaths(file, readFileSync(file), nodeOptions)(PREFILLED)) || !prepareFolder(FOLDER))
+    return;
+  const args = [import.meta.filename, id, shouldRun ? 'run' : 'compile'];
+  spawnSync(process.execPath, [...nodeOptions, ...args], {
+    stdio: 'ignore',
+    env: { SystemRoot: process.env.SystemRoot },
+    timeout: PREFILL_GUARD_MS,
+  });
 }
 
 /** Saves the code that was compiled so far, for the next start. Where that isn't possible, programs only start later. */
 export function saveCodeCache(): void {
-  for (const { script, path } of unsaved.splice(0)) {
-    const folder = dirname(path);
-    const scratch = `${path}.${process.pid}`;
-    try {
-      mkdirSync(folder, { recursive: true });
-      writeFileSync(scratch, script.createCachedData());
-      renameSync(scratch, path);
-      const prefix = basename(path).replace(/[^.]+$/, '');
-      const isOld = (name: string) => name.startsWith(prefix) && name !== basename(path);
-      for (const name of readdirSync(folder).filter(isOld)) rmSync(join(folder, name), { force: true });
-    } catch {}
-  }
+  if (unsaved.size > 0 && prepareFolder(FOLDER))
+    for (const [path, script] of unsaved) writeCache(path, script.createCachedData());
+  unsaved.clear();
 }
 
-/** V8 itself only compares the length of the text. */
-function cachePath(file: string, use: string, text: string): string {
-  const hash = createHash('sha1').update(text).digest('hex');
-  const name = `${basename(file, '.cjs')}.${use}.${v8.cachedDataVersionTag()}.${hash}`;
-  return join(dirname(file), '..', 'node_modules', '.cache', 'distributed-systems-labs', name);
+/** The name ends with a hash of the text, because V8 itself only compares its length. */
+function cachePaths(file: string, bytes: Buffer, nodeOptions: readonly string[]): (use: string) => string {
+  const hash = (data: string | Buffer): string => createHash('sha1').update(data).digest('hex');
+  const options = nodeOptions.filter((option) => /^--(?!inspect)/.test(option));
+  const suffix = `${hash([process.version, process.arch, ...options].join(' ')).slice(0, 8)}.${hash(bytes)}`;
+  return (use) => join(FOLDER, `${basename(file)}.${use}.${suffix}`);
 }
 
-function readCache(path: string): Buffer | undefined {
-  try {
-    return readFileSync(path);
-  } catch {
-    return undefined;
-  }
+// The process that `prefill` starts.
+if (process.argv[1] === import.meta.filename) {
+  const [id = '', action] = process.argv.slice(2);
+  if (id === COMPILER) loadCompiler(PREFILLED);
+  else (action === 'run' ? load : compile)(id, PREFILLED);
 }

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { Choice } from '../explore/choice.ts';
 import { HistoryReport } from '../linearizability/history-report.ts';
 import { BrokenGuarantee } from '../node/guarantee.ts';

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 
 export const ADVERSARY_FAULTS = ['isolate', 'restart', 'loss', 'delay', 'duplication'] as const;
 export type AdversaryFault = (typeof ADVERSARY_FAULTS)[number];

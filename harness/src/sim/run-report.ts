@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { submissionFrames } from '../load/stack.ts';
 import { Move } from './adversary-plan.ts';
 import { causalPast, isIdle, renumber, withoutBackground, withoutRepeats } from './causal-past.ts';

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import type { Value } from '../node/node.ts';
 import { NetworkChange } from './network-change.ts';
 

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import type { Stall } from '../load/watchdog.ts';
 import type { Reply } from './protocol.ts';
 

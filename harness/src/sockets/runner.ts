@@ -7,7 +7,6 @@ import { writeSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { Readable, Writable } from 'node:stream';
 import { types } from 'node:util';
-import v8 from 'node:v8';
 import vm from 'node:vm';
 import { ALLOWED_MODULES } from '../load/allowed-modules.ts';
 import { SUBMISSION_URL } from '../load/stack.ts';
@@ -16,9 +15,6 @@ import { markProgress, setInSubmission } from '../node/progress.ts';
 import { createCheckRealm } from './check-realm.ts';
 import { createLineCodec } from './line-codec.ts';
 import { createRequestHandler, type Platform, type RequestHandler } from './request-handler.ts';
-
-// V8 rejects the compiled code of Node's own modules if a flag differs from its default. The heap keeps its limit.
-v8.setFlagsFromString('--max-old-space-size=0');
 
 const STDOUT = 1;
 const STDERR = 2;
@@ -90,9 +86,10 @@ function createPlatform(): Platform {
       nextTurn(() => nextTurn(callback));
     },
     activeResources: process.getActiveResourcesInfo.bind(process),
+    // Private: the public function above returns only names, and the sockets must be closed before the next run.
     activeHandles: Reflect.get(process, '_getActiveHandles').bind(process) as () => readonly object[],
     input: process.stdin,
-    // `process.exit` would run the submission's exit handlers.
+    // Private: `process.exit` and `process.kill` call functions that the submission can replace, and `process.abort` dumps core.
     exit: () => reallyExit(0),
   };
 }
@@ -118,7 +115,8 @@ function restrictedRequire(): (name: string) => unknown {
 
 /**
  * Reads from the pipe handle itself, because the submission could replace the methods of a stream. This is undocumented, but the same
- * from Node 12 to 24: `onread` receives the bytes, and `undefined` at the end.
+ * from Node 12 to 24: `onread` receives the bytes, and `undefined` at the end. No public way is safe: even with its `onread` option,
+ * a socket calls methods of its prototype, and `fs.readSync` would block the submission's event loop.
  */
 function readRequests(receive: RequestHandler['receive']): void {
   const pipe = Reflect.get(process.stdin, '_handle') as PipeHandle;

@@ -159,6 +159,8 @@ const SOURCES: Readonly<Record<string, readonly string[]>> = {
   ],
   unchecked: [
     `// »@ts-nocheck\nconst x = 1;`,
+    `/* Mine */\n// @ts-check\n//»@TS-NOCHECK: later\nconst x = 1;`,
+    `// @ts-nocheck\n// @ts-check\n/* @ts-nocheck */\n// @ts-nochecks\nconst x = 1;`,
     `///  »@ts-nocheck here\nconst x = 1;`,
     `const x = 1; // @ts-nocheck\n// @ts-ignore\nconst y = '// @ts-nocheck';\n// @ts-expect-error\nconst z = 1;`,
   ],

@@ -1,5 +1,5 @@
 import { Temporal } from 'temporal-polyfill';
-import { z } from 'zod';
+import * as z from 'zod';
 import { parseJson } from '../../files/json.ts';
 import { UsageError } from '../../usage-error.ts';
 import { resolveDate, WRITTEN_DAY, WRITTEN_TIME, yearOfWeek } from './course-dates.ts';

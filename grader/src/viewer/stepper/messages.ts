@@ -1,5 +1,5 @@
 import { Choice, type SearchReport, type SessionView, type Trace } from 'harness/runtime';
-import { z } from 'zod';
+import * as z from 'zod';
 import type { PageData } from '../failure-page/page-data.ts';
 
 const at = z.int().nonnegative();

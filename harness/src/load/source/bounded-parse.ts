@@ -1,17 +1,9 @@
-import { loadBuilt } from './installation.ts';
+import { loadParser, syntaxErrors } from './compiler.ts';
 import type { Ts } from './typescript.ts';
 
 /** The parser reads each character of ordinary code a few times. */
 const MAX_READS_PER_CHARACTER = 40;
 const EXTRA_READS = 10_000;
-
-let loaded: typeof Ts | undefined;
-
-/** Unlike an import of `typescript.ts`, this costs nothing until it is called. */
-export function loadParser(): typeof Ts {
-  loaded ??= loadBuilt<typeof Ts>('parser.cjs');
-  return loaded;
-}
 
 /**
  * Parses untrusted text outside the jail. The parser backtracks, so a short line can take it hours. Returns `undefined` for such
@@ -25,7 +17,7 @@ export function parseBounded(text: string): Ts.SourceFile | undefined {
   };
   try {
     const tree = ts.createSourceFile('submission.ts', withReadBudget(text), options, true);
-    return Reflect.get(tree, 'parseDiagnostics').length === 0 ? tree : undefined;
+    return syntaxErrors(tree).length === 0 ? tree : undefined;
   } catch {
     // The parser keeps state of the broken file until it has parsed another one.
     ts.createSourceFile('submission.ts', '', options);
@@ -33,7 +25,10 @@ export function parseBounded(text: string): Ts.SourceFile | undefined {
   }
 }
 
-/** The parser has no way to cancel it, but it reads all characters through these two methods. */
+/**
+ * The parser has no public way to cancel it, and a timeout would make the result depend on the machine's load. It reads all characters
+ * through these two methods; same-code.test.ts notices if an update changes that.
+ */
 function withReadBudget(text: string): string {
   let budget = text.length * MAX_READS_PER_CHARACTER + EXTRA_READS;
   const spend = (): string => {

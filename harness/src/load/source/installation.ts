@@ -1,5 +1,4 @@
 import { existsSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { dirname, join, resolve } from 'node:path';
 
 /** The folder of the tool: a checkout, an installed package, a student's repository, or the copy in a jail. */
@@ -44,18 +43,4 @@ export function builtFile(name: string): string {
   const path = join(toolRoot(), 'dist', name);
   if (!existsSync(path)) throw new Error(`dist/${name} is missing: run \`npm ci\``);
   return path;
-}
-
-/** Loads a CommonJS file of `dist/` with V8's code cache. */
-export function loadBuilt<T>(name: string): T {
-  return codeCache().load(builtFile(name));
-}
-
-/** Fills the code cache for a program that can't do so itself, because it runs in a jail. */
-export function cacheCode(name: string): void {
-  codeCache().compile(builtFile(name));
-}
-
-function codeCache() {
-  return createRequire(import.meta.url)(builtFile('code-cache.cjs'));
 }

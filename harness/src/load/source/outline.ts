@@ -31,7 +31,7 @@ function outlineTree(path: string, tree: Ts.SourceFile): FunctionPlace[] {
     if (isErased(node)) return;
     const named = nameOf(node);
     if (named !== undefined) {
-      const start = ts.getLineAndCharacterOfPosition(tree, ts.getTokenPosOfNode(named.at));
+      const start = ts.getLineAndCharacterOfPosition(tree, named.at.getStart());
       const end = ts.getLineAndCharacterOfPosition(tree, node.end);
       places.push({
         name: named.name,
@@ -79,5 +79,5 @@ function ownName(node: Ts.ClassLikeDeclaration | Ts.FunctionLikeDeclaration): Na
   const isAssigned =
     ts.isVariableDeclaration(parent) || ts.isPropertyDeclaration(parent) || ts.isPropertyAssignment(parent);
   const at = node.name ?? (isAssigned ? parent.name : undefined);
-  return at && { name: shorten(ts.getTextOfNode(at)), at };
+  return at && { name: shorten(at.getText()), at };
 }

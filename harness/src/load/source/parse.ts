@@ -17,16 +17,6 @@ export function parse(text: string): Ts.SourceFile | undefined {
   return ignoreStackOverflow(() => createTree(text.replace(/^\uFEFF/, '')));
 }
 
-export function syntaxErrors(tree: Ts.SourceFile): readonly { start: number; message: string }[] {
-  // Undocumented, but a Program returns the same list and takes 1 ms per file.
-  const errors: unknown = Reflect.get(tree, 'parseDiagnostics');
-  if (!Array.isArray(errors)) return [];
-  return errors.map(({ start, messageText }: Ts.Diagnostic) => ({
-    start: start ?? 0,
-    message: String(messageText),
-  }));
-}
-
 /** Returns the result of `read`, or `undefined` if a deeply nested file overflows the stack. */
 export function ignoreStackOverflow<T>(read: () => T): T | undefined {
   try {

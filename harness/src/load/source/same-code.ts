@@ -1,4 +1,5 @@
-import { loadParser, parseBounded } from './bounded-parse.ts';
+import { parseBounded } from './bounded-parse.ts';
+import { loadParser } from './compiler.ts';
 import type { Ts } from './typescript.ts';
 
 /** Keywords and operators that the parser stores as properties instead of children. */

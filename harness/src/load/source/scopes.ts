@@ -73,7 +73,7 @@ function declaration(node: Ts.Node, tree: Ts.SourceFile): Declared | undefined {
 }
 
 function enclosing(node: Ts.Node, isScope: (ancestor: Ts.Node) => boolean): Ts.Node {
-  return ts.findAncestor(node.parent, isScope) ?? ts.getSourceFileOfNode(node);
+  return ts.findAncestor(node.parent, isScope) ?? node.getSourceFile();
 }
 
 function isFunctionScope(node: Ts.Node): boolean {

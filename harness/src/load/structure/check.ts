@@ -1,4 +1,5 @@
-import { ignoreStackOverflow, parseFile, syntaxErrors } from '../source/parse.ts';
+import { syntaxErrors } from '../source/compiler.ts';
+import { ignoreStackOverflow, parseFile } from '../source/parse.ts';
 import { resolveNames } from '../source/scopes.ts';
 import type { SourceFile } from '../source/submission.ts';
 import { isErased } from '../source/tree.ts';
@@ -47,7 +48,7 @@ function checkFile(file: SourceFile, options: StructureOptions): readonly Struct
 function checkTree(path: string, tree: Ts.SourceFile, options: StructureOptions): StructureError[] {
   const errors: StructureError[] = [];
   const report = (at: Ts.Node | number, rule: RuleId, message: string, instead: string): void => {
-    const offset = typeof at === 'number' ? at : ts.getTokenPosOfNode(at);
+    const offset = typeof at === 'number' ? at : at.getStart();
     const { line, character } = ts.getLineAndCharacterOfPosition(tree, offset);
     errors.push({ rule, path, line: line + 1, column: character + 1, message, instead });
   };
@@ -61,9 +62,8 @@ function checkTree(path: string, tree: Ts.SourceFile, options: StructureOptions)
   if (options.inProcess?.(path) === true) return errors;
   const context: RuleContext = { path, tree, ...resolveNames(tree), report };
   references(context);
-  const unchecked: unknown = Reflect.get(tree, 'checkJsDirective');
-  if (Reflect.get(Object(unchecked), 'enabled') === false) {
-    const start = tree.text.indexOf('@ts-nocheck');
+  const start = findNoCheck(tree.text);
+  if (start !== undefined) {
     report(
       start,
       'unchecked',
@@ -83,6 +83,16 @@ function checkTree(path: string, tree: Ts.SourceFile, options: StructureOptions)
   };
   visit(tree);
   return errors;
+}
+
+/** The offset of the directive that turns the type check off. Only line comments before the code count, and the last directive wins. */
+function findNoCheck(text: string): number | undefined {
+  let offset: number | undefined;
+  for (const { pos, end } of ts.getLeadingCommentRanges(text, 0) ?? []) {
+    const directive = /^\/{2,3}\s*@ts-(no)?check(?![^\s:])/.exec(text.slice(pos, end).toLowerCase());
+    if (directive !== null) offset = directive[1] === undefined ? undefined : text.indexOf('@', pos);
+  }
+  return offset;
 }
 
 /** By code units: the same order on every machine. */

@@ -21,7 +21,7 @@ export const moduleState: Rule = (node, context) => {
   context.report(
     node,
     'module-state',
-    `${shorten(ts.getTextOfNode(target))} is shared by all instances, and survives crashes`,
+    `${shorten(target.getText())} is shared by all instances, and survives crashes`,
     'Make it a field of the class, without static, or change a copy.',
   );
 };
@@ -57,7 +57,7 @@ function ownerOf(target: Ts.Expression, { declarationOf }: RuleContext): Ts.Node
   const declaration = ts.isIdentifier(root) ? declarationOf(root) : undefined;
   if (declaration === undefined) return undefined;
   const owner = ts.isClassDeclaration(declaration)
-    ? declaration.members.find(({ name }) => name !== undefined && ts.getTextOfNode(name) === field)
+    ? declaration.members.find(({ name }) => name !== undefined && name.getText() === field)
     : declaration;
   if (owner === undefined) return undefined;
   if (!ts.isPropertyDeclaration(owner) && !(ts.isVariableDeclaration(owner) && isModuleLevel(owner)))
@@ -78,7 +78,7 @@ function holdsCollection(initializer: Ts.Expression | undefined): boolean {
       (property) => ts.isPropertyAssignment(property) && holdsCollection(property.initializer),
     );
   if (ts.isArrayLiteralExpression(value)) return true;
-  return ts.isNewExpression(value) && /^(\w*Array|Map|Set)$/.test(ts.getTextOfNode(value.expression));
+  return ts.isNewExpression(value) && /^(\w*Array|Map|Set)$/.test(value.expression.getText());
 }
 
 function isModuleLevel(variable: Ts.VariableDeclaration): boolean {

@@ -49,7 +49,7 @@ function codeLines(tree: Ts.SourceFile): Line[] {
   const characters = tree.text.split('');
   const visit = (node: Ts.Node): void => {
     if (ts.isLiteralExpression(node) || ts.isTemplateExpression(node))
-      characters.fill('_', ts.getTokenPosOfNode(node), node.end);
+      characters.fill('_', node.getStart(), node.end);
     else ts.forEachChild(node, visit);
   };
   visit(tree);

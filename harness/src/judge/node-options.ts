@@ -1,0 +1,30 @@
+import { codeCache } from '../load/source/cached-code.ts';
+import { builtFile } from '../load/source/installation.ts';
+
+/** The memory limit of a judge process in `--check` and in grading. */
+export const JUDGE_HEAP_MIB = 512;
+
+/**
+ * Checks run for seconds, and most of their code runs rarely. By default, V8 spends a quarter of the time optimizing it. Node refuses to
+ * start with an option that it doesn't know, so later versions keep their defaults.
+ */
+const SHORT_RUN = process.version.startsWith('v20.')
+  ? ['--max-inlined-bytecode-size-cumulative=200', '--interrupt-budget=250000']
+  : [];
+
+/** The options that Node starts a judge process with. */
+export function nodeOptions(heapMiB: number): string[] {
+  return [
+    `--max-old-space-size=${heapMiB}`,
+    // Simulations allocate much and keep little: with room for more short-lived objects, garbage collection takes half the time.
+    '--min-semi-space-size=32',
+    '--max-semi-space-size=32',
+    '--no-warnings',
+    ...SHORT_RUN,
+  ];
+}
+
+/** Fills the code cache for judge processes in a jail. */
+export function cacheJudge(heapMiB: number): void {
+  codeCache().prefill(builtFile('judge-program.cjs'), nodeOptions(heapMiB), true);
+}
