@@ -67,3 +67,6 @@ export { type Failure, isUnsafe, Replay, StopCause } from './run/failure.ts';
 export { fromJson, Trace, type TraceStep } from './sim/trace.ts';
 export { StallSchema } from './sockets/reply-schema.ts';
 export { cleanUpAtExit } from './system/interrupts.ts';
+
+/** The exports of `dist/describe-checks.cjs`. */
+export type DescribeChecks = typeof import('./programs/describe-checks.ts');

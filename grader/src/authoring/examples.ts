@@ -1,4 +1,5 @@
 /** The run of each lab that students can open before they write any code. It is recorded with the reference solution. */
+
 import { existsSync, readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import {
@@ -9,9 +10,8 @@ import {
   supervise,
   type TraceStep,
 } from 'harness/runtime';
-import * as z from 'zod';
+import { BrokenLab, builtPart } from '../course/built-labs.ts';
 import { exampleFile, type Lab, labNumbers, readLab } from '../course/catalogue.ts';
-import { readJson } from '../files/json.ts';
 import { readReference } from './mutants.ts';
 import type { Outdated } from './skeletons.ts';
 
@@ -36,11 +36,12 @@ export async function outdatedExamples(root: string): Promise<Outdated[]> {
 /** Runs the scenario of a lab, and returns its trace as JSON, with a line for each step. */
 export async function recordExample(lab: Lab): Promise<string | undefined> {
   const { id, folder, seed, example } = lab.manifest;
-  const scenario = builtFile(`examples/${folder}.json`);
+  const scenario = builtPart(folder, 'example');
   if (example === undefined) return undefined;
+  if (scenario === undefined) throw new BrokenLab(folder, `solutions-private/${folder}/example is missing.`);
   const exports = exportsFor(lab.manifest, 'simulated');
   const { code } = await bundleSubmission(readReference(lab), exports);
-  const checks = readJson(scenario, z.array(z.object({ name: z.string(), code: z.string() })));
+  const checks = JSON.parse(scenario);
   const { outcomes } = await supervise(
     {
       ...{ submission: code, exports, checks, ids: [SCENARIO], seeds: [seed] },

@@ -1,8 +1,7 @@
 import { createHash } from 'node:crypto';
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import {
-  builtFile,
   courseRoot,
   type ExpectedCheck as Expected,
   type LabManifest,
@@ -10,6 +9,8 @@ import {
   type Requirement,
 } from 'harness/runtime';
 import { UsageError } from '../usage-error.ts';
+import { BrokenLab, builtPart, labFolders } from './built-labs.ts';
+import { numberOfFolder } from './lab-folders.ts';
 
 /** A scored check of a lab. */
 export interface ExpectedCheck extends Expected {
@@ -29,7 +30,7 @@ export interface Lab {
   /** The numbered requirements of the handout. */
   readonly requirements: readonly Requirement[];
   readonly expected: readonly ExpectedCheck[];
-  /** Whether this is a staff checkout, which has the hidden checks. */
+  /** Whether this is a staff checkout, which has the hidden checks, or the solution of a lab that needs none. */
   readonly staff: boolean;
   /** The points of the hidden checks, even if they are not in this checkout. All points add up to 100. */
   readonly hiddenPoints: number;
@@ -48,26 +49,23 @@ export type JudgedLab = Pick<Lab, 'manifest' | 'expected'> & {
 
 export const FULL_POINTS = 100;
 
-/** The numbers of the labs in this checkout. */
+/** The numbers of the labs in the course, broken ones included. */
 export function labNumbers(): number[] {
-  const folder = join(builtFile('stamp.json'), '..', 'labs');
-  if (!existsSync(folder)) return [];
-  return readdirSync(folder)
-    .map((name) => Number(/^lab(\d)-/.exec(name)?.[1]))
-    .filter((number) => number > 0)
-    .sort((a, b) => a - b);
+  return [...new Set(labFolders().map(numberOfFolder))];
 }
 
-/** Reads a lab from `dist/`. Throws `UsageError` if it is not in this checkout. */
+/** Reads a lab, which is built first if it has changed. Throws `UsageError` if it is missing or broken. */
 export function readLab(number: number): Lab {
-  const folder = join(builtFile('stamp.json'), '..', 'labs');
-  const name = existsSync(folder)
-    ? readdirSync(folder).find((file) => file.startsWith(`lab${number}-`))
-    : undefined;
-  if (name === undefined) {
+  const [folder, other] = labFolders().filter((name) => numberOfFolder(name) === number);
+  if (folder === undefined) {
     throw new UsageError(`Lab ${number} doesn't exist. Available labs: ${labNumbers().join(', ')}`);
   }
-  const text = readFileSync(join(folder, name), 'utf8');
+  if (other !== undefined)
+    throw new BrokenLab(
+      folder,
+      `labs/${folder} and labs/${other} have the same number. Renumber or remove one.`,
+    );
+  const text = builtPart(folder, 'lab');
   const built: Pick<Lab, 'manifest' | 'requirements' | 'expected' | 'checks' | 'cluster'> = JSON.parse(text);
   const isBonus = (part: string) => built.manifest.parts.some(({ id, bonus }) => id === part && bonus);
   const expected = built.expected.map((check) => ({ ...check, ...(isBonus(check.part) && { bonus: true }) }));
@@ -77,7 +75,9 @@ export function readLab(number: number): Lab {
   return {
     ...built,
     expected,
-    staff: expected.some(({ hidden }) => hidden),
+    staff:
+      expected.some(({ hidden }) => hidden) ||
+      (publicPoints >= FULL_POINTS && existsSync(join(privateFolder(built), 'solution'))),
     hiddenPoints: FULL_POINTS - publicPoints,
     hash: createHash('sha256').update(text).digest('hex'),
   };
@@ -100,6 +100,6 @@ export function exampleFile({ manifest }: Pick<Lab, 'manifest'>): string {
 }
 
 /** The folder with the staff files of a lab. It exists only in a staff checkout. */
-export function privateFolder(lab: Lab): string {
+export function privateFolder(lab: Pick<Lab, 'manifest'>): string {
   return join(courseRoot(), 'solutions-private', lab.manifest.folder);
 }

@@ -1,8 +1,9 @@
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { builtFile, canonicalCode, courseRoot, isCode, readOriginals, toolRoot } from 'harness/runtime';
+import { readCached, writeCached } from '../course/cache.ts';
 import type { Lab } from '../course/catalogue.ts';
 import { GRADING_PROGRAM } from '../sandbox/stage.ts';
 
@@ -23,33 +24,30 @@ const PACKAGES = ['esbuild', 'ts-morph', '@ts-morph/common', 'typescript', '@typ
 export function toolHash(root = toolRoot(), dist = dirname(builtFile('judging.mjs'))): string {
   const programs = readdirSync(dist).filter((name) => GRADING_PROGRAM.test(name));
   return hashOf([
-    hashPrograms(
-      programs.sort().map((name) => textOf(dist, name)),
-      root,
-    ),
+    hashPrograms(programs.sort().map((name) => textOf(dist, name))),
     textOf(dist, OUTSIDE),
     STUDENT_TYPES.map((name) => typedCode(textOf(root, 'harness', 'src', name))),
-    PACKAGES.map((name) => JSON.parse(textOf(root, 'node_modules', name, 'package.json') || '{}').version),
+    PACKAGES.map((name) => versionOf(name, root)),
     // The parentheses make JSON with comments an expression.
     canonicalCode(`(${textOf(root, 'tsconfig.json')}\n)`),
   ]);
 }
 
 /** Removing the comments takes most of a second, so the hash is saved until the programs change. */
-function hashPrograms(programs: readonly string[], root: string): string {
-  const path = join(root, 'node_modules', '.cache', 'distributed-systems-labs', 'programs.sha256');
-  const key = hashOf(programs);
-  // The key comes last, so a half-written file doesn't match.
-  const [saved = '', savedKey] = textOf(path).split(' ');
-  if (savedKey === key) return saved;
+function hashPrograms(programs: readonly string[]): string {
+  const key = hashOf([programs, versionOf('esbuild', toolRoot())]);
+  const saved = readCached<string>('programs', key);
+  if (saved !== undefined) return saved;
   const hash = hashOf(programs.map(withoutComments));
-  try {
-    mkdirSync(dirname(path), { recursive: true });
-    writeFileSync(path, `${hash} ${key}`);
-  } catch {
-    // A read-only installation computes it each time.
-  }
+  writeCached('programs', key, hash);
   return hash;
+}
+
+/** The version of the package that Node finds from `root`. It may be installed in a folder above. */
+function versionOf(name: string, root: string): string | undefined {
+  const folders = createRequire(join(root, 'package.json')).resolve.paths(name) ?? [];
+  const folder = folders.find((one) => existsSync(join(one, name, 'package.json')));
+  return folder && JSON.parse(textOf(folder, name, 'package.json')).version;
 }
 
 type Checks = Pick<Lab, 'manifest' | 'expected' | 'checks'>;

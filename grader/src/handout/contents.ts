@@ -1,9 +1,9 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { join } from 'node:path';
-import { originalsPath, readOriginals } from 'harness/runtime';
+import { builtFile, originalsPath, readOriginals } from 'harness/runtime';
 import { HandoutManifest, hashesOf, MANIFEST, type Tree } from '../course/assignment-manifest.ts';
+import { prebuiltFiles } from '../course/built-labs.ts';
 import type { Lab } from '../course/catalogue.ts';
 import { TOOL } from '../course/tool.ts';
 import { formatJson } from '../files/json.ts';
@@ -46,7 +46,7 @@ export async function handoutTree(root: string, labs: readonly Lab[]): Promise<T
     const target = path.startsWith(`${TEMPLATE}/`) ? path.slice(TEMPLATE.length + 1) : path;
     tree.set(target, readFileSync(join(root, path)));
   }
-  const built = await buildForStudents(root, labs);
+  const built = buildForStudents(labs);
   for (const [name, content] of built.files)
     tree.set(`dist/${name.split('\\').join('/')}`, Buffer.from(content));
 
@@ -125,17 +125,16 @@ interface Built {
   readonly packages: readonly string[];
 }
 
-/** Builds dist/ for students. The build script is not part of this bundle. */
-async function buildForStudents(root: string, labs: readonly Lab[]): Promise<Built> {
-  const script = join(root, 'grader', 'bin', 'build.mjs');
-  const builder: { buildFiles(options: object): Promise<Built> } = createRequire(import.meta.url)(script);
-  const { files, packages } = await builder.buildFiles({
-    students: true,
-    labs: labs.map(({ manifest }) => manifest.folder),
-  });
-  // The tools find dist/ by this file.
-  const stamp = JSON.stringify({ files: [...files.keys()].sort() });
-  return { files: new Map([...files, ['stamp.json', stamp]]), packages };
+/** dist/ for students. */
+function buildForStudents(labs: readonly Lab[]): Built {
+  const { files, packages } = JSON.parse(readFileSync(builtFile('students.json'), 'utf8'));
+  const programs = Object.entries<string>(files).map(
+    ([name, ours]) => [name, readFileSync(builtFile(ours), 'utf8')] as const,
+  );
+  return {
+    files: new Map([...programs, ...prebuiltFiles(labs.map(({ manifest }) => manifest.folder))]),
+    packages,
+  };
 }
 
 /** Bundles also import optional packages of their dependencies. These are not installed here and not needed. */

@@ -1,9 +1,6 @@
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
-import { builtFile } from 'harness/runtime';
 import * as z from 'zod';
+import { BrokenLab, builtPart } from '../course/built-labs.ts';
 import type { Lab } from '../course/catalogue.ts';
-import { readJson } from '../files/json.ts';
 
 const text = z.string().min(1);
 
@@ -70,6 +67,10 @@ export type OralLab = z.infer<typeof Built>;
 
 /** Reads the questions about `lab`. Undefined if it has none, or outside a staff checkout. */
 export function readOral(lab: Lab): OralLab | undefined {
-  const path = join(builtFile('stamp.json'), '..', 'oral', `${lab.manifest.folder}.json`);
-  return existsSync(path) ? readJson(path, Built) : undefined;
+  const { folder } = lab.manifest;
+  const built = builtPart(folder, 'oral');
+  if (built === undefined) return undefined;
+  const { data, error } = Built.safeParse(JSON.parse(built));
+  if (error === undefined) return data;
+  throw new BrokenLab(folder, `solutions-private/${folder}/oral/questions.ts: ${z.prettifyError(error)}`);
 }

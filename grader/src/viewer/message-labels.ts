@@ -1,8 +1,8 @@
-import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { join } from 'node:path';
-import { fromJson, type LabManifest, type Trace, toolRoot, type Value } from 'harness/runtime';
+import { compileFunction } from 'node:vm';
+import { builtFile, fromJson, type LabManifest, type Trace, type Value } from 'harness/runtime';
 import type { JsonValue, TraceEffect, TraceEvent } from 'harness/trace';
+import { builtPart, labFolders } from '../course/built-labs.ts';
 import type { MessageLabels } from './diagram/index.ts';
 
 /** What `labels.ts` of a lab exports. */
@@ -13,15 +13,25 @@ export function messageLabels(
   { id }: Pick<LabManifest, 'id'>,
   messages: readonly JsonValue[],
 ): MessageLabels {
-  const path = join(toolRoot(), 'dist', 'labels', `${id}.cjs`);
-  if (!existsSync(path)) return {};
-  const { default: labelOf } = createRequire(import.meta.url)(path) as { readonly default: LabelOf };
+  const folder = labFolders().find((name) => name.startsWith(`${id}-`));
+  const code = folder === undefined ? undefined : builtPart(folder, 'labels');
+  if (code === undefined) return {};
+  const labelOf = loadLabels(code);
   const labels: Record<string, string> = {};
   for (const message of messages) {
     const text = tryLabel(labelOf, message);
     if (text !== undefined) labels[JSON.stringify(message)] = text;
   }
   return labels;
+}
+
+function loadLabels(code: string): LabelOf {
+  const load = createRequire(import.meta.url);
+  const imported = (name: string): unknown =>
+    name === 'harness/author' ? load(builtFile('describe-checks.cjs')).author : load(name);
+  const module = { exports: {} as { readonly default: LabelOf } };
+  compileFunction(code, ['require', 'module'])(imported, module);
+  return module.exports.default;
 }
 
 /** All messages, requests and indications of a run. */

@@ -40,27 +40,32 @@ export function expectedChecks(
 ): readonly ExpectedCheck[] {
   const seen = new Set<string>();
   const checks = files.flatMap((file) => {
-    const { specs, bodies, declared } = loadChecks([file], author);
+    // Their stacks lead to the line of each check.
+    const declarations = new Map<string, Error>();
+    const { specs, bodies, declared } = loadChecks([file], author, (id) =>
+      declarations.set(id, new Error('declared here')),
+    );
     return [...(file.listed ?? []), ...specs].map((spec) => {
       const at = `${file.name}: check ${spec.id}`;
+      const invalid = (message: string) => new Error(message, { cause: declarations.get(spec.id) });
       const body = bodies.get(spec.id);
-      if (body === undefined) throw new Error(`${at} is in the manifest, but no check file declares it`);
+      if (body === undefined) throw invalid(`${at} is in the manifest, but no check file declares it`);
       const kind = typeof body === 'object' ? body.kind : undefined;
       const parsed = ExpectedCheck.safeParse({ ...spec, hidden: file.hidden, kind });
-      if (!parsed.success) throw new Error(`${at}: ${z.prettifyError(parsed.error)}`);
+      if (!parsed.success) throw invalid(`${at}: ${z.prettifyError(parsed.error)}`);
       const { id, part, requires, hint, stage, isBasic } = parsed.data;
       if (seen.has(id) || declared.indexOf(id) !== declared.lastIndexOf(id))
-        throw new Error(`${at} is declared twice`);
-      if (!manifest.parts.some((known) => known.id === part)) throw new Error(`${at}: unknown part ${part}`);
+        throw invalid(`${at} is declared twice`);
+      if (!manifest.parts.some((known) => known.id === part)) throw invalid(`${at}: unknown part ${part}`);
       const unknown = requires.find((one) => !requirements.some((known) => known.id === one));
-      if (unknown !== undefined) throw new Error(`${at}: the handout has no requirement ${unknown}`);
-      if (file.hidden && hint === '') throw new Error(`${at}: a hidden check needs a hint`);
+      if (unknown !== undefined) throw invalid(`${at}: the handout has no requirement ${unknown}`);
+      if (file.hidden && hint === '') throw invalid(`${at}: a hidden check needs a hint`);
       const stages = manifest.stages?.map((known) => known.id) ?? [];
       if (stage === undefined ? stages.length > 0 : !stages.includes(stage))
-        throw new Error(
+        throw invalid(
           `${at}: \`stage\` must be one of the manifest's stages: ${stages.join(', ') || 'it has none'}`,
         );
-      if (file.hidden && isBasic) throw new Error(`${at}: a basic scenario must be public`);
+      if (file.hidden && isBasic) throw invalid(`${at}: a basic scenario must be public`);
       seen.add(id);
       return parsed.data;
     });

@@ -10,12 +10,17 @@ export interface LoadedChecks {
 }
 
 /** Runs bundled check files, which declare their checks. Of duplicate checks, the first one counts. */
-export function loadChecks(checks: readonly BundledFile[], author: object): LoadedChecks {
+export function loadChecks(
+  checks: readonly BundledFile[],
+  author: object,
+  onDeclared?: (id: string) => void,
+): LoadedChecks {
   const bodies = new Map<string, Body<unknown>>();
   const declared: string[] = [];
   const specs: LoadedChecks['specs'] = [];
   setRegistrar((id, body, spec) => {
     declared.push(id);
+    onDeclared?.(id);
     if (!bodies.has(id)) bodies.set(id, body);
     if (spec !== undefined) specs.push({ id, ...spec });
   });

@@ -4,7 +4,7 @@ import type { ExpectedCheck } from '../checks/expected.ts';
 import { type BundledFile, loadChecks } from '../checks/load-checks.ts';
 
 export { expectedChecks, requirementsIn } from '../checks/expected.ts';
-export { listedChecks } from '../deprecated/manifest.ts';
+export { LabManifest, listedChecks } from '../deprecated/manifest.ts';
 export { author };
 
 /** The scenarios in a student's test file. */

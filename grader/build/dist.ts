@@ -1,0 +1,14 @@
+/** Builds dist/: the tool, and nothing of a course. Labs are built when they are used, by grader/src/course/built-labs.ts. */
+import { buildHashes } from './hashes.ts';
+import { buildPages } from './pages.ts';
+import { buildPrograms } from './programs.ts';
+import { STARTERS } from './starters.ts';
+import { buildForStudents } from './students.ts';
+import { writeDist } from './write.ts';
+
+export async function buildDist(): Promise<void> {
+  const begun = new Date();
+  const [programs, pages] = await Promise.all([buildPrograms(), buildPages()]);
+  const [hashes, forStudents] = await Promise.all([buildHashes(programs), buildForStudents(programs)]);
+  writeDist([...programs, ...STARTERS, ...pages, ...hashes, ...forStudents], begun);
+}

@@ -1,0 +1,35 @@
+import { type BuiltFile, bundle, contentsOf } from './bundle.ts';
+
+export async function buildPages(): Promise<BuiltFile[]> {
+  return [
+    ['picture.html', await buildPage('grader/src/viewer/failure-page/browser/main.tsx')],
+    ['stepper.html', await buildPage('grader/src/viewer/stepper/browser/main.tsx')],
+  ];
+}
+
+/** A self-contained page. Its data is inserted when it is written. */
+async function buildPage(entry: string): Promise<string> {
+  const files = await bundle('page.js', entry, {
+    format: 'iife',
+    platform: 'browser',
+    target: 'es2022',
+    minify: true,
+  });
+  const script = contentsOf(files, 'page.js').replaceAll('</script', '<\\/script');
+  const policy =
+    "default-src 'none'; script-src 'unsafe-inline'; style-src 'unsafe-inline'; connect-src 'self'";
+  return [
+    '<!doctype html>',
+    '<html lang="en">',
+    '<meta charset="utf-8">',
+    `<meta http-equiv="Content-Security-Policy" content="${policy}">`,
+    '<meta name="viewport" content="width=device-width, initial-scale=1">',
+    '<title>{{title}}</title>',
+    '<div id="root"></div>',
+    '<noscript>This page needs JavaScript. The score sheet has the trace as text.</noscript>',
+    '<script type="application/json" id="data">{{data}}</script>',
+    `<script>${script}</script>`,
+    '</html>',
+    '',
+  ].join('\n');
+}

@@ -1,0 +1,27 @@
+import type { BuildOptions } from 'esbuild';
+import { type BuiltFile, bundle, COMMON_JS, ES_MODULE } from './bundle.ts';
+
+const PROGRAMS: readonly (readonly [name: string, entry: string, options: BuildOptions])[] = [
+  ['cli.cjs', 'grader/src/cli/cli.ts', COMMON_JS],
+  ['lab-builder.cjs', 'grader/src/course/builder/main.ts', COMMON_JS],
+  ['code-cache.cjs', 'harness/src/programs/code-cache.ts', COMMON_JS],
+  ['describe-checks.cjs', 'harness/src/programs/describe-checks.ts', COMMON_JS],
+  ['judge-program.cjs', 'harness/src/programs/judge.ts', COMMON_JS],
+  ['stepper.mjs', 'harness/src/programs/interactive.ts', ES_MODULE],
+  ['cluster.mjs', 'harness/src/programs/cluster.ts', ES_MODULE],
+  // CommonJS, because loading an ES module starts the thread pool in each process of a student.
+  ['runner.cjs', 'harness/src/sockets/runner.ts', { ...ES_MODULE, format: 'cjs', banner: {} }],
+  // Becomes part of each bundled submission.
+  ['student.js', 'harness/src/student.ts', { format: 'esm', platform: 'neutral', target: 'node20.19' }],
+
+  // These run in the jail.
+  ['judging-program.cjs', 'grader/src/judging/jailed-judging.ts', COMMON_JS],
+  ['reader-program.cjs', 'grader/src/sandbox/reader.ts', COMMON_JS],
+  ['probe.mjs', 'grader/src/sandbox/probe.ts', ES_MODULE],
+  ['oral-runs.mjs', 'grader/src/oral/jailed-runs.ts', ES_MODULE],
+  ['tokens.mjs', 'grader/src/similarity/jailed-tokens.ts', ES_MODULE],
+];
+
+export async function buildPrograms(): Promise<BuiltFile[]> {
+  return (await Promise.all(PROGRAMS.map((program) => bundle(...program)))).flat();
+}

@@ -1,0 +1,96 @@
+import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { compileFunction } from 'node:vm';
+import { builtFile, type DescribeChecks, type LabManifest } from 'harness/runtime';
+import type { LabBundler } from './bundler.ts';
+import type { Part } from './protocol.ts';
+
+const load = createRequire(import.meta.url);
+const harness = (): DescribeChecks => load(builtFile('describe-checks.cjs'));
+
+export async function buildPart(bundler: LabBundler, folder: string, part: Part): Promise<string> {
+  const staff = `solutions-private/${folder}`;
+  switch (part) {
+    case 'lab':
+    case 'public':
+      return JSON.stringify(await buildLab(bundler, folder, part === 'lab'));
+    case 'labels': {
+      const path = `labs/${folder}/labels.ts`;
+      await defaultExport(bundler, path);
+      return (await bundler.file(path)).code;
+    }
+    case 'example':
+      return JSON.stringify([await bundler.checks(`${staff}/example`)]);
+    case 'oral':
+      return JSON.stringify({
+        questions: await defaultExport(bundler, `${staff}/oral/questions.ts`),
+        checks: [await bundler.checks(`${staff}/oral`)],
+      });
+  }
+}
+
+async function buildLab(bundler: LabBundler, folder: string, isForStaff: boolean): Promise<object> {
+  const { author, expectedChecks, listedChecks, requirementsIn } = harness();
+  const { inputs } = bundler;
+  const manifest = await readManifest(bundler, folder);
+  const requirements = requirementsIn(readFileSync(inputs.require(`labs/${folder}/README.md`), 'utf8'));
+  const [open, hidden] = [`labs/${folder}/checks`, `solutions-private/${folder}/hidden`];
+  const hasHidden = isForStaff && inputs.add(hidden);
+
+  const files = [{ ...(await bundler.checks(open)), hidden: false, listed: listedChecks(manifest) }];
+  if (hasHidden) {
+    const list = `${hidden}/lab.ts`;
+    const listed = inputs.add(list) ? listedChecks(await defaultExport<LabManifest>(bundler, list)) : [];
+    files.push({ ...(await bundler.checks(hidden)), hidden: true, listed });
+  }
+  const expected = expectedChecks(manifest, requirements, files, author);
+
+  // Together, they load what they share only once. But processes of a submission may run next to the public checks alone.
+  const checks =
+    hasHidden && manifest.processes === undefined
+      ? [{ ...(await bundler.checks(open, hidden)), hidden: true }]
+      : files.map(({ listed: _, ...file }) => file);
+  const cluster = `labs/${folder}/cluster.ts`;
+  return {
+    manifest,
+    requirements,
+    expected,
+    checks,
+    ...(inputs.add(cluster) && { cluster: await bundler.file(cluster) }),
+  };
+}
+
+async function readManifest(bundler: LabBundler, folder: string): Promise<LabManifest> {
+  const path = `labs/${folder}/lab.ts`;
+  const schema = harness().LabManifest;
+  if (!schema.shape.folder.safeParse(folder).success)
+    throw new Error(
+      `labs/${folder}: rename the folder to a number up to 999 and lower-case words, such as lab12-broadcast.`,
+    );
+  const { data: manifest } = schema.safeParse(await defaultExport(bundler, path));
+  if (manifest === undefined)
+    throw new Error(`${path}: the default export must be the result of \`defineLab\`.`);
+  for (const [field, value] of [
+    ['id', folder.split('-')[0]],
+    ['folder', folder],
+  ] as const) {
+    if (manifest[field] === value) continue;
+    const line = readFileSync(path, 'utf8')
+      .split('\n')
+      .findIndex((text) => text.includes(`${field}:`));
+    throw new Error(
+      `${path}:${Math.max(line, 0) + 1} \`${field}\` is '${manifest[field]}', but in this folder it must be '${value}'.`,
+    );
+  }
+  return manifest;
+}
+
+/** Runs a file of the lab. */
+async function defaultExport<T>(bundler: LabBundler, path: string): Promise<T> {
+  const { code } = await bundler.file(path);
+  const module: { exports: { default?: T } } = { exports: {} };
+  const imported = (name: string): unknown => (name === 'harness/author' ? harness().author : load(name));
+  compileFunction(code, ['require', 'module'], { filename: path })(imported, module);
+  if (module.exports.default === undefined) throw new Error(`${path} needs a default export.`);
+  return module.exports.default;
+}

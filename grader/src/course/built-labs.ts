@@ -1,0 +1,105 @@
+/** Builds the labs of the course when they are first used, and again after a change. Students get them prebuilt. */
+import { spawnSync } from 'node:child_process';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { basename, join } from 'node:path';
+import { builtFile, courseRoot, toolRoot } from 'harness/runtime';
+import { UsageError } from '../usage-error.ts';
+import { areUnchanged } from './builder/inputs.ts';
+import { ANSWER_FD, type Answer, type Built, optionalSource, type Part } from './builder/protocol.ts';
+import { readCached, writeCached } from './cache.ts';
+import { discoverLabs, numberOfFolder } from './lab-folders.ts';
+
+const BUILDER = 'lab-builder.cjs';
+const GUARD_MS = 120_000;
+
+export class BrokenLab extends UsageError {
+  constructor(folder: string, problem: string) {
+    super(`Lab ${numberOfFolder(folder)} can't be built. Fix this first:\n${problem.replace(/^/gm, '  ')}`);
+  }
+}
+
+/** The folders of all labs, broken ones included, in the order of their numbers. */
+export function labFolders(): string[] {
+  const folders = canBuild()
+    ? discoverLabs(courseRoot())
+    : readdirSync(builtFile('labs')).map((name) => basename(name, '.json'));
+  return folders
+    .filter((name) => numberOfFolder(name) > 0)
+    .sort((a, b) => numberOfFolder(a) - numberOfFolder(b));
+}
+
+/** A part of a lab: CommonJS for `labels`, otherwise JSON. Undefined if the lab has no such part. Throws `BrokenLab`. */
+export function builtPart(folder: string, part: 'lab' | 'public'): string;
+export function builtPart(folder: string, part: Part): string | undefined;
+export function builtPart(folder: string, part: Part): string | undefined {
+  if (!canBuild()) return readPrebuilt(folder, part);
+  const source = optionalSource(folder, part);
+  if (source !== undefined && !existsSync(join(courseRoot(), source))) return undefined;
+  const [name, key] = [`${folder}.${part}`, builderVersion()];
+  const cached = readCached<Built>(name, key);
+  if (cached !== undefined && areUnchanged(courseRoot(), cached.inputs)) return cached.text;
+  const built = runBuilder(folder, part);
+  writeCached(name, key, built);
+  return built.text;
+}
+
+/** The public parts of some labs, by their path in dist/ of a student's repository. */
+export function prebuiltFiles(folders: readonly string[]): [path: string, text: string][] {
+  return folders.flatMap((folder) =>
+    (['public', 'labels'] as const).flatMap((part): [string, string][] => {
+      const text = builtPart(folder, part);
+      return text === undefined ? [] : [[prebuiltPath(folder, part), text]];
+    }),
+  );
+}
+
+function prebuiltPath(folder: string, part: 'lab' | 'public' | 'labels'): string {
+  return part === 'labels' ? `labels/lab${numberOfFolder(folder)}.cjs` : `labs/${folder}.json`;
+}
+
+function readPrebuilt(folder: string, part: Part): string | undefined {
+  if (part === 'oral' || part === 'example') return undefined;
+  const path = prebuiltPath(folder, part);
+  if (part === 'labels' && !existsSync(join(toolRoot(), 'dist', path))) return undefined;
+  return readFileSync(builtFile(path), 'utf8');
+}
+
+function canBuild(): boolean {
+  return existsSync(join(toolRoot(), 'dist', BUILDER));
+}
+
+function builderVersion(): string {
+  const esbuild: { readonly version: string } = createRequire(import.meta.url)('esbuild/package.json');
+  return `${readFileSync(builtFile('lab-builder.sha256'), 'utf8')} ${esbuild.version}`;
+}
+
+/** Building runs the lab's code. In a process of its own, that code can't end or change this one. */
+function runBuilder(folder: string, part: Part): Built {
+  const { output, error, status, signal, stderr } = spawnSync(
+    process.execPath,
+    [builtFile(BUILDER), folder, part],
+    {
+      cwd: courseRoot(),
+      stdio: ['ignore', 'ignore', 'pipe', 'pipe'],
+      encoding: 'utf8',
+      maxBuffer: Number.POSITIVE_INFINITY,
+      timeout: GUARD_MS,
+    },
+  );
+  if (Reflect.get(Object(error), 'code') === 'ETIMEDOUT')
+    throw new BrokenLab(
+      folder,
+      `labs/${folder}: not loaded after ${GUARD_MS / 1000} s. Look for an endless loop outside the bodies of its checks.`,
+    );
+  if (error !== undefined) throw error;
+  const text = output[ANSWER_FD];
+  if (status !== 0 || !text)
+    throw new BrokenLab(
+      folder,
+      `labs/${folder}: the process that loads its files ended early (${signal ?? `exit code ${status}`}).\n${stderr}`.trim(),
+    );
+  const answer: Answer = JSON.parse(text);
+  if ('problem' in answer) throw new BrokenLab(folder, answer.problem);
+  return answer;
+}

@@ -1,0 +1,21 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { courseRoot, hasCourse, isCourseEntered } from 'harness/runtime';
+
+/** What the user types to run a command: the npm script if the course has one, otherwise the tool itself. */
+export function commandLine(name: string, args = '', separator = '--'): string {
+  if (hasScript(name)) return args === '' ? `npm run ${name}` : `npm run ${name} ${separator} ${args}`;
+  return `npx ds-labs ${name} ${args}`.trimEnd();
+}
+
+function hasScript(name: string): boolean {
+  if (!hasCourse()) return false;
+  // A script runs in the course's folder, where the paths that the user typed may mean something else.
+  if (isCourseEntered() && process.env.npm_lifecycle_event !== name) return false;
+  try {
+    return Object.hasOwn(JSON.parse(readFileSync(join(courseRoot(), 'package.json'), 'utf8')).scripts, name);
+  } catch {
+    // npm can't run a script from a missing or invalid file either.
+    return false;
+  }
+}
