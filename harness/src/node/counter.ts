@@ -86,8 +86,7 @@ function stop(cause: string): never {
  */
 export function withBudget<T>(call: () => T): T {
   if (isInCall) return call();
-  callCount++;
-  renewBudget(true);
+  beginBudget();
   try {
     const result = call();
     if (count <= MAX_CALL_COUNT) return result;
@@ -97,6 +96,21 @@ export function withBudget<T>(call: () => T): T {
     return stop(CALLS);
   } finally {
     // Getters and iterators that a check uses between two calls have a budget too.
+    renewBudget(false);
+  }
+}
+
+/** Begins a budget that all calls share until `endBudget`. */
+export function beginBudget(): void {
+  callCount++;
+  renewBudget(true);
+}
+
+/** Throws `EndlessLoop` if the budget was used up. */
+export function endBudget(): void {
+  try {
+    if (count > MAX_CALL_COUNT) stop(CALLS);
+  } finally {
     renewBudget(false);
   }
 }

@@ -1,6 +1,6 @@
 import { types } from 'node:util';
 import type { CallLog } from '../checks/call-log.ts';
-import { withBudget } from '../node/counter.ts';
+import { beginBudget, endBudget } from '../node/counter.ts';
 import { describeFailure } from './describe-error.ts';
 import type { Failure } from './failure.ts';
 
@@ -23,10 +23,10 @@ class AsyncBody extends Error {
 }
 
 /**
- * Runs a body and all promise callbacks that it causes, and returns its failure. Call it within `inMacrotask`. Nothing else can settle a
+ * Runs a body and all promise callbacks that it causes, and returns its failure. Nothing else can settle a
  * promise here, so one that is still pending is a deadlock. An unhandled rejection is a failure too, as it would end a program.
  */
-export function runPromises(start: Start, log: CallLog): Failure | undefined {
+export async function runPromises(start: Start, log: CallLog): Promise<Failure | undefined> {
   let failure: Failure | undefined;
   let isSettled = false;
   const run = async () => {
@@ -37,13 +37,13 @@ export function runPromises(start: Start, log: CallLog): Failure | undefined {
     }
     isSettled = true;
   };
-  rejections.length = 0;
-  try {
+  const rejections = await untilIdle(() => {
     // A loop of promises returns after each callback, so the whole run has one budget.
-    withBudget(() => {
-      void run();
-      runMicrotasks();
-    });
+    beginBudget();
+    void run();
+  });
+  try {
+    endBudget();
   } catch (error) {
     return describeFailure(error, log);
   }
@@ -55,25 +55,21 @@ export function runPromises(start: Start, log: CallLog): Failure | undefined {
   return isSettled ? undefined : describeDeadlock(log);
 }
 
-/** The unhandled rejections of the current run. */
-const rejections: unknown[] = [];
-
-/** Calls `callback` outside of promise callbacks, where no microtasks could run, and notes the rejections that nothing handles. */
-export function inMacrotask(callback: () => void): Promise<void> {
-  const onUnhandled = (error: unknown) => {
+/** Calls `start`, waits for all promise callbacks that it causes, and returns the rejections that nothing handled. */
+function untilIdle(start: () => void): Promise<readonly unknown[]> {
+  const rejections: unknown[] = [];
+  const onUnhandled = (error: unknown): void => {
     rejections.push(error);
   };
-  return new Promise((resolve, reject) => {
+  return new Promise((resolve) => {
+    // Between two immediates, Node runs all microtasks and reports unhandled rejections, but handles no timers or input.
     setImmediate(() => {
       process.on('unhandledRejection', onUnhandled);
-      try {
-        callback();
-        resolve();
-      } catch (error) {
-        reject(error);
-      } finally {
-        process.off('unhandledRejection', onUnhandled);
-      }
+      start();
+    });
+    setImmediate(() => {
+      process.off('unhandledRejection', onUnhandled);
+      resolve(rejections);
     });
   });
 }
@@ -89,15 +85,4 @@ function describeDeadlock(log: CallLog): Failure {
     counterexample: [...log.lines()],
     ...(log.lastCall === undefined ? {} : { call: log.lastCall }),
   };
-}
-
-/**
- * Runs all microtasks and reports unhandled rejections, as Node does after each turn of its event loop. Node has no public function for
- * this.
- */
-function runMicrotasks(): void {
-  const run: unknown = Reflect.get(process, '_tickCallback');
-  if (typeof run !== 'function')
-    throw new Error('This version of Node has no process._tickCallback. Use an older one.');
-  Reflect.apply(run, process, []);
 }

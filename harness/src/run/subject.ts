@@ -9,7 +9,7 @@ import { knownLoopCount, takeEndlessLoop } from '../node/counter.ts';
 import { markProgress } from '../node/progress.ts';
 import { CapturedConsole } from './captured-console.ts';
 import { describeFailure } from './describe-error.ts';
-import { inMacrotask, runPromises, runSync } from './execute.ts';
+import { runPromises, runSync } from './execute.ts';
 import type { Failure } from './failure.ts';
 
 /** Thrown when a run failed. Submissions can't create it. */
@@ -53,10 +53,7 @@ export class Subject {
   async run(body: SubjectBody, options: RunOptions = PLAIN): Promise<RunSummary> {
     const log = new CallLog(options.isTrial !== true);
     const knownBefore = knownLoopCount();
-    let failure: Failure | undefined;
-    await this.#inTask(() => {
-      failure = this.#execute(body, log, options);
-    });
+    const failure = await this.#execute(body, log, options);
     if (knownLoopCount() > knownBefore) {
       // Reports always show the shorter run of a known loop, so they don't depend on which check found it.
       this.console.take();
@@ -71,13 +68,11 @@ export class Subject {
   /** Runs bodies until one fails, and returns those that passed. Repeat the failed one with `run`, for its failure. */
   async runWhilePassing(bodies: readonly SubjectBody[]): Promise<readonly RunSummary[]> {
     const passed: RunSummary[] = [];
-    await this.#inTask(() => {
-      for (const body of bodies) {
-        const log = new CallLog(false);
-        if (this.#execute(body, log, TRIAL) !== undefined) return;
-        passed.push(log.summary);
-      }
-    });
+    for (const body of bodies) {
+      const log = new CallLog(false);
+      if ((await this.#execute(body, log, TRIAL)) !== undefined) break;
+      passed.push(log.summary);
+    }
     this.hasFailed ||= passed.length < bodies.length;
     return passed;
   }
@@ -96,23 +91,18 @@ export class Subject {
     }
   }
 
-  async #inTask(run: () => void): Promise<void> {
+  /** Calls `body` with the exports, and returns the failure. */
+  async #execute(body: SubjectBody, log: CallLog, options: RunOptions): Promise<Failure | undefined> {
+    this.#enter(log, options);
+    const start = () => body(loggedExports(this.#load(options), this.#files, log));
     try {
-      if (this.#mode === 'promises') await inMacrotask(run);
-      else run();
+      const failure = this.#mode === 'promises' ? await runPromises(start, log) : runSync(start, log);
+      // A check that expects an error must not pass because of this one.
+      const loop = takeEndlessLoop();
+      return loop === undefined || failure?.cause === 'loop' ? failure : describeFailure(loop, log);
     } finally {
       leaveRun();
     }
-  }
-
-  /** Calls `body` with the exports, and returns the failure. */
-  #execute(body: SubjectBody, log: CallLog, options: RunOptions): Failure | undefined {
-    this.#enter(log, options);
-    const start = () => body(loggedExports(this.#load(options), this.#files, log));
-    const failure = this.#mode === 'promises' ? runPromises(start, log) : runSync(start, log);
-    // A check that expects an error must not pass because of this one.
-    const loop = takeEndlessLoop();
-    return loop === undefined || failure?.cause === 'loop' ? failure : describeFailure(loop, log);
   }
 
   #enter(log: CallLog, options: RunOptions): void {
