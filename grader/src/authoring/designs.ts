@@ -1,11 +1,10 @@
-import { existsSync, readdirSync } from 'node:fs';
-import { join } from 'node:path';
-import { readSubmission, type SourceFile } from 'harness/runtime';
+import type { SourceFile } from 'harness/runtime';
 import * as z from 'zod';
-import { type Lab, privateFolder, skeletonFolder } from '../course/catalogue.ts';
-import { readJson } from '../files/json.ts';
+import type { Lab } from '../course/catalogue.ts';
 import { UsageError } from '../usage-error.ts';
 import { BugClass, Mutant, mutated, readReference } from './mutants.ts';
+import { placeOf, readEntries, variantNames } from './private-part.ts';
+import { readPrivateCode, readUntouched } from './sources.ts';
 
 export const DesignClass = z.enum(['allowed', 'safe-design', ...BugClass.options, 'incomplete']);
 export type DesignClass = z.infer<typeof DesignClass>;
@@ -24,21 +23,16 @@ const Design = z.strictObject({
   /** Files that are as in the starter code. */
   untouched: z.array(z.string()).default([]),
 });
-export type Design = z.infer<typeof Design>;
+export type Design = z.infer<typeof Design> & { readonly source?: string };
 
 /** The designs of a lab, from `designs/*.json` in its private folder. */
 export function readDesigns(lab: Lab): readonly Design[] {
-  const folder = join(privateFolder(lab), 'designs');
-  if (!existsSync(folder)) return [];
-  const designs = readdirSync(folder)
-    .filter((name) => name.endsWith('.json'))
-    .sort()
-    .flatMap((name) => readJson(join(folder, name), z.array(Design)));
+  const designs = readEntries(lab, 'designs', Design);
   const stages = lab.manifest.stages?.map(({ id }) => id) ?? [];
-  for (const { name, stage } of designs) {
+  for (const { stage, ...design } of designs) {
     if (stage !== undefined && !stages.includes(stage))
       throw new UsageError(
-        `Design ${name}: unknown stage "${stage}". The stages are: ${stages.join(', ') || 'none'}`,
+        `${placeOf(design)}: unknown stage "${stage}". The stages are: ${stages.join(', ') || 'none'}`,
       );
   }
   return designs;
@@ -46,25 +40,24 @@ export function readDesigns(lab: Lab): readonly Design[] {
 
 /** The files of a design. Its changes apply last, so they can edit starter code too. */
 export function filesOfDesign(lab: Lab, design: Design): readonly SourceFile[] {
-  const { name, untouched, changes } = design;
+  const { untouched, changes } = design;
   const files = new Map(readBase(lab, design).map((file) => [file.path, file]));
-  const starter = readSubmission(skeletonFolder(lab), lab.manifest.files).files;
-  for (const path of untouched) {
-    const file = starter.find((one) => one.path === path);
-    if (file === undefined) throw new UsageError(`Design ${name}: the starter code has no file ${path}.`);
-    files.set(path, file);
-  }
+  for (const file of readUntouched(lab, untouched, placeOf(design))) files.set(file.path, file);
   return changes.reduce<readonly SourceFile[]>(
-    (changed, change) => mutated(changed, { name, ...change }),
+    (changed, change) => mutated(changed, { ...design, ...change }),
     [...files.values()],
   );
 }
 
-export function readBase(lab: Lab, { name, base }: Pick<Design, 'name' | 'base'>): readonly SourceFile[] {
+export function readBase(
+  lab: Lab,
+  { base, ...design }: Pick<Design, 'name' | 'source' | 'base'>,
+): readonly SourceFile[] {
   if (base === undefined) return readReference(lab);
-  const variants = join(privateFolder(lab), 'variants');
-  const names = readdirSync(variants).sort();
+  const names = variantNames(lab);
   if (!names.includes(base))
-    throw new UsageError(`Design ${name}: unknown base "${base}". The variants are: ${names.join(', ')}`);
-  return readSubmission(join(variants, base), lab.manifest.files).files;
+    throw new UsageError(
+      `${placeOf(design)}: unknown base "${base}". The variants are: ${names.join(', ') || 'none'}`,
+    );
+  return readPrivateCode(lab, 'variants', base);
 }

@@ -1,17 +1,20 @@
 /** The run of each lab that students can open before they write any code. It is recorded with the reference solution. */
-
 import { existsSync, readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import {
   builtFile,
   bundleSubmission,
   exportsFor,
+  type Job,
   type LabManifest,
+  type Outcome,
   supervise,
+  type Trace,
   type TraceStep,
 } from 'harness/runtime';
-import { BrokenLab, builtPart } from '../course/built-labs.ts';
-import { exampleFile, type Lab, labNumbers, readLab } from '../course/catalogue.ts';
+import { builtPart } from '../course/built-labs.ts';
+import { exampleFile, type Lab } from '../course/catalogue.ts';
+import { UsageError } from '../usage-error.ts';
 import { readReference } from './mutants.ts';
 import type { Outdated } from './skeletons.ts';
 
@@ -21,39 +24,56 @@ type Example = NonNullable<LabManifest['example']>;
 const SCENARIO = 'example';
 const LIMITS = { guardMs: 60_000, heapMiB: 512 };
 
-/** Records the examples again, and returns those that differ from `labs/`. */
-export async function outdatedExamples(root: string): Promise<Outdated[]> {
-  const found: Outdated[] = [];
-  for (const lab of labNumbers().map(readLab)) {
-    const path = relative(root, exampleFile(lab));
-    const text = await recordExample(lab);
-    const current = existsSync(exampleFile(lab)) ? readFileSync(exampleFile(lab), 'utf8') : undefined;
-    if (text !== current) found.push({ path, text });
-  }
-  return found;
+/** Records the example of a lab again, and returns it if it differs from the one in `labs/`. */
+export async function outdatedExample(root: string, lab: Lab): Promise<Outdated[]> {
+  const file = exampleFile(lab);
+  const text = await recordExample(lab);
+  const current = existsSync(file) ? readFileSync(file, 'utf8') : undefined;
+  return text === current ? [] : [{ path: relative(root, file), text }];
+}
+
+async function playExample(lab: Lab): Promise<Trace> {
+  const { folder, seed } = lab.manifest;
+  const place = `solutions-private/${folder}/example`;
+  const advice = `Write labTest('${SCENARIO}', () => { … }) with a call of simulate() in ${place}/example.check.ts, or remove \`example\` from labs/${folder}/lab.ts.`;
+  const checks: Job['checks'] = JSON.parse(builtPart(folder, 'example') ?? '[]');
+  const exports = exportsFor(lab.manifest, 'simulated');
+  const { code } = await bundleSubmission(readReference(lab), exports);
+  const play = async (hasPlannedEnd: boolean): Promise<Outcome['failure']> => {
+    const { outcomes } = await supervise(
+      {
+        ...{ submission: code, exports, checks, ids: [SCENARIO], seeds: [seed], hasPlannedEnd },
+        // A replay is not shrunk.
+        replays: { [SCENARIO]: [{ values: [null], lost: [], stopAtViolation: false }] },
+        ...{ limitMs: LIMITS.guardMs, locked: true, mode: 'simulated' },
+      },
+      { program: builtFile('judge.cjs'), ...LIMITS },
+    );
+    return outcomes[0]?.failure;
+  };
+  const failure = await play(false);
+  const trace = (failure ?? (await play(true)))?.run?.trace;
+  if (trace === undefined || trace.steps.length === 0)
+    throw new UsageError(
+      `${place} has no simulated run${failure === undefined ? '.' : `: ${failure.message}`}\n${advice}`,
+    );
+  if (failure?.guarantee !== undefined)
+    throw new UsageError(
+      `${place}: the run breaks a guarantee: ${failure.message}\nFix the example or the solution.`,
+    );
+  // Earlier releases recorded only runs that failed on purpose.
+  if (failure !== undefined)
+    console.error(
+      `Note: ${place} is recorded up to this failure, which an example doesn't need: ${failure.message}`,
+    );
+  return trace;
 }
 
 /** Runs the scenario of a lab, and returns its trace as JSON, with a line for each step. */
 export async function recordExample(lab: Lab): Promise<string | undefined> {
-  const { id, folder, seed, example } = lab.manifest;
-  const scenario = builtPart(folder, 'example');
+  const { example } = lab.manifest;
   if (example === undefined) return undefined;
-  if (scenario === undefined) throw new BrokenLab(folder, `solutions-private/${folder}/example is missing.`);
-  const exports = exportsFor(lab.manifest, 'simulated');
-  const { code } = await bundleSubmission(readReference(lab), exports);
-  const checks = JSON.parse(scenario);
-  const { outcomes } = await supervise(
-    {
-      ...{ submission: code, exports, checks, ids: [SCENARIO], seeds: [seed] },
-      // A replay is not shrunk.
-      replays: { [SCENARIO]: [{ values: [null], lost: [], stopAtViolation: false }] },
-      ...{ limitMs: LIMITS.guardMs, locked: true, mode: 'simulated' },
-    },
-    { program: builtFile('judge.cjs'), ...LIMITS },
-  );
-  const { failure } = outcomes[0] ?? {};
-  const trace = failure?.run?.trace;
-  if (trace === undefined) throw new Error(`${id}: the example has no trace: ${failure?.message}`);
+  const trace = await playExample(lab);
   const { steps, ...rest } = trace;
   const states = new Map<number | undefined, string>();
   const lines = steps.map((step) => {

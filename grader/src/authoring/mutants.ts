@@ -1,10 +1,11 @@
-import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { readSubmission, type SourceFile } from 'harness/runtime';
+import type { SourceFile } from 'harness/runtime';
 import * as z from 'zod';
-import { type Lab, privateFolder } from '../course/catalogue.ts';
-import { readJson } from '../files/json.ts';
+import type { Lab } from '../course/catalogue.ts';
 import { UsageError } from '../usage-error.ts';
+import { placeOf, readEntries } from './private-part.ts';
+import { readPrivateCode } from './sources.ts';
 
 /** What a bug really does, whatever the checks find. `audit/classes.ts` has the points that each class deserves. */
 export const BugClass = z.enum(['unsafe', 'stuck', 'liveness', 'harmless', 'unsafe-optional', 'wrong']);
@@ -26,32 +27,32 @@ export const Mutant = z.strictObject({
   isMissed: z.boolean().optional(),
   edits: z.array(z.strictObject({ find: z.string(), replace: z.string() })).min(1),
 });
-export type Mutant = z.infer<typeof Mutant>;
+export type Mutant = z.infer<typeof Mutant> & { readonly source?: string };
 
 /** The mutants of a lab. They exist only in a staff checkout. */
 export function readMutants(lab: Lab): readonly Mutant[] {
-  const folder = join(privateFolder(lab), 'mutants');
-  return readdirSync(folder)
-    .filter((name) => name.endsWith('.json'))
-    .sort()
-    .flatMap((name) => readJson(join(folder, name), z.array(Mutant)));
+  return readEntries(lab, 'mutants', Mutant);
 }
 
 /** Applies a mutant to the reference. Throws if an edit doesn't match exactly once. */
 export function mutated(
   reference: readonly SourceFile[],
-  mutant: Pick<Mutant, 'name' | 'file' | 'edits'>,
+  mutant: Pick<Mutant, 'name' | 'source' | 'file' | 'edits'>,
 ): readonly SourceFile[] {
   const changed = reference.find((file) => file.path === mutant.file);
   if (changed === undefined)
-    throw new UsageError(`Can't apply ${mutant.name}: the solution has no file ${mutant.file}.`);
+    throw new UsageError(
+      `${placeOf(mutant)}: the solution has no file ${mutant.file}. Use one of: ${reference.map(({ path }) => path).join(', ')}`,
+    );
   let { text } = changed;
   for (const { find, replace } of mutant.edits) {
     const pieces = text.split(find);
     if (pieces.length !== 2) {
-      throw new UsageError(
-        `Can't apply ${mutant.name}: "${find}" is ${pieces.length - 1} times in ${mutant.file}. It must be there once.`,
-      );
+      const mistake =
+        pieces.length === 1
+          ? `is not in ${mutant.file}. Copy "find" from the solution, including its spaces.`
+          : `is ${pieces.length - 1} times in ${mutant.file}. Extend "find" until it matches once.`;
+      throw new UsageError(`${placeOf(mutant)}: ${JSON.stringify(find)} ${mistake}`);
     }
     text = pieces.join(replace);
   }
@@ -59,7 +60,7 @@ export function mutated(
 }
 
 export function readReference(lab: Lab): readonly SourceFile[] {
-  return readSubmission(join(privateFolder(lab), 'solution'), lab.manifest.files).files;
+  return readPrivateCode(lab, 'solution');
 }
 
 /** Writes the mutated reference to `folder`. */

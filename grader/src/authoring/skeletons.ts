@@ -1,10 +1,11 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type LabManifest, originalsPath } from 'harness/runtime';
-import { labNumbers, readLab } from '../course/catalogue.ts';
+import { type Lab, readLab } from '../course/catalogue.ts';
 import { formatJson } from '../files/json.ts';
 import { listFiles } from '../files/list.ts';
 import { generateSkeleton } from './generate-skeleton.ts';
+import { labsWithPrivatePart } from './private-part.ts';
 import { untick } from './untick.ts';
 
 /** A file for students that differs from the one generated from the solution. */
@@ -15,10 +16,10 @@ export interface Outdated {
 }
 
 /** Compares `skeletons/` and the originals of given files in the repository `root` with the solutions. */
-export function outdatedSkeletons(root: string): Outdated[] {
+export function outdatedSkeletons(root: string, labs: readonly Lab[] = solvedLabs()): Outdated[] {
   const found: Outdated[] = [];
-  const { given, generated } = starterFiles();
-  for (const lab of labsWithSolution(root)) {
+  const { given, generated } = starterFiles(labs);
+  for (const lab of labs.map(({ manifest }) => manifest.folder)) {
     const solution = join(root, 'solutions-private', lab, 'solution');
     const skeleton = join(root, 'skeletons', lab);
     const wanted = new Map(
@@ -46,10 +47,11 @@ export function outdatedSkeletons(root: string): Outdated[] {
  * The files of the solutions that students get, such as `lab4-paxos/messages.ts`. `given` ones are copied, and starter code is
  * generated from those that the manifest's exports name. How a solution divides its work into other files is up to the student.
  */
-export function starterFiles(): Readonly<Record<'given' | 'generated', ReadonlySet<string>>> {
-  const labs = labNumbers().map((number) => readLab(number).manifest);
+export function starterFiles(
+  labs: readonly Lab[] = solvedLabs(),
+): Readonly<Record<'given' | 'generated', ReadonlySet<string>>> {
   const inFolders = (pathsOf: (lab: LabManifest) => readonly string[]) =>
-    new Set(labs.flatMap((lab) => pathsOf(lab).map((path) => `${lab.folder}/${path}`)));
+    new Set(labs.flatMap(({ manifest: lab }) => pathsOf(lab).map((path) => `${lab.folder}/${path}`)));
   return {
     given: inFolders(({ given }) => given),
     generated: inFolders(({ exports }) => Object.values(exports)),
@@ -65,12 +67,8 @@ function textOf(file: string): string | undefined {
   return existsSync(file) ? readFileSync(file, 'utf8') : undefined;
 }
 
-function labsWithSolution(root: string): string[] {
-  const folder = join(root, 'solutions-private');
-  if (!existsSync(folder)) return [];
-  return readdirSync(folder)
-    .filter((name) => existsSync(join(folder, name, 'solution')))
-    .sort();
+function solvedLabs(): Lab[] {
+  return labsWithPrivatePart().map(readLab);
 }
 
 /** Sample tests are written for students, not generated. */

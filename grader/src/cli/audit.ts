@@ -15,8 +15,11 @@ import {
   mutantTable,
   pointsTable,
 } from '../authoring/audit/tables.ts';
+import { labsWithPrivatePart } from '../authoring/private-part.ts';
+import { requireAuditable } from '../authoring/validate.ts';
 import { type Lab, readLab } from '../course/catalogue.ts';
 import type { Course } from '../course/policy/course.ts';
+import { labNumber } from '../course/policy/lab-id.ts';
 import { formatMatrix } from '../deprecated/audit-matrix.ts';
 import { paperOf } from '../paper.ts';
 import { counted } from '../plain-text.ts';
@@ -44,8 +47,14 @@ interface AuditCommand extends Selection {
 /** `npm run audit`: tests the checks of some labs. Returns the exit code. */
 export async function auditCommand(course: Course, options: AuditCommand): Promise<number> {
   const labs = options.labs.map(readLab);
-  if (labs.some(({ staff }) => !staff))
-    throw new UsageError('This repository has no solutions and mutants to audit the checks with.');
+  for (const lab of labs) {
+    if (!labsWithPrivatePart().includes(labNumber(lab.manifest.id))) {
+      throw new UsageError(
+        `${lab.manifest.id} has no solutions and mutants to audit its checks with. Add solutions-private/${lab.manifest.folder}/solution, or choose another lab.`,
+      );
+    }
+    if (options.requirements !== true) await requireAuditable(lab);
+  }
   if (options.requirements === true) {
     for (const lab of labs) console.log(listRequirements(lab));
     return 0;

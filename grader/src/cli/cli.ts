@@ -147,14 +147,24 @@ const COMMANDS: readonly Command[] = [
     },
   }),
   command({
+    name: 'new-lab <name>',
+    purpose: 'Staff: adds a small, complete lab to the course, to turn into your own. It changes no grade.',
+    example: 'lab12-broadcast',
+    options: () => ({ name: { ...text('The name of its folders'), demandOption: true } }),
+    run: async ({ name }) => (await import('./new-lab.ts')).newLabCommand(courseRoot(), name),
+  }),
+  command({
     name: 'skeletons',
     purpose:
       'Staff: generates the starter code in skeletons/ and the example runs from the reference solutions.',
     example: '--check',
-    options: () => ({ check: flag('Only list files that are out of date') }),
-    run: async ({ check }) => {
+    options: () => ({
+      check: flag('Only list files that are out of date'),
+      lab: text('Only these labs, such as 1,2 (default: all with a solution)'),
+    }),
+    run: async ({ check, lab }) => {
       const { skeletons } = await import('./skeletons.ts');
-      return skeletons(courseRoot(), { check });
+      return skeletons(courseRoot(), { check, labs: lab === undefined ? undefined : parseLabs(lab) });
     },
   }),
   command({

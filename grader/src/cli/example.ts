@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { Trace } from 'harness/runtime';
 import { exampleFile, type Lab } from '../course/catalogue.ts';
@@ -13,6 +14,8 @@ import { openBrowser } from '../viewer/page/open-browser.ts';
 export function showExample(lab: Lab): number {
   const { id, title, example } = lab.manifest;
   if (example === undefined) throw new UsageError(`${id} has no example run.`);
+  if (!existsSync(exampleFile(lab)))
+    throw new UsageError(`${exampleFile(lab)} is missing. Staff record it with:  npm run skeletons`);
   const path = new SavedFailures(id).pictureOf('example');
   const trace = readJson(exampleFile(lab), Trace);
   writePicturePage(path, {

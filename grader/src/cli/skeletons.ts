@@ -1,15 +1,34 @@
-import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { outdatedExamples } from '../authoring/examples.ts';
-import { outdatedSkeletons } from '../authoring/skeletons.ts';
+import { outdatedExample } from '../authoring/examples.ts';
+import { labsWithPrivatePart } from '../authoring/private-part.ts';
+import { type Outdated, outdatedSkeletons } from '../authoring/skeletons.ts';
+import { requireValidSolution } from '../authoring/validate.ts';
+import { readLab } from '../course/catalogue.ts';
 import { UsageError } from '../usage-error.ts';
 
 /** `npm run skeletons`: updates the starter code and the example runs. `check`: only lists outdated files. Returns the exit code. */
-export async function skeletons(root: string, { check }: { readonly check: boolean }): Promise<number> {
-  if (!existsSync(join(root, 'solutions-private'))) {
-    throw new UsageError('This command requires a staff checkout, with the folder solutions-private.');
+export async function skeletons(
+  root: string,
+  { check, labs }: { readonly check: boolean; readonly labs?: readonly number[] | undefined },
+): Promise<number> {
+  const numbers = labs ?? labsWithPrivatePart();
+  if (numbers.length === 0)
+    throw new UsageError(
+      'This command requires a staff checkout, with a lab in the folder solutions-private.',
+    );
+  const outdated: Outdated[] = [];
+  const errors: string[] = [];
+  for (const number of numbers) {
+    try {
+      const lab = readLab(number);
+      await requireValidSolution(lab);
+      outdated.push(...outdatedSkeletons(root, [lab]), ...(await outdatedExample(root, lab)));
+    } catch (error) {
+      if (!(error instanceof UsageError)) throw error;
+      errors.push(`Skipped lab${number}: ${error.message}`);
+    }
   }
-  const outdated = [...outdatedSkeletons(root), ...(await outdatedExamples(root))];
   for (const { path, text } of outdated) {
     console.log(`${text === undefined ? 'no longer generated' : 'outdated'}: ${path}`);
     if (check) continue;
@@ -20,6 +39,7 @@ export async function skeletons(root: string, { check }: { readonly check: boole
       writeFileSync(target, text);
     }
   }
+  if (errors.length > 0) throw new UsageError(errors.join('\n'));
   if (outdated.length === 0) console.log('All files are up to date.');
   else if (!check) console.log('Updated all of them.');
   return check && outdated.length > 0 ? 1 : 0;

@@ -1,6 +1,7 @@
 import { Temporal } from 'temporal-polyfill';
 import type { DatedCourse } from '../course/policy/course.ts';
 import { dayCount, localTime, plainTime } from '../course/policy/dates.ts';
+import { isPractice } from '../course/policy/lab-grade.ts';
 import { Rational } from '../course/policy/rational.ts';
 import { dueDatesOf, type StudentRecord, standingOf } from '../course/policy/standing.ts';
 import { parseInstant } from '../files/times.ts';
@@ -45,6 +46,7 @@ export function slipText(book: Book, login: string, now: Temporal.Instant): stri
 
 function costLines(course: DatedCourse, record: StudentRecord, lab: string, now: Temporal.Instant): string[] {
   if (record.exemptions.some((one) => one.lab === lab)) return ['  exempt'];
+  if (isPractice(course, lab)) return ['  practice: uses no slip days'];
   const days = whatIf(course, record, lab, now);
   const last = days.at(-1);
   if (last === undefined) return ['  submissions are closed'];

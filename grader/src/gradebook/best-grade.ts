@@ -1,5 +1,6 @@
 import { bestChoice } from '../course/policy/best.ts';
 import type { DatedCourse } from '../course/policy/course.ts';
+import { isPractice } from '../course/policy/lab-grade.ts';
 import { daysLateOf, type LabStanding, type Standing } from '../course/policy/standing.ts';
 import { isBy } from '../course/policy/submissions.ts';
 import type { Book, OwnerWork } from './book.ts';
@@ -12,8 +13,10 @@ export interface BestGrade extends Standing {
 
 export function bestGrade(book: Book, login: string): BestGrade {
   const { standing } = bestChoice(book.course, book.recordOf(login));
-  const isOpen = standing.labs.some((own) =>
-    book.workOf(login).some((work) => work.lab === own.lab && canImprove(book.course, own, work)),
+  const isOpen = standing.labs.some(
+    (own) =>
+      !isPractice(book.course, own.lab) &&
+      book.workOf(login).some((work) => work.lab === own.lab && canImprove(book.course, own, work)),
   );
   if (!isOpen) return { ...standing, isOpen };
   const grade = { ...standing.grade, grade: undefined, mean: undefined, passed: undefined };

@@ -14,7 +14,7 @@ const releasesOf = (labs: readonly string[]) =>
 const ADJUSTMENTS = 'id,login,lab,kind,value,reason,by,at\n';
 
 /** Ada has 90 points in lab 1 and 80 in lab 3. Bob has 40 in lab 1 and is exempt from lab 4. Cleo has 67 in lab 4. */
-function term(files: Record<string, string> = {}) {
+function term(files: Record<string, string> = {}, course = course2020) {
   const folder = folderWith({
     'roster.csv': ROSTER,
     'exemptions.csv': 'lab,login,reason\nlab4,bob,did it\n',
@@ -27,7 +27,7 @@ function term(files: Record<string, string> = {}) {
     ),
     ...files,
   });
-  return termOf(readBook(folder, course2020));
+  return termOf(readBook(folder, course));
 }
 
 interface Options {
@@ -191,6 +191,8 @@ describe('filling in a Canvas export', () => {
     expect(fill(csv).written).toBe(0);
     const files = { 'releases.jsonl': releasesOf(course2020.labs.map(({ id }) => id)) };
     expect(fill(csv, { files }).text).toContain(',A,17.77\n');
+    const labs = [...course2020.labs, { ...course2020.labs[0], id: 'lab12', grading: 'practice' }];
+    expect(fillCanvas(term(files, { ...course2020, labs }), encode(csv), '', new Map()).written).toBe(1);
   });
 
   it.each([

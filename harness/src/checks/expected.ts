@@ -3,7 +3,10 @@ import { type BundledFile, type LoadedChecks, loadChecks } from './load-checks.t
 import type { LabManifest } from './manifest.ts';
 
 /** A numbered requirement of a handout. */
-export const Requirement = z.strictObject({ id: z.string().regex(/^\d\.\d+$/), text: z.string().min(1) });
+export const Requirement = z.strictObject({
+  id: z.string().regex(/^\d{1,3}\.\d+$/),
+  text: z.string().min(1),
+});
 export type Requirement = z.infer<typeof Requirement>;
 
 /** A scored check, as its check file states it. */
@@ -75,7 +78,7 @@ export function expectedChecks(
 
 /** The requirements in a handout: list items that begin with a number in bold, such as `- **3.6** Each reply …`. */
 export function requirementsIn(handout: string): readonly Requirement[] {
-  const item = /^ *[-*] \*\*(\d\.\d+)\*\* +((?:.+\n?)(?:(?! *[-*] |\s*\n).+\n?)*)/gm;
+  const item = /^ *[-*] \*\*(\d{1,3}\.\d+)\*\* +((?:.+\n?)(?:(?! *[-*] |\s*\n).+\n?)*)/gm;
   return [...handout.matchAll(item)].map(([, id = '', text = '']) => ({
     id,
     text: text.trim().replace(/\s+/g, ' '),

@@ -12,7 +12,7 @@ export interface Property<S> {
   readonly seed?: number | undefined;
 }
 
-type Arbitraries<T extends readonly unknown[]> = {
+export type Arbitraries<T extends readonly unknown[]> = {
   [K in keyof T]: Arbitrary<T[K]>;
 };
 

@@ -46,7 +46,7 @@ export const property: typeof properties.property = (arbitraries, run, options) 
   return { ...body, run: (student, ...values) => body.run(student, ...values.map(readable)) };
 };
 
-interface Stage extends Omit<CurrentStage, 'crashes'> {
+export interface Stage extends Omit<CurrentStage, 'crashes'> {
   readonly crashes?: WithOldNames<NonNullable<CurrentStage['crashes']>, typeof CRASHES>;
   /** @deprecated Use `minWorlds`. */
   readonly fewest?: number;
@@ -54,7 +54,7 @@ interface Stage extends Omit<CurrentStage, 'crashes'> {
   readonly guard?: (run: () => void) => void;
 }
 
-interface Stages {
+export interface Stages {
   reach(goal: Goal, stage: Stage): Stages;
   explore(stage: Stage): Result;
   canReach(goal: Goal, stage: Stage): Result;
@@ -88,7 +88,7 @@ export function reach<N extends InspectableNode>(goal: Goal, setup: Setup<N> & S
   return withOldStages(search.reach<N>(goal, currentStage(setup)));
 }
 
-interface TcpOptions {
+export interface TcpOptions {
   readonly maxPiece?: number;
   readonly maxLatency?: number;
   /** @deprecated Use `maxPiece`. */

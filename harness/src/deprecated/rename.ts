@@ -1,5 +1,5 @@
 /** Maps old names of fields to today's. */
-type Names = Readonly<Record<string, string>>;
+export type Names = Readonly<Record<string, string>>;
 
 /** `T`, or `T` with old names for some fields. */
 export type WithOldNames<T, N extends Names> =

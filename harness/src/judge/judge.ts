@@ -13,6 +13,7 @@ import { RunFailed, Subject } from '../run/subject.ts';
 import { RECORD_FD, writeRecord } from '../run/write-record.ts';
 import { hasFinding } from './findings.ts';
 import { judgeProcesses } from './judge-processes.ts';
+import { withPlannedEnd } from './planned-end.ts';
 import { withPrints } from './record-prints.ts';
 import type { Job, JudgeRecord, Outcome } from './records.ts';
 import { runBody } from './run-body.ts';
@@ -160,7 +161,7 @@ async function runCheck(
   };
   try {
     const wrongSteps = await runBody(
-      body,
+      job.hasPlannedEnd === true ? withPlannedEnd(body) : body,
       subject,
       {
         seeds: job.seedsOf?.[check] ?? job.seeds,

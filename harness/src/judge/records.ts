@@ -22,6 +22,8 @@ export const Job = z.object({
   deep: z.boolean().optional(),
   /** Replace each adversary by faults that are drawn before the run, to compare the two. */
   plainSchedules: z.boolean().optional(),
+  /** Fail a simulated run after its last step, to record it as an example. */
+  hasPlannedEnd: z.boolean().optional(),
   /** Report failures as they were found, without shrinking or a trace. */
   skipsExplaining: z.boolean().optional(),
   /** Remove no faults and messages from simulated runs. Unlike `skipsExplaining`, this keeps all that points depend on. */

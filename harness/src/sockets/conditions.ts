@@ -44,7 +44,7 @@ export const RELIABLE: TcpConditions = { pieces: [], latency: 0, bandwidth: 0, b
 /** What happens to a datagram. `delay`: the next datagram overtakes it. */
 export type Fate = 'deliver' | 'drop' | 'duplicate' | 'delay' | OldFate;
 /** Deprecated names, in the same order. */
-type OldFate = 'pass' | 'lose' | 'twice' | 'later';
+export type OldFate = 'pass' | 'lose' | 'twice' | 'later';
 
 export interface DatagramConditions {
   /** The fates of the first datagrams to the server. Later ones are delivered. */

@@ -18,7 +18,5 @@ labTest<Lab1>(
     run.runFor(RETRANSMIT_MS);
     run.dropNothing();
     run.runFor(RETRANSMIT_MS);
-    // Only failed runs have a trace.
-    run.expectNow('The run ends here', () => 'as planned');
   }),
 );

@@ -72,7 +72,5 @@ labTest(
     run.runFor(TIMEOUT_MS / 2);
     run.dropNothing();
     run.runFor(TIMEOUT_MS);
-    // Only failed runs have a trace.
-    run.expectNow('The run ends here', () => 'as planned');
   }),
 );

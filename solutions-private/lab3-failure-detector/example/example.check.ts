@@ -12,7 +12,5 @@ labTest<Lab3>(
     run.runFor(2 * DELTA);
     run.restart(1);
     run.runFor(2 * DELTA);
-    // Only failed runs have a trace.
-    run.expectNow('The run ends here', () => 'as planned');
   }),
 );

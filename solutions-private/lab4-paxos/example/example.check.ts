@@ -24,7 +24,5 @@ labTest<Lab4>(
     run.dropNothing();
     leader = 1;
     run.runFor(1.5 * ELECTION_MS);
-    // Only failed runs have a trace.
-    run.expectNow('The run ends here', () => 'as planned');
   }),
 );

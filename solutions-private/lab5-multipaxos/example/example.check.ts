@@ -16,7 +16,5 @@ labTest<Lab5>(
       isLost: () => ++answerCount === 1,
     });
     run.runFor(80);
-    // Only failed runs have a trace.
-    run.expectNow('The run ends here', () => 'as planned');
   }),
 );

@@ -11,6 +11,7 @@ import { type ExpectedCheck, type Lab, modeOf } from '../../course/catalogue.ts'
 import { reportOutcome } from '../../judging/explain.ts';
 import { score } from '../../judging/score.ts';
 import { readReference } from '../mutants.ts';
+import { placeOf } from '../private-part.ts';
 import { type Caught, describeCatch } from './caught.ts';
 import { type Filter, type Implementation, implementations } from './implementations.ts';
 import { bundled, type Entry, judgeMany, type Outcomes } from './judge-many.ts';
@@ -30,6 +31,8 @@ export interface Audited extends Implementation {
   readonly refused: readonly string[];
   /** For a mutant: the first check that failed or saw a wrong step. */
   readonly caught?: Caught;
+  /** For a mutant: the id of a public check that fails or sees a wrong step, even if a hidden one was first. */
+  readonly publicCatch?: string | undefined;
 }
 
 export interface AuditOptions {
@@ -62,7 +65,7 @@ export async function audit(
   );
   const planned: Planned[] = [];
   for (const one of all)
-    planned.push({ one, bundles: await bundled(lab, one.name, one.files), checks: lab.expected });
+    planned.push({ one, bundles: await bundled(lab, placeOf(one), one.files), checks: lab.expected });
   const judge = (entries: readonly Planned[], job: Partial<Job>) =>
     judgeMany(lab, entries, { maxRuns, ...job }, lanes);
 
@@ -89,9 +92,18 @@ export async function audit(
     ? []
     : mutants.map((entry) => ({ ...entry, checks: flawedChecks(entry).slice(0, 1) }));
   const explained = hasRanges ? await judge(catching, {}) : catching;
+  const rechecked = await judge(isPointsOnly ? [] : mutants.flatMap(skippedPublicChecks), {
+    skipsExplaining: true,
+  });
+  const publicCatchOf = ({ one }: Judged): string | undefined =>
+    [...mutants, ...rechecked]
+      .filter((entry) => entry.one === one)
+      .flatMap(flawedChecks)
+      .find(({ hidden }) => !hidden)?.id;
   return Promise.all(
     [...others, ...mutants].map(async (judged) => ({
       ...judged.one,
+      publicCatch: publicCatchOf(judged),
       ...scoreOf(lab, judged, passAbove),
       ...(await inspect(
         lab,
@@ -105,6 +117,13 @@ export async function audit(
 /** Removes the bundles that a mutant doesn't change: their checks would have the same results as for the reference. */
 function changedOnly(bundles: Bundles, reference: Bundles): Bundles {
   return new Map([...bundles].filter(([mode, { code }]) => code !== reference.get(mode)?.code));
+}
+
+/** A hidden check can end the judging of a mutant before the public ones have had their turn. */
+function skippedPublicChecks(judged: Judged): Planned[] {
+  if (flawedChecks(judged).some(({ hidden }) => !hidden)) return [];
+  const checks = judged.checks.filter(({ id, hidden }) => !hidden && !judged.outcomes.has(id));
+  return [{ ...judged, checks, stopAt: () => 'wrong-step' }];
 }
 
 function flawedChecks(judged: Judged): readonly ExpectedCheck[] {

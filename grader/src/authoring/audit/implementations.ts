@@ -1,10 +1,11 @@
-import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { readSubmission, type SourceFile } from 'harness/runtime';
+import type { SourceFile } from 'harness/runtime';
 import { type Lab, privateFolder, skeletonFolder } from '../../course/catalogue.ts';
 import { UsageError } from '../../usage-error.ts';
 import { type Design, DesignClass, filesOfDesign, readDesigns } from '../designs.ts';
 import { type Mutant, mutated, readMutants, readReference } from '../mutants.ts';
+import { variantNames } from '../private-part.ts';
+import { readPrivateCode, readStarterCode } from '../sources.ts';
 import { readTrivial } from './trivial.ts';
 
 const KINDS = ['reference', 'variant', 'skeleton', 'trivial', 'design', 'mutant'] as const;
@@ -13,6 +14,8 @@ const KINDS = ['reference', 'variant', 'skeleton', 'trivial', 'design', 'mutant'
 export interface Implementation extends Pick<Design, 'isMissed' | 'base' | 'stage'> {
   readonly name: string;
   readonly kind: (typeof KINDS)[number];
+  /** The file or folder that defines it. */
+  readonly source?: string | undefined;
   readonly class?: DesignClass | undefined;
   /** For a trivial submission or a design: what it does. */
   readonly title?: string;
@@ -23,15 +26,19 @@ export interface Implementation extends Pick<Design, 'isMissed' | 'base' | 'stag
 export function implementations(lab: Lab): readonly Implementation[] {
   const reference = readReference(lab);
   const variants = join(privateFolder(lab), 'variants');
-  const read = (folder: string) => readSubmission(folder, lab.manifest.files).files;
   return [
     { name: 'reference', kind: 'reference', files: reference },
-    ...readdirSync(variants)
-      .sort()
-      .map((name): Implementation => ({ name, kind: 'variant', files: read(join(variants, name)) })),
-    { name: 'skeleton', kind: 'skeleton', files: read(skeletonFolder(lab)) },
+    ...variantNames(lab).map(
+      (name): Implementation => ({
+        name,
+        kind: 'variant',
+        source: variants,
+        files: readPrivateCode(lab, 'variants', name),
+      }),
+    ),
+    { name: 'skeleton', kind: 'skeleton', source: skeletonFolder(lab), files: readStarterCode(lab) },
     ...readTrivial(lab, reference).map(
-      ({ name, title, files }): Implementation => ({ name, kind: 'trivial', files, title }),
+      ({ name, title, source, files }): Implementation => ({ name, kind: 'trivial', source, files, title }),
     ),
     ...readDesigns(lab).map(
       (design): Implementation => ({ ...design, kind: 'design', files: filesOfDesign(lab, design) }),
@@ -40,6 +47,7 @@ export function implementations(lab: Lab): readonly Implementation[] {
       (mutant): Implementation => ({
         name: mutant.name,
         kind: 'mutant',
+        source: mutant.source,
         class: mutant.class,
         isMissed: mutant.isMissed,
         files: mutated(reference, mutant),

@@ -13,6 +13,7 @@ import {
   supervise,
 } from 'harness/runtime';
 import { type ExpectedCheck, type Lab, modeOf } from '../../course/catalogue.ts';
+import { UsageError } from '../../usage-error.ts';
 
 /** A bundled implementation with the checks to run on it, in order. */
 export interface Entry {
@@ -30,12 +31,14 @@ const GUARD_MS = 60_000;
 const HEAP_MIB = 1024;
 export const LANES = 2;
 
-/** Bundles an implementation for each mode. Throws if that fails. */
+/** Bundles an implementation for each mode. Throws `UsageError` if that fails. */
 export async function bundled(lab: Lab, name: string, files: readonly SourceFile[]): Promise<Bundles> {
   const bundles = await bundleForModes(files, lab.manifest);
   const [problem] = problemsIn(bundles);
   if (problem === undefined) return bundles;
-  throw new Error(`${name}: ${problem.path}:${problem.line} ${problem.message}`);
+  throw new UsageError(
+    `${name} doesn't compile. Fix this first:\n${problem.path}:${problem.line} ${problem.message}`,
+  );
 }
 
 /** Judges many implementations in `lanes` judge processes, by default with the public seed. Adds the outcomes to each entry. */

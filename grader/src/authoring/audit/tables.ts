@@ -72,11 +72,12 @@ export function mutantTable(mutants: readonly Audited[], { colour }: Paper): str
     'named',
   ].map((title) => colour.bold(title));
   const rows = mutants.map((one) => {
-    const { name, caught } = one;
+    const { name, caught, publicCatch } = one;
     const start = hasClasses ? [name, one.class ?? '', formatPoints(one)] : [name];
     if (caught === undefined) return [...start, colour.red('not caught')];
     const { check, outcome, steps, places, isRight } = caught;
-    const where = check.hidden ? 'hidden' : 'public';
+    const also = publicCatch === undefined ? '' : `, and public (${publicCatch})`;
+    const where = check.hidden ? `hidden${also}` : 'public';
     return [
       ...start,
       check.id,
@@ -93,11 +94,11 @@ export function mutantTable(mutants: readonly Audited[], { colour }: Paper): str
 export function mutantSummary(mutants: readonly Audited[]): string {
   const caught = mutants.flatMap((one) => one.caught ?? []);
   const steps = caught.map((one) => one.steps).sort((a, b) => a - b);
-  const hidden = caught.filter(({ check }) => check.hidden).length;
+  const publicCount = mutants.filter(({ publicCatch }) => publicCatch !== undefined).length;
   const byRule = caught.filter((one) => one.byRule);
   const right = (some: typeof caught) => some.filter((one) => one.isRight).length;
   return [
-    `${caught.length} of ${counted(mutants.length, 'mutant')} caught, ${caught.length - hidden} of them by public checks`,
+    `${caught.length} of ${counted(mutants.length, 'mutant')} caught, ${publicCount} of them by public checks`,
     `counterexamples: median ${steps[steps.length >> 1] ?? 0} steps, longest ${steps.at(-1) ?? 0}`,
     `the report names the changed function, or one that calls it, for ${right(caught)} (${right(byRule)} of the ${byRule.length} caught by a rule)`,
   ].join('\n');

@@ -1,10 +1,13 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { readSubmission, type SourceFile } from 'harness/runtime';
+import type { SourceFile } from 'harness/runtime';
 import * as z from 'zod';
-import { type Lab, privateFolder, skeletonFolder } from '../../course/catalogue.ts';
+import { type Lab, privateFolder } from '../../course/catalogue.ts';
 import { readJson } from '../../files/json.ts';
+import { UsageError } from '../../usage-error.ts';
 import { Mutant, mutated } from '../mutants.ts';
+import { placeOf } from '../private-part.ts';
+import { readPrivateCode, readUntouched } from '../sources.ts';
 
 /**
  * A submission that skips the point of the lab, so it must not pass. It is the reference with some `edits`,
@@ -18,7 +21,7 @@ const Trivial = z.strictObject({
   untouched: z.array(z.string()).default([]),
   edits: z.array(Mutant.pick({ file: true, edits: true })).default([]),
 });
-type Trivial = z.infer<typeof Trivial> & { readonly files: readonly SourceFile[] };
+type Trivial = z.infer<typeof Trivial> & { readonly source: string; readonly files: readonly SourceFile[] };
 
 /** The trivial submissions of a lab, from `trivial/index.json` in its private folder. */
 export function readTrivial(lab: Lab, reference: readonly SourceFile[]): readonly Trivial[] {
@@ -27,17 +30,17 @@ export function readTrivial(lab: Lab, reference: readonly SourceFile[]): readonl
   if (!existsSync(index)) return [];
   return readJson(index, z.array(Trivial)).map((trivial) => {
     const own = join(folder, trivial.name);
-    const { name } = trivial;
-    const edited = trivial.edits.reduce((files, edit) => mutated(files, { name, ...edit }), reference);
+    const named = { name: trivial.name, source: index };
+    const edited = trivial.edits.reduce((files, edit) => mutated(files, { ...named, ...edit }), reference);
     const files = new Map(edited.map((file) => [file.path, file]));
-    for (const path of trivial.untouched) {
-      files.set(path, { path, text: readFileSync(join(skeletonFolder(lab), path), 'utf8') });
-    }
+    for (const file of readUntouched(lab, trivial.untouched, placeOf(named))) files.set(file.path, file);
     if (existsSync(own)) {
-      for (const file of readSubmission(own, lab.manifest.files).files) files.set(file.path, file);
+      for (const file of readPrivateCode(lab, 'trivial', trivial.name)) files.set(file.path, file);
     } else if (trivial.untouched.length + trivial.edits.length === 0) {
-      throw new Error(`${index}: ${trivial.name} has no folder, no untouched files and no edits`);
+      throw new UsageError(
+        `${placeOf(named)} changes nothing. Give it "edits", "untouched", or the folder ${own}.`,
+      );
     }
-    return { ...trivial, files: [...files.values()] };
+    return { ...trivial, ...named, files: [...files.values()] };
   });
 }

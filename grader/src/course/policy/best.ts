@@ -47,7 +47,12 @@ export function bestChoice(
   const adjustments = inForce(record.adjustments);
   const mayPass = !adjustments.some(({ lab, kind }) => lab === undefined && kind === 'oral-not-passed');
   let partials: readonly Partial[] = [{ days: 0, allPassed: mayPass, sum: Rational.ZERO, picked: [] }];
-  for (const { id, weight } of [...course.labs].sort((a, b) => labNumber(a.id) - labNumber(b.id))) {
+  for (const { id, weight, grading } of [...course.labs].sort((a, b) => labNumber(a.id) - labNumber(b.id))) {
+    if (grading === 'practice') {
+      const submission = standingOf(course, record).labs.find(({ lab }) => lab === id)?.counted.submission;
+      partials = partials.map((partial) => ({ ...partial, picked: [...partial.picked, [id, submission]] }));
+      continue;
+    }
     const next = new Map<string, Partial>();
     const adjustment = labAdjustment(adjustments, id);
     const options = optionsOf(course, record, id, adjustment);

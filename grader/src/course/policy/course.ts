@@ -25,7 +25,8 @@ const CourseLab = z
     id: z.string().regex(LAB_ID),
     title: z.string().min(1),
     work: z.enum(['individual', 'group']),
-    grading: z.enum(['pass-fail', 'points']),
+    /** A `practice` lab is scored, but need not be passed, and uses no slip days. */
+    grading: z.enum(['pass-fail', 'points', 'practice']),
     /** The lab's weight in the lab grade. */
     weight: z.number().positive().optional(),
     /** Expected hours of work, from and to. */

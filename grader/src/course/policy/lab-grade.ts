@@ -72,7 +72,7 @@ export function gradeLabs(course: Course, work: ReadonlyMap<string, Work>): LabG
   const slipCost = mode === 'lab-grade' ? pointsPerDay.times(Rational.of(extraDays)) : Rational.ZERO;
   const mean = weightedMean(labs);
   const grade = mean === undefined ? undefined : Rational.max(Rational.ZERO, mean.minus(slipCost));
-  const allPassed = labs.every(({ passed }) => passed);
+  const allPassed = labs.every(({ lab, passed }) => passed || isPractice(course, lab));
   return {
     labs,
     extraDays,
@@ -82,6 +82,11 @@ export function gradeLabs(course: Course, work: ReadonlyMap<string, Work>): LabG
     allPassed,
     passed: allPassed && (!hasGradedLabs(course) || grade?.exceeds(passAbove)),
   };
+}
+
+/** Whether nothing in `lab` affects the lab grade or passing. */
+export function isPractice({ labs }: Course, lab: string): boolean {
+  return labs.some(({ id, grading }) => id === lab && grading === 'practice');
 }
 
 /** A course with only pass/fail labs has no lab grade. */

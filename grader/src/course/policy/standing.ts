@@ -1,7 +1,7 @@
 import { Temporal } from 'temporal-polyfill';
 import { type Adjustment, adjustedScore, inForce, type LabAdjustment, labAdjustment } from './adjustments.ts';
 import type { DatedCourse } from './course.ts';
-import { gradeLabs, type LabGrade, type LabLine, type Work } from './lab-grade.ts';
+import { gradeLabs, isPractice, type LabGrade, type LabLine, type Work } from './lab-grade.ts';
 import { labNumber } from './lab-id.ts';
 import { type Deadline, daysLate, lastInstant } from './lateness.ts';
 import { type AppliedLimit, limitedScore } from './limit.ts';
@@ -129,7 +129,7 @@ export function standingOf(course: DatedCourse, record: StudentRecord, pick?: Pi
     const exemption = record.exemptions.find(({ lab }) => lab === id);
     const adjustment = labAdjustment(rows, id);
     const daysLate = submission === undefined ? 0 : daysLateOf(course, dueDates, submission);
-    const work = workOf(exemption, adjustment, submission, daysLate);
+    const work = workOf(exemption, adjustment, submission, isPractice(course, id) ? 0 : daysLate);
     const inputs = {
       lab: id,
       dueDates,
@@ -155,7 +155,8 @@ export function standingOf(course: DatedCourse, record: StudentRecord, pick?: Pi
   });
   const general = rows.filter(({ lab }) => lab === undefined);
   const isFailed =
-    general.some(({ kind }) => kind === 'oral-not-passed') || labs.some(({ passed }) => !passed);
+    general.some(({ kind }) => kind === 'oral-not-passed') ||
+    labs.some(({ lab, passed }) => !passed && !isPractice(course, lab));
   const labPartPassed = isFailed ? false : grade.passed;
   return {
     login: record.login,

@@ -1,3 +1,5 @@
+import type { Course } from '../../course/policy/course.ts';
+import { isPractice } from '../../course/policy/lab-grade.ts';
 import { Rational } from '../../course/policy/rational.ts';
 import { changesSince, pointsOf } from '../../gradebook/score.ts';
 import type { StudentEntry, Term } from '../../gradebook/term.ts';
@@ -41,7 +43,9 @@ export function fillCanvas(
   const sheet = readExport(bytes, file);
   const skipped: string[] = [];
   const targets = findTargets(term.book.course, sheet, columns, only, skipped).filter(({ lab, title }) => {
-    const isReleased = term.labs.every(({ id, release }) => id !== (lab ?? id) || release !== undefined);
+    const isReleased = term.labs.every(
+      ({ id, release }) => !dependsOn(term.book.course, lab, id) || release !== undefined,
+    );
     if (!isReleased) skipped.push(`${title}: not released`);
     return isReleased;
   });
@@ -52,7 +56,7 @@ export function fillCanvas(
 
   const fillCell = (entry: StudentEntry, target: Target): void => {
     const where = `${entry.student.login}, ${target.title}`;
-    if (!isReady(entry, target, skipped)) return;
+    if (!isReady(term.book.course, entry, target, skipped)) return;
     const value = cellValue(term, entry, target);
     const row = rows.get(entry);
     const old = row === undefined ? '' : (sheet.cell(row, target.column) ?? '');
@@ -98,8 +102,14 @@ export function fillCanvas(
   };
 }
 
+/** Whether the column of `target`, or of the lab grade without one, depends on `lab`. */
+function dependsOn(course: Course, target: string | undefined, lab: string): boolean {
+  return target === undefined ? !isPractice(course, lab) : target === lab;
+}
+
 /** Whether Canvas may get a value for this student. Adds what stays behind to `skipped`. */
 function isReady(
+  course: Course,
   { student: { login }, standing, labs }: StudentEntry,
   { lab }: Target,
   skipped: string[],
@@ -109,7 +119,7 @@ function isReady(
     return false;
   }
   return labs
-    .filter((one) => lab === undefined || one.standing.lab === lab)
+    .filter((one) => dependsOn(course, lab, one.standing.lab))
     .every((one) => {
       const holds = [
         ...one.blockers,
@@ -134,7 +144,7 @@ function cellValue(
   if (released.exempt) return 'EX';
   const points = pointsOf(released);
   if (points === undefined) return undefined;
-  if (course.labs.find(({ id }) => id === lab)?.grading === 'points') return scale(points);
+  if (course.labs.find(({ id }) => id === lab)?.grading !== 'pass-fail') return scale(points);
   const isPassed = points.exceeds(Rational.of(course.passAbove)) && !released.oralNotPassed;
   return formatScore(isPassed ? pointsPossible : Rational.ZERO);
 }

@@ -1,4 +1,5 @@
 import { plainTime } from '../../course/policy/dates.ts';
+import { isPractice } from '../../course/policy/lab-grade.ts';
 import { Rational } from '../../course/policy/rational.ts';
 import type { Standing } from '../../course/policy/standing.ts';
 import { noGradeText } from '../../gradebook/ledger-text.ts';
@@ -60,7 +61,12 @@ export function studentPage(view: View, entry: StudentEntry): Page {
           {standing.held ? 'Held back because of an open misconduct case. ' : ''}
           {labs.every(({ score }) => score.status === 'released')
             ? 'All labs are released.'
-            : 'The lab grade is a draft until all labs are released.'}
+            : labs.every(
+                  (one) =>
+                    one.score.status === 'released' || isPractice(view.term.book.course, one.standing.lab),
+                )
+              ? 'All labs that count are released.'
+              : 'The lab grade is a draft until all labs are released.'}
         </p>
         {issues.length === 0 ? null : <NeedsAttention view={view} issues={issues} labs={ids} isAboutOne />}
         <h2 id="ledger">Labs and slip days</h2>
@@ -173,7 +179,7 @@ function GradeCalculation({ view, standing }: { readonly view: View; readonly st
       <PolicyLink view={view} path="passAbove">
         {view.term.book.course.passAbove}
       </PolicyLink>
-      {' points in every lab and in the lab grade.'}
+      {' points in every required lab and in the lab grade.'}
       {standing.labs.some(({ adjustment }) => adjustment.oralNotPassed) ||
       standing.general.some(({ kind }) => kind === 'oral-not-passed')
         ? ' The oral exam was not passed.'
