@@ -8,6 +8,8 @@ export const root = join(import.meta.dirname, '..', '..');
 export const dist = join(root, 'dist');
 
 const SOURCES = [
+  '.editorconfig',
+  '.npmrc',
   'package.json',
   'package-lock.json',
   'tsconfig.json',
@@ -16,6 +18,7 @@ const SOURCES = [
   'grader/bin',
   'grader/build',
   'grader/demo-term',
+  'grader/handout/tree/.gitignore',
   'grader/src',
 ];
 

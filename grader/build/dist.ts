@@ -9,6 +9,9 @@ import { writeDist } from './write.ts';
 export async function buildDist(): Promise<void> {
   const begun = new Date();
   const [programs, pages] = await Promise.all([buildPrograms(), buildPages()]);
-  const [hashes, forStudents] = await Promise.all([buildHashes(programs), buildForStudents(programs)]);
+  const [hashes, forStudents] = await Promise.all([
+    buildHashes(programs),
+    buildForStudents([...programs, ...STARTERS, ...pages]),
+  ]);
   writeDist([...programs, ...STARTERS, ...pages, ...hashes, ...forStudents], begun);
 }

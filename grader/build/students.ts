@@ -1,20 +1,17 @@
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Plugin } from 'esbuild';
+import type { Prepared } from '../src/handout/tool-files.ts';
 import { type BuiltFile, bundle, COMMON_JS, ROOT } from './bundle.ts';
+import { declarationsOf } from './declarations.ts';
+import { studentStarters } from './student-starters.ts';
 
 /** The files of dist/ that students get unchanged. */
-const SHARED = [
-  'cluster.mjs',
-  'code-cache.cjs',
-  'describe-checks.cjs',
-  'judge-program.cjs',
-  'judge.cjs',
-  'picture.html',
-  'runner.cjs',
-  'stepper.html',
-  'stepper.mjs',
-  'student.js',
-];
+const SHARED = ['code-cache.cjs', 'judge.cjs', 'picture.html', 'runner.cjs', 'stepper.html', 'student.js'];
+
+const LINK_TO_MAP = /\/\/# sourceMappingURL=\S+\n$/;
+/** Bundled packages use these only if they are installed. */
+const OPTIONAL = ['bufferutil', 'utf-8-validate'];
 
 /** The commands of cli.ts that students have, by folder. */
 const FOR_STUDENTS = /^\.\/(feedback|lab)\.ts$/;
@@ -37,17 +34,34 @@ const withoutStaffCommands: Plugin = {
   },
 };
 
-/** The command line of students, and the list of the files and packages that `handout` gives them. */
-export async function buildForStudents(programs: readonly BuiltFile[]): Promise<BuiltFile[]> {
-  const cli = await bundle('student-cli.cjs', 'grader/src/cli/cli.ts', {
-    ...COMMON_JS,
-    sourcemap: false,
-    plugins: [withoutStaffCommands],
-  });
-  const theirs = [...cli, ...programs.filter(([name]) => SHARED.includes(name))];
-  const list = {
-    files: { 'cli.cjs': 'student-cli.cjs', ...Object.fromEntries(SHARED.map((name) => [name, name])) },
-    packages: [...new Set(theirs.flatMap(([, , packages = []]) => packages))].sort(),
+/** Everything for an assignment repository that an installed tool couldn't make. It is one file, because npm drops some names from a package. */
+export async function buildForStudents(built: readonly BuiltFile[]): Promise<BuiltFile[]> {
+  const options = { ...COMMON_JS, sourcemap: false };
+  const [cli, harness, starters] = await Promise.all([
+    bundle('cli.cjs', 'grader/src/cli/cli.ts', { ...options, plugins: [withoutStaffCommands] }),
+    bundle('judge-program.cjs', 'harness/src/programs/for-students.ts', options),
+    studentStarters(),
+  ]);
+  const programs = [...cli, ...harness, ...built.filter(([name]) => SHARED.includes(name))];
+  const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8');
+  const exports = {
+    './student': './src/student.ts',
+    './author': { types: './src/author.d.ts', default: './author.mjs' },
   };
-  return [...cli, ['students.json', JSON.stringify(list)]];
+  const prepared: Prepared = {
+    files: {
+      ...Object.fromEntries(programs.map(([name, text]) => [`dist/${name}`, text.replace(LINK_TO_MAP, '')])),
+      ...starters,
+      'harness/package.json': `${JSON.stringify({ ...JSON.parse(read('harness/package.json')), exports }, null, 2)}\n`,
+      '.editorconfig': read('.editorconfig'),
+      '.gitignore': read('grader/handout/tree/.gitignore'),
+      '.npmrc': read('.npmrc'),
+    },
+    types: declarationsOf('harness/src/author.ts'),
+    packages: [...new Set(programs.flatMap(([, , packages = []]) => packages))]
+      .filter((name) => !OPTIONAL.includes(name))
+      .sort(),
+    versions: { manifest: read('package.json'), lock: read('package-lock.json') },
+  };
+  return [['students.json', JSON.stringify(prepared)]];
 }

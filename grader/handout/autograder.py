@@ -28,7 +28,7 @@ def main() -> None:
     if subprocess.run([npm, "ci"]).returncode != 0:
         sys.exit("npm ci failed. Check that package.json and package-lock.json are those of the template.")
 
-    named = re.fullmatch(r"lab-?([1-9])", os.environ.get("ASSIGNMENT", ""))
+    named = re.fullmatch(r"lab-?([1-9][0-9]{0,2})", os.environ.get("ASSIGNMENT", ""))
     # Its exit code is nonzero for failed checks and syntax errors too. Only missing results mean that it broke.
     subprocess.run([npm, "run", "--silent", "feedback", "--", "--lab", named[1] if named else "all"])
     labs = [json.loads(path.read_bytes()) for path in sorted(FEEDBACK.glob("*/classroom50.json"))]

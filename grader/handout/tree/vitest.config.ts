@@ -9,7 +9,7 @@ const scenarios = {
   transform(code: string, path: string) {
     if (!path.endsWith('.test.ts') || !/from ['"]((\.\.\/)+labs\/|harness\/author)/.test(code))
       return undefined;
-    const setup = join(root, 'harness', 'src', 'programs', 'vitest-setup.ts');
+    const setup = join(root, 'dist', 'vitest-setup.mjs');
     return { code: `import ${JSON.stringify(setup)}; ${code}`, map: null };
   },
 };
@@ -21,7 +21,12 @@ export default defineConfig({
       join(root, 'labs', 'vitest.config.ts'),
       {
         plugins: [scenarios],
-        resolve: { alias: { 'harness/student': join(root, 'harness', 'src', 'student.ts') } },
+        resolve: {
+          alias: {
+            'harness/student': join(root, 'harness', 'src', 'student.ts'),
+            'harness/author': join(root, 'harness', 'author.mjs'),
+          },
+        },
         test: {
           name: 'own tests',
           root: join(root, 'skeletons'),

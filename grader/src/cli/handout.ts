@@ -1,12 +1,13 @@
-import { existsSync, readdirSync, statSync } from 'node:fs';
-import { join, relative, resolve } from 'node:path';
+import { readdirSync, statSync } from 'node:fs';
+import { relative, resolve } from 'node:path';
 import { sha256, type Tree } from '../course/assignment-manifest.ts';
-import { labNumbers, readLab } from '../course/catalogue.ts';
+import { readLab } from '../course/catalogue.ts';
 import { parseLabs } from '../course/parse-labs.ts';
 import { writeFolder } from '../files/write.ts';
 import { git, line } from '../git.ts';
 import { handoutTree } from '../handout/contents.ts';
 import { findLeaksInRepository } from '../handout/leak-scan.ts';
+import { listedLabs, requireListed } from '../handout/listed-labs.ts';
 import { writeRepository } from '../handout/repository.ts';
 import { rejectLeaks, safeHandoutTree } from '../handout/safe-tree.ts';
 import { readSecrets } from '../handout/secrets.ts';
@@ -19,7 +20,7 @@ interface HandoutOptions {
   readonly out?: string | undefined;
   /** The clone of a student's repository to update. */
   readonly update?: string | undefined;
-  /** Lab numbers such as `1,2`. Default: all labs. */
+  /** Lab numbers such as `1,2`. Default: all that the course lists. */
   readonly labs?: string | undefined;
   /** The private folder. The assignment repository must not contain any data from it. */
   readonly private?: string | undefined;
@@ -29,11 +30,12 @@ interface HandoutOptions {
 
 /** `npm run handout`: writes the assignment repository, or updates a student's clone. Returns the exit code. */
 export async function handoutCommand(root: string, options: HandoutOptions): Promise<number> {
-  if (!existsSync(join(root, 'solutions-private'))) {
-    throw new UsageError('This command requires a staff checkout, with the folder solutions-private.');
-  }
   if (options.update !== undefined) return updateCommand(root, resolve(options.update), options);
-  const labs = (options.labs === undefined ? labNumbers() : parseLabs(options.labs)).map(readLab);
+  const { numbers, notes } =
+    options.labs === undefined
+      ? listedLabs()
+      : { numbers: requireListed(parseLabs(options.labs)), notes: [] };
+  const labs = numbers.map(readLab);
   if (options.out === undefined) {
     throw new UsageError(
       'Choose one:\n  npm run handout -- --out DIR     write a new assignment repository\n  npm run handout -- --update DIR  update the clone of a student',
@@ -48,6 +50,7 @@ export async function handoutCommand(root: string, options: HandoutOptions): Pro
     rejectLeaks(findLeaksInRepository(folder, secrets));
   };
   writeFolder(out, write, 0o755);
+  for (const note of notes) console.log(note);
   const size = [...tree.values()].reduce((sum, content) => sum + content.length, 0);
   console.log(
     `${relative(process.cwd(), out) || '.'}: ${labs.map(({ manifest }) => manifest.id).join(', ')}, ${counted(tree.size, 'file')}, ${(size / 1e6).toFixed(1)} MB, commit ${line(git(out, ['rev-parse', '--short=12', 'HEAD']))}`,

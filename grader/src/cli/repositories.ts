@@ -19,6 +19,7 @@ import { createRepository, updateRepository } from '../github/repositories.ts';
 import { openBook, readBook } from '../gradebook/book.ts';
 import { storeCollected } from '../gradebook/collected.ts';
 import { privateFolderAt } from '../gradebook/location.ts';
+import { requireListed } from '../handout/listed-labs.ts';
 import { counted, plainText } from '../plain-text.ts';
 import { UsageError } from '../usage-error.ts';
 
@@ -40,6 +41,7 @@ export async function repositoriesCommand(
   variables?: Readonly<Record<string, string | undefined>>,
 ): Promise<number> {
   const { what, labs, dryRun: isDryRun } = options;
+  requireListed(labs);
   const access = connect(variables);
   const folder = privateFolderAt(options.private);
   const organization = chooseOrganization(folder, options);

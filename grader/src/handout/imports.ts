@@ -3,29 +3,30 @@ import { posix } from 'node:path';
 import { ts } from 'ts-morph';
 import type { Tree } from '../course/assignment-manifest.ts';
 
-/**
- * Finds the packages that the TypeScript files `entries` import, directly or through other files, including
- * types. `entryPoints`: the files behind `harness/…`.
- */
-export function importedPackages(
-  tree: Tree,
-  entries: Iterable<string>,
-  entryPoints: ReadonlyMap<string, string>,
-): Set<string> {
-  const packages = new Set<string>();
-  const seen = new Set<string>();
-  const visit = (path: string): void => {
-    if (seen.has(path)) return;
-    seen.add(path);
-    const text = tree.get(path)?.toString('utf8');
-    if (text === undefined) return;
-    for (const { fileName } of ts.preProcessFile(text).importedFiles) {
-      const entryPoint = entryPoints.get(fileName);
-      if (entryPoint !== undefined) visit(entryPoint);
-      else if (fileName.startsWith('.')) visit(posix.join(posix.dirname(path), fileName));
-      else if (!isBuiltin(fileName)) packages.add(/^(?:@[^/]+\/)?[^/]+/.exec(fileName)?.[0] ?? fileName);
-    }
-  };
-  for (const path of entries) visit(path);
-  return packages;
+function importsOf(path: string, content: Buffer): readonly string[] {
+  if (!/\.[cm]?[jt]sx?$/.test(path)) return [];
+  return ts
+    .preProcessFile(content.toString('utf8'), true, true)
+    .importedFiles.map(({ fileName }) => fileName);
+}
+
+/** The existing files that the file `path` imports, including types. */
+export function importedFiles(path: string, content: Buffer, exists: (path: string) => boolean): string[] {
+  return importsOf(path, content)
+    .filter((name) => name.startsWith('.'))
+    .flatMap((name) => {
+      const target = posix.join(posix.dirname(path), name);
+      const stem = target.replace(/\.[jt]s$/, '');
+      const others = ['.ts', '.tsx', '.d.ts', '.js', '.json', '/index.ts', '/index.js'];
+      return [target, ...others.map((ending) => stem + ending)].find(exists) ?? [];
+    });
+}
+
+/** The packages that some files import, including types. */
+export function importedPackages(tree: Tree): string[] {
+  return [...tree]
+    .flatMap(([path, content]) => importsOf(path, content))
+    .filter((name) => !name.startsWith('.') && !isBuiltin(name))
+    .map((name) => /^(?:@[^/]+\/)?[^/]+/.exec(name)?.[0] ?? name)
+    .filter((name) => name !== 'harness');
 }

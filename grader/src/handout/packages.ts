@@ -1,5 +1,8 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import * as z from 'zod';
 import { formatJson, parseJson } from '../files/json.ts';
+import { UsageError } from '../usage-error.ts';
 
 const Dependencies = z.record(z.string(), z.string());
 
@@ -7,11 +10,13 @@ const Package = z.looseObject({
   version: z.string(),
   license: z.string(),
   engines: z.record(z.string(), z.string()),
-  devDependencies: Dependencies,
+  dependencies: Dependencies.optional(),
+  devDependencies: Dependencies.optional(),
   allowScripts: z.record(z.string(), z.boolean()).optional(),
 });
 
 const LockEntry = z.looseObject({
+  version: z.string().optional(),
   resolved: z.string().optional(),
   link: z.boolean().optional(),
   dependencies: Dependencies.optional(),
@@ -31,31 +36,41 @@ export interface Packages {
 
 /**
  * Creates package.json and the lock file of an assignment repository. They contain the packages in `needed`,
- * their types and their dependencies, in the versions that are locked here. Throws if one of them is not
- * among the dependencies of this repository.
+ * their types and their dependencies, in the versions that are locked in `sources`. Packages that the tool
+ * doesn't have come from `courseLock`. Throws `UsageError` if they are not there either.
  */
 export function handoutPackages(
   sources: { readonly manifest: string; readonly lock: string },
   needed: Iterable<string>,
   scripts: Readonly<Record<string, string>>,
+  courseLock?: string,
 ): Packages {
   const own = parseJson(sources.manifest, 'package.json', Package);
   // Not the parsed version, to keep the order of keys.
   const raw: { packages: Record<string, Record<string, unknown>> } = JSON.parse(sources.lock);
   const lock = parseJson(sources.lock, 'package-lock.json', Lock);
   const wanted = new Set(needed);
-  const devDependencies = selectDependencies(own.devDependencies, wanted);
+  const devDependencies = selectDependencies({ ...own.dependencies, ...own.devDependencies }, wanted);
   const head = { name: 'distributed-systems-labs', version: own.version };
   const tail = { license: own.license, workspaces: ['harness'], devDependencies, engines: own.engines };
   const reached = findDependencies(lock.packages, Object.keys(devDependencies));
-  // Imported packages that package.json doesn't list must be dependencies of listed ones.
-  const missing = [...wanted].find((name) => !reached.has(`node_modules/${name}`));
-  if (missing !== undefined) {
-    throw new Error(`The assignment repository requires the package ${missing}. Add it to package.json.`);
+  const locked = new Map(Object.entries(raw.packages).filter(([path]) => reached.has(path)));
+  for (const name of [...wanted].filter((one) => !reached.has(`node_modules/${one}`)).sort()) {
+    for (const [path, entry] of lockedInCourse(name, courseLock)) {
+      const known = locked.get(path) ?? entry;
+      if (known.version !== entry.version)
+        throw new UsageError(
+          `A lab imports ${name}, which needs version ${entry.version} of ${path}. The tool needs ${known.version}: install that version in the course.`,
+        );
+      locked.set(path, known);
+      const direct = [name, typesOf(name)].find((one) => path === `node_modules/${one}`);
+      if (direct !== undefined) devDependencies[direct] = entry.version ?? '*';
+    }
   }
-  const entries = Object.entries(raw.packages)
-    .filter(([path]) => reached.has(path))
-    .map(([path, { funding: _, ...entry }]): [string, object] => [path, entry]);
+  const entries = [...locked].map(([path, { funding: _, devOptional: __, ...entry }]): [string, object] => [
+    path,
+    { ...entry, dev: true },
+  ]);
   const names = new Set(entries.map(([path]) => path.slice(path.lastIndexOf('node_modules/') + 13)));
   const allowScripts = Object.fromEntries(
     Object.entries(own.allowScripts ?? {}).filter(([name]) => names.has(name)),
@@ -74,6 +89,30 @@ export function handoutPackages(
       },
     }),
   };
+}
+
+/** The text of the lock file of a course, or of the project around it. */
+export function nearestLock(folder: string): string | undefined {
+  const path = join(folder, 'package-lock.json');
+  if (existsSync(path)) return readFileSync(path, 'utf8');
+  return dirname(folder) === folder ? undefined : nearestLock(dirname(folder));
+}
+
+/** The entries for a package, its types and their dependencies. Students download them from their own registry. */
+function lockedInCourse(name: string, lock: string | undefined): [string, LockEntry][] {
+  const packages = lock === undefined ? {} : parseJson(lock, 'package-lock.json', Lock).packages;
+  const isFromRegistry = (one: string): boolean => {
+    const entry = packages[`node_modules/${one}`];
+    return entry !== undefined && (entry.resolved === undefined || /^https?:.*\/-\//.test(entry.resolved));
+  };
+  if (!isFromRegistry(name))
+    throw new UsageError(
+      `A lab imports the package ${name}, which students can't install. Install it from a registry (\`npm install ${name}\`), or remove the import.`,
+    );
+  const reached = findDependencies(packages, [name, typesOf(name)].filter(isFromRegistry));
+  return Object.entries(packages)
+    .filter(([path]) => reached.has(path))
+    .map(([path, { resolved: _, ...entry }]) => [path, entry]);
 }
 
 /** Selects the dependencies in `needed` and their types. */

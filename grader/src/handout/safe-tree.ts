@@ -3,6 +3,7 @@ import type { Lab } from '../course/catalogue.ts';
 import { UsageError } from '../usage-error.ts';
 import { handoutTree } from './contents.ts';
 import { findLeaks, type Leak } from './leak-scan.ts';
+import { requireListed } from './listed-labs.ts';
 import { readSecrets } from './secrets.ts';
 
 const MAX_LEAKS = 60;
@@ -13,6 +14,7 @@ export async function safeHandoutTree(
   labs: readonly Lab[],
   privateFolder: string | undefined,
 ): Promise<Tree> {
+  requireListed(labs.map(({ manifest }) => Number(manifest.id.replace('lab', ''))));
   const tree = await handoutTree(root, labs);
   rejectLeaks(findLeaks(tree, readSecrets(root, privateFolder)));
   return tree;

@@ -4,14 +4,14 @@ import { join } from 'node:path';
 import * as z from 'zod';
 import { generateSkeleton, solutionParts } from '../authoring/generate-skeleton.ts';
 import { readMutants } from '../authoring/mutants.ts';
-import { starterFiles } from '../authoring/skeletons.ts';
 import { sha256 } from '../course/assignment-manifest.ts';
-import { labNumbers, privateFolder, readLab } from '../course/catalogue.ts';
+import { type Lab, privateFolder } from '../course/catalogue.ts';
 import { readExactFile, type ValidationErrors } from '../files/csv.ts';
 import { parseJson } from '../files/json.ts';
 import { listFiles } from '../files/list.ts';
 import { UsageError } from '../usage-error.ts';
 import { isCommonCode } from './common-code.ts';
+import { scannedLabs } from './scanned-labs.ts';
 import { SEQUENCE_LENGTH, sequencesOf, words } from './words.ts';
 
 /** Even common code is not a coincidence if this many words are equal. */
@@ -35,7 +35,7 @@ export interface Secrets {
 const PublishedCode = z.array(z.strictObject({ words: z.string().min(1), why: z.string().min(1) }));
 const PUBLISHED_CODE = 'handed-out.json';
 
-/** Reads the secrets of the staff checkout `root`, and of the private folder `people` if it exists. */
+/** Reads the secrets of the course `root`, and of the private folder `people` if it exists. */
 export function readSecrets(root: string, people: string | undefined): Secrets {
   const short = new Map<string, string>();
   const common = new Map<string, string>();
@@ -49,7 +49,7 @@ export function readSecrets(root: string, people: string | undefined): Secrets {
     for (const length of lengths) for (const sequence of sequencesOf(list, length)) published.add(sequence);
   };
   const base = join(root, 'solutions-private');
-  const { given, generated } = starterFiles();
+  const { labs, given, generated } = scannedLabs(root);
   for (const path of listFiles(base)) {
     const content = readFileSync(join(base, path));
     const text = content.toString('utf8');
@@ -94,7 +94,7 @@ export function readSecrets(root: string, people: string | undefined): Secrets {
   for (const path of listFiles(join(root, 'skeletons'))) {
     phrases.delete(gitHash(readFileSync(join(root, 'skeletons', path))));
   }
-  addChecks(phrases);
+  addChecks(phrases, labs);
   if (people !== undefined && existsSync(people)) addPeople(phrases, people);
   return {
     sequences: new Map([
@@ -108,8 +108,7 @@ export function readSecrets(root: string, people: string | undefined): Secrets {
 }
 
 /** Adds ids, titles and hints of hidden checks, and names and titles of mutants, unless a public check has the same. */
-function addChecks(phrases: Map<string, string>): void {
-  const labs = labNumbers().map(readLab);
+function addChecks(phrases: Map<string, string>, labs: readonly Lab[]): void {
   const known = new Set(
     labs.flatMap(({ expected }) =>
       expected.flatMap(({ hidden, id, title, hint }) => (hidden ? [] : [id, title, hint])),
@@ -126,7 +125,7 @@ function addChecks(phrases: Map<string, string>): void {
       add(hint, `the hint of the hidden check ${id}`);
     }
     // Students could use this hash to verify guesses about hidden checks.
-    phrases.set(lab.hash, `the hash of all checks of ${lab.manifest.id}`);
+    if (lab.staff) phrases.set(lab.hash, `the hash of all checks of ${lab.manifest.id}`);
     if (!lab.staff || !existsSync(join(privateFolder(lab), 'mutants'))) continue;
     for (const { name, title } of readMutants(lab)) {
       add(name, `the name of the mutant ${name}`);

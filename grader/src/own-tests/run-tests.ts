@@ -49,11 +49,15 @@ function runVitest(folder: string, except: readonly string[]): Promise<boolean> 
     dirname(createRequire(join(root, 'package.json')).resolve('vitest/package.json')),
     'vitest.mjs',
   );
-  const config = join(root, 'grader', 'vitest', 'own-tests.config.ts');
+  const config = join(root, 'grader', 'vitest', 'own-tests.config.mjs');
   const excluded = except.map((path) => `--exclude=${path.replace(/[()[\]{}*?!]/g, '\\$&')}`);
-  const child = spawn(process.execPath, [vitest, 'run', '--config', config, '--root', folder, ...excluded], {
-    stdio: 'inherit',
-  });
+  const child = spawn(
+    process.execPath,
+    [vitest, 'run', '--config', config, '--configLoader=native', '--root', folder, ...excluded],
+    {
+      stdio: 'inherit',
+    },
+  );
   return new Promise((done, fail) => {
     child.once('error', fail);
     child.once('exit', (code) => done(code === 0));

@@ -8,9 +8,11 @@ import { ClusterJob } from '../cluster/records.ts';
 import { lineReader } from '../judge/line-reader.ts';
 import { RECORD_FD } from '../run/write-record.ts';
 
-if (process.argv[2] === 'node') await runNode(author);
-else {
+async function coordinate(): Promise<void> {
   // Windows can't close half of a pipe, and may report its end as an error, so the job ends with a line break.
   const job = ClusterJob.parse(JSON.parse(lineReader(RECORD_FD)() ?? ''));
   process.exit(await (job.load ? measureLoad : runCluster)(job, author));
 }
+
+// Not awaited, because students get this file in a CommonJS bundle.
+void (process.argv[2] === 'node' ? runNode(author) : coordinate());

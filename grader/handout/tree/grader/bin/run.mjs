@@ -8,6 +8,8 @@ if (!existsSync(join(root, 'node_modules', 'esbuild'))) {
   console.error('The packages are not installed yet. Run this first:  npm ci');
   process.exit(2);
 }
+// This repository is the course, also if a command of another one started this.
+delete process.env.DS_LABS_COURSE;
 const { load } = createRequire(import.meta.url)(join(root, 'dist', 'code-cache.cjs'));
 const use = process.argv.includes('--check') ? 'check' : 'all';
 const { runCli } = load(join(root, 'dist', 'cli.cjs'), use);

@@ -1,0 +1,18 @@
+import { join } from 'node:path';
+import { defineConfig } from 'vitest/config';
+
+const root = join(import.meta.dirname, '..');
+
+/**
+ * The labs' checks as Vitest tests, for the editor: each check is a test of the same id, run against the skeleton
+ * folder of its lab or the folder that LAB_IMPL names. Points come from `npm run labN -- --check` alone.
+ */
+export default defineConfig({
+  resolve: { alias: { 'harness/author': join(root, 'harness/author.mjs') } },
+  test: {
+    root,
+    include: ['labs/*/checks/*.check.ts'],
+    setupFiles: [join(root, 'dist/vitest-setup.mjs')],
+    testTimeout: 60_000,
+  },
+});
