@@ -13,6 +13,7 @@ import {
 } from 'harness/runtime';
 import * as z from 'zod';
 import type { Lab } from '../course/catalogue.ts';
+import { commandLine } from '../course/command-line.ts';
 import { readJson } from '../files/json.ts';
 import { writeFile } from '../files/write.ts';
 import { readWithNotices } from '../judging/student-files.ts';
@@ -38,7 +39,7 @@ export async function runAsCluster(
   const [problem] = bundle.problems;
   if (problem !== undefined) {
     throw new UsageError(
-      `${problem.path}:${problem.line} ${plainText(problem.message)}\nFix it first:  npm run ${manifest.id} -- --check`,
+      `${problem.path}:${problem.line} ${plainText(problem.message)}\nFix it first:  ${commandLine(manifest.id, '--check')}`,
     );
   }
   const home = mkdtempSync(join(tmpdir(), 'lab-cluster-'));

@@ -1,4 +1,5 @@
 import type { ArgumentsCamelCase, Argv, InferredOptionTypes, Options } from 'yargs';
+import { commandPrefix } from '../course/command-line.ts';
 import { UsageError } from '../usage-error.ts';
 
 /** Missing from the types of yargs. */
@@ -49,8 +50,10 @@ export function addCommands(
 ): void {
   for (const one of commands) {
     const [name = '', ...positionals] = one.name.split(' ');
-    const words = group === undefined ? [name, '--'] : [group, '--', ...(name === '$0' ? [] : [name])];
-    const typed = `npm run ${words.join(' ')}`;
+    const typed = [
+      commandPrefix(group ?? name),
+      ...(group === undefined || name === '$0' ? [] : [name]),
+    ].join(' ');
     if (name === '$0') parser.usage(`${typed} [options]\n\n${one.purpose}`);
     parser.command(
       // Arguments are optional for yargs, because it doesn't name a missing one.

@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { appendFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { type Lab, labNumbers, readLab, skeletonFolder } from '../course/catalogue.ts';
+import { commandLine } from '../course/command-line.ts';
 import { parseLabs } from '../course/parse-labs.ts';
 import type { Course } from '../course/policy/course.ts';
 import { OLD_FEEDBACK_FILES } from '../deprecated/command-line.ts';
@@ -96,7 +97,7 @@ async function checkLab(lab: Lab, course: Course): Promise<Result> {
     isReport: true,
     paper,
     source: sourceOf(folder, lab),
-    again: (check) => `npm run ${lab.manifest.id} -- --check --only ${check}`,
+    again: (check) => commandLine(lab.manifest.id, `--check --only ${check}`),
   });
   console.log(withoutCommands(`\n${shown}`));
   return result;

@@ -1,4 +1,5 @@
-import { chosenLabs } from '../course/parse-labs.ts';
+import { labNumbers } from '../course/catalogue.ts';
+import { parseLabs } from '../course/parse-labs.ts';
 import { privateFolderAt, privateFolderPath } from '../gradebook/location.ts';
 import { readCourseOf } from '../gradebook/policy.ts';
 import { UsageError } from '../usage-error.ts';
@@ -53,7 +54,9 @@ export async function gradeWhat(options: WhatOptions): Promise<number> {
     }
     case 'seeds': {
       const { drawSeeds } = await import('../grading/seeds.ts');
-      const labs = chosenLabs(options.labs).map(({ manifest }) => manifest.id);
+      const labs = (options.labs === undefined ? labNumbers() : parseLabs(options.labs)).map(
+        (number) => `lab${number}`,
+      );
       const folder = privateFolderAt(options.private);
       drawSeeds(folder, labs);
       console.log(`${folder} has secret seeds for ${labs.join(', ')}.`);

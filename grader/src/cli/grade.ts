@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import type { Lab } from '../course/catalogue.ts';
-import { chosenLabs } from '../course/parse-labs.ts';
+import { gradingLabs } from '../course/parse-labs.ts';
 import type { Course } from '../course/policy/course.ts';
 import { type Audience, shownTo, writeForStudent } from '../deprecated/audience.ts';
 import { withOldFields } from '../deprecated/result-fields.ts';
@@ -48,7 +48,10 @@ export interface GradeOptions {
  * the exit code.
  */
 export async function gradeCommand(course: Course, options: GradeOptions): Promise<number> {
-  const labs = chosenLabs(options.labs);
+  return gradingLabs(options.labs, (labs) => gradeAll(course, labs, options));
+}
+
+async function gradeAll(course: Course, labs: readonly Lab[], options: GradeOptions): Promise<number> {
   for (const path of options.submissions) kindOf(path);
   if (options.sandbox !== 'none') checkPermissions(options.submissions);
   const store = options.out === undefined ? undefined : ResultStore.at(options.out);

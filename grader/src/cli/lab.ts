@@ -4,7 +4,9 @@ import { join, resolve } from 'node:path';
 import { readOriginals, type Trace } from 'harness/runtime';
 import type { ArgumentsCamelCase, InferredOptionTypes } from 'yargs';
 import * as z from 'zod';
+import { builtPart } from '../course/built-labs.ts';
 import { type Lab, labNumbers, privateFolder, readLab, skeletonFolder } from '../course/catalogue.ts';
+import { commandLine } from '../course/command-line.ts';
 import { readCourseHere } from '../course/course-here.ts';
 import type { Course } from '../course/policy/course.ts';
 import { wasJudged } from '../judging/final.ts';
@@ -105,6 +107,8 @@ export function labCommands(): Command[] {
         // Compiling a schema takes longer than parsing the few values of a check with it.
         z.config({ jitless: true });
         const lab = readLab(number);
+        // Otherwise, broken labels would be reported only once a check fails.
+        builtPart(lab.manifest.folder, 'labels');
         const own: unknown = { ...args }[`own-${lab.manifest.builtOn?.lab}`];
         return labCommand(lab, readCourseHere(), {
           ...args,
@@ -242,7 +246,7 @@ function checkOf(lab: Lab, course: Course, folder: string, options: LabOptions):
       again,
       source: sourceOf(folder, lab),
       labels: (trace: Trace) => messageLabels(lab.manifest, messagesIn(trace)),
-      example: lab.manifest.example && `npm run ${lab.manifest.id} -- --example`,
+      example: lab.manifest.example && commandLine(lab.manifest.id, '--example'),
       hasOtherRuns: options.deep === true || (options.seed ?? lab.manifest.seed) !== lab.manifest.seed,
       verbose: options.verbose || options.replay !== undefined,
       ms: performance.now() - start,
@@ -288,5 +292,5 @@ function commandFor(lab: Lab, options: LabOptions, mode: string): string {
     options.own === undefined
       ? ''
       : ` --own-${lab.manifest.builtOn?.lab}${options.own && ` ${quote(options.own)}`}`;
-  return `npm run ${lab.manifest.id} ${separator()} ${mode}${impl}${own}`;
+  return commandLine(lab.manifest.id, `${mode}${impl}${own}`, separator());
 }

@@ -2,6 +2,7 @@ import { createRequire } from 'node:module';
 import vm from 'node:vm';
 import { bundleSubmission, SourceMap, SUBMISSION_URL, submissionFrames } from 'harness/runtime';
 import type { Lab } from '../course/catalogue.ts';
+import { commandLine } from '../course/command-line.ts';
 import { readWithNotices } from '../judging/student-files.ts';
 import { plainText } from '../plain-text.ts';
 import { UsageError } from '../usage-error.ts';
@@ -25,7 +26,7 @@ export async function serve(
   const port = Number(given);
   if (server === undefined || !/^\d{1,5}$/.test(given ?? '') || port > 65_535 || rest.length > 0) {
     throw new UsageError(
-      `--serve requires a server (${names.join(', ')}) and a port:  npm run ${id} -- --serve ${names[0]} 8080`,
+      `--serve requires a server (${names.join(', ')}) and a port:  ${commandLine(id, '--serve')} ${names[0]} 8080`,
     );
   }
   const path = exports[server.start] ?? '';

@@ -4,8 +4,13 @@ import { courseRoot, hasCourse, isCourseEntered } from 'harness/runtime';
 
 /** What the user types to run a command: the npm script if the course has one, otherwise the tool itself. */
 export function commandLine(name: string, args = '', separator = '--'): string {
-  if (hasScript(name)) return args === '' ? `npm run ${name}` : `npm run ${name} ${separator} ${args}`;
-  return `npx ds-labs ${name} ${args}`.trimEnd();
+  return `${commandPrefix(name, args === '' ? '' : separator)} ${args}`.trimEnd();
+}
+
+/** What comes before the arguments of a command. */
+export function commandPrefix(name: string, separator = '--'): string {
+  if (hasScript(name)) return `npm run ${name} ${separator}`;
+  return `${isCourseEntered() ? 'npx ds-labs' : 'node grader/bin/run.mjs'} ${name}`;
 }
 
 function hasScript(name: string): boolean {

@@ -1,4 +1,5 @@
 import { UsageError } from '../usage-error.ts';
+import { BrokenLab } from './built-labs.ts';
 import { type Lab, labNumbers, readLab } from './catalogue.ts';
 
 /** Parses lab numbers such as `1,2` or `lab1,lab2`. Throws `UsageError` for unknown labs. */
@@ -17,4 +18,35 @@ export function parseLabs(text: string): number[] {
 /** The labs named by an option `--lab`. Without it, all labs of this checkout. */
 export function chosenLabs(text: string | undefined): Lab[] {
   return (text === undefined ? labNumbers() : parseLabs(text)).map(readLab);
+}
+
+/** Like `chosenLabs`, but a broken lab throws only if it was named. The caller must print `problems` and exit with 2 if there are any. */
+export function workingLabs(text?: string): { readonly labs: Lab[]; readonly problems: string[] } {
+  if (text !== undefined) return { labs: chosenLabs(text), problems: [] };
+  const labs: Lab[] = [];
+  const problems: string[] = [];
+  for (const number of labNumbers()) {
+    try {
+      labs.push(readLab(number));
+    } catch (error) {
+      if (!(error instanceof BrokenLab)) throw error;
+      problems.push(error.message);
+    }
+  }
+  return { labs, problems };
+}
+
+/** Grades the labs that work, and then fails for the broken ones. */
+export async function gradingLabs(
+  text: string | undefined,
+  grade: (labs: Lab[]) => Promise<number>,
+): Promise<number> {
+  const { labs, problems } = workingLabs(text);
+  if (problems.length === 0) return grade(labs);
+  try {
+    if (labs.length > 0) await grade(labs);
+  } finally {
+    for (const problem of problems) console.error(`Not graded: ${problem}`);
+  }
+  return 2;
 }

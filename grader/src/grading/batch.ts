@@ -1,8 +1,8 @@
 import { existsSync, statSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join, resolve } from 'node:path';
-import type { Lab } from '../course/catalogue.ts';
-import { chosenLabs } from '../course/parse-labs.ts';
+import { type Lab, labNumbers } from '../course/catalogue.ts';
+import { gradingLabs } from '../course/parse-labs.ts';
 import { type Course, hasDates } from '../course/policy/course.ts';
 import { readTableFile, tableFiles, type ValidationErrors } from '../files/csv.ts';
 import { makeFolder } from '../files/write.ts';
@@ -52,12 +52,18 @@ interface BatchOptions {
 
 /**
  * `npm run grade -- batch`: grades all rows of submissions.csv in parallel. Each result is written at once,
- * so that an interrupted run can continue. Returns exit code 0 if every row has a final result, otherwise 1.
+ * so that an interrupted run can continue. Returns exit code 0 if every row has a final result, 2 if a lab
+ * is broken or missing, otherwise 1.
  */
 export async function batch(course: Course, options: BatchOptions): Promise<number> {
+  return gradingLabs(options.labs, (labs) => gradeRows(course, labs, options));
+}
+
+async function gradeRows(course: Course, chosen: readonly Lab[], options: BatchOptions): Promise<number> {
   const folder = privateFolderAt(options.private);
-  const labs = new Map(chosenLabs(options.labs).map((lab) => [lab.manifest.id, lab]));
-  const pushes = readRows(folder, course).filter((row) => labs.has(row.lab));
+  const labs = new Map(chosen.map((lab) => [lab.manifest.id, lab]));
+  const submitted = readRows(folder, course);
+  const pushes = submitted.filter((row) => labs.has(row.lab));
   const all = oncePerCommit(pushes);
   const sources = rowsToGradeFirst(folder, course, options);
   const counting = new Set(pushes.filter(({ source }) => sources.has(source)).map(resultKey));
@@ -130,7 +136,13 @@ export async function batch(course: Course, options: BatchOptions): Promise<numb
   }
   const code = progress.close();
   for (const line of describeChanges(store, pseudonymOf)) console.log(line);
-  return code;
+  const lost = new Set(options.labs === undefined ? submitted.map((row) => row.lab) : []);
+  for (const number of labNumbers()) lost.delete(`lab${number}`);
+  for (const id of lost)
+    console.error(
+      `Not graded: ${id} has submissions, but no folder in labs/. Restore it, or choose labs with --lab.`,
+    );
+  return lost.size > 0 ? 2 : code;
 }
 
 /** The ungraded rows that count. Without `counted`, grading doesn't need a roster or dates, so there may be none. */

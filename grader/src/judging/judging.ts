@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { NotExamined, type Outcome } from 'harness/runtime';
 import type { ExpectedCheck, Lab } from '../course/catalogue.ts';
+import { commandLine } from '../course/command-line.ts';
 import type { Course } from '../course/policy/course.ts';
 import { TOOL } from '../course/tool.ts';
 import { UsageError } from '../usage-error.ts';
@@ -121,7 +122,7 @@ function replayed(
   { lab: id, check, isOutdated, hasOtherDelays }: SavedFailure,
 ): readonly ExpectedCheck[] {
   if (id !== lab.manifest.id)
-    throw new UsageError(`This is a failure of ${id}. Repeat it with:  npm run ${id} -- --replay …`);
+    throw new UsageError(`This is a failure of ${id}. Repeat it with:  ${commandLine(id, '--replay')} …`);
   const chosen = lab.expected.filter((one) => one.id === check);
   if (chosen.length === 0)
     throw new UsageError(`This is a failure of the check ${check}, which is not in this repository.`);

@@ -1,6 +1,7 @@
 import { relative, sep } from 'node:path';
 import { inspectStructure, type Problem, type SourceFile } from 'harness/runtime';
 import { type Lab, readLab, skeletonFolder } from '../course/catalogue.ts';
+import { commandLine } from '../course/command-line.ts';
 import { UsageError } from '../usage-error.ts';
 import { readStudentFiles } from './student-files.ts';
 import { findTypeErrors } from './type-errors.ts';
@@ -50,5 +51,5 @@ function unfit(
   lab: string,
   folder: string,
 ) {
-  return `Your ${lab} in ${folder} has an error: ${path}:${line} ${message}\nFix it first:  npm run ${lab} -- --check`;
+  return `Your ${lab} in ${folder} has an error: ${path}:${line} ${message}\nFix it first:  ${commandLine(lab, '--check')}`;
 }

@@ -1,5 +1,6 @@
 import { inspect } from 'node:util';
 import type { Lab } from '../course/catalogue.ts';
+import { commandLine } from '../course/command-line.ts';
 import { formatFailure } from '../judging/failure-text.ts';
 import type { SavedFailure } from '../judging/saved-failures.ts';
 import { plainText } from '../plain-text.ts';
@@ -32,7 +33,7 @@ export function exportTest(lab: Lab, saved: SavedFailure): string {
     ...plainText(formatFailure(saved.failure))
       .split('\n')
       .map((line) => `//   ${line}`),
-    `// Save this as skeletons/${folder}/${check.id}.test.ts, and run:  npm run ${id} -- --test`,
+    `// Save this as skeletons/${folder}/${check.id}.test.ts, and run:  ${commandLine(id, '--test')}`,
     "import { scenariosOf } from 'harness/author';",
     ...source.imports,
     '',

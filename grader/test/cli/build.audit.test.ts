@@ -1,4 +1,4 @@
-import { cpSync, readFileSync, statSync, symlinkSync, utimesSync } from 'node:fs';
+import { cpSync, statSync, symlinkSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, it } from 'vitest';
@@ -15,10 +15,11 @@ async function describeLab3(): Promise<string> {
 
 it('builds dist/ again only after a source has changed', async () => {
   for (const name of [
-    'grader/bin',
-    'grader/src',
-    'grader/bench',
-    'grader/demo-term',
+    'grader',
+    'tsconfig.json',
+    'LICENSE',
+    '.npmrc',
+    '.editorconfig',
     'harness',
     'labs',
     'dist',
@@ -38,8 +39,11 @@ it('builds dist/ again only after a source has changed', async () => {
   await describeLab3();
   expect(statSync(stamp).mtimeMs).toBe(before);
 
-  setStampTime(0);
   replaceIn(copy, 'labs/lab3-failure-detector/lab.ts', "title: 'Failure Detector", "title: 'New title");
   expect(await describeLab3()).toMatch(/^Lab 3: New title/);
-  expect(readFileSync(join(copy, 'dist/labs/lab3-failure-detector.json'), 'utf8')).toContain('New title');
+  expect(statSync(stamp).mtimeMs).toBe(before);
+
+  setStampTime(0);
+  replaceIn(copy, 'grader/src/cli/describe.ts', "'Parts'", "'New heading'");
+  expect(await describeLab3()).toContain('New heading');
 });

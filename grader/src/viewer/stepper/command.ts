@@ -1,6 +1,7 @@
 import { readFileSync, watch } from 'node:fs';
 import { builtFile } from 'harness/runtime';
 import type { Lab } from '../../course/catalogue.ts';
+import { commandLine } from '../../course/command-line.ts';
 import type { SavedFailure } from '../../judging/saved-failures.ts';
 import { plainText } from '../../plain-text.ts';
 import { UsageError } from '../../usage-error.ts';
@@ -84,7 +85,7 @@ function beginningOf(lab: Lab, { from, only }: StepperOptions): Beginning {
   }
   if (from.lab !== lab.manifest.id)
     throw new UsageError(
-      `This is a run of ${from.lab}. Open it with:  npm run ${from.lab} -- --explore --from …`,
+      `This is a run of ${from.lab}. Open it with:  ${commandLine(from.lab, '--explore')} --from …`,
     );
   const { replay, run } = from.failure;
   if (replay?.path === undefined && run?.trace?.untimed !== true) {
