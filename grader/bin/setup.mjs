@@ -1,9 +1,11 @@
 // `npm run setup`: installs the programs that tests and grading need, if they are missing.
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { delimiter, join } from 'node:path';
-import { root } from './build.mjs';
+import { createRequire } from 'node:module';
+import { delimiter, dirname, join } from 'node:path';
 import { findChromium } from './chromium.mjs';
+
+const PLAYWRIGHT = dirname(createRequire(import.meta.url).resolve('playwright-core/package.json'));
 
 const PROGRAMS = [
   {
@@ -13,8 +15,7 @@ const PROGRAMS = [
     apt: 'chromium',
     manually: { linux: 'sudo apt-get install chromium', darwin: 'brew install --cask chromium' },
     /** For machines without apt, or without the right to use it. */
-    installForUser: () =>
-      run(process.execPath, join(root, 'node_modules', 'playwright-core', 'cli.js'), 'install', 'chromium'),
+    installForUser: () => run(process.execPath, join(PLAYWRIGHT, 'cli.js'), 'install', 'chromium'),
   },
   {
     name: 'bubblewrap (the jail for grading)',

@@ -49,6 +49,7 @@ export {
   isCourseEntered,
   toolRoot,
 } from './load/source/installation.ts';
+export { packageFolder } from './load/source/packages.ts';
 export { canonicalCode, isSameCode } from './load/source/same-code.ts';
 export {
   isCode,

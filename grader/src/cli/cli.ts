@@ -7,6 +7,7 @@ import { readCourseHere } from '../course/course-here.ts';
 import { parseLabs } from '../course/parse-labs.ts';
 import { commitDate, movedToReport, OLD_GRADE_COMMANDS, OLD_OPTIONS } from '../deprecated/command-line.ts';
 import { UsageError } from '../usage-error.ts';
+import { aboutTool } from './about.ts';
 import { addCommands, type Command, command, flag, integer, text } from './command.ts';
 import { labCommands } from './lab.ts';
 import { recoverOptions } from './npm-options.ts';
@@ -20,6 +21,23 @@ async function policyAt(folder: string | undefined) {
 }
 
 const COMMANDS: readonly Command[] = [
+  command({
+    name: 'init <folder>',
+    purpose: 'Staff: creates a course with the five labs. Updating the tool never changes its files.',
+    example: 'my-course --staff ../distributed-systems-labs',
+    options: () => ({
+      folder: { ...text('A new or empty folder'), demandOption: true },
+      staff: text('Copy the labs from this staff checkout, with their solutions and hidden checks'),
+    }),
+    run: async ({ folder, staff }) => (await import('./init.ts')).initCommand(folder, staff),
+  }),
+  command({
+    name: 'setup',
+    purpose: 'Staff: installs missing programs, such as bubblewrap for the jail and Chromium for PDF files.',
+    example: '',
+    options: () => ({}),
+    run: async () => (await import('./setup.ts')).setupCommand(),
+  }),
   command({
     name: 'demo [what]',
     purpose:
@@ -293,21 +311,8 @@ const COMMANDS: readonly Command[] = [
       allow({ only }, 'bugs', 'watch', 'lines');
       allow({ seeds, budget }, 'bugs');
       const labs = lab === undefined ? undefined : parseLabs(lab);
-      const benchmarks = {
-        check: async () => (await import('../../bench/commands.ts')).benchCheck(labs, against),
-        bugs: async () => (await import('../../bench/bugs.ts')).benchBugs({ labs, only, seeds, budget }),
-        watch: async () => (await import('../../bench/watch.ts')).benchWatch(only),
-        lines: async () => (await import('../../bench/lines.ts')).benchLines(labs, only),
-        start: async () => (await import('../../bench/commands.ts')).benchStart(),
-        grade: async () => (await import('../../bench/commands.ts')).benchGrade(),
-        sim: async () => (await import('../../bench/sim.ts')).benchSim(),
-        explore: async () => (await import('../../bench/explore.ts')).benchExplore(),
-        linearizability: async () => (await import('../../bench/linearizability.ts')).benchLinearizability(),
-        loops: async () => (await import('../../bench/loops.ts')).benchLoops(),
-        gradebook: async () =>
-          (await import('../../bench/gradebook.ts')).benchGradebook({ students, against }),
-      };
-      return benchmarks[what]();
+      const { benchCommand } = await import('./bench.ts');
+      return benchCommand(what, { students, against, labs, only, seeds, budget });
     },
   }),
 ];
@@ -322,6 +327,11 @@ export async function execute(
     exitCode = code;
   };
   const commands = [...(hasCourse() ? labCommands() : []), ...COMMANDS].map(change);
+  const answer = aboutTool(commands, args);
+  if (answer !== undefined) {
+    console.log(answer);
+    return 0;
+  }
   const parser = yargs([...recoverOptions(commands, args)])
     .parserConfiguration({
       'duplicate-arguments-array': true,

@@ -1,9 +1,11 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import * as z from 'zod';
 import { applyMutant, readMutants } from '../authoring/mutants.ts';
 import { FULL_POINTS, privateFolder, readLab } from '../course/catalogue.ts';
 import type { Course } from '../course/policy/course.ts';
+import { readJson } from '../files/json.ts';
 import { judgeSubmission } from '../judging/judging.ts';
 import type { Result } from '../judging/schema.ts';
 import { readStudentFiles } from '../judging/student-files.ts';
@@ -16,7 +18,8 @@ import { writePicturePage } from '../viewer/failure-page/write.ts';
 import { sourceOf } from './lab.ts';
 
 const LAB = 4;
-const MUTANT = 'lowest-round-wins';
+/** It is in the lab's private folder, because the names of seeded bugs are secret. */
+const Demo = z.strictObject({ mutant: z.string() });
 
 /**
  * Checks a submission with a bug, then the reference solution, prints both results, and writes a page about the bug. Returns the
@@ -28,8 +31,10 @@ export async function demo(course: Course): Promise<number> {
     throw new UsageError('The demo needs the reference solutions, which are not in this repository.');
   }
   const paper = paperOf(process.stdout);
-  const mutant = readMutants(lab).find(({ name }) => name === MUTANT);
-  if (mutant === undefined) throw new Error(`lab ${LAB} has no mutant ${MUTANT}`);
+  const file = join(privateFolder(lab), 'demo.json');
+  const chosen = readJson(file, Demo).mutant;
+  const mutant = readMutants(lab).find(({ name }) => name === chosen);
+  if (mutant === undefined) throw new UsageError(`${file}: Lab ${LAB} has no mutant ${chosen}.`);
   const buggy = mkdtempSync(join(tmpdir(), 'lab-demo-'));
   try {
     applyMutant(lab, mutant, buggy);

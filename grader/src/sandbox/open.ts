@@ -1,8 +1,6 @@
-import { realpathSync } from 'node:fs';
-import { join } from 'node:path';
-import { toolRoot } from 'harness/runtime';
 import { UsageError } from '../usage-error.ts';
 import { probeJail, QUICK_PROBES, suggestFixes } from './doctor.ts';
+import { findPackages } from './packages.ts';
 import { findUnreadable, permissionAdvice } from './permissions.ts';
 import { NoJail, openJail, openWithoutJail, type Sandbox } from './sandbox.ts';
 
@@ -21,7 +19,7 @@ export async function withSandbox<T>(
 
 async function openSandbox(kind: Sandbox['kind']): Promise<Sandbox> {
   if (kind === 'none') return openWithoutJail();
-  const packages = realpathSync(join(toolRoot(), 'node_modules'));
+  const packages = findPackages().modules;
   const unreadable = findUnreadable(packages);
   if (unreadable !== undefined)
     throw new UsageError(`The jail can't read ${unreadable}.\n${permissionAdvice(packages)}`);

@@ -7,9 +7,7 @@ import {
   mkdirSync,
   mkdtempSync,
   readdirSync,
-  realpathSync,
   rmSync,
-  statSync,
   symlinkSync,
   writeFileSync,
 } from 'node:fs';
@@ -17,6 +15,7 @@ import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { builtFile, cleanUpAtExit, courseRoot, toolRoot } from 'harness/runtime';
 import { isRunning } from '../files/write.ts';
+import { findPackages, linkNestedPackages } from './packages.ts';
 import { MODULES, SOURCE_FILE, SOURCE_FOLDER } from './recipe.ts';
 
 /** A copy of the files that programs in a jail need. Any user can read it, and it contains no secrets. */
@@ -51,6 +50,7 @@ const GITCONFIG = '[safe]\n\tdirectory = *\n';
  */
 export function makeStage(jailed: boolean): Stage {
   const root = toolRoot();
+  const packages = findPackages();
   removeAbandoned();
   const tree = mkdtempSync(join(tmpdir(), `${PREFIX}${process.pid}-`));
   const remove = () => {
@@ -77,7 +77,7 @@ export function makeStage(jailed: boolean): Stage {
   writeFileSync(join(tree, 'etc/hosts'), HOSTS);
   writeFileSync(join(tree, 'etc/gitconfig'), GITCONFIG);
   // There are too many packages to copy: the jail mounts them. Without a jail, a link is enough.
-  const modules = realpathSync(join(root, 'node_modules'));
+  const { modules } = packages;
   if (jailed) mkdirSync(join(tree, 'node_modules'));
   else symlinkSync(modules, join(tree, 'node_modules'));
   for (const path of [MODULES, SOURCE_FOLDER]) mkdirSync(join(tree, path), { recursive: true });
@@ -88,7 +88,8 @@ export function makeStage(jailed: boolean): Stage {
     copyNode(join(tree, 'node'));
     node = '/box/node/bin/node';
   }
-  if (jailed) makeReadable(tree);
+  linkNestedPackages(packages, tree);
+  setPermissions(tree, jailed);
   return { tree, modules, node, remove };
 }
 
@@ -116,11 +117,14 @@ function removeAbandoned(): void {
   }
 }
 
-/** Makes all files readable, regardless of the umask of the checkout. */
-function makeReadable(tree: string): void {
-  chmodSync(tree, 0o755);
-  for (const name of readdirSync(tree, { recursive: true, encoding: 'utf8' })) {
-    const { mode } = statSync(join(tree, name));
-    chmodSync(join(tree, name), mode | 0o444 | ((mode & 0o100) === 0 ? 0 : 0o111));
-  }
+/**
+ * Copies keep the permissions of their originals. The owner must be able to delete those of a read-only installation, and
+ * the jail must be able to read them whatever the umask was.
+ */
+function setPermissions(path: string, jailed: boolean): void {
+  const stat = lstatSync(path);
+  if (stat.isSymbolicLink()) return;
+  const forAll = (stat.mode & 0o100) === 0 ? 0o444 : 0o555;
+  chmodSync(path, stat.mode | 0o200 | (jailed ? forAll : 0));
+  if (stat.isDirectory()) for (const name of readdirSync(path)) setPermissions(join(path, name), jailed);
 }

@@ -6,6 +6,7 @@ import { execa } from 'execa';
 import { deleteFolder } from '../system/locked-files.ts';
 import { NotExamined, type Problem } from './problem.ts';
 import { toolRoot } from './source/installation.ts';
+import { packageFolder } from './source/packages.ts';
 import { isCode, type Submission } from './source/submission.ts';
 
 /** Stops a type check that would never end, in ms. The reference takes less than a second. */
@@ -47,7 +48,7 @@ function createConfig({ folder, files }: Submission, { node = false, only }: Typ
     extends: join(root, 'tsconfig.json'),
     compilerOptions: {
       types: node ? ['node'] : [],
-      typeRoots: node ? [join(root, 'node_modules/@types')] : [],
+      typeRoots: node ? [dirname(packageFolder('@types/node'))] : [],
       noEmit: true,
       paths: {
         'harness/student': [join(root, 'harness/src/student.ts')],
@@ -93,8 +94,8 @@ async function runTsc(
 
 /** The path of the native compiler. Killing the script that normally starts it would leave the compiler running. */
 function findCompiler(): string {
-  const require = createRequire(join(toolRoot(), 'package.json'));
-  const folder = dirname(require.resolve('typescript/package.json'));
+  const folder = packageFolder('typescript');
+  const require = createRequire(join(folder, 'package.json'));
   const { default: getExePath }: { readonly default: () => string } = require(
     join(folder, 'lib/getExePath.js'),
   );

@@ -1,0 +1,33 @@
+/** The entry point of dist/bench.cjs. The package leaves it out, because benchmarks name seeded bugs and edit solutions. */
+import type { BenchOptions } from '../src/cli/bench.ts';
+import { UsageError } from '../src/usage-error.ts';
+
+/** Returns the exit code. */
+export async function runBench(
+  what: string,
+  { students, against, labs, only, seeds, budget }: BenchOptions,
+): Promise<number> {
+  const benchmarks: Record<string, () => Promise<number>> = {
+    check: async () => (await import('./commands.ts')).benchCheck(labs, against),
+    bugs: async () => (await import('./bugs.ts')).benchBugs({ labs, only, seeds, budget }),
+    watch: async () => (await import('./watch.ts')).benchWatch(only),
+    lines: async () => (await import('./lines.ts')).benchLines(labs, only),
+    start: async () => (await import('./commands.ts')).benchStart(),
+    grade: async () => (await import('./commands.ts')).benchGrade(),
+    sim: async () => (await import('./sim.ts')).benchSim(),
+    explore: async () => (await import('./explore.ts')).benchExplore(),
+    linearizability: async () => (await import('./linearizability.ts')).benchLinearizability(),
+    loops: async () => (await import('./loops.ts')).benchLoops(),
+    gradebook: async () => (await import('./gradebook.ts')).benchGradebook({ students, against }),
+  };
+  const run = benchmarks[what];
+  if (run === undefined) throw new Error(`unknown benchmark: ${what}`);
+  try {
+    return await run();
+  } catch (error) {
+    // The command line has its own copy of this class, and would report an internal error.
+    if (!(error instanceof UsageError)) throw error;
+    console.error(error.message);
+    return 2;
+  }
+}

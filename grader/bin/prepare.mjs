@@ -1,0 +1,11 @@
+// npm runs this after `npm ci`, before `npm pack`, and to install from git.
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+
+// `init` also packs the installed package, which is already built.
+if (existsSync(join(import.meta.dirname, 'build.mjs'))) {
+  const { buildAll, isStale, root } = await import('./build.mjs');
+  const { buildLibrary } = await import('../build/library.mjs');
+  if (isStale()) await buildAll();
+  await buildLibrary(root);
+}

@@ -1,0 +1,19 @@
+import { createCourse } from '../init/create-course.ts';
+import { quote } from './shell-text.ts';
+
+/** `ds-labs init`. Returns the exit code. */
+export async function initCommand(folder: string, staff: string | undefined): Promise<number> {
+  await createCourse(folder, staff);
+  const contents =
+    staff === undefined
+      ? 'It has the public part of the labs. Official grades for them also require the solutions and hidden checks: see README.md.'
+      : `It has the solutions and hidden checks of ${staff}, so keep it private.`;
+  console.log(`Created a course in ${folder}.
+${contents}
+
+Next:
+  cd ${quote(folder)}
+  npm install
+  npx ds-labs --help`);
+  return 0;
+}
