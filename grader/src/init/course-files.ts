@@ -10,7 +10,7 @@ export type CourseFiles = Map<string, Buffer | string>;
 
 export const TARBALL = `vendor/${TOOL.name}-${TOOL.version}.tgz`;
 const PRIVATE = 'solutions-private';
-const TEMPLATE = 'grader/templates/course';
+const TEMPLATE = 'grader/course-template';
 const WORKFLOWS = ['.github/workflows/grade-all.yml', '.github/workflows/official.yml'];
 const COPIED = [
   'LICENSE',

@@ -42,6 +42,7 @@ const NOT_RUN: readonly (readonly [RegExp, string])[] = [
   [/^npm ci$/, 'installs packages from a registry'],
   [/^npm (test|run test:)/, 'runs this test'],
   [/\blab12\b/, 'adds a lab, and new-lab.isolated.test.ts runs it'],
+  [/^npm (install|pack)\b|^npx ds-labs init /, 'install.audit.test.ts runs it'],
   [/^sudo /, 'changes the settings of the machine'],
   [/--cluster --load$/, 'takes a minute, and load.audit.test.ts runs it'],
   [/ bench -- loops$/, 'takes minutes, and endless-loops.integration.test.ts runs its loops'],

@@ -1,0 +1,66 @@
+import { readFileSync } from 'node:fs';
+import { isBuiltin } from 'node:module';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { toolRoot } from 'harness/runtime';
+import { ts } from 'ts-morph';
+import { beforeAll, expect, it } from 'vitest';
+import { TOOL } from '../../src/course/tool.ts';
+import { listFiles } from '../../src/files/list.ts';
+import { findLeaks } from '../../src/handout/leak-scan.ts';
+import { readSecrets } from '../../src/handout/secrets.ts';
+
+const root = toolRoot();
+const readJson = (path) => JSON.parse(readFileSync(join(root, path), 'utf8'));
+const manifest = readJson('package.json');
+let paths: string[];
+
+beforeAll(async () => {
+  const { stdout } = await execa('npm', ['pack', '--dry-run', '--json'], { cwd: root });
+  paths = Object.values(JSON.parse(stdout))[0].files.map(({ path }) => path);
+});
+
+it('the package passes the leak scan', () => {
+  const tree = new Map(paths.map((path) => [path, readFileSync(join(root, path))]));
+  expect(findLeaks(tree, readSecrets(root, undefined))).toEqual([]);
+});
+
+it("has no files that the scan can't read, except the students' pictures", () => {
+  const isOpaque = (path) => /\.(map|png|svg|pdf|gz|tgz|zip|bundle)$/.test(path);
+  expect(paths.filter((path) => isOpaque(path) && !path.startsWith('docs/for-students/'))).toEqual([]);
+});
+
+it('has the command, the entry points, the public labs and the templates', () => {
+  const wanted = [
+    ...Object.values(manifest.bin),
+    ...Object.keys(readJson('harness/package.json').exports).flatMap((name) =>
+      Object.values(manifest.exports[name]),
+    ),
+    ...['labs', 'skeletons', 'grader/course-template', 'grader/lab-template'].flatMap((folder) =>
+      listFiles(join(root, folder)).map((path) => `${folder}/${path}`),
+    ),
+  ];
+  expect(
+    wanted.filter((path) => !path.includes('/.lab/') && !paths.includes(path.replace(/^\.\//, ''))),
+  ).toEqual([]);
+});
+
+it('depends on all packages that its entry points and scripts import', () => {
+  const imported = paths
+    .filter((path) => /^(dist\/lib|grader\/bin|harness\/src)\/.*\.(m?js|ts)$/.test(path))
+    .flatMap((path) => ts.preProcessFile(readFileSync(join(root, path), 'utf8')).importedFiles)
+    .filter(({ fileName }) => !fileName.startsWith('.') && !isBuiltin(fileName))
+    .map(({ fileName }) => /^(@[^/]+\/)?[^/]+/.exec(fileName)[0]);
+  expect([...new Set(imported)].filter((name) => !(name in manifest.dependencies))).toEqual([]);
+});
+
+// npm ignores the lock file of a package, and another compiler could give other verdicts.
+it('pins its dependencies to the versions that students get', () => {
+  const { packages } = readJson('package-lock.json');
+  for (const [name, version] of Object.entries(manifest.dependencies))
+    expect(version, name).toBe(packages[`node_modules/${name}`].version);
+});
+
+it('has the version that results name', () => {
+  expect(manifest).toMatchObject({ name: TOOL.name, version: TOOL.version });
+});

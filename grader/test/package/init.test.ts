@@ -1,0 +1,77 @@
+import { mkdirSync, readdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { toolRoot } from 'harness/runtime';
+import { expect, it } from 'vitest';
+import { TOOL } from '../../src/course/tool.ts';
+import { courseFiles, TARBALL } from '../../src/init/course-files.ts';
+import { createCourse, writeAll } from '../../src/init/create-course.ts';
+import { runCommand } from '../run-command.ts';
+import { scratchFolder } from '../scratch-folder.ts';
+
+const pack = async () => Buffer.from('tool');
+
+it('creates missing parents, and a course that installs its own copy of the tool', async () => {
+  const folder = join(scratchFolder(), 'a b', 'course');
+  await createCourse(folder, undefined, pack);
+  const { dependencies } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
+  expect(dependencies).toEqual({ [TOOL.name]: `file:${TARBALL}` });
+  expect(readFileSync(join(folder, TARBALL), 'utf8')).toBe('tool');
+  expect(readdirSync(folder)).toContain('.gitignore');
+  expect(readdirSync(folder)).not.toContain('solutions-private');
+});
+
+it('fills an empty folder without replacing it', async () => {
+  const folder = scratchFolder();
+  const { ino } = statSync(folder);
+  await createCourse(folder, undefined, pack);
+  expect(statSync(folder).ino).toBe(ino);
+  expect(readdirSync(folder)).toContain('labs');
+});
+
+it("--staff adds the private part of the labs, without the tool's tests", () => {
+  const paths = [...courseFiles(toolRoot()).keys()];
+  expect(paths).toContain('solutions-private/lab4-paxos/solution/proposer.ts');
+  expect(paths.filter((path) => /^solutions-private\/(releases|[^/]+\/test)\//.test(path))).toEqual([]);
+});
+
+it('the workflows use only scripts and programs that the course has', () => {
+  const files = courseFiles(undefined);
+  const workflows = [...files].flatMap(([path, text]) => (path.endsWith('.yml') ? [text] : [])).join('\n');
+  const { scripts } = JSON.parse(files.get('package.json'));
+  for (const [, name] of workflows.matchAll(/npm run (?:--silent )?(\S+)/g))
+    expect(scripts).toHaveProperty(name);
+  expect(workflows).toContain('node_modules/.bin/ds-labs grade');
+  expect(workflows).not.toContain('grader/');
+});
+
+it.each([
+  [['.'], /\. is not empty/],
+  [['file'], /file is not a folder/],
+  [['file/course'], /file is not a folder/],
+  [['broken'], /broken is not a folder/],
+  [[join(toolRoot(), 'course')], /inside the tool's own folder/],
+  [['course', '--staff', 'missing'], /missing does not exist/],
+  [['course', '--staff', 'empty'], /empty has no labs in solutions-private/],
+  [[], /<folder> is missing/],
+])('refuses %j and writes nothing', async (args, message) => {
+  const home = scratchFolder();
+  writeFileSync(join(home, 'file'), '');
+  mkdirSync(join(home, 'empty'));
+  symlinkSync(join(home, 'nowhere'), join(home, 'broken'), 'junction');
+  expect(await runCommand(home, 'init', ...args)).toMatchObject({
+    exitCode: 2,
+    stderr: expect.stringMatching(message),
+  });
+  expect(readdirSync(home).sort()).toEqual(['broken', 'empty', 'file']);
+});
+
+it.each(['.', 'new/course'])('leaves nothing in %s if a write fails', (path) => {
+  const home = scratchFolder();
+  expect(() => writeAll(join(home, path), new Map(Object.entries({ a: '', 'a/b': '' })))).toThrow();
+  expect(readdirSync(home)).toEqual([]);
+});
+
+it('prints the version and the commands', async () => {
+  expect((await runCommand(scratchFolder(), '--version')).stdout).toBe(TOOL.version);
+  expect((await runCommand(scratchFolder(), '--help')).stdout).toMatch(/^ {2}init .*^ {2}report /ms);
+});

@@ -1,0 +1,169 @@
+/** Uses the tool as a teacher does. npm fetches its dependencies from the registry, unless they are in its cache. */
+import { cpSync, existsSync, lstatSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { execa } from 'execa';
+import { toolRoot } from 'harness/runtime';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { TOOL } from '../../src/course/tool.ts';
+import { git, line } from '../../src/git.ts';
+import { scratchFolder } from '../scratch-folder.ts';
+
+const root = toolRoot();
+const NEW_SOLUTION = 'solutions-private/lab12-broadcast/solution';
+/** Without what `npm test` and Vitest add, which could lead back to this checkout. */
+const env = {
+  ...Object.fromEntries(
+    Object.entries(process.env).filter(
+      ([name]) => !/^(npm_(?!config_(registry|cache)$)|VITEST|NODE_(ENV|PATH)$|INIT_CWD$)/.test(name),
+    ),
+  ),
+  PATH: process.env.PATH.split(delimiter)
+    .filter((path) => !path.includes('node_modules'))
+    .join(delimiter),
+  npm_config_prefer_offline: 'true',
+  npm_config_audit: 'false',
+  // npx must not download a command that is missing.
+  npm_config_yes: 'false',
+};
+
+async function run(cwd, [program, ...args], exitCode = 0) {
+  const result = await execa(program, args, { cwd, env, extendEnv: false, reject: false, all: true });
+  expect(result.exitCode, `${result.command}\n${result.all}`).toBe(exitCode);
+  return result;
+}
+
+async function tarball() {
+  const folder = scratchFolder();
+  await run(root, ['npm', 'pack', '--pack-destination', folder]);
+  return join(folder, readdirSync(folder)[0]);
+}
+
+/** A repository of the working tree, including changes that aren't committed. */
+function gitUrl() {
+  const folder = scratchFolder();
+  for (const path of line(git(root, ['ls-files', '-co', '--exclude-standard'])).split('\n'))
+    if (existsSync(join(root, path))) cpSync(join(root, path), join(folder, path));
+  commitAll(folder);
+  return `git+${pathToFileURL(folder)}`;
+}
+
+function commitAll(folder) {
+  git(folder, ['init', '-q']);
+  git(folder, ['add', '-A']);
+  git(folder, ['-c', 'user.name=Tove', '-c', 'user.email=tove@example.invalid', 'commit', '-qm', 'Start']);
+}
+
+/** The times of folders also reveal files that were deleted again. */
+function snapshot(folder) {
+  return ['.', ...readdirSync(folder, { recursive: true })].sort().map((path) => {
+    const { size, mtimeMs } = lstatSync(join(folder, path));
+    return `${path} ${size} ${mtimeMs}`;
+  });
+}
+
+describe.each([
+  { from: 'a tarball', source: tarball, isStaff: false },
+  { from: 'a git URL', source: gitUrl, isStaff: true },
+])('the tool, installed from $from', ({ source, isStaff }) => {
+  const home = scratchFolder();
+  const tool = join(home, 'node_modules', TOOL.name);
+  const course = join(home, 'my course');
+  const dsLabs = (words, exitCode = 0, cwd = course) =>
+    run(cwd, ['npx', 'ds-labs', ...words.split(' ')], exitCode);
+  let installed: string[];
+
+  beforeAll(async () => {
+    // Without --prefix, npm would use a project in a folder above.
+    await run(home, ['npm', 'install', '--prefix', '.', await source()]);
+    await run(home, ['chmod', '-R', 'a-w', tool]);
+    installed = snapshot(tool);
+    await run(home, ['npx', 'ds-labs', 'init', 'my course', ...(isStaff ? ['--staff', root] : [])]);
+    await dsLabs('new-lab lab12-broadcast');
+  });
+  afterAll(() => run(home, ['chmod', '-R', 'u+w', '.']));
+
+  it('prints its version, and asks for a course outside one', async () => {
+    expect((await dsLabs('--version', 0, home)).stdout).toBe(TOOL.version);
+    expect((await dsLabs('lab3 --check', 2, home)).stderr).toContain('ds-labs init');
+  });
+
+  it('has entry points that Node imports, with types', async () => {
+    const code = `
+      import { Node } from '${TOOL.name}/student';
+      import { defineLab } from '${TOOL.name}/author';
+      import { toolRoot } from '${TOOL.name}/runtime';
+      import '${TOOL.name}/files';
+      import '${TOOL.name}/trace';
+      // @ts-expect-error
+      toolRoot().missing;
+      console.log(typeof Node, typeof defineLab);`;
+    for (const name of ['use.mjs', 'typed.mts']) writeFileSync(join(home, name), code);
+    expect((await run(home, ['node', 'use.mjs'])).stdout).toBe('function function');
+    await run(home, 'npx tsc --noEmit --strict --module nodenext --types node typed.mts'.split(' '));
+  });
+
+  it('gives the editor the types of all labs', () => run(course, ['npm', 'run', 'check:types']));
+
+  it('checks the starter code, also from a subfolder', async () => {
+    const { stdout } = await dsLabs('lab3 --check --json', 1, join(course, 'skeletons'));
+    expect(JSON.parse(stdout)).toMatchObject({ points: 0, scope: isStaff ? 'all' : 'public' });
+  });
+
+  it('audits the new lab', () => dsLabs('audit lab12'));
+
+  it('hands out a repository that works without the package', async () => {
+    const out = join(scratchFolder(), 'students');
+    await run(course, ['npm', 'run', 'handout', '--', '--out', out]);
+    await run(out, ['npm', 'ci']);
+    cpSync(join(course, NEW_SOLUTION), join(out, 'skeletons/lab12-broadcast'), { recursive: true });
+    await run(out, ['npm', 'run', 'lab12', '--', '--check']);
+  });
+
+  it('grades in the jail', async () => {
+    mkdirSync(join(home, 'private'));
+    await dsLabs('grade seeds --private ../private');
+    // Lab 2 also needs Node's types and inner jails.
+    const solutions = {
+      12: NEW_SOLUTION,
+      ...(isStaff && { 2: 'solutions-private/lab2-networking/solution' }),
+    };
+    for (const [lab, folder] of Object.entries(solutions)) {
+      const { stdout } = await dsLabs(`grade ${folder} --lab ${lab} --private ../private --json`);
+      expect([JSON.parse(stdout)].flat()).toMatchObject([
+        { points: 100, grading: { sandbox: 'bubblewrap' } },
+      ]);
+    }
+  });
+
+  it.skipIf(isStaff).each([
+    ['bench sim', /checkout/],
+    ['demo', /solutions/],
+    ['demo term', /solutions/],
+    ['audit lab3', /solutions/],
+    ['lab3 --check --solution', /solutions/],
+  ])('says what `%s` lacks', async (words, message) => {
+    const { stderr } = await dsLabs(words, 2);
+    expect(stderr).toMatch(message);
+    expect(stderr).not.toMatch(/Internal error|ENOENT/);
+  });
+
+  it.skipIf(isStaff)(
+    'creates a course that installs elsewhere, and keeps its files in an update',
+    async () => {
+      const clone = join(scratchFolder(), 'clone');
+      await run(course, ['npm', 'install', '--package-lock-only']);
+      commitAll(course);
+      git(home, ['clone', '-q', course, clone]);
+      await run(clone, ['npm', 'ci']);
+      cpSync(await tarball(), join(clone, 'vendor/next.tgz'));
+      await run(clone, ['npm', 'install', './vendor/next.tgz']);
+      // As the workflow for official grading starts it.
+      await run(clone, ['node', 'node_modules/.bin/ds-labs', 'lab12', '--check', '--solution']);
+      const changed = line(git(clone, ['ls-files', '-mo', '--exclude-standard'])).split('\n');
+      expect(changed.sort()).toEqual(['package-lock.json', 'package.json', 'vendor/next.tgz']);
+    },
+  );
+
+  it('has written nothing into its own folder', () => expect(snapshot(tool)).toEqual(installed));
+});
