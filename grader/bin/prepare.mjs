@@ -4,8 +4,7 @@ import { join } from 'node:path';
 
 // `init` also packs the installed package, which is already built.
 if (existsSync(join(import.meta.dirname, 'build.mjs'))) {
-  const { buildAll, isStale, root } = await import('./build.mjs');
-  const { buildLibrary } = await import('../build/library.mjs');
+  const { buildAll, isStale, loadBuildFile, root } = await import('./build.mjs');
   if (isStale()) await buildAll();
-  await buildLibrary(root);
+  await loadBuildFile('library.ts').buildLibrary(root);
 }

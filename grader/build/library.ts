@@ -4,11 +4,10 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'esbuild';
 
-/** @param {string} root The checkout. */
-export async function buildLibrary(root) {
+export async function buildLibrary(root: string): Promise<void> {
   const [lib, harness] = [join(root, 'dist', 'lib'), join(root, 'harness')];
   const { exports } = JSON.parse(readFileSync(join(harness, 'package.json'), 'utf8'));
-  const entryPoints = Object.values(exports).map((path) => join(harness, path));
+  const entryPoints = Object.values<string>(exports).map((path) => join(harness, path));
   rmSync(lib, { recursive: true, force: true });
   mkdirSync(lib);
   await build({
