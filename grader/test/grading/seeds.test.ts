@@ -41,7 +41,7 @@ describe('drawSeeds', () => {
     '{"lab3":[]}',
     '{"lab3":[-1]}',
     '{"lab3":["7"]}',
-    '{"lab33":[1]}',
+    '{"lab03":[1]}',
     '{"pseudonyms":"ab"}',
   ])('rejects an invalid file and keeps it: %s', (text) => {
     writeFileSync(path(), text);
