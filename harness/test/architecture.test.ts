@@ -63,6 +63,11 @@ const RULES: readonly ImportRule[] = [
     names: ['harness/author', 'vitest', 'fast-check'],
     relative: (match) => new RegExp(`^labs/(${match[1]}|${SHARED})/`),
   },
+  {
+    files: /^grader\/lab-template\/.*\.ts$/,
+    names: ['harness/author', 'harness/student'],
+    relative: () => /^grader\/lab-template\/lab\//,
+  },
   { files: /^harness\/.*\.ts$/, names: [], packages: true, relative: () => /^harness\// },
   {
     files: /^grader\/.*\.(tsx?|mjs)$/,

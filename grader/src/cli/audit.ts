@@ -15,8 +15,8 @@ import {
   mutantTable,
   pointsTable,
 } from '../authoring/audit/tables.ts';
+import { requireAuditable } from '../authoring/audit/validate.ts';
 import { labsWithPrivatePart } from '../authoring/private-part.ts';
-import { requireAuditable } from '../authoring/validate.ts';
 import { type Lab, readLab } from '../course/catalogue.ts';
 import type { Course } from '../course/policy/course.ts';
 import { labNumber } from '../course/policy/lab-id.ts';

@@ -1,9 +1,9 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { requireValidSolution } from '../authoring/audit/validate.ts';
 import { outdatedExample } from '../authoring/examples.ts';
 import { labsWithPrivatePart } from '../authoring/private-part.ts';
 import { type Outdated, outdatedSkeletons } from '../authoring/skeletons.ts';
-import { requireValidSolution } from '../authoring/validate.ts';
 import { readLab } from '../course/catalogue.ts';
 import { UsageError } from '../usage-error.ts';
 

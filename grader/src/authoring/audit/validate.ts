@@ -1,28 +1,14 @@
 /** Finds an author's slips before any check runs. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { FULL_POINTS, type Lab, privateFolder } from '../course/catalogue.ts';
-import { UsageError } from '../usage-error.ts';
-import { bundled } from './audit/judge-many.ts';
-import { readMutants, readReference } from './mutants.ts';
-import { placeOf } from './private-part.ts';
+import { type Lab, privateFolder } from '../../course/catalogue.ts';
+import { requireValidPoints } from '../../course/points.ts';
+import { UsageError } from '../../usage-error.ts';
+import { readMutants, readReference } from '../mutants.ts';
+import { placeOf } from '../private-part.ts';
+import { bundled } from './judge-many.ts';
 
 const MAX_HIDDEN_POINTS = 30;
-
-/** Without its private part, a lab's hidden checks are taken to have the remaining points. */
-export function requireValidPoints(lab: Lab): void {
-  const { id, folder } = lab.manifest;
-  const open = FULL_POINTS - lab.hiddenPoints;
-  const secret = lab.expected.reduce(
-    (sum, { hidden, bonus, points }) => sum + (hidden && !bonus ? points : 0),
-    0,
-  );
-  const isComplete = lab.staff || existsSync(join(privateFolder(lab), 'solution'));
-  if (isComplete ? open + secret === FULL_POINTS : open <= FULL_POINTS) return;
-  throw new UsageError(
-    `The points of ${id} add up to ${open + secret}, not ${FULL_POINTS}: ${open} in labs/${folder}/checks and ${secret} in solutions-private/${folder}/hidden. Change the \`points\` of some checks.`,
-  );
-}
 
 /** Throws `UsageError` unless the solution compiles, and has the files that the manifest names. */
 export async function requireValidSolution(lab: Lab): Promise<void> {

@@ -1,0 +1,19 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { UsageError } from '../usage-error.ts';
+import { FULL_POINTS, type Lab, privateFolder } from './catalogue.ts';
+
+/** Without its private part, a lab's hidden checks are taken to have the remaining points. */
+export function requireValidPoints(lab: Lab): void {
+  const { id, folder } = lab.manifest;
+  const open = FULL_POINTS - lab.hiddenPoints;
+  const secret = lab.expected.reduce(
+    (sum, { hidden, bonus, points }) => sum + (hidden && !bonus ? points : 0),
+    0,
+  );
+  const isComplete = lab.staff || existsSync(join(privateFolder(lab), 'solution'));
+  if (isComplete ? open + secret === FULL_POINTS : open <= FULL_POINTS) return;
+  throw new UsageError(
+    `The points of ${id} add up to ${open + secret}, not ${FULL_POINTS}: ${open} in labs/${folder}/checks and ${secret} in solutions-private/${folder}/hidden. Change the \`points\` of some checks.`,
+  );
+}
