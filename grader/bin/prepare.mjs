@@ -4,7 +4,6 @@ import { join } from 'node:path';
 
 // `init` also packs the installed package, which is already built.
 if (existsSync(join(import.meta.dirname, 'build.mjs'))) {
-  const { buildAll, isStale, loadBuildFile, root } = await import('./build.mjs');
+  const { buildAll, isStale } = await import('./build.mjs');
   if (isStale()) await buildAll();
-  await loadBuildFile('library.ts').buildLibrary(root);
 }

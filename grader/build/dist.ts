@@ -1,5 +1,6 @@
 /** Builds dist/: the tool, and nothing of a course. Labs are built when they are used, by grader/src/course/built-labs.ts. */
 import { buildHashes } from './hashes.ts';
+import { buildLibrary } from './library.ts';
 import { buildPages } from './pages.ts';
 import { buildPrograms } from './programs.ts';
 import { STARTERS } from './starters.ts';
@@ -8,10 +9,10 @@ import { writeDist } from './write.ts';
 
 export async function buildDist(): Promise<void> {
   const begun = new Date();
-  const [programs, pages] = await Promise.all([buildPrograms(), buildPages()]);
+  const [programs, pages, library] = await Promise.all([buildPrograms(), buildPages(), buildLibrary()]);
   const [hashes, forStudents] = await Promise.all([
     buildHashes(programs),
     buildForStudents([...programs, ...STARTERS, ...pages]),
   ]);
-  writeDist([...programs, ...STARTERS, ...pages, ...hashes, ...forStudents], begun);
+  writeDist([...programs, ...STARTERS, ...pages, ...hashes, ...forStudents, ...library], begun);
 }

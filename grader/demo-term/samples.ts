@@ -2,7 +2,9 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { readSubmission, type SourceFile } from 'harness/runtime';
 import { mutated, readMutants, readReference } from '../src/authoring/mutants.ts';
-import { type Lab, labNumbers, privateFolder, readLab, skeletonFolder } from '../src/course/catalogue.ts';
+import { labsWithPrivatePart } from '../src/authoring/private-part.ts';
+import { type Lab, privateFolder, readLab, skeletonFolder } from '../src/course/catalogue.ts';
+import { UsageError } from '../src/usage-error.ts';
 
 /** A submission for a synthetic term. */
 export interface Sample {
@@ -24,9 +26,12 @@ export interface TermLab {
 /** Each distinct submission takes time to grade. */
 const MIN_SAMPLES = 12;
 
-/** All labs in this repository. A larger class has more distinct submissions. */
+/** The labs that have solutions. A larger class has more distinct submissions. */
 export function termLabs(students: number): TermLab[] {
-  return labNumbers().map((number) => termLab(readLab(number), Math.max(MIN_SAMPLES, students)));
+  const numbers = labsWithPrivatePart();
+  if (numbers.length === 0)
+    throw new UsageError('The demo needs the reference solutions, which are not in this repository.');
+  return numbers.map((number) => termLab(readLab(number), Math.max(MIN_SAMPLES, students)));
 }
 
 /** A lab with its reference solution, its starter code, unfinished and alternative solutions, and mutants. */

@@ -51,6 +51,7 @@ const NOT_RUN: readonly (readonly [RegExp, string])[] = [
 
 /** Real values for placeholders, and changes to commands that take long, wait for an answer, or use a fixed port. */
 const REPLACEMENTS: readonly (readonly [string | RegExp, string])[] = [
+  ['npx ds-labs', 'node grader/bin/ds-labs.mjs'],
   ['@FIRST@', 'lab1'],
   ['ORG', 'course'],
   ['GROUP', 'north'],

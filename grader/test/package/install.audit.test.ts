@@ -139,7 +139,6 @@ describe.each([
   it.skipIf(isStaff).each([
     ['bench sim', /checkout/],
     ['demo', /solutions/],
-    ['demo term', /solutions/],
     ['audit lab3', /solutions/],
     ['lab3 --check --solution', /solutions/],
   ])('says what `%s` lacks', async (words, message) => {
