@@ -10,8 +10,6 @@ import { studentStarters } from './student-starters.ts';
 const SHARED = ['code-cache.cjs', 'judge.cjs', 'picture.html', 'runner.cjs', 'stepper.html', 'student.js'];
 
 const LINK_TO_MAP = /\/\/# sourceMappingURL=\S+\n$/;
-/** Bundled packages use these only if they are installed. */
-const OPTIONAL = ['bufferutil', 'utf-8-validate'];
 
 /** The commands of cli.ts that students have, by folder. */
 const FOR_STUDENTS = /^\.\/(feedback|lab)\.ts$/;
@@ -58,9 +56,7 @@ export async function buildForStudents(built: readonly BuiltFile[]): Promise<Bui
       '.npmrc': read('.npmrc'),
     },
     types: declarationsOf('harness/src/author.ts'),
-    packages: [...new Set(programs.flatMap(([, , packages = []]) => packages))]
-      .filter((name) => !OPTIONAL.includes(name))
-      .sort(),
+    packages: [...new Set(programs.flatMap(([, , packages = []]) => packages))].sort(),
     versions: { manifest: read('package.json'), lock: read('package-lock.json') },
   };
   return [['students.json', JSON.stringify(prepared)]];

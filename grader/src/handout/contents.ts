@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { toolRoot } from 'harness/runtime';
+import { requireValidPoints } from '../authoring/validate.ts';
 import { HandoutManifest, hashesOf, MANIFEST, type Tree } from '../course/assignment-manifest.ts';
 import { prebuiltFiles } from '../course/built-labs.ts';
 import type { Lab } from '../course/catalogue.ts';
@@ -18,6 +19,7 @@ const GUIDES = 'docs/for-students';
 
 /** Creates the files of the assignment repository for `labs` of the course `root`. The same input gives the same bytes. */
 export async function handoutTree(root: string, labs: readonly Lab[]): Promise<Tree> {
+  for (const lab of labs) requireValidPoints(lab);
   const manifests = labs.map(({ manifest }) => manifest);
   const ofLabs = labFiles(root, manifests);
   const tool = toolFiles();

@@ -1,8 +1,10 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { execa } from 'execa';
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { handoutCommand } from '../../src/cli/handout.ts';
 import { labNumbers, readLab } from '../../src/course/catalogue.ts';
+import { listFiles } from '../../src/files/list.ts';
 import { handoutTree } from '../../src/handout/contents.ts';
 import { writeRepository } from '../../src/handout/repository.ts';
 import { Result } from '../../src/judging/schema.ts';
@@ -78,6 +80,8 @@ describe('npm run handout', () => {
       'vitest.config.ts',
     ]);
     expect(readdirSync(join(first, 'grader')).sort()).toEqual(['bin', 'vitest']);
+    const sources = listFiles(join(first, 'harness/src')).filter((path) => !path.endsWith('.d.ts'));
+    expect(sources).toEqual(['node/node.ts', 'node/not-implemented.ts', 'student.ts']);
   });
 
   it('includes only the chosen labs', async () => {
@@ -86,6 +90,7 @@ describe('npm run handout', () => {
     const labs = new Set([...tree.keys()].flatMap((path) => /lab\d-[a-z-]+/.exec(path)?.[0] ?? []));
     expect([...labs]).toEqual(['lab3-failure-detector']);
     expect(JSON.parse(text('package.json')).scripts).not.toHaveProperty('lab4');
+    expect(tree.has('labs/paxos-common/quorum.ts')).toBe(false);
     expect(text('README.md')).toContain('npm run lab3 -- --check');
     expect(JSON.parse(text('.vscode/tasks.json')).inputs[0].options).toEqual(['lab3']);
   });
@@ -148,6 +153,19 @@ it('finds the harness', () => expect(NotImplemented.name).toBe('NotImplemented')
       1,
       expect.stringMatching(/1 passed.*Scenarios: 0 passed, 2 failed/s),
     ]);
+  });
+
+  it('runs checks and scenarios in the editor', async () => {
+    const vitest = join(root, 'node_modules', 'vitest', 'vitest.mjs');
+    const { stdout } = await execa(
+      process.execPath,
+      [vitest, 'run', '--reporter=json', 'detector/scenarios', '/leader-detector.check'],
+      {
+        cwd: clone,
+        env: { LAB_IMPL: join(root, 'solutions-private', 'lab3-failure-detector', 'solution') },
+      },
+    );
+    expect(JSON.parse(stdout).testResults.map(({ status }) => status)).toEqual(['passed', 'passed']);
   });
 
   it.each([['audit lab3'], ['lab3 --check --solution']])('rejects the staff command %s', async (line) => {

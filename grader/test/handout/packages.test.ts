@@ -56,6 +56,29 @@ describe('the packages of an assignment repository', () => {
     ]);
   });
 
+  const courseLock = (version) =>
+    JSON.stringify({
+      lockfileVersion: 3,
+      packages: {
+        'node_modules/own': entry('3.0.0', {
+          resolved: 'https://example.invalid/own/-/own.tgz',
+          dependencies: { d: '1' },
+        }),
+        'node_modules/d': entry(version),
+      },
+    });
+
+  it('include those that only the course has', () => {
+    const made = handoutPackages({ manifest, lock }, ['a', 'own'], {}, courseLock('1.0.3'));
+    expect(JSON.parse(made.manifest).devDependencies.own).toBe('3.0.0');
+    expect(JSON.parse(made.lock).packages['node_modules/own']).toEqual(
+      entry('3.0.0', { dependencies: { d: '1' }, dev: true }),
+    );
+    expect(() => handoutPackages({ manifest, lock }, ['a', 'own'], {}, courseLock('2.0.0'))).toThrow(
+      'node_modules/d',
+    );
+  });
+
   it('must be listed in package.json', () => {
     expect(() => handoutPackages({ manifest, lock }, ['a', 'zod'], {})).toThrow(/zod/);
   });
