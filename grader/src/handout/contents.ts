@@ -1,11 +1,11 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { toolRoot } from 'harness/runtime';
-import { requireValidPoints } from '../authoring/validate.ts';
 import { HandoutManifest, hashesOf, MANIFEST, type Tree } from '../course/assignment-manifest.ts';
 import { prebuiltFiles } from '../course/built-labs.ts';
 import type { Lab } from '../course/catalogue.ts';
 import { FILE as COURSE } from '../course/course-here.ts';
+import { requireValidPoints } from '../course/points.ts';
 import { TOOL } from '../course/tool.ts';
 import { formatJson } from '../files/json.ts';
 import { listFiles } from '../files/list.ts';
