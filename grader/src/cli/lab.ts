@@ -175,7 +175,8 @@ async function explore(lab: Lab, course: Course, folder: string, options: LabOpt
 function submissionFolder(lab: Lab, options: LabOptions): string {
   if (!options.solution) return options.impl === undefined ? skeletonFolder(lab) : resolve(options.impl);
   if (options.impl !== undefined) throw new UsageError('--solution and --impl exclude each other.');
-  if (!lab.staff) throw new UsageError('--solution is for staff. This repository has no solutions.');
+  if (!existsSync(join(privateFolder(lab), 'solution')))
+    throw new UsageError('--solution is for staff. This repository has no solutions.');
   return join(privateFolder(lab), 'solution');
 }
 

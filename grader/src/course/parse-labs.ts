@@ -1,6 +1,7 @@
 import { UsageError } from '../usage-error.ts';
 import { BrokenLab } from './built-labs.ts';
 import { type Lab, labNumbers, readLab } from './catalogue.ts';
+import { requireValidPoints } from './points.ts';
 
 /** Parses lab numbers such as `1,2` or `lab1,lab2`. Throws `UsageError` for unknown labs. */
 export function parseLabs(text: string): number[] {
@@ -15,25 +16,26 @@ export function parseLabs(text: string): number[] {
   return [...new Set(numbers)].sort((a, b) => a - b);
 }
 
-/** The labs named by an option `--lab`. Without it, all labs of this checkout. */
-export function chosenLabs(text: string | undefined): Lab[] {
-  return (text === undefined ? labNumbers() : parseLabs(text)).map(readLab);
-}
-
-/** Like `chosenLabs`, but a broken lab throws only if it was named. The caller must print `problems` and exit with 2 if there are any. */
+/** The labs named by an option `--lab`, or all. A broken lab throws only if it was named. The caller must print `problems` and exit with 2 if there are any. */
 export function workingLabs(text?: string): { readonly labs: Lab[]; readonly problems: string[] } {
-  if (text !== undefined) return { labs: chosenLabs(text), problems: [] };
+  if (text !== undefined) return { labs: parseLabs(text).map(readGradable), problems: [] };
   const labs: Lab[] = [];
   const problems: string[] = [];
   for (const number of labNumbers()) {
     try {
-      labs.push(readLab(number));
+      labs.push(readGradable(number));
     } catch (error) {
       if (!(error instanceof BrokenLab)) throw error;
       problems.push(error.message);
     }
   }
   return { labs, problems };
+}
+
+function readGradable(number: number): Lab {
+  const lab = readLab(number);
+  requireValidPoints(lab);
+  return lab;
 }
 
 /** Grades the labs that work, and then fails for the broken ones. */

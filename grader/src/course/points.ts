@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { UsageError } from '../usage-error.ts';
+import { BrokenLab } from './built-labs.ts';
 import { FULL_POINTS, type Lab, privateFolder } from './catalogue.ts';
 
 /** Without its private part, a lab's hidden checks are taken to have the remaining points. */
@@ -13,7 +13,8 @@ export function requireValidPoints(lab: Lab): void {
   );
   const isComplete = lab.staff || existsSync(join(privateFolder(lab), 'solution'));
   if (isComplete ? open + secret === FULL_POINTS : open <= FULL_POINTS) return;
-  throw new UsageError(
+  throw new BrokenLab(
+    folder,
     `The points of ${id} add up to ${open + secret}, not ${FULL_POINTS}: ${open} in labs/${folder}/checks and ${secret} in solutions-private/${folder}/hidden. Change the \`points\` of some checks.`,
   );
 }

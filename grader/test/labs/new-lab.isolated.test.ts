@@ -143,6 +143,7 @@ describe('a new lab, next to one without a private part', { timeout: 180_000 }, 
       'index.json',
     ],
     ['missing points', 'audit lab12', () => put(`${STAFF}/hidden`), 'add up to 80'],
+    ['missing points in grading', 'grade . --lab 12', () => put(`${STAFF}/hidden`), 'add up to 80'],
   ])('names the place of %s', async (_slip, command, change, place) => {
     change();
     const error = await execute(command.split(' ')).catch((thrown) => thrown);
