@@ -1,6 +1,5 @@
 import { budgetsOf } from 'harness/runtime';
 import type { ExpectedCheck, Lab } from '../course/catalogue.ts';
-import { FULL_POINTS } from '../course/catalogue.ts';
 import { type ChargedCheck, type Deducted, deduct } from './deductions.ts';
 import type { ReportedOutcome } from './judging-records.ts';
 import { blamedPart, isUnwritten, reasonToForfeit, reasonToLimit } from './limit.ts';
@@ -231,25 +230,4 @@ function countDeclared(declared: readonly string[]): Map<string, number> {
 
 function sum(numbers: readonly number[]): number {
   return numbers.reduce((total, number) => total + number, 0);
-}
-
-/** Validates a lab's points and ids: all points add up to 100, hidden ones to at most 30, and ids are unique. */
-export function manifestErrors(lab: Lab): string[] {
-  const errors: string[] = [];
-  const counted = lab.expected.filter(({ bonus }) => !bonus);
-  const total = sum(counted.map((check) => check.points));
-  const hidden = sum(counted.filter((check) => check.hidden).map((check) => check.points));
-  if (lab.staff && total !== FULL_POINTS) errors.push(`points add up to ${total}, not ${FULL_POINTS}`);
-  if (lab.hiddenPoints > 30 || hidden > 30) {
-    errors.push(`hidden checks are worth ${lab.hiddenPoints} points, more than 30`);
-  }
-  const seen = new Set<string>();
-  for (const { id, part } of lab.expected) {
-    if (seen.has(id)) errors.push(`check ${id} is listed twice`);
-    seen.add(id);
-    if (!lab.manifest.parts.some((known) => known.id === part)) {
-      errors.push(`check ${id}: unknown part ${part}`);
-    }
-  }
-  return errors;
 }

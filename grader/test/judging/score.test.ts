@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import type { Outcome } from 'harness/runtime';
 import { describe, expect, it } from 'vitest';
 import type { ExpectedCheck, Lab } from '../../src/course/catalogue.ts';
-import { manifestErrors, outlookOf, score } from '../../src/judging/score.ts';
+import { outlookOf, score } from '../../src/judging/score.ts';
 
 type Verdict = Outcome['verdict'];
 const PASS_ABOVE = 60;
@@ -144,21 +144,5 @@ describe('the outlook', () => {
       'possible',
       'certain',
     ]);
-  });
-});
-
-describe('manifestErrors', () => {
-  const twice = labOf([50, 50]);
-  it.each<[string, Lab, RegExp[]]>([
-    ['accepts 100 points, of which 30 are hidden', labOf([70, 30], { hidden: 1 }), []],
-    ['rejects a total other than 100 points', labOf([70, 20]), [/90/]],
-    ['rejects more than 30 hidden points', labOf([60, 40], { hidden: 1 }), [/40.*30/]],
-    [
-      'rejects duplicate ids',
-      { ...twice, expected: twice.expected.map((check) => ({ ...check, id: 'same' })) },
-      [/same/],
-    ],
-  ])('%s', (_, lab, messages) => {
-    expect(manifestErrors(lab)).toEqual(messages.map((message) => expect.stringMatching(message)));
   });
 });

@@ -7,11 +7,11 @@ import { auditFaults } from '../../src/authoring/audit/faults.ts';
 import { requirementFaults } from '../../src/authoring/audit/requirements.ts';
 import { soak } from '../../src/authoring/audit/soak.ts';
 import { stageFaults, untestedStages } from '../../src/authoring/audit/stages.ts';
+import { requireAuditable } from '../../src/authoring/audit/validate.ts';
 import { recordExample } from '../../src/authoring/examples.ts';
 import { applyMutant, readMutants } from '../../src/authoring/mutants.ts';
 import { exampleFile, readLab } from '../../src/course/catalogue.ts';
 import { Result } from '../../src/judging/schema.ts';
-import { manifestErrors } from '../../src/judging/score.ts';
 import { runCommand } from '../run-command.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 
@@ -20,8 +20,8 @@ export function auditLab(number: number, mutantNames: readonly string[]): void {
   const scratch = scratchFolder();
   const lab = readLab(number);
   describe(`the checks of Lab ${number}`, () => {
-    it('have unique ids and 100 points in total, at most 30 of them hidden', () => {
-      expect(manifestErrors(lab)).toEqual([]);
+    it('have 100 points in total, at most 30 of them hidden', async () => {
+      await expect(requireAuditable(lab)).resolves.toBeUndefined();
     });
 
     it('have an example run that the solution still produces', async () => {

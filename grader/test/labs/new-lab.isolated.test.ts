@@ -143,12 +143,27 @@ describe('a new lab, next to one without a private part', { timeout: 180_000 }, 
       'index.json',
     ],
     ['missing points', 'audit lab12', () => put(`${STAFF}/hidden`), 'add up to 80'],
+    [
+      'too many hidden points',
+      'audit lab12',
+      () => {
+        edit(`labs/${NAME}/checks/broadcast.check.ts`, 'points: 20', 'points: 5');
+        edit(`${STAFF}/hidden/relays.check.ts`, 'points: 20', 'points: 35');
+      },
+      'more than 30',
+    ],
     ['missing points in grading', 'grade . --lab 12', () => put(`${STAFF}/hidden`), 'add up to 80'],
   ])('names the place of %s', async (_slip, command, change, place) => {
     change();
     const error = await execute(command.split(' ')).catch((thrown) => thrown);
     expect(error).toBeInstanceOf(UsageError);
     expect(error.message).toContain(place);
+  });
+
+  it('audits a lab without hidden checks', async () => {
+    put(`${STAFF}/hidden`);
+    edit(`labs/${NAME}/checks/broadcast.check.ts`, 'points: 20', 'points: 40');
+    expect(await run('audit lab12 --only never-relays')).toContain('1 of them by public');
   });
 
   it('counts a public catch after a hidden one', async () => {
