@@ -131,7 +131,7 @@ describe.each([
     for (const [lab, folder] of Object.entries(solutions)) {
       const { stdout } = await dsLabs(`grade ${folder} --lab ${lab} --private ../private --json`);
       expect([JSON.parse(stdout)].flat()).toMatchObject([
-        { points: 100, grading: { sandbox: 'bubblewrap' } },
+        { points: 100, unofficial: [], grading: { sandbox: 'bubblewrap' } },
       ]);
     }
   });
