@@ -129,7 +129,7 @@ describe('a new lab, next to one without a private part', { timeout: 180_000 }, 
     ],
     ['an invalid mutant', 'audit lab12', () => edit(BUGS, 'peer <', '(('), `${BUGS}: skips-higher-peers`],
     ['an unknown requirement', 'audit lab12', () => edit(BUGS, '12.1', '12.9'), '"12.9"'],
-    ['a repeated name', 'audit lab12', () => edit(BUGS, 'never-relays', 'never-retransmits'), BUGS],
+    ['a repeated name', 'audit lab12', () => edit(BUGS, 'never-relays', 'broadcasts-only-once'), BUGS],
     [
       'an unknown base',
       'audit lab12',
