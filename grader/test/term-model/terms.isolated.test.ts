@@ -41,6 +41,7 @@ vi.mock(import('../../src/course/catalogue.ts'), async (original) => {
   const real = await original();
   const shorten = (lab: Lab): Lab => ({
     ...lab,
+    hiddenPoints: 0,
     manifest: { ...lab.manifest, guarantees: [{ id: 'agreement', title: 'Agreement', kind: 'safety' }] },
     expected: lab.expected
       .slice(0, 3)
