@@ -98,11 +98,13 @@ function labPages(
     ...describeScore(term, released, result),
   ];
   if (result !== undefined) {
-    const after = (check: CheckResult) => {
-      const picture = pictureOf(lab, check);
-      const path = `pictures/${lab.id}/${check.id}.svg`;
+    const after = (check: CheckResult, others: readonly CheckResult[]) => {
+      const drawn = [check, ...others].find(({ failure }) => failure?.run?.trace !== undefined) ?? check;
+      const picture = pictureOf(lab, drawn);
+      const path = `pictures/${lab.id}/${drawn.id}.svg`;
       if (picture !== undefined) pages.set(path, picture);
-      const shown = picture === undefined ? '' : `\n\n![The run in which it failed](${path})`;
+      const caption = drawn === check ? '' : `\n\nA run of “${escapeInline(drawn.title)}”:`;
+      const shown = picture === undefined ? '' : `${caption}\n\n![The run in which it failed](${path})`;
       const query = new URLSearchParams({ template: 'regrade.yml', lab: lab.id, check: check.id });
       const link = `[Ask for a regrade](${repositoryUrl}/issues/new?${query})`;
       return check.hidden && picture === undefined ? ` ${link}` : `${shown}\n\n${link}`;

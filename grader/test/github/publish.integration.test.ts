@@ -10,7 +10,7 @@ import { needsRelease, release } from '../../src/gradebook/release.ts';
 import { termOf } from '../../src/gradebook/term.ts';
 import { storeCommit, storeTree } from '../../src/handout/repository.ts';
 import { serveReport } from '../../src/reports/serve.ts';
-import { folderWith, ROSTER, resultFiles, writeInto } from '../gradebook/folders.ts';
+import { folderWith, ROSTER, resultFiles, resultOf, writeInto } from '../gradebook/folders.ts';
 import { course2020, oslo } from '../gradebook/records.ts';
 import { FakeGitHub } from './server.ts';
 
@@ -240,6 +240,28 @@ describe('an answer', () => {
 });
 
 describe('pages', () => {
+  it.each([false, true])('draw a run with the same cause, unless it is hidden: %s', async (hidden) => {
+    const [right, wrong] = resultOf(NORTH).checks;
+    const step = {
+      step: 1,
+      time: 0,
+      node: 0,
+      event: { type: 'start', again: false },
+      effects: [],
+      clock: [1],
+    };
+    const trace = { schema: 'trace/1', nodes: [0], length: 1, steps: [step] };
+    const failure = { ...wrong.failure, run: { ...wrong.failure.run, trace } };
+    const checks = [
+      right,
+      { ...wrong, hidden: false },
+      { ...wrong, id: 'drawn', points: 0, hidden, failure },
+    ];
+    writeInto(folder, resultFiles({ ...NORTH, more: { checks } }));
+    await deadline();
+    expect(show('feedback:lab3.md').includes('pictures/lab3/drawn.svg')).toBe(!hidden);
+  });
+
   it("leave Classroom's branch alone", async () => {
     createBranch('feedback', { 'README.md': 'Labs', 'skeletons/a.ts': '' });
     const before = show('feedback');

@@ -13,8 +13,8 @@ interface MarkdownOptions {
   readonly maxBytes?: number;
   /** For a page with its own title and score. It also states the limit, which staff may have lifted. */
   readonly hasTitle?: boolean;
-  /** Markdown to add after the details of a failed check. */
-  readonly after?: (check: CheckResult) => string;
+  /** Markdown to add after the details of a failed check. `others` failed for the same cause. */
+  readonly after?: (check: CheckResult, others: readonly CheckResult[]) => string;
 }
 
 /**
@@ -44,7 +44,7 @@ export function markdown(
             isHidden: check.hidden,
             rank: gravest.toReversed().indexOf(check.id),
             lost: [check, ...others].reduce((sum, { points, earned }) => sum + points - earned, 0),
-            text: `${formatCheck(check, hasTitle ? { ...result, limit: undefined } : result)}${same}${after(check)}`,
+            text: `${formatCheck(check, hasTitle ? { ...result, limit: undefined } : result)}${same}${after(check, others)}`,
           };
         });
       const wrongSteps = wrongStepsOf(result).map(({ title, points, details }) => ({
