@@ -22,7 +22,12 @@ export {
   promisesAllowed,
 } from './judge/bundles.ts';
 export { hasFinding } from './judge/findings.ts';
-export { type JudgeProcessOptions, prepareJudgeProcesses, runJudgeProcess } from './judge/judge-process.ts';
+export {
+  explainExit,
+  type JudgeProcessOptions,
+  prepareJudgeProcesses,
+  runJudgeProcess,
+} from './judge/judge-process.ts';
 export { cacheJudge, JUDGE_HEAP_MIB } from './judge/node-options.ts';
 export { Budgets, budgetsOf, type Finding, InconclusiveCause, Outcome } from './judge/records.ts';
 export type {
@@ -67,7 +72,10 @@ export type { Value } from './node/node.ts';
 export { type Failure, isUnsafe, Replay, StopCause } from './run/failure.ts';
 export { fromJson, Trace, type TraceStep } from './sim/trace.ts';
 export { StallSchema } from './sockets/reply-schema.ts';
+export { BARE_ENV, Child, type ChildEnd } from './system/child.ts';
 export { cleanUpAtExit } from './system/interrupts.ts';
+export { formatSilence, waitPatiently } from './system/machine-load.ts';
+export { killGroup } from './system/process-tree.ts';
 
 /** The exports of `dist/describe-checks.cjs`. */
 export type DescribeChecks = typeof import('./programs/describe-checks.ts');

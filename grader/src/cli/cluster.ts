@@ -1,7 +1,7 @@
-import { spawn } from 'node:child_process';
 import { existsSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { execa } from 'execa';
 import { deleteFolder } from 'harness/files';
 import {
   builtFile,
@@ -92,20 +92,16 @@ function writeLoadPage({ manifest }: Lab, file: string): void {
   console.log(`\nPlots for your browser: ${page}`);
 }
 
-function coordinate(job: ClusterJob): Promise<number> {
-  const child = spawn(process.execPath, [builtFile('cluster.mjs')], {
-    stdio: ['inherit', 'inherit', 'inherit', 'pipe'],
-  });
+/** The coordinator takes over the terminal, so it gets its job on another descriptor. */
+async function coordinate(job: ClusterJob): Promise<number> {
   // Both processes receive Ctrl+C. Wait for the coordinator, which stops the nodes first.
   const wait = () => {};
   process.on('SIGINT', wait);
-  const input = child.stdio[3];
-  if (input !== null && input !== undefined && 'end' in input) input.end(`${JSON.stringify(job)}\n`);
-  return new Promise((done, fail) => {
-    child.once('error', fail);
-    child.once('exit', (code) => {
-      process.off('SIGINT', wait);
-      done(code ?? 1);
-    });
+  const { exitCode = 1 } = await execa(process.execPath, [builtFile('cluster.mjs')], {
+    stdio: ['inherit', 'inherit', 'inherit', Buffer.from(`${JSON.stringify(job)}\n`)],
+    cleanup: false,
+    reject: false,
   });
+  process.off('SIGINT', wait);
+  return exitCode;
 }

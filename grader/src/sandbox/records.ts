@@ -1,4 +1,4 @@
-import { writeSync } from 'node:fs';
+import * as lines from 'harness/files';
 
 /** The only way out of a jail. Processes that are started inside don't inherit it. */
 const STDOUT = 1;
@@ -12,13 +12,5 @@ export async function readRequest(): Promise<unknown> {
 
 /** Writes one JSON line. Returns when all of it is written. */
 export function writeRecord(record: unknown): void {
-  const bytes = Buffer.from(`${JSON.stringify(record)}\n`);
-  for (let at = 0; at < bytes.length; ) {
-    try {
-      at += writeSync(STDOUT, bytes, at);
-    } catch (error) {
-      // The pipe is full until the parent process reads it.
-      if (Reflect.get(Object(error), 'code') !== 'EAGAIN') throw error;
-    }
-  }
+  lines.writeRecord(record, STDOUT);
 }

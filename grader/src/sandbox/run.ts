@@ -1,23 +1,12 @@
-import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
+import { Child, type ChildEnd, killGroup, waitPatiently } from 'harness/runtime';
 import { processTree, type Usage, usageOf } from './process-usage.ts';
 import { type JailPlan, jailCommand, type Programs } from './recipe.ts';
 
-/**
- * Why a jail ended: by itself, without output for too long, at its time limit, with too much output, processor time or
- * memory, or stopped by the caller.
- */
-type Ending = 'itself' | 'silent' | 'too-long' | 'flood' | 'cpu' | 'memory' | 'stopped';
-
-export interface JailRun {
-  readonly ending: Ending;
-  /** Exit code or name of the signal, for messages only. */
-  readonly exit: string;
-  /** The end of its standard error. */
-  readonly stderr: string;
-  readonly ms: number;
-}
+/** A jail is also stopped at its time limit, and if it uses too much processor time or memory. */
+type Excess = 'too-long' | 'cpu' | 'memory';
+export type JailRun = ChildEnd<Excess>;
 
 /** Describes why a jail ended, for messages. */
 export function formatEnding({ ending, exit, stderr }: JailRun): string {
@@ -44,7 +33,7 @@ export interface JailOptions {
   readonly input?: string;
   /** Called with each line of JSON on standard output. Other lines are ignored. */
   readonly onRecord: (record: unknown) => void;
-  /** The jail is killed after this time without output, and after this time in total. */
+  /** The jail is killed after this time without output, and after this time in total. A busy machine gets longer. */
   readonly silenceMs: number;
   readonly wallMs: number;
   /** The jail is killed if its output is longer, in characters. */
@@ -56,7 +45,6 @@ export interface JailOptions {
 
 const USAGE_INTERVAL_MS = 1000;
 const MAX_OUTPUT = 64 * 1024 * 1024;
-const MAX_STDERR = 4000;
 
 /**
  * Runs `command` in a jail and waits until all its processes are gone: when bubblewrap ends, the kernel kills
@@ -68,8 +56,7 @@ export function runInJail(
   command: readonly string[],
   options: JailOptions,
 ): Promise<JailRun> {
-  const [program = '', ...args] = jailCommand(plan, command);
-  return runCommand(program, args, options);
+  return runCommand(jailCommand(plan, command), options);
 }
 
 /**
@@ -82,92 +69,42 @@ export function runWithoutJail(
   options: JailOptions,
   env: Readonly<Record<string, string>> = {},
 ): Promise<JailRun> {
-  const [program = '', ...args] = command;
-  return runCommand(program, args, options, { ...env, TMPDIR: scratch });
+  return runCommand(command, options, { ...env, TMPDIR: scratch });
 }
 
-function runCommand(
-  program: string,
-  args: readonly string[],
-  options: JailOptions,
+async function runCommand(
+  command: readonly string[],
+  { input = '', onRecord, silenceMs, wallMs, maxOutput = MAX_OUTPUT, maxUsage, signal }: JailOptions,
   env: Readonly<Record<string, string>> = {},
 ): Promise<JailRun> {
-  const startTime = performance.now();
-  const child = spawn(program, args, {
-    stdio: ['pipe', 'pipe', 'pipe'],
-    detached: true,
-    cwd: '/',
+  const child = new Child<Excess>(command, {
     env: { PATH: '/usr/bin:/bin', TZ: 'UTC', ...env },
+    cwd: '/',
+    usesStdout: true,
+    maxOutput,
+    // Judge processes have their own groups. Without a jail, they would keep running.
+    beforeStop: (root) => {
+      for (const pid of processTree(root).keys()) killGroup(pid);
+    },
   });
-  running.add(child);
-  let ending: Ending = 'itself';
-  const kill = (why: Ending) => {
-    if (ending === 'itself') {
-      ending = why;
-      // Judge processes have their own groups. Without a jail, they would keep running.
-      if (child.pid !== undefined) for (const pid of processTree(child.pid).keys()) killGroup(pid);
-    }
-    killGroup(child.pid);
+  child.onRecord = (record) => {
+    if (record !== undefined) onRecord(record);
   };
-  let silence = setTimeout(() => kill('silent'), options.silenceMs);
-  const wall = setTimeout(() => kill('too-long'), options.wallMs);
-  const { maxUsage } = options;
+  child.write(input);
+  child.endInput();
+  child.guard(silenceMs);
+  child.stopOn(signal);
+  const cancelLimit = waitPatiently(wallMs, () => child.stop('too-long'));
   const watch = setInterval(() => {
     if (maxUsage === undefined || child.pid === undefined) return;
     const { cpuMs, bytes } = usageOf(child.pid);
-    if (cpuMs > maxUsage.cpuMs) kill('cpu');
-    else if (bytes > maxUsage.bytes) kill('memory');
+    if (cpuMs > maxUsage.cpuMs) child.stop('cpu');
+    else if (bytes > maxUsage.bytes) child.stop('memory');
   }, USAGE_INTERVAL_MS);
-  const stop = () => kill('stopped');
-  options.signal?.addEventListener('abort', stop);
-  if (options.signal?.aborted === true) stop();
-
-  child.stdin.on('error', () => {});
-  child.stdin.end(options.input ?? '');
-  let stderr = '';
-  child.stderr.setEncoding('utf8').on('data', (text: string) => {
-    stderr = (stderr + text).slice(-MAX_STDERR);
-  });
-  const maxOutput = options.maxOutput ?? MAX_OUTPUT;
-  let outputLength = 0;
-  let pieces: string[] = [];
-  child.stdout.setEncoding('utf8').on('data', (chunk: string) => {
-    clearTimeout(silence);
-    silence = setTimeout(() => kill('silent'), options.silenceMs);
-    outputLength += chunk.length;
-    if (outputLength > maxOutput) {
-      kill('flood');
-      return;
-    }
-    let from = 0;
-    for (let end = chunk.indexOf('\n'); end !== -1; end = chunk.indexOf('\n', from)) {
-      pieces.push(chunk.slice(from, end));
-      from = end + 1;
-      const line = pieces.join('');
-      pieces = [];
-      const record = parseJson(line);
-      if (record !== undefined) options.onRecord(record);
-    }
-    if (from < chunk.length) pieces.push(chunk.slice(from));
-  });
-  return new Promise((resolve, reject) => {
-    let failed: Error | undefined;
-    child.once('error', (error) => {
-      failed = error;
-    });
-    // Not 'exit': output may still arrive until the pipes are closed.
-    child.once('close', (code, signal) => {
-      clearTimeout(silence);
-      clearTimeout(wall);
-      clearInterval(watch);
-      running.delete(child);
-      options.signal?.removeEventListener('abort', stop);
-      killGroup(child.pid);
-      if (failed !== undefined) reject(failed);
-      else
-        resolve({ ending, exit: signal ?? `exit code ${code}`, stderr, ms: performance.now() - startTime });
-    });
-  });
+  const end = await child.ended;
+  cancelLimit();
+  clearInterval(watch);
+  return end;
 }
 
 /** Finds the programs that the jail requires, or returns the names of missing ones. */
@@ -191,27 +128,4 @@ export function findPrograms(): Programs | { readonly missing: readonly string[]
 
 export function isRoot(): boolean {
   return process.getuid?.() === 0;
-}
-
-const running = new Set<{ readonly pid?: number | undefined }>();
-const killAll = () => {
-  for (const { pid } of running) killGroup(pid);
-};
-process.once('exit', killAll);
-
-function killGroup(pid: number | undefined): void {
-  if (pid === undefined) return;
-  try {
-    process.kill(-pid, 'SIGKILL');
-  } catch {
-    // It has already ended.
-  }
-}
-
-function parseJson(line: string): unknown {
-  try {
-    return JSON.parse(line);
-  } catch {
-    return undefined;
-  }
 }

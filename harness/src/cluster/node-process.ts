@@ -4,7 +4,6 @@
  */
 import { randomInt } from 'node:crypto';
 import { join } from 'node:path';
-import { createInterface } from 'node:readline';
 import { exportsObject } from '../checks/exports.ts';
 import { loadFactory } from '../load/realm.ts';
 import type { Effect } from '../node/effect.ts';
@@ -12,8 +11,8 @@ import { EffectRecorder } from '../node/effect-recorder.ts';
 import { dispatch, HANDLERS, type NodeHandlers } from '../node/handlers.ts';
 import type { NodeId } from '../node/node.ts';
 import { formatLine, makeConsole } from '../run/captured-console.ts';
-import { writeRecord } from '../run/write-record.ts';
 import { toJson } from '../sim/trace.ts';
+import { readLines, writeRecord } from '../system/json-lines.ts';
 import { loadDefinition } from './definition.ts';
 import { FileStore } from './file-store.ts';
 import { Mesh } from './mesh.ts';
@@ -21,11 +20,10 @@ import { NodeCommand, NodeJob, type NodeRecord, type NodeStep, parseEvent } from
 
 /** Runs the node that the first line on standard input describes, until the process is killed. */
 export async function runNode(author: object): Promise<void> {
-  const lines = createInterface({ input: process.stdin });
   // Without a coordinator, nothing would stop this process.
-  lines.once('close', () => process.exit(0));
+  process.stdin.once('close', () => process.exit(0));
   let node: NodeProcess | undefined;
-  lines.on('line', async (line) => {
+  readLines(process.stdin, async (line) => {
     if (node !== undefined) {
       node.execute(NodeCommand.parse(JSON.parse(line)));
       return;

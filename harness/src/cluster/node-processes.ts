@@ -1,9 +1,6 @@
-import { type ChildProcess, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
-import { createInterface } from 'node:readline';
-import type { Readable } from 'node:stream';
 import type { NodeId } from '../node/node.ts';
-import { RECORD_FD } from '../run/write-record.ts';
+import { Child } from '../system/child.ts';
 import { type ClusterJob, type NodeCommand, type NodeJob, NodeRecord, type NodeStep } from './records.ts';
 
 /** Called for the nodes' processes. */
@@ -19,7 +16,7 @@ export interface NodeEvents {
 /** A node and its process. */
 interface Member {
   readonly id: NodeId;
-  process: ChildProcess | undefined;
+  process: Child | undefined;
   /** Resolves when the node has taken its first step or failed to. */
   started: Promise<void>;
   /** Resolves when the process has ended and all its records were read. */
@@ -76,7 +73,7 @@ export class NodeProcesses {
   async kill(id: NodeId): Promise<boolean> {
     const member = this.#members[id];
     if (member?.process === undefined) return false;
-    member.process.kill('SIGKILL');
+    member.process.stop();
     await member.ended;
     return true;
   }
@@ -87,17 +84,17 @@ export class NodeProcesses {
 
   /** A node that is down doesn't get the command. */
   send(id: NodeId, command: NodeCommand): void {
-    this.#members[id]?.process?.stdin?.write(`${JSON.stringify(command)}\n`);
+    this.#members[id]?.process?.send(command);
   }
 
   async #spawn(member: Member): Promise<void> {
     await member.ended;
     const { id } = member;
-    const child = spawn(process.execPath, [process.argv[1] ?? '', 'node'], {
+    const child = new Child([process.execPath, process.argv[1] ?? '', 'node'], {
+      env: process.env,
       // Only the parent process handles Ctrl+C.
-      detached: true,
-      windowsHide: true,
-      stdio: ['pipe', 'inherit', 'inherit', 'pipe'],
+      endsWith: 'itself',
+      sharesOutput: true,
     });
     member.process = child;
     const again = member.startCount++ > 0;
@@ -105,25 +102,15 @@ export class NodeProcesses {
       ...this.#job,
       ...{ id, nodes: [...this.ids], port: member.port, token: this.#token, again },
     };
-    child.stdin?.on('error', () => {});
-    child.stdin?.write(`${JSON.stringify(job)}\n`);
-    const records = createInterface({ input: child.stdio[RECORD_FD] as Readable });
-    member.ended = new Promise((done) => {
-      let open = 2;
-      const close = () => {
-        if (--open > 0) return;
-        member.process = undefined;
-        this.#events.onEnd?.(id);
-        done();
-      };
-      records.once('close', close);
-      child.once('close', close);
-      child.once('error', close);
+    child.send(job);
+    member.ended = child.ended.then(() => {
+      member.process = undefined;
+      this.#events.onEnd?.(id);
     });
     await new Promise<void>((listening) => {
       member.started = new Promise((started) => {
-        records.on('line', (line) => {
-          const record = NodeRecord.parse(JSON.parse(line));
+        child.onRecord = (line) => {
+          const record = NodeRecord.parse(line);
           if (record.type === 'listening') {
             member.port = record.port;
             member.life = record.life;
@@ -133,10 +120,9 @@ export class NodeProcesses {
           if (record.type === 'step') this.#events.onStep(id, record, member.life);
           else this.#events.onError(id, record);
           started();
-        });
-        records.once('close', started);
+        };
+        void member.ended.then(listening).then(started);
       });
-      records.once('close', listening);
     });
   }
 }

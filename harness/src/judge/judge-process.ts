@@ -1,11 +1,8 @@
-import { type ChildProcess, spawn } from 'node:child_process';
-import type { Readable } from 'node:stream';
 import type { Diagnosis } from '../diagnose/records.ts';
 import type { Frame } from '../load/stack.ts';
 import { formatStall, type Stall } from '../load/watchdog.ts';
 import type { Failure, StopCause } from '../run/failure.ts';
-import { cleanUpAtExit } from '../system/interrupts.ts';
-import { killTree } from '../system/process-tree.ts';
+import { BARE_ENV, Child, type ChildEnd } from '../system/child.ts';
 import { nodeOptions } from './node-options.ts';
 import { type Job, JudgeRecord, type Outcome } from './records.ts';
 
@@ -23,8 +20,6 @@ export interface JudgeProcessOptions {
 
 /** Before the first check, a judge may be silent for this many times longer: nothing of the submission can block it then. */
 const START_PATIENCE = 6;
-/** Error output beyond this length is ignored. */
-const MAX_COMPLAINT = 4000;
 
 /** The result of one judge process. */
 export interface JudgeProcessResult {
@@ -61,49 +56,27 @@ export async function runJudgeProcess(
   guardMs: number,
   nextId: () => string | undefined = () => undefined,
 ): Promise<JudgeProcessResult> {
-  const { child, ended } = prepared.shift() ?? start(options);
-  const stop = () => killTree(child);
-  options.signal?.addEventListener('abort', stop);
-  if (options.signal?.aborted) stop();
-  let complaint = '';
-  child.stderr?.setEncoding('utf8').on('data', (text: string) => {
-    if (complaint.length < MAX_COMPLAINT) complaint += text;
-  });
-  child.stdin?.on('error', () => {});
-  child.stdin?.write(`${JSON.stringify(job)}\n`);
-  const handOut = () => {
-    if (child.stdin?.writable !== true) return;
+  const child = prepared.shift() ?? start(options);
+  child.stopOn(options.signal);
+  child.send(job);
+  const sendNextId = () => {
+    if (!child.isListening) return;
     const id = nextId();
-    if (id === undefined) child.stdin.end();
-    else child.stdin.write(`${id}\n`);
+    if (id === undefined) child.endInput();
+    else child.write(`${id}\n`);
   };
-  handOut();
+  sendNextId();
 
-  const reader = new RecordReader(options.onProgress, handOut, stop);
-  let silentMs: number | undefined;
-  let timer: NodeJS.Timeout | undefined;
-  const restartGuard = () => {
-    clearTimeout(timer);
-    if (options.inspect !== undefined) return;
-    const ms = guardMs * (reader.hasStarted ? 1 : START_PATIENCE);
-    timer = setTimeout(() => {
-      silentMs = ms;
-      stop();
-    }, ms);
+  const reader = new RecordReader(options.onProgress, sendNextId, () => child.stop());
+  const maxSilenceMs = () => guardMs * (reader.hasStarted ? 1 : START_PATIENCE);
+  const guard = () => child.guard(options.inspect === undefined ? maxSilenceMs() : undefined);
+  guard();
+  child.onRecord = (line) => {
+    const record = JudgeRecord.safeParse(line);
+    if (record.success) reader.take(record.data);
+    guard();
   };
-  restartGuard();
-  const records = child.stdio[3] as Readable;
-  records.setEncoding('utf8').on('data', (chunk: string) => {
-    reader.read(chunk);
-    restartGuard();
-  });
-  const closed = new Promise<void>((resolve) => records.once('close', resolve));
-  const exit = await ended;
-  // A descendant that is still alive would keep the pipe open.
-  stop();
-  await closed;
-  clearTimeout(timer);
-  options.signal?.removeEventListener('abort', stop);
+  const end = await child.ended;
   options.signal?.throwIfAborted();
   if (reader.isFinished) return reader.result();
   if (reader.stall !== undefined) {
@@ -112,20 +85,14 @@ export async function runJudgeProcess(
     return reader.result({ cause, message, frames });
   }
   return reader.result(
-    silentMs === undefined
-      ? explainExit(exit, complaint, options.heapMiB)
-      : { cause: 'silence', message: `the judge did not respond for ${silentMs / 1000} s` },
+    end.ending === 'silent'
+      ? { cause: 'silence', message: `the judge did not respond for ${maxSilenceMs() / 1000} s` }
+      : explainExit(end, options.heapMiB),
   );
 }
 
-interface Started {
-  readonly child: ChildProcess;
-  /** How the process ended. */
-  readonly ended: Promise<string>;
-}
-
 /** Processes that wait for a job. */
-const prepared: Started[] = [];
+const prepared: Child[] = [];
 
 /**
  * Starts processes for the next calls of `runJudgeProcess`, so that they load while the submission is bundled. Returns a function that stops
@@ -134,26 +101,17 @@ const prepared: Started[] = [];
 export function prepareJudgeProcesses(count: number, options: JudgeProcessOptions): () => void {
   for (let i = 0; i < count; i++) prepared.push(start(options));
   return () => {
-    for (const { child } of prepared.splice(0)) killTree(child);
+    for (const child of prepared.splice(0)) child.stop();
   };
 }
 
-function start(options: JudgeProcessOptions): Started {
-  const child = spawn(process.execPath, nodeArguments(options), {
-    detached: process.platform !== 'win32',
-    stdio: ['pipe', 'ignore', options.inspect === undefined ? 'pipe' : 'inherit', 'pipe'],
-    // Windows can't start a process without SystemRoot.
-    env: { TZ: 'UTC', SystemRoot: process.env.SystemRoot },
-    windowsHide: true,
+function start({ inspect, heapMiB, program }: JudgeProcessOptions): Child {
+  const debugging = inspect === undefined ? [] : [`--inspect-brk=${inspect}`];
+  return new Child([process.execPath, ...debugging, ...nodeOptions(heapMiB), program], {
+    env: BARE_ENV,
+    // Node prints the address of the debugger there.
+    ...(inspect !== undefined && { onStderr: (text) => process.stderr.write(text) }),
   });
-  // Judges have their own process groups, which Ctrl+C does not reach.
-  const cancelCleanup = cleanUpAtExit(() => killTree(child));
-  const ended = new Promise<string>((resolve) => {
-    child.once('error', (error) => resolve(`could not be started: ${error.message}`));
-    child.once('exit', (code, signal) => resolve(signal ?? `exit code ${code}`));
-  });
-  void ended.then(cancelCleanup);
-  return { child, ended };
 }
 
 /** Collects the records of one judge process. */
@@ -169,22 +127,11 @@ class RecordReader {
   /** Checks with processes run concurrently. */
   readonly #current = new Set<string>();
   #diagnosis: Diagnosis | undefined;
-  #partialLine = '';
 
   constructor(onProgress: JudgeProcessOptions['onProgress'], onEnd: () => void, stop: () => void) {
     this.#onProgress = onProgress;
     this.#onEnd = onEnd;
     this.#stop = stop;
-  }
-
-  read(chunk: string): void {
-    // Unlike readline, this does not split at U+2028, which a text of the submission may contain.
-    const lines = (this.#partialLine + chunk).split('\n');
-    this.#partialLine = lines.pop() ?? '';
-    for (const line of lines) {
-      const record = JudgeRecord.safeParse(parseJson(line));
-      if (record.success) this.#take(record.data);
-    }
   }
 
   result(breakdown?: Breakdown): JudgeProcessResult {
@@ -209,7 +156,7 @@ class RecordReader {
     };
   }
 
-  #take(record: JudgeRecord): void {
+  take(record: JudgeRecord): void {
     switch (record.type) {
       case 'declared':
         this.#declared ??= record.checks;
@@ -243,32 +190,17 @@ class RecordReader {
   }
 }
 
-function nodeArguments(options: JudgeProcessOptions): string[] {
-  return [
-    ...(options.inspect === undefined ? [] : [`--inspect-brk=${options.inspect}`]),
-    ...nodeOptions(options.heapMiB),
-    options.program,
-  ];
-}
-
-function explainExit(exit: string, complaint: string, heapMiB: number): Breakdown {
+/** Why a process that runs a submission ended by itself. */
+export function explainExit({ exit, stderr }: ChildEnd, heapMiB: number): Breakdown {
   // V8 reports this only on standard error. The submission can't write there.
-  if (/heap out of memory|Allocation failed|Array buffer allocation failed/.test(complaint)) {
+  if (/heap out of memory|Allocation failed|Array buffer allocation failed/.test(stderr)) {
     return { cause: 'memory', message: formatOutOfMemory(heapMiB) };
   }
-  const lastLine = complaint.trim().split('\n').at(-1) ?? '';
+  const lastLine = stderr.trim().split('\n').at(-1) ?? '';
   const details = lastLine === '' ? '' : `: ${lastLine}`;
   return { cause: 'crash', message: `ended the judge process (${exit})${details}` };
 }
 
 function formatOutOfMemory(heapMiB: number): string {
   return `ran out of memory (the limit is ${heapMiB} MiB)`;
-}
-
-function parseJson(line: string): unknown {
-  try {
-    return JSON.parse(line);
-  } catch {
-    return undefined;
-  }
 }

@@ -10,9 +10,8 @@ import { markIdle, onProgress } from '../node/progress.ts';
 import { describeFailure } from '../run/describe-error.ts';
 import type { Failure } from '../run/failure.ts';
 import { RunFailed, Subject } from '../run/subject.ts';
-import { RECORD_FD, writeRecord } from '../run/write-record.ts';
+import { RECORD_FD, writeRecord } from '../system/json-lines.ts';
 import { hasFinding } from './findings.ts';
-import { judgeProcesses } from './judge-processes.ts';
 import { withPlannedEnd } from './planned-end.ts';
 import { withPrints } from './record-prints.ts';
 import type { Job, JudgeRecord, Outcome } from './records.ts';
@@ -21,7 +20,6 @@ import { Inconclusive } from './run-exploration.ts';
 import type { Usage } from './runs.ts';
 import { type Task, taskOf } from './tasks.ts';
 
-const ALIVE_INTERVAL_MS = 1000;
 /** V8 keeps 10 frames by default, and each level of a rejected message has 5 frames of the harness. */
 const STACK_FRAMES = 50;
 /** A run that grows by this part of the heap is stopped while its line can still be found. */
@@ -37,11 +35,13 @@ export async function judge(
   nextId: () => string | undefined,
   beforeEnd: () => void,
 ): Promise<void> {
-  onProgress(reportAlive);
+  onProgress(() => write({ type: 'alive' }));
   Error.stackTraceLimit = STACK_FRAMES;
   const { bodies, declared } = loadChecks(job.checks, author);
   write({ type: 'declared', checks: declared });
   if (job.mode === 'processes') {
+    // Other checks start sooner without the code for processes.
+    const { judgeProcesses } = await import('./judge-processes.ts');
     await judgeProcesses(job, bodies, fileURLToPath(new URL('./runner.cjs', import.meta.url)), write);
   } else if (job.diagnose !== undefined) {
     await diagnoseFailure(job, job.diagnose, bodies);
@@ -111,15 +111,6 @@ async function judgeChecks(
     markIdle();
     write({ type: 'end', outcome });
   }
-}
-
-let reportedAt = 0;
-
-function reportAlive(): void {
-  const now = performance.now();
-  if (now - reportedAt < ALIVE_INTERVAL_MS) return;
-  reportedAt = now;
-  write({ type: 'alive' });
 }
 
 function write(record: JudgeRecord): void {

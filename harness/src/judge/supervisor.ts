@@ -1,4 +1,5 @@
 import { NotExamined } from '../load/problem.ts';
+import { formatSilence } from '../system/machine-load.ts';
 import { CheckQueue, MAX_BREAKDOWNS } from './check-queue.ts';
 import {
   type JudgeProcessOptions,
@@ -155,8 +156,7 @@ async function runAlone(
     return { outcome: inconclusive(nothingOf(id), 'not-run', reason), declared };
   }
   if (again.cause !== 'silence') return { outcome: again.outcome, declared };
-  const reason = `made no progress for ${options.guardMs / 1000} s, probably because the machine is busy: run it again`;
-  return { outcome: inconclusive(again.outcome, 'busy', reason), declared };
+  return { outcome: inconclusive(again.outcome, 'busy', formatSilence(options.guardMs)), declared };
 }
 
 function nothingOf(id: string): Omit<Outcome, 'verdict'> {

@@ -10,6 +10,7 @@ export interface SharedProgress {
 
 const sharedNumber = (): Int32Array => new Int32Array(new SharedArrayBuffer(4));
 const MAX_MARK = 2 ** 30;
+const REPORT_INTERVAL_MS = 1000;
 
 export const sharedProgress: SharedProgress = {
   mark: sharedNumber(),
@@ -32,8 +33,15 @@ export function markIdle(): void {
   sharedProgress.mark[0] = 0;
 }
 
-export function onProgress(next: () => void): void {
-  listener = next;
+/** Calls `report` about once a second while the process makes progress. */
+export function onProgress(report: () => void): void {
+  let reportedAt = 0;
+  listener = () => {
+    const now = performance.now();
+    if (now - reportedAt < REPORT_INTERVAL_MS) return;
+    reportedAt = now;
+    report();
+  };
 }
 
 export function setInSubmission(isInside: boolean): void {

@@ -5,8 +5,7 @@ import { runCluster } from '../cluster/coordinator.ts';
 import { measureLoad } from '../cluster/load.ts';
 import { runNode } from '../cluster/node-process.ts';
 import { ClusterJob } from '../cluster/records.ts';
-import { lineReader } from '../judge/line-reader.ts';
-import { RECORD_FD } from '../run/write-record.ts';
+import { lineReader, RECORD_FD } from '../system/json-lines.ts';
 
 async function coordinate(): Promise<void> {
   // Windows can't close half of a pipe, and may report its end as an error, so the job ends with a line break.

@@ -14,25 +14,21 @@ import { StepSession } from '../interactive/session.ts';
 import { loadFactory, lockRealm } from '../load/realm.ts';
 import { startWatchdog } from '../load/watchdog.ts';
 import { forgetLoops } from '../node/counter.ts';
-import { markIdle, markProgress } from '../node/progress.ts';
+import { markIdle, markProgress, onProgress } from '../node/progress.ts';
 import { RunFailed, Subject } from '../run/subject.ts';
-import { RECORD_FD, writeRecord } from '../run/write-record.ts';
 import { Trace } from '../sim/trace.ts';
+import { RECORD_FD, readLines, writeRecord } from '../system/json-lines.ts';
 
 /** As in the judge. */
 const STACK_FRAMES = 50;
 
 let session: StepSession | undefined;
-let partialLine = '';
 let lastAnswer: Promise<void> = Promise.resolve();
 
 Error.stackTraceLimit = STACK_FRAMES;
-process.stdin.setEncoding('utf8').on('data', (input: string) => {
-  const lines = (partialLine + input).split('\n');
-  partialLine = lines.pop() ?? '';
-  for (const line of lines) {
-    lastAnswer = lastAnswer.then(() => answer(StepRequest.parse(JSON.parse(line))));
-  }
+onProgress(() => writeRecord({ type: 'alive' }));
+readLines(process.stdin, (line) => {
+  lastAnswer = lastAnswer.then(() => answer(StepRequest.parse(JSON.parse(line))));
 });
 // The parent process has ended.
 process.stdin.on('end', () => process.exit(0));

@@ -4,8 +4,8 @@
  */
 import * as author from '../author.ts';
 import { judge } from '../judge/judge.ts';
-import { lineReader } from '../judge/line-reader.ts';
 import { Job } from '../judge/records.ts';
+import { lineReader } from '../system/json-lines.ts';
 
 /** Called by `dist/judge.cjs`. The parent process kills this one after its last record; `beforeEnd` is called before. */
 export async function run(beforeEnd: () => void): Promise<void> {

@@ -1,6 +1,6 @@
-import { type ChildProcess, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import type { Stall } from '../load/watchdog.ts';
+import { BARE_ENV, Child } from '../system/child.ts';
 import { createLineCodec } from './line-codec.ts';
 import type { Reply, Request } from './protocol.ts';
 import { ReplySchema, SignedLine, StallSchema } from './reply-schema.ts';
@@ -29,11 +29,11 @@ export class RunnerProcess {
   /** Replies without it were written by the submission. */
   readonly #token = randomBytes(16).toString('hex');
   #hasLoaded = false;
-  readonly #child: ChildProcess;
+  readonly #child: Child;
 
   /** `launcher` is the command line of a jail, which goes before `node …`. */
   constructor(runner: string, launcher: readonly string[] = []) {
-    const [command = process.execPath, ...args] = [
+    const command = [
       ...launcher,
       process.execPath,
       `--max-old-space-size=${HEAP_MIB}`,
@@ -42,22 +42,20 @@ export class RunnerProcess {
       '--no-warnings',
       runner,
     ];
-    this.#child = spawn(command, args, {
-      stdio: ['pipe', 'pipe', 'pipe'],
-      // Windows can't start a process without SystemRoot.
-      env: { TZ: 'UTC', SystemRoot: process.env.SystemRoot },
-      windowsHide: true,
+    this.#child = new Child(command, {
+      env: BARE_ENV,
+      usesStdout: true,
+      endsWith: 'parent',
+      maxLine: MAX_LINE,
+      parse: codec.decode,
+      onStderr: (text) => this.listener?.onOutput(text),
     });
-    this.exit = new Promise((resolve) => {
-      this.#child.once('error', (error) => resolve(`could not be started: ${error.message}`));
-      // Unlike `exit`, `close` comes after the last reply was read.
-      this.#child.once('close', (code, signal) =>
-        resolve(signal === null ? `exited with code ${code}` : `was killed by ${signal}`),
-      );
+    this.#child.onRecord = (record) => this.#handle(record);
+    this.exit = this.#child.ended.then(({ ending, exit, exitCode, signal }) => {
+      if (ending === 'flood') this.#reportMisuse('sent too much data to the check');
+      if (signal !== undefined) return `was killed by ${signal}`;
+      return exitCode === undefined ? exit : `exited with code ${exitCode}`;
     });
-    this.#child.stdin?.on('error', () => {});
-    this.#child.stderr?.setEncoding('utf8').on('data', (text: string) => this.listener?.onOutput(text));
-    this.#readReplies();
   }
 
   get pid(): number | undefined {
@@ -73,36 +71,18 @@ export class RunnerProcess {
   }
 
   send(request: Request): void {
-    this.#child.stdin?.write(codec.encode(request));
+    this.#child.write(codec.encode(request));
   }
 
   /** Kills the process and waits until it has ended. */
   async kill(): Promise<void> {
-    this.#child.kill('SIGKILL');
+    this.#child.stop();
     await this.exit;
   }
 
-  #readReplies(): void {
-    let chunks: string[] = [];
-    let length = 0;
-    this.#child.stdout?.setEncoding('utf8').on('data', (text: string) => {
-      const lines = text.split('\n');
-      const rest = lines.pop() ?? '';
-      for (const line of lines) {
-        this.#handleLine([...chunks, line].join(''));
-        chunks = [];
-        length = 0;
-      }
-      chunks.push(rest);
-      length += rest.length;
-      if (length > MAX_LINE) this.#reportMisuse('sent too much data to the check');
-    });
-  }
-
-  #handleLine(line: string): void {
+  #handle(decoded: unknown): void {
     let reply: Reply;
     try {
-      const decoded = codec.decode(line);
       if (Reflect.get(Object(decoded), 'type') === 'stalled') {
         this.stall = StallSchema.parse(decoded);
         void this.kill();

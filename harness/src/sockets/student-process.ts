@@ -1,5 +1,5 @@
 import { CPU_LIMIT_MS, formatStall } from '../load/watchdog.ts';
-import { isMachineBusy } from '../system/machine-load.ts';
+import { waitPatiently } from '../system/machine-load.ts';
 import { ProcessDied, ProcessStalled, StudentError } from './errors.ts';
 import { Notifier } from './notifier.ts';
 import type { RemoteError, Reply, Request } from './protocol.ts';
@@ -48,8 +48,6 @@ const KEPT_OUTPUT = 16 * 1024;
 const MAX_EMITTED = 100_000;
 /** The longest wait for the reply to a simple request, in ms. The watchdog ends a process in a loop before that. */
 const UNRESPONSIVE_MS = 40_000;
-/** The watchdog counts processor time, so on a busy machine it needs up to so many of these waits. */
-const MAX_BUSY_WAITS = 5;
 /** Starting Node takes much CPU time and runs no student code, so only a busy machine delays it. */
 const START_TIMEOUTS = 4;
 
@@ -195,16 +193,13 @@ export class StudentProcess<S, State = Record<string, unknown>> implements Proce
 
   /** Returns the reply to a simple request, `false` if the process ended, or `undefined` if it doesn't respond. */
   async #ask(type: 'drain' | 'reset'): Promise<unknown> {
-    let timer: NodeJS.Timeout | undefined;
-    const timeout = new Promise<undefined>((resolve) => {
-      let waitCount = 0;
-      timer = setInterval(() => {
-        if (++waitCount >= MAX_BUSY_WAITS || !isMachineBusy()) resolve(undefined);
-      }, UNRESPONSIVE_MS);
+    let cancel = (): void => {};
+    const timeout = new Promise<void>((resolve) => {
+      cancel = waitPatiently(UNRESPONSIVE_MS, resolve);
     });
     const reply = this.#request((id) => ({ type, id })).catch(() => false);
     const first = await Promise.race([reply, timeout]);
-    clearInterval(timer);
+    cancel();
     return first;
   }
 

@@ -7,10 +7,12 @@ export function killTree(child: Pick<ChildProcess, 'pid' | 'kill'>): void {
     // Windows soon reuses the id of an ended process; this call uses its handle. Node keeps the children of a process in a job
     // object, which ends them with their parent.
     child.kill('SIGKILL');
-    return;
-  }
+  } else killGroup(child.pid);
+}
+
+export function killGroup(leader: number): void {
   try {
-    process.kill(-child.pid, 'SIGKILL');
+    process.kill(-leader, 'SIGKILL');
   } catch {
     // The group has already ended.
   }

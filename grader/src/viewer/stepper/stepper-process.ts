@@ -1,84 +1,71 @@
-import { type ChildProcess, spawn } from 'node:child_process';
-import type { Readable } from 'node:stream';
 import {
+  BARE_ENV,
   builtFile,
+  Child,
+  type ChildEnd,
   CPU_LIMIT_MS,
+  explainExit,
+  formatSilence,
   formatStall,
   StallSchema,
   StepAnswer,
   type StepRequest,
 } from 'harness/runtime';
-import { parseValidJson } from '../../files/json.ts';
+import { GUARD_MS } from '../../judging/judges.ts';
 
 /** A request without its id. */
 export type Asked = StepRequest extends infer R ? (R extends { id: number } ? Omit<R, 'id'> : never) : never;
 
-/** A process that doesn't answer within this time (ms) is stopped. A search can take a while. */
-const GUARD_MS = 60_000;
 const HEAP_MIB = 1024;
 
 /** Runs the submission in a separate process, locked down and with limits. It is replaced when the code changes. */
 export class StepperProcess {
-  readonly #child: ChildProcess;
+  readonly #child: Child;
   readonly #waiting = new Map<number, (answer: StepAnswer) => void>();
   #last = 0;
-  #text = '';
-  #isOver = false;
+  /** The answer to all requests, once the process has ended. */
+  #end: Omit<StepAnswer, 'id'> | undefined;
 
-  constructor() {
-    this.#child = spawn(
-      process.execPath,
-      [`--max-old-space-size=${HEAP_MIB}`, '--no-warnings', builtFile('stepper.mjs')],
-      {
-        stdio: ['pipe', 'ignore', 'ignore', 'pipe'],
-        // Pass no environment variables except the one that Windows requires.
-        env: { TZ: 'UTC', SystemRoot: process.env.SystemRoot },
-        windowsHide: true,
-      },
-    );
-    this.#child.stdin?.on('error', () => {});
-    const answers = this.#child.stdio[3] as Readable;
-    answers.setEncoding('utf8').on('data', (chunk: string) => this.#take(chunk));
-    this.#child.once('error', () => this.#over());
-    this.#child.once('close', () => this.#over());
+  constructor(program: string = builtFile('stepper.mjs')) {
+    const options = [`--max-old-space-size=${HEAP_MIB}`, '--no-warnings'];
+    this.#child = new Child([process.execPath, ...options, program], { env: BARE_ENV, endsWith: 'parent' });
+    this.#child.onRecord = (record) => {
+      const answer = StepAnswer.safeParse(record).data;
+      if (answer !== undefined) this.#waiting.get(answer.id)?.(answer);
+      const stall = StallSchema.safeParse(record).data;
+      if (stall !== undefined) this.#endWith(formatStall(CPU_LIMIT_MS), stall.frames);
+    };
+    void this.#child.ended.then((end) => this.#endWith(formatEnd(end)));
   }
 
   /** Sends a request. If the process dies or doesn't answer, the result is an error with `ended` set. */
   ask(asked: Asked): Promise<StepAnswer> {
     const id = ++this.#last;
-    if (this.#isOver) return Promise.resolve({ id, error: 'the stepper process has ended', ended: true });
+    if (this.#end !== undefined) return Promise.resolve({ id, ...this.#end });
     return new Promise((resolve) => {
-      const guard = setTimeout(() => this.stop(), GUARD_MS);
       this.#waiting.set(id, (answer) => {
-        clearTimeout(guard);
         this.#waiting.delete(id);
-        if (answer.ended === true) this.#isOver = true;
+        if (this.#waiting.size === 0) this.#child.guard(undefined);
         resolve(answer);
       });
-      this.#child.stdin?.write(`${JSON.stringify({ ...asked, id })}\n`);
+      this.#child.guard(GUARD_MS);
+      this.#child.send({ ...asked, id });
     });
   }
 
   stop(): void {
-    this.#child.kill('SIGKILL');
+    this.#child.stop();
   }
 
-  #take(chunk: string): void {
-    const lines = (this.#text + chunk).split('\n');
-    this.#text = lines.pop() ?? '';
-    for (const line of lines) {
-      const answer = parseValidJson(line, StepAnswer);
-      if (answer !== undefined) this.#waiting.get(answer.id)?.(answer);
-      const stall = answer === undefined ? parseValidJson(line, StallSchema) : undefined;
-      if (stall !== undefined) this.#over(formatStall(CPU_LIMIT_MS), stall.frames);
-    }
+  #endWith(error: string, frames: StepAnswer['frames'] = []): void {
+    this.#end ??= { error, frames, ended: true };
+    for (const [id, answer] of this.#waiting) answer({ id, ...this.#end });
   }
+}
 
-  #over(
-    error = 'the stepper process ended, because your code crashed or hung',
-    frames: StepAnswer['frames'] = [],
-  ): void {
-    this.#isOver = true;
-    for (const [id, answer] of this.#waiting) answer({ id, error, frames, ended: true });
-  }
+function formatEnd(end: ChildEnd): string {
+  if (end.ending === 'silent') return `the stepper ${formatSilence(GUARD_MS)}`;
+  if (end.ending === 'stopped') return 'the stepper was stopped';
+  const { cause, message } = explainExit(end, HEAP_MIB);
+  return cause === 'memory' ? message : `the stepper process ended (${end.exit}): try again`;
 }

@@ -1,0 +1,172 @@
+import type { Readable } from 'node:stream';
+import { execa, type Options, type ResultPromise } from 'execa';
+import { cleanUpAtExit } from './interrupts.ts';
+import { lineSplitter, RECORD_FD } from './json-lines.ts';
+import { waitPatiently } from './machine-load.ts';
+import { killTree } from './process-tree.ts';
+
+/** The environment of a process that runs a submission. Windows can't start one without SystemRoot. */
+export const BARE_ENV = { TZ: 'UTC', SystemRoot: process.env.SystemRoot };
+
+const MAX_STDERR = 4000;
+
+export interface ChildOptions {
+  readonly env: Readonly<Record<string, string | undefined>>;
+  readonly cwd?: string;
+  /** It writes its records to standard output, instead of `RECORD_FD`. */
+  readonly usesStdout?: boolean;
+  /**
+   * Who ends it if this process doesn't. By default it leads a process group, which is killed when it exits, and when this process exits
+   * or is interrupted. With `parent`, it stays in the group of this process. With `itself`, Ctrl+C doesn't affect it, and it must exit when
+   * its input ends.
+   */
+  readonly endsWith?: 'parent' | 'itself';
+  /** It prints to the terminal of this process. */
+  readonly sharesOutput?: boolean;
+  readonly onStderr?: (text: string) => void;
+  /** It is stopped as a `flood` if all its records, or a single one, have more characters. */
+  readonly maxOutput?: number;
+  readonly maxLine?: number;
+  /** Parses a line, instead of `JSON.parse`. */
+  readonly parse?: (line: string) => unknown;
+  /** Called before it is stopped, while its descendants can still be found. */
+  readonly beforeStop?: (pid: number) => void;
+}
+
+/** How a process ended. `Cause`: the caller's own reasons to stop it. */
+export interface ChildEnd<Cause extends string = never> {
+  /** `silent` says nothing about the submission: the machine may be the cause. */
+  readonly ending: 'itself' | 'silent' | 'flood' | 'stopped' | Cause;
+  /** The exit code, the signal, or why it didn't start. For messages only. */
+  readonly exit: string;
+  readonly exitCode: number | undefined;
+  readonly signal: string | undefined;
+  /** The end of its standard error. */
+  readonly stderr: string;
+}
+
+/** A process that reads and writes JSON lines. */
+export class Child<Cause extends string = never> {
+  /** Gets each record, and `undefined` for a line that isn't JSON. */
+  onRecord: (record: unknown) => void = () => {};
+  /** Resolves after the last record. */
+  readonly ended: Promise<ChildEnd<Cause>>;
+  readonly #process: ResultPromise;
+  readonly #options: ChildOptions;
+  #ending: ChildEnd<Cause>['ending'] = 'itself';
+  #hasExited = false;
+  #stderr = '';
+  #maxSilenceMs: number | undefined;
+  #cancelGuard = (): void => {};
+
+  constructor([program = '', ...args]: readonly string[], options: ChildOptions) {
+    const { env, cwd, usesStdout, endsWith, sharesOutput } = options;
+    this.#options = options;
+    const stderr = sharesOutput ? 'inherit' : 'pipe';
+    const execaOptions: Options = {
+      stdio: usesStdout
+        ? ['pipe', 'pipe', stderr]
+        : ['pipe', sharesOutput ? 'inherit' : 'ignore', stderr, 'pipe'],
+      env,
+      extendEnv: false,
+      ...(cwd !== undefined && { cwd }),
+      // Windows has no process groups, and ends the children of a process with it unless they are detached.
+      detached: endsWith === 'itself' || (endsWith === undefined && process.platform !== 'win32'),
+      cleanup: false,
+      buffer: false,
+      reject: false,
+    };
+    this.#process = execa(program, args, execaOptions);
+    this.#readRecords(this.#process.stdio.at(usesStdout ? 1 : RECORD_FD) as Readable);
+    this.#process.stdin?.on('error', () => {});
+    this.#process.stderr?.setEncoding('utf8').on('data', (text: string) => {
+      this.#stderr = (this.#stderr + text).slice(-MAX_STDERR);
+      options.onStderr?.(text);
+    });
+    const cancelCleanup = endsWith === undefined ? cleanUpAtExit(() => this.stop()) : undefined;
+    this.#process.once('exit', () => {
+      // A descendant that is still alive would keep the pipes open.
+      this.#kill();
+      this.#hasExited = true;
+    });
+    this.ended = this.#process.then(({ signal, exitCode, originalMessage }) => {
+      this.#hasExited = true;
+      this.guard(undefined);
+      cancelCleanup?.();
+      const exit =
+        exitCode === undefined ? `could not be started: ${originalMessage}` : `exit code ${exitCode}`;
+      return { ending: this.#ending, exit: signal ?? exit, exitCode, signal, stderr: this.#stderr };
+    });
+  }
+
+  get pid(): number | undefined {
+    return this.#process.pid;
+  }
+
+  /** Whether it can still be sent input. */
+  get isListening(): boolean {
+    return this.#process.stdin?.writable === true;
+  }
+
+  send(record: unknown): void {
+    this.write(`${JSON.stringify(record)}\n`);
+  }
+
+  write(text: string): void {
+    if (this.isListening) this.#process.stdin?.write(text);
+  }
+
+  endInput(): void {
+    this.#process.stdin?.end();
+  }
+
+  /** From now on, stops it as `silent` if it writes nothing for `ms`, or for longer on a busy machine. `undefined` ends the guard. */
+  guard(ms: number | undefined): void {
+    this.#maxSilenceMs = ms;
+    this.#cancelGuard();
+    if (ms !== undefined && !this.#hasExited)
+      this.#cancelGuard = waitPatiently(ms, () => this.stop('silent'));
+  }
+
+  /** Stops it when `signal` is aborted. */
+  stopOn(signal: AbortSignal | undefined): void {
+    const stop = (): void => this.stop();
+    if (signal?.aborted) stop();
+    signal?.addEventListener('abort', stop);
+    void this.ended.then(() => signal?.removeEventListener('abort', stop));
+  }
+
+  /** Kills it. The first cause counts. */
+  stop(cause: Exclude<ChildEnd<Cause>['ending'], 'itself'> = 'stopped'): void {
+    if (this.#ending !== 'itself') return;
+    this.#ending = cause;
+    // The id of a process that has exited may be another's by now.
+    if (this.#hasExited || this.pid === undefined) return;
+    this.#options.beforeStop?.(this.pid);
+    this.#kill();
+  }
+
+  #kill(): void {
+    if (this.#options.endsWith === 'parent') this.#process.kill('SIGKILL');
+    else killTree(this.#process);
+  }
+
+  #readRecords(records: Readable): void {
+    const { maxOutput = Infinity, maxLine = Infinity, parse = JSON.parse } = this.#options;
+    const split = lineSplitter((line) => this.onRecord(attempt(parse, line)));
+    let length = 0;
+    records.setEncoding('utf8').on('data', (text: string) => {
+      this.guard(this.#maxSilenceMs);
+      length += text.length;
+      if (length > maxOutput || split(text) > maxLine) this.stop('flood');
+    });
+  }
+}
+
+function attempt(parse: (line: string) => unknown, line: string): unknown {
+  try {
+    return parse(line);
+  } catch {
+    return undefined;
+  }
+}
