@@ -1,7 +1,17 @@
 /** Uses the tool as a teacher does. npm fetches its dependencies from the registry, unless they are in its cache. */
-import { cpSync, existsSync, lstatSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  lstatSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import * as XLSX from '@e965/xlsx';
 import { execa } from 'execa';
 import { toolRoot } from 'harness/runtime';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -141,20 +151,68 @@ describe.each([
     }
   });
 
-  it.skipIf(isStaff).each([
-    ['bench sim', /checkout/],
-    ['demo', /solutions/],
-    ['audit lab3', /solutions/],
-    ['lab3 --check --solution', /solutions/],
-  ])('says what `%s` lacks', async (words, message) => {
-    const { stderr } = await dsLabs(words, 2);
-    expect(stderr).toMatch(message);
-    expect(stderr).not.toMatch(/Internal error|ENOENT/);
+  describe('reads', () => {
+    const term = join(home, 'term');
+    const inTerm = (words) => dsLabs(`${words} --private ../term`);
+    const names = async () => {
+      await inTerm('report');
+      return JSON.parse(readFileSync(join(term, 'report/report.json'), 'utf8')).students.map(
+        ({ name }) => name,
+      );
+    };
+    const roster = (name) => [
+      ['name', 'studentId', 'login'],
+      ...['ada', 'bob', 'cyd', 'dan'].map((login, i) => [i === 0 ? name : login, `100${i + 1}`, login]),
+    ];
+    beforeAll(() => run(home, ['tar', '-xzf', join(root, 'solutions-private/releases/version-3.tar.gz')]));
+
+    it('a policy, results and tables as CSV, UTF-16 and .xlsx', async () => {
+      expect(await names()).toContain('Ada Ås');
+      const text = roster('Ada Øy')
+        .map((row) => row.join('\t'))
+        .join('\r\n');
+      writeFileSync(join(term, 'roster.csv'), `\ufeff${text}`, 'utf16le');
+      expect(await names()).toContain('Ada Øy');
+      rmSync(join(term, 'roster.csv'));
+      const book = XLSX.utils.book_new(XLSX.utils.aoa_to_sheet(roster('Ada Ærø')));
+      writeFileSync(join(term, 'roster.xlsx'), XLSX.write(book, { type: 'buffer' }));
+      expect(await names()).toContain('Ada Ærø');
+    });
+
+    it("Canvas's export and oral marks", async () => {
+      await inTerm('report canvas ../term/canvas-export.csv --out ../filled.csv');
+      expect(readFileSync(join(home, 'filled.csv'), 'utf8')).toMatch(/1001,,A,100/);
+      await inTerm('report oral import ../term/oral/marking.csv');
+    });
+
+    it('git bundles, to grade and to compare them', async () => {
+      const { stdout } = await inTerm('grade ../term/handed-in/lab3-north.bundle --lab 3 --json');
+      expect([JSON.parse(stdout)].flat()).toMatchObject([{ problems: [], passed: true }]);
+      await inTerm('report similarity --lab 4 --out ../similar');
+      expect(readdirSync(join(home, 'similar'), { recursive: true }).join()).toContain('pair-001.html');
+    });
+
+    it('a saved failure', async () => {
+      const from = '../failures/lab4-pn-races';
+      const { stdout } = await dsLabs(`lab4 --replay ${from}/failure.json --impl ${from}/submission`, 1);
+      expect(stdout).toContain('two values are chosen');
+    });
   });
 
-  it.skipIf(isStaff)(
-    'creates a course that installs elsewhere, and keeps its files in an update',
-    async () => {
+  // The other course has solutions, and takes the tool from a URL.
+  if (!isStaff) {
+    it.each([
+      ['bench sim', /checkout/],
+      ['demo', /solutions/],
+      ['audit lab3', /solutions/],
+      ['lab3 --check --solution', /solutions/],
+    ])('says what `%s` lacks', async (words, message) => {
+      const { stderr } = await dsLabs(words, 2);
+      expect(stderr).toMatch(message);
+      expect(stderr).not.toMatch(/Internal error|ENOENT/);
+    });
+
+    it('creates a course that installs elsewhere, and keeps its files in an update', async () => {
       const clone = join(scratchFolder(), 'clone');
       await run(course, ['npm', 'install', '--package-lock-only']);
       commitAll(course);
@@ -166,8 +224,8 @@ describe.each([
       await run(clone, ['node', 'node_modules/.bin/ds-labs', 'lab12', '--check', '--solution']);
       const changed = line(git(clone, ['ls-files', '-mo', '--exclude-standard'])).split('\n');
       expect(changed.sort()).toEqual(['package-lock.json', 'package.json', 'vendor/next.tgz']);
-    },
-  );
+    });
+  }
 
   it('has written nothing into its own folder', () => expect(snapshot(tool)).toEqual(installed));
 });
