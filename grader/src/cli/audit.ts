@@ -6,6 +6,7 @@ import { classFaults, strictMarkNotes } from '../authoring/audit/classes.ts';
 import { auditFaults } from '../authoring/audit/faults.ts';
 import { hitRates } from '../authoring/audit/hit-rates.ts';
 import { implementations, parseSelection, type Selection } from '../authoring/audit/implementations.ts';
+import { remember, rememberedFile } from '../authoring/audit/remembered.ts';
 import { listRequirements, requirementFaults } from '../authoring/audit/requirements.ts';
 import { RUNS_EACH, soak } from '../authoring/audit/soak.ts';
 import { stageFaults, untestedStages } from '../authoring/audit/stages.ts';
@@ -31,6 +32,8 @@ interface AuditCommand extends Selection {
   readonly labs: readonly number[];
   /** Print points and failed checks, without counterexamples. */
   readonly points?: boolean;
+  /** Only find out whether each bug is caught, and remember by which check. */
+  readonly quick?: boolean;
   /** Go on when the range of points is certain. */
   readonly exact?: boolean;
   readonly jobs?: number | undefined;
@@ -50,6 +53,8 @@ interface AuditCommand extends Selection {
 
 /** `npm run audit`: tests the checks of some labs. Returns the exit code. */
 export async function auditCommand(course: Course, options: AuditCommand): Promise<number> {
+  if (options.quick && (options.exact || options.full))
+    throw new UsageError('--quick skips checks, and --exact runs them all. Use one of them.');
   const labs = options.labs.map(readLab);
   for (const lab of labs) {
     if (!labsWithPrivatePart().includes(labNumber(lab.manifest.id))) {
@@ -78,7 +83,13 @@ export async function auditCommand(course: Course, options: AuditCommand): Promi
 
 async function auditLab(lab: Lab, course: Course, options: AuditCommand): Promise<number> {
   const begun = performance.now();
-  const { full = false, exact = false, points: isPointsOnly = false, jobs: lanes } = options;
+  const {
+    full = false,
+    exact = false,
+    points: isPointsOnly = false,
+    quick: isQuick = false,
+    jobs: lanes,
+  } = options;
   const includes = parseSelection(options);
   if (!implementations(lab).some(includes)) {
     const name = options.only === undefined ? [] : [`"${options.only}" in its name`];
@@ -87,22 +98,30 @@ async function auditLab(lab: Lab, course: Course, options: AuditCommand): Promis
   }
   const mark = passMarkOf(course, lab.manifest.id);
   const { passAbove } = mark;
-  const audited = await audit(lab, passAbove, { full: full || exact, includes, isPointsOnly, lanes });
+  const audited = await audit(lab, passAbove, {
+    full: full || exact,
+    includes,
+    isPointsOnly,
+    isQuick,
+    lanes,
+  });
   const mutants = audited.filter(({ kind }) => kind === 'mutant');
   const paper = paperOf(process.stdout);
   if (isPointsOnly) console.log(`${audited.map(formatFindings).join('\n')}\n`);
-  else {
+  else if (!isQuick) {
     console.log(pointsTable(audited.filter(({ kind }) => kind !== 'mutant')));
     if (mutants.length > 0) console.log(`\n${mutantTable(mutants, paper)}\n`);
     if (full) console.log(formatMatrix(lab, mutants));
     if (mutants.length > 0) console.log(mutantSummary(mutants));
   }
+  if (isQuick && remember(lab, audited)) console.log(`Updated ${rememberedFile(lab)}.`);
   for (const line of [...classSummary(audited), ...strictMarkNotes(audited, mark)]) console.log(line);
   const faults = [
     ...auditFaults(audited, passAbove),
     ...classFaults(lab, audited, passAbove),
     ...stageFaults(lab, audited),
-    ...(hasSelection(options) ? [] : [...requirementFaults(lab, audited), ...untestedStages(lab, audited)]),
+    ...(hasSelection(options) || isQuick ? [] : requirementFaults(lab, audited)),
+    ...(hasSelection(options) ? [] : untestedStages(lab, audited)),
   ];
   for (const fault of faults) console.log(`${paper.colour.red('✗')} ${fault}`);
   const seconds = ((performance.now() - begun) / 1000).toFixed(1);

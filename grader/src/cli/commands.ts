@@ -213,6 +213,7 @@ export const generalCommands = (
       ),
       class: text('Use only these classes or kinds of submissions, such as unsafe,stuck or design'),
       points: flag('Print only points and failed checks, which is faster'),
+      quick: flag('Try the check that last showed each seeded bug first, and print only problems'),
       exact: flag('Run all checks on a seeded bug, even when its range of points is certain'),
       jobs: integer('jobs', 1, 'Run this many judge processes at a time (default: 2)'),
       soak: integer('soak', 1, 'Instead, run correct solutions with this many seeds'),

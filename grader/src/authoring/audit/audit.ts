@@ -15,7 +15,8 @@ import { placeOf } from '../private-part.ts';
 import { type Caught, describeCatch } from './caught.ts';
 import { type Filter, type Implementation, implementations } from './implementations.ts';
 import { bundled, type Entry, judgeMany, type Outcomes } from './judge-many.ts';
-import { canLimit, decisiveFinding, likeliestFirst } from './plan.ts';
+import { canLimit, decisiveFinding, isBugDesign, likeliestFirst } from './plan.ts';
+import { keyOf, readRemembered } from './remembered.ts';
 
 /** An implementation with the results of the checks. */
 export interface Audited extends Implementation {
@@ -29,6 +30,8 @@ export interface Audited extends Implementation {
   readonly limitedBy?: string | undefined;
   /** The id of a public check that shows a broken safety guarantee, outside of optional parts. */
   readonly shownBy?: string | undefined;
+  /** The id of the check after which the remaining ones were skipped. */
+  readonly settledBy?: string | undefined;
   /** Errors of the structure check, which is not run on mutants. */
   readonly refused: readonly string[];
   /** For a mutant: the first check that failed or saw a wrong step. */
@@ -40,14 +43,12 @@ export interface Audited extends Implementation {
 export interface AuditOptions {
   /** Run all checks on each mutant, not only until its range of points is certain. */
   readonly full?: boolean;
-  /** Ignore the classes of mutants: stop at the first failure or wrong step. */
-  readonly stopsWhenCaught?: boolean;
+  /** Like `isPointsOnly`, but try the remembered check of each bug first, and also stop early on harmless bugs and on designs with bugs. */
+  readonly isQuick?: boolean;
   /** Find no counterexamples, and judge the reference only if it is included. */
   readonly isPointsOnly?: boolean;
   /** Judge only these implementations, and the reference. */
   readonly includes?: Filter;
-  /** The maximum number of runs of a random check. */
-  readonly maxRuns?: number;
   /** The number of judge processes at a time. */
   readonly lanes?: number | undefined;
 }
@@ -61,30 +62,33 @@ export async function audit(
   passAbove: number,
   options: AuditOptions = {},
 ): Promise<readonly Audited[]> {
-  const { includes = () => true, full = false, isPointsOnly = false, maxRuns, lanes } = options;
+  const { includes = () => true, full = false, isQuick = false, lanes } = options;
+  const isPointsOnly = isQuick || options.isPointsOnly === true;
+  const remembered = isQuick ? readRemembered(lab) : {};
+  const mayStopEarly = ({ one }: Planned) => one.kind === 'mutant' || (isQuick && isBugDesign(one));
   const all = implementations(lab).filter(
     (one) => includes(one) || (one.kind === 'reference' && !isPointsOnly),
   );
   const planned: Planned[] = [];
   for (const one of all)
     planned.push({ one, bundles: await bundled(lab, placeOf(one), one.files), checks: lab.expected });
-  const judge = (entries: readonly Planned[], job: Partial<Job>) =>
-    judgeMany(lab, entries, { maxRuns, ...job }, lanes);
+  const judge = (entries: readonly Planned[], job: Partial<Job>) => judgeMany(lab, entries, job, lanes);
 
   const others = await judge(
-    planned.filter(({ one }) => one.kind !== 'mutant'),
+    planned.filter((entry) => !mayStopEarly(entry)),
     { skipsExplaining: true },
   );
   const reference = others.find(({ one }) => one.kind === 'reference');
   const unchanged = reference?.bundles ?? (await bundled(lab, 'reference', readReference(lab)));
-  const hasRanges = lab.manifest.guarantees !== undefined && options.stopsWhenCaught !== true;
+  const hasRanges = lab.manifest.guarantees !== undefined;
   const plan = ({ one, bundles }: Planned): Planned => {
-    const checks = likeliestFirst(lab, one, reference?.outcomes ?? new Map());
+    const checks = likeliestFirst(lab, one, reference?.outcomes ?? new Map(), remembered[keyOf(one)]);
     if (full) return { one, bundles, checks };
-    if (hasRanges) return { one, bundles, checks, stopAt: (check) => decisiveFinding(lab, one, check) };
+    if (hasRanges)
+      return { one, bundles, checks, stopAt: (check) => decisiveFinding(lab, one, check, isQuick) };
     return { one, bundles: changedOnly(bundles, unchanged), checks, stopAt: () => 'wrong-step' };
   };
-  const mutants = await judge(planned.filter(({ one }) => one.kind === 'mutant').map(plan), {
+  const mutants = await judge(planned.filter(mayStopEarly).map(plan), {
     untilFirstFailure: !full && !hasRanges,
     skipsExplaining: hasRanges || isPointsOnly,
   });
@@ -143,10 +147,14 @@ function scoreOf(
   lab: Lab,
   judged: Judged,
   passAbove: number,
-): Pick<Audited, 'outcomes' | 'isPartial' | 'points' | 'pointsBeforeLimit' | 'limitedBy' | 'shownBy'> {
+): Pick<
+  Audited,
+  'outcomes' | 'isPartial' | 'points' | 'pointsBeforeLimit' | 'limitedBy' | 'shownBy' | 'settledBy'
+> {
   const { outcomes } = judged;
   const declared = lab.expected.map(({ id }) => id);
-  const isPartial = outcomes.size < declared.length && checksWith(judged, judged.stopAt).length > 0;
+  const settledBy = checksWith(judged, judged.stopAt)[0]?.id;
+  const isPartial = outcomes.size < declared.length && settledBy !== undefined;
   const skipped = (id: string): Outcome[] =>
     isPartial ? [{ id, verdict: 'pass', runs: 0, ms: 0, output: '' }] : [];
   const findings = {
@@ -164,7 +172,15 @@ function scoreOf(
     safetyLimit: true,
   });
   const [shown] = checksWith(judged, (check) => (canLimit(lab, check) ? 'unsafe' : undefined));
-  return { outcomes, isPartial, points, pointsBeforeLimit, limitedBy: limit?.check, shownBy: shown?.id };
+  return {
+    outcomes,
+    isPartial,
+    points,
+    pointsBeforeLimit,
+    limitedBy: limit?.check,
+    shownBy: shown?.id,
+    settledBy,
+  };
 }
 
 async function inspect(

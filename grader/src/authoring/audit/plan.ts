@@ -1,6 +1,7 @@
 /** Which checks to run on an implementation, in which order, and when its range of points is certain. */
 import type { Finding } from 'harness/runtime';
 import type { ExpectedCheck, Lab } from '../../course/catalogue.ts';
+import { BugClass } from '../mutants.ts';
 import type { Implementation } from './implementations.ts';
 import type { Outcomes } from './judge-many.ts';
 
@@ -12,8 +13,22 @@ export function canLimit({ manifest }: Lab, { hidden, bonus, part }: ExpectedChe
   return !hidden && !bonus && !manifest.parts.some(({ id, isOptional }) => id === part && isOptional);
 }
 
-/** The finding of `check` that settles the range of a mutant. A range with a lower bound needs all checks. */
-export function decisiveFinding(lab: Lab, one: Implementation, check: ExpectedCheck): Finding | undefined {
+/** Whether it is a design that only has to lose points. The points of a stage are compared with others, so they must be exact. */
+export function isBugDesign(one: Implementation): boolean {
+  return one.kind === 'design' && one.stage === undefined && BugClass.safeParse(one.class).success;
+}
+
+/**
+ * The finding of `check` that settles the range of a bug. A range with a lower bound needs all checks, but a quick audit is content when a
+ * harmless bug loses points.
+ */
+export function decisiveFinding(
+  lab: Lab,
+  one: Implementation,
+  check: ExpectedCheck,
+  isQuick = false,
+): Finding | undefined {
+  const anyLoss = check.points > 0 && !check.bonus ? 'wrong-step' : undefined;
   switch (one.class) {
     case 'unsafe':
       return canLimit(lab, check) ? 'unsafe' : undefined;
@@ -21,17 +36,24 @@ export function decisiveFinding(lab: Lab, one: Implementation, check: ExpectedCh
       return canLimit(lab, check) && check.isBasic ? 'failure' : undefined;
     case 'liveness':
     case 'wrong':
-      return check.points > 0 && !check.bonus ? 'wrong-step' : undefined;
+      return anyLoss;
+    case 'harmless':
+      return isQuick ? anyLoss : undefined;
     default:
       return undefined;
   }
 }
 
 /**
- * The checks for a mutant: first those for what it breaks, then those that can settle its range. Most mutants fail a small
+ * The checks for a mutant: first the `remembered` one, then those for what it breaks, then those that can settle its range. Most mutants fail a small
  * check, so these come early. `reference` has the sizes, if the reference was judged.
  */
-export function likeliestFirst(lab: Lab, one: Implementation, reference: Outcomes): readonly ExpectedCheck[] {
+export function likeliestFirst(
+  lab: Lab,
+  one: Implementation,
+  reference: Outcomes,
+  remembered?: string,
+): readonly ExpectedCheck[] {
   const { breaks, part } = one.mutant ?? {};
   const size = ({ id, kind }: ExpectedCheck) => {
     const outcome = reference.get(id);
@@ -44,6 +66,7 @@ export function likeliestFirst(lab: Lab, one: Implementation, reference: Outcome
   const isDecisive = (check: ExpectedCheck) => decisiveFinding(lab, one, check) !== undefined;
   return lab.expected.toSorted(
     (a, b) =>
+      Number(b.id === remembered) - Number(a.id === remembered) ||
       Number(isAbout(b)) - Number(isAbout(a)) ||
       (isAbout(a) ? 0 : Number(isDecisive(b)) - Number(isDecisive(a))) ||
       Number(a.hidden) - Number(b.hidden) ||
