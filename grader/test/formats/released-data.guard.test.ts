@@ -56,26 +56,41 @@ function lostValues(before: unknown, after: unknown) {
   return [...counts].filter(([, count]) => count > 0);
 }
 
-describe.each([1, 2])('the data of version %i', (version) => {
-  function unpack() {
-    const home = scratchFolder();
-    execFileSync('tar', [
-      '-xzf',
-      join(root, `solutions-private/releases/version-${version}.tar.gz`),
-      '-C',
-      home,
-    ]);
-    return { home, term: join(home, 'term') };
-  }
+function unpack(version: number) {
+  const home = scratchFolder();
+  execFileSync('tar', [
+    '-xzf',
+    join(root, `solutions-private/releases/version-${version}.tar.gz`),
+    '-C',
+    home,
+  ]);
+  return { home, term: join(home, 'term') };
+}
 
+const EARLY_FAILURES = [
+  [3, 'ln-agreement'],
+  [4, 'ex-two-proposers'],
+];
+
+describe.each([
+  { version: 1, failures: EARLY_FAILURES },
+  { version: 2, failures: EARLY_FAILURES },
+  {
+    version: 3,
+    failures: [
+      [4, 'pn-races'],
+      [6, 'el-reigns'],
+    ],
+  },
+])('the data of version $version', ({ version, failures }) => {
   it('gives the grades that its release computed', async () => {
-    const { home, term } = unpack();
+    const { home, term } = unpack(version);
     await report(term);
     expect(gradesIn(join(term, 'report'))).toEqual(gradesIn(home));
   });
 
   it('gives them from an archive, which stays unchanged', async () => {
-    const { home, term } = unpack();
+    const { home, term } = unpack(version);
     const archive = join(term, 'archive', '2020');
     const contents = () => listFiles(archive).map((path) => [path, text(archive, path)]);
     const before = contents();
@@ -85,7 +100,7 @@ describe.each([1, 2])('the data of version %i', (version) => {
   });
 
   it('loses no value of a result in an upgrade', async () => {
-    const { term } = unpack();
+    const { term } = unpack(version);
     const results = resultFilesIn(join(term, 'results')).map((path) => ({ path, before: json(path) }));
     await report(term, 'upgrade');
     expect(results).toHaveLength(8);
@@ -94,14 +109,14 @@ describe.each([1, 2])('the data of version %i', (version) => {
   });
 
   it('gets no new rows when the same oral marks are imported again', async () => {
-    const { term } = unpack();
+    const { term } = unpack(version);
     const before = text(term, 'adjustments.csv');
     await report(term, 'oral', 'import', join(term, 'oral', 'marking.csv'));
     expect(text(term, 'adjustments.csv')).toBe(before);
   });
 
   it('keeps its seeds, similar pairs and oral packets', () => {
-    const { term } = unpack();
+    const { term } = unpack(version);
     const { pseudonyms, ...seeds } = json(term, 'seeds.json');
     expect(readSecrets(term)).toEqual({ seeds, pseudonymKey: pseudonyms });
     expect(readComparison(term, 'lab4')?.pairs).toMatchObject([{ page: 'pair-001.html' }]);
@@ -111,7 +126,7 @@ describe.each([1, 2])('the data of version %i', (version) => {
 
   it('tells the run of an oral question from one with other delays', () => {
     const { trace, until = 0 } =
-      readPacket(join(unpack().term, 'oral/lab4/south/cyd.json')).questions[1]?.run ?? {};
+      readPacket(join(unpack(version).term, 'oral/lab4/south/cyd.json')).questions[1]?.run ?? {};
     assert(trace);
     const delayedFrom = (first: number) => ({
       ...trace,
@@ -121,29 +136,16 @@ describe.each([1, 2])('the data of version %i', (version) => {
     expect(startsAlike(trace, until, delayedFrom(1))).toBe(false);
   });
 
-  it.runIf(version === 1)('shows the recorded run of an oral question whose check is gone', async () => {
-    const { term } = unpack();
-    const { stdout, stderr, exitCode } = await runCommand(
-      term,
-      ...'report oral replay lab4/south/cyd --question 6 --private .'.split(' '),
-    );
-    expect([exitCode, stderr]).toEqual([0, expect.stringContaining('from the packet')]);
-    expect(stdout).toContain('prepare');
-  });
-
   it('is refused with a result of a newer release', async () => {
-    const { term } = unpack();
+    const { term } = unpack(version);
     const [path = ''] = resultFilesIn(join(term, 'results'));
     writeFileSync(path, '{"schema":"lab-scores/4"}');
     const { exitCode, stderr } = await runCommand(term, 'report', '--private', term);
     expect([exitCode, stderr]).toEqual([2, expect.stringContaining('update the tool')]);
   });
 
-  it.each([
-    [3, 'ln-agreement'],
-    [4, 'ex-two-proposers'],
-  ])('repeats a failure of lab %i, %s, only with the bug', async (lab, check) => {
-    const { home } = unpack();
+  it.each(failures)('repeats a failure of lab %i, %s, only with the bug', async (lab, check) => {
+    const { home } = unpack(version);
     const from = join(home, 'failures', `lab${lab}-${check}`);
     cpSync(join(from, 'failure.json'), join(home, '.lab', `lab${lab}-${check}.json`));
     const replay = async (impl: string) => {
@@ -163,4 +165,14 @@ describe.each([1, 2])('the data of version %i', (version) => {
     expect(await replay(join(from, 'submission'))).toMatchObject({ failure: { kind: 'property' } });
     expect(await replay(solutionOf(lab))).toMatchObject({ verdict: 'pass' });
   });
+});
+
+it('shows the recorded run of an oral question whose check is gone', async () => {
+  const { term } = unpack(1);
+  const { stdout, stderr, exitCode } = await runCommand(
+    term,
+    ...'report oral replay lab4/south/cyd --question 6 --private .'.split(' '),
+  );
+  expect([exitCode, stderr]).toEqual([0, expect.stringContaining('from the packet')]);
+  expect(stdout).toContain('prepare');
 });
