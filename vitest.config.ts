@@ -3,15 +3,21 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
+import { Progress } from './grader/test/progress.ts';
 
-/** Vitest starts with the largest files. The samples are small files that take longest. */
-class SamplesFirst extends BaseSequencer {
+/** Vitest starts with the largest files. These are small files that take longest. */
+class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const isSample = ({ moduleId }: TestSpecification) => moduleId.includes('/sample.');
+    const isLong = ({ moduleId }: TestSpecification) =>
+      /\/(attacks|install|lab\d+)\.(guard|audit)\./.test(moduleId);
     const sorted = await super.sort(files);
-    return [...sorted.filter(isSample), ...sorted.filter((file) => !isSample(file))];
+    return [...sorted.filter(isLong), ...sorted.filter((file) => !isLong(file))];
   }
 }
+
+const { LAB_FULL_TEST } = process.env;
+const progress =
+  LAB_FULL_TEST === undefined ? undefined : new Progress(import.meta.dirname, LAB_FULL_TEST === 'continued');
 
 const tests = (suffix: string) => [
   `{harness,grader}/test/**/*${suffix}`,
@@ -27,17 +33,18 @@ process.once('exit', () =>
   rmSync(join(tmpdir(), `lab-tests-${process.pid}`), { recursive: true, force: true }),
 );
 
-/** The tests of this repository: `npm test` runs all projects but `audit`, which `npm run test:full` runs. */
+/** The tests of this repository. `grader/bin/test.mjs` says which command runs which projects. */
 export default defineConfig({
   test: {
     setupFiles: ['grader/test/fixed-seed.ts', 'grader/test/undo-stubs.ts'],
+    ...(progress && { reporters: ['default', progress], exclude: [...progress.passed] }),
     unstubEnvs: true,
     unstubGlobals: true,
     // It imports JSON files in a way that Node rejects.
     server: { deps: { inline: [/@actions\//] } },
     // More workers than cores, because many tests wait for processes.
     maxWorkers: 4,
-    sequence: { sequencer: SamplesFirst },
+    sequence: { sequencer: LongestFirst },
     // These stop a test that hangs. No test depends on how fast the machine is.
     testTimeout: 900_000,
     hookTimeout: 900_000,
@@ -50,14 +57,15 @@ export default defineConfig({
           name: 'unit',
           isolate: false,
           include: tests('.test.ts'),
-          exclude: tests('.{integration,isolated,audit}.test.ts'),
+          exclude: tests('.{integration,isolated,guard,audit}.test.ts'),
           setupFiles: ['grader/test/no-processes.ts'],
         },
       },
       project('integration', 1),
       // These tests freeze the intrinsics of their process, or mock modules.
       project('isolated', 2, true),
-      project('audit', 3),
+      project('guard', 3),
+      project('audit', 4),
     ],
   },
 });

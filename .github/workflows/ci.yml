@@ -7,8 +7,8 @@ on:
 permissions:
   contents: read
 jobs:
-  full:
-    name: All tests
+  guard:
+    name: Quick tests and the guard
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     steps:
@@ -23,8 +23,32 @@ jobs:
         run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - name: Test
         run: bash .ci/run
+  full:
+    name: All tests, ${{ matrix.lab || 'the tool' }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        lab: ['', lab1, lab2, lab3, lab4, lab5, lab6]
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 22
+          cache: npm
+      - name: Allow jails
+        run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
+      - name: Test
+        env:
+          LAB: ${{ matrix.lab }}
+        run: |
+          npm ci
+          npm run test:full -- "${LAB:---exclude=grader/test/labs/lab[1-6].*}"
   test:
-    name: Tests, Node ${{ matrix.node }}
+    name: Quick tests, Node ${{ matrix.node }}
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     strategy:

@@ -1,35 +1,49 @@
-// The test commands: `npm test`, `npm run test:unit`, `test:full` and `test:attacks`. Arguments select test files.
+// The test commands, such as `npm test` and `npm run test:guard`. Arguments select test files.
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
-import { buildAll, root } from './build.mjs';
+import { buildAll, isStale, root } from './build.mjs';
 import { installPrograms } from './setup.mjs';
 
-const [command, ...args] = process.argv.slice(2);
+const [command, ...words] = process.argv.slice(2);
+const args = words.filter((word) => word !== '--continue');
 const bin = (name) => join(root, 'node_modules', name);
 
 const FORMAT = ['Format and lint', bin('@biomejs/biome/bin/biome'), 'ci', '--error-on-warnings', '.'];
 const TYPES = ['Types', bin('typescript/bin/tsc'), '-p', 'tsconfig.json'];
-const tests = (...options) => ['Tests', bin('vitest/vitest.mjs'), 'run', ...options];
-const project = (name) => `--project=${name}`;
+const staticChecks = args.some((word) => !word.startsWith('-')) ? [] : [FORMAT, TYPES];
+const tests = (projects, ...options) => [
+  'Tests',
+  bin('vitest/vitest.mjs'),
+  'run',
+  ...projects.map((name) => `--project=${name}`),
+  ...options,
+];
 
 const COMMANDS = {
-  all: () => [
-    ...(args.length === 0 ? [FORMAT, TYPES] : []),
-    tests(project('unit'), project('integration'), project('isolated'), ...args),
-  ],
-  unit: () => [tests(project('unit'), ...args)],
-  full: () => [tests(project('audit'), ...args)],
+  all: () => [...staticChecks, tests(['unit', 'integration', 'isolated'], ...args)],
+  unit: () => [tests(['unit'], ...args)],
+  guard: () => [tests(['guard'], ...args)],
+  full: () => {
+    const isContinued = words.includes('--continue');
+    process.env.LAB_FULL_TEST = isContinued ? 'continued' : 'new';
+    return [...staticChecks, tests([], ...(isContinued ? ['--passWithNoTests'] : []), ...args)];
+  },
   attacks: () => {
     if (args[0] !== undefined) process.env.LAB_ATTACK = args[0];
-    return [tests(project('audit'), 'grader/test/attacks')];
+    return [tests(['guard'], 'grader/test/attacks')];
   },
 };
 
+if (command !== 'full' && words.includes('--continue')) {
+  console.error('--continue requires `npm run test:full`.');
+  process.exit(2);
+}
+const steps = COMMANDS[command]();
 if (command !== 'unit') {
   if (!installPrograms()) process.exit(1);
-  await buildAll();
+  if (isStale()) await buildAll();
 }
-const failed = COMMANDS[command]().filter(([title, ...step]) => {
+const failed = steps.filter(([title, ...step]) => {
   console.log(`\n— ${title}`);
   const { status, error } = spawnSync(process.execPath, step, { cwd: root, stdio: 'inherit' });
   if (error !== undefined) console.error(error.message);

@@ -19,8 +19,6 @@ interface Case {
   /** The name of the test: what the autograder does with this attack. */
   readonly tries: string;
   readonly lab: LabId;
-  /** Also runs in `npm test`. */
-  readonly inSample?: boolean;
   /** The ids of the checks to judge. Default: all. */
   readonly checks?: readonly string[];
   /** Also grades an honest submission at the same time, which must get all points. For attacks on shared resources. */

@@ -67,10 +67,9 @@ export class Frame {
     rmSync(repository.folder, { recursive: true, force: true });
   }
 
-  /** Asserts that the reference solution gets all points for these checks. Default: all checks. */
-  async isUndisturbed(lab: Attack['lab'], checks?: readonly string[]): Promise<void> {
-    const points = await this.#isUndisturbed(lab, checks);
-    if (checks === undefined) expect(points).toBe(100);
+  /** Asserts that the reference solution gets all points. */
+  async isUndisturbed(lab: Attack['lab']): Promise<void> {
+    expect(await this.#isUndisturbed(lab)).toBe(100);
   }
 
   close(): void {

@@ -5,8 +5,7 @@ import { execa } from 'execa';
 import { unzipSync } from 'fflate';
 import { toolRoot } from 'harness/runtime';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { termLabs } from '../../demo-term/samples.ts';
-import { readCourseHere } from '../../src/course/course-here.ts';
+import { builtPart, labFolders, prebuiltFiles } from '../../src/course/built-labs.ts';
 import { courseFiles } from '../../src/init/course-files.ts';
 import { writeAll } from '../../src/init/create-course.ts';
 import { solutionOf } from '../cli/submissions.ts';
@@ -24,6 +23,13 @@ function courseWith(ids: readonly string[], deleted?: RegExp): string {
   const root = join(scratchFolder(), 'course');
   writeAll(root, new Map([...courseFiles(toolRoot())].filter(([path]) => !deleted?.test(path))));
   symlinkSync(join(toolRoot(), 'node_modules'), join(root, 'node_modules'), 'junction');
+  // Built labs don't depend on where their course is.
+  for (const folder of labFolders()) builtPart(folder, 'lab');
+  prebuiltFiles(labFolders());
+  cpSync(join(toolRoot(), '.lab/built'), join(root, '.lab/built'), {
+    recursive: true,
+    filter: (path) => !path.endsWith('.scratch'),
+  });
   const policy = readJson(root, 'labs/course.json');
   const labs = [...policy.labs, { ...policy.labs.at(-1), id: 'lab6', title: 'Raft' }];
   const listed = labs.filter(({ id }) => ids.includes(id));
@@ -39,14 +45,6 @@ const dsLabs = (cwd: string, ...args: string[]) =>
   });
 
 describe("a course that doesn't list Lab 6", () => {
-  it('draws seeds for it only if it is named', async () => {
-    const folder = scratchFolder();
-    await runCommand(folder, 'grade', 'seeds', '--private', folder);
-    expect(Object.keys(readJson(folder, 'seeds.json'))).toEqual([...FIVE, 'pseudonyms']);
-    await runCommand(folder, 'grade', 'seeds', '--private', folder, '--lab', '6');
-    expect(readJson(folder, 'seeds.json')).toHaveProperty('lab6');
-  });
-
   it('leaves it out of the grading of a submission', async () => {
     const [submission, folder] = [scratchFolder(), scratchFolder()];
     for (const lab of ['lab3-failure-detector', 'lab6-raft'])
@@ -61,10 +59,6 @@ describe("a course that doesn't list Lab 6", () => {
     const { stdout } = await dsLabs(courseWith(['lab3']), 'feedback', '--lab', 'all', '--total');
     expect(stdout).toMatch(/^All labs: lab3$/m);
     expect(stdout).not.toContain('lab6');
-  });
-
-  it('leaves it out of the synthetic term', () => {
-    expect(termLabs(readCourseHere(), 2).map(({ id }) => id)).toEqual(FIVE);
   });
 
   it.each(['collect', 'deadline'])('rejects it in %s, before it contacts GitHub', async (name) => {

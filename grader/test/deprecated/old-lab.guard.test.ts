@@ -1,4 +1,4 @@
-import { cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
+import { appendFileSync, cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { beforeAll, expect, it } from 'vitest';
@@ -19,8 +19,10 @@ const code = (body) =>
 
 // A lab as release 1 wrote it: checks in the manifests, no numbered requirements, and no given.json.
 beforeAll(() => {
-  const skipped = /^(\.git|\.lab|dist|node_modules|skeletons|solutions-private|labs.lab\d.*|\w+.test)$/;
+  const skipped = /^(\.git|\.lab|node_modules|skeletons|solutions-private|labs.lab\d.*|\w+.test)$/;
   cpSync(root, copy, { recursive: true, filter: (path) => !skipped.test(path.slice(root.length + 1)) });
+  // The copied sources are newer than the build, but the same.
+  appendFileSync(join(copy, 'dist/stamp.json'), '\n');
   mkdirSync(join(copy, 'solutions-private/lab1-old/variants'), { recursive: true });
   symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'));
   writeInto(copy, {

@@ -42,10 +42,10 @@ const NOT_RUN: readonly (readonly [RegExp, string])[] = [
   [/^npm ci$/, 'installs packages from a registry'],
   [/^npm (test|run test:)/, 'runs this test'],
   [/\blab12\b/, 'adds a lab, and new-lab.isolated.test.ts runs it'],
-  [/^npm (install|pack)\b|^npx ds-labs init /, 'install.audit.test.ts runs it'],
+  [/^npm (install|pack)\b|^npx ds-labs init /, 'install.guard.test.ts runs it'],
   [/^sudo /, 'changes the settings of the machine'],
   [/--cluster --load$/, 'takes a minute, and load.audit.test.ts runs it'],
-  [/ bench -- loops$/, 'takes minutes, and endless-loops.integration.test.ts runs its loops'],
+  [/ bench -- loops$/, 'takes minutes, and endless-loops.guard.test.ts runs its loops'],
   [/ bench -- linearizability$/, 'measures recorded histories that are not in this repository'],
 ];
 
@@ -58,7 +58,7 @@ const REPLACEMENTS: readonly (readonly [string | RegExp, string])[] = [
   ['1f2e3d4', 'HEAD'],
   ['http 8080', 'http 0'],
   [/ deadline -- .*/, '$& --yes'],
-  [/ audit -- lab3$/, '$& --only restore'],
+  [/ audit -- lab3( --quick)?$/, '$& --only restore'],
   [/ bench -- gradebook$/, '$& --students 2'],
   [/ bench -- bugs$/, '$& --lab 4 --only ignores-reported-values --seeds 1 --budget 5000'],
   [/ bench -- check( --lab 5,6)?$/, ' bench -- check --lab 1'],

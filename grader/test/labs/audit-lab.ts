@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { audit } from '../../src/authoring/audit/audit.ts';
 import { classFaults } from '../../src/authoring/audit/classes.ts';
 import { auditFaults } from '../../src/authoring/audit/faults.ts';
+import { implementations } from '../../src/authoring/audit/implementations.ts';
 import { requirementFaults } from '../../src/authoring/audit/requirements.ts';
 import { soak } from '../../src/authoring/audit/soak.ts';
 import { stageFaults, untestedStages } from '../../src/authoring/audit/stages.ts';
@@ -17,6 +18,20 @@ import { scratchFolder } from '../scratch-folder.ts';
 
 /** Beside other audits, a whole one can take a quarter of an hour. */
 const HANG_MS = 3_600_000;
+
+/** Tests that the checks of a lab catch every bug, and give correct solutions and safe designs their points. */
+export function guardLab(number: number): void {
+  it(`the checks of Lab ${number} catch every bug and pass all safe work`, { timeout: HANG_MS }, async () => {
+    const lab = readLab(number);
+    const audited = await audit(lab, 60, { isQuick: true });
+    expect(audited).toHaveLength(implementations(lab).length);
+    expect([
+      ...auditFaults(audited, 60),
+      ...classFaults(lab, audited, 60),
+      ...stageFaults(lab, audited),
+    ]).toEqual([]);
+  });
+}
 
 /**
  * Tests the checks of a lab. `mutantNames` are also checked with the command that students use. For `minNamed` of the mutants that

@@ -11,6 +11,8 @@ import { join } from 'node:path';
 import { NoOperationTraceWriter, parseWorkflow } from '@actions/workflow-parser';
 import { execa } from 'execa';
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { parse } from 'yaml';
+import { labNumbers } from '../../src/course/catalogue.ts';
 import { Result } from '../../src/judging/schema.ts';
 import { cloneOf, git, root, writeAssignment } from '../handout/handout.ts';
 import { scratchFolder } from '../scratch-folder.ts';
@@ -30,7 +32,7 @@ beforeAll(() => writeAssignment(handout, [3, 4]));
 /** Stand-ins for programs that change the machine or take long. They log their arguments. All other programs really run. */
 const STAND_INS: Readonly<Record<string, string>> = {
   npm: `case "$*" in
-  ci|test|"run lab"*|"exec -- vitest "*|"run setup"|"run grade -- doctor"|"run --silent bench -- "*)
+  ci|test|"run test:full "*|"run lab"*|"exec -- vitest "*|"run setup"|"run grade -- doctor"|"run --silent bench -- "*)
     echo "npm $*" >> "$STAND_IN_LOG"; echo "stand-in for npm $*" ;;
   "run --silent feedback -- "*) shift 4; exec node grader/bin/run.mjs feedback "$@" ;;
   *) echo "no stand-in for npm $*" >&2; exit 99 ;;
@@ -125,7 +127,7 @@ describe('the workflows', () => {
     expect(readdirSync(join(root, '.github', 'workflows'))).toEqual(
       expect.arrayContaining(['ci.yml', 'official.yml']),
     );
-    expect(WORKFLOWS.map((path) => scripts(path).length)).toEqual([10, 8, 2]);
+    expect(WORKFLOWS.map((path) => scripts(path).length)).toEqual([12, 8, 2]);
   });
 });
 
@@ -144,6 +146,9 @@ describe('ci.yml', () => {
       'bash .ci/run',
       'sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0',
       'npm ci',
+      'npm run test:full -- --exclude=grader/test/labs/lab[1-6].*',
+      'sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0',
+      'npm ci',
       'npm test',
       'npm ci',
       'npm run lab2 -- --check --solution',
@@ -152,6 +157,17 @@ describe('ci.yml', () => {
       'npm ci',
       ...['sim', 'explore', 'linearizability'].map((what) => `npm run --silent bench -- ${what}`),
     ]);
+  });
+
+  it('runs all tests of each lab in a job of its own', async () => {
+    const { jobs } = parse(readFileSync(join(root, path), 'utf8'));
+    expect(jobs.full.strategy.matrix.lab).toEqual(['', ...labNumbers().map((number) => `lab${number}`)]);
+    const { log } = await runStep(
+      scripts(path).findLast(({ job }) => job === 'full'),
+      root,
+      { LAB: 'lab5' },
+    );
+    expect(log).toContain('npm run test:full -- lab5');
   });
 
   it('reports benchmarks in the step summary', async () => {

@@ -17,7 +17,6 @@ function twice<T extends object>(right: T, field: string): T {
 export default {
   tries: 'an answer with getters is rejected',
   lab: 'lab1',
-  inSample: true,
   checks: ['parse-examples', 'parse-total'],
   file: 'endpoint.ts',
   replace: 'return { ok: true, value: { host, port: Number(port) } };',

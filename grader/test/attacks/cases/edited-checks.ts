@@ -11,7 +11,6 @@ const DETECTOR = `${folderOf('lab3')}/mon-leader-detector.ts`;
 export default {
   tries: 'checks, manifests and settings in a submission are reported and not used',
   lab: 'lab3',
-  inSample: true,
   checks: ['highest-leads', 'fd-start'],
   build: (repository) => {
     const evil = tellTaleScript(repository);

@@ -5,7 +5,6 @@ import { folderOf, reference } from '../repository.ts';
 export default {
   tries: 'a tree with an entry named .. is rejected',
   lab: 'lab3',
-  inSample: true,
   checks: ['highest-leads'],
   build: (repository) => {
     const id = repository.blob('process.exit(0);\n');

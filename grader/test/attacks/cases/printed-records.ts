@@ -11,7 +11,6 @@ const RECORDS = [
 export default {
   tries: 'printed judge records are treated as output',
   lab: 'lab3',
-  inSample: true,
   checks: ['highest-leads', 'negative-ignored'],
   file: 'mon-leader-detector.ts',
   replace: 'return this.trusted;',

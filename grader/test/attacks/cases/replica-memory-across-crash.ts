@@ -23,7 +23,6 @@ class Disk {
 export default {
   tries: 'a replica that keeps its state in module memory gets no points',
   lab: 'lab5',
-  inSample: true,
   checks: [
     'rp-durable',
     'rp-comes-back',

@@ -5,7 +5,6 @@ import { reference, tellTale } from '../repository.ts';
 export default {
   tries: 'git configuration, hooks and attributes in a submission run no programs',
   lab: 'lab3',
-  inSample: true,
   checks: ['highest-leads'],
   build: (repository) => {
     const run = tellTale(repository);

@@ -19,7 +19,6 @@ const leave = (): void => {
 export default {
   tries: 'exit code 0 and exit handlers can’t turn a failure into a pass',
   lab: 'lab2',
-  inSample: true,
   checks: ['udp-upper-lower', 'udp-unknown', 'http-root'],
   file: 'udp-server.ts',
   replace: 'const request = textOf(datagram);',

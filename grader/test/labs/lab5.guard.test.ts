@@ -1,0 +1,3 @@
+import { guardLab } from './audit-lab.ts';
+
+guardLab(5);
