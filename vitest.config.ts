@@ -15,9 +15,10 @@ class LongestFirst extends BaseSequencer {
   }
 }
 
-const { LAB_FULL_TEST } = process.env;
-const progress =
-  LAB_FULL_TEST === undefined ? undefined : new Progress(import.meta.dirname, LAB_FULL_TEST === 'continued');
+/** The options of `npm run test:full`, if that is the command. */
+const full: string[] | null = JSON.parse(process.env.LAB_FULL_TEST ?? 'null');
+const progress = full && new Progress(import.meta.dirname, full.includes('--continue'));
+const audits = full?.includes('--without-labs') ? ['grader/test/labs/lab[0-9]*'] : [];
 
 const tests = (suffix: string) => [
   `{harness,grader}/test/**/*${suffix}`,
@@ -37,7 +38,7 @@ process.once('exit', () =>
 export default defineConfig({
   test: {
     setupFiles: ['grader/test/fixed-seed.ts', 'grader/test/undo-stubs.ts'],
-    ...(progress && { reporters: ['default', progress], exclude: [...progress.passed] }),
+    ...(progress && { reporters: ['default', progress], exclude: [...progress.passed, ...audits] }),
     unstubEnvs: true,
     unstubGlobals: true,
     // It imports JSON files in a way that Node rejects.

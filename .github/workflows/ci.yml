@@ -8,16 +8,20 @@ permissions:
   contents: read
 jobs:
   guard:
-    name: Quick tests and the guard
+    name: Quick tests and the guard, Node ${{ matrix.node }}
     runs-on: ubuntu-24.04
     timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        node: [20, 24]
     steps:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: 22
+          node-version: ${{ matrix.node }}
           cache: npm
       - name: Allow jails
         run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
@@ -46,27 +50,7 @@ jobs:
           LAB: ${{ matrix.lab }}
         run: |
           npm ci
-          npm run test:full -- "${LAB:---exclude=grader/test/labs/lab[1-6].*}"
-  test:
-    name: Quick tests, Node ${{ matrix.node }}
-    runs-on: ubuntu-24.04
-    timeout-minutes: 30
-    strategy:
-      fail-fast: false
-      matrix:
-        node: [20, 24]
-    steps:
-      - uses: actions/checkout@v5
-        with:
-          persist-credentials: false
-      - uses: actions/setup-node@v5
-        with:
-          node-version: ${{ matrix.node }}
-          cache: npm
-      - name: Allow jails
-        run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
-      - name: Test
-        run: npm ci && npm test
+          npm run test:full -- "${LAB:---without-labs}"
   students:
     name: Students' commands, ${{ matrix.os }}, Node ${{ matrix.node }}
     runs-on: ${{ matrix.os }}

@@ -5,7 +5,8 @@ import { buildAll, isStale, root } from './build.mjs';
 import { installPrograms } from './setup.mjs';
 
 const [command, ...words] = process.argv.slice(2);
-const args = words.filter((word) => word !== '--continue');
+const fullOptions = words.filter((word) => ['--continue', '--without-labs'].includes(word));
+const args = words.filter((word) => !fullOptions.includes(word));
 const bin = (name) => join(root, 'node_modules', name);
 
 const FORMAT = ['Format and lint', bin('@biomejs/biome/bin/biome'), 'ci', '--error-on-warnings', '.'];
@@ -25,7 +26,8 @@ const COMMANDS = {
   guard: () => [tests(['guard'], ...args)],
   full: () => {
     const isContinued = words.includes('--continue');
-    process.env.LAB_FULL_TEST = isContinued ? 'continued' : 'new';
+    // For vitest.config.ts.
+    process.env.LAB_FULL_TEST = JSON.stringify(fullOptions);
     return [...staticChecks, tests([], ...(isContinued ? ['--passWithNoTests'] : []), ...args)];
   },
   attacks: () => {
@@ -34,8 +36,8 @@ const COMMANDS = {
   },
 };
 
-if (command !== 'full' && words.includes('--continue')) {
-  console.error('--continue requires `npm run test:full`.');
+if (command !== 'full' && fullOptions.length > 0) {
+  console.error(`${fullOptions[0]} requires npm run test:full.`);
   process.exit(2);
 }
 const steps = COMMANDS[command]();

@@ -23,7 +23,6 @@ export {
 } from './judge/bundles.ts';
 export { hasFinding } from './judge/findings.ts';
 export {
-  explainExit,
   type JudgeProcessOptions,
   prepareJudgeProcesses,
   runJudgeProcess,

@@ -75,7 +75,8 @@ const RULES: readonly ImportRule[] = [
     packages: true,
     relative: () => /^grader\//,
   },
-  { files: /^(labs\/)?vitest\.config\.ts$/, names: [], packages: true, relative: () => /^grader\/test\// },
+  { files: /^labs\/vitest\.config\.ts$/, names: [], packages: true, relative: () => /^$/ },
+  { files: /^vitest\.config\.ts$/, names: [], packages: true, relative: () => /^grader\/test\// },
 ];
 
 /** Imports that break a rule, as `path imports name`. */

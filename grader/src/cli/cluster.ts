@@ -97,11 +97,12 @@ async function coordinate(job: ClusterJob): Promise<number> {
   // Both processes receive Ctrl+C. Wait for the coordinator, which stops the nodes first.
   const wait = () => {};
   process.on('SIGINT', wait);
-  const { exitCode = 1 } = await execa(process.execPath, [builtFile('cluster.mjs')], {
+  const result = await execa(process.execPath, [builtFile('cluster.mjs')], {
     stdio: ['inherit', 'inherit', 'inherit', Buffer.from(`${JSON.stringify(job)}\n`)],
     cleanup: false,
     reject: false,
   });
   process.off('SIGINT', wait);
-  return exitCode;
+  if (result.exitCode === undefined && !result.isTerminated) throw result;
+  return result.exitCode ?? 1;
 }

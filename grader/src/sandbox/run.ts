@@ -79,7 +79,6 @@ async function runCommand(
 ): Promise<JailRun> {
   const child = new Child<Excess>(command, {
     env: { PATH: '/usr/bin:/bin', TZ: 'UTC', ...env },
-    cwd: '/',
     usesStdout: true,
     maxOutput,
     // Judge processes have their own groups. Without a jail, they would keep running.
@@ -104,6 +103,8 @@ async function runCommand(
   const end = await child.ended;
   cancelLimit();
   clearInterval(watch);
+  // No submission is to blame for this.
+  if (child.pid === undefined) throw new Error(`${command[0]} ${end.exit}`);
   return end;
 }
 

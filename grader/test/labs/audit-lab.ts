@@ -23,12 +23,14 @@ const HANG_MS = 3_600_000;
 export function guardLab(number: number): void {
   it(`the checks of Lab ${number} catch every bug and pass all safe work`, { timeout: HANG_MS }, async () => {
     const lab = readLab(number);
+    await requireAuditable(lab);
     const audited = await audit(lab, 60, { isQuick: true });
     expect(audited).toHaveLength(implementations(lab).length);
     expect([
       ...auditFaults(audited, 60),
       ...classFaults(lab, audited, 60),
       ...stageFaults(lab, audited),
+      ...untestedStages(lab, audited),
     ]).toEqual([]);
   });
 }

@@ -2,8 +2,11 @@ import * as fs from 'node:fs';
 import { dirname, join } from 'node:path';
 import { enterCourse, toolRoot } from 'harness/runtime';
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { audit } from '../../src/authoring/audit/audit.ts';
+import { readMutants } from '../../src/authoring/mutants.ts';
 import { createLab } from '../../src/authoring/new-lab.ts';
 import { execute } from '../../src/cli/cli.ts';
+import { readLab } from '../../src/course/catalogue.ts';
 import { readCourse } from '../../src/course/policy/course.ts';
 import { UsageError } from '../../src/usage-error.ts';
 import { scratchFolder } from '../scratch-folder.ts';
@@ -99,6 +102,27 @@ describe('a new lab, next to one without a private part', { timeout: 180_000 }, 
     ])
       put(`${STAFF}/${path}`, 'stray');
     expect(await run('audit lab12')).toContain('5 of 5 mutants caught, 5 of them by public');
+  });
+
+  it('remembers the check for each bug in a quick audit, and tries it first', async () => {
+    const file = `${STAFF}/shown-by.json`;
+    put(file, '{ "mutant/deleted": "gone" }');
+    expect(await run('audit lab12 --quick')).toContain('Updated');
+    const saved = JSON.parse(read(root, file));
+    const lab = readLab(12);
+    // A harmless bug gets all checks anyway.
+    const keys = readMutants(lab)
+      .filter((one) => one.class !== 'harmless')
+      .map(({ name }) => `mutant/${name}`);
+    expect(Object.keys(saved).filter((key) => key.startsWith('mutant/'))).toEqual(keys.sort());
+
+    const name = keys[0].replace('mutant/', '');
+    expect(await run(`audit lab12 --quick --only ${name}`)).not.toContain('Updated');
+    const other = lab.expected.findLast(({ id }) => id !== saved[keys[0]]).id;
+    fs.writeFileSync(join(root, file), JSON.stringify({ [keys[0]]: other }));
+    const [bug] = await audit(lab, 60, { isQuick: true, includes: (one) => one.name === name });
+    expect([[...bug.outcomes.keys()][0], bug.points < 100]).toEqual([other, true]);
+    await expect(execute('audit lab12 --quick --exact'.split(' '))).rejects.toThrow(UsageError);
   });
 
   it('has current starter code, and the record of an example that passes', () => run('skeletons --check'));

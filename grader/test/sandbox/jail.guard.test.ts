@@ -169,6 +169,11 @@ describe.skipIf(process.platform !== 'linux')('the jail', () => {
       expect((await run(code, options)).ending).toBe(ending);
     });
 
+    it("throws if the program can't be started", async () => {
+      const options = { onRecord: () => {}, silenceMs: 30_000, wallMs: 30_000 };
+      await expect(runWithoutJail(['/no/such/program'], '/', options)).rejects.toThrow('ENOENT');
+    });
+
     it('returns the exit code and all JSON lines', async () => {
       const records: unknown[] = [];
       const code = 'console.log("no json"); console.log("{\\"a\\":1}"); process.exit(7)';

@@ -21,7 +21,7 @@ it('blames the machine if the stepper stays silent', async () => {
 
 it.each([
   ['process.exit(3)', 'the stepper process ended (exit code 3)'],
-  [`console.error('FATAL ERROR: JavaScript heap out of memory')`, 'ran out of memory'],
+  [`console.error('FATAL ERROR: JavaScript heap out of memory' + '.'.repeat(5000))`, 'ran out of memory'],
   [`require('fs').writeSync(3, '{"type":"stalled","cause":"loop","frames":[]}\\n')`, 's of processor time'],
 ])('names the cause of its end: %s', async (code, cause) => {
   expect(await ask(code)).toMatchObject({ ended: true, error: expect.stringContaining(cause) });

@@ -127,7 +127,7 @@ describe('the workflows', () => {
     expect(readdirSync(join(root, '.github', 'workflows'))).toEqual(
       expect.arrayContaining(['ci.yml', 'official.yml']),
     );
-    expect(WORKFLOWS.map((path) => scripts(path).length)).toEqual([12, 8, 2]);
+    expect(WORKFLOWS.map((path) => scripts(path).length)).toEqual([10, 8, 2]);
   });
 });
 
@@ -146,10 +146,7 @@ describe('ci.yml', () => {
       'bash .ci/run',
       'sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0',
       'npm ci',
-      'npm run test:full -- --exclude=grader/test/labs/lab[1-6].*',
-      'sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0',
-      'npm ci',
-      'npm test',
+      'npm run test:full -- --without-labs',
       'npm ci',
       'npm run lab2 -- --check --solution',
       'npm run lab5 -- --cluster --load --solution',

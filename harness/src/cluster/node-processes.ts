@@ -1,7 +1,10 @@
 import { randomBytes } from 'node:crypto';
 import type { NodeId } from '../node/node.ts';
 import { Child } from '../system/child.ts';
+import { formatSilence } from '../system/machine-load.ts';
 import { type ClusterJob, type NodeCommand, type NodeJob, NodeRecord, type NodeStep } from './records.ts';
+
+const START_GUARD_MS = 100_000;
 
 /** Called for the nodes' processes. */
 export interface NodeEvents {
@@ -93,7 +96,7 @@ export class NodeProcesses {
     const child = new Child([process.execPath, process.argv[1] ?? '', 'node'], {
       env: process.env,
       // Only the parent process handles Ctrl+C.
-      endsWith: 'itself',
+      group: 'detached',
       sharesOutput: true,
     });
     member.process = child;
@@ -103,7 +106,9 @@ export class NodeProcesses {
       ...{ id, nodes: [...this.ids], port: member.port, token: this.#token, again },
     };
     child.send(job);
-    member.ended = child.ended.then(() => {
+    child.guard(START_GUARD_MS);
+    member.ended = child.ended.then(({ ending }) => {
+      if (ending === 'silent') console.error(`The process of node ${id} ${formatSilence(START_GUARD_MS)}`);
       member.process = undefined;
       this.#events.onEnd?.(id);
     });
@@ -114,6 +119,8 @@ export class NodeProcesses {
           if (record.type === 'listening') {
             member.port = record.port;
             member.life = record.life;
+            // A node may be idle for any time.
+            child.guard(undefined);
             listening();
             return;
           }

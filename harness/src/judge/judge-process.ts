@@ -1,3 +1,4 @@
+import { resolve } from 'node:path';
 import type { Diagnosis } from '../diagnose/records.ts';
 import type { Frame } from '../load/stack.ts';
 import { formatStall, type Stall } from '../load/watchdog.ts';
@@ -107,7 +108,7 @@ export function prepareJudgeProcesses(count: number, options: JudgeProcessOption
 
 function start({ inspect, heapMiB, program }: JudgeProcessOptions): Child {
   const debugging = inspect === undefined ? [] : [`--inspect-brk=${inspect}`];
-  return new Child([process.execPath, ...debugging, ...nodeOptions(heapMiB), program], {
+  return new Child([process.execPath, ...debugging, ...nodeOptions(heapMiB), resolve(program)], {
     env: BARE_ENV,
     // Node prints the address of the debugger there.
     ...(inspect !== undefined && { onStderr: (text) => process.stderr.write(text) }),
@@ -190,12 +191,9 @@ class RecordReader {
   }
 }
 
-/** Why a process that runs a submission ended by itself. */
-export function explainExit({ exit, stderr }: ChildEnd, heapMiB: number): Breakdown {
-  // V8 reports this only on standard error. The submission can't write there.
-  if (/heap out of memory|Allocation failed|Array buffer allocation failed/.test(stderr)) {
-    return { cause: 'memory', message: formatOutOfMemory(heapMiB) };
-  }
+function explainExit({ exit, stderr, isOutOfMemory }: ChildEnd, heapMiB: number): Breakdown {
+  // The submission can't write to standard error, so it can't fake this.
+  if (isOutOfMemory) return { cause: 'memory', message: formatOutOfMemory(heapMiB) };
   const lastLine = stderr.trim().split('\n').at(-1) ?? '';
   const details = lastLine === '' ? '' : `: ${lastLine}`;
   return { cause: 'crash', message: `ended the judge process (${exit})${details}` };

@@ -45,7 +45,7 @@ export class RunnerProcess {
     this.#child = new Child(command, {
       env: BARE_ENV,
       usesStdout: true,
-      endsWith: 'parent',
+      group: 'shared',
       maxLine: MAX_LINE,
       parse: codec.decode,
       onStderr: (text) => this.listener?.onOutput(text),

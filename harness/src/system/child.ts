@@ -1,3 +1,4 @@
+import { parse as parsePath } from 'node:path';
 import type { Readable } from 'node:stream';
 import { execa, type Options, type ResultPromise } from 'execa';
 import { cleanUpAtExit } from './interrupts.ts';
@@ -9,18 +10,18 @@ import { killTree } from './process-tree.ts';
 export const BARE_ENV = { TZ: 'UTC', SystemRoot: process.env.SystemRoot };
 
 const MAX_STDERR = 4000;
+/** V8 reports this only on standard error, before a long stack. */
+const OUT_OF_MEMORY = /heap out of memory|Allocation failed|Array buffer allocation failed/;
 
 export interface ChildOptions {
   readonly env: Readonly<Record<string, string | undefined>>;
-  readonly cwd?: string;
   /** It writes its records to standard output, instead of `RECORD_FD`. */
   readonly usesStdout?: boolean;
   /**
-   * Who ends it if this process doesn't. By default it leads a process group, which is killed when it exits, and when this process exits
-   * or is interrupted. With `parent`, it stays in the group of this process. With `itself`, Ctrl+C doesn't affect it, and it must exit when
-   * its input ends.
+   * Its process group. `own`, the default, is killed when the child or this process ends. `shared` is the group of this process, and
+   * `detached` is one that Ctrl+C doesn't reach. In these two, the child must exit when its input ends.
    */
-  readonly endsWith?: 'parent' | 'itself';
+  readonly group?: 'own' | 'shared' | 'detached';
   /** It prints to the terminal of this process. */
   readonly sharesOutput?: boolean;
   readonly onStderr?: (text: string) => void;
@@ -43,6 +44,7 @@ export interface ChildEnd<Cause extends string = never> {
   readonly signal: string | undefined;
   /** The end of its standard error. */
   readonly stderr: string;
+  readonly isOutOfMemory: boolean;
 }
 
 /** A process that reads and writes JSON lines. */
@@ -56,11 +58,12 @@ export class Child<Cause extends string = never> {
   #ending: ChildEnd<Cause>['ending'] = 'itself';
   #hasExited = false;
   #stderr = '';
+  #isOutOfMemory = false;
   #maxSilenceMs: number | undefined;
   #cancelGuard = (): void => {};
 
   constructor([program = '', ...args]: readonly string[], options: ChildOptions) {
-    const { env, cwd, usesStdout, endsWith, sharesOutput } = options;
+    const { env, usesStdout, group = 'own', sharesOutput } = options;
     this.#options = options;
     const stderr = sharesOutput ? 'inherit' : 'pipe';
     const execaOptions: Options = {
@@ -69,9 +72,10 @@ export class Child<Cause extends string = never> {
         : ['pipe', sharesOutput ? 'inherit' : 'ignore', stderr, 'pipe'],
       env,
       extendEnv: false,
-      ...(cwd !== undefined && { cwd }),
+      // The working directory of this process may be deleted, or closed to this user.
+      cwd: parsePath(process.execPath).root,
       // Windows has no process groups, and ends the children of a process with it unless they are detached.
-      detached: endsWith === 'itself' || (endsWith === undefined && process.platform !== 'win32'),
+      detached: group === 'detached' || (group === 'own' && process.platform !== 'win32'),
       cleanup: false,
       buffer: false,
       reject: false,
@@ -80,10 +84,11 @@ export class Child<Cause extends string = never> {
     this.#readRecords(this.#process.stdio.at(usesStdout ? 1 : RECORD_FD) as Readable);
     this.#process.stdin?.on('error', () => {});
     this.#process.stderr?.setEncoding('utf8').on('data', (text: string) => {
+      this.#isOutOfMemory ||= OUT_OF_MEMORY.test(this.#stderr + text);
       this.#stderr = (this.#stderr + text).slice(-MAX_STDERR);
       options.onStderr?.(text);
     });
-    const cancelCleanup = endsWith === undefined ? cleanUpAtExit(() => this.stop()) : undefined;
+    const cancelCleanup = group === 'own' ? cleanUpAtExit(() => this.stop()) : undefined;
     this.#process.once('exit', () => {
       // A descendant that is still alive would keep the pipes open.
       this.#kill();
@@ -95,7 +100,14 @@ export class Child<Cause extends string = never> {
       cancelCleanup?.();
       const exit =
         exitCode === undefined ? `could not be started: ${originalMessage}` : `exit code ${exitCode}`;
-      return { ending: this.#ending, exit: signal ?? exit, exitCode, signal, stderr: this.#stderr };
+      return {
+        ending: this.#ending,
+        exit: signal ?? exit,
+        exitCode,
+        signal,
+        stderr: this.#stderr,
+        isOutOfMemory: this.#isOutOfMemory,
+      };
     });
   }
 
@@ -147,7 +159,7 @@ export class Child<Cause extends string = never> {
   }
 
   #kill(): void {
-    if (this.#options.endsWith === 'parent') this.#process.kill('SIGKILL');
+    if (this.#options.group === 'shared') this.#process.kill('SIGKILL');
     else killTree(this.#process);
   }
 

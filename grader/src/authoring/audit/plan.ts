@@ -13,22 +13,13 @@ export function canLimit({ manifest }: Lab, { hidden, bonus, part }: ExpectedChe
   return !hidden && !bonus && !manifest.parts.some(({ id, isOptional }) => id === part && isOptional);
 }
 
-/** Whether it is a design that only has to lose points. The points of a stage are compared with others, so they must be exact. */
+/** Whether it is a design with a bug. The points of a stage are compared with others, so they must be exact. */
 export function isBugDesign(one: Implementation): boolean {
   return one.kind === 'design' && one.stage === undefined && BugClass.safeParse(one.class).success;
 }
 
-/**
- * The finding of `check` that settles the range of a bug. A range with a lower bound needs all checks, but a quick audit is content when a
- * harmless bug loses points.
- */
-export function decisiveFinding(
-  lab: Lab,
-  one: Implementation,
-  check: ExpectedCheck,
-  isQuick = false,
-): Finding | undefined {
-  const anyLoss = check.points > 0 && !check.bonus ? 'wrong-step' : undefined;
+/** The finding of `check` that settles the range of a bug. A range with a lower bound needs all checks. */
+export function decisiveFinding(lab: Lab, one: Implementation, check: ExpectedCheck): Finding | undefined {
   switch (one.class) {
     case 'unsafe':
       return canLimit(lab, check) ? 'unsafe' : undefined;
@@ -36,9 +27,7 @@ export function decisiveFinding(
       return canLimit(lab, check) && check.isBasic ? 'failure' : undefined;
     case 'liveness':
     case 'wrong':
-      return anyLoss;
-    case 'harmless':
-      return isQuick ? anyLoss : undefined;
+      return check.points > 0 && !check.bonus ? 'wrong-step' : undefined;
     default:
       return undefined;
   }

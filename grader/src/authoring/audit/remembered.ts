@@ -34,7 +34,7 @@ export function remember(
   const entries = implementations(lab)
     .map(keyOf)
     .sort()
-    .map((key) => [key, found.get(key) ?? before[key]]);
+    .map((key) => [key, found.has(key) ? found.get(key) : before[key]]);
   const after = Object.fromEntries(entries);
   if (formatJson(after) === formatJson(before)) return false;
   writeJson(rememberedFile(lab), after);

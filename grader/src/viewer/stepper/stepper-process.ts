@@ -4,7 +4,6 @@ import {
   Child,
   type ChildEnd,
   CPU_LIMIT_MS,
-  explainExit,
   formatSilence,
   formatStall,
   StallSchema,
@@ -28,7 +27,7 @@ export class StepperProcess {
 
   constructor(program: string = builtFile('stepper.mjs')) {
     const options = [`--max-old-space-size=${HEAP_MIB}`, '--no-warnings'];
-    this.#child = new Child([process.execPath, ...options, program], { env: BARE_ENV, endsWith: 'parent' });
+    this.#child = new Child([process.execPath, ...options, program], { env: BARE_ENV, group: 'shared' });
     this.#child.onRecord = (record) => {
       const answer = StepAnswer.safeParse(record).data;
       if (answer !== undefined) this.#waiting.get(answer.id)?.(answer);
@@ -66,6 +65,6 @@ export class StepperProcess {
 function formatEnd(end: ChildEnd): string {
   if (end.ending === 'silent') return `the stepper ${formatSilence(GUARD_MS)}`;
   if (end.ending === 'stopped') return 'the stepper was stopped';
-  const { cause, message } = explainExit(end, HEAP_MIB);
-  return cause === 'memory' ? message : `the stepper process ended (${end.exit}): try again`;
+  if (end.isOutOfMemory) return `ran out of memory (the limit is ${HEAP_MIB} MiB)`;
+  return `the stepper process ended (${end.exit}): try again`;
 }
