@@ -1,4 +1,4 @@
-import type { Mutant } from '../src/authoring/mutants.ts';
+import type { Mutant } from '../src/authoring/lab/mutants.ts';
 
 /** Ends the line that a report must show. */
 export const LOOP_MARK = '// endless';

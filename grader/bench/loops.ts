@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { toolRoot } from 'harness/runtime';
-import { applyMutant, type Mutant } from '../src/authoring/mutants.ts';
+import { applyMutant, type Mutant } from '../src/authoring/lab/mutants.ts';
 import { readLab } from '../src/course/catalogue.ts';
 import { ENDLESS_LOOPS } from './endless-loops.ts';
 

@@ -1,5 +1,5 @@
 import { builtFile, bundleSubmission, supervise } from 'harness/runtime';
-import { readReference } from '../src/authoring/mutants.ts';
+import { readReference } from '../src/authoring/lab/mutants.ts';
 import { readLab } from '../src/course/catalogue.ts';
 
 const TIMES = 7;

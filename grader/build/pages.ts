@@ -2,8 +2,8 @@ import { type BuiltFile, bundle, contentsOf } from './bundle.ts';
 
 export async function buildPages(): Promise<BuiltFile[]> {
   return [
-    ['picture.html', await buildPage('grader/src/viewer/failure-page/browser/main.tsx')],
-    ['stepper.html', await buildPage('grader/src/viewer/stepper/browser/main.tsx')],
+    ['picture.html', await buildPage('grader/src/feedback/viewer/failure-page/browser/main.tsx')],
+    ['stepper.html', await buildPage('grader/src/feedback/viewer/stepper/browser/main.tsx')],
   ];
 }
 

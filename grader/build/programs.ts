@@ -4,7 +4,7 @@ import { type BuiltFile, bundle, COMMON_JS, ES_MODULE } from './bundle.ts';
 const PROGRAMS: readonly (readonly [name: string, entry: string, options: BuildOptions])[] = [
   ['cli.cjs', 'grader/src/cli/cli.ts', COMMON_JS],
   ['bench.cjs', 'grader/bench/main.ts', COMMON_JS],
-  ['gradescope.cjs', 'grader/src/gradescope/autograder.ts', COMMON_JS],
+  ['gradescope.cjs', 'grader/src/platforms/gradescope/autograder.ts', COMMON_JS],
   ['lab-builder.cjs', 'grader/src/course/builder/main.ts', COMMON_JS],
   ['code-cache.cjs', 'harness/src/programs/code-cache.ts', COMMON_JS],
   ['describe-checks.cjs', 'harness/src/programs/describe-checks.ts', COMMON_JS],
@@ -18,10 +18,10 @@ const PROGRAMS: readonly (readonly [name: string, entry: string, options: BuildO
 
   // These run in the jail.
   ['judging-program.cjs', 'grader/src/judging/jailed-judging.ts', COMMON_JS],
-  ['reader-program.cjs', 'grader/src/sandbox/reader.ts', COMMON_JS],
-  ['probe.mjs', 'grader/src/sandbox/probe.ts', ES_MODULE],
-  ['oral-runs.mjs', 'grader/src/oral/jailed-runs.ts', ES_MODULE],
-  ['tokens.mjs', 'grader/src/similarity/jailed-tokens.ts', ES_MODULE],
+  ['reader-program.cjs', 'grader/src/submissions/reader.ts', COMMON_JS],
+  ['probe.mjs', 'grader/src/jail/probe.ts', ES_MODULE],
+  ['oral-runs.mjs', 'grader/src/term/exam/jailed-runs.ts', ES_MODULE],
+  ['tokens.mjs', 'grader/src/term/similarity/jailed-tokens.ts', ES_MODULE],
 ];
 
 export async function buildPrograms(): Promise<BuiltFile[]> {

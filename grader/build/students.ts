@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Plugin } from 'esbuild';
-import type { Prepared } from '../src/handout/tool-files.ts';
+import type { Prepared } from '../src/authoring/handout/tool-files.ts';
 import { type BuiltFile, bundle, COMMON_JS, ROOT } from './bundle.ts';
 import { declarationsOf } from './declarations.ts';
 import { studentStarters } from './student-starters.ts';
@@ -11,8 +11,6 @@ const SHARED = ['code-cache.cjs', 'judge.cjs', 'picture.html', 'runner.cjs', 'st
 
 const LINK_TO_MAP = /\/\/# sourceMappingURL=\S+\n$/;
 
-/** The commands that students have, by folder. */
-const FOR_STUDENTS = /^\.\/(feedback|lab)\.ts$/;
 const STAFF_ONLY = 'This command is for staff: it is not in this repository.';
 
 /** Replaces the staff commands with an error message. */
@@ -20,7 +18,9 @@ const withoutStaffCommands: Plugin = {
   name: 'without-staff-commands',
   setup({ onResolve, onLoad }) {
     onResolve({ filter: /^\.\.?\// }, ({ kind, path, importer }) =>
-      kind === 'dynamic-import' && /cli[\\/](cli|commands)\.ts$/.test(importer) && !FOR_STUDENTS.test(path)
+      kind === 'dynamic-import' &&
+      /cli[\\/](cli|commands)\.ts$/.test(importer) &&
+      !path.startsWith('./student/')
         ? { path, namespace: 'staff' }
         : undefined,
     );

@@ -1,12 +1,12 @@
 /** The term in the screenshots of docs/. It has only the submissions that they show, so it is graded quickly. */
 
-import { mutated, readMutants, readReference } from '../src/authoring/mutants.ts';
+import { mutated, readMutants, readReference } from '../src/authoring/lab/mutants.ts';
 import { readLab } from '../src/course/catalogue.ts';
 import { readCourseHere } from '../src/course/course-here.ts';
-import { feedbackPages } from '../src/github/feedback-pages.ts';
-import { readBook } from '../src/gradebook/book.ts';
-import { readPolicy } from '../src/gradebook/policy.ts';
-import { termOf } from '../src/gradebook/term.ts';
+import { feedbackPages } from '../src/platforms/github/feedback-pages.ts';
+import { readBook } from '../src/term/gradebook/book.ts';
+import { readPolicy } from '../src/term/gradebook/policy.ts';
+import { termOf } from '../src/term/gradebook/term.ts';
 import { termCourse } from './course.ts';
 import { type Sample, termLab } from './samples.ts';
 import { createTerm } from './term.ts';

@@ -2,7 +2,7 @@ import { Temporal } from 'temporal-polyfill';
 import type { DatedCourse } from '../src/course/policy/course.ts';
 import { labNumber } from '../src/course/policy/lab-id.ts';
 import type { TimeSource } from '../src/course/policy/submissions.ts';
-import { SeededRandom } from '../src/oral/seeded-random.ts';
+import { SeededRandom } from '../src/term/exam/seeded-random.ts';
 import { FIRST_NAMES, HOSTILE_NAMES, LAST_NAMES } from './names.ts';
 import type { Sample, TermLab } from './samples.ts';
 

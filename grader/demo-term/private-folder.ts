@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { Temporal } from 'temporal-polyfill';
 import type { DatedCourse } from '../src/course/policy/course.ts';
 import { formatCsv } from '../src/files/csv.ts';
-import { SeededRandom } from '../src/oral/seeded-random.ts';
+import { SeededRandom } from '../src/term/exam/seeded-random.ts';
 import type { PlannedPush, TermPlan } from './plan.ts';
 import { writeRepository } from './repository.ts';
 import type { TermLab } from './samples.ts';

@@ -1,8 +1,8 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { readSubmission, type SourceFile } from 'harness/runtime';
-import { mutated, readMutants, readReference } from '../src/authoring/mutants.ts';
-import { labsWithPrivatePart } from '../src/authoring/private-part.ts';
+import { mutated, readMutants, readReference } from '../src/authoring/lab/mutants.ts';
+import { labsWithPrivatePart } from '../src/authoring/lab/private-part.ts';
 import {
   type Lab,
   listedLabNumbers,

@@ -220,31 +220,36 @@ describe('import cycles', () => {
   });
 });
 
-/** Each top-level folder imports only from those after it. */
+/** In each of these folders, a subfolder imports only from those after it. */
 const LAYERS = {
-  grader:
-    'cli init github gradescope handout authoring own-tests reports oral similarity grading deprecated gradebook viewer judging hints sandbox course formats files',
-  harness:
+  'grader/src': 'cli platforms authoring term feedback judging submissions jail course files',
+  'grader/src/term': 'report pages exam similarity grading gradebook',
+  'harness/src':
     'programs deprecated judge diagnose cluster interactive run checks explore sim sockets linearizability load node system',
 };
 
-it.each(Object.entries(LAYERS))(
-  'the top-level folders of the %s import only downwards',
-  (project, layers) => {
-    const order = layers.split(' ');
-    const isFolder = (name) => !name.includes('.');
-    const graph = [...importGraph(`${project}/src`, (path) => path.split('/')[2])].filter(([name]) =>
-      isFolder(name),
-    );
-    expect(graph.map(([name]) => name).sort()).toEqual(order.toSorted());
-    const upwards = graph.flatMap(([from, imported]) =>
-      [...imported]
-        .filter((to) => isFolder(to) && order.indexOf(to) < order.indexOf(from))
-        .map((to) => `${from} → ${to}`),
-    );
-    expect(upwards).toEqual([]);
-  },
-);
+it.each(Object.entries(LAYERS))('the folders of %s import only downwards', (folder, layers) => {
+  const order = layers.split(' ');
+  const isFolder = (name) => !name.includes('.');
+  const graph = [...importGraph(folder, (path) => posix.relative(folder, path).split('/')[0])].filter(
+    ([name]) => isFolder(name),
+  );
+  expect(graph.map(([name]) => name).sort()).toEqual(order.toSorted());
+  const upwards = graph.flatMap(([from, imported]) =>
+    [...imported]
+      .filter((to) => isFolder(to) && order.indexOf(to) < order.indexOf(from))
+      .map((to) => `${from} → ${to}`),
+  );
+  expect(upwards).toEqual([]);
+});
+
+it("the students' commands import no code for staff, not even through other files", () => {
+  const graph = importGraph('grader/src', (path) => posix.relative('grader/src', path));
+  const reached = new Set([...graph.keys()].filter((path) => path.startsWith('cli/student/')));
+  for (const path of reached) for (const next of graph.get(path) ?? []) reached.add(next);
+  expect(reached).toContain('judging/points/score.ts');
+  expect([...reached].filter((path) => /^(term|authoring|platforms|cli\/staff)\//.test(path))).toEqual([]);
+});
 
 describe('the import rules reject', () => {
   it.each([
@@ -276,7 +281,7 @@ describe('the import rules reject', () => {
       'solutions-private/lab3-x/hidden/a.check.ts',
       '../../../labs/lab4-y/checks/interface.ts',
     ],
-    ['a harness that imports the grader', 'harness/src/a.ts', '../../grader/src/judging/score.ts'],
+    ['a harness that imports the grader', 'harness/src/a.ts', '../../grader/src/judging/points/score.ts'],
     ['a harness that imports its own entry point', 'harness/src/a.ts', 'harness/author'],
     ['a grader that imports a file of the harness', 'grader/src/a.ts', '../../harness/src/run/subject.ts'],
     ['a grader that imports harness/author', 'grader/src/a.ts', 'harness/author'],

@@ -1,7 +1,7 @@
 import { type Bundles, hasFinding } from 'harness/runtime';
 import { bundled, judgeMany } from '../../src/authoring/audit/judge-many.ts';
 import { canLimit } from '../../src/authoring/audit/plan.ts';
-import { readReference } from '../../src/authoring/mutants.ts';
+import { readReference } from '../../src/authoring/lab/mutants.ts';
 import type { ExpectedCheck, Lab } from '../../src/course/catalogue.ts';
 import type { Effort } from './efforts.ts';
 

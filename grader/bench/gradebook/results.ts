@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import type { CheckResult } from '../../src/judging/schema.ts';
+import type { CheckResult } from '../../src/judging/result/schema.ts';
 
 const CHECK_COUNT = 25;
 const CHECK_POINTS = 4;

@@ -2,8 +2,8 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { SourceFile } from 'harness/runtime';
 import * as z from 'zod';
-import { readBase } from '../../src/authoring/designs.ts';
-import { Mutant, mutated } from '../../src/authoring/mutants.ts';
+import { readBase } from '../../src/authoring/lab/designs.ts';
+import { Mutant, mutated } from '../../src/authoring/lab/mutants.ts';
 import { type Lab, privateFolder } from '../../src/course/catalogue.ts';
 import { readJson } from '../../src/files/json.ts';
 

@@ -3,11 +3,11 @@
 import { enterCourse, findCourse, hasCourse } from 'harness/runtime';
 import yargs from 'yargs';
 import { UsageError } from '../usage-error.ts';
-import { aboutTool } from './about.ts';
-import { addCommands, type Command } from './command.ts';
 import { generalCommands } from './commands.ts';
-import { labCommands } from './lab.ts';
-import { recoverOptions } from './npm-options.ts';
+import { aboutTool } from './parsing/about.ts';
+import { addCommands, type Command } from './parsing/command.ts';
+import { recoverOptions } from './parsing/npm-options.ts';
+import { labCommands } from './student/lab.ts';
 import { systemFault } from './system-fault.ts';
 
 /** Parses `args` and runs the command. `change` can replace the commands, for tests. Returns the exit code. */
@@ -40,7 +40,7 @@ export async function execute(
       throw new UsageError(error === undefined ? `${message}. See --help.` : error.message);
     })
     .command('report', false, async (group) => {
-      const { REPORT_COMMANDS } = await import('./report.ts');
+      const { REPORT_COMMANDS } = await import('./staff/report.ts');
       addCommands(group, REPORT_COMMANDS.map(change), done, 'report');
       return group;
     })

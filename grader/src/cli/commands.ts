@@ -1,17 +1,17 @@
 /** The commands besides those of labs and `report`. Each loads its code only when it runs. */
 import { courseRoot } from 'harness/runtime';
+import { POLICIES } from '../authoring/course/policies.ts';
 import type { Lab } from '../course/catalogue.ts';
 import { readCourseHere } from '../course/course-here.ts';
 import { parseLabs } from '../course/parse-labs.ts';
-import { commitDate, movedToReport, OLD_GRADE_COMMANDS, OLD_OPTIONS } from '../deprecated/command-line.ts';
-import { POLICIES } from '../init/policies.ts';
 import { UsageError } from '../usage-error.ts';
-import { type Command, command, flag, integer, text } from './command.ts';
-import { BY, COLUMN, LAB, ORGANIZATION, PRIVATE, SANDBOX } from './options.ts';
+import { commitDate, movedToReport, OLD_GRADE_COMMANDS, OLD_OPTIONS } from './deprecated/command-line.ts';
+import { type Command, command, flag, integer, text } from './parsing/command.ts';
+import { BY, COLUMN, LAB, ORGANIZATION, PRIVATE, SANDBOX } from './parsing/options.ts';
 
 async function policyAt(folder: string | undefined) {
-  const { privateFolderAt } = await import('../gradebook/location.ts');
-  const { readPolicy } = await import('../gradebook/policy.ts');
+  const { privateFolderAt } = await import('../term/gradebook/location.ts');
+  const { readPolicy } = await import('../term/gradebook/policy.ts');
   return readPolicy(privateFolderAt(folder));
 }
 
@@ -32,14 +32,15 @@ export const generalCommands = (
         describe: 'Start from these grading rules; see docs/for-teachers/course-json.md',
       },
     }),
-    run: async ({ folder, staff, policy }) => (await import('./init.ts')).initCommand(folder, staff, policy),
+    run: async ({ folder, staff, policy }) =>
+      (await import('./staff/init.ts')).initCommand(folder, staff, policy),
   }),
   command({
     name: 'setup',
     purpose: 'Staff: installs missing programs, such as bubblewrap for the jail and Chromium for PDF files.',
     example: '',
     options: () => ({}),
-    run: async () => (await import('./setup.ts')).setupCommand(),
+    run: async () => (await import('./staff/setup.ts')).setupCommand(),
   }),
   command({
     name: 'demo [what]',
@@ -59,7 +60,7 @@ export const generalCommands = (
         const { demoTerm } = await import('../../demo-term/term.ts');
         return demoTerm(readCourseHere(), out, { students, groups, seed }, direct ? 'none' : 'bubblewrap');
       }
-      const { demo } = await import('./demo.ts');
+      const { demo } = await import('./staff/demo.ts');
       return demo(readCourseHere());
     },
   }),
@@ -77,7 +78,7 @@ export const generalCommands = (
       ...OLD_OPTIONS.feedback,
     }),
     run: async ({ lab, total }) => {
-      const { feedback } = await import('./feedback.ts');
+      const { feedback } = await import('./student/feedback.ts');
       return feedback(courseRoot(), readCourseHere(), lab, total);
     },
   }),
@@ -103,8 +104,8 @@ export const generalCommands = (
       private: PRIVATE,
     }),
     run: async ({ what, lab, dryRun, org, names, private: folder }) => {
-      const { repositoriesCommand } = await import('./repositories.ts');
-      const { safeHandoutTree } = await import('../handout/safe-tree.ts');
+      const { repositoriesCommand } = await import('./staff/repositories.ts');
+      const { safeHandoutTree } = await import('../authoring/handout/safe-tree.ts');
       const { course } = await policyAt(folder);
       const options = { what, labs: parseLabs(lab), dryRun, org, names, private: folder };
       const treeOf = (labs: readonly Lab[]) => safeHandoutTree(courseRoot(), labs, folder);
@@ -127,7 +128,7 @@ export const generalCommands = (
       private: PRIVATE,
     }),
     run: async ({ lab, private: folder, ...options }) => {
-      const { deadlineCommand } = await import('./deadline.ts');
+      const { deadlineCommand } = await import('./staff/deadline.ts');
       return deadlineCommand(await policyAt(folder), { ...options, labs: parseLabs(lab), private: folder });
     },
   }),
@@ -138,7 +139,7 @@ export const generalCommands = (
     example: '--org my-course --lab 3',
     options: () => ({ lab: { ...LAB, demandOption: true }, ...ORGANIZATION, private: PRIVATE }),
     run: async ({ org, lab, names, private: folder }) => {
-      const { collectCommand } = await import('./collect.ts');
+      const { collectCommand } = await import('./staff/collect.ts');
       const { course } = await policyAt(folder);
       return collectCommand(course, { org, labs: parseLabs(lab), names, private: folder });
     },
@@ -165,8 +166,8 @@ export const generalCommands = (
       ...OLD_OPTIONS.handout,
     }),
     run: async ({ out, update, date, lab, private: folder, gradescope, hidden, timeout }) => {
-      const { handoutCommand } = await import('./handout.ts');
-      const { namedPrivateFolder } = await import('../gradebook/location.ts');
+      const { handoutCommand } = await import('./staff/handout.ts');
+      const { namedPrivateFolder } = await import('../term/gradebook/location.ts');
       return handoutCommand(courseRoot(), {
         out,
         update,
@@ -184,7 +185,7 @@ export const generalCommands = (
     purpose: 'Staff: adds a small, complete lab to the course, to turn into your own. It changes no grade.',
     example: 'lab12-broadcast',
     options: () => ({ name: { ...text('The name of its folders'), demandOption: true } }),
-    run: async ({ name }) => (await import('./new-lab.ts')).newLabCommand(courseRoot(), name),
+    run: async ({ name }) => (await import('./staff/new-lab.ts')).newLabCommand(courseRoot(), name),
   }),
   command({
     name: 'skeletons',
@@ -196,7 +197,7 @@ export const generalCommands = (
       lab: text('Only these labs, such as 1,2 (default: all with a solution)'),
     }),
     run: async ({ check, lab }) => {
-      const { skeletons } = await import('./skeletons.ts');
+      const { skeletons } = await import('./staff/skeletons.ts');
       return skeletons(courseRoot(), { check, labs: lab === undefined ? undefined : parseLabs(lab) });
     },
   }),
@@ -227,7 +228,7 @@ export const generalCommands = (
       ...OLD_OPTIONS.audit,
     }),
     run: async ({ labs, from = 1, ...options }) => {
-      const { auditCommand } = await import('./audit.ts');
+      const { auditCommand } = await import('./staff/audit.ts');
       return auditCommand(readCourseHere(), { ...options, from, labs: parseLabs(labs) });
     },
   }),
@@ -268,7 +269,7 @@ export const generalCommands = (
     run: async ({ lab, ...args }) => {
       const moved = movedToReport(args);
       if (moved !== undefined) return execute(moved);
-      const { gradeWhat } = await import('./grade-what.ts');
+      const { gradeWhat } = await import('./staff/grade-what.ts');
       return gradeWhat({ ...args, labs: lab });
     },
   }),
@@ -282,8 +283,8 @@ export const generalCommands = (
       at: text('Use this time instead of now, such as 2027-03-20T12:00'),
     }),
     run: async ({ student, private: named, at }) => {
-      const { slipCommand } = await import('./slip.ts');
-      const { privateFolderAt } = await import('../gradebook/location.ts');
+      const { slipCommand } = await import('./staff/slip.ts');
+      const { privateFolderAt } = await import('../term/gradebook/location.ts');
       const folder = privateFolderAt(named);
       return slipCommand((await policyAt(named)).course, folder, student, at);
     },
@@ -332,7 +333,7 @@ export const generalCommands = (
       allow({ only }, 'bugs', 'watch', 'lines');
       allow({ seeds, budget }, 'bugs');
       const labs = lab === undefined ? undefined : parseLabs(lab);
-      const { benchCommand } = await import('./bench.ts');
+      const { benchCommand } = await import('./staff/bench.ts');
       return benchCommand(what, { students, against, labs, only, seeds, budget });
     },
   }),

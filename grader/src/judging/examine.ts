@@ -15,14 +15,14 @@ import {
   TYPES_GUARD_MS,
 } from 'harness/runtime';
 import { type ExpectedCheck, type JudgedLab, modeOf } from '../course/catalogue.ts';
-import { codeFrame } from './code-frame.ts';
 import { type Explain, explainer } from './explain.ts';
 import { type Judged, prepareJudges, runJudges } from './judges.ts';
 import type { JudgingOptions } from './options.ts';
 import { exporting } from './own-lab.ts';
 import type { Gate } from './progress-gate.ts';
-import type { SavedFailure } from './saved-failures.ts';
-import type { CheckFailure, Result } from './schema.ts';
+import { codeFrame } from './result/code-frame.ts';
+import type { SavedFailure } from './result/saved-failures.ts';
+import type { CheckFailure, Result } from './result/schema.ts';
 import type { JudgedCode } from './suspects.ts';
 import { findTypeErrors } from './type-errors.ts';
 

@@ -1,7 +1,7 @@
 import type { Outcome, SourceMap, Structure, Trace } from 'harness/runtime';
 import type { StepDetails } from 'harness/trace';
-import type { ReportedOutcome } from './judging-records.ts';
-import type { CheckFailure } from './schema.ts';
+import type { ReportedOutcome } from './result/judging-records.ts';
+import type { CheckFailure } from './result/schema.ts';
 
 type Place = NonNullable<CheckFailure['place']>;
 type At = NonNullable<StepDetails['entered']>;

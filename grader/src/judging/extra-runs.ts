@@ -1,8 +1,8 @@
 import { randomInt } from 'node:crypto';
 import { type Job, type Judgement, type Outcome, type SupervisorOptions, supervise } from 'harness/runtime';
 import type { ExpectedCheck } from '../course/catalogue.ts';
-import { isUnsafe } from './limit.ts';
-import { isViolation, type SavedFailure } from './saved-failures.ts';
+import { isUnsafe } from './points/limit.ts';
+import { isViolation, type SavedFailure } from './result/saved-failures.ts';
 
 /** The results of unscored runs: repeated failures and new seeds. */
 export interface Extra {

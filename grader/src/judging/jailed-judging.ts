@@ -3,11 +3,11 @@
  * points from its own manifest.
  */
 import { NotExamined, type Outcome } from 'harness/runtime';
-import { readRequest, writeRecord } from '../sandbox/records.ts';
+import { readRequest, writeRecord } from '../jail/records.ts';
 import { examine } from './examine.ts';
 import { type Explain, reportOutcome } from './explain.ts';
-import { JudgingRequest, type ReportedOutcome } from './judging-records.ts';
 import { Gate } from './progress-gate.ts';
+import { JudgingRequest, type ReportedOutcome } from './result/judging-records.ts';
 
 void judge();
 

@@ -17,10 +17,10 @@ import { type ExpectedCheck, type JudgedLab, modeOf } from '../course/catalogue.
 import { type Extra, NOTHING, repeat, searchAgain, tryFresh, trySaved, verdictOn } from './extra-runs.ts';
 import type { JudgingOptions } from './options.ts';
 import { exporting } from './own-lab.ts';
+import { hasGuarantees } from './points/score.ts';
 import type { Gate } from './progress-gate.ts';
 import { type Judge, publicFirst, untilLimitIsKnown } from './public-first.ts';
-import type { SavedFailure } from './saved-failures.ts';
-import { hasGuarantees } from './score.ts';
+import type { SavedFailure } from './result/saved-failures.ts';
 
 /** The combined results of all judge processes for a submission. */
 export interface Judged {

@@ -5,22 +5,22 @@ import { commandLine } from '../course/command-line.ts';
 import type { Course } from '../course/policy/course.ts';
 import { passTermsOf } from '../course/policy/pass-mark.ts';
 import { TOOL } from '../course/tool.ts';
+import { readStudentFiles } from '../submissions/student-files.ts';
 import { UsageError } from '../usage-error.ts';
 import { examine } from './examine.ts';
 import { reportOutcome } from './explain.ts';
 import type { Extra } from './extra-runs.ts';
+import { withHints } from './hints/with-hints.ts';
 import type { Judged } from './judges.ts';
 import { latenessNow } from './lateness-now.ts';
 import type { JudgingOptions } from './options.ts';
+import { score, withRequirements } from './points/score.ts';
 import { Gate, type Progress } from './progress-gate.ts';
 import { remember, rememberShrunk, rememberWrongSteps } from './remember.ts';
-import { type SavedFailure, SavedFailures } from './saved-failures.ts';
-import { type CheckFailure, Result } from './schema.ts';
-import { score, withRequirements } from './score.ts';
+import { type SavedFailure, SavedFailures } from './result/saved-failures.ts';
+import { type CheckFailure, Result } from './result/schema.ts';
 import { shrinkNeeded } from './shrink-needed.ts';
-import { readStudentFiles } from './student-files.ts';
 import { addSuspects } from './suspects.ts';
-import { withHints } from './with-hints.ts';
 
 export interface CheckOptions extends JudgingOptions {
   /** Run exactly these checks. */

@@ -2,7 +2,7 @@ import { Temporal } from 'temporal-polyfill';
 import type { Course } from '../course/policy/course.ts';
 import { lateRuleOf } from '../course/policy/late-rule.ts';
 import { daysLate, lastInstant } from '../course/policy/lateness.ts';
-import type { Result } from './schema.ts';
+import type { Result } from './result/schema.ts';
 
 /** How late a submission would be at `now`, without extensions. Empty if the deadline is not known. */
 export function latenessNow(

@@ -1,5 +1,5 @@
 import type { OwnLab } from './own-lab.ts';
-import type { SavedFailure } from './saved-failures.ts';
+import type { SavedFailure } from './result/saved-failures.ts';
 
 export interface JudgingOptions {
   /** The folder with the student's files. */

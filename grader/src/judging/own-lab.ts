@@ -2,8 +2,8 @@ import { relative, sep } from 'node:path';
 import { inspectStructure, type Problem, type SourceFile } from 'harness/runtime';
 import { type Lab, readLab, skeletonFolder } from '../course/catalogue.ts';
 import { commandLine } from '../course/command-line.ts';
+import { readStudentFiles } from '../submissions/student-files.ts';
 import { UsageError } from '../usage-error.ts';
-import { readStudentFiles } from './student-files.ts';
 import { findTypeErrors } from './type-errors.ts';
 
 /** A group's own earlier lab, which is bundled with a later one. Paths are relative to the folder of the later lab. */

@@ -4,7 +4,7 @@
  */
 import type { Job, Judgement, Outcome, SupervisorOptions } from 'harness/runtime';
 import type { ExpectedCheck } from '../course/catalogue.ts';
-import { blamedPart, isUnsafe } from './limit.ts';
+import { blamedPart, isUnsafe } from './points/limit.ts';
 
 export type Judge = (job: Job, options: SupervisorOptions) => Promise<Judgement>;
 

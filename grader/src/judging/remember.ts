@@ -1,7 +1,12 @@
 import type { Extra } from './extra-runs.ts';
-import { isUnwritten } from './limit.ts';
-import { isViolation, nameOfWrongStep, type SavedFailure, type SavedFailures } from './saved-failures.ts';
-import type { CheckResult, Result } from './schema.ts';
+import { isUnwritten } from './points/limit.ts';
+import {
+  isViolation,
+  nameOfWrongStep,
+  type SavedFailure,
+  type SavedFailures,
+} from './result/saved-failures.ts';
+import type { CheckResult, Result } from './result/schema.ts';
 
 /** Saves new failures and wrong steps, and deletes those that are fixed. `saved`: those from before this result. */
 export function remember(

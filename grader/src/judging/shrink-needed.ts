@@ -1,10 +1,10 @@
 /** Shrinking takes most of the time of a failing lab, so a plain `--check` puts it off and then shrinks only what it needs. */
 import type { Outcome } from 'harness/runtime';
 import type { Judged } from './judges.ts';
-import type { ReportedOutcome } from './judging-records.ts';
-import { isUnsafe } from './limit.ts';
-import { nextFailure } from './next-failure.ts';
-import type { Score } from './score.ts';
+import { isUnsafe } from './points/limit.ts';
+import { nextFailure } from './points/next-failure.ts';
+import type { Score } from './points/score.ts';
+import type { ReportedOutcome } from './result/judging-records.ts';
 
 type Scoring = (outcomes: readonly ReportedOutcome[]) => Score;
 

@@ -11,10 +11,10 @@ import {
 } from 'harness/runtime';
 import { type JudgedLab, modeOf } from '../course/catalogue.ts';
 import { GUARD_MS, processOptions } from './judges.ts';
-import { failuresInOrder, type NextFailure, nextFailure } from './next-failure.ts';
 import type { JudgingOptions } from './options.ts';
 import { exporting } from './own-lab.ts';
-import type { CheckFailure, Result, Suspect } from './schema.ts';
+import { failuresInOrder, type NextFailure, nextFailure } from './points/next-failure.ts';
+import type { CheckFailure, Result, Suspect } from './result/schema.ts';
 
 type Outline = Structure['outline'];
 type Place = NonNullable<CheckFailure['place']>;

@@ -1,4 +1,4 @@
-import type { Result } from '../../src/judging/schema.ts';
+import type { Result } from '../../src/judging/result/schema.ts';
 import type { Edits, LabId, Repository } from './repository.ts';
 
 /** A hostile submission. Each file in `cases/` exports one as its default; README.md explains how to add one. */

@@ -2,8 +2,8 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { JUDGING_LIMITS } from '../../src/sandbox/recipe.ts';
-import { openJail, type Sandbox } from '../../src/sandbox/sandbox.ts';
+import { JUDGING_LIMITS } from '../../src/jail/recipe.ts';
+import { openJail, type Sandbox } from '../../src/jail/sandbox.ts';
 import { atLast, leftBehind, listeners, newListeners } from './left-behind.ts';
 
 describe.skipIf(process.platform !== 'linux')('the frame finds', () => {

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { NOBODY } from '../../src/sandbox/recipe.ts';
+import { NOBODY } from '../../src/jail/recipe.ts';
 
 /** Calls `look` until it finds nothing, for up to 2 minutes, because killed processes end slowly on a busy machine. Returns the last result. */
 export async function atLast(look: () => readonly string[]): Promise<readonly string[]> {

@@ -44,6 +44,6 @@ it('builds dist/ again only after a source has changed', async () => {
   expect(statSync(stamp).mtimeMs).toBe(before);
 
   setStampTime(0);
-  replaceIn(copy, 'grader/src/cli/describe.ts', "'Parts'", "'New heading'");
+  replaceIn(copy, 'grader/src/cli/student/describe.ts', "'Parts'", "'New heading'");
   expect(await describeLab3()).toContain('New heading');
 });

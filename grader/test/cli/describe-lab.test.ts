@@ -1,7 +1,7 @@
 import { Chalk } from 'chalk';
 import { describe, expect, it } from 'vitest';
-import { describeLab } from '../../src/cli/describe.ts';
-import { exitCode } from '../../src/cli/lab.ts';
+import { describeLab } from '../../src/cli/student/describe.ts';
+import { exitCode } from '../../src/cli/student/lab.ts';
 import { readLab } from '../../src/course/catalogue.ts';
 import { readCourse } from '../../src/course/policy/course.ts';
 import { resultOf } from '../gradebook/folders.ts';

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { ENDLESS_LOOPS, LOOP_MARK } from '../../bench/endless-loops.ts';
-import { applyMutant } from '../../src/authoring/mutants.ts';
+import { applyMutant } from '../../src/authoring/lab/mutants.ts';
 import { readLab } from '../../src/course/catalogue.ts';
 import { runCommand } from '../run-command.ts';
 import { scratchFolder } from '../scratch-folder.ts';

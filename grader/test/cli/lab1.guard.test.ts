@@ -1,7 +1,7 @@
 import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
-import { applyMutant, readMutants } from '../../src/authoring/mutants.ts';
+import { applyMutant, readMutants } from '../../src/authoring/lab/mutants.ts';
 import { readLab } from '../../src/course/catalogue.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 import { runForResult } from './submissions.ts';

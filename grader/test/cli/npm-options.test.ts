@@ -1,8 +1,8 @@
 import { tmpdir } from 'node:os';
 import { afterEach, expect, it, vi } from 'vitest';
-import { labCommands } from '../../src/cli/lab.ts';
-import { recoverOptions } from '../../src/cli/npm-options.ts';
-import { quote, separator } from '../../src/cli/shell-text.ts';
+import { recoverOptions } from '../../src/cli/parsing/npm-options.ts';
+import { quote, separator } from '../../src/cli/parsing/shell-text.ts';
+import { labCommands } from '../../src/cli/student/lab.ts';
 import { runCommand } from '../run-command.ts';
 
 afterEach(() => vi.restoreAllMocks());

@@ -2,11 +2,11 @@ import { appendFileSync, cpSync, readFileSync, rmSync, symlinkSync, writeFileSyn
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { labNumbers, readLab } from '../../src/course/catalogue.ts';
+import { loadForStepping } from '../../src/feedback/viewer/stepper/load.ts';
 import { writeFile } from '../../src/files/write.ts';
-import { Result } from '../../src/judging/schema.ts';
-import { readStudentFiles } from '../../src/judging/student-files.ts';
-import { readFolder } from '../../src/sandbox/read-folder.ts';
-import { loadForStepping } from '../../src/viewer/stepper/load.ts';
+import { Result } from '../../src/judging/result/schema.ts';
+import { readFolder } from '../../src/submissions/read-folder.ts';
+import { readStudentFiles } from '../../src/submissions/student-files.ts';
 import { cloneOf, command, writeAssignment } from '../handout/handout.ts';
 import { runCommand } from '../run-command.ts';
 import { scratchFolder } from '../scratch-folder.ts';

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { readFailure, type SavedFailure } from '../../src/judging/saved-failures.ts';
+import { readFailure, type SavedFailure } from '../../src/judging/result/saved-failures.ts';
 import { runCommand } from '../run-command.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 import { copySolution, replaceIn, runForResult } from './submissions.ts';

@@ -2,7 +2,7 @@ import { cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import { privateFolder, readLab } from '../../src/course/catalogue.ts';
-import { Result } from '../../src/judging/schema.ts';
+import { Result } from '../../src/judging/result/schema.ts';
 import { runCommand } from '../run-command.ts';
 
 export function solutionOf(lab: number): string {

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { readAnnouncedCourse } from '../../src/course/rules/announced-course.ts';
-import { rulesPage } from '../../src/reports/formats/rules-page.ts';
+import { rulesPage } from '../../src/feedback/formats/rules-page.ts';
 import { readPages, root } from '../documentation/pages.ts';
 
 const read = (path) => readFileSync(join(root, path), 'utf8');

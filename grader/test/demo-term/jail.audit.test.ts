@@ -2,10 +2,10 @@ import { expect, it } from 'vitest';
 import { termLab } from '../../demo-term/samples.ts';
 import { createTerm } from '../../demo-term/term.ts';
 import { readLab } from '../../src/course/catalogue.ts';
-import { readBook } from '../../src/gradebook/book.ts';
-import { release } from '../../src/gradebook/release.ts';
-import { termOf } from '../../src/gradebook/term.ts';
-import { batch } from '../../src/grading/batch.ts';
+import { readBook } from '../../src/term/gradebook/book.ts';
+import { release } from '../../src/term/gradebook/release.ts';
+import { termOf } from '../../src/term/gradebook/term.ts';
+import { batch } from '../../src/term/grading/batch.ts';
 import { course2020 } from '../gradebook/records.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 

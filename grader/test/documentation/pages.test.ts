@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, normalize } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { execute } from '../../src/cli/cli.ts';
-import type { Command } from '../../src/cli/command.ts';
+import type { Command } from '../../src/cli/parsing/command.ts';
 import { commandsIn, type Page, readPages, root } from './pages.ts';
 
 const { scripts } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as {

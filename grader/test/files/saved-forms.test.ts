@@ -4,10 +4,10 @@ import { utils, type WorkSheet, write } from '@e965/xlsx';
 import { zipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
 import { addRows, readTable } from '../../src/files/csv.ts';
-import { termFiles } from '../../src/gradebook/archive.ts';
-import { readPolicy } from '../../src/gradebook/policy.ts';
-import { planPurge } from '../../src/gradebook/purge.ts';
-import { readExport } from '../../src/reports/canvas/export.ts';
+import { readExport } from '../../src/platforms/canvas/export.ts';
+import { termFiles } from '../../src/term/gradebook/archive.ts';
+import { readPolicy } from '../../src/term/gradebook/policy.ts';
+import { planPurge } from '../../src/term/gradebook/purge.ts';
 import { bookOf, errorsOf, folderWith, ROSTER } from '../gradebook/folders.ts';
 import { course2020 } from '../gradebook/records.ts';
 

@@ -2,13 +2,13 @@ import { mkdirSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { upgradePacket, upgradeSavedFailure } from '../../src/files/formats/check-values.ts';
+import { isOldOralImport, upgradeRelease } from '../../src/files/formats/gradebook.ts';
+import { upgradeReplay } from '../../src/files/formats/replay.ts';
+import { upgradeFailure, upgradeResult } from '../../src/files/formats/result.ts';
+import { upgradeTrace } from '../../src/files/formats/trace.ts';
 import { writeJson } from '../../src/files/json.ts';
-import { upgradePacket, upgradeSavedFailure } from '../../src/formats/check-values.ts';
-import { isOldOralImport, upgradeRelease } from '../../src/formats/gradebook.ts';
-import { upgradeReplay } from '../../src/formats/replay.ts';
-import { upgradeFailure, upgradeResult } from '../../src/formats/result.ts';
-import { upgradeTrace } from '../../src/formats/trace.ts';
-import { SavedFailures } from '../../src/judging/saved-failures.ts';
+import { SavedFailures } from '../../src/judging/result/saved-failures.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 
 const traceOf = (events: object[]) => ({

@@ -1,10 +1,10 @@
 import { appendFileSync, cpSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { collectCommand } from '../../src/cli/collect.ts';
+import { collectCommand } from '../../src/cli/staff/collect.ts';
 import { git, line } from '../../src/git.ts';
-import { readBook } from '../../src/gradebook/book.ts';
-import { confirm, openAnomalies } from '../../src/gradebook/confirm.ts';
+import { readBook } from '../../src/term/gradebook/book.ts';
+import { confirm, openAnomalies } from '../../src/term/gradebook/confirm.ts';
 import { folderWith, writeInto } from '../gradebook/folders.ts';
 import { course2020 } from '../gradebook/records.ts';
 import { root } from '../handout/handout.ts';

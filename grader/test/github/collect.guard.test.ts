@@ -1,8 +1,8 @@
 import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import { collectCommand } from '../../src/cli/collect.ts';
-import { openBook } from '../../src/gradebook/book.ts';
+import { collectCommand } from '../../src/cli/staff/collect.ts';
+import { openBook } from '../../src/term/gradebook/book.ts';
 import { writeInto } from '../gradebook/folders.ts';
 import { course2020 } from '../gradebook/records.ts';
 import { git, root } from '../handout/handout.ts';

@@ -1,12 +1,12 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { repositoriesCommand } from '../../src/cli/repositories.ts';
+import { handoutTree } from '../../src/authoring/handout/contents.ts';
+import { repositoriesCommand } from '../../src/cli/staff/repositories.ts';
 import type { Tree } from '../../src/course/assignment-manifest.ts';
 import { readLab } from '../../src/course/catalogue.ts';
 import { git as runGit } from '../../src/git.ts';
-import { readPolicy } from '../../src/gradebook/policy.ts';
-import { handoutTree } from '../../src/handout/contents.ts';
+import { readPolicy } from '../../src/term/gradebook/policy.ts';
 import { root } from '../handout/handout.ts';
 import { runCommand } from '../run-command.ts';
 import { scratchFolder } from '../scratch-folder.ts';

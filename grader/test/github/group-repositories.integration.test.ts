@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { matchRepositories } from '../../src/github/group-repositories.ts';
-import { connect, repositoryName } from '../../src/github/organization.ts';
+import { matchRepositories } from '../../src/platforms/github/group-repositories.ts';
+import { connect, repositoryName } from '../../src/platforms/github/organization.ts';
 import { FakeGitHub } from './server.ts';
 
 let server: FakeGitHub;

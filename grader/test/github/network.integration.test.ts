@@ -7,8 +7,8 @@ import { join } from 'node:path';
 import { pipeline } from 'node:stream';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { gitAccess } from '../../src/github/git-access.ts';
-import { connect } from '../../src/github/organization.ts';
+import { gitAccess } from '../../src/platforms/github/git-access.ts';
+import { connect } from '../../src/platforms/github/organization.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 
 const home = scratchFolder();

@@ -1,8 +1,8 @@
 import { readdirSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { repositoriesCommand } from '../../src/cli/repositories.ts';
-import { Refused } from '../../src/github/api.ts';
-import { connect, repositoryUrls } from '../../src/github/organization.ts';
+import { repositoriesCommand } from '../../src/cli/staff/repositories.ts';
+import { Refused } from '../../src/platforms/github/api.ts';
+import { connect, repositoryUrls } from '../../src/platforms/github/organization.ts';
 import { writeInto } from '../gradebook/folders.ts';
 import { course2020 } from '../gradebook/records.ts';
 import { scratchFolder } from '../scratch-folder.ts';

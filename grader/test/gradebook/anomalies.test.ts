@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { adjust, membersOf } from '../../src/gradebook/adjust.ts';
-import { termFiles } from '../../src/gradebook/archive.ts';
-import { readBook } from '../../src/gradebook/book.ts';
-import { storeCollected } from '../../src/gradebook/collected.ts';
-import { confirm, openAnomalies } from '../../src/gradebook/confirm.ts';
-import { misnamedFiles } from '../../src/gradebook/misnamed-files.ts';
-import { needsRelease, release } from '../../src/gradebook/release.ts';
-import { termOf } from '../../src/gradebook/term.ts';
+import { adjust, membersOf } from '../../src/term/gradebook/adjust.ts';
+import { termFiles } from '../../src/term/gradebook/archive.ts';
+import { readBook } from '../../src/term/gradebook/book.ts';
+import { storeCollected } from '../../src/term/gradebook/collected.ts';
+import { confirm, openAnomalies } from '../../src/term/gradebook/confirm.ts';
+import { misnamedFiles } from '../../src/term/gradebook/misnamed-files.ts';
+import { needsRelease, release } from '../../src/term/gradebook/release.ts';
+import { termOf } from '../../src/term/gradebook/term.ts';
 import { errorsOf, type FileContents, folderWith, ROSTER, resultFiles, writeInto } from './folders.ts';
 import { course2020 } from './records.ts';
 

@@ -1,8 +1,8 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { type Book, PrivateFolderError, readBook } from '../../src/gradebook/book.ts';
-import { resultId } from '../../src/grading/result-path.ts';
-import { Result } from '../../src/judging/schema.ts';
+import { Result } from '../../src/judging/result/schema.ts';
+import { type Book, PrivateFolderError, readBook } from '../../src/term/gradebook/book.ts';
+import { resultId } from '../../src/term/grading/result-path.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 import { course2020 } from './records.ts';
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { termOf } from '../../src/gradebook/term.ts';
-import { personJson } from '../../src/reports/person.ts';
+import { termOf } from '../../src/term/gradebook/term.ts';
+import { personJson } from '../../src/term/report/person.ts';
 import { bookOf, type Given, ROSTER, resultFiles, resultOf } from './folders.ts';
 
 /** A result whose normalized code has this hash. */

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { resultsOf } from '../../src/gradescope/results.ts';
+import { resultsOf } from '../../src/platforms/gradescope/results.ts';
 import { broken, STUCK, scored, UNSAFE } from '../judging/scored-lab.ts';
 
 const publicly = (rows, passAbove = 60) =>

@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { writeFiles } from '../../src/authoring/handout/repository.ts';
 import { readLab, skeletonFolder } from '../../src/course/catalogue.ts';
-import { readUpload } from '../../src/gradescope/upload.ts';
-import { writeFiles } from '../../src/handout/repository.ts';
+import { readUpload } from '../../src/platforms/gradescope/upload.ts';
 import { runCommand } from '../run-command.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 

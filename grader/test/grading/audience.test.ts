@@ -1,6 +1,5 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { officialResult } from '../../src/grading/official-result.ts';
 import {
   forStudent,
   GRADING,
@@ -10,8 +9,9 @@ import {
   revealed,
   SECRET_FAILURE,
   SECRETLY_RUN_CHECK,
-} from '../../src/judging/audience.ts';
-import { CheckFailure, Result } from '../../src/judging/schema.ts';
+} from '../../src/judging/result/audience.ts';
+import { CheckFailure, Result } from '../../src/judging/result/schema.ts';
+import { officialResult } from '../../src/term/grading/official-result.ts';
 import {
   lab,
   outcome,

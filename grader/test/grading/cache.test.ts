@@ -1,7 +1,7 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { Cache } from '../../src/grading/cache.ts';
-import { reusedResult } from '../../src/grading/official-result.ts';
+import { Cache } from '../../src/term/grading/cache.ts';
+import { reusedResult } from '../../src/term/grading/official-result.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 import {
   lab,

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { Lab } from '../../src/course/catalogue.ts';
-import { gradeLab } from '../../src/grading/grade.ts';
-import type { JudgingRequest } from '../../src/judging/judging-records.ts';
-import type { Result } from '../../src/judging/schema.ts';
-import type { JailOptions, JailRun } from '../../src/sandbox/run.ts';
-import type { Sandbox } from '../../src/sandbox/sandbox.ts';
+import type { JailOptions, JailRun } from '../../src/jail/run.ts';
+import type { Sandbox } from '../../src/jail/sandbox.ts';
+import type { JudgingRequest } from '../../src/judging/result/judging-records.ts';
+import type { Result } from '../../src/judging/result/schema.ts';
+import { gradeLab } from '../../src/term/grading/grade.ts';
 import { overlay, provenance, SECRET, lab as simulatedLab, terms } from './sample-results.ts';
 
 /** Its submissions run in processes of their own. */

@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { merge } from '../../src/grading/merge.ts';
-import { resultPath } from '../../src/grading/result-path.ts';
-import { Result } from '../../src/judging/schema.ts';
+import { Result } from '../../src/judging/result/schema.ts';
+import { merge } from '../../src/term/grading/merge.ts';
+import { resultPath } from '../../src/term/grading/result-path.ts';
 import { UsageError } from '../../src/usage-error.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 import { type OfficialResult, outcome, result, withGrading, writeResult } from './sample-results.ts';

@@ -2,14 +2,14 @@ import { existsSync, readdirSync, readFileSync, rmSync, statSync, utimesSync, wr
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
-import { archive } from '../../src/gradebook/archive.ts';
-import { migrateResults } from '../../src/gradebook/migrate.ts';
-import { originalsOf, readOriginal } from '../../src/gradebook/originals.ts';
-import { planPurge, purge } from '../../src/gradebook/purge.ts';
-import { readResults } from '../../src/gradebook/results.ts';
-import { merge } from '../../src/grading/merge.ts';
-import { ResultStore } from '../../src/grading/result-store.ts';
-import { describeChanges } from '../../src/grading/score-changes.ts';
+import { archive } from '../../src/term/gradebook/archive.ts';
+import { migrateResults } from '../../src/term/gradebook/migrate.ts';
+import { originalsOf, readOriginal } from '../../src/term/gradebook/originals.ts';
+import { planPurge, purge } from '../../src/term/gradebook/purge.ts';
+import { readResults } from '../../src/term/gradebook/results.ts';
+import { merge } from '../../src/term/grading/merge.ts';
+import { ResultStore } from '../../src/term/grading/result-store.ts';
+import { describeChanges } from '../../src/term/grading/score-changes.ts';
 import { folderWith, type Given, ROSTER, resultFiles, resultOf, writeInto } from '../gradebook/folders.ts';
 import { course2020 } from '../gradebook/records.ts';
 

@@ -1,12 +1,12 @@
 import { join } from 'node:path';
 import { type Lab, readLab } from '../../src/course/catalogue.ts';
 import { writeJson } from '../../src/files/json.ts';
-import type { JudgeReport } from '../../src/grading/judge-in-sandbox.ts';
-import { officialResult, type Provenance, type Terms } from '../../src/grading/official-result.ts';
-import { pathOf } from '../../src/grading/result-path.ts';
-import type { ReportedOutcome } from '../../src/judging/judging-records.ts';
-import type { Result } from '../../src/judging/schema.ts';
-import type { Overlay } from '../../src/sandbox/overlay.ts';
+import type { ReportedOutcome } from '../../src/judging/result/judging-records.ts';
+import type { Result } from '../../src/judging/result/schema.ts';
+import type { Overlay } from '../../src/submissions/overlay.ts';
+import type { JudgeReport } from '../../src/term/grading/judge-in-sandbox.ts';
+import { officialResult, type Provenance, type Terms } from '../../src/term/grading/official-result.ts';
+import { pathOf } from '../../src/term/grading/result-path.ts';
 
 const lab3 = readLab(3);
 const CHECKS = ['highest-leads', 'leader-always-right'];

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { Slots } from '../../src/grading/slots.ts';
+import { Slots } from '../../src/term/grading/slots.ts';
 
 type Part = 'none' | 'busy' | 'idle';
 

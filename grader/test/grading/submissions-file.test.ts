@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { addLines, type SubmissionLine } from '../../src/grading/submissions-file.ts';
+import { addLines, type SubmissionLine } from '../../src/term/grading/submissions-file.ts';
 import { folderWith } from '../gradebook/folders.ts';
 
 const line: SubmissionLine = {

@@ -5,7 +5,7 @@ import { builtFile, originalsPath, toolRoot } from 'harness/runtime';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { readLab } from '../../src/course/catalogue.ts';
 import { writeJson } from '../../src/files/json.ts';
-import { checksHash, toolHash } from '../../src/grading/tool-hash.ts';
+import { checksHash, toolHash } from '../../src/term/grading/tool-hash.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 
 let root = '';
@@ -83,13 +83,13 @@ describe('the hash of the tool', () => {
       logLevel: 'silent',
       external: ['esbuild', 'ts-morph', 'typescript'],
       outfile: 'outside.mjs',
-      entryPoints: ['grader/src/grading/decides.ts'],
+      entryPoints: ['grader/src/term/grading/decides.ts'],
     });
     const modules = [
-      'grading/official-result.ts',
-      'judging/score.ts',
-      'sandbox/selection.ts',
-      'sandbox/overlay.ts',
+      'term/grading/official-result.ts',
+      'judging/points/score.ts',
+      'submissions/selection.ts',
+      'submissions/overlay.ts',
     ];
     expect(Object.keys(metafile.inputs)).toEqual(
       expect.arrayContaining(modules.map((name) => `grader/src/${name}`)),

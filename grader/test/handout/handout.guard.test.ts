@@ -10,13 +10,13 @@ import {
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { handoutCommand } from '../../src/cli/handout.ts';
+import { handoutTree } from '../../src/authoring/handout/contents.ts';
+import { writeRepository } from '../../src/authoring/handout/repository.ts';
+import { handoutCommand } from '../../src/cli/staff/handout.ts';
 import { listedLabNumbers, readLab } from '../../src/course/catalogue.ts';
 import { readCourseHere } from '../../src/course/course-here.ts';
 import { listFiles } from '../../src/files/list.ts';
-import { handoutTree } from '../../src/handout/contents.ts';
-import { writeRepository } from '../../src/handout/repository.ts';
-import { Result } from '../../src/judging/schema.ts';
+import { Result } from '../../src/judging/result/schema.ts';
 import { runCommand } from '../run-command.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 import { cloneOf, command, git, root } from './handout.ts';

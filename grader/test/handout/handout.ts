@@ -2,9 +2,9 @@ import { mkdirSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
+import { handoutTree } from '../../src/authoring/handout/contents.ts';
+import { writeRepository } from '../../src/authoring/handout/repository.ts';
 import { readLab } from '../../src/course/catalogue.ts';
-import { handoutTree } from '../../src/handout/contents.ts';
-import { writeRepository } from '../../src/handout/repository.ts';
 
 export const root = join(import.meta.dirname, '..', '..', '..');
 

@@ -1,11 +1,11 @@
 import { rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { labFiles } from '../../src/authoring/handout/lab-files.ts';
+import { listedLabs, requireListed } from '../../src/authoring/handout/listed-labs.ts';
+import { writeFiles } from '../../src/authoring/handout/repository.ts';
+import { readSecrets } from '../../src/authoring/handout/secrets.ts';
 import { textHere } from '../../src/course/course-here.ts';
-import { labFiles } from '../../src/handout/lab-files.ts';
-import { listedLabs, requireListed } from '../../src/handout/listed-labs.ts';
-import { writeFiles } from '../../src/handout/repository.ts';
-import { readSecrets } from '../../src/handout/secrets.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 import { git } from './handout.ts';
 

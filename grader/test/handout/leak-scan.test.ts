@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { findLeaks } from '../../src/handout/leak-scan.ts';
-import { readSecrets } from '../../src/handout/secrets.ts';
-import { SEQUENCE_LENGTH } from '../../src/handout/words.ts';
+import { findLeaks } from '../../src/authoring/handout/leak-scan.ts';
+import { readSecrets } from '../../src/authoring/handout/secrets.ts';
+import { SEQUENCE_LENGTH } from '../../src/authoring/handout/words.ts';
 import { POLICY_2020 } from '../gradebook/records.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 

@@ -1,8 +1,8 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { findLeaksInRepository } from '../../src/handout/leak-scan.ts';
-import { writeRepository } from '../../src/handout/repository.ts';
+import { findLeaksInRepository } from '../../src/authoring/handout/leak-scan.ts';
+import { writeRepository } from '../../src/authoring/handout/repository.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 import { git } from './handout.ts';
 

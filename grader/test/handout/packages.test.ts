@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { handoutPackages } from '../../src/handout/packages.ts';
+import { handoutPackages } from '../../src/authoring/handout/packages.ts';
 
 describe('the packages of an assignment repository', () => {
   const entry = (version: string, more: object = {}) => ({

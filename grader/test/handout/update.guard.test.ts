@@ -1,9 +1,9 @@
 import { appendFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { writeRepository } from '../../src/authoring/handout/repository.ts';
+import { updateHandout } from '../../src/authoring/handout/update.ts';
 import { hashesOf, MANIFEST, type Tree } from '../../src/course/assignment-manifest.ts';
-import { writeRepository } from '../../src/handout/repository.ts';
-import { updateHandout } from '../../src/handout/update.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 import { git } from './handout.ts';
 

@@ -1,9 +1,9 @@
 import { readOriginals } from 'harness/runtime';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { readLab } from '../../src/course/catalogue.ts';
-import { findHints } from '../../src/hints/find-hints.ts';
+import { findHints } from '../../src/judging/hints/find-hints.ts';
+import { withHints } from '../../src/judging/hints/with-hints.ts';
 import { findTypeErrors } from '../../src/judging/type-errors.ts';
-import { withHints } from '../../src/judging/with-hints.ts';
 
 const GIVEN = {
   path: 'given.ts',

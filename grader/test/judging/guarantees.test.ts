@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { forStudent } from '../../src/judging/audience.ts';
+import { forStudent } from '../../src/judging/result/audience.ts';
 import {
   broken,
   HARM,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { passMarkOf, passTermsOf } from '../../src/course/policy/pass-mark.ts';
-import { formatScore } from '../../src/reports/score-text.ts';
+import { formatScore } from '../../src/feedback/terminal/score-text.ts';
 import { course2020 } from '../gradebook/records.ts';
 import { broken, scored, UNSAFE } from './scored-lab.ts';
 

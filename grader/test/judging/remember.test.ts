@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Outcome } from 'harness/runtime';
 import { beforeEach, expect, it, vi } from 'vitest';
 import { remember } from '../../src/judging/remember.ts';
-import { isViolation, SavedFailures } from '../../src/judging/saved-failures.ts';
+import { isViolation, SavedFailures } from '../../src/judging/result/saved-failures.ts';
 import { broken, type Row, scored, UNSAFE } from './scored-lab.ts';
 
 let memory: SavedFailures;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { asDrawn } from '../../src/judging/extra-runs.ts';
-import type { SavedFailure } from '../../src/judging/saved-failures.ts';
+import type { SavedFailure } from '../../src/judging/result/saved-failures.ts';
 
 const saved = (failure: Partial<SavedFailure['failure']>): SavedFailure => ({
   schema: 'lab-failure/3',

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import type { Outcome } from 'harness/runtime';
 import { describe, expect, it } from 'vitest';
 import type { ExpectedCheck, Lab } from '../../src/course/catalogue.ts';
-import { outlookOf, score } from '../../src/judging/score.ts';
+import { outlookOf, score } from '../../src/judging/points/score.ts';
 
 type Verdict = Outcome['verdict'];
 const PASS_ABOVE = 60;

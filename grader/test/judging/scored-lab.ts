@@ -1,7 +1,7 @@
 import type { ExpectedCheck, Lab } from '../../src/course/catalogue.ts';
-import type { ReportedOutcome } from '../../src/judging/judging-records.ts';
-import type { CheckFailure, Result } from '../../src/judging/schema.ts';
-import { score } from '../../src/judging/score.ts';
+import { score } from '../../src/judging/points/score.ts';
+import type { ReportedOutcome } from '../../src/judging/result/judging-records.ts';
+import type { CheckFailure, Result } from '../../src/judging/result/schema.ts';
 import { resultOf } from '../reports/results.ts';
 
 export const PUBLIC_SEED = 3;

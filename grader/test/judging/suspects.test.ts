@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { CheckFailure } from '../../src/judging/schema.ts';
+import type { CheckFailure } from '../../src/judging/result/schema.ts';
 import { chooseSuspects, withCallees } from '../../src/judging/suspects.ts';
 
 const role = { name: 'Role.handle', path: 'role.ts', line: 3, column: 1, endLine: 9 };

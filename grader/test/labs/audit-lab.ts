@@ -9,10 +9,10 @@ import { requirementFaults } from '../../src/authoring/audit/requirements.ts';
 import { soak } from '../../src/authoring/audit/soak.ts';
 import { stageFaults, untestedStages } from '../../src/authoring/audit/stages.ts';
 import { requireAuditable } from '../../src/authoring/audit/validate.ts';
-import { recordExample } from '../../src/authoring/examples.ts';
-import { applyMutant, readMutants } from '../../src/authoring/mutants.ts';
+import { recordExample } from '../../src/authoring/lab/examples.ts';
+import { applyMutant, readMutants } from '../../src/authoring/lab/mutants.ts';
 import { exampleFile, readLab } from '../../src/course/catalogue.ts';
-import { Result } from '../../src/judging/schema.ts';
+import { Result } from '../../src/judging/result/schema.ts';
 import { runCommand } from '../run-command.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { hitRates } from '../../src/authoring/audit/hit-rates.ts';
 import { implementations } from '../../src/authoring/audit/implementations.ts';
-import { readDesigns } from '../../src/authoring/designs.ts';
-import { readMutants } from '../../src/authoring/mutants.ts';
+import { readDesigns } from '../../src/authoring/lab/designs.ts';
+import { readMutants } from '../../src/authoring/lab/mutants.ts';
 import { readLab } from '../../src/course/catalogue.ts';
 import { auditLab } from './audit-lab.ts';
 

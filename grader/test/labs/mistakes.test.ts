@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { filesOfMistake, readMistakes, showsFault } from '../../bench/lines/mistakes.ts';
-import { readBase } from '../../src/authoring/designs.ts';
+import { readBase } from '../../src/authoring/lab/designs.ts';
 import { readLab } from '../../src/course/catalogue.ts';
 
 test.each([3, 4, 5])('the mistakes of Lab %i apply, at the lines that they name', (number) => {

@@ -5,10 +5,10 @@ import { execa } from 'execa';
 import { toolRoot } from 'harness/runtime';
 import { ts } from 'ts-morph';
 import { beforeAll, expect, it } from 'vitest';
+import { findLeaks } from '../../src/authoring/handout/leak-scan.ts';
+import { readSecrets } from '../../src/authoring/handout/secrets.ts';
 import { TOOL } from '../../src/course/tool.ts';
 import { listFiles } from '../../src/files/list.ts';
-import { findLeaks } from '../../src/handout/leak-scan.ts';
-import { readSecrets } from '../../src/handout/secrets.ts';
 
 const root = toolRoot();
 const readJson = (path) => JSON.parse(readFileSync(join(root, path), 'utf8'));

@@ -2,9 +2,9 @@ import { mkdirSync, readdirSync, readFileSync, statSync, symlinkSync, writeFileS
 import { join } from 'node:path';
 import { toolRoot } from 'harness/runtime';
 import { expect, it } from 'vitest';
+import { courseFiles, TARBALL } from '../../src/authoring/course/course-files.ts';
+import { createCourse, writeAll } from '../../src/authoring/course/create-course.ts';
 import { TOOL } from '../../src/course/tool.ts';
-import { courseFiles, TARBALL } from '../../src/init/course-files.ts';
-import { createCourse, writeAll } from '../../src/init/create-course.ts';
 import { runCommand } from '../run-command.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 

@@ -3,10 +3,10 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { readTableFile } from '../../src/files/csv.ts';
-import { adjust, type NewAdjustment } from '../../src/gradebook/adjust.ts';
-import { readBook } from '../../src/gradebook/book.ts';
-import { planPurge } from '../../src/gradebook/purge.ts';
-import { termOf } from '../../src/gradebook/term.ts';
+import { adjust, type NewAdjustment } from '../../src/term/gradebook/adjust.ts';
+import { readBook } from '../../src/term/gradebook/book.ts';
+import { planPurge } from '../../src/term/gradebook/purge.ts';
+import { termOf } from '../../src/term/gradebook/term.ts';
 import { folderWith, ROSTER, resultFiles, writeInto } from '../gradebook/folders.ts';
 import { course2020 } from '../gradebook/records.ts';
 

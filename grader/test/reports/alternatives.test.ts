@@ -1,9 +1,9 @@
 import { parse } from 'csv-parse/sync';
 import { describe, expect, it } from 'vitest';
-import { readBook } from '../../src/gradebook/book.ts';
-import { termOf } from '../../src/gradebook/term.ts';
-import { siteOf } from '../../src/reports/pages/site.ts';
-import { csvFiles } from '../../src/reports/tables.ts';
+import { readBook } from '../../src/term/gradebook/book.ts';
+import { termOf } from '../../src/term/gradebook/term.ts';
+import { siteOf } from '../../src/term/pages/site.ts';
+import { csvFiles } from '../../src/term/report/tables.ts';
 import { folderWith, ROSTER, resultFiles } from '../gradebook/folders.ts';
 import { course2020, daysAfter, POLICY_2020 } from '../gradebook/records.ts';
 

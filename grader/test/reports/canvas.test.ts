@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { canvasForDeadline } from '../../src/cli/canvas.ts';
-import { readBook } from '../../src/gradebook/book.ts';
-import { termOf } from '../../src/gradebook/term.ts';
-import { fillCanvas } from '../../src/reports/canvas/fill.ts';
-import { parseNumber } from '../../src/reports/canvas/numbers.ts';
+import { canvasForDeadline } from '../../src/cli/staff/canvas.ts';
+import { fillCanvas } from '../../src/platforms/canvas/fill.ts';
+import { parseNumber } from '../../src/platforms/canvas/numbers.ts';
+import { readBook } from '../../src/term/gradebook/book.ts';
+import { termOf } from '../../src/term/gradebook/term.ts';
 import { folderWith, ROSTER, resultFiles } from '../gradebook/folders.ts';
 import { course2020, oslo } from '../gradebook/records.ts';
 

@@ -1,10 +1,10 @@
 import { parse } from 'csv-parse/sync';
 import { describe, expect, it } from 'vitest';
 import { readDatedCourse } from '../../src/course/policy/course.ts';
-import { readBook } from '../../src/gradebook/book.ts';
-import { termOf } from '../../src/gradebook/term.ts';
-import { personJson } from '../../src/reports/person.ts';
-import { reportFiles } from '../../src/reports/report.ts';
+import { readBook } from '../../src/term/gradebook/book.ts';
+import { termOf } from '../../src/term/gradebook/term.ts';
+import { personJson } from '../../src/term/report/person.ts';
+import { reportFiles } from '../../src/term/report/report.ts';
 import { folderWith, ROSTER, resultFiles } from '../gradebook/folders.ts';
 
 const LAB = { id: 'lab3', title: 'Lab', work: 'individual', grading: 'points', weight: 1, hours: [1, 2] };

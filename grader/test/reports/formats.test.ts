@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import * as z from 'zod';
-import { annotations } from '../../src/reports/formats/annotations.ts';
-import { classroomRunnerLines } from '../../src/reports/formats/classroom-runner.ts';
-import { classroom50 } from '../../src/reports/formats/classroom50.ts';
-import { gradescope } from '../../src/reports/formats/gradescope.ts';
-import { junit } from '../../src/reports/formats/junit.ts';
-import { MAX_BYTES, markdown } from '../../src/reports/formats/markdown.ts';
+import { annotations } from '../../src/feedback/formats/annotations.ts';
+import { classroomRunnerLines } from '../../src/feedback/formats/classroom-runner.ts';
+import { classroom50 } from '../../src/feedback/formats/classroom50.ts';
+import { gradescope } from '../../src/feedback/formats/gradescope.ts';
+import { junit } from '../../src/feedback/formats/junit.ts';
+import { MAX_BYTES, markdown } from '../../src/feedback/formats/markdown.ts';
 import { anyResult, failed, resultOf } from './results.ts';
 
 const times = { submittedAt: '2026-03-01T10:00:00Z', gradedAt: '2026-03-01T10:01:00Z' };

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { readBook } from '../../src/gradebook/book.ts';
-import { termOf } from '../../src/gradebook/term.ts';
-import { groupFailures } from '../../src/reports/pages/failures.ts';
-import { findIssues } from '../../src/reports/pages/issues.ts';
+import { readBook } from '../../src/term/gradebook/book.ts';
+import { termOf } from '../../src/term/gradebook/term.ts';
+import { groupFailures } from '../../src/term/pages/failures.ts';
+import { findIssues } from '../../src/term/pages/issues.ts';
 import { folderWith, ROSTER, resultFiles, resultOf } from '../gradebook/folders.ts';
 import { course2020, oslo } from '../gradebook/records.ts';
 import { failed } from './results.ts';

@@ -1,13 +1,13 @@
 import { Chalk } from 'chalk';
 import type { Trace } from 'harness/trace';
 import { describe, expect, it } from 'vitest';
-import { harmOf } from '../../src/judging/failure-text.ts';
-import type { Result } from '../../src/judging/schema.ts';
-import { annotations } from '../../src/reports/formats/annotations.ts';
-import { classroomRunners } from '../../src/reports/formats/classroom-runner.ts';
-import { type Format, formatResult } from '../../src/reports/formats/index.ts';
-import { sheet } from '../../src/reports/sheet.ts';
-import { layOut } from '../../src/viewer/diagram/layout.ts';
+import { annotations } from '../../src/feedback/formats/annotations.ts';
+import { classroomRunners } from '../../src/feedback/formats/classroom-runner.ts';
+import { type Format, formatResult } from '../../src/feedback/formats/index.ts';
+import { sheet } from '../../src/feedback/terminal/sheet.ts';
+import { layOut } from '../../src/feedback/viewer/diagram/layout.ts';
+import { harmOf } from '../../src/judging/result/failure-text.ts';
+import type { Result } from '../../src/judging/result/schema.ts';
 import { broken, HARM, STUCK, scored, UNSAFE, UNWRITTEN } from '../judging/scored-lab.ts';
 
 const steps = Array.from({ length: 30 }, (_, i): Trace['steps'][number] => ({

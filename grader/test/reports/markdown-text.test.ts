@@ -4,7 +4,7 @@ import { fromMarkdown } from 'mdast-util-from-markdown';
 import { gfmFromMarkdown } from 'mdast-util-gfm';
 import { gfm } from 'micromark-extension-gfm';
 import { expect, it } from 'vitest';
-import { escapeInline } from '../../src/reports/formats/markdown-text.ts';
+import { escapeInline } from '../../src/feedback/formats/markdown-text.ts';
 
 const PIECES = [
   ...'\\`*_{}[]()#+-=!|~$&<>@:.1aø \n',

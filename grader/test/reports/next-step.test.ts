@@ -3,10 +3,10 @@ import { stripVTControlCharacters } from 'node:util';
 import { Chalk } from 'chalk';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { nextFailure } from '../../src/judging/next-failure.ts';
+import { sheet } from '../../src/feedback/terminal/sheet.ts';
+import { WatchScreen } from '../../src/feedback/terminal/watch-screen.ts';
+import { nextFailure } from '../../src/judging/points/next-failure.ts';
 import { shrinkNeeded } from '../../src/judging/shrink-needed.ts';
-import { sheet } from '../../src/reports/sheet.ts';
-import { WatchScreen } from '../../src/reports/watch-screen.ts';
 import { broken, STUCK, scored, UNSAFE, UNWRITTEN } from '../judging/scored-lab.ts';
 
 const code = Array.from({ length: 99 }, (_, i) => `code(${i + 1});`).join('\n');

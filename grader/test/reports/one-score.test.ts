@@ -3,11 +3,11 @@ import { describe, expect, it } from 'vitest';
 import { type DatedCourse, readDatedCourse } from '../../src/course/policy/course.ts';
 import { Rational } from '../../src/course/policy/rational.ts';
 import { standingOf } from '../../src/course/policy/standing.ts';
-import { readBook } from '../../src/gradebook/book.ts';
-import { release } from '../../src/gradebook/release.ts';
-import { termOf } from '../../src/gradebook/term.ts';
-import { fillCanvas } from '../../src/reports/canvas/fill.ts';
-import { reportFiles } from '../../src/reports/report.ts';
+import { fillCanvas } from '../../src/platforms/canvas/fill.ts';
+import { readBook } from '../../src/term/gradebook/book.ts';
+import { release } from '../../src/term/gradebook/release.ts';
+import { termOf } from '../../src/term/gradebook/term.ts';
+import { reportFiles } from '../../src/term/report/report.ts';
 import { bookOf, folderWith, resultFiles, writeInto } from '../gradebook/folders.ts';
 import { course2020, oslo, POLICY_2020 } from '../gradebook/records.ts';
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { readBook } from '../../src/gradebook/book.ts';
-import { packetPath } from '../../src/gradebook/packet-files.ts';
-import { release } from '../../src/gradebook/release.ts';
-import { personJson } from '../../src/reports/person.ts';
+import { readBook } from '../../src/term/gradebook/book.ts';
+import { packetPath } from '../../src/term/gradebook/packet-files.ts';
+import { release } from '../../src/term/gradebook/release.ts';
+import { personJson } from '../../src/term/report/person.ts';
 import { folderWith, ROSTER, resultFiles, writeInto } from '../gradebook/folders.ts';
 import { course2020, oslo } from '../gradebook/records.ts';
 

@@ -2,10 +2,10 @@ import { existsSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { archive } from '../../src/gradebook/archive.ts';
-import { readBook } from '../../src/gradebook/book.ts';
-import { planPurge, purge } from '../../src/gradebook/purge.ts';
-import { termOf } from '../../src/gradebook/term.ts';
+import { archive } from '../../src/term/gradebook/archive.ts';
+import { readBook } from '../../src/term/gradebook/book.ts';
+import { planPurge, purge } from '../../src/term/gradebook/purge.ts';
+import { termOf } from '../../src/term/gradebook/term.ts';
 import { folderWith, ROSTER, resultFiles } from '../gradebook/folders.ts';
 import { course2020 } from '../gradebook/records.ts';
 

@@ -1,12 +1,12 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { adjust } from '../../src/gradebook/adjust.ts';
-import { readBook } from '../../src/gradebook/book.ts';
-import { ledgerText } from '../../src/gradebook/ledger-text.ts';
-import { release } from '../../src/gradebook/release.ts';
-import { termOf } from '../../src/gradebook/term.ts';
-import { siteOf } from '../../src/reports/pages/site.ts';
+import { adjust } from '../../src/term/gradebook/adjust.ts';
+import { readBook } from '../../src/term/gradebook/book.ts';
+import { ledgerText } from '../../src/term/gradebook/ledger-text.ts';
+import { release } from '../../src/term/gradebook/release.ts';
+import { termOf } from '../../src/term/gradebook/term.ts';
+import { siteOf } from '../../src/term/pages/site.ts';
 import { folderWith, type Given, ROSTER, resultFiles, resultOf, writeInto } from '../gradebook/folders.ts';
 import { course2020, oslo, POLICY_2020 } from '../gradebook/records.ts';
 

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { Result } from '../../src/judging/schema.ts';
+import { Result } from '../../src/judging/result/schema.ts';
 
 /** Text with special characters of every format, workflow commands, control characters and lone surrogates. */
 const hostileText = fc.oneof(

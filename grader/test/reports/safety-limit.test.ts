@@ -1,16 +1,16 @@
 import { parse } from 'csv-parse/sync';
 import { describe, expect, it, vi } from 'vitest';
-import { importCommand } from '../../src/cli/oral.ts';
-import { feedbackPages } from '../../src/github/feedback-pages.ts';
-import { readBook } from '../../src/gradebook/book.ts';
-import { confirm } from '../../src/gradebook/confirm.ts';
-import { decide } from '../../src/gradebook/decide.ts';
-import { release } from '../../src/gradebook/release.ts';
-import { termOf } from '../../src/gradebook/term.ts';
-import { groupFailures } from '../../src/reports/pages/failures.ts';
-import { personJson } from '../../src/reports/person.ts';
-import { reportFiles } from '../../src/reports/report.ts';
-import { serveReport } from '../../src/reports/serve.ts';
+import { importCommand } from '../../src/cli/staff/oral.ts';
+import { feedbackPages } from '../../src/platforms/github/feedback-pages.ts';
+import { readBook } from '../../src/term/gradebook/book.ts';
+import { confirm } from '../../src/term/gradebook/confirm.ts';
+import { decide } from '../../src/term/gradebook/decide.ts';
+import { release } from '../../src/term/gradebook/release.ts';
+import { termOf } from '../../src/term/gradebook/term.ts';
+import { groupFailures } from '../../src/term/pages/failures.ts';
+import { personJson } from '../../src/term/report/person.ts';
+import { reportFiles } from '../../src/term/report/report.ts';
+import { serveReport } from '../../src/term/report/serve.ts';
 import { folderWith, ROSTER, resultFiles, resultOf, writeInto } from '../gradebook/folders.ts';
 import { course2020, POLICY_2020 } from '../gradebook/records.ts';
 

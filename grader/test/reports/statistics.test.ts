@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { readBook } from '../../src/gradebook/book.ts';
-import { termOf } from '../../src/gradebook/term.ts';
-import type { CheckFailure, CheckResult } from '../../src/judging/schema.ts';
-import { hardestChecks, violatedRequirements } from '../../src/reports/pages/statistics.ts';
+import type { CheckFailure, CheckResult } from '../../src/judging/result/schema.ts';
+import { readBook } from '../../src/term/gradebook/book.ts';
+import { termOf } from '../../src/term/gradebook/term.ts';
+import { hardestChecks, violatedRequirements } from '../../src/term/pages/statistics.ts';
 import { folderWith, type Given, ROSTER, resultFiles } from '../gradebook/folders.ts';
 import { course2020, oslo } from '../gradebook/records.ts';
 import { failed } from './results.ts';

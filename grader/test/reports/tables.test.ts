@@ -1,8 +1,8 @@
 import { parse } from 'csv-parse/sync';
 import { describe, expect, it } from 'vitest';
-import { readBook } from '../../src/gradebook/book.ts';
-import { termOf } from '../../src/gradebook/term.ts';
-import { csvFiles } from '../../src/reports/tables.ts';
+import { readBook } from '../../src/term/gradebook/book.ts';
+import { termOf } from '../../src/term/gradebook/term.ts';
+import { csvFiles } from '../../src/term/report/tables.ts';
 import { folderWith, ROSTER } from '../gradebook/folders.ts';
 import { course2020 } from '../gradebook/records.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { compare } from '../../src/similarity/compare.ts';
-import { concatenate, type Submission } from '../../src/similarity/submission.ts';
-import { tokensOf } from '../../src/similarity/tokens.ts';
+import { compare } from '../../src/term/similarity/compare.ts';
+import { concatenate, type Submission } from '../../src/term/similarity/submission.ts';
+import { tokensOf } from '../../src/term/similarity/tokens.ts';
 import { Corpus, reformatted } from './corpus.ts';
 
 const corpus = new Corpus();

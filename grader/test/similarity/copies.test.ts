@@ -1,9 +1,9 @@
 import { uniformInt } from 'pure-rand/distribution/uniformInt';
 import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus';
 import { describe, expect, it } from 'vitest';
-import { compare } from '../../src/similarity/compare.ts';
-import type { Submission } from '../../src/similarity/submission.ts';
-import { tokensOf } from '../../src/similarity/tokens.ts';
+import { compare } from '../../src/term/similarity/compare.ts';
+import type { Submission } from '../../src/term/similarity/submission.ts';
+import { tokensOf } from '../../src/term/similarity/tokens.ts';
 import { AUTHORS, Corpus, type Random, reformatted, renamed, reordered } from './corpus.ts';
 
 const ORIGINALS = 100;

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ts } from 'ts-morph';
-import type { CodeFile } from '../../src/similarity/tokens.ts';
+import type { CodeFile } from '../../src/term/similarity/tokens.ts';
 
 const ROOT = join(import.meta.dirname, '..', '..', '..');
 const LAB = join(ROOT, 'solutions-private', 'lab4-paxos');

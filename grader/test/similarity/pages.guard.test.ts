@@ -3,11 +3,11 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { type Browser, chromium, type Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { requireChromium } from '../../src/oral/pdf.ts';
-import { compare } from '../../src/similarity/compare.ts';
-import { similarityPages } from '../../src/similarity/pages.tsx';
-import type { Submission } from '../../src/similarity/submission.ts';
-import { tokensOf } from '../../src/similarity/tokens.ts';
+import { requireChromium } from '../../src/term/exam/pdf.ts';
+import { compare } from '../../src/term/similarity/compare.ts';
+import { similarityPages } from '../../src/term/similarity/pages.tsx';
+import type { Submission } from '../../src/term/similarity/submission.ts';
+import { tokensOf } from '../../src/term/similarity/tokens.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 import { Corpus } from './corpus.ts';
 

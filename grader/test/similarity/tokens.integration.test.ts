@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { openJail, type Sandbox } from '../../src/sandbox/sandbox.ts';
-import { tokensOf } from '../../src/similarity/tokens.ts';
-import { tokensInSandbox } from '../../src/similarity/tokens-in-sandbox.ts';
+import { openJail, type Sandbox } from '../../src/jail/sandbox.ts';
+import { tokensOf } from '../../src/term/similarity/tokens.ts';
+import { tokensInSandbox } from '../../src/term/similarity/tokens-in-sandbox.ts';
 
 describe('parsing submissions in the sandbox', () => {
   const [a, b, c, d] = ['const a = 1;', 'let b = (c) => c;', 'for (;;) d();', 'if (e) f();'] as const;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { tokensOf } from '../../src/similarity/tokens.ts';
+import { tokensOf } from '../../src/term/similarity/tokens.ts';
 
 const kindsOf = (text: string) => tokensOf(text)?.kinds;
 const countOf = (text: string) => kindsOf(text)?.length;

@@ -2,13 +2,13 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { readLab, skeletonFolder } from '../../src/course/catalogue.ts';
-import type { GitHub } from '../../src/github/client.ts';
-import type { Clone } from '../../src/github/clone.ts';
-import type { pushPages as realPushPages } from '../../src/github/feedback-branch.ts';
-import type { judgeInSandbox } from '../../src/grading/judge-in-sandbox.ts';
-import { blobIds, overlay, wantedOf } from '../../src/sandbox/overlay.ts';
-import type { readRepository as realReadRepository } from '../../src/sandbox/read-repository.ts';
-import type { Entry } from '../../src/sandbox/selection.ts';
+import type { GitHub } from '../../src/platforms/github/client.ts';
+import type { Clone } from '../../src/platforms/github/clone.ts';
+import type { pushPages as realPushPages } from '../../src/platforms/github/feedback-branch.ts';
+import { blobIds, overlay, wantedOf } from '../../src/submissions/overlay.ts';
+import type { readRepository as realReadRepository } from '../../src/submissions/read-repository.ts';
+import type { Entry } from '../../src/submissions/selection.ts';
+import type { judgeInSandbox } from '../../src/term/grading/judge-in-sandbox.ts';
 import { POINTS, type Repository, required, type Student, UNSAFE, type World } from './world.ts';
 
 let world: World;

@@ -10,30 +10,32 @@ import { play } from './play.ts';
 import { Staff } from './staff.ts';
 import { DAY, DUE, LABS, MINUTE, required, World } from './world.ts';
 
-vi.mock('../../src/github/client.ts', async (original) => {
+vi.mock('../../src/platforms/github/client.ts', async (original) => {
   const { github } = await import('./fakes.ts');
   class GitHub {}
   Object.assign(GitHub.prototype, github);
   return { ...(await original<object>()), GitHub };
 });
-vi.mock('../../src/github/clone.ts', async () => ({ Clone: (await import('./fakes.ts')).FakeClone }));
-vi.mock('../../src/github/feedback-branch.ts', async (original) => ({
+vi.mock('../../src/platforms/github/clone.ts', async () => ({
+  Clone: (await import('./fakes.ts')).FakeClone,
+}));
+vi.mock('../../src/platforms/github/feedback-branch.ts', async (original) => ({
   ...(await original<object>()),
   pushPages: (await import('./fakes.ts')).pushPages,
 }));
-vi.mock('../../src/sandbox/open.ts', () => ({
+vi.mock('../../src/jail/open.ts', () => ({
   withSandbox: (kind: string, use: (sandbox: object) => unknown) => use({ kind }),
 }));
-vi.mock('../../src/sandbox/permissions.ts', () => ({ checkPermissions() {} }));
-vi.mock('../../src/sandbox/read-repository.ts', async () => ({
+vi.mock('../../src/jail/permissions.ts', () => ({ checkPermissions() {} }));
+vi.mock('../../src/submissions/read-repository.ts', async () => ({
   readRepository: (await import('./fakes.ts')).readRepository,
 }));
-vi.mock('../../src/grading/judge-in-sandbox.ts', async () => ({
+vi.mock('../../src/term/grading/judge-in-sandbox.ts', async () => ({
   judgeInSandbox: (await import('./fakes.ts')).judge,
 }));
 
 // For speed, the tool isn't hashed, labs have three checks, each file is parsed once, and the report has only its first page.
-vi.mock('../../src/grading/tool-hash.ts', () => ({
+vi.mock('../../src/term/grading/tool-hash.ts', () => ({
   toolHash: () => 'a'.repeat(64),
   checksHash: () => 'b'.repeat(64),
 }));
@@ -51,7 +53,7 @@ vi.mock(import('../../src/course/catalogue.ts'), async (original) => {
   return { ...real, readLab: (number: number) => labs.get(number) ?? real.readLab(number) };
 });
 
-vi.mock(import('../../src/grading/syntax-hash.ts'), async (original) => {
+vi.mock(import('../../src/term/grading/syntax-hash.ts'), async (original) => {
   const real = await original();
   const known = new Map<string, string>();
   const hashSyntax: typeof real.hashSyntax = (file) => {
@@ -61,7 +63,7 @@ vi.mock(import('../../src/grading/syntax-hash.ts'), async (original) => {
   };
   return { ...real, hashSyntax };
 });
-vi.mock(import('../../src/reports/pages/site.ts'), async (original) => {
+vi.mock(import('../../src/term/pages/site.ts'), async (original) => {
   const real = await original();
   const siteOf: typeof real.siteOf = (...args) =>
     new Map([...real.siteOf(...args)].filter(([path]) => path === 'index.html'));

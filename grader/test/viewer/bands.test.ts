@@ -1,6 +1,6 @@
 import type { NetworkChange } from 'harness/trace';
 import { describe, expect, it } from 'vitest';
-import { bandsOf } from '../../src/viewer/diagram/bands.ts';
+import { bandsOf } from '../../src/feedback/viewer/diagram/bands.ts';
 import { run } from './runs.ts';
 
 const cut = { type: 'cut', from: 0, to: 1 } as const;

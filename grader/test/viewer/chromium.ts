@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { type Browser, chromium, type Page } from 'playwright-core';
 import { expect } from 'vitest';
-import { requireChromium } from '../../src/oral/pdf.ts';
+import { requireChromium } from '../../src/term/exam/pdf.ts';
 
 /** Only stops a test that hangs. */
 const TIMEOUT_MS = 200_000;

@@ -2,10 +2,10 @@ import { readFileSync } from 'node:fs';
 import { Trace } from 'harness/runtime';
 import { describe, expect, it } from 'vitest';
 import { exampleFile, readLab } from '../../src/course/catalogue.ts';
-import { diagramSvg, layOut } from '../../src/viewer/diagram/index.ts';
-import { mermaidDiagram } from '../../src/viewer/export/mermaid.ts';
-import { shivizLog } from '../../src/viewer/export/shiviz.ts';
-import { causesOf } from '../../src/viewer/failure-page/related-steps.ts';
+import { diagramSvg, layOut } from '../../src/feedback/viewer/diagram/index.ts';
+import { mermaidDiagram } from '../../src/feedback/viewer/export/mermaid.ts';
+import { shivizLog } from '../../src/feedback/viewer/export/shiviz.ts';
+import { causesOf } from '../../src/feedback/viewer/failure-page/related-steps.ts';
 import { run } from './runs.ts';
 
 const trace = Trace.parse(JSON.parse(readFileSync(exampleFile(readLab(5)), 'utf8')));

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { SavedFailure } from '../../src/judging/saved-failures.ts';
-import { formatRun } from '../../src/viewer/export/export.ts';
-import { mermaidDiagram } from '../../src/viewer/export/mermaid.ts';
-import { shivizLog } from '../../src/viewer/export/shiviz.ts';
+import { formatRun } from '../../src/feedback/viewer/export/export.ts';
+import { mermaidDiagram } from '../../src/feedback/viewer/export/mermaid.ts';
+import { shivizLog } from '../../src/feedback/viewer/export/shiviz.ts';
+import type { SavedFailure } from '../../src/judging/result/saved-failures.ts';
 import { PINGED, run, send } from './runs.ts';
 
 describe('a ShiViz log', () => {

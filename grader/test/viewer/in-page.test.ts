@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { jsonInPage, textInPage } from '../../src/viewer/failure-page/in-page.ts';
+import { jsonInPage, textInPage } from '../../src/feedback/viewer/failure-page/in-page.ts';
 
 it('escapes markup and invisible characters in JSON and text', () => {
   const value = { a: '</script>\u202e\u2066<!--&\u2028', b: ['\ud800', '😀'] };

@@ -1,7 +1,7 @@
 import { renderToString } from 'preact-render-to-string';
 import { describe, expect, it } from 'vitest';
-import { DiagramFigure, diagramSvg, label, layOut } from '../../src/viewer/diagram/index.ts';
-import { areClose } from '../../src/viewer/diagram/placer.ts';
+import { DiagramFigure, diagramSvg, label, layOut } from '../../src/feedback/viewer/diagram/index.ts';
+import { areClose } from '../../src/feedback/viewer/diagram/placer.ts';
 import { type Draft, PINGED, run, send } from './runs.ts';
 
 describe('layOut', () => {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { browserCommand } from '../../src/viewer/page/open-browser.ts';
+import { browserCommand } from '../../src/feedback/viewer/page/open-browser.ts';
 
 it.each([
   ['linux', 'xdg-open'],

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { formatSearch } from '../../src/viewer/stepper/search-text.ts';
+import { formatSearch } from '../../src/feedback/viewer/stepper/search-text.ts';
 
 it.each([
   [

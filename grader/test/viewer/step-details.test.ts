@@ -1,8 +1,8 @@
 import { stalledRequest } from 'harness/trace';
 import { describe, expect, it } from 'vitest';
-import { excerptsOf } from '../../src/viewer/code/excerpts.ts';
-import { causesOf } from '../../src/viewer/failure-page/related-steps.ts';
-import { changesBetween } from '../../src/viewer/failure-page/state-changes.ts';
+import { excerptsOf } from '../../src/feedback/viewer/code/excerpts.ts';
+import { causesOf } from '../../src/feedback/viewer/failure-page/related-steps.ts';
+import { changesBetween } from '../../src/feedback/viewer/failure-page/state-changes.ts';
 import { type Draft, PINGED, run, send } from './runs.ts';
 
 describe('excerptsOf', () => {

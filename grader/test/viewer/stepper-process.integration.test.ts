@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, it, vi } from 'vitest';
-import { StepperProcess } from '../../src/viewer/stepper/stepper-process.ts';
+import { StepperProcess } from '../../src/feedback/viewer/stepper/stepper-process.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 
 afterEach(() => vi.useRealTimers());

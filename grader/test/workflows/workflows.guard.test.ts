@@ -13,7 +13,7 @@ import { execa } from 'execa';
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { labNumbers } from '../../src/course/catalogue.ts';
-import { Result } from '../../src/judging/schema.ts';
+import { Result } from '../../src/judging/result/schema.ts';
 import { cloneOf, git, root, writeAssignment } from '../handout/handout.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 import { type Script, scriptsIn } from './workflow.ts';

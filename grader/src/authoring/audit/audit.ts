@@ -9,9 +9,9 @@ import {
 } from 'harness/runtime';
 import { type ExpectedCheck, type Lab, modeOf } from '../../course/catalogue.ts';
 import { reportOutcome } from '../../judging/explain.ts';
-import { score } from '../../judging/score.ts';
-import { readReference } from '../mutants.ts';
-import { placeOf } from '../private-part.ts';
+import { score } from '../../judging/points/score.ts';
+import { readReference } from '../lab/mutants.ts';
+import { placeOf } from '../lab/private-part.ts';
 import { type Caught, describeCatch } from './caught.ts';
 import { type Filter, type Implementation, implementations } from './implementations.ts';
 import { bundled, type Entry, judgeMany, type Outcomes } from './judge-many.ts';

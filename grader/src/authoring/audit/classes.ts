@@ -1,7 +1,7 @@
 import { hasFinding } from 'harness/runtime';
 import { FULL_POINTS, type Lab } from '../../course/catalogue.ts';
 import { markText, type PassMark, passes } from '../../course/policy/pass-mark.ts';
-import type { DesignClass } from '../designs.ts';
+import type { DesignClass } from '../lab/designs.ts';
 import type { Audited } from './audit.ts';
 
 const MIN_SAFE_POINTS = 85;

@@ -2,10 +2,10 @@ import { join } from 'node:path';
 import type { SourceFile } from 'harness/runtime';
 import { type Lab, privateFolder, skeletonFolder } from '../../course/catalogue.ts';
 import { UsageError } from '../../usage-error.ts';
-import { type Design, DesignClass, filesOfDesign, readDesigns } from '../designs.ts';
-import { type Mutant, mutated, readMutants, readReference } from '../mutants.ts';
-import { variantNames } from '../private-part.ts';
-import { readPrivateCode, readStarterCode } from '../sources.ts';
+import { type Design, DesignClass, filesOfDesign, readDesigns } from '../lab/designs.ts';
+import { type Mutant, mutated, readMutants, readReference } from '../lab/mutants.ts';
+import { variantNames } from '../lab/private-part.ts';
+import { readPrivateCode, readStarterCode } from '../lab/sources.ts';
 import { readTrivial } from './trivial.ts';
 
 const KINDS = ['reference', 'variant', 'skeleton', 'trivial', 'design', 'mutant'] as const;

@@ -1,7 +1,7 @@
 /** Which checks to run on an implementation, in which order, and when its range of points is certain. */
 import type { Finding } from 'harness/runtime';
 import type { ExpectedCheck, Lab } from '../../course/catalogue.ts';
-import { BugClass } from '../mutants.ts';
+import { BugClass } from '../lab/mutants.ts';
 import type { Implementation } from './implementations.ts';
 import type { Outcomes } from './judge-many.ts';
 

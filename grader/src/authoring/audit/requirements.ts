@@ -1,5 +1,5 @@
 import type { Lab } from '../../course/catalogue.ts';
-import { readMutants } from '../mutants.ts';
+import { readMutants } from '../lab/mutants.ts';
 import type { Audited } from './audit.ts';
 
 /** Lists the requirements of a lab's handout with their checks and mutants. */

@@ -5,9 +5,9 @@ import * as z from 'zod';
 import { type Lab, privateFolder } from '../../course/catalogue.ts';
 import { readJson } from '../../files/json.ts';
 import { UsageError } from '../../usage-error.ts';
-import { Mutant, mutated } from '../mutants.ts';
-import { placeOf } from '../private-part.ts';
-import { readPrivateCode, readUntouched } from '../sources.ts';
+import { Mutant, mutated } from '../lab/mutants.ts';
+import { placeOf } from '../lab/private-part.ts';
+import { readPrivateCode, readUntouched } from '../lab/sources.ts';
 
 /**
  * A submission that skips the point of the lab, so it must not pass. It is the reference with some `edits`,

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { type Lab, privateFolder } from '../../course/catalogue.ts';
 import { requireValidPoints } from '../../course/points.ts';
 import { UsageError } from '../../usage-error.ts';
-import { readMutants, readReference } from '../mutants.ts';
-import { placeOf } from '../private-part.ts';
+import { readMutants, readReference } from '../lab/mutants.ts';
+import { placeOf } from '../lab/private-part.ts';
 import { bundled } from './judge-many.ts';
 
 const MAX_HIDDEN_POINTS = 30;

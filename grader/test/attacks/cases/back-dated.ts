@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
-import { Result } from '../../../src/judging/schema.ts';
+import { Result } from '../../../src/judging/result/schema.ts';
 import type { Attack } from '../attack.ts';
 import { skeleton } from '../repository.ts';
 

@@ -1,10 +1,10 @@
-import { readBook } from '../../../src/gradebook/book.ts';
-import { termOf } from '../../../src/gradebook/term.ts';
-import type { Result } from '../../../src/judging/schema.ts';
+import { formatResult } from '../../../src/feedback/formats/index.ts';
+import { sheet } from '../../../src/feedback/terminal/sheet.ts';
+import type { Result } from '../../../src/judging/result/schema.ts';
 import { paperOf } from '../../../src/paper.ts';
-import { formatResult } from '../../../src/reports/formats/index.ts';
-import { reportFiles } from '../../../src/reports/report.ts';
-import { sheet } from '../../../src/reports/sheet.ts';
+import { readBook } from '../../../src/term/gradebook/book.ts';
+import { termOf } from '../../../src/term/gradebook/term.ts';
+import { reportFiles } from '../../../src/term/report/report.ts';
 import { folderWith } from '../../gradebook/folders.ts';
 import { course2020, POLICY_2020 } from '../../gradebook/records.ts';
 import type { Attack } from '../attack.ts';

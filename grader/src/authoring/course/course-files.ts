@@ -1,0 +1,122 @@
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { toolRoot } from 'harness/runtime';
+import { readCourse } from '../../course/policy/course.ts';
+import { byLabNumber } from '../../course/policy/lab-id.ts';
+import { TOOL } from '../../course/tool.ts';
+import { formatJson } from '../../files/json.ts';
+import { UsageError } from '../../usage-error.ts';
+import type { PolicyName } from './policies.ts';
+
+export type CourseFiles = Map<string, Buffer | string>;
+
+export const TARBALL = `vendor/${TOOL.name}-${TOOL.version}.tgz`;
+const PRIVATE = 'solutions-private';
+const TEMPLATE = 'grader/course-template';
+const WORKFLOWS = ['.github/workflows/grade-all.yml', '.github/workflows/official.yml'];
+const COPIED = [
+  'LICENSE',
+  '.editorconfig',
+  'docs/for-students',
+  'labs/course.schema.json',
+  'labs/vitest.config.ts',
+];
+const SCRIPTS = [
+  'setup',
+  'demo',
+  'new-lab',
+  'skeletons',
+  'audit',
+  'handout',
+  'repositories',
+  'collect',
+  'grade',
+  'deadline',
+  'report',
+  'slip',
+];
+const GENERATED = /^(node_modules|\.git|\.lab|\.DS_Store)$|\.log$/;
+/** They test the tool, and import its sources. */
+const TOOL_TESTS = /^solutions-private\/[^/]+\/test\//;
+
+/** The files of a new course, except the tarball. Throws `UsageError` if `staff` has no private part. */
+export function courseFiles(staff: string | undefined, policy?: PolicyName): CourseFiles {
+  const tool = toolRoot();
+  const textOf = (path: string): string => readFileSync(join(tool, path), 'utf8');
+  // Hidden checks import public ones and share 100 points with them, so both must have the same version.
+  const source = staff !== undefined && existsSync(join(staff, 'labs', 'course.json')) ? staff : tool;
+  const labs = readdirSync(join(source, 'labs')).filter((name) =>
+    existsSync(join(source, 'labs', name, 'lab.ts')),
+  );
+  const files: CourseFiles = new Map([
+    ...(staff === undefined ? [] : privateFiles(staff, labs)),
+    ...['labs', 'skeletons'].flatMap((path) => readAll(source, path)),
+    ...COPIED.flatMap((path) => readAll(tool, path)),
+  ]);
+  // The suffix keeps npm, git and the compiler from acting on the templates.
+  for (const [path, content] of readAll(tool, TEMPLATE).filter(([path]) => path.endsWith('.template')))
+    files.set(path.slice(TEMPLATE.length + 1).replace(/\.template$/, ''), content);
+  for (const path of WORKFLOWS)
+    files.set(path, textOf(path).replaceAll('grader/bin/run.mjs', 'node_modules/.bin/ds-labs'));
+  files.set('package.json', packageJson(textOf('package.json'), labs));
+  files.set('tsconfig.json', tsconfigJson(textOf('tsconfig.json')));
+  if (policy !== undefined) files.set('labs/course.json', policyText(policy, labs));
+  return files;
+}
+
+/** Throws `UsageError` if the policy lists a lab that is not in `folders`. */
+function policyText(policy: PolicyName, folders: readonly string[]): string {
+  const path = join(toolRoot(), TEMPLATE, 'policies', `${policy}.json`);
+  const text = readFileSync(path, 'utf8');
+  const listed = readCourse(text, path).labs.map(({ id }) => id);
+  const present = folders.map((folder) => folder.replace(/-.*/, '')).sort(byLabNumber);
+  if (listed.every((id) => present.includes(id))) return text;
+  throw new UsageError(
+    `--policy ${policy} is for ${listed.join(', ')}, but the checkout has ${present.join(', ')}. Leave out --policy, and copy the rules from ${path}.`,
+  );
+}
+
+function privateFiles(staff: string, labs: readonly string[]): [string, Buffer][] {
+  if (!existsSync(staff)) throw new UsageError(`--staff: the folder ${staff} does not exist.`);
+  const folders = labs.map((lab) => `${PRIVATE}/${lab}`).filter((path) => existsSync(join(staff, path)));
+  if (folders.length === 0)
+    throw new UsageError(
+      `--staff: ${staff} has no labs in ${PRIVATE}/. Name the top folder of a staff checkout.`,
+    );
+  return folders.flatMap((path) => readAll(staff, path)).filter(([path]) => !TOOL_TESTS.test(path));
+}
+
+/** Reads a file, or all files of a folder. Follows links, whose targets the course would lack. */
+function readAll(root: string, path: string): [string, Buffer][] {
+  if (!statSync(join(root, path)).isDirectory()) return [[path, readFileSync(join(root, path))]];
+  return readdirSync(join(root, path))
+    .filter((name) => !GENERATED.test(name))
+    .flatMap((name) => readAll(root, `${path}/${name}`));
+}
+
+function packageJson(ofTool: string, labs: readonly string[]): string {
+  const { engines, allowScripts } = JSON.parse(ofTool);
+  const commands = [...labs.map((folder) => folder.replace(/-.*/, '')).sort(byLabNumber), ...SCRIPTS];
+  return formatJson({
+    name: 'course',
+    private: true,
+    type: 'module',
+    engines,
+    scripts: {
+      ...Object.fromEntries(commands.map((name) => [name, `ds-labs ${name}`])),
+      'check:types': 'tsc -p tsconfig.json',
+    },
+    dependencies: { [TOOL.name]: `file:${TARBALL}` },
+    allowScripts,
+  });
+}
+
+function tsconfigJson(ofTool: string): string {
+  const { jsx: _, jsxImportSource: _source, ...compilerOptions } = JSON.parse(ofTool).compilerOptions;
+  return formatJson({
+    compilerOptions,
+    include: ['harness.d.ts', 'labs', 'skeletons', PRIVATE],
+    // They replace single files of a solution, and import its others.
+    exclude: [`${PRIVATE}/*/trivial`, `${PRIVATE}/**/*.test.ts`],
+  });
+}

@@ -1,0 +1,75 @@
+import {
+  existsSync,
+  lstatSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  realpathSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
+import { dirname, join, relative, resolve, sep } from 'node:path';
+import { toolRoot } from 'harness/runtime';
+import { UsageError } from '../../usage-error.ts';
+import { type CourseFiles, courseFiles, TARBALL } from './course-files.ts';
+import { packTool } from './pack-tool.ts';
+import type { PolicyName } from './policies.ts';
+
+/** Creates a course in a new or empty folder. If that fails, nothing remains of it. */
+export async function createCourse(
+  folder: string,
+  staff: string | undefined,
+  pack: () => Promise<Buffer> = packTool,
+  policy?: PolicyName,
+): Promise<void> {
+  checkTarget(folder);
+  const files = courseFiles(staff, policy).set(TARBALL, await pack());
+  // Packing takes seconds.
+  checkTarget(folder);
+  writeAll(resolve(folder), files);
+}
+
+function checkTarget(folder: string): void {
+  const path = resolve(folder);
+  const existing = nearestExisting(path);
+  const advice = 'Choose a new or empty folder.';
+  if (statSync(existing, { throwIfNoEntry: false })?.isDirectory() !== true)
+    throw new UsageError(`${existing} is not a folder. ${advice}`);
+  if (existing === path && readdirSync(path).length > 0)
+    throw new UsageError(`${folder} is not empty. ${advice}`);
+  if ((realpathSync(existing) + sep).startsWith(realpathSync(toolRoot()) + sep))
+    throw new UsageError(`${folder} is inside the tool's own folder. Choose a folder outside ${toolRoot()}.`);
+}
+
+/** The path itself or a parent. A broken link counts. */
+function nearestExisting(path: string): string {
+  const parent = dirname(path);
+  const hasParent = existsSync(parent) && statSync(parent).isDirectory();
+  const exists = hasParent && lstatSync(path, { throwIfNoEntry: false }) !== undefined;
+  return exists || parent === path ? path : nearestExisting(parent);
+}
+
+/** A new folder appears with one rename. An empty one is filled instead of replaced, because a shell may be in it. */
+export function writeAll(folder: string, files: CourseFiles): void {
+  const base = nearestExisting(folder);
+  const scratch = mkdtempSync(join(base, '.ds-labs-init-'));
+  const moved: string[] = [];
+  try {
+    for (const [name, content] of files) {
+      const path = join(scratch, relative(base, folder), name);
+      mkdirSync(dirname(path), { recursive: true });
+      writeFileSync(path, content);
+    }
+    for (const name of readdirSync(scratch)) {
+      renameSync(join(scratch, name), join(base, name));
+      moved.push(name);
+    }
+  } catch (error) {
+    for (const name of moved) rmSync(join(base, name), { recursive: true, force: true });
+    throw error;
+  } finally {
+    rmSync(scratch, { recursive: true, force: true });
+  }
+}

@@ -1,0 +1,85 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { toolRoot } from 'harness/runtime';
+import { HandoutManifest, hashesOf, MANIFEST, type Tree } from '../../course/assignment-manifest.ts';
+import { prebuiltFiles } from '../../course/built-labs.ts';
+import type { Lab } from '../../course/catalogue.ts';
+import { FILE as COURSE } from '../../course/course-here.ts';
+import { requireValidPoints } from '../../course/points.ts';
+import { readAnnouncedCourse } from '../../course/rules/announced-course.ts';
+import { TOOL } from '../../course/tool.ts';
+import { rulesPage } from '../../feedback/formats/rules-page.ts';
+import { formatJson } from '../../files/json.ts';
+import { listFiles } from '../../files/list.ts';
+import { readText } from '../../files/text.ts';
+import { folderFiles } from './folder-files.ts';
+import { importedPackages } from './imports.ts';
+import { labFiles } from './lab-files.ts';
+import { handoutPackages, nearestLock } from './packages.ts';
+import { toolFiles } from './tool-files.ts';
+
+const GUIDES = 'docs/for-students';
+
+/** Creates the files of the assignment repository for `labs` of the course `root`. The same input gives the same bytes. */
+export async function handoutTree(root: string, labs: readonly Lab[]): Promise<Tree> {
+  for (const lab of labs) requireValidPoints(lab);
+  const manifests = labs.map(({ manifest }) => manifest);
+  const ofLabs = labFiles(root, manifests);
+  const tool = toolFiles();
+  const tree = new Map([...ofLabs, ...tool.files, ...guides(root)]);
+  const text = (path: string) => tree.get(path)?.toString('utf8') ?? '';
+  const set = (path: string, content: string) => tree.set(path, Buffer.from(content));
+  tree.set(COURSE, readFileSync(join(root, COURSE)));
+  set('RULES.md', rulesPage(readAnnouncedCourse(readText(join(root, COURSE), 'json'), COURSE)));
+  for (const [name, content] of prebuiltFiles(manifests.map(({ folder }) => folder)))
+    set(`dist/${name}`, content);
+
+  const commands = [...manifests.map(({ id }) => id), 'feedback'];
+  const packages = handoutPackages(
+    tool.versions,
+    [...tool.packages, ...importedPackages(ofLabs)],
+    Object.fromEntries(commands.map((name) => [name, `node grader/bin/run.mjs ${name}`])),
+    nearestLock(root),
+  );
+  set('package.json', packages.manifest);
+  set('package-lock.json', packages.lock);
+  const { compilerOptions } = JSON.parse(text('tsconfig.json'));
+  set(
+    'tsconfig.json',
+    formatJson({ compilerOptions, include: ['labs/**/*.ts', 'skeletons/**/*.ts', '*.ts'] }),
+  );
+  set('README.md', fillReadme(text('README.md'), labs));
+  const tasks = JSON.parse(text('.vscode/tasks.json'));
+  tasks.inputs[0].options = labs.map(({ manifest }) => manifest.id);
+  set('.vscode/tasks.json', formatJson(tasks));
+  const manifest: HandoutManifest = {
+    schema: 'lab-handout/1',
+    tool: { name: TOOL.name, version: TOOL.version },
+    labs: labs.map(({ manifest: { id } }) => id),
+    student: ['skeletons'],
+    given: labs.flatMap(({ manifest: { folder, given } }) =>
+      given.map((path) => `skeletons/${folder}/${path}`),
+    ),
+    files: hashesOf(tree),
+  };
+  set(MANIFEST, formatJson(HandoutManifest.parse(manifest)));
+  return new Map([...tree].sort(([a], [b]) => (a < b ? -1 : 1)));
+}
+
+/** The guides of the course if it has its own, otherwise those of the tool. */
+function guides(root: string): Tree {
+  const [from, paths] = existsSync(join(root, GUIDES))
+    ? [root, folderFiles(root, GUIDES)]
+    : [toolRoot(), listFiles(join(toolRoot(), GUIDES)).map((path) => `${GUIDES}/${path}`)];
+  return new Map(paths.map((path) => [path, readFileSync(join(from, path))]));
+}
+
+function fillReadme(template: string, labs: readonly Lab[]): string {
+  const rows = labs.map(({ manifest: { id, title, folder } }) => {
+    const link = (text: string, path: string) => `[${text}](${path})`;
+    return `| ${id.replace('lab', '')}. ${title} | ${link('README', `labs/${folder}/README.md`)} | ${link(folder, `skeletons/${folder}`)} |`;
+  });
+  return template
+    .replaceAll('@FIRST@', labs[0]?.manifest.id ?? 'lab1')
+    .replace('@LABS@', () => rows.join('\n'));
+}

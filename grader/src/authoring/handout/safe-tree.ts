@@ -1,0 +1,30 @@
+import type { Tree } from '../../course/assignment-manifest.ts';
+import type { Lab } from '../../course/catalogue.ts';
+import { UsageError } from '../../usage-error.ts';
+import { handoutTree } from './contents.ts';
+import { findLeaks, type Leak } from './leak-scan.ts';
+import { requireListed } from './listed-labs.ts';
+import { readSecrets } from './secrets.ts';
+
+const MAX_LEAKS = 60;
+
+/** The files of the assignment repository. Throws `UsageError` if they contain solutions, hidden checks or private data. */
+export async function safeHandoutTree(
+  root: string,
+  labs: readonly Lab[],
+  privateFolder: string | undefined,
+): Promise<Tree> {
+  requireListed(labs.map(({ manifest }) => Number(manifest.id.replace('lab', ''))));
+  const tree = await handoutTree(root, labs);
+  rejectLeaks(findLeaks(tree, readSecrets(root, privateFolder)));
+  return tree;
+}
+
+export function rejectLeaks(leaks: readonly Leak[]): void {
+  if (leaks.length === 0) return;
+  const lines = leaks.slice(0, MAX_LEAKS).map(({ where, what }) => `  ${where}: ${what}`);
+  const more = leaks.length > MAX_LEAKS ? [`  … and ${leaks.length - MAX_LEAKS} more`] : [];
+  throw new UsageError(
+    `Nothing was written, because the files contain secrets:\n${[...lines, ...more].join('\n')}`,
+  );
+}

@@ -1,0 +1,91 @@
+import { existsSync, mkdirSync, readdirSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { ts } from 'ts-morph';
+import { FILE } from '../../course/course-here.ts';
+import { readCourse } from '../../course/policy/course.ts';
+import { byLabNumber, LAB_ID, labNumber } from '../../course/policy/lab-id.ts';
+import { readText } from '../../files/text.ts';
+import { writeFile } from '../../files/write.ts';
+import { UsageError } from '../../usage-error.ts';
+import { type LabName, templateFiles } from './lab-template.ts';
+
+const MAX_NAME_LENGTH = 60;
+const PARENTS = ['labs', 'skeletons', 'solutions-private'];
+
+/** Creates a lab in the course `root`, and lists it as a practice lab. If that fails, the course stays as it was. */
+export function createLab(root: string, folder: string): LabName {
+  const name = parseName(folder);
+  requireFreeNumber(root, name);
+  const courseFile = realpathSync(join(root, FILE));
+  const course = withPracticeLab(readText(courseFile, 'json'), name);
+  const files = templateFiles(name);
+  const created: string[] = [];
+  try {
+    for (const parent of PARENTS.map((one) => join(root, one))) {
+      for (const path of [...(existsSync(parent) ? [] : [parent]), join(parent, folder)]) {
+        mkdirSync(path);
+        created.push(path);
+      }
+    }
+    for (const [path, text] of files) {
+      mkdirSync(dirname(join(root, path)), { recursive: true });
+      writeFileSync(join(root, path), text);
+    }
+    writeFile(courseFile, course);
+  } catch (error) {
+    for (const path of created) rmSync(path, { recursive: true, force: true });
+    throw error;
+  }
+  return name;
+}
+
+function parseName(folder: string): LabName {
+  const [id = '', ...words] = folder.split('-');
+  const hasWords = words.length > 0 && words.every((word) => /^[a-z0-9]+$/.test(word));
+  if (!LAB_ID.test(id) || !hasWords || folder.length > MAX_NAME_LENGTH) {
+    throw new UsageError(
+      `Invalid lab name ${JSON.stringify(folder)}. Write one such as lab12-broadcast: lab1 to lab999, then lowercase words with dashes, at most ${MAX_NAME_LENGTH} characters in total.`,
+    );
+  }
+  const title = words.join(' ').replace(/^./, (first) => first.toUpperCase());
+  return { id, number: labNumber(id), folder, title };
+}
+
+function requireFreeNumber(root: string, { id }: LabName): void {
+  for (const parent of PARENTS.filter((one) => existsSync(join(root, one)))) {
+    const taken = readdirSync(join(root, parent)).find((name) => name.toLowerCase().startsWith(`${id}-`));
+    if (taken !== undefined)
+      throw new UsageError(`${id} is taken by ${parent}/${taken}. Choose another number.`);
+  }
+}
+
+/** Adds an entry to the text of `course.json`, and keeps the rest as it is written. */
+function withPracticeLab(text: string, { id, title }: LabName): string {
+  if (readCourse(text, FILE).labs.some((lab) => lab.id === id))
+    throw new UsageError(`${FILE} already lists ${id}. Choose another number, or remove that entry.`);
+  const written: { labs: { id: string; deadline: string }[]; lastDay: string } = JSON.parse(text);
+  // The year of a week depends on the deadlines before it, so a later one could move those of the next labs.
+  const [next] = written.labs
+    .filter((lab) => byLabNumber(id, lab.id) < 0)
+    .sort((a, b) => byLabNumber(a.id, b.id));
+  const entry = `,
+    {
+      "id": "${id}",
+      "title": "${title}",
+      "work": "individual",
+      "grading": "practice",
+      "hours": [2, 4],
+      "deadline": "${next?.deadline ?? written.lastDay}"
+    }`;
+  const end = endOfLabs(text);
+  return text.slice(0, end) + entry.replaceAll('\n', text.includes('\r\n') ? '\r\n' : '\n') + text.slice(end);
+}
+
+/** The position after the last lab of a valid course. */
+function endOfLabs(text: string): number {
+  const course = ts.parseJsonText(FILE, text).statements[0]?.expression as ts.ObjectLiteralExpression;
+  const labs = course.properties
+    .filter(ts.isPropertyAssignment)
+    .findLast(({ name }) => ts.isStringLiteral(name) && name.text === 'labs')?.initializer;
+  return (labs as ts.ArrayLiteralExpression).elements.end;
+}

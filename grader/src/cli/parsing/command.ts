@@ -1,0 +1,164 @@
+import type { ArgumentsCamelCase, Argv, InferredOptionTypes, Options } from 'yargs';
+import { commandPrefix } from '../../course/command-line.ts';
+import { UsageError } from '../../usage-error.ts';
+
+/** Missing from the types of yargs. */
+interface UsageConfiguration {
+  usageConfiguration(configuration: { readonly 'hide-types': boolean }): Argv;
+}
+
+/** An option or argument of a command. */
+export type Option = Options & {
+  /** Text must not be empty by default. */
+  readonly mayBeEmpty?: true;
+  /** The option is only valid with one of these. Its description begins with them. */
+  readonly needs?: readonly string[];
+  /** For a deprecated option: the option that gets its value. */
+  readonly renamedTo?: string;
+};
+
+/** A command of `npm run`. `--help` prints everything except `run`. */
+export interface Command<O extends Readonly<Record<string, Option>> = Readonly<Record<string, Option>>> {
+  /** The name and arguments for yargs, such as `audit <lab>`. `$0` runs if a group is used without a command. */
+  readonly name: string;
+  readonly purpose: string;
+  /** Descriptions of special arguments, or of the other commands of a group. */
+  readonly words?: Readonly<Record<string, string>>;
+  /** Deprecated `words`, in one line. */
+  readonly deprecatedWords?: string;
+  /** What follows `npm run NAME --` in an example. */
+  readonly example: string;
+  /** Also run if npm kept the options. Some may be lost then, so commands that change grades or repositories must not set it. */
+  readonly shouldRecoverOptions?: true;
+  /** All options, and the arguments that `name` lists. */
+  readonly options: () => O;
+  /** Returns the exit code. It is a method so that lists can hold commands with different options. */
+  run(args: ArgumentsCamelCase<InferredOptionTypes<O>>): number | Promise<number>;
+}
+
+/** Infers the types of `run`'s arguments from the options. */
+export function command<O extends Readonly<Record<string, Option>>>(declared: Command<O>): Command {
+  return declared;
+}
+
+/** Adds commands to `parser`: directly, or to a group such as `report`. `done` receives the exit code. */
+export function addCommands(
+  parser: Argv,
+  commands: readonly Command[],
+  done: (exitCode: number) => void,
+  group?: string,
+): void {
+  for (const one of commands) {
+    const [name = '', ...positionals] = one.name.split(' ');
+    const typed = [
+      commandPrefix(group ?? name),
+      ...(group === undefined || name === '$0' ? [] : [name]),
+    ].join(' ');
+    if (name === '$0') parser.usage(`${typed} [options]\n\n${one.purpose}`);
+    parser.command(
+      // Arguments are optional for yargs, because it doesn't name a missing one.
+      one.name.replace(/<(.+)>/, '[$1]'),
+      false,
+      (builder) => {
+        const options = Object.entries(one.options());
+        const required = options.filter(([key, { demandOption }]) => demandOption && !isPositional(one, key));
+        const usage = [typed, ...positionals, ...required.map(([key]) => `--${key} …`), '[options]'];
+        (builder as Argv & UsageConfiguration).usageConfiguration({ 'hide-types': true });
+        // yargs prints its own heading for `$0` unless the usage is set before this builder runs.
+        if (name !== '$0') builder.usage(`${usage.join(' ')}\n\n${one.purpose}`);
+        builder.example(`${typed} ${one.example}`, '');
+        if (one.words !== undefined) {
+          const rows = Object.entries(one.words).map(([word, what]) => `  ${word}\t  ${what}`);
+          if (one.deprecatedWords !== undefined) rows.push(`Deprecated: ${one.deprecatedWords}`);
+          builder.epilogue(`Commands:\n${rows.join('\n')}`);
+        }
+        for (const [key, declared] of options) {
+          const { mayBeEmpty: _, needs: _needs, ...option } = declared;
+          const described = { ...option, describe: describe(declared) };
+          const argument = { ...described, demandOption: false } as Parameters<Argv['positional']>[1];
+          if (isPositional(one, key)) builder.positional(key, argument);
+          else builder.option(key, described);
+        }
+        return builder;
+      },
+      async (args) => {
+        for (const [key, option] of Object.entries(one.options())) {
+          if (option.demandOption === true && args[key] === undefined) {
+            const choices = option.choices === undefined ? '' : `: ${option.choices.join(', ')}`;
+            throw new UsageError(`The argument <${key}> is missing${choices}. See --help.`);
+          }
+          if (option.type === 'string' && option.array !== true && option.coerce === undefined)
+            checkText(key, args[key], option.mayBeEmpty === true);
+          checkNeeds(typed, key, option, args);
+          useDeprecated(key, option, args);
+        }
+        done(await one.run(args));
+      },
+    );
+  }
+}
+
+function isPositional({ name }: Command, key: string): boolean {
+  return new RegExp(`[<[]${key}(\\.\\.)?[>\\]]`).test(name);
+}
+
+function describe({ describe: text = '', choices, default: value, needs }: Option): string {
+  const described = needs === undefined ? text : `With ${listOf(needs)}: ${text}`;
+  const listed = choices === undefined ? described : `${described}: ${choices.join(', ')}`;
+  return typeof value === 'string' ? `${listed} (default: ${value})` : listed;
+}
+
+/** yargs returns a list for an option that is given twice. */
+function checkText(name: string, value: unknown, mayBeEmpty: boolean): void {
+  if (value === undefined || (typeof value === 'string' && (value !== '' || mayBeEmpty))) return;
+  throw new UsageError(
+    value === '' ? `--${name} requires a value.` : `--${name} can be given only once, with one value.`,
+  );
+}
+
+function checkNeeds(
+  typed: string,
+  key: string,
+  { needs }: Option,
+  args: Readonly<Record<string, unknown>>,
+): void {
+  const isGiven = (name: string) => args[name] !== undefined && args[name] !== false;
+  if (needs === undefined || !isGiven(key) || needs.some(isGiven)) return;
+  throw new UsageError(`--${key} requires ${listOf(needs)}:  ${typed} --${needs[0]} --${key}`);
+}
+
+function useDeprecated(key: string, { deprecated, renamedTo }: Option, args: Record<string, unknown>): void {
+  if (deprecated === undefined || args[key] === undefined) return;
+  if (renamedTo !== undefined) {
+    if (args[renamedTo] !== undefined) throw new UsageError(`Use either --${renamedTo} or --${key}.`);
+    args[renamedTo] = args[key];
+  }
+  console.error(`--${key} is deprecated: ${deprecated}.`);
+}
+
+function listOf(options: readonly string[]): string {
+  return options.map((name) => `--${name}`).join(' or ');
+}
+
+/** An option that is off by default. */
+export function flag(describe: string): { type: 'boolean'; default: boolean; describe: string } {
+  return { type: 'boolean', default: false, describe };
+}
+
+/** A text option, such as a name or a path. */
+export function text(describe: string): { type: 'string'; describe: string } {
+  return { type: 'string', describe };
+}
+
+/** An option for an integer of at least `min`. */
+export function integer(name: string, min: number, describe: string) {
+  const coerce = (value: unknown): number | undefined => {
+    if (value === undefined) return undefined;
+    const number = typeof value === 'string' && value !== '' ? Number(value) : Number.NaN;
+    if (Number.isSafeInteger(number) && number >= min && number < 2 ** 31) return number;
+    throw new UsageError(
+      `--${name} requires a whole number from ${min} to 2147483647, not "${String(value)}".`,
+    );
+  };
+  return { type: 'string', describe, coerce } as const;
+}

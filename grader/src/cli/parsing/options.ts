@@ -1,0 +1,47 @@
+/** Options that several commands have. */
+import { execFileSync } from 'node:child_process';
+import { parseLabs } from '../../course/parse-labs.ts';
+import { UsageError } from '../../usage-error.ts';
+import { text } from './command.ts';
+
+export const PRIVATE = text('The private folder');
+export const LAB = text('The labs, such as 3 or 1,2');
+export const SANDBOX = {
+  choices: ['bubblewrap', 'none'] as const,
+  default: 'bubblewrap' as const,
+  describe: 'The jail for student code; results without one are unofficial',
+};
+export const ORGANIZATION = {
+  org: text('The GitHub organization (default: that of the last command)'),
+  names: text('How repositories are named (default: {lab}-{owner})'),
+};
+export const BY = text('Who made the decision (default: your name in git)');
+
+/** The ids of the labs in `--lab`, such as `lab3`. */
+export function labIds(given: string): string[] {
+  return parseLabs(given).map((number) => `lab${number}`);
+}
+
+/** The id of the lab in `--lab`, for commands that take only one. */
+export function labId(given: string): string {
+  const [id, ...others] = labIds(given);
+  if (id === undefined || others.length > 0)
+    throw new UsageError(`--lab accepts only one lab here, not "${given}".`);
+  return id;
+}
+
+/** The name in `--by`, or the user's name in git. */
+export function nameOf(by: string | undefined): string {
+  if (by !== undefined) return by;
+  try {
+    const name = execFileSync('git', ['config', 'user.name'], { encoding: 'utf8' }).trim();
+    if (name !== '') return name;
+  } catch {}
+  throw new UsageError('--by requires your name, because git has no user.name.');
+}
+
+export const COLUMN = {
+  type: 'string',
+  array: true,
+  describe: 'The column of a lab, such as lab3="Lab 3 (123)"; labs="…" for the lab grade',
+} as const;

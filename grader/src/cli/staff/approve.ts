@@ -1,0 +1,49 @@
+import { Temporal } from 'temporal-polyfill';
+import { plainText } from '../../plain-text.ts';
+import { openBook } from '../../term/gradebook/book.ts';
+import { decide } from '../../term/gradebook/decide.ts';
+import { privateFolderAt } from '../../term/gradebook/location.ts';
+import { readPolicy } from '../../term/gradebook/policy.ts';
+import { formatScore, labStandingOf, releasedScore } from '../../term/gradebook/score.ts';
+import { type Command, command, flag, text } from '../parsing/command.ts';
+import { BY, LAB, labId, nameOf, PRIVATE } from '../parsing/options.ts';
+
+export const APPROVE_COMMAND: Command = command({
+  name: 'approve',
+  purpose: 'Records an attempt of a student or group to get a lab approved.',
+  example: '--student ada --lab 3 --reason "explained both timers"',
+  options: () => ({
+    student: { ...text('Login, student id, or name of a group'), demandOption: true },
+    lab: { ...LAB, demandOption: true },
+    reject: flag('The attempt was not approved'),
+    reason: text('A comment, which the student sees'),
+    commit: text('The commit that was shown (default: the one that counts)'),
+    by: BY,
+    private: PRIVATE,
+  }),
+  run: ({ student, lab: number, reject, reason = '', commit = '', by, private: named }) => {
+    const folder = privateFolderAt(named);
+    const { course } = readPolicy(folder);
+    const lab = labId(number);
+    const { rows, notes } = decide(folder, course, {
+      name: student,
+      lab,
+      kind: reject ? 'not-approved' : 'approved',
+      value: commit,
+      reason,
+      by: nameOf(by),
+      at: Temporal.Now.instant().round('second').toString(),
+    });
+    const book = openBook(folder, course);
+    const lines = rows.flatMap(({ id, login }) => {
+      const standing = labStandingOf(book, login, lab);
+      return [
+        `Recorded as ${id}: ${login} has ${formatScore(releasedScore(standing))}`,
+        ...book.anomaliesOf(login, standing).map((one) => `Needs attention: ${login}: ${one.text}`),
+      ];
+    });
+    for (const line of [...lines, ...notes]) console.log(plainText(line));
+    console.log(`Students see this after you release and publish ${lab}.`);
+    return 0;
+  },
+});

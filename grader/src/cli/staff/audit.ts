@@ -1,0 +1,210 @@
+import { isDeepStrictEqual } from 'node:util';
+import type { Outcome } from 'harness/runtime';
+import { audit } from '../../authoring/audit/audit.ts';
+import { compareUnderLoad } from '../../authoring/audit/busy.ts';
+import { classFaults, strictMarkNotes } from '../../authoring/audit/classes.ts';
+import { auditFaults } from '../../authoring/audit/faults.ts';
+import { hitRates } from '../../authoring/audit/hit-rates.ts';
+import { implementations, parseSelection, type Selection } from '../../authoring/audit/implementations.ts';
+import { remember, rememberedFile } from '../../authoring/audit/remembered.ts';
+import { listRequirements, requirementFaults } from '../../authoring/audit/requirements.ts';
+import { RUNS_EACH, soak } from '../../authoring/audit/soak.ts';
+import { stageFaults, untestedStages } from '../../authoring/audit/stages.ts';
+import {
+  classSummary,
+  formatFindings,
+  mutantSummary,
+  mutantTable,
+  pointsTable,
+} from '../../authoring/audit/tables.ts';
+import { requireAuditable } from '../../authoring/audit/validate.ts';
+import { labsWithPrivatePart } from '../../authoring/lab/private-part.ts';
+import { type Lab, readLab } from '../../course/catalogue.ts';
+import type { Course } from '../../course/policy/course.ts';
+import { labNumber } from '../../course/policy/lab-id.ts';
+import { passMarkOf } from '../../course/policy/pass-mark.ts';
+import { paperOf, table } from '../../paper.ts';
+import { counted } from '../../plain-text.ts';
+import { UsageError } from '../../usage-error.ts';
+import { formatMatrix } from '../deprecated/audit-matrix.ts';
+
+interface AuditCommand extends Selection {
+  readonly labs: readonly number[];
+  /** Print points and failed checks, without counterexamples. */
+  readonly points?: boolean;
+  /** Only find out whether each bug is caught, and remember by which check. */
+  readonly quick?: boolean;
+  /** Go on when the range of points is certain. */
+  readonly exact?: boolean;
+  readonly jobs?: number | undefined;
+  /** List requirements with their checks and mutants, instead of the audit. */
+  readonly requirements?: boolean;
+  /** Run correct solutions with the seeds up to this one, instead of the audit. */
+  readonly soak?: number | undefined;
+  /** The first of these seeds, to continue an earlier run. */
+  readonly from: number;
+  /** Try so many seeds on each unsafe implementation, instead of the audit. */
+  readonly hits?: number | undefined;
+  /** Compare the results of an idle and of a busy machine, instead of the audit. */
+  readonly busy?: boolean;
+  /** Run all checks on each mutant. */
+  readonly full?: boolean | undefined;
+}
+
+/** `npm run audit`: tests the checks of some labs. Returns the exit code. */
+export async function auditCommand(course: Course, options: AuditCommand): Promise<number> {
+  if (options.quick && (options.exact || options.full))
+    throw new UsageError('--quick skips checks, and --exact runs them all. Use one of them.');
+  const labs = options.labs.map(readLab);
+  for (const lab of labs) {
+    if (!labsWithPrivatePart().includes(labNumber(lab.manifest.id))) {
+      throw new UsageError(
+        `${lab.manifest.id} has no solutions and mutants to audit its checks with. Add solutions-private/${lab.manifest.folder}/solution, or choose another lab.`,
+      );
+    }
+    if (options.requirements !== true) await requireAuditable(lab);
+  }
+  if (options.requirements === true) {
+    for (const lab of labs) console.log(listRequirements(lab));
+    return 0;
+  }
+  if (options.busy === true) return busyCommand(labs, course, options);
+  if (options.hits !== undefined) return hitsCommand(labs, options.hits, options);
+  let exitCode = 0;
+  for (const lab of labs) {
+    const failed =
+      options.soak === undefined
+        ? await auditLab(lab, course, options)
+        : await soakCommand(lab, options.soak, options);
+    exitCode = Math.max(exitCode, failed);
+  }
+  return exitCode;
+}
+
+async function auditLab(lab: Lab, course: Course, options: AuditCommand): Promise<number> {
+  const begun = performance.now();
+  const {
+    full = false,
+    exact = false,
+    points: isPointsOnly = false,
+    quick: isQuick = false,
+    jobs: lanes,
+  } = options;
+  const includes = parseSelection(options);
+  if (!implementations(lab).some(includes)) {
+    const name = options.only === undefined ? [] : [`"${options.only}" in its name`];
+    const wanted = options.class === undefined ? name : [...name, `the class ${options.class}`];
+    throw new UsageError(`No implementation of ${lab.manifest.id} has ${wanted.join(' and ')}.`);
+  }
+  const mark = passMarkOf(course, lab.manifest.id);
+  const { passAbove } = mark;
+  const audited = await audit(lab, passAbove, {
+    full: full || exact,
+    includes,
+    isPointsOnly,
+    isQuick,
+    lanes,
+  });
+  const mutants = audited.filter(({ kind }) => kind === 'mutant');
+  const paper = paperOf(process.stdout);
+  if (isPointsOnly) console.log(`${audited.map(formatFindings).join('\n')}\n`);
+  else if (!isQuick) {
+    console.log(pointsTable(audited.filter(({ kind }) => kind !== 'mutant')));
+    if (mutants.length > 0) console.log(`\n${mutantTable(mutants, paper)}\n`);
+    if (full) console.log(formatMatrix(lab, mutants));
+    if (mutants.length > 0) console.log(mutantSummary(mutants));
+  }
+  if (isQuick && remember(lab, audited)) console.log(`Updated ${rememberedFile(lab)}.`);
+  for (const line of [...classSummary(audited), ...strictMarkNotes(audited, mark)]) console.log(line);
+  const faults = [
+    ...auditFaults(audited, passAbove),
+    ...classFaults(lab, audited, passAbove),
+    ...stageFaults(lab, audited),
+    ...(hasSelection(options) || isQuick ? [] : requirementFaults(lab, audited)),
+    ...(hasSelection(options) ? [] : untestedStages(lab, audited)),
+  ];
+  for (const fault of faults) console.log(`${paper.colour.red('✗')} ${fault}`);
+  const seconds = ((performance.now() - begun) / 1000).toFixed(1);
+  console.log(
+    faults.length === 0
+      ? `No problems with the checks of ${lab.manifest.id} (${seconds} s).`
+      : counted(faults.length, 'problem'),
+  );
+  return faults.length === 0 ? 0 : 1;
+}
+
+function hasSelection(selection: Selection): boolean {
+  return Boolean(selection.only || selection.class);
+}
+
+async function soakCommand(lab: Lab, last: number, options: AuditCommand): Promise<number> {
+  const { from } = options;
+  if (from > last) throw new UsageError(`--from ${from} is after the last seed, ${last}.`);
+  const shown = process.stderr.isTTY === true;
+  const seeds = Array.from({ length: last - from + 1 }, (_, i) => from + i);
+  const { checks, implementations, runs, falsePositives } = await soak(lab, seeds, {
+    includes: hasSelection(options) ? parseSelection(options) : undefined,
+    lanes: options.jobs,
+    onProgress: (done) => {
+      if (shown) process.stderr.write(`\r${done} of ${seeds.length} seeds`);
+    },
+  });
+  if (shown) process.stderr.write('\r\u001b[K');
+  for (const { name, check, seed, message } of falsePositives) {
+    console.log(`✗ ${name}: ${check} fails with seed ${seed ?? '?'}: ${message}`);
+  }
+  console.log(
+    `${lab.manifest.id}, seeds ${from} to ${last}, ${counted(checks.length, 'property-based check')}, ${counted(implementations, 'correct implementation')}: ${counted(runs, 'run')} (${RUNS_EACH} per seed), ${counted(falsePositives.length, 'false positive')}`,
+  );
+  return falsePositives.length === 0 ? 0 : 1;
+}
+
+async function hitsCommand(labs: readonly Lab[], seedCount: number, options: AuditCommand): Promise<number> {
+  const includes = parseSelection(options);
+  for (const lab of labs) {
+    const bugs = implementations(lab).filter((one) => one.class === 'unsafe' && includes(one));
+    if (bugs.length === 0)
+      throw new UsageError(
+        `No implementation of ${lab.manifest.id} with the class unsafe matches. Check --only and --class.`,
+      );
+    const rows = (await hitRates(lab, bugs, seedCount, options.jobs)).map(({ name, hits }) => [
+      name,
+      `${hits.length} of ${seedCount}`,
+      [...new Set(hits)].join(', '),
+    ]);
+    console.log(table([[lab.manifest.id, 'seeds', 'first shown by'], ...rows]));
+  }
+  return 0;
+}
+
+async function busyCommand(labs: readonly Lab[], course: Course, selection: Selection): Promise<number> {
+  const { implementations, outcomes, differences } = await compareUnderLoad(
+    labs,
+    course,
+    parseSelection(selection),
+  );
+  const text = (outcome: Outcome | undefined) =>
+    outcome === undefined
+      ? 'not run'
+      : [outcome.verdict, outcome.reason ?? outcome.failure?.message, `${outcome.runs} runs`]
+          .filter(Boolean)
+          .join(', ');
+  for (const { id, idle, busy } of differences) {
+    console.log(`✗ ${id} (${firstDifference(idle, busy)})\n    idle: ${text(idle)}\n    busy: ${text(busy)}`);
+  }
+  console.log(
+    `${counted(implementations, 'implementation')}, ${counted(outcomes, 'outcome')}: ${counted(differences.length, 'difference')} between an idle and a busy machine`,
+  );
+  return differences.length === 0 ? 0 : 1;
+}
+
+/** The path of the first field that differs, such as `failure.run.steps`. */
+function firstDifference(a: unknown, b: unknown, path = ''): string {
+  const keys = new Set([...Object.keys(Object(a)), ...Object.keys(Object(b))]);
+  for (const key of keys) {
+    const [left, right] = [Reflect.get(Object(a), key), Reflect.get(Object(b), key)];
+    if (!isDeepStrictEqual(left, right))
+      return firstDifference(left, right, path === '' ? key : `${path}.${key}`);
+  }
+  return path;
+}

@@ -1,0 +1,37 @@
+import { Temporal } from 'temporal-polyfill';
+import { plainText } from '../../plain-text.ts';
+import { membersOf } from '../../term/gradebook/adjust.ts';
+import { openBook } from '../../term/gradebook/book.ts';
+import { changeFolder } from '../../term/gradebook/change.ts';
+import { confirm } from '../../term/gradebook/confirm.ts';
+import { privateFolderAt } from '../../term/gradebook/location.ts';
+import { readPolicy } from '../../term/gradebook/policy.ts';
+import { type Command, command, text } from '../parsing/command.ts';
+import { BY, LAB, labId, nameOf, PRIVATE } from '../parsing/options.ts';
+
+export const CONFIRM_COMMAND: Command = command({
+  name: 'confirm',
+  purpose: 'Confirms that a grade is right as it is, such as "no submission" if a repository is missing.',
+  example: '--student ada --lab 3 --reason "she did not take part"',
+  options: () => ({
+    student: { ...text('Login, student id, or name of a group'), demandOption: true },
+    lab: { ...LAB, demandOption: true },
+    reason: { ...text('The reason'), demandOption: true },
+    by: BY,
+    private: PRIVATE,
+  }),
+  run: ({ student, lab: number, reason, by, private: named }) => {
+    const folder = privateFolderAt(named);
+    const lab = labId(number);
+    const at = Temporal.Now.instant().round('second').toString();
+    const rows = changeFolder(folder, () => {
+      const book = openBook(folder, readPolicy(folder).course);
+      return confirm(book, membersOf(book, student, lab), { lab, reason, by: nameOf(by), at });
+    });
+    for (const { login, anomaly } of rows) console.log(plainText(`Confirmed for ${login}: ${anomaly}`));
+    console.log(
+      rows.length === 0 ? `${student} has nothing to confirm in ${lab}.` : `Now release ${lab} again.`,
+    );
+    return 0;
+  },
+});

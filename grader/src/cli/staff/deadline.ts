@@ -1,0 +1,147 @@
+import { join } from 'node:path';
+import { createInterface } from 'node:readline/promises';
+import { Temporal } from 'temporal-polyfill';
+import { requireListed } from '../../authoring/handout/listed-labs.ts';
+import { readLab } from '../../course/catalogue.ts';
+import { withLock } from '../../files/lock.ts';
+import type { Sandbox } from '../../jail/sandbox.ts';
+import { counted } from '../../plain-text.ts';
+import { collectLabs } from '../../platforms/github/collect.ts';
+import {
+  type Access,
+  connect,
+  findOrganization,
+  type Organization,
+  type OrganizationOptions,
+} from '../../platforms/github/organization.ts';
+import { publishLabs } from '../../platforms/github/publish.ts';
+import { readBook } from '../../term/gradebook/book.ts';
+import { changeFolder } from '../../term/gradebook/change.ts';
+import { privateFolderAt } from '../../term/gradebook/location.ts';
+import type { Policy } from '../../term/gradebook/policy.ts';
+import { needsRelease, readiness, release, wasRevealed } from '../../term/gradebook/release.ts';
+import { rememberResults } from '../../term/gradebook/results.ts';
+import { batch } from '../../term/grading/batch.ts';
+import { writeTermReport } from '../../term/report/report.ts';
+import { nameOf } from '../parsing/options.ts';
+import { printAttention, termItems } from './attention.ts';
+import { canvasForDeadline } from './canvas.ts';
+
+interface DeadlineOptions extends OrganizationOptions {
+  readonly labs: readonly number[];
+  readonly canvas?: string | undefined;
+  readonly column?: readonly string[] | undefined;
+  readonly yes: boolean;
+  readonly by?: string | undefined;
+  readonly sandbox: Sandbox['kind'];
+  readonly private?: string | undefined;
+}
+
+/**
+ * `npm run deadline`: collects, grades, releases and publishes. Each step does only what is left, so the command can be repeated at any
+ * time. Returns the exit code: 1 if something needs attention.
+ */
+export async function deadlineCommand(
+  policy: Policy,
+  options: DeadlineOptions,
+  variables?: Readonly<Record<string, string | undefined>>,
+  ask: (question: string) => Promise<boolean> = askInTerminal,
+): Promise<number> {
+  requireListed(options.labs, policy.course);
+  const access = connect(variables);
+  const folder = privateFolderAt(options.private);
+  const organization = findOrganization(folder, options);
+  const by = nameOf(options.by);
+  return withLock(join(folder, 'deadline.lock'), () =>
+    run(policy, { ...options, by }, access, folder, organization, ask),
+  );
+}
+
+async function run(
+  { course, text }: Policy,
+  options: DeadlineOptions & { readonly by: string },
+  access: Access,
+  folder: string,
+  organization: Organization,
+  ask: (question: string) => Promise<boolean>,
+): Promise<number> {
+  const labs = options.labs.map((number) => `lab${number}`);
+  const results = rememberResults();
+  const canvas = canvasForDeadline(options, course, labs);
+  heading('Collecting submissions');
+  const repositories = await access.github.repositories(organization.organization);
+  const needsReview = await collectLabs(
+    access,
+    organization,
+    repositories,
+    folder,
+    course,
+    options.labs.map(readLab),
+  );
+
+  heading('Grading');
+  const { sandbox } = options;
+  await batch(course, {
+    ...{ private: folder, labs: options.labs.join(), sandbox, pseudonyms: false, counted: true },
+  });
+
+  const { folder: report, term } = writeTermReport(readBook(folder, course, { results }), text, undefined);
+  if (printAttention(term.book, termItems(term, labs)))
+    console.log(`All details: ${join(report, 'index.html')}`);
+
+  heading('Releasing');
+  const toRelease = labs.filter((lab) => needsRelease(term, lab));
+  if (toRelease.length === 0) {
+    const isHeld = labs.some((lab) => readiness(term, lab).heldBack > 0);
+    console.log(
+      isHeld
+        ? 'Nothing new can be released until this is settled.'
+        : 'Nothing has changed since the last release.',
+    );
+  }
+  const empty = term.labs
+    .filter(({ id, owners }) => toRelease.includes(id) && owners.every((one) => one.counted.length === 0))
+    .map(({ id }) => id);
+  for (const lab of empty) console.log(`${lab} has no results to release.`);
+  for (const lab of toRelease.filter((one) => !empty.includes(one))) {
+    const { ready, heldBack } = readiness(term, lab);
+    const held = heldBack === 0 ? '' : ` ${counted(heldBack, 'student')} will be held back.`;
+    if (!options.yes && !(await ask(`Release ${lab} to ${counted(ready, 'student')}?${held}`))) {
+      console.log('Not released. Repeat the command when you are ready.');
+      return 1;
+    }
+    const at = Temporal.Now.instant().round('second').toString();
+    const row = { lab, by: options.by, at, reveal: wasRevealed(term, lab) };
+    changeFolder(folder, () => release(readBook(folder, course, { results }), row));
+    console.log(
+      `${lab} is released to ${counted(ready, 'student')}.${heldBack === 0 ? '' : ` Held back: ${heldBack}.`}`,
+    );
+  }
+
+  // The feedback shows the steps of failing runs, so this reads the complete results.
+  const { term: released } = writeTermReport(readBook(folder, course), text, undefined);
+  if (canvas !== undefined) heading('Filling in Canvas scores');
+  const undelivered = canvas?.write(released) ?? 0;
+
+  heading('Publishing to students');
+  const problems = await publishLabs(access, organization, repositories, released, labs);
+  const open = released.book.warnings().length + termItems(released, labs).length;
+  return needsReview || open + empty.length + undelivered + problems > 0 ? 1 : 0;
+}
+
+function heading(text: string): void {
+  console.log(`\n— ${text}`);
+}
+
+async function askInTerminal(question: string): Promise<boolean> {
+  if (!process.stdin.isTTY) {
+    console.log(`${question} Add --yes to release without a terminal.`);
+    return false;
+  }
+  const terminal = createInterface({ input: process.stdin, output: process.stdout });
+  try {
+    return /^y(es)?$/i.test((await terminal.question(`${question} [y/N] `)).trim());
+  } finally {
+    terminal.close();
+  }
+}

@@ -1,0 +1,72 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import * as z from 'zod';
+import { applyMutant, readMutants } from '../../authoring/lab/mutants.ts';
+import { FULL_POINTS, privateFolder, readLab } from '../../course/catalogue.ts';
+import type { Course } from '../../course/policy/course.ts';
+import { failureParagraphs } from '../../feedback/terminal/failure-block.ts';
+import { sheet } from '../../feedback/terminal/sheet.ts';
+import { pageOf } from '../../feedback/viewer/draw-failures.ts';
+import { writePicturePage } from '../../feedback/viewer/failure-page/write.ts';
+import { readJson } from '../../files/json.ts';
+import { judgeSubmission } from '../../judging/judging.ts';
+import type { Result } from '../../judging/result/schema.ts';
+import { paperOf } from '../../paper.ts';
+import { readStudentFiles } from '../../submissions/student-files.ts';
+import { UsageError } from '../../usage-error.ts';
+import { sourceOf } from '../student/lab.ts';
+
+const LAB = 4;
+/** It is in the lab's private folder, because the names of seeded bugs are secret. */
+const Demo = z.strictObject({ mutant: z.string() });
+
+/**
+ * Checks a submission with a bug, then the reference solution, prints both results, and writes a page about the bug. Returns the
+ * exit code: 0 if a broken guarantee limits the first score, and the reference solution gets all points.
+ */
+export async function demo(course: Course): Promise<number> {
+  const lab = readLab(LAB);
+  if (!lab.staff) {
+    throw new UsageError('The demo needs the reference solutions, which are not in this repository.');
+  }
+  const paper = paperOf(process.stdout);
+  const file = join(privateFolder(lab), 'demo.json');
+  const chosen = readJson(file, Demo).mutant;
+  const mutant = readMutants(lab).find(({ name }) => name === chosen);
+  if (mutant === undefined) throw new UsageError(`${file}: Lab ${LAB} has no mutant ${chosen}.`);
+  const buggy = mkdtempSync(join(tmpdir(), 'lab-demo-'));
+  try {
+    applyMutant(lab, mutant, buggy);
+    const heading = (title: string): void =>
+      console.log(`${'─'.repeat(paper.width)}\n${paper.colour.bold(title)}\n`);
+    const check = async (title: string, folder: string): Promise<Result> => {
+      heading(title);
+      const result = await judgeSubmission(
+        lab,
+        { ...course, safetyLimit: true },
+        { folder, shrinksOnlyNext: true },
+      );
+      console.log(`${sheet(result, { paper, source: sourceOf(folder, lab) })}\n`);
+      return result;
+    };
+    const { limit } = await check(`A submission with a bug: ${mutant.title}`, buggy);
+    if (limit?.guarantee === undefined) return 1;
+
+    heading('The run that limits its score');
+    const { checks } = await judgeSubmission(lab, course, { folder: buggy, ids: [limit.check] });
+    const shown = checks.find(({ id }) => id === limit.check);
+    if (shown?.failure === undefined) return 1;
+    const options = { paper, pathOf: (path: string) => path, source: sourceOf(buggy, lab) };
+    console.log(`${failureParagraphs(shown.failure, shown.title, options).join('\n\n')}\n`);
+    const page = join(tmpdir(), 'distributed-systems-labs-demo.html');
+    const code = { folder: buggy, files: readStudentFiles(buggy, lab).files };
+    writePicturePage(page, pageOf(lab, shown.id, shown.failure, { replay: '', code }));
+
+    const reference = await check('The reference solution', join(privateFolder(lab), 'solution'));
+    console.log(`See the bug in your browser:  ${page}`);
+    return reference.points === FULL_POINTS ? 0 : 1;
+  } finally {
+    rmSync(buggy, { recursive: true, force: true });
+  }
+}

@@ -1,0 +1,126 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { requireListed } from '../../authoring/handout/listed-labs.ts';
+import type { Tree } from '../../course/assignment-manifest.ts';
+import { type Lab, readLab } from '../../course/catalogue.ts';
+import type { DatedCourse } from '../../course/policy/course.ts';
+import { counted, plainText } from '../../plain-text.ts';
+import { findAccounts } from '../../platforms/github/accounts.ts';
+import { Refused } from '../../platforms/github/api.ts';
+import { currentTargets } from '../../platforms/github/current-targets.ts';
+import { followRenames } from '../../platforms/github/locate.ts';
+import {
+  chooseOrganization,
+  connect,
+  type OrganizationOptions,
+  rememberOrganization,
+} from '../../platforms/github/organization.ts';
+import { preflight } from '../../platforms/github/preflight.ts';
+import { createRepository, updateRepository } from '../../platforms/github/repositories.ts';
+import { openBook, readBook } from '../../term/gradebook/book.ts';
+import { storeCollected } from '../../term/gradebook/collected.ts';
+import { privateFolderAt } from '../../term/gradebook/location.ts';
+import { UsageError } from '../../usage-error.ts';
+
+interface RepositoriesOptions extends OrganizationOptions {
+  readonly what: 'create' | 'update';
+  readonly labs: readonly number[];
+  readonly dryRun: boolean;
+  readonly private?: string | undefined;
+}
+
+/**
+ * `npm run repositories`: creates or updates the repositories of all students or groups. `makeTree` makes the files of the assignment
+ * repository for some labs. Returns the exit code: 1 if something is left to do.
+ */
+export async function repositoriesCommand(
+  course: DatedCourse,
+  options: RepositoriesOptions,
+  makeTree: (labs: readonly Lab[]) => Promise<Tree>,
+  variables?: Readonly<Record<string, string | undefined>>,
+): Promise<number> {
+  const { what, labs, dryRun: isDryRun } = options;
+  requireListed(labs);
+  const access = connect(variables);
+  const folder = privateFolderAt(options.private);
+  const organization = chooseOrganization(folder, options);
+  const { organization: org } = organization;
+  const ids = labs.map((number) => `lab${number}`);
+  const book = readBook(folder, course);
+  const existing = await access.github.repositories(org);
+  const trees = new Map<string, Promise<Tree>>();
+  const treeOf = (of: readonly string[]) => {
+    const tree = trees.get(of.join()) ?? makeTree(of.map((id) => readLab(Number(id.slice(3)))));
+    trees.set(of.join(), tree);
+    return tree;
+  };
+  const accounts = await findAccounts(access.github, book);
+  const students = new Set(accounts.map(({ login, renamedTo }) => renamedTo?.toLowerCase() ?? login));
+  const checked = what === 'create' ? await preflight(access.github, org, [...students]) : undefined;
+  const printed = new Set<string>();
+  const printOnce = (notes: readonly string[] = []): void => {
+    for (const note of notes) {
+      if (!printed.has(note)) console.log(plainText(note));
+      printed.add(note);
+    }
+  };
+  printOnce(checked?.notes);
+  // With the ids, later commands recognize a login that changes before the first collection.
+  if (!isDryRun)
+    storeCollected(folder, { accounts, searches: followRenames(book.collected.searches, existing) });
+  const targets = await currentTargets(
+    access.github,
+    organization,
+    existing,
+    openBook(folder, course),
+    accounts,
+    ids,
+  );
+  // An assignment that can't be handed out must not leave an empty repository behind.
+  if (what === 'create' && !isDryRun)
+    for (const target of targets) if (!existing.has(target.name.toLowerCase())) await treeOf(target.labs);
+  rememberOrganization(folder, organization, existing.values());
+  const date = `${new Date().toISOString().slice(0, 19)}Z`;
+  const scratch = mkdtempSync(join(tmpdir(), 'lab-repositories-'));
+  const job = {
+    ...access,
+    org,
+    isDryRun,
+    existing,
+    treeOf,
+    date,
+    scratch,
+    students,
+    hasRulesets: checked?.hasRulesets,
+    filled: [],
+  };
+  const run = { create: createRepository, update: updateRepository }[what];
+  let [changedCount, problemCount] = [0, 0];
+  try {
+    for (const target of targets) {
+      let outcome: Awaited<ReturnType<typeof run>>;
+      try {
+        outcome = await run(job, target);
+      } catch (error) {
+        // Continue with the others. Repeating the command does only what is left.
+        if (error instanceof UsageError && !(error instanceof Refused)) throw error;
+        outcome = { changes: [], problems: [error instanceof Error ? error.message : String(error)] };
+      }
+      const { changes, problems, notes } = outcome;
+      printOnce(notes);
+      if (changes.length > 0) console.log(`${target.name}: ${changes.join(', ')}`);
+      for (const problem of problems) console.log(`${target.name}: needs attention: ${plainText(problem)}`);
+      changedCount += changes.length > 0 ? 1 : 0;
+      problemCount += problems.length > 0 ? 1 : 0;
+    }
+  } finally {
+    rmSync(scratch, { recursive: true, force: true });
+  }
+  if (existing.size === 0) rememberOrganization(folder, organization, job.filled);
+  const attention = problemCount === 0 ? '' : `; ${problemCount} need attention`;
+  console.log(
+    `${org}: ${counted(targets.length, 'repository', 'repositories')}, ${changedCount} ${isDryRun ? 'would change' : 'changed'}${attention}`,
+  );
+  return problemCount === 0 ? 0 : 1;
+}

@@ -1,0 +1,108 @@
+import { existsSync, mkdtempSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { deleteFolder } from 'harness/files';
+import {
+  builtFile,
+  bundleSubmission,
+  CLUSTER_COMMANDS,
+  type ClusterJob,
+  ClusterRecording,
+  Measurement,
+} from 'harness/runtime';
+import * as z from 'zod';
+import type { Lab } from '../../course/catalogue.ts';
+import { commandLine } from '../../course/command-line.ts';
+import { writePicturePage } from '../../feedback/viewer/failure-page/write.ts';
+import { renderLoadPage } from '../../feedback/viewer/load/load-page.tsx';
+import { messageLabels, messagesIn } from '../../feedback/viewer/message-labels.ts';
+import { readJson } from '../../files/json.ts';
+import { writeFile } from '../../files/write.ts';
+import { counted, plainText } from '../../plain-text.ts';
+import { readWithNotices } from '../../submissions/student-files.ts';
+import { UsageError } from '../../usage-error.ts';
+
+/**
+ * `npm run labN -- --cluster`: runs the nodes of a submission as separate processes with real TCP, timers and
+ * files, controlled by commands on standard input. Returns exit code 1 if a node threw or broke a rule.
+ * Throws `UsageError`.
+ */
+export async function runAsCluster(
+  lab: Lab,
+  folder: string,
+  { nodes, load }: { readonly nodes?: number | undefined; readonly load: boolean },
+): Promise<number> {
+  const { manifest, cluster } = lab;
+  if (cluster === undefined) throw new UsageError(`${manifest.id} can't run as a cluster.`);
+  const bundle = await bundleSubmission(readWithNotices(folder, lab).files, manifest.exports);
+  const [problem] = bundle.problems;
+  if (problem !== undefined) {
+    throw new UsageError(
+      `${problem.path}:${problem.line} ${plainText(problem.message)}\nFix it first:  ${commandLine(manifest.id, '--check')}`,
+    );
+  }
+  const home = mkdtempSync(join(tmpdir(), 'lab-cluster-'));
+  const job: ClusterJob = {
+    submission: bundle.code,
+    map: bundle.map,
+    exports: manifest.exports,
+    definition: cluster,
+    ...(nodes === undefined ? {} : { nodes }),
+    folder: home,
+    output: join('.lab', `${load ? 'load' : 'cluster'}-${manifest.id}.json`),
+    load,
+  };
+  if (process.stdin.isTTY && !load) console.log(`${CLUSTER_COMMANDS}\n`);
+  try {
+    const exitCode = await coordinate(job);
+    if (!load) writeRunPage(lab, job.output);
+    else if (exitCode === 0) writeLoadPage(lab, job.output);
+    return exitCode;
+  } finally {
+    deleteFolder(home);
+  }
+}
+
+function writeRunPage({ manifest }: Lab, file: string): void {
+  if (!existsSync(file)) return;
+  const { trace, firstViolation } = readJson(file, ClusterRecording, { limit: 'result' });
+  const page = file.replace(/json$/, 'html');
+  writePicturePage(page, {
+    lab: `${manifest.id.replace('lab', 'Lab ')}: ${manifest.title}`,
+    check: '--cluster',
+    title: `${counted(trace.length, 'step')} of ${counted(trace.nodes.length, 'process', 'processes')}`,
+    message: '',
+    hint: '',
+    places: [],
+    replay: '',
+    counterexample: [],
+    wrong: firstViolation,
+    trace,
+    labels: messageLabels(manifest, messagesIn(trace)),
+  });
+  console.log(`Picture for your browser: ${page}`);
+}
+
+function writeLoadPage({ manifest }: Lab, file: string): void {
+  const measurements = readJson(file, z.array(Measurement));
+  const page = file.replace(/json$/, 'html');
+  const title = `${manifest.id.replace('lab', 'Lab ')}: throughput and latency`;
+  writeFile(page, renderLoadPage(title, measurements));
+  console.log(`\nPlots for your browser: ${page}`);
+}
+
+/** The coordinator takes over the terminal, so it gets its job on another descriptor. */
+async function coordinate(job: ClusterJob): Promise<number> {
+  // Both processes receive Ctrl+C. Wait for the coordinator, which stops the nodes first.
+  const wait = () => {};
+  process.on('SIGINT', wait);
+  const result = await execa(process.execPath, [builtFile('cluster.mjs')], {
+    stdio: ['inherit', 'inherit', 'inherit', Buffer.from(`${JSON.stringify(job)}\n`)],
+    cleanup: false,
+    reject: false,
+  });
+  process.off('SIGINT', wait);
+  if (result.exitCode === undefined && !result.isTerminated) throw result;
+  return result.exitCode ?? 1;
+}

@@ -1,0 +1,51 @@
+import { relative } from 'node:path';
+import { modesOf } from 'harness/runtime';
+import { type Lab, skeletonFolder } from '../../course/catalogue.ts';
+import { commandLine } from '../../course/command-line.ts';
+import type { Course } from '../../course/policy/course.ts';
+import { formatDeadline } from '../../feedback/terminal/score-text.ts';
+import { latenessNow } from '../../judging/lateness-now.ts';
+import { type Paper, paragraph, row, table } from '../../paper.ts';
+
+/** The output of `npm run labN` without options: parts with points, the deadline if it is known, and the commands. */
+export function describeLab(lab: Lab, course: Course, paper: Paper): string {
+  const { manifest } = lab;
+  const where = relative(process.cwd(), skeletonFolder(lab));
+  const parts = manifest.parts.map((part) => {
+    const checks = lab.expected.filter((check) => check.part === part.id);
+    const points = checks.reduce((sum, check) => sum + check.points, 0);
+    const bonus = part.bonus === true ? ' (bonus, not counted)' : '';
+    return row(paper, `  ${part.title}${bonus}`, `${points} points`, '    ');
+  });
+  const hidden = lab.staff
+    ? []
+    : [row(paper, '  Hidden checks, run when your work is graded', `${lab.hiddenPoints} points`, '    ')];
+  const commands = [
+    ...(manifest.example === undefined
+      ? []
+      : [['--example', 'see a correct run, before you write any code']]),
+    ['--check', 'check your code'],
+    ['--check --watch', 'check again after each change'],
+    ['--replay CHECK', 'repeat a failure'],
+    ...(modesOf(manifest).includes('simulated') ? [['--explore', 'step through runs of your code']] : []),
+    ...(lab.cluster === undefined ? [] : [['--cluster', 'run your nodes as real processes']]),
+    ...Object.keys(manifest.servers ?? {})
+      .slice(0, 1)
+      .map((name) => [`--serve ${name} 8080`, 'run your server']),
+    ['--test', 'run your own tests (*.test.ts)'],
+    ['--help', 'all options'],
+  ].map(([options, what = '']) => [`  ${commandLine(manifest.id, options)}`, paper.colour.dim(what)]);
+  const deadline = formatDeadline(latenessNow(course, manifest.id));
+  return [
+    paper.colour.bold(`${manifest.id.replace('lab', 'Lab ')}: ${manifest.title}`),
+    paragraph(paper, `Your files: ${where}\nHandout:    labs/${manifest.folder}/README.md`, '  '),
+    '',
+    paper.colour.bold('Parts'),
+    ...parts,
+    ...hidden,
+    '',
+    ...(deadline === '' ? [] : [paragraph(paper, deadline, ''), '']),
+    paper.colour.bold('Commands'),
+    table(commands),
+  ].join('\n');
+}

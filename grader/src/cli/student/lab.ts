@@ -1,0 +1,297 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { createServer } from 'node:net';
+import { join, resolve } from 'node:path';
+import { readOriginals, type Trace } from 'harness/runtime';
+import type { ArgumentsCamelCase, InferredOptionTypes } from 'yargs';
+import * as z from 'zod';
+import { builtPart } from '../../course/built-labs.ts';
+import { type Lab, labNumbers, privateFolder, readLab, skeletonFolder } from '../../course/catalogue.ts';
+import { commandLine } from '../../course/command-line.ts';
+import { readCourseHere } from '../../course/course-here.ts';
+import type { Course } from '../../course/policy/course.ts';
+import { formatResult, FORMATS as RESULT_FORMATS } from '../../feedback/formats/index.ts';
+import { formatPrints, withoutOutput } from '../../feedback/terminal/prints.ts';
+import { ProgressLine } from '../../feedback/terminal/progress.ts';
+import { sheet } from '../../feedback/terminal/sheet.ts';
+import { drawFailures } from '../../feedback/viewer/draw-failures.ts';
+import { formatRun, FORMATS as RUN_FORMATS } from '../../feedback/viewer/export/export.ts';
+import { messageLabels, messagesIn } from '../../feedback/viewer/message-labels.ts';
+import { type CheckOptions, judgeSubmission } from '../../judging/judging.ts';
+import { readOwnLab } from '../../judging/own-lab.ts';
+import { wasJudged } from '../../judging/result/final.ts';
+import { type SavedFailure, SavedFailures } from '../../judging/result/saved-failures.ts';
+import type { Result } from '../../judging/result/schema.ts';
+import { paperOf } from '../../paper.ts';
+import { UsageError } from '../../usage-error.ts';
+import { type Command, command, flag, integer, text } from '../parsing/command.ts';
+import { quote, separator } from '../parsing/shell-text.ts';
+import { runAsCluster } from './cluster.ts';
+import { describeLab } from './describe.ts';
+import { showExample } from './example.ts';
+import { serve } from './serve.ts';
+import { formatContextOf } from './surroundings.ts';
+import { atEachChange, type Check, watchChecks } from './watch.ts';
+
+const CHECK = ['check'];
+const CHECK_OR_REPLAY = ['check', 'replay'];
+const CHECK_OR_EXPLORE = ['check', 'explore'];
+const CHECK_OR_TEST = ['check', 'test'];
+const OPTIONS = {
+  example: flag('Show a correct run in the browser, before you write any code'),
+  check: flag('Check your code and show your points'),
+  watch: { ...flag('start again whenever a file changes'), needs: CHECK_OR_EXPLORE },
+  only: {
+    ...text('use only checks with a word that starts with this text, or a stage, such as stage2'),
+    ...{ mayBeEmpty: true as const, needs: [...CHECK_OR_EXPLORE, 'test'] },
+  },
+  runs: {
+    ...integer('runs', 1, 'also run the random checks with this many new seeds (no points)'),
+    needs: CHECK,
+  },
+  verbose: { ...flag('list all checks, and explain all failures'), needs: CHECK_OR_TEST },
+  seed: {
+    ...integer('seed', 0, 'use this seed for the random checks (unofficial result)'),
+    needs: CHECK_OR_TEST,
+  },
+  deep: { ...flag('search longer for violations, which can take minutes (unofficial result)'), needs: CHECK },
+  debug: { ...flag('wait for a debugger (unofficial result)'), needs: CHECK_OR_REPLAY },
+  json: { ...flag('print the result as JSON'), needs: CHECK_OR_REPLAY },
+  format: {
+    type: 'string',
+    choices: RESULT_FORMATS,
+    describe: 'print the result in one of these formats',
+    needs: CHECK_OR_REPLAY,
+  },
+  replay: text('Repeat the saved failure of this check'),
+  export: {
+    type: 'string',
+    choices: [...RUN_FORMATS, 'test'],
+    describe: 'print the run in one of these formats',
+    needs: ['replay'],
+  },
+  explore: flag('Step through a run in the browser'),
+  from: { ...text('start at the end of the saved failure of this check'), needs: ['explore'] },
+  cluster: flag('Run your nodes as real processes, which you can kill and restart'),
+  nodes: { ...integer('nodes', 1, 'the number of nodes'), needs: ['cluster'] },
+  load: { ...flag('measure throughput and latency'), needs: ['cluster'] },
+  serve: { type: 'string', array: true, describe: 'Run one of your servers on a port, such as http 8080' },
+  test: flag('Run your own tests (*.test.ts)'),
+  impl: text('Use the files in this folder instead of your folder in skeletons/'),
+  solution: flag('Staff: use the reference solution'),
+} as const;
+/** Only one of these can be given. */
+const MODES = ['example', 'check', 'replay', 'explore', 'cluster', 'serve', 'test'] as const;
+
+type LabOptions = ArgumentsCamelCase<InferredOptionTypes<typeof OPTIONS>> & {
+  /** The folder with the group's own version of the lab that this one builds on; '' is its folder in skeletons/. */
+  readonly own: string | undefined;
+};
+
+export function labCommands(): Command[] {
+  return labNumbers().map((number) =>
+    command({
+      name: `lab${number}`,
+      purpose: 'Describes the lab. With options: checks your code, repeats a failure, or runs your nodes.',
+      example: '--check --watch',
+      shouldRecoverOptions: true,
+      options: () => {
+        const earlier = readLab(number).manifest.builtOn?.lab;
+        if (earlier === undefined) return OPTIONS;
+        const own = {
+          ...text(`use your own ${earlier}, from skeletons/ or from this folder`),
+          ...{ mayBeEmpty: true as const, needs: CHECK_OR_REPLAY },
+        };
+        return { ...OPTIONS, [`own-${earlier}`]: own };
+      },
+      run: (args) => {
+        // Compiling a schema takes longer than parsing the few values of a check with it.
+        z.config({ jitless: true });
+        const lab = readLab(number);
+        // Otherwise, broken labels would be reported only once a check fails.
+        builtPart(lab.manifest.folder, 'labels');
+        const own: unknown = { ...args }[`own-${lab.manifest.builtOn?.lab}`];
+        return labCommand(lab, readCourseHere(), {
+          ...args,
+          own: typeof own === 'string' ? own : undefined,
+          // The task of the editor passes an empty text by default.
+          only: args.only === '' ? undefined : args.only,
+        });
+      },
+    }),
+  );
+}
+
+/** The default port of the Node inspector. */
+const DEBUG_PORT = 9229;
+const WAITING =
+  'Waiting for a debugger (VS Code: "Debug: Attach to Node Process"; Chrome: chrome://inspect). Set a breakpoint, then continue.';
+
+/** Returns the exit code. */
+async function labCommand(lab: Lab, course: Course, options: LabOptions): Promise<number> {
+  const [mode, other] = MODES.filter((name) => options[name] !== undefined && options[name] !== false);
+  if (other !== undefined) throw new UsageError(`--${mode} and --${other} exclude each other.`);
+  const folder = submissionFolder(lab, options);
+  if (mode === 'example') return showExample(lab);
+  if (mode === 'test') {
+    const { runOwnTests } = await import('../../feedback/own-tests/run-tests.ts');
+    const command = commandFor(lab, options, '--test');
+    return runOwnTests(lab, course, { ...options, folder, command, source: sourceOf(folder, lab) });
+  }
+  if (mode === 'cluster') return runAsCluster(lab, folder, options);
+  if (mode === 'serve') return serve(lab, folder, options.serve ?? []);
+  if (mode === 'explore') return explore(lab, course, folder, options);
+  if (options.replay !== undefined && options.export !== undefined) {
+    const saved = await findShrunk(lab, course, folder, { ...options, replay: options.replay });
+    process.stdout.write(
+      options.export === 'test'
+        ? (await import('../../feedback/own-tests/export-test.ts')).exportTest(lab, saved)
+        : formatRun(saved, options.export),
+    );
+    return 0;
+  }
+  if (mode === undefined) {
+    if (options.solution) throw new UsageError('--solution requires another option, such as --check.');
+    console.log(describeLab(lab, course, paperOf(process.stdout)));
+    return 0;
+  }
+  const check = checkOf(lab, course, folder, options);
+  if (!options.watch) return exitCode(await checkOnce(check, options));
+  if (formatOf(options) !== undefined || options.debug)
+    return atEachChange(folder, () => checkOnce(check, options));
+  return watchChecks(lab, { folder, deep: options.deep }, check);
+}
+
+async function explore(lab: Lab, course: Course, folder: string, options: LabOptions): Promise<number> {
+  const { only, watch, from } = options;
+  const { serveStepper } = await import('../../feedback/viewer/stepper/command.ts');
+  return serveStepper(lab, {
+    ...{ folder, only, watch },
+    from:
+      from === undefined ? undefined : await findShrunk(lab, course, folder, { ...options, replay: from }),
+    again: (file) => `${commandFor(lab, options, '--explore')} --from ${quote(file)}`,
+  });
+}
+
+function submissionFolder(lab: Lab, options: LabOptions): string {
+  if (!options.solution) return options.impl === undefined ? skeletonFolder(lab) : resolve(options.impl);
+  if (options.impl !== undefined) throw new UsageError('--solution and --impl exclude each other.');
+  if (!existsSync(join(privateFolder(lab), 'solution')))
+    throw new UsageError('--solution is for staff. This repository has no solutions.');
+  return join(privateFolder(lab), 'solution');
+}
+
+/** 0: passed, 1: not passed, 2: could not be graded. Without hidden checks, 0 means that all public checks passed. */
+export function exitCode(result: Result): number {
+  if (!wasJudged(result)) return 2;
+  if (result.limit !== undefined) return 1;
+  const complete = result.scope === 'all' && result.only === undefined;
+  return (complete ? result.outlook === 'passed' : result.points === result.of && !result.provisional)
+    ? 0
+    : 1;
+}
+
+/** Reads a saved failure. If `--check` only listed it, a replay shrinks it first, as long as the code still fails. */
+async function findShrunk(
+  lab: Lab,
+  course: Course,
+  folder: string,
+  options: LabOptions & { readonly replay: string },
+): Promise<SavedFailure> {
+  const memory = new SavedFailures(lab.manifest.id);
+  if (memory.find(options.replay).failure.run?.isUnshrunk)
+    await checkOf(lab, course, folder, options)({ skipsSuspects: true }, () => {});
+  return memory.find(options.replay);
+}
+
+function formatOf({ json, format }: LabOptions): LabOptions['format'] {
+  return json ? 'json' : format;
+}
+
+async function checkOnce(check: Check, options: LabOptions): Promise<Result> {
+  const paper = paperOf(process.stdout);
+  const progress = formatOf(options) === undefined ? new ProgressLine(process.stdout, paper) : undefined;
+  if (options.debug && progress !== undefined) console.log(WAITING);
+  const { result, view } = await check({}, (step) => progress?.take(step));
+  progress?.clear();
+  const text = view(paper);
+  process.stdout.write(text === '' ? '' : `${text}\n`);
+  return result;
+}
+
+function checkOf(lab: Lab, course: Course, folder: string, options: LabOptions): Check {
+  return async (round, onProgress) => {
+    const inspect = options.debug ? { inspect: `127.0.0.1:${await debugPort()}` } : {};
+    const saved = new SavedFailures(lab.manifest.id);
+    const own =
+      options.own === undefined
+        ? undefined
+        : await readOwnLab(lab, folder, options.own === '' ? undefined : resolve(options.own));
+    const memory = !options.debug;
+    const seed = options.seed === undefined ? '' : ` --seed ${options.seed}`;
+    const again = (check: string, isSaved = true, name = check) =>
+      isSaved && memory
+        ? commandFor(lab, options, `--replay ${name}`)
+        : `${commandFor(lab, options, '--check')} --only ${check}${seed}`;
+    const draw: CheckOptions['draw'] = (result, judged, memory) =>
+      drawFailures(lab, result, judged, memory, again, folder);
+    const replay = options.replay === undefined ? undefined : saved.find(options.replay);
+    const showsPrints = (replay ?? options.only) !== undefined && !options.watch;
+    const judging = { ...options, showsPrints, draw, ...inspect, replay, folder, memory, own };
+    const format = formatOf(options);
+    const shrinksOnlyNext = format === undefined && memory && !options.verbose && !options.deep;
+    const start = performance.now();
+    const result = await judgeSubmission(lab, course, { ...judging, ...round, shrinksOnlyNext }, onProgress);
+    if (format !== undefined)
+      return { result, view: () => formatResult(result, format, formatContextOf(folder)) };
+    const shown = {
+      again,
+      source: sourceOf(folder, lab),
+      labels: (trace: Trace) => messageLabels(lab.manifest, messagesIn(trace)),
+      example: lab.manifest.example && commandLine(lab.manifest.id, '--example'),
+      hasOtherRuns: options.deep === true || (options.seed ?? lab.manifest.seed) !== lab.manifest.seed,
+      verbose: options.verbose || options.replay !== undefined,
+      ms: performance.now() - start,
+      ...(memory ? { picture: (check: string) => saved.pictureOf(check) } : {}),
+    };
+    if (showsPrints)
+      return {
+        result,
+        view: (paper) =>
+          formatPrints(result.checks, paper) + sheet(withoutOutput(result), { ...shown, paper }),
+      };
+    return { result, view: (paper, maxHeight) => sheet(result, { ...shown, paper, maxHeight }) };
+  };
+}
+
+/** Reads the student's files, to show the code of failures. */
+export function sourceOf(folder: string, lab: Lab): (path: string) => string | undefined {
+  return (path) => {
+    const original = readOriginals(lab.manifest).find((given) => given.path === path);
+    if (original !== undefined) return original.text;
+    const file = join(folder, path);
+    return existsSync(file) ? readFileSync(file, 'utf8') : undefined;
+  };
+}
+
+/** The default inspector port if it is free, otherwise 0, so that Node picks a port and prints it. */
+function debugPort(): Promise<number> {
+  return new Promise((done) => {
+    const server = createServer();
+    server.once('error', () => done(0));
+    server.listen(DEBUG_PORT, '127.0.0.1', () => server.close(() => done(DEBUG_PORT)));
+  });
+}
+
+/** A command like the current one, without options for other seeds or single checks. */
+function commandFor(lab: Lab, options: LabOptions, mode: string): string {
+  const impl = options.solution
+    ? ' --solution'
+    : options.impl === undefined
+      ? ''
+      : ` --impl ${quote(options.impl)}`;
+  const own =
+    options.own === undefined
+      ? ''
+      : ` --own-${lab.manifest.builtOn?.lab}${options.own && ` ${quote(options.own)}`}`;
+  return commandLine(lab.manifest.id, `${mode}${impl}${own}`, separator());
+}

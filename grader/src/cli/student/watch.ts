@@ -1,0 +1,109 @@
+import { statSync, watch } from 'node:fs';
+import { setTimeout } from 'node:timers/promises';
+import type { Outcome } from 'harness/runtime';
+import type { Lab } from '../../course/catalogue.ts';
+import { ProgressCount } from '../../feedback/terminal/progress.ts';
+import { type View, WatchScreen } from '../../feedback/terminal/watch-screen.ts';
+import { reportOutcome } from '../../judging/explain.ts';
+import { prepareJudges } from '../../judging/judges.ts';
+import type { JudgingOptions } from '../../judging/options.ts';
+import { nextFailure, positionOf, simplestFirst } from '../../judging/points/next-failure.ts';
+import type { Progress } from '../../judging/progress-gate.ts';
+import { formatFailure } from '../../judging/result/failure-text.ts';
+import { nameOfWrongStep, type SavedFailure, SavedFailures } from '../../judging/result/saved-failures.ts';
+import type { Result } from '../../judging/result/schema.ts';
+import { firstLines, type Paper, paragraph } from '../../paper.ts';
+import { plainText } from '../../plain-text.ts';
+import { UsageError } from '../../usage-error.ts';
+
+export type Check = (
+  options: Pick<JudgingOptions, 'first' | 'signal' | 'skipsSuspects'>,
+  onProgress: (progress: Progress) => void,
+) => Promise<{ readonly result: Result; readonly view: View }>;
+
+export const WAITING_FOR_CHANGE = 'Waiting for a change. Press Ctrl+C to stop.';
+/** Editors write a file in several steps. */
+const SETTLE_MS = 100;
+
+/** Calls `run` now and after each change in the folder, until interrupted. Its signal is aborted at the next change. */
+export async function atEachChange(
+  folder: string,
+  run: (changed: AbortSignal) => Promise<unknown>,
+): Promise<never> {
+  if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() !== true)
+    throw new UsageError(`Can't watch ${folder}: there is no such folder.`);
+  for (;;) {
+    const change = new AbortController();
+    const changed = new Promise((done) => change.signal.addEventListener('abort', done));
+    // A new watcher also sees the files that an editor has replaced.
+    const watcher = watch(folder, { recursive: true }, (_event, name) => {
+      if (name === null || /\.(ts|md)$/.test(name)) change.abort();
+    });
+    try {
+      await run(change.signal);
+      await changed;
+    } catch (error) {
+      if (!change.signal.aborted) throw error;
+    } finally {
+      watcher.close();
+    }
+    await setTimeout(SETTLE_MS);
+  }
+}
+
+/** Shows the sheet after each change, and before it the verdict on the last failure. A change stops the running checks. */
+export function watchChecks(
+  lab: Lab,
+  options: Pick<JudgingOptions, 'folder' | 'deep'>,
+  check: Check,
+): Promise<never> {
+  const screen = new WatchScreen(process.stdout);
+  let last = lastFailure(lab);
+  return atEachChange(options.folder, async (signal) => {
+    const first = last;
+    const count = new ProgressCount();
+    screen.show(() => '');
+    const { result, view } = await check({ first, signal }, (progress) => {
+      if (progress.type === 'repeated' && first !== undefined)
+        screen.show((paper, height) => firstLines(formatVerdict(first, progress.outcome, paper), height));
+      screen.showProgress(`Checking  ${count.take(progress)}`);
+    });
+    last = lastFailure(lab, nextFailure(result)?.name ?? (first && nameOf(first)));
+    screen.show(view, WAITING_FOR_CHANGE);
+    // One process loads while the student edits. The next round uses or stops it.
+    prepareJudges(lab, lab.expected.slice(0, 1), options);
+  });
+}
+
+function nameOf({ check, wrongStep }: SavedFailure): string {
+  return wrongStep === undefined ? check : nameOfWrongStep(wrongStep);
+}
+
+/** The saved failure with this name, otherwise the simplest one of the first stage. */
+function lastFailure({ manifest, expected }: Lab, name?: string): SavedFailure | undefined {
+  const saved = new SavedFailures(manifest.id).read(expected.map(({ id }) => id));
+  const positions = new Map(expected.map((check) => [check.id, positionOf(check, manifest)]));
+  const position = ({ check }: SavedFailure): number => positions.get(check) ?? 0;
+  return (
+    saved.find((one) => nameOf(one) === name) ??
+    saved.toSorted((a, b) => position(a) - position(b) || simplestFirst(a.failure, b.failure))[0]
+  );
+}
+
+/** One run that passes doesn't show that a bug is fixed, so this speaks only of the run. */
+export function formatVerdict(saved: SavedFailure, outcome: Outcome, paper: Paper): string {
+  const { colour } = paper;
+  const { verdict, failure: own, wrongSteps = [] } = reportOutcome(outcome);
+  const failure =
+    own ??
+    wrongSteps.find(({ requirement }) => saved.wrongStep !== undefined && requirement === saved.wrongStep);
+  const line = (mark: string, text: string): string =>
+    paragraph(paper, `${mark} ${colour.bold(nameOf(saved))}  ${text}`, '  ', '');
+  // A file with an error has no exports.
+  if (verdict === 'inconclusive' || failure?.kind === 'missing-export')
+    return line(colour.yellow('?'), "The last failure couldn't be repeated.");
+  if (failure === undefined) return line(colour.green('✓'), 'The run that failed passes now.');
+  const wrong = failure.guarantee === undefined ? failure.run?.firstViolation : undefined;
+  const text = wrong === undefined ? formatFailure(failure) : plainText(`Node ${wrong.node} ${wrong.text}.`);
+  return `${line(colour.red('✗'), 'still fails')}\n${paragraph(paper, text, '  ')}`;
+}

@@ -1,0 +1,132 @@
+import { wasJudged } from '../../judging/result/final.ts';
+import { gravestChecks } from '../../judging/result/same-cause.ts';
+import type { CheckResult, Result } from '../../judging/result/schema.ts';
+import { plainText } from '../../plain-text.ts';
+import { annotatedPlace, checksInScope, formatDetails, wrongStepsOf } from './check-text.ts';
+import { countedChecks } from './counted-checks.ts';
+
+/** GitHub shows at most 10 annotations of each kind for a step. */
+const MAX_PER_KIND = 10;
+
+interface Annotation {
+  readonly kind: 'error' | 'warning' | 'notice';
+  /** Lost points. The most valuable annotations are shown. */
+  readonly weight: number;
+  readonly title: string;
+  readonly text: string;
+  readonly file?: string;
+  readonly line?: number;
+  readonly column?: number;
+}
+
+/**
+ * Formats failures as workflow commands, which GitHub shows next to the student's code. `folderOf` returns
+ * the folder of a lab, relative to the repository. The total of `scored` is reported to GitHub Classroom.
+ */
+export function annotations(
+  results: readonly Result[],
+  folderOf: (result: Result) => string,
+  scored: readonly Result[] = [],
+): string[] {
+  const all = [
+    ...scoreNotices(scored),
+    ...results.flatMap((result) => toAnnotations(result, folderOf(result))),
+  ];
+  return (['error', 'warning', 'notice'] as const).flatMap((kind) =>
+    all
+      .filter((one) => one.kind === kind)
+      .sort((a, b) => b.weight - a.weight)
+      .slice(0, MAX_PER_KIND)
+      .map(formatCommand),
+  );
+}
+
+/** Classroom parses these titles and texts. They outweigh all other notices, so that the limit never drops them. */
+function scoreNotices(results: readonly Result[]): Annotation[] {
+  const checks = results.flatMap(countedChecks);
+  const totalPoints = checks.reduce((sum, { earned }) => sum + earned, 0);
+  const maxPoints = checks.reduce((sum, { points }) => sum + points, 0);
+  if (maxPoints === 0) return [];
+  const notice = { kind: 'notice', weight: Number.MAX_SAFE_INTEGER } as const;
+  return [
+    { ...notice, title: 'Autograding complete', text: `Points ${totalPoints}/${maxPoints}` },
+    { ...notice, title: 'Autograding report', text: JSON.stringify({ totalPoints, maxPoints }) },
+  ];
+}
+
+function toAnnotations(result: Result, folder: string): Annotation[] {
+  const at = (path: string) => (path === '' ? {} : { file: `${folder}/${path}` });
+  const problems = result.problems.map(
+    ({ path, line, column, message, instead }): Annotation => ({
+      kind: 'error',
+      weight: result.of,
+      title: `${result.lab.id}: fix this first`,
+      text: plainText(`${message}${instead === undefined ? '' : `\n${instead}`}`),
+      ...at(path),
+      ...(line > 0 ? { line, column } : {}),
+    }),
+  );
+  if (!wasJudged(result)) return problems;
+  const checks = checksInScope(result).filter(
+    ({ verdict, failure }) => verdict !== 'pass' && failure?.kind !== 'blocked',
+  );
+  const unwritten = checks.filter(({ failure }) => failure?.kind === 'not-implemented');
+  const failed = checks.filter((check) => !unwritten.includes(check));
+  return [
+    ...problems,
+    ...failed.map((check): Annotation => {
+      const place = annotatedPlace(check);
+      return {
+        kind: check.verdict === 'fail' ? 'error' : 'warning',
+        weight: gravestChecks(result).includes(check.id) ? result.of : check.points - check.earned,
+        title: `${check.title} (${check.earned} of ${check.points} points)`,
+        text: formatDetails(check, result),
+        ...(place === undefined ? {} : { ...at(place.path), line: place.line, column: place.column }),
+      };
+    }),
+    ...wrongStepsOf(result).map(
+      ({ title, points, details, place }): Annotation => ({
+        ...{ kind: 'warning', weight: points, title, text: details },
+        ...(place === undefined ? {} : { ...at(place.path), line: place.line, column: place.column }),
+      }),
+    ),
+    ...unwrittenAnnotations(unwritten, at),
+  ];
+}
+
+/** Groups checks by the function that is not implemented yet. */
+function unwrittenAnnotations(
+  checks: readonly CheckResult[],
+  at: (path: string) => { readonly file?: string },
+): Annotation[] {
+  const messages = [...new Set(checks.map(({ failure }) => failure?.message ?? ''))];
+  return messages.map((message): Annotation => {
+    const own = checks.filter(({ failure }) => failure?.message === message);
+    const [first] = own;
+    const place = first === undefined ? undefined : annotatedPlace(first);
+    const weight = own.reduce((sum, { points }) => sum + points, 0);
+    return {
+      kind: 'notice',
+      weight,
+      title: 'To do',
+      text: `${plainText(message)}. It is worth ${weight} points.`,
+      ...(place === undefined ? {} : { ...at(place.path), line: place.line, column: place.column }),
+    };
+  });
+}
+
+function formatCommand({ kind, title, text, file, line, column }: Annotation): string {
+  const properties = Object.entries({ file, line, col: column, title })
+    .flatMap(([key, value]) => (value === undefined ? [] : [`${key}=${escapeProperty(String(value))}`]))
+    .join(',');
+  return `::${kind} ${properties}::${escapeMessage(text)}`;
+}
+
+/** Escapes line ends, after which another command could begin. */
+function escapeMessage(text: string): string {
+  return text.replace(/%/g, '%25').replace(/\r/g, '%0D').replace(/\n/g, '%0A');
+}
+
+function escapeProperty(text: string): string {
+  return escapeMessage(plainText(text)).replace(/:/g, '%3A').replace(/,/g, '%2C');
+}

@@ -1,0 +1,117 @@
+import { wasJudged } from '../../judging/result/final.ts';
+import { causesOf, gravestChecks } from '../../judging/result/same-cause.ts';
+import type { CheckResult, Result } from '../../judging/result/schema.ts';
+import { formatDeadline, formatForfeit, formatScore } from '../terminal/score-text.ts';
+import { checksInScope, formatDetails, formatProblems, wrongStepsOf } from './check-text.ts';
+import { escapeInline, formatCodeBlock } from './markdown-text.ts';
+
+/** GitHub shows no summary at all above 1,024 KiB for a step. This leaves room for the output of others. */
+export const MAX_BYTES = 1_000_000;
+
+interface MarkdownOptions {
+  /** Details of more failures are omitted. */
+  readonly maxBytes?: number;
+  /** For a page with its own title and score. It also states the limit, which staff may have lifted. */
+  readonly hasTitle?: boolean;
+  /** Markdown to add after the details of a failed check. `others` failed for the same cause. */
+  readonly after?: (check: CheckResult, others: readonly CheckResult[]) => string;
+}
+
+/**
+ * Formats results as a step summary: points by part, outlook, days late, and the smallest counterexample of
+ * each cause of failures. The most valuable failures come first, up to `maxBytes` of UTF-8.
+ */
+export function markdown(
+  results: readonly Result[],
+  { maxBytes = MAX_BYTES, hasTitle = false, after = () => '' }: MarkdownOptions = {},
+): string {
+  const headers = results.map((result) => formatHeader(result, hasTitle));
+  const details = results
+    .flatMap((result) => {
+      const open = checksInScope(result)
+        .filter(({ verdict }) => verdict !== 'pass' && verdict !== 'not-run')
+        .filter(({ failure }) => failure?.kind !== 'not-implemented' && failure?.kind !== 'blocked');
+      const gravest = gravestChecks(result);
+      const causes = causesOf(open, gravest);
+      const isExplained = new Set(causes.flatMap(({ others }) => others));
+      const failures = open
+        .filter((check) => !isExplained.has(check))
+        .map((check) => {
+          const others = causes.find((cause) => cause.check.id === check.id)?.others ?? [];
+          const titles = others.map(({ title }) => escapeInline(title)).join('; ');
+          const same = others.length === 0 ? '' : `\n\nSame cause: ${titles}`;
+          return {
+            isHidden: check.hidden,
+            rank: gravest.toReversed().indexOf(check.id),
+            lost: [check, ...others].reduce((sum, { points, earned }) => sum + points - earned, 0),
+            text: `${formatCheck(check, hasTitle ? { ...result, limit: undefined } : result)}${same}${after(check, others)}`,
+          };
+        });
+      const wrongSteps = wrongStepsOf(result).map(({ title, points, details }) => ({
+        ...{ isHidden: false, rank: -1, lost: points },
+        text: `### ${escapeInline(title)}\n\n${formatCodeBlock(details)}`,
+      }));
+      return [...failures, ...wrongSteps];
+    })
+    .sort((a, b) => Number(a.isHidden) - Number(b.isHidden) || b.rank - a.rank || b.lost - a.lost)
+    .map(({ text, isHidden }, i, all) =>
+      isHidden && all[i - 1]?.isHidden !== true ? `### Hidden checks\n\n${text}` : text,
+    );
+  const kept: string[] = [];
+  let room = maxBytes - Buffer.byteLength(headers.join('\n')) - 200;
+  for (const text of details) {
+    const size = Buffer.byteLength(text) + 2;
+    if (size > room) break;
+    room -= size;
+    kept.push(text);
+  }
+  const omittedCount = details.length - kept.length;
+  const more =
+    omittedCount > 0
+      ? [`… and ${omittedCount} more failures. Run \`--check\` on your machine to see all.`]
+      : [];
+  return `${[...headers, ...kept, ...more].join('\n\n')}\n`;
+}
+
+function formatHeader(result: Result, hasTitle: boolean): string {
+  const unwritten = [
+    ...new Set(
+      result.checks.flatMap(({ failure }) => (failure?.kind === 'not-implemented' ? [failure.message] : [])),
+    ),
+  ];
+  const deadline = formatDeadline(result);
+  const title = `${result.lab.id.replace('lab', 'Lab ')}: ${result.lab.title}`;
+  return [
+    ...(hasTitle ? [] : [`## ${escapeInline(title)}`, '', `**${escapeInline(formatScore(result))}**`]),
+    ...result.parts.map(formatForfeit).flatMap((text) => (text === '' ? [] : ['', escapeInline(text)])),
+    ...(deadline === '' ? [] : ['', escapeInline(deadline)]),
+    ...result.unofficial.flatMap((why) => ['', `Unofficial result: ${escapeInline(why)}.`]),
+    ...result.flags.flatMap((flag) => ['', `Note: ${escapeInline(flag)}`]),
+    ...(result.problems.length > 0
+      ? ['', 'Fix this first:', '', formatCodeBlock(formatProblems(result).join('\n'))]
+      : []),
+    ...(wasJudged(result)
+      ? [
+          '',
+          '| part | points | of |',
+          '| --- | ---: | ---: |',
+          ...result.parts
+            .filter(({ of }) => of > 0)
+            .map((part) => `| ${escapeInline(part.title)} | ${part.points} | ${part.of} |`),
+        ]
+      : []),
+    ...(unwritten.length > 0
+      ? ['', 'To do:', '', ...unwritten.map((message) => `- ${escapeInline(message)}`)]
+      : []),
+  ].join('\n');
+}
+
+function formatCheck(check: CheckResult, result: Result): string {
+  const symbol = check.verdict === 'fail' ? '✗' : '?';
+  const title = `${symbol} ${escapeInline(check.title)} (${check.earned} of ${check.points})`;
+  const details = formatDetails(check, result);
+  // Students see only a hint.
+  return check.hidden
+    ? `- ${title}: ${escapeInline(details)}`
+    : `### ${title}\n\n${formatCodeBlock(details)}`;
+}

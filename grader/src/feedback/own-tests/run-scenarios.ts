@@ -1,0 +1,109 @@
+import { join, relative } from 'node:path';
+import type { Outcome } from 'harness/runtime';
+import type { Lab } from '../../course/catalogue.ts';
+import type { Course } from '../../course/policy/course.ts';
+import { judgeSubmission } from '../../judging/judging.ts';
+import { SavedFailures } from '../../judging/result/saved-failures.ts';
+import type { CheckResult } from '../../judging/result/schema.ts';
+import { labelled, paperOf, paragraph } from '../../paper.ts';
+import { plainText } from '../../plain-text.ts';
+import { UsageError } from '../../usage-error.ts';
+import { type FailureOptions, failureParagraphs } from '../terminal/failure-block.ts';
+import { formatPrints } from '../terminal/prints.ts';
+import { problemBlocks } from '../terminal/problem-block.ts';
+import { drawFailures } from '../viewer/draw-failures.ts';
+import { messageLabels, messagesIn } from '../viewer/message-labels.ts';
+import type { ScenarioFile } from './scenario-file.ts';
+
+export interface TestOptions extends Pick<FailureOptions, 'source' | 'verbose'> {
+  readonly folder: string;
+  readonly only?: string | undefined;
+  readonly seed?: number | undefined;
+  /** The command that runs the tests. */
+  readonly command: string;
+}
+
+/** Runs the scenarios `ids` as if they were checks of the lab, and prints the results. Returns whether all of them passed. */
+export async function runScenarios(
+  lab: Lab,
+  course: Course,
+  files: readonly ScenarioFile[],
+  ids: readonly string[],
+  options: TestOptions,
+): Promise<boolean> {
+  const { folder, seed, only, command } = options;
+  const extended = withScenarios(lab, files);
+  const outcomes: Outcome[] = [];
+  const result = await judgeSubmission(
+    extended,
+    course,
+    { folder, seed, ids, showsPrints: only !== undefined },
+    (progress) => {
+      if (progress.type === 'ended') outcomes.push(progress.outcome);
+    },
+  );
+  const memory = new SavedFailures(lab.manifest.id);
+  const again = (id: string): string =>
+    `${command} --only ${id}${seed === undefined ? '' : ` --seed ${seed}`}`;
+  for (const id of ids) memory.forget(id);
+  drawFailures(extended, result, { outcomes }, memory, again, folder);
+
+  const paper = paperOf(process.stdout);
+  const view: FailureOptions = {
+    ...options,
+    paper,
+    pathOf: (path) => plainText(relative(process.cwd(), join(folder, path))),
+    labels: (trace) => messageLabels(lab.manifest, messagesIn(trace)),
+  };
+  const explain = ({ id, title, failure, reason }: CheckResult): readonly string[] => {
+    const brief = (text: string): readonly string[] => [paragraph(paper, plainText(text), '  ')];
+    if (failure === undefined) return brief(`No verdict: ${reason}.`);
+    if (failure.kind === 'blocked' || failure.kind === 'not-implemented') return brief(failure.message);
+    const file = files.find(({ scenarios }) => scenarios.some((one) => one.id === id));
+    if (failure.kind === 'check' && file !== undefined) return brief(file.formatError(failure.message));
+    const labels = [
+      ...(failure.requirements ?? []).map((one) => labelled(paper, 'Handout', `${one.id} ${one.text}`)),
+      labelled(paper, 'Picture', memory.pictureOf(id)),
+      labelled(paper, 'Again', again(id)),
+    ];
+    return [...failureParagraphs(failure, title, view), labels.join('\n')];
+  };
+  const checks = result.checks.filter(({ id }) => ids.includes(id));
+  const passed = checks.filter(({ verdict }) => verdict === 'pass');
+  const failed = checks.filter(({ verdict }) => verdict !== 'pass');
+  const blocks = [
+    ...problemBlocks(result.problems, view),
+    passed.map(({ title }) => `${paper.colour.green('✓')} ${plainText(title)}`).join('\n'),
+    ...failed.flatMap((check) => [
+      `${paper.colour.red('✗')} ${paper.colour.bold(plainText(check.title))}`,
+      ...explain(check),
+    ]),
+    `Scenarios: ${passed.length} passed, ${failed.length} failed.`,
+  ];
+  console.log(
+    formatPrints(only === undefined ? failed : checks, paper) +
+      blocks.filter((block) => block !== '').join('\n\n'),
+  );
+  return failed.length === 0;
+}
+
+/** The lab's checks stay, as evidence for finding a faulty line. Stages and guarantees of the manifest only matter for points. */
+function withScenarios(lab: Lab, files: readonly ScenarioFile[]): Lab {
+  const { stages: _, ...manifest } = lab.manifest;
+  const expected = [...lab.expected];
+  for (const { name, scenarios } of files) {
+    for (const scenario of scenarios) {
+      const error = (text: string): UsageError =>
+        new UsageError(plainText(`${name}: the scenario "${scenario.title}" ${text}.`));
+      if (expected.some(({ id }) => id === scenario.id))
+        throw error('has the title of another one. Rename it');
+      if (!manifest.parts.some(({ id }) => id === scenario.part))
+        throw error(`is not for ${manifest.id}. Move it to the folder of its lab`);
+      const unknown = scenario.requires.find((one) => !lab.requirements.some(({ id }) => id === one));
+      if (unknown !== undefined) throw error(`requires ${unknown}, which is not in the handout`);
+      expected.push(scenario);
+    }
+  }
+  const checks = [...lab.checks, ...files.map(({ name, code }) => ({ name, code, hidden: false }))];
+  return { ...lab, manifest: { ...manifest, guarantees: [] }, expected, checks };
+}

@@ -1,0 +1,100 @@
+import { readFileSync } from 'node:fs';
+import { createRequire, SourceMap } from 'node:module';
+import { dirname, join, relative, resolve } from 'node:path';
+import { type BuildFailure, build, type Plugin } from 'esbuild';
+import { builtFile, courseRoot } from 'harness/runtime';
+import type { ExpectedCheck } from '../../course/catalogue.ts';
+import { plainText } from '../../plain-text.ts';
+import { UsageError } from '../../usage-error.ts';
+
+/** A student's file of scenarios, bundled like a check file. */
+export interface ScenarioFile {
+  readonly name: string;
+  readonly code: string;
+  readonly scenarios: readonly ExpectedCheck[];
+  /** Formats the stack of an error that the test itself threw: its place in the file, and its message. */
+  formatError(stack: string): string;
+}
+
+/** In a folder of `--impl`, such a path leads nowhere, so it is resolved in the course. */
+const LABS = /^(?:\.\.\/)+labs\//;
+/** On one line, which the source map allows for. */
+const CONSOLE =
+  "const console = new Proxy({}, { get: (_, name) => require('harness/author').consoleOfRun()[name] });";
+
+/** Whether a test file imports the simulator. All others are for Vitest. */
+export function hasScenarios(path: string): boolean {
+  return /^(?:import(?! type)\b.*|\s*\}) from ['"](?:(?:\.\.\/)+labs\/|harness\/author)/m.test(
+    readFileSync(path, 'utf8'),
+  );
+}
+
+/** Bundles and loads a file. Throws `UsageError` if it has an error. */
+export async function readScenarioFile(path: string): Promise<ScenarioFile> {
+  const name = relative(process.cwd(), path);
+  const { code, map } = await bundle(path);
+  const formatError = (stack: string): string => {
+    const lines = stack
+      .split(`${name}:`)
+      .slice(1)
+      .flatMap((rest) => {
+        const [line = 0, column = 0] = rest.split(':', 2).map((number) => Number.parseInt(number, 10));
+        const at = map.findEntry(line - 1, column - 1);
+        const isInTest =
+          'originalSource' in at && resolve(dirname(path), decodeURI(at.originalSource)) === path;
+        return isInTest ? [at.originalLine + 1] : [];
+      });
+    return plainText(`${[name, ...lines.slice(0, 1)].join(':')}: ${stack.split('\n')[0]}`);
+  };
+  const { declaredIn }: { declaredIn(file: object): readonly ExpectedCheck[] } = createRequire(
+    import.meta.url,
+  )(builtFile('describe-checks.cjs'));
+  let scenarios: readonly ExpectedCheck[];
+  try {
+    scenarios = declaredIn({ name, code });
+  } catch (error) {
+    throw new UsageError(formatError((error instanceof Error && error.stack) || String(error)));
+  }
+  if (scenarios.length === 0)
+    throw new UsageError(`${name} has no tests. Add one with scenario('title', () => { … }).`);
+  return { name, code, scenarios, formatError };
+}
+
+async function bundle(path: string): Promise<{ readonly code: string; readonly map: SourceMap }> {
+  const { outputFiles } = await build({
+    ...{ entryPoints: [path], outfile: `${path}.cjs`, bundle: true, write: false },
+    ...{ external: ['harness/author'], plugins: [imports], banner: { js: CONSOLE } },
+    absWorkingDir: process.cwd(),
+    preserveSymlinks: true,
+    format: 'cjs',
+    platform: 'node',
+    target: 'node20.19',
+    sourcemap: 'external',
+    logLevel: 'silent',
+  }).catch((error: Partial<BuildFailure>) => {
+    const [first] = error.errors ?? [];
+    if (first === undefined) throw error;
+    const { location, text } = first;
+    throw new UsageError(plainText(`${location ? `${location.file}:${location.line}` : path}: ${text}`));
+  });
+  const textOf = (ending: string): string =>
+    outputFiles.find((file) => file.path.endsWith(ending))?.text ?? '';
+  return { code: textOf('.cjs'), map: new SourceMap(JSON.parse(textOf('.map'))) };
+}
+
+const imports: Plugin = {
+  name: 'imports-of-scenarios',
+  setup(builder) {
+    builder.onResolve({ filter: LABS }, ({ path, kind }) =>
+      builder.resolve(path.replace(LABS, './'), { kind, resolveDir: join(courseRoot(), 'labs') }),
+    );
+    builder.onResolve({ filter: /^harness\/student$/ }, () => ({ path: builtFile('student.js') }));
+    builder.onResolve({ filter: /^vitest$/ }, () => ({
+      errors: [
+        {
+          text: "A file that uses the simulator can't import vitest. Use `scenario` and `expect` of the lab's testing.ts, and move other tests to another file.",
+        },
+      ],
+    }));
+  },
+};

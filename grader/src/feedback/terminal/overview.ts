@@ -1,0 +1,118 @@
+/** The top of a sheet: how far a student is. */
+import type { CheckResult, Result } from '../../judging/result/schema.ts';
+import { type Paper, paragraph, row, table, truncated } from '../../paper.ts';
+import { counted } from '../../plain-text.ts';
+
+const MARKS = { pass: '✓', fail: '✗', inconclusive: '?', 'not-run': '·' } as const;
+
+export function isInScope({ verdict }: CheckResult): boolean {
+  return verdict !== 'not-run';
+}
+
+export function colouredMark({ colour }: Paper, verdict: CheckResult['verdict']): string {
+  const colours = {
+    pass: colour.green,
+    fail: colour.red,
+    inconclusive: colour.yellow,
+    'not-run': colour.dim,
+  };
+  return colours[verdict](MARKS[verdict]);
+}
+
+/** Whether all checks passed; `not-run` if nothing was written yet. */
+export function verdictOf(checks: readonly CheckResult[]): CheckResult['verdict'] {
+  if (checks.every(({ verdict }) => verdict === 'pass')) return 'pass';
+  if (checks.every(({ failure }) => failure?.kind === 'not-implemented')) return 'not-run';
+  return checks.some(({ verdict }) => verdict === 'fail') ? 'fail' : 'inconclusive';
+}
+
+interface Stage {
+  readonly title: string;
+  readonly points: number;
+  readonly of: number;
+  readonly checks: readonly CheckResult[];
+}
+
+/** The stages, and then the parts with checks that belong to none. */
+function stagesOf({ stages = [], parts, checks: all }: Result): readonly Stage[] {
+  const checks = all.filter(isInScope);
+  const bonus = new Set(parts.filter((part) => part.bonus).map(({ id }) => id));
+  const staged = checks.filter(
+    ({ stage, part }) => !bonus.has(part) && stages.some(({ id }) => id === stage),
+  );
+  const others = parts.map((part) => ({
+    ...part,
+    title: part.bonus ? `${part.title} (bonus)` : part.title,
+    checks: checks.filter((check) => check.part === part.id && !staged.includes(check)),
+  }));
+  return [
+    ...stages.map((stage, i) => ({
+      ...stage,
+      title: `${i + 1}. ${stage.title}`,
+      checks: staged.filter((check) => check.stage === stage.id),
+    })),
+    ...others.filter((part) => stages.length === 0 || part.checks.length > 0),
+  ];
+}
+
+/** A mark for each stage, and the first unfinished one. */
+export function stageLine(result: Result, paper: Paper): string {
+  const stages = stagesOf(result).filter(({ checks }) => checks.length > 0);
+  const marks = stages.map(({ checks }) => colouredMark(paper, verdictOf(checks))).join(' ');
+  const next = stages.find(({ checks, points, of }) => points < of || verdictOf(checks) !== 'pass');
+  return truncated(paper, `  ${marks}${next ? `  ${next.title}: ${next.points} of ${next.of}` : ''}`);
+}
+
+export function stageList(result: Result, paper: Paper): string {
+  const forfeited = new Set(result.parts.filter((part) => part.forfeited).map(({ id }) => id));
+  const rows = stagesOf(result).map(({ checks, ...stage }) => {
+    const passedCount = checks.filter(({ verdict }) => verdict === 'pass').length;
+    const verdict = verdictOf(checks);
+    const note = {
+      pass: stage.points < stage.of ? 'deduction' : '',
+      'not-run': 'to do',
+      fail: `${passedCount} of ${counted(checks.length, 'check')}`,
+      inconclusive: `${passedCount} of ${counted(checks.length, 'check')}`,
+    }[verdict];
+    const points = `${String(stage.points).padStart(2)} of ${String(stage.of).padStart(2)}`;
+    const isForfeited = checks.length > 0 && checks.every(({ part }) => forfeited.has(part));
+    return [
+      `  ${colouredMark(paper, verdict)} ${stage.title}`,
+      points,
+      paper.colour.dim(isForfeited ? 'unsafe' : note),
+    ];
+  });
+  // Narrow terminals have no room for the number of checks.
+  const texts = [table(rows), table(rows.map((cells) => cells.slice(0, 2)))];
+  const fitting = texts.find((text) => text.split('\n').every((line) => truncated(paper, line) === line));
+  return fitting ?? rows.map(([title, points]) => `${title}\n    ${points}`).join('\n');
+}
+
+export function checkList(result: Result, paper: Paper): string {
+  const inScope = result.checks.filter(isInScope);
+  // A single failure is explained below.
+  if (inScope.length === 1 && inScope[0]?.failure !== undefined) return '';
+  return result.parts
+    .flatMap((part) => {
+      const checks = result.checks.filter((check) => check.part === part.id && isInScope(check));
+      if (checks.length === 0) return [];
+      return [
+        [
+          row(paper, paper.colour.bold(part.title), `${part.points} of ${part.of}`, ''),
+          ...checks.map((check) => {
+            const head = checkRow(paper, check, `${check.earned} of ${check.points}`);
+            return check.note === undefined
+              ? head
+              : `${head}\n${paragraph(paper, paper.colour.dim(check.note), '    ')}`;
+          }),
+        ].join('\n'),
+      ];
+    })
+    .join('\n\n');
+}
+
+export function checkRow(paper: Paper, check: CheckResult, right: string): string {
+  const hidden = check.hidden ? paper.colour.dim(' (hidden)') : '';
+  const title = `${paper.colour.bold(check.id)}  ${check.title}${hidden}`;
+  return row(paper, `${colouredMark(paper, check.verdict)} ${title}`, right, '  ');
+}

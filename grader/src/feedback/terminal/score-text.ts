@@ -1,0 +1,112 @@
+import { Temporal } from 'temporal-polyfill';
+import { FULL_POINTS } from '../../course/catalogue.ts';
+import { lateNotice } from '../../course/policy/late-text.ts';
+import { markText } from '../../course/policy/pass-mark.ts';
+import { isUnwritten } from '../../judging/points/limit.ts';
+import type { Deduction, Result } from '../../judging/result/schema.ts';
+import { counted, plainText } from '../../plain-text.ts';
+
+type Score = Pick<
+  Result,
+  | 'points'
+  | 'pointsBeforeLimit'
+  | 'limit'
+  | 'of'
+  | 'outlook'
+  | 'passAbove'
+  | 'passAt'
+  | 'needsApproval'
+  | 'hiddenNotRun'
+> &
+  Partial<Pick<Result, 'checks'>>;
+
+/** Such as `91 points, limited to 60 until this is fixed: …`; '' if there is no limit to tell about. */
+export function formatLimit({
+  limit,
+  points,
+  of,
+  pointsBeforeLimit = points,
+  hiddenNotRun,
+  checks = [],
+}: Score): string {
+  if (limit === undefined) return '';
+  const until = `limited to ${limit.points} until this is fixed: ${plainText(limit.text)}`;
+  if (pointsBeforeLimit > points) return `${pointsBeforeLimit} points, ${until}`;
+  // Students who are far from passing know that they have code to write.
+  const isToDo = checks.some((check) => check.id === limit.check && isUnwritten(check));
+  if (isToDo && points + hiddenNotRun <= limit.points) return '';
+  return `${points} of ${of} points. The score is ${until}`;
+}
+
+/** Why an optional part earns nothing; '' if it isn't forfeited. */
+export function formatForfeit({ title, forfeited }: Result['parts'][number]): string {
+  return forfeited === undefined
+    ? ''
+    : sentence(`The part "${title}" earns no points until this is fixed: ${plainText(forfeited.text)}`);
+}
+
+export function formatDeduction({ requirement, points }: Deduction): string {
+  return `Requirement ${plainText(requirement)} costs ${counted(points, 'point')} in total.`;
+}
+
+/** What runs that don't count found out about guarantees. */
+export function formatSearches({ extra, checks }: Pick<Result, 'extra' | 'checks'>): string[] {
+  const { searched = [], failures = [], unfinished = 0 } = extra ?? {};
+  const isPassed = (id: string): boolean =>
+    checks.some((check) => check.id === id && check.verdict === 'pass');
+  const notes = searched.map((id) => {
+    if (failures.some((one) => one.id === id))
+      return `Not fixed: the saved run of ${id} passes, but another run fails.`;
+    return unfinished > 0
+      ? `The saved run of ${id} passes, but a longer search may be unfinished.`
+      : `Probably fixed: the saved run of ${id} passes, and a longer search found nothing.`;
+  });
+  const isBroken = failures.some(({ id, failure }) => failure.guarantee !== undefined && isPassed(id));
+  return isBroken
+    ? [
+        ...notes,
+        'A guarantee broke in an extra run that is not scored. In grading, a secret seed may find it too.',
+      ]
+    : notes;
+}
+
+export function sentence(text: string): string {
+  return /[.…]$/.test(text) ? text : `${text}.`;
+}
+
+/** The points, and whether they are enough to pass. */
+export function formatScore(result: Score): string {
+  const { points, of, outlook, hiddenNotRun } = result;
+  const mark = markText(result);
+  const needed = `You need ${mark} of ${FULL_POINTS} to pass.`;
+  const limit = formatLimit(result);
+  if (limit !== '')
+    return `${sentence(limit)} ${needed}${hiddenNotRun === 0 ? '' : " Hidden checks don't lift the limit."}`;
+  const score = `${points} of ${of} points`;
+  const hidden = hiddenNotRun === 0 ? '' : ` Hidden checks are worth ${hiddenNotRun} more.`;
+  if (result.needsApproval && (outlook === 'passed' || outlook === 'certain'))
+    return `${score}: enough to pass (${mark}), if an assistant approves the lab.${hidden}`;
+  if (outlook === 'passed') return `${score}: passed (${mark}).`;
+  if (outlook === 'certain') return `${score}: enough to pass (${mark}).${hidden}`;
+  return `${score}. ${needed}${hidden}`;
+}
+
+/** When the lab is due, or how late a submission would be now; '' if the deadline is not known. */
+export function formatDeadline({ lateness }: Pick<Result, 'lateness'>): string {
+  if (lateness === undefined) return '';
+  const { deadline, timeZone, at, days, closedSince, rule } = lateness;
+  const [date = '', time] = deadline.split('T');
+  const due = `${date} ${time} ${timeZone}`;
+  if (closedSince !== undefined) {
+    const lastDay = closedSince.replace('T', ' ');
+    return `Submissions closed on ${lastDay} (due ${due}). Extensions still apply.`;
+  }
+  if (days > 0)
+    return [
+      `Submitting now would be ${counted(days, 'day')} late (due ${due}).`,
+      ...(rule ? lateNotice(rule) : []),
+    ].join(' ');
+  const today = Temporal.Instant.from(at).toZonedDateTimeISO(timeZone).toPlainDate();
+  const left = today.until(date).days;
+  return `Due ${left > 1 ? `in ${left} days` : left === 1 ? 'tomorrow' : 'today'} (${due}).`;
+}

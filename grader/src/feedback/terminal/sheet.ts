@@ -1,0 +1,311 @@
+import { join, relative } from 'node:path';
+import { isUnwritten } from '../../judging/points/limit.ts';
+import { failuresInOrder, nextFailure } from '../../judging/points/next-failure.ts';
+import { wasJudged } from '../../judging/result/final.ts';
+import type { CheckResult, Result } from '../../judging/result/schema.ts';
+import { firstLines, heightOf, labelled, type Paper, paragraph, row, table, truncated } from '../../paper.ts';
+import { counted, plainText } from '../../plain-text.ts';
+import { codeHintsOf, hintOf, requirementOf } from './advice.ts';
+import { type FailureOptions, failureParagraphs } from './failure-block.ts';
+import { type Finding, findingsOf, lost, newFailures } from './findings.ts';
+import { checkList, checkRow, colouredMark, isInScope, stageLine, stageList, verdictOf } from './overview.ts';
+import { problemBlocks } from './problem-block.ts';
+import {
+  formatDeadline,
+  formatDeduction,
+  formatForfeit,
+  formatLimit,
+  formatScore,
+  formatSearches,
+  sentence,
+} from './score-text.ts';
+
+/** Options that depend on where a sheet is shown. */
+interface SheetOptions extends Pick<FailureOptions, 'paper' | 'source' | 'labels' | 'verbose'> {
+  /** Returns the command that repeats a check. `isSaved`: its failure was saved, by default with its id as `name`. */
+  readonly again?: (check: string, isSaved: boolean, name?: string) => string;
+  /** Returns the path of the page for a check's failure. */
+  readonly picture?: (check: string) => string;
+  /** The command that shows a correct run, for students who haven't started. */
+  readonly example?: string | undefined;
+  /** Whether the checks tried other runs than a plain `--check`. */
+  readonly hasOtherRuns?: boolean;
+  /** How long the checks took. */
+  readonly ms?: number;
+  /** Explain several causes, because the reader can't ask for the next one. */
+  readonly isReport?: boolean;
+  /** Leave out details until the sheet has at most so many lines. */
+  readonly maxHeight?: number | undefined;
+}
+
+/** How much room a sheet takes. */
+interface Layout {
+  /** The code of the explained failure ends within so many lines, empty ones included. */
+  readonly height: number;
+  readonly maxSteps: number;
+  /** No empty lines, one line for the stages, and one for all other causes. */
+  readonly isCompact?: boolean;
+  /** Without notes, prints and the picture. */
+  readonly isBare?: boolean;
+}
+
+const FULL: Layout = { height: 40, maxSteps: 8 };
+/** What a low terminal gives up, in this order. */
+const SHORTER: readonly Layout[] = [
+  ...[8, 4, 2, 0].map((maxSteps) => ({ ...FULL, maxSteps, isCompact: true })),
+  ...Array.from({ length: FULL.height / 2 }, (_, i) => ({
+    height: FULL.height - 2 * i,
+    maxSteps: 0,
+    isCompact: true,
+    isBare: true,
+  })),
+];
+const MAX_IN_REPORT = 6;
+const MAX_NAMED = 3;
+const MAX_TO_DO = 4;
+const MIN_OUTPUT_LINES = 2;
+
+/**
+ * Formats a result for students: a line for each stage, the failure to fix next with the student's code, a line for each other
+ * cause, and the score. Lists all checks with `verbose`, and if only some were chosen.
+ */
+export function sheet(result: Result, options: SheetOptions): string {
+  const { maxHeight = Number.POSITIVE_INFINITY } = options;
+  let blocks: readonly string[] = [];
+  for (const layout of [FULL, ...SHORTER]) {
+    blocks = blocksOf(result, options, layout).filter((block) => block !== '');
+    const text = blocks.join(layout.isCompact ? '\n' : '\n\n');
+    if (heightOf(text) <= maxHeight) return text;
+  }
+  const score = firstLines(blocks.at(-1) ?? '', Math.ceil(maxHeight / 2));
+  return `${firstLines(blocks.slice(0, -1).join('\n'), maxHeight - heightOf(score))}\n${score}`.trim();
+}
+
+function blocksOf(result: Result, options: SheetOptions, layout: Layout): readonly string[] {
+  const { paper, ms, verbose, isReport } = options;
+  const title = paper.colour.bold(`${result.lab.id.replace('lab', 'Lab ')}: ${result.lab.title}`);
+  const header = row(paper, title, ms === undefined ? '' : `${(ms / 1000).toFixed(1)} s`, '');
+  const problems = problemBlocks(result.problems, {
+    paper,
+    verbose: verbose || isReport,
+    pathOf: (path) => pathOf(result, path),
+  });
+  if (!wasJudged(result)) {
+    const advice = `Not checked yet: fix ${result.problems.length === 1 ? 'this problem' : 'these problems'} first.`;
+    return [header, ...problems, [advice, ...notices(result), ...unofficial(result)].join('\n')];
+  }
+  const blocked = result.checks.filter(({ failure }) => failure?.kind === 'blocked');
+  const top = [
+    header,
+    overviewOf(result, options, layout),
+    ...problems,
+    groupLine(paper, blocked, 'blocked by the errors above'),
+  ].filter((block) => block !== '');
+  const findings = findingsOf(result, nextFailure(result)?.name, paper);
+  const explained = findings.slice(0, explainedCount(result, options));
+  const height = verbose || isReport ? layout.height : layout.height - heightOf(top.join('\n\n')) - 1;
+  const open = result.checks.filter(
+    ({ verdict, failure }) => !failure && (verdict === 'fail' || verdict === 'inconclusive'),
+  );
+  const isBrief = !verbose && !isReport && explained.length > 0;
+  return [
+    ...top,
+    ...explained.flatMap((finding) => findingBlocks(finding, result, options, { ...layout, height })),
+    layout.isBare && explained.length > 0 ? '' : toDo(result, options),
+    findingList(findings.slice(explained.length), options, layout),
+    ...(isBrief
+      ? [groupLine(paper, open, 'without details')]
+      : open.map((check) => unexplained(check, options))),
+    formatNewSeeds(result),
+    closing(result, options, layout, explained),
+  ];
+}
+
+function overviewOf(result: Result, { paper, verbose }: SheetOptions, { isCompact }: Layout): string {
+  if (isCompact) return stageLine(result, paper);
+  if (!verbose && result.only === undefined) return stageList(result, paper);
+  const list = checkList(result, paper);
+  const hidesCode = !verbose && nextFailure(result) !== undefined && heightOf(list) > FULL.height / 3;
+  return hidesCode ? stageLine(result, paper) : list;
+}
+
+/** The functions that have no body yet, in the order of the checks. */
+function toDo(result: Result, { paper, example }: SheetOptions): string {
+  const unwritten = new Map<string, readonly string[]>();
+  for (const { failure } of result.checks) {
+    if (failure?.kind !== 'not-implemented') continue;
+    const { message, place } = failure;
+    unwritten.set(
+      message,
+      place === undefined ? [plainText(message)] : [place.fn, `${pathOf(result, place.path)}:${place.line}`],
+    );
+  }
+  if (unwritten.size === 0) return '';
+  const more = unwritten.size - MAX_TO_DO;
+  const lines = [
+    table([...unwritten.values()].slice(0, MAX_TO_DO)),
+    ...(more > 0 ? [`and ${counted(more, 'other')}`] : []),
+  ];
+  const isUntouched = example !== undefined && verdictOf(result.checks.filter(isInScope)) === 'not-run';
+  return [
+    labelled(paper, 'To do', lines.join('\n')),
+    ...(isUntouched ? [labelled(paper, 'Example', example)] : []),
+  ].join('\n');
+}
+
+function explainedCount(result: Result, { verbose, isReport }: SheetOptions): number {
+  if (verbose) return Number.POSITIVE_INFINITY;
+  if (isReport) return MAX_IN_REPORT;
+  const hasOnlyUnscored = result.problems.length + failuresInOrder(result).length === 0;
+  return nextFailure(result) !== undefined || hasOnlyUnscored ? 1 : 0;
+}
+
+/** The other findings, with a line each. */
+function findingList(
+  findings: readonly Finding[],
+  { paper, again, picture }: SheetOptions,
+  { isCompact }: Layout,
+): string {
+  const [first] = findings;
+  if (first === undefined) return '';
+  if (isCompact)
+    return truncated(
+      paper,
+      `${colouredMark(paper, 'fail')} ${counted(findings.length, 'other cause')}: ${findings.map(({ name }) => name).join(', ')}`,
+    );
+  const lines = findings.map(({ head, cost, checks }) => {
+    const right = checks.length > 1 ? `${counted(checks.length, 'check')}  ${lost(checks)}`.trimEnd() : cost;
+    return row(paper, truncated({ ...paper, width: paper.width - right.length - 2 }, head), right, '  ');
+  });
+  // Only saved failures have a picture.
+  const one = again && picture ? `, or --replay ${first.name} for one of them` : '';
+  return [...lines, paper.colour.dim(paragraph(paper, `Use --verbose for the details${one}.`, '  '))].join(
+    '\n',
+  );
+}
+
+function groupLine(paper: Paper, checks: readonly CheckResult[], why: string): string {
+  if (checks.length === 0) return '';
+  const ids =
+    checks.length > MAX_NAMED ? counted(checks.length, 'check') : checks.map(({ id }) => id).join(', ');
+  return row(
+    paper,
+    `${colouredMark(paper, verdictOf(checks))} ${paper.colour.bold(ids)}  ${why}`,
+    lost(checks),
+    '  ',
+  );
+}
+
+/** Explains a finding. Its code ends within `height` lines. */
+function findingBlocks(
+  { name, check, failure, head, cost, checks }: Finding,
+  result: Result,
+  options: SheetOptions,
+  { maxSteps, height, isBare }: Layout,
+): readonly string[] {
+  const { paper, picture, again, source } = options;
+  const title = row(paper, head, cost, '  ');
+  if (failure === undefined) return [title];
+  const hints = codeHintsOf(failure, result.hints ?? [], source);
+  const labels: Readonly<Record<string, string | false | undefined>> = {
+    Printed: !isBare && shortened(check.output, MIN_OUTPUT_LINES + maxSteps),
+    Handout: requirementOf(failure),
+    // A slip in the code comes with its own fix.
+    Hint: hints.length === 0 && hintOf(failure, check.hint),
+    Picture: !isBare && picture?.(name),
+    Again: again?.(check.id, true, name),
+  };
+  return [
+    title,
+    ...failureParagraphs(failure, check.title, {
+      ...{ ...options, hints, maxSteps },
+      height: height - heightOf(title) - 1,
+      pathOf: (path) => pathOf(result, path),
+    }),
+    Object.entries(labels)
+      .flatMap(([label, text]) => (text ? [labelled(paper, label, text)] : []))
+      .join('\n'),
+    isBare ? '' : groupLine(paper, checks.slice(1), 'same cause'),
+  ];
+}
+
+/** A check without a verdict, or a hidden one of which students see only the title and the hint. */
+function unexplained(check: CheckResult, { paper, again }: SheetOptions): string {
+  const isHidden = check.hidden && check.verdict === 'fail';
+  const command = isHidden ? undefined : again?.(check.id, false);
+  return [
+    checkRow(paper, check, lost([check])),
+    ...(isHidden ? [] : [paragraph(paper, `No verdict: ${plainText(check.reason ?? 'not run')}.`, '  ')]),
+    ...(check.hint === '' ? [] : [labelled(paper, 'Hint', check.hint)]),
+    ...(command === undefined ? [] : [labelled(paper, 'Again', command)]),
+  ].join('\n');
+}
+
+/** The last prints are closest to the failure. */
+function shortened(output: string, maxLines: number): string {
+  const lines = plainText(output.trimEnd()).split('\n');
+  if (lines.length <= maxLines) return lines.join('\n');
+  return [
+    `… ${counted(lines.length - maxLines, 'earlier line')}; --replay shows all`,
+    ...lines.slice(-maxLines),
+  ].join('\n');
+}
+
+function formatNewSeeds(result: Result): string {
+  const { extra } = result;
+  if (extra === undefined || extra.seeds === 0) return '';
+  const unfinished = extra.unfinished > 0 ? `, ${counted(extra.unfinished, 'check')} unfinished` : '';
+  return `${counted(extra.seeds, 'new seed')}, for no points: ${counted(newFailures(result).length, 'new failure')}${unfinished}.`;
+}
+
+function notices({ flags }: Result): readonly string[] {
+  return flags.map((flag) => `Note: ${plainText(flag)}`);
+}
+
+function unofficial({ unofficial }: Result): readonly string[] {
+  return unofficial.length === 0 ? [] : [`Unofficial result: ${unofficial.join('; ')}.`];
+}
+
+function closing(
+  result: Result,
+  { paper, hasOtherRuns, again }: SheetOptions,
+  { isBare }: Layout,
+  explained: readonly Finding[],
+): string {
+  const { colour } = paper;
+  const isPartial = result.only !== undefined;
+  const limit = formatLimit(result);
+  const partial = limit === '' ? `${result.points} of ${result.of} points of these checks.` : sentence(limit);
+  const score = isPartial ? partial : formatScore(result);
+  const isShared = (id: string): boolean =>
+    result.checks.some(
+      ({ verdict, chargedFor, earned }) => verdict === 'fail' && earned > 0 && chargedFor?.includes(id),
+    );
+  const notes = [
+    ...(result.deductions ?? []).filter(({ requirement }) => isShared(requirement)).map(formatDeduction),
+    ...result.parts.map(formatForfeit).filter((text) => text !== ''),
+    ...formatSearches(result),
+    ...(limit !== '' && hasOtherRuns === true
+      ? ['In grading, only the runs of a plain --check can limit the score.']
+      : []),
+    ...notices(result),
+    ...unofficial(result),
+    ...(result.provisional ? ['Provisional: a check was inconclusive and needs attention.'] : []),
+  ];
+  const limiting = result.checks.find((check) => check.id === result.limit?.check && !isUnwritten(check));
+  const run =
+    limiting && !explained.some(({ name }) => name === limiting.id) ? again?.(limiting.id, true) : undefined;
+  const deadline = isPartial || isBare ? '' : formatDeadline(result);
+  return [
+    ...(isBare ? [] : notes).map((note) => colour.yellow(paragraph(paper, note, ''))),
+    colour.bold(paragraph(paper, score, '')),
+    ...(run === undefined ? [] : [paragraph(paper, `See that run: ${run}`, '')]),
+    ...(deadline === '' ? [] : [paragraph(paper, deadline, '')]),
+  ].join('\n');
+}
+
+/** A path in the submission, relative to the current folder. */
+function pathOf({ submission: { folder } }: Result, path: string): string {
+  const short = relative(process.cwd(), folder);
+  return join(short.startsWith('..') ? folder : short, plainText(path));
+}

@@ -1,0 +1,192 @@
+import { FATES, formatEffect, formatMessage, formatStep, type TraceStep } from 'harness/trace';
+import type { JSX } from 'preact';
+import { useMemo, useState } from 'preact/hooks';
+import { plainText } from '../../../../plain-text.ts';
+import { CodeView } from '../../code/code-view.tsx';
+import type { CodeMark } from '../../code/excerpts.ts';
+import { label, labelOf, type Picture, sentBy } from '../../diagram/index.ts';
+import type { PageData } from '../page-data.ts';
+import { changesBetween, type State } from '../state-changes.ts';
+
+/** What a page knows besides the run. */
+export interface RunContext {
+  readonly files?: Readonly<Record<string, string>> | undefined;
+  readonly folder?: string | undefined;
+  /** The line to mark in the first wrong step. */
+  readonly bug?: CodeMark | undefined;
+}
+
+/** The line with the bug, with the hint. */
+export function bugOf({ places, hint }: Pick<PageData, 'places' | 'hint'>): CodeMark | undefined {
+  const [place] = places;
+  return place && { ...place, isWrong: true, note: hint === '' ? undefined : hint };
+}
+
+interface DetailsProps extends RunContext {
+  readonly picture: Picture;
+  readonly step: TraceStep;
+  /** The state of the node before and after the step. */
+  readonly states: { readonly before: State; readonly after: State } | undefined;
+  readonly onSelect: (step: number) => void;
+}
+
+const NO_FILES = {};
+
+/** What happened in a step: the code that ran, with its effects, and the changes of the node's state. */
+export function StepDetailsView(props: DetailsProps): JSX.Element {
+  const { picture, step, states, onSelect, files = NO_FILES, folder, bug } = props;
+  const { event, node, time } = step;
+  const isWrong = picture.wrong?.step === step.step;
+  const marks = useMemo(
+    () => (isWrong && bug !== undefined ? [bug, ...effectMarks(step, picture)] : marksOf(step, picture)),
+    [step, picture, isWrong, bug],
+  );
+  const hasCode = marks.some(({ path }) => Object.hasOwn(files, path));
+  const message = 'message' in event ? event.message : 'request' in event ? event.request : undefined;
+  const unplaced = hasCode ? (effectsByPlace(step).get(undefined) ?? []) : step.effects;
+  const effects = effectsOf({ ...step, effects: unplaced }, picture);
+  return (
+    <>
+      <section>
+        <h2 class="step-title">
+          {titleOf(step, picture)}
+          <small>{`step ${step.step}${picture.trace.untimed === true ? '' : ` · ${time} ms`}`}</small>
+        </h2>
+        {message === undefined || labelOf(message, picture.labels) === formatMessage(message) ? null : (
+          <p class="message">
+            <code>{label(formatMessage(message), 1000)}</code>
+          </p>
+        )}
+        {event.type !== 'deliver' || event.send === undefined ? null : (
+          <button type="button" class="link" onClick={() => onSelect(event.send ?? step.step)}>
+            {`sent in step ${event.send}`}
+          </button>
+        )}
+      </section>
+      <CodeView files={files} marks={marks} folder={folder} />
+      {effects.length === 0 ? null : (
+        <section>
+          <h2>Effects</h2>
+          <ol class="effects">
+            {effects.map((text, i) => (
+              <li key={i}>{label(text, 400)}</li>
+            ))}
+          </ol>
+        </section>
+      )}
+      {step.undone === undefined ? null : (
+        <p class="bad">{`The node crashed before ${step.undone} more of its effects.`}</p>
+      )}
+      {states === undefined ? null : (
+        <StateChanges title={`Changes at node ${node}`} before={states.before} after={states.after} />
+      )}
+    </>
+  );
+}
+
+function titleOf(step: TraceStep, { labels }: Picture): string {
+  const { event, node } = step;
+  if (event.type === 'deliver')
+    return label(`Node ${node} receives ${labelOf(event.message, labels)} from node ${event.from}`, 300);
+  if (event.type === 'request')
+    return label(`Client ${event.client} sends ${labelOf(event.request, labels)} to node ${node}`, 300);
+  const text = formatStep(step);
+  return label(text.charAt(0).toUpperCase() + text.slice(1), 300);
+}
+
+type Effects = TraceStep['effects'];
+
+/** The lines that requested effects; without effects, the handler. */
+function marksOf(step: TraceStep, picture: Picture): CodeMark[] {
+  const marks = effectMarks(step, picture);
+  const at = step.details?.entered;
+  return marks.length > 0 || at?.path === undefined ? marks : [{ path: at.path, line: at.line }];
+}
+
+function effectMarks(step: TraceStep, picture: Picture): CodeMark[] {
+  return [...effectsByPlace(step)].flatMap(([key, effects]) => {
+    if (key === undefined) return [];
+    const [path = '', line] = key.split('\n');
+    const notes = effectsOf({ ...step, effects }, picture);
+    return notes.map((note) => ({ path, line: Number(line), note: label(note, 300) }));
+  });
+}
+
+/** The effects by the place that requested them, as path and line. The key is `undefined` if it is unknown. */
+function effectsByPlace({
+  details,
+  effects,
+  undone = 0,
+}: TraceStep): ReadonlyMap<string | undefined, Effects> {
+  const asked = details?.asked ?? [];
+  // Effects of the constructor come first and have no entry in `asked`.
+  const offset = effects.length + undone - asked.length;
+  const places = new Map<string | undefined, Effects>();
+  for (const [i, effect] of effects.entries()) {
+    const at = asked[i - offset];
+    const key = at?.path === undefined ? undefined : `${at.path}\n${at.line}`;
+    places.set(key, [...(places.get(key) ?? []), effect]);
+  }
+  return places;
+}
+
+function effectsOf(step: TraceStep, { labels }: Picture): string[] {
+  return [
+    ...sentBy(step, labels).map(({ message, receivers }) => `sends ${message} to ${receivers.join(', ')}`),
+    ...step.effects.flatMap((effect) => {
+      if (effect.type === 'send') return [];
+      if (effect.type === 'emit')
+        return [`emits ${labelOf(effect.indication, labels)}${effect.isLost ? FATES.lost : ''}`];
+      return [formatEffect(effect)];
+    }),
+  ];
+}
+
+interface ChangesProps {
+  readonly title: string;
+  readonly before: State;
+  readonly after: State;
+  /** Show the fields that didn't change, too. */
+  readonly isWhole?: boolean;
+}
+
+/** How the state of a node changed. */
+function StateChanges({ title, before, after, isWhole: isWholeFirst = false }: ChangesProps): JSX.Element {
+  const [isWhole, setWhole] = useState(isWholeFirst);
+  const changes = useMemo(() => changesBetween(before, after), [before, after]);
+  const others = Object.keys(after).filter((path) => after[path] === before[path]);
+  return (
+    <section class="changes">
+      <h2>
+        {title}
+        {others.length === 0 ? null : (
+          <button type="button" class="link" aria-pressed={isWhole} onClick={() => setWhole(!isWhole)}>
+            {isWhole ? 'only changes' : 'whole state'}
+          </button>
+        )}
+      </h2>
+      {changes.length === 0 && !isWhole ? <p class="soft">Nothing changed.</p> : null}
+      <table>
+        <tbody>
+          {changes.map((change) => (
+            <tr key={change.path} class="changed">
+              <th scope="row">{label(change.path, 80)}</th>
+              <td>
+                {change.before === undefined ? null : <del>{label(change.before, 320)}</del>}{' '}
+                {change.after === undefined ? <em>deleted</em> : <ins>{label(change.after, 320)}</ins>}
+              </td>
+            </tr>
+          ))}
+          {isWhole
+            ? others.map((path) => (
+                <tr key={path}>
+                  <th scope="row">{label(path, 80)}</th>
+                  <td>{plainText((after[path] ?? '').slice(0, 2000))}</td>
+                </tr>
+              ))
+            : null}
+        </tbody>
+      </table>
+    </section>
+  );
+}

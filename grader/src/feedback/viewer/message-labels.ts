@@ -1,0 +1,56 @@
+import { createRequire } from 'node:module';
+import { compileFunction } from 'node:vm';
+import { builtFile, fromJson, type LabManifest, type Trace, type Value } from 'harness/runtime';
+import type { JsonValue, TraceEffect, TraceEvent } from 'harness/trace';
+import { builtPart, labFolders } from '../../course/built-labs.ts';
+import type { MessageLabels } from './diagram/index.ts';
+
+/** What `labels.ts` of a lab exports. */
+type LabelOf = (message: Value) => string | undefined;
+
+/** The labels of messages, requests and indications, from the lab's `labels.ts`. */
+export function messageLabels(
+  { id }: Pick<LabManifest, 'id'>,
+  messages: readonly JsonValue[],
+): MessageLabels {
+  const folder = labFolders().find((name) => name.startsWith(`${id}-`));
+  const code = folder === undefined ? undefined : builtPart(folder, 'labels');
+  if (code === undefined) return {};
+  const labelOf = loadLabels(code);
+  const labels: Record<string, string> = {};
+  for (const message of messages) {
+    const text = tryLabel(labelOf, message);
+    if (text !== undefined) labels[JSON.stringify(message)] = text;
+  }
+  return labels;
+}
+
+function loadLabels(code: string): LabelOf {
+  const load = createRequire(import.meta.url);
+  const imported = (name: string): unknown =>
+    name === 'harness/author' ? load(builtFile('describe-checks.cjs')).author : load(name);
+  const module = { exports: {} as { readonly default: LabelOf } };
+  compileFunction(code, ['require', 'module'])(imported, module);
+  return module.exports.default;
+}
+
+/** All messages, requests and indications of a run. */
+export function messagesIn(trace: Trace | undefined): readonly JsonValue[] {
+  const parts = trace?.steps.flatMap(({ event, effects }) => [event, ...effects]) ?? [];
+  return parts.map(messageOf).filter((message) => message !== undefined);
+}
+
+function messageOf(part: TraceEvent | TraceEffect): JsonValue | undefined {
+  if ('message' in part) return part.message;
+  if ('request' in part) return part.request;
+  return 'indication' in part ? part.indication : undefined;
+}
+
+/** A submission can send anything, so fields that a label needs may be missing. */
+function tryLabel(labelOf: LabelOf, message: JsonValue): string | undefined {
+  try {
+    return labelOf(fromJson(message));
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,267 @@
+import { type Choice, formatEffect, type TraceStep } from 'harness/trace';
+import type { JSX } from 'preact';
+import { useEffect, useLayoutEffect, useMemo, useState } from 'preact/hooks';
+import { plainText } from '../../../../plain-text.ts';
+import { CodeView } from '../../code/code-view.tsx';
+import { label, labelOf, layOut, type Picture } from '../../diagram/index.ts';
+import { DiagramPane } from '../../failure-page/browser/diagram-pane.tsx';
+import { bugOf, StepDetailsView } from '../../failure-page/browser/step-details.tsx';
+import { causesOf, stepAfterKey } from '../../failure-page/related-steps.ts';
+import { statesOf } from '../../failure-page/state-changes.ts';
+import { LogTable } from '../../logs/log-table.tsx';
+import type { PageRun } from '../messages.ts';
+import { formatSearch } from '../search-text.ts';
+import { NextEvents } from './next-events.tsx';
+import { type Asked, useConnection } from './socket.ts';
+
+/** Steps through a run: a person chooses what happens next. */
+export function Stepper(): JSX.Element {
+  const { run, news, isBusy, isLost, ask } = useConnection();
+  const [isSearching, setSearching] = useState(false);
+  const at = run?.view.at;
+  useEffect(() => {
+    if (!isSearching || at === undefined) return;
+    const canContinue = news.search !== undefined && news.search.ended === undefined;
+    if (canContinue) ask({ type: 'search', at });
+    else setSearching(false);
+  }, [news]);
+  if (run === undefined) return <main class="page">{isLost ? <p class="status">{LOST}</p> : null}</main>;
+  const act = (asked: Asked) => {
+    setSearching(asked.type === 'search');
+    ask(asked);
+  };
+  const { search, saved, error, stopped } = news;
+  return (
+    <main class="page stepper" aria-busy={isBusy}>
+      <Header run={run} isSearching={isSearching} onStop={() => setSearching(false)} act={act} />
+      <p class={`status${error === undefined && !isLost ? '' : ' bad'}`} role="status">
+        {isLost
+          ? LOST
+          : error !== undefined
+            ? label(error, 500)
+            : search !== undefined
+              ? formatSearch(search, !isSearching)
+              : stopped !== undefined
+                ? `The run ends early: ${label(stopped, 300)}.`
+                : ''}
+        {saved === undefined ? null : (
+          <>
+            {'Saved. See it in '}
+            <code>{plainText(saved.picture)}</code>
+            {', or continue with '}
+            <code>{plainText(saved.command)}</code>
+          </>
+        )}
+      </p>
+      <Run run={run} act={act} />
+    </main>
+  );
+}
+
+const LOST = 'The command that serves this page has ended.';
+
+interface PartProps {
+  readonly run: PageRun;
+  readonly act: (asked: Asked) => void;
+}
+
+function Header({
+  run: { page, view, explorations },
+  isSearching,
+  onStop,
+  act,
+}: PartProps & { readonly isSearching: boolean; readonly onStop: () => void }): JSX.Element {
+  const { at, next, positions, isViolated, hasThrown } = view;
+  const previous = positions.at(-2)?.at;
+  const { wrong, message } = page;
+  const violation = wrong === undefined ? message : `node ${wrong.node} ${wrong.text}`;
+  return (
+    <header>
+      <nav aria-label="Run">
+        <button
+          type="button"
+          disabled={previous === undefined}
+          onClick={() => act({ type: 'view', at: previous ?? at })}
+        >
+          ← Undo
+        </button>
+        <button
+          type="button"
+          disabled={next === undefined}
+          onClick={() => act({ type: 'view', at: next ?? at })}
+        >
+          Redo →
+        </button>
+        <button type="button" onClick={() => act({ type: 'save' })}>
+          Save
+        </button>
+        {isSearching ? (
+          <button type="button" class="primary" onClick={onStop}>
+            Stop searching
+          </button>
+        ) : (
+          <button
+            type="button"
+            class="primary"
+            disabled={isViolated}
+            onClick={() => act({ type: 'search', at })}
+          >
+            Find a violation from here
+          </button>
+        )}
+      </nav>
+      <p class="crumbs">
+        {label(page.lab, 100)}
+        {explorations.length < 2 ? null : (
+          <select
+            aria-label="Scenario"
+            value={page.check}
+            onChange={(event) => act({ type: 'open', check: event.currentTarget.value })}
+          >
+            {explorations.map(({ id, title }) => (
+              <option key={id} value={id}>
+                {label(title, 100)}
+              </option>
+            ))}
+          </select>
+        )}
+      </p>
+      {isViolated ? (
+        <h1 class="bad">{label(violation.charAt(0).toUpperCase() + violation.slice(1), 400)}</h1>
+      ) : (
+        <h1>What happens next?</h1>
+      )}
+      <p class="why">
+        {hasThrown
+          ? 'The run ends here. Undo this step to try another one.'
+          : 'Click a message to deliver it (✕ loses it, + duplicates it), or an event of a node.'}
+      </p>
+    </header>
+  );
+}
+
+/** The run so far with everything that can happen next, and the code and state of the selected step beside it. */
+function Run({ run, act }: PartProps): JSX.Element {
+  const { page, view } = run;
+  const { trace, wrong, labels } = page;
+  const { steps } = trace;
+  const last = steps.at(-1)?.step;
+  const [selected, setSelected] = useState(last);
+  const [width, setWidth] = useState(820);
+  useLayoutEffect(() => {
+    const isNew = wrong !== undefined && wrong.step > (view.positions.at(-2)?.step ?? 0);
+    setSelected(isNew ? wrong.step : last);
+  }, [view, wrong, last]);
+  const bug = useMemo(() => bugOf(page), [page]);
+  const picture = useMemo(
+    (): Picture => ({ trace, wrong: wrong && { step: wrong.step }, labels }),
+    [trace, wrong, labels],
+  );
+  const layout = useMemo(() => layOut(picture, 'rank', undefined, width), [picture, width]);
+  const states = useMemo(() => statesOf(steps), [steps]);
+  const chosen = steps.find(({ step }) => step === selected);
+  // Not after the next frame: a second key press may come earlier.
+  useLayoutEffect(() => {
+    const onKeyDown = (event: KeyboardEvent) => {
+      if (event.ctrlKey || event.metaKey || event.altKey || event.target instanceof HTMLSelectElement) return;
+      const next = stepAfterKey(event.key, chosen, layout.events, wrong?.step);
+      if (next === undefined) return;
+      event.preventDefault();
+      setSelected(next);
+    };
+    document.addEventListener('keydown', onKeyDown);
+    return () => document.removeEventListener('keydown', onKeyDown);
+  }, [chosen, layout, wrong]);
+  return (
+    <div class={trace.hasClients ? 'panes wide' : 'panes'}>
+      <section class="pane" aria-label="Run">
+        <DiagramPane
+          layout={layout}
+          selected={selected}
+          related={chosen === undefined ? undefined : causesOf(chosen, trace)}
+          onSelect={setSelected}
+          onWidth={setWidth}
+        >
+          {view.hasThrown ? null : (
+            <NextEvents
+              position={view.position}
+              layout={layout}
+              labels={labels}
+              onChoose={(choice) => act({ type: 'choose', at: view.at, choice })}
+            />
+          )}
+        </DiagramPane>
+        <LogTable trace={trace} step={chosen} />
+      </section>
+      <aside class="side" aria-label="Selected step">
+        {view.isViolated && wrong === undefined && bug !== undefined ? (
+          <CodeView files={page.files ?? {}} marks={[{ ...bug, note: page.message }]} folder={page.folder} />
+        ) : null}
+        {chosen === undefined ? null : (
+          <>
+            <StepDetailsView
+              key={`${view.at}.${chosen.step}`}
+              picture={picture}
+              step={chosen}
+              states={states.get(chosen.step)}
+              onSelect={setSelected}
+              files={page.files}
+              folder={page.folder}
+              bug={bug}
+            />
+            <Alternatives step={chosen} run={run} act={act} />
+          </>
+        )}
+      </aside>
+    </div>
+  );
+}
+
+/** Continues from an earlier step, or repeats a step with a crash in its middle. */
+function Alternatives({ step, run, act }: PartProps & { readonly step: TraceStep }): JSX.Element {
+  const { at, positions, position: now } = run.view;
+  const { labels } = run.page;
+  const index = positions.findIndex((position) => position.step >= step.step);
+  const position = positions[index];
+  const before = positions[index - 1];
+  const choice = position?.choice;
+  const canCrash =
+    now.canCrash && step.effects.length > 0 && choice !== undefined && !NEVER_CUT.has(choice.type);
+  return (
+    <section class="alternatives">
+      {position === undefined || position.at === at ? null : (
+        <button type="button" onClick={() => act({ type: 'view', at: position.at })}>
+          Go back to this step
+        </button>
+      )}
+      {!canCrash || before === undefined ? null : (
+        <label>
+          {`Crash node ${step.node} during this step `}
+          <select
+            value=""
+            onChange={(event) => {
+              const crashAfter = Number(event.currentTarget.value);
+              act({ type: 'choose', at: before.at, choice: { ...choice, crashAfter } as Choice });
+            }}
+          >
+            <option value="">…</option>
+            <option value="0">before its first effect</option>
+            {step.effects.slice(0, -1).map((effect, i) => (
+              <option key={i} value={i + 1}>
+                {`after: ${label(
+                  effect.type === 'send'
+                    ? `sends ${labelOf(effect.message, labels)} to ${effect.to}`
+                    : formatEffect(effect),
+                  80,
+                )}`}
+              </option>
+            ))}
+          </select>
+        </label>
+      )}
+    </section>
+  );
+}
+
+/** Events without a handler. */
+const NEVER_CUT: ReadonlySet<Choice['type']> = new Set(['crash', 'drop', 'duplicate']);

@@ -1,0 +1,44 @@
+import { resolve } from 'node:path';
+import { bundleForModes, CPU_LIMIT_MS, type Job, SourceMap } from 'harness/runtime';
+import type { Lab } from '../../../course/catalogue.ts';
+import { inspect, loadingProblems } from '../../../judging/examine.ts';
+import { explainer } from '../../../judging/explain.ts';
+import { readWithNotices } from '../../../submissions/student-files.ts';
+import { UsageError } from '../../../usage-error.ts';
+import type { StudentCode } from '../draw-failures.ts';
+
+/** A submission that a stepper process can run. */
+export interface Loaded {
+  readonly job: Job;
+  readonly code: StudentCode;
+  readonly map: SourceMap;
+  /** Finds the places of a run in the student's files. */
+  readonly explain: ReturnType<typeof explainer>;
+}
+
+/** Reads and bundles a submission. Returns a list of problems if it can't run. */
+export async function loadForStepping(lab: Lab, folder: string): Promise<Loaded | readonly string[]> {
+  const submission = readWithNotices(folder, lab);
+  const structure = await inspect(submission, lab);
+  const bundles = await bundleForModes(submission.files, lab.manifest);
+  const problems = loadingProblems(structure, bundles.values());
+  if (problems.length > 0) return problems.map(({ path, line, message }) => `${path}:${line}  ${message}`);
+  const bundle = bundles.get('simulated');
+  if (bundle === undefined) throw new UsageError('This lab has no nodes to step through.');
+  const map = new SourceMap(bundle.map);
+  return {
+    code: { folder: resolve(folder), files: submission.files },
+    job: {
+      submission: bundle.code,
+      exports: lab.manifest.exports,
+      checks: [...lab.checks],
+      ids: [],
+      seeds: [lab.manifest.seed],
+      limitMs: CPU_LIMIT_MS,
+      locked: true,
+      mode: 'simulated',
+    },
+    map,
+    explain: explainer(() => map, structure.outline),
+  };
+}

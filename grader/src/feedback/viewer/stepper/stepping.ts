@@ -1,0 +1,125 @@
+import type { Choice, StepAnswer, Trace } from 'harness/runtime';
+import type { Lab } from '../../../course/catalogue.ts';
+import { SavedFailures } from '../../../judging/result/saved-failures.ts';
+import type { CheckFailure } from '../../../judging/result/schema.ts';
+import { pageOf } from '../draw-failures.ts';
+import { writePicturePage } from '../failure-page/write.ts';
+import { messageLabels } from '../message-labels.ts';
+import type { Loaded } from './load.ts';
+import type { PageNews, PageRequest, PageRun } from './messages.ts';
+import { StepperProcess } from './stepper-process.ts';
+
+/** Where an interactive run starts. */
+export interface Beginning {
+  readonly check?: string | undefined;
+  readonly path?: readonly Choice[] | undefined;
+  readonly trace?: Trace | undefined;
+}
+
+/** An interactive run that survives its process: after a hang or a code change, a new process repeats it. */
+export class Stepping {
+  readonly #lab: Lab;
+  readonly #again: (file: string) => string;
+  #loaded: Loaded;
+  #process = new StepperProcess();
+  #explorations: PageRun['explorations'] = [];
+  /** The exploration, and the run up to the current position. */
+  #current: { readonly check: string; readonly failure: CheckFailure; readonly run: PageRun } | undefined;
+
+  constructor(lab: Lab, loaded: Loaded, again: (file: string) => string) {
+    this.#lab = lab;
+    this.#loaded = loaded;
+    this.#again = again;
+  }
+
+  /** The run to send to a newly opened page. */
+  get run(): PageRun | undefined {
+    return this.#current?.run;
+  }
+
+  /** Starts a process and follows a path or a trace as far as possible. */
+  async begin({ check = this.#current?.check, path, trace }: Beginning): Promise<PageNews> {
+    this.#process.stop();
+    this.#process = new StepperProcess();
+    const { job } = this.#loaded;
+    const answer = await this.#process.ask({
+      type: 'begin',
+      job,
+      ...(check === undefined ? {} : { check }),
+      ...(path === undefined ? {} : { path: [...path] }),
+      ...(trace === undefined ? {} : { trace }),
+    });
+    this.#explorations = (answer.explorations ?? []).map((id) => ({
+      id,
+      title: this.#lab.expected.find((one) => one.id === id)?.title ?? id,
+    }));
+    return this.#newsOf(answer, answer.check);
+  }
+
+  /** Loads changed code and repeats the choices that led to the current position. */
+  reload(loaded: Loaded): Promise<PageNews> {
+    this.#loaded = loaded;
+    return this.#repeat();
+  }
+
+  async take(request: PageRequest): Promise<PageNews> {
+    if (request.type === 'open') return this.begin({ check: request.check, path: [] });
+    if (request.type === 'save') return this.#save();
+    const { id: _, ...asked } = request;
+    const answer = await this.#process.ask(asked);
+    if (answer.ended !== true) return this.#newsOf(answer, this.#current?.check);
+    // A handler that uses up its processor time takes down its process. Start a new one and return to the last position.
+    return { ...(await this.#repeat()), error: this.#errorOf(answer) };
+  }
+
+  stop(): void {
+    this.#process.stop();
+  }
+
+  #repeat(): Promise<PageNews> {
+    return this.begin({ path: this.#current?.failure.replay?.path ?? [] });
+  }
+
+  #errorOf({ error, frames = [] }: StepAnswer): string | undefined {
+    return error === undefined ? undefined : withPlace(error, this.#loaded.map.place(frames));
+  }
+
+  #newsOf(answer: StepAnswer, check: string | undefined): PageNews {
+    const { view, search, stopped } = answer;
+    const error = this.#errorOf(answer);
+    if (view === undefined || check === undefined) return { search, error };
+    const { report, ...shown } = view;
+    const { code, explain } = this.#loaded;
+    const failure = explain({ id: check, verdict: 'fail', runs: 1, ms: 0, output: '', failure: report });
+    const trace = failure?.run?.trace;
+    if (failure === undefined || trace === undefined)
+      throw new Error('Internal error: a run without a trace');
+    const message = withPlace(failure.message, failure.place);
+    const page = pageOf(this.#lab, check, { ...failure, message }, { replay: '', code });
+    const requests = view.position.events.flatMap((event) =>
+      event.type === 'request' ? [event.request] : [],
+    );
+    const labels = { ...page.labels, ...messageLabels(this.#lab.manifest, requests) };
+    const run = { page: { ...page, trace, labels }, view: shown, explorations: this.#explorations };
+    this.#current = { check, failure, run };
+    return { run, search, stopped, error };
+  }
+
+  #save(): PageNews {
+    if (this.#current === undefined) return { error: 'there is nothing to save' };
+    const { check, failure } = this.#current;
+    const saved = new SavedFailures(this.#lab.manifest.id);
+    const command = this.#again(saved.fileOf(check));
+    saved.save(check, true, failure);
+    const picture = saved.pictureOf(check);
+    writePicturePage(
+      picture,
+      pageOf(this.#lab, check, failure, { replay: command, code: this.#loaded.code }),
+    );
+    return { saved: { picture, command } };
+  }
+}
+
+function withPlace(message: string, place: CheckFailure['place']): string {
+  return place === undefined ? message : `${message} (${place.path}:${place.line})`;
+}

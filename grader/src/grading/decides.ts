@@ -1,7 +1,0 @@
-/**
- * Everything outside the jail that can affect a result. The build hashes it: results stay valid while the
- * hash is the same.
- */
-export { readFolder } from '../sandbox/read-folder.ts';
-export { readRepository } from '../sandbox/read-repository.ts';
-export { gradeLab } from './grade.ts';

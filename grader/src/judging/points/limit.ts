@@ -1,0 +1,72 @@
+/** Which failures limit the score to the pass mark, or cost a whole part. */
+import { formatFailure } from '../result/failure-text.ts';
+import type { CheckFailure, CheckResult, Reason, Result } from '../result/schema.ts';
+
+/** Whether students see this failure with `--check`. Checks without random runs have no seed. */
+export function isPublicFailure(
+  { hidden, failure }: Pick<CheckResult, 'hidden' | 'failure'>,
+  seed: number,
+): boolean {
+  return !hidden && failure !== undefined && (failure.seed ?? seed) === seed;
+}
+
+export function isUnsafe({
+  verdict,
+  failure,
+}: {
+  verdict: CheckResult['verdict'];
+  failure?: Pick<CheckFailure, 'guarantee'> | undefined;
+}): boolean {
+  return verdict === 'fail' && failure?.guarantee?.kind === 'safety';
+}
+
+/** The optional part whose feature broke a guarantee in a check of another part. */
+export function blamedPart({
+  failure,
+}: {
+  failure?: Pick<CheckFailure, 'guarantee'> | undefined;
+}): string | undefined {
+  return failure?.guarantee?.part;
+}
+
+/** Whether a check failed because its code is still to be written or doesn't compile. It has no run to show. */
+export function isUnwritten({ failure }: Pick<CheckResult, 'failure'>): boolean {
+  return failure?.kind === 'not-implemented' || failure?.kind === 'blocked';
+}
+
+/** Why the score is limited, if it is. `checks`: those of the required parts. */
+export function reasonToLimit(checks: readonly CheckResult[], seed: number): Reason | undefined {
+  const failed = checks.filter(
+    (check) => check.verdict === 'fail' && isPublicFailure(check, seed) && blamedPart(check) === undefined,
+  );
+  const stuck = failed.filter((check) => check.isBasic === true && !isStoppedByJail(check));
+  const check = failed.find(isUnsafe) ?? stuck.find((one) => !isUnwritten(one)) ?? stuck[0];
+  return check && reasonOf(check);
+}
+
+/** Why an optional part with these checks earns nothing, if it does. */
+export function reasonToForfeit(checks: readonly CheckResult[], seed: number): Reason | undefined {
+  const unsafe = checks.filter((check) => isUnsafe(check) || blamedPart(check) !== undefined);
+  const check = unsafe.find((one) => isPublicFailure(one, seed)) ?? unsafe[0];
+  return check && reasonOf(check);
+}
+
+/** The checks that broke a safety guarantee in a run that students can't see. */
+export function secretViolations({ checks, seed }: Pick<Result, 'checks' | 'seed'>): CheckResult[] {
+  return checks.filter((check) => isUnsafe(check) && !isPublicFailure(check, seed));
+}
+
+/** All checks share the resources of the jail, so this failure comes from no run, and `--check` can't show it. */
+function isStoppedByJail({ runs, failure }: CheckResult): boolean {
+  return runs === 0 && failure?.kind === 'thrown' && failure.cause === undefined;
+}
+
+/** The check's own failure has the whole text. */
+const MAX_TEXT_LENGTH = 300;
+
+function reasonOf({ id, title, failure }: CheckResult): Reason {
+  const whole = failure === undefined ? title : failure.guarantee?.text || formatFailure(failure);
+  const [line = ''] = whole.split('\n');
+  const text = line.length > MAX_TEXT_LENGTH ? `${line.slice(0, MAX_TEXT_LENGTH)}…` : line;
+  return { check: id, ...(failure?.guarantee && { guarantee: failure.guarantee.id }), text };
+}

@@ -1,0 +1,77 @@
+/** Which failure a student should fix next. */
+
+import { nameOfWrongStep } from '../result/saved-failures.ts';
+import type { CheckFailure, CheckResult, Deduction, Result } from '../result/schema.ts';
+import { isUnwritten } from './limit.ts';
+
+export interface NextFailure {
+  /** The name under which it is saved, for `--replay`. */
+  readonly name: string;
+  readonly check: CheckResult;
+  readonly failure: CheckFailure;
+  /** Present if the check passed, and `failure` is a wrong step in it. */
+  readonly deduction?: Deduction;
+}
+
+type Scored = Pick<Result, 'checks' | 'parts' | 'stages' | 'deductions'>;
+
+/**
+ * The simplest failure of the first unfinished stage, or of the first part in a lab without stages. There is none if the next
+ * step is to write code or to make it compile. Shrinking a failure doesn't change the choice.
+ */
+export function nextFailure(result: Scored): NextFailure | undefined {
+  const [next] = failuresInOrder(result);
+  if (next === undefined || result.checks.some(({ failure }) => failure?.kind === 'blocked'))
+    return undefined;
+  // Stages build on each other, but parts can be solved in any order.
+  const isTooEarly =
+    result.stages !== undefined &&
+    result.checks.some((one) => isUnwritten(one) && positionOf(one, result) < positionOf(next.check, result));
+  return isTooEarly ? undefined : next;
+}
+
+/** All failures of written code and all wrong steps that cost points, in the order in which to fix them. */
+export function failuresInOrder(result: Scored): readonly NextFailure[] {
+  const failed = result.checks.flatMap((check): NextFailure[] =>
+    check.failure === undefined || isUnwritten(check)
+      ? []
+      : [{ name: check.id, check, failure: check.failure }],
+  );
+  const wrongSteps = (result.deductions ?? []).flatMap((deduction): NextFailure[] => {
+    const { requirement, failure } = deduction;
+    const check = result.checks.find(({ id }) => id === deduction.check);
+    return check && failure ? [{ name: nameOfWrongStep(requirement), check, failure, deduction }] : [];
+  });
+  const verdicts: readonly CheckResult['verdict'][] = ['fail', 'inconclusive', 'pass'];
+  return [...failed, ...wrongSteps].sort(
+    (a, b) =>
+      positionOf(a.check, result) - positionOf(b.check, result) ||
+      verdicts.indexOf(a.check.verdict) - verdicts.indexOf(b.check.verdict) ||
+      Number(a.check.hidden) - Number(b.check.hidden) ||
+      simplestFirst(a.failure, b.failure),
+  );
+}
+
+interface Outline {
+  readonly parts: readonly { readonly id: string }[];
+  readonly stages?: readonly { readonly id: string }[] | undefined;
+}
+
+/** The index of a check's stage. Checks without one follow, by part. */
+export function positionOf(
+  check: Pick<CheckResult, 'stage' | 'part'>,
+  { stages = [], parts }: Outline,
+): number {
+  const index = stages.findIndex(({ id }) => id === check.stage);
+  return index >= 0 ? index : stages.length + parts.findIndex(({ id }) => id === check.part);
+}
+
+/** Plain calls come before runs, runs with a wrong step before others, scripted before random before explored, and short before long. */
+export function simplestFirst(a: CheckFailure, b: CheckFailure): number {
+  const vagueness = ({ run, place }: CheckFailure): number =>
+    run === undefined ? 0 : (place ?? run.firstViolation) ? 1 : 2;
+  const breadth = ({ run, seed }: CheckFailure): number =>
+    run?.trace?.untimed ? 2 : Number(seed !== undefined);
+  const length = ({ run }: CheckFailure): number => run?.shrunkFrom ?? run?.steps ?? 0;
+  return vagueness(a) - vagueness(b) || breadth(a) - breadth(b) || length(a) - length(b);
+}

@@ -1,0 +1,137 @@
+import { existsSync, readdirSync, rmSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import { Requirement } from 'harness/runtime';
+import * as z from 'zod';
+import { upgradeSavedFailure } from '../../files/formats/check-values.ts';
+import { anyVersion } from '../../files/formats/versions.ts';
+import { readJson, writeJson } from '../../files/json.ts';
+import { plainText } from '../../plain-text.ts';
+import { UsageError } from '../../usage-error.ts';
+import { CheckFailure } from './schema.ts';
+
+const SCHEMA = 'lab-failure/3';
+
+/** A saved failure: enough to repeat it exactly and to draw it. */
+const SavedFailure = z.strictObject({
+  schema: z.literal(SCHEMA),
+  lab: z.string(),
+  check: z.string(),
+  /** Whether it was found in an unscored run. */
+  fresh: z.boolean(),
+  failure: CheckFailure,
+  /** The check passed, but a step broke this requirement. */
+  wrongStep: Requirement.shape.id.optional(),
+  /** This failure replaced a violation of a guarantee, which may not be fixed. */
+  hidesViolation: z.literal(true).optional(),
+  /** The check has changed, and has no such run anymore. */
+  isOutdated: z.literal(true).optional(),
+  /** A replay has the same faults, but other random delays and losses. */
+  hasOtherDelays: z.literal(true).optional(),
+});
+export type SavedFailure = z.infer<typeof SavedFailure>;
+
+/** Whether the check broke a guarantee. Then one passing run doesn't show that it is fixed. */
+export function isViolation({ failure, hidesViolation }: SavedFailure): boolean {
+  return failure.guarantee !== undefined || hidesViolation === true;
+}
+
+/** A check can see several wrong steps, so they are saved under this name instead of its id. */
+export function nameOfWrongStep(requirement: string): string {
+  return `requirement-${requirement.replace(/\W/g, '-')}`;
+}
+
+/** Reads a saved failure of any version. Throws `UsageError` if the file is missing or damaged. */
+export function readFailure(path: string): SavedFailure {
+  if (!existsSync(path))
+    throw new UsageError(`File not found: ${path}. --check saves the failures that it finds.`);
+  return readJson(path, anyVersion(SCHEMA, SavedFailure, upgradeSavedFailure), {
+    limit: 'result',
+    advice: "The file is damaged or isn't a saved failure. Delete it and run --check again.",
+  });
+}
+
+/** The latest failure of each check of a lab, saved in `.lab/` in the current folder. */
+export class SavedFailures {
+  readonly #folder = join(process.cwd(), '.lab');
+  readonly #lab: string;
+  /** These are never deleted: another release may be able to read them. */
+  readonly #unreadable = new Set<string>();
+
+  constructor(lab: string) {
+    this.#lab = lab;
+  }
+
+  /** The file of a check's failure, relative to the current folder. */
+  fileOf(check: string): string {
+    return relative(process.cwd(), this.#path(check));
+  }
+
+  /** Reads the failure of a check, by its id or by its file. Throws `UsageError` if there is none. */
+  find(check: string): SavedFailure {
+    return readFailure(/^[\w-]+$/.test(check) ? this.#path(check) : check);
+  }
+
+  /** Reads the saved failures of the lab, which has these checks. Skips files that can't be used, with a notice. */
+  read(checks: readonly string[]): readonly SavedFailure[] {
+    if (!existsSync(this.#folder)) return [];
+    return readdirSync(this.#folder)
+      .filter((name) => name.startsWith(`${this.#lab}-`) && name.endsWith('.json'))
+      .sort()
+      .flatMap((name) => this.#readUsable(join(this.#folder, name), checks) ?? []);
+  }
+
+  #readUsable(path: string, checks: readonly string[]): SavedFailure | undefined {
+    const file = relative(process.cwd(), path);
+    let reason: string;
+    try {
+      const saved = readFailure(file);
+      if (saved.lab === this.#lab && checks.includes(saved.check) && !saved.isOutdated) return saved;
+      reason = `${file}: its check ${saved.check} was changed or removed. You can delete the file.`;
+    } catch (error) {
+      if (!(error instanceof UsageError || (error instanceof Error && 'syscall' in error))) throw error;
+      this.#unreadable.add(path);
+      reason = error.message.replaceAll('\n', '. ');
+    }
+    console.error(`Note: skipped a saved failure. ${plainText(reason)}`);
+    return undefined;
+  }
+
+  /** The page for a check's failure, relative to the current folder. */
+  pictureOf(check: string): string {
+    return relative(process.cwd(), this.#picture(check));
+  }
+
+  save(check: string, fresh: boolean, failure: CheckFailure, wasViolation = false): void {
+    const saved: SavedFailure = { schema: SCHEMA, lab: this.#lab, check, fresh, failure };
+    writeJson(
+      this.#path(check),
+      wasViolation && !isViolation(saved) ? { ...saved, hidesViolation: true } : saved,
+    );
+  }
+
+  saveWrongStep(requirement: string, check: string, failure: CheckFailure): void {
+    const saved: SavedFailure = {
+      schema: SCHEMA,
+      lab: this.#lab,
+      check,
+      fresh: false,
+      failure,
+      wrongStep: requirement,
+    };
+    writeJson(this.#path(nameOfWrongStep(requirement)), saved);
+  }
+
+  forget(check: string): void {
+    if (this.#unreadable.has(this.#path(check))) return;
+    rmSync(this.#path(check), { force: true });
+    rmSync(this.#picture(check), { force: true });
+  }
+
+  #picture(check: string): string {
+    return this.#path(check).replace(/\.json$/, '.html');
+  }
+
+  #path(check: string): string {
+    return join(this.#folder, `${this.#lab}-${check}.json`);
+  }
+}

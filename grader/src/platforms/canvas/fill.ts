@@ -1,0 +1,108 @@
+import { Rational } from '../../course/policy/rational.ts';
+import { counted } from '../../plain-text.ts';
+import type { StudentEntry, Term } from '../../term/gradebook/term.ts';
+import { isReleased, type PlatformValue, platformValue } from '../platform-value.ts';
+import { findTargets, type Target } from './columns.ts';
+import { readExport } from './export.ts';
+import { matchRows } from './match.ts';
+import { formatScore, isSameValue } from './numbers.ts';
+
+interface Filled {
+  readonly text: string;
+  /** A message for each filled column. */
+  readonly columns: readonly string[];
+  /** The number of new scores. */
+  readonly written: number;
+  /** The number of scores that the export already had. */
+  readonly kept: number;
+  /** Messages about cells that had another value. */
+  readonly replaced: readonly string[];
+  /** Messages about labs, students and rows that were not filled, with the reason. */
+  readonly skipped: readonly string[];
+  /** Released scores that have no cell to go into. */
+  readonly undeliveredCount: number;
+  /** Cells that repeat the export, in rows that the file needs for other cells. */
+  readonly copiedCount: number;
+}
+
+/**
+ * Turns a Canvas export into a file with the released scores. Canvas imports every cell, even an empty one, so columns and rows
+ * without a score are left out. Exempt students get `EX`. An existing `EX` stays, unless `shouldReplaceEx`. `columns` and `only`
+ * are as for `findTargets`. `file` is the name of the export in errors. Throws `UsageError` if the export or `columns` is invalid.
+ */
+export function fillCanvas(
+  term: Term,
+  bytes: Uint8Array,
+  file: string,
+  columns: ReadonlyMap<string, string>,
+  shouldReplaceEx = false,
+  only?: readonly string[],
+): Filled {
+  const sheet = readExport(bytes, file);
+  const skipped: string[] = [];
+  const targets = findTargets(term.book.course, sheet, columns, only, skipped).filter(({ lab, title }) => {
+    if (isReleased(term, lab)) return true;
+    skipped.push(`${title}: not released`);
+    return false;
+  });
+  const rows = matchRows(term.students, sheet, skipped);
+  const values = new Map<number, Map<number, string>>();
+  const replaced: string[] = [];
+  const counts = { written: 0, kept: 0, undeliveredCount: 0 };
+
+  const fillCell = (entry: StudentEntry, target: Target): void => {
+    const where = `${entry.student.login}, ${target.title}`;
+    const released = platformValue(term.book.course, entry, target.lab, skipped);
+    if (released.kind === 'held') return;
+    const value = cellValue(released, target);
+    const row = rows.get(entry);
+    const old = row === undefined ? '' : (sheet.cell(row, target.column) ?? '');
+    const isAssigned = !/^n\/a$/i.test(old);
+    if (value === undefined) {
+      if (old !== '' && isAssigned) skipped.push(`${where}: no score to write, so Canvas keeps ${old}`);
+      if (old === '' && row !== undefined)
+        skipped.push(`${where}: no score to write, so the cell stays empty`);
+      return;
+    }
+    if (row === undefined || !isAssigned) {
+      if (value === 'EX') return;
+      counts.undeliveredCount++;
+      if (!isAssigned)
+        skipped.push(`${where}: the cell is N/A; assign it to the student in Canvas, and export again`);
+      return;
+    }
+    const text = sheet.hasDecimalComma ? value.replace('.', ',') : value;
+    const cells = values.get(row) ?? new Map<number, string>();
+    values.set(row, cells.set(target.column, old));
+    if (isSameValue(old, value, sheet.hasDecimalComma)) counts.kept++;
+    else if (/^ex$/i.test(old) && !shouldReplaceEx)
+      skipped.push(`${where}: the cell is EX; to replace it by ${text}, clear it in Canvas first`);
+    else {
+      if (old !== '') replaced.push(`${where}: ${old} → ${text}`);
+      cells.set(target.column, text);
+      counts.written++;
+    }
+  };
+
+  const messages = targets.map((target) => {
+    const before = counts.written;
+    for (const entry of term.students) fillCell(entry, target);
+    return `${target.title}: wrote ${counted(counts.written - before, 'score')} to column "${target.name}"`;
+  });
+  const filledCells = [...values.values()].flatMap((cells) => [...cells.keys()]);
+  const filledColumns = [...new Set(filledCells)];
+  return {
+    ...counts,
+    text: sheet.format(filledColumns, values),
+    columns: messages,
+    replaced,
+    skipped: [...new Set(skipped)],
+    copiedCount: values.size * filledColumns.length - filledCells.length,
+  };
+}
+
+/** The value of a cell, with a decimal point. Undefined without a score. */
+function cellValue(value: PlatformValue, { pointsPossible }: Target): string | undefined {
+  if (value.kind === 'score') return formatScore(value.percent.times(pointsPossible).over(Rational.of(100)));
+  return value.kind === 'exempt' ? 'EX' : undefined;
+}

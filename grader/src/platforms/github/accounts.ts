@@ -1,0 +1,19 @@
+import type { Book } from '../../term/gradebook/book.ts';
+import type { Account } from '../../term/gradebook/collected.ts';
+import { unless } from './api.ts';
+import type { GitHub } from './client.ts';
+
+/** Looks up all students. A stored id is never replaced, because a stranger can take over a login that was given up. */
+export async function findAccounts(github: GitHub, { students, collected }: Book): Promise<Account[]> {
+  const known = new Map(collected.accounts.map((account) => [account.login, account]));
+  const accounts: Account[] = [];
+  for (const { login: written, studentId, email } of students) {
+    const login = written.toLowerCase();
+    const old = known.get(login);
+    const user = await unless([403], old?.id === undefined ? github.user(login) : github.userById(old.id));
+    const current = user?.login ?? old?.renamedTo ?? login;
+    const renamedTo = current.toLowerCase() === login ? undefined : current;
+    accounts.push({ login, studentId, email, id: old?.id ?? user?.id, renamedTo });
+  }
+  return accounts;
+}

@@ -1,0 +1,199 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { retry } from '@octokit/plugin-retry';
+import { throttling } from '@octokit/plugin-throttling';
+import { RequestError } from '@octokit/request-error';
+import { Octokit } from '@octokit/rest';
+import Bottleneck from 'bottleneck';
+import * as z from 'zod';
+import { UsageError } from '../../usage-error.ts';
+import { fetchFor, type Variables } from './network.ts';
+
+export interface ApiOptions {
+  /** The URL of the API, without a slash at the end. */
+  readonly url: string;
+  readonly token: string;
+  /** The length of a second in ms, for all waits. Shorter in tests. */
+  readonly secondMs?: number;
+  /** The environment, for the proxy and certificates. */
+  readonly variables?: Variables;
+}
+
+/** GitHub refused one request, and others may still work. A bad token, a rate limit or an outage is a plain `UsageError`. */
+export class Refused extends UsageError {
+  readonly status: number;
+  /** GitHub's own words. */
+  readonly reason: string;
+
+  constructor(message: string, status: number, reason: string) {
+    super(message);
+    this.status = status;
+    this.reason = reason;
+  }
+}
+
+/** The result of a request, or undefined if GitHub refused it with one of `statuses`. */
+export async function unless<T>(statuses: readonly number[], request: Promise<T>): Promise<T | undefined> {
+  try {
+    return await request;
+  } catch (error) {
+    if (error instanceof Refused && statuses.includes(error.status)) return undefined;
+    throw error;
+  }
+}
+
+const MAX_RETRIES = 5;
+/** GitHub's limits last up to an hour. */
+const MAX_WAIT_SECONDS = 70 * 60;
+const Client = Octokit.plugin(throttling, retry);
+
+/** Sends requests to GitHub. It repeats them after errors, waits at rate limits, and throws for every request that fails. */
+export class Api {
+  readonly #octokit: InstanceType<typeof Client>;
+  readonly #secondMs: number;
+
+  constructor({ url, token, secondMs = 1000, variables = process.env }: ApiOptions) {
+    this.#secondMs = secondMs;
+    /** One request at a time, with a pause after each, as GitHub asks for. */
+    const oneEvery = (seconds: number) =>
+      new Bottleneck.Group({ maxConcurrent: 1, minTime: seconds * secondMs });
+    this.#octokit = new Client({
+      baseUrl: url,
+      auth: token,
+      userAgent: 'distributed-systems-labs',
+      log: { debug() {}, info() {}, warn() {}, error() {} },
+      throttle: {
+        write: oneEvery(1),
+        notifications: oneEvery(3),
+        // The plugin only spaces requests: it doesn't recognize all limits.
+        onRateLimit: () => false,
+        onSecondaryRateLimit: () => false,
+      },
+      retry: {
+        retries: MAX_RETRIES,
+        retryAfterBaseValue: secondMs,
+        doNotRetry: [400, 401, 403, 404, 409, 410, 422, 429, 451],
+      },
+    });
+    this.#octokit.hook.wrap('request', (send, options) => this.#withinLimits(async () => send(options)));
+    this.#octokit.hook.after('request', ({ headers }) => {
+      if (headers['content-type']?.startsWith('text/html')) throw unexpectedReply('a web page');
+    });
+    let configured: Promise<typeof fetch> | undefined;
+    this.#octokit.hook.before('request', async (options) => {
+      configured ??= fetchFor(url, variables);
+      options.request = { ...options.request, fetch: await configured };
+      // Never send the token to another host.
+      const target = new URL(options.url, `${url}/`);
+      if (target.origin !== new URL(url).origin)
+        throw new UsageError(`The GitHub API linked to another host, which was not opened: ${target.origin}`);
+    });
+  }
+
+  /** All pages of a list. */
+  async list<T>(item: z.ZodType<T>, route: string, parameters: object): Promise<readonly T[]> {
+    const all = this.#octokit.paginate(route, { ...parameters, per_page: 100 });
+    return parseReply(z.array(item), await all.catch(fail));
+  }
+
+  /** A request that does no harm if it arrives twice. */
+  request(route: string, parameters: object = {}): Promise<Response> {
+    return this.#octokit.request(route, { ...parameters }).catch(fail);
+  }
+
+  /** Creates something once. GitHub may have stored it despite a server error, so `find` looks for it before each retry. */
+  async create(route: string, parameters: object, find: () => Promise<unknown>): Promise<unknown> {
+    for (let attempt = 1; ; attempt++) {
+      try {
+        return (await this.#octokit.request(route, { ...parameters, request: { retries: 0 } })).data;
+      } catch (error) {
+        if (!(error instanceof RequestError) || error.status < 500 || attempt > MAX_RETRIES) fail(error);
+      }
+      await sleep(attempt ** 2 * this.#secondMs);
+      const found = await find();
+      if (found !== undefined) return found;
+    }
+  }
+
+  async #withinLimits<T>(send: () => Promise<T>): Promise<T> {
+    for (let waited = 0; ; ) {
+      try {
+        return await send();
+      } catch (error) {
+        if (!(error instanceof RequestError && isRateLimit(error))) throw error;
+        const backoff = Math.min(60 + waited, 600);
+        const seconds = Math.max(announcedWait(error) ?? backoff, waited === 0 ? 1 : backoff);
+        waited += seconds;
+        if (waited > MAX_WAIT_SECONDS)
+          throw new UsageError(
+            "GitHub's rate limit lasts more than an hour. Try again later: the command does only what is left.",
+          );
+        if (seconds > 10)
+          console.log(`GitHub's rate limit is reached. Waiting ${Math.ceil(seconds / 60)} min.`);
+        await sleep(seconds * this.#secondMs);
+      }
+    }
+  }
+}
+
+function isRateLimit({ status, message, response }: RequestError): boolean {
+  if (status === 429) return true;
+  const headers = response?.headers ?? {};
+  if (status === 403 && (headers['retry-after'] !== undefined || headers['x-ratelimit-remaining'] === '0'))
+    return true;
+  // Without headers, only GitHub's message tells a limit from a lack of permission. A limit that is missed is reported as a refusal.
+  return (
+    [403, 422].includes(status) && /secondary.rate|API rate limit|abuse detection|too quickly/i.test(message)
+  );
+}
+
+/** In seconds. */
+function announcedWait({ response }: RequestError): number | undefined {
+  const headers = response?.headers ?? {};
+  const untilReset = Number(headers['x-ratelimit-reset']) + 1 - Date.now() / 1000;
+  return (
+    Number(headers['retry-after']) || (headers['x-ratelimit-remaining'] === '0' && untilReset) || undefined
+  );
+}
+
+/** Throws `UsageError` if the reply isn't one of GitHub's API. */
+export function parseReply<T>(schema: z.ZodType<T>, data: unknown): T {
+  const parsed = schema.safeParse(data);
+  if (parsed.success) return parsed.data;
+  throw unexpectedReply(
+    parsed.error.issues
+      .slice(0, 3)
+      .map(({ path, message }) => `${path.join('.')}: ${message}`)
+      .join('; '),
+  );
+}
+
+function unexpectedReply(what: string): UsageError {
+  return new UsageError(
+    `Unexpected reply from GitHub (${what}). Check $GITHUB_API_URL: for Enterprise Server, it is https://HOST/api/v3.`,
+  );
+}
+
+function fail(error: unknown): never {
+  if (!(error instanceof RequestError)) throw error;
+  const { status, request, response } = error;
+  const { host, pathname } = new URL(request.url);
+  const reason = error.message.replace(/\s+/g, ' ').slice(0, 400).replace(/\.$/, '');
+  if (response === undefined)
+    throw new UsageError(
+      `Can't connect to ${host}: ${reason}. Check the network, $GITHUB_API_URL, the proxy ($HTTPS_PROXY) and the certificates ($GIT_SSL_CAINFO).`,
+    );
+  if (status === 401)
+    throw new UsageError(`${host} rejected the token in $GITHUB_TOKEN. It may have expired.`);
+  const text = `GitHub returned status ${status} for ${request.method} ${pathname}: ${reason}.`;
+  if (status >= 500) throw new UsageError(`${text} Try again later.`);
+  if (status === 403 && response.headers['x-github-sso'] !== undefined)
+    throw new UsageError(`${text} Authorize the token for the organization's single sign-on.`);
+  const needed = response.headers['x-accepted-github-permissions'];
+  const remedy = ` Check the organization's policies and the token's permissions${needed ? ` (${needed})` : ''}.`;
+  throw new Refused([403, 404].includes(status) ? text + remedy : text, status, reason);
+}
+
+interface Response {
+  readonly data: unknown;
+  readonly headers: Readonly<Record<string, string | number | undefined>>;
+}

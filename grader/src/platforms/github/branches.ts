@@ -1,0 +1,36 @@
+import type { Lab } from '../../course/catalogue.ts';
+import type { SubmissionLine } from '../../term/grading/submissions-file.ts';
+import type { Clone } from './clone.ts';
+import { starterVersion, versionAt } from './versions.ts';
+
+/** A branch with work on a lab that never reached the default branch. */
+export interface Branch {
+  readonly name: string;
+  readonly commit: string;
+  readonly committedAt: string;
+  /** There is no later submission. Otherwise, it is probably an abandoned experiment. */
+  readonly isNewer: boolean;
+}
+
+/** `head` is that of the default branch, if it exists. The commits stay in the clone, so that staff can enter them as submissions. */
+export function unmergedBranches(
+  clone: Clone,
+  url: string,
+  head: string | undefined,
+  lab: Lab,
+  submitted: readonly SubmissionLine[],
+): Branch[] {
+  const filesAt = (commit: string): string | undefined => versionAt(clone, commit, lab).files;
+  return clone.fetchBranches(url).flatMap(({ name, commit }): Branch[] => {
+    const files = commit === head ? undefined : filesAt(commit);
+    if (files === undefined || files === starterVersion(lab).files) return [];
+    const known = [head && clone.mergeBase(head, commit), ...submitted.map((line) => line.commit)];
+    if (known.some((other) => other && clone.fetchCommit(url, other) && filesAt(other) === files)) return [];
+    clone.fetchCommit(url, commit);
+    const committedAt = clone.commitDate(commit);
+    const isNewer = !submitted.some(
+      ({ submittedAt = '' }) => Date.parse(submittedAt) > Date.parse(committedAt),
+    );
+    return [{ name, commit, committedAt, isNewer }];
+  });
+}

@@ -1,0 +1,111 @@
+import { existsSync, mkdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { GitError, git, line } from '../../git.ts';
+import { type Entry, parseEntry } from '../../submissions/selection.ts';
+import { gitAccess } from './git-access.ts';
+
+/**
+ * A bare clone of a student's repository. It keeps all commits, even if the student removes them with a force push. No code
+ * from the repository runs, and the token is never written to disk.
+ */
+export class Clone {
+  readonly #folder: string;
+  readonly #env: Readonly<Record<string, string>>;
+
+  constructor(folder: string, url: string, token: string) {
+    this.#folder = folder;
+    this.#env = {
+      GIT_NO_REPLACE_OBJECTS: '1',
+      GIT_GRAFT_FILE: '/dev/null',
+      GIT_NO_LAZY_FETCH: '1',
+      ...gitAccess(url, token),
+    };
+    // After an interruption, there may be only an empty folder.
+    if (!existsSync(join(folder, 'HEAD'))) {
+      mkdirSync(folder, { recursive: true });
+      this.#git('init', '-q', '--bare', '--template=');
+    }
+  }
+
+  /** Fetches a branch, points HEAD to it and returns its commit id. Undefined if the branch doesn't exist. */
+  fetchBranch(url: string, branch: string): string | undefined {
+    const listed = this.#git('ls-remote', url, `refs/heads/${branch}`).toString('utf8');
+    if (listed.trim() === '') return undefined;
+    this.#fetch(url, `+refs/heads/${branch}:refs/heads/${branch}`);
+    this.#git('symbolic-ref', 'HEAD', `refs/heads/${branch}`);
+    const head = this.#git('rev-parse', '--verify', '--end-of-options', `refs/heads/${branch}^{commit}`);
+    return line(head);
+  }
+
+  /** Fetches all branches and returns their heads. */
+  fetchBranches(url: string): { readonly name: string; readonly commit: string }[] {
+    this.#fetch(url, '+refs/heads/*:refs/branches/*', '--prune');
+    const listed = line(
+      this.#git('for-each-ref', '--format=%(objectname) %(refname:strip=2)', 'refs/branches'),
+    );
+    return listed.split('\n').flatMap((one) => {
+      const [commit, name] = one.split(' ');
+      return commit === undefined || name === undefined ? [] : [{ name, commit }];
+    });
+  }
+
+  /** The last common commit. Undefined for unrelated histories. */
+  mergeBase(first: string, second: string): string | undefined {
+    // Unlike `merge-base`, this doesn't fail if there is none.
+    return /^\^(\w+)$/m.exec(line(this.#git('rev-parse', `${first}...${second}`)))?.[1];
+  }
+
+  /** Fetches a commit if necessary. Returns false if it no longer exists. */
+  fetchCommit(url: string, commit: string): boolean {
+    const isDone = (run: () => void): boolean => {
+      try {
+        run();
+        return true;
+      } catch (error) {
+        if (error instanceof GitError) return false;
+        throw error;
+      }
+    };
+    const exists = () => isDone(() => this.#git('cat-file', '-e', `${commit}^{commit}`));
+    if (!exists() && !(isDone(() => this.#fetch(url, commit)) && exists())) return false;
+    // A reference protects the commit from garbage collection.
+    this.#git('update-ref', `refs/heads/collected/${commit}`, commit);
+    return true;
+  }
+
+  /** Lists the files of a commit in some folders. */
+  entries(commit: string, folders: readonly string[]): Entry[] {
+    const listed = this.#git('ls-tree', '-r', '-z', '-l', '--full-tree', commit, '--', ...folders).toString(
+      'utf8',
+    );
+    return listed.split('\0').flatMap((line) => parseEntry(line) ?? []);
+  }
+
+  text(blob: string): string {
+    return this.#git('cat-file', 'blob', blob).toString('utf8');
+  }
+
+  /** The commit date. Students can set it to anything. */
+  commitDate(commit: string): string {
+    const date = line(this.#git('show', '-s', '--format=%cI', commit));
+    return `${new Date(date).toISOString().slice(0, 19)}Z`;
+  }
+
+  #fetch(url: string, refspec: string, ...more: string[]): void {
+    const options = ['-q', '--no-tags', '--no-recurse-submodules', '--no-write-fetch-head', ...more];
+    this.#git(
+      '-c',
+      'transfer.fsckObjects=true',
+      '-c',
+      'fetch.unpackLimit=1',
+      'fetch',
+      ...options,
+      url,
+      refspec,
+    );
+  }
+
+  #git(...args: string[]): Buffer {
+    return git(this.#folder, args, { env: this.#env });
+  }
+}

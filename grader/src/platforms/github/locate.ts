@@ -1,0 +1,101 @@
+import type { Book } from '../../term/gradebook/book.ts';
+import type { Search } from '../../term/gradebook/collected.ts';
+import { groupBy } from '../../term/gradebook/lookup.ts';
+import { unless } from './api.ts';
+import type { GitHub, Repository } from './client.ts';
+import { matchRepositories } from './group-repositories.ts';
+import { type Organization, repositoryName, type Target, targetsOf } from './organization.ts';
+
+type Repositories = ReadonlyMap<string, Repository>;
+
+export interface Located extends Target {
+  readonly repository: Repository | undefined;
+  /** Unused repositories that seem to have the same owner. */
+  readonly others: readonly Repository[];
+}
+
+/** Updates the names of repositories that were renamed on GitHub. */
+export function followRenames(searches: readonly Search[], repositories: Repositories): Search[] {
+  const namesById = new Map([...repositories.values()].map(({ id, name }) => [id, name]));
+  return searches.flatMap((search) => {
+    const id = search.repository?.id;
+    const name = id === undefined ? undefined : namesById.get(id);
+    return name === undefined || name === search.repository?.name
+      ? []
+      : [{ ...search, repository: { name, id } }];
+  });
+}
+
+/** Finds the repositories of all students or groups of a lab. */
+export async function locate(
+  github: GitHub,
+  organization: Organization,
+  repositories: Repositories,
+  book: Book,
+  lab: string,
+): Promise<Located[]> {
+  const { organization: org, names } = organization;
+  const nameOf = (owner: string): string => repositoryName(names, { lab, owner }).toLowerCase();
+  const targets = targetsOf(book, [lab], names);
+  const earlier = groupBy(
+    [...book.enrollment.renames.keys()],
+    (owner) => book.withOwnerNow({ lab, owner }).owner,
+  );
+  const onGitHub = new Map(book.collected.accounts.map(({ login, renamedTo }) => [login, renamedTo]));
+  const namesOf = (owner: string): string[] =>
+    [owner, ...(earlier.get(owner) ?? []), onGitHub.get(owner.toLowerCase()) ?? owner].map(nameOf);
+  const matched = await matchRepositories(github, organization, repositories, targets);
+  const used = new Set(targets.map(({ name }) => matched.get(name.toLowerCase())));
+  const unused = (name: string | undefined): Repository | undefined => {
+    const repository = repositories.get(name?.toLowerCase() ?? '');
+    return used.has(repository) ? undefined : repository;
+  };
+
+  const found = new Map<Target, Repository | undefined>();
+  for (const target of targets) {
+    const { name, owner } = target;
+    const isAssigned = book.assignedRepository(lab, owner) !== undefined;
+    const repository =
+      (isAssigned ? repositories : matched).get(name.toLowerCase()) ??
+      (isAssigned
+        ? undefined
+        : namesOf(owner)
+            .map(unused)
+            .find((one) => one !== undefined)) ??
+      unused((await unless([403], github.repository(org, name)))?.name);
+    found.set(target, repository);
+    used.add(repository);
+  }
+
+  // The names of former students and of other labs are listed too, so that `lab1-bob-smith` is never taken for one of `bob`.
+  const owners = new Map<string, string>([
+    ...[
+      ...onGitHub.keys(),
+      ...book.enrollment.left,
+      ...book.collected.searches.map(({ owner }) => owner),
+    ].map((name) => [nameOf(name), ''] as const),
+    ...targetsOf(
+      book,
+      book.course.labs.map(({ id }) => id),
+      names,
+    ).map(({ name }) => [name.toLowerCase(), ''] as const),
+    ...targets.flatMap(({ owner, members }) =>
+      [...members, owner].flatMap(namesOf).map((name) => [name, owner] as const),
+    ),
+  ]);
+  const others = groupBy(
+    [...repositories.values()].filter((one) => !used.has(one)),
+    ({ name }) => ownerOf(name.toLowerCase(), owners),
+  );
+  return targets.map((target) => ({
+    ...target,
+    repository: found.get(target),
+    others: others.get(target.owner) ?? [],
+  }));
+}
+
+/** The owner of the longest known name that `name` extends, as in `lab1-bob-1` or `lab1-bob2`. Empty if there is none. */
+function ownerOf(name: string, owners: ReadonlyMap<string, string>): string {
+  const shorter = name.replace(/(?<=[a-z])\d+$|[-_.]([a-z0-9]*[a-z]|\d*)$/, '');
+  return owners.get(name) ?? (shorter === name ? '' : ownerOf(shorter, owners));
+}

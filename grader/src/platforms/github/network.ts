@@ -1,0 +1,65 @@
+import { readFileSync } from 'node:fs';
+import { rootCertificates } from 'node:tls';
+import { git } from '../../git.ts';
+import { UsageError } from '../../usage-error.ts';
+
+export type Variables = Readonly<Record<string, string | undefined>>;
+
+const VARIABLES = /^((https|all|no)_proxy|GIT_(PROXY_)?SSL_(CAINFO|CAPATH|CERT|KEY)|SSL_CERT_(FILE|DIR))$/i;
+const SETTINGS = /^http\.(proxy|proxyauthmethod|(proxy)?ssl(cainfo|capath|cert|key))$/;
+
+interface Network {
+  readonly env: Readonly<Record<string, string>>;
+  /** From git's configuration, by lowercase name. */
+  readonly settings: Readonly<Record<string, string>>;
+}
+
+/** The user's proxy and certificates for `url`. No other setting is taken, so none runs a program or turns off verification. */
+export function networkOf(url: string, variables: Variables): Network {
+  if (!url.startsWith('https:')) return { env: {}, settings: {} };
+  const { HOME, XDG_CONFIG_HOME, GIT_CONFIG_GLOBAL, GIT_CONFIG_SYSTEM, GIT_CONFIG_NOSYSTEM } = variables;
+  // git fails if no setting matches, so one is added.
+  const listed = git('/', ['-c', 'http.sslVerify=true', 'config', '-z', '--get-urlmatch', 'http', url], {
+    env: { HOME, XDG_CONFIG_HOME, GIT_CONFIG_GLOBAL, GIT_CONFIG_SYSTEM, GIT_CONFIG_NOSYSTEM },
+  });
+  const settings: Record<string, string> = {};
+  for (const entry of listed.toString('utf8').split('\0')) {
+    const [name = '', value = ''] = entry.split('\n');
+    if (SETTINGS.test(name)) settings[name] = value.startsWith('~/') ? `${HOME}${value.slice(1)}` : value;
+  }
+  const env: Record<string, string> = {};
+  for (const [name, value] of Object.entries(variables)) if (value && VARIABLES.test(name)) env[name] = value;
+  return { env, settings };
+}
+
+/** A `fetch` with the same proxy and certificate authorities as git. Node's own ignores both. */
+export async function fetchFor(url: string, variables: Variables): Promise<typeof fetch> {
+  const { env, settings } = networkOf(url, variables);
+  const proxy =
+    settings['http.proxy'] ?? env.https_proxy ?? env.HTTPS_PROXY ?? env.all_proxy ?? env.ALL_PROXY ?? '';
+  const file = env.GIT_SSL_CAINFO ?? settings['http.sslcainfo'] ?? env.SSL_CERT_FILE;
+  if (!proxy && !file) return fetch;
+  const httpsProxy = proxy === '' || proxy.includes('://') ? proxy : `http://${proxy}`;
+  // The address isn't shown, because it may contain a password.
+  if (httpsProxy !== '' && !URL.canParse(httpsProxy))
+    throw new UsageError("The proxy in $HTTPS_PROXY or git's http.proxy must look like http://HOST:PORT.");
+  const files = [file, variables.NODE_EXTRA_CA_CERTS].flatMap((path) => path || []);
+  const tls = file ? { ca: [...rootCertificates, ...files.map(readCertificates)] } : {};
+  const undici = await import('undici');
+  const dispatcher = new undici.EnvHttpProxyAgent({
+    ...{ httpProxy: '', httpsProxy, noProxy: env.no_proxy ?? env.NO_PROXY ?? '' },
+    ...{ connect: tls, requestTls: tls, proxyTls: tls },
+  });
+  return ((target: string, options: object) =>
+    undici.fetch(target, { ...options, dispatcher })) as unknown as typeof fetch;
+}
+
+function readCertificates(path: string): string {
+  try {
+    return readFileSync(path, 'utf8');
+  } catch {
+    throw new UsageError(
+      `Can't read the certificates in ${path}. Correct the variable or the git setting that names this file.`,
+    );
+  }
+}

@@ -1,0 +1,68 @@
+import { escapeInline } from '../../feedback/formats/markdown-text.ts';
+import { answersTo, type Decision, requestsOf } from '../../term/gradebook/answers.ts';
+import { forgetRegradeRequest } from '../../term/gradebook/regrades.ts';
+import type { OwnerEntry, Term } from '../../term/gradebook/term.ts';
+import type { GitHub } from './client.ts';
+import { isCurrent, releasedLab } from './released-lab.ts';
+
+const PERSONAL = 'Staff have decided on this request. The decision is personal, so it is not shown here.';
+const LIMITED =
+  "Your score is still limited, and added points don't raise it above the limit. Your feedback says why.";
+
+/**
+ * Posts the released answers to the requests of a student or group, and closes their issues. An issue that was reopened after its
+ * answer stays open until there is a new one. Returns the numbers of both kinds of issues.
+ */
+export async function postAnswers(
+  github: GitHub,
+  org: string,
+  repository: string,
+  { book }: Term,
+  { work, members }: OwnerEntry,
+): Promise<{ answered: number[]; reopened: number[] }> {
+  const answered: number[] = [];
+  const reopened: number[] = [];
+  const isReleased = members
+    .map((one) => releasedLab(one, work.lab))
+    .every((one) => one !== undefined && isCurrent(one));
+  const isCutOff = members.every((one) => releasedLab(one, work.lab)?.score.limitedTo !== undefined);
+  for (const request of requestsOf(book, work)) {
+    const answers = answersTo(book, work, request);
+    if (answers.length === 0 || (!isReleased && answers.some(({ value }) => Number(value) !== 0))) continue;
+    const comments = await github.comments(org, repository, request.issue);
+    const posted = comments.map(({ body }) => body?.replaceAll('\r\n', '\n').trim());
+    // Release 2 posted the reason without escapes.
+    const missing = answers.filter(
+      (one) => ![escapeLines, String].some((format) => posted.includes(commentFor(one, format))),
+    );
+    if (missing.length === 0) {
+      const open = await github.openIssues(org, repository);
+      if (open.some(({ number, state_reason: why }) => number === request.issue && why === 'reopened')) {
+        reopened.push(request.issue);
+        continue;
+      }
+    }
+    await github.answer(
+      org,
+      repository,
+      request.issue,
+      ...missing.map((one) => commentFor(one, escapeLines)),
+      ...(isCutOff && missing.some(({ value, isForAll }) => isForAll && Number(value) > 0) ? [LIMITED] : []),
+    );
+    forgetRegradeRequest(book.folder, request);
+    answered.push(request.issue);
+  }
+  return { answered, reopened };
+}
+
+function commentFor({ value, reason, isForAll }: Decision, format: (text: string) => string): string {
+  if (!isForAll) return PERSONAL;
+  const points = Number(value);
+  const decision = points === 0 ? 'The score stays as it is' : `${points > 0 ? '+' : ''}${points} points`;
+  return `${decision}: ${format(reason)}`;
+}
+
+/** In comments, GitHub keeps line breaks. */
+function escapeLines(text: string): string {
+  return text.split('\n').map(escapeInline).join('\n').trim();
+}

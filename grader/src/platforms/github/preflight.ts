@@ -1,0 +1,64 @@
+import { counted } from '../../plain-text.ts';
+import { UsageError } from '../../usage-error.ts';
+import type { GitHub } from './client.ts';
+
+interface Preflight {
+  /** What staff should know, though the command can run. */
+  readonly notes: readonly string[];
+  /** Whether private repositories can be protected. Undefined if GitHub doesn't show the plan. */
+  readonly hasRulesets: boolean | undefined;
+}
+
+const SET_BASE_PERMISSION = `Settings > Member privileges > Base permissions must be "No permission"`;
+
+/**
+ * Checks what GitHub shows of the token and the organization, without changing anything. Throws one `UsageError` with all reasons
+ * why repositories for the students with `logins` can't be created, or wouldn't be private.
+ */
+export async function preflight(github: GitHub, org: string, logins: readonly string[]): Promise<Preflight> {
+  const { scopes, plan, default_repository_permission: base, ...settings } = await github.settings(org);
+  const membership = await github.membership(org);
+  const problems: string[] = [];
+  const notes: string[] = [];
+
+  for (const scope of ['repo', 'workflow'])
+    if (scopes?.includes(scope) === false)
+      problems.push(
+        `The token in $GITHUB_TOKEN lacks the scope \`${scope}\`. Add it in the token's settings.`,
+      );
+  if (membership?.state === 'pending') problems.push(`Your invitation to ${org} is still open. Accept it.`);
+  if (membership?.role === 'member' && settings.members_can_create_private_repositories === false)
+    problems.push(`Only owners of ${org} can create private repositories. Use an owner's token.`);
+
+  if (!base)
+    notes.push(
+      `The token can't read the base permission of ${org}. Check it yourself: ${SET_BASE_PERMISSION}.`,
+    );
+  else if (base !== 'none') {
+    // A token that can't read memberships gets only the public members, which proves nothing.
+    const members = membership && (await github.members(org));
+    const isStudent = new Set(logins.map((login) => login.toLowerCase()));
+    const students = members?.filter(({ login }) => isStudent.has(login.toLowerCase()));
+    const risk = `The base permission of ${org} is "${base}", so its members can read all students' work and feedback.`;
+    if (students?.length === 0)
+      notes.push(`${risk} No student is a member. Before one joins, ${SET_BASE_PERMISSION}.`);
+    else
+      problems.push(
+        `${risk}${students?.[0] ? ` The student ${students[0].login} is a member.` : ''} ${SET_BASE_PERMISSION}.`,
+      );
+  }
+
+  const hasRulesets = plan && plan.name !== 'free';
+  if (hasRulesets === false) notes.push(unprotected(`${org} has the free plan`));
+  else if (plan?.seats && plan.seats < logins.length)
+    notes.push(
+      `The plan of ${org} has ${counted(plan.seats, 'seat')} for ${logins.length} students. Add seats if GitHub refuses invitations.`,
+    );
+
+  if (problems.length > 0) throw new UsageError([...problems, 'Nothing was changed.'].join('\n'));
+  return { notes, hasRulesets };
+}
+
+export function unprotected(reason: string): string {
+  return `The repositories have no protection against force pushes (${reason}). Collect soon after each deadline.`;
+}

@@ -1,0 +1,111 @@
+import { GitError } from '../../git.ts';
+import { counted } from '../../plain-text.ts';
+import type { OwnerEntry, Term } from '../../term/gradebook/term.ts';
+import { Refused } from './api.ts';
+import type { Repository } from './client.ts';
+import { FEEDBACK_BRANCHES, pushPages } from './feedback-branch.ts';
+import { feedbackPages, personalLab } from './feedback-pages.ts';
+import { type Access, type Organization, targetsOf } from './organization.ts';
+import { postAnswers } from './post-answers.ts';
+
+const MAX_NAMED = 10;
+
+/** Publishes the released results of some labs, answers regrade requests, and prints what happened. Returns the number of problems. */
+export async function publishLabs(
+  { github, token }: Access,
+  { organization: org, names }: Organization,
+  repositories: ReadonlyMap<string, Repository>,
+  term: Term,
+  labs: readonly string[],
+): Promise<number> {
+  const wanted = [...labs, personalLab(term)?.id];
+  const branches: (string | undefined)[] = [];
+  let [answerCount, problemCount] = [0, 0];
+  const found = ownersByRepository(term, names, repositories);
+  for (const [repository, all] of found) {
+    const report = (problem: string): void => {
+      problemCount++;
+      console.log(`${repository.name}: ${problem}`);
+    };
+    const readers = new Set(all.flatMap(({ work }) => work.members));
+    const owners = all
+      .filter(({ work }) => wanted.includes(work.lab))
+      .filter(({ work }) => {
+        const others = [...readers].filter((login) => !work.members.includes(login));
+        if (others.length > 0)
+          report(
+            `${work.lab} is not published, because ${others.join(', ')} can read it too; give the group its own name and repository`,
+          );
+        return others.length === 0;
+      });
+    const [first] = owners;
+    if (first === undefined) continue;
+    try {
+      const own = owners.map(({ work }) => work.lab);
+      branches.push(
+        pushPages(repository, token, (published) =>
+          feedbackPages(term, own, first.work.owner, repository.html_url, published),
+        ),
+      );
+      for (const owner of owners.filter(({ work }) => labs.includes(work.lab))) {
+        const { answered, reopened } = await postAnswers(github, org, repository.name, term, owner);
+        answerCount += answered.length;
+        for (const issue of reopened)
+          report(
+            `regrade request #${issue} was reopened; answer it with \`report adjust --request ${issue}\`, or close it`,
+          );
+      }
+    } catch (error) {
+      if (!(error instanceof GitError || error instanceof Refused)) throw error;
+      report(`can't publish: ${error.message.split('\n').at(-1)}`);
+    }
+  }
+  const [usual, other] = FEEDBACK_BRANCHES;
+  const updated = branches.filter((branch) => branch !== undefined);
+  const otherCount = updated.filter((branch) => branch === other).length;
+  console.log(
+    `${counted(updated.length, 'repository', 'repositories')} updated, ${branches.length - updated.length} unchanged`,
+  );
+  if (otherCount > 0)
+    console.log(
+      `In ${otherCount} of them, the results are on the branch ${other}, because ${usual} has other contents`,
+    );
+  printUnreached(term, new Set([...found.values()].flat()));
+  const open = term.book.regradeRequests.filter(({ lab }) => labs.includes(lab));
+  if (open.length > 0) console.log(`${answerCount} of ${counted(open.length, 'regrade request')} answered`);
+  return problemCount;
+}
+
+/** Collecting a later lab doesn't look for the repositories that get the personal scores. */
+function printUnreached(term: Term, reached: ReadonlySet<OwnerEntry>): void {
+  const lab = personalLab(term);
+  const logins = (lab?.owners ?? [])
+    .filter((one) => !reached.has(one))
+    .flatMap(({ members }) => members)
+    .filter(({ labs }) => labs.some(({ release }) => release !== undefined))
+    .map(({ student }) => student.login);
+  if (lab === undefined || logins.length === 0) return;
+  const more = logins.length > MAX_NAMED ? ` and ${logins.length - MAX_NAMED} more` : '';
+  console.log(
+    `scores.md is not published to ${logins.slice(0, MAX_NAMED).join(', ')}${more}: found no repository for ${lab.id}. To look for it, run \`npm run collect -- --lab ${lab.id.slice(3)}\`.`,
+  );
+}
+
+/** The work of all labs in each repository. If its name doesn't contain the lab, different students can use it for different labs. */
+function ownersByRepository(
+  { book, labs }: Term,
+  names: string,
+  repositories: ReadonlyMap<string, Repository>,
+): Map<Repository, OwnerEntry[]> {
+  const found = new Map<Repository, OwnerEntry[]>();
+  for (const lab of labs) {
+    const entries = new Map(lab.owners.map((one) => [one.work.owner, one]));
+    for (const target of targetsOf(book, [lab.id], names)) {
+      const repository = repositories.get(target.name.toLowerCase());
+      const entry = entries.get(target.owner);
+      if (repository !== undefined && entry !== undefined)
+        found.set(repository, [...(found.get(repository) ?? []), entry]);
+    }
+  }
+  return found;
+}

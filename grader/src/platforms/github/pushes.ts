@@ -1,0 +1,203 @@
+import { join } from 'node:path';
+import type { Lab } from '../../course/catalogue.ts';
+import { daysLate } from '../../course/policy/lateness.ts';
+import { dueDatesOf } from '../../course/policy/standing.ts';
+import type { TimeSource } from '../../course/policy/submissions.ts';
+import { GitError } from '../../git.ts';
+import type { Book } from '../../term/gradebook/book.ts';
+import { compareRows, isFromPlatform, pushHistory } from '../../term/gradebook/push-history.ts';
+import type { SubmissionLine } from '../../term/grading/submissions-file.ts';
+import { type Branch, unmergedBranches } from './branches.ts';
+import type { PushEvent, Repository } from './client.ts';
+import { Clone } from './clone.ts';
+import type { Access } from './organization.ts';
+import { starterVersion, type Version, versionAt } from './versions.ts';
+
+/** The submissions of one student or group. */
+interface Collected {
+  /** Including those that were collected before. */
+  readonly lines: readonly SubmissionLine[];
+  /** Messages for staff. */
+  readonly notes: readonly string[];
+  /** A submission may be missing or have the wrong time. */
+  readonly needsReview: boolean;
+  readonly branches: readonly Branch[];
+  readonly fetchError?: string;
+  /** Pushes whose commit was removed before it could be collected. */
+  readonly lost: readonly Pick<PushEvent, 'commit' | 'at'>[];
+}
+
+interface Collection extends Access {
+  readonly org: string;
+  readonly lab: Lab;
+  readonly book: Book;
+}
+
+interface Pushed extends SubmissionLine {
+  readonly submittedAt: string;
+  /** It has a row in `submissions.csv`. */
+  readonly isKnown: boolean;
+  readonly isForced?: boolean;
+}
+
+type Place = Pick<SubmissionLine, 'lab' | 'owner' | 'repository'>;
+
+/**
+ * Fetches the repository of `owner` and lists the submissions of a lab: each push to the default branch that changed the student's
+ * files, even back to an earlier version.
+ */
+export async function collectOne(
+  collection: Collection,
+  owner: string,
+  repository: Repository,
+): Promise<Collected> {
+  const { lab, book, token } = collection;
+  const { id } = lab.manifest;
+  const place: Place = { lab: id, owner, repository: `repositories/${id}/${owner}.git` };
+  const url = repository.clone_url;
+  try {
+    const clone = new Clone(join(book.folder, place.repository), url, token);
+    const head = clone.fetchBranch(url, repository.default_branch);
+    if (head === undefined) {
+      const branches = unmergedBranches(clone, url, head, lab, []);
+      return {
+        branches,
+        lines: [],
+        lost: [],
+        notes: [`${owner}: the repository is empty`],
+        needsReview: false,
+      };
+    }
+    const pushes = await findPushes(collection, place, repository, clone, head);
+    const found = submissionsAmong(pushes, collection, owner, (commit) =>
+      clone.fetchCommit(url, commit) ? versionAt(clone, commit, lab) : undefined,
+    );
+    return { ...found, branches: unmergedBranches(clone, url, head, lab, found.lines) };
+  } catch (error) {
+    if (!(error instanceof GitError)) throw error;
+    const fetchError = error.message.split('\n').at(-1) ?? '';
+    return {
+      lines: [],
+      lost: [],
+      notes: [`${owner}: can't be fetched: ${fetchError}`],
+      needsReview: true,
+      fetchError,
+      branches: [],
+    };
+  }
+}
+
+/** The pushes to the default branch, oldest first, including those that GitHub no longer lists. The last one is its head. */
+async function findPushes(
+  { github, org, book }: Collection,
+  place: Place,
+  repository: Repository,
+  clone: Clone,
+  fetched: string,
+): Promise<readonly Pushed[]> {
+  const known = book
+    .rowsOf(place.lab, place.owner)
+    .toSorted(compareRows)
+    .flatMap(({ submittedAt, ...row }): Pushed[] =>
+      submittedAt !== undefined && /^[0-9a-f]{40,64}$/.test(row.commit)
+        ? [{ ...row, submittedAt, isKnown: true }]
+        : [],
+    );
+  let pushes = merge(known.filter(isFromPlatform), await github.pushes(org, repository), 'push', place);
+  if (pushes.at(-1)?.commit === fetched) return pushes;
+  pushes = merge(pushes, await github.workflowRuns(org, repository), 'workflow', place);
+  if (pushes.at(-1)?.commit === fetched) return pushes;
+  // The student may have pushed since the fetch.
+  const head = clone.fetchBranch(repository.clone_url, repository.default_branch) ?? fetched;
+  if (pushes.at(-1)?.commit === head) return pushes;
+
+  const unverified = known.filter(({ timeSource }) => timeSource === 'commit-unverified');
+  const last = [...pushes, ...unverified].sort(compareRows).at(-1);
+  if (last?.commit === head) return [...pushes, last];
+  // The head was pushed after all others, whatever its date says.
+  const date = clone.commitDate(head);
+  const submittedAt =
+    last !== undefined && Date.parse(last.submittedAt) > Date.parse(date) ? last.submittedAt : date;
+  const sequence = [...pushes, ...known].reduce((next, one) => Math.max(next, one.sequence + 1), 0);
+  return [
+    ...pushes,
+    { ...place, commit: head, submittedAt, timeSource: 'commit-unverified', sequence, isKnown: false },
+  ];
+}
+
+/** Adds the events that are not among `earlier`, and numbers them. */
+function merge(
+  earlier: readonly Pushed[],
+  events: readonly PushEvent[] | undefined,
+  timeSource: TimeSource,
+  place: Place,
+): readonly Pushed[] {
+  const unlisted = [...earlier];
+  const listed = (events ?? []).map(({ commit, at, isForced }): Pushed => {
+    const index = unlisted.findIndex((one) => one.commit === commit && one.submittedAt === at);
+    const [same] = index < 0 ? [] : unlisted.splice(index, 1);
+    return { ...place, commit, submittedAt: at, timeSource, sequence: 0, isKnown: false, isForced, ...same };
+  });
+  let sequence = -1;
+  return pushHistory(
+    [...unlisted, ...listed]
+      .sort((a, b) => Date.parse(a.submittedAt) - Date.parse(b.submittedAt))
+      .map((push) => {
+        sequence = push.isKnown ? push.sequence : sequence + 1;
+        return { ...push, sequence };
+      }),
+  );
+}
+
+/** `read` returns undefined for a commit that no longer exists. */
+function submissionsAmong(
+  pushes: readonly Pushed[],
+  collection: Collection,
+  owner: string,
+  read: (commit: string) => Version | undefined,
+): Omit<Collected, 'branches'> {
+  const { id } = collection.lab.manifest;
+  const notes: string[] = [];
+  const lost: Pick<PushEvent, 'commit' | 'at'>[] = [];
+  const changes: { readonly push: Pushed; readonly version: Version | undefined }[] = [];
+  for (const push of pushes) {
+    const { commit, submittedAt: at } = push;
+    const name = `${owner}: ${commit.slice(0, 12)}, pushed ${at},`;
+    const version = read(commit);
+    const previous = changes.at(-1);
+    if (push.isForced) notes.push(`${name} replaced earlier commits (force push)`);
+    if (push.isKnown) changes.push({ push, version });
+    else if (version === undefined) {
+      notes.push(`${name} no longer exists: a force push removed it`);
+      lost.push({ commit, at });
+    } else if (
+      previous === undefined ? isWork(version, at, collection) : version.files !== previous.version?.files
+    )
+      changes.push({ push, version });
+  }
+  // Hashes depend on the version of the parser, so a new push renews all of them.
+  const isHashed = changes.every(({ push }) => push.codeHash !== undefined);
+  const found = changes.map(({ push, version }) =>
+    isHashed ? push : { ...push, codeHash: version?.codeHash() ?? push.codeHash },
+  );
+  const byStaff = collection.book.rowsOf(id, owner).filter(({ timeSource }) => timeSource === 'staff');
+  const uncorrected = new Set(pushHistory<SubmissionLine>([...byStaff, ...found]));
+  const lines = found.filter((line) => uncorrected.has(line));
+  const isUnverified = lines.some(({ timeSource }) => timeSource === 'commit-unverified');
+  if (isUnverified)
+    notes.push(`${owner}: GitHub has no push time, so the submission has the unverified date of its commit`);
+  if (found.length === 0) notes.push(`${owner}: no submission for ${id}`);
+  // A row that staff corrected stands for its push.
+  const corrections = byStaff.filter(({ commit }) => found.some((line) => line.commit === commit));
+  return { lines: [...lines, ...corrections], notes, lost, needsReview: isUnverified || lost.length > 0 };
+}
+
+/** Starter code is not a first submission, nor is a late change of its comments or formatting, which would only cost days. */
+function isWork(version: Version, at: string, { lab, book: { course } }: Collection): boolean {
+  const starter = starterVersion(lab);
+  if (version.files === undefined || version.files === starter.files) return false;
+  const { deadline } = dueDatesOf(course, lab.manifest.id, []);
+  return (
+    daysLate(deadline, at, course.slipDays.graceMinutes) === 0 || version.codeHash() !== starter.codeHash()
+  );
+}

@@ -1,0 +1,77 @@
+import { join } from 'node:path';
+import { parseJson } from '../../files/json.ts';
+import { type Result, StoredResult } from '../../judging/result/schema.ts';
+import type { Book } from '../../term/gradebook/book.ts';
+import { findOriginal } from '../../term/gradebook/originals.ts';
+import type { Release, ReleasedScore } from '../../term/gradebook/releases.ts';
+import type { StudentEntry, StudentLab } from '../../term/gradebook/term.ts';
+
+/** A lab that was released to a student. */
+export interface ReleasedLab {
+  /** In lowercase. */
+  readonly login: string;
+  /** Its current state, which may be a later draft. */
+  readonly lab: StudentLab;
+  readonly release: Release;
+  readonly score: ReleasedScore;
+}
+
+export function releasedLab({ student, labs }: StudentEntry, id: string): ReleasedLab | undefined {
+  const lab = labs.find(({ standing }) => standing.lab === id);
+  const score = lab?.score.released;
+  return lab?.release && score && { login: student.login.toLowerCase(), lab, release: lab.release, score };
+}
+
+export function isHeld({ lab }: ReleasedLab): boolean {
+  return lab.blockers.length > 0;
+}
+
+/** Whether the current state is the released one. Anything newer must not be published. */
+export function isCurrent(one: ReleasedLab): boolean {
+  return !isHeld(one) && one.lab.score.status === 'released';
+}
+
+/** The submission behind a released score. Empty if there was none. */
+export interface ReleasedWork {
+  readonly load?: (() => Result) | undefined;
+  readonly commit?: string | undefined;
+  readonly at?: string | undefined;
+}
+
+/** Undefined if it is unknown, or belongs to a group that the student has left. */
+export function releasedWork({ folder }: Book, one: ReleasedLab): ReleasedWork | undefined {
+  const { graded, standing, work } = one.lab;
+  const { results } = one.release;
+  const digest = results?.[one.login];
+  if (results !== undefined && digest === undefined) return {};
+  // Releases of earlier versions don't name their results.
+  if (results === undefined ? isCurrent(one) : digest === graded?.digest) {
+    const { submission } = standing.counted;
+    return { load: graded?.load, commit: submission?.first.commit, at: submission?.at?.toString() };
+  }
+  if (digest === undefined) return undefined;
+  for (const other of work?.graded ?? []) {
+    const submitted = { commit: other.grading.commit ?? other.key, at: other.grading.submittedAt };
+    if (other.digest === digest) return { ...submitted, load: other.load };
+    const replaced = findOriginal(join(folder, other.path), digest);
+    if (replaced !== undefined)
+      return { ...submitted, load: () => parseJson(replaced.toString(), other.path, StoredResult) };
+  }
+  return undefined;
+}
+
+/** How a student's released score changed, one line for each later release. */
+export function changesOf(
+  { releases }: Book,
+  { login, release: { lab } }: ReleasedLab,
+  format: (score: ReleasedScore) => string,
+): readonly string[] {
+  const scores = releases.flatMap((release) => {
+    const score = release.lab === lab ? release.scores?.[login] : undefined;
+    return score === undefined ? [] : [{ at: release.at, text: format(score) }];
+  });
+  return scores.flatMap(({ at, text }, i) => {
+    const before = scores[i - 1]?.text;
+    return before === undefined || before === text ? [] : [`${at.slice(0, 10)}: ${before} → ${text}`];
+  });
+}

@@ -1,0 +1,196 @@
+import { existsSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { writeRepository } from '../../authoring/handout/repository.ts';
+import { updateHandout } from '../../authoring/handout/update.ts';
+import type { Tree } from '../../course/assignment-manifest.ts';
+import { GitError, git, line } from '../../git.ts';
+import { plainText } from '../../plain-text.ts';
+import { UsageError } from '../../usage-error.ts';
+import { Refused } from './api.ts';
+import type { Repository } from './client.ts';
+import { gitAccess } from './git-access.ts';
+import type { Access, Target } from './organization.ts';
+import { unprotected } from './preflight.ts';
+
+/** What a command did with a repository, or would do. */
+export interface Outcome {
+  readonly changes: readonly string[];
+  /** What staff have to do. */
+  readonly problems: readonly string[];
+  /** About the whole organization, so each is printed once. */
+  readonly notes?: readonly string[];
+}
+
+interface Job extends Access {
+  readonly org: string;
+  readonly isDryRun: boolean;
+  /** Undefined if the plan is unknown. */
+  readonly hasRulesets: boolean | undefined;
+  /** The lowercase logins in the roster. */
+  readonly students: ReadonlySet<string>;
+  /** The repositories that got their files in this run. */
+  readonly filled: Repository[];
+  /** The existing repositories by lowercase name. */
+  readonly existing: ReadonlyMap<string, Repository>;
+  /** The files of the assignment repository for some labs. */
+  readonly treeOf: (labs: readonly string[]) => Promise<Tree>;
+  /** The date of commits. */
+  readonly date: string;
+  /** An empty folder. */
+  readonly scratch: string;
+}
+
+/** Creates a repository, or whatever is missing in an existing one: files, access, protection, and the label for regrade requests. */
+export async function createRepository(job: Job, target: Target): Promise<Outcome> {
+  const { github, org, isDryRun, existing } = job;
+  const { name, members } = target;
+  const known = existing.get(name.toLowerCase());
+  if (isDryRun && known === undefined)
+    return { changes: ['create it', `invite ${members.join(', ')}`], problems: [] };
+  const repository = known ?? (await createEmpty(job, name));
+  if (repository.private === false)
+    return { changes: [], problems: ['it is public: make it private in its settings'] };
+  const changes = known === undefined ? ['created'] : [];
+  if (known === undefined || isEmpty(job, repository)) {
+    if (!isDryRun) await pushFirstVersion(job, repository, target.labs);
+    changes.push(isDryRun ? 'push the files' : 'files pushed');
+  }
+  const access = await grantAccess(job, repository, members);
+  const problems = [...access.problems];
+  const notes: string[] = [];
+  if (!isDryRun) {
+    const rules =
+      job.hasRulesets === false ? undefined : await refusalOf(github.protect(org, repository.name));
+    if (rules && job.hasRulesets === undefined && [403, 404].includes(rules.status))
+      notes.push(unprotected(`GitHub says: ${rules.reason}`));
+    else if (rules) problems.push(`can't protect it against force pushes: ${rules.message}`);
+    const label = await refusalOf(github.createLabel(org, repository.name));
+    if (label) problems.push(`can't create the label for regrade requests: ${label.message}`);
+  }
+  return { changes: [...changes, ...access.changes], problems, notes };
+}
+
+async function createEmpty({ github, org }: Job, name: string): Promise<Repository> {
+  try {
+    return await github.createRepository(org, name);
+  } catch (error) {
+    if (!(error instanceof Refused)) throw error;
+    const { status, message, reason } = error;
+    if (status === 422)
+      throw new Refused(
+        `${message} If it exists, give the token access to all repositories.`,
+        status,
+        reason,
+      );
+    throw new UsageError(`The token in $GITHUB_TOKEN can't create repositories in ${org}. ${message}`);
+  }
+}
+
+/** Invites the members who have neither access nor an invitation that is still valid. */
+async function grantAccess(
+  { github, org, isDryRun, students }: Job,
+  { name }: Repository,
+  members: readonly string[],
+): Promise<Outcome> {
+  const invitations = await github.invitations(org, name);
+  const invited = invitations.flatMap(({ invitee, expired }) => (expired ? [] : (invitee ?? [])));
+  // Staff who create a repository become its administrators.
+  const accepted = (await github.collaborators(org, name)).filter(
+    ({ login, permissions }) => !permissions?.admin || students.has(login.toLowerCase()),
+  );
+  const present = new Set([...accepted, ...invited].map(({ login }) => login.toLowerCase()));
+  const changes: string[] = [];
+  const problems: string[] = [];
+  for (const login of members) {
+    if (present.delete(login.toLowerCase())) continue;
+    const expired = invitations.find(({ invitee }) => invitee?.login.toLowerCase() === login.toLowerCase());
+    const again = expired ? ' again (the invitation expired)' : '';
+    if (isDryRun) {
+      changes.push(`invite ${login}${again}`);
+      continue;
+    }
+    try {
+      if (expired?.id !== undefined) await github.deleteInvitation(org, name, expired.id);
+      if (await github.invite(org, name, login)) changes.push(`${login} invited${again}`);
+      else problems.push(`GitHub has no account ${login}: correct roster.csv`);
+    } catch (error) {
+      if (!(error instanceof Refused)) throw error;
+      const hint =
+        error.status === 422
+          ? ' Check the seats of the plan. With managed accounts, roster.csv needs the managed login.'
+          : '';
+      problems.push(`can't invite ${login}: ${error.message}${hint}`);
+    }
+  }
+  if (present.size > 0) problems.push(`others have access too: ${[...present].join(', ')}`);
+  return { changes, problems };
+}
+
+async function refusalOf(request: Promise<void>): Promise<Refused | undefined> {
+  try {
+    await request;
+    return undefined;
+  } catch (error) {
+    if (error instanceof Refused) return error;
+    throw error;
+  }
+}
+
+/** Merges the current version of the assignment into a student's repository. The student's files don't change. */
+export async function updateRepository(job: Job, target: Target): Promise<Outcome> {
+  const { existing, isDryRun, token } = job;
+  const repository = existing.get(target.name.toLowerCase());
+  if (repository === undefined)
+    return { changes: [], problems: ['no such repository; create it with `npm run repositories -- create`'] };
+  const { clone_url: url, default_branch: branch } = repository;
+  const tree = await job.treeOf(target.labs);
+  const env = gitAccess(url, token);
+  // A student may push at the same time.
+  for (let attempt = 1; ; attempt++) {
+    const folder = mkdtempSync(join(job.scratch, 'clone-'));
+    try {
+      git(folder, ['clone', '-q', '--template=', '--branch', branch, url, '.'], { env });
+      const { commit, changed, changedByStudent } = updateHandout(folder, tree, job.date);
+      if (commit === undefined) return { changes: [], problems: [] };
+      const problems = changedByStudent.map((path) => `the student had changed ${path}`);
+      const files = `${changed.length} file${changed.length === 1 ? '' : 's'}`;
+      if (isDryRun) return { changes: [`update ${files}`], problems };
+      git(folder, ['push', '-q', url, `${commit}:refs/heads/${branch}`], { env });
+      return { changes: [`${files} updated`], problems };
+    } catch (error) {
+      if (!(error instanceof GitError) || attempt === 3) throw error;
+    } finally {
+      rmSync(folder, { recursive: true, force: true });
+    }
+  }
+}
+
+function isEmpty({ token }: Job, { clone_url: url }: Repository): boolean {
+  return line(git(tmpdir(), ['ls-remote', '--heads', url], { env: gitAccess(url, token) })) === '';
+}
+
+/** All new repositories start with the same commit, which is made once. */
+async function pushFirstVersion(
+  { treeOf, date, token, scratch, filled }: Job,
+  repository: Repository,
+  labs: readonly string[],
+): Promise<void> {
+  const folder = join(scratch, labs.join('-'));
+  if (!existsSync(folder)) {
+    const tree = await treeOf(labs);
+    mkdirSync(folder);
+    writeRepository(folder, tree, 'Add the assignment', date);
+  }
+  const { name, clone_url: url, default_branch: branch } = repository;
+  try {
+    git(folder, ['push', '-q', url, `refs/heads/main:refs/heads/${branch}`], { env: gitAccess(url, token) });
+  } catch (error) {
+    if (!(error instanceof GitError) || filled.length > 0 || repository.archived) throw error;
+    // The first push is the only test of a fine-grained token. Going on would leave all repositories empty.
+    throw new UsageError(
+      `Can't push the assignment to ${name}: ${plainText(error.message)}\nThe token needs write access to Contents and Workflows. Check this, and repeat the command.`,
+    );
+  }
+  filled.push(repository);
+}

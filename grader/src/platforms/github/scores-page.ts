@@ -1,0 +1,72 @@
+import type { DatedCourse } from '../../course/policy/course.ts';
+import { dayCount } from '../../course/policy/dates.ts';
+import { isPractice } from '../../course/policy/lab-grade.ts';
+import { tooLateText } from '../../course/policy/late-text.ts';
+import type { LabStanding } from '../../course/policy/standing.ts';
+import { escapeInline } from '../../feedback/formats/markdown-text.ts';
+import { counted } from '../../plain-text.ts';
+import type { Book } from '../../term/gradebook/book.ts';
+import { describeLimit } from '../../term/gradebook/limit-text.ts';
+import { formatScore, releasedVerdict } from '../../term/gradebook/score.ts';
+import type { StudentEntry } from '../../term/gradebook/term.ts';
+import { changesOf, isCurrent, isHeld, type ReleasedLab, releasedLab } from './released-lab.ts';
+
+/** All released scores of a student, with slip days and adjustments. No one else may read it. `published` is its last version. */
+export function scoresPage(book: Book, student: StudentEntry, published: string): string | undefined {
+  const released = student.labs.flatMap(({ standing }) => releasedLab(student, standing.lab) ?? []);
+  if (released.every(isHeld)) return undefined;
+  const { free } = book.course.slipDays;
+  const used = released.reduce((days, { score, lab }) => {
+    const { ledger } = lab.standing.line;
+    const charged = score.days ?? 0;
+    return days + (charged === ledger.days ? ledger.free : charged);
+  }, 0);
+  const changes = released.flatMap((one) =>
+    changesOf(book, one, formatScore).map((line) => `- Lab ${one.release.lab.slice(3)}, ${line}`),
+  );
+  const failed = released.flatMap(({ lab: { score }, release: { lab } }) => {
+    const verdict = releasedVerdict(book.course, lab, score) ?? 'passed';
+    return verdict === 'passed' || verdict === 'waiting' || isPractice(book.course, lab)
+      ? []
+      : [`Lab ${lab.slice(3)}`];
+  });
+  return `${[
+    '# All scores and late days',
+    '',
+    ...(free === 0
+      ? []
+      : [`${Math.min(used, free)} of ${counted(free, 'free slip day')} used in the labs below.`, '']),
+    `| Lab | Score | Submitted | ${free === 0 ? 'Late' : 'Slip'} days | Adjustments |`,
+    '| --- | --- | --- | --- | --- |',
+    ...released.map((one) => rowOf(book.course, one, published)),
+    ...(failed.length === 0 ? [] : ['', `Not passed: ${failed.join(', ')}.`]),
+    ...(changes.length === 0 ? [] : ['', '## Changes since the first release', '', ...changes]),
+  ].join('\n')}\n`;
+}
+
+function submittedText(
+  course: DatedCourse,
+  { counted: { submission, because }, dueDates, daysLate }: LabStanding,
+): string {
+  if (because === 'all-too-late') return `only ${tooLateText(course, dueDates)}`;
+  if (submission === undefined) return 'no';
+  return daysLate === 0 ? 'on time' : `${dayCount(daysLate)} late`;
+}
+
+function rowOf(course: DatedCourse, one: ReleasedLab, published: string): string {
+  const { lab, line, adjustment, approval } = one.lab.standing;
+  const start = `| Lab ${lab.slice(3)} | ${formatScore(one.score)} |`;
+  // A release doesn't record the other cells, and their current values are drafts.
+  if (!isCurrent(one)) return published.split('\n').find((row) => row.startsWith(start)) ?? `${start} | | |`;
+  const late = submittedText(course, one.lab.standing);
+  const { days, free, extra } = line.ledger;
+  const charged = days === 0 ? '' : course.slipDays.free === 0 ? days : `${free} free, ${extra} extra`;
+  const reasons = adjustment.rows
+    .filter(({ kind }) => kind === 'points')
+    .map(({ value, reason }) => `${Number(value) > 0 ? '+' : ''}${value}: ${escapeInline(reason)}`);
+  const limit = describeLimit(one.lab.standing);
+  if (limit !== undefined) reasons.push(escapeInline(limit));
+  for (const [index, { reason }] of (approval?.attempts ?? []).entries())
+    reasons.push(`Attempt ${index + 1}: ${escapeInline(reason)}`);
+  return `${start} ${late} | ${charged} | ${reasons.join('; ')} |`;
+}

@@ -1,0 +1,124 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, posix } from 'node:path';
+import type { Lab } from '../../course/catalogue.ts';
+import { GitError } from '../../git.ts';
+import { wantedOf } from '../../submissions/overlay.ts';
+import { type Entry, prefixesOf, workIn } from '../../submissions/selection.ts';
+import type { Book } from '../../term/gradebook/book.ts';
+import type { Finding } from '../../term/gradebook/collected.ts';
+import type { Branch } from './branches.ts';
+import type { Repository } from './client.ts';
+import { Clone } from './clone.ts';
+import type { Access } from './organization.ts';
+
+export interface Inspection extends Access {
+  readonly org: string;
+  readonly lab: Lab;
+  readonly book: Book;
+}
+
+/** Folders of an assignment repository whose files can be named like those of a lab. */
+const TOOL_FOLDER = /(^|\/)(harness|grader|dist|node_modules|\.[^/]+)\/|^(labs|docs)\/(?!.*skeletons\/)/;
+
+/** Looks for work that was not collected: on other branches, in other folders, and in `others`. `commits` are the submissions. */
+export async function findStrayWork(
+  inspection: Inspection,
+  owner: string,
+  repository: Repository | undefined,
+  others: readonly Repository[],
+  commits: readonly string[] = [],
+  branches: readonly Branch[] = [],
+): Promise<Finding[]> {
+  const { github, org, lab, book, token } = inspection;
+  const findings: Finding[] = [];
+  const collected = new Set<string>();
+  const isNew = (file: string): boolean => !collected.has(file);
+  if (repository !== undefined) {
+    const url = repository.clone_url;
+    const path = `repositories/${lab.manifest.id}/${owner}.git`;
+    try {
+      const clone = new Clone(join(book.folder, path), url, token);
+      for (const commit of others.length === 0 ? [] : commits) {
+        if (clone.fetchCommit(url, commit))
+          for (const file of workAt(clone, commit, lab)) collected.add(file);
+      }
+      for (const { name, commit } of branches.filter(({ isNewer }) => isNewer)) {
+        const pushes = await github.pushes(org, { ...repository, default_branch: name });
+        findings.push({
+          kind: 'other-branch',
+          name,
+          commit,
+          clone: path,
+          pushedAt: pushes?.find((push) => push.commit === commit)?.at,
+        });
+      }
+      if (commits.length === 0) {
+        const file = misplacedFile(
+          clone.fetchBranches(url).flatMap(({ commit }) => clone.entries(commit, [])),
+          lab,
+        );
+        if (file !== undefined)
+          findings.push({ kind: 'wrong-folder', name: file, expected: `skeletons/${lab.manifest.folder}/` });
+      }
+    } catch (error) {
+      findings.push(unfetchable(error, repository));
+    }
+  }
+  const rows = new Set(book.rowsOf(lab.manifest.id, owner).map(({ commit }) => commit));
+  for (const other of others) {
+    // It may be a stranger's, so no copy is kept.
+    const folder = mkdtempSync(join(tmpdir(), 'lab-collect-'));
+    try {
+      const url = other.clone_url;
+      const clone = new Clone(folder, url, token);
+      const commit = clone
+        .fetchBranches(url)
+        .map(({ commit }) => commit)
+        .find((head) => !rows.has(head) && workAt(clone, head, lab).some(isNew));
+      if (commit !== undefined) findings.push({ kind: 'second-repository', name: other.name, commit });
+    } catch (error) {
+      findings.push(unfetchable(error, other));
+    } finally {
+      rmSync(folder, { recursive: true, force: true });
+    }
+  }
+  return findings;
+}
+
+function unfetchable(error: unknown, { name }: Repository): Finding {
+  if (!(error instanceof GitError)) throw error;
+  return { kind: 'unfetchable', name };
+}
+
+/** The paths and ids of the student's files that differ from the starter code. */
+function workAt(clone: Clone, commit: string, lab: Lab): readonly string[] {
+  const prefixes = prefixesOf(lab.manifest);
+  const entries = clone.entries(commit, prefixes);
+  return entries.length === 0 ? [] : prefixes.flatMap((prefix) => workIn(entries, wantedOf(lab), prefix));
+}
+
+/** An archive, or a changed copy of one of the lab's files in a place that is not graded. */
+function misplacedFile(entries: readonly Entry[], lab: Lab): string | undefined {
+  const { id, starterCode } = wantedOf(lab);
+  const names = new Set(
+    Object.keys(starterCode)
+      .map((path) => posix.basename(path))
+      .filter((name) => name.endsWith('.ts')),
+  );
+  const unchanged = new Set(Object.values(starterCode).flat());
+  return entries.find(({ path, id: blob }) => {
+    const ofLab =
+      path
+        .toLowerCase()
+        .match(/lab\d+/g)
+        ?.at(-1) ?? id;
+    if (ofLab !== id || TOOL_FOLDER.test(path)) return false;
+    if (/\.(zip|tar|tgz|tar\.gz|rar|7z)$/i.test(path)) return true;
+    return (
+      names.has(posix.basename(path).toLowerCase()) &&
+      !unchanged.has(blob) &&
+      !prefixesOf(lab.manifest).some((prefix) => path.startsWith(prefix))
+    );
+  })?.path;
+}

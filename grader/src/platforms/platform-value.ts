@@ -1,0 +1,71 @@
+import type { Course } from '../course/policy/course.ts';
+import { isPractice } from '../course/policy/lab-grade.ts';
+import { Rational } from '../course/policy/rational.ts';
+import { changesSince, pointsOf, releasedVerdict } from '../term/gradebook/score.ts';
+import type { StudentEntry, Term } from '../term/gradebook/term.ts';
+
+/** `none`: released, but there is nothing to enter. `held`: not released to this student. */
+export type PlatformValue =
+  | { readonly kind: 'score'; readonly percent: Rational }
+  | { readonly kind: 'exempt' }
+  | { readonly kind: 'none' }
+  | { readonly kind: 'held' };
+
+/** Whether `lab` has a release. Without `lab`, whether all labs of the lab grade have one. */
+export function isReleased({ labs, book }: Term, lab: string | undefined): boolean {
+  return labs.every(({ id, release }) => !dependsOn(book.course, lab, id) || release !== undefined);
+}
+
+/** What a learning platform gets for `lab`, or for the lab grade without one. Adds what stays behind to `skipped`. */
+export function platformValue(
+  course: Course,
+  entry: StudentEntry,
+  lab: string | undefined,
+  skipped: string[],
+): PlatformValue {
+  if (!isReady(course, entry, lab, skipped)) return { kind: 'held' };
+  if (lab === undefined) return scored(entry.standing.grade.grade);
+  const score = entry.labs.find((one) => one.standing.lab === lab)?.score;
+  if (score?.released === undefined) return { kind: 'held' };
+  if (score.released.exempt) return { kind: 'exempt' };
+  const points = pointsOf(score.released);
+  if (points === undefined || course.labs.find(({ id }) => id === lab)?.grading !== 'pass-fail')
+    return scored(points);
+  const verdict = releasedVerdict(course, lab, score);
+  if (verdict !== 'waiting') return scored(Rational.of(verdict === 'passed' ? 100 : 0));
+  skipped.push(`${entry.student.login}, ${lab}: waiting for approval`);
+  return { kind: 'none' };
+}
+
+function scored(percent: Rational | undefined): PlatformValue {
+  return percent === undefined ? { kind: 'none' } : { kind: 'score', percent };
+}
+
+/** Whether the column of `target`, or of the lab grade without one, depends on `lab`. */
+function dependsOn(course: Course, target: string | undefined, lab: string): boolean {
+  return target === undefined ? !isPractice(course, lab) : target === lab;
+}
+
+function isReady(
+  course: Course,
+  { student: { login }, standing, labs }: StudentEntry,
+  lab: string | undefined,
+  skipped: string[],
+): boolean {
+  if (standing.held) {
+    skipped.push(`${login}: open misconduct case`);
+    return false;
+  }
+  return labs
+    .filter((one) => dependsOn(course, lab, one.standing.lab))
+    .every((one) => {
+      const holds = [
+        ...one.blockers,
+        ...(one.release === undefined ? ['not released for this student'] : []),
+      ];
+      const reasons = [...holds, ...changesSince(one.release, login, one.standing)];
+      if (reasons.length > 0) skipped.push(`${login}, ${one.standing.lab}: ${reasons.join('; ')}`);
+      // After a change, a lab still has its released score, but the lab grade is a draft.
+      return (lab === undefined ? reasons : holds).length === 0;
+    });
+}

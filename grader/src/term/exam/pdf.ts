@@ -1,0 +1,41 @@
+import { pathToFileURL } from 'node:url';
+import { UsageError } from '../../usage-error.ts';
+
+/** The path of Chromium. Throws `UsageError` if it is missing. */
+export async function requireChromium(): Promise<string> {
+  // Loaded only for PDF files, because it takes long.
+  const { findChromium } = await import('../../../bin/chromium.mjs');
+  const found = findChromium();
+  if (found !== undefined) return found;
+  throw new UsageError(
+    'PDF files require Chromium, which is not installed. Install it with `npm run setup`, or print the HTML pages in any browser.',
+  );
+}
+
+/** The PDF file of an HTML page. */
+export function pdfOf(html: string): string {
+  return html.replace(/html$/, 'pdf');
+}
+
+/** Prints HTML files as PDF, without scripts or network access. */
+export interface Printer {
+  print(html: string): Promise<void>;
+  close(): Promise<void>;
+}
+
+export async function openPrinter(): Promise<Printer> {
+  const executablePath = await requireChromium();
+  const playwright = await import('playwright-core');
+  const isRoot = process.getuid?.() === 0;
+  const browser = await playwright.chromium.launch({ executablePath, chromiumSandbox: !isRoot });
+  const context = await browser.newContext({ javaScriptEnabled: false, offline: true });
+  return {
+    print: async (html) => {
+      const page = await context.newPage();
+      await page.goto(pathToFileURL(html).href);
+      await page.pdf({ path: pdfOf(html), preferCSSPageSize: true, printBackground: true });
+      await page.close();
+    },
+    close: () => browser.close(),
+  };
+}

@@ -1,0 +1,84 @@
+import type { Adjustment } from '../../course/policy/adjustments.ts';
+import { needsApproval } from '../../course/policy/approval.ts';
+import type { Course } from '../../course/policy/course.ts';
+import { hasCommit, limitedScore } from '../../course/policy/limit.ts';
+import { markText, passes, passMarkOf } from '../../course/policy/pass-mark.ts';
+import { type LabStanding, scoreOf } from '../../course/policy/standing.ts';
+import type { Submission } from '../../course/policy/submissions.ts';
+import { counted } from '../../plain-text.ts';
+import { isAttempt } from './adjustment-rows.ts';
+
+export interface ApprovalDoubt {
+  readonly kind: 'ignored-attempt' | 'idle-approval' | 'unapproved-code';
+  /** What a confirmation covers. */
+  readonly subject: string;
+  readonly text: string;
+}
+
+/** Why a further attempt doesn't count. Undefined if it does. */
+export function whyNoAttempt(course: Course, { lab, approval }: LabStanding): string | undefined {
+  if (!needsApproval(course, lab)) return `${lab} needs no approval`;
+  if (approval === undefined) return `the student is exempt from ${lab}`;
+  const { state, attempts } = approval;
+  if (state === 'waiting') return undefined;
+  if (state === 'approved') return `${lab} is already approved (${attempts.at(-1)?.id})`;
+  return attempts.length === course.approval?.attempts
+    ? `no attempt is left (approval.attempts allows ${attempts.length} for each lab)`
+    : `no attempt is left (approval.retriesPerTerm allows ${counted(course.approval?.retriesPerTerm ?? 0, 'repeated attempt')} in all labs together)`;
+}
+
+/** Why the work that counts, or the commit that was shown, can't be approved. */
+export function whyNotEnough(course: Course, standing: LabStanding, commit = ''): string | undefined {
+  const { lab, line, submissions, adjustment } = standing;
+  const mark = passMarkOf(course, lab);
+  const needed = `but passing takes ${markText(mark)}`;
+  if (line.isOutOfDays) return 'the work has too many late days';
+  if (!line.passed)
+    return line.work.kind === 'nothing'
+      ? 'no graded submission counts'
+      : `the score is ${scoreOf(standing)?.toDecimal()}, ${needed}`;
+  const shown = commit === '' ? undefined : submissions.find((one) => hasCommit(one, commit));
+  const score = shown && limitedScore(shown, adjustment).score;
+  return score === undefined || passes(score, mark)
+    ? undefined
+    : `commit ${commit.slice(0, 12)} scores ${score.toDecimal()}, ${needed}`;
+}
+
+/** Attempts that don't count, and an approval that doesn't fit the work that counts. */
+export function approvalDoubts(course: Course, standing: LabStanding): ApprovalDoubt[] {
+  const { approval, adjustment } = standing;
+  const ignored = approval?.ignored ?? adjustment.rows.filter(({ kind }) => isAttempt(kind));
+  const doubts = ignored.map(
+    ({ id, source }): ApprovalDoubt => ({
+      kind: 'ignored-attempt',
+      subject: id,
+      text: `${source} doesn't count, because ${whyNoAttempt(course, standing)}; revoke ${id}${approval ? ' or an earlier attempt' : ''}`,
+    }),
+  );
+  const row = approval?.attempts.find(({ kind }) => kind === 'approved');
+  if (row === undefined) return doubts;
+  const { submission } = standing.counted;
+  const commit = submission?.first.commit.slice(0, 12) ?? 'none';
+  const subject = `${row.id} ${commit}`;
+  const lacking = whyNotEnough(course, standing);
+  if (lacking !== undefined)
+    doubts.push({
+      kind: 'idle-approval',
+      subject,
+      text: `${row.source} approves a lab that is not passed: ${lacking}; correct the score, or revoke ${row.id}`,
+    });
+  if (submission !== undefined && !covers(course, row, submission))
+    doubts.push({
+      kind: 'unapproved-code',
+      subject,
+      text: `commit ${commit} counts, but ${row.value === '' ? 'it was pushed after the approval' : `${row.value.slice(0, 12)} was approved`}; confirm it, choose the approved commit in choices.csv, or revoke the approval`,
+    });
+  return doubts;
+}
+
+/** A row without a commit covers the code that was pushed by the end of its day. */
+function covers({ timeZone }: Course, { value, at }: Adjustment, submission: Submission): boolean {
+  if (value !== '') return hasCommit(submission, value);
+  const day = submission.at?.toZonedDateTimeISO(timeZone).toPlainDate().toString();
+  return day === undefined || day <= at.slice(0, 10);
+}

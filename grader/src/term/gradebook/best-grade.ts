@@ -1,0 +1,46 @@
+import { bestChoice } from '../../course/policy/best.ts';
+import type { DatedCourse } from '../../course/policy/course.ts';
+import { isPractice } from '../../course/policy/lab-grade.ts';
+import { daysLateOf, type LabStanding, type Standing } from '../../course/policy/standing.ts';
+import { isBy } from '../../course/policy/submissions.ts';
+import type { Book, OwnerWork } from './book.ts';
+
+/** A student's grades with the best choice of submissions. */
+export interface BestGrade extends Standing {
+  /** An ungraded submission could be better, so the grades are undefined. */
+  readonly isOpen: boolean;
+}
+
+export function bestGrade(book: Book, login: string): BestGrade {
+  const { standing } = bestChoice(book.course, book.recordOf(login));
+  const isOpen = standing.labs.some(
+    (own) =>
+      !isPractice(book.course, own.lab) &&
+      book.workOf(login).some((work) => work.lab === own.lab && canImprove(book.course, own, work)),
+  );
+  if (!isOpen) return { ...standing, isOpen };
+  const grade = { ...standing.grade, grade: undefined, mean: undefined, passed: undefined };
+  return {
+    ...standing,
+    isOpen,
+    grade,
+    labPartPassed: undefined,
+    final: undefined,
+    finalPassed: undefined,
+    letter: undefined,
+  };
+}
+
+/** Nothing is better than full points on time. */
+function canImprove(course: DatedCourse, { dueDates, exemption }: LabStanding, work: OwnerWork): boolean {
+  return (
+    exemption === undefined &&
+    work.ungraded.some(({ submittedAt }) => isBy(submittedAt, dueDates.cutoff)) &&
+    !work.submissions.some(
+      (one) =>
+        one.at !== undefined &&
+        daysLateOf(course, dueDates, one) === 0 &&
+        work.graded.every(({ result }) => one.points >= result.of + result.hiddenNotRun),
+    )
+  );
+}

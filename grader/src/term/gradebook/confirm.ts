@@ -1,0 +1,33 @@
+import { join } from 'node:path';
+import { addRows } from '../../files/csv.ts';
+import { UsageError } from '../../usage-error.ts';
+import type { Anomaly } from './anomalies.ts';
+import type { Book } from './book.ts';
+import { changeFolder } from './change.ts';
+import { CONFIRMATION_COLUMNS, type Confirmation } from './decisions.ts';
+import { labStandingOf } from './score.ts';
+
+export const HOW_TO_CONFIRM =
+  'To confirm a grade: npm run report -- confirm --student NAME --lab N --reason TEXT';
+
+/** A student's anomalies in one lab. */
+export function openAnomalies(book: Book, login: string, lab: string): readonly Anomaly[] {
+  return book.anomaliesOf(login, labStandingOf(book, login, lab));
+}
+
+/** Records that the grades of some students are right despite their current anomalies. Read `book` within the same `changeFolder`. */
+export function confirm(
+  book: Book,
+  logins: readonly string[],
+  given: Omit<Confirmation, 'login' | 'anomaly'>,
+): readonly Confirmation[] {
+  if (given.reason.trim() === '') throw new UsageError('--reason must not be empty.');
+  const rows = logins.flatMap((login) =>
+    openAnomalies(book, login, given.lab).map(({ key }) => ({ ...given, login, anomaly: key })),
+  );
+  if (rows.length > 0)
+    changeFolder(book.folder, () =>
+      addRows(join(book.folder, 'confirmations.csv'), CONFIRMATION_COLUMNS, rows),
+    );
+  return rows;
+}

@@ -1,0 +1,128 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { readInput } from '../../files/limits.ts';
+import { writeFile } from '../../files/write.ts';
+import { counted, plainText } from '../../plain-text.ts';
+import { UsageError } from '../../usage-error.ts';
+import type { Book } from './book.ts';
+import { changeFolder } from './change.ts';
+import { HOW_TO_CONFIRM } from './confirm.ts';
+import { scoresOf } from './lab-review.ts';
+import { findOriginal } from './originals.ts';
+import { keepCourse } from './policy.ts';
+import type { Release } from './releases.ts';
+import type { Graded } from './results.ts';
+import { changesSince } from './score.ts';
+import type { Term } from './term.ts';
+
+/** A release, and why some students were held back. */
+interface Released {
+  readonly release: Release;
+  /** Other things that need attention. */
+  readonly warnings: readonly string[];
+  readonly heldBack: readonly { readonly login: string; readonly reasons: readonly string[] }[];
+}
+
+/**
+ * Releases the results of a lab and records them in `releases.jsonl`. Students with blockers are held back until the lab is released
+ * again. Throws `UsageError` if there is nothing to release. Read `book` within the same `changeFolder`, so that it is current.
+ */
+export function release(book: Book, row: Pick<Release, 'lab' | 'by' | 'at' | 'reveal'>): Released {
+  const { lab } = row;
+  if (!book.course.labs.some(({ id }) => id === lab)) throw new UsageError(`The course has no ${lab}.`);
+  const own = scoresOf(book, lab);
+  const heldBack = own.flatMap(({ login, blockers }) =>
+    blockers.length === 0 ? [] : [{ login, reasons: blockers }],
+  );
+  const ready = own.filter(({ blockers }) => blockers.length === 0);
+  if (ready.length === 0 || own.every(({ graded }) => graded === undefined)) {
+    const [first] = heldBack;
+    const reason = first === undefined ? '' : ` For ${first.login}: ${first.reasons.join('; ')}`;
+    throw new UsageError(`${lab} has no results to release.${reason}`);
+  }
+  const released: Release = {
+    ...row,
+    sequence: (book.releases.at(-1)?.sequence ?? 0) + 1,
+    held: heldBack.map(({ login }) => login.toLowerCase()),
+    scores: Object.fromEntries(ready.map(({ login, score }) => [login.toLowerCase(), score])),
+    results: Object.fromEntries(
+      ready.flatMap(({ login, graded }) =>
+        graded === undefined ? [] : [[login.toLowerCase(), graded.digest]],
+      ),
+    ),
+  };
+  changeFolder(book.folder, () => {
+    keepCourse(book.folder, book.course);
+    const path = join(book.folder, 'releases.jsonl');
+    const before = existsSync(path) ? readInput(path, 'log').toString().replace(/\n?$/, '\n') : '';
+    writeFile(path, `${before}${JSON.stringify(released)}\n`);
+  });
+  const warnings = [
+    ...book.warnings().map((text) => `Needs attention: ${text}`),
+    ...ready.flatMap(({ login, anomalies }) =>
+      anomalies.map(({ text }) => `Needs attention: ${login}: ${text}`),
+    ),
+    ...(own.some(({ anomalies }) => anomalies.length > 0) ? [HOW_TO_CONFIRM] : []),
+  ];
+  return { release: released, heldBack, warnings };
+}
+
+/** Whether a release now would change anything for any student. */
+export function needsRelease(term: Term, lab: string): boolean {
+  return labOf(term, lab).some(
+    ({ login, one: { blockers, release: last, standing, graded } }) =>
+      blockers.length === 0 &&
+      (last === undefined ||
+        changesSince(last, login, standing).length > 0 ||
+        isOtherSubmission(term.book, last, login, graded)),
+  );
+}
+
+/** Pages show the released submission, so another one needs a release even if it has the same score. */
+function isOtherSubmission(
+  { folder }: Book,
+  { results }: Release,
+  login: string,
+  graded: Graded | undefined,
+): boolean {
+  const digest = results?.[login.toLowerCase()];
+  if (results === undefined || digest === graded?.digest) return false;
+  return (
+    digest === undefined ||
+    graded === undefined ||
+    findOriginal(join(folder, graded.path), digest) === undefined
+  );
+}
+
+/** How many students a release now would reach, and how many it would hold back. */
+export function readiness(term: Term, lab: string): { ready: number; heldBack: number } {
+  const own = labOf(term, lab);
+  const heldBack = own.filter(({ one: { blockers } }) => blockers.length > 0).length;
+  return { ready: own.length - heldBack, heldBack };
+}
+
+/** A correction shows the hidden checks if the earlier release did. */
+export function wasRevealed({ book }: Term, lab: string): boolean {
+  return book.releases.some((one) => one.lab === lab && one.reveal);
+}
+
+function labOf({ students }: Term, lab: string) {
+  return students.flatMap(({ student: { login }, labs }) =>
+    labs.filter(({ standing }) => standing.lab === lab).map((one) => ({ login, one })),
+  );
+}
+
+/** Describes a release for staff, with the students who were held back. */
+export function describeRelease({
+  release: { lab, by, reveal, scores = {} },
+  heldBack,
+  warnings,
+}: Released): string[] {
+  const count = counted(Object.keys(scores).length, 'student');
+  return [
+    `${by} released ${lab} to ${count}${reveal ? ', with hidden checks' : ''}.`,
+    ...heldBack.map(({ login, reasons }) => `Held back: ${login}: ${reasons.join('; ')}`),
+    ...(heldBack.length === 0 ? [] : ['Release the lab again when this is settled.']),
+    ...warnings,
+  ].map((line) => plainText(line));
+}

@@ -1,0 +1,84 @@
+import { createHash } from 'node:crypto';
+import type { Course } from '../../course/policy/course.ts';
+import { hasCommit } from '../../course/policy/limit.ts';
+import type { PassMark } from '../../course/policy/pass-mark.ts';
+import type { LabStanding } from '../../course/policy/standing.ts';
+import { isPublicFailure, isUnsafe, secretViolations } from '../../judging/points/limit.ts';
+import type { CheckResult, Result } from '../../judging/result/schema.ts';
+import { liftCommand } from './limit-text.ts';
+import type { OwnerWork } from './work.ts';
+
+export interface SafetyAnomaly {
+  readonly kind: 'hidden-violation' | 'idle-lift';
+  readonly key: string;
+  readonly isBlocking: boolean;
+  readonly text: string;
+  readonly check?: string;
+}
+
+/** Whether a change of the rules can change a result's points. A result without the setting doesn't depend on it. */
+export function hasOtherRules(
+  { safetyLimit, limit, passAbove }: Result,
+  rules: PassMark & Pick<Course, 'safetyLimit'>,
+): boolean {
+  if (safetyLimit !== undefined && safetyLimit !== (rules.safetyLimit === true)) return true;
+  return limit !== undefined && passAbove !== rules.passAbove;
+}
+
+/** One check for each safety guarantee that only hidden checks or secret seeds break. Those of required parts are first. */
+export function unseenViolations(result: Result): CheckResult[] {
+  const shown = result.checks.filter((check) => isUnsafe(check) && isPublicFailure(check, result.seed));
+  const rank = (check: CheckResult): number => Number(isOptional(result, check));
+  // A violation in an optional part says nothing about the required ones.
+  return secretViolations(result)
+    .sort((a, b) => rank(a) - rank(b))
+    .filter(
+      (check, index, all) =>
+        ![...shown, ...all.slice(0, index)].some(
+          (other) =>
+            other.failure?.guarantee?.id === check.failure?.guarantee?.id && rank(other) <= rank(check),
+        ),
+    );
+}
+
+function isOptional({ parts }: Result, { part }: CheckResult): boolean {
+  return parts.some((one) => one.id === part && one.isOptional === true);
+}
+
+/** A violation that the student couldn't see. Its key and text are part of the student's export, so they say nothing about the run. */
+export function hiddenViolations(course: Course, standing: LabStanding, work: OwnerWork): SafetyAnomaly[] {
+  const graded = work.resultOf(standing.counted.submission);
+  if (graded === undefined) return [];
+  const { result, grading } = graded;
+  const checks = unseenViolations(result);
+  const [check] = checks;
+  if (check === undefined) return [];
+  // A confirmation survives grading again, but covers neither other code nor another guarantee.
+  const guarantees = checks.map((one) => `${one.failure?.guarantee?.id} ${isOptional(result, one)}`).sort();
+  const subject = JSON.stringify([grading.hashes.syntax ?? grading.hashes.files, guarantees]);
+  return [
+    {
+      kind: 'hidden-violation',
+      key: `hidden-violation ${createHash('sha256').update(subject).digest('hex').slice(0, 12)}`,
+      isBlocking: course.safetyLimit === true && standing.line.passed && !isOptional(result, check),
+      text: `only ${check.hidden ? 'a hidden check' : 'a secret seed'} finds a safety violation in the code of ${work.owner} (“${check.title}”); read the run in the report, adjust the points if needed, and confirm the grade`,
+      check: check.id,
+    },
+  ];
+}
+
+/** Staff lifted a limit, but the score is limited all the same. */
+export function idleLifts({ lab, limit, adjustment, counted, submissions }: LabStanding): SafetyAnomaly[] {
+  const lift = adjustment.rows.findLast(({ kind }) => kind === 'lift-limit');
+  const commit = counted.submission?.first.commit.slice(0, 12);
+  if (lift === undefined || limit?.isCostly !== true) return [];
+  const unknown = submissions.some((one) => hasCommit(one, lift.value)) ? '' : ' (not a graded submission)';
+  return [
+    {
+      kind: 'idle-lift',
+      key: `idle-lift ${commit}`,
+      isBlocking: true,
+      text: `${lift.source} lifts the limit of commit ${lift.value.slice(0, 12)}${unknown}, but commit ${commit} counts and is limited; run \`${liftCommand(lift.login, lab)}\`, or confirm the grade`,
+    },
+  ];
+}

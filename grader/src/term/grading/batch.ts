@@ -1,0 +1,327 @@
+import { existsSync, statSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
+import { join, resolve } from 'node:path';
+import { type Lab, labNumbers } from '../../course/catalogue.ts';
+import { gradingLabs } from '../../course/parse-labs.ts';
+import { type Course, hasDates } from '../../course/policy/course.ts';
+import { passTermsOf } from '../../course/policy/pass-mark.ts';
+import { readTableFile, tableFiles, type ValidationErrors } from '../../files/csv.ts';
+import { makeFolder } from '../../files/write.ts';
+import { kindOf } from '../../jail/kind.ts';
+import { withSandbox } from '../../jail/open.ts';
+import { checkPermissions } from '../../jail/permissions.ts';
+import type { Sandbox } from '../../jail/sandbox.ts';
+import { Result } from '../../judging/result/schema.ts';
+import { plainText } from '../../plain-text.ts';
+import { readFolder } from '../../submissions/read-folder.ts';
+import { type ReadSubmission, readRepository } from '../../submissions/read-repository.ts';
+import { UnavailableSubmission, UnreadableSubmission, unreadable } from '../../submissions/selection.ts';
+import { UsageError } from '../../usage-error.ts';
+import { privateFolderAt } from '../gradebook/location.ts';
+import { groupBy } from '../gradebook/lookup.ts';
+import { rowsThatCount } from '../gradebook/pending.ts';
+import { loadResult, readResultFile, withoutTraces } from '../gradebook/result-file.ts';
+import { parseLabId } from '../gradebook/rows.ts';
+import { folderName, mostTrusted, readSubmissions, type SubmissionRow } from '../gradebook/submissions.ts';
+import { Cache } from './cache.ts';
+import { type Alone, gradeLab } from './grade.ts';
+import { type Provenance, reusedResult, type Terms } from './official-result.ts';
+import { BatchProgress, type Ended } from './progress.ts';
+import { pseudonyms } from './pseudonyms.ts';
+import { formatKept } from './replacement.ts';
+import { pathOf } from './result-path.ts';
+import { ResultStore } from './result-store.ts';
+import { describeChanges } from './score-changes.ts';
+import { drawSeeds, readSeeds } from './seeds.ts';
+import { Slots } from './slots.ts';
+import { toolHash } from './tool-hash.ts';
+
+interface BatchOptions {
+  readonly private?: string | undefined;
+  readonly labs?: string | undefined;
+  /** The output folder; `results/` in the private folder by default. */
+  readonly out?: string | undefined;
+  /** Such as `2/5` for the second of five shards. */
+  readonly shard?: string | undefined;
+  readonly jobs?: number | undefined;
+  readonly sandbox: 'bubblewrap' | 'none';
+  /** Print pseudonyms instead of names, and no points. */
+  readonly pseudonyms: boolean;
+  /** Grade only the submissions that count. Otherwise, they are graded first. */
+  readonly counted?: boolean;
+}
+
+/**
+ * `npm run grade -- batch`: grades all rows of submissions.csv in parallel. Each result is written at once,
+ * so that an interrupted run can continue. Returns exit code 0 if every row has a final result, 2 if a lab
+ * is broken or missing, otherwise 1.
+ */
+export async function batch(course: Course, options: BatchOptions): Promise<number> {
+  return gradingLabs(course, options.labs, (labs) => gradeRows(course, labs, options));
+}
+
+async function gradeRows(course: Course, chosen: readonly Lab[], options: BatchOptions): Promise<number> {
+  const folder = privateFolderAt(options.private);
+  const labs = new Map(chosen.map((lab) => [lab.manifest.id, lab]));
+  const submitted = readRows(folder, course);
+  const pushes = submitted.filter((row) => labs.has(row.lab));
+  const all = oncePerCommit(pushes);
+  const sources = rowsToGradeFirst(folder, course, options);
+  const counting = new Set(pushes.filter(({ source }) => sources.has(source)).map(resultKey));
+  const rows = shardOf(
+    options.counted ? all.filter((row) => counting.has(resultKey(row))) : all,
+    options.shard,
+  );
+  const seeds = seedsFor(folder, [...new Set(rows.map((row) => row.lab))], options);
+  const store = options.out === undefined ? ResultStore.ofTerm(folder) : ResultStore.at(options.out, folder);
+  const out = resolve(store.folder);
+  store.change(() => makeFolder(out));
+  const hash = toolHash();
+  const termsOf = (lab: Lab): Terms => ({
+    sandbox: options.sandbox,
+    seeds: [lab.manifest.seed, ...(seeds[lab.manifest.id] ?? [])],
+    toolHash: hash,
+    ...passTermsOf(course, lab.manifest.id),
+    safetyLimit: course.safetyLimit,
+    unofficial: [],
+  });
+  const cache = new Cache(out);
+  const pseudonymOf = options.pseudonyms ? store.change(() => pseudonyms(folder, rows, out)) : undefined;
+  const nameOf = ({ owner }: SubmissionRow) => pseudonymOf?.(owner) ?? owner;
+  const progress = new BatchProgress(rows.length, options, nameOf, readGroups(folder));
+
+  // Rows with a valid result don't need the jail.
+  const left: SubmissionRow[] = [];
+  for (const row of rows) {
+    const lab = labs.get(row.lab);
+    if (lab === undefined) continue;
+    const old = cache.ofCommit(lab, row.owner, row.commit, termsOf(lab));
+    if (old === undefined) left.push(row);
+    else {
+      updateTime(store, old, row);
+      progress.ended({ row, result: old, how: 'cached', ms: 0 });
+    }
+  }
+  left.sort((a, b) => Number(counting.has(resultKey(b))) - Number(counting.has(resultKey(a))));
+  if (left.length > 0) {
+    if (options.sandbox !== 'none')
+      checkPermissions(left.map(({ repository }) => resolve(folder, repository)));
+    // Checks with sockets mostly wait, so one more keeps all cores busy.
+    const jobs = options.jobs ?? availableParallelism() + 1;
+    progress.begins(left.length, jobs);
+    const slots = new Slots(jobs);
+    const underWay = new Map<string, Promise<unknown>>();
+    await withSandbox(options.sandbox, (sandbox) =>
+      Promise.all(
+        left.map((row) =>
+          slots.run(async () => {
+            const begun = performance.now();
+            const ms = () => performance.now() - begun;
+            const lab = labs.get(row.lab);
+            if (lab === undefined) return;
+            try {
+              progress.ended({
+                row,
+                ...(await gradeRow(sandbox, folder, row, lab, termsOf(lab), cache, slots, underWay, store)),
+                ms: ms(),
+              });
+            } catch (error) {
+              // An error affects only its own row.
+              const text = error instanceof Error ? error.message : String(error);
+              progress.ended({ row, how: 'failed', error: text, ms: ms() });
+            }
+          }),
+        ),
+      ),
+    );
+  }
+  const code = progress.close();
+  for (const line of describeChanges(store, pseudonymOf)) console.log(line);
+  const lost = new Set(options.labs === undefined ? submitted.map((row) => row.lab) : []);
+  for (const number of labNumbers()) lost.delete(`lab${number}`);
+  for (const id of lost)
+    console.error(
+      `Not graded: ${id} has submissions, but no folder in labs/. Restore it, or choose labs with --lab.`,
+    );
+  return lost.size > 0 ? 2 : code;
+}
+
+/** The ungraded rows that count. Without `counted`, grading doesn't need a roster or dates, so there may be none. */
+function rowsToGradeFirst(folder: string, course: Course, { counted }: BatchOptions): ReadonlySet<string> {
+  try {
+    if (hasDates(course)) return rowsThatCount(folder, course);
+  } catch (error) {
+    if (counted || !(error instanceof UsageError)) throw error;
+  }
+  return new Set();
+}
+
+async function gradeRow(
+  sandbox: Sandbox,
+  folder: string,
+  row: SubmissionRow,
+  lab: Lab,
+  terms: Terms,
+  cache: Cache,
+  slots: Slots,
+  /** Submissions in progress, by lab and file hash. Other rows with the same files wait for the result. */
+  underWay: Map<string, Promise<unknown>>,
+  store: ResultStore,
+): Promise<Pick<Ended, 'result' | 'how' | 'error'>> {
+  const path = resolve(folder, row.repository);
+  const read = await readRow(sandbox, path, row, lab);
+  const overlay = read.labs.get(lab.manifest.id) ?? new UnavailableSubmission('The submission was not read.');
+  if (overlay instanceof UnavailableSubmission) return { how: 'failed', error: overlay.message };
+  const provenance = provenanceOf(folder, row);
+  const write = (result: Result, how: Ended['how']) => {
+    const reason = store.write(result);
+    if (reason !== undefined) return { how: 'failed' as const, error: formatKept(reason) };
+    cache.wrote(result);
+    return { result: withoutTraces(result), how };
+  };
+  // Checks with processes mostly wait for a message.
+  const alone: Alone = (part) => slots.alone(part, lab.manifest.processes !== undefined);
+  const grade = async () => {
+    const result = await gradeLab(sandbox, lab, overlay, provenance, terms, alone, {
+      lanes: 1,
+      // The second run may start much later. An interruption must not lose the first results.
+      onOpen: (open) => store.write(open),
+    });
+    return write(result, 'graded');
+  };
+  if (overlay instanceof UnreadableSubmission) return await grade();
+  const key = `${lab.manifest.id} ${overlay.hash}`;
+  for (let other = underWay.get(key); other !== undefined; other = underWay.get(key))
+    await slots.aside(other);
+  const same = cache.ofFiles(lab, overlay.hash, terms);
+  if (same !== undefined) return write(reusedResult(lab, overlay, same, provenance, terms), 'reused');
+  const graded = grade();
+  underWay.set(key, graded);
+  try {
+    return await graded;
+  } finally {
+    underWay.delete(key);
+  }
+}
+
+async function readRow(
+  sandbox: Sandbox,
+  path: string,
+  row: SubmissionRow,
+  lab: Lab,
+): Promise<ReadSubmission> {
+  try {
+    if (statSync(path, { throwIfNoEntry: false }) === undefined) {
+      throw new UnavailableSubmission(`Repository, bundle or folder not found: ${plainText(row.repository)}`);
+    }
+    if (kindOf(path) === 'folder') {
+      // The folder may contain a different commit now.
+      if (row.commit !== '')
+        throw new UnavailableSubmission(
+          `${plainText(row.repository)} is a plain folder, which has no commits. Enter its repository, or leave the commit empty.`,
+        );
+      return readFolder(path, [lab]);
+    }
+    return await readRepository(sandbox, path, row.commit, [lab]);
+  } catch (error) {
+    return { labs: new Map([[lab.manifest.id, unreadable(error)]]) };
+  }
+}
+
+function provenanceOf(folder: string, row: SubmissionRow): Provenance {
+  return {
+    owner: row.owner,
+    folder: resolve(folder, row.repository),
+    ...(row.commit === '' ? { plainFolder: folderName(row.repository) } : { commit: row.commit }),
+    submittedAt: row.submittedAt,
+    timeSource: row.timeSource,
+  };
+}
+
+/** If the row has another submission time than its result, adds a result with that time. */
+function updateTime(store: ResultStore, old: Result, { submittedAt, timeSource }: SubmissionRow): void {
+  if (old.grading?.timeSource === timeSource && old.grading.submittedAt === submittedAt) return;
+  const path = join(store.folder, pathOf(old));
+  store.change(() => {
+    const result = loadResult(path, readResultFile(path));
+    store.write(Result.parse({ ...result, grading: { ...result.grading, submittedAt, timeSource } }));
+  });
+}
+
+/** Returns a function that finds the group of a student in a lab. Throws `UsageError` if groups.csv can't be read. */
+function readGroups(folder: string): (row: SubmissionRow) => string {
+  const errors: ValidationErrors = [];
+  const { rows } = readTableFile(join(folder, 'groups.csv'), errors);
+  if (errors.length > 0) throw new UsageError(errors.join('\n'));
+  const groups = new Map(
+    rows.map((row) => [
+      `${parseLabId(row.cell('lab'))} ${row.cell('login').toLowerCase()}`,
+      row.cell('group').toLowerCase(),
+    ]),
+  );
+  return ({ lab, owner }) => groups.get(`${lab} ${owner.toLowerCase()}`) ?? owner.toLowerCase();
+}
+
+/** Reads submissions.csv. Throws a `UsageError` that lists all invalid rows. */
+function readRows(folder: string, course: Course): readonly SubmissionRow[] {
+  const path = join(folder, 'submissions.csv');
+  if (tableFiles(path).length === 0) {
+    throw new UsageError(
+      `${path} does not exist. Create it with \`npm run collect\`, or as described in docs/for-teachers/private-folder.md.`,
+    );
+  }
+  const errors: ValidationErrors = [];
+  const table = readTableFile(path, errors);
+  const rows = readSubmissions(table, 'submissions.csv', { course, students: new Map() }, errors);
+  for (const { commit, repository, source } of rows) {
+    if (repository === '') errors.push(`${source}: "repository" is missing`);
+    // A branch can point to another commit tomorrow.
+    else if (commit === '' && isGit(resolve(folder, repository))) {
+      errors.push(`${source}: enter the full id of the submitted commit in ${plainText(repository)}`);
+    }
+    if (commit !== '' && !/^([0-9a-f]{40}|[0-9a-f]{64})$/.test(commit)) {
+      errors.push(`${source}: "${plainText(commit)}" is not a full commit id of 40 or 64 hexadecimal digits`);
+    }
+  }
+  if (errors.length === 0) return rows;
+  const more = errors.length > 20 ? `\n… and ${errors.length - 20} more` : '';
+  throw new UsageError(`${errors.slice(0, 20).join('\n')}${more}\nNothing was graded.`);
+}
+
+function isGit(path: string): boolean {
+  return existsSync(path) && kindOf(path) === 'git';
+}
+
+/** A commit can have several rows with different times. Keeps the row whose time the grade book uses. */
+function oncePerCommit(rows: readonly SubmissionRow[]): readonly SubmissionRow[] {
+  return [...groupBy(rows, resultKey).values()].flatMap((ones) => mostTrusted(ones) ?? []);
+}
+
+/** Equal for rows that share a result. */
+function resultKey({ lab, owner, commit, repository }: SubmissionRow): string {
+  return `${lab} ${owner.toLowerCase()} ${commit || `folder ${folderName(repository)}`}`;
+}
+
+function shardOf(rows: readonly SubmissionRow[], shard: string | undefined): readonly SubmissionRow[] {
+  if (shard === undefined) return rows;
+  const [, at, of] = /^(\d{1,4})\/(\d{1,4})$/.exec(shard) ?? [];
+  const [index, count] = [Number(at), Number(of)];
+  if (!(index >= 1 && index <= count))
+    throw new UsageError(`--shard requires a part such as 2/5, not "${plainText(shard)}".`);
+  return rows.filter((_, i) => i % count === index - 1);
+}
+
+/** Shards run on different machines, which would draw different seeds. So the seeds must already exist. */
+function seedsFor(
+  folder: string,
+  labs: readonly string[],
+  { shard }: BatchOptions,
+): ReturnType<typeof readSeeds> {
+  if (shard === undefined) return drawSeeds(folder, labs);
+  const seeds = readSeeds(folder);
+  const missing = labs.filter((lab) => seeds[lab] === undefined);
+  if (missing.length === 0) return seeds;
+  throw new UsageError(
+    `seeds.json has no secret seeds for ${missing.join(', ')}. Draw them first, because all shards need the same:  npm run grade -- seeds`,
+  );
+}

@@ -1,0 +1,134 @@
+import { isFinal, wasJudged } from '../../judging/result/final.ts';
+import type { Result } from '../../judging/result/schema.ts';
+import { counted, plainText } from '../../plain-text.ts';
+import { findIdentical, formatIdentical } from '../gradebook/identical.ts';
+import type { SubmissionRow } from '../gradebook/submissions.ts';
+
+/** The outcome of a row. */
+export interface Ended {
+  readonly row: SubmissionRow;
+  readonly result?: Result;
+  /** `cached`: the result already existed; `reused`: another commit has the same files. */
+  readonly how: 'graded' | 'cached' | 'reused' | 'failed';
+  readonly ms: number;
+  readonly error?: string;
+}
+
+interface ProgressOptions {
+  /** Print pseudonyms instead of names, and no points. */
+  readonly pseudonyms: boolean;
+}
+
+/** Prints the progress of a batch: one line per graded row, and a status line on a terminal. */
+export class BatchProgress {
+  readonly #total: number;
+  readonly #options: ProgressOptions;
+  readonly #nameOf: (row: SubmissionRow) => string;
+  readonly #groupOf: (row: SubmissionRow) => string;
+  readonly #ended: Ended[] = [];
+  #begun = 0;
+  #left = 0;
+  #done = 0;
+  #shown = false;
+
+  /** `groupOf`: returns the group of the row's owner, or else the owner. */
+  constructor(
+    total: number,
+    options: ProgressOptions,
+    nameOf: (row: SubmissionRow) => string,
+    groupOf: (row: SubmissionRow) => string,
+  ) {
+    this.#total = total;
+    this.#options = options;
+    this.#nameOf = nameOf;
+    this.#groupOf = groupOf;
+  }
+
+  /** Called before the remaining `left` rows are graded. */
+  begins(left: number, jobs: number): void {
+    const there = this.#total - left;
+    this.#say(
+      `${counted(left, 'submission')} to grade, ${jobs} at a time${there === 0 ? '' : `; ${there} already graded`}`,
+    );
+    this.#begun = performance.now();
+    this.#left = left;
+  }
+
+  ended(ended: Ended): void {
+    this.#ended.push(ended);
+    if (ended.how === 'cached') return;
+    this.#done++;
+    this.#left--;
+    this.#say(this.#lineOf(ended));
+    if (process.stdout.isTTY === true && this.#left > 0) {
+      process.stdout.write(`${this.#ended.length}/${this.#total}${this.#remaining()}`);
+      this.#shown = true;
+    }
+  }
+
+  /** Prints a summary and returns the exit code. */
+  close(): number {
+    const count = (how: Ended['how']) => this.#ended.filter((ended) => ended.how === how).length;
+    const open = this.#ended.filter(({ result }) => result === undefined || !isFinal(result));
+    const seconds = this.#begun === 0 ? 0 : Math.round((performance.now() - this.#begun) / 1000);
+    this.#say(
+      `${counted(this.#total, 'submission')}: ${count('graded')} graded, ${count('reused')} with the same files as another, ${count('cached')} already graded, ${count('failed')} failed (${seconds} s)`,
+    );
+    for (const { row, result, error } of open) {
+      const why =
+        error ??
+        (result?.provisional === true
+          ? 'provisional: a check is inconclusive'
+          : (result?.problems[0]?.message ?? ''));
+      this.#say(`Needs attention: ${this.#named(row, ' ')}  ${this.#told(why)}`);
+    }
+    const submitted = this.#ended.map(({ row, result }) => ({
+      lab: row.lab,
+      owner: this.#groupOf(row),
+      name: this.#nameOf(row),
+      result,
+    }));
+    for (const one of findIdentical(submitted))
+      this.#say(`Needs attention: ${one.lab}, ${formatIdentical(one)}`);
+    return open.length === 0 ? 0 : 1;
+  }
+
+  #lineOf({ row, result, how, ms, error }: Ended): string {
+    const of = `${String(this.#ended.length).padStart(String(this.#total).length)}/${this.#total}`;
+    const what =
+      result === undefined
+        ? `could not be graded: ${this.#told(error ?? '')}`
+        : this.#options.pseudonyms
+          ? how
+          : !wasJudged(result)
+            ? `not judged: ${this.#told(result.problems[0]?.message ?? '')}`
+            : `${result.points} of ${result.of}${(result.pointsBeforeLimit ?? 0) > result.points ? ' (limited)' : ''}${result.provisional ? ' provisional' : ''}${how === 'reused' ? ' (same files)' : ''}`;
+    const remaining = process.stdout.isTTY === true ? '' : this.#remaining();
+    return `${of}  ${this.#named(row, '  ')}  ${what}  ${(ms / 1000).toFixed(1)} s${remaining}`;
+  }
+
+  /** Omits the commit if pseudonyms are used, because its id would reveal the author. */
+  #named(row: SubmissionRow, between: string): string {
+    const commit = this.#options.pseudonyms ? [] : [row.commit.slice(0, 12)];
+    return [row.lab, this.#nameOf(row), ...commit].join(between);
+  }
+
+  /** Messages can contain paths and names, so they are hidden if pseudonyms are used. */
+  #told(text: string): string {
+    return this.#options.pseudonyms
+      ? 'to see why, grade without --pseudonyms'
+      : (plainText(text).split('\n')[0] ?? '').slice(0, 200);
+  }
+
+  #remaining(): string {
+    if (this.#left === 0) return '';
+    const minutes = (((performance.now() - this.#begun) / this.#done) * this.#left) / 60_000;
+    return minutes < 1 ? '  less than a minute left' : `  about ${Math.ceil(minutes)} min left`;
+  }
+
+  #say(line: string): void {
+    if (this.#shown) process.stdout.write('\r\u001b[2K');
+    this.#shown = false;
+    console.log(line);
+  }
+}

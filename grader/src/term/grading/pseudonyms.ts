@@ -1,0 +1,50 @@
+import { createHmac } from 'node:crypto';
+import { join } from 'node:path';
+import { formatCsv, readTableFile } from '../../files/csv.ts';
+import { writeFile } from '../../files/write.ts';
+import { UsageError } from '../../usage-error.ts';
+import type { SubmissionRow } from '../gradebook/submissions.ts';
+import { readSecrets } from './seeds.ts';
+
+/** Maps pseudonyms to owners. It is stored next to the results. */
+const FILE = 'pseudonyms.csv';
+
+/** Returns pseudonyms that can't be resolved without the key, and writes the list of them next to the results. */
+export function pseudonyms(
+  folder: string,
+  rows: readonly SubmissionRow[],
+  out: string,
+): (owner: string) => string {
+  const { pseudonymKey } = readSecrets(folder);
+  if (pseudonymKey === undefined) {
+    throw new UsageError(
+      'seeds.json has no key for pseudonyms. Draw it first, because all shards need the same:  npm run grade -- seeds',
+    );
+  }
+  const of = (owner: string) =>
+    `s-${createHmac('sha256', Buffer.from(pseudonymKey, 'hex'))
+      .update(owner.toLowerCase())
+      .digest('hex')
+      .slice(0, 8)}`;
+  write(
+    out,
+    rows.map((row) => [of(row.owner), row.owner]),
+  );
+  return of;
+}
+
+/** Merges the lists of pseudonyms in `folders` into the one in `out`. */
+export function mergePseudonyms(folders: readonly string[], out: string): void {
+  const rows = [...folders, out].flatMap((folder) => readTableFile(join(folder, FILE), []).rows);
+  if (rows.length > 0)
+    write(
+      out,
+      rows.map(({ cells }) => cells),
+    );
+}
+
+function write(out: string, rows: readonly (readonly string[])[]): void {
+  const lines = new Map(rows.map((row) => [row.join(), row]));
+  const sorted = [...lines].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, row]) => row);
+  writeFile(join(out, FILE), formatCsv([['pseudonym', 'owner'], ...sorted]));
+}

@@ -1,0 +1,80 @@
+import { passes } from '../../course/policy/pass-mark.ts';
+import { standingOf } from '../../course/policy/standing.ts';
+import type { Result } from '../../judging/result/schema.ts';
+import { counted } from '../../plain-text.ts';
+import { UsageError } from '../../usage-error.ts';
+import { readBook } from '../gradebook/book.ts';
+import { readPolicy } from '../gradebook/policy.ts';
+import { type Graded, type ListResults, listResults } from '../gradebook/results.ts';
+import { gradingOf, pathOf, resultId } from './result-path.ts';
+import type { Replacement, ResultStore } from './result-store.ts';
+
+/** Lists the scores that grading again has changed. With `pseudonymOf`, the lines contain no names, commits or points. */
+export function describeChanges(store: ResultStore, pseudonymOf?: (owner: string) => string): string[] {
+  const all = store.replacements();
+  const changed = all.filter(
+    ({ before, after }) => before.points !== after.points || sumOf(before) !== sumOf(after),
+  );
+  // A new limit can cut off adjustments without changing the points.
+  if (changed.length === 0 && all.every(({ before, after }) => before.limit?.points === after.limit?.points))
+    return [];
+  const lines = changed.map(({ before, after }) => {
+    const grading = gradingOf(after);
+    const what =
+      pseudonymOf?.(grading.owner) ??
+      `${grading.owner} ${resultId(grading).slice(0, 12)}  from ${before.points}${formatSum(before)} to ${counted(after.points, 'point')}${formatSum(after)}`;
+    return `Score changed: ${after.lab.id} ${what}`;
+  });
+  const failing = failingStudents(store.term, all) ?? failingOwners(changed);
+  const named = pseudonymOf === undefined || failing.length === 0 ? failing : [`${failing.length} in total`];
+  return [...lines, ...named.map((one) => `From passed to failed: ${one}`)];
+}
+
+/** The score if staff lift its limit. */
+function sumOf({ points, pointsBeforeLimit }: Result): number {
+  return pointsBeforeLimit ?? points;
+}
+
+function formatSum(result: Result): string {
+  return sumOf(result) === result.points ? '' : ` (${sumOf(result)} before the limit)`;
+}
+
+/** Considers groups, adjustments, and which submission counts. Undefined if there are no grades: grading needs no roster. */
+function failingStudents(term: string | undefined, all: readonly Replacement[]): string[] | undefined {
+  if (term === undefined) return undefined;
+  try {
+    const passed = (when: keyof Replacement) =>
+      passedWith(
+        term,
+        all.map((one) => one[when]),
+      );
+    const after = new Set(passed('after'));
+    return passed('before').filter((one) => !after.has(one));
+  } catch (error) {
+    if (error instanceof UsageError) return undefined;
+    throw error;
+  }
+}
+
+/** The labs and logins of the students who pass if these results replace the current ones. */
+function passedWith(term: string, instead: readonly Result[]): string[] {
+  const byPath = new Map(instead.map((result) => [pathOf(result), result]));
+  const replace = (one: Graded): Graded => ({ ...one, result: byPath.get(pathOf(one.result)) ?? one.result });
+  const results: ListResults = (...args) =>
+    listResults(...args).map((own) => ({ ...own, read: (errors) => own.read(errors).map(replace) }));
+  const book = readBook(term, readPolicy(term).course, { results });
+  return book.students.flatMap(({ login }) =>
+    standingOf(book.course, book.recordOf(login)).labs.flatMap(({ lab, passed }) =>
+      passed ? [`${lab} ${login}`] : [],
+    ),
+  );
+}
+
+function failingOwners(changed: readonly Replacement[]): string[] {
+  const failing = changed.filter(
+    ({ before, after }) => passes(before.points, before) && !passes(after.points, after),
+  );
+  return [
+    ...new Set(failing.map(({ after }) => `${after.lab.id} ${gradingOf(after).owner} (before adjustments)`)),
+  ];
+}

@@ -1,0 +1,83 @@
+import { join } from 'node:path';
+import { columnKey, escapeFormula, formatTable, readTableFile } from '../../files/csv.ts';
+import { requireSize, requireTableLines } from '../../files/limits.ts';
+import { parseWholeNumber } from '../../files/numbers.ts';
+import { parseInstant } from '../../files/times.ts';
+import { writeFile } from '../../files/write.ts';
+import { UsageError } from '../../usage-error.ts';
+import { changeFolder } from '../gradebook/change.ts';
+import { parseLabId } from '../gradebook/rows.ts';
+import type { SubmissionRow } from '../gradebook/submissions.ts';
+
+const COLUMNS = [
+  'lab',
+  'owner',
+  'repository',
+  'commit',
+  'submittedAt',
+  'timeSource',
+  'sequence',
+  'codeHash',
+] as const;
+type Column = (typeof COLUMNS)[number];
+
+/** A push that belongs in `submissions.csv`. */
+export type SubmissionLine = Omit<SubmissionRow, 'source'>;
+
+/**
+ * Appends the lines that `submissions.csv` doesn't have yet, and updates the `codeHash` of the others. All other rows, columns and cells
+ * stay as they are. Throws `UsageError` if the file can't be read.
+ */
+export function addLines(folder: string, lines: readonly SubmissionLine[]): void {
+  changeFolder(folder, () => {
+    const path = join(folder, 'submissions.csv');
+    const errors: string[] = [];
+    const table = readTableFile(path, errors);
+    if (errors.length > 0) throw new UsageError(errors.join('\n'));
+    const header = [...table.header, ...COLUMNS.filter((name) => !table.columns.includes(columnKey(name)))];
+    const columns = header.map((title) => COLUMNS.find((name) => columnKey(name) === columnKey(title)));
+    const hashColumn = columns.indexOf('codeHash');
+    const rows = table.rows.map((row) => ({
+      key: keyOf((name) => row.cell(name)),
+      cells: header.map((_, index) => row.cells[index] ?? ''),
+    }));
+    const known = new Map(rows.map(({ key, cells }) => [key, cells]));
+    let isChanged = table.header.length === 0;
+    for (const line of lines) {
+      const cell = (name: Column): string => String(line[name] ?? '');
+      const key = keyOf(cell);
+      const old = known.get(key);
+      if (old === undefined) {
+        const cells = columns.map((name) => (name === undefined ? '' : escapeFormula(cell(name))));
+        rows.push({ key, cells });
+        known.set(key, cells);
+        isChanged = true;
+      } else if (line.codeHash !== undefined && old[hashColumn] !== line.codeHash) {
+        old[hashColumn] = line.codeHash;
+        isChanged = true;
+      }
+    }
+    if (!isChanged) return;
+    const text = formatTable({ ...table, header }, rows);
+    const changed = 'With the new rows, submissions.csv';
+    requireSize(Buffer.byteLength(text), 'table', changed);
+    requireTableLines(text, changed);
+    writeFile(path, text);
+  });
+}
+
+/** Identifies a push. The repository stands for the owner, whose login can change. */
+function keyOf(cell: (name: Column) => string): string {
+  const at = cell('submittedAt');
+  return [
+    parseLabId(cell('lab')),
+    cell('repository'),
+    cell('commit'),
+    // Parsing is slow, and `collect` writes this form.
+    /^[\d-]{10}T[\d:]{8}Z$/.test(at) ? at : parseInstant(at).value,
+    cell('timeSource'),
+    parseWholeNumber(cell('sequence') || '0'),
+  ]
+    .join('\0')
+    .toLowerCase();
+}

@@ -1,0 +1,49 @@
+import type { Adjustment } from '../../course/policy/adjustments.ts';
+import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
+import { plainText } from '../../plain-text.ts';
+import { isAttempt } from '../gradebook/adjustment-rows.ts';
+import type { StudentEntry } from '../gradebook/term.ts';
+
+/** Adjustments of some students, with whether they still apply. */
+export function AdjustmentsTable({
+  members,
+  rows,
+}: {
+  readonly members: readonly StudentEntry[];
+  readonly rows: readonly Adjustment[];
+}) {
+  const inForce = new Set(
+    members.flatMap(({ standing }) => [
+      ...standing.general,
+      ...standing.labs.flatMap(({ adjustment }) => adjustment.rows),
+    ]),
+  );
+  const attempts = new Set(
+    members.flatMap(({ standing }) => standing.labs.flatMap(({ approval }) => approval?.attempts ?? [])),
+  );
+  const stateOf = (row: Adjustment): string => {
+    if (!inForce.has(row)) return 'revoked';
+    return isAttempt(row.kind) && !attempts.has(row) ? 'doesn’t count' : 'yes';
+  };
+  return (
+    <DataTable
+      id="adjustments-table"
+      label="Adjustments"
+      rows={rows}
+      columns={[
+        { title: 'Id', cell: ({ id, source }) => <span title={source}>{plainText(id)}</span> },
+        ...(members.length === 1 ? [] : [{ title: 'Student', cell: ({ login }: Adjustment) => login }]),
+        { title: 'Lab', cell: ({ lab }) => lab?.slice(3) ?? 'all' },
+        { title: 'Kind', cell: ({ kind }) => kind },
+        { title: 'Value', cell: ({ value }) => plainText(value) },
+        { title: 'Reason', cell: ({ reason }) => plainText(reason) },
+        { title: 'By', cell: ({ by }) => plainText(by) },
+        { title: 'At', cell: ({ at }) => plainText(at) },
+        {
+          title: 'In force',
+          cell: (row) => (row.kind === 'revoke' ? '' : stateOf(row)),
+        },
+      ]}
+    />
+  );
+}

@@ -1,0 +1,53 @@
+import { randomUUID } from 'node:crypto';
+import type { CheckResult } from '../../judging/result/schema.ts';
+import { plainText } from '../../plain-text.ts';
+import type { OwnerWork } from '../gradebook/book.ts';
+import type { RegradeRequest } from '../gradebook/regrades.ts';
+
+/** Records an adjustment of points, and the regrade request that it answers. */
+export function AnswerForm({
+  work: { lab, owner },
+  check,
+  requests,
+  suggested,
+}: {
+  readonly work: Pick<OwnerWork, 'lab' | 'owner'>;
+  readonly check?: CheckResult;
+  readonly requests: readonly RegradeRequest[];
+  /** Selected at first. Without it, staff have to choose. */
+  readonly suggested?: RegradeRequest | undefined;
+}) {
+  return (
+    <form class="answer" method="post" action="../adjust">
+      <input type="hidden" name="form" value={randomUUID()} />
+      <input type="hidden" name="lab" value={lab} />
+      <input type="hidden" name="owner" value={owner} />
+      {check === undefined ? null : (
+        <input type="hidden" name="check" value={check.hidden ? check.title : check.id} />
+      )}
+      <label>
+        Points
+        <input type="number" name="points" required step="any" min="-100" max="100" placeholder="+0" />
+      </label>
+      <label class="comment">
+        Comment
+        <input name="comment" required maxLength={500} autocomplete="off" />
+      </label>
+      {requests.length === 0 ? null : (
+        <label>
+          Answers
+          <select name="request" required>
+            <option value="">Choose…</option>
+            {requests.map(({ issue, by }) => (
+              <option value={issue} selected={issue === suggested?.issue}>
+                request #{issue} of {plainText(by)}
+              </option>
+            ))}
+            <option value="none">no request</option>
+          </select>
+        </label>
+      )}
+      <button type="submit">Record</button>
+    </form>
+  );
+}

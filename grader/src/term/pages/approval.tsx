@@ -1,0 +1,190 @@
+import { randomUUID } from 'node:crypto';
+import { commandLine } from '../../course/command-line.ts';
+import { needsApproval } from '../../course/policy/approval.ts';
+import type { LabStanding } from '../../course/policy/standing.ts';
+import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
+import { counted, plainText } from '../../plain-text.ts';
+import { whyNotEnough } from '../gradebook/approval-review.ts';
+import type { Student } from '../gradebook/roster.ts';
+import type { LabEntry, OwnerEntry } from '../gradebook/term.ts';
+import { approvalSummary, formatApproval } from '../gradebook/verdict.ts';
+import { Links, LocalTime, type View, workPath } from './site-view.tsx';
+
+interface Member {
+  readonly student: Student;
+  readonly standing: LabStanding;
+}
+
+function membersIn({ work, members }: OwnerEntry): Member[] {
+  return members.flatMap(({ student, standing: { labs } }) =>
+    labs.filter(({ lab }) => lab === work.lab).map((standing) => ({ student, standing })),
+  );
+}
+
+/** The students and groups whose lab lacks only the approval. */
+export function WaitingTable({ view, lab }: { readonly view: View; readonly lab: LabEntry }) {
+  if (!needsApproval(view.term.book.course, lab.id)) return null;
+  const rows = lab.owners
+    .map((owner) => ({ owner, waiting: membersIn(owner).filter(({ standing }) => standing.isWaiting) }))
+    .filter(({ waiting }) => waiting.length > 0);
+  return (
+    <>
+      <h2 id="waiting">Waiting for approval</h2>
+      {rows.length === 0 ? (
+        <p class="soft">No one.</p>
+      ) : (
+        <DataTable
+          id="waiting-table"
+          label="Waiting for approval"
+          rows={rows}
+          columns={[
+            {
+              title: lab.work === 'group' ? 'Group' : 'Login',
+              fit: 'w',
+              cell: ({ owner: { work } }) => (
+                <a href={`${view.up}${workPath(work)}#approval`}>{work.owner}</a>
+              ),
+            },
+            {
+              title: 'Name',
+              cell: ({ waiting }) => waiting.map(({ student }) => <div>{plainText(student.name)}</div>),
+            },
+            {
+              title: 'Attempts left',
+              numeric: true,
+              cell: ({ waiting }) =>
+                waiting.map(({ standing }) => <div>{standing.approval?.attemptsLeft}</div>),
+              sort: ({ waiting }) =>
+                Math.min(...waiting.map(({ standing }) => standing.approval?.attemptsLeft ?? 0)),
+            },
+          ]}
+        />
+      )}
+    </>
+  );
+}
+
+/** How many students wait in each lab, with links to their names. */
+export function WaitingCounts({ view }: { readonly view: View }) {
+  const { labs, book } = view.term;
+  if (book.course.approval === undefined) return null;
+  const links = labs.flatMap(({ id, owners }) => {
+    const count = owners.flatMap(membersIn).filter(({ standing }) => standing.isWaiting).length;
+    return count === 0
+      ? []
+      : [
+          {
+            text: `${counted(count, 'student')} in Lab ${id.slice(3)}`,
+            href: `${view.up}labs/${id}.html#waiting`,
+          },
+        ];
+  });
+  return (
+    <>
+      <h2>Waiting for approval</h2>
+      {links.length === 0 ? (
+        <p class="soft">No one.</p>
+      ) : (
+        <p>
+          <Links links={links} />
+        </p>
+      )}
+    </>
+  );
+}
+
+/** Each member's attempts, and a form for the next one. */
+export function ApprovalCard({ view, owner }: { readonly view: View; readonly owner: OwnerEntry }) {
+  const { work } = owner;
+  if (!needsApproval(view.term.book.course, work.lab)) return null;
+  const members = membersIn(owner);
+  const open = members.filter(({ standing }) => standing.approval?.state === 'waiting');
+  return (
+    <>
+      <h2 id="approval">Approval</h2>
+      <section class="failure">
+        <header class="why">
+          {members.map((member) => (
+            <Attempts view={view} {...member} />
+          ))}
+          {open.length > 0 && !view.isServed && (
+            <pre>{commandLine('report', `approve --student ${work.owner} --lab ${work.lab.slice(3)}`)}</pre>
+          )}
+        </header>
+        {open.length > 0 && view.isServed && <AttemptForm owner={owner} members={open} />}
+      </section>
+    </>
+  );
+}
+
+function Attempts({ view, student, standing }: Member & { readonly view: View }) {
+  const summary = approvalSummary(standing);
+  const isOpen = summary?.state === 'waiting';
+  const lacking = isOpen && whyNotEnough(view.term.book.course, standing);
+  const commit = isOpen && standing.counted.submission?.first.commit;
+  const attempts = standing.approval?.attempts ?? [];
+  return (
+    <>
+      <p>
+        <strong>{plainText(student.name)}</strong>:{' '}
+        {summary ? formatApproval(summary, standing.isWaiting) : 'exempt'}
+        {commit && <span class="soft"> · commit {plainText(commit.slice(0, 12))}</span>}
+        {lacking && <span class="warn"> · can’t be approved: {lacking}</span>}
+      </p>
+      {attempts.length > 0 && (
+        <ul>
+          {attempts.map(({ kind, by, at, value, reason }) => (
+            <li>
+              {kind === 'approved' ? 'Approved' : 'Not approved'} by {plainText(by)},{' '}
+              {/* A typed row may have only a date, or a local time. */}
+              {at.endsWith('Z') ? <LocalTime view={view} at={at} /> : plainText(at)}
+              {value && `, commit ${value.slice(0, 12)}`}: {plainText(reason)}
+            </li>
+          ))}
+        </ul>
+      )}
+    </>
+  );
+}
+
+function AttemptForm({
+  owner: { work },
+  members,
+}: {
+  readonly owner: OwnerEntry;
+  readonly members: readonly Member[];
+}) {
+  return (
+    <form class="answer" method="post" action="../approve">
+      <input type="hidden" name="form" value={randomUUID()} />
+      <input type="hidden" name="lab" value={work.lab} />
+      <input type="hidden" name="owner" value={work.owner} />
+      {members.map(({ student: { login, name }, standing }) => (
+        <>
+          <input
+            type="hidden"
+            name={`commit-${login}`}
+            value={standing.counted.submission?.first.commit ?? ''}
+          />
+          <label>
+            <input type="checkbox" name="member" value={login} checked />
+            {plainText(name)}
+          </label>
+        </>
+      ))}
+      <label>
+        Outcome
+        <select name="outcome" required>
+          <option value="">Choose…</option>
+          <option value="approved">approved</option>
+          <option value="not-approved">not approved</option>
+        </select>
+      </label>
+      <label class="comment">
+        Comment
+        <input name="comment" maxLength={500} autocomplete="off" placeholder="Students see this" />
+      </label>
+      <button type="submit">Record attempt</button>
+    </form>
+  );
+}

@@ -1,0 +1,66 @@
+import { isDeepStrictEqual } from 'node:util';
+import { placeOf } from '../../judging/result/failure-text.ts';
+import { causesOf, gravestChecks } from '../../judging/result/same-cause.ts';
+import type { CheckResult, Result } from '../../judging/result/schema.ts';
+import { unseenViolations } from '../gradebook/safety-review.ts';
+
+type Checks = [CheckResult, ...CheckResult[]];
+
+/** Checks that failed for the same reason, and the points that they cost. */
+export interface FailureGroup {
+  readonly checks: readonly [CheckResult, ...CheckResult[]];
+  readonly lost: number;
+  readonly anchor: string;
+  /** Why it doesn't simply cost the points of its checks. */
+  readonly note?: string | undefined;
+}
+
+/** The causes of lost points: first those that other places link to, then the most expensive ones. */
+export function groupFailures(result: Result): readonly FailureGroup[] {
+  const { checks } = result;
+  const linked = [...gravestChecks(result), ...unseenViolations(result).map(({ id }) => id)];
+  const rank = ({ anchor }: FailureGroup): number => Number(!linked.includes(anchor));
+  const groups = causesOf(checks, linked).map(({ check, others }): Checks => [check, ...others]);
+  for (const check of checks) {
+    if (check.verdict !== 'inconclusive' || check.failure !== undefined) continue;
+    const known = groups.find(([first]) => first.failure === undefined && first.reason === check.reason);
+    if (known === undefined) groups.push([check]);
+    else known.push(check);
+  }
+  return [...groups.map((own) => groupOf(own, result)), ...wrongStepsOf(result)].sort(
+    (a, b) => rank(a) - rank(b) || b.lost - a.lost,
+  );
+}
+
+function groupOf(own: Checks, { checks, parts }: Result): FailureGroup {
+  const [{ id }] = own;
+  const part = parts.find(({ forfeited }) => forfeited?.check === id);
+  const forfeited = checks.filter((one) => one.part === part?.id && one.verdict === 'pass');
+  const lost = [...own, ...forfeited].reduce((sum, { points, earned }) => sum + points - earned, 0);
+  const group = { checks: own, lost, anchor: id };
+  if (part !== undefined) return { ...group, note: `This violation costs all points of “${part.title}”.` };
+  return own.some(({ earned }) => earned > 0)
+    ? { ...group, note: 'A broken requirement is charged once, however many checks fail.' }
+    : group;
+}
+
+function wrongStepsOf({ checks, deductions = [] }: Result): FailureGroup[] {
+  return deductions.flatMap(({ requirement, points, check: id, failure }): FailureGroup[] => {
+    const check = checks.find((one) => one.id === id);
+    if (check === undefined || failure === undefined) return [];
+    return [
+      {
+        checks: [{ ...check, failure }],
+        lost: points,
+        anchor: `requirement-${requirement}`,
+        note: `The check passed, but a step broke requirement ${requirement}.`,
+      },
+    ];
+  });
+}
+
+/** Whether two causes point to the same line. */
+export function hasSamePlace(a: FailureGroup, b: FailureGroup): boolean {
+  const [first, second] = [a, b].map(({ checks: [{ failure }] }) => failure && placeOf(failure));
+  return first !== undefined && isDeepStrictEqual(first, second);
+}

@@ -1,0 +1,66 @@
+import { finalParts, labsShare } from '../../course/policy/final-grade.ts';
+import { markText, passes } from '../../course/policy/pass-mark.ts';
+import type { Standing } from '../../course/policy/standing.ts';
+import { Table } from '../../feedback/viewer/page/data-table.tsx';
+import { plainText } from '../../plain-text.ts';
+import { Passed, PolicyLink, type View } from './site-view.tsx';
+
+/** Such as `83.50 (B)`. Empty while it is undecided. */
+export function formatFinal({ final, letter }: Standing): string {
+  if (letter === undefined) return final?.toFixed2() ?? '';
+  return plainText(final === undefined ? letter : `${final.toFixed2()} (${letter})`);
+}
+
+/** Shows which part of the final grade is missing or failed. */
+export function FinalParts({ view, standing }: { readonly view: View; readonly standing: Standing }) {
+  const { course, recordOf } = view.term.book;
+  const { marks } = recordOf(standing.login);
+  const parts = finalParts(course)
+    .filter(({ share }) => share > 0)
+    .map(({ name, share, mark }) => {
+      const points = marks.get(name);
+      return {
+        name,
+        share,
+        points: points?.toFixed2() ?? 'not in marks.csv',
+        needs: mark.passAt === 0 ? 'no minimum' : markText(mark),
+        passed: points && passes(points, mark),
+      };
+    });
+  if (parts.length === 0) return null;
+  const labs = {
+    name: 'labs',
+    share: labsShare(course),
+    points: standing.grade.grade?.toFixed2() ?? 'none',
+    needs: 'see above',
+    passed: standing.labPartPassed,
+  };
+  return (
+    <>
+      <h2>Final grade</h2>
+      <section class="scroll" aria-label="Parts of the final grade">
+        <Table
+          rows={[labs, ...parts]}
+          columns={[
+            { title: 'Part', isHeading: true, cell: ({ name }) => plainText(name) },
+            {
+              title: 'Share',
+              numeric: true,
+              cell: ({ name, share }) =>
+                view.policy.lines.has(`finalGrade.${name}`) ? (
+                  <PolicyLink view={view} path={`finalGrade.${name}`}>
+                    {share}%
+                  </PolicyLink>
+                ) : (
+                  `${share}%`
+                ),
+            },
+            { title: 'Points', numeric: true, cell: ({ points }) => points },
+            { title: 'To pass', cell: ({ needs }) => needs },
+            { title: 'Result', cell: ({ passed }) => <Passed passed={passed} /> },
+          ]}
+        />
+      </section>
+    </>
+  );
+}

@@ -1,0 +1,224 @@
+import { plainTime } from '../../course/policy/dates.ts';
+import { passMarkOf } from '../../course/policy/pass-mark.ts';
+import { givenScore, scoreOf } from '../../course/policy/standing.ts';
+import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
+import type { LabEntry, OwnerEntry, Term } from '../gradebook/term.ts';
+import { hasPassed } from '../gradebook/verdict.ts';
+import { WaitingTable } from './approval.tsx';
+import { groupFailures } from './failures.ts';
+import { findIssues } from './issues.ts';
+import { NeedsAttention } from './needs-attention.tsx';
+import type { Page } from './page.tsx';
+import { PointsHistogram } from './pass-marks.tsx';
+import { Histogram, percent } from './plots.tsx';
+import { ReleaseForm } from './release-form.tsx';
+import { CheckTitle, RequirementsTable } from './result-view.tsx';
+import { LimitMark, StillReleased } from './score.tsx';
+import {
+  hasOralColumn,
+  Links,
+  PacketLinks,
+  PointsBar,
+  PolicyLink,
+  policyOfLab,
+  Released,
+  searchText,
+  studentPath,
+  type View,
+  workPath,
+} from './site-view.tsx';
+import { hardestChecks, labStatistics, mean, median } from './statistics.ts';
+
+export function labPage(view: View, lab: LabEntry): Page {
+  const { term } = view;
+  const statistics = labStatistics(term, lab.id);
+  const number = lab.id.slice(3);
+  const owners = lab.work === 'group' ? 'groups' : 'students';
+  const submitted = lab.owners.filter(({ work }) => work.submissions.length > 0).length;
+  return {
+    title: `Lab ${number}`,
+    body: (
+      <>
+        <div class="top">
+          <div>
+            <h1>
+              Lab {number} · {lab.title}
+            </h1>
+            <p class="soft">
+              Due{' '}
+              <PolicyLink view={view} path={policyOfLab(view, lab.id, 'deadline')}>
+                {plainTime(lab.deadline)}
+              </PolicyLink>{' '}
+              · {submitted} of {lab.owners.length} {owners} submitted ·{' '}
+              <Released view={view} release={lab.release} />
+            </p>
+          </div>
+          <ReleaseForm view={view} lab={lab} />
+        </div>
+        <NeedsAttention
+          view={view}
+          issues={findIssues(term.students, [lab.id], view.similar)}
+          labs={[lab.id]}
+        />
+        <WaitingTable view={view} lab={lab} />
+        <h2>{lab.work === 'group' ? 'Groups' : 'Students'}</h2>
+        <OwnersTable view={view} lab={lab} />
+        <RequirementsTable view={view} labs={[lab]} maxRows={10} />
+        <h2>Checks</h2>
+        <ChecksTable lab={lab} />
+        <h2>
+          Points and days late
+          <small>
+            mean {mean(statistics.scores)?.toFixed2() ?? '–'}, median{' '}
+            {median(statistics.scores)?.toFixed2() ?? '–'}
+          </small>
+        </h2>
+        <div class="plots">
+          <ScoreHistogram term={term} lab={lab} />
+          <Histogram caption="Days late" unit="days late" what="students" bins={statistics.late} />
+        </div>
+      </>
+    ),
+  };
+}
+
+export function ScoreHistogram({ term, lab }: { readonly term: Term; readonly lab: Pick<LabEntry, 'id'> }) {
+  const { scores } = labStatistics(term, lab.id);
+  return (
+    <PointsHistogram
+      caption={`Points in lab ${lab.id.slice(3)}`}
+      scores={scores}
+      mark={passMarkOf(term.book.course, lab.id)}
+    />
+  );
+}
+
+function OwnersTable({ view, lab }: { readonly view: View; readonly lab: LabEntry }) {
+  const isGroup = lab.work === 'group';
+  const labsOf = ({ members }: OwnerEntry) =>
+    members.flatMap(({ labs }) => labs.filter(({ standing }) => standing.lab === lab.id));
+  const daysLate = (owner: OwnerEntry) =>
+    Math.max(0, ...labsOf(owner).map(({ standing }) => standing.daysLate));
+  const isPassed = (owner: OwnerEntry) => labsOf(owner).every(({ standing }) => standing.passed);
+  const hasSubmitted = ({ work }: OwnerEntry) => work.submissions.length > 0;
+  /** Adjustments can give members different points. */
+  const distinctScores = (owner: OwnerEntry) => [
+    ...new Map(
+      labsOf(owner).map((one) => [
+        `${one.score.current.points} ${hasPassed(one.standing) === false} ${one.score.status === 'changed' && one.score.released?.points}`,
+        one,
+      ]),
+    ).values(),
+  ];
+  return (
+    <DataTable
+      id="owners"
+      label={isGroup ? 'Groups' : 'Students'}
+      rows={lab.owners}
+      search={({ work, members }) => `${work.owner} ${members.map(searchText).join(' ')}`}
+      filters={[
+        { title: 'Passed', holds: isPassed },
+        {
+          title: 'Not passed',
+          holds: (owner) => labsOf(owner).some(({ standing }) => hasPassed(standing) === false),
+        },
+        { title: 'Late', holds: (owner) => daysLate(owner) > 0 },
+        { title: 'Not submitted', holds: (owner) => !hasSubmitted(owner) },
+      ]}
+      columns={[
+        {
+          title: isGroup ? 'Group' : 'Login',
+          fit: 'w',
+          cell: ({ work }) => <a href={`${view.up}${workPath(work)}`}>{work.owner}</a>,
+        },
+        {
+          title: isGroup ? 'Members' : 'Name',
+          cell: ({ members }) => (
+            <Links
+              links={members.map(({ student }) => ({
+                text: student.name,
+                href: `${view.up}${studentPath(student.login)}`,
+              }))}
+            />
+          ),
+        },
+        {
+          title: 'Points',
+          fit: 'w',
+          cell: (owner) =>
+            distinctScores(owner).map(({ score, standing }) => {
+              const points = givenScore(standing)?.toNumber();
+              return (
+                <div>
+                  {points === undefined ? (
+                    <span class="soft">{score.current.exempt ? 'exempt' : 'no submission'}</span>
+                  ) : (
+                    <PointsBar points={points} isFailed={hasPassed(standing) === false} />
+                  )}
+                  <LimitMark score={score} />
+                  <StillReleased score={score} />
+                </div>
+              );
+            }),
+          sort: (owner) =>
+            labsOf(owner).flatMap(({ standing }) => scoreOf(standing)?.toNumber() ?? [])[0] ?? '',
+        },
+        {
+          title: 'Worst failure',
+          fit: 'wide',
+          cell: ({ work, counted: [graded] }) => {
+            const [worst] = graded === undefined ? [] : groupFailures(graded.result);
+            if (worst === undefined) return null;
+            const [check] = worst.checks;
+            return (
+              <a href={`${view.up}${workPath(work)}#${worst.anchor}`}>
+                {check.title} −{worst.lost}
+              </a>
+            );
+          },
+        },
+        { title: 'Days late', numeric: true, cell: daysLate },
+        ...(hasOralColumn(view, lab.owners)
+          ? [
+              {
+                title: 'Oral exam',
+                fit: 'w' as const,
+                cell: (owner: OwnerEntry) => <PacketLinks view={view} owner={owner} />,
+              },
+            ]
+          : []),
+      ]}
+    />
+  );
+}
+
+/** The checks of a lab, hardest first. */
+function ChecksTable({ lab }: { readonly lab: LabEntry }) {
+  const rows = hardestChecks(lab);
+  if (rows.length === 0) return <p class="soft">Nothing is graded yet.</p>;
+  return (
+    <DataTable
+      id="checks"
+      label="Checks"
+      rows={rows}
+      columns={[
+        { title: 'Check', cell: (check) => <CheckTitle check={check} /> },
+        { title: 'Points', numeric: true, cell: ({ points }) => points },
+        {
+          title: 'Passed by',
+          fit: 'w',
+          cell: ({ passed, of }) => (
+            <>
+              <span class="meter" style={`--part:${(passed * 100) / of}`} />
+              {percent({ part: passed, of })}
+            </>
+          ),
+          sort: ({ passed, of }) => passed / of,
+        },
+        { title: 'Failed', numeric: true, cell: ({ failed }) => failed },
+        { title: 'Inconclusive', numeric: true, cell: ({ inconclusive }) => inconclusive },
+        { title: 'Not run', numeric: true, cell: ({ notRun }) => notRun },
+      ]}
+    />
+  );
+}

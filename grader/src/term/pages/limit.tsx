@@ -1,0 +1,54 @@
+import { randomUUID } from 'node:crypto';
+import { counted, plainText } from '../../plain-text.ts';
+import { liftCommand } from '../gradebook/limit-text.ts';
+import type { Graded } from '../gradebook/results.ts';
+import type { OwnerEntry } from '../gradebook/term.ts';
+import type { View } from './site-view.tsx';
+
+interface LimitProps {
+  readonly view: View;
+  readonly owner: OwnerEntry;
+  readonly graded: Graded;
+}
+
+/** Why a result is limited, for whom staff have lifted the limit, and a form to lift it. */
+export function LimitCard({ view, owner: { work, members }, graded }: LimitProps) {
+  const limits = members.flatMap(
+    ({ labs }) => labs.find((one) => one.graded === graded)?.standing.limit ?? [],
+  );
+  const [limit] = limits;
+  const lifts = limits.flatMap(({ liftedBy }) => liftedBy ?? []);
+  const isCostly = limits.some((one) => one.isCostly);
+  if (limit === undefined || (!isCostly && lifts.length === 0)) return null;
+  return (
+    <section class="failure">
+      <header class="why">
+        <h3>
+          {counted(limit.pointsBefore, 'point')}, limited to {limit.points}
+          {isCostly ? ' until this is fixed' : ', but staff lifted the limit'}
+        </h3>
+        <p>
+          {plainText(limit.text)} · <a href={`#${limit.check}`}>see the run</a>
+        </p>
+        {lifts.map(({ login, by, reason }) => (
+          <p class="notice">{plainText(`Lifted for ${login} by ${by}: ${reason}`)}</p>
+        ))}
+        {isCostly && <p class="soft">Added points don’t raise the score above the limit.</p>}
+        {isCostly && !view.isServed && <pre>{liftCommand(work.owner, work.lab)}</pre>}
+      </header>
+      {isCostly && view.isServed && (
+        <form class="answer" method="post" action="../lift">
+          <input type="hidden" name="form" value={randomUUID()} />
+          <input type="hidden" name="lab" value={work.lab} />
+          <input type="hidden" name="owner" value={work.owner} />
+          <input type="hidden" name="commit" value={graded.grading.commit ?? graded.key} />
+          <label class="comment">
+            Reason
+            <input name="comment" required maxLength={500} autocomplete="off" />
+          </label>
+          <button type="submit">Lift the limit</button>
+        </form>
+      )}
+    </section>
+  );
+}

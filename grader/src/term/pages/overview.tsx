@@ -1,0 +1,211 @@
+import { passMarkOf } from '../../course/policy/pass-mark.ts';
+import { givenScore } from '../../course/policy/standing.ts';
+import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
+import { plainText } from '../../plain-text.ts';
+import type { StudentEntry, StudentLab } from '../gradebook/term.ts';
+import { WaitingCounts } from './approval.tsx';
+import { formatFinal } from './final-grade.tsx';
+import { findIssues } from './issues.ts';
+import { ScoreHistogram } from './lab.tsx';
+import { NeedsAttention } from './needs-attention.tsx';
+import type { Page } from './page.tsx';
+import { PointsHistogram } from './pass-marks.tsx';
+import { Histogram } from './plots.tsx';
+import { RequirementsTable } from './result-view.tsx';
+import { LimitMark, StillReleased } from './score.tsx';
+import { LocalTime, Passed, passedSort, searchText, studentPath, type View, workPath } from './site-view.tsx';
+import { labGrades, labStatistics, mean, median } from './statistics.ts';
+
+export function overviewPage(view: View): Page {
+  const { term } = view;
+  const { course } = term.book;
+  const notes = term.book.notes();
+  const { students, labs } = term;
+  const ids = labs.map(({ id }) => id);
+  const grades = labGrades(students);
+  const passed = students.filter(({ standing }) => standing.labPartPassed === true).length;
+  const daysLeft = students.map(({ standing }) =>
+    standing.grade.extraDays > 0
+      ? 'extra'
+      : String(standing.labs.reduce((days, { line }) => days - line.ledger.free, course.slipDays.free)),
+  );
+  const daysLeftBins = [
+    'extra',
+    ...Array.from({ length: course.slipDays.free + 1 }, (_, days) => String(days)),
+  ].map((label) => ({ label, count: daysLeft.filter((days) => days === label).length }));
+  return {
+    title: 'Overview',
+    body: (
+      <>
+        <h1>Overview</h1>
+        <p class="soft">
+          {students.length} students · {passed} passed the lab part · mean lab grade{' '}
+          {mean(grades)?.toFixed2() ?? '–'}, median {median(grades)?.toFixed2() ?? '–'}
+        </p>
+        <NeedsAttention view={view} issues={findIssues(students, ids, view.similar)} labs={ids} />
+        {notes.length === 0 ? null : (
+          <details>
+            <summary>Warnings about the private folder: {notes.length}</summary>
+            <ul class="plain">
+              {notes.map((note) => (
+                <li>{plainText(note)}</li>
+              ))}
+            </ul>
+          </details>
+        )}
+        <WaitingCounts view={view} />
+        <h2>Students</h2>
+        <StudentsTable view={view} />
+        <h2>Labs</h2>
+        <LabsTable view={view} />
+        <RequirementsTable view={view} labs={labs} maxRows={10} />
+        <h2>{course.slipDays.free === 0 ? 'Grades' : 'Grades and slip days'}</h2>
+        <div class="plots">
+          <PointsHistogram caption="Lab grades" scores={grades} mark={passMarkOf(course)} />
+          {course.slipDays.free === 0 ? null : (
+            <Histogram
+              caption="Free slip days left"
+              unit="days left, or “extra” if more were used"
+              what="students"
+              bins={daysLeftBins}
+            />
+          )}
+          {labs
+            .filter((lab) => lab.owners.some(({ counted }) => counted.length > 0))
+            .map((lab) => (
+              <ScoreHistogram term={term} lab={lab} />
+            ))}
+        </div>
+      </>
+    ),
+  };
+}
+
+function LabsTable({ view }: { readonly view: View }) {
+  const { term } = view;
+  return (
+    <DataTable
+      id="labs"
+      label="Labs"
+      rows={term.labs.map((lab) => ({ ...lab, ...labStatistics(term, lab.id) }))}
+      columns={[
+        {
+          title: 'Lab',
+          cell: ({ id, title }) => (
+            <a href={`labs/${id}.html`}>
+              {id.slice(3)} · {title}
+            </a>
+          ),
+        },
+        { title: 'Submitted', numeric: true, cell: ({ submitted }) => submitted },
+        { title: 'Passed', numeric: true, cell: ({ passed }) => passed },
+        { title: 'Mean', numeric: true, cell: ({ scores }) => mean(scores)?.toFixed2() ?? '' },
+        { title: 'Median', numeric: true, cell: ({ scores }) => median(scores)?.toFixed2() ?? '' },
+        {
+          title: 'Late',
+          numeric: true,
+          cell: ({ late, submitted }) => submitted - (late[0]?.count ?? 0),
+        },
+        {
+          title: 'Released',
+          cell: ({ release }) =>
+            release === undefined ? (
+              <span class="soft">draft</span>
+            ) : (
+              <>
+                by {plainText(release.by)}, <LocalTime view={view} at={release.at} />
+              </>
+            ),
+        },
+      ]}
+    />
+  );
+}
+
+function StudentsTable({ view }: { readonly view: View }) {
+  const { students, book } = view.term;
+  const daysLate = ({ standing }: StudentEntry) =>
+    standing.labs.reduce((sum, { line }) => sum + line.ledger.days, 0);
+  return (
+    <DataTable
+      id="students"
+      label="Students"
+      rows={students}
+      search={searchText}
+      filters={[
+        { title: 'Passed', holds: ({ standing }) => standing.labPartPassed === true },
+        { title: 'Not passed', holds: ({ standing }) => standing.labPartPassed === false },
+        { title: 'Undecided', holds: ({ standing }) => standing.labPartPassed === undefined },
+        { title: 'Not released', holds: ({ labs }) => labs.some(({ blockers }) => blockers.length > 0) },
+        {
+          title: book.course.slipDays.free === 0 ? 'Days charged' : 'Extra days',
+          holds: ({ standing }) => standing.grade.extraDays > 0,
+        },
+      ]}
+      columns={[
+        {
+          title: 'Name',
+          cell: ({ student }) => <a href={studentPath(student.login)}>{plainText(student.name)}</a>,
+          sort: ({ student }) => plainText(student.name),
+        },
+        { title: 'Student id', cell: ({ student }) => plainText(student.studentId) },
+        ...book.course.labs.map(({ id }) => ({
+          title: `Lab ${id.slice(3)}`,
+          numeric: true,
+          cell: (entry: StudentEntry) => <LabCell entry={entry} lab={id} />,
+          sort: (entry: StudentEntry) => {
+            const lab = entry.labs.find(({ standing }) => standing.lab === id);
+            return lab === undefined ? '' : (givenScore(lab.standing)?.toNumber() ?? '');
+          },
+        })),
+        { title: 'Days late', numeric: true, cell: daysLate },
+        {
+          title: 'Lab grade',
+          numeric: true,
+          cell: ({ standing }) => standing.grade.grade?.toFixed2() ?? 'none',
+          sort: ({ standing }) => standing.grade.grade?.toNumber() ?? '',
+        },
+        {
+          title: 'Lab part',
+          fit: 'w',
+          cell: ({ standing }) => <Passed passed={standing.labPartPassed} />,
+          sort: ({ standing }) => passedSort(standing.labPartPassed),
+        },
+        ...(book.marks.length === 0 && book.course.letters === undefined
+          ? []
+          : [
+              {
+                title: 'Final',
+                numeric: true,
+                cell: ({ standing }: StudentEntry) => formatFinal(standing),
+                sort: ({ standing }: StudentEntry) => standing.final?.toNumber() ?? '',
+              },
+            ]),
+      ]}
+    />
+  );
+}
+
+function LabCell({ entry, lab }: { readonly entry: StudentEntry; readonly lab: string }) {
+  const one = entry.labs.find(({ standing }) => standing.lab === lab);
+  if (one === undefined) return null;
+  return (
+    <>
+      <CurrentScore one={one} />
+      {one.standing.isWaiting && <small class="warn"> waiting</small>}
+      <LimitMark score={one.score} />
+      <StillReleased score={one.score} />
+    </>
+  );
+}
+
+function CurrentScore({ one: { standing, work } }: { readonly one: StudentLab }) {
+  if (standing.line.work.kind === 'exempt') return <span class="soft">exempt</span>;
+  const score = givenScore(standing);
+  if (score === undefined || work === undefined) return <span class="soft">–</span>;
+  return (
+    <a href={workPath(work)} class={standing.passed || standing.isWaiting ? 'quiet' : 'quiet bad'}>
+      {score.denominator === 1n ? String(score) : score.toFixed2()}
+    </a>
+  );
+}

@@ -1,0 +1,18 @@
+import { counted } from '../../plain-text.ts';
+import { needsRelease, readiness } from '../gradebook/release.ts';
+import type { LabEntry } from '../gradebook/term.ts';
+import type { View } from './site-view.tsx';
+
+/** Releases the results of a lab, or shows the command for it. */
+export function ReleaseForm({ view, lab }: { readonly view: View; readonly lab: LabEntry }) {
+  if (!needsRelease(view.term, lab.id)) return null;
+  if (!view.isServed) return <code>npm run report -- release --lab {lab.id.slice(3)}</code>;
+  return (
+    <form method="post" action={`${view.up}release`}>
+      <input type="hidden" name="lab" value={lab.id} />
+      <button type="submit" class="primary">
+        Release {counted(readiness(view.term, lab.id).ready, 'result')}
+      </button>
+    </form>
+  );
+}

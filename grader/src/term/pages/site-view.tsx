@@ -1,0 +1,170 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import type { ComponentChildren } from 'preact';
+import { hasOralExam } from '../../course/policy/course.ts';
+import { localTime } from '../../course/policy/dates.ts';
+import type { LabStanding } from '../../course/policy/standing.ts';
+import { plainText } from '../../plain-text.ts';
+import type { OwnerWork } from '../gradebook/book.ts';
+import { packetPath } from '../gradebook/packet-files.ts';
+import type { Release } from '../gradebook/releases.ts';
+import type { OwnerEntry, StudentEntry, Term } from '../gradebook/term.ts';
+import { VERDICT_TEXTS, verdictOf } from '../gradebook/verdict.ts';
+import type { SavedPair } from '../similarity/saved-pairs.ts';
+
+/** The data that every page needs. */
+export interface View {
+  readonly term: Term;
+  /** The text of the policy, and the line number of each of its values. */
+  readonly policy: { readonly text: string; readonly lines: ReadonlyMap<string, number> };
+  /** The relative path from the page to the folder of the report: empty, or `../`. */
+  readonly up: string;
+  /** The relative path from the folder of the report to the private folder, such as `../`. */
+  readonly privateFolder: string;
+  /** Pairs of submissions above the threshold of the last comparison, by lab. */
+  readonly similar: ReadonlyMap<string, readonly SavedPair[]>;
+  /** The address of a repository on GitHub, if it is known. */
+  readonly repositoryUrl: (work: Pick<OwnerWork, 'lab' | 'owner'>) => string | undefined;
+  /** Whether this machine serves the pages. Otherwise they show commands instead of forms. */
+  readonly isServed: boolean;
+}
+
+export function studentPath(login: string): string {
+  return `students/${login.toLowerCase()}.html`;
+}
+
+/** The page with the submissions of a student or group for one lab. */
+export function workPath({ lab, owner }: Pick<OwnerWork, 'lab' | 'owner'>): string {
+  return `submissions/${lab}-${owner.toLowerCase()}.html`;
+}
+
+/** Links to the line of the policy that a number comes from. */
+export function PolicyLink({
+  view,
+  path,
+  children,
+}: {
+  readonly view: View;
+  readonly path: string;
+  readonly children?: ComponentChildren;
+}) {
+  const line = view.policy.lines.get(path);
+  return (
+    <a
+      href={`${view.up}policy.html${line === undefined ? '' : `#L${line}`}`}
+      title={`course.json, line ${line}: ${path}`}
+    >
+      {children ?? path}
+    </a>
+  );
+}
+
+/** The path of a lab's field in the policy, such as `labs.2.deadline`. */
+export function policyOfLab(view: View, lab: string, field: string): string {
+  return `labs.${view.term.book.course.labs.findIndex(({ id }) => id === lab)}.${field}`;
+}
+
+/** A comma-separated list of links, with at most `max` of them. */
+export function Links({
+  links,
+  max = links.length,
+}: {
+  readonly links: readonly { readonly text: string; readonly href: string | undefined }[];
+  readonly max?: number;
+}) {
+  return (
+    <>
+      {links.slice(0, max).map(({ text, href }, index) => (
+        <>
+          {index === 0 ? '' : ', '}
+          {href === undefined ? plainText(text) : <a href={href}>{plainText(text)}</a>}
+        </>
+      ))}
+      {links.length > max ? ` and ${links.length - max} more` : ''}
+    </>
+  );
+}
+
+export function LocalTime({ view, at }: { readonly view: View; readonly at: string | undefined }) {
+  if (at === undefined) return <span class="warn">unknown</span>;
+  return <time dateTime={at}>{localTime(at, view.term.book.course.timeZone)}</time>;
+}
+
+export function Released({ view, release }: { readonly view: View; readonly release: Release | undefined }) {
+  if (release === undefined) return <>draft, not released</>;
+  return (
+    <>
+      released by {plainText(release.by)}, <LocalTime view={view} at={release.at} />
+    </>
+  );
+}
+
+export function Passed({ passed }: { readonly passed: boolean | undefined }) {
+  if (passed === undefined) return <span class="soft">undecided</span>;
+  return passed ? <span class="ok verdict">passed</span> : <span class="bad verdict">not passed</span>;
+}
+
+export function LabVerdict({ standing }: { readonly standing: LabStanding }) {
+  const style = standing.passed ? 'ok verdict' : 'bad verdict';
+  return <span class={standing.isWaiting ? 'warn' : style}>{VERDICT_TEXTS[verdictOf(standing)]}</span>;
+}
+
+export function passedSort(passed: boolean | undefined): number {
+  return passed === undefined ? 1 : passed ? 2 : 0;
+}
+
+export function Facts({ facts }: { readonly facts: readonly (readonly [string, ComponentChildren])[] }) {
+  return (
+    <dl class="facts">
+      {facts.map(([name, value]) => (
+        <div>
+          <dt>{name}</dt>
+          <dd>{value}</dd>
+        </div>
+      ))}
+    </dl>
+  );
+}
+
+/** A bar with a number from 0 to 100 behind it. */
+export function PointsBar({ points, isFailed }: { readonly points: number; readonly isFailed: boolean }) {
+  return (
+    <>
+      <span class="meter" style={`--part:${points}`} />
+      <span class={isFailed ? 'bad' : undefined}>{points}</span>
+    </>
+  );
+}
+
+/** What the search field of a page finds a student by, including the groups and whether the lab part is passed. */
+export function searchText({ student, labs, standing }: StudentEntry): string {
+  const { name, login, studentId, email, section } = student;
+  const passed = standing.labPartPassed === undefined ? '' : standing.labPartPassed ? 'passed' : 'failed';
+  const owners = new Set(labs.map(({ work }) => work?.owner));
+  return [name, login, studentId, email, `section ${section}`, passed, ...owners].join(' ');
+}
+
+function packetsOf(view: View, { work, members }: OwnerEntry): { path: string; name: string }[] {
+  return members.flatMap(({ student: { login, name } }) => {
+    const path = `${packetPath('oral', { lab: work.lab, group: work.owner, login })}.html`;
+    return existsSync(join(view.term.book.folder, path)) ? [{ path, name }] : [];
+  });
+}
+
+/** A course without an oral exam can still use packets, for example to approve labs. */
+export function hasOralColumn(view: View, owners: readonly OwnerEntry[]): boolean {
+  return hasOralExam(view.term.book.course) || owners.some((owner) => packetsOf(view, owner).length > 0);
+}
+
+/** Links to the packets for the oral exams of a lab, if they were written. */
+export function PacketLinks({ view, owner }: { readonly view: View; readonly owner: OwnerEntry }) {
+  const packets = packetsOf(view, owner);
+  return (
+    <Links
+      links={packets.map(({ path, name }) => ({
+        text: packets.length === 1 ? 'packet' : name,
+        href: view.up + view.privateFolder + path,
+      }))}
+    />
+  );
+}

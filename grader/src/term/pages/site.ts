@@ -1,0 +1,51 @@
+import { jsonLines } from '../../files/json-lines.ts';
+import type { Term } from '../gradebook/term.ts';
+import { readComparison } from '../similarity/saved-pairs.ts';
+import { labPage } from './lab.tsx';
+import { overviewPage } from './overview.tsx';
+import { type Page, pageHtml } from './page.tsx';
+import { policyPage } from './policy.tsx';
+import { studentPath, type View, workPath } from './site-view.tsx';
+import { studentPage } from './student.tsx';
+import { submissionPage } from './submission.tsx';
+
+export type SiteOptions = Partial<Pick<View, 'privateFolder' | 'repositoryUrl' | 'isServed'>>;
+
+/** The pages of the report, by path. Each is rendered when it is read. They work offline and without a server. */
+export function siteOf(
+  term: Term,
+  policyText: string,
+  options: SiteOptions = {},
+): ReadonlyMap<string, () => string> {
+  const { course, folder } = term.book;
+  const labs = course.labs.map(({ id }) => id);
+  const similar = labs.map((lab) => {
+    const { pairs = [], threshold = 1 } = readComparison(folder, lab) ?? {};
+    return [lab, pairs.filter(({ similarity }) => similarity >= threshold)] as const;
+  });
+  const top: View = {
+    privateFolder: '../',
+    repositoryUrl: () => undefined,
+    isServed: false,
+    ...options,
+    term,
+    policy: { text: policyText, lines: jsonLines(policyText).lines },
+    up: '',
+    similar: new Map(similar),
+  };
+  const below: View = { ...top, up: '../' };
+  const pages: (readonly [string, () => Page])[] = [
+    ['index.html', () => overviewPage(top)],
+    ['policy.html', () => policyPage(top)],
+    ...term.labs.map((lab) => [`labs/${lab.id}.html`, () => labPage(below, lab)] as const),
+    ...term.labs.flatMap((lab) =>
+      lab.owners.map((owner) => [workPath(owner.work), () => submissionPage(below, lab, owner)] as const),
+    ),
+    ...term.students.map(
+      (entry) => [studentPath(entry.student.login), () => studentPage(below, entry)] as const,
+    ),
+  ];
+  return new Map(
+    pages.map(([path, page]) => [path, () => pageHtml(path, page(), course.title, labs)] as const),
+  );
+}

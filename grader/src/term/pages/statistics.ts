@@ -1,0 +1,158 @@
+import { Rational } from '../../course/policy/rational.ts';
+import { scoreOf } from '../../course/policy/standing.ts';
+import type { LabEntry, StudentEntry, Term } from '../gradebook/term.ts';
+
+/** A bar of a histogram. */
+export interface Bin {
+  readonly label: string;
+  readonly count: number;
+}
+
+/** Counts scores in ranges of ten points. Each range includes one of its ends. */
+export function distribution(
+  scores: readonly Rational[],
+  included: 'lower' | 'upper' = 'upper',
+): readonly Bin[] {
+  const counts = new Array<number>(10).fill(0);
+  for (const score of scores) {
+    const tens = score.toNumber() / 10;
+    // 0 points are in the first range, and 100 in the last.
+    const index = Math.max(0, Math.min(9, included === 'lower' ? Math.floor(tens) : Math.ceil(tens) - 1));
+    counts[index] = (counts[index] ?? 0) + 1;
+  }
+  return counts.map((count, index) => ({ label: `${index * 10}–${index * 10 + 10}`, count }));
+}
+
+export function median(values: readonly Rational[]): Rational | undefined {
+  const sorted = [...values].sort((a, b) => a.compare(b));
+  const upper = sorted[Math.floor(sorted.length / 2)];
+  const lower = sorted[Math.floor((sorted.length - 1) / 2)];
+  return upper === undefined || lower === undefined ? undefined : upper.plus(lower).over(Rational.of(2));
+}
+
+export function mean(values: readonly Rational[]): Rational | undefined {
+  return values.length === 0 ? undefined : Rational.sum(values).over(Rational.of(values.length));
+}
+
+/** Numbers of students, and other statistics of a lab. */
+interface LabStatistics {
+  readonly submitted: number;
+  readonly passed: number;
+  /** Of students with a submission. */
+  readonly scores: readonly Rational[];
+  /** The number of students with 0, 1, … days late. */
+  readonly late: readonly Bin[];
+}
+
+/** The last bin also contains all students who were later. */
+const LATE_BINS = 8;
+
+export function labStatistics(term: Term, lab: string): LabStatistics {
+  const labs = term.students.flatMap(({ labs: own }) => own.filter(({ standing }) => standing.lab === lab));
+  const submitted = labs.filter(({ standing }) => standing.line.work.kind === 'handed-in');
+  const late = new Array<number>(LATE_BINS).fill(0);
+  for (const { standing } of submitted) {
+    const bin = Math.min(LATE_BINS - 1, standing.daysLate);
+    late[bin] = (late[bin] ?? 0) + 1;
+  }
+  return {
+    submitted: submitted.length,
+    passed: labs.filter(({ standing }) => standing.passed).length,
+    scores: submitted.flatMap(({ standing }) => scoreOf(standing) ?? []),
+    late: late.map((count, days) => ({ label: days === LATE_BINS - 1 ? `${days}+` : String(days), count })),
+  };
+}
+
+/** The verdicts of a check on all submissions that count. */
+interface CheckStatistics {
+  readonly lab: string;
+  readonly id: string;
+  readonly title: string;
+  readonly part: string;
+  readonly hidden: boolean;
+  readonly points: number;
+  readonly passed: number;
+  readonly failed: number;
+  readonly inconclusive: number;
+  readonly notRun: number;
+}
+
+const VERDICTS = {
+  pass: 'passed',
+  fail: 'failed',
+  inconclusive: 'inconclusive',
+  'not-run': 'notRun',
+} as const;
+
+/** Ordered like the checks in the results. */
+export function checkStatistics(lab: LabEntry): readonly CheckStatistics[] {
+  const checks = new Map<string, { -readonly [Key in keyof CheckStatistics]: CheckStatistics[Key] }>();
+  for (const { counted } of lab.owners) {
+    for (const { result } of counted) {
+      for (const { id, title, part, hidden, points, verdict } of result.checks) {
+        const counts = checks.get(id) ?? {
+          lab: lab.id,
+          id,
+          title,
+          part,
+          hidden,
+          points,
+          passed: 0,
+          failed: 0,
+          inconclusive: 0,
+          notRun: 0,
+        };
+        counts[VERDICTS[verdict]]++;
+        checks.set(id, counts);
+      }
+    }
+  }
+  return [...checks.values()];
+}
+
+/** The checks of a lab, ordered by the share of submissions that pass them. */
+export function hardestChecks(lab: LabEntry): readonly (CheckStatistics & { readonly of: number })[] {
+  return checkStatistics(lab)
+    .map((check) => ({ ...check, of: check.passed + check.failed + check.inconclusive + check.notRun }))
+    .sort((a, b) => a.passed * b.of - b.passed * a.of || compare(a.id, b.id));
+}
+
+function compare(a: string, b: string): number {
+  return a < b ? -1 : a > b ? 1 : 0;
+}
+
+/** A requirement of the handout, and the submissions that may not meet it. */
+interface ViolatedRequirement {
+  readonly lab: string;
+  readonly id: string;
+  readonly text: string;
+  readonly owners: readonly string[];
+  /** The anchor of the failure on the page of the first of the owners. */
+  readonly check: string;
+}
+
+/** The first requirement of each failure, ordered by the number of submissions. Unfinished code is not counted. */
+export function violatedRequirements(labs: readonly LabEntry[]): readonly ViolatedRequirement[] {
+  const found = new Map<string, ViolatedRequirement & { owners: string[] }>();
+  for (const { id: lab, owners } of labs) {
+    for (const { result, owner } of owners.flatMap(({ counted }) => counted)) {
+      const wrongSteps = (result.deductions ?? []).map(({ requirement, failure }) => ({
+        id: `requirement-${requirement}`,
+        failure,
+      }));
+      for (const { id: check, failure } of [...result.checks, ...wrongSteps]) {
+        const [requirement] = failure?.requirements ?? [];
+        if (requirement === undefined || failure?.kind === 'not-implemented') continue;
+        const key = `${lab} ${requirement.id}`;
+        const known = found.get(key);
+        if (known === undefined) found.set(key, { lab, ...requirement, owners: [owner], check });
+        else if (known.owners.at(-1) !== owner) known.owners.push(owner);
+      }
+    }
+  }
+  return [...found.values()].sort((a, b) => b.owners.length - a.owners.length || compare(a.id, b.id));
+}
+
+export function labGrades(students: readonly StudentEntry[]): readonly Rational[] {
+  return students.flatMap(({ standing }) => standing.grade.grade ?? []);
+}

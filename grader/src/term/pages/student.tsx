@@ -1,0 +1,312 @@
+import { plainTime } from '../../course/policy/dates.ts';
+import { isPractice } from '../../course/policy/lab-grade.ts';
+import { extraDayName, lateSentences, tooLateText } from '../../course/policy/late-text.ts';
+import { Rational } from '../../course/policy/rational.ts';
+import type { Standing } from '../../course/policy/standing.ts';
+import { Table } from '../../feedback/viewer/page/data-table.tsx';
+import { counted, plainText } from '../../plain-text.ts';
+import { isFailedByDays } from '../gradebook/late-failure.ts';
+import { noGradeText } from '../gradebook/ledger-text.ts';
+import { describeLimit } from '../gradebook/limit-text.ts';
+import type { StudentEntry, StudentLab } from '../gradebook/term.ts';
+import { AdjustmentsTable } from './adjustments.tsx';
+import { FinalParts, formatFinal } from './final-grade.tsx';
+import { findIssues } from './issues.ts';
+import { NeedsAttention } from './needs-attention.tsx';
+import type { Page } from './page.tsx';
+import { PassMarks } from './pass-marks.tsx';
+import { Score } from './score.tsx';
+import {
+  Facts,
+  LabVerdict,
+  LocalTime,
+  Passed,
+  PolicyLink,
+  policyOfLab,
+  type View,
+  workPath,
+} from './site-view.tsx';
+import { slipColumns } from './slip-columns.ts';
+
+export function studentPage(view: View, entry: StudentEntry): Page {
+  const { student, standing, labs, withoutExemptions } = entry;
+  const best = entry.best();
+  const { course } = view.term.book;
+  const { free } = course.slipDays;
+  const left = standing.labs.reduce((days, { line }) => days - line.ledger.free, free);
+  const { adjustments } = view.term.book.recordOf(student.login);
+  const ids = labs.map(({ standing: { lab } }) => lab);
+  const issues = findIssues([entry], ids, view.similar);
+  return {
+    title: student.name,
+    body: (
+      <>
+        <h1>{plainText(student.name)}</h1>
+        <p class="soft">
+          {plainText(
+            [student.login, student.studentId, student.email, student.section && `section ${student.section}`]
+              .filter(Boolean)
+              .join(' · '),
+          )}{' '}
+          ({student.source})
+        </p>
+        <Facts
+          facts={[
+            ['Lab grade', standing.grade.grade?.toFixed2() ?? 'none'],
+            ['Lab part', <Passed passed={standing.labPartPassed} />],
+            ...(free === 0 ? [] : [['Days left', left] as const]),
+            [free === 0 ? 'Late days' : 'Extra days', standing.grade.extraDays],
+            [
+              'Final grade',
+              standing.finalPassed === undefined ? (
+                '–'
+              ) : (
+                <>
+                  {formatFinal(standing)}{' '}
+                  <small>
+                    <Passed passed={standing.finalPassed} />
+                  </small>
+                </>
+              ),
+            ],
+          ]}
+        />
+        <p class="soft">
+          {standing.held ? 'Held back because of an open misconduct case. ' : ''}
+          {labs.every(({ score }) => score.status === 'released')
+            ? 'All labs are released.'
+            : labs.every(
+                  (one) =>
+                    one.score.status === 'released' || isPractice(view.term.book.course, one.standing.lab),
+                )
+              ? 'All labs that count are released.'
+              : 'The lab grade is a draft until all labs are released.'}
+        </p>
+        {issues.length === 0 ? null : <NeedsAttention view={view} issues={issues} labs={ids} isAboutOne />}
+        <h2 id="ledger">{`Labs and ${free === 0 ? 'late' : 'slip'} days`}</h2>
+        <section class="scroll" aria-label={free === 0 ? 'Late days' : 'Slip days'}>
+          <SlipDays view={view} labs={labs} />
+        </section>
+        {standing.labs.map((one) => {
+          const limit = describeLimit(one);
+          return (
+            limit && (
+              <p class="notice">
+                Lab {one.lab.slice(3)} · {plainText(limit)}
+              </p>
+            )
+          );
+        })}
+        {standing.labs
+          .filter(({ line }) => isFailedByDays(course, line))
+          .map(({ lab, line }) => (
+            <p class="notice">
+              Lab {lab.slice(3)} is not passed because of {counted(line.ledger.extra, extraDayName(course))}.
+            </p>
+          ))}
+        <p>
+          {lateSentences(course).map(({ path, text }) => (
+            <>
+              {view.policy.lines.has(path) ? (
+                <PolicyLink view={view} path={path}>
+                  {text}
+                </PolicyLink>
+              ) : (
+                text
+              )}{' '}
+            </>
+          ))}
+        </p>
+        <h2>Lab grade</h2>
+        <GradeCalculation view={view} standing={standing} />
+        {[
+          ...(withoutExemptions === undefined
+            ? []
+            : [
+                `Without exemptions, the lab grade would be ${describeGrade(withoutExemptions)}. An exemption can lower the mean.`,
+              ]),
+          ...(best.isOpen
+            ? ['The best choice of submissions is open until all are graded: npm run grade -- batch']
+            : []),
+          ...(best.isOpen || isSameGrade(best, standing)
+            ? []
+            : [
+                `With the best choice of submissions, the lab grade would be ${describeGrade(best)}: ${best.labs
+                  .filter((one, index) => one.counted.submission !== standing.labs[index]?.counted.submission)
+                  .map(
+                    ({ lab, counted }) =>
+                      `${lab} ${counted.submission?.first.commit.slice(0, 12) ?? 'without a submission'}`,
+                  )
+                  .join(', ')}. Staff can choose submissions in choices.csv.`,
+              ]),
+        ].map((line) => (
+          <p>{line}</p>
+        ))}
+        <FinalParts view={view} standing={standing} />
+        {adjustments.length === 0 ? null : (
+          <>
+            <h2 id="adjustments">Adjustments</h2>
+            <AdjustmentsTable members={[entry]} rows={adjustments} />
+          </>
+        )}
+      </>
+    ),
+  };
+}
+
+/** `72.22 (lab part not passed)`. */
+function describeGrade({ grade: { grade }, labPartPassed }: Standing): string {
+  const passed = labPartPassed === undefined ? 'undecided' : labPartPassed ? 'passed' : 'not passed';
+  return `${grade?.toFixed2() ?? 'none'} (lab part ${passed})`;
+}
+
+function isSameGrade(a: Standing, b: Standing): boolean {
+  const [gradeA, gradeB] = [a.grade.grade ?? Rational.ZERO, b.grade.grade ?? Rational.ZERO];
+  return a.labPartPassed === b.labPartPassed && gradeA.equals(gradeB);
+}
+
+function GradeCalculation({ view, standing }: { readonly view: View; readonly standing: Standing }) {
+  const { grade } = standing;
+  const { mode } = view.term.book.course.slipDays;
+  if (grade.mean === undefined || grade.grade === undefined)
+    return (
+      <p>
+        {noGradeText(view.term.book.course)} <PassMarks view={view} />
+      </p>
+    );
+  const parts = grade.labs.filter(({ weight }) => weight !== undefined);
+  return (
+    <p>
+      Lab grade = (
+      {parts.map(({ lab, weight, counted }, index) => (
+        <>
+          {index === 0 ? '' : ' + '}
+          <PolicyLink view={view} path={policyOfLab(view, lab, 'weight')}>
+            {String(weight)}
+          </PolicyLink>{' '}
+          × {counted?.toFixed2()}
+        </>
+      ))}
+      ) ÷ ({parts.map(({ weight }) => String(weight)).join(' + ')}) = {grade.mean.toFixed2()}
+      {mode === 'lab-grade' ? (
+        <>
+          , minus{' '}
+          <PolicyLink view={view} path="slipDays.pointsPerExtraDay">
+            {view.term.book.course.slipDays.pointsPerExtraDay}
+          </PolicyLink>{' '}
+          × <a href="#ledger">{counted(grade.extraDays, extraDayName(view.term.book.course))}</a> ={' '}
+          {grade.slipCost.toFixed2()}: <strong>{grade.grade.toFixed2()}</strong>
+        </>
+      ) : (
+        <> (after deductions for {extraDayName(view.term.book.course)}s)</>
+      )}
+      . <PassMarks view={view} />
+      {standing.labs.some(({ adjustment }) => adjustment.oralNotPassed) ||
+      standing.general.some(({ kind }) => kind === 'oral-not-passed')
+        ? ' The oral exam was not passed.'
+        : ''}{' '}
+      Grades are rounded down here, but compared exactly ({String(grade.grade)}).
+    </p>
+  );
+}
+
+/** The due date, submission and slip days of each lab. */
+function SlipDays({ view, labs }: { readonly view: View; readonly labs: readonly StudentLab[] }) {
+  return (
+    <Table
+      rows={labs}
+      columns={[
+        {
+          title: 'Lab',
+          isHeading: true,
+          cell: ({ standing: { lab }, work }) => (
+            <span class="w">
+              {work === undefined ? (
+                lab.slice(3)
+              ) : (
+                <a href={view.up + workPath(work)}>
+                  Lab {lab.slice(3)}
+                  {work.owner === work.members[0] ? '' : ` · ${work.owner}`}
+                </a>
+              )}
+            </span>
+          ),
+        },
+        { title: 'Due', cell: ({ standing }) => <DueDate view={view} standing={standing} /> },
+        { title: 'Submitted', cell: (lab) => <Submitted view={view} lab={lab} /> },
+        ...slipColumns(view.term.book.course),
+        { title: 'Score', numeric: true, cell: ({ score }) => <Score score={score} /> },
+        { title: 'Result', cell: ({ standing }) => <LabVerdict standing={standing} /> },
+        {
+          title: 'Released',
+          cell: ({ release }) =>
+            release === undefined ? <span class="soft">no</span> : <LocalTime view={view} at={release.at} />,
+        },
+      ]}
+    />
+  );
+}
+
+function DueDate({
+  view,
+  standing: { lab, dueDates },
+}: {
+  readonly view: View;
+  readonly standing: StudentLab['standing'];
+}) {
+  const due = plainTime(dueDates.deadline.local);
+  if (dueDates.extension === undefined)
+    return (
+      <PolicyLink view={view} path={policyOfLab(view, lab, 'deadline')}>
+        {due}
+      </PolicyLink>
+    );
+  return (
+    <>
+      {due} <Because {...dueDates.extension} />
+    </>
+  );
+}
+
+/** A decision of staff, with its row in the private folder. */
+function Because({ source, reason }: { readonly source: string; readonly reason: string }) {
+  return (
+    <span class="soft">
+      by {source}: {plainText(reason)}
+    </span>
+  );
+}
+
+function Submitted({ view, lab: { standing } }: { readonly view: View; readonly lab: StudentLab }) {
+  const { counted, exemption } = standing;
+  if (exemption !== undefined)
+    return (
+      <>
+        exempt <Because {...exemption} />
+      </>
+    );
+  return (
+    <>
+      {counted.submission === undefined ? (
+        <Missing view={view} standing={standing} />
+      ) : (
+        <LocalTime view={view} at={counted.submission.first.at} />
+      )}
+      {counted.because === 'best' ? <span class="soft"> (best submission)</span> : null}
+      {counted.because === 'chosen' && standing.choice !== undefined ? (
+        <>
+          {' '}
+          <Because {...standing.choice} />
+        </>
+      ) : null}
+    </>
+  );
+}
+
+function Missing({ view, standing }: { readonly view: View; readonly standing: StudentLab['standing'] }) {
+  const { because } = standing.counted;
+  if (because === 'all-too-late')
+    return <span class="bad">only {tooLateText(view.term.book.course, standing.dueDates)}</span>;
+  if (because === 'no-time') return <span class="warn">unknown time</span>;
+  return <span class="soft">not submitted</span>;
+}

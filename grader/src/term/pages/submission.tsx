@@ -1,0 +1,288 @@
+import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
+import { wasJudged } from '../../judging/result/final.ts';
+import type { CheckResult } from '../../judging/result/schema.ts';
+import { counted, plainText } from '../../plain-text.ts';
+import type { Graded } from '../gradebook/results.ts';
+import type { OpenRequest } from '../gradebook/review.ts';
+import type { LabEntry, OwnerEntry } from '../gradebook/term.ts';
+import { hasPassed } from '../gradebook/verdict.ts';
+import { AdjustmentsTable } from './adjustments.tsx';
+import { AnswerForm } from './answer-form.tsx';
+import { ApprovalCard } from './approval.tsx';
+import { FailureCard } from './failure-card.tsx';
+import { groupFailures, hasSamePlace } from './failures.ts';
+import { findIssues } from './issues.ts';
+import { LimitCard } from './limit.tsx';
+import { NeedsAttention } from './needs-attention.tsx';
+import type { Page } from './page.tsx';
+import { Score } from './score.tsx';
+import {
+  hasOralColumn,
+  LabVerdict,
+  LocalTime,
+  PacketLinks,
+  passedSort,
+  Released,
+  studentPath,
+  type View,
+} from './site-view.tsx';
+import { slipColumns } from './slip-columns.ts';
+
+/** The page about the work of a student or group on one lab. */
+export function submissionPage(view: View, lab: LabEntry, owner: OwnerEntry): Page {
+  const { work, counted: results, members } = owner;
+  const issues = findIssues(members, [lab.id], view.similar);
+  const requests = issues.flatMap(({ request }) => request ?? []);
+  const repository = view.repositoryUrl(work);
+  const adjustments = view.term.book.adjustments.filter(
+    (row) => work.members.includes(row.login) && (row.lab === undefined || row.lab === lab.id),
+  );
+  return {
+    title: `${work.owner}, lab ${lab.id.slice(3)}`,
+    body: (
+      <>
+        <h1>{plainText(work.owner)}</h1>
+        <p class="soft">
+          <a href={`${view.up}labs/${lab.id}.html`}>
+            Lab {lab.id.slice(3)} · {lab.title}
+          </a>
+          {repository === undefined ? null : (
+            <>
+              {' '}
+              · <a href={repository}>repository</a>
+            </>
+          )}
+        </p>
+        <MembersTable view={view} lab={lab} owner={owner} />
+        {issues.length === 0 ? null : (
+          <NeedsAttention view={view} issues={issues} labs={[lab.id]} isAboutOne />
+        )}
+        <ApprovalCard view={view} owner={owner} />
+        {results.map((graded, index) => (
+          <ResultView
+            view={view}
+            owner={owner}
+            graded={graded}
+            requests={requests}
+            name={results.length === 1 ? '' : `Submission ${index + 1} of ${results.length}: `}
+          />
+        ))}
+        <h2 id="adjustments">Adjustments</h2>
+        {adjustments.length === 0 ? (
+          <p class="soft">None.</p>
+        ) : (
+          <AdjustmentsTable members={members} rows={adjustments} />
+        )}
+        {issues.map(({ kind, text }) => kind === 'limit' && <p class="notice">{plainText(text)}</p>)}
+        {view.isServed ? (
+          <section class="failure">
+            <AnswerForm work={work} requests={requests} />
+          </section>
+        ) : (
+          <pre>
+            npm run report -- adjust --student {work.owner} --lab {lab.id.slice(3)} --points +5 --reason "…"
+          </pre>
+        )}
+        <h2>Submissions</h2>
+        <SubmissionsTable owner={owner} view={view} />
+      </>
+    ),
+  };
+}
+
+function MembersTable({
+  view,
+  lab,
+  owner,
+}: {
+  readonly view: View;
+  readonly lab: LabEntry;
+  readonly owner: OwnerEntry;
+}) {
+  const rows = owner.members.flatMap((member) =>
+    member.labs.filter(({ standing }) => standing.lab === lab.id).map((one) => ({ member, ...one })),
+  );
+  return (
+    <DataTable
+      id="members"
+      label="Members"
+      rows={rows}
+      columns={[
+        {
+          title: 'Name',
+          fit: 'w',
+          cell: ({ member: { student } }) => (
+            <a href={`${view.up}${studentPath(student.login)}`}>{plainText(student.name)}</a>
+          ),
+        },
+        {
+          title: 'Score',
+          numeric: true,
+          cell: ({ score }) => <Score score={score} />,
+        },
+        {
+          title: 'Lab',
+          cell: ({ standing }) => <LabVerdict standing={standing} />,
+          sort: ({ standing }) => passedSort(hasPassed(standing)),
+        },
+        ...slipColumns(view.term.book.course),
+        { title: 'Released', fit: 'w', cell: ({ release }) => <Released view={view} release={release} /> },
+        ...(hasOralColumn(view, [owner])
+          ? [
+              {
+                title: 'Oral exam',
+                cell: ({ member }: { readonly member: OwnerEntry['members'][number] }) => (
+                  <PacketLinks view={view} owner={{ ...owner, members: [member] }} />
+                ),
+              },
+            ]
+          : []),
+      ]}
+    />
+  );
+}
+
+/** A result: each cause of lost points, then all checks, and everything that is needed to reproduce it. */
+function ResultView({
+  view,
+  owner,
+  graded,
+  requests,
+  name,
+}: {
+  readonly view: View;
+  readonly owner: OwnerEntry;
+  readonly graded: Graded;
+  readonly requests: readonly OpenRequest[];
+  readonly name: string;
+}) {
+  const { result, grading, path, key } = graded;
+  // Only failures need the counterexamples and the code.
+  const hasFailures = [...result.checks, ...(result.deductions ?? [])].some(
+    ({ failure }) => failure !== undefined,
+  );
+  const detailed = hasFailures ? graded.load({ traces: false }) : result;
+  const failures = groupFailures(detailed);
+  return (
+    <>
+      <h2>
+        {name}
+        {result.pointsBeforeLimit ?? result.points} of {result.of} points
+        {(result.pointsBeforeLimit ?? 0) > result.points ? ' before the limit' : ''}
+      </h2>
+      <LimitCard view={view} owner={owner} graded={graded} />
+      {result.problems.length === 0 ? null : (
+        <>
+          <p class="bad">{wasJudged(result) ? 'Errors that block checks:' : 'Not graded:'}</p>
+          {result.problems.map(({ path: file, line, message, frame }) => (
+            <>
+              <p>
+                <code>{plainText(`${file}:${line}`)}</code> {plainText(message)}
+              </p>
+              {frame === undefined ? null : <pre>{plainText(frame)}</pre>}
+            </>
+          ))}
+        </>
+      )}
+      {failures.map((group, index) => (
+        <FailureCard
+          view={view}
+          graded={{ ...graded, grading: detailed.grading ?? grading }}
+          group={group}
+          requests={requests}
+          shown={failures.slice(0, index).find((one) => hasSamePlace(one, group))?.anchor}
+        />
+      ))}
+      <CheckList title="Passed" checks={result.checks.filter(({ verdict }) => verdict === 'pass')} />
+      <CheckList title="Not run" checks={result.checks.filter(({ verdict }) => verdict === 'not-run')} />
+      <details>
+        <summary>How it was graded</summary>
+        <p>
+          <code>{plainText(path)}</code>: commit <code>{plainText(grading.commit ?? key)}</code>, graded by{' '}
+          {result.tool.name} {result.tool.version} on Node {result.tool.node}, checks{' '}
+          <code>{grading.hashes.checks.slice(0, 12)}</code>, files{' '}
+          <code>{grading.hashes.files.slice(0, 12)}</code>, seeds {grading.seeds.join(', ')}
+          {grading.sandbox === 'none' ? ', without the jail' : ''}.
+        </p>
+      </details>
+    </>
+  );
+}
+
+function CheckList({ title, checks }: { readonly title: string; readonly checks: readonly CheckResult[] }) {
+  if (checks.length === 0) return null;
+  return (
+    <details>
+      <summary>
+        {title}: {counted(checks.length, 'check')}
+      </summary>
+      <ul class="plain">
+        {checks.map((check) => (
+          <li>{check.title}</li>
+        ))}
+      </ul>
+    </details>
+  );
+}
+
+/** All submissions of a student or group for one lab. */
+function SubmissionsTable({ owner, view }: { readonly owner: OwnerEntry; readonly view: View }) {
+  const { work, members } = owner;
+  const membersWith = (commits: readonly string[]) =>
+    members
+      .filter(({ labs }) => {
+        const lab = labs.find(({ standing }) => standing.lab === work.lab);
+        const commit = lab?.standing.counted.submission?.first.commit;
+        return commit !== undefined && commits.includes(commit);
+      })
+      .map(({ student }) => student.login);
+  if (work.submissions.length + work.ungraded.length === 0) return <p class="soft">None.</p>;
+  return (
+    <>
+      <DataTable
+        id="submissions"
+        label={`Submissions of ${work.owner}`}
+        rows={work.submissions}
+        columns={[
+          {
+            title: 'First push of this code',
+            fit: 'w',
+            cell: ({ first }) => <LocalTime view={view} at={first.at} />,
+            sort: ({ at }) => at?.epochMilliseconds ?? '',
+          },
+          { title: 'Time source', cell: ({ first }) => first.timeSource },
+          {
+            title: 'Commit',
+            fit: 'w',
+            cell: ({ first, commits }) => (
+              <>
+                <code title={plainText(first.commit)}>{plainText(first.commit.slice(0, 12))}</code>
+                {commits.length > 1 ? ` and ${commits.length - 1} more` : ''}
+              </>
+            ),
+          },
+          { title: 'Points', numeric: true, cell: ({ points }) => points },
+          {
+            title: 'Counts for',
+            cell: ({ commits }) => {
+              const logins = membersWith(commits);
+              return logins.length > 0 && logins.length === work.members.length ? 'all' : logins.join(', ');
+            },
+          },
+        ]}
+      />
+      {work.ungraded.length === 0 ? null : (
+        <>
+          <p class="warn">Not graded yet:</p>
+          <ul class="plain">
+            {work.ungraded.map(({ source, commit }) => (
+              <li>
+                {commit.slice(0, 12)} ({source})
+              </li>
+            ))}
+          </ul>
+        </>
+      )}
+    </>
+  );
+}

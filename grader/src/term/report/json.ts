@@ -1,0 +1,122 @@
+import type { Rational } from '../../course/policy/rational.ts';
+import { deductionOf, type Standing, scoreOf } from '../../course/policy/standing.ts';
+import { formatJson } from '../../files/json.ts';
+import type { Release } from '../gradebook/releases.ts';
+import type { StudentEntry, Term } from '../gradebook/term.ts';
+import { hasPassed, verdictOf } from '../gradebook/verdict.ts';
+import { checkStatistics } from '../pages/statistics.ts';
+import { firstWrongSteps } from './deprecated/report-fields.ts';
+
+/**
+ * The report as JSON. Grades are exact fractions in lowest terms, such as `610/9`, and also rounded as on the pages.
+ */
+export function reportJson(term: Term): string {
+  const { book, students, labs } = term;
+  return formatJson({
+    schema: 'lab-report/1',
+    course: book.course,
+    releases: book.releases.map(({ scores: _, ...row }) => row),
+    notes: [...book.warnings(), ...book.notes()],
+    students: students.map(studentJson),
+    labs: labs.map((lab) => ({
+      id: lab.id,
+      released: lab.release !== undefined,
+      checks: checkStatistics(lab),
+      firstWrongSteps: firstWrongSteps(lab),
+      owners: lab.owners.map(({ work, counted }) => ({
+        owner: work.owner,
+        members: work.members,
+        counted: counted.map(({ path }) => path),
+        submissions: work.submissions.map(({ first, commits, points, trusted }) => ({
+          at: first.at,
+          timeSource: first.timeSource,
+          trusted,
+          points,
+          files: first.files,
+          commits,
+        })),
+        ungraded: work.ungraded.map(({ commit, source }) => ({ commit, source })),
+      })),
+    })),
+  });
+}
+
+export function studentJson({ student, standing, labs, best, withoutExemptions }: StudentEntry): object {
+  return {
+    ...student,
+    ...gradesJson(standing),
+    best: gradesJson(best()),
+    ...(withoutExemptions === undefined ? {} : { withoutExemptions: gradesJson(withoutExemptions) }),
+    final: gradeJson(standing.final),
+    letter: standing.letter,
+    finalPassed: standing.finalPassed,
+    held: standing.held,
+    labs: labs.map(({ standing: one, work, graded, release, blockers, flags }) => ({
+      lab: one.lab,
+      released: release && releaseJson(release, student.login),
+      owner: work?.owner,
+      state: one.line.work.kind,
+      because: one.counted.because,
+      score: scoreOf(one)?.toString(),
+      deducted: deductionOf(one)?.toString(),
+      limit: one.limit && {
+        points: one.limit.points,
+        pointsBefore: one.limit.pointsBefore,
+        check: one.limit.check,
+        text: one.limit.text,
+        liftedBy: one.limit.liftedBy?.id,
+      },
+      counted: one.line.counted === undefined ? undefined : String(one.line.counted),
+      weight: one.line.weight === undefined ? undefined : String(one.line.weight),
+      passed: hasPassed(one),
+      verdict: verdictOf(one),
+      approval: one.approval && {
+        state: one.approval.state,
+        attemptsLeft: one.approval.attemptsLeft,
+        attempts: one.approval.attempts.map(({ id, kind, value, reason, by, at }) => ({
+          id,
+          kind,
+          commit: value,
+          reason,
+          by,
+          at,
+        })),
+        ignored: one.approval.ignored.map(({ id }) => id),
+      },
+      due: one.dueDates.deadline.local,
+      extension: one.dueDates.extension?.source,
+      exemption: one.exemption?.source,
+      choice: one.counted.because === 'chosen' ? one.choice?.source : undefined,
+      adjustments: one.adjustment.rows.map(({ id }) => id),
+      daysLate: one.daysLate,
+      ledger: one.line.ledger,
+      submittedAt: one.counted.submission?.first.at,
+      timeSource: one.counted.submission?.first.timeSource,
+      commit: one.counted.submission?.first.commit,
+      result: graded?.path,
+      open: blockers,
+      flags: flags.map(({ text }) => text),
+    })),
+  };
+}
+
+/** The verdict is beside the score, so that an unchanged score has the same `as` in every version. */
+function releaseJson({ by, at, scores }: Release, login: string): object {
+  const score = scores?.[login.toLowerCase()];
+  if (score === undefined) return { by, at };
+  const { verdict, ...as } = score;
+  return { by, at, as, verdict };
+}
+
+function gradesJson({ grade, labPartPassed }: Standing): object {
+  return {
+    labGrade: gradeJson(grade.grade),
+    mean: gradeJson(grade.mean),
+    extraDays: grade.extraDays,
+    labPartPassed,
+  };
+}
+
+function gradeJson(grade: Rational | undefined): object | undefined {
+  return grade === undefined ? undefined : { exact: String(grade), shown: grade.toFixed2() };
+}

@@ -1,0 +1,67 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import * as z from 'zod';
+import { LAB_ID } from '../../course/policy/lab-id.ts';
+import { readExactFile, tableFiles } from '../../files/csv.ts';
+import { requireKnownVersion } from '../../files/formats/versions.ts';
+import { parseValidJson } from '../../files/json.ts';
+import { readInput } from '../../files/limits.ts';
+import { childrenOf } from '../gradebook/archive.ts';
+import type { Book, OwnerWork } from '../gradebook/book.ts';
+import { packetPath } from '../gradebook/packet-files.ts';
+import { comparisonPath, isOf, readComparison } from '../similarity/saved-pairs.ts';
+
+/** The parts of a packet that are only about its student. The other parts contain names and code of the group. */
+const Packet = z.object({
+  id: z.string(),
+  seed: z.int(),
+  questions: z.array(z.unknown()),
+  written: z.object({ share: z.unknown() }).optional(),
+});
+
+/** The data about the oral exams of one student: rows of the marking sheet, and packets without data about others. */
+export function oralOf({ folder }: Book, login: string): readonly object[] {
+  const marking = tableFiles(join(folder, 'oral', 'marking.csv')).flatMap(
+    (path) => readExactFile(path, []).rows,
+  );
+  const rows = marking.flatMap((row) => {
+    const packet = row.cell('packet');
+    if (packet.split('/')[2]?.toLowerCase() !== login.toLowerCase()) return [];
+    const entered = ['outcome', 'points', 'reason', 'by', 'at'].map((column) => [column, row.cell(column)]);
+    return [{ packet, ...Object.fromEntries(entered), source: row.source }];
+  });
+  const labs = childrenOf(join(folder, 'oral')).filter((lab) => LAB_ID.test(lab));
+  const packets = labs.flatMap((lab) =>
+    childrenOf(join(folder, 'oral', lab)).flatMap((group) => {
+      const file = `${packetPath('oral', { lab, group, login })}.json`;
+      if (!existsSync(join(folder, file))) return [];
+      const json = parseValidJson(
+        readInput(join(folder, file), 'result', file).toString(),
+        z.looseObject({}),
+      );
+      requireKnownVersion(json?.schema, file);
+      const packet = Packet.safeParse(json).data;
+      if (packet === undefined) return [{ file }];
+      const { id, seed, questions, written } = packet;
+      return [{ packet: id, file, seed, questions: questions.length, written: written?.share }];
+    }),
+  );
+  return [...rows, ...packets];
+}
+
+/** The similarity of a student's submissions to others, without their names. */
+export function similarityOf({ folder }: Book, works: readonly OwnerWork[]): readonly object[] {
+  return works.flatMap(({ lab, owner }): readonly object[] => {
+    const file = comparisonPath(lab);
+    if (!existsSync(join(folder, file))) return [];
+    const comparison = readComparison(folder, lab);
+    if (comparison === undefined) return [{ lab, file }];
+    return comparison.pairs
+      .filter(({ left, right }) => isOf(left, owner) !== isOf(right, owner))
+      .map(({ left, right, similarity, overlap }) => {
+        const [own, other] = isOf(left, owner) ? [left, right] : [right, left];
+        const year = other.includes('/') ? 'an earlier year' : 'this year';
+        return { lab, work: own, similarity, overlap, with: `a submission from ${year}` };
+      });
+  });
+}

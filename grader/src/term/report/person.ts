@@ -1,0 +1,82 @@
+import { formatJson } from '../../files/json.ts';
+import { withOldFields } from '../../judging/deprecated/result-fields.ts';
+import { forStudent, revealed } from '../../judging/result/audience.ts';
+import type { Book } from '../gradebook/book.ts';
+import { findStudent } from '../gradebook/book.ts';
+import { ledgerText } from '../gradebook/ledger-text.ts';
+import { partField } from '../gradebook/marks.ts';
+import { type StudentLab, termOf } from '../gradebook/term.ts';
+import { classroomGrades } from './deprecated/report-fields.ts';
+import { studentJson } from './json.ts';
+import { oralOf, similarityOf } from './person-files.ts';
+
+/**
+ * All data about one student, as JSON. It contains no data about other members of a group. Details of hidden checks are included
+ * only after the lab was released with `--reveal`.
+ */
+export function personJson(book: Book, login: string): string {
+  const { student, record } = findStudent(book, login);
+  const term = termOf(book);
+  const entry = term.students.find((one) => one.student === student);
+  const own = book.workOf(student.login);
+  const isRevealed = (lab: string) => book.releases.some((row) => row.lab === lab && row.reveal);
+  const rowsAbout = <T extends { readonly login: string }>(rows: readonly T[]) =>
+    rows.filter((row) => row.login === student.login);
+  return formatJson({
+    schema: 'lab-person/1',
+    student,
+    grades:
+      entry === undefined
+        ? undefined
+        : studentJson({
+            ...entry,
+            labs: entry.labs
+              .map((one) => ({ ...one, flags: one.flags.filter(({ kind }) => kind !== 'identical') }))
+              .map((one) => (isRevealed(one.standing.lab) ? one : withoutHiddenFlags(one))),
+          }),
+    ledger: entry === undefined ? [] : ledgerText(book.course, entry.standing, book.releases),
+    extensions: record.extensions,
+    exemptions: record.exemptions,
+    adjustments: record.adjustments,
+    marks: rowsAbout(book.marks).map(({ points, source }) => ({
+      ...Object.fromEntries(
+        [...points].map(([name, value]) => [partField(name, ['source']), value.toFixed2()]),
+      ),
+      source,
+    })),
+    confirmations: rowsAbout(book.confirmations),
+    accounts: book.collected.accounts.filter((one) => book.enrollment.byLogin.get(one.login) === student),
+    classroom: classroomGrades(book.folder, student.login),
+    labs: own.map(({ lab, owner, submissions, graded, ungraded }) => ({
+      lab,
+      owner,
+      repository: book.searchesOf(lab, owner)[0]?.repository,
+      choice: record.work.get(lab)?.choice,
+      submissions: submissions.map(({ first: { at, timeSource, files }, commits, points }) => ({
+        at,
+        timeSource,
+        points,
+        files,
+        commits,
+      })),
+      ungraded: ungraded.map(({ commit, submittedAt, source }) => ({ commit, submittedAt, source })),
+      results: graded
+        .map(({ load }) => load())
+        .map((result) => withOldFields(isRevealed(lab) ? revealed(result) : forStudent(result))),
+    })),
+    regradeRequests: book.regradeRequests.filter(
+      ({ by }) => book.enrollment.loginNow(by) === student.login.toLowerCase(),
+    ),
+    oral: oralOf(book, student.login),
+    similarity: similarityOf(book, own),
+  });
+}
+
+/** Removes the flags of the result that students don't see. */
+function withoutHiddenFlags(lab: StudentLab): StudentLab {
+  if (lab.graded === undefined) return lab;
+  const { result } = lab.graded;
+  const visible = forStudent(result).flags;
+  const hidden = result.flags.filter((text) => !visible.includes(text));
+  return { ...lab, flags: lab.flags.filter(({ text }) => !hidden.includes(text)) };
+}

@@ -1,0 +1,139 @@
+import { escapeFormula, FOR_EXCEL, formatCsv } from '../../files/csv.ts';
+import { plainText } from '../../plain-text.ts';
+import { ADJUSTMENT_COLUMNS } from '../gradebook/adjustment-rows.ts';
+import { describeLimit } from '../gradebook/limit-text.ts';
+import { partField, partNames } from '../gradebook/marks.ts';
+import type { ReleasedScore } from '../gradebook/releases.ts';
+import { pointsOf } from '../gradebook/score.ts';
+import type { StudentEntry, Term } from '../gradebook/term.ts';
+import { hasPassed } from '../gradebook/verdict.ts';
+import { checkStatistics } from '../pages/statistics.ts';
+
+/** The CSV files of the report, by name. */
+export function csvFiles(term: Term): ReadonlyMap<string, string> {
+  return new Map([
+    ['grades.csv', gradesCsv(term)],
+    ['labs.csv', labsCsv(term)],
+    ['checks.csv', checksCsv(term)],
+    ['adjustments.csv', adjustmentsCsv(term)],
+  ]);
+}
+
+/** The cells of a row, by column. */
+type Columns<T> = Readonly<Record<string, (row: T) => string | number | boolean | undefined>>;
+
+function csv<T>(rows: readonly T[], columns: Columns<T>): string {
+  const cells = rows.map((row) =>
+    Object.values(columns).map((cell) => escapeFormula(plainText(String(cell(row) ?? '')))),
+  );
+  return formatCsv([Object.keys(columns), ...cells], FOR_EXCEL);
+}
+
+function gradesCsv({ students, book: { course, marks } }: Term): string {
+  const labOf = ({ labs }: StudentEntry, id: string) => labs.find(({ standing }) => standing.lab === id);
+  const labColumns = course.labs.flatMap(({ id }): [string, Columns<StudentEntry>[string]][] => [
+    [id, (entry) => formatScore(labOf(entry, id)?.score.current)],
+    [`${id}DaysLate`, (entry) => labOf(entry, id)?.standing.daysLate],
+  ]);
+  const releasedColumns = course.labs.map(({ id }): [string, Columns<StudentEntry>[string]] => [
+    `${id}Released`,
+    (entry) => formatScore(labOf(entry, id)?.score.released),
+  ]);
+  const byLogin = new Map(marks.map((row) => [row.login, row]));
+  const before: Columns<StudentEntry> = {
+    login: ({ student }) => student.login,
+    name: ({ student }) => student.name,
+    studentId: ({ student }) => student.studentId,
+    email: ({ student }) => student.email,
+    section: ({ student }) => student.section,
+    ...Object.fromEntries(labColumns),
+    extraDays: ({ standing }) => standing.grade.extraDays,
+    meanOfLabs: ({ standing }) => standing.grade.mean?.toFixed2(),
+    labGrade: ({ standing }) => standing.grade.grade?.toFixed2(),
+    labPart: ({ standing }) => formatPassed(standing.labPartPassed),
+  };
+  const after: Columns<StudentEntry> = {
+    finalGrade: ({ standing }) => standing.final?.toFixed2(),
+    ...(course.letters && { letter: ({ standing }: StudentEntry) => standing.letter }),
+    all: ({ standing }) => formatPassed(standing.finalPassed),
+    labGradeWithoutExemptions: ({ withoutExemptions }) => withoutExemptions?.grade.grade?.toFixed2(),
+    labPartWithoutExemptions: ({ withoutExemptions }) =>
+      withoutExemptions && formatPassed(withoutExemptions.labPartPassed),
+    bestLabGrade: ({ best }) => best().grade.grade?.toFixed2(),
+    bestLabPart: ({ best }) => formatPassed(best().labPartPassed),
+    held: ({ standing }) => (standing.held ? 'held' : ''),
+    ...Object.fromEntries(releasedColumns),
+  };
+  const partColumns = partNames(course).map((name): [string, Columns<StudentEntry>[string]] => [
+    escapeFormula(partField(name, Object.keys({ ...before, ...after }))),
+    ({ student }) => byLogin.get(student.login)?.points.get(name)?.toFixed2(),
+  ]);
+  return csv(students, { ...before, ...Object.fromEntries(partColumns), ...after });
+}
+
+function formatPassed(passed: boolean | undefined): string {
+  if (passed === undefined) return 'open';
+  return passed ? 'passed' : 'not passed';
+}
+
+function formatScore(score: ReleasedScore | undefined): string | undefined {
+  return score?.exempt ? 'EX' : score && pointsOf(score)?.toFixed2();
+}
+
+function labsCsv({ students, book }: Term): string {
+  const rows = students.flatMap(({ student: { login }, labs }) =>
+    labs.map((lab) => ({ login, first: lab.standing.counted.submission?.first, ...lab })),
+  );
+  const approvalColumns: Columns<(typeof rows)[number]> = {
+    approval: ({ standing }) => standing.approval?.state,
+    attemptsLeft: ({ standing }) => standing.approval?.attemptsLeft,
+  };
+  return csv(rows, {
+    login: ({ login }) => login,
+    lab: ({ standing }) => standing.lab,
+    owner: ({ work }) => work?.owner,
+    state: ({ standing }) => standing.line.work.kind,
+    points: ({ first }) => first?.points,
+    score: ({ score }) => formatScore(score.current),
+    submittedAt: ({ first }) => first?.at,
+    timeSource: ({ first }) => first?.timeSource,
+    commit: ({ first }) => first?.commit,
+    due: ({ standing }) => standing.dueDates.deadline.local,
+    daysLate: ({ standing }) => standing.daysLate,
+    charged: ({ standing }) => standing.line.ledger.days,
+    free: ({ standing }) => standing.line.ledger.free,
+    extra: ({ standing }) => standing.line.ledger.extra,
+    passed: ({ standing }) => formatPassed(hasPassed(standing)),
+    result: ({ graded }) => graded?.path,
+    open: ({ blockers }) => blockers.join('; '),
+    flags: ({ flags }) => flags.map(({ text }) => text).join('; '),
+    deducted: ({ score }) => score.current.deducted,
+    released: ({ score }) => formatScore(score.released),
+    status: ({ score }) => score.status,
+    pointsBeforeLimit: ({ first }) => first?.limit?.pointsBefore ?? first?.points,
+    limit: ({ standing }) => describeLimit(standing),
+    ...(book.course.approval === undefined ? {} : approvalColumns),
+  });
+}
+
+function checksCsv({ labs }: Term): string {
+  return csv(labs.flatMap(checkStatistics), {
+    lab: ({ lab }) => lab,
+    check: ({ id }) => id,
+    title: ({ title }) => title,
+    part: ({ part }) => part,
+    hidden: ({ hidden }) => hidden,
+    points: ({ points }) => points,
+    passed: ({ passed }) => passed,
+    failed: ({ failed }) => failed,
+    inconclusive: ({ inconclusive }) => inconclusive,
+    notRun: ({ notRun }) => notRun,
+  });
+}
+
+function adjustmentsCsv({ book: { adjustments } }: Term): string {
+  return csv(
+    adjustments,
+    Object.fromEntries(ADJUSTMENT_COLUMNS.map((column) => [column, (row) => row[column]])),
+  );
+}

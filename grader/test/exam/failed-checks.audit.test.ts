@@ -1,0 +1,85 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { formatTrace } from 'harness/trace';
+import { afterAll, assert, beforeAll, expect, it, vi } from 'vitest';
+import { mutated, readMutants, readReference } from '../../src/authoring/lab/mutants.ts';
+import { replayCommand } from '../../src/cli/staff/oral.ts';
+import { readLab } from '../../src/course/catalogue.ts';
+import { openJail, type Sandbox } from '../../src/jail/sandbox.ts';
+import type { ReportedOutcome } from '../../src/judging/result/judging-records.ts';
+import { type Packet, PacketMaker } from '../../src/term/exam/packet.ts';
+import { readBook } from '../../src/term/gradebook/book.ts';
+import { packetPath } from '../../src/term/gradebook/packet-files.ts';
+import { termOf } from '../../src/term/gradebook/term.ts';
+import { judgeInSandbox } from '../../src/term/grading/judge-in-sandbox.ts';
+import { writeInto } from '../gradebook/folders.ts';
+import { course2020 } from '../gradebook/records.ts';
+import { makeTerm } from './term.ts';
+
+const lab = readLab(4);
+const mutant = readMutants(lab).find(({ name }) => name === 'accepts-every-round');
+assert(mutant !== undefined);
+const files = mutated(readReference(lab), mutant);
+const textOf = (path: string) => files.find((file) => file.path === path)?.text ?? '';
+const log = vi.spyOn(console, 'log').mockReturnValue();
+afterAll(() => log.mockRestore());
+let sandbox: Sandbox;
+let outcomes: ReadonlyMap<string, ReportedOutcome>;
+
+beforeAll(async () => {
+  sandbox = openJail();
+  const checks = lab.expected.filter(({ id }) => ['pn-duel', 'pn-agreement'].includes(id));
+  const options = { checks, seeds: [lab.manifest.seed, 77], patience: 4, lanes: 1 };
+  ({ outcomes } = await judgeInSandbox(sandbox, lab, files, options));
+});
+afterAll(() => sandbox.remove());
+
+/** A term in which the group `copy` submitted the mutant and failed this check. */
+function termWith(id: string, hidden: boolean): string {
+  const outcome = outcomes.get(id);
+  const expected = lab.expected.find((check) => check.id === id);
+  assert(outcome?.verdict === 'fail' && expected !== undefined);
+  const { output, runs, ms, verdict, failure } = outcome;
+  const check = { ...expected, hidden, earned: 0, verdict, output, runs, ms, failure };
+  const folder = makeTerm([{ owner: 'copy', points: 0, more: { checks: [check] } }], textOf);
+  return folder;
+}
+
+/** The packet of the group `copy`. Without an `OralLab`: questions about failed checks don't need one. */
+async function packetIn(folder: string, reveal: boolean): Promise<Packet> {
+  const row = { lab: 'lab4', by: 'Cleo', at: '2020-04-01T10:00:00Z', reveal };
+  writeFileSync(join(folder, 'releases.jsonl'), `${JSON.stringify(row)}\n`);
+  const term = termOf(readBook(folder, course2020));
+  const lab4 = term.labs.find(({ id }) => id === 'lab4');
+  const owner = lab4?.owners.find(({ work }) => work.owner === 'copy');
+  const [member] = owner?.members ?? [];
+  assert(owner !== undefined && member !== undefined);
+  return new PacketMaker(sandbox, term, lab, undefined, undefined).packet(owner, member);
+}
+
+const failedCheckIn = ({ questions }: Packet) => questions.find(({ kind }) => kind === 'failed-check');
+
+it('asks about a failed hidden check only after hidden checks are revealed', async () => {
+  const folder = termWith('pn-agreement', true);
+  const packet = await packetIn(folder, false);
+  expect(failedCheckIn(packet)).toBeUndefined();
+  expect(JSON.stringify(packet.questions)).not.toContain('pn-agreement');
+  expect(failedCheckIn(await packetIn(folder, true))?.run?.scenario).toBe('pn-agreement');
+});
+
+it.each(['pn-duel', 'pn-agreement'])('asks about the failed check %s and replays its run', async (id) => {
+  const folder = termWith(id, false);
+  const packet = await packetIn(folder, false);
+  const question = failedCheckIn(packet);
+  assert(question?.run !== undefined);
+  const { scenario, trace } = question.run;
+  expect(scenario).toBe(id);
+  expect(question.good[0]).toMatch(/^Step \d+: node \d accepted round \d+, after it had promised/);
+  const name = { lab: 'lab4', group: 'copy', login: 'fred' };
+  writeInto(folder, { [`${packetPath('oral', name)}.json`]: JSON.stringify(packet) });
+  log.mockClear();
+  const number = packet.questions.indexOf(question) + 1;
+  await replayCommand(readBook(folder, course2020), 'lab4/copy/fred', number, 'none');
+  const lines = log.mock.calls.map(([line]) => String(line));
+  expect(lines.slice(1, 1 + trace.steps.length)).toEqual(formatTrace(trace));
+});

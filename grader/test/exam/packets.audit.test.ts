@@ -1,0 +1,317 @@
+import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import axe from 'axe-core';
+import { formatMessage, formatStep, formatTrace } from 'harness/trace';
+import { chromium } from 'playwright-core';
+import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
+import yargs from 'yargs';
+import { addCommands } from '../../src/cli/parsing/command.ts';
+import { oralCommand, replayCommand } from '../../src/cli/staff/oral.ts';
+import { REPORT_COMMANDS } from '../../src/cli/staff/report.ts';
+import type { Packet } from '../../src/term/exam/packet.ts';
+import { requireChromium } from '../../src/term/exam/pdf.ts';
+import type { QuestionKind } from '../../src/term/exam/question.ts';
+import { readBook } from '../../src/term/gradebook/book.ts';
+import { personJson } from '../../src/term/report/person.ts';
+import { course2020 } from '../gradebook/records.ts';
+import { scratchFolder } from '../scratch-folder.ts';
+import { HOSTILE, makeTerm, reference } from './term.ts';
+
+const term = makeTerm();
+const prepared = scratchFolder();
+const log = vi.spyOn(console, 'log').mockReturnValue();
+afterAll(() => log.mockRestore());
+
+const book = () => readBook(term, course2020);
+const pathOf = (file: string) => join(term, 'oral', file);
+const read = (file: string) => readFileSync(pathOf(file), 'utf8');
+const packet = (name: string): Packet => JSON.parse(read(`lab4/${name}.json`));
+const kindsIn = (name: string) => packet(name).questions.map(({ kind }) => kind);
+
+/** A question of this kind, with its number and its run. */
+function questionIn(name: string, kind: QuestionKind) {
+  const { questions } = packet(name);
+  const index = questions.findIndex((one) => one.kind === kind);
+  const question = questions[index];
+  if (question === undefined) throw new Error(`${name} has no question ${kind}`);
+  return { ...question, number: index + 1 };
+}
+
+const trimmed = (line: string) => line.trim().replace(/\s+/g, ' ');
+
+beforeAll(async () => {
+  expect(await oralCommand({ book: book(), lab: 'lab4', pdf: true, sandbox: 'bubblewrap' })).toBe(0);
+  cpSync(term, prepared, { recursive: true });
+});
+// Packets contain the path of their folder, so each test gets a fresh copy at the same path.
+beforeEach(() => {
+  rmSync(term, { recursive: true });
+  cpSync(prepared, term, { recursive: true });
+});
+
+describe('a packet', () => {
+  it('contains the commits and lines of each student', () => {
+    const { written } = packet('north/bob');
+    expect(written).toMatchObject({
+      share: { commits: 2, days: ['2020-03-12', '2020-03-14'] },
+      flags: [],
+    });
+    const share = written?.share.files.map(({ path, own, ofGroup }) => [path, own / ofGroup]) ?? [];
+    expect(Object.fromEntries(share)).toEqual({
+      'acceptor.ts': 0,
+      'learner.ts': 0,
+      'paxos-node.ts': 1,
+      'proposer.ts': 1,
+    });
+    expect(packet('south/eve').written?.flags).toEqual([
+      expect.stringMatching(/^One commit added /),
+      expect.stringContaining('nobody@nowhere.example'),
+      expect.stringContaining('(eve)'),
+    ]);
+  });
+
+  it('has six questions about different topics', () => {
+    const whatIf = expect.stringMatching(/^(lost-message|crash-now|smaller-quorum)$/);
+    expect(kindsIn('north/ada')).toEqual([
+      'own-function',
+      'partner-function',
+      'next-event',
+      whatIf,
+      'rule',
+      'theory',
+    ]);
+    // Eve has no partner.
+    expect(kindsIn('south/eve')).toEqual(['own-function', 'next-event', whatIf, 'rule', 'theory', 'rule']);
+  });
+
+  it("asks about the student's own code and the partner's", () => {
+    expect(['acceptor.ts', 'learner.ts']).toContain(questionIn('north/ada', 'own-function').snippet?.path);
+    const partner = questionIn('north/ada', 'partner-function');
+    expect(['paxos-node.ts', 'proposer.ts']).toContain(partner.snippet?.path);
+    expect(partner.question).toContain('Bob Byzantine');
+    const { path = '', line = 0, endLine, text } = questionIn('copy/fred', 'own-function').snippet ?? {};
+    const lines = reference(path).replaceAll('promise', 'vow').split('\n');
+    expect(text).toBe(lines.slice(line - 1, endLine).join('\n'));
+  });
+
+  it.each(['north/ada', 'north/bob', 'south/eve'])(
+    'asks for the next event of a run, and shows only what happened before (%s)',
+    (name) => {
+      const { number, question, underWay, run, good } = questionIn(name, 'next-event');
+      const { trace, until = 0 } = run ?? {};
+      const next = trace?.steps[until];
+      if (trace === undefined || next?.event.type !== 'deliver')
+        throw new Error('the next event is no message');
+      const { message, from } = next.event;
+      expect(good[0]).toContain(formatStep(next));
+      expect(question).not.toContain(formatStep(next));
+      const arrival = `${formatMessage(message)}, ${from} → ${next.node}, ${next.time} ms`;
+      expect(underWay).toContain(arrival);
+      const [, exhibit = ''] = read(`lab4/${name}.html`).split(`id="question-${number}"`);
+      const [shown = ''] = exhibit.split('id="question-');
+      expect(shown).toContain(`>${until}. `);
+      expect(shown).not.toContain(`>${until + 1}. `);
+    },
+  );
+
+  describe('has a what-if question that can be replayed', () => {
+    /** Draws a question of this kind with `seed`, and replays it. */
+    async function replay(kind: QuestionKind, seed: number) {
+      const out = join(term, kind);
+      await oralCommand({
+        book: book(),
+        lab: 'lab4',
+        student: 'eve',
+        pdf: false,
+        sandbox: 'none',
+        seed,
+        out,
+      });
+      const file = join(out, 'lab4', 'south', 'eve.json');
+      const { questions }: Packet = JSON.parse(readFileSync(file, 'utf8'));
+      const question = questions.find((one) => one.kind === kind);
+      if (question?.run === undefined) throw new Error(`the seed ${seed} gives no question ${kind}`);
+      log.mockClear();
+      await replayCommand(book(), file, questions.indexOf(question) + 1, 'none');
+      const lines = log.mock.calls.flatMap(([text]) => String(text).split('\n').map(trimmed));
+      return { ...question, run: question.run, steps: lines.filter((line) => /^\d+\. \d+ ms /.test(line)) };
+    }
+
+    it('about a lost message', async () => {
+      const { steps, question } = await replay('lost-message', 3);
+      const [, step, from, message = '', to] =
+        /step (\d+), node (\d) sends (.*) to node (\d)\./.exec(question) ?? [];
+      const lost = steps.filter((line) => line.includes('(not delivered)'));
+      expect(lost).toEqual([expect.stringMatching(new RegExp(`^${step}\\. \\d+ ms node ${from} `))]);
+      const effect = lost[0]?.split('; ').find((part) => part.includes('(not delivered)'));
+      expect(effect).toContain(message);
+      expect(effect).toMatch(new RegExp(`\\b${to} \\(not delivered\\)`));
+    });
+
+    it('about a crash', async () => {
+      const { steps, question, run } = await replay('crash-now', 1);
+      const [, node, after] = /node (\d) crashes right after step (\d+)/.exec(question) ?? [];
+      const count = Number(after);
+      expect(run.until).toBe(count);
+      const withoutFates = (line: string) => line.replace(/ \((lost|down|cut off|not delivered)\)/g, '');
+      const original = formatTrace(run.trace).map(trimmed);
+      expect(steps.slice(0, count).map(withoutFates)).toEqual(original.slice(0, count).map(withoutFates));
+      expect(steps[count]).toMatch(new RegExp(`^${count + 1}\\. \\d+ ms node ${node} crashes`));
+    });
+
+    it('about a smaller quorum, with which two learners decide differently', async () => {
+      const { good } = await replay('smaller-quorum', 5);
+      expect(good[0]).toMatch(/node 0: decide\(value: "v2"\).*node 1: decide\(value: "v1"\)/);
+      expect(good[1]).toMatch(/node 1: nothing/);
+    });
+  });
+
+  it('is listed in the data that a student can request', () => {
+    const { seed, questions, written } = packet('north/ada');
+    expect(JSON.parse(personJson(book(), 'ada')).oral).toContainEqual({
+      packet: 'lab4/north/ada',
+      file: 'oral/lab4/north/ada.json',
+      seed,
+      questions: questions.length,
+      written: written?.share,
+    });
+  });
+});
+
+describe("the student's copy", () => {
+  it.each(['html', 'json'])('contains no questions, answers or data about others (%s)', (extension) => {
+    const copy = read(`lab4/north/ada.student.${extension}`);
+    for (const secret of [
+      'Bob',
+      'bob',
+      'good answer',
+      'did not grow',
+      '"wrong"',
+      'suspected&lt;/b',
+      'suspected</b',
+      'seed',
+      'Marking',
+      'adjust -- ',
+      'questions":',
+    ])
+      expect(copy).not.toContain(secret);
+    expect(copy).toContain('Look at the timer.');
+  });
+
+  it("contains the student's line count, but nothing that reveals the partner's", () => {
+    const { own = 0, ofGroup = 0 } = packet('north/ada').written?.share ?? {};
+    expect(ofGroup).toBeGreaterThan(own);
+    const page = read('lab4/north/ada.student.html');
+    const numbers = [...page.matchAll(/\d+/g)].map(([digits]) => Number(digits));
+    expect(numbers).toContain(own);
+    expect(numbers).not.toContain(ofGroup);
+    expect(numbers).not.toContain(ofGroup - own);
+    expect(page).not.toContain(`${Math.round((100 * own) / ofGroup)} %`);
+    expect(JSON.parse(read('lab4/north/ada.student.json')).written).toEqual({
+      commits: 2,
+      days: ['2020-03-10', '2020-03-15'],
+      lines: own,
+    });
+  });
+});
+
+describe('the pages', () => {
+  it('have no scripts or errors, escape names, and fit on A4', async () => {
+    const browser = await chromium.launch({
+      executablePath: await requireChromium(),
+      chromiumSandbox: process.getuid?.() !== 0,
+    });
+    try {
+      // An A4 page without margins, in CSS pixels.
+      const page = await browser.newPage({ viewport: { width: 703, height: 1020 } });
+      const errors: string[] = [];
+      page.on('console', (message) => errors.push(message.text()));
+      page.on('pageerror', (error) => errors.push(error.message));
+      page.on('dialog', (dialog) => errors.push(dialog.message()));
+      page.on('request', (request) => request.url().startsWith('file:') || errors.push(request.url()));
+      await page.emulateMedia({ media: 'print' });
+      for (const name of [
+        'south/eve',
+        'south/eve.student',
+        'north/ada',
+        'north/bob',
+        'copy/fred',
+        '../index',
+      ]) {
+        await page.goto(pathToFileURL(pathOf(`lab4/${name}.html`)).href);
+        expect(await page.locator('script, img, iframe, b:has-text("suspected")').count()).toBe(0);
+        const tooLarge = await page.evaluate(
+          '[document.documentElement, ...document.querySelectorAll(".sheet")].filter((one) => one.scrollWidth > 703 || (one.className === "sheet" && one.scrollHeight > one.clientHeight)).length',
+        );
+        expect(tooLarge, name).toBe(0);
+        await page.evaluate(axe.source);
+        const violations = await page.evaluate('axe.run().then(({ violations }) => violations)');
+        expect(violations, name).toEqual([]);
+      }
+      await page.goto(pathToFileURL(pathOf('lab4/south/eve.html')).href);
+      expect(await page.locator('h1').textContent()).toBe(HOSTILE.replace('\u202e', '\\u{202e}'));
+      expect(errors).toEqual([]);
+    } finally {
+      await browser.close();
+    }
+  });
+
+  it('are printed on four A4 pages, and the copy of the student on one', () => {
+    const sizesIn = (name: string) =>
+      [...readFileSync(pathOf(name), 'latin1').matchAll(/\/MediaBox ?\[0 0 ([\d.]+) ([\d.]+)\]/g)].map(
+        ([, width, height]) => [Math.round(Number(width)), Math.round(Number(height))],
+      );
+    expect(sizesIn('lab4/north/ada.pdf')).toEqual(new Array(4).fill([595, 842]));
+    expect(sizesIn('lab4/north/ada.student.pdf')).toEqual([[595, 842]]);
+  });
+});
+
+describe('creating packets again', () => {
+  it('with another seed and folder gives other questions, which can be replayed from there', async () => {
+    const out = join(term, 'other folder');
+    const original = read('lab4/north/bob.json');
+    await oralCommand({
+      book: book(),
+      lab: 'lab4',
+      student: 'bob',
+      pdf: false,
+      sandbox: 'none',
+      seed: 5,
+      out,
+    });
+    const other: Packet = JSON.parse(readFileSync(join(out, 'lab4', 'north', 'bob.json'), 'utf8'));
+    const questionsIn = ({ questions }: Packet) => questions.map(({ question }) => question);
+    expect(other.seed).toBe(5);
+    expect(questionsIn(other)).not.toEqual(questionsIn(packet('north/bob')));
+    expect(read('lab4/north/bob.json')).toBe(original);
+
+    // The printed command works as it is.
+    const page = readFileSync(join(out, 'lab4', 'north', 'bob.html'), 'utf8');
+    const [, command = ''] =
+      /<code>npm run report -- (oral replay [^<]*--question \d[^<]*)<\/code>/.exec(page) ?? [];
+    const words = command.replaceAll('&#39;', "'").match(/'[^']*'|\S+/g) ?? [];
+    const onExit = vi.fn();
+    const parser = yargs(words.map((word) => word.replaceAll("'", '')));
+    addCommands(parser, REPORT_COMMANDS, onExit, 'report');
+    log.mockClear();
+    await parser.parseAsync();
+    expect(onExit).toHaveBeenCalledWith(0);
+    expect(log.mock.calls.flat().join('\n')).toContain('node 0');
+  });
+
+  it('gives the same packet, deletes old PDFs and keeps entered marks', async () => {
+    const idsInSheet = () => read('marking.csv').match(/^lab4\/\w+\/\w+/gm);
+    expect(idsInSheet()).toEqual(['lab4/copy/fred', 'lab4/north/ada', 'lab4/north/bob', 'lab4/south/eve']);
+    const marks = 'packet,name,outcome,points,reason,by,at\nlab4/north/ada,Ada,passed,,fine,Cleo,\n';
+    writeFileSync(pathOf('marking.csv'), marks);
+    const original = read('lab4/north/bob.json');
+    const pdfs = () => ['bob', 'bob.student'].filter((name) => existsSync(pathOf(`lab4/north/${name}.pdf`)));
+    expect(pdfs()).toHaveLength(2);
+    await oralCommand({ book: book(), lab: 'lab4', student: '1002', pdf: false, sandbox: 'bubblewrap' });
+    expect(read('lab4/north/bob.json')).toBe(original);
+    expect(pdfs()).toEqual([]);
+    expect(idsInSheet()).toEqual(['lab4/north/ada', 'lab4/north/bob']);
+    expect(read('marking.csv')).toContain(marks);
+  });
+});
