@@ -32,7 +32,7 @@ export function benchCheck(labs: readonly number[] | undefined, against: string 
     other === undefined
       ? [ids.map(here)]
       : ids.map((id) => [[`${id}, the other checkout`, check(id, other)], here(id)]);
-  // The median ignores a first run that builds a checkout or fills its code cache.
+  // The median ignores a first run that builds a checkout.
   for (const commands of groups) compare(5, Object.fromEntries(commands));
   return 0;
 }

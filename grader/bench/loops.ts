@@ -11,7 +11,7 @@ import { ENDLESS_LOOPS } from './endless-loops.ts';
 export async function benchLoops(): Promise<number> {
   for (const [i, loop] of ENDLESS_LOOPS.entries()) {
     const reference = { ...loop, edits: [] };
-    // The first start fills the code cache.
+    // The first start builds the lab.
     if (i === 0) await timeCheck(reference, 0);
     const referenceMs = await timeCheck(reference, 0);
     const ratio = (await timeCheck(loop, 1)) / referenceMs;

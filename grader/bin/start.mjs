@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
-import { createRequire } from 'node:module';
-import { join } from 'node:path';
+import module from 'node:module';
+import { join, sep } from 'node:path';
 
 const root = join(import.meta.dirname, '..', '..');
 const dist = join(root, 'dist');
@@ -8,9 +8,10 @@ const dist = join(root, 'dist');
 /** Loads the built command line. A checkout is rebuilt first if a source is newer; a package comes built, and has no grader/src. */
 export async function loadCli() {
   if (existsSync(join(root, 'grader', 'src', 'cli'))) await buildIfStale();
-  const { load } = createRequire(import.meta.url)(join(dist, 'code-cache.cjs'));
-  const isCheck = process.argv.includes('--check');
-  return load(join(dist, 'cli.cjs'), isCheck ? 'check' : 'all');
+  // Node 22 and later. V8 runs cached code unchecked, so it is kept with the packages, not in the shared temporary folder.
+  const [project] = root.split(`${sep}node_modules${sep}`);
+  module.enableCompileCache?.(join(project || sep, 'node_modules', '.cache', 'ds-labs'));
+  return module.createRequire(import.meta.url)(join(dist, 'cli.cjs'));
 }
 
 async function buildIfStale() {

@@ -26,7 +26,7 @@ export const ES_MODULE: BuildOptions = {
   },
 };
 
-/** V8's code cache can't be used for ES modules, nor for scripts with `import()`. */
+/** For programs that are loaded with `require`, or that must start quickly. */
 export const COMMON_JS: BuildOptions = {
   ...FOR_NODE,
   format: 'cjs',

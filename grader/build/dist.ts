@@ -3,7 +3,6 @@ import { buildHashes } from './hashes.ts';
 import { buildLibrary } from './library.ts';
 import { buildPages } from './pages.ts';
 import { buildPrograms } from './programs.ts';
-import { STARTERS } from './starters.ts';
 import { buildForStudents } from './students.ts';
 import { writeDist } from './write.ts';
 
@@ -12,7 +11,7 @@ export async function buildDist(): Promise<void> {
   const [programs, pages, library] = await Promise.all([buildPrograms(), buildPages(), buildLibrary()]);
   const [hashes, forStudents] = await Promise.all([
     buildHashes(programs),
-    buildForStudents([...programs, ...STARTERS, ...pages]),
+    buildForStudents([...programs, ...pages]),
   ]);
-  writeDist([...programs, ...STARTERS, ...pages, ...hashes, ...forStudents, ...library], begun);
+  writeDist([...programs, ...pages, ...hashes, ...forStudents, ...library], begun);
 }

@@ -3,7 +3,7 @@ import { ROOT } from './bundle.ts';
 
 /** Vite would compile the whole bundle if it was imported. */
 const requireBundle = (folder: string): string => `import { createRequire } from 'node:module';
-const harness = createRequire(import.meta.url)('${folder}/judge-program.cjs');
+const harness = createRequire(import.meta.url)('${folder}/harness.cjs');
 `;
 
 /** Small files that lead into the bundle of harness/src/programs/for-students.ts, by their path in an assignment repository. */
@@ -12,7 +12,8 @@ export async function studentStarters(): Promise<Record<string, string>> {
   return {
     'dist/cluster.mjs': `${requireBundle('.')}await harness.cluster();\n`,
     'dist/stepper.mjs': `${requireBundle('.')}await harness.stepper();\n`,
-    'dist/describe-checks.cjs': "module.exports = require('./judge-program.cjs');\n",
+    'dist/judge.cjs': "require('./harness.cjs').judge();\n",
+    'dist/describe-checks.cjs': "module.exports = require('./harness.cjs');\n",
     // Not in dist/: if Vitest is installed outside the repository, it can take that folder for its own. Node then loads the file
     // instead of Vite, and can't import TypeScript.
     'harness/vitest-setup.mjs': `import * as vitest from 'vitest';

@@ -7,7 +7,7 @@ import { declarationsOf } from './declarations.ts';
 import { studentStarters } from './student-starters.ts';
 
 /** The files of dist/ that students get unchanged. */
-const SHARED = ['code-cache.cjs', 'judge.cjs', 'picture.html', 'runner.cjs', 'stepper.html', 'student.js'];
+const SHARED = ['picture.html', 'runner.cjs', 'stepper.html', 'student.js'];
 
 const LINK_TO_MAP = /\/\/# sourceMappingURL=\S+\n$/;
 
@@ -37,7 +37,7 @@ export async function buildForStudents(built: readonly BuiltFile[]): Promise<Bui
   const options = { ...COMMON_JS, sourcemap: false };
   const [cli, harness, starters] = await Promise.all([
     bundle('cli.cjs', 'grader/src/cli/cli.ts', { ...options, plugins: [withoutStaffCommands] }),
-    bundle('judge-program.cjs', 'harness/src/programs/for-students.ts', options),
+    bundle('harness.cjs', 'harness/src/programs/for-students.ts', options),
     studentStarters(),
   ]);
   const programs = [...cli, ...harness, ...built.filter(([name]) => SHARED.includes(name))];

@@ -27,7 +27,7 @@ export {
   prepareJudgeProcesses,
   runJudgeProcess,
 } from './judge/judge-process.ts';
-export { cacheJudge, JUDGE_HEAP_MIB } from './judge/node-options.ts';
+export { JUDGE_HEAP_MIB } from './judge/node-options.ts';
 export { Budgets, budgetsOf, type Finding, InconclusiveCause, Outcome } from './judge/records.ts';
 export type {
   Judgement,
@@ -42,7 +42,6 @@ export { casRegister } from './linearizability/register.ts';
 export type { Bundle } from './load/bundle.ts';
 export type { Structure } from './load/inspect-structure.ts';
 export { NotExamined, type Problem } from './load/problem.ts';
-export { cacheCode, cacheCompiler } from './load/source/cached-code.ts';
 export { originalsPath, readOriginals, withOriginals } from './load/source/given.ts';
 export {
   builtFile,

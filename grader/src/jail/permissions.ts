@@ -9,6 +9,8 @@ import { isRoot } from './run.ts';
 const PARTS = ['HEAD', 'config', 'packed-refs', 'refs', 'objects'];
 /** Permissions usually differ between folders, not within one, so a part of a large folder is enough. */
 const MAX_ENTRIES = 2000;
+/** In `node_modules`. Only its owner can read Node's code cache, and the jail doesn't need it. */
+const CACHE = '.cache';
 
 /** The first part of a repository or bundle that the jail can't read. */
 export function unreadablePartOf(repository: string): string | undefined {
@@ -27,11 +29,11 @@ export function findUnreadable(path: string): string | undefined {
   // The list grows while it is searched.
   for (const one of found) {
     const stat = lstatSync(one, { throwIfNoEntry: false });
-    // Another command may have just renamed a temporary file, such as its code cache.
+    // Another command may have just renamed a temporary file.
     if (stat === undefined) continue;
     if (!isReadable(one, stat)) return one;
     if (found.length < MAX_ENTRIES && stat.isDirectory())
-      for (const name of readdirSync(one)) found.push(join(one, name));
+      for (const name of readdirSync(one)) if (name !== CACHE) found.push(join(one, name));
   }
   return undefined;
 }

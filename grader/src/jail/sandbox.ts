@@ -1,6 +1,5 @@
 import { chownSync, mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { cacheCode, cacheCompiler, cacheJudge, JUDGE_HEAP_MIB } from 'harness/runtime';
 import { type Bind, innerJailPrefix, type Limits, NOBODY, separateUserPrefix } from './recipe.ts';
 import { findPrograms, isRoot, type JailOptions, type JailRun, runInJail, runWithoutJail } from './run.ts';
 import { makeStage } from './stage.ts';
@@ -44,20 +43,12 @@ export class NoJail extends Error {
 
 const NODE_OPTIONS = ['--no-warnings', '--max-old-space-size=1024'];
 
-/** Programs in a jail can only read the cache. */
-function fillCodeCache(): void {
-  for (const name of ['judging', 'reader']) cacheCode(`${name}-program.cjs`, NODE_OPTIONS);
-  cacheCompiler(NODE_OPTIONS);
-  cacheJudge(JUDGE_HEAP_MIB);
-}
-
 /** Opens a sandbox with bubblewrap. Throws `NoJail` if a program is missing. Only `doctor` checks that the jail works. */
 export function openJail(): Sandbox {
   if (process.platform !== 'linux') throw new NoJail('The jail uses bubblewrap, which requires Linux.');
   const programs = findPrograms();
   if ('missing' in programs)
     throw new NoJail(`The jail requires ${programs.missing.join(', ')}.`, programs.missing);
-  fillCodeCache();
   const stage = makeStage(true);
   return {
     kind: 'bubblewrap',
@@ -75,7 +66,6 @@ export function openJail(): Sandbox {
 
 /** Runs the same programs without a jail. Their results are unofficial. `asNobody` requires root on Linux. */
 export function openWithoutJail({ asNobody = false }: { readonly asNobody?: boolean } = {}): Sandbox {
-  fillCodeCache();
   const stage = makeStage(false, asNobody);
   return {
     kind: 'none',

@@ -32,8 +32,7 @@ export interface Stage {
  * Programs of dist/ that grade submissions in the jail. dist/labs is not among them: hidden checks are sent
  * to the judge process alone.
  */
-export const GRADING_PROGRAM =
-  /^(judging|reader)\.mjs$|^student\.js$|^((judging|reader|judge)-program|judge|code-cache|runner)\.cjs$/;
+export const GRADING_PROGRAM = /^(judging|reader)\.mjs$|^student\.js$|^(judge|runner)\.cjs$/;
 /** Other programs that run in the jail. They don't affect scores. */
 const REPORT_PROGRAM = /^(probe|oral-runs|tokens)\.mjs$/;
 

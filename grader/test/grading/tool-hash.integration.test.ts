@@ -36,7 +36,7 @@ describe('the hash of the tool', () => {
     for (const name of [
       'judging.mjs',
       'reader.mjs',
-      'judge-program.cjs',
+      'judge.cjs',
       'runner.cjs',
       'student.js',
       'outside.sha256',
@@ -51,7 +51,7 @@ describe('the hash of the tool', () => {
   it('ignores comments, and the versions of the project and of packages that the jail never loads', () => {
     const before = toolHash(root, dist);
     for (const name of [
-      'dist/judge-program.cjs',
+      'dist/judge.cjs',
       'harness/src/node/node.ts',
       'harness/src/student-globals.d.ts',
       'tsconfig.json',

@@ -105,3 +105,10 @@ function firstEdit({ path, text }: SourceFile, original: string): StructureError
 
 /** @deprecated Use `courseRoot` or `toolRoot`. */
 export const installationRoot: () => string = courseRoot;
+
+/** @deprecated Does nothing: programs in a jail have no code cache. */
+export const cacheCode: (name: string, nodeOptions?: readonly string[]) => void = () => {};
+/** @deprecated Does nothing. */
+export const cacheCompiler: (nodeOptions: readonly string[]) => void = () => {};
+/** @deprecated Does nothing. */
+export const cacheJudge: (heapMiB: number) => void = () => {};

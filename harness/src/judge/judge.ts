@@ -29,12 +29,7 @@ const MAX_HEAP_SHARE = 0.5;
  * Runs the checks of a job and writes their records. `author` is the module `harness/author` for check files. `nextId` returns further
  * checks to run, one at a time.
  */
-export async function judge(
-  job: Job,
-  author: object,
-  nextId: () => string | undefined,
-  beforeEnd: () => void,
-): Promise<void> {
+export async function judge(job: Job, author: object, nextId: () => string | undefined): Promise<void> {
   onProgress(() => write({ type: 'alive' }));
   Error.stackTraceLimit = STACK_FRAMES;
   const { bodies, declared } = loadChecks(job.checks, author);
@@ -50,7 +45,6 @@ export async function judge(
     if (job.locked) lockRealm(realmOptions(job));
     await judgeChecks(job, bodies, nextId);
   }
-  beforeEnd();
   write({ type: 'finished' });
   process.exit(0);
 }

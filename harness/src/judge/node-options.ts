@@ -1,6 +1,3 @@
-import { codeCache } from '../load/source/cached-code.ts';
-import { builtFile } from '../load/source/installation.ts';
-
 /** The memory limit of a judge process in `--check` and in grading. */
 export const JUDGE_HEAP_MIB = 512;
 
@@ -22,9 +19,4 @@ export function nodeOptions(heapMiB: number): string[] {
     '--no-warnings',
     ...SHORT_RUN,
   ];
-}
-
-/** Fills the code cache for judge processes in a jail. */
-export function cacheJudge(heapMiB: number): void {
-  codeCache().prefill(builtFile('judge-program.cjs'), nodeOptions(heapMiB), true);
 }

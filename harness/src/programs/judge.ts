@@ -7,8 +7,5 @@ import { judge } from '../judge/judge.ts';
 import { Job } from '../judge/records.ts';
 import { lineReader } from '../system/json-lines.ts';
 
-/** Called by `dist/judge.cjs`. The parent process kills this one after its last record; `beforeEnd` is called before. */
-export async function run(beforeEnd: () => void): Promise<void> {
-  const nextLine = lineReader(0);
-  await judge(Job.parse(JSON.parse(nextLine() ?? '')), author, nextLine, beforeEnd);
-}
+const nextLine = lineReader(0);
+void judge(Job.parse(JSON.parse(nextLine() ?? '')), author, nextLine);

@@ -1,6 +1,5 @@
 import { chmodSync, existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { cacheJudge } from 'harness/runtime';
 import { openSandbox } from '../../jail/open.ts';
 import { isRoot } from '../../jail/run.ts';
 import { openWithoutJail, type Sandbox } from '../../jail/sandbox.ts';
@@ -18,7 +17,6 @@ export async function openInContainer(root: string, signal: AbortSignal): Promis
   chmodSync(root, 0o755);
   for (const path of PRIVATE.map((name) => join(root, name)))
     if (existsSync(path)) chmodSync(path, statSync(path).mode & 0o700);
-  cacheJudge(HEAP_MIB);
   const sandbox = (await tryJail()) ?? separateUser();
   return {
     ...sandbox,

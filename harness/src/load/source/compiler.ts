@@ -1,12 +1,12 @@
+import { createRequire } from 'node:module';
 import type { ts as Ts } from 'ts-morph';
-import { codeCache } from './cached-code.ts';
 
 let loaded: typeof Ts | undefined;
 let program: Ts.Program | undefined;
 
 /** The TypeScript compiler in ts-morph, because the native compiler has no API. It is loaded at the first call. */
 export function loadParser(): typeof Ts {
-  loaded ??= codeCache().loadCompiler().ts;
+  loaded ??= (createRequire(import.meta.url)('ts-morph') as typeof import('ts-morph')).ts;
   return loaded;
 }
 
