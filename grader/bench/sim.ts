@@ -1,4 +1,4 @@
-import { builtFile, bundleSubmission, supervise } from 'harness/runtime';
+import { builtFile, bundleSubmission, runChecks } from 'harness/runtime';
 import { readReference } from '../src/authoring/lab/mutants.ts';
 import { readLab } from '../src/course/catalogue.ts';
 
@@ -102,7 +102,7 @@ async function measure(number: number, runs: readonly Measured[]): Promise<reado
   const code = runs.map(({ body }, i) => `labTest('${ids[i]}', () => {${body}\n});`).join('\n');
   const times = ids.map((): number[] => []);
   for (let i = 0; i < TIMES; i++) {
-    const { outcomes } = await supervise(
+    const { outcomes } = await runChecks(
       {
         submission: bundle.code,
         exports: lab.manifest.exports,

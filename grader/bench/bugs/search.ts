@@ -1,8 +1,8 @@
 import { type Bundles, hasFinding } from 'harness/runtime';
 import { bundled, judgeMany } from '../../src/authoring/audit/judge-many.ts';
-import { canLimit } from '../../src/authoring/audit/plan.ts';
 import { readReference } from '../../src/authoring/lab/mutants.ts';
 import type { ExpectedCheck, Lab } from '../../src/course/catalogue.ts';
+import { canLimit } from '../../src/judging/points/limit.ts';
 import type { Effort } from './efforts.ts';
 
 /** A search ends after this many rounds, because other failures can keep its rounds very short. */

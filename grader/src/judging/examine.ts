@@ -17,11 +17,9 @@ import {
 import { type ExpectedCheck, type JudgedLab, modeOf } from '../course/catalogue.ts';
 import { type Explain, explainer } from './explain.ts';
 import { type Judged, prepareJudges, runJudges } from './judges.ts';
-import type { JudgingOptions } from './options.ts';
+import type { Judging, JudgingOptions } from './options.ts';
 import { exporting } from './own-lab.ts';
-import type { Gate } from './progress-gate.ts';
 import { codeFrame } from './result/code-frame.ts';
-import type { SavedFailure } from './result/saved-failures.ts';
 import type { CheckFailure, Result } from './result/schema.ts';
 import type { JudgedCode } from './suspects.ts';
 import { findTypeErrors } from './type-errors.ts';
@@ -40,28 +38,20 @@ const MAX_SHOWN = 20;
 /**
  * Examines a submission and runs its checks. Judge processes start at once. If the structure check, the type
  * checker or the bundler then finds errors, they start again without the exports of the affected files.
- * `gate` holds back all progress until that is known; `onReady` is called just before it opens. `seeds` are
- * the seeds of the random checks. Throws `NotExamined` if a tool gave no answer.
+ * The gate holds back all progress until that is known; `onReady` is called just before it opens. Throws
+ * `NotExamined` if a tool gave no answer.
  */
-export const examine: typeof examineFiles = async (lab, chosen, submission, seeds, options, ...others) => {
-  const stopUnused = prepareJudges(lab, chosen, options);
-  try {
-    return await examineFiles(lab, chosen, submission, seeds, options, ...others);
-  } finally {
-    stopUnused();
-  }
+export const examine: typeof examineFiles = (submission, options, onReady) => {
+  const stopUnused = prepareJudges(options.lab, options.checks, options);
+  return examineFiles(submission, options, onReady).finally(stopUnused);
 };
 
 async function examineFiles(
-  lab: JudgedLab,
-  chosen: readonly ExpectedCheck[],
   submission: Submission,
-  seeds: readonly number[],
-  options: JudgingOptions,
-  saved: readonly SavedFailure[],
-  gate: Gate,
+  options: Judging,
   onReady: (examination: Omit<Examination, 'judged'>) => void = () => {},
 ): Promise<Examination> {
+  const { lab, checks: chosen, gate } = options;
   const manifest = exporting(lab, options.own);
   let { files } = submission;
   const bundle = (exports: Readonly<Record<string, string>>) =>
@@ -72,7 +62,7 @@ async function examineFiles(
     );
   const judge = (bundles: Bundles) => {
     const stop = new AbortController();
-    const judging = runJudges(lab, chosen, bundles, seeds, options, saved, stop.signal, gate);
+    const judging = runJudges(options, bundles, stop.signal);
     // Errors are handled below. Until then, a rejection must not end the process.
     judging.catch(() => {});
     const cancel = async () => {
@@ -99,8 +89,8 @@ async function examineFiles(
   const types = new TypeCheck(lab, submission, options);
   const typing = types.check(Object.values(manifest.exports), all);
   typing.catch(() => {});
-  // Alone means that nothing else uses the CPU while a check runs.
-  if (options.guarded === 'alone') await Promise.allSettled([inspectOnce(), typing]);
+  // In a retry, nothing else uses the CPU while a check runs.
+  if (options.official === 'retry') await Promise.allSettled([inspectOnce(), typing]);
   let bundles = all;
   let { judging, cancel } = judge(bundles);
   try {

@@ -1,5 +1,5 @@
 import { randomInt } from 'node:crypto';
-import { type Job, type Judgement, type Outcome, type SupervisorOptions, supervise } from 'harness/runtime';
+import { type Job, type Judgement, type Outcome, runChecks, type SupervisorOptions } from 'harness/runtime';
 import type { ExpectedCheck } from '../course/catalogue.ts';
 import { isUnsafe } from './points/limit.ts';
 import { isViolation, type SavedFailure } from './result/saved-failures.ts';
@@ -17,6 +17,15 @@ export interface Extra {
 
 export const NOTHING: Extra = { seeds: 0, replayed: 0, outcomes: [] };
 
+export function together(extras: readonly Extra[]): Extra {
+  return {
+    seeds: Math.max(...extras.map(({ seeds }) => seeds)),
+    replayed: extras.reduce((count, { replayed }) => count + replayed, 0),
+    searched: extras.flatMap(({ searched }) => searched ?? []),
+    outcomes: extras.flatMap(({ outcomes }) => outcomes),
+  };
+}
+
 /**
  * Repeats saved failures. The original run decides whether a failure still occurs. If it does, the shrunk run
  * explains it. The shrunk run can't decide that, because it may lack messages that a correct node needs.
@@ -26,12 +35,12 @@ export async function repeat(
   supervisor: SupervisorOptions,
   saved: readonly SavedFailure[],
 ): Promise<Judgement> {
-  const judged = await supervise(replayJob(job, saved.map(asDrawn)), supervisor);
+  const judged = await runChecks(replayJob(job, saved.map(asDrawn)), supervisor);
   const failed = new Set(judged.outcomes.flatMap(({ id, verdict }) => (verdict === 'fail' ? [id] : [])));
   if (failed.size === 0 || saved.some(({ wrongStep }) => wrongStep !== undefined)) return judged;
   const { onProgress: _, ...quiet } = supervisor;
   const shown = saved.filter(({ check }) => failed.has(check)).flatMap((one) => asShown(one) ?? []);
-  const explained = await supervise(replayJob(job, shown), quiet);
+  const explained = await runChecks(replayJob(job, shown), quiet);
   const outcomes = judged.outcomes.map((whole) => {
     const shrunk = explained.outcomes.find(({ id, verdict }) => id === whole.id && verdict === 'fail');
     // After an edit, the shrunk run may end before the harm.
@@ -47,7 +56,7 @@ export async function verdictOn(
   supervisor: SupervisorOptions,
   saved: SavedFailure,
 ): Promise<Outcome | undefined> {
-  return (await supervise({ ...replayJob(job, [asDrawn(saved)]), skipsExplaining: true }, supervisor))
+  return (await runChecks({ ...replayJob(job, [asDrawn(saved)]), skipsExplaining: true }, supervisor))
     .outcomes[0];
 }
 
@@ -137,7 +146,7 @@ export async function searchAgain(
     ]),
   );
   const searched = Object.keys(seedsOf);
-  const found = await supervise({ ...job, ids: searched, seedsOf, deep: false }, supervisor);
+  const found = await runChecks({ ...job, ids: searched, seedsOf, deep: false }, supervisor);
   return { ...NOTHING, searched, outcomes: found.outcomes.map((outcome) => ({ outcome, saved: true })) };
 }
 
@@ -145,6 +154,6 @@ export async function searchAgain(
 export async function tryFresh(job: Job, supervisor: SupervisorOptions, seeds: number): Promise<Extra> {
   if (seeds === 0 || job.ids.length === 0) return NOTHING;
   const fresh = Array.from({ length: seeds }, () => randomInt(2 ** 31));
-  const { outcomes } = await supervise({ ...job, seeds: fresh }, supervisor);
+  const { outcomes } = await runChecks({ ...job, seeds: fresh }, supervisor);
   return { seeds, replayed: 0, outcomes: outcomes.map((outcome) => ({ outcome, saved: false })) };
 }

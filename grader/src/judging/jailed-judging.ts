@@ -12,9 +12,8 @@ import { JudgingRequest, type ReportedOutcome } from './result/judging-records.t
 void judge();
 
 async function judge(): Promise<void> {
-  const request = JudgingRequest.parse(await readRequest());
-  const { lab, files, seeds, seedsOf, patience, lanes, launcher, heapMiB } = request;
-
+  const { files, ...request } = JudgingRequest.parse(await readRequest());
+  const official = request.patience > 1 ? 'retry' : 'first';
   // The files exist only in memory.
   const folder = '';
 
@@ -25,13 +24,8 @@ async function judge(): Promise<void> {
     if (progress.type === 'ended') writeRecord({ type: 'ended', outcome: withPlaces(progress.outcome) });
   });
   const examination = await examine(
-    lab,
-    lab.expected,
     { folder, files, outside: [] },
-    seeds,
-    { folder, seedsOf, patience, lanes, launcher, heapMiB, guarded: patience > 1 ? 'alone' : 'open' },
-    [],
-    gate,
+    { ...request, folder, checks: request.lab.expected, official, saved: [], gate },
     (examination) => {
       explain = examination.explain;
       writeRecord({ type: 'examined', problems: examination.problems });

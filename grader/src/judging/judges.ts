@@ -1,77 +1,64 @@
 import {
   type Bundles,
-  builtFile,
-  CPU_LIMIT_MS,
-  exportsFor,
   type Job,
-  JUDGE_HEAP_MIB,
-  type JudgeProcessOptions,
+  type Judgement,
   Mode,
   type Outcome,
   prepareJudgeProcesses,
+  runChecks,
   type SupervisorOptions,
-  supervise,
-  superviseAlone,
 } from 'harness/runtime';
 import { type ExpectedCheck, type JudgedLab, modeOf } from '../course/catalogue.ts';
-import { type Extra, NOTHING, repeat, searchAgain, tryFresh, trySaved, verdictOn } from './extra-runs.ts';
-import type { JudgingOptions } from './options.ts';
+import {
+  type Extra,
+  NOTHING,
+  repeat,
+  searchAgain,
+  together,
+  tryFresh,
+  trySaved,
+  verdictOn,
+} from './extra-runs.ts';
+import { createJob, GUARD_MS, supervision, WAIT_MS } from './job.ts';
+import type { Judging, JudgingOptions } from './options.ts';
 import { exporting } from './own-lab.ts';
+import { blamedPart, canLimit, isUnsafe } from './points/limit.ts';
 import { hasGuarantees } from './points/score.ts';
-import type { Gate } from './progress-gate.ts';
-import { type Judge, publicFirst, untilLimitIsKnown } from './public-first.ts';
+import { publicFirst } from './public-first.ts';
 import type { SavedFailure } from './result/saved-failures.ts';
 
 /** The combined results of all judge processes for a submission. */
-export interface Judged {
-  readonly outcomes: readonly Outcome[];
-  readonly declared: readonly string[];
-  /** The number of judge processes that were started. */
-  readonly starts: number;
+export interface Judged extends Judgement {
   /** The results of unscored runs, if there were any. */
   readonly extra?: Extra;
   /** Runs one check again in a new process, with shrinking and with these changes to its job. */
   readonly rerun?: (id: string, changes?: Partial<Job>) => Promise<Outcome | undefined>;
 }
 
-/** How long a check with real processes waits for each event. */
-const WAIT_MS = 3000;
-/** A judge process that reports nothing for this long is replaced. This never fails a check. */
-export const GUARD_MS = 100_000;
 /** A complete exploration can collect garbage for seconds. */
 const DEEP_CPU_LIMIT_MS = 60_000;
 /** A complete exploration keeps many worlds in memory. */
 const DEEP_HEAP_MIB = 8192;
-const MAX_LANES = 2;
+const MAX_WORKERS = 2;
 /** For fewer checks, a second judge process costs more than it saves. */
-const MIN_CHECKS_IN_LANE = 3;
+const MIN_CHECKS_PER_WORKER = 3;
 
 /**
- * Runs the checks of a bundled submission: the chosen checks in two lanes, then saved failures, then
- * new seeds. Each mode has its own lanes, so with two modes each has one. `gate` receives the progress of
- * each check; `signal` stops everything.
+ * Runs the checks of a bundled submission: the chosen checks in two judge processes, then saved failures, then new seeds. Each mode has its
+ * own processes, so with two modes each has one. `signal` stops everything.
  */
-export async function runJudges(
-  lab: JudgedLab,
-  chosen: readonly ExpectedCheck[],
-  bundles: Bundles,
-  seeds: readonly number[],
-  options: JudgingOptions,
-  saved: readonly SavedFailure[],
-  signal: AbortSignal,
-  gate: Gate,
-): Promise<Judged> {
-  const judge = ({ mode, checks, lanes }: Lanes) =>
-    judgeMode(lab, mode, checks, bundles, seeds, { ...options, lanes }, saved, signal, gate);
-  const all = lanesOf(lab, chosen, options);
+export async function runJudges(judging: Judging, bundles: Bundles, signal: AbortSignal): Promise<Judged> {
+  const judge = ({ mode, checks, workers }: ModeChecks) =>
+    judgeMode({ ...judging, checks, workers }, mode, bundles, signal);
+  const all = byMode(judging.lab, judging.checks, judging);
   const judged: Judged[] = [];
-  if (isSequential(options)) for (const lanes of all) judged.push(await judge(lanes));
+  if (isSequential(judging)) for (const one of all) judged.push(await judge(one));
   else judged.push(...(await Promise.all(all.map(judge))));
   const extras = judged.flatMap(({ extra }) => extra ?? []);
   return {
     outcomes: judged.flatMap(({ outcomes }) => outcomes),
     rerun: async (id, changes) =>
-      judged[all.findIndex(({ mode }) => mode === modeOf(lab, id))]?.rerun?.(id, changes),
+      judged[all.findIndex(({ mode }) => mode === modeOf(judging.lab, id))]?.rerun?.(id, changes),
     // The judge processes of each mode load all check files.
     declared: judged[0]?.declared ?? [],
     starts: judged.reduce((starts, one) => starts + one.starts, 0),
@@ -80,26 +67,26 @@ export async function runJudges(
 }
 
 /** The checks of one mode, and the number of judge processes that share them. */
-interface Lanes {
+interface ModeChecks {
   readonly mode: Mode;
   readonly checks: readonly ExpectedCheck[];
-  readonly lanes: number;
+  readonly workers: number;
 }
 
-function lanesOf(lab: JudgedLab, chosen: readonly ExpectedCheck[], options: JudgingOptions): Lanes[] {
+function byMode(lab: JudgedLab, chosen: readonly ExpectedCheck[], options: JudgingOptions): ModeChecks[] {
   const modes = Mode.options.filter((mode) => chosen.some(({ id }) => modeOf(lab, id) === mode));
   return modes.map((mode) => {
     const checks = chosen.filter(({ id }) => modeOf(lab, id) === mode);
-    const maxLanes = Math.floor((options.lanes ?? MAX_LANES) / modes.length);
+    const max = Math.floor((options.workers ?? MAX_WORKERS) / modes.length);
     const isShared = mode !== 'processes' && options.inspect === undefined;
-    const lanes = isShared ? Math.min(maxLanes, Math.floor(checks.length / MIN_CHECKS_IN_LANE)) : 1;
-    return { mode, checks, lanes: Math.max(1, lanes) };
+    const workers = isShared ? Math.min(max, Math.floor(checks.length / MIN_CHECKS_PER_WORKER)) : 1;
+    return { mode, checks, workers: Math.max(1, workers) };
   });
 }
 
 /** Only one judge process at a time can wait for the debugger. */
-function isSequential({ inspect, guarded }: JudgingOptions): boolean {
-  return inspect !== undefined || guarded === 'alone';
+function isSequential({ inspect, official }: JudgingOptions): boolean {
+  return inspect !== undefined || official === 'retry';
 }
 
 /** Starts the judge processes early. Returns a function that stops those that `runJudges` didn't use. */
@@ -109,29 +96,22 @@ export function prepareJudges(
   options: JudgingOptions,
 ): () => void {
   if (isSequential(options)) return () => {};
-  const count = lanesOf(lab, chosen, options).reduce((sum, { lanes }) => sum + lanes, 0);
-  return prepareJudgeProcesses(count, processOptions(options));
+  const count = byMode(lab, chosen, options).reduce((sum, { workers }) => sum + workers, 0);
+  return prepareJudgeProcesses(count, supervisionFor(options));
 }
 
-export function processOptions({
-  deep,
-  inspect,
-  heapMiB = JUDGE_HEAP_MIB,
-}: JudgingOptions): JudgeProcessOptions {
-  return {
-    program: builtFile('judge.cjs'),
-    heapMiB: deep === true ? DEEP_HEAP_MIB : heapMiB,
-    ...(inspect === undefined ? {} : { inspect }),
-  };
-}
-
-function together(extras: readonly Extra[]): Extra {
-  return {
-    seeds: Math.max(...extras.map(({ seeds }) => seeds)),
-    replayed: extras.reduce((count, { replayed }) => count + replayed, 0),
-    searched: extras.flatMap(({ searched }) => searched ?? []),
-    outcomes: extras.flatMap(({ outcomes }) => outcomes),
-  };
+export function supervisionFor(options: JudgingOptions): SupervisorOptions {
+  const { deep, inspect, workers = 1, patience = 1, official, signal } = options;
+  const heapMiB = deep === true ? DEEP_HEAP_MIB : options.heapMiB;
+  return supervision({
+    workers,
+    guardMs: GUARD_MS * patience,
+    isSeparate: official === 'retry',
+    ...(official !== undefined && { confirm: 'none' }),
+    ...(heapMiB !== undefined && { heapMiB }),
+    ...(inspect !== undefined && { inspect }),
+    ...(signal !== undefined && { signal }),
+  });
 }
 
 const JUDGING_ORDER: readonly ExpectedCheck['kind'][] = ['property', 'example', 'exploration'];
@@ -154,44 +134,24 @@ function inJudgingOrder(checks: readonly ExpectedCheck[], mode: Mode): readonly 
   );
 }
 
-async function judgeMode(
-  lab: JudgedLab,
-  mode: Mode,
-  chosen: readonly ExpectedCheck[],
-  bundles: Bundles,
-  seeds: readonly number[],
-  options: JudgingOptions,
-  saved: readonly SavedFailure[],
-  signal: AbortSignal,
-  gate: Gate,
-): Promise<Judged> {
-  const patience = options.patience ?? 1;
-  const cpuLimitMs = options.deep === true ? DEEP_CPU_LIMIT_MS : CPU_LIMIT_MS;
-  const job: Job = {
-    submission: bundles.get(mode)?.code ?? '',
-    exports: exportsFor(exporting(lab, options.own), mode),
-    checks: [...lab.checks],
-    ids: inJudgingOrder(chosen, mode).map(({ id }) => id),
-    seeds: [...seeds],
-    ...(options.seedsOf === undefined ? {} : { seedsOf: options.seedsOf }),
-    limitMs:
-      options.inspect === undefined ? (mode === 'processes' ? WAIT_MS * patience : cpuLimitMs) : 2 ** 31 - 1,
+function jobFor(judging: Judging, mode: Mode, submission: string): Job {
+  const { lab, checks, seeds, seedsOf, launcher, deep, inspect, official, patience = 1 } = judging;
+  return createJob({ ...lab, manifest: exporting(lab, judging.own) }, mode, submission, {
+    ids: inJudgingOrder(checks, mode).map(({ id }) => id),
+    ...{ seeds: [...seeds], seedsOf, launcher, deep, isAlone: official === 'retry' },
+    ...(deep === true && { limitMs: DEEP_CPU_LIMIT_MS }),
+    ...(mode === 'processes' && { limitMs: WAIT_MS * patience }),
     // Only while a user is waiting.
-    remembersLoops: options.guarded === undefined,
-    ...(options.guarded === undefined &&
-      options.inspect === undefined && { prints: options.showsPrints ? 'all' : 'failures' }),
-    locked: options.inspect === undefined,
-    mode,
-    ...(options.deep === true ? { deep: true } : {}),
-    ...(options.launcher === undefined ? {} : { launcher: options.launcher }),
-  };
-  const supervisor = {
-    ...processOptions(options),
-    lanes: options.lanes ?? 1,
-    guardMs: GUARD_MS * patience,
-    signal: options.signal === undefined ? signal : AbortSignal.any([signal, options.signal]),
-    ...(options.guarded === 'open' ? { confirm: 'none' as const } : {}),
-  };
+    ...(official === undefined && { remembersLoops: true, prints: judging.showsPrints ? 'all' : 'failures' }),
+    ...(inspect !== undefined && { limitMs: 2 ** 31 - 1, locked: false, prints: undefined }),
+  });
+}
+
+async function judgeMode(judging: Judging, mode: Mode, bundles: Bundles, stop: AbortSignal): Promise<Judged> {
+  const { checks: chosen, saved, gate, ...options } = judging;
+  const job = jobFor(judging, mode, bundles.get(mode)?.code ?? '');
+  const signal = AbortSignal.any([stop, options.signal ?? stop]);
+  const supervisor = supervisionFor({ ...options, signal });
   const byId = new Map(chosen.map((check) => [check.id, check]));
   const onProgress: NonNullable<SupervisorOptions['onProgress']> = (progress) => {
     const check = byId.get(progress.type === 'start' ? progress.id : progress.outcome.id);
@@ -200,7 +160,7 @@ async function judgeMode(
     else gate.tell({ type: 'ended', check, outcome: progress.outcome });
   };
   const rerun: Judged['rerun'] = async (id, changes) =>
-    (await supervise({ ...job, ids: [id], ...changes }, supervisor)).outcomes[0];
+    (await runChecks({ ...job, ids: [id], ...changes }, supervisor)).outcomes[0];
   if (options.replay !== undefined) {
     const repeated = await repeat(job, { ...supervisor, onProgress }, [options.replay]);
     // A scripted check has only one run, and a debugger should stop only in the saved one.
@@ -218,11 +178,8 @@ async function judgeMode(
   const check = first && byId.get(first.check);
   const outcome = check && (await verdictOn(job, supervisor, first));
   if (outcome !== undefined && check !== undefined) gate.tell({ type: 'repeated', check, outcome });
-  const judge = judgeOf(lab, chosen, options);
-  const judged = {
-    ...(await judge({ ...job, defersShrinking: shrinksOnlyNext }, { ...supervisor, onProgress })),
-    rerun,
-  };
+  const scored = { ...job, defersShrinking: shrinksOnlyNext };
+  const judged = { ...(await runScored(judging, scored, { ...supervisor, onProgress })), rerun };
   // A new failure replaces the saved one, which the sheet then doesn't show.
   const isReplaced = ({ check }: SavedFailure): boolean =>
     shrinksOnlyNext && judged.outcomes.some(({ id, verdict }) => id === check && verdict === 'fail');
@@ -245,13 +202,42 @@ async function judgeMode(
   return extras.every((extra) => extra === NOTHING) ? judged : { ...judged, extra: together(extras) };
 }
 
-function judgeOf(lab: JudgedLab, chosen: readonly ExpectedCheck[], { guarded }: JudgingOptions): Judge {
-  const judge = guarded === 'alone' ? superviseAlone : supervise;
-  if (!hasGuarantees(lab)) return judge;
-  if (guarded !== undefined) return publicFirst(judge, chosen, lab.manifest.seed);
-  const required = lab.manifest.parts.filter(({ bonus, isOptional }) => !bonus && !isOptional);
-  return untilLimitIsKnown(
-    judge,
-    chosen.filter(({ hidden, part }) => !hidden && required.some(({ id }) => id === part)),
+/** Runs the checks that earn points, so that `--check` and official grading agree on whether the score is limited. */
+function runScored(
+  { lab, checks, official }: Judging,
+  job: Job,
+  supervisor: SupervisorOptions,
+): Promise<Judgement> {
+  if (!hasGuarantees(lab)) return runChecks(job, supervisor);
+  if (official === undefined)
+    return runChecks(job, { ...supervisor, needed: (outcomes) => neededForLimit(lab, checks, outcomes) });
+  // Then each phase has its own jail.
+  if (lab.manifest.processes !== undefined) return runChecks(job, supervisor);
+  return publicFirst(inJudgingOrder(checks, job.mode), job.seeds, ({ ids, seeds, seedsOf, amend }) =>
+    runChecks(
+      { ...job, ids, seeds, seedsOf },
+      {
+        ...supervisor,
+        onProgress: (one) =>
+          supervisor.onProgress?.(one.type === 'end' ? { ...one, outcome: amend(one.outcome) } : one),
+      },
+    ),
   );
+}
+
+/** `--check` skips checks after several have ended their process. These must still run: those that can limit the score, until one does. */
+export function neededForLimit(
+  lab: Pick<JudgedLab, 'manifest'>,
+  checks: readonly ExpectedCheck[],
+  outcomes: readonly Outcome[],
+): string[] {
+  const deciding = checks.filter((check) => canLimit(lab, check));
+  const limits = (outcome: Outcome): boolean =>
+    outcome.verdict === 'fail' &&
+    blamedPart(outcome) === undefined &&
+    deciding.some(({ id, isBasic }) => id === outcome.id && (isBasic === true || isUnsafe(outcome)));
+  if (outcomes.some(limits)) return [];
+  return deciding
+    .toSorted((a, b) => Number(b.isBasic === true) - Number(a.isBasic === true))
+    .map(({ id }) => id);
 }

@@ -50,10 +50,12 @@ export async function judgeSubmission(
     judged: found,
     code,
     explain,
-  } = await examine(lab, chosen, submission, [seed], options, saved, gate).catch((error: unknown) => {
-    if (error instanceof NotExamined) throw new UsageError(`${error.message} Try again.`);
-    throw error;
-  });
+  } = await examine(submission, { ...options, lab, checks: chosen, seeds: [seed], saved, gate }).catch(
+    (error: unknown) => {
+      if (error instanceof NotExamined) throw new UsageError(`${error.message} Try again.`);
+      throw error;
+    },
+  );
   const mark = passTermsOf(course, lab.manifest.id);
   // One repeated run says nothing about the score of the lab.
   const safetyLimit = course.safetyLimit === true && options.replay === undefined;

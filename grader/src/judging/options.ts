@@ -1,4 +1,6 @@
+import type { ExpectedCheck, JudgedLab } from '../course/catalogue.ts';
 import type { OwnLab } from './own-lab.ts';
+import type { Gate } from './progress-gate.ts';
 import type { SavedFailure } from './result/saved-failures.ts';
 
 export interface JudgingOptions {
@@ -34,15 +36,25 @@ export interface JudgingOptions {
   /** Multiplies all timeouts: 4 for checks that run again after a timeout. */
   readonly patience?: number | undefined;
   /**
-   * What happens to checks that time out. By default, they run again at once, because a user is waiting.
-   * `open`: they are inconclusive, and the caller runs them again later. `alone`: this is that second run.
-   * Nothing else runs on the machine, and checks run one at a time.
+   * Set in official grading. Otherwise a user is waiting, and checks that time out run again at once. In the `first` attempt they are
+   * inconclusive. In the `retry`, nothing else runs on the machine, and checks run one at a time.
    */
-  readonly guarded?: 'open' | 'alone' | undefined;
+  readonly official?: 'first' | 'retry' | undefined;
   /** The number of parallel judge processes; 2 by default. */
-  readonly lanes?: number | undefined;
+  readonly workers?: number | undefined;
   /** A command prefix for processes that a judge starts for the submission. */
   readonly launcher?: readonly string[] | undefined;
   /** The heap of a judge process, instead of the usual one. */
   readonly heapMiB?: number | undefined;
+}
+
+/** Some checks to run on one submission. */
+export interface Judging extends JudgingOptions {
+  readonly lab: JudgedLab;
+  readonly checks: readonly ExpectedCheck[];
+  /** The seeds of the random checks, the public one first. */
+  readonly seeds: readonly number[];
+  readonly saved: readonly SavedFailure[];
+  /** Receives the progress of each check. */
+  readonly gate: Gate;
 }

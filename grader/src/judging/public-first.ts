@@ -1,21 +1,41 @@
-/**
- * Only public checks with the public seed can limit a score. These two functions make `--check` and official grading agree
- * on their outcomes.
- */
-import type { Job, Judgement, Outcome, SupervisorOptions } from 'harness/runtime';
+import type { Outcome } from 'harness/runtime';
 import type { ExpectedCheck } from '../course/catalogue.ts';
-import { blamedPart, isUnsafe } from './points/limit.ts';
 
-export type Judge = (job: Job, options: SupervisorOptions) => Promise<Judgement>;
+/** What outcomes have in common before and after their places are found. */
+interface Tally extends Pick<Outcome, 'id' | 'verdict' | 'runs' | 'ms' | 'steps' | 'cause' | 'reason'> {
+  readonly failure?: { readonly seed?: number | undefined } | undefined;
+  readonly wrongSteps?: readonly { readonly seed?: number | undefined }[] | undefined;
+}
+
+/** The result of running some checks. `declared` is undefined if they were stopped early. */
+interface Report {
+  readonly outcomes: readonly Tally[];
+  readonly declared: readonly string[] | undefined;
+  readonly starts: number;
+}
+
+/** One of the two phases of official grading. */
+export interface Phase {
+  /** It needs neither hidden checks nor secret seeds. */
+  readonly isPublic: boolean;
+  readonly ids: string[];
+  readonly seeds: number[];
+  readonly seedsOf: Record<string, number[]>;
+  /** Turns an outcome of this phase into that of the check so far. */
+  readonly amend: <O extends Tally>(outcome: O) => O;
+}
 
 /**
- * Runs the public checks with the public seed, and then everything else in other processes. So no secret run replaces a public
- * failure, and a failure that ends its process still gets the right seed.
+ * Runs the public checks with the public seed, and then everything else in other processes. Only the first phase can limit a score, as in
+ * `--check`. So no secret run replaces a public failure, and a failure that ends its process still gets the right seed.
  */
-export function publicFirst(judge: Judge, checks: readonly ExpectedCheck[], seed: number): Judge {
-  const checkOf = new Map(checks.map((check) => [check.id, check]));
-  const isRandom = (id: string): boolean => checkOf.get(id)?.kind === 'property';
-  const withSeed = (outcome: Outcome, seed: number | undefined): Outcome =>
+export async function publicFirst<R extends Report>(
+  checks: readonly ExpectedCheck[],
+  [publicSeed = 0, ...secretSeeds]: readonly number[],
+  run: (phase: Phase) => Promise<R>,
+): Promise<R> {
+  const isRandom = (id: string): boolean => checks.some((one) => one.id === id && one.kind === 'property');
+  const withSeed = <O extends Tally>(outcome: O, seed: number | undefined): O =>
     isRandom(outcome.id)
       ? {
           ...outcome,
@@ -23,89 +43,57 @@ export function publicFirst(judge: Judge, checks: readonly ExpectedCheck[], seed
           ...(outcome.wrongSteps && { wrongSteps: outcome.wrongSteps.map((step) => ({ seed, ...step })) }),
         }
       : outcome;
+  const runPhase = async (phase: Phase): Promise<R> => {
+    const report = await run(phase);
+    return { ...report, outcomes: report.outcomes.map(phase.amend) };
+  };
 
-  return async (job, options) => {
-    const seedsOf = (id: string): number[] => job.seedsOf?.[id] ?? job.seeds;
-    const secretsOf = (id: string): number[] => seedsOf(id).filter((one) => one !== seed);
-    const isOpen = ({ id, verdict }: Outcome): boolean =>
-      verdict === 'pass' && isRandom(id) && secretsOf(id).length > 0;
-    const run = async (part: Job, report: (outcome: Outcome) => Outcome): Promise<Judgement> =>
-      part.ids.length === 0
-        ? { outcomes: [], declared: [], starts: 0 }
-        : judge(part, {
-            ...options,
-            onProgress: (progress) =>
-              options.onProgress?.(
-                progress.type === 'end' ? { ...progress, outcome: report(progress.outcome) } : progress,
-              ),
-          });
-
-    const publicIds = job.ids.filter((id) => checkOf.get(id)?.hidden === false && seedsOf(id).includes(seed));
+  /** Checks that passed with the public seed, and have more seeds to run. */
+  const passed = new Map<string, Tally>();
+  const amendPublic = <O extends Tally>(outcome: O): O => {
+    const seeded = withSeed(outcome, publicSeed);
+    passed.delete(outcome.id);
+    if (outcome.verdict !== 'pass' || !isRandom(outcome.id) || secretSeeds.length === 0) return seeded;
+    passed.set(outcome.id, seeded);
     // If the jail is stopped now, the check must not count as passed.
-    const interim = (outcome: Outcome): Outcome =>
-      isOpen(outcome)
-        ? { ...outcome, verdict: 'inconclusive', cause: 'not-run', reason: 'not run with all seeds' }
-        : withSeed(outcome, seed);
-    const first = await run({ ...job, ids: publicIds, seeds: [seed], seedsOf: {} }, interim);
-
-    const open = new Map(first.outcomes.filter(isOpen).map((one) => [one.id, withSeed(one, seed)]));
-    const complete = (outcome: Outcome): Outcome => {
-      const before = open.get(outcome.id);
-      const after = withSeed(outcome, secretsOf(outcome.id)[0]);
-      return before === undefined ? after : combine(before, after);
-    };
-    const second = await run(
-      {
-        ...job,
-        ids: job.ids.filter((id) => open.has(id) || !publicIds.includes(id)),
-        seedsOf: { ...job.seedsOf, ...Object.fromEntries([...open.keys()].map((id) => [id, secretsOf(id)])) },
-      },
-      complete,
-    );
-    return {
-      outcomes: latest([...first.outcomes.map(interim), ...second.outcomes.map(complete)]),
-      declared: publicIds.length > 0 ? first.declared : second.declared,
-      starts: first.starts + second.starts,
-    };
+    return { ...outcome, verdict: 'inconclusive', cause: 'not-run', reason: 'not run with all seeds' };
   };
+  const publicIds = checks.filter(({ hidden }) => !hidden).map(({ id }) => id);
+  const first =
+    publicIds.length === 0
+      ? undefined
+      : await runPhase({
+          isPublic: true,
+          ids: publicIds,
+          seeds: [publicSeed],
+          seedsOf: {},
+          amend: amendPublic,
+        });
+
+  const ids = checks.filter(({ id, hidden }) => hidden || passed.has(id)).map(({ id }) => id);
+  const hasBrokenDown = first?.declared === undefined && first?.outcomes.length === 0;
+  if (first !== undefined && (ids.length === 0 || hasBrokenDown)) return first;
+  const second = await runPhase({
+    isPublic: false,
+    ids,
+    seeds: [publicSeed, ...secretSeeds],
+    seedsOf: Object.fromEntries([...passed.keys()].map((id) => [id, secretSeeds])),
+    amend: (outcome) => addRuns(passed.get(outcome.id), withSeed(outcome, secretSeeds[0])),
+  });
+  if (first === undefined) return second;
+  // Only the second phase may know the hidden check files.
+  return { ...merge(first, second), declared: first.declared && second.declared };
 }
 
-/**
- * After several checks have ended their process, the rest is skipped to save time. Official grading runs it later. This runs
- * the skipped ones of `deciding`, the checks that can limit the score, until one of them does.
- */
-export function untilLimitIsKnown(judge: Judge, deciding: readonly ExpectedCheck[]): Judge {
-  return async (job, options) => {
-    let { outcomes, declared, starts } = await judge(job, options);
-    const outcomeOf = (id: string): Outcome | undefined => outcomes.find((outcome) => outcome.id === id);
-    const limits = ({ id, isBasic }: ExpectedCheck): boolean => {
-      const outcome = outcomeOf(id);
-      return (
-        outcome?.verdict === 'fail' &&
-        (isBasic === true || isUnsafe(outcome)) &&
-        blamedPart(outcome) === undefined
-      );
-    };
-    for (const { id } of deciding.toSorted(
-      (a, b) => Number(b.isBasic === true) - Number(a.isBasic === true),
-    )) {
-      const cause = outcomeOf(id)?.cause;
-      if (cause !== 'not-run' && cause !== 'unconfirmed') continue;
-      if (deciding.some(limits)) break;
-      const again = await judge({ ...job, ids: [id] }, { ...options, lanes: 1 });
-      outcomes = latest([...outcomes, ...again.outcomes]);
-      starts += again.starts;
-    }
-    return { outcomes, declared, starts };
-  };
-}
-
-function latest(outcomes: readonly Outcome[]): Outcome[] {
-  return [...new Map(outcomes.map((outcome) => [outcome.id, outcome])).values()];
+/** Combines two reports. The second one wins where both have an outcome or another field. */
+export function merge<R extends Report>(first: R, second: R): R {
+  const latest = new Map([...first.outcomes, ...second.outcomes].map((one) => [one.id, one]));
+  return { ...first, ...second, outcomes: [...latest.values()], starts: first.starts + second.starts };
 }
 
 /** The outcome of a check that passed `first`, and then ran with more seeds. */
-function combine(first: Outcome, second: Outcome): Outcome {
+function addRuns<O extends Tally>(first: Tally | undefined, second: O): O {
+  if (first === undefined) return second;
   const wrongSteps = [...(first.wrongSteps ?? []), ...(second.wrongSteps ?? [])];
   return {
     ...second,

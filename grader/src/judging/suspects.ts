@@ -1,16 +1,15 @@
 /** The code to show for the failure that a student should fix next. */
 import {
   type Bundles,
-  CPU_LIMIT_MS,
   type Diagnosis,
   type DiagnosisRequest,
-  exportsFor,
   runJudgeProcess,
   type SourceFile,
   type Structure,
 } from 'harness/runtime';
 import { type JudgedLab, modeOf } from '../course/catalogue.ts';
-import { GUARD_MS, processOptions } from './judges.ts';
+import { createJob, GUARD_MS } from './job.ts';
+import { supervisionFor } from './judges.ts';
 import type { JudgingOptions } from './options.ts';
 import { exporting } from './own-lab.ts';
 import { failuresInOrder, type NextFailure, nextFailure } from './points/next-failure.ts';
@@ -68,21 +67,11 @@ export async function addSuspects(
       .filter((path) => !lab.manifest.given.includes(path)),
     focus: placesOf(failure).flatMap((place) => functionAt(place, outline) ?? []),
   };
-  const { diagnosis } = await runJudgeProcess(
-    {
-      submission: bundle.code,
-      exports: exportsFor(exporting(lab, options.own), mode),
-      checks: [...lab.checks],
-      ids: [],
-      seeds: [result.seed],
-      limitMs: CPU_LIMIT_MS,
-      locked: true,
-      mode,
-      diagnose,
-    },
-    { ...processOptions(options), ...(options.signal && { signal: options.signal }) },
-    GUARD_MS,
-  );
+  const job = createJob({ ...lab, manifest: exporting(lab, options.own) }, mode, bundle.code, {
+    seeds: [result.seed],
+    diagnose,
+  });
+  const { diagnosis } = await runJudgeProcess(job, supervisionFor(options), GUARD_MS);
   const suspects = diagnosis && chooseSuspects(failure, diagnosis, outline);
   if (suspects !== undefined) failure.suspects = withCallees(suspects, files, outline);
 }

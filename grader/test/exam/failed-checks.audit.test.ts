@@ -24,19 +24,19 @@ const textOf = (path: string) => files.find((file) => file.path === path)?.text 
 const log = vi.spyOn(console, 'log').mockReturnValue();
 afterAll(() => log.mockRestore());
 let sandbox: Sandbox;
-let outcomes: ReadonlyMap<string, ReportedOutcome>;
+let outcomes: readonly ReportedOutcome[];
 
 beforeAll(async () => {
   sandbox = openJail();
   const checks = lab.expected.filter(({ id }) => ['pn-duel', 'pn-agreement'].includes(id));
-  const options = { checks, seeds: [lab.manifest.seed, 77], patience: 4, lanes: 1 };
+  const options = { checks, seeds: [lab.manifest.seed, 77], patience: 4, workers: 1 };
   ({ outcomes } = await judgeInSandbox(sandbox, lab, files, options));
 });
 afterAll(() => sandbox.remove());
 
 /** A term in which the group `copy` submitted the mutant and failed this check. */
 function termWith(id: string, hidden: boolean): string {
-  const outcome = outcomes.get(id);
+  const outcome = outcomes.find((one) => one.id === id);
   const expected = lab.expected.find((check) => check.id === id);
   assert(outcome?.verdict === 'fail' && expected !== undefined);
   const { output, runs, ms, verdict, failure } = outcome;

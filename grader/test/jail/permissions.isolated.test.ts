@@ -64,3 +64,10 @@ it('ignores files that disappear meanwhile', () => {
   onList = () => rmSync(file, { force: true });
   expect(findUnreadable(folder)).toBeUndefined();
 });
+
+it("ignores Node's code cache among the packages", () => {
+  const path = repository('node_modules');
+  mkdirSync(join(path, '.cache'));
+  lock(join(path, '.cache'));
+  expect(findUnreadable(path)).toBeUndefined();
+});

@@ -1,20 +1,16 @@
-import type { Job, Outcome, SupervisorOptions } from 'harness/runtime';
+import type { Outcome } from 'harness/runtime';
 import { describe, expect, it } from 'vitest';
-import { type Judge, publicFirst, untilLimitIsKnown } from '../../src/judging/public-first.ts';
+import { neededForLimit } from '../../src/judging/judges.ts';
+import { publicFirst } from '../../src/judging/public-first.ts';
 import { checksOf, PUBLIC_SEED, SECRET_SEED } from './scored-lab.ts';
 
 const checks = checksOf([{ points: 1 }, { points: 1, isBasic: true }, { points: 1, hidden: true }]);
-const job: Job = {
-  ...{ submission: '', exports: {}, checks: [], limitMs: 1, locked: true, mode: 'simulated' },
-  ids: ['c2', 'c0', 'c1'],
-  seeds: [PUBLIC_SEED, SECRET_SEED],
-};
-const options: SupervisorOptions = { program: '', heapMiB: 1, guardMs: 1 };
+const SEEDS = [PUBLIC_SEED, SECRET_SEED];
 
 /** A judge that skips all checks after one has ended its process. Such a failure has no seed. */
 const crashing =
-  (crashes: (id: string, seed: number) => boolean): Judge =>
-  async ({ ids, seeds, seedsOf }, { onProgress }) => {
+  (crashes: (id: string, seed: number) => boolean) =>
+  async ({ ids, seeds, seedsOf }) => {
     const first = ids.findIndex((id) => (seedsOf?.[id] ?? seeds).some((seed) => crashes(id, seed)));
     const outcomes = ids.map((id, i): Outcome => {
       const base = { id, runs: 1, ms: 0, output: '' };
@@ -26,14 +22,13 @@ const crashing =
         failure: { kind: 'thrown', cause: 'memory', message: '', frames: [], counterexample: [] },
       };
     });
-    for (const outcome of outcomes) onProgress?.({ type: 'end', outcome });
-    return { outcomes, declared: job.ids, starts: 1 };
+    return { outcomes, declared: ids, starts: 1 };
   };
 
 describe('official grading', () => {
   it.each([PUBLIC_SEED, SECRET_SEED])('knows that seed %i ended a process', async (bad) => {
     const judge = crashing((id, seed) => id === 'c1' && seed === bad);
-    const { outcomes } = await publicFirst(judge, checks, PUBLIC_SEED)(job, options);
+    const { outcomes } = await publicFirst([checks[2], checks[0], checks[1]], SEEDS, judge);
     expect(outcomes).toMatchObject([
       { id: 'c0', verdict: 'pass', runs: 2 },
       { id: 'c1', failure: { seed: bad } },
@@ -43,29 +38,16 @@ describe('official grading', () => {
 
   it('reports a pass only after all seeds', async () => {
     const verdicts: string[] = [];
-    await publicFirst(
-      crashing(() => false),
-      checks,
-      PUBLIC_SEED,
-    )(
-      { ...job, ids: ['c0'] },
-      {
-        ...options,
-        onProgress: (progress) => progress.type === 'end' && verdicts.push(progress.outcome.verdict),
-      },
-    );
+    await publicFirst(checks.slice(0, 1), SEEDS, async (phase) => {
+      const report = await crashing(() => false)(phase);
+      verdicts.push(phase.amend(report.outcomes[0]).verdict);
+      return report;
+    });
     expect(verdicts).toEqual(['inconclusive', 'pass']);
   });
 });
 
-it('--check runs skipped checks until one limits the score', async () => {
-  const { outcomes } = await untilLimitIsKnown(
-    crashing(() => true),
-    checks.slice(0, 2),
-  )(job, options);
-  expect(outcomes.map(({ id, verdict }) => `${id} ${verdict}`)).toEqual([
-    'c2 fail',
-    'c0 inconclusive',
-    'c1 fail',
-  ]);
+it('--check needs the public checks, basic ones first, until one limits the score', () => {
+  const needed = (id) => neededForLimit({ manifest: { parts: [] } }, checks, [{ id, verdict: 'fail' }]);
+  expect([needed('c2'), needed('c0'), needed('c1')]).toEqual([['c1', 'c0'], ['c1', 'c0'], []]);
 });

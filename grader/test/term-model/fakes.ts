@@ -155,7 +155,7 @@ export const judge: typeof judgeInSandbox = async (_sandbox, _lab, files, { chec
   });
   return {
     problems: [],
-    outcomes: new Map(outcomes.map((one) => [one.id, one])),
+    outcomes,
     declared: checks.map(({ id }) => id),
     starts: 1,
   };

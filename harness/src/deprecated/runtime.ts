@@ -28,39 +28,59 @@ export interface Job extends CurrentJob {
   mostRuns?: number | undefined;
   /** @deprecated Use `isAlone` for `final`. */
   silence?: 'again' | 'open' | 'final' | undefined;
+  /** @deprecated Use `stopAt`. */
+  untilFirstFailure?: boolean | undefined;
+  /** @deprecated Use `tracesReplays`. */
+  hasPlannedEnd?: boolean | undefined;
 }
 
-function currentJob({ silence, replays, ...job }: Job): CurrentJob {
+export interface SupervisorOptions extends supervisor.SupervisorOptions {
+  /** @deprecated Use `workers`. */
+  readonly lanes?: number;
+}
+
+function currentJob({ silence, replays, untilFirstFailure, ...job }: Job): CurrentJob {
   const current = Object.entries(replays ?? {}).map(([id, list]) => [
     id,
     list.map((replay) => renamed<Replay>(replay, { untilWrong: 'stopAtViolation' })),
   ]);
   return {
-    ...renamed<CurrentJob>(job, { mostRuns: 'maxRuns' }),
+    ...renamed<CurrentJob>(job, { mostRuns: 'maxRuns', hasPlannedEnd: 'tracesReplays' }),
+    ...(untilFirstFailure && {
+      stopAt: { ...Object.fromEntries(job.ids.map((id) => [id, 'failure'])), ...job.stopAt },
+    }),
     ...(silence === 'final' && { isAlone: true }),
     ...(replays && { replays: Object.fromEntries(current) }),
   };
 }
 
-function withOldFailure(outcome: Outcome): Outcome {
+function withOldFailure({ trace, ...rest }: Outcome, hasPlannedEnd = false): Outcome {
+  const planned = {
+    kind: 'property',
+    message: 'The run ends here: as planned',
+    frames: [],
+    counterexample: [],
+  } as const;
+  const outcome: Outcome =
+    trace && hasPlannedEnd
+      ? { ...rest, verdict: 'fail', failure: { ...planned, run: { steps: trace.length, trace } } }
+      : { ...rest, ...(trace && { trace }) };
   if (outcome.failure === undefined) return outcome;
   const failure = withAliases(outcome.failure, { story: 'counterexample' });
   failure.run &&= withAliases(failure.run, { wrong: 'firstViolation', originalWrong: 'originalViolation' });
   return { ...outcome, failure };
 }
 
-/** Runs the checks of `job` in judge processes. See {@link supervisor.supervise}. */
-export async function supervise(
-  job: Job,
-  options: supervisor.SupervisorOptions,
-): Promise<supervisor.Judgement> {
-  const judgement = await supervisor.supervise(currentJob(job), options);
-  return { ...judgement, outcomes: judgement.outcomes.map(withOldFailure) };
+/** @deprecated Use `runChecks`. */
+export async function supervise(job: Job, options: SupervisorOptions): Promise<supervisor.Judgement> {
+  const judgement = await supervisor.runChecks(currentJob(job), renamed(options, { lanes: 'workers' }));
+  return { ...judgement, outcomes: judgement.outcomes.map((one) => withOldFailure(one, job.hasPlannedEnd)) };
 }
 
-/** See {@link supervisor.superviseAlone}. */
-export const superviseAlone: typeof supervisor.superviseAlone = (job, ...rest) =>
-  supervisor.superviseAlone(currentJob(job), ...rest);
+/** @deprecated Use `runChecks` with `isSeparate`, and a job with `isAlone`. */
+export function superviseAlone(job: Job, options: SupervisorOptions): Promise<supervisor.Judgement> {
+  return supervise({ ...job, isAlone: true }, { ...options, isSeparate: true });
+}
 
 /** Bundles the student's files. `promises: true` is the deprecated form of `mode: 'promises'`. */
 export function bundleSubmission(

@@ -12,7 +12,7 @@ import { Scope } from '../sockets/scope.ts';
 import type { Program } from '../sockets/student-process.ts';
 import { isMachineBusy } from '../system/machine-load.ts';
 import type { Job, JudgeRecord, Outcome } from './records.ts';
-import { type Task, tasksOf } from './tasks.ts';
+import { isSettled, type Task, tasksOf } from './tasks.ts';
 
 /** Checks mostly wait, so several run concurrently. */
 const MAX_CONCURRENT = 4;
@@ -50,11 +50,12 @@ export async function judgeProcesses(
   isBusy = isMachineBusy,
 ): Promise<void> {
   const pool: RunnerProcess[] = [];
-  const isTimeoutFinal = job.isAlone === true || job.untilFirstFailure === true;
   let hangingCount = 0;
   const judge = async (task: Task): Promise<Outcome> => {
     const body = bodies.get(task.check);
     if (body === undefined) throw new Error(`there is no check ${task.check}`);
+    // A seeded bug that times out is caught.
+    const isTimeoutFinal = job.isAlone === true || job.stopAt?.[task.id] !== undefined;
     const isRepeatable = !isTimeoutFinal && hangingCount < MAX_HANGING;
     const limitMs = job.limitMs * (isRepeatable ? FIRST_LIMIT : 1);
     let { outcome, timedOut, hasUsedProcess } = await judgeTask(task, body, job, program, limitMs, pool);
@@ -74,7 +75,7 @@ export async function judgeProcesses(
       write({ type: 'start', id: task.id });
       const outcome = await judge(task);
       write({ type: 'end', outcome });
-      if (job.untilFirstFailure === true && outcome.verdict !== 'pass') break;
+      if (isSettled(outcome, job)) break;
     }
   };
   const groups = groupTasks(job, bodies);
@@ -86,10 +87,10 @@ export async function judgeProcesses(
   await Promise.all(pool.map((process) => process.kill()));
 }
 
-/** With `untilFirstFailure`, the checks of each submission must run one after the other. */
+/** With `stopAt`, the checks of each submission must run one after the other. */
 function groupTasks(job: Job, bodies: ReadonlyMap<string, unknown>): (readonly Task[])[] {
   const tasks = tasksOf(job).filter(({ check }) => bodies.has(check));
-  if (job.untilFirstFailure !== true) return tasks.map((task) => [task]);
+  if (tasks.every(({ id }) => job.stopAt?.[id] === undefined)) return tasks.map((task) => [task]);
   return [...new Set(tasks.map(({ name }) => name))].map((name) =>
     tasks.filter((task) => task.name === name),
   );
@@ -97,7 +98,7 @@ function groupTasks(job: Job, bodies: ReadonlyMap<string, unknown>): (readonly T
 
 type TaskOptions = Pick<
   Job,
-  'exports' | 'launcher' | 'seeds' | 'seedsOf' | 'replays' | 'maxRuns' | 'untilFirstFailure'
+  'exports' | 'launcher' | 'seeds' | 'seedsOf' | 'replays' | 'maxRuns' | 'skipsExplaining'
 >;
 
 /** Runs one check. `limitMs` is the limit of each wait. Processes are new unless there is a `pool`. Never throws. */
@@ -168,11 +169,10 @@ async function runProperty(
   runner: ProcessRunner,
   body: Property<unknown>,
   seed: number,
-  { maxRuns, untilFirstFailure }: TaskOptions,
+  { maxRuns, skipsExplaining }: TaskOptions,
   onRun: () => void,
 ): Promise<void> {
-  // An audit needs no counterexample.
-  let shrinksLeft = untilFirstFailure === true ? 0 : MAX_SHRINKS;
+  let shrinksLeft = skipsExplaining === true ? 0 : MAX_SHRINKS;
   let smallest: ProcessRunFailed | undefined;
   const holds = fc.asyncProperty(fc.tuple(...body.arbitraries), async (values) => {
     if (smallest === undefined) onRun();

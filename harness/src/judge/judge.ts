@@ -11,14 +11,13 @@ import { describeFailure } from '../run/describe-error.ts';
 import type { Failure } from '../run/failure.ts';
 import { RunFailed, Subject } from '../run/subject.ts';
 import { RECORD_FD, writeRecord } from '../system/json-lines.ts';
-import { hasFinding } from './findings.ts';
-import { withPlannedEnd } from './planned-end.ts';
 import { withPrints } from './record-prints.ts';
 import type { Job, JudgeRecord, Outcome } from './records.ts';
 import { runBody } from './run-body.ts';
 import { Inconclusive } from './run-exploration.ts';
 import type { Usage } from './runs.ts';
-import { type Task, taskOf } from './tasks.ts';
+import { isSettled, type Task, taskOf } from './tasks.ts';
+import { traceRun } from './trace-run.ts';
 
 /** V8 keeps 10 frames by default, and each level of a rejected message has 5 frames of the harness. */
 const STACK_FRAMES = 50;
@@ -97,9 +96,7 @@ async function judgeChecks(
       subject instanceof Subject
         ? await withPrints(await runCheck(task, body, job, subject), body, subject, job)
         : { id, verdict: 'fail', runs: 0, ms: 0, output: '', failure: subject };
-    const finding = job.stopAt?.[id];
-    if (finding !== undefined && hasFinding(outcome, finding)) stopped.add(name);
-    if (job.untilFirstFailure === true && outcome.verdict !== 'pass') stopped.add(name);
+    if (isSettled(outcome, job)) stopped.add(name);
     // Callbacks that the body left behind run now, before its verdict is written.
     await new Promise((resolve) => setImmediate(resolve));
     markIdle();
@@ -129,7 +126,7 @@ async function runCheck(
   const startedAt = performance.now();
   const usage: Usage = { runs: 0, steps: 0, worlds: 0 };
   const end = (
-    outcome: Pick<Outcome, 'verdict' | 'failure' | 'cause' | 'reason' | 'note' | 'wrongSteps'>,
+    outcome: Pick<Outcome, 'verdict' | 'failure' | 'cause' | 'reason' | 'note' | 'wrongSteps' | 'trace'>,
   ): Outcome => {
     const { text, printed, isTruncated } = subject.console.take();
     return {
@@ -145,26 +142,16 @@ async function runCheck(
     };
   };
   try {
-    const wrongSteps = await runBody(
-      job.hasPlannedEnd === true ? withPlannedEnd(body) : body,
-      subject,
-      {
-        seeds: job.seedsOf?.[check] ?? job.seeds,
-        replays: job.replays?.[check],
-        maxRuns: job.maxRuns,
-        deep: job.deep,
-        plainSchedules: job.plainSchedules,
-        defersShrinking: job.defersShrinking,
-        skipsExplaining: job.skipsExplaining,
-        remembersLoops: job.remembersLoops,
-      },
-      usage,
-    );
+    const [seeds, replays] = [job.seedsOf?.[check] ?? job.seeds, job.replays?.[check]];
+    const wrongSteps = await runBody(body, subject, { ...job, seeds, replays }, usage);
+    const traced = job.tracesReplays === true ? replays?.at(-1) : undefined;
+    const trace = traced && (await traceRun(body, subject, traced));
     const { note } = usage;
     return end({
       verdict: 'pass',
       ...(note === undefined ? {} : { note }),
       ...(wrongSteps.length > 0 && { wrongSteps }),
+      ...(trace && { trace }),
     });
   } catch (error) {
     const seed = usage.seed === undefined ? {} : { seed: usage.seed };

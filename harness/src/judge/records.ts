@@ -2,40 +2,39 @@ import * as z from 'zod';
 import { Mode } from '../checks/manifest.ts';
 import { Diagnosis, DiagnosisRequest } from '../diagnose/records.ts';
 import { Failure, Replay } from '../run/failure.ts';
+import { Trace } from '../sim/trace.ts';
 import { StallSchema } from '../sockets/reply-schema.ts';
 
 /** What a check can find, from mild to severe: a wrong step, a failure, or a broken safety guarantee. */
 const Finding = z.enum(['wrong-step', 'failure', 'unsafe']);
 export type Finding = z.infer<typeof Finding>;
 
-/** The input of a judge process. */
-export const Job = z.object({
+/** The code that a judge process loads, and its limits. */
+const Code = z.object({
   /** The bundled submission, an expression that evaluates to its factory. */
   submission: z.string(),
   /** More submissions by name, for an audit: the id `name/check` runs a check on one of them. */
   others: z.record(z.string(), z.string()).optional(),
-  /** Skip the remaining checks of one of the other submissions after its first failure. */
-  untilFirstFailure: z.boolean().optional(),
-  /** By id: skip them after this finding, or a worse one. Checks with processes all run. */
-  stopAt: z.record(z.string(), Finding).optional(),
-  /** Ignore bounds that only keep explorations short, and give adversaries more runs. */
-  deep: z.boolean().optional(),
-  /** Replace each adversary by faults that are drawn before the run, to compare the two. */
-  plainSchedules: z.boolean().optional(),
-  /** Fail a simulated run after its last step, to record it as an example. */
-  hasPlannedEnd: z.boolean().optional(),
-  /** Report failures as they were found, without shrinking or a trace. */
-  skipsExplaining: z.boolean().optional(),
-  /** Remove no faults and messages from simulated runs. Unlike `skipsExplaining`, this keeps all that points depend on. */
-  defersShrinking: z.boolean().optional(),
-  /** Repeat runs for an output with the prints of nodes: those of failures, or of all checks. */
-  prints: z.enum(['failures', 'all']).optional(),
-  /** The maximum number of runs of a property for each seed. */
-  maxRuns: z.int().positive().optional(),
   /** Maps each export that checks use to the student file that should have it. */
   exports: z.record(z.string(), z.string()),
   /** The bundled check files, in CommonJS. */
   checks: z.array(z.object({ name: z.string(), code: z.string() })),
+  /** All checks of a job have the same mode. */
+  mode: Mode,
+  /** Limit on the processor time of a handler in ms. For processes: limit of each wait. */
+  limitMs: z.number(),
+  /** Lock the realm. False only for debugging, where the result does not count. */
+  locked: z.boolean(),
+  /** The command line before `node …` that starts a student's process in a jail. */
+  launcher: z.array(z.string()).readonly().optional(),
+  /** Find the line at which a run uses up the memory. `heapMiB` is the memory limit. */
+  locate: z.object({ heapMiB: z.number() }).optional(),
+  /** Nothing else runs on the machine, so a timeout in a check with processes is a failure. */
+  isAlone: z.boolean().optional(),
+});
+
+/** Which runs it makes. */
+const Plan = z.object({
   /** The checks to run, in this order. */
   ids: z.array(z.string()),
   /** Properties are run with each seed, until one fails. */
@@ -44,23 +43,35 @@ export const Job = z.object({
   seedsOf: z.record(z.string(), z.array(z.int()).min(1)).optional(),
   /** Runs to repeat instead of random ones, by check id. */
   replays: z.record(z.string(), z.array(Replay)).optional(),
-  /** Limit on the processor time of a handler in ms. For processes: limit of each wait. */
-  limitMs: z.number(),
-  /** Stop a loop early if it was endless in an earlier check. This is faster, but wrong if the same loop is only long in the later check. */
-  remembersLoops: z.boolean().optional(),
-  /** Lock the realm. False only for debugging, where the result does not count. */
-  locked: z.boolean(),
-  /** All checks of a job have the same mode. */
-  mode: Mode,
-  /** The command line before `node …` that starts a student's process in a jail. */
-  launcher: z.array(z.string()).readonly().optional(),
-  /** Find the line at which a run uses up the memory. `heapMiB` is the memory limit. */
-  locate: z.object({ heapMiB: z.number() }).optional(),
-  /** Nothing else runs on the machine, so a timeout in a check with processes is a failure. */
-  isAlone: z.boolean().optional(),
+  /** By id: skip the remaining checks of the same submission after this finding, or a worse one. */
+  stopAt: z.record(z.string(), Finding).optional(),
   /** Search for the cause of a failure, instead of running `ids`. */
   diagnose: DiagnosisRequest.optional(),
 });
+
+/** How hard it searches, and how much it reports. */
+const Effort = z.object({
+  /** Ignore bounds that only keep explorations short, and give adversaries more runs. */
+  deep: z.boolean().optional(),
+  /** The maximum number of runs of a property for each seed. */
+  maxRuns: z.int().positive().optional(),
+  /** Replace each adversary by faults that are drawn before the run, to compare the two. */
+  plainSchedules: z.boolean().optional(),
+  /** Stop a loop early if it was endless in an earlier check. This is faster, but wrong if the same loop is only long in the later check. */
+  remembersLoops: z.boolean().optional(),
+  /** Report failures as they were found, without shrinking or a trace. */
+  skipsExplaining: z.boolean().optional(),
+  /** Remove no faults and messages from simulated runs. Unlike `skipsExplaining`, this keeps all that points depend on. */
+  defersShrinking: z.boolean().optional(),
+  /** Repeat runs for an output with the prints of nodes: those of failures, or of all checks. */
+  prints: z.enum(['failures', 'all']).optional(),
+  /** Also report the trace of a run in `replays` that passes. */
+  tracesReplays: z.boolean().optional(),
+});
+export type Effort = z.infer<typeof Effort>;
+
+/** The input of a judge process. */
+export const Job = z.object({ ...Code.shape, ...Plan.shape, ...Effort.shape });
 export type Job = z.infer<typeof Job>;
 
 /** What a check used. These numbers are the same on every machine. */
@@ -110,6 +121,8 @@ export const Outcome = z.object({
   /** Why the check is inconclusive. `reason` is a sentence for people. */
   cause: InconclusiveCause.optional(),
   reason: z.string().optional(),
+  /** With `tracesReplays`: the last run of a check that passed. */
+  trace: Trace.optional(),
   /** What an exploration searched. */
   note: z.string().optional(),
 });

@@ -8,6 +8,7 @@ import { RunFailed, type Subject } from '../run/subject.ts';
 import { withoutAdversary } from '../sim/random-adversaries.ts';
 import { hasAdversary, isSchedule } from '../sim/shrink.ts';
 import { addTrace, explainFailure } from './explain-failure.ts';
+import type { Effort } from './records.ts';
 import { findHarm } from './run-adversary.ts';
 import { runExploration } from './run-exploration.ts';
 import { Runs, type Usage } from './runs.ts';
@@ -17,23 +18,11 @@ import { shrinkValues } from './shrink-values.ts';
 /** With `deep`, an adversary gets so many times more runs. */
 const DEEP_EFFORT = 10;
 
-export interface BodyOptions {
+export interface BodyOptions extends Effort {
   /** A property is run with each seed, until one fails. */
   readonly seeds: readonly number[];
-  /** Ignore bounds that only keep explorations short, and give adversaries more runs. */
-  readonly deep?: boolean | undefined;
-  /** The maximum number of runs of a property for each seed. */
-  readonly maxRuns?: number | undefined;
   /** Runs to repeat instead of random ones. */
   readonly replays?: readonly Replay[] | undefined;
-  /** Stop a loop early if it was endless in an earlier check. */
-  readonly remembersLoops?: boolean | undefined;
-  /** Replace each adversary by faults that are drawn before the run. */
-  readonly plainSchedules?: boolean | undefined;
-  /** Remove no faults and messages from simulated runs. */
-  readonly defersShrinking?: boolean | undefined;
-  /** Report failures as they were found, without shrinking or a trace. */
-  readonly skipsExplaining?: boolean | undefined;
 }
 
 /**

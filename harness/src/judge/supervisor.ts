@@ -1,12 +1,7 @@
 import { NotExamined } from '../load/problem.ts';
 import { formatSilence } from '../system/machine-load.ts';
 import { CheckQueue, MAX_BREAKDOWNS } from './check-queue.ts';
-import {
-  type JudgeProcessOptions,
-  type JudgeProcessResult,
-  runJudgeProcess,
-  type StoppedCheck,
-} from './judge-process.ts';
+import { type JudgeProcessOptions, runJudgeProcess, type StoppedCheck } from './judge-process.ts';
 import type { InconclusiveCause, Job, Outcome } from './records.ts';
 
 export interface Judgement {
@@ -25,8 +20,12 @@ export interface SupervisorOptions extends JudgeProcessOptions {
    * (the default) keeps the waiting time short. With `none` they are inconclusive, and the caller repeats them.
    */
   readonly confirm?: 'some' | 'all' | 'none';
+  /** Given the outcomes so far: the checks that must not stay interrupted or skipped, whatever `confirm` says. */
+  readonly needed?: (outcomes: readonly Outcome[]) => readonly string[];
+  /** Give each check its own judge process from the start. Checks with real processes mostly wait, so they share a first one. */
+  readonly isSeparate?: boolean;
   /** The number of judge processes at a time. Checks with real processes always share one. */
-  readonly lanes?: number;
+  readonly workers?: number;
 }
 
 /** With `some`, only this many checks are repeated that are stopped again. */
@@ -37,136 +36,142 @@ const MAX_STOPPED_AGAIN = 3;
  * rest. Only the records of a judge count, not its output or exit code, and wall-clock time never makes a check fail. Throws
  * `NotExamined` if no judge starts.
  */
-export async function supervise(job: Job, options: SupervisorOptions): Promise<Judgement> {
-  const confirmed = options.confirm ?? 'some';
-  const outcomes = new Map<string, Outcome>();
-  const stoppedChecks: StoppedCheck[] = [];
-  let declared: readonly string[] | undefined;
-  let breakdown: JudgeProcessResult['breakdown'];
-  let starts = 0;
-  const queue = new CheckQueue(job.ids);
-  const lanes = job.mode === 'processes' || job.others !== undefined ? 1 : (options.lanes ?? 1);
-  // Breakdowns outside of checks, for which no check is to blame.
-  let failedStarts = 0;
-  // Two processes take checks from opposite ends. Neighbors use the same code, which each process has to compile.
-  const runLane = async (from: 'start' | 'end') => {
-    while (!queue.isEmpty && failedStarts < MAX_BREAKDOWNS) {
-      starts++;
-      const taken: string[] = [];
-      const take = () => {
-        const id = queue.take(from);
-        if (id !== undefined) taken.push(id);
-        return id;
-      };
-      // A single process gets all checks at once.
-      for (let count = lanes === 1 ? job.ids.length : 1; count > 0 && take() !== undefined; count--);
-      const result = await runJudgeProcess({ ...job, ids: [...taken] }, options, options.guardMs, take);
-      declared ??= result.declared;
-      for (const outcome of result.outcomes) outcomes.set(outcome.id, outcome);
-      stoppedChecks.push(...result.stoppedChecks);
-      if (result.breakdown === undefined) continue;
-      breakdown = result.breakdown;
-      const [interrupted] = result.stoppedChecks;
-      if (interrupted === undefined) failedStarts++;
-      else queue.breakDown(interrupted.outcome.id);
-      const known = new Set([...outcomes.keys(), ...stoppedChecks.map(({ outcome }) => outcome.id)]);
-      queue.putBack(taken.filter((id) => !known.has(id)));
-    }
-  };
-  await Promise.all(Array.from({ length: lanes }, (_, lane) => runLane(lane % 2 === 0 ? 'start' : 'end')));
-  if (declared === undefined && job.ids.length > 0)
-    throw new NotExamined(`The judge did not start: ${breakdown?.message ?? 'it wrote nothing'}.`);
-  for (const id of outcomes.keys()) if (queue.isSkipped(id)) outcomes.delete(id);
-  const confirmable = queue.inOrder(stoppedChecks, ({ outcome }) => outcome.id);
+export async function runChecks(job: Job, options: SupervisorOptions): Promise<Judgement> {
+  const supervisor = new Supervisor(job, options);
+  if (options.isSeparate !== true) await supervisor.runTogether();
+  else if (job.mode === 'processes' && job.ids.length > 1) await supervisor.run(job, options);
+  await supervisor.runRestAlone();
+  return supervisor.judgement;
+}
 
-  let stoppedAgain = 0;
-  for (const stopped of confirmable) {
-    // Processor time doesn't depend on other checks or programs.
-    const isCertain = stopped.cause === 'loop';
-    let outcome = isCertain ? stopped.outcome : unconfirmed(stopped);
-    if (!isCertain && (confirmed === 'all' || (confirmed === 'some' && stoppedAgain < MAX_STOPPED_AGAIN))) {
-      starts++;
-      outcome = (await runAlone(outcome.id, job, options)).outcome ?? outcome;
+class Supervisor {
+  readonly #job: Job;
+  readonly #options: SupervisorOptions;
+  readonly #outcomes = new Map<string, Outcome>();
+  /** Checks that were stopped, and whose end hasn't been reported yet. */
+  readonly #stopped = new Set<string>();
+  #declared: readonly string[] | undefined;
+  #starts = 0;
+
+  constructor(job: Job, options: SupervisorOptions) {
+    this.#job = job;
+    this.#options = options;
+  }
+
+  get judgement(): Judgement {
+    const outcomes = this.#job.ids.flatMap((id) => this.#outcomes.get(id) ?? []);
+    return { outcomes, declared: this.#declared ?? [], starts: this.#starts };
+  }
+
+  /** Runs one judge process, and keeps its outcomes. */
+  async run(
+    job: Job,
+    options: SupervisorOptions,
+    nextId?: () => string | undefined,
+  ): ReturnType<typeof runJudgeProcess> {
+    this.#starts++;
+    const result = await runJudgeProcess(job, options, options.guardMs, nextId);
+    this.#declared ??= result.declared;
+    for (const outcome of result.outcomes) this.#outcomes.set(outcome.id, outcome);
+    return result;
+  }
+
+  /** Runs the checks in shared processes, and replaces those that break down. */
+  async runTogether(): Promise<void> {
+    const job = this.#job;
+    const queue = new CheckQueue(job.ids);
+    const workers = job.mode === 'processes' || job.others !== undefined ? 1 : (this.#options.workers ?? 1);
+    const stoppedChecks: StoppedCheck[] = [];
+    let problem = 'it wrote nothing';
+    // Breakdowns outside of checks, for which no check is to blame.
+    let failedStarts = 0;
+    // Two processes take checks from opposite ends. Neighbors use the same code, which each process has to compile.
+    const work = async (from: 'start' | 'end') => {
+      while (!queue.isEmpty && failedStarts < MAX_BREAKDOWNS) {
+        const taken: string[] = [];
+        const take = () => {
+          const id = queue.take(from);
+          if (id !== undefined) taken.push(id);
+          return id;
+        };
+        // A single process gets all checks at once.
+        for (let count = workers === 1 ? job.ids.length : 1; count > 0 && take() !== undefined; count--);
+        const result = await this.run({ ...job, ids: [...taken] }, this.#options, take);
+        if (result.breakdown === undefined) continue;
+        problem = result.breakdown.message;
+        stoppedChecks.push(...result.stoppedChecks);
+        const interrupted = result.stoppedChecks.map(({ outcome }) => outcome.id);
+        if (interrupted[0] === undefined) failedStarts++;
+        else queue.breakDown(interrupted[0]);
+        queue.putBack(taken.filter((id) => !this.#outcomes.has(id) && !interrupted.includes(id)));
+      }
+    };
+    await Promise.all(Array.from({ length: workers }, (_, i) => work(i % 2 === 0 ? 'start' : 'end')));
+    if (this.#declared === undefined && job.ids.length > 0)
+      throw new NotExamined(`The judge did not start: ${problem}.`);
+
+    for (const { outcome, cause } of queue.inOrder(stoppedChecks, ({ outcome }) => outcome.id)) {
+      const reason = `${outcome.failure.message}; it was not run again`;
+      // Processor time doesn't depend on other checks or programs.
+      this.#outcomes.set(
+        outcome.id,
+        cause === 'loop' ? outcome : inconclusive(outcome, 'unconfirmed', reason),
+      );
+      this.#stopped.add(outcome.id);
+    }
+    for (const id of job.ids) {
+      if (this.#declared?.includes(id) && (queue.isSkipped(id) || !this.#outcomes.has(id)))
+        this.#outcomes.set(id, notRun(id, `earlier checks stopped the judge ${MAX_BREAKDOWNS} times`));
+    }
+  }
+
+  /** Runs checks that have no verdict yet one after the other, each at most once, as far as the options ask for it. */
+  async runRestAlone(): Promise<void> {
+    const { confirm = 'some', needed, isSeparate, onProgress } = this.#options;
+    const tried = new Set<string>();
+    let stoppedAgain = 0;
+    const causeOf = (id: string) => this.#outcomes.get(id)?.cause;
+    const next = (): string | undefined => {
+      const confirms = confirm === 'all' || (confirm === 'some' && stoppedAgain < MAX_STOPPED_AGAIN);
+      return [
+        ...this.#job.ids.filter((id) =>
+          isSeparate ? !this.#outcomes.has(id) : confirms && causeOf(id) === 'unconfirmed',
+        ),
+        ...(needed?.(this.judgement.outcomes) ?? []).filter(
+          (id) => causeOf(id) === 'unconfirmed' || causeOf(id) === 'not-run',
+        ),
+      ].find((id) => !tried.has(id));
+    };
+    for (let id = next(); id !== undefined; id = next()) {
+      tried.add(id);
+      if (!this.#stopped.has(id)) onProgress?.({ type: 'start', id });
+      const outcome = await this.#runAlone(id);
+      if (outcome === undefined) continue;
       if (outcome.verdict === 'inconclusive' || outcome.failure?.cause !== undefined) stoppedAgain++;
+      this.#outcomes.set(id, outcome);
+      this.#stopped.delete(id);
+      onProgress?.({ type: 'end', outcome });
     }
-    outcomes.set(outcome.id, outcome);
-    options.onProgress?.({ type: 'end', outcome });
+    for (const outcome of this.judgement.outcomes)
+      if (this.#stopped.has(outcome.id)) onProgress?.({ type: 'end', outcome });
   }
 
-  for (const id of job.ids) {
-    if (outcomes.has(id) || !declared?.includes(id)) continue;
-    const reason = `not run: earlier checks stopped the judge ${MAX_BREAKDOWNS} times`;
-    outcomes.set(id, inconclusive(nothingOf(id), 'not-run', reason));
+  /** Runs one check in its own judge process, which finds the line that uses up the memory. Undefined if no file declares it. */
+  async #runAlone(id: string): Promise<Outcome | undefined> {
+    const { onProgress: _, ...options } = this.#options;
+    const alone: Job = { ...this.#job, ids: [id], locate: { heapMiB: options.heapMiB } };
+    const { outcomes, stoppedChecks, breakdown } = await this.run(alone, options);
+    const [stopped] = stoppedChecks;
+    if (stopped === undefined) return outcomes[0] ?? (breakdown && notRun(id, breakdown.message));
+    if (stopped.cause !== 'silence') return stopped.outcome;
+    return inconclusive(stopped.outcome, 'busy', formatSilence(options.guardMs));
   }
-  return {
-    outcomes: job.ids.flatMap((id) => outcomes.get(id) ?? []),
-    declared: declared ?? [],
-    starts,
-  };
 }
 
-/**
- * Runs each check of `job` in its own judge process, one after the other, while nothing else runs on the machine. A check that hangs now
- * has failed. Checks with processes mostly wait, so they share a first judge process.
- */
-export async function superviseAlone(job: Job, options: SupervisorOptions): Promise<Judgement> {
-  const whole: Job = { ...job, isAlone: true };
-  const outcomes = new Map<string, Outcome>();
-  let declared: readonly string[] = [];
-  let starts = 0;
-  if (job.mode === 'processes' && job.ids.length > 1) {
-    starts++;
-    const shared = await runJudgeProcess(whole, options, options.guardMs);
-    declared = shared.declared ?? [];
-    for (const outcome of shared.outcomes) outcomes.set(outcome.id, outcome);
-  }
-  for (const id of job.ids) {
-    if (outcomes.has(id)) continue;
-    options.onProgress?.({ type: 'start', id });
-    starts++;
-    const result = await runAlone(id, whole, options);
-    if (declared.length === 0) declared = result.declared;
-    if (result.outcome === undefined) continue;
-    outcomes.set(id, result.outcome);
-    options.onProgress?.({ type: 'end', outcome: result.outcome });
-  }
-  return {
-    outcomes: job.ids.flatMap((id) => outcomes.get(id) ?? []),
-    declared,
-    starts,
-  };
-}
-
-/** Runs one check in its own judge process, which finds the line that uses up the memory. */
-async function runAlone(
-  id: string,
-  job: Job,
-  { onProgress: _, ...options }: SupervisorOptions,
-): Promise<{ readonly outcome?: Outcome; readonly declared: readonly string[] }> {
-  const alone: Job = { ...job, ids: [id], locate: { heapMiB: options.heapMiB } };
-  const result = await runJudgeProcess(alone, options, options.guardMs);
-  const { declared = [], breakdown } = result;
-  const [outcome] = result.outcomes;
-  if (outcome !== undefined) return { outcome, declared };
-  const [again] = result.stoppedChecks;
-  if (again === undefined) {
-    // No file declares the check, or the judge broke down before it.
-    if (breakdown === undefined) return { declared };
-    const reason = `not run: ${breakdown.message}`;
-    return { outcome: inconclusive(nothingOf(id), 'not-run', reason), declared };
-  }
-  if (again.cause !== 'silence') return { outcome: again.outcome, declared };
-  return { outcome: inconclusive(again.outcome, 'busy', formatSilence(options.guardMs)), declared };
-}
-
-function nothingOf(id: string): Omit<Outcome, 'verdict'> {
-  return { id, runs: 0, ms: 0, output: '' };
+function notRun(id: string, why: string): Outcome {
+  return inconclusive({ id, runs: 0, ms: 0, output: '' }, 'not-run', `not run: ${why}`);
 }
 
 function inconclusive(outcome: Omit<Outcome, 'verdict'>, cause: InconclusiveCause, reason: string): Outcome {
   return { ...outcome, verdict: 'inconclusive', cause, reason };
-}
-
-function unconfirmed({ outcome }: StoppedCheck): Outcome {
-  return inconclusive(outcome, 'unconfirmed', `${outcome.failure.message}; it was not run again`);
 }

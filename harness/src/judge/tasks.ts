@@ -1,4 +1,5 @@
-import type { Job } from './records.ts';
+import { hasFinding } from './findings.ts';
+import type { Job, Outcome } from './records.ts';
 
 /** One check to run on one submission. */
 export interface Task {
@@ -22,4 +23,10 @@ export function taskOf(id: string, { submission, others }: Job): Task | undefine
   const name = id.slice(0, at);
   const code = others[name];
   return code === undefined ? undefined : { id, check: id.slice(at + 1), name, code };
+}
+
+/** Whether the remaining checks of the submission are skipped after this outcome. */
+export function isSettled(outcome: Outcome, { stopAt }: Job): boolean {
+  const finding = stopAt?.[outcome.id];
+  return finding !== undefined && hasFinding(outcome, finding);
 }

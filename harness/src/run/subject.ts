@@ -7,6 +7,7 @@ import { LinearizabilityUnknown } from '../linearizability/history-report.ts';
 import type { Exports, Factory } from '../load/realm.ts';
 import { knownLoopCount, takeEndlessLoop } from '../node/counter.ts';
 import { markProgress } from '../node/progress.ts';
+import type { RunReport } from '../sim/run-report.ts';
 import { CapturedConsole } from './captured-console.ts';
 import { describeFailure } from './describe-error.ts';
 import { runPromises, runSync } from './execute.ts';
@@ -29,6 +30,10 @@ export class RunFailed extends Error {
 /** What a run does with the exports of a submission. */
 export type SubjectBody = (student: unknown) => void | Promise<void>;
 
+interface PassedRun extends RunSummary {
+  readonly report: () => RunReport | undefined;
+}
+
 const TRIAL: RunOptions = { ...PLAIN, isTrial: true };
 
 /** A loaded submission. Each run gets a new instance of its modules, so no run can influence another. */
@@ -50,7 +55,7 @@ export class Subject {
   }
 
   /** Loads the submission and calls `body` with its exports. Throws `RunFailed`. */
-  async run(body: SubjectBody, options: RunOptions = PLAIN): Promise<RunSummary> {
+  async run(body: SubjectBody, options: RunOptions = PLAIN): Promise<PassedRun> {
     const log = new CallLog(options.isTrial !== true);
     const knownBefore = knownLoopCount();
     const failure = await this.#execute(body, log, options);
@@ -62,7 +67,7 @@ export class Subject {
     if (failure?.undecided === true) throw new LinearizabilityUnknown(failure.message);
     const { summary } = log;
     if (failure !== undefined) throw new RunFailed(failure, summary.steps, summary.leads);
-    return summary;
+    return { ...summary, report: () => log.report({}) };
   }
 
   /** Runs bodies until one fails, and returns those that passed. Repeat the failed one with `run`, for its failure. */

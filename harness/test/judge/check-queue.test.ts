@@ -5,15 +5,15 @@ import { CheckQueue, MAX_BREAKDOWNS } from '../../src/judge/check-queue.ts';
 const ids = Array.from({ length: 12 }, (_, i) => `check-${i}`);
 
 /**
- * Runs all checks in lanes, which take them from either end. `pick` chooses the lane whose check ends next. Returns the checks that ran and
+ * Runs all checks in workers, which take them from either end. `pick` chooses the worker whose check ends next. Returns the checks that ran and
  * count.
  */
-function runAll(broken: ReadonlySet<string>, lanes: number, pick: (count: number) => number) {
+function runAll(broken: ReadonlySet<string>, workers: number, pick: (count: number) => number) {
   const queue = new CheckQueue(ids);
   const ended = new Set<string>();
   const running: string[] = [];
   for (;;) {
-    while (running.length < lanes) {
+    while (running.length < workers) {
       const id = queue.take(pick(2) === 0 ? 'start' : 'end');
       if (id === undefined) break;
       running.push(id);
@@ -30,10 +30,10 @@ describe('a queue of checks', () => {
   it('skips the same checks after breakdowns, whatever the speed of each judge process', () => {
     const speeds = fc.infiniteStream(fc.nat());
     fc.assert(
-      fc.property(fc.subarray(ids), fc.integer({ min: 1, max: 4 }), speeds, (broken, lanes, speed) => {
+      fc.property(fc.subarray(ids), fc.integer({ min: 1, max: 4 }), speeds, (broken, workers, speed) => {
         const end = ids.indexOf(broken[MAX_BREAKDOWNS - 1] ?? ids.at(-1) ?? '') + 1;
         const pick = (count: number) => speed.next().value % Math.max(1, count);
-        expect(runAll(new Set(broken), lanes, pick)).toEqual(ids.slice(0, end));
+        expect(runAll(new Set(broken), workers, pick)).toEqual(ids.slice(0, end));
       }),
     );
   });

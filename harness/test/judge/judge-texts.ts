@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { build } from 'esbuild';
 import { execa } from 'execa';
 import type { Job, Outcome } from '../../src/judge/records.ts';
-import { type Judgement, type SupervisorOptions, supervise } from '../../src/judge/supervisor.ts';
+import { type Judgement, runChecks, type SupervisorOptions } from '../../src/judge/supervisor.ts';
 import { bundleSubmission } from '../../src/load/bundle.ts';
 import { builtFile } from '../../src/load/source/installation.ts';
 import { type Place, SourceMap } from '../../src/load/source-map.ts';
@@ -23,7 +23,7 @@ export interface Judged extends Judgement {
 interface Options {
   readonly job?: Partial<Job>;
   readonly supervisor?: Partial<SupervisorOptions>;
-  readonly judge?: typeof supervise;
+  readonly judge?: typeof runChecks;
 }
 
 /** The line of `text` that ends with the comment `// here: name`. */
@@ -55,7 +55,7 @@ export async function judgeTexts(submission: string, checks: string, options: Op
   const folder = mkdtempSync(join(tmpdir(), 'judge-test-'));
   const program = join(folder, 'judge.cjs');
   symlinkSync(builtFile('judge.cjs'), program);
-  const judge = options.judge ?? supervise;
+  const judge = options.judge ?? runChecks;
   try {
     const judgement = await judge(
       {

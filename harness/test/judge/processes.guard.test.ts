@@ -4,8 +4,9 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build } from 'esbuild';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { superviseAlone } from '../../src/deprecated/runtime.ts';
 import type { Job } from '../../src/judge/records.ts';
-import { type Judgement, supervise, superviseAlone } from '../../src/judge/supervisor.ts';
+import { type Judgement, runChecks } from '../../src/judge/supervisor.ts';
 import { bundleSubmission } from '../../src/load/bundle.ts';
 import { builtFile } from '../../src/load/source/installation.ts';
 import { SourceMap } from '../../src/load/source-map.ts';
@@ -24,7 +25,7 @@ async function judge(
   checks: string,
   job: Partial<Job> = {},
   stop?: Stop,
-  { judgeWith = supervise, program = builtFile('judge.cjs') } = {},
+  { judgeWith = runChecks, program = builtFile('judge.cjs') } = {},
 ) {
   const exports = { serve: 'subject.ts' };
   const bundle = await bundleSubmission([{ path: 'subject.ts', text: submission }], exports, {

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { superviseAlone } from '../../src/judge/supervisor.ts';
+import { superviseAlone } from '../../src/deprecated/runtime.ts';
 import { bundleProblems } from '../../src/load/esbuild.ts';
 import { NotExamined } from '../../src/load/problem.ts';
 import { builtFile } from '../../src/load/source/installation.ts';
@@ -63,6 +63,17 @@ describe('an endless loop', () => {
     expect(judged.verdicts).toEqual({ copies: 'fail', matches: 'fail', fine: 'pass' });
     expect([judged.place('copies')?.line, judged.place('matches')?.line]).toEqual([7, 10]);
   });
+});
+
+it('runs skipped checks as long as the caller needs them', async () => {
+  const loops = ['a', 'b', 'c', 'd'].map((id) => check(id, 'new student.Subject().matches();'));
+  const others = ['e', 'f', 'g'].map((id) => check(id, ''));
+  const needed = (outcomes) => (outcomes.some(({ verdict }) => verdict === 'pass') ? [] : ['f', 'e']);
+  const { verdicts } = await judgeTexts(SUBJECT, checks(...loops, ...others), {
+    job: { limitMs: 300 },
+    supervisor: { needed },
+  });
+  expect(verdicts).toMatchObject({ d: 'fail', e: 'inconclusive', f: 'pass', g: 'inconclusive' });
 });
 
 describe('checks that run alone', () => {

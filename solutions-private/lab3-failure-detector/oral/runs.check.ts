@@ -20,10 +20,8 @@ function leaders(change: Change): Scenario {
   return run;
 }
 
-/** Ends a run with a failure, because only failures are reported with a trace. */
 function end(run: Scenario): void {
   run.runFor(ENDS_AT - run.time);
-  run.expectNow('The run ends here', () => 'as planned');
 }
 
 labTest<Lab3>(

@@ -48,10 +48,8 @@ function propose(run: Scenario, ...ids: readonly NodeId[]): void {
   for (const id of ids) run.request(100 + id, id, { type: 'propose', value: `v${id}` });
 }
 
-/** Only a failed run has a trace, so each run ends with a failure. */
 function end(run: Scenario): void {
   run.runFor(ENDS_AT - run.time);
-  run.expectNow('The run ends here', () => 'as planned');
 }
 
 labTest<Lab4>(

@@ -45,10 +45,8 @@ function replicas(whom: () => NodeId, change: Change): Scenario {
   return run;
 }
 
-/** Fails the run at its end, because only failed runs have a trace. */
 function end(run: Scenario): void {
   run.runFor(ENDS_AT - run.time);
-  run.expectNow('The run ends here', () => 'as planned');
 }
 
 function ask(run: Scenario, to: NodeId, clientId: number, transaction: ReturnType<typeof deposit>): void {

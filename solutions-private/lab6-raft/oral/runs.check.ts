@@ -8,7 +8,7 @@ interface Change {
   readonly crash?: { readonly node: NodeId; readonly afterSteps: number };
 }
 
-/** Node 0 times out first. Then `play` goes on, and the run fails at its end, because only failed runs have a trace. */
+/** Node 0 times out first. Then `play` goes on. */
 function scenario(id: string, play: (raft: Raft) => void): void {
   labTest<Lab6>(
     id,
@@ -26,7 +26,6 @@ function scenario(id: string, play: (raft: Raft) => void): void {
       run.runFor(80);
       play(raft);
       run.runFor(ENDS_AT - run.time);
-      run.expectNow('The run ends here', () => 'as planned');
     }),
   );
 }

@@ -9,13 +9,14 @@ import {
 } from 'harness/runtime';
 import { type ExpectedCheck, type Lab, modeOf } from '../../course/catalogue.ts';
 import { reportOutcome } from '../../judging/explain.ts';
+import { canLimit } from '../../judging/points/limit.ts';
 import { score } from '../../judging/points/score.ts';
 import { readReference } from '../lab/mutants.ts';
 import { placeOf } from '../lab/private-part.ts';
 import { type Caught, describeCatch } from './caught.ts';
 import { type Filter, type Implementation, implementations } from './implementations.ts';
 import { bundled, type Entry, judgeMany, type Outcomes } from './judge-many.ts';
-import { canLimit, decisiveFinding, isBugDesign, likeliestFirst } from './plan.ts';
+import { decisiveFinding, isBugDesign, likeliestFirst } from './plan.ts';
 import { keyOf, readRemembered } from './remembered.ts';
 
 /** An implementation with the results of the checks. */
@@ -50,7 +51,7 @@ export interface AuditOptions {
   /** Judge only these implementations, and the reference. */
   readonly includes?: Filter;
   /** The number of judge processes at a time. */
-  readonly lanes?: number | undefined;
+  readonly workers?: number | undefined;
 }
 
 type Planned = Entry & { readonly one: Implementation };
@@ -62,7 +63,7 @@ export async function audit(
   passAbove: number,
   options: AuditOptions = {},
 ): Promise<readonly Audited[]> {
-  const { includes = () => true, full = false, isQuick = false, lanes } = options;
+  const { includes = () => true, full = false, isQuick = false, workers } = options;
   const isPointsOnly = isQuick || options.isPointsOnly === true;
   const remembered = isQuick ? readRemembered(lab) : {};
   const mayStopEarly = ({ one }: Planned) => one.kind === 'mutant' || (isQuick && isBugDesign(one));
@@ -72,7 +73,7 @@ export async function audit(
   const planned: Planned[] = [];
   for (const one of all)
     planned.push({ one, bundles: await bundled(lab, placeOf(one), one.files), checks: lab.expected });
-  const judge = (entries: readonly Planned[], job: Partial<Job>) => judgeMany(lab, entries, job, lanes);
+  const judge = (entries: readonly Planned[], job: Partial<Job>) => judgeMany(lab, entries, job, workers);
 
   const others = await judge(
     planned.filter((entry) => !mayStopEarly(entry)),
@@ -88,7 +89,6 @@ export async function audit(
     return { one, bundles: changedOnly(bundles, unchanged), checks, stopAt: () => 'wrong-step' };
   };
   const mutants = await judge(planned.filter(mayStopEarly).map(plan), {
-    untilFirstFailure: !full && !hasRanges,
     skipsExplaining: hasRanges || isPointsOnly,
   });
 

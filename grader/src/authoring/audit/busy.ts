@@ -23,7 +23,7 @@ export interface Comparison {
 
 const BUSY_LOOPS = 8;
 /** More judge processes than usual, which get a larger share of the busy machine. */
-const BUSY_LANES = 6;
+const BUSY_WORKERS = 6;
 const MAX_MUTANTS = 15;
 
 /**
@@ -53,7 +53,7 @@ export async function compareUnderLoad(
   const stop = () => loops.forEach((loop: ChildProcess) => void loop.kill('SIGKILL'));
   process.once('exit', stop);
   try {
-    const busy = await judge({ lanes: BUSY_LANES });
+    const busy = await judge({ workers: BUSY_WORKERS });
     const ids = [...new Set([...idle.keys(), ...busy.keys()])];
     return {
       implementations: samples.reduce((sum, { names }) => sum + names.size, 0),

@@ -1,8 +1,9 @@
 import { hasFinding } from 'harness/runtime';
 import type { Lab } from '../../course/catalogue.ts';
+import { canLimit } from '../../judging/points/limit.ts';
 import type { Implementation } from './implementations.ts';
 import { bundled, type Entry, judgeMany } from './judge-many.ts';
-import { canLimit, likeliestFirst } from './plan.ts';
+import { likeliestFirst } from './plan.ts';
 
 export interface HitRate {
   readonly name: string;
@@ -18,7 +19,7 @@ export async function hitRates(
   lab: Lab,
   bugs: readonly Implementation[],
   seedCount: number,
-  lanes?: number,
+  workers?: number,
 ): Promise<readonly HitRate[]> {
   const entries: (Entry & { readonly name: string; readonly hits: string[] })[] = [];
   for (const one of bugs) {
@@ -29,7 +30,7 @@ export async function hitRates(
     entries.push({ name: one.name, hits: [], checks, bundles, stopAt: () => 'unsafe' });
   }
   for (let seed = 1; seed <= seedCount; seed++) {
-    const judged = await judgeMany(lab, entries, { seeds: [seed], skipsExplaining: true }, lanes);
+    const judged = await judgeMany(lab, entries, { seeds: [seed], skipsExplaining: true }, workers);
     for (const { hits, outcomes } of judged) {
       const hit = [...outcomes.values()].find((outcome) => hasFinding(outcome, 'unsafe'));
       if (hit !== undefined) hits.push(hit.id);

@@ -1,18 +1,16 @@
 import {
   type Bundles,
-  builtFile,
   bundleForModes,
-  CPU_LIMIT_MS,
-  exportsFor,
   type Finding,
   type Job,
   modesOf,
   type Outcome,
   problemsIn,
+  runChecks,
   type SourceFile,
-  supervise,
 } from 'harness/runtime';
 import { type ExpectedCheck, type Lab, modeOf } from '../../course/catalogue.ts';
+import { createJob, supervision } from '../../judging/job.ts';
 import { UsageError } from '../../usage-error.ts';
 
 /** A bundled implementation with the checks to run on it, in order. */
@@ -26,10 +24,10 @@ export interface Entry {
 /** By check id, in the order in which the checks ran. */
 export type Outcomes = ReadonlyMap<string, Outcome>;
 
+/** Many implementations share the machine and the heap, so they get more than in grading. */
 const WAIT_MS = 5000;
-const GUARD_MS = 60_000;
 const HEAP_MIB = 1024;
-export const LANES = 2;
+export const WORKERS = 2;
 
 /** Bundles an implementation for each mode. Throws `UsageError` if that fails. */
 export async function bundled(lab: Lab, name: string, files: readonly SourceFile[]): Promise<Bundles> {
@@ -41,19 +39,19 @@ export async function bundled(lab: Lab, name: string, files: readonly SourceFile
   );
 }
 
-/** Judges many implementations in `lanes` judge processes, by default with the public seed. Adds the outcomes to each entry. */
+/** Judges many implementations in `workers` judge processes, by default with the public seed. Adds the outcomes to each entry. */
 export async function judgeMany<E extends Entry>(
   lab: Lab,
   entries: readonly E[],
   job: Partial<Job>,
-  lanes: number = LANES,
+  workers: number = WORKERS,
 ): Promise<(E & { readonly outcomes: Outcomes })[]> {
   const all = entries.map((entry) => ({ ...entry, outcomes: new Map<string, Outcome>() }));
   await Promise.all(
-    Array.from({ length: Math.min(lanes, all.length) }, (_, lane) =>
-      judgeLane(
+    Array.from({ length: Math.min(workers, all.length) }, (_, worker) =>
+      judgeShare(
         lab,
-        all.filter((_, i) => i % lanes === lane),
+        all.filter((_, i) => i % workers === worker),
         job,
       ),
     ),
@@ -61,7 +59,7 @@ export async function judgeMany<E extends Entry>(
   return all;
 }
 
-async function judgeLane(
+async function judgeShare(
   lab: Lab,
   entries: readonly (Entry & { readonly outcomes: Map<string, Outcome> })[],
   job: Partial<Job>,
@@ -79,21 +77,16 @@ async function judgeLane(
       const finding = entry.stopAt?.(check);
       return finding === undefined ? [] : [[id, finding] as const];
     });
-    const { outcomes } = await supervise(
-      {
-        submission: '',
+    const { outcomes } = await runChecks(
+      createJob(lab, mode, '', {
         others: Object.fromEntries(entries.map(({ bundles }, i) => [i, bundles.get(mode)?.code ?? ''])),
-        exports: exportsFor(lab.manifest, mode),
-        checks: [...lab.checks],
         ids: [...tasks.keys()],
         stopAt: Object.fromEntries(stops),
-        seeds: [lab.manifest.seed],
-        limitMs: mode === 'processes' ? WAIT_MS : CPU_LIMIT_MS,
-        locked: true,
-        mode,
         ...job,
-      },
-      { program: builtFile('judge.cjs'), guardMs: GUARD_MS, heapMiB: HEAP_MIB, confirm: 'all' },
+        // Shrinking takes real time there.
+        ...(mode === 'processes' && { limitMs: WAIT_MS, skipsExplaining: true }),
+      }),
+      supervision({ heapMiB: HEAP_MIB, confirm: 'all' }),
     );
     for (const outcome of outcomes) {
       const task = tasks.get(outcome.id);

@@ -1,17 +1,13 @@
 /** Which checks to run on an implementation, in which order, and when its range of points is certain. */
 import type { Finding } from 'harness/runtime';
 import type { ExpectedCheck, Lab } from '../../course/catalogue.ts';
+import { canLimit } from '../../judging/points/limit.ts';
 import { BugClass } from '../lab/mutants.ts';
 import type { Implementation } from './implementations.ts';
 import type { Outcomes } from './judge-many.ts';
 
 /** Checks with more runs, steps and worlds than this in total count as medium or large. */
 const SIZES = [250, 2500];
-
-/** Whether a failure of the check can limit the score. */
-export function canLimit({ manifest }: Lab, { hidden, bonus, part }: ExpectedCheck): boolean {
-  return !hidden && !bonus && !manifest.parts.some(({ id, isOptional }) => id === part && isOptional);
-}
 
 /** Whether it is a design with a bug. The points of a stage are compared with others, so they must be exact. */
 export function isBugDesign(one: Implementation): boolean {

@@ -1,6 +1,6 @@
 import type { ExpectedCheck, Lab } from '../../course/catalogue.ts';
 import { type Filter, implementations, isCorrect } from './implementations.ts';
-import { bundled, type Entry, judgeMany, LANES } from './judge-many.ts';
+import { bundled, type Entry, judgeMany, WORKERS } from './judge-many.ts';
 
 /** A check that fails on a correct implementation, or sees a wrong step. */
 interface FalsePositive {
@@ -25,7 +25,7 @@ const SEEDS_AT_ONCE = 25;
 interface SoakOptions {
   /** Chooses the correct implementations besides the reference. By default: the variants. */
   readonly includes?: Filter | undefined;
-  readonly lanes?: number | undefined;
+  readonly workers?: number | undefined;
   readonly onProgress?: (done: number) => void;
 }
 
@@ -33,7 +33,7 @@ interface SoakOptions {
 export async function soak(
   lab: Lab,
   seeds: readonly number[],
-  { includes = ({ kind }) => kind !== 'design', lanes = LANES, onProgress = () => {} }: SoakOptions = {},
+  { includes = ({ kind }) => kind !== 'design', workers = WORKERS, onProgress = () => {} }: SoakOptions = {},
 ): Promise<SoakResult> {
   const correct = implementations(lab).filter(
     (one) => one.kind === 'reference' || (isCorrect(one) && includes(one)),
@@ -48,7 +48,7 @@ export async function soak(
   const falsePositives: FalsePositive[] = [];
   let runs = 0;
   let done = 0;
-  const lane = async () => {
+  const worker = async () => {
     for (let chunk = chunks.shift(); chunk !== undefined; chunk = chunks.shift()) {
       const job = { seeds: chunk, maxRuns: RUNS_EACH, skipsExplaining: true };
       for (const { name, outcomes } of await judgeMany(lab, entries, job, 1)) {
@@ -64,6 +64,6 @@ export async function soak(
       onProgress(done);
     }
   };
-  await Promise.all(Array.from({ length: lanes }, lane));
+  await Promise.all(Array.from({ length: workers }, worker));
   return { checks, implementations: correct.length, runs, falsePositives };
 }

@@ -2,18 +2,17 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import {
-  builtFile,
   bundleSubmission,
   exportsFor,
   type Job,
   type LabManifest,
-  type Outcome,
-  supervise,
+  runChecks,
   type Trace,
   type TraceStep,
 } from 'harness/runtime';
 import { builtPart } from '../../course/built-labs.ts';
 import { exampleFile, type Lab } from '../../course/catalogue.ts';
+import { createJob, supervision } from '../../judging/job.ts';
 import { UsageError } from '../../usage-error.ts';
 import { readReference } from './mutants.ts';
 import type { Outdated } from './skeletons.ts';
@@ -22,7 +21,6 @@ type Example = NonNullable<LabManifest['example']>;
 
 /** The scenario in `solutions-private/<lab>/example/`. */
 const SCENARIO = 'example';
-const LIMITS = { guardMs: 60_000, heapMiB: 512 };
 
 /** Records the example of a lab again, and returns it if it differs from the one in `labs/`. */
 export async function outdatedExample(root: string, lab: Lab): Promise<Outdated[]> {
@@ -33,26 +31,18 @@ export async function outdatedExample(root: string, lab: Lab): Promise<Outdated[
 }
 
 async function playExample(lab: Lab): Promise<Trace> {
-  const { folder, seed } = lab.manifest;
+  const { folder } = lab.manifest;
   const place = `solutions-private/${folder}/example`;
   const advice = `Write labTest('${SCENARIO}', () => { … }) with a call of simulate() in ${place}/example.check.ts, or remove \`example\` from labs/${folder}/lab.ts.`;
   const checks: Job['checks'] = JSON.parse(builtPart(folder, 'example') ?? '[]');
-  const exports = exportsFor(lab.manifest, 'simulated');
-  const { code } = await bundleSubmission(readReference(lab), exports);
-  const play = async (hasPlannedEnd: boolean): Promise<Outcome['failure']> => {
-    const { outcomes } = await supervise(
-      {
-        ...{ submission: code, exports, checks, ids: [SCENARIO], seeds: [seed], hasPlannedEnd },
-        // A replay is not shrunk.
-        replays: { [SCENARIO]: [{ values: [null], lost: [], stopAtViolation: false }] },
-        ...{ limitMs: LIMITS.guardMs, locked: true, mode: 'simulated' },
-      },
-      { program: builtFile('judge.cjs'), ...LIMITS },
-    );
-    return outcomes[0]?.failure;
-  };
-  const failure = await play(false);
-  const trace = (failure ?? (await play(true)))?.run?.trace;
+  const { code } = await bundleSubmission(readReference(lab), exportsFor(lab.manifest, 'simulated'));
+  const replays = { [SCENARIO]: [{ values: [null], lost: [], stopAtViolation: false }] };
+  const job = createJob({ ...lab, checks }, 'simulated', code, {
+    ids: [SCENARIO],
+    replays,
+    tracesReplays: true,
+  });
+  const { failure, trace = failure?.run?.trace } = (await runChecks(job, supervision())).outcomes[0] ?? {};
   if (trace === undefined || trace.steps.length === 0)
     throw new UsageError(
       `${place} has no simulated run${failure === undefined ? '.' : `: ${failure.message}`}\n${advice}`,

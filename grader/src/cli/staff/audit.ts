@@ -88,7 +88,7 @@ async function auditLab(lab: Lab, course: Course, options: AuditCommand): Promis
     exact = false,
     points: isPointsOnly = false,
     quick: isQuick = false,
-    jobs: lanes,
+    jobs: workers,
   } = options;
   const includes = parseSelection(options);
   if (!implementations(lab).some(includes)) {
@@ -103,7 +103,7 @@ async function auditLab(lab: Lab, course: Course, options: AuditCommand): Promis
     includes,
     isPointsOnly,
     isQuick,
-    lanes,
+    workers,
   });
   const mutants = audited.filter(({ kind }) => kind === 'mutant');
   const paper = paperOf(process.stdout);
@@ -144,7 +144,7 @@ async function soakCommand(lab: Lab, last: number, options: AuditCommand): Promi
   const seeds = Array.from({ length: last - from + 1 }, (_, i) => from + i);
   const { checks, implementations, runs, falsePositives } = await soak(lab, seeds, {
     includes: hasSelection(options) ? parseSelection(options) : undefined,
-    lanes: options.jobs,
+    workers: options.jobs,
     onProgress: (done) => {
       if (shown) process.stderr.write(`\r${done} of ${seeds.length} seeds`);
     },

@@ -1,6 +1,15 @@
 /** Which failures limit the score to the pass mark, or cost a whole part. */
+import type { ExpectedCheck, Lab } from '../../course/catalogue.ts';
 import { formatFailure } from '../result/failure-text.ts';
 import type { CheckFailure, CheckResult, Reason, Result } from '../result/schema.ts';
+
+/** Whether a failure of the check can limit the score. */
+export function canLimit(
+  { manifest }: Pick<Lab, 'manifest'>,
+  { hidden, bonus, part }: ExpectedCheck,
+): boolean {
+  return !hidden && !bonus && !manifest.parts.some(({ id, isOptional }) => id === part && isOptional);
+}
 
 /** Whether students see this failure with `--check`. Checks without random runs have no seed. */
 export function isPublicFailure(

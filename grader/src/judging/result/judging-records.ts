@@ -20,7 +20,7 @@ export const JudgingRequest = z.object({
   /** Multiplies all timeouts. 1: a check that times out is inconclusive. More: it runs again, and nothing else runs on the machine. */
   patience: z.int().min(1),
   /** Judge processes side by side. */
-  lanes: z.int().min(1),
+  workers: z.int().min(1),
   /** The command that starts a student's process in a jail of its own, up to `node`. */
   launcher: z.array(z.string()).optional(),
   heapMiB: z.int().optional(),

@@ -43,7 +43,7 @@ async function grade(root: string, upload: string, { open, full, terms, maxMs }:
       { owner: 'submission', folder: '.', timeSource: 'none' },
       { ...terms, seeds, sandbox: sandbox.kind },
       (task) => task(),
-      { lanes: 1 },
+      { workers: 1 },
     );
     console.log([`${lab.manifest.id}: ${result.points} of ${result.of} points`, ...result.flags].join('\n'));
     return result;

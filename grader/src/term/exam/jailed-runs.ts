@@ -1,19 +1,10 @@
 /** Runs in the jail: inspects one submission as grading does, and runs the scenarios of oral exams with it. */
-import {
-  builtFile,
-  bundleSubmission,
-  CPU_LIMIT_MS,
-  type Job,
-  type Outcome,
-  type Replay,
-  supervise,
-} from 'harness/runtime';
+import { bundleSubmission, type Outcome, type Replay, runChecks } from 'harness/runtime';
 import { readRequest, writeRecord } from '../../jail/records.ts';
 import { inspect, loadingProblems } from '../../judging/examine.ts';
+import { createJob, supervision } from '../../judging/job.ts';
 import { type MadeRun, OralRequest, type WantedRun } from './run-records.ts';
 
-const GUARD_MS = 60_000;
-const HEAP_MIB = 512;
 const NOT_REPORTED: MadeRun = { reason: 'the judge process did not report it' };
 
 const { manifest, files, checks, runs, isNew } = OralRequest.parse(await readRequest());
@@ -49,12 +40,10 @@ async function runScenarios(
   code: string,
   wanted: readonly WantedRun[],
 ): Promise<ReadonlyMap<string, MadeRun>> {
-  const job: Job = {
-    submission: code,
+  const job = createJob({ manifest, checks }, 'simulated', code, {
     exports: manifest.exports,
-    checks,
     ids: wanted.map(({ id }) => id),
-    seeds: [manifest.seed],
+    tracesReplays: true,
     replays: Object.fromEntries(
       wanted.flatMap(({ id, change, failing }): [string, Replay[]][] => {
         const replay = failing === undefined ? replayOf(change) : failing.replay;
@@ -66,16 +55,16 @@ async function runScenarios(
         failing?.seed === undefined || failing.replay !== undefined ? [] : [[id, [failing.seed]]],
       ),
     ),
-    limitMs: CPU_LIMIT_MS,
-    locked: true,
-    mode: 'simulated',
-  };
-  const { outcomes } = await supervise(job, {
-    program: builtFile('judge.cjs'),
-    guardMs: GUARD_MS,
-    heapMiB: HEAP_MIB,
   });
-  return new Map(outcomes.map((outcome) => [outcome.id, toMadeRun(outcome)]));
+  const { outcomes } = await runChecks(job, supervision());
+  // A failed check that passes now has nothing to ask about.
+  const isScenario = (id: string) => wanted.some((run) => run.id === id && run.failing === undefined);
+  return new Map(
+    outcomes.map(({ trace, ...outcome }) => [
+      outcome.id,
+      trace && isScenario(outcome.id) ? { trace } : toMadeRun(outcome),
+    ]),
+  );
 }
 
 function replayOf({ lost, crash, smaller }: WantedRun['change']): Replay {
@@ -86,7 +75,6 @@ function replayOf({ lost, crash, smaller }: WantedRun['change']): Replay {
   return { values: [value], lost: lost === undefined ? [] : [lost], stopAtViolation: false };
 }
 
-/** Scenarios always end with a failure, because only failures are reported with a trace. */
 function toMadeRun({ failure, reason }: Outcome): MadeRun {
   if (failure === undefined) return reason === undefined ? NOT_REPORTED : { reason };
   const first = failure.message.split('\n')[0] ?? '';

@@ -183,7 +183,7 @@ async function gradeRow(
   const alone: Alone = (part) => slots.alone(part, lab.manifest.processes !== undefined);
   const grade = async () => {
     const result = await gradeLab(sandbox, lab, overlay, provenance, terms, alone, {
-      lanes: 1,
+      workers: 1,
       // The second run may start much later. An interruption must not lose the first results.
       onOpen: (open) => store.write(open),
     });

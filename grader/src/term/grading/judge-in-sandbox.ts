@@ -9,19 +9,19 @@ import { plainText } from '../../plain-text.ts';
 
 /** The report of the sandbox, complete or not. */
 export interface JudgeReport {
-  readonly problems: Result['problems'];
+  readonly problems?: Result['problems'];
   /** The last outcome of each check. */
-  readonly outcomes: ReadonlyMap<string, ReportedOutcome>;
+  readonly outcomes: readonly ReportedOutcome[];
   /** All checks that the check files declare; absent if the sandbox was stopped early. */
   readonly declared: readonly string[] | undefined;
   readonly starts: number;
   /** Why the sandbox was stopped early. */
-  readonly cut?: string;
+  readonly cut?: string | undefined;
   /** It was stopped because it used too much processor time or memory, which it would do again. */
-  readonly isExhausted?: boolean;
+  readonly isExhausted?: true;
 }
 
-export interface Judging {
+interface JailedChecks {
   readonly checks: readonly ExpectedCheck[];
   /** Seeds of all random checks. */
   readonly seeds: readonly number[];
@@ -30,7 +30,7 @@ export interface Judging {
   /** Multiplies all timeouts. */
   readonly patience: number;
   /** The number of parallel judge processes. */
-  readonly lanes: number;
+  readonly workers: number;
 }
 
 /** Timeouts of one sandbox in ms. The slowest reference solution takes less than 10 s and is never silent for 5 s. */
@@ -46,7 +46,7 @@ export async function judgeInSandbox(
   sandbox: Sandbox,
   lab: JudgedLab,
   files: readonly SourceFile[],
-  { checks, seeds, seedsOf, patience, lanes }: Judging,
+  { checks, seeds, seedsOf, patience, workers }: JailedChecks,
   onOutcome: (outcome: ReportedOutcome) => void = () => {},
 ): Promise<JudgeReport> {
   const ids = checks.map((check) => check.id);
@@ -66,7 +66,7 @@ export async function judgeInSandbox(
     seeds,
     seedsOf,
     patience,
-    lanes,
+    workers,
     launcher: sandbox.launcher,
     heapMiB: sandbox.heapMiB,
   });
@@ -106,12 +106,18 @@ export async function judgeInSandbox(
       },
     },
   );
-  if (complete) return { problems, outcomes, declared, starts };
+  const report = (): JudgeReport => ({
+    outcomes: [...outcomes.values()],
+    declared,
+    starts,
+    ...(problems.length > 0 && { problems }),
+  });
+  if (complete) return report();
   const cut = unexamined ?? cutBy(run, examined, patience);
   const isExhausted = run.ending === 'cpu' || run.ending === 'memory';
-  // With several lanes, another check may be the cause: they run again one by one.
-  if (isExhausted && lanes === 1) for (const id of running) outcomes.set(id, failed(id, cut));
-  return { problems, outcomes, declared, starts, cut, isExhausted };
+  // With several workers, another check may be the cause: they run again one by one.
+  if (isExhausted && workers === 1) for (const id of running) outcomes.set(id, failed(id, cut));
+  return { ...report(), cut, ...(isExhausted && { isExhausted }) };
 }
 
 /** The outcome of a check that used up the resources of its jail. */

@@ -153,10 +153,9 @@ function unreadable({ message }: UnreadableSubmission): Result['problems'][numbe
 
 /** Checks without an outcome are inconclusive if the sandbox was stopped early. */
 function findingsOf(lab: Lab, report: JudgeReport | undefined): Parameters<typeof score>[2] {
-  const reported = report?.outcomes ?? new Map<string, ReportedOutcome>();
   const cut = report?.declared === undefined ? (report?.cut ?? 'not judged') : undefined;
   const outcomes = lab.expected.flatMap(({ id }): ReportedOutcome[] => {
-    const outcome = reported.get(id);
+    const outcome = report?.outcomes.find((one) => one.id === id);
     if (outcome !== undefined) return [outcome];
     return cut === undefined
       ? []

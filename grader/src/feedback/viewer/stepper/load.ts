@@ -1,8 +1,9 @@
 import { resolve } from 'node:path';
-import { bundleForModes, CPU_LIMIT_MS, type Job, SourceMap } from 'harness/runtime';
+import { bundleForModes, type Job, SourceMap } from 'harness/runtime';
 import type { Lab } from '../../../course/catalogue.ts';
 import { inspect, loadingProblems } from '../../../judging/examine.ts';
 import { explainer } from '../../../judging/explain.ts';
+import { createJob } from '../../../judging/job.ts';
 import { readWithNotices } from '../../../submissions/student-files.ts';
 import { UsageError } from '../../../usage-error.ts';
 import type { StudentCode } from '../draw-failures.ts';
@@ -28,16 +29,7 @@ export async function loadForStepping(lab: Lab, folder: string): Promise<Loaded 
   const map = new SourceMap(bundle.map);
   return {
     code: { folder: resolve(folder), files: submission.files },
-    job: {
-      submission: bundle.code,
-      exports: lab.manifest.exports,
-      checks: [...lab.checks],
-      ids: [],
-      seeds: [lab.manifest.seed],
-      limitMs: CPU_LIMIT_MS,
-      locked: true,
-      mode: 'simulated',
-    },
+    job: createJob(lab, 'simulated', bundle.code, {}),
     map,
     explain: explainer(() => map, structure.outline),
   };
