@@ -24,9 +24,21 @@ const tests = (suffix: string) => [
   `{harness,grader}/test/**/*${suffix}`,
   `solutions-private/*/test/**/*${suffix}`,
 ];
+/** Lab 2 runs in real time. On a busy machine, a seeded bug that retries too soon may not be too soon any more. */
+const realTime = (kind: string) => [`grader/test/labs/lab2.${kind}.test.ts`];
 const project = (name: string, groupOrder: number, isolate = false) => ({
   extends: true as const,
-  test: { name, isolate, include: tests(`.${name}.test.ts`), sequence: { groupOrder } },
+  test: {
+    name,
+    isolate,
+    include: tests(`.${name}.test.ts`),
+    exclude: realTime(name),
+    sequence: { groupOrder },
+  },
+});
+const alone = (kind: string, groupOrder: number) => ({
+  extends: true as const,
+  test: { name: `${kind}-alone`, include: realTime(kind), sequence: { groupOrder } },
 });
 
 // The folders that `grader/test/scratch-folder.ts` created.
@@ -66,7 +78,9 @@ export default defineConfig({
       // These tests freeze the intrinsics of their process, or mock modules.
       project('isolated', 2, true),
       project('guard', 3),
-      project('audit', 4),
+      alone('guard', 4),
+      project('audit', 5),
+      alone('audit', 6),
     ],
   },
 });

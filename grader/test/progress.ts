@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
-import type { Reporter, TestModule, TestSpecification } from 'vitest/node';
+import type { Reporter, TestCase, TestModule, TestSpecification } from 'vitest/node';
 
 const REMINDER_MS = 60_000;
 
@@ -42,6 +42,12 @@ export class Progress implements Reporter {
 
   onTestModuleStart({ moduleId }: TestModule): void {
     this.#running.add(relative(this.#root, moduleId));
+  }
+
+  /** Vitest prints the reason only at the end of the run. */
+  onTestCaseResult(test: TestCase): void {
+    for (const { message, diff = '' } of test.result().errors ?? [])
+      console.log(`${test.fullName}: ${message}\n${diff}`);
   }
 
   onTestModuleEnd(file: TestModule): void {
