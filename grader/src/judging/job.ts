@@ -14,6 +14,8 @@ import type { JudgedLab } from '../course/catalogue.ts';
 export const WAIT_MS = 3000;
 /** A judge process that reports nothing for this long is replaced. This never fails a check. */
 export const GUARD_MS = 100_000;
+/** Timeouts are multiplied by this for checks that run again after a timeout. */
+export const PATIENCE = 4;
 
 /** A job for the bundled `submission`, with the public seed and the usual limits unless `fields` has others. */
 export function createJob(

@@ -10,7 +10,7 @@ import {
   type SourceFile,
 } from 'harness/runtime';
 import { type ExpectedCheck, type Lab, modeOf } from '../../course/catalogue.ts';
-import { createJob, supervision } from '../../judging/job.ts';
+import { createJob, PATIENCE, supervision } from '../../judging/job.ts';
 import { UsageError } from '../../usage-error.ts';
 
 /** A bundled implementation with the checks to run on it, in order. */
@@ -77,18 +77,23 @@ async function judgeShare(
       const finding = entry.stopAt?.(check);
       return finding === undefined ? [] : [[id, finding] as const];
     });
-    const { outcomes } = await runChecks(
-      createJob(lab, mode, '', {
-        others: Object.fromEntries(entries.map(({ bundles }, i) => [i, bundles.get(mode)?.code ?? ''])),
-        ids: [...tasks.keys()],
-        stopAt: Object.fromEntries(stops),
-        ...job,
-        // Shrinking takes real time there.
-        ...(mode === 'processes' && { limitMs: WAIT_MS, skipsExplaining: true }),
-      }),
-      supervision({ heapMiB: HEAP_MIB, confirm: 'all' }),
+    const whole = createJob(lab, mode, '', {
+      others: Object.fromEntries(entries.map(({ bundles }, i) => [i, bundles.get(mode)?.code ?? ''])),
+      ids: [...tasks.keys()],
+      stopAt: Object.fromEntries(stops),
+      ...job,
+      // Shrinking takes real time there.
+      ...(mode === 'processes' && { limitMs: WAIT_MS, skipsExplaining: true }),
+    });
+    const options = supervision({ heapMiB: HEAP_MIB, confirm: 'all' });
+    const { outcomes } = await runChecks(whole, options);
+    // As in official grading, checks that a busy machine left without a verdict get more time.
+    const ids = outcomes.filter(({ cause }) => cause === 'busy').map(({ id }) => id);
+    const again = await runChecks(
+      { ...whole, ids, limitMs: whole.limitMs * PATIENCE, isAlone: true },
+      options,
     );
-    for (const outcome of outcomes) {
+    for (const outcome of [...outcomes, ...again.outcomes]) {
       const task = tasks.get(outcome.id);
       task?.entry.outcomes.set(task.check.id, { ...outcome, id: task.check.id });
     }

@@ -1,5 +1,6 @@
 import type { ExpectedCheck, Lab } from '../../course/catalogue.ts';
 import type { Sandbox } from '../../jail/sandbox.ts';
+import { PATIENCE } from '../../judging/job.ts';
 import { merge, publicFirst } from '../../judging/public-first.ts';
 import type { ReportedOutcome } from '../../judging/result/judging-records.ts';
 import type { Result } from '../../judging/result/schema.ts';
@@ -8,8 +9,6 @@ import { UnreadableSubmission } from '../../submissions/selection.ts';
 import { failed, type JudgeReport, judgeInSandbox } from './judge-in-sandbox.ts';
 import { officialResult, type Provenance, type Terms } from './official-result.ts';
 
-/** Timeouts are multiplied by this for checks that run again after a timeout. */
-const PATIENCE = 4;
 /** Checks run again this often without those that used up the resources. */
 const MAX_ATTEMPTS = 3;
 /** Parallel judge processes for a submission that is graded alone. */
