@@ -62,7 +62,6 @@ const RULES: readonly NodeRule[] = [
   {
     id: 'number-pings',
     requirement: '1.54',
-    statement: 'Pings are numbered 1, 2, 3 and so on',
     hint: 'Use one counter for all receivers.',
     check({ event, effects }, node) {
       const expected = requestedPing(event, node)?.number;
@@ -77,7 +76,6 @@ const RULES: readonly NodeRule[] = [
   {
     id: 'send-ping',
     requirement: '1.53',
-    statement: 'A requested text is sent immediately',
     hint: 'Send the ping in onRequest, not only when the timer fires.',
     check({ event, effects }, node) {
       const ping = requestedPing(event, node);
@@ -87,7 +85,6 @@ const RULES: readonly NodeRule[] = [
   {
     id: 'answer',
     requirement: '1.57',
-    statement: 'Each ping is answered with one pong',
     hint: 'Answer repeated pings too, because the first pong may be lost.',
     check({ event, effects }) {
       if (event.type !== 'deliver' || event.message.type !== PING) return undefined;
@@ -96,9 +93,9 @@ const RULES: readonly NodeRule[] = [
     },
   },
   {
+    // Only a pong of its receiver answers a ping.
     id: 'answered',
     requirement: '1.58',
-    statement: 'Only a pong of its receiver answers a ping',
     hint: 'Compare the number and the sender of a pong with those of the unanswered pings.',
     method: 'onMessage',
     check(step, node) {
@@ -116,7 +113,6 @@ const RULES: readonly NodeRule[] = [
   {
     id: 'retransmit',
     requirement: '1.60',
-    statement: 'When the timer fires, all unanswered pings are sent again',
     hint: 'Keep the complete pings until they are answered. A timer fires only once.',
     check(step, node) {
       if (step.event.type !== 'timer') return undefined;
@@ -129,7 +125,6 @@ const RULES: readonly NodeRule[] = [
   {
     id: 'nothing-else',
     requirement: '1.61',
-    statement: 'A node sends and emits nothing else',
     hint: 'Check the type of each request and message.',
     check({ event, effects }, node) {
       if (receivedPing(event) !== undefined) return undefined;
@@ -143,7 +138,6 @@ const DELIVERY_RULES: Readonly<Record<NodeClass, NodeRule>> = {
   AtLeastOnceNode: {
     id: 'deliver',
     requirement: '1.55',
-    statement: 'Each ping is delivered',
     hint: 'Emit the text together with the sender of the ping.',
     method: 'deliver',
     check: ({ event, effects }) => compareDeliveries(event, effects),
@@ -151,7 +145,6 @@ const DELIVERY_RULES: Readonly<Record<NodeClass, NodeRule>> = {
   ExactlyOnceNode: {
     id: 'deliver-once',
     requirement: '1.56',
-    statement: 'Equal pings are delivered once',
     hint: 'Remember the sender and the number of each delivered ping.',
     method: 'deliver',
     check({ event, effects }, { received }) {
@@ -166,9 +159,9 @@ const DELIVERY_RULES: Readonly<Record<NodeClass, NodeRule>> = {
 
 function timerRule(retransmitMs: number): NodeRule {
   return {
+    // The timer runs while pings are unanswered, and is not restarted.
     id: 'timer',
     requirement: '1.59',
-    statement: 'The timer runs while pings are unanswered, and is not restarted',
     hint: 'Set the timer for the first unanswered ping, and again when it fires.',
     check(step, node) {
       const { event, effects } = step;

@@ -11,7 +11,6 @@ export const LEADER_RULES: readonly Rule<History>[] = [
     id: 'unknown-leader',
     requirement: '3.11',
     explains: [],
-    statement: 'If all nodes are suspected, the leader is UNKNOWN_ID',
     hint: "`UNKNOWN_ID` is a result like any other. Don't keep the last leader.",
     check: inLeaderDetector(
       ({ leader, expected }) =>
@@ -22,7 +21,6 @@ export const LEADER_RULES: readonly Rule<History>[] = [
     id: 'highest-leads',
     requirement: '3.10',
     explains: ALL,
-    statement: 'The leader is the node with the highest id that is not suspected',
     hint: 'Remember each `suspect` and `restore`, and compare ids as numbers.',
     check: inLeaderDetector(
       ({ leader, expected }) =>
@@ -33,7 +31,6 @@ export const LEADER_RULES: readonly Rule<History>[] = [
     id: 'notify-only-changes',
     requirement: '3.16',
     explains: [],
-    statement: 'Observers are notified only when the leader changes',
     hint: 'Compare the new leader with the last one before you call `onTrust`.',
     check: inLeaderDetector(
       ({ hasExtraCall }) => hasExtraCall && 'calls onTrust without a change of the leader',
@@ -43,17 +40,16 @@ export const LEADER_RULES: readonly Rule<History>[] = [
     id: 'notify-changes',
     requirement: '3.15',
     explains: ALL,
-    statement: 'Observers are notified of each change of the leader',
     hint: 'Call `onTrust` with the new leader, after `suspect` and after `restore`.',
     check: inLeaderDetector(
       ({ notified, expected }) => notified !== expected && `does not end with onTrust(${expected})`,
     ),
   },
   {
+    // A restarted node announces the same first leader as a new one.
     id: 'announce-like-new',
     requirement: '3.22',
     explains: [AGREEMENT.id],
-    statement: 'A restarted node announces the same first leader as a new one',
     hint: 'This lab needs no storage.',
     check: (step, history) =>
       step.event.type === 'start' && step.event.again ? checkFirstLeader(step, history) : undefined,
@@ -62,7 +58,6 @@ export const LEADER_RULES: readonly Rule<History>[] = [
     id: 'announce-first-leader',
     requirement: '3.19',
     explains: [COMPLETENESS.id, AGREEMENT.id],
-    statement: 'At the start, a node announces its first leader',
     hint: 'Emit `trust` in `onStart`: observers are notified of changes only.',
     check: checkFirstLeader,
   },
@@ -70,7 +65,6 @@ export const LEADER_RULES: readonly Rule<History>[] = [
     id: 'announce-changes',
     requirement: '3.20',
     explains: ALL,
-    statement: 'A node announces each change of its leader, and nothing else',
     hint: 'Does the leader detector get each `suspect` and `restore`, and does it call `onTrust` of this node?',
     check: checkChanges,
   },

@@ -44,10 +44,10 @@ const ALL = [COMPLETENESS.id, ACCURACY.id, AGREEMENT.id];
  */
 const DETECTOR_RULES: readonly Rule<History>[] = [
   {
+    // A restarted node has the state of a new one.
     id: 'restart-like-new',
     requirement: '3.22',
     explains: [COMPLETENESS.id, AGREEMENT.id],
-    statement: 'A restarted node has the state of a new one',
     hint: 'This lab needs no storage.',
     check: (step, history) =>
       step.event.type === 'start' && step.event.again ? requireInitialState(step, history) : undefined,
@@ -56,7 +56,6 @@ const DETECTOR_RULES: readonly Rule<History>[] = [
     id: 'answer-requests',
     requirement: '3.2',
     explains: ALL,
-    statement: 'A heartbeat request is answered with one heartbeat reply to its sender',
     hint: 'Reply to `from`, in `onMessage`.',
     check: (step, history) =>
       isRequest(step.event) ? requireMessages(step, history, REPLY, [step.event.from]) : undefined,
@@ -65,7 +64,6 @@ const DETECTOR_RULES: readonly Rule<History>[] = [
     id: 'only-timeouts-request',
     requirement: '3.4',
     explains: [],
-    statement: 'Only a timeout sends heartbeat requests',
     hint: '`onStart` and replies send nothing. The first requests are sent by the first timeout.',
     check: (step, history) =>
       isTimeout(step.event) || isRequest(step.event)
@@ -77,7 +75,6 @@ const DETECTOR_RULES: readonly Rule<History>[] = [
     id: 'request-itself',
     requirement: '3.8',
     explains: [AGREEMENT.id],
-    statement: 'Each timeout sends a heartbeat request to this node too',
     hint: 'Treat `env.id` like any other node.',
     check: (step, history) => {
       const wrong = isTimeout(step.event)
@@ -92,7 +89,6 @@ const DETECTOR_RULES: readonly Rule<History>[] = [
     id: 'request-all',
     requirement: '3.8',
     explains: ALL,
-    statement: 'Each timeout sends one heartbeat request to each node',
     hint: 'Send to all of `env.nodes`: also to this node, and to suspected nodes.',
     check: (step, history) =>
       isTimeout(step.event) ? requireMessages(step, history, REQUEST, history.nodes) : undefined,
@@ -101,7 +97,6 @@ const DETECTOR_RULES: readonly Rule<History>[] = [
     id: 'initial-state',
     requirement: '3.1',
     explains: [COMPLETENESS.id],
-    statement: 'At the start, all nodes are alive, no node is suspected, and the delay is delta',
     hint: 'Set the three fields in the constructor. A `LeaderNode` passes on its own `delta`.',
     check: (step, history) => {
       if (step.event.type !== 'start') return undefined;
@@ -113,7 +108,6 @@ const DETECTOR_RULES: readonly Rule<History>[] = [
     id: 'only-timeouts-judge',
     requirement: '3.4',
     explains: ALL,
-    statement: 'Only a timeout suspects and restores nodes',
     hint: 'A reply only adds its sender to `alive`. The next timeout does the rest.',
     check: (step, history) => {
       if (step.event.type !== 'start' && step.event.type !== 'deliver') return undefined;
@@ -129,7 +123,6 @@ const DETECTOR_RULES: readonly Rule<History>[] = [
     id: 'suspect-silent-nodes',
     requirement: '3.5',
     explains: ALL,
-    statement: 'A timeout suspects each node that is neither alive nor suspected',
     hint: 'Add the node to `suspected`, and call `suspect(id)`.',
     check: (step, history) => {
       if (!isTimeout(step.event)) return undefined;
@@ -147,7 +140,6 @@ const DETECTOR_RULES: readonly Rule<History>[] = [
     id: 'restore-live-nodes',
     requirement: '3.6',
     explains: ALL,
-    statement: 'A timeout restores each node that is both alive and suspected',
     hint: 'Remove the node from `suspected`, and call `restore(id)`.',
     check: (step, history) => {
       if (!isTimeout(step.event)) return undefined;
@@ -163,15 +155,14 @@ const DETECTOR_RULES: readonly Rule<History>[] = [
     id: 'increase-delay',
     requirement: '3.7',
     explains: [COMPLETENESS.id, ACCURACY.id],
-    statement: 'A timeout that restores nodes increases the delay by delta, once',
     hint: 'Look for nodes in both sets before you change either set.',
     check: (step, history) => (isTimeout(step.event) ? requireDelay(step, history) : undefined),
   },
   {
+    // `alive` contains the nodes that replied since the last timeout.
     id: 'track-replies',
     requirement: '3.3',
     explains: ALL,
-    statement: '`alive` contains the nodes that replied since the last timeout',
     hint: 'Add the sender of each reply. Empty the set at the end of `onTimer`.',
     check: (step, history) => requireSet(step, history, 'alive', history.after(step).alive),
   },
@@ -179,7 +170,6 @@ const DETECTOR_RULES: readonly Rule<History>[] = [
     id: 'set-timer',
     requirement: '3.9',
     explains: ALL,
-    statement: 'The start and each timeout set the timer to the current delay',
     hint: 'A timer fires once. Set it again at the end of `onTimer`, after `delay` has grown.',
     check: (step, history) => {
       const isDue = step.event.type === 'start' || isTimeout(step.event);
@@ -214,7 +204,6 @@ const NO_OTHER_MESSAGES: Rule<History> = {
   id: 'no-other-messages',
   requirement: '3.21',
   explains: [],
-  statement: 'A node sends only heartbeat requests and replies',
   hint: 'Each node computes its own leader, so the nodes need no messages about it.',
   // Only the first timeout shows whether another message is an extra one, or replaces the requests.
   check: (step, history) =>

@@ -22,7 +22,6 @@ export const DECISION_RULES: readonly Rule<History>[] = [
     id: 'count-learns',
     requirement: '4.8',
     explains: [...SECOND_VALUE, VALIDITY.id],
-    statement: 'A learner returns only a value that a quorum has accepted in one round',
     hint: 'Count the nodes that have accepted in one round, each once.',
     check: (step, history) =>
       eachDecision(step, (value, effect) => {
@@ -46,7 +45,6 @@ export const DECISION_RULES: readonly Rule<History>[] = [
     id: 'decide-chosen-value',
     requirement: '4.20',
     explains: [...SECOND_VALUE, VALIDITY.id],
-    statement: 'A node decides only a value that a quorum has accepted in one round',
     hint: 'A value that one node has proposed or accepted can still be replaced.',
     check: (step, history) =>
       eachDecision(step, (value, effect) => {
@@ -67,7 +65,6 @@ export const DECISION_RULES: readonly Rule<History>[] = [
     id: 'decide-once',
     requirement: '4.21',
     explains: [],
-    statement: 'A node decides once',
     hint: 'Ignore decisions after the first one.',
     check: (step, history) => {
       let { decision } = history.of(step.node);
@@ -88,7 +85,6 @@ export const LEARNER_RULES: readonly Rule<History>[] = [
     id: 'decide-on-quorum',
     requirement: '4.8',
     explains: [PROGRESS.id],
-    statement: 'A node decides when it has learns from a quorum',
     hint: 'More than half of the nodes are enough.',
     check: inTime((step, history) => {
       const { event } = step;
@@ -114,7 +110,6 @@ export const DECISION_STORAGE_RULES: readonly Rule<History>[] = [
     id: 'repeat-decision',
     requirement: '4.26',
     explains: [PROGRESS.id],
-    statement: 'A restarted node emits its stored decision again',
     hint: 'Store and sync the decision, and read it in `onStart`.',
     check: inTime((step, history) => {
       const { storedDecision, decidedIn } = history.of(step.node);
@@ -135,10 +130,10 @@ export const DECISION_STORAGE_RULES: readonly Rule<History>[] = [
 /** They look at what nodes send, not at what arrives, so they hold in any network. */
 export const SPREADING_RULES: readonly Rule<History>[] = [
   {
+    // An undecided node asks for the decision, or a node that has decided sends it.
     id: 'spread-decision',
     requirement: '4.22',
     explains: [PROGRESS.id],
-    statement: 'An undecided node asks for the decision, or a node that has decided sends it',
     hint: 'Set a timer until all nodes have decided.',
     check: (step, history) => {
       const uninformed = uninformedAfter(step, history);
@@ -156,7 +151,6 @@ export const SPREADING_RULES: readonly Rule<History>[] = [
     id: 'answer-questions',
     requirement: '4.22',
     explains: [PROGRESS.id],
-    statement: 'A node that has decided answers a node that keeps asking',
     hint: 'Answer each question: the last answer may have been lost.',
     check: (step, history) => {
       const question = ignoredQuestion(step, history);

@@ -35,7 +35,6 @@ export const MESSAGE_RULES: readonly Rule<History>[] = [
     id: 'send-complete-messages',
     requirement: '4.11',
     explains: [...SECOND_VALUE, PROGRESS.id, VALIDITY.id],
-    statement: 'The messages of the roles have the fields of `messages.ts`',
     hint: "Send `{ type: 'prepare', ...prepare }`, and likewise for the others.",
     check: ({ node, effects }) => {
       for (const { to, message, index } of sentIn(effects, ...Object.keys(FIELDS))) {
@@ -65,7 +64,6 @@ export const ROUND_RULES: readonly Rule<History>[] = [
     id: 'send-to-all',
     requirement: '4.11',
     explains: [PROGRESS.id],
-    statement: 'Prepares, accepts and learns go to all nodes',
     hint: 'Use `env.broadcast`, which includes this node.',
     check: inTime((step, history) => {
       const { receivers, decision, life } = history.of(step.node);
@@ -95,7 +93,6 @@ export const ROUND_RULES: readonly Rule<History>[] = [
     id: 'propose-first-value',
     requirement: '4.13',
     explains: [],
-    statement: 'A node proposes the first value that it receives from a client',
     hint: 'Ignore later requests.',
     check: (step, history) => {
       // A restarted node may have forgotten the first value.
@@ -117,7 +114,6 @@ export const ROUND_RULES: readonly Rule<History>[] = [
     id: 'propose-only-if-needed',
     requirement: '4.14',
     explains: [VALIDITY.id],
-    statement: 'A node starts rounds only while it trusts itself, has a client value and is undecided',
     hint: 'Check all three before each round, also when a timer fires.',
     check: (step, history) => {
       const prepare = newPrepare(step, history);
@@ -135,7 +131,6 @@ export const ROUND_RULES: readonly Rule<History>[] = [
     id: 'start-first-round',
     requirement: '4.15',
     explains: [PROGRESS.id],
-    statement: 'A node starts its first round without waiting for a retry',
     hint: 'Try to start a round in `onRequest` and in `onTrust`.',
     check: inTime((step, history) => {
       const { crnd, receivers, life, messagesInThisLife } = history.of(step.node);
@@ -164,7 +159,6 @@ export const COUNT_ITSELF: Rule<History> = {
   id: 'count-itself',
   requirement: '4.11',
   explains: [PROGRESS.id],
-  statement: "A leader's own acceptor takes part in its rounds",
   hint: 'Use `env.broadcast`, which includes this node.',
   check: inTime((step, history) => {
     const { crnd, acceptor, decision } = history.of(step.node);
@@ -189,7 +183,6 @@ export const RETRY_RULES: readonly Rule<History>[] = [
     id: 'raise-rounds',
     requirement: '4.16',
     explains: [PROGRESS.id],
-    statement: 'A new round is higher than every round that the node has promised or accepted',
     hint: 'Call `increaseCrnd` until `crnd` is high enough.',
     check: (step, history) => {
       const { acceptor, crnd, life } = history.of(step.node);
@@ -209,7 +202,6 @@ export const RETRY_RULES: readonly Rule<History>[] = [
     id: 'back-off',
     requirement: '4.18',
     explains: [PROGRESS.id],
-    statement: 'The time between rounds grows',
     hint: 'Double the delay after each round.',
     check: (step, history) => {
       const starts = roundStartsAfter(step, history);
@@ -228,7 +220,6 @@ export const RETRY_RULES: readonly Rule<History>[] = [
     id: 'keep-trying',
     requirement: '4.17',
     explains: [PROGRESS.id],
-    statement: 'A leader with a client value starts rounds until it has decided',
     hint: 'Set the timer again whenever it fires, and limit its delay.',
     check: (step, history) => {
       const maxIdle = MAX_WAIT * history.setting.ms;
@@ -252,7 +243,6 @@ export const ELECTION_RULES: readonly Rule<History>[] = [
     id: 'run-election',
     requirement: '4.12',
     explains: [PROGRESS.id],
-    statement: 'A node starts its election, and passes on its messages and its timer',
     hint: 'Call `onStart`, `onMessage` and `onTimer` of `election`.',
     check: ({ event, effects }, { setting }) => {
       if (!setting.hasHeartbeats) return undefined;

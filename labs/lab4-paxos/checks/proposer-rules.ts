@@ -13,7 +13,6 @@ export const PROPOSER_RULES: readonly Rule<History>[] = [
     id: 'use-own-rounds',
     requirement: '4.4',
     explains: [...SECOND_VALUE, PROGRESS.id],
-    statement: 'A node uses only its own rounds',
     hint: '`increaseCrnd` adds the number of nodes.',
     check: ({ node, effects }, { setting: { nodeCount } }) => {
       for (const { message, index } of sentIn(effects, 'prepare')) {
@@ -33,7 +32,6 @@ export const PROPOSER_RULES: readonly Rule<History>[] = [
     id: 'wait-for-quorum',
     requirement: '4.5',
     explains: SECOND_VALUE,
-    statement: 'An accept follows promises from a quorum',
     hint: 'Count the nodes that have promised `crnd`, each once.',
     check: (step, history) =>
       eachAccept(step, 'rnd', (rnd) => {
@@ -48,7 +46,6 @@ export const PROPOSER_RULES: readonly Rule<History>[] = [
     id: 'one-value-per-round',
     requirement: '4.5',
     explains: SECOND_VALUE,
-    statement: 'All accepts for a round have the same value',
     hint: 'Only the promise that completes the quorum returns an accept.',
     check: (step, history) => (preparedBeforeCrash(step, history) ? undefined : secondValue(step, history)),
   },
@@ -56,8 +53,6 @@ export const PROPOSER_RULES: readonly Rule<History>[] = [
     id: 'propose-highest-value',
     requirement: '4.7',
     explains: [...SECOND_VALUE, VALIDITY.id],
-    statement:
-      'An accept has the value with the highest `vrnd` of its quorum, or a client value if there is none',
     hint: 'Compare `vrnd`, not values or the order of the promises. 0 is a valid round.',
     check: (step, history) => {
       const mistake = eachAccept(step, 'val', (rnd, val) => {
@@ -93,7 +88,6 @@ export const ROUND_STORAGE_RULES: readonly Rule<History>[] = [
     id: 'never-reuse-rounds',
     requirement: '4.25',
     explains: SECOND_VALUE,
-    statement: 'A restarted node prepares none of its earlier rounds',
     hint: 'Store and sync `crnd` before you send the prepare, and read it in `onStart`.',
     check: ({ node, effects }, history) => {
       for (const { message, index } of sentIn(effects, 'prepare')) {
@@ -107,10 +101,10 @@ export const ROUND_STORAGE_RULES: readonly Rule<History>[] = [
     },
   },
   {
+    // A restarted node proposes no second value in an earlier round.
     id: 'leave-old-rounds',
     requirement: '4.25',
     explains: SECOND_VALUE,
-    statement: 'A restarted node proposes no second value in an earlier round',
     hint: 'A restarted proposer has lost its promises. Move it to a new round, so that late ones are ignored.',
     check: (step, history) => {
       const prepared = preparedBeforeCrash(step, history);

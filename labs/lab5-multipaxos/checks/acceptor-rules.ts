@@ -24,7 +24,6 @@ export const ACCEPTOR_RULES: readonly Rule<RunHistory>[] = [
     id: 'promise-answers',
     requirement: '5.26',
     explains: NO_PROGRESS,
-    statement: 'A promise answers a prepare',
     hint: 'Send the promise to the sender of the prepare, with the same round.',
     check: eachSent('promise', ({ to, message }, step) => {
       if (to === step.id || prepareOf(message, step)?.from === to) return undefined;
@@ -36,7 +35,6 @@ export const ACCEPTOR_RULES: readonly Rule<RunHistory>[] = [
     id: 'promise-higher',
     requirement: '5.1',
     explains: WRONG_LOG,
-    statement: 'A promised round is higher than all rounds that the acceptor promised or accepted before',
     hint: 'Compare the round with one rnd for all slots.',
     check: eachSent('promise', ({ message }, { node }) => {
       const rnd = Number(message.rnd);
@@ -50,7 +48,6 @@ export const ACCEPTOR_RULES: readonly Rule<RunHistory>[] = [
     id: 'promise-once',
     requirement: '5.1',
     explains: [],
-    statement: 'An acceptor does not promise the round that it is in',
     hint: 'An equal round is not higher.',
     check: eachSent('promise', ({ message }, { node }) => {
       if (message.rnd !== node.seenRound || node.seenLife < node.life || node.timely.has(answerOf(message)))
@@ -65,7 +62,6 @@ export const ACCEPTOR_RULES: readonly Rule<RunHistory>[] = [
     id: 'promise-order',
     requirement: '5.2',
     explains: [],
-    statement: 'A promise reports slots from the requested one on, in ascending order',
     hint: 'Filter and sort the votes in each promise.',
     check: eachSent('promise', ({ message }, step) => {
       const first = Number(prepareOf(message, step)?.slot ?? 1);
@@ -85,7 +81,6 @@ export const ACCEPTOR_RULES: readonly Rule<RunHistory>[] = [
     id: 'promise-reports',
     requirement: '5.2',
     explains: WRONG_LOG,
-    statement: 'A promise reports the last vote in each slot from the requested one on',
     hint: 'Keep the last vote of each slot, and report all that the prepare asks for.',
     check: eachSent('promise', ({ message }, step, { options }) => {
       const mistake = wrongReport(message, step, options.nodes.length);
@@ -97,8 +92,6 @@ export const ACCEPTOR_RULES: readonly Rule<RunHistory>[] = [
     id: 'vote-in-round',
     requirement: '5.3',
     explains: WRONG_LOG,
-    statement:
-      'An acceptor only accepts rounds that are at least as high as all that it promised or accepted before',
     hint: 'A higher round in one slot also stops lower rounds in the others.',
     check: eachSent('learn', ({ message }, { node }) => {
       const rnd = Number(message.rnd);
@@ -111,7 +104,6 @@ export const ACCEPTOR_RULES: readonly Rule<RunHistory>[] = [
     id: 'learn-answers',
     requirement: '5.26',
     explains: WRONG_LOG,
-    statement: 'A learn answers an accept, with its slot, round and value',
     hint: 'Return slot, rnd and val as they were in the accept.',
     check: eachSent('learn', ({ message }, { id, node, event }, { options }) => {
       // A leader may pass its accepts to its own acceptor directly.
@@ -130,7 +122,6 @@ export const ACCEPTOR_RULES: readonly Rule<RunHistory>[] = [
     id: 'remembers',
     requirement: '5.33',
     explains: WRONG_LOG,
-    statement: 'After a crash, an acceptor keeps its earlier promises and votes',
     hint: 'Store rnd and each vote, and load them in onStart.',
     check(_, { now, options }) {
       const { node } = now;
@@ -166,7 +157,6 @@ export const ACCEPTOR_RULES: readonly Rule<RunHistory>[] = [
     id: 'sync-before-send',
     requirement: '5.32',
     explains: WRONG_LOG,
-    statement: 'A replica puts and syncs a promise or a vote before it sends it',
     hint: 'Put, sync, then send: a crash may come between any two effects.',
     check({ effects }, { now }) {
       const { id, node } = now;
@@ -192,7 +182,6 @@ export const ACCEPTOR_RULES: readonly Rule<RunHistory>[] = [
     id: 'votes-as-replica',
     requirement: '5.43',
     explains: [],
-    statement: 'Only replicas of a slot promise or vote for it',
     hint: 'Look up the replicas of the slot before you pass a prepare or an accept to the acceptor.',
     check(_, { now, log }) {
       const { id } = now;

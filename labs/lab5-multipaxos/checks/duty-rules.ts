@@ -13,7 +13,6 @@ export const DUTIES: readonly Duty[] = [
   {
     id: 'answers-prepare',
     requirement: '5.1',
-    statement: 'An acceptor answers a prepare of a higher round',
     hint: 'Only the rounds that it promised or accepted count.',
     check({ effects }, history) {
       const { event, node } = history.now;
@@ -32,7 +31,6 @@ export const DUTIES: readonly Duty[] = [
   {
     id: 'answers-accept',
     requirement: '5.3',
-    statement: 'An acceptor answers an accept of a round that is high enough',
     hint: 'A round that is equal to the promised one is accepted.',
     check({ effects }, history) {
       const { event, node } = history.now;
@@ -51,7 +49,6 @@ export const DUTIES: readonly Duty[] = [
   {
     id: 'redirects-waiting',
     requirement: '5.21',
-    statement: 'A replica that loses the lead redirects its waiting clients',
     hint: 'Keep the requests that are neither answered nor redirected.',
     check(_, history) {
       const { id, node, leader, emitted } = history.now;
@@ -74,7 +71,6 @@ export const DUTIES: readonly Duty[] = [
   {
     id: 'starts-phase-1',
     requirement: '5.28',
-    statement: 'A replica starts phase 1 when it trusts itself',
     hint: 'Start a new round each time that the replica becomes the leader: in onTrust, and in onStart.',
     check(_, history) {
       const { now, log } = history;
@@ -95,7 +91,6 @@ export const DUTIES: readonly Duty[] = [
   {
     id: 'proposes-reported',
     requirement: '5.30',
-    statement: 'The leader proposes the reported slots when a quorum has promised its round',
     hint: 'Send the accepts that handlePromise returns, as far as the window reaches.',
     check(_, history) {
       const { id, node, event, leader, sent } = history.now;
@@ -120,7 +115,6 @@ export const DUTIES: readonly Duty[] = [
   {
     id: 'executes-next',
     requirement: '5.24',
-    statement: 'The leader executes the next slot when a quorum has accepted it',
     hint: 'Pass each learn to the learner, and execute its decision.',
     check(_, history) {
       const { now, log } = history;
@@ -141,7 +135,6 @@ export const DUTIES: readonly Duty[] = [
   {
     id: 'answers-again',
     requirement: '5.18',
-    statement: 'A repeated request gets the same answer again',
     hint: 'Remember the result of each client’s last request.',
     check(_, history) {
       const { now, log } = history;
@@ -172,7 +165,6 @@ export const DUTIES: readonly Duty[] = [
   {
     id: 'proposes-request',
     requirement: '5.30',
-    statement: 'The leader proposes a new request if a slot is free',
     hint: 'Call propose in onRequest, and after each executed slot.',
     check(_, history) {
       const { log, now } = history;
@@ -216,7 +208,6 @@ export const DUTIES: readonly Duty[] = [
   {
     id: 'answers-executed',
     requirement: '5.17',
-    statement: 'The leader answers a request when it executes it',
     hint: 'Remember which clients wait, until they have their answers.',
     check(_, history) {
       const { id, node, leader, emitted } = history.now;
@@ -256,7 +247,6 @@ export const RETRY_RULES: readonly Rule<RunHistory>[] = [
     id: 'keeps-trying',
     requirement: '5.31',
     explains: NO_PROGRESS,
-    statement: 'A leader makes attempts until its clients have their answers',
     hint: 'Start a higher round after a backoff, which has a limit.',
     check({ time }, history) {
       const { ms } = history.options;
@@ -275,7 +265,6 @@ export const RETRY_RULES: readonly Rule<RunHistory>[] = [
     id: 'accepts-once',
     requirement: '5.47',
     explains: [],
-    statement: 'While a leader makes progress, it sends each accept once',
     hint: 'Remember the last slot that you have sent.',
     check({ time }, { now, options }) {
       const { node, event, proposals } = now;

@@ -25,7 +25,6 @@ export const EXECUTION_RULES: readonly Rule<RunHistory>[] = [
     id: 'state',
     requirement: '5.25',
     explains: WRONG_LOG,
-    statement: 'A state has the balances after its slot',
     hint: 'Store and send balances, sessions and slot together, as of one slot.',
     check: eachEmitted(
       'state',
@@ -47,7 +46,6 @@ export const EXECUTION_RULES: readonly Rule<RunHistory>[] = [
     id: 'announces-state',
     requirement: '5.25',
     explains: [],
-    statement: 'A replica that continues from a state emits it',
     hint: 'Emit the state in onStart, after you have loaded it.',
     check: eachEmitted(
       'apply',
@@ -62,7 +60,6 @@ export const EXECUTION_RULES: readonly Rule<RunHistory>[] = [
     id: 'in-order',
     requirement: '5.24',
     explains: WRONG_LOG,
-    statement: 'Slots are executed in ascending order, without gaps, each once',
     hint: 'Execute up to the first gap, and keep later decisions until it is filled.',
     check: eachEmitted('apply', ({ slot }, _, executed) =>
       slot === executed + 1 ? undefined : `executed slot ${formatValue(slot)} after slot ${executed}`,
@@ -72,7 +69,6 @@ export const EXECUTION_RULES: readonly Rule<RunHistory>[] = [
     id: 'decided-first',
     requirement: '5.23',
     explains: WRONG_LOG,
-    statement: 'A slot is executed after a quorum of its replicas has accepted its value in one round',
     hint: 'Count votes slot by slot, of one round, and of the replicas of the slot.',
     check: eachEmitted(
       'apply',
@@ -94,10 +90,10 @@ export const EXECUTION_RULES: readonly Rule<RunHistory>[] = [
     ),
   },
   {
+    // A request that is decided in two slots takes effect once.
     id: 'once',
     requirement: '5.18',
     explains: WRONG_STATE,
-    statement: 'A request that is decided in two slots takes effect once',
     hint: 'Compare clientSeq with the client’s last request when you execute a slot, not only when a request arrives.',
     check: eachEmitted(
       'apply',
@@ -111,10 +107,10 @@ export const EXECUTION_RULES: readonly Rule<RunHistory>[] = [
     ),
   },
   {
+    // A request that is older than the client’s last executed one has no result.
     id: 'outdated',
     requirement: '5.19',
     explains: WRONG_STATE,
-    statement: 'A request that is older than the client’s last executed one has no result',
     hint: 'Compare clientSeq with the client’s last request when you execute a slot.',
     check: eachEmitted(
       'apply',
@@ -129,7 +125,6 @@ export const EXECUTION_RULES: readonly Rule<RunHistory>[] = [
     id: 'result',
     requirement: '5.24',
     explains: WRONG_STATE,
-    statement: 'The result of a slot follows from the log before it',
     hint: 'A result follows from the request and the earlier slots alone.',
     check: eachEmitted(
       'apply',
@@ -147,10 +142,10 @@ export const EXECUTION_RULES: readonly Rule<RunHistory>[] = [
     ),
   },
   {
+    // Replicas keep the log until all of them have executed it.
     id: 'keeps-log',
     requirement: '5.36',
     explains: [],
-    statement: 'Replicas keep the log until all of them have executed it',
     hint: 'Forget the minimum of the slots that all replicas have executed. A silent replica counts as 0.',
     check: eachEmitted(
       'state',
@@ -167,10 +162,10 @@ export const EXECUTION_RULES: readonly Rule<RunHistory>[] = [
     ),
   },
   {
+    // A read without a slot reflects all requests that were answered before it.
     id: 'read-fresh',
     requirement: '5.22',
     explains: [LINEARIZABILITY.id],
-    statement: 'A read without a slot reflects all requests that were answered before it',
     hint: 'Another leader may have changed the balance. Give the read a slot, or confirm your round with a quorum first.',
     check: eachEmitted('reply', ({ clientId, clientSeq }, history) => {
       const [client, seq] = [Number(clientId), Number(clientSeq)];
@@ -190,7 +185,6 @@ export const EXECUTION_RULES: readonly Rule<RunHistory>[] = [
     id: 'reply-executed',
     requirement: '5.17',
     explains: WRONG_STATE,
-    statement: 'A client gets an answer after its request was decided, with the result of that slot',
     hint: 'Answer when you execute the slot, and keep the result for a repeated request.',
     check: eachEmitted(
       'reply',
@@ -211,7 +205,6 @@ export const EXECUTION_RULES: readonly Rule<RunHistory>[] = [
     id: 'redirect-form',
     requirement: '5.20',
     explains: NO_PROGRESS,
-    statement: 'A redirect names a node or -1',
     hint: 'Use the id that election.leader() returns.',
     check: eachEmitted('redirect', ({ clientId, leader }, { options, now }) => {
       if (leader === -1) return undefined;

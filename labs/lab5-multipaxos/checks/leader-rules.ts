@@ -24,7 +24,6 @@ export const LEADER_RULES: readonly Rule<RunHistory>[] = [
     id: 'leader-trusts-itself',
     requirement: '5.27',
     explains: NO_PROGRESS,
-    statement: 'Only a replica that trusts itself sends prepares and accepts',
     hint: 'Stop leading in onTrust when another node is trusted.',
     check(_, { now }) {
       if (now.mayLead) return undefined;
@@ -43,7 +42,6 @@ export const LEADER_RULES: readonly Rule<RunHistory>[] = [
     id: 'own-round',
     requirement: '5.29',
     explains: WRONG_LOG,
-    statement: 'Node i of n uses the rounds i, i + n, i + 2n, …, and each of them in one life only',
     hint: 'Store crnd before you send the prepares, and continue above it after a crash.',
     check(_, { now, options, owners, log }) {
       const { id, node } = now;
@@ -79,7 +77,6 @@ export const LEADER_RULES: readonly Rule<RunHistory>[] = [
     id: 'to-replicas',
     requirement: '5.26',
     explains: NO_PROGRESS,
-    statement: 'Prepares and accepts go only to the replicas of their slot',
     hint: 'Send them to the configuration of the slot, not to all nodes.',
     check(_, { now, log }) {
       for (const { to, message, effect } of now.sent) {
@@ -99,7 +96,6 @@ export const LEADER_RULES: readonly Rule<RunHistory>[] = [
     id: 'quorum-first',
     requirement: '5.30',
     explains: WRONG_LOG,
-    statement: 'The leader proposes after a quorum of the replicas of the slot has promised its round',
     hint: 'Count the promises of the replicas of the slot. A new configuration needs its own phase 1.',
     check: eachProposal((accept, { now, log }) => {
       const replicas = log.replicasOf(Number(accept.slot));
@@ -115,7 +111,6 @@ export const LEADER_RULES: readonly Rule<RunHistory>[] = [
     id: 'one-value',
     requirement: '5.29',
     explains: WRONG_LOG,
-    statement: 'A round has one value for each slot',
     hint: 'Start a new round before you propose another value.',
     check: eachProposal((accept, { proposed }, earlier) => {
       const other =
@@ -130,7 +125,6 @@ export const LEADER_RULES: readonly Rule<RunHistory>[] = [
     id: 'highest-vrnd',
     requirement: '5.8',
     explains: WRONG_LOG,
-    statement: 'The leader proposes the reported value with the highest vrnd of the slot',
     hint: 'Compare vrnd slot by slot. A client’s request only fits into a slot without reports.',
     check: eachProposal((accept, history) => {
       const reported = reportsFor(accept, history);
@@ -146,7 +140,6 @@ export const LEADER_RULES: readonly Rule<RunHistory>[] = [
     id: 'validity',
     requirement: '5.17',
     explains: [VALIDITY.id, LINEARIZABILITY.id],
-    statement: 'A proposed value is a reported one, a no-op, or the request of a client',
     hint: 'Copy clientId, clientSeq, account and transaction from the request.',
     check: eachProposal((accept, history) => {
       const reported = reportsFor(accept, history);
@@ -159,10 +152,10 @@ export const LEADER_RULES: readonly Rule<RunHistory>[] = [
     }),
   },
   {
+    // At most ALPHA slots are in flight beyond the decided ones.
     id: 'window',
     requirement: '5.30',
     explains: [],
-    statement: `At most ${ALPHA} slots are in flight beyond the decided ones`,
     hint: 'Stop at adu + ALPHA, also with reported values.',
     check: eachProposal((accept, { log }) => {
       if (Number(accept.slot) <= log.last + ALPHA) return undefined;
@@ -174,7 +167,6 @@ export const LEADER_RULES: readonly Rule<RunHistory>[] = [
     id: 'no-gaps',
     requirement: '5.30',
     explains: NO_PROGRESS,
-    statement: 'The leader proposes slots in ascending order, without gaps',
     hint: 'Fill a slot without a value with a no-op.',
     check: eachProposal((accept, history, earlier) => {
       const { log, now } = history;

@@ -24,7 +24,6 @@ const MESSAGE_FORM: Rule<RunHistory> = {
   id: 'message-form',
   requirement: '5.26',
   explains: WRONG_LOG,
-  statement: 'Messages have the fields that messages.ts declares',
   hint: 'Send the message of the role with its type: { type: "learn", ...learn }.',
   check(_, { now }) {
     for (const { to, message, effect } of now.sent) {

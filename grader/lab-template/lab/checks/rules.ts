@@ -17,7 +17,6 @@ const deliversOnce: Rule<History> = {
   id: 'delivers-once',
   requirement: '@N@.2',
   explains: [INTEGRITY.id],
-  statement: 'A node delivers no text that it has delivered before.',
   hint: 'Remember which texts the node has delivered.',
   check(step, history) {
     const repeated = deliveredIn(step).find((text) => history.get(step.node)?.includes(text));
