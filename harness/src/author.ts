@@ -49,7 +49,7 @@ export type { Answer, Clients, ClientsOptions } from './sim/clients.ts';
 export type { Monitor, ObservedStep, Violation } from './sim/monitor.ts';
 export { type AdversaryOptions, adversaries } from './sim/random-adversaries.ts';
 export type { FaultKind } from './sim/random-schedules.ts';
-export { type Mistake, type Rule, ruleMonitor } from './sim/rules.ts';
+export { type Mistake, type Rule, ruleChecker, ruleMonitor } from './sim/rules.ts';
 export type { RunView, ShownLog } from './sim/run-view.ts';
 export type { Holds, Scenario } from './sim/scenario.ts';
 export type { Fault, Schedule } from './sim/schedule.ts';

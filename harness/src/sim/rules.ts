@@ -22,20 +22,15 @@ export interface Rule<H> {
   check(step: ObservedStep, history: H): Mistake | undefined;
 }
 
-/**
- * Watches a run with a table of rules. `advance` adds a step to the history after all rules have seen it, so the order of the
- * rules only decides which one names a step that breaks several.
- */
-export function ruleMonitor<H>(
-  history: H,
-  advance: (history: H, step: ObservedStep) => void,
+/** Creates a function that returns the first of `rules` that a step breaks, for monitors that `ruleMonitor` doesn't fit. */
+export function ruleChecker<H>(
   rules: readonly Rule<H>[],
-): Monitor {
+): (step: ObservedStep, history: H) => Violation | undefined {
   // Every step runs this loop, and reading one field of an array is faster than reading four of objects with different fields.
   const checks = rules.map(({ check }) => check);
-  const findViolation = (observed: ObservedStep): Violation | undefined => {
+  return (step, history) => {
     for (let i = 0; i < checks.length; i++) {
-      const mistake = checks[i]?.(observed, history);
+      const mistake = checks[i]?.(step, history);
       if (mistake === undefined) continue;
       const { id = '', hint = '', requirement, explains } = rules[i] ?? {};
       return {
@@ -48,9 +43,21 @@ export function ruleMonitor<H>(
     }
     return undefined;
   };
+}
+
+/**
+ * Watches a run with a table of rules. `advance` adds a step to the history after all rules have seen it, so the order of the
+ * rules only decides which one names a step that breaks several.
+ */
+export function ruleMonitor<H>(
+  history: H,
+  advance: (history: H, step: ObservedStep) => void,
+  rules: readonly Rule<H>[],
+): Monitor {
+  const findViolation = ruleChecker(rules);
   return {
     step(observed) {
-      const violation = findViolation(observed);
+      const violation = findViolation(observed, history);
       advance(history, observed);
       return violation;
     },

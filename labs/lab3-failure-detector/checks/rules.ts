@@ -11,7 +11,7 @@ import {
   type NodeId,
   type ObservedStep,
   type Rule,
-  ruleMonitor,
+  ruleChecker,
 } from 'harness/author';
 import { ACCURACY, AGREEMENT, COMPLETENESS } from '../guarantees.ts';
 import {
@@ -249,12 +249,12 @@ export function leaderRules(
  * would then report its consequences as new mistakes, so they stop.
  */
 function monitor(history: History, layers: readonly (readonly Rule<History>[])[]): Monitor {
-  const intact = layers.map((rules) => ruleMonitor(history, () => undefined, rules));
+  const intact = layers.map((rules) => ruleChecker(rules));
   return {
     step(step) {
       let violation: ReturnType<Monitor['step']>;
       for (let index = 0; index < intact.length; index++) {
-        violation = intact[index]?.step(step);
+        violation = intact[index]?.(step, history);
         if (violation !== undefined) intact.length = index;
       }
       history.add(step);

@@ -1,10 +1,12 @@
 import { formatValue, type Message, type Mistake, type ObservedStep, type Rule } from 'harness/author';
+import type { Origin } from '../../paxos-common/acceptor-history.ts';
+import type { Duty } from '../../paxos-common/duties.ts';
 import { PROGRESS, SECOND_VALUE, VALIDITY } from '../guarantees.ts';
-import { includes, type Origin, type Vote, voteIn } from './acceptor-history.ts';
+import { includes, type Vote, voteIn } from './acceptor-history.ts';
 import { inTime } from './duties.ts';
-import type { Duty, History } from './history.ts';
+import type { History } from './history.ts';
 import { NO_ROUND, NO_VALUE } from './interface.ts';
-import { contentOf, isDecide, keyOf, received, roundOf, sentIn } from './messages.ts';
+import { contentOf, isDecide, received, roundOf, sentIn } from './messages.ts';
 
 const PREPARE = 'Acceptor.handlePrepare';
 const ACCEPT = 'Acceptor.handleAccept';
@@ -19,11 +21,12 @@ type AnswerCheck = (answer: Message, step: ObservedStep, history: History) => Wr
 
 const promisedTooLow: AnswerCheck = (promise, step, history) => {
   const rnd = roundOf(promise);
-  const { answered, pending, putsAtArrival } = history.of(step.node).acceptor;
-  if (pending.has(rnd) || history.mayBeHidden('prepare', step.node, rnd)) return undefined;
+  const { acceptor } = history.of(step.node);
+  const { answered } = acceptor;
+  if (acceptor.isTimely(promise) || history.mayBeHidden('prepare', step.node, rnd)) return undefined;
   if (received(step, 'prepare')?.crnd !== rnd) {
     // A node may repeat a promise.
-    if (putsAtArrival.has(keyOf({ type: 'prepare', crnd: rnd }))) return undefined;
+    if (acceptor.wasAskedFor(promise)) return undefined;
     return { text: `sent a promise for round ${rnd} without a prepare for it` };
   }
   if (rnd >= answered.rnd) return undefined;
@@ -49,9 +52,8 @@ const acceptedTooLow: AnswerCheck = (learn, step, history) => {
   const vote = voteIn(learn);
   const { acceptor, decision } = history.of(step.node);
   if (vote.val === decision || history.mayHaveVoted(step.node, vote, step)) return undefined;
-  const { answered, putsAtArrival } = acceptor;
-  const isAsked =
-    received(step, 'accept')?.rnd === vote.rnd || putsAtArrival.has(keyOf({ ...learn, type: 'accept' }));
+  const { answered } = acceptor;
+  const isAsked = received(step, 'accept')?.rnd === vote.rnd || acceptor.wasAskedFor(learn);
   if (!isAsked || vote.rnd >= answered.rnd)
     return { text: `sent a learn for ${formatVote(vote)} without an accept for that` };
   return {
@@ -174,11 +176,9 @@ function dutyToAnswer(type: 'prepare' | 'accept', step: ObservedStep, history: H
     return undefined;
   const answer = type === 'prepare' ? 'promise' : 'learn';
   return {
-    mistake: {
-      text: `did not answer the ${type} for round ${rnd} with a ${answer}, although it knew no higher round`,
-      handlers: [type === 'prepare' ? PREPARE : ACCEPT, 'PaxosNode.onMessage'],
-      ignored: contentOf(message),
-    },
+    text: `did not answer the ${type} for round ${rnd} with a ${answer}, although it knew no higher round`,
+    handlers: [type === 'prepare' ? PREPARE : ACCEPT, 'PaxosNode.onMessage'],
+    ignored: contentOf(message),
     isEndedBy: ({ effects }) =>
       effects.some(isDecide) ||
       sentIn(effects, answer).length > 0 ||
@@ -186,22 +186,18 @@ function dutyToAnswer(type: 'prepare' | 'accept', step: ObservedStep, history: H
   };
 }
 
-/** The format of the storage is up to the node. So this only requires a put and a sync between a message and its answer. */
 function storedTooLate(step: ObservedStep, history: History): Mistake | undefined {
   const node = history.of(step.node);
   for (const { message, index } of sentIn(step.effects, 'promise', 'learn')) {
     const rnd = roundOf(message);
-    const type = message.type === 'promise' ? 'prepare' : 'accept';
     // It may have stored its own round when it started it. A node that has decided may keep only the decision.
     if (rnd % history.setting.nodeCount === step.node || node.decision !== undefined) continue;
-    if (type === 'prepare' && rnd <= node.acceptor.answered.rnd) continue;
-    const atArrival = node.acceptor.putsAtArrival.get(keyOf({ type, rnd, crnd: rnd })) ?? node.putCount;
-    if (node.lastSyncedPut > atArrival) continue;
-    const before = step.effects.slice(0, index).map((effect) => effect.type);
-    const put = before.indexOf('put');
-    const wasPut = node.lastPut > atArrival;
-    if ((wasPut || put >= 0) && before.includes('sync', wasPut ? 0 : put)) continue;
-    const missing = wasPut || put >= 0 ? 'without a sync after the put' : 'before it had stored it';
+    if (message.type === 'promise' && rnd <= node.acceptor.answered.rnd) continue;
+    const before = step.effects.slice(0, index);
+    const storage = node.acceptor.storageOf(message, before);
+    if (storage === 'synced') continue;
+    const put = before.findIndex(({ type }) => type === 'put');
+    const missing = storage === 'put' ? 'without a sync after the put' : 'before it had stored it';
     return {
       text: `sent a ${message.type} for round ${rnd} ${missing}`,
       effect: put >= 0 ? put : index,

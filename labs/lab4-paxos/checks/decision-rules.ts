@@ -98,7 +98,9 @@ export const LEARNER_RULES: readonly Rule<History>[] = [
       if (senders.size < history.quorum) return undefined;
       const text = `did not decide after learns from ${formatNodes(senders)} in round ${rnd}`;
       return {
-        mistake: { text, handlers: [LEARN], ignored: contentOf(event.message) },
+        text,
+        handlers: [LEARN],
+        ignored: contentOf(event.message),
         isEndedBy: ({ effects }) => effects.some(isDecide),
       };
     }),
@@ -115,12 +117,10 @@ export const DECISION_STORAGE_RULES: readonly Rule<History>[] = [
       const { storedDecision, decidedIn } = history.of(step.node);
       if (step.event.type !== 'start' || storedDecision === undefined) return undefined;
       return {
-        mistake: {
-          text: `restarted without emitting ${formatValue(storedDecision)}, which it had decided before its crash`,
-          handlers: ['PaxosNode.onStart'],
-          ...(decidedIn && { cause: decidedIn, forgotten: [storedDecision] }),
-          effect: decidedIn?.effects.findIndex(isDecide) ?? -1,
-        },
+        text: `restarted without emitting ${formatValue(storedDecision)}, which it had decided before its crash`,
+        handlers: ['PaxosNode.onStart'],
+        ...(decidedIn && { cause: decidedIn, forgotten: [storedDecision] }),
+        effect: decidedIn?.effects.findIndex(isDecide) ?? -1,
         isEndedBy: ({ effects }) => effects.some(isDecide),
       };
     }),

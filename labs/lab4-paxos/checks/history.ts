@@ -1,6 +1,7 @@
-import type { Effect, Message, Mistake, NodeId, ObservedStep } from 'harness/author';
+import type { Effect, Message, NodeId, ObservedStep } from 'harness/author';
+import type { OpenDuties } from '../../paxos-common/duties.ts';
 import { type LastTimer, lastTimer } from '../../paxos-common/last-timer.ts';
-import { AcceptorHistory, includes, type Vote, voteIn } from './acceptor-history.ts';
+import { includes, SingleSlotAcceptor, type Vote, voteIn } from './acceptor-history.ts';
 import { NO_ROUND, quorumOf } from './interface.ts';
 import { isHeartbeat, isOfRoles, keyOf, received, roundOf, sentIn } from './messages.ts';
 
@@ -14,14 +15,6 @@ export interface Setting {
   readonly hasHeartbeats: boolean;
 }
 
-/** Something that a node has to do because of a step. */
-export interface Duty {
-  /** The report if it doesn't. */
-  readonly mistake: Mistake;
-  /** Whether this step of the node, the first one included, fulfills the duty or makes it pointless. */
-  isEndedBy(step: ObservedStep): boolean;
-}
-
 /** The effect that sent a message. */
 export interface Source {
   readonly cause: ObservedStep;
@@ -32,17 +25,10 @@ export interface Source {
 export class NodeHistory {
   life = 0;
 
-  readonly acceptor = new AcceptorHistory();
-  /** Its open duties, at most one for each rule. */
-  readonly duties = new Map<object, { readonly duty: Duty; readonly cause: ObservedStep }>();
+  readonly acceptor = new SingleSlotAcceptor();
+  readonly duties: OpenDuties = new Map();
   /** The receivers of each of its prepares, accepts and learns. */
   readonly receivers = new Map<string, Set<NodeId>>();
-
-  // Storage.
-  putCount = 0;
-  /** The number of the last put that is synced, and of the last one that no crash has dropped. */
-  lastSyncedPut = 0;
-  lastPut = 0;
 
   // Proposer.
   /** The client values, and those that arrived in this life. */
@@ -92,7 +78,7 @@ export class NodeHistory {
   crash(): void {
     this.life++;
     this.duties.clear();
-    this.lastPut = this.lastSyncedPut;
+    this.acceptor.crash();
     this.mayProposeUntil = -1;
     this.idle = 0;
     this.isRetrying = false;
@@ -184,14 +170,14 @@ export class History {
   add(step: ObservedStep): void {
     const node = this.of(step.node);
     const effects = step.done < step.effects.length ? step.effects.slice(0, step.done) : step.effects;
-    for (const [rule, { duty }] of node.duties) if (duty.isEndedBy(step)) node.duties.delete(rule);
+    // The step that creates a duty can end it too, and so can one that broke another rule.
+    for (const [rule, duty] of node.duties) if (duty.isEndedBy(step)) node.duties.delete(rule);
     this.addEvent(node, step);
     this.addSent(node, step, effects);
     this.addProposals(node, step, effects);
     node.timer = lastTimer(step, node.timer);
     for (const effect of effects) {
-      if (effect.type === 'put') node.lastPut = ++node.putCount;
-      if (effect.type === 'sync') node.lastSyncedPut = node.lastPut;
+      node.acceptor.store(effect);
       if (effect.type !== 'emit' || effect.indication.type !== 'decide') continue;
       node.decision ??= String(effect.indication.value);
       node.hasEverDecided = true;
@@ -255,7 +241,7 @@ function addMessage(node: NodeHistory, from: NodeId, message: Message): void {
   switch (message.type) {
     case 'prepare':
     case 'accept':
-      node.acceptor.receive(message, node.putCount);
+      node.acceptor.receive(message);
       break;
     case 'promise':
       addOnce(node.promises, Number(message.rnd), from, voteIn(message));

@@ -1,4 +1,7 @@
 import type { Effect, Message, NodeId, ObservedStep, Value } from 'harness/author';
+import { roundOf } from '../../paxos-common/messages.ts';
+
+export { isOfRoles, roundOf } from '../../paxos-common/messages.ts';
 
 export interface Sent {
   readonly to: NodeId;
@@ -7,21 +10,12 @@ export interface Sent {
   readonly index: number;
 }
 
-/** The round of a message. */
-export function roundOf({ type, crnd, rnd }: Message): number {
-  return Number(type === 'prepare' ? crnd : rnd);
-}
-
 export function keyOf(message: Message): string {
   return `${message.type} ${roundOf(message)}`;
 }
 
 export function isHeartbeat({ type }: Message): boolean {
   return type === 'heartbeat-request' || type === 'heartbeat-reply';
-}
-
-export function isOfRoles({ type }: Message): boolean {
-  return ['prepare', 'promise', 'accept', 'learn'].includes(type);
 }
 
 /** The last result of `allSentIn`: many rules ask for the same step. */

@@ -82,7 +82,9 @@ export const ROUND_RULES: readonly Rule<History>[] = [
         if (missing.length === 0) continue;
         const text = `did not send its ${message.type} to ${formatNodes(missing)}; expected all nodes`;
         return {
-          mistake: { text, effect: index, handlers: [] },
+          text,
+          effect: index,
+          handlers: [],
           isEndedBy: (later) => missingAfter(later).length === 0,
         };
       }
@@ -138,13 +140,11 @@ export const ROUND_RULES: readonly Rule<History>[] = [
       // It may give the round of another node time to finish.
       if (hasStarted || messagesInThisLife > 0 || !shouldPropose(step, history)) return undefined;
       return {
-        mistake: {
-          text: `started no round within ${history.setting.ms} ms, although it trusted itself and had a client value`,
-          handlers: [handlerOf(step)],
-          ...(step.event.type === 'request'
-            ? { ignored: contentOf(step.event.request) }
-            : { isIncomplete: true }),
-        },
+        text: `started no round within ${history.setting.ms} ms, although it trusted itself and had a client value`,
+        handlers: [handlerOf(step)],
+        ...(step.event.type === 'request'
+          ? { ignored: contentOf(step.event.request) }
+          : { isIncomplete: true }),
         isEndedBy: (later) =>
           sentIn(later.effects, 'prepare', 'accept').length > 0 ||
           later.effects.some(isDecide) ||
@@ -171,7 +171,10 @@ export const COUNT_ITSELF: Rule<History> = {
       return undefined;
     const text = `neither sent its prepare for round ${crnd} to itself nor counted its own promise, which would complete a quorum`;
     return {
-      mistake: { text, handlers: [], cause: owner.cause, effect: owner.effect },
+      text,
+      handlers: [],
+      cause: owner.cause,
+      effect: owner.effect,
       isEndedBy: ({ effects }) => sentIn(effects, 'accept').length > 0 || effects.some(isDecide),
     };
   }),

@@ -1,7 +1,7 @@
 import { formatValue, type Message, type Mistake, type Rule } from 'harness/author';
 import { contentOf, formatRequest, isSameValue, isValue } from '../../bank-common/values.ts';
 import { NO_PROGRESS, WRONG_LOG } from '../guarantees.ts';
-import { answerOf, placeOf, type RunHistory, type Sent, type Step } from './history.ts';
+import { placeOf, type RunHistory, type Sent, type Step } from './history.ts';
 import type { Vote } from './node-history.ts';
 
 /** Returns the first mistake among the sent messages of a type. */
@@ -38,9 +38,10 @@ export const ACCEPTOR_RULES: readonly Rule<RunHistory>[] = [
     hint: 'Compare the round with one rnd for all slots.',
     check: eachSent('promise', ({ message }, { node }) => {
       const rnd = Number(message.rnd);
-      if (rnd >= node.seenRound || node.seenLife < node.life || node.timely.has(answerOf(message)))
+      const { answered } = node.acceptor;
+      if (rnd >= answered.rnd || answered.life < node.life || node.acceptor.isTimely(message))
         return undefined;
-      const text = `promised round ${rnd}, but had promised or accepted round ${node.seenRound}`;
+      const text = `promised round ${rnd}, but had promised or accepted round ${answered.rnd}`;
       return { text, handlers: ['Acceptor.handlePrepare'] };
     }),
   },
@@ -50,10 +51,11 @@ export const ACCEPTOR_RULES: readonly Rule<RunHistory>[] = [
     explains: [],
     hint: 'An equal round is not higher.',
     check: eachSent('promise', ({ message }, { node }) => {
-      if (message.rnd !== node.seenRound || node.seenLife < node.life || node.timely.has(answerOf(message)))
+      const { answered } = node.acceptor;
+      if (message.rnd !== answered.rnd || answered.life < node.life || node.acceptor.isTimely(message))
         return undefined;
       return {
-        text: `promised round ${node.seenRound}, which it had already promised or accepted`,
+        text: `promised round ${answered.rnd}, which it had already promised or accepted`,
         handlers: ['Acceptor.handlePrepare'],
       };
     }),
@@ -95,8 +97,9 @@ export const ACCEPTOR_RULES: readonly Rule<RunHistory>[] = [
     hint: 'A higher round in one slot also stops lower rounds in the others.',
     check: eachSent('learn', ({ message }, { node }) => {
       const rnd = Number(message.rnd);
-      if (rnd >= node.seenRound || node.seenLife < node.life || mayVote(message, node)) return undefined;
-      const text = `accepted slot ${String(message.slot)} in round ${rnd}, but had promised or accepted round ${node.seenRound}`;
+      const { answered } = node.acceptor;
+      if (rnd >= answered.rnd || answered.life < node.life || mayVote(message, node)) return undefined;
+      const text = `accepted slot ${String(message.slot)} in round ${rnd}, but had promised or accepted round ${answered.rnd}`;
       return { text, handlers: ['Acceptor.handleAccept'] };
     }),
   },
@@ -125,20 +128,21 @@ export const ACCEPTOR_RULES: readonly Rule<RunHistory>[] = [
     hint: 'Store rnd and each vote, and load them in onStart.',
     check(_, { now, options }) {
       const { node } = now;
+      const { answered } = node.acceptor;
       if (node.life === 0) return undefined;
       for (const { message } of now.sent) {
         const { type } = message;
         if (type !== 'promise' && type !== 'learn') continue;
         const rnd = Number(message.rnd);
-        const isLower = rnd < node.seenRound && !isRepeated(message, node);
-        if (isLower && node.seenLife < node.life) {
+        const isLower = rnd < answered.rnd && !isRepeated(message, node);
+        if (isLower && answered.life < node.life) {
           const what =
             type === 'promise'
               ? `promised round ${rnd}`
               : `accepted slot ${String(message.slot)} in round ${rnd}`;
-          const text = `${what}, but had promised or accepted round ${node.seenRound} before its crash`;
-          const { seenIn: cause, seenRound } = node;
-          return { text, handlers: ['Replica.onStart'], ...(cause && { cause, forgotten: [seenRound] }) };
+          const text = `${what}, but had promised or accepted round ${answered.rnd} before its crash`;
+          const cause = answered.step;
+          return { text, handlers: ['Replica.onStart'], ...(cause && { cause, forgotten: [answered.rnd] }) };
         }
         const mistake = type === 'promise' ? wrongReport(message, now, options.nodes.length) : undefined;
         if (mistake !== undefined && mistake.life < node.life) {
@@ -159,20 +163,18 @@ export const ACCEPTOR_RULES: readonly Rule<RunHistory>[] = [
     explains: WRONG_LOG,
     hint: 'Put, sync, then send: a crash may come between any two effects.',
     check({ effects }, { now }) {
-      const { id, node } = now;
+      const { acceptor } = now.node;
       for (const { to, message, effect } of now.sent) {
         const { type } = message;
         // A crash also ends what the node has told itself.
-        if ((type !== 'promise' && type !== 'learn') || to === id) continue;
-        const answer = answerOf(message);
-        if (node.stored.has(answer) || (type === 'promise' && message.rnd === node.seenRound)) continue;
+        if ((type !== 'promise' && type !== 'learn') || to === now.id) continue;
+        if (type === 'promise' && message.rnd === acceptor.answered.rnd) continue;
+        const storage = acceptor.storageOf(message, effects.slice(0, effect));
+        if (storage === 'synced') continue;
+        const text = `sent a ${type} of round ${String(message.rnd)} before it had ${storage === 'put' ? 'synced' : 'stored'} it: a crash loses it`;
+        const isPutNow = storage === 'put' && acceptor.storageOf(message, []) === 'none';
+        const isNeverSynced = isPutNow && acceptor.storageOf(message, effects) !== 'synced';
         const put = effects.findIndex((one) => one.type === 'put');
-        const wasPut = node.unsynced.has(answer);
-        const isStored = wasPut || (put >= 0 && put < effect);
-        if (isStored && effects.slice(wasPut ? 0 : put, effect).some((one) => one.type === 'sync')) continue;
-        const text = `sent a ${type} of round ${String(message.rnd)} before it had ${isStored ? 'synced' : 'stored'} it: a crash loses it`;
-        const isNeverSynced =
-          isStored && !wasPut && !effects.slice(effect).some((one) => one.type === 'sync');
         return { text, handlers: [], effect: isNeverSynced ? put : effect };
       }
       return undefined;
@@ -207,7 +209,7 @@ function prepareOf({ rnd }: Message, { event, node }: Step): Message | undefined
 
 /** A learn may be sent long after the vote, for example when several votes are synced together. */
 function mayVote(learn: Message, node: Step['node']): boolean {
-  return node.timely.has(placeOf(learn)) || isRepeated(learn, node);
+  return node.acceptor.isTimely(learn) || isRepeated(learn, node);
 }
 
 /** An acceptor may send the same learn again. */

@@ -1,7 +1,9 @@
 import { type Effect, formatNodes, type Message, type Rule } from 'harness/author';
 import { contentOf, isSameValue, isValue } from '../../bank-common/values.ts';
+import type { Duty } from '../../paxos-common/duties.ts';
+import { roundOf } from '../../paxos-common/messages.ts';
 import { NO_PROGRESS } from '../guarantees.ts';
-import type { Duty } from './duty.ts';
+import { inTime } from './duty.ts';
 import type { RunHistory } from './history.ts';
 import { ALPHA, quorumOf } from './interface.ts';
 
@@ -9,48 +11,27 @@ import { ALPHA, quorumOf } from './interface.ts';
 const MAX_WAIT = 24;
 
 /** Steps that a replica must take. A missing one explains why a run makes no progress. */
-export const DUTIES: readonly Duty[] = [
+export const DUTIES: readonly Rule<RunHistory>[] = [
   {
     id: 'answers-prepare',
     requirement: '5.1',
+    explains: NO_PROGRESS,
     hint: 'Only the rounds that it promised or accepted count.',
-    check({ effects }, history) {
-      const { event, node } = history.now;
-      if (event.type !== 'deliver' || event.message.type !== 'prepare') return undefined;
-      const { crnd, slot } = event.message;
-      if (Number(crnd) <= node.receivedRound || mayIgnore(history, Number(slot), effects)) return undefined;
-      const text = `did not answer the prepare of round ${String(crnd)}; the highest round before was ${node.receivedRound}`;
-      return {
-        text,
-        isSettled: () => isAnswered(history, 'promise', event.message),
-        handlers: ['Acceptor.handlePrepare'],
-        ignored: contentOf(event.message),
-      };
-    },
+    check: inTime(({ effects }, history) => dutyToAnswer('prepare', effects, history)),
   },
   {
     id: 'answers-accept',
     requirement: '5.3',
+    explains: NO_PROGRESS,
     hint: 'A round that is equal to the promised one is accepted.',
-    check({ effects }, history) {
-      const { event, node } = history.now;
-      if (event.type !== 'deliver' || event.message.type !== 'accept') return undefined;
-      const { rnd, slot } = event.message;
-      if (Number(rnd) < node.receivedRound || mayIgnore(history, Number(slot), effects)) return undefined;
-      const text = `did not answer the accept of slot ${String(slot)} in round ${String(rnd)}; the highest round before was ${node.receivedRound}`;
-      return {
-        text,
-        isSettled: () => isAnswered(history, 'learn', event.message),
-        handlers: ['Acceptor.handleAccept'],
-        ignored: contentOf(event.message),
-      };
-    },
+    check: inTime(({ effects }, history) => dutyToAnswer('accept', effects, history)),
   },
   {
     id: 'redirects-waiting',
     requirement: '5.21',
+    explains: NO_PROGRESS,
     hint: 'Keep the requests that are neither answered nor redirected.',
-    check(_, history) {
+    check: inTime((_, history) => {
       const { id, node, leader, emitted } = history.now;
       if (node.leader !== id || leader === id) return undefined;
       const waiting = history.waitingClient();
@@ -61,38 +42,40 @@ export const DUTIES: readonly Duty[] = [
         ({ indication }) => indication.type === 'redirect' && indication.clientId === clientId,
       );
       const cause = node.requestedIn.get(`${clientId}/${clientSeq}`);
-      const isSettled = (): boolean => history.now.leader === id || isServed(history, clientId, clientSeq);
+      const isEndedBy = (): boolean => history.now.leader === id || isServed(history, clientId, clientSeq);
       // It redirects an earlier request, so it has not kept this one.
       return isOtherRedirected && cause?.event.type === 'request'
-        ? { text, isSettled, handlers: ['Replica.onRequest'], cause, ignored: contentOf(cause.event.request) }
-        : { text, isSettled, handlers: ['Replica.onTrust'], isIncomplete: true };
-    },
+        ? { text, isEndedBy, handlers: ['Replica.onRequest'], cause, ignored: contentOf(cause.event.request) }
+        : { text, isEndedBy, handlers: ['Replica.onTrust'], isIncomplete: true };
+    }),
   },
   {
     id: 'starts-phase-1',
     requirement: '5.28',
+    explains: NO_PROGRESS,
     hint: 'Start a new round each time that the replica becomes the leader: in onTrust, and in onStart.',
-    check(_, history) {
+    check: inTime((_, history) => {
       const { now, log } = history;
       const { id, node, event, executed, leader } = now;
       if (leader !== id || !log.isReplicaFrom(1, id) || (node.leader === id && event.type !== 'start'))
         return undefined;
       // A single replica needs no messages.
-      const isSettled = (): boolean =>
+      const isEndedBy = (): boolean =>
         history.now.leader !== id ||
         log.replicasOf(executed + 1).length === 1 ||
         history.now.sent.some(({ message }) => message.type === 'prepare');
-      if (isSettled()) return undefined;
+      if (isEndedBy()) return undefined;
       const text = 'began to trust itself, but sent no prepare after that';
       const handler = event.type === 'start' ? 'Replica.onStart' : 'Replica.onTrust';
-      return { text, isSettled, handlers: [handler], isIncomplete: true };
-    },
+      return { text, isEndedBy, handlers: [handler], isIncomplete: true };
+    }),
   },
   {
     id: 'proposes-reported',
     requirement: '5.30',
+    explains: NO_PROGRESS,
     hint: 'Send the accepts that handlePromise returns, as far as the window reaches.',
-    check(_, history) {
+    check: inTime((_, history) => {
       const { id, node, event, leader, sent } = history.now;
       if (leader !== id || event.type !== 'deliver' || event.message.type !== 'promise') return undefined;
       if (event.message.rnd !== node.crnd || !history.log.isReplicaFrom(1, id)) return undefined;
@@ -103,20 +86,21 @@ export const DUTIES: readonly Duty[] = [
         if (sent.some(({ message }) => message.type === 'accept' && message.slot === slot)) continue;
         if (history.isDecided(slot) || node.proposed.get(slot)?.rnd === node.crnd) continue;
         const text = `did not propose slot ${slot}, although a quorum has promised round ${node.crnd} and reported slots up to ${reported}`;
-        const isSettled = inRound(
+        const isEndedBy = inRound(
           history,
           () => history.isDecided(slot) || node.proposed.get(slot)?.rnd === node.crnd,
         );
-        return { text, isSettled, handlers: [], ignored: contentOf(event.message) };
+        return { text, isEndedBy, handlers: [], ignored: contentOf(event.message) };
       }
       return undefined;
-    },
+    }),
   },
   {
     id: 'executes-next',
     requirement: '5.24',
+    explains: NO_PROGRESS,
     hint: 'Pass each learn to the learner, and execute its decision.',
-    check(_, history) {
+    check: inTime((_, history) => {
       const { now, log } = history;
       const { id, node, event, leader, emitted } = now;
       if (leader !== id || event.type !== 'deliver' || event.message.type !== 'learn') return undefined;
@@ -128,15 +112,16 @@ export const DUTIES: readonly Duty[] = [
       if (emitted.some(({ indication }) => indication.type === 'apply' || indication.type === 'state'))
         return undefined;
       const text = `did not execute slot ${slot}, although ${formatNodes([...acceptors])} have accepted it in round ${node.crnd}`;
-      const isSettled = inRound(history, () => history.now.executed >= slot);
-      return { text, isSettled, handlers: [], ignored: contentOf(event.message) };
-    },
+      const isEndedBy = inRound(history, () => history.now.executed >= slot);
+      return { text, isEndedBy, handlers: [], ignored: contentOf(event.message) };
+    }),
   },
   {
     id: 'answers-again',
     requirement: '5.18',
+    explains: NO_PROGRESS,
     hint: 'Remember the result of each client’s last request.',
-    check(_, history) {
+    check: inTime((_, history) => {
       const { now, log } = history;
       const { id, node, event, leader, emitted, sent } = now;
       if (leader !== id || event.type !== 'request' || event.request.type !== 'request') return undefined;
@@ -155,18 +140,19 @@ export const DUTIES: readonly Duty[] = [
       const session = log.session(clientId);
       const cause = node.life === 0 ? node.executedIn.get(session?.slot ?? 0) : undefined;
       const isProposedAgain = sent.some(({ message }) => isRequest(message.val, clientId, clientSeq));
-      const isSettled = inRound(history, () => isServed(history, clientId, clientSeq));
+      const isEndedBy = inRound(history, () => isServed(history, clientId, clientSeq));
       // The node has forgotten the result since it executed the request.
       return isProposedAgain && session !== undefined && cause !== undefined
-        ? { text, isSettled, handlers: [], cause, wrong: { ...session.result } }
-        : { text, isSettled, handlers: [], ignored: contentOf(event.request) };
-    },
+        ? { text, isEndedBy, handlers: [], cause, wrong: { ...session.result } }
+        : { text, isEndedBy, handlers: [], ignored: contentOf(event.request) };
+    }),
   },
   {
     id: 'proposes-request',
     requirement: '5.30',
+    explains: NO_PROGRESS,
     hint: 'Call propose in onRequest, and after each executed slot.',
-    check(_, history) {
+    check: inTime((_, history) => {
       const { log, now } = history;
       const { id, node, event, leader, sent } = now;
       if (leader !== id || event.type !== 'request' || event.request.type !== 'request') return undefined;
@@ -192,7 +178,7 @@ export const DUTIES: readonly Duty[] = [
       }
       // A read needs no slot.
       if (request?.transaction.type === 'balance' || isServed(history, clientId, clientSeq)) return undefined;
-      const isSettled = inRound(
+      const isEndedBy = inRound(
         history,
         () =>
           node.lastProposed > last || history.now.executed > last || isServed(history, clientId, clientSeq),
@@ -202,14 +188,15 @@ export const DUTIES: readonly Duty[] = [
         lost === undefined
           ? `did not propose request ${clientSeq} of client ${clientId}, although slot ${last + 1} is free`
           : `did not propose request ${clientSeq} of client ${clientId} again, which it had proposed for slot ${lost.slot}`;
-      return { text, isSettled, handlers: [], ignored: contentOf(event.request) };
-    },
+      return { text, isEndedBy, handlers: [], ignored: contentOf(event.request) };
+    }),
   },
   {
     id: 'answers-executed',
     requirement: '5.17',
+    explains: NO_PROGRESS,
     hint: 'Remember which clients wait, until they have their answers.',
-    check(_, history) {
+    check: inTime((_, history) => {
       const { id, node, leader, emitted } = history.now;
       if (leader !== id) return undefined;
       for (const { indication, effect } of emitted) {
@@ -227,13 +214,13 @@ export const DUTIES: readonly Duty[] = [
         const text = `executed request ${clientSeq} of client ${clientId} in slot ${String(slot)}, and did not answer it`;
         return {
           text,
-          isSettled: () => history.now.leader !== id || isServed(history, clientId, clientSeq),
+          isEndedBy: () => history.now.leader !== id || isServed(history, clientId, clientSeq),
           handlers: [],
           effect,
         };
       }
       return undefined;
-    },
+    }),
   },
 ];
 
@@ -280,6 +267,27 @@ export const RETRY_RULES: readonly Rule<RunHistory>[] = [
     },
   },
 ];
+
+function dutyToAnswer(
+  type: 'prepare' | 'accept',
+  effects: readonly Effect[],
+  history: RunHistory,
+): Duty | undefined {
+  const { event, node } = history.now;
+  if (event.type !== 'deliver' || event.message.type !== type) return undefined;
+  const { message } = event;
+  const { slot, crnd, rnd } = message;
+  const isPrepare = type === 'prepare';
+  const isOld = isPrepare ? roundOf(message) <= node.receivedRound : roundOf(message) < node.receivedRound;
+  if (isOld || mayIgnore(history, Number(slot), effects)) return undefined;
+  const what = isPrepare ? `round ${String(crnd)}` : `slot ${String(slot)} in round ${String(rnd)}`;
+  return {
+    text: `did not answer the ${type} of ${what}; the highest round before was ${node.receivedRound}`,
+    isEndedBy: () => isAnswered(history, isPrepare ? 'promise' : 'learn', message),
+    handlers: [isPrepare ? 'Acceptor.handlePrepare' : 'Acceptor.handleAccept'],
+    ignored: contentOf(message),
+  };
+}
 
 /** Whether the node may ignore a prepare or accept for this slot, or has answered it. */
 function mayIgnore({ log, now }: RunHistory, slot: number, effects: readonly Effect[]): boolean {

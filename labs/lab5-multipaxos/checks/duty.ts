@@ -1,51 +1,29 @@
-import type { Mistake, NodeId, ObservedStep, Rule } from 'harness/author';
-import { NO_PROGRESS } from '../guarantees.ts';
+import type { ObservedStep } from 'harness/author';
+import { withDeadline } from '../../paxos-common/duties.ts';
 import type { RunHistory } from './history.ts';
-
-/** A step that a node has not taken yet. */
-export interface Debt extends Mistake {
-  /** Asked at each later step of the node: whether it takes the step now, or no longer has to. */
-  readonly isSettled: () => boolean;
-}
-
-/** A step that a replica must take, though not in the same handler. */
-export interface Duty extends Omit<Rule<RunHistory>, 'check' | 'explains'> {
-  check(step: ObservedStep, history: RunHistory): Debt | undefined;
-}
 
 /** The handout allows one `ms`. The rest is for drifting clocks and pauses. */
 const MAX_DELAY = 3;
 
-/** The rule for one run that a node settles each debt in time. It follows one debt of each node at a time. */
-export function ruleOf(duty: Duty, ms: number): Rule<RunHistory> {
-  const open = new Map<NodeId, { readonly debt: Debt; readonly step: ObservedStep; waited: number }>();
-  return {
-    ...duty,
-    explains: NO_PROGRESS,
-    check(step, history) {
-      const owed = open.size === 0 ? undefined : open.get(step.node);
-      if (owed === undefined || step.event.type === 'start' || owed.debt.isSettled()) {
-        const debt = duty.check(step, history);
-        if (debt !== undefined) open.set(step.node, { debt, step, waited: 0 });
-        else if (owed !== undefined) open.delete(step.node);
-        return undefined;
-      }
-      // A longer gap between two steps may be a pause.
-      owed.waited += Math.min(step.time - history.now.node.lastStepTime, ms);
-      if (owed.waited < MAX_DELAY * ms) return undefined;
-      open.delete(step.node);
-      const { isSettled: _, text, handlers, ...rest } = owed.debt;
-      return {
-        cause: owed.step,
-        liveness: true,
-        background: [...history.background],
-        ...rest,
-        handlers: [...handlers, handlerOf(owed.step)],
-        text: `${text} (due since ${owed.step.time} ms)`,
-      };
-    },
-  };
-}
+/** Gives a replica `MAX_DELAY` times `ms` to act. A step that fulfills the duty is never too late. */
+export const inTime = withDeadline<RunHistory>(
+  (_, { now }) => now.node.duties,
+  (open, step, { now, background, options: { ms = 0 } }) => {
+    if (open.isEndedBy(step)) return undefined;
+    // A longer gap between two steps may be a pause.
+    open.waited += Math.min(step.time - now.node.lastStepTime, ms);
+    if (open.waited < MAX_DELAY * ms) return undefined;
+    const { mistake, cause } = open;
+    return {
+      cause,
+      liveness: true,
+      background: [...background],
+      ...mistake,
+      handlers: [...mistake.handlers, handlerOf(cause)],
+      text: `${mistake.text} (due since ${cause.time} ms)`,
+    };
+  },
+);
 
 export function handlerOf({ event: { type } }: ObservedStep): string {
   if (type === 'start') return 'Replica.onStart';

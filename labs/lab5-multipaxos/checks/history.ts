@@ -1,11 +1,14 @@
 import type { Message, NodeEvent, NodeId, ObservedStep } from 'harness/author';
 import { isSameValue, isValue } from '../../bank-common/values.ts';
 import { lastTimer } from '../../paxos-common/last-timer.ts';
+import { isOfRoles } from '../../paxos-common/messages.ts';
 import { DecidedLog } from './decided-log.ts';
 import { NO_ROUND, type Value } from './interface.ts';
 import type { Leaders } from './leaders.ts';
 import { NodeHistory, type Reports } from './node-history.ts';
 import { Votes } from './votes.ts';
+
+export { isOfRoles };
 
 export interface RunOptions {
   /** All nodes, replicas or not. */
@@ -59,12 +62,6 @@ interface Origin {
 
 /** A longer gap between two steps, in multiples of `ms`, may be a pause: only this much counts as waiting. */
 const MAX_GAP = 4;
-
-const ROLES = new Set(['prepare', 'promise', 'accept', 'learn']);
-
-export function isOfRoles({ type }: Message): boolean {
-  return ROLES.has(type);
-}
 
 /**
  * What the rules know about a run: all earlier steps, and of the current one the event and the votes. A slot is decided as soon
@@ -181,10 +178,7 @@ export class RunHistory {
     const { time, effects, done } = step;
     const { node, event, sent, proposals, emitted, leader, id } = this.now;
     if (event.type === 'deliver' && isOfRoles(event.message)) this.addReceived(node, event.message);
-    for (let i = 0; i < done; i++) {
-      const type = effects[i]?.type;
-      if (type === 'put' || type === 'sync') node.store(type);
-    }
+    for (const effect of effects.slice(0, done)) node.acceptor.store(effect);
     for (const { message, effect } of sent) if (effect < done) this.addSent(step, node, message);
     for (const { message, effect } of proposals) if (effect < done) this.addProposal(node, message, time);
     for (const { indication, effect } of emitted)
@@ -299,9 +293,7 @@ export class RunHistory {
     if (type === 'prepare') node.prepares.set(Number(rnd), message);
     else if (type === 'accept') node.accepts.set(placeOf(message), message.val);
     else return;
-    const answer = answerOf(message);
-    node.unwritten.add(answer);
-    if (Number(rnd) >= node.seenRound + (type === 'prepare' ? 1 : 0)) node.timely.add(answer);
+    node.acceptor.receive(message);
   }
 
   private addSent(step: ObservedStep, node: NodeHistory, message: Message): void {
@@ -313,13 +305,8 @@ export class RunHistory {
       }
     }
     if (message.type !== 'promise' && message.type !== 'learn') return;
+    node.acceptor.answer(message, { life: node.life, step });
     const rnd = Number(message.rnd);
-    if (message.type === 'promise') node.timely.delete(answerOf(message));
-    if (rnd > node.seenRound) {
-      node.seenRound = rnd;
-      node.seenLife = node.life;
-      node.seenIn = step;
-    }
     const { val } = message;
     const slot = Number(message.slot);
     if (isValue(val) && rnd > (node.votes.get(slot)?.vrnd ?? NO_ROUND)) {
@@ -361,13 +348,6 @@ export class RunHistory {
 /** `slot round` of an accept or learn. */
 export function placeOf({ slot, rnd }: Message): string {
   return `${String(slot)} ${String(rnd)}`;
-}
-
-/** Names the answer to a prepare or accept. Returns the same for the answer itself. */
-export function answerOf(message: Message): string {
-  const { type, crnd, rnd } = message;
-  if (type === 'prepare') return `promise ${String(crnd)}`;
-  return type === 'promise' ? `promise ${String(rnd)}` : placeOf(message);
 }
 
 /** Whether an indication ends the wait of a client for this request. */

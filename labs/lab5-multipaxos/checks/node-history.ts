@@ -1,4 +1,6 @@
 import type { Message, NodeId, ObservedStep } from 'harness/author';
+import { AcceptorHistory } from '../../paxos-common/acceptor-history.ts';
+import type { OpenDuties } from '../../paxos-common/duties.ts';
 import type { LastTimer } from '../../paxos-common/last-timer.ts';
 import { type Decision, NO_ROUND, type Value } from './interface.ts';
 
@@ -29,10 +31,7 @@ export class NodeHistory {
   /** The last step in which it lost the lead. */
   lostLeadIn: ObservedStep | undefined;
 
-  /** The highest round in its promises and learns, and the life in which it sent that. */
-  seenRound = NO_ROUND;
-  seenLife = 0;
-  seenIn: ObservedStep | undefined;
+  readonly acceptor = new AcceptorHistory();
   /** The highest round in the prepares and accepts that it received. */
   receivedRound = NO_ROUND;
   readonly votes = new Map<number, Vote>();
@@ -40,12 +39,6 @@ export class NodeHistory {
   readonly prepares = new Map<number, Message>();
   /** The accepts that it received, by `slot round`. */
   readonly accepts = new Map<string, unknown>();
-  /** The answers that it may send: it had not sent a higher round when the prepare or accept arrived. */
-  readonly timely = new Set<string>();
-  /** The answers to the prepares and accepts that it received: before its next put, before the sync after that, and afterwards. */
-  readonly unwritten = new Set<string>();
-  readonly unsynced = new Set<string>();
-  readonly stored = new Set<string>();
   /** It has sent itself a promise, or a learn. Until then, it may be passing them to its own roles directly. */
   showsOwnPromises = false;
   showsOwnVotes = false;
@@ -75,23 +68,17 @@ export class NodeHistory {
   /** How many slots other nodes had executed when they sent their last message to this one. */
   heardExecuted = new Map<NodeId, number>();
 
+  readonly duties: OpenDuties = new Map();
   lastStepTime = 0;
   timer: LastTimer = {};
   /** How long it has led without an attempt while a client waits, in ms. */
   idleMs = 0;
 
-  /** Follows a put or a sync. */
-  store(type: 'put' | 'sync'): void {
-    const from = type === 'put' ? this.unwritten : this.unsynced;
-    if (from.size === 0) return;
-    for (const answer of from) (type === 'put' ? this.unsynced : this.stored).add(answer);
-    from.clear();
-  }
-
   restart(): void {
     this.life++;
-    this.unwritten.clear();
-    this.unsynced.clear();
+    this.acceptor.crash();
+    this.acceptor.forgetUnstored();
+    this.duties.clear();
     this.crnd = NO_ROUND;
     this.promises = new Map();
     this.learns = new Map();

@@ -1,8 +1,8 @@
-import { formatValue, type Monitor, type NodeId, type Rule, ruleMonitor } from 'harness/author';
+import { formatValue, type Monitor, type NodeId, type Rule, ruleChecker } from 'harness/author';
 import { isValue } from '../../bank-common/values.ts';
 import { WRONG_LOG } from '../guarantees.ts';
 import { ACCEPTOR_RULES } from './acceptor-rules.ts';
-import { handlerOf, ruleOf } from './duty.ts';
+import { handlerOf } from './duty.ts';
 import { DUTIES, RETRY_RULES } from './duty-rules.ts';
 import { EXECUTION_RULES } from './execution-rules.ts';
 import { RunHistory, type RunOptions } from './history.ts';
@@ -59,24 +59,20 @@ export function multiPaxosRules(
   except: readonly string[] = [],
 ): Monitor & { readonly facts: Facts } {
   const history = new RunHistory(options);
-  const monitorOf = (rules: readonly Rule<RunHistory>[]) =>
-    ruleMonitor(
-      history,
-      (_, step) => history.end(step),
-      rules.filter(({ id }) => !except.includes(id)),
-    );
-  const { ms } = options;
-  const timed = ms === undefined ? [] : [...DUTIES.map((duty) => ruleOf(duty, ms)), ...RETRY_RULES];
+  const checkerOf = (rules: readonly Rule<RunHistory>[]) =>
+    ruleChecker(rules.filter(({ id }) => !except.includes(id)));
+  const timed = options.ms === undefined ? [] : [...DUTIES, ...RETRY_RULES];
   // Duties come first, because they must see every step.
-  const all = monitorOf([...timed, ...SAFETY_RULES]);
+  const all = checkerOf([...timed, ...SAFETY_RULES]);
   // Most steps only exchange heartbeats and the like. Such a step can't break a safety rule.
-  const duties = monitorOf(timed);
+  const duties = checkerOf(timed);
   return {
     step(observed) {
       if (observed.event.type === 'crash') return undefined;
       history.begin(observed);
       const { sent, emitted } = history.now;
-      const violation = (sent.length + emitted.length > 0 ? all : duties).step(observed);
+      const violation = (sent.length + emitted.length > 0 ? all : duties)(observed, history);
+      history.end(observed);
       if (violation === undefined || history.isBlind) return undefined;
       return { ...violation, handlers: [...violation.handlers, handlerOf(observed)] };
     },

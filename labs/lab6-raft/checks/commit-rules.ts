@@ -3,7 +3,7 @@ import { WRONG_LOG } from '../guarantees.ts';
 import { formatPosition, START } from './entries.ts';
 import { commandName } from './history.ts';
 import { isCount, toValue } from './interface.ts';
-import type { Act, RaftRule } from './rule.ts';
+import { type Act, figure2, type RaftRule } from './rule.ts';
 
 function appliedIndex({ indication }: Act): number | undefined {
   return indication?.type === 'apply' && isCount(indication.index) ? indication.index : undefined;
@@ -25,52 +25,48 @@ export const COMMIT_RULES: readonly RaftRule[] = [
   {
     id: 'commits-on-majority',
     requirement: '6.15',
-    source: 'Figure 2, Leaders, rule 4',
     explains: WRONG_LOG,
     hint: 'matchIndex starts at 0 in each term. Only a successful reply of this term raises it, to the index in that reply.',
-    check(act) {
+    check: figure2('Leaders, rule 4', (act) => {
       const early = earlyCommit(act);
       if (early === undefined || early.isOnMajority) return undefined;
       return `committed entry ${early.index}, which no majority has confirmed in term ${early.term}`;
-    },
+    }),
   },
   {
     id: 'commits-own-term',
     requirement: '6.16',
-    source: 'Figure 2, Leaders, rule 4; see Figure 8',
     explains: WRONG_LOG,
     hint: 'Count replicas only for an entry of the current term. Earlier entries are committed with it.',
-    check(act) {
+    check: figure2('Leaders, rule 4; see Figure 8', (act) => {
       const early = earlyCommit(act);
       if (!early?.isOnMajority) return undefined;
       const position = act.history.entries.at(act.history.inTerm(early.term).end, early.index);
       return (
         position && `committed ${formatPosition(position)} by counting replicas, but leads term ${early.term}`
       );
-    },
+    }),
   },
   {
     id: 'leader-syncs',
     requirement: '6.25',
-    source: 'Figure 2, State: the log is persistent',
     explains: WRONG_LOG,
     hint: 'The leader counts toward a majority only with entries that it has synced.',
     needsDisk: true,
-    check(act) {
+    check: figure2('State: the log is persistent', (act) => {
       const index = appliedIndex(act);
       if (index === undefined || !act.node.unsynced.has(commandName(toValue(act.indication?.command))))
         return undefined;
       const position = act.history.countedCopy(act.node, index);
       return position && `counted its own copy of ${formatPosition(position)} before it synced`;
-    },
+    }),
   },
   {
     id: 'applies-in-order',
     requirement: '6.18',
-    source: 'Figure 2, All Servers, rule 1',
     explains: WRONG_LOG,
     hint: 'Apply the entry after lastApplied, until lastApplied reaches commitIndex. Neither ever decreases.',
-    check(act) {
+    check: figure2('All Servers, rule 1', (act) => {
       const { node, history, indication, step } = act;
       if (indication?.type === 'restore' && Number(indication.index) < node.applied)
         return `went back from entry ${node.applied} to a snapshot up to ${indication.index}`;
@@ -90,15 +86,14 @@ export const COMMIT_RULES: readonly RaftRule[] = [
           ? isNoOp(node.applied + 1) && isNoOp(index - 1)
           : index === node.applied && isBatch;
       return isAllowed ? undefined : `applied entry ${index}, but the next one was ${node.applied + 1}`;
-    },
+    }),
   },
   {
     id: 'applies-committed',
     requirement: '6.17',
-    source: 'Figure 2, AppendEntries, rule 5',
     explains: WRONG_LOG,
     hint: 'A follower commits up to leaderCommit, but not beyond the last entry that this message has confirmed.',
-    check(act) {
+    check: figure2('AppendEntries, rule 5', (act) => {
       const { node, history, indication } = act;
       const index = appliedIndex(act);
       if (index === undefined || node.isLeader || index === node.applied || history.majority === 1)
@@ -110,15 +105,14 @@ export const COMMIT_RULES: readonly RaftRule[] = [
       const known = history.entries.get(history.entries.at(end, index) ?? START);
       if (known === undefined || known.val.noop || isSameValue(known.val, val)) return undefined;
       return `applied ${formatRequest(val)} in entry ${index}, but the committed one is ${formatRequest(known.val)}`;
-    },
+    }),
   },
   {
     id: 'replies-after-applying',
     requirement: '6.9',
-    source: 'Figure 2, Leaders, rule 2',
     explains: WRONG_LOG,
     hint: 'Answer when the client’s own command is applied. Another leader may have put a different one at its index.',
-    check({ history, indication, step }) {
+    check: figure2('Leaders, rule 2', ({ history, indication, step }) => {
       if (indication?.type !== 'reply') return undefined;
       const name = commandName({
         clientId: Number(indication.clientId),
@@ -131,6 +125,6 @@ export const COMMIT_RULES: readonly RaftRule[] = [
       return isAppliedNow
         ? undefined
         : `answered request ${indication.clientSeq} of client ${indication.clientId}, which no node has applied`;
-    },
+    }),
   },
 ];

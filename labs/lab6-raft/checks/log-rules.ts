@@ -3,7 +3,7 @@ import { PROGRESS, WRONG_LOG } from '../guarantees.ts';
 import { formatPosition, isAhead, keyOf, positionsIn } from './entries.ts';
 import type { Position } from './interface.ts';
 import { toValue } from './interface.ts';
-import { type Act, forgotten, type RaftRule } from './rule.ts';
+import { type Act, figure2, forgotten, type RaftRule } from './rule.ts';
 
 /** How a node shows that it lacks an entry that it has confirmed. */
 function lostEntry({ node, history, message }: Act): string | undefined {
@@ -27,10 +27,9 @@ export const LOG_RULES: readonly RaftRule[] = [
   {
     id: 'log-matching',
     requirement: '6.11',
-    source: 'Figure 2, AppendEntries, arguments',
     explains: WRONG_LOG,
     hint: 'An entry keeps its term and index forever. prevLogIndex and prevLogTerm describe the entry just before the first one that is sent.',
-    check({ node, history, message }) {
+    check: figure2('AppendEntries, arguments', ({ node, history, message }) => {
       if (message?.type !== 'append-entries') return undefined;
       const positions = positionsIn(message);
       for (const [offset, position] of positions.entries()) {
@@ -46,15 +45,14 @@ export const LOG_RULES: readonly RaftRule[] = [
           return `sent ${formatRequest(val)} as ${formatPosition(position)}, which is ${formatRequest(known.val)}`;
       }
       return undefined;
-    },
+    }),
   },
   {
     id: 'consistency-check',
     requirement: '6.12',
-    source: 'Figure 2, AppendEntries, rule 2',
     explains: WRONG_LOG,
     hint: 'Check prevLogIndex and prevLogTerm, also in a heartbeat. Confirm only up to the last entry of the message: later ones may be from another leader.',
-    check({ node, history, message }) {
+    check: figure2('AppendEntries, rule 2', ({ node, history, message }) => {
       if (message?.type !== 'append-reply' || !message.success || message.matchIndex <= node.covered)
         return undefined;
       const { end, confirmed } = history.inTerm(message.term);
@@ -68,49 +66,47 @@ export const LOG_RULES: readonly RaftRule[] = [
         position = history.entries.get(position)?.previous;
       }
       return undefined;
-    },
+    }),
   },
   {
     id: 'syncs-entries',
     requirement: '6.25',
-    source: 'Figure 2, State: update stable storage before responding',
     explains: WRONG_LOG,
     hint: 'Put the entries, sync, and then send.',
     needsDisk: true,
-    check({ node, history, message }) {
+    check: figure2('State: update stable storage before responding', ({ node, history, message }) => {
       if (message?.type !== 'append-reply' || !message.success) return undefined;
       const position = history.entries.at(history.inTerm(message.term).end, message.matchIndex);
       return position && node.unsynced.has(keyOf(position))
         ? `confirmed ${formatPosition(position)} before it synced`
         : undefined;
-    },
+    }),
   },
   {
     id: 'keeps-entries',
     requirement: '6.13',
-    source: 'Figure 2, AppendEntries, rule 3',
     explains: WRONG_LOG,
     hint: 'Delete entries only from one that has another term than the leader’s. A late or repeated message must not shorten the log.',
-    check: (act) => (act.node.storedAtCrashCount === act.node.crashCount ? lostEntry(act) : undefined),
+    check: figure2('AppendEntries, rule 3', (act) =>
+      act.node.storedAtCrashCount === act.node.crashCount ? lostEntry(act) : undefined,
+    ),
   },
   {
     id: 'keeps-log',
     requirement: '6.27',
-    source: 'Figure 2, State: the log is persistent',
     explains: WRONG_LOG,
     hint: 'Store each change of the log, also on the leader, and load it in onStart.',
-    check(act) {
+    check: figure2('State: the log is persistent', (act) => {
       const text = act.node.storedAtCrashCount < act.node.crashCount ? lostEntry(act) : undefined;
       return text && forgotten(`${text} before its crash`);
-    },
+    }),
   },
   {
     id: 'last-entry',
     requirement: '6.20',
-    source: 'Figure 2, RequestVote, arguments',
     explains: [...WRONG_LOG, PROGRESS.id],
     hint: 'lastLogTerm is the term of the last entry, not the current term.',
-    check({ node, history, message }) {
+    check: figure2('RequestVote, arguments', ({ node, history, message }) => {
       if (message?.type !== 'request-vote') return undefined;
       const end = { index: message.lastLogIndex, term: message.lastLogTerm };
       const isPossible =
@@ -120,6 +116,6 @@ export const LOG_RULES: readonly RaftRule[] = [
       return isPossible
         ? undefined
         : `asked for votes with ${formatPosition(end)} as its last one, which it doesn't have`;
-    },
+    }),
   },
 ];

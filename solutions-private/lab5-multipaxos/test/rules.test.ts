@@ -252,3 +252,30 @@ describe('rules of Lab 5', () => {
     expect(run.step(0, START, [redirect(Number.NEGATIVE_INFINITY)])).toBe('redirect-form');
   });
 });
+
+describe('a restart', () => {
+  const RESTART = { type: 'start', again: true } as const;
+  const vote = { slot: 1, rnd: 2, val: first };
+  const accept = deliver(2, { type: 'accept', from: 2, ...vote });
+  const learn = send(2, { type: 'learn', from: 0, ...vote });
+
+  it.each([
+    [TICK, ['answers-accept']],
+    [RESTART, []],
+  ])('ends the duty to answer: after %j, the broken rules are %j', (event, broken) => {
+    const run = new Run();
+    run.step(0, accept);
+    run.step(0, event);
+    expect(run.wait(0)).toEqual(broken);
+  });
+
+  it.each([
+    [[put('vote'), SYNC], undefined],
+    [[put('vote')], 'sync-before-send'],
+  ])('keeps only a synced vote: after %j, a learn breaks %s', (effects, broken) => {
+    const run = new Run();
+    run.step(0, accept, effects);
+    run.step(0, RESTART, [put('other'), SYNC]);
+    expect(run.step(0, TICK, [learn])).toBe(broken);
+  });
+});
