@@ -1,8 +1,9 @@
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { readSubmission, type SourceFile } from 'harness/runtime';
 import { mutated, readMutants, readReference } from '../src/authoring/mutants.ts';
-import { labsWithPrivatePart } from '../src/authoring/private-part.ts';
+import { labsWithPrivatePart, variantNames } from '../src/authoring/private-part.ts';
+import { readVariant } from '../src/authoring/sources.ts';
 import {
   type Lab,
   listedLabNumbers,
@@ -47,20 +48,13 @@ export function termLab(lab: Lab, sampleCount = MIN_SAMPLES): TermLab {
   const { files: globs, folder, id } = lab.manifest;
   const reference = readReference(lab);
   const skeleton = readSubmission(skeletonFolder(lab), globs).files;
-  const variants = join(privateFolder(lab), 'variants');
   const samples: Sample[] = [
     { name: 'reference', kind: 'good', files: reference },
     { name: 'skeleton', kind: 'skeleton', files: skeleton },
     ...partialSolutions(reference, skeleton),
-    ...foldersIn(variants)
+    ...variantNames(lab)
       .slice(0, 2)
-      .map(
-        (name): Sample => ({
-          name: `variant ${name}`,
-          kind: 'good',
-          files: readSubmission(join(variants, name), globs).files,
-        }),
-      ),
+      .map((name): Sample => ({ name: `variant ${name}`, kind: 'good', files: readVariant(lab, name) })),
   ];
   const hasMutants = existsSync(join(privateFolder(lab), 'mutants'));
   const mutants = hasMutants ? readMutants(lab) : [];
@@ -100,12 +94,4 @@ function partialSolutions(reference: readonly SourceFile[], skeleton: readonly S
     );
     return [{ name: `only ${done.join(' and ')}`, kind: 'partial', files }];
   });
-}
-
-function foldersIn(folder: string): string[] {
-  if (!existsSync(folder)) return [];
-  return readdirSync(folder, { withFileTypes: true })
-    .filter((entry) => entry.isDirectory())
-    .map(({ name }) => name)
-    .sort();
 }

@@ -4,7 +4,7 @@ import type { Lab } from '../course/catalogue.ts';
 import { UsageError } from '../usage-error.ts';
 import { BugClass, Mutant, mutated, readReference } from './mutants.ts';
 import { placeOf, readEntries, variantNames } from './private-part.ts';
-import { readPrivateCode, readUntouched } from './sources.ts';
+import { readUntouched, readVariant } from './sources.ts';
 
 export const DesignClass = z.enum(['allowed', 'safe-design', ...BugClass.options, 'incomplete']);
 export type DesignClass = z.infer<typeof DesignClass>;
@@ -60,5 +60,5 @@ export function readBase(
     throw new UsageError(
       `${placeOf(design)}: unknown base "${base}". The variants are: ${names.join(', ') || 'none'}`,
     );
-  return readPrivateCode(lab, 'variants', base);
+  return readVariant(lab, base);
 }

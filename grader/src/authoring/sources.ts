@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { readSubmission, type SourceFile, SubmissionError } from 'harness/runtime';
+import { readSubmission, type SourceFile, SubmissionError, withOriginals } from 'harness/runtime';
 import { type Lab, privateFolder, skeletonFolder } from '../course/catalogue.ts';
 import { UsageError } from '../usage-error.ts';
 
@@ -12,6 +12,11 @@ export function readPrivateCode(lab: Lab, ...path: readonly string[]): readonly 
     join(privateFolder(lab), ...path),
     `Put ${names} there, or fix \`files\` in labs/${folder}/lab.ts.`,
   );
+}
+
+/** A variant with the original given files, as grading would read it. Its own only re-export them, for the type checker. */
+export function readVariant(lab: Lab, name: string): readonly SourceFile[] {
+  return withOriginals(readPrivateCode(lab, 'variants', name), lab.manifest);
 }
 
 export function readStarterCode(lab: Lab): readonly SourceFile[] {

@@ -74,7 +74,9 @@ export function makeTerm(
       'this.accepted.clear(); // </script><img src=x onerror=alert(2)>',
     );
   const alternative = (file: string) =>
-    readFileSync(join(ROOT, 'solutions-private', LAB, 'alternatives', 'guards', file), 'utf8');
+    file === 'messages.ts'
+      ? reference(file)
+      : readFileSync(join(ROOT, 'solutions-private', LAB, 'alternatives', 'guards', file), 'utf8');
   const history: Record<string, Commit[]> = {
     north: [
       { ...ada, at: '2020-03-10T10:00:00Z', files: filesOf(['acceptor.ts', 'learner.ts']) },

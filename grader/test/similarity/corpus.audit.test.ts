@@ -1,5 +1,12 @@
 import { join } from 'node:path';
-import { builtFile, bundleSubmission, inspectStructure, readSubmission, supervise } from 'harness/runtime';
+import {
+  builtFile,
+  bundleSubmission,
+  inspectStructure,
+  readSubmission,
+  supervise,
+  withOriginals,
+} from 'harness/runtime';
 import { expect, it } from 'vitest';
 import { privateFolder, readLab } from '../../src/course/catalogue.ts';
 import { AUTHORS } from './corpus.ts';
@@ -8,7 +15,8 @@ it('each solution in the corpus gets 100 points', async () => {
   const lab = readLab(4);
   const others: Record<string, string> = {};
   for (const author of AUTHORS) {
-    const { files } = readSubmission(join(privateFolder(lab), 'alternatives', author), lab.manifest.files);
+    const own = readSubmission(join(privateFolder(lab), 'alternatives', author), lab.manifest.files);
+    const files = withOriginals(own.files, lab.manifest);
     expect((await inspectStructure(files)).errors).toEqual([]);
     const bundle = await bundleSubmission(files, lab.manifest.exports);
     expect(bundle.problems).toEqual([]);

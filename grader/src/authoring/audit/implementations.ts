@@ -5,7 +5,7 @@ import { UsageError } from '../../usage-error.ts';
 import { type Design, DesignClass, filesOfDesign, readDesigns } from '../designs.ts';
 import { type Mutant, mutated, readMutants, readReference } from '../mutants.ts';
 import { variantNames } from '../private-part.ts';
-import { readPrivateCode, readStarterCode } from '../sources.ts';
+import { readStarterCode, readVariant } from '../sources.ts';
 import { readTrivial } from './trivial.ts';
 
 const KINDS = ['reference', 'variant', 'skeleton', 'trivial', 'design', 'mutant'] as const;
@@ -33,7 +33,7 @@ export function implementations(lab: Lab): readonly Implementation[] {
         name,
         kind: 'variant',
         source: variants,
-        files: readPrivateCode(lab, 'variants', name),
+        files: readVariant(lab, name),
       }),
     ),
     { name: 'skeleton', kind: 'skeleton', source: skeletonFolder(lab), files: readStarterCode(lab) },
