@@ -35,7 +35,6 @@ export const MESSAGE_RULES: readonly Rule<History>[] = [
     id: 'send-complete-messages',
     requirement: '4.11',
     explains: [...SECOND_VALUE, PROGRESS.id, VALIDITY.id],
-    statement: 'The messages of the roles have the fields of `messages.ts`',
     hint: "Send `{ type: 'prepare', ...prepare }`, and likewise for the others.",
     check: ({ node, effects }) => {
       for (const { to, message, index } of sentIn(effects, ...Object.keys(FIELDS))) {
@@ -65,7 +64,6 @@ export const ROUND_RULES: readonly Rule<History>[] = [
     id: 'send-to-all',
     requirement: '4.11',
     explains: [PROGRESS.id],
-    statement: 'Prepares, accepts and learns go to all nodes',
     hint: 'Use `env.broadcast`, which includes this node.',
     check: inTime((step, history) => {
       const { receivers, decision, life } = history.of(step.node);
@@ -84,7 +82,9 @@ export const ROUND_RULES: readonly Rule<History>[] = [
         if (missing.length === 0) continue;
         const text = `did not send its ${message.type} to ${formatNodes(missing)}; expected all nodes`;
         return {
-          mistake: { text, effect: index, handlers: [] },
+          text,
+          effect: index,
+          handlers: [],
           isEndedBy: (later) => missingAfter(later).length === 0,
         };
       }
@@ -95,7 +95,6 @@ export const ROUND_RULES: readonly Rule<History>[] = [
     id: 'propose-first-value',
     requirement: '4.13',
     explains: [],
-    statement: 'A node proposes the first value that it receives from a client',
     hint: 'Ignore later requests.',
     check: (step, history) => {
       // A restarted node may have forgotten the first value.
@@ -117,7 +116,6 @@ export const ROUND_RULES: readonly Rule<History>[] = [
     id: 'propose-only-if-needed',
     requirement: '4.14',
     explains: [VALIDITY.id],
-    statement: 'A node starts rounds only while it trusts itself, has a client value and is undecided',
     hint: 'Check all three before each round, also when a timer fires.',
     check: (step, history) => {
       const prepare = newPrepare(step, history);
@@ -135,7 +133,6 @@ export const ROUND_RULES: readonly Rule<History>[] = [
     id: 'start-first-round',
     requirement: '4.15',
     explains: [PROGRESS.id],
-    statement: 'A node starts its first round without waiting for a retry',
     hint: 'Try to start a round in `onRequest` and in `onTrust`.',
     check: inTime((step, history) => {
       const { crnd, receivers, life, messagesInThisLife } = history.of(step.node);
@@ -143,13 +140,11 @@ export const ROUND_RULES: readonly Rule<History>[] = [
       // It may give the round of another node time to finish.
       if (hasStarted || messagesInThisLife > 0 || !shouldPropose(step, history)) return undefined;
       return {
-        mistake: {
-          text: `started no round within ${history.setting.ms} ms, although it trusted itself and had a client value`,
-          handlers: [handlerOf(step)],
-          ...(step.event.type === 'request'
-            ? { ignored: contentOf(step.event.request) }
-            : { isIncomplete: true }),
-        },
+        text: `started no round within ${history.setting.ms} ms, although it trusted itself and had a client value`,
+        handlers: [handlerOf(step)],
+        ...(step.event.type === 'request'
+          ? { ignored: contentOf(step.event.request) }
+          : { isIncomplete: true }),
         isEndedBy: (later) =>
           sentIn(later.effects, 'prepare', 'accept').length > 0 ||
           later.effects.some(isDecide) ||
@@ -164,7 +159,6 @@ export const COUNT_ITSELF: Rule<History> = {
   id: 'count-itself',
   requirement: '4.11',
   explains: [PROGRESS.id],
-  statement: "A leader's own acceptor takes part in its rounds",
   hint: 'Use `env.broadcast`, which includes this node.',
   check: inTime((step, history) => {
     const { crnd, acceptor, decision } = history.of(step.node);
@@ -177,7 +171,10 @@ export const COUNT_ITSELF: Rule<History> = {
       return undefined;
     const text = `neither sent its prepare for round ${crnd} to itself nor counted its own promise, which would complete a quorum`;
     return {
-      mistake: { text, handlers: [], cause: owner.cause, effect: owner.effect },
+      text,
+      handlers: [],
+      cause: owner.cause,
+      effect: owner.effect,
       isEndedBy: ({ effects }) => sentIn(effects, 'accept').length > 0 || effects.some(isDecide),
     };
   }),
@@ -189,7 +186,6 @@ export const RETRY_RULES: readonly Rule<History>[] = [
     id: 'raise-rounds',
     requirement: '4.16',
     explains: [PROGRESS.id],
-    statement: 'A new round is higher than every round that the node has promised or accepted',
     hint: 'Call `increaseCrnd` until `crnd` is high enough.',
     check: (step, history) => {
       const { acceptor, crnd, life } = history.of(step.node);
@@ -209,7 +205,6 @@ export const RETRY_RULES: readonly Rule<History>[] = [
     id: 'back-off',
     requirement: '4.18',
     explains: [PROGRESS.id],
-    statement: 'The time between rounds grows',
     hint: 'Double the delay after each round.',
     check: (step, history) => {
       const starts = roundStartsAfter(step, history);
@@ -228,7 +223,6 @@ export const RETRY_RULES: readonly Rule<History>[] = [
     id: 'keep-trying',
     requirement: '4.17',
     explains: [PROGRESS.id],
-    statement: 'A leader with a client value starts rounds until it has decided',
     hint: 'Set the timer again whenever it fires, and limit its delay.',
     check: (step, history) => {
       const maxIdle = MAX_WAIT * history.setting.ms;
@@ -252,7 +246,6 @@ export const ELECTION_RULES: readonly Rule<History>[] = [
     id: 'run-election',
     requirement: '4.12',
     explains: [PROGRESS.id],
-    statement: 'A node starts its election, and passes on its messages and its timer',
     hint: 'Call `onStart`, `onMessage` and `onTimer` of `election`.',
     check: ({ event, effects }, { setting }) => {
       if (!setting.hasHeartbeats) return undefined;
