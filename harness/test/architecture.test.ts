@@ -33,13 +33,6 @@ const RULES: readonly ImportRule[] = [
     names: [],
     relative: (match) => new RegExp(`^labs/${match[1]}/testing.ts$`),
   },
-  // The given files of other solutions re-export the originals.
-  {
-    files:
-      /^(solutions-private\/[^/]+)\/(?:variants|alternatives)\/[^/]+\/((?:rpc-)?messages|running-server)\.ts$/,
-    names: [],
-    relative: (match) => new RegExp(`^${match[1]}/solution/${match[2]}\\.ts$`),
-  },
   // Student code with sockets.
   {
     files:

@@ -117,6 +117,9 @@ function tsconfigJson(ofTool: string): string {
     compilerOptions,
     include: ['harness.d.ts', 'labs', 'skeletons', PRIVATE],
     // They replace single files of a solution, and import its others.
-    exclude: [`${PRIVATE}/*/trivial`, `${PRIVATE}/**/*.test.ts`],
+    exclude: [
+      ...['alternatives', 'trivial', 'variants'].map((name) => `${PRIVATE}/*/${name}`),
+      `${PRIVATE}/**/*.test.ts`,
+    ],
   });
 }
