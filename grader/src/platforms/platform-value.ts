@@ -60,7 +60,7 @@ function isReady(
     .filter((one) => dependsOn(course, lab, one.standing.lab))
     .every((one) => {
       const holds = [
-        ...one.blockers,
+        ...one.blockers.map(({ text }) => text),
         ...(one.release === undefined ? ['not released for this student'] : []),
       ];
       const reasons = [...holds, ...changesSince(one.release, login, one.standing)];

@@ -24,7 +24,7 @@ it.skipIf(process.platform !== 'linux')(
     const official = { grading: { sandbox: 'bubblewrap' }, result: { points: 100 } };
     expect(students.map(({ labs: [lab] }) => lab)).toMatchObject([
       // Suspected misconduct.
-      { graded: undefined, blockers: [expect.stringContaining('misconduct')] },
+      { graded: undefined, blockers: [{ kind: 'misconduct' }] },
       { graded: official, blockers: [], standing: { daysLate: 1 } },
       // Starter code first, then a correct solution within an extension.
       { graded: official, blockers: [], standing: { daysLate: 0 } },

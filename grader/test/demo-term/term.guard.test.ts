@@ -27,7 +27,7 @@ describe('a synthetic term of 6 students', () => {
       for (const { standing, labs } of students) {
         if (standing.grade.grade === undefined) cases.add('no lab grade');
         for (const { kind } of standing.general) cases.add(kind);
-        for (const { standing: lab, flags } of labs) {
+        for (const { standing: lab, findings } of labs) {
           const { because, submission, tooLate } = lab.counted;
           cases.add(because);
           for (const { kind } of lab.adjustment.rows) cases.add(kind);
@@ -42,7 +42,7 @@ describe('a synthetic term of 6 students', () => {
             lab.submissions.some(({ first }) => first.at > submission.first.at)
           )
             cases.add('reverted files');
-          if (flags.some(({ text, summary }) => text !== summary)) cases.add('harmful submission');
+          if (findings.some(({ category }) => category === 'late')) cases.add('harmful submission');
         }
       }
     }

@@ -25,17 +25,17 @@ it('identical submissions of different students need attention, in one line per 
       withCode('z', { lab: 'lab4', owner: 'north', at, commit: 'c'.repeat(40) }),
     ),
   });
-  const flags = termOf(book).students.flatMap(({ student, labs }) =>
-    labs.flatMap(({ standing, flags: own }) =>
+  const found = termOf(book).students.flatMap(({ student, labs }) =>
+    labs.flatMap(({ standing, findings: own }) =>
       own
-        .filter(({ kind }) => kind === 'identical')
-        .map(({ summary }) => [student.login, standing.lab, summary]),
+        .filter(({ category }) => category === 'identical')
+        .map(({ text }) => [student.login, standing.lab, text]),
     ),
   );
-  const summary = 'identical submissions: ada, bob';
-  expect(flags).toEqual([
-    ['ada', 'lab3', summary],
-    ['bob', 'lab3', summary],
+  const text = 'identical submissions: ada, bob';
+  expect(found).toEqual([
+    ['ada', 'lab3', text],
+    ['bob', 'lab3', text],
   ]);
   expect(personJson(book, 'ada')).not.toContain('bob');
 });

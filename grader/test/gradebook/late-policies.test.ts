@@ -63,8 +63,11 @@ function afterDeadline(
     labs,
     graded: graded.map(({ commit }) => commit[0]).join(''),
     counts: own?.graded?.key[0],
-    blockers: own?.blockers.join('\n'),
-    flags: own?.flags.map(({ text }) => text).join('\n'),
+    blockers: own?.blockers.map(({ text }) => text).join('\n'),
+    flags: own?.findings
+      .filter(({ isBlocking }) => !isBlocking)
+      .map(({ text }) => text)
+      .join('\n'),
     slip: (lab: number, day: number) => slipText(book, 'ada', instant(lab, day)).join('\n'),
   };
 }

@@ -5,13 +5,15 @@ import { describe, expect, it } from 'vitest';
 import { syntheticTerm } from '../../bench/gradebook/term.ts';
 import { slipText } from '../../src/cli/staff/slip.ts';
 import { readTableFile } from '../../src/files/csv.ts';
+import { BLOCKING, findingsOf } from '../../src/term/gradebook/attention/rules.ts';
 import { openBook, readBook } from '../../src/term/gradebook/book.ts';
-import { scoresOf } from '../../src/term/gradebook/lab-review.ts';
+import { openAnomalies } from '../../src/term/gradebook/confirm.ts';
 import { migrateResults } from '../../src/term/gradebook/migrate.ts';
 import { readPolicy } from '../../src/term/gradebook/policy.ts';
 import { release } from '../../src/term/gradebook/release.ts';
 import { type ListResults, listResults } from '../../src/term/gradebook/results.ts';
 import { releasedScore } from '../../src/term/gradebook/score.ts';
+import { studentLab } from '../../src/term/gradebook/student-lab.ts';
 import { instantOf } from '../../src/term/gradebook/submissions.ts';
 import { termOf } from '../../src/term/gradebook/term.ts';
 import { siteOf } from '../../src/term/pages/site.ts';
@@ -60,6 +62,12 @@ describe('an open book', () => {
     expect(opened).toEqual(['lab5/group0', 'lab5/group1']);
   });
 
+  it('reads only the own results of a lab for a confirmation', () => {
+    const { book, opened } = open();
+    openAnomalies(book, 'student0', 'lab5');
+    expect(opened).toEqual(['lab5/group0']);
+  });
+
   it('reads only the members and the lab for the page of a submission', () => {
     const { book, opened, text } = open();
     siteOf(termOf(book), text).get('submissions/lab5-group0.html')?.();
@@ -77,9 +85,9 @@ a2,student1,lab5,points,-2.5,style,TA,2020-04-01
     const { students, labs } = termOf(whole());
     for (const [index, { id }] of labs.entries()) {
       const expected = students.flatMap((entry) => entry.labs[index] ?? []);
-      expect(
-        scoresOf(book, id).map(({ score, blockers, graded }) => [score, blockers, graded?.digest]),
-      ).toEqual(
+      const alone = book.students.map(({ login }) => studentLab(book, login, id));
+      const blockersOf = (one) => findingsOf(book, one, BLOCKING).filter(({ isBlocking }) => isBlocking);
+      expect(alone.map((one) => [releasedScore(one.standing), blockersOf(one), one.graded?.digest])).toEqual(
         expected.map(({ standing, blockers, graded }) => [releasedScore(standing), blockers, graded?.digest]),
       );
     }

@@ -40,7 +40,7 @@ function afterDeadline(
       commit: own?.graded?.key[0],
       days: own?.standing.daysLate,
       isHeld: own?.blockers.length !== 0,
-      warnings: own?.flags.filter(({ kind }) => kind === 'late').map(({ text }) => text),
+      warnings: own?.findings.filter(({ category }) => category === 'late').map(({ text }) => text),
       best: best().grade.grade?.toFixed2(),
     };
   });

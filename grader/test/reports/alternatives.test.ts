@@ -72,7 +72,7 @@ describe('the report shows the alternative lab grade', () => {
       'choices.csv': `lab,owner,commit,reason\nlab5,ada,${'5'.repeat(40)},agreed\n`,
     });
     expect(student?.standing.grade.grade?.toFixed2()).toBe('42.22');
-    const flags = student?.labs.map((lab) => lab.flags.map(({ text }) => text));
+    const flags = student?.labs.map((lab) => lab.findings.map(({ text }) => text));
     expect(flags?.slice(2, 4)).toEqual([[], []]);
     expect(flags?.[4]?.[0]).toMatch(/50\.00.*42\.22/);
   });

@@ -126,9 +126,9 @@ describe('an attempt', () => {
     expect(() => give(login, lab, 'approved')).toThrow(reason);
     expect(read().book.adjustments).toHaveLength(rows.length);
     writeInto(folder, typed(...rows, `${login},${lab},approved`));
-    const flags = read().students.flatMap(({ labs }) => labs.flatMap((one) => one.flags));
-    expect(flags.filter(({ kind }) => kind === 'anomaly')).toMatchObject([
-      { text: expect.stringContaining(reason) },
+    const findings = read().students.flatMap(({ labs }) => labs.flatMap((one) => one.findings));
+    expect(findings.filter(({ category }) => category === 'anomaly')).toMatchObject([
+      { text: expect.stringContaining(reason), isBlocking: false },
     ]);
   });
 
@@ -198,7 +198,7 @@ describe('a released verdict', () => {
     const { read, releaseLab } = setUp({}, {});
     releaseLab('lab1');
     const term = read(courseWith({ passAbove: 96 }));
-    expect(term.students[0].labs[0].flags[0].text).toContain('95 points, passed to 95 points, not passed');
+    expect(term.students[0].labs[0].findings[0].text).toContain('95 points, passed to 95 points, not passed');
     expect(adasValue(term, 'lab1')).toBe(100);
   });
 

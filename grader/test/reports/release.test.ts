@@ -25,7 +25,7 @@ const reasonFor = (folder: string, login: string) =>
     ?.reasons.join();
 /** Ada's lab 3. */
 const adasLab3 = (folder: string) => termOf(read(folder)).students[0]?.labs[2];
-const flagsOf = (folder: string) => adasLab3(folder)?.flags.map(({ text }) => text);
+const flagsOf = (folder: string) => adasLab3(folder)?.findings.map(({ text }) => text);
 
 /** A private folder with one submission of lab 3 by Ada. */
 const folderOf = (given: Given, files: Record<string, string> = {}) =>
@@ -70,7 +70,7 @@ describe('release', () => {
   it('applies to all students if an old record has no scores', () => {
     const folder = folderOf({ at }, { 'releases.jsonl': `${JSON.stringify(releaseOf('lab3'))}\n` });
     for (const { labs } of termOf(read(folder)).students)
-      expect(labs[2]).toMatchObject({ release: { by: 'ta' }, flags: [] });
+      expect(labs[2]).toMatchObject({ release: { by: 'ta' }, findings: [] });
   });
 
   it('is shown in the ledger, with the labs that are not released yet', () => {
@@ -117,7 +117,9 @@ describe('release', () => {
     const given = { login: 'ada', reason: 'r', by: 'ta', at: '2020-05-02' } as const;
     adjust(folder, course2020, [{ ...given, lab: 'lab3', kind: 'misconduct', value: '0' }]);
     expect(releaseLab3(folder).held).toEqual(['ada']);
-    expect(adasLab3(folder)?.blockers).toEqual([expect.stringContaining('adjustments.csv, row 2')]);
+    expect(adasLab3(folder)?.blockers).toMatchObject([
+      { text: expect.stringContaining('adjustments.csv, row 2') },
+    ]);
     adjust(folder, course2020, [{ ...given, lab: undefined, kind: 'revoke', value: '1' }]);
     expect(releaseLab3(folder).held).toEqual([]);
     expect(adasLab3(folder)?.release?.scores?.ada).toEqual({ points: '0', verdict: 'too-few-points' });

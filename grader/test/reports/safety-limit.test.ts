@@ -57,11 +57,11 @@ describe('a limited score', () => {
     const folder = termWith(limited());
     give(folder, kind, value);
     expect(labIn(folder).score.current).toEqual({ points, limitedTo: 60, verdict: 'too-few-points' });
-    expect(labIn(folder).flags.filter((flag) => flag.kind === 'limit')).toHaveLength(warnings);
+    expect(labIn(folder).findings.filter(({ category }) => category === 'limit')).toHaveLength(warnings);
     const [lift] = give(folder, 'lift-limit').rows;
     expect(labIn(folder)).toMatchObject({
       score: { current: { points: lifted } },
-      flags: [],
+      findings: [],
       standing: { passed: true },
     });
     give(folder, 'revoke', lift.id);
@@ -145,12 +145,12 @@ describe('a lift', () => {
     writeInto(folder, resultFiles({ ...limited(), ...LATER }));
     expect(labIn(folder)).toMatchObject({
       score: { current: { points: '60' } },
-      anomalies: [{ kind: 'idle-lift' }],
+      findings: [{ kind: 'idle-lift' }],
     });
     writeInto(folder, {
       'adjustments.csv': 'id,login,lab,kind,value,reason,by,at\n1,ada,3,lift-limit,,x,ta,2020-05-01\n',
     });
-    expect(labIn(folder)).toMatchObject({ score: { current: { points: '91' } }, anomalies: [] });
+    expect(labIn(folder)).toMatchObject({ score: { current: { points: '91' } }, findings: [] });
   });
 
   it('is recorded once by the form of the served report', async () => {
@@ -179,7 +179,7 @@ describe('a violation that students cannot see', () => {
       const folder = termWith(unlimited(wrong, check));
       expect(labIn(folder).blockers).toHaveLength(1);
       expect(
-        labIn(termWith({ ...unlimited(), more: { checks: [check] } }), { safetyLimit: false }).anomalies,
+        labIn(termWith({ ...unlimited(), more: { checks: [check] } }), { safetyLimit: false }).findings,
       ).toMatchObject([{ isBlocking: false }]);
       expect(filesOf(folder).get('index.html')).toContain('lab3-ada.html#unseen');
       expect(filesOf(folder).get('submissions/lab3-ada.html')).toContain('run of unseen');
@@ -192,8 +192,8 @@ describe('a violation that students cannot see', () => {
   );
 
   it('is listed only if no public run breaks the same guarantee', () => {
-    expect(labIn(termWith(limited(unsafe('unseen', true)))).anomalies).toEqual([]);
-    expect(labIn(termWith(limited(unsafe('unseen', true, 3, 'validity')))).anomalies).toMatchObject([
+    expect(labIn(termWith(limited(unsafe('unseen', true)))).findings).toEqual([]);
+    expect(labIn(termWith(limited(unsafe('unseen', true, 3, 'validity')))).findings).toMatchObject([
       { isBlocking: false },
     ]);
   });

@@ -1,6 +1,7 @@
 import { Temporal } from 'temporal-polyfill';
 import { plainText } from '../../plain-text.ts';
 import { openBook } from '../../term/gradebook/book.ts';
+import { openAnomalies } from '../../term/gradebook/confirm.ts';
 import { decide } from '../../term/gradebook/decide.ts';
 import { privateFolderAt } from '../../term/gradebook/location.ts';
 import { readPolicy } from '../../term/gradebook/policy.ts';
@@ -39,7 +40,7 @@ export const APPROVE_COMMAND: Command = command({
       const standing = labStandingOf(book, login, lab);
       return [
         `Recorded as ${id}: ${login} has ${formatScore(releasedScore(standing))}`,
-        ...book.anomaliesOf(login, standing).map((one) => `Needs attention: ${login}: ${one.text}`),
+        ...openAnomalies(book, login, lab).map((one) => `Needs attention: ${login}: ${one.text}`),
       ];
     });
     for (const line of [...lines, ...notes]) console.log(plainText(line));

@@ -3,9 +3,12 @@ import { readLab } from '../../course/catalogue.ts';
 import type { DatedCourse } from '../../course/policy/course.ts';
 import { collectLabs } from '../../platforms/github/collect.ts';
 import { connect, findOrganization, type OrganizationOptions } from '../../platforms/github/organization.ts';
+import { listFindings } from '../../term/gradebook/attention/list.ts';
+import { findingsOf } from '../../term/gradebook/attention/rules.ts';
 import { openBook } from '../../term/gradebook/book.ts';
 import { privateFolderAt } from '../../term/gradebook/location.ts';
-import { anomalyItems, printAttention } from './attention.ts';
+import { studentLab } from '../../term/gradebook/student-lab.ts';
+import { printAttention } from './attention.ts';
 
 /** The options of `npm run collect`. */
 interface CollectOptions extends OrganizationOptions {
@@ -27,9 +30,9 @@ export async function collectCommand(
   const repositories = await access.github.repositories(organization.organization);
   const needsReview = await collectLabs(access, organization, repositories, folder, course, labs);
   const book = openBook(folder, course, { withChoices: false });
-  const items = anomalyItems(
-    book,
-    labs.map(({ manifest }) => manifest.id),
-  );
-  return printAttention(book, items) || needsReview ? 1 : 0;
+  // The other findings depend on results, and the new submissions aren't graded yet.
+  const anomalies = book.students
+    .flatMap(({ login }) => labs.map(({ manifest }) => studentLab(book, login, manifest.id)))
+    .map((one) => ({ ...one, findings: findingsOf(book, one, ['anomaly']) }));
+  return printAttention(book, listFindings(anomalies)) || needsReview ? 1 : 0;
 }

@@ -15,16 +15,19 @@ import {
   type OrganizationOptions,
 } from '../../platforms/github/organization.ts';
 import { publishLabs } from '../../platforms/github/publish.ts';
+import { isAboutCopying } from '../../term/gradebook/attention/finding.ts';
+import { type ListedFinding, listFindings } from '../../term/gradebook/attention/list.ts';
 import { readBook } from '../../term/gradebook/book.ts';
 import { changeFolder } from '../../term/gradebook/change.ts';
 import { privateFolderAt } from '../../term/gradebook/location.ts';
 import type { Policy } from '../../term/gradebook/policy.ts';
 import { needsRelease, readiness, release, wasRevealed } from '../../term/gradebook/release.ts';
 import { rememberResults } from '../../term/gradebook/results.ts';
+import type { Term } from '../../term/gradebook/term.ts';
 import { batch } from '../../term/grading/batch.ts';
 import { writeTermReport } from '../../term/report/report.ts';
 import { nameOf } from '../parsing/options.ts';
-import { printAttention, termItems } from './attention.ts';
+import { printAttention } from './attention.ts';
 import { canvasForDeadline } from './canvas.ts';
 
 interface DeadlineOptions extends OrganizationOptions {
@@ -86,7 +89,7 @@ async function run(
   });
 
   const { folder: report, term } = writeTermReport(readBook(folder, course, { results }), text, undefined);
-  if (printAttention(term.book, termItems(term, labs)))
+  if (printAttention(term.book, findingsAbout(term, labs)))
     console.log(`All details: ${join(report, 'index.html')}`);
 
   heading('Releasing');
@@ -125,8 +128,23 @@ async function run(
 
   heading('Publishing to students');
   const problems = await publishLabs(access, organization, repositories, released, labs);
-  const open = released.book.warnings().length + termItems(released, labs).length;
+  const findings = findingsAbout(released, labs).filter((finding) => !isAboutCopying(finding));
+  const open = released.book.warnings().length + findings.length;
   return needsReview || open + empty.length + undelivered + problems > 0 ? 1 : 0;
+}
+
+/** The late days of one lab can change the released score of another, so such changes are listed too. */
+function findingsAbout({ students }: Term, labs: readonly string[]): ListedFinding[] {
+  return listFindings(
+    students
+      .flatMap((entry) => entry.labs)
+      .map((one) => ({
+        ...one,
+        findings: one.findings.filter(
+          ({ category }) => labs.includes(one.work.lab) || category === 'changed',
+        ),
+      })),
+  );
 }
 
 function heading(text: string): void {

@@ -8,6 +8,7 @@ import { counted, plainText } from '../../plain-text.ts';
 import { repositoryUrls } from '../../platforms/github/organization.ts';
 import { membersOf } from '../../term/gradebook/adjust.ts';
 import { archive } from '../../term/gradebook/archive.ts';
+import { listFindings } from '../../term/gradebook/attention/list.ts';
 import { type Book, openBook, readBook } from '../../term/gradebook/book.ts';
 import { changeFolder, upgradeFolder } from '../../term/gradebook/change.ts';
 import { decide, parseRequestName } from '../../term/gradebook/decide.ts';
@@ -37,7 +38,7 @@ import {
   SANDBOX,
 } from '../parsing/options.ts';
 import { APPROVE_COMMAND } from './approve.ts';
-import { printAttention, termItems } from './attention.ts';
+import { printAttention } from './attention.ts';
 import { openCanvas } from './canvas.ts';
 import { CONFIRM_COMMAND } from './confirm.ts';
 import { MOODLE_COMMAND } from './moodle.ts';
@@ -340,14 +341,7 @@ export const REPORT_COMMANDS: readonly Command[] = [
       const blocked = term.students.filter(({ labs }) => labs.some((one) => one.blockers.length > 0)).length;
       console.log(`Wrote the report: ${join(folder, 'index.html')}`);
       if (blocked > 0) console.log(`Students who need attention: ${blocked}`);
-      const items = termItems(
-        term,
-        term.labs.map(({ id }) => id),
-      );
-      printAttention(
-        term.book,
-        items.filter(({ kind }) => kind === 'anomaly' || kind === 'limit'),
-      );
+      printAttention(term.book, listFindings(term.students.flatMap(({ labs }) => labs)));
       return 0;
     },
   }),

@@ -116,3 +116,8 @@ function weightedMean(labs: readonly LabLine[]): Rational | undefined {
   const total = Rational.sum(parts.map(({ weight }) => weight));
   return Rational.sum(parts.map(({ weight, counted }) => weight.times(counted))).over(total);
 }
+
+/** Whether a lab would be passed without its extra days. */
+export function isFailedByDays(course: Course, { lab, work, ledger, passed }: LabLine): boolean {
+  return !passed && ledger.extra > 0 && labLine(course, lab, work, { ...ledger, extra: 0 }).passed;
+}

@@ -38,3 +38,7 @@ export function lateRuleOf(course: Course, lab: string): LateRule | undefined {
     counts: course.counts ?? 'last',
   };
 }
+
+export function canFailByDays(course: Course, lab: string): boolean {
+  return (lateRuleOf(course, lab)?.fails ?? 'never') !== 'never';
+}

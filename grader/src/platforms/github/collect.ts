@@ -4,7 +4,7 @@ import type { DatedCourse } from '../../course/policy/course.ts';
 import { counted, plainText } from '../../plain-text.ts';
 import { type Book, openBook, readBook } from '../../term/gradebook/book.ts';
 import { changeFolder } from '../../term/gradebook/change.ts';
-import { type Finding, type Search, storeCollected } from '../../term/gradebook/collected.ts';
+import { type Observation, type Search, storeCollected } from '../../term/gradebook/collected.ts';
 import { type RegradeRequest, writeRegradeRequests } from '../../term/gradebook/regrades.ts';
 import { addLines, type SubmissionLine } from '../../term/grading/submissions-file.ts';
 import { findAccounts } from './accounts.ts';
@@ -26,7 +26,7 @@ interface Found {
 
 /**
  * Fetches the repositories of some labs, and stores submissions, regrade requests and findings in the private folder. Returns whether
- * it printed something that needs review. The gradebook turns the findings into anomalies.
+ * it printed something that needs review. The gradebook turns what it saw into anomalies.
  */
 export async function collectLabs(
   access: Access,
@@ -84,7 +84,7 @@ async function collectOwner(
   const earlier = book.searchesOf(lab, owner);
   const last = earlier.find((one) => one.repository !== undefined);
   const authors = earlier.flatMap((one) => one.authors);
-  const findings: Finding[] = [];
+  const findings: Observation[] = [];
   let requests = book.regradeRequests.filter((one) => one.lab === lab && one.owner === owner);
   if (repository === undefined) {
     const stray = await findStrayWork(inspection, owner, undefined, others);
@@ -107,7 +107,7 @@ async function collectOwner(
   );
   for (const note of notes) console.log(plainText(note));
   findings.push(
-    ...lost.map(({ commit, at }): Finding => ({ kind: 'lost-push', name: commit, pushedAt: at })),
+    ...lost.map(({ commit, at }): Observation => ({ kind: 'lost-push', name: commit, pushedAt: at })),
   );
   const commits = lines.map(({ commit }) => commit);
   if (fetchError === undefined)

@@ -4,14 +4,14 @@ import { type Result, StoredResult } from '../../judging/result/schema.ts';
 import type { Book } from '../../term/gradebook/book.ts';
 import { findOriginal } from '../../term/gradebook/originals.ts';
 import type { Release, ReleasedScore } from '../../term/gradebook/releases.ts';
-import type { StudentEntry, StudentLab } from '../../term/gradebook/term.ts';
+import type { StudentEntry, StudentLabEntry } from '../../term/gradebook/term.ts';
 
 /** A lab that was released to a student. */
 export interface ReleasedLab {
   /** In lowercase. */
   readonly login: string;
   /** Its current state, which may be a later draft. */
-  readonly lab: StudentLab;
+  readonly lab: StudentLabEntry;
   readonly release: Release;
   readonly score: ReleasedScore;
 }
@@ -50,7 +50,7 @@ export function releasedWork({ folder }: Book, one: ReleasedLab): ReleasedWork |
     return { load: graded?.load, commit: submission?.first.commit, at: submission?.at?.toString() };
   }
   if (digest === undefined) return undefined;
-  for (const other of work?.graded ?? []) {
+  for (const other of work.graded) {
     const submitted = { commit: other.grading.commit ?? other.key, at: other.grading.submittedAt };
     if (other.digest === digest) return { ...submitted, load: other.load };
     const replaced = findOriginal(join(folder, other.path), digest);

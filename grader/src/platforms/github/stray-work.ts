@@ -6,7 +6,7 @@ import { GitError } from '../../git.ts';
 import { wantedOf } from '../../submissions/overlay.ts';
 import { type Entry, prefixesOf, workIn } from '../../submissions/selection.ts';
 import type { Book } from '../../term/gradebook/book.ts';
-import type { Finding } from '../../term/gradebook/collected.ts';
+import type { Observation } from '../../term/gradebook/collected.ts';
 import type { Branch } from './branches.ts';
 import type { Repository } from './client.ts';
 import { Clone } from './clone.ts';
@@ -29,9 +29,9 @@ export async function findStrayWork(
   others: readonly Repository[],
   commits: readonly string[] = [],
   branches: readonly Branch[] = [],
-): Promise<Finding[]> {
+): Promise<Observation[]> {
   const { github, org, lab, book, token } = inspection;
-  const findings: Finding[] = [];
+  const findings: Observation[] = [];
   const collected = new Set<string>();
   const isNew = (file: string): boolean => !collected.has(file);
   if (repository !== undefined) {
@@ -86,7 +86,7 @@ export async function findStrayWork(
   return findings;
 }
 
-function unfetchable(error: unknown, { name }: Repository): Finding {
+function unfetchable(error: unknown, { name }: Repository): Observation {
   if (!(error instanceof GitError)) throw error;
   return { kind: 'unfetchable', name };
 }

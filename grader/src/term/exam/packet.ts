@@ -11,7 +11,7 @@ import { describeLimit } from '../gradebook/limit-text.ts';
 import { packetId } from '../gradebook/packet-files.ts';
 import { withTraces } from '../gradebook/results.ts';
 import { sourceOf } from '../gradebook/source.ts';
-import type { OwnerEntry, StudentEntry, StudentLab, Term } from '../gradebook/term.ts';
+import type { OwnerEntry, StudentEntry, StudentLabEntry, Term } from '../gradebook/term.ts';
 import { hasPassed } from '../gradebook/verdict.ts';
 import { type Authorship, authorshipOf, type Share, shareOf } from './authorship.ts';
 import type { OralLab } from './lab-questions.ts';
@@ -154,7 +154,7 @@ export class PacketMaker {
     };
   }
 
-  #group(owner: OwnerEntry, own: StudentLab | undefined): Promise<GroupMaterial> {
+  #group(owner: OwnerEntry, own: StudentLabEntry | undefined): Promise<GroupMaterial> {
     const commit = own?.graded?.grading.commit ?? own?.graded?.key ?? '';
     const key = `${owner.work.owner} ${commit}`;
     const known = this.#groups.get(key);

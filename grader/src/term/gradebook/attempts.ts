@@ -3,7 +3,7 @@ import { hasCommit } from '../../course/policy/limit.ts';
 import type { LabStanding } from '../../course/policy/standing.ts';
 import { UsageError } from '../../usage-error.ts';
 import { adjust, isRecorded, type NewAdjustment, type Recorded } from './adjust.ts';
-import { whyNoAttempt, whyNotEnough } from './approval-review.ts';
+import { whyNoAttempt, whyNotEnough } from './attention/approvals.ts';
 import type { Book } from './book.ts';
 import { labStandingOf } from './score.ts';
 

@@ -2,9 +2,8 @@ import { join } from 'node:path';
 import type { Adjustment } from '../../course/policy/adjustments.ts';
 import type { DatedCourse } from '../../course/policy/course.ts';
 import { passMarkOf } from '../../course/policy/pass-mark.ts';
-import type { LabStanding, StudentRecord } from '../../course/policy/standing.ts';
+import type { Extension, StudentRecord } from '../../course/policy/standing.ts';
 import { UsageError } from '../../usage-error.ts';
-import { type Anomaly, anomaliesIn } from './anomalies.ts';
 import type { Search } from './collected.ts';
 import { type Facts, openFacts, readAll } from './facts.ts';
 import { validated } from './folder-errors.ts';
@@ -26,7 +25,10 @@ export type { OwnerWork };
 
 /** The validated contents of the private folder. */
 export interface Book
-  extends Pick<Facts, 'collected' | 'confirmations' | 'enrollment' | 'formerRows' | 'withOwnerNow'> {
+  extends Pick<
+    Facts,
+    'collected' | 'confirmations' | 'enrollment' | 'formerRows' | 'isOwner' | 'searches' | 'withOwnerNow'
+  > {
   readonly folder: string;
   readonly course: DatedCourse;
   /** In the order of the roster. */
@@ -39,6 +41,7 @@ export interface Book
   readonly recordOf: (login: string, lab?: string) => StudentRecord;
   /** The rows of `submissions.csv`. */
   readonly rowsOf: (lab: string, owner: string) => readonly SubmissionRow[];
+  readonly extensionsOf: (login: string) => readonly Extension[];
   readonly marks: readonly Marks[];
   readonly adjustments: readonly Adjustment[];
   readonly choices: readonly ChoiceRow[];
@@ -51,7 +54,6 @@ export interface Book
   readonly assignedRepository: (lab: string, owner: string) => string | undefined;
   /** The name of the repository that staff assigned, or that `collect` found with the pattern `names`. */
   readonly repositoryOf: (lab: string, owner: string, names: string) => string | undefined;
-  readonly anomaliesOf: (login: string, standing: LabStanding) => readonly Anomaly[];
   /** Problems of the private folder that need attention. */
   readonly warnings: () => readonly string[];
   /** Notes about the rows of students who left. */
@@ -119,9 +121,8 @@ function bookOf(facts: Facts, withChoices: boolean): Book {
   const membershipsOf = byLogin(work.flatMap((one) => one.members.map((login) => ({ login, one }))));
   const workOf = (login: string): OwnerWork[] => membershipsOf(login).map(({ one }) => one);
   const recordWith = recordsOf(withChoices ? facts : { ...facts, choices: [] });
-  const { collected, confirmations, enrollment, withOwnerNow } = facts;
-  const anomalies = once(() => anomaliesIn(facts, index().rowsOf));
-  const searchesOf = byOwner(facts.searches);
+  const { collected, confirmations, enrollment, isOwner, searches, withOwnerNow } = facts;
+  const searchesOf = byOwner(searches);
   const assignedTo = byOwner(facts.assigned);
   const assignedRepository: Book['assignedRepository'] = (lab, owner) => assignedTo(lab, owner)[0]?.name;
   return {
@@ -136,6 +137,7 @@ function bookOf(facts: Facts, withChoices: boolean): Book {
         workOf(login).filter((one) => lab === undefined || one.lab === lab),
       ),
     rowsOf: (lab, owner) => index().rowsOf(lab, owner),
+    extensionsOf: byLogin(facts.extensions),
     marks,
     adjustments,
     choices,
@@ -145,17 +147,15 @@ function bookOf(facts: Facts, withChoices: boolean): Book {
     confirmations,
     enrollment,
     formerRows: facts.formerRows,
+    isOwner,
     withOwnerNow,
+    searches,
     searchesOf,
     assignedRepository,
     repositoryOf: (lab, owner, names) =>
       assignedRepository(lab, owner) ??
       searchesOf(lab, owner).find((one) => one.names === names && one.repository !== undefined)?.repository
         ?.name,
-    anomaliesOf: (login, standing) =>
-      workOf(login)
-        .filter(({ lab }) => lab === standing.lab)
-        .flatMap((one) => anomalies()(login, standing, one)),
     warnings: once(() => warningsOf(facts)),
     departures: () => departuresOf(facts),
     notes: once(() => [...departuresOf(facts), ...notesOf(facts, work, rows(), resultsIn(folders()))]),

@@ -7,7 +7,7 @@ import { changeFolder } from './change.ts';
 export const COLLECTED_FILE = 'collected.json';
 
 /** Something that `collect` saw, and that may hide a submission. `name` is that of a repository, commit, branch, file or student. */
-const Finding = z.discriminatedUnion('kind', [
+const Observation = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('missing-repository'), name: z.string() }),
   z.object({ kind: z.literal('unfetchable'), name: z.string() }),
   z.object({ kind: z.literal('lost-push'), name: z.string(), pushedAt: z.string().optional() }),
@@ -23,7 +23,7 @@ const Finding = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('wrong-folder'), name: z.string(), expected: z.string() }),
   z.object({ kind: z.literal('invitation'), name: z.string(), isExpired: z.boolean() }),
 ]);
-export type Finding = z.infer<typeof Finding>;
+export type Observation = z.infer<typeof Observation>;
 
 /** The last search for the repository of a student or group. It stays when the owner is gone. */
 const Search = z.object({
@@ -35,7 +35,7 @@ const Search = z.object({
   names: z.string(),
   /** The repository that was last found. */
   repository: z.object({ name: z.string(), id: z.int().optional() }).optional(),
-  findings: z.array(Finding),
+  findings: z.array(Observation),
 });
 export type Search = z.infer<typeof Search>;
 

@@ -1,18 +1,16 @@
 import { join } from 'node:path';
 import { addRows } from '../../files/csv.ts';
 import { UsageError } from '../../usage-error.ts';
-import type { Anomaly } from './anomalies.ts';
+import type { Finding } from './attention/finding.ts';
+import { findingsOf } from './attention/rules.ts';
 import type { Book } from './book.ts';
 import { changeFolder } from './change.ts';
 import { CONFIRMATION_COLUMNS, type Confirmation } from './decisions.ts';
-import { labStandingOf } from './score.ts';
-
-export const HOW_TO_CONFIRM =
-  'To confirm a grade: npm run report -- confirm --student NAME --lab N --reason TEXT';
+import { studentLab } from './student-lab.ts';
 
 /** A student's anomalies in one lab. */
-export function openAnomalies(book: Book, login: string, lab: string): readonly Anomaly[] {
-  return book.anomaliesOf(login, labStandingOf(book, login, lab));
+export function openAnomalies(book: Book, login: string, lab: string): readonly Finding[] {
+  return findingsOf(book, studentLab(book, login, lab), ['anomaly']);
 }
 
 /** Records that the grades of some students are right despite their current anomalies. Read `book` within the same `changeFolder`. */

@@ -1,10 +1,9 @@
 import type { Course, DatedCourse } from '../../course/policy/course.ts';
 import { dayCount, localTime, plainTime } from '../../course/policy/dates.ts';
-import { hasGradedLabs, isPractice } from '../../course/policy/lab-grade.ts';
+import { hasGradedLabs, isFailedByDays, isPractice } from '../../course/policy/lab-grade.ts';
 import { extraDayName, lateSentences, tooLateText } from '../../course/policy/late-text.ts';
 import type { LabStanding, Standing } from '../../course/policy/standing.ts';
 import { counted, plainText } from '../../plain-text.ts';
-import { isFailedByDays } from './late-failure.ts';
 import { describeLimit } from './limit-text.ts';
 import { type Release, releaseFor } from './releases.ts';
 import { formatScore, type ShownScore, shownScore } from './score.ts';

@@ -1,11 +1,11 @@
 import type { Temporal } from 'temporal-polyfill';
 import type { DatedCourse } from '../../course/policy/course.ts';
 import { isPractice } from '../../course/policy/lab-grade.ts';
+import { canFailByDays } from '../../course/policy/late-rule.ts';
 import { daysLate, lastInstant } from '../../course/policy/lateness.ts';
 import { type LabStanding, standingOf } from '../../course/policy/standing.ts';
 import { isBy } from '../../course/policy/submissions.ts';
 import { readBook } from './book.ts';
-import { canFailByDays } from './late-failure.ts';
 import { folderKey, type SubmissionRow } from './submissions.ts';
 
 /**

@@ -4,16 +4,17 @@ import { readInput } from '../../files/limits.ts';
 import { writeFile } from '../../files/write.ts';
 import { counted, plainText } from '../../plain-text.ts';
 import { UsageError } from '../../usage-error.ts';
+import { HOW_TO_CONFIRM } from './attention/list.ts';
+import { BLOCKING, findingsOf } from './attention/rules.ts';
 import type { Book } from './book.ts';
 import { changeFolder } from './change.ts';
-import { HOW_TO_CONFIRM } from './confirm.ts';
-import { scoresOf } from './lab-review.ts';
 import { findOriginal } from './originals.ts';
 import { keepCourse } from './policy.ts';
 import type { Release } from './releases.ts';
 import type { Graded } from './results.ts';
-import { changesSince } from './score.ts';
-import type { Term } from './term.ts';
+import { releasedScore } from './score.ts';
+import { studentLab } from './student-lab.ts';
+import { labsOf, type Term } from './term.ts';
 
 /** A release, and why some students were held back. */
 interface Released {
@@ -30,11 +31,17 @@ interface Released {
 export function release(book: Book, row: Pick<Release, 'lab' | 'by' | 'at' | 'reveal'>): Released {
   const { lab } = row;
   if (!book.course.labs.some(({ id }) => id === lab)) throw new UsageError(`The course has no ${lab}.`);
-  const own = scoresOf(book, lab);
-  const heldBack = own.flatMap(({ login, blockers }) =>
-    blockers.length === 0 ? [] : [{ login, reasons: blockers }],
-  );
-  const ready = own.filter(({ blockers }) => blockers.length === 0);
+  const own = book.students.map(({ login }) => {
+    const one = studentLab(book, login, lab);
+    const findings = findingsOf(book, one, BLOCKING);
+    return {
+      ...one,
+      findings,
+      reasons: findings.flatMap(({ isBlocking, text }) => (isBlocking ? text : [])),
+    };
+  });
+  const heldBack = own.flatMap(({ login, reasons }) => (reasons.length === 0 ? [] : [{ login, reasons }]));
+  const ready = own.filter(({ reasons }) => reasons.length === 0);
   if (ready.length === 0 || own.every(({ graded }) => graded === undefined)) {
     const [first] = heldBack;
     const reason = first === undefined ? '' : ` For ${first.login}: ${first.reasons.join('; ')}`;
@@ -44,7 +51,9 @@ export function release(book: Book, row: Pick<Release, 'lab' | 'by' | 'at' | 're
     ...row,
     sequence: (book.releases.at(-1)?.sequence ?? 0) + 1,
     held: heldBack.map(({ login }) => login.toLowerCase()),
-    scores: Object.fromEntries(ready.map(({ login, score }) => [login.toLowerCase(), score])),
+    scores: Object.fromEntries(
+      ready.map(({ login, standing }) => [login.toLowerCase(), releasedScore(standing)]),
+    ),
     results: Object.fromEntries(
       ready.flatMap(({ login, graded }) =>
         graded === undefined ? [] : [[login.toLowerCase(), graded.digest]],
@@ -57,24 +66,23 @@ export function release(book: Book, row: Pick<Release, 'lab' | 'by' | 'at' | 're
     const before = existsSync(path) ? readInput(path, 'log').toString().replace(/\n?$/, '\n') : '';
     writeFile(path, `${before}${JSON.stringify(released)}\n`);
   });
+  const hasAnomalies = own.some(({ findings }) => findings.some(({ category }) => category === 'anomaly'));
   const warnings = [
     ...book.warnings().map((text) => `Needs attention: ${text}`),
-    ...ready.flatMap(({ login, anomalies }) =>
-      anomalies.map(({ text }) => `Needs attention: ${login}: ${text}`),
+    ...ready.flatMap(({ login, findings }) =>
+      findings.map(({ text }) => `Needs attention: ${login}: ${text}`),
     ),
-    ...(own.some(({ anomalies }) => anomalies.length > 0) ? [HOW_TO_CONFIRM] : []),
+    ...(hasAnomalies ? [HOW_TO_CONFIRM] : []),
   ];
   return { release: released, heldBack, warnings };
 }
 
 /** Whether a release now would change anything for any student. */
 export function needsRelease(term: Term, lab: string): boolean {
-  return labOf(term, lab).some(
-    ({ login, one: { blockers, release: last, standing, graded } }) =>
+  return labsOf(term.students, [lab]).some(
+    ({ login, blockers, release: last, score, graded }) =>
       blockers.length === 0 &&
-      (last === undefined ||
-        changesSince(last, login, standing).length > 0 ||
-        isOtherSubmission(term.book, last, login, graded)),
+      (last === undefined || score.status === 'changed' || isOtherSubmission(term.book, last, login, graded)),
   );
 }
 
@@ -96,20 +104,14 @@ function isOtherSubmission(
 
 /** How many students a release now would reach, and how many it would hold back. */
 export function readiness(term: Term, lab: string): { ready: number; heldBack: number } {
-  const own = labOf(term, lab);
-  const heldBack = own.filter(({ one: { blockers } }) => blockers.length > 0).length;
+  const own = labsOf(term.students, [lab]);
+  const heldBack = own.filter(({ blockers }) => blockers.length > 0).length;
   return { ready: own.length - heldBack, heldBack };
 }
 
 /** A correction shows the hidden checks if the earlier release did. */
 export function wasRevealed({ book }: Term, lab: string): boolean {
   return book.releases.some((one) => one.lab === lab && one.reveal);
-}
-
-function labOf({ students }: Term, lab: string) {
-  return students.flatMap(({ student: { login }, labs }) =>
-    labs.filter(({ standing }) => standing.lab === lab).map((one) => ({ login, one })),
-  );
 }
 
 /** Describes a release for staff, with the students who were held back. */

@@ -1,32 +1,28 @@
-import { type LabStanding, type Standing, standingOf } from '../../course/policy/standing.ts';
-import type { Anomaly } from './anomalies.ts';
+import { type Standing, standingOf } from '../../course/policy/standing.ts';
+import type { Finding } from './attention/finding.ts';
+import { BLOCKING, findingsOf } from './attention/rules.ts';
 import { type BestGrade, bestGrade } from './best-grade.ts';
 import type { Book, OwnerWork } from './book.ts';
-import { countedLab, type LabReview, reviewOf } from './lab-review.ts';
 import { once } from './lookup.ts';
-import { type Release, releaseFor } from './releases.ts';
+import type { Release } from './releases.ts';
 import type { Graded } from './results.ts';
-import type { CountedLab, Flag } from './review.ts';
 import type { Student } from './roster.ts';
 import { type ShownScore, shownScore } from './score.ts';
+import { type StudentLab, studentLab } from './student-lab.ts';
 
 /** One lab of one student in the report. */
-export interface StudentLab extends CountedLab {
-  /** Undefined while the grade is a draft for this student. */
-  readonly release: Release | undefined;
+export interface StudentLabEntry extends StudentLab {
   readonly score: ShownScore;
-  /** The reasons why the lab can't be released yet. */
-  readonly blockers: readonly string[];
-  readonly flags: readonly Flag[];
-  /** Each is also among the blockers or flags. */
-  readonly anomalies: readonly Anomaly[];
+  readonly findings: readonly Finding[];
+  /** The findings that hold the student back. They are faster to find than all. */
+  readonly blockers: readonly Finding[];
 }
 
 /** One student in the report. */
 export interface StudentEntry {
   readonly student: Student;
   readonly standing: Standing;
-  readonly labs: readonly StudentLab[];
+  readonly labs: readonly StudentLabEntry[];
   /** The grades with the best choice of submissions. A function, because it is slow and only reports need it. */
   readonly best: () => BestGrade;
   /** An exemption can lower the lab grade. Undefined for students without exemptions. */
@@ -63,8 +59,7 @@ export interface OwnerEntry {
 
 /** The grades of a term. Each is computed when it is first needed, so a page about one student is fast in a large class. */
 export function termOf(book: Book): Term {
-  const reviews = new Map(book.course.labs.map(({ id }) => [id, reviewOf(book, id)]));
-  const students = book.students.map((student) => studentEntry(book, student, reviews));
+  const students = book.students.map((student) => studentEntry(book, student));
   const members = new Map<OwnerWork, readonly StudentEntry[]>();
   for (const entry of students) {
     for (const work of book.workOf(entry.student.login))
@@ -83,15 +78,14 @@ export function termOf(book: Book): Term {
   return { book, students, labs };
 }
 
-function studentEntry(book: Book, student: Student, reviews: ReadonlyMap<string, LabReview>): StudentEntry {
+function studentEntry(book: Book, student: Student): StudentEntry {
   const { course } = book;
   const grades = once(() => {
     const record = book.recordOf(student.login);
     const standing = standingOf(course, record);
-    const labs = standing.labs.flatMap((own) => {
-      const review = reviews.get(own.lab);
-      return review === undefined ? [] : [studentLab(book, standing, own, review)];
-    });
+    const labs = standing.labs.map(({ lab }) =>
+      studentLabEntry(book, studentLab(book, student.login, lab, standing)),
+    );
     const withoutExemptions =
       record.exemptions.length === 0 ? undefined : standingOf(course, { ...record, exemptions: [] });
     return { standing, labs, withoutExemptions };
@@ -111,29 +105,19 @@ function studentEntry(book: Book, student: Student, reviews: ReadonlyMap<string,
   };
 }
 
-function studentLab(book: Book, standing: Standing, own: LabStanding, review: LabReview): StudentLab {
-  const one = countedLab(book, standing.login, own);
-  const release = releaseFor(book.releases, own.lab, standing.login);
-  const reviewed = once(() => ({
-    blockers: review.blockersOf(standing, one),
-    flags: review.flagsOf(standing, one),
-  }));
+function studentLabEntry(book: Book, one: StudentLab): StudentLabEntry {
+  const findings = once(() => findingsOf(book, one));
+  const blockers = once(() => findingsOf(book, one, BLOCKING).filter(({ isBlocking }) => isBlocking));
   return {
-    standing: own,
-    work: one.work,
-    graded: one.graded,
-    release,
+    ...one,
     get score() {
-      return shownScore(release, standing.login, own);
+      return shownScore(one.release, one.login, one.standing);
+    },
+    get findings() {
+      return findings();
     },
     get blockers() {
-      return reviewed().blockers;
-    },
-    get anomalies() {
-      return book.anomaliesOf(standing.login, own);
-    },
-    get flags() {
-      return reviewed().flags;
+      return blockers();
     },
   };
 }
@@ -146,4 +130,9 @@ function ownerEntry(work: OwnerWork, members: readonly StudentEntry[]): OwnerEnt
       return [...new Set(members.flatMap(({ labs }) => labs.find((one) => one.work === work)?.graded ?? []))];
     },
   };
+}
+
+/** Some labs of some students, ordered by student. */
+export function labsOf(students: readonly StudentEntry[], labs: readonly string[]): StudentLabEntry[] {
+  return students.flatMap((entry) => entry.labs.filter(({ work }) => labs.includes(work.lab)));
 }

@@ -2,9 +2,9 @@ import { join } from 'node:path';
 import type { Lab } from '../../course/catalogue.ts';
 import { isFinal } from '../../judging/result/final.ts';
 import type { Result } from '../../judging/result/schema.ts';
+import { hasOtherRules, majorVersion } from '../gradebook/conditions.ts';
 import { findOriginal } from '../gradebook/originals.ts';
 import { loadResult, type ResultFile, resultFilesIn } from '../gradebook/result-file.ts';
-import { hasOtherRules } from '../gradebook/safety-review.ts';
 import type { Terms } from './official-result.ts';
 import { pathOf, resultPath } from './result-path.ts';
 import { readExisting } from './result-store.ts';
@@ -78,7 +78,7 @@ function stands(result: Result, lab: Lab, owner: string, terms: Terms): boolean 
     grading.hashes.checks === checksHash(lab) &&
     grading.hashes.tool === terms.toolHash &&
     grading.seeds.join() === terms.seeds.join() &&
-    major(result.tool.node) === major(process.version) &&
+    majorVersion(result.tool.node) === majorVersion(process.version) &&
     result.passAbove === terms.passAbove &&
     result.passAt === terms.passAt &&
     result.needsApproval === terms.needsApproval &&
@@ -86,9 +86,4 @@ function stands(result: Result, lab: Lab, owner: string, terms: Terms): boolean 
     // After a timeout or a read error, the next result may be different.
     isFinal(result)
   );
-}
-
-/** The major version of Node, such as `v20` for `v20.19.0`. */
-export function major(version: string): string {
-  return version.split('.')[0] ?? version;
 }

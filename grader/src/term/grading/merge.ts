@@ -5,10 +5,10 @@ import { isFinal } from '../../judging/result/final.ts';
 import { type Result, StoredResult } from '../../judging/result/schema.ts';
 import { counted } from '../../plain-text.ts';
 import { UsageError } from '../../usage-error.ts';
+import { type Conditions, conditionsOf, differences } from '../gradebook/conditions.ts';
 import { privateFolderAt } from '../gradebook/location.ts';
 import { keepOriginal, originalsOf, readOriginal, unpack } from '../gradebook/originals.ts';
 import { type ResultFile, readResultFile, resultFilesIn, withoutTraces } from '../gradebook/result-file.ts';
-import { major } from './cache.ts';
 import { mergePseudonyms } from './pseudonyms.ts';
 import { reasonToKeep } from './replacement.ts';
 import { resultId, resultPath } from './result-path.ts';
@@ -78,12 +78,14 @@ function writeAll(store: ResultStore, found: ReadonlyMap<string, Found>): string
   const taken = new Map<string, Found>();
   let replaced = 0;
   for (const [key, one] of found) {
-    const stands = standing(join(out, key));
+    const existing = existingResult(join(out, key));
     // The files in a plain folder may have changed in the meantime.
     const isOther =
-      stands !== undefined &&
-      (differenceOf(stands.result, one.result) !== undefined || isOfOtherFiles(stands.result, one.result));
-    if (stands !== undefined && (isOther ? bestOf(stands, one) : betterOf(stands, one)) === stands) continue;
+      existing !== undefined &&
+      (differenceOf(existing.result, one.result) !== undefined ||
+        isOfOtherFiles(existing.result, one.result));
+    if (existing !== undefined && (isOther ? bestOf(existing, one) : betterOf(existing, one)) === existing)
+      continue;
     taken.set(key, one);
     if (isOther) replaced++;
   }
@@ -102,7 +104,7 @@ function writeAll(store: ResultStore, found: ReadonlyMap<string, Found>): string
 }
 
 /** The existing result, if it can be read. */
-function standing(path: string): Found | undefined {
+function existingResult(path: string): Found | undefined {
   const file = readExisting(path);
   return file && { ...file, path };
 }
@@ -140,17 +142,21 @@ interface Found extends Pick<ResultFile, 'result' | 'digest'> {
   readonly path: string;
 }
 
+const DIFFERENCES: Readonly<Record<keyof Conditions | 'limit', string>> = {
+  seeds: 'seeds',
+  'version of Node': 'versions of Node',
+  limit: 'values of passAt, passAbove or safetyLimit',
+  checks: 'checks',
+  tool: 'versions of the harness or grader',
+};
+
 /** How two results of a lab were graded differently, which makes their points incomparable. */
 function differenceOf(a: Result, b: Result): string | undefined {
-  const ways = {
-    seeds: ({ grading }: Result) => grading?.seeds.join(),
-    'versions of Node': ({ tool }: Result) => major(tool.node),
-    'values of passAt, passAbove or safetyLimit': ({ safetyLimit, passAbove }: Result) =>
-      safetyLimit === true && passAbove,
-    checks: ({ grading }: Result) => grading?.hashes.checks,
-    'versions of the harness or grader': ({ grading }: Result) => grading?.hashes.tool,
-  };
-  return Object.entries(ways).find(([, of]) => of(a) !== of(b))?.[0];
+  // Shards are merged without `course.json`, so their limits can only be compared with each other.
+  const limitOf = ({ safetyLimit, passAbove }: Result) => safetyLimit === true && passAbove;
+  const found: string[] = differences(conditionsOf(a), conditionsOf(b));
+  if (limitOf(a) !== limitOf(b)) found.push('limit');
+  return Object.entries(DIFFERENCES).find(([name]) => found.includes(name))?.[1];
 }
 
 function agree(a: Result, b: Result): boolean {

@@ -4,7 +4,7 @@ import { needsApproval } from '../../course/policy/approval.ts';
 import type { LabStanding } from '../../course/policy/standing.ts';
 import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
 import { counted, plainText } from '../../plain-text.ts';
-import { whyNotEnough } from '../gradebook/approval-review.ts';
+import { whyNotEnough } from '../gradebook/attention/approvals.ts';
 import type { Student } from '../gradebook/roster.ts';
 import type { LabEntry, OwnerEntry } from '../gradebook/term.ts';
 import { approvalSummary, formatApproval } from '../gradebook/verdict.ts';

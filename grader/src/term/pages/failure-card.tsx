@@ -1,8 +1,8 @@
 import { formatFailure, formatViolation, placeOf } from '../../judging/result/failure-text.ts';
 import type { CheckFailure, CheckResult } from '../../judging/result/schema.ts';
 import { plainText } from '../../plain-text.ts';
+import type { OpenRequest } from '../gradebook/attention/finding.ts';
 import type { Graded } from '../gradebook/results.ts';
-import type { OpenRequest } from '../gradebook/review.ts';
 import { AnswerForm } from './answer-form.tsx';
 import type { FailureGroup } from './failures.ts';
 import { CheckTitle, HandoutText } from './result-view.tsx';

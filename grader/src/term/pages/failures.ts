@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { placeOf } from '../../judging/result/failure-text.ts';
 import { causesOf, gravestChecks } from '../../judging/result/same-cause.ts';
 import type { CheckResult, Result } from '../../judging/result/schema.ts';
-import { unseenViolations } from '../gradebook/safety-review.ts';
+import { unseenViolations } from '../gradebook/attention/safety.ts';
 
 type Checks = [CheckResult, ...CheckResult[]];
 

@@ -2,11 +2,12 @@ import { plainTime } from '../../course/policy/dates.ts';
 import { passMarkOf } from '../../course/policy/pass-mark.ts';
 import { givenScore, scoreOf } from '../../course/policy/standing.ts';
 import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
+import { listFindings } from '../gradebook/attention/list.ts';
 import type { LabEntry, OwnerEntry, Term } from '../gradebook/term.ts';
+import { labsOf } from '../gradebook/term.ts';
 import { hasPassed } from '../gradebook/verdict.ts';
 import { WaitingTable } from './approval.tsx';
 import { groupFailures } from './failures.ts';
-import { findIssues } from './issues.ts';
 import { NeedsAttention } from './needs-attention.tsx';
 import type { Page } from './page.tsx';
 import { PointsHistogram } from './pass-marks.tsx';
@@ -57,7 +58,7 @@ export function labPage(view: View, lab: LabEntry): Page {
         </div>
         <NeedsAttention
           view={view}
-          issues={findIssues(term.students, [lab.id], view.similar)}
+          findings={listFindings(labsOf(term.students, [lab.id]))}
           labs={[lab.id]}
         />
         <WaitingTable view={view} lab={lab} />
@@ -95,16 +96,15 @@ export function ScoreHistogram({ term, lab }: { readonly term: Term; readonly la
 
 function OwnersTable({ view, lab }: { readonly view: View; readonly lab: LabEntry }) {
   const isGroup = lab.work === 'group';
-  const labsOf = ({ members }: OwnerEntry) =>
-    members.flatMap(({ labs }) => labs.filter(({ standing }) => standing.lab === lab.id));
+  const labsOfMembers = ({ members }: OwnerEntry) => labsOf(members, [lab.id]);
   const daysLate = (owner: OwnerEntry) =>
-    Math.max(0, ...labsOf(owner).map(({ standing }) => standing.daysLate));
-  const isPassed = (owner: OwnerEntry) => labsOf(owner).every(({ standing }) => standing.passed);
+    Math.max(0, ...labsOfMembers(owner).map(({ standing }) => standing.daysLate));
+  const isPassed = (owner: OwnerEntry) => labsOfMembers(owner).every(({ standing }) => standing.passed);
   const hasSubmitted = ({ work }: OwnerEntry) => work.submissions.length > 0;
   /** Adjustments can give members different points. */
   const distinctScores = (owner: OwnerEntry) => [
     ...new Map(
-      labsOf(owner).map((one) => [
+      labsOfMembers(owner).map((one) => [
         `${one.score.current.points} ${hasPassed(one.standing) === false} ${one.score.status === 'changed' && one.score.released?.points}`,
         one,
       ]),
@@ -120,7 +120,7 @@ function OwnersTable({ view, lab }: { readonly view: View; readonly lab: LabEntr
         { title: 'Passed', holds: isPassed },
         {
           title: 'Not passed',
-          holds: (owner) => labsOf(owner).some(({ standing }) => hasPassed(standing) === false),
+          holds: (owner) => labsOfMembers(owner).some(({ standing }) => hasPassed(standing) === false),
         },
         { title: 'Late', holds: (owner) => daysLate(owner) > 0 },
         { title: 'Not submitted', holds: (owner) => !hasSubmitted(owner) },
@@ -161,7 +161,7 @@ function OwnersTable({ view, lab }: { readonly view: View; readonly lab: LabEntr
               );
             }),
           sort: (owner) =>
-            labsOf(owner).flatMap(({ standing }) => scoreOf(standing)?.toNumber() ?? [])[0] ?? '',
+            labsOfMembers(owner).flatMap(({ standing }) => scoreOf(standing)?.toNumber() ?? [])[0] ?? '',
         },
         {
           title: 'Worst failure',

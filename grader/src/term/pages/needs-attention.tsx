@@ -1,9 +1,9 @@
 import { plainText } from '../../plain-text.ts';
-import { HOW_TO_CONFIRM } from '../gradebook/confirm.ts';
-import type { Issue } from './issues.ts';
+import type { Category } from '../gradebook/attention/finding.ts';
+import { HOW_TO_CONFIRM, type ListedFinding, listedAs } from '../gradebook/attention/list.ts';
 import { Links, type View, workPath } from './site-view.tsx';
 
-const TAGS: Readonly<Record<Issue['kind'], readonly [string, string]>> = {
+const TAGS: Readonly<Record<Category, readonly [string, string]>> = {
   regrade: ['warn', 'regrade request'],
   blocker: ['bad', 'not released'],
   anomaly: ['warn', 'check'],
@@ -15,9 +15,9 @@ const TAGS: Readonly<Record<Issue['kind'], readonly [string, string]>> = {
   late: ['soft', 'late'],
 };
 
-interface IssuesProps {
+interface ListProps {
   readonly view: View;
-  readonly issues: readonly Issue[];
+  readonly findings: readonly ListedFinding[];
   /** The labs that the page is about. */
   readonly labs: readonly string[];
   /** Problems of the private folder, which are listed first. */
@@ -26,41 +26,39 @@ interface IssuesProps {
   readonly isAboutOne?: boolean;
 }
 
-/** Issues shown on pages about all students, and on pages about one student or group. */
+/** Findings shown on pages about all students, and on pages about one student or group. */
 const MAX_SHOWN = 8;
 const MAX_SHOWN_OF_ONE = 3;
 const MAX_LINKS = 3;
 
-/** The issues as a list. Those after the first ones are folded. */
-export function NeedsAttention(props: IssuesProps) {
-  const { view, issues, isAboutOne } = props;
+/** The findings as a list. Those after the first ones are folded. */
+export function NeedsAttention(props: ListProps) {
+  const { view, findings, isAboutOne } = props;
   const warnings = isAboutOne ? [] : view.term.book.warnings();
   const max = isAboutOne ? MAX_SHOWN_OF_ONE : MAX_SHOWN;
-  const held = new Set(
-    issues.flatMap(({ kind, works }) => (kind === 'blocker' ? works.map(({ owner }) => owner) : [])),
-  );
-  const rest = issues.slice(max);
+  const held = new Set(findings.flatMap(({ isBlocking, owners }) => (isBlocking ? owners : [])));
+  const rest = findings.slice(max);
   return (
     <>
       <h2>
         Needs attention
         {held.size === 0 ? null : <small>{held.size} can’t be released until this is settled</small>}
       </h2>
-      {issues.length + warnings.length === 0 ? <p class="soft">Nothing.</p> : null}
-      <IssueList {...props} issues={issues.slice(0, max)} warnings={warnings} />
+      {findings.length + warnings.length === 0 ? <p class="soft">Nothing.</p> : null}
+      <FindingList {...props} findings={findings.slice(0, max)} warnings={warnings} />
       {rest.length === 0 ? null : (
         <details>
           <summary>{rest.length} more</summary>
-          <IssueList {...props} issues={rest} />
+          <FindingList {...props} findings={rest} />
         </details>
       )}
-      {issues.some(({ isAnomaly }) => isAnomaly) ? <p class="soft">{HOW_TO_CONFIRM}</p> : null}
+      {findings.some(({ category }) => category === 'anomaly') ? <p class="soft">{HOW_TO_CONFIRM}</p> : null}
     </>
   );
 }
 
-function IssueList({ view, issues, labs, warnings = [] }: IssuesProps) {
-  if (issues.length + warnings.length === 0) return null;
+function FindingList({ view, findings, labs, warnings = [] }: ListProps) {
+  if (findings.length + warnings.length === 0) return null;
   return (
     <ul class="todo">
       {warnings.map((text) => (
@@ -70,23 +68,23 @@ function IssueList({ view, issues, labs, warnings = [] }: IssuesProps) {
           <span class="tag warn">ignored</span>
         </li>
       ))}
-      {issues.map((issue) => (
+      {findings.map((finding) => (
         <li>
           <span class="who">
             <Links
-              links={issue.works.map((work) => ({
-                text: work.owner,
-                href: view.up + workPath(work),
+              links={finding.owners.map((owner) => ({
+                text: owner,
+                href: view.up + workPath({ lab: finding.labs[0], owner }),
               }))}
               max={MAX_LINKS}
             />
           </span>
           <span>
-            <Description view={view} issue={issue} />
+            <Description view={view} finding={finding} />
           </span>
-          <span class={`tag ${TAGS[issue.kind][0]}`}>
-            {TAGS[issue.kind][1]}
-            {labs.length > 1 && ` · ${describeLabs(issue.labs, labs)}`}
+          <span class={`tag ${TAGS[listedAs(finding)][0]}`}>
+            {TAGS[listedAs(finding)][1]}
+            {labs.length > 1 && ` · ${describeLabs(finding.labs, labs)}`}
           </span>
         </li>
       ))}
@@ -102,37 +100,35 @@ function describeLabs(labs: readonly string[], all: readonly string[]): string {
   return numbers.length === 0 ? `lab ${last}` : `labs ${numbers.join(', ')} and ${last}`;
 }
 
-function Description({ view, issue }: { readonly view: View; readonly issue: Issue }) {
-  const { kind, text, request, pair, works } = issue;
-  const [work] = works;
-  if (request !== undefined && work !== undefined) {
+function Description({ view, finding }: { readonly view: View; readonly finding: ListedFinding }) {
+  const { category, text, request, pair, labs, owners } = finding;
+  const [lab] = labs;
+  const page = view.up + workPath({ lab, owner: owners[0] ?? '' });
+  if (request !== undefined) {
     const { by, reason, result, check } = request;
     const target = result === undefined ? '' : `#${result.id}`;
     return (
       <>
-        {plainText(by)} asks for a regrade of{' '}
-        <a href={view.up + workPath(work) + target}>{plainText(result?.title ?? check)}</a>: “
-        {plainText(reason)}” (#{request.issue})
+        {plainText(by)} asks for a regrade of <a href={page + target}>{plainText(result?.title ?? check)}</a>:
+        “{plainText(reason)}” (#{request.issue})
       </>
     );
   }
   if (pair !== undefined)
     return (
       <>
-        {Math.floor(pair.similarity * 100)}% of the code is the same, without starter code ·{' '}
-        <a href={`${view.up}${view.privateFolder}similarity/${work?.lab}/${pair.page ?? 'index.html'}`}>
-          compare
-        </a>
+        {text} ·{' '}
+        <a href={`${view.up}${view.privateFolder}similarity/${lab}/${pair.page ?? 'index.html'}`}>compare</a>
       </>
     );
-  if (kind === 'identical') return <>Submitted the same code</>;
-  if (issue.check !== undefined && work !== undefined)
+  if (category === 'identical') return <>Submitted the same code</>;
+  if (finding.check !== undefined)
     return (
       <>
-        {plainText(text)} · <a href={`${view.up}${workPath(work)}#${issue.check}`}>see the run</a>
+        {plainText(text)} · <a href={`${page}#${finding.check}`}>see the run</a>
       </>
     );
   // These can start with a login or the name of a file.
-  if (issue.isAnomaly) return <>{plainText(text)}</>;
+  if (category === 'anomaly') return <>{plainText(text)}</>;
   return <>{plainText(text.slice(0, 1).toUpperCase() + text.slice(1))}</>;
 }

@@ -2,10 +2,11 @@ import { passMarkOf } from '../../course/policy/pass-mark.ts';
 import { givenScore } from '../../course/policy/standing.ts';
 import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
 import { plainText } from '../../plain-text.ts';
-import type { StudentEntry, StudentLab } from '../gradebook/term.ts';
+import { listFindings } from '../gradebook/attention/list.ts';
+import type { StudentEntry, StudentLabEntry } from '../gradebook/term.ts';
+import { labsOf } from '../gradebook/term.ts';
 import { WaitingCounts } from './approval.tsx';
 import { formatFinal } from './final-grade.tsx';
-import { findIssues } from './issues.ts';
 import { ScoreHistogram } from './lab.tsx';
 import { NeedsAttention } from './needs-attention.tsx';
 import type { Page } from './page.tsx';
@@ -42,7 +43,7 @@ export function overviewPage(view: View): Page {
           {students.length} students · {passed} passed the lab part · mean lab grade{' '}
           {mean(grades)?.toFixed2() ?? '–'}, median {median(grades)?.toFixed2() ?? '–'}
         </p>
-        <NeedsAttention view={view} issues={findIssues(students, ids, view.similar)} labs={ids} />
+        <NeedsAttention view={view} findings={listFindings(labsOf(students, ids))} labs={ids} />
         {notes.length === 0 ? null : (
           <details>
             <summary>Warnings about the private folder: {notes.length}</summary>
@@ -199,10 +200,10 @@ function LabCell({ entry, lab }: { readonly entry: StudentEntry; readonly lab: s
   );
 }
 
-function CurrentScore({ one: { standing, work } }: { readonly one: StudentLab }) {
+function CurrentScore({ one: { standing, work } }: { readonly one: StudentLabEntry }) {
   if (standing.line.work.kind === 'exempt') return <span class="soft">exempt</span>;
   const score = givenScore(standing);
-  if (score === undefined || work === undefined) return <span class="soft">–</span>;
+  if (score === undefined) return <span class="soft">–</span>;
   return (
     <a href={workPath(work)} class={standing.passed || standing.isWaiting ? 'quiet' : 'quiet bad'}>
       {score.denominator === 1n ? String(score) : score.toFixed2()}

@@ -10,7 +10,6 @@ import { packetPath } from '../gradebook/packet-files.ts';
 import type { Release } from '../gradebook/releases.ts';
 import type { OwnerEntry, StudentEntry, Term } from '../gradebook/term.ts';
 import { VERDICT_TEXTS, verdictOf } from '../gradebook/verdict.ts';
-import type { SavedPair } from '../similarity/saved-pairs.ts';
 
 /** The data that every page needs. */
 export interface View {
@@ -21,8 +20,6 @@ export interface View {
   readonly up: string;
   /** The relative path from the folder of the report to the private folder, such as `../`. */
   readonly privateFolder: string;
-  /** Pairs of submissions above the threshold of the last comparison, by lab. */
-  readonly similar: ReadonlyMap<string, readonly SavedPair[]>;
   /** The address of a repository on GitHub, if it is known. */
   readonly repositoryUrl: (work: Pick<OwnerWork, 'lab' | 'owner'>) => string | undefined;
   /** Whether this machine serves the pages. Otherwise they show commands instead of forms. */
@@ -140,7 +137,7 @@ export function PointsBar({ points, isFailed }: { readonly points: number; reado
 export function searchText({ student, labs, standing }: StudentEntry): string {
   const { name, login, studentId, email, section } = student;
   const passed = standing.labPartPassed === undefined ? '' : standing.labPartPassed ? 'passed' : 'failed';
-  const owners = new Set(labs.map(({ work }) => work?.owner));
+  const owners = new Set(labs.map(({ work }) => work.owner));
   return [name, login, studentId, email, `section ${section}`, passed, ...owners].join(' ');
 }
 

@@ -1,6 +1,5 @@
 import { jsonLines } from '../../files/json-lines.ts';
 import type { Term } from '../gradebook/term.ts';
-import { readComparison } from '../similarity/saved-pairs.ts';
 import { labPage } from './lab.tsx';
 import { overviewPage } from './overview.tsx';
 import { type Page, pageHtml } from './page.tsx';
@@ -17,12 +16,8 @@ export function siteOf(
   policyText: string,
   options: SiteOptions = {},
 ): ReadonlyMap<string, () => string> {
-  const { course, folder } = term.book;
+  const { course } = term.book;
   const labs = course.labs.map(({ id }) => id);
-  const similar = labs.map((lab) => {
-    const { pairs = [], threshold = 1 } = readComparison(folder, lab) ?? {};
-    return [lab, pairs.filter(({ similarity }) => similarity >= threshold)] as const;
-  });
   const top: View = {
     privateFolder: '../',
     repositoryUrl: () => undefined,
@@ -31,7 +26,6 @@ export function siteOf(
     term,
     policy: { text: policyText, lines: jsonLines(policyText).lines },
     up: '',
-    similar: new Map(similar),
   };
   const below: View = { ...top, up: '../' };
   const pages: (readonly [string, () => Page])[] = [

@@ -1,10 +1,10 @@
 import type { Course } from '../../course/policy/course.ts';
-import type { StudentLab } from '../gradebook/term.ts';
+import type { StudentLabEntry } from '../gradebook/term.ts';
 
 interface DaysColumn {
   readonly title: string;
   readonly numeric: true;
-  readonly cell: (lab: Pick<StudentLab, 'standing'>) => number;
+  readonly cell: (lab: Pick<StudentLabEntry, 'standing'>) => number;
 }
 
 /** The columns with the late days of a student's lab. */

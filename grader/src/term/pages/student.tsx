@@ -1,17 +1,16 @@
 import { plainTime } from '../../course/policy/dates.ts';
-import { isPractice } from '../../course/policy/lab-grade.ts';
+import { isFailedByDays, isPractice } from '../../course/policy/lab-grade.ts';
 import { extraDayName, lateSentences, tooLateText } from '../../course/policy/late-text.ts';
 import { Rational } from '../../course/policy/rational.ts';
 import type { Standing } from '../../course/policy/standing.ts';
 import { Table } from '../../feedback/viewer/page/data-table.tsx';
 import { counted, plainText } from '../../plain-text.ts';
-import { isFailedByDays } from '../gradebook/late-failure.ts';
+import { listFindings } from '../gradebook/attention/list.ts';
 import { noGradeText } from '../gradebook/ledger-text.ts';
 import { describeLimit } from '../gradebook/limit-text.ts';
-import type { StudentEntry, StudentLab } from '../gradebook/term.ts';
+import type { StudentEntry, StudentLabEntry } from '../gradebook/term.ts';
 import { AdjustmentsTable } from './adjustments.tsx';
 import { FinalParts, formatFinal } from './final-grade.tsx';
-import { findIssues } from './issues.ts';
 import { NeedsAttention } from './needs-attention.tsx';
 import type { Page } from './page.tsx';
 import { PassMarks } from './pass-marks.tsx';
@@ -36,7 +35,7 @@ export function studentPage(view: View, entry: StudentEntry): Page {
   const left = standing.labs.reduce((days, { line }) => days - line.ledger.free, free);
   const { adjustments } = view.term.book.recordOf(student.login);
   const ids = labs.map(({ standing: { lab } }) => lab);
-  const issues = findIssues([entry], ids, view.similar);
+  const findings = listFindings(entry.labs);
   return {
     title: student.name,
     body: (
@@ -82,7 +81,9 @@ export function studentPage(view: View, entry: StudentEntry): Page {
               ? 'All labs that count are released.'
               : 'The lab grade is a draft until all labs are released.'}
         </p>
-        {issues.length === 0 ? null : <NeedsAttention view={view} issues={issues} labs={ids} isAboutOne />}
+        {findings.length === 0 ? null : (
+          <NeedsAttention view={view} findings={findings} labs={ids} isAboutOne />
+        )}
         <h2 id="ledger">{`Labs and ${free === 0 ? 'late' : 'slip'} days`}</h2>
         <section class="scroll" aria-label={free === 0 ? 'Late days' : 'Slip days'}>
           <SlipDays view={view} labs={labs} />
@@ -211,7 +212,7 @@ function GradeCalculation({ view, standing }: { readonly view: View; readonly st
 }
 
 /** The due date, submission and slip days of each lab. */
-function SlipDays({ view, labs }: { readonly view: View; readonly labs: readonly StudentLab[] }) {
+function SlipDays({ view, labs }: { readonly view: View; readonly labs: readonly StudentLabEntry[] }) {
   return (
     <Table
       rows={labs}
@@ -221,14 +222,10 @@ function SlipDays({ view, labs }: { readonly view: View; readonly labs: readonly
           isHeading: true,
           cell: ({ standing: { lab }, work }) => (
             <span class="w">
-              {work === undefined ? (
-                lab.slice(3)
-              ) : (
-                <a href={view.up + workPath(work)}>
-                  Lab {lab.slice(3)}
-                  {work.owner === work.members[0] ? '' : ` · ${work.owner}`}
-                </a>
-              )}
+              <a href={view.up + workPath(work)}>
+                Lab {lab.slice(3)}
+                {work.owner === work.members[0] ? '' : ` · ${work.owner}`}
+              </a>
             </span>
           ),
         },
@@ -252,7 +249,7 @@ function DueDate({
   standing: { lab, dueDates },
 }: {
   readonly view: View;
-  readonly standing: StudentLab['standing'];
+  readonly standing: StudentLabEntry['standing'];
 }) {
   const due = plainTime(dueDates.deadline.local);
   if (dueDates.extension === undefined)
@@ -277,7 +274,7 @@ function Because({ source, reason }: { readonly source: string; readonly reason:
   );
 }
 
-function Submitted({ view, lab: { standing } }: { readonly view: View; readonly lab: StudentLab }) {
+function Submitted({ view, lab: { standing } }: { readonly view: View; readonly lab: StudentLabEntry }) {
   const { counted, exemption } = standing;
   if (exemption !== undefined)
     return (
@@ -303,7 +300,13 @@ function Submitted({ view, lab: { standing } }: { readonly view: View; readonly 
   );
 }
 
-function Missing({ view, standing }: { readonly view: View; readonly standing: StudentLab['standing'] }) {
+function Missing({
+  view,
+  standing,
+}: {
+  readonly view: View;
+  readonly standing: StudentLabEntry['standing'];
+}) {
   const { because } = standing.counted;
   if (because === 'all-too-late')
     return <span class="bad">only {tooLateText(view.term.book.course, standing.dueDates)}</span>;

@@ -2,16 +2,17 @@ import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
 import { wasJudged } from '../../judging/result/final.ts';
 import type { CheckResult } from '../../judging/result/schema.ts';
 import { counted, plainText } from '../../plain-text.ts';
+import type { OpenRequest } from '../gradebook/attention/finding.ts';
+import { listFindings } from '../gradebook/attention/list.ts';
 import type { Graded } from '../gradebook/results.ts';
-import type { OpenRequest } from '../gradebook/review.ts';
 import type { LabEntry, OwnerEntry } from '../gradebook/term.ts';
+import { labsOf } from '../gradebook/term.ts';
 import { hasPassed } from '../gradebook/verdict.ts';
 import { AdjustmentsTable } from './adjustments.tsx';
 import { AnswerForm } from './answer-form.tsx';
 import { ApprovalCard } from './approval.tsx';
 import { FailureCard } from './failure-card.tsx';
 import { groupFailures, hasSamePlace } from './failures.ts';
-import { findIssues } from './issues.ts';
 import { LimitCard } from './limit.tsx';
 import { NeedsAttention } from './needs-attention.tsx';
 import type { Page } from './page.tsx';
@@ -31,8 +32,8 @@ import { slipColumns } from './slip-columns.ts';
 /** The page about the work of a student or group on one lab. */
 export function submissionPage(view: View, lab: LabEntry, owner: OwnerEntry): Page {
   const { work, counted: results, members } = owner;
-  const issues = findIssues(members, [lab.id], view.similar);
-  const requests = issues.flatMap(({ request }) => request ?? []);
+  const findings = listFindings(labsOf(members, [lab.id]));
+  const requests = findings.flatMap(({ request }) => request ?? []);
   const repository = view.repositoryUrl(work);
   const adjustments = view.term.book.adjustments.filter(
     (row) => work.members.includes(row.login) && (row.lab === undefined || row.lab === lab.id),
@@ -54,8 +55,8 @@ export function submissionPage(view: View, lab: LabEntry, owner: OwnerEntry): Pa
           )}
         </p>
         <MembersTable view={view} lab={lab} owner={owner} />
-        {issues.length === 0 ? null : (
-          <NeedsAttention view={view} issues={issues} labs={[lab.id]} isAboutOne />
+        {findings.length === 0 ? null : (
+          <NeedsAttention view={view} findings={findings} labs={[lab.id]} isAboutOne />
         )}
         <ApprovalCard view={view} owner={owner} />
         {results.map((graded, index) => (
@@ -73,7 +74,9 @@ export function submissionPage(view: View, lab: LabEntry, owner: OwnerEntry): Pa
         ) : (
           <AdjustmentsTable members={members} rows={adjustments} />
         )}
-        {issues.map(({ kind, text }) => kind === 'limit' && <p class="notice">{plainText(text)}</p>)}
+        {findings.map(
+          ({ category, text }) => category === 'limit' && <p class="notice">{plainText(text)}</p>,
+        )}
         {view.isServed ? (
           <section class="failure">
             <AnswerForm work={work} requests={requests} />

@@ -1,6 +1,7 @@
 import type { Rational } from '../../course/policy/rational.ts';
 import { deductionOf, type Standing, scoreOf } from '../../course/policy/standing.ts';
 import { formatJson } from '../../files/json.ts';
+import type { Finding } from '../gradebook/attention/finding.ts';
 import type { Release } from '../gradebook/releases.ts';
 import type { StudentEntry, Term } from '../gradebook/term.ts';
 import { hasPassed, verdictOf } from '../gradebook/verdict.ts';
@@ -51,10 +52,10 @@ export function studentJson({ student, standing, labs, best, withoutExemptions }
     letter: standing.letter,
     finalPassed: standing.finalPassed,
     held: standing.held,
-    labs: labs.map(({ standing: one, work, graded, release, blockers, flags }) => ({
+    labs: labs.map(({ standing: one, work, graded, release, findings }) => ({
       lab: one.lab,
       released: release && releaseJson(release, student.login),
-      owner: work?.owner,
+      owner: work.owner,
       state: one.line.work.kind,
       because: one.counted.because,
       score: scoreOf(one)?.toString(),
@@ -94,10 +95,18 @@ export function studentJson({ student, standing, labs, best, withoutExemptions }
       timeSource: one.counted.submission?.first.timeSource,
       commit: one.counted.submission?.first.commit,
       result: graded?.path,
-      open: blockers,
-      flags: flags.map(({ text }) => text),
+      ...findingTexts(findings),
     })),
   };
+}
+
+/** `open` holds the student back, and `flags` doesn't. Similar code has a report of its own. */
+export function findingTexts(findings: readonly Finding[]): Record<'open' | 'flags', string[]> {
+  const texts = (isBlocking: boolean): string[] =>
+    findings
+      .filter((one) => one.isBlocking === isBlocking && one.category !== 'similar')
+      .map(({ text }) => text);
+  return { open: texts(true), flags: texts(false) };
 }
 
 /** The verdict is beside the score, so that an unchanged score has the same `as` in every version. */

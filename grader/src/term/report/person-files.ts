@@ -7,9 +7,10 @@ import { requireKnownVersion } from '../../files/formats/versions.ts';
 import { parseValidJson } from '../../files/json.ts';
 import { readInput } from '../../files/limits.ts';
 import { childrenOf } from '../gradebook/archive.ts';
+import { comparisonOf } from '../gradebook/attention/copying.ts';
 import type { Book, OwnerWork } from '../gradebook/book.ts';
 import { packetPath } from '../gradebook/packet-files.ts';
-import { comparisonPath, isOf, readComparison } from '../similarity/saved-pairs.ts';
+import { comparisonPath, isOf } from '../gradebook/saved-pairs.ts';
 
 /** The parts of a packet that are only about its student. The other parts contain names and code of the group. */
 const Packet = z.object({
@@ -50,11 +51,11 @@ export function oralOf({ folder }: Book, login: string): readonly object[] {
 }
 
 /** The similarity of a student's submissions to others, without their names. */
-export function similarityOf({ folder }: Book, works: readonly OwnerWork[]): readonly object[] {
+export function similarityOf(book: Book, works: readonly OwnerWork[]): readonly object[] {
   return works.flatMap(({ lab, owner }): readonly object[] => {
     const file = comparisonPath(lab);
-    if (!existsSync(join(folder, file))) return [];
-    const comparison = readComparison(folder, lab);
+    if (!existsSync(join(book.folder, file))) return [];
+    const comparison = comparisonOf(book, lab);
     if (comparison === undefined) return [{ lab, file }];
     return comparison.pairs
       .filter(({ left, right }) => isOf(left, owner) !== isOf(right, owner))

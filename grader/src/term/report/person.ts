@@ -1,11 +1,12 @@
 import { formatJson } from '../../files/json.ts';
 import { withOldFields } from '../../judging/deprecated/result-fields.ts';
 import { forStudent, revealed } from '../../judging/result/audience.ts';
+import { isAboutCopying } from '../gradebook/attention/finding.ts';
 import type { Book } from '../gradebook/book.ts';
 import { findStudent } from '../gradebook/book.ts';
 import { ledgerText } from '../gradebook/ledger-text.ts';
 import { partField } from '../gradebook/marks.ts';
-import { type StudentLab, termOf } from '../gradebook/term.ts';
+import { type StudentLabEntry, termOf } from '../gradebook/term.ts';
 import { classroomGrades } from './deprecated/report-fields.ts';
 import { studentJson } from './json.ts';
 import { oralOf, similarityOf } from './person-files.ts';
@@ -22,18 +23,16 @@ export function personJson(book: Book, login: string): string {
   const isRevealed = (lab: string) => book.releases.some((row) => row.lab === lab && row.reveal);
   const rowsAbout = <T extends { readonly login: string }>(rows: readonly T[]) =>
     rows.filter((row) => row.login === student.login);
+  const withoutSecrets = (one: StudentLabEntry): StudentLabEntry => ({
+    ...one,
+    findings: one.findings.filter(
+      (found) => !isAboutCopying(found) && (!found.isSecret || isRevealed(one.work.lab)),
+    ),
+  });
   return formatJson({
     schema: 'lab-person/1',
     student,
-    grades:
-      entry === undefined
-        ? undefined
-        : studentJson({
-            ...entry,
-            labs: entry.labs
-              .map((one) => ({ ...one, flags: one.flags.filter(({ kind }) => kind !== 'identical') }))
-              .map((one) => (isRevealed(one.standing.lab) ? one : withoutHiddenFlags(one))),
-          }),
+    grades: entry && studentJson({ ...entry, labs: entry.labs.map(withoutSecrets) }),
     ledger: entry === undefined ? [] : ledgerText(book.course, entry.standing, book.releases),
     extensions: record.extensions,
     exemptions: record.exemptions,
@@ -70,13 +69,4 @@ export function personJson(book: Book, login: string): string {
     oral: oralOf(book, student.login),
     similarity: similarityOf(book, own),
   });
-}
-
-/** Removes the flags of the result that students don't see. */
-function withoutHiddenFlags(lab: StudentLab): StudentLab {
-  if (lab.graded === undefined) return lab;
-  const { result } = lab.graded;
-  const visible = forStudent(result).flags;
-  const hidden = result.flags.filter((text) => !visible.includes(text));
-  return { ...lab, flags: lab.flags.filter(({ text }) => !hidden.includes(text)) };
 }

@@ -8,6 +8,7 @@ import { pointsOf } from '../gradebook/score.ts';
 import type { StudentEntry, Term } from '../gradebook/term.ts';
 import { hasPassed } from '../gradebook/verdict.ts';
 import { checkStatistics } from '../pages/statistics.ts';
+import { findingTexts } from './json.ts';
 
 /** The CSV files of the report, by name. */
 export function csvFiles(term: Term): ReadonlyMap<string, string> {
@@ -81,9 +82,9 @@ function formatScore(score: ReleasedScore | undefined): string | undefined {
 }
 
 function labsCsv({ students, book }: Term): string {
-  const rows = students.flatMap(({ student: { login }, labs }) =>
-    labs.map((lab) => ({ login, first: lab.standing.counted.submission?.first, ...lab })),
-  );
+  const rows = students
+    .flatMap(({ labs }) => labs)
+    .map((lab) => ({ ...lab, first: lab.standing.counted.submission?.first }));
   const approvalColumns: Columns<(typeof rows)[number]> = {
     approval: ({ standing }) => standing.approval?.state,
     attemptsLeft: ({ standing }) => standing.approval?.attemptsLeft,
@@ -91,7 +92,7 @@ function labsCsv({ students, book }: Term): string {
   return csv(rows, {
     login: ({ login }) => login,
     lab: ({ standing }) => standing.lab,
-    owner: ({ work }) => work?.owner,
+    owner: ({ work }) => work.owner,
     state: ({ standing }) => standing.line.work.kind,
     points: ({ first }) => first?.points,
     score: ({ score }) => formatScore(score.current),
@@ -105,8 +106,8 @@ function labsCsv({ students, book }: Term): string {
     extra: ({ standing }) => standing.line.ledger.extra,
     passed: ({ standing }) => formatPassed(hasPassed(standing)),
     result: ({ graded }) => graded?.path,
-    open: ({ blockers }) => blockers.join('; '),
-    flags: ({ flags }) => flags.map(({ text }) => text).join('; '),
+    open: ({ findings }) => findingTexts(findings).open.join('; '),
+    flags: ({ findings }) => findingTexts(findings).flags.join('; '),
     deducted: ({ score }) => score.current.deducted,
     released: ({ score }) => formatScore(score.released),
     status: ({ score }) => score.status,

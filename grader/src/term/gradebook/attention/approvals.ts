@@ -1,19 +1,15 @@
-import type { Adjustment } from '../../course/policy/adjustments.ts';
-import { needsApproval } from '../../course/policy/approval.ts';
-import type { Course } from '../../course/policy/course.ts';
-import { hasCommit, limitedScore } from '../../course/policy/limit.ts';
-import { markText, passes, passMarkOf } from '../../course/policy/pass-mark.ts';
-import { type LabStanding, scoreOf } from '../../course/policy/standing.ts';
-import type { Submission } from '../../course/policy/submissions.ts';
-import { counted } from '../../plain-text.ts';
-import { isAttempt } from './adjustment-rows.ts';
-
-export interface ApprovalDoubt {
-  readonly kind: 'ignored-attempt' | 'idle-approval' | 'unapproved-code';
-  /** What a confirmation covers. */
-  readonly subject: string;
-  readonly text: string;
-}
+import type { Adjustment } from '../../../course/policy/adjustments.ts';
+import { needsApproval } from '../../../course/policy/approval.ts';
+import type { Course } from '../../../course/policy/course.ts';
+import { hasCommit, limitedScore } from '../../../course/policy/limit.ts';
+import { markText, passes, passMarkOf } from '../../../course/policy/pass-mark.ts';
+import { type LabStanding, scoreOf } from '../../../course/policy/standing.ts';
+import type { Submission } from '../../../course/policy/submissions.ts';
+import { counted } from '../../../plain-text.ts';
+import { isAttempt } from '../adjustment-rows.ts';
+import type { Book } from '../book.ts';
+import type { StudentLab } from '../student-lab.ts';
+import type { Found } from './finding.ts';
 
 /** Why a further attempt doesn't count. Undefined if it does. */
 export function whyNoAttempt(course: Course, { lab, approval }: LabStanding): string | undefined {
@@ -45,35 +41,35 @@ export function whyNotEnough(course: Course, standing: LabStanding, commit = '')
 }
 
 /** Attempts that don't count, and an approval that doesn't fit the work that counts. */
-export function approvalDoubts(course: Course, standing: LabStanding): ApprovalDoubt[] {
+export function approvalProblems({ standing }: StudentLab, { course }: Book): Found[] {
   const { approval, adjustment } = standing;
   const ignored = approval?.ignored ?? adjustment.rows.filter(({ kind }) => isAttempt(kind));
-  const doubts = ignored.map(
-    ({ id, source }): ApprovalDoubt => ({
+  const found = ignored.map(
+    ({ id, source }): Found => ({
       kind: 'ignored-attempt',
       subject: id,
       text: `${source} doesn't count, because ${whyNoAttempt(course, standing)}; revoke ${id}${approval ? ' or an earlier attempt' : ''}`,
     }),
   );
   const row = approval?.attempts.find(({ kind }) => kind === 'approved');
-  if (row === undefined) return doubts;
+  if (row === undefined) return found;
   const { submission } = standing.counted;
   const commit = submission?.first.commit.slice(0, 12) ?? 'none';
   const subject = `${row.id} ${commit}`;
   const lacking = whyNotEnough(course, standing);
   if (lacking !== undefined)
-    doubts.push({
+    found.push({
       kind: 'idle-approval',
       subject,
       text: `${row.source} approves a lab that is not passed: ${lacking}; correct the score, or revoke ${row.id}`,
     });
   if (submission !== undefined && !covers(course, row, submission))
-    doubts.push({
+    found.push({
       kind: 'unapproved-code',
       subject,
       text: `commit ${commit} counts, but ${row.value === '' ? 'it was pushed after the approval' : `${row.value.slice(0, 12)} was approved`}; confirm it, choose the approved commit in choices.csv, or revoke the approval`,
     });
-  return doubts;
+  return found;
 }
 
 /** A row without a commit covers the code that was pushed by the end of its day. */

@@ -1,29 +1,11 @@
 import { createHash } from 'node:crypto';
-import type { Course } from '../../course/policy/course.ts';
-import { hasCommit } from '../../course/policy/limit.ts';
-import type { PassMark } from '../../course/policy/pass-mark.ts';
-import type { LabStanding } from '../../course/policy/standing.ts';
-import { isPublicFailure, isUnsafe, secretViolations } from '../../judging/points/limit.ts';
-import type { CheckResult, Result } from '../../judging/result/schema.ts';
-import { liftCommand } from './limit-text.ts';
-import type { OwnerWork } from './work.ts';
-
-export interface SafetyAnomaly {
-  readonly kind: 'hidden-violation' | 'idle-lift';
-  readonly key: string;
-  readonly isBlocking: boolean;
-  readonly text: string;
-  readonly check?: string;
-}
-
-/** Whether a change of the rules can change a result's points. A result without the setting doesn't depend on it. */
-export function hasOtherRules(
-  { safetyLimit, limit, passAbove }: Result,
-  rules: PassMark & Pick<Course, 'safetyLimit'>,
-): boolean {
-  if (safetyLimit !== undefined && safetyLimit !== (rules.safetyLimit === true)) return true;
-  return limit !== undefined && passAbove !== rules.passAbove;
-}
+import { hasCommit } from '../../../course/policy/limit.ts';
+import { isPublicFailure, isUnsafe, secretViolations } from '../../../judging/points/limit.ts';
+import type { CheckResult, Result } from '../../../judging/result/schema.ts';
+import type { Book } from '../book.ts';
+import { liftCommand } from '../limit-text.ts';
+import type { StudentLab } from '../student-lab.ts';
+import type { Found } from './finding.ts';
 
 /** One check for each safety guarantee that only hidden checks or secret seeds break. Those of required parts are first. */
 export function unseenViolations(result: Result): CheckResult[] {
@@ -46,8 +28,7 @@ function isOptional({ parts }: Result, { part }: CheckResult): boolean {
 }
 
 /** A violation that the student couldn't see. Its key and text are part of the student's export, so they say nothing about the run. */
-export function hiddenViolations(course: Course, standing: LabStanding, work: OwnerWork): SafetyAnomaly[] {
-  const graded = work.resultOf(standing.counted.submission);
+export function hiddenViolations({ standing, work, graded }: StudentLab, { course }: Book): Found[] {
   if (graded === undefined) return [];
   const { result, grading } = graded;
   const checks = unseenViolations(result);
@@ -55,11 +36,11 @@ export function hiddenViolations(course: Course, standing: LabStanding, work: Ow
   if (check === undefined) return [];
   // A confirmation survives grading again, but covers neither other code nor another guarantee.
   const guarantees = checks.map((one) => `${one.failure?.guarantee?.id} ${isOptional(result, one)}`).sort();
-  const subject = JSON.stringify([grading.hashes.syntax ?? grading.hashes.files, guarantees]);
+  const covered = JSON.stringify([grading.hashes.syntax ?? grading.hashes.files, guarantees]);
   return [
     {
       kind: 'hidden-violation',
-      key: `hidden-violation ${createHash('sha256').update(subject).digest('hex').slice(0, 12)}`,
+      subject: createHash('sha256').update(covered).digest('hex').slice(0, 12),
       isBlocking: course.safetyLimit === true && standing.line.passed && !isOptional(result, check),
       text: `only ${check.hidden ? 'a hidden check' : 'a secret seed'} finds a safety violation in the code of ${work.owner} (“${check.title}”); read the run in the report, adjust the points if needed, and confirm the grade`,
       check: check.id,
@@ -68,17 +49,12 @@ export function hiddenViolations(course: Course, standing: LabStanding, work: Ow
 }
 
 /** Staff lifted a limit, but the score is limited all the same. */
-export function idleLifts({ lab, limit, adjustment, counted, submissions }: LabStanding): SafetyAnomaly[] {
+export function idleLifts({ standing }: StudentLab): Found[] {
+  const { lab, limit, adjustment, counted, submissions } = standing;
   const lift = adjustment.rows.findLast(({ kind }) => kind === 'lift-limit');
   const commit = counted.submission?.first.commit.slice(0, 12);
   if (lift === undefined || limit?.isCostly !== true) return [];
   const unknown = submissions.some((one) => hasCommit(one, lift.value)) ? '' : ' (not a graded submission)';
-  return [
-    {
-      kind: 'idle-lift',
-      key: `idle-lift ${commit}`,
-      isBlocking: true,
-      text: `${lift.source} lifts the limit of commit ${lift.value.slice(0, 12)}${unknown}, but commit ${commit} counts and is limited; run \`${liftCommand(lift.login, lab)}\`, or confirm the grade`,
-    },
-  ];
+  const text = `${lift.source} lifts the limit of commit ${lift.value.slice(0, 12)}${unknown}, but commit ${commit} counts and is limited; run \`${liftCommand(lift.login, lab)}\`, or confirm the grade`;
+  return [{ kind: 'idle-lift', subject: `${commit}`, isBlocking: true, text }];
 }

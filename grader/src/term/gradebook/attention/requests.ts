@@ -1,12 +1,12 @@
-import { forStudent } from '../../judging/result/audience.ts';
-import { placeOf } from '../../judging/result/failure-text.ts';
-import { answersTo, requestsOf } from './answers.ts';
-import type { Book } from './book.ts';
-import type { CountedLab, Flag } from './review.ts';
+import { forStudent } from '../../../judging/result/audience.ts';
+import { placeOf } from '../../../judging/result/failure-text.ts';
+import { answersTo, requestsOf } from '../answers.ts';
+import type { Book } from '../book.ts';
+import type { StudentLab } from '../student-lab.ts';
+import type { Found } from './finding.ts';
 
 /** Regrade requests without an answer, with the check and the place in the code. */
-export function openRequests(book: Book, { work, graded }: CountedLab): Flag[] {
-  if (work === undefined) return [];
+export function openRequests({ work, graded }: StudentLab, book: Book): Found[] {
   const open = requestsOf(book, work).filter((one) => answersTo(book, work, one).length === 0);
   return open.map((request) => {
     const { by, check: named, reason, url } = request;
@@ -16,11 +16,10 @@ export function openRequests(book: Book, { work, graded }: CountedLab): Flag[] {
     const check = graded?.result.checks[index ?? -1];
     const place = check?.failure && placeOf(check.failure);
     const where = place === undefined ? '' : ` (${place.path}:${place.line})`;
-    const summary = 'regrade request';
     return {
-      kind: 'regrade',
-      summary,
-      text: `${summary} of ${by} for “${check?.title ?? named}”${where}: ${reason} ${url} (answer it with \`report adjust --request ${request.issue}\`)`,
+      kind: 'regrade-request',
+      subject: url,
+      text: `regrade request of ${by} for “${check?.title ?? named}”${where}: ${reason} ${url} (answer it with \`report adjust --request ${request.issue}\`)`,
       request: { ...request, result: check },
     };
   });

@@ -1,0 +1,54 @@
+import type { Book } from '../book.ts';
+import { findIdentical, formatIdentical } from '../identical.ts';
+import { byOwner } from '../lookup.ts';
+import { readComparison } from '../saved-pairs.ts';
+import type { StudentLab } from '../student-lab.ts';
+import { type Found, oncePerLab } from './finding.ts';
+
+type Shared = Found & { readonly owners: readonly string[] };
+
+export function identicalCode({ work: { lab, owner } }: StudentLab, book: Book): Shared[] {
+  return identicalIn(book, lab)(owner);
+}
+
+/** The pairs above the threshold of the last `report similarity`, unless their code is identical. */
+export function similarCode(one: StudentLab, book: Book): Shared[] {
+  const identical = identicalCode(one, book);
+  const similarTo = similarIn(book, one.work.lab);
+  return similarTo(one.work.owner).filter(
+    ({ owners }) => !identical.some((same) => owners.every((owner) => same.owners.includes(owner))),
+  );
+}
+
+const identicalIn = oncePerLab((book, lab) => {
+  const submitted = book.work
+    .filter((one) => one.lab === lab)
+    .flatMap(({ owner, graded }) => graded.map(({ result }) => ({ lab, owner, name: owner, result })));
+  const found = findIdentical(submitted).map((same) => ({
+    kind: 'identical-code',
+    subject: same.names.join(' '),
+    text: formatIdentical(same),
+    owners: same.names,
+  }));
+  return forEachOwner(lab, found);
+});
+
+export const comparisonOf = oncePerLab(({ folder }, lab) => readComparison(folder, lab));
+
+const similarIn = oncePerLab((book, lab) => {
+  const { pairs = [], threshold = 1 } = comparisonOf(book, lab) ?? {};
+  const found = new Map<string, Shared>();
+  for (const pair of pairs.filter(({ similarity }) => similarity >= threshold)) {
+    const owners = [pair.left, pair.right].map((name) => name.replace(/ \(.*/, '')).sort();
+    const subject = owners.join(' ');
+    const text = `${Math.floor(pair.similarity * 100)}% of the code is the same, without starter code`;
+    // Owners with several submissions have several pairs. The most similar one is first.
+    if (!found.has(subject)) found.set(subject, { kind: 'similar-code', subject, text, owners, pair });
+  }
+  return forEachOwner(lab, [...found.values()]);
+});
+
+function forEachOwner(lab: string, all: readonly Shared[]): (owner: string) => Shared[] {
+  const rowsOf = byOwner(all.flatMap((found) => found.owners.map((owner) => ({ lab, owner, found }))));
+  return (owner) => rowsOf(lab, owner).map(({ found }) => found);
+}

@@ -1,0 +1,77 @@
+/** Rules about what staff have recorded: adjustments, extensions and releases. */
+import { Temporal } from 'temporal-polyfill';
+import { plainTime } from '../../../course/policy/dates.ts';
+import { lastInstant } from '../../../course/policy/lateness.ts';
+import { isBy } from '../../../course/policy/submissions.ts';
+import type { Book } from '../book.ts';
+import { ignoredPointsNotes } from '../limit-text.ts';
+import { changesSince, releasedScore } from '../score.ts';
+import type { StudentLab } from '../student-lab.ts';
+import { type Found, oncePerLab } from './finding.ts';
+
+/** An open case holds a student back in all labs. */
+export function openMisconduct({ grades: { labs, general } }: StudentLab): Found[] {
+  return [...labs.flatMap(({ adjustment }) => adjustment.rows), ...general]
+    .filter(({ kind, value }) => kind === 'misconduct' && value === '')
+    .map(({ id, source }) => ({
+      kind: 'misconduct',
+      subject: id,
+      text: `open misconduct case (${source}); to close it, revoke ${id}`,
+    }));
+}
+
+export function ignoredPoints({ login, standing }: StudentLab): Found[] {
+  return ignoredPointsNotes(login, standing).map((text) => ({ kind: 'ignored-points', text }));
+}
+
+export function changedScores({ login, standing, release }: StudentLab): Found[] {
+  return changesSince(release, login, standing).map((text) => ({ kind: 'changed-score', text }));
+}
+
+export function vanishedScores({ login, standing, work, release }: StudentLab): Found[] {
+  if (standing.counted.submission !== undefined) return [];
+  const isPending = work.ungraded.some(
+    ({ submittedAt }) => submittedAt === undefined || isBy(submittedAt, standing.dueDates.cutoff),
+  );
+  const points = release?.scores?.[login.toLowerCase()]?.points;
+  if (isPending || release === undefined || points === undefined) return [];
+  // Points can come from an adjustment alone. Old releases don't say so.
+  const hadResult =
+    release.results === undefined
+      ? releasedScore(standing).points === undefined
+      : Object.hasOwn(release.results, login.toLowerCase());
+  if (!hadResult) return [];
+  const text = `${points} points were released, but no submission counts now; undo the change to groups, extensions or submissions, add a renamed group to renames.csv (old,new), or confirm the grade`;
+  return [{ kind: 'vanished-score', subject: points, isBlocking: true, text }];
+}
+
+const plausibleEnd = oncePerLab(({ course }) =>
+  Temporal.PlainDateTime.from(course.lastDay).add({ months: 6 }).toString(),
+);
+
+/** Extensions whose date is probably mistyped. */
+export function mistypedExtensions({ login, standing, work }: StudentLab, book: Book): Found[] {
+  const { course } = book;
+  const { lab, dueDates, daysLate, counted } = standing;
+  const own = book.extensionsOf(login).filter((one) => one.lab === lab);
+  const { extension: used, deadline } = dueDates;
+  const usedIndex = own.findIndex(({ source }) => source === used?.source);
+  const usual = course.labs.find(({ id }) => id === lab)?.deadline ?? '';
+  return own.flatMap(({ until, source }, index): Found[] => {
+    const extension = `${source}: the extension until ${plainTime(until)}`;
+    if (until > plausibleEnd(book, lab)) {
+      const text = `${extension} ends long after the course; correct its date, or confirm the grade`;
+      return [{ kind: 'distant-extension', subject: until, text }];
+    }
+    // It is normal that a later row extends an extension.
+    if (until > usual && (index <= usedIndex || until === used?.until)) return [];
+    // A later push may count with the extension that was meant.
+    const end =
+      course.counts === 'best' ? lastInstant(deadline, course.slipDays.graceMinutes) : dueDates.cutoff;
+    const hasLaterPush = work.pushes.some(({ submittedAt: at }) => at !== undefined && !isBy(at, end));
+    const isBlocking = used === undefined && (daysLate > 0 || counted.tooLate.length > 0 || hasLaterPush);
+    const cause = used === undefined ? 'the deadline is' : `${used.source} lasts until`;
+    const text = `${extension} has no effect, because ${cause} ${plainTime(deadline.local)}; correct or delete the row`;
+    return [{ kind: 'idle-extension', subject: until, isBlocking, text }];
+  });
+}

@@ -1,0 +1,71 @@
+import type { CheckResult } from '../../../judging/result/schema.ts';
+import type { Book } from '../book.ts';
+import { once } from '../lookup.ts';
+import type { RegradeRequest } from '../regrades.ts';
+import type { SavedPair } from '../saved-pairs.ts';
+
+/**
+ * The most urgent first. A `blocker` holds the student back until its cause is gone. An `anomaly` may hold the student back, and
+ * staff can confirm the grade despite it. The others only inform staff.
+ */
+export const CATEGORIES = [
+  'regrade',
+  'blocker',
+  'anomaly',
+  'limit',
+  'changed',
+  'similar',
+  'identical',
+  'note',
+  'late',
+] as const;
+export type Category = (typeof CATEGORIES)[number];
+
+/** Something about one lab of one student that needs attention. */
+export interface Finding {
+  readonly kind: string;
+  readonly category: Category;
+  /** The kind, and what it is about. `confirmations.csv` stores it, so that a confirmation doesn't cover later anomalies. */
+  readonly key: string;
+  /** Whether it holds the student back. */
+  readonly isBlocking: boolean;
+  /** The problem and its remedy. */
+  readonly text: string;
+  /** Whether the student may read it only after the hidden checks are revealed. */
+  readonly isSecret?: boolean;
+  /** The check whose run shows it. */
+  readonly check?: string;
+  /** The students or groups whose code is alike. */
+  readonly owners?: readonly string[];
+  readonly pair?: SavedPair;
+  readonly request?: OpenRequest;
+}
+
+export interface OpenRequest extends RegradeRequest {
+  /** Undefined if no check matches the request. */
+  readonly result: CheckResult | undefined;
+}
+
+/** A finding as its rule returns it. */
+export interface Found extends Omit<Finding, 'category' | 'key' | 'isBlocking'> {
+  /** The rest of the key, such as a commit. */
+  readonly subject?: string;
+  /** Only for an anomaly. */
+  readonly isBlocking?: boolean;
+}
+
+/** Such a finding names other students, so it is not part of a student's export. It never changes an exit code. */
+export function isAboutCopying({ category }: Finding): boolean {
+  return category === 'identical' || category === 'similar';
+}
+
+/** For what a rule needs to know about the whole class. */
+export function oncePerLab<T>(compute: (book: Book, lab: string) => T): (book: Book, lab: string) => T {
+  const known = new WeakMap<Book, Map<string, () => T>>();
+  return (book, lab) => {
+    const labs = known.get(book) ?? new Map<string, () => T>();
+    const value = labs.get(lab) ?? once(() => compute(book, lab));
+    known.set(book, labs.set(lab, value));
+    return value();
+  };
+}

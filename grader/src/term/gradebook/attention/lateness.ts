@@ -1,0 +1,102 @@
+/** Rules about late pushes that harm the student. */
+
+import { commandLine } from '../../../course/command-line.ts';
+import type { DatedCourse } from '../../../course/policy/course.ts';
+import { chargedDays, labLine } from '../../../course/policy/lab-grade.ts';
+import { canFailByDays } from '../../../course/policy/late-rule.ts';
+import { lastInstant } from '../../../course/policy/lateness.ts';
+import { ledgerLine } from '../../../course/policy/ledger.ts';
+import { Rational } from '../../../course/policy/rational.ts';
+import {
+  daysLateOf,
+  type LabStanding,
+  type Standing,
+  scoreOf,
+  standingOf,
+  workOf,
+} from '../../../course/policy/standing.ts';
+import { isBy, lastPushed, type Submission } from '../../../course/policy/submissions.ts';
+import { counted as countOf } from '../../../plain-text.ts';
+import type { Book } from '../book.ts';
+import type { StudentLab } from '../student-lab.ts';
+import type { Found } from './finding.ts';
+import { formatVersion } from './versions.ts';
+
+/** The last push has extra days and fails the lab, although an earlier one passed it or may have. */
+export function lateFailures({ standing: own, work }: StudentLab, { course }: Book): Found[] {
+  const { lab, line, counted, dueDates } = own;
+  if (line.passed || line.ledger.extra === 0 || counted.because === 'chosen') return [];
+  if (course.counts === 'best' || !canFailByDays(course, lab)) return [];
+  const commit = counted.submission?.first.commit.slice(0, 12);
+  const found = (earlier: string, text: string): Found[] => [
+    {
+      kind: 'late-failure',
+      subject: `${commit} ${earlier}`,
+      text: `the late commit ${commit} fails the lab, but ${text}`,
+    },
+  ];
+  const passed = own.submissions
+    .findLast((one) => one.at !== undefined && !counted.tooLate.includes(one) && wouldPass(course, own, one))
+    ?.first.commit.slice(0, 12);
+  if (passed !== undefined)
+    return found(
+      passed,
+      `the earlier commit ${passed} passed it; choose one of them in choices.csv, or confirm the grade`,
+    );
+  if (!work.ungraded.some(({ submittedAt }) => isBy(submittedAt, dueDates.cutoff))) return [];
+  return found('ungraded', `a push that is not graded may pass it; run \`${commandLine('grade', 'batch')}\``);
+}
+
+function wouldPass(course: DatedCourse, own: LabStanding, submission: Submission): boolean {
+  const { lab, line, dueDates, exemption, adjustment } = own;
+  const work = workOf(exemption, adjustment, submission, daysLateOf(course, dueDates, submission));
+  return labLine(course, lab, work, ledgerLine(lab, chargedDays(work), line.ledger.freeBefore)).passed;
+}
+
+/** A push after the deadline that leaves a student worse off than the last punctual version, or than no submission. */
+export function harmfulSubmissions(one: StudentLab, book: Book): Found[] {
+  const { course } = book;
+  const { login, standing: own, grades, work } = one;
+  const { lab, line, counted, dueDates } = own;
+  if (line.work.kind !== 'handed-in' || counted.submission === undefined) return [];
+  // That is an anomaly with the same remedy.
+  if (lateFailures(one, book).length > 0) return [];
+  const subject = counted.submission.first.commit;
+  const instead = (submission: Submission | undefined): Standing => {
+    const picked = new Map(grades.labs.map((other) => [other.lab, other.counted.submission]));
+    return standingOf(course, book.recordOf(login), picked.set(lab, submission));
+  };
+
+  const due = lastInstant(dueDates.deadline, course.slipDays.graceMinutes);
+  const isPushedLate = !isBy(lastPushed(own.submissions, dueDates.cutoff)?.push.at, due);
+  if (isPushedLate && course.counts !== 'best' && counted.because !== 'chosen') {
+    const row = work.pushes.findLast(({ submittedAt }) => isBy(submittedAt, due));
+    if (row !== undefined && work.ungraded.includes(row)) {
+      const text = `the last punctual version is not graded and may be better: ${row.source}; run \`npm run grade -- batch\``;
+      return [{ kind: 'punctual-not-graded', subject, text }];
+    }
+    const punctual = lastPushed(own.submissions, due)?.submission;
+    if (punctual !== undefined && isWorse(grades, instead(punctual), lab)) {
+      const text = `the late version gives a worse grade than the last punctual one: commit ${formatVersion(counted.submission)} and costs ${countOf(line.ledger.days, 'day')}, commit ${formatVersion(punctual)}; choose one of them in choices.csv`;
+      return [{ kind: 'worse-late-version', subject, text }];
+    }
+  }
+
+  const { grade } = grades.grade;
+  if (line.ledger.days === 0 || grade === undefined) return [];
+  const without = instead(undefined).grade.grade;
+  if (without === undefined || !without.exceeds(grade)) return [];
+  const butFailed = line.passed ? ', but the lab would not be passed' : '';
+  const text = `the late submission lowers the lab grade: without it, the grade would be ${without.toFixed2()} instead of ${grade.toFixed2()}${butFailed}`;
+  return [{ kind: 'costly-late-submission', subject, text }];
+}
+
+function isWorse(actual: Standing, other: Standing, lab: string): boolean {
+  const points = ({ labs }: Standing): Rational =>
+    Rational.sum(labs.flatMap((one) => (one.lab === lab ? (scoreOf(one) ?? []) : [])));
+  // Early in the term, both grades can be at their minimum of 0.
+  const unbounded = ({ grade }: Standing): Rational => (grade.mean ?? Rational.ZERO).minus(grade.slipCost);
+  // A later lab can fail for lack of the free days that this one uses.
+  const failsLab = other.labs.some(({ line }, index) => line.passed && !actual.labs[index]?.line.passed);
+  return failsLab || points(other).exceeds(points(actual)) || unbounded(other).exceeds(unbounded(actual));
+}

@@ -1,0 +1,116 @@
+/** Rules about how a submission was graded. */
+import { FULL_POINTS } from '../../../course/catalogue.ts';
+import { inForce, labAdjustment } from '../../../course/policy/adjustments.ts';
+import { passMarkOf } from '../../../course/policy/pass-mark.ts';
+import { dueDatesOf, standingOf } from '../../../course/policy/standing.ts';
+import { countedSubmission, type Submission } from '../../../course/policy/submissions.ts';
+import { forStudent } from '../../../judging/result/audience.ts';
+import { wasJudged } from '../../../judging/result/final.ts';
+import type { Book } from '../book.ts';
+import { conditionsOf, differences, hasOtherRules } from '../conditions.ts';
+import { groupBy } from '../lookup.ts';
+import { type Graded, unreadableReason } from '../results.ts';
+import { type StudentLab, studentLab } from '../student-lab.ts';
+import { type Found, oncePerLab } from './finding.ts';
+
+export function unreliableResult({ standing, graded }: StudentLab, book: Book): Found[] {
+  if (graded === undefined) return [];
+  const { course } = book;
+  const { result, grading, key } = graded;
+  const found: Found[] = [];
+  const add = (kind: string, text: string) => found.push({ kind, subject: key, text });
+  const unreadable = unreadableReason(graded)?.replace(/\.$/, '');
+  // Staff can decide that an unreadable submission counts, with 0 points.
+  if (unreadable !== undefined && standing.counted.because !== 'chosen')
+    add(
+      'unreadable',
+      `the submission can't be read (${unreadable}); choose it or another one in choices.csv`,
+    );
+  if (result.provisional)
+    add('provisional', 'provisional result: some checks are inconclusive; grade the submission again');
+  if (result.scope !== 'all') add('public-only', 'hidden checks were not run; grade the submission again');
+  const usual = usualConditions(book, standing.lab);
+  const different = usual === undefined ? '' : differences(conditionsOf(result), usual).join(', ');
+  if (different !== '')
+    add('other-conditions', `graded differently from most submissions (${different}); grade the lab again`);
+  if (hasOtherRules(result, { ...passMarkOf(course, standing.lab), safetyLimit: course.safetyLimit }))
+    add(
+      'other-rules',
+      'graded before `safetyLimit` or the pass mark changed in course.json; run `npm run grade -- batch`',
+    );
+  if (grading.sandbox === 'none') add('no-jail', 'graded without the jail; grade the submission again');
+  for (const reason of result.unofficial) add('unofficial', `unofficial result: ${reason}`);
+  return found;
+}
+
+/** The conditions under which most results of a lab were graded. Reads all results of the lab. */
+const usualConditions = oncePerLab((book, lab) => {
+  const results = new Set(book.students.flatMap(({ login }) => countedResult(book, login, lab) ?? []));
+  const all = [...results].map(({ result }) => conditionsOf(result));
+  const groups = [...groupBy(all, (conditions) => JSON.stringify(conditions))];
+  return groups.sort(([a, m], [b, n]) => n.length - m.length || (a < b ? -1 : 1))[0]?.[1][0];
+});
+
+/** The result that counts for a student. Finding the last one needs no grades, which are slow to compute. */
+function countedResult(book: Book, login: string, lab: string): Graded | undefined {
+  if (book.course.counts === 'best') return studentLab(book, login, lab).graded;
+  const record = book.recordOf(login, lab);
+  const { forgivenDays } = labAdjustment(inForce(record.adjustments), lab);
+  const { submissions = [], choice } = record.work.get(lab) ?? {};
+  const { cutoff } = dueDatesOf(book.course, lab, record.extensions, forgivenDays);
+  const work = book.workOf(login).find((one) => one.lab === lab);
+  return work?.resultOf(countedSubmission(submissions, cutoff, choice?.commit).submission);
+}
+
+/** Where the best submission counts, the grade also depends on the others: an unreliable one might win with full points. */
+export function possiblyBetterResults(one: StudentLab, book: Book): Found[] {
+  const { submission, because, tooLate } = one.standing.counted;
+  if (book.course.counts !== 'best' || because === 'chosen' || submission === undefined) return [];
+  return one.standing.submissions.flatMap((other): Found[] => {
+    if (other === submission || other.at === undefined) return [];
+    const { commit } = other.first;
+    const start = `commit ${commit.slice(0, 12)} may be the best`;
+    if (!other.trusted && other.points > submission.points) {
+      const text = `${start}: its time is only the date of the commit; enter the time in submissions.csv with timeSource "staff"`;
+      return [{ kind: 'untrusted-time', subject: commit, text }];
+    }
+    if (tooLate.includes(other)) return [];
+    const problems = unreliableResult({ ...one, graded: one.work.resultOf(other) }, book);
+    if (problems.length === 0 || !couldWin(book, one, other)) return [];
+    return problems.map((problem) => ({ ...problem, text: `${start}: ${problem.text}` }));
+  });
+}
+
+function couldWin({ course, recordOf }: Book, { login, standing }: StudentLab, other: Submission): boolean {
+  const record = recordOf(login);
+  const points = FULL_POINTS;
+  const perfect: Submission = { ...other, points, first: { ...other.first, points, limit: undefined } };
+  const submissions = standing.submissions.map((one) => (one === other ? perfect : one));
+  const work = new Map(record.work).set(standing.lab, { submissions, choice: undefined });
+  return standingOf(course, { ...record, work }).labs.some(({ counted }) => counted.submission === perfect);
+}
+
+export function resultNotes({ graded }: StudentLab): Found[] {
+  if (graded === undefined) return [];
+  const { result } = graded;
+  const effect = wasJudged(result) ? 'an error blocks checks' : 'not graded';
+  return [
+    ...result.checks
+      .filter(({ cause }) => cause === 'search')
+      .map(({ id, title, reason }) => ({
+        kind: 'no-verdict',
+        subject: id,
+        text: `no points for “${title}”, which has no verdict: ${reason}`,
+      })),
+    ...result.problems.map(({ path, line, message }) => ({
+      kind: 'code-error',
+      subject: `${path}:${line}`,
+      text: `${effect}: ${path}:${line} ${message}`,
+    })),
+    ...result.flags.map((text) => ({
+      kind: 'grading-note',
+      text,
+      isSecret: !forStudent(result).flags.includes(text),
+    })),
+  ];
+}

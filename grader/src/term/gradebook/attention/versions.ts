@@ -1,0 +1,89 @@
+/** Rules about which version of the code counts. */
+import type { DatedCourse } from '../../../course/policy/course.ts';
+import { tooLateText } from '../../../course/policy/late-text.ts';
+import type { LabStanding } from '../../../course/policy/standing.ts';
+import { comparePushes, isBy, lastPushed, type Submission } from '../../../course/policy/submissions.ts';
+import { counted as countOf } from '../../../plain-text.ts';
+import type { Book, OwnerWork } from '../book.ts';
+import type { StudentLab } from '../student-lab.ts';
+import type { SubmissionRow } from '../submissions.ts';
+import type { Found } from './finding.ts';
+
+/** The ungraded pushes that may count, or that may show that the late code which counts was pushed earlier. */
+function pendingRows(
+  course: DatedCourse,
+  { counted: { submission, because }, submissions, dueDates, daysLate }: LabStanding,
+  work: OwnerWork,
+): readonly SubmissionRow[] {
+  if (work.ungraded.length === 0) return [];
+  const last = lastPushed(submissions, dueDates.cutoff)?.push;
+  const lateCode =
+    daysLate === 0
+      ? undefined
+      : work.pushes.find(({ commit }) => commit === submission?.first.commit)?.codeHash;
+  return work.ungraded.filter((row) => {
+    const at = row.submittedAt;
+    if (
+      lateCode !== undefined &&
+      row.codeHash === lateCode &&
+      submission !== undefined &&
+      comparePushes({ ...row, at }, submission.first) < 0
+    )
+      return true;
+    if (because === 'chosen') return false;
+    if (at === undefined) return true;
+    return (
+      isBy(at, dueDates.cutoff) &&
+      (course.counts === 'best' ||
+        last === undefined ||
+        comparePushes({ ...row, at, commit: last.commit }, last) >= 0)
+    );
+  });
+}
+
+/** The reasons why the version that counts isn't known yet. */
+export function unknownVersion({ standing, work }: StudentLab, { course }: Book): Found[] {
+  const { undated, submission } = standing.counted;
+  const found: Found[] = [];
+  for (const { commit, source } of pendingRows(course, standing, work))
+    found.push({ kind: 'not-graded', subject: commit, text: `not graded yet: ${source}` });
+  for (const { commit } of undated.map(({ first }) => first)) {
+    const text = `commit ${commit.slice(0, 12)} has no submission time; add it to submissions.csv`;
+    found.push({ kind: 'no-time', subject: commit, text });
+  }
+  if (submission?.trusted === false) {
+    const { commit } = submission.first;
+    const text = `the submission time is only the date of commit ${commit.slice(0, 12)}, which can be set to anything; enter the time in submissions.csv with timeSource "staff"`;
+    found.push({ kind: 'untrusted-time', subject: commit, text });
+  }
+  return found;
+}
+
+export function ignoredSubmissions({ standing, work }: StudentLab, { course }: Book): Found[] {
+  const { counted, dueDates } = standing;
+  // `deadline` doesn't grade these pushes, but during the term they can mean that an extension is missing.
+  const skipped =
+    course.slipDays.maxLateDays === undefined
+      ? []
+      : work.ungraded.filter(({ submittedAt: at }) => at !== undefined && !isBy(at, dueDates.cutoff));
+  const count = counted.tooLate.length + skipped.length;
+  if (count === 0 || counted.because === 'chosen') return [];
+  const text = `${countOf(count, 'submission')} ${tooLateText(course, dueDates)} ignored`;
+  return [{ kind: 'too-late', text }];
+}
+
+/** Late code that was pushed before, with other points. */
+export function unequalPoints({ standing: { counted, submissions, daysLate } }: StudentLab): Found[] {
+  const { submission, because } = counted;
+  if (submission?.first.code === undefined || daysLate === 0 || because === 'chosen') return [];
+  const earlier = submissions
+    .slice(0, submissions.indexOf(submission))
+    .find(({ first, points }) => first.code === submission.first.code && points !== submission.points);
+  if (earlier === undefined) return [];
+  const text = `late commit ${formatVersion(submission)} and commit ${formatVersion(earlier)}, although only comments or formatting differ; grade the lab again, or choose one of them in choices.csv`;
+  return [{ kind: 'unequal-points', subject: submission.first.commit, text }];
+}
+
+export function formatVersion({ first, points }: Submission): string {
+  return `${first.commit.slice(0, 12)} has ${countOf(points, 'point')}${(first.limit?.pointsBefore ?? 0) > points ? ' (limited)' : ''}`;
+}

@@ -1,0 +1,94 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { listFindings } from '../../src/term/gradebook/attention/list.ts';
+import { readBook } from '../../src/term/gradebook/book.ts';
+import { labsOf, termOf } from '../../src/term/gradebook/term.ts';
+import { folderWith, ROSTER, resultFiles } from '../gradebook/folders.ts';
+import { course2020, oslo, POLICY_2020 } from '../gradebook/records.ts';
+import { runCommand } from '../run-command.ts';
+
+const at = oslo('2020-01-20T12:00');
+const pair = { left: 'north', right: 'Cleo (aaaaaaa)', similarity: 0.9, overlap: 9 };
+const FILES = {
+  'course.json': POLICY_2020,
+  'roster.csv': ROSTER,
+  'groups.csv': 'lab,group,login\nlab3,north,ada\nlab3,north,bob\n',
+  'adjustments.csv': 'id,login,lab,kind,value,reason,by,at\n1,Cleo,,misconduct,,r,ta,2020-05-01\n',
+  'regrade-requests.json': JSON.stringify([
+    { lab: 'lab3', owner: 'north', issue: 1, url: 'u', by: 'bob', at, check: 'x', reason: 'why' },
+  ]),
+  'similarity/lab3/report.json': JSON.stringify({
+    schema: 'similarity/1',
+    threshold: 0.5,
+    pairs: [pair, pair],
+  }),
+  ...resultFiles({ lab: 'lab3', owner: 'north', at }),
+};
+
+async function report(files) {
+  const folder = folderWith({ ...FILES, ...files });
+  const { stdout } = await runCommand(folder, 'report', '--private', folder);
+  const [, list] = stdout.split('— Needs attention\n');
+  return { lines: list.split('\n'), read: (name) => readFileSync(join(folder, 'report', name), 'utf8') };
+}
+
+it('lists a finding once for all labs and members, the most urgent first', () => {
+  const { students } = termOf(readBook(folderWith(FILES), course2020));
+  const findings = listFindings(labsOf(students, ['lab1', 'lab3']));
+  expect(findings.map(({ key, isBlocking, labs, owners }) => [key, isBlocking, labs, owners])).toEqual([
+    ['regrade-request u', false, ['lab3'], ['north']],
+    ['misconduct 1', true, ['lab1', 'lab3'], ['Cleo']],
+    ['similar-code Cleo north', false, ['lab3'], ['Cleo', 'north']],
+  ]);
+});
+
+it('shows the same list in the terminal and on the pages', async () => {
+  const { lines, read } = await report({
+    'extensions.csv': 'lab,login,until,reason\n3,bob,2021-02-25T23:59,ill\n',
+    ...resultFiles(
+      { lab: 'lab1', owner: 'ada', at, points: 90 },
+      { lab: 'lab1', owner: 'ada', commit: 'b'.repeat(40), at: oslo('2020-02-10T12:00'), points: 70 },
+      { lab: 'lab1', owner: 'bob', commit: 'c'.repeat(40), at, more: { flags: ['a note'] } },
+    ),
+  });
+  const printed = lines.slice(0, -1).map((line) => /^(.*?)(?:, lab\d)+: (.*)$/.exec(line).slice(1));
+  const shown = [
+    ...read('index.html').matchAll(/<li><span class="who">(.*?)<\/span><span>(.*?)<\/span>/g),
+  ].map((cells) => cells.slice(1).map((html) => html.replace(/<.*?>| · .*/g, '')));
+  const [request, ...others] = printed;
+  expect(others.map(([, text]) => text.slice(0, 15))).toEqual([
+    'open misconduct',
+    'extensions.csv,',
+    '90% of the code',
+    'a note',
+    'the late versio',
+  ]);
+  // The pages start most texts with a capital, and write a request as a sentence with a link.
+  const lowercase = (rows) => rows.map((row) => row.join(': ').toLowerCase());
+  expect(lowercase(shown.slice(1))).toEqual(lowercase(others));
+  expect([request, shown[0]]).toEqual(Array(2).fill(['north', expect.stringMatching(/regrade.*x.*why/)]));
+  expect(read('report.json') + read('csv/labs.csv')).not.toContain('90% of the code');
+});
+
+it('shortens the list in the terminal, but leaves out nothing that can mean a wrong grade', async () => {
+  const flags = Array.from({ length: 12 }, (_, index) => `note ${index}`);
+  const { lines } = await report(
+    resultFiles(
+      { lab: 'lab1', owner: 'ada', at, points: 90 },
+      {
+        lab: 'lab1',
+        owner: 'ada',
+        commit: 'b'.repeat(40),
+        at: oslo('2020-02-10T12:00'),
+        points: 70,
+        more: { flags },
+      },
+    ),
+  );
+  expect(lines.slice(-3)).toEqual([
+    'ada, lab1: note 8',
+    expect.stringContaining('the late version'),
+    '… and 3 more in the report',
+  ]);
+});
