@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { readCourse } from '../../src/course/policy/course.ts';
+import { labName } from '../../src/course/policy/lab-id.ts';
 import { slipLedger } from '../../src/course/policy/ledger.ts';
 import { UsageError } from '../../src/usage-error.ts';
 
@@ -9,6 +10,10 @@ function withLastLab(id) {
   const labs = ours.labs.with(-1, { ...ours.labs.at(-1), id });
   return readCourse(JSON.stringify({ ...ours, year: 2027, labs }), 'course.json');
 }
+
+it('names lab12 Lab 12', () => {
+  expect(labName('lab12')).toBe('Lab 12');
+});
 
 it('dates lab12 after lab2', () => {
   const deadlines = (id) => withLastLab(id).labs.map(({ deadline }) => deadline);

@@ -6,6 +6,7 @@ import { prebuiltFiles } from '../../course/built-labs.ts';
 import type { Lab } from '../../course/catalogue.ts';
 import { FILE as COURSE } from '../../course/course-here.ts';
 import { requireValidPoints } from '../../course/points.ts';
+import { labNumber } from '../../course/policy/lab-id.ts';
 import { readAnnouncedCourse } from '../../course/rules/announced-course.ts';
 import { TOOL } from '../../course/tool.ts';
 import { rulesPage } from '../../feedback/formats/rules-page.ts';
@@ -77,7 +78,7 @@ function guides(root: string): Tree {
 function fillReadme(template: string, labs: readonly Lab[]): string {
   const rows = labs.map(({ manifest: { id, title, folder } }) => {
     const link = (text: string, path: string) => `[${text}](${path})`;
-    return `| ${id.replace('lab', '')}. ${title} | ${link('README', `labs/${folder}/README.md`)} | ${link(folder, `skeletons/${folder}`)} |`;
+    return `| ${labNumber(id)}. ${title} | ${link('README', `labs/${folder}/README.md`)} | ${link(folder, `skeletons/${folder}`)} |`;
   });
   return template
     .replaceAll('@FIRST@', labs[0]?.manifest.id ?? 'lab1')

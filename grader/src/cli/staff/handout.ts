@@ -10,6 +10,7 @@ import { readManifest, updateHandout } from '../../authoring/handout/update.ts';
 import { sha256, type Tree } from '../../course/assignment-manifest.ts';
 import { readLab } from '../../course/catalogue.ts';
 import { parseLabs } from '../../course/parse-labs.ts';
+import { labName, labNumber } from '../../course/policy/lab-id.ts';
 import { writeFolder } from '../../files/write.ts';
 import { git, line } from '../../git.ts';
 import { counted } from '../../plain-text.ts';
@@ -64,9 +65,9 @@ export async function handoutCommand(root: string, options: HandoutOptions): Pro
 /** `npm run handout -- --update DIR`: updates the labs that the clone has, or those in `--lab`. */
 async function updateCommand(root: string, folder: string, options: HandoutOptions): Promise<number> {
   if (options.out !== undefined) throw new UsageError('--out and --update exclude each other. Use only one.');
-  const present = readManifest(folder).labs.map((id) => id.replace('lab', ''));
+  const present = readManifest(folder).labs.map(labNumber);
   const numbers = parseLabs(options.labs ?? present.join(','));
-  requireListed(numbers.filter((number) => !present.includes(String(number))));
+  requireListed(numbers.filter((number) => !present.includes(number)));
   const labs = numbers.map(readLab);
   const tree = await safeHandoutTree(root, labs, options.private);
   const update = updateHandout(folder, tree, options.date);
@@ -86,7 +87,7 @@ async function updateCommand(root: string, folder: string, options: HandoutOptio
 
 function commitMessage(tree: Tree, labs: readonly ReturnType<typeof readLab>[]): string {
   const content = sha256([...tree].map(([path, bytes]) => `${path} ${sha256(bytes)}\n`).join(''));
-  return `Add ${labs.map(({ manifest: { id } }) => id.replace('lab', 'Lab ')).join(', ')}\n\nContent ${content}`;
+  return `Add ${labs.map(({ manifest: { id } }) => labName(id)).join(', ')}\n\nContent ${content}`;
 }
 
 function checkOutputFolder(out: string, root: string): void {

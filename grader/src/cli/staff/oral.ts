@@ -3,6 +3,7 @@ import { availableParallelism } from 'node:os';
 import { basename, dirname, join, resolve } from 'node:path';
 import { formatTrace, type Trace } from 'harness/trace';
 import { labNumbers, readLab } from '../../course/catalogue.ts';
+import { labNumber } from '../../course/policy/lab-id.ts';
 import { writeJson } from '../../files/json.ts';
 import { writeFile } from '../../files/write.ts';
 import { withSandbox } from '../../jail/open.ts';
@@ -107,7 +108,7 @@ async function writePackets(
   const total = groups.reduce((sum, { members }) => sum + members.length, 0);
   const makers = new Map(
     groups.map(({ lab }) => {
-      const current = readLab(Number(lab.slice(3)));
+      const current = readLab(labNumber(lab));
       return [lab, new PacketMaker(sandbox, term, current, readOral(current), seed)];
     }),
   );
@@ -193,7 +194,7 @@ export async function replayCommand(
   const work = book.work.find((one) => one.lab === saved.lab.id && one.owner === saved.group.name);
   const commit = saved.result?.commit ?? '';
   const source = work && sourceOf(book, work, commit);
-  const lab = readLab(Number(saved.lab.id.slice(3)));
+  const lab = readLab(labNumber(saved.lab.id));
   if (source === undefined)
     throw new UsageError(`submissions.csv has no repository for the commit ${commit.slice(0, 12)}.`);
   const {

@@ -5,6 +5,7 @@ import { requireListed } from '../../authoring/handout/listed-labs.ts';
 import type { Tree } from '../../course/assignment-manifest.ts';
 import { type Lab, readLab } from '../../course/catalogue.ts';
 import type { DatedCourse } from '../../course/policy/course.ts';
+import { labNumber } from '../../course/policy/lab-id.ts';
 import { counted, plainText } from '../../plain-text.ts';
 import { findAccounts } from '../../platforms/github/accounts.ts';
 import { Refused } from '../../platforms/github/api.ts';
@@ -51,7 +52,7 @@ export async function repositoriesCommand(
   const existing = await access.github.repositories(org);
   const trees = new Map<string, Promise<Tree>>();
   const treeOf = (of: readonly string[]) => {
-    const tree = trees.get(of.join()) ?? makeTree(of.map((id) => readLab(Number(id.slice(3)))));
+    const tree = trees.get(of.join()) ?? makeTree(of.map((id) => readLab(labNumber(id))));
     trees.set(of.join(), tree);
     return tree;
   };

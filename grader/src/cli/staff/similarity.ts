@@ -2,6 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { readSubmission, SubmissionError, toolRoot } from 'harness/runtime';
 import { type Lab, readLab, skeletonFolder } from '../../course/catalogue.ts';
+import { labNumber } from '../../course/policy/lab-id.ts';
 import { formatJson } from '../../files/json.ts';
 import { withSandbox } from '../../jail/open.ts';
 import type { Sandbox } from '../../jail/sandbox.ts';
@@ -47,7 +48,7 @@ async function writeComparison(
   sandbox: Sandbox,
   { book, lab: id, earlier, out, threshold }: SimilarityOptions,
 ): Promise<number> {
-  const lab = readLab(Number(id.slice(3)));
+  const lab = readLab(labNumber(id));
   const notes: string[] = [];
   const submissions = [
     ...(await readTerm(sandbox, book, lab, notes)),

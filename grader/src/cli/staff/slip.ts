@@ -2,6 +2,7 @@ import { Temporal } from 'temporal-polyfill';
 import type { DatedCourse } from '../../course/policy/course.ts';
 import { dayCount, localTime, plainTime } from '../../course/policy/dates.ts';
 import { isPractice } from '../../course/policy/lab-grade.ts';
+import { labName, labNumber } from '../../course/policy/lab-id.ts';
 import { tooLateText } from '../../course/policy/late-text.ts';
 import { Rational } from '../../course/policy/rational.ts';
 import {
@@ -43,7 +44,7 @@ export function slipText(book: Book, login: string, now: Temporal.Instant): stri
     `Cost of submitting after ${localTime(now, course.timeZone)}:`,
     ...course.labs.flatMap(({ id, title }) => [
       '',
-      `Lab ${id.slice(3)}: ${title}, due ${plainTime(dueDatesOf(course, id, record.extensions).deadline.local)}`,
+      `${labName(id)}: ${title}, due ${plainTime(dueDatesOf(course, id, record.extensions).deadline.local)}`,
       ...costLines(course, record, id, now),
       ...partnerLines(book, id, student.login),
     ]),
@@ -100,7 +101,7 @@ function costLine(course: DatedCourse, lab: string, day: LateDay): string {
     ...(maxScore === undefined ? [] : [`at most ${maxScore.toDecimal()} points`]),
     ...(pointsToPass === undefined ? [] : [`${pointsToPass} needed to pass`]),
     ...(cost.exceeds(Rational.ZERO) ? [`${bound}${cost.toFixed2()} off the lab grade`] : []),
-    ...failedLabs.map((id) => `fails ${id === lab ? 'the lab' : `lab ${id.slice(3)}`}`),
+    ...failedLabs.map((id) => `fails ${id === lab ? 'the lab' : `lab ${labNumber(id)}`}`),
   ];
   return `${end}: ${dayCount(days)} late${used}, ${effects.join(', ') || 'no cost'}`;
 }

@@ -14,6 +14,7 @@ import {
 import * as z from 'zod';
 import type { Lab } from '../../course/catalogue.ts';
 import { commandLine } from '../../course/command-line.ts';
+import { labName } from '../../course/policy/lab-id.ts';
 import { writePicturePage } from '../../feedback/viewer/failure-page/write.ts';
 import { renderLoadPage } from '../../feedback/viewer/load/load-page.tsx';
 import { messageLabels, messagesIn } from '../../feedback/viewer/message-labels.ts';
@@ -69,7 +70,7 @@ function writeRunPage({ manifest }: Lab, file: string): void {
   const { trace, firstViolation } = readJson(file, ClusterRecording, { limit: 'result' });
   const page = file.replace(/json$/, 'html');
   writePicturePage(page, {
-    lab: `${manifest.id.replace('lab', 'Lab ')}: ${manifest.title}`,
+    lab: `${labName(manifest.id)}: ${manifest.title}`,
     check: '--cluster',
     title: `${counted(trace.length, 'step')} of ${counted(trace.nodes.length, 'process', 'processes')}`,
     message: '',
@@ -87,7 +88,7 @@ function writeRunPage({ manifest }: Lab, file: string): void {
 function writeLoadPage({ manifest }: Lab, file: string): void {
   const measurements = readJson(file, z.array(Measurement));
   const page = file.replace(/json$/, 'html');
-  const title = `${manifest.id.replace('lab', 'Lab ')}: throughput and latency`;
+  const title = `${labName(manifest.id)}: throughput and latency`;
   writeFile(page, renderLoadPage(title, measurements));
   console.log(`\nPlots for your browser: ${page}`);
 }

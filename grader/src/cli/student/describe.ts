@@ -3,6 +3,7 @@ import { modesOf } from 'harness/runtime';
 import { type Lab, skeletonFolder } from '../../course/catalogue.ts';
 import { commandLine } from '../../course/command-line.ts';
 import type { Course } from '../../course/policy/course.ts';
+import { labName } from '../../course/policy/lab-id.ts';
 import { formatDeadline } from '../../feedback/terminal/score-text.ts';
 import { latenessNow } from '../../judging/lateness-now.ts';
 import { type Paper, paragraph, row, table } from '../../paper.ts';
@@ -37,7 +38,7 @@ export function describeLab(lab: Lab, course: Course, paper: Paper): string {
   ].map(([options, what = '']) => [`  ${commandLine(manifest.id, options)}`, paper.colour.dim(what)]);
   const deadline = formatDeadline(latenessNow(course, manifest.id));
   return [
-    paper.colour.bold(`${manifest.id.replace('lab', 'Lab ')}: ${manifest.title}`),
+    paper.colour.bold(`${labName(manifest.id)}: ${manifest.title}`),
     paragraph(paper, `Your files: ${where}\nHandout:    labs/${manifest.folder}/README.md`, '  '),
     '',
     paper.colour.bold('Parts'),

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { Trace } from 'harness/runtime';
 import { exampleFile, type Lab } from '../../course/catalogue.ts';
+import { labName } from '../../course/policy/lab-id.ts';
 import { writePicturePage } from '../../feedback/viewer/failure-page/write.ts';
 import { messageLabels, messagesIn } from '../../feedback/viewer/message-labels.ts';
 import { openBrowser } from '../../feedback/viewer/page/open-browser.ts';
@@ -19,7 +20,7 @@ export function showExample(lab: Lab): number {
   const path = new SavedFailures(id).pictureOf('example');
   const trace = readJson(exampleFile(lab), Trace);
   writePicturePage(path, {
-    lab: `${id.replace('lab', 'Lab ')}: ${title}`,
+    lab: `${labName(id)}: ${title}`,
     check: 'example',
     title: example.title,
     hint: example.text,

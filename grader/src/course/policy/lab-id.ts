@@ -7,6 +7,11 @@ export function labNumber(lab: string): number {
   return Number(lab.slice(3));
 }
 
+/** `Lab 3` for `lab3`. */
+export function labName(lab: string): string {
+  return `Lab ${labNumber(lab)}`;
+}
+
 /** Sorts `lab2` before `lab12`. */
 export function byLabNumber(a: string, b: string): number {
   return labNumber(a) - labNumber(b);

@@ -1,3 +1,4 @@
+import { labName } from '../../course/policy/lab-id.ts';
 import { wasJudged } from '../../judging/result/final.ts';
 import { causesOf, gravestChecks } from '../../judging/result/same-cause.ts';
 import type { CheckResult, Result } from '../../judging/result/schema.ts';
@@ -80,7 +81,7 @@ function formatHeader(result: Result, hasTitle: boolean): string {
     ),
   ];
   const deadline = formatDeadline(result);
-  const title = `${result.lab.id.replace('lab', 'Lab ')}: ${result.lab.title}`;
+  const title = `${labName(result.lab.id)}: ${result.lab.title}`;
   return [
     ...(hasTitle ? [] : [`## ${escapeInline(title)}`, '', `**${escapeInline(formatScore(result))}**`]),
     ...result.parts.map(formatForfeit).flatMap((text) => (text === '' ? [] : ['', escapeInline(text)])),

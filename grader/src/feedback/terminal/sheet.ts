@@ -1,4 +1,5 @@
 import { join, relative } from 'node:path';
+import { labName } from '../../course/policy/lab-id.ts';
 import { isUnwritten } from '../../judging/points/limit.ts';
 import { failuresInOrder, nextFailure } from '../../judging/points/next-failure.ts';
 import { wasJudged } from '../../judging/result/final.ts';
@@ -83,7 +84,7 @@ export function sheet(result: Result, options: SheetOptions): string {
 
 function blocksOf(result: Result, options: SheetOptions, layout: Layout): readonly string[] {
   const { paper, ms, verbose, isReport } = options;
-  const title = paper.colour.bold(`${result.lab.id.replace('lab', 'Lab ')}: ${result.lab.title}`);
+  const title = paper.colour.bold(`${labName(result.lab.id)}: ${result.lab.title}`);
   const header = row(paper, title, ms === undefined ? '' : `${(ms / 1000).toFixed(1)} s`, '');
   const problems = problemBlocks(result.problems, {
     paper,

@@ -1,6 +1,7 @@
 import { resolve } from 'node:path';
 import type { Trace } from 'harness/runtime';
 import type { Lab } from '../../course/catalogue.ts';
+import { labName } from '../../course/policy/lab-id.ts';
 import type { Judged } from '../../judging/judges.ts';
 import { formatFailure, harmOf, placesOf } from '../../judging/result/failure-text.ts';
 import { nameOfWrongStep, type SavedFailures } from '../../judging/result/saved-failures.ts';
@@ -77,7 +78,7 @@ export function pageOf(
   const known = placesOf(failure);
   const places = (known.length === 0 && lastCall !== undefined ? [lastCall] : known).slice(0, 3);
   return {
-    lab: `${lab.manifest.id.replace('lab', 'Lab ')}: ${lab.manifest.title}`,
+    lab: `${labName(lab.manifest.id)}: ${lab.manifest.title}`,
     check: id,
     title: check?.title ?? id,
     hint: failure.hint ?? check?.hint ?? '',

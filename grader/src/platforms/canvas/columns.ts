@@ -1,4 +1,5 @@
 import type { Course } from '../../course/policy/course.ts';
+import { labNumber } from '../../course/policy/lab-id.ts';
 import { Rational } from '../../course/policy/rational.ts';
 import { UsageError } from '../../usage-error.ts';
 import type { CanvasExport } from './export.ts';
@@ -29,7 +30,7 @@ function wantedColumns(labs: Course['labs']): Wanted[] {
   const normalize = (text: string) => text.replace(/["“”]/g, '').trim().toLowerCase();
   return [
     ...labs.map(({ id, title }): Wanted => {
-      const number = id.slice(3);
+      const number = labNumber(id);
       // `Lab 3`, or `Lab 3: ` and the title in the policy. `Lab 3.1` and `Lab 3 quiz` are other assignments.
       const name = new RegExp(`^lab(?:oratory)?\\s*(?:exercise\\s*)?0*${number}(?:\\s*[:,–—-]\\s*(.+))?$`);
       return {

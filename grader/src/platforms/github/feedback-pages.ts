@@ -1,6 +1,7 @@
 import { Temporal } from 'temporal-polyfill';
 import { FULL_POINTS } from '../../course/catalogue.ts';
 import { dayCount, localTime, plainTime } from '../../course/policy/dates.ts';
+import { labName } from '../../course/policy/lab-id.ts';
 import { tooLateText } from '../../course/policy/late-text.ts';
 import { markText, passes, passMarkOf } from '../../course/policy/pass-mark.ts';
 import { markdown } from '../../feedback/formats/markdown.ts';
@@ -149,9 +150,7 @@ function describeScore(term: Term, released: readonly ReleasedLab[], result: Res
   if (isShared && released.every(({ score }) => score.points === result?.points.toString())) return shown;
   const own = personalLab(term);
   const where =
-    own === undefined
-      ? "the course's gradebook"
-      : `\`${SCORES}\`, in your repository for Lab ${own.id.slice(3)}`;
+    own === undefined ? "the course's gradebook" : `\`${SCORES}\`, in your repository for ${labName(own.id)}`;
   const checks =
     result === undefined
       ? ''
@@ -209,5 +208,5 @@ function timeOf({ at }: ReleasedWork): number {
 }
 
 function titleOf({ id, title }: LabEntry): string {
-  return escapeInline(`Lab ${id.slice(3)}: ${title}`);
+  return escapeInline(`${labName(id)}: ${title}`);
 }

@@ -1,3 +1,4 @@
+import { labNumber } from '../../course/policy/lab-id.ts';
 import { GitError } from '../../git.ts';
 import { counted } from '../../plain-text.ts';
 import type { OwnerEntry, Term } from '../../term/gradebook/term.ts';
@@ -87,7 +88,7 @@ function printUnreached(term: Term, reached: ReadonlySet<OwnerEntry>): void {
   if (lab === undefined || logins.length === 0) return;
   const more = logins.length > MAX_NAMED ? ` and ${logins.length - MAX_NAMED} more` : '';
   console.log(
-    `scores.md is not published to ${logins.slice(0, MAX_NAMED).join(', ')}${more}: found no repository for ${lab.id}. To look for it, run \`npm run collect -- --lab ${lab.id.slice(3)}\`.`,
+    `scores.md is not published to ${logins.slice(0, MAX_NAMED).join(', ')}${more}: found no repository for ${lab.id}. To look for it, run \`npm run collect -- --lab ${labNumber(lab.id)}\`.`,
   );
 }
 

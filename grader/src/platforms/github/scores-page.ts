@@ -1,6 +1,7 @@
 import type { DatedCourse } from '../../course/policy/course.ts';
 import { dayCount } from '../../course/policy/dates.ts';
 import { isPractice } from '../../course/policy/lab-grade.ts';
+import { labName } from '../../course/policy/lab-id.ts';
 import { tooLateText } from '../../course/policy/late-text.ts';
 import type { LabStanding } from '../../course/policy/standing.ts';
 import { escapeInline } from '../../feedback/formats/markdown-text.ts';
@@ -22,13 +23,13 @@ export function scoresPage(book: Book, student: StudentEntry, published: string)
     return days + (charged === ledger.days ? ledger.free : charged);
   }, 0);
   const changes = released.flatMap((one) =>
-    changesOf(book, one, formatScore).map((line) => `- Lab ${one.release.lab.slice(3)}, ${line}`),
+    changesOf(book, one, formatScore).map((line) => `- ${labName(one.release.lab)}, ${line}`),
   );
   const failed = released.flatMap(({ lab: { score }, release: { lab } }) => {
     const verdict = releasedVerdict(book.course, lab, score) ?? 'passed';
     return verdict === 'passed' || verdict === 'waiting' || isPractice(book.course, lab)
       ? []
-      : [`Lab ${lab.slice(3)}`];
+      : [labName(lab)];
   });
   return `${[
     '# All scores and late days',
@@ -55,7 +56,7 @@ function submittedText(
 
 function rowOf(course: DatedCourse, one: ReleasedLab, published: string): string {
   const { lab, line, adjustment, approval } = one.lab.standing;
-  const start = `| Lab ${lab.slice(3)} | ${formatScore(one.score)} |`;
+  const start = `| ${labName(lab)} | ${formatScore(one.score)} |`;
   // A release doesn't record the other cells, and their current values are drafts.
   if (!isCurrent(one)) return published.split('\n').find((row) => row.startsWith(start)) ?? `${start} | | |`;
   const late = submittedText(course, one.lab.standing);

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { byLabNumber } from '../../course/policy/lab-id.ts';
+import { byLabNumber, labName } from '../../course/policy/lab-id.ts';
 import { type Column, Table } from '../../feedback/viewer/page/data-table.tsx';
 import { renderDocument } from '../../feedback/viewer/page/document.tsx';
 import { THEME } from '../../feedback/viewer/page/theme.ts';
@@ -73,13 +73,13 @@ function indexPage(rows: readonly IndexRow[]): string {
         return (
           <>
             <h2>
-              Lab {lab.slice(3)}
+              {labName(lab)}
               <span class={marked === own.length ? 'ok' : 'soft'}>
                 {marked} of {own.length} marked
               </span>
             </h2>
             {/* biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users must be able to scroll the table */}
-            <section class="scroll" tabIndex={0} aria-label={`Packets of Lab ${lab.slice(3)}`}>
+            <section class="scroll" tabIndex={0} aria-label={`Packets of ${labName(lab)}`}>
               <Table rows={own} columns={COLUMNS} />
             </section>
           </>

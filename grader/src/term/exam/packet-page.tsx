@@ -1,4 +1,5 @@
 import type { ComponentChildren } from 'preact';
+import { labName } from '../../course/policy/lab-id.ts';
 import { renderDocument } from '../../feedback/viewer/page/document.tsx';
 import { plainText } from '../../plain-text.ts';
 import type { Packet } from './packet.ts';
@@ -8,7 +9,7 @@ type PacketOf = Pick<Packet, 'course' | 'lab' | 'student'>;
 
 /** Renders the examiner's packet or the student's copy. */
 export function renderPacket({ course, lab, student }: PacketOf, body: ComponentChildren): string {
-  const title = `${student.name} · Lab ${lab.id.slice(3)}`;
+  const title = `${student.name} · ${labName(lab.id)}`;
   return renderDocument(title, body, { style: packetStyle(`${title} · ${course}`) });
 }
 
@@ -17,7 +18,7 @@ export function Header({ packet: { lab, student } }: { readonly packet: PacketOf
     <header class="top">
       <h1>{plainText(student.name)}</h1>
       <span>
-        Lab {lab.id.slice(3)}: {lab.title}
+        {labName(lab.id)}: {lab.title}
       </span>
     </header>
   );

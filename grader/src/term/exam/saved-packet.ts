@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { Trace } from 'harness/runtime';
 import * as z from 'zod';
+import { LAB_ID } from '../../course/policy/lab-id.ts';
 import { upgradePacket } from '../../files/formats/check-values.ts';
 import { anyVersion } from '../../files/formats/versions.ts';
 import { readJson } from '../../files/json.ts';
@@ -10,7 +11,7 @@ import { Change, FailingRun } from './run-records.ts';
 /** The fields of a packet that replaying requires. */
 const SavedPacket = z.object({
   schema: z.literal('oral-packet/1'),
-  lab: z.object({ id: z.string() }),
+  lab: z.object({ id: z.string().regex(LAB_ID) }),
   group: z.object({ name: z.string() }),
   result: z
     .object({

@@ -1,6 +1,7 @@
 import type { Course, DatedCourse } from '../../course/policy/course.ts';
 import { dayCount, localTime, plainTime } from '../../course/policy/dates.ts';
 import { hasGradedLabs, isFailedByDays, isPractice } from '../../course/policy/lab-grade.ts';
+import { labName, labNumber } from '../../course/policy/lab-id.ts';
 import { extraDayName, lateSentences, tooLateText } from '../../course/policy/late-text.ts';
 import type { LabStanding, Standing } from '../../course/policy/standing.ts';
 import { counted, plainText } from '../../plain-text.ts';
@@ -41,7 +42,7 @@ export function ledgerText(course: DatedCourse, standing: Standing, releases: re
     mode === 'lab-grade' ? `${mean.toFixed2()} - ${slipCost.toFixed2()} for ${extraDayName(course)}s = ` : '';
   const drafts = standing.labs
     .filter((one) => scoreIn(one).status !== 'released')
-    .map(({ lab }) => lab.slice(3));
+    .map(({ lab }) => labNumber(lab));
   const status =
     drafts.length === 0
       ? 'all labs are released'
@@ -62,7 +63,7 @@ function labLine(
   course: DatedCourse,
   { lab, line, counted: { submission, because }, dueDates, exemption, daysLate, adjustment }: LabStanding,
 ): string {
-  const name = `Lab ${lab.slice(3)}`;
+  const name = labName(lab);
   if (exemption !== undefined) return `${name}  exempt (${exemption.source}).`;
   const extended = dueDates.extension === undefined ? '' : ' (extended)';
   const due = `${name}  due ${plainTime(dueDates.deadline.local)}${extended}`;

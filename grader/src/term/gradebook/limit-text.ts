@@ -1,4 +1,5 @@
 import type { Adjustment } from '../../course/policy/adjustments.ts';
+import { labNumber } from '../../course/policy/lab-id.ts';
 import { Rational } from '../../course/policy/rational.ts';
 import type { LabStanding } from '../../course/policy/standing.ts';
 import { counted } from '../../plain-text.ts';
@@ -23,7 +24,7 @@ export function ignoredPointsNotes(login: string, { lab, limit }: LabStanding): 
 }
 
 export function liftCommand(name: string, lab: string): string {
-  return `npm run report -- adjust --student ${name} --lab ${lab.slice(3)} --kind lift-limit --reason TEXT`;
+  return `npm run report -- adjust --student ${name} --lab ${labNumber(lab)} --kind lift-limit --reason TEXT`;
 }
 
 /** Warnings about adjustments that were just recorded in `book`. */

@@ -1,4 +1,5 @@
 import type { Adjustment } from '../../course/policy/adjustments.ts';
+import { labNumber } from '../../course/policy/lab-id.ts';
 import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
 import { plainText } from '../../plain-text.ts';
 import { isAttempt } from '../gradebook/adjustment-rows.ts';
@@ -33,7 +34,7 @@ export function AdjustmentsTable({
       columns={[
         { title: 'Id', cell: ({ id, source }) => <span title={source}>{plainText(id)}</span> },
         ...(members.length === 1 ? [] : [{ title: 'Student', cell: ({ login }: Adjustment) => login }]),
-        { title: 'Lab', cell: ({ lab }) => lab?.slice(3) ?? 'all' },
+        { title: 'Lab', cell: ({ lab }) => (lab === undefined ? 'all' : labNumber(lab)) },
         { title: 'Kind', cell: ({ kind }) => kind },
         { title: 'Value', cell: ({ value }) => plainText(value) },
         { title: 'Reason', cell: ({ reason }) => plainText(reason) },

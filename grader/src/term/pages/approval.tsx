@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { commandLine } from '../../course/command-line.ts';
 import { needsApproval } from '../../course/policy/approval.ts';
+import { labName, labNumber } from '../../course/policy/lab-id.ts';
 import type { LabStanding } from '../../course/policy/standing.ts';
 import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
 import { counted, plainText } from '../../plain-text.ts';
@@ -74,7 +75,7 @@ export function WaitingCounts({ view }: { readonly view: View }) {
       ? []
       : [
           {
-            text: `${counted(count, 'student')} in Lab ${id.slice(3)}`,
+            text: `${counted(count, 'student')} in ${labName(id)}`,
             href: `${view.up}labs/${id}.html#waiting`,
           },
         ];
@@ -108,7 +109,7 @@ export function ApprovalCard({ view, owner }: { readonly view: View; readonly ow
             <Attempts view={view} {...member} />
           ))}
           {open.length > 0 && !view.isServed && (
-            <pre>{commandLine('report', `approve --student ${work.owner} --lab ${work.lab.slice(3)}`)}</pre>
+            <pre>{commandLine('report', `approve --student ${work.owner} --lab ${labNumber(work.lab)}`)}</pre>
           )}
         </header>
         {open.length > 0 && view.isServed && <AttemptForm owner={owner} members={open} />}

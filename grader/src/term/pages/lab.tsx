@@ -1,4 +1,5 @@
 import { plainTime } from '../../course/policy/dates.ts';
+import { labNumber } from '../../course/policy/lab-id.ts';
 import { passMarkOf } from '../../course/policy/pass-mark.ts';
 import { givenScore, scoreOf } from '../../course/policy/standing.ts';
 import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
@@ -33,7 +34,7 @@ import { hardestChecks, labStatistics, mean, median } from './statistics.ts';
 export function labPage(view: View, lab: LabEntry): Page {
   const { term } = view;
   const statistics = labStatistics(term, lab.id);
-  const number = lab.id.slice(3);
+  const number = labNumber(lab.id);
   const owners = lab.work === 'group' ? 'groups' : 'students';
   const submitted = lab.owners.filter(({ work }) => work.submissions.length > 0).length;
   return {
@@ -87,7 +88,7 @@ export function ScoreHistogram({ term, lab }: { readonly term: Term; readonly la
   const { scores } = labStatistics(term, lab.id);
   return (
     <PointsHistogram
-      caption={`Points in lab ${lab.id.slice(3)}`}
+      caption={`Points in lab ${labNumber(lab.id)}`}
       scores={scores}
       mark={passMarkOf(term.book.course, lab.id)}
     />

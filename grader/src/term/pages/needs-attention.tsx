@@ -1,3 +1,4 @@
+import { labNumber } from '../../course/policy/lab-id.ts';
 import { plainText } from '../../plain-text.ts';
 import type { Category } from '../gradebook/attention/finding.ts';
 import { HOW_TO_CONFIRM, type ListedFinding, listedAs } from '../gradebook/attention/list.ts';
@@ -95,7 +96,7 @@ function FindingList({ view, findings, labs, warnings = [] }: ListProps) {
 /** `lab 4`, `labs 1, 2 and 4`, or `all labs`. */
 function describeLabs(labs: readonly string[], all: readonly string[]): string {
   if (labs.length === all.length) return 'all labs';
-  const numbers = labs.map((lab) => lab.slice(3));
+  const numbers = labs.map(labNumber);
   const last = numbers.pop();
   return numbers.length === 0 ? `lab ${last}` : `labs ${numbers.join(', ')} and ${last}`;
 }

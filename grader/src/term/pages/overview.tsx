@@ -1,3 +1,4 @@
+import { labName, labNumber } from '../../course/policy/lab-id.ts';
 import { passMarkOf } from '../../course/policy/pass-mark.ts';
 import { givenScore } from '../../course/policy/standing.ts';
 import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
@@ -94,7 +95,7 @@ function LabsTable({ view }: { readonly view: View }) {
           title: 'Lab',
           cell: ({ id, title }) => (
             <a href={`labs/${id}.html`}>
-              {id.slice(3)} · {title}
+              {labNumber(id)} · {title}
             </a>
           ),
         },
@@ -151,7 +152,7 @@ function StudentsTable({ view }: { readonly view: View }) {
         },
         { title: 'Student id', cell: ({ student }) => plainText(student.studentId) },
         ...book.course.labs.map(({ id }) => ({
-          title: `Lab ${id.slice(3)}`,
+          title: labName(id),
           numeric: true,
           cell: (entry: StudentEntry) => <LabCell entry={entry} lab={id} />,
           sort: (entry: StudentEntry) => {

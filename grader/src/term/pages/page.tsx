@@ -1,4 +1,5 @@
 import type { ComponentChildren } from 'preact';
+import { labName } from '../../course/policy/lab-id.ts';
 import { renderFile } from '../../feedback/viewer/page/document.tsx';
 import { SCRIPT } from '../../feedback/viewer/page/script.ts';
 import { STYLE } from '../../feedback/viewer/page/style.ts';
@@ -18,7 +19,7 @@ export function pageHtml(
   const up = '../'.repeat(path.split('/').length - 1);
   const links = [
     ['index.html', 'Overview'],
-    ...labs.map((lab) => [`labs/${lab}.html`, `Lab ${lab.slice(3)}`]),
+    ...labs.map((lab) => [`labs/${lab}.html`, labName(lab)]),
     ['policy.html', 'Policy'],
   ];
   const content = (

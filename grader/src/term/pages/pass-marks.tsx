@@ -1,3 +1,4 @@
+import { labNumber } from '../../course/policy/lab-id.ts';
 import { markText, type PassMark, passMarkOf } from '../../course/policy/pass-mark.ts';
 import type { Rational } from '../../course/policy/rational.ts';
 import { Histogram } from './plots.tsx';
@@ -18,7 +19,7 @@ export function PassMarks({ view }: { readonly view: View }) {
           <PolicyLink view={view} path={policyOfLab(view, id, 'passAt')}>
             {markText(passMarkOf(course, id))}
           </PolicyLink>
-          {` points in lab ${id.slice(3)}, ${index === exceptions.length - 1 ? 'and ' : ''}`}
+          {` points in lab ${labNumber(id)}, ${index === exceptions.length - 1 ? 'and ' : ''}`}
         </>
       ))}
       <PolicyLink view={view} path={course.passAt === undefined ? 'passAbove' : 'passAt'}>

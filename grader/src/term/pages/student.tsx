@@ -1,5 +1,6 @@
 import { plainTime } from '../../course/policy/dates.ts';
 import { isFailedByDays, isPractice } from '../../course/policy/lab-grade.ts';
+import { labName } from '../../course/policy/lab-id.ts';
 import { extraDayName, lateSentences, tooLateText } from '../../course/policy/late-text.ts';
 import { Rational } from '../../course/policy/rational.ts';
 import type { Standing } from '../../course/policy/standing.ts';
@@ -93,7 +94,7 @@ export function studentPage(view: View, entry: StudentEntry): Page {
           return (
             limit && (
               <p class="notice">
-                Lab {one.lab.slice(3)} · {plainText(limit)}
+                {labName(one.lab)} · {plainText(limit)}
               </p>
             )
           );
@@ -102,7 +103,7 @@ export function studentPage(view: View, entry: StudentEntry): Page {
           .filter(({ line }) => isFailedByDays(course, line))
           .map(({ lab, line }) => (
             <p class="notice">
-              Lab {lab.slice(3)} is not passed because of {counted(line.ledger.extra, extraDayName(course))}.
+              {labName(lab)} is not passed because of {counted(line.ledger.extra, extraDayName(course))}.
             </p>
           ))}
         <p>
@@ -223,7 +224,7 @@ function SlipDays({ view, labs }: { readonly view: View; readonly labs: readonly
           cell: ({ standing: { lab }, work }) => (
             <span class="w">
               <a href={view.up + workPath(work)}>
-                Lab {lab.slice(3)}
+                {labName(lab)}
                 {work.owner === work.members[0] ? '' : ` · ${work.owner}`}
               </a>
             </span>

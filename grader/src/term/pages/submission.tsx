@@ -1,3 +1,4 @@
+import { labName, labNumber } from '../../course/policy/lab-id.ts';
 import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
 import { wasJudged } from '../../judging/result/final.ts';
 import type { CheckResult } from '../../judging/result/schema.ts';
@@ -39,13 +40,13 @@ export function submissionPage(view: View, lab: LabEntry, owner: OwnerEntry): Pa
     (row) => work.members.includes(row.login) && (row.lab === undefined || row.lab === lab.id),
   );
   return {
-    title: `${work.owner}, lab ${lab.id.slice(3)}`,
+    title: `${work.owner}, lab ${labNumber(lab.id)}`,
     body: (
       <>
         <h1>{plainText(work.owner)}</h1>
         <p class="soft">
           <a href={`${view.up}labs/${lab.id}.html`}>
-            Lab {lab.id.slice(3)} · {lab.title}
+            {labName(lab.id)} · {lab.title}
           </a>
           {repository === undefined ? null : (
             <>
@@ -83,7 +84,7 @@ export function submissionPage(view: View, lab: LabEntry, owner: OwnerEntry): Pa
           </section>
         ) : (
           <pre>
-            npm run report -- adjust --student {work.owner} --lab {lab.id.slice(3)} --points +5 --reason "…"
+            npm run report -- adjust --student {work.owner} --lab {labNumber(lab.id)} --points +5 --reason "…"
           </pre>
         )}
         <h2>Submissions</h2>

@@ -1,4 +1,5 @@
 import type { ComponentChildren } from 'preact';
+import { labName } from '../../course/policy/lab-id.ts';
 import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
 import { renderDocument } from '../../feedback/viewer/page/document.tsx';
 import { SCRIPT } from '../../feedback/viewer/page/script.ts';
@@ -81,7 +82,7 @@ function Overview({
   return (
     <>
       <h1>
-        Similar code · Lab {lab.slice(3)} · {title}
+        Similar code · {labName(lab)} · {title}
       </h1>
       <p>{CAUTION}</p>
       <p>
