@@ -80,7 +80,7 @@ export async function repositoriesCommand(
   );
   // An assignment that can't be handed out must not leave an empty repository behind.
   if (what === 'create' && !isDryRun)
-    for (const target of targets) if (!existing.has(target.name.toLowerCase())) await treeOf(target.labs);
+    for (const target of targets) if (!existing.has(target.name)) await treeOf(target.labs);
   rememberOrganization(folder, organization, existing.values());
   const date = `${new Date().toISOString().slice(0, 19)}Z`;
   const scratch = mkdtempSync(join(tmpdir(), 'lab-repositories-'));

@@ -1,5 +1,6 @@
 import type { Book } from '../../term/gradebook/book.ts';
 import type { Account } from '../../term/gradebook/collected.ts';
+import { sameName } from '../../term/gradebook/names.ts';
 import { unless } from './api.ts';
 import type { GitHub } from './client.ts';
 
@@ -12,7 +13,7 @@ export async function findAccounts(github: GitHub, { students, collected }: Book
     const old = known.get(login);
     const user = await unless([403], old?.id === undefined ? github.user(login) : github.userById(old.id));
     const current = user?.login ?? old?.renamedTo ?? login;
-    const renamedTo = current.toLowerCase() === login ? undefined : current;
+    const renamedTo = sameName(current, login) ? undefined : current;
     accounts.push({ login, studentId, email, id: old?.id ?? user?.id, renamedTo });
   }
   return accounts;

@@ -1,4 +1,5 @@
 import * as z from 'zod';
+import { NameMap } from '../../term/gradebook/names.ts';
 import { UsageError } from '../../usage-error.ts';
 import { Api, type ApiOptions, parseReply, Refused, unless } from './api.ts';
 
@@ -40,6 +41,7 @@ const Repository = z.looseObject({
   html_url: z.string(),
 });
 export type Repository = z.infer<typeof Repository>;
+export type Repositories = NameMap<Repository>;
 
 const Activity = z.looseObject({
   after: z.string(),
@@ -87,8 +89,8 @@ export class GitHub {
     this.#api = new Api(options);
   }
 
-  /** All repositories of an organization, by lowercase name. Throws `UsageError` if there is no such organization. */
-  async repositories(org: string): Promise<Map<string, Repository>> {
+  /** All repositories of an organization, by name. Throws `UsageError` if there is no such organization. */
+  async repositories(org: string): Promise<Repositories> {
     const all = await unless(
       [404],
       this.#api.list(Repository, 'GET /orgs/{org}/repos', { org, type: 'all' }),
@@ -97,7 +99,7 @@ export class GitHub {
       throw new UsageError(
         `GitHub found no organization ${org}. Check its name, and that the token has access to it.`,
       );
-    return new Map(all.map((one) => [one.name.toLowerCase(), one]));
+    return new NameMap(all.map((one) => [one.name, one]));
   }
 
   /** What the token can see of an organization's settings, and of itself. */
@@ -124,7 +126,7 @@ export class GitHub {
   /** Creates a private repository without any files. */
   async createRepository(org: string, name: string): Promise<Repository> {
     const settings = { private: true, has_wiki: false, has_projects: false };
-    const find = async () => (await this.repositories(org)).get(name.toLowerCase());
+    const find = async () => (await this.repositories(org)).get(name);
     return parseReply(
       Repository,
       await this.#api.create('POST /orgs/{org}/repos', { org, name, ...settings }, find),

@@ -9,7 +9,7 @@ import { type RegradeRequest, writeRegradeRequests } from '../../term/gradebook/
 import { addLines, type SubmissionLine } from '../../term/grading/submissions-file.ts';
 import { findAccounts } from './accounts.ts';
 import { Refused, unless } from './api.ts';
-import type { Repository, User } from './client.ts';
+import type { Repositories, User } from './client.ts';
 import { followRenames, type Located, locate } from './locate.ts';
 import { type Access, type Organization, rememberOrganization } from './organization.ts';
 import { collectOne } from './pushes.ts';
@@ -31,7 +31,7 @@ interface Found {
 export async function collectLabs(
   access: Access,
   organization: Organization,
-  repositories: ReadonlyMap<string, Repository>,
+  repositories: Repositories,
   folder: string,
   course: DatedCourse,
   labs: readonly Lab[],
@@ -160,7 +160,7 @@ async function collectOwner(
 /** The lowercase login that the roster has for an account, if any. */
 function studentLogin({ enrollment, collected }: Book, { id, login }: User): string[] {
   const stored = id === undefined ? undefined : collected.accounts.find((one) => one.id === id);
-  const student = enrollment.byLogin.get(stored?.login ?? login.toLowerCase());
+  const student = enrollment.byLogin.get(stored?.login ?? login);
   return student === undefined ? [] : [student.login.toLowerCase()];
 }
 

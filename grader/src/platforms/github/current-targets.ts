@@ -1,6 +1,7 @@
 import type { Book } from '../../term/gradebook/book.ts';
 import type { Account } from '../../term/gradebook/collected.ts';
-import type { GitHub, Repository } from './client.ts';
+import { NameMap, sameName } from '../../term/gradebook/names.ts';
+import type { GitHub, Repositories } from './client.ts';
 import { locate } from './locate.ts';
 import { type Organization, type Target, targetsOf } from './organization.ts';
 
@@ -11,26 +12,26 @@ import { type Organization, type Target, targetsOf } from './organization.ts';
 export async function currentTargets(
   github: GitHub,
   organization: Organization,
-  repositories: ReadonlyMap<string, Repository>,
+  repositories: Repositories,
   book: Book,
   accounts: readonly Account[],
   labs: readonly string[],
 ): Promise<Target[]> {
   const { organization: org, names } = organization;
-  const renamed = new Map(accounts.map(({ login, renamedTo }) => [login, renamedTo]));
+  const renamed = new NameMap(accounts.map(({ login, renamedTo }) => [login, renamedTo]));
   const found = new Map<string, string>();
   for (const lab of labs)
     for (const { name, repository } of await locate(github, organization, repositories, book, lab))
-      if (repository !== undefined && !repositories.has(name.toLowerCase())) found.set(name, repository.name);
+      if (repository !== undefined && !repositories.has(name)) found.set(name, repository.name);
 
   const isFor = async (name: string, members: readonly string[]): Promise<boolean> => {
     const invited = (await github.invitations(org, name)).flatMap(({ invitee }) => invitee ?? []);
     const users = [...invited, ...(await github.collaborators(org, name, 'all'))];
-    return users.some(({ login }) => members.some((member) => member.toLowerCase() === login.toLowerCase()));
+    return users.some(({ login }) => members.some((member) => sameName(member, login)));
   };
   const targets: Target[] = [];
   for (const target of targetsOf(book, labs, names)) {
-    const members = target.members.map((login) => renamed.get(login.toLowerCase()) ?? login);
+    const members = target.members.map((login) => renamed.get(login) ?? login);
     const other = found.get(target.name);
     // A name can also redirect to an earlier term's repository, which these students must not get.
     const name = other !== undefined && (await isFor(other, members)) ? other : target.name;

@@ -1,6 +1,7 @@
+import { NameMap } from '../../term/gradebook/names.ts';
 import { UsageError } from '../../usage-error.ts';
 import { unless } from './api.ts';
-import type { GitHub, Repository } from './client.ts';
+import type { GitHub, Repositories, Repository } from './client.ts';
 import { type Organization, repositoryName, type Target } from './organization.ts';
 
 const NUMBERED = /group-\d+/g;
@@ -12,10 +13,10 @@ const NUMBERED = /group-\d+/g;
 export async function matchRepositories(
   github: GitHub,
   { organization: org, names }: Organization,
-  repositories: ReadonlyMap<string, Repository>,
+  repositories: Repositories,
   targets: readonly Target[],
-): Promise<ReadonlyMap<string, Repository>> {
-  const matched = new Map(repositories);
+): Promise<Repositories> {
+  const matched = new NameMap(repositories);
   const students = new Set(targets.flatMap(({ members }) => members.map(lower)));
   const taken = new Set(targets.map(({ name }) => lower(name)));
   const known = new Map<Repository, readonly string[] | undefined>();
@@ -42,7 +43,7 @@ export async function matchRepositories(
     const logins = members.map(lower);
     if (logins.length === 1 && logins[0] === lower(owner)) continue;
     const nameOf = (other: string): string => lower(repositoryName(names, { lab, owner: other }));
-    const own = repositories.get(lower(name));
+    const own = repositories.get(name);
     if (own !== undefined) {
       if (!numbers.has(lower(owner)) || lower(name) !== nameOf(owner)) continue;
       // Staff and Classroom 50, which gives access through teams, may number the groups differently.
@@ -65,7 +66,7 @@ export async function matchRepositories(
         found.push(repository);
     }
     const [only, second] = found;
-    if (only !== undefined && second === undefined) matched.set(lower(name), only);
+    if (only !== undefined && second === undefined) matched.set(name, only);
   }
   return matched;
 }

@@ -1,12 +1,11 @@
 import type { Book } from '../../term/gradebook/book.ts';
 import type { Search } from '../../term/gradebook/collected.ts';
 import { groupBy } from '../../term/gradebook/lookup.ts';
+import { NameMap } from '../../term/gradebook/names.ts';
 import { unless } from './api.ts';
-import type { GitHub, Repository } from './client.ts';
+import type { GitHub, Repositories, Repository } from './client.ts';
 import { matchRepositories } from './group-repositories.ts';
 import { type Organization, repositoryName, type Target, targetsOf } from './organization.ts';
-
-type Repositories = ReadonlyMap<string, Repository>;
 
 export interface Located extends Target {
   readonly repository: Repository | undefined;
@@ -35,19 +34,19 @@ export async function locate(
   lab: string,
 ): Promise<Located[]> {
   const { organization: org, names } = organization;
-  const nameOf = (owner: string): string => repositoryName(names, { lab, owner }).toLowerCase();
+  const nameOf = (owner: string): string => repositoryName(names, { lab, owner });
   const targets = targetsOf(book, [lab], names);
   const earlier = groupBy(
     [...book.enrollment.renames.keys()],
     (owner) => book.withOwnerNow({ lab, owner }).owner,
   );
-  const onGitHub = new Map(book.collected.accounts.map(({ login, renamedTo }) => [login, renamedTo]));
+  const onGitHub = new NameMap(book.collected.accounts.map(({ login, renamedTo }) => [login, renamedTo]));
   const namesOf = (owner: string): string[] =>
-    [owner, ...(earlier.get(owner) ?? []), onGitHub.get(owner.toLowerCase()) ?? owner].map(nameOf);
+    [owner, ...(earlier.get(owner) ?? []), onGitHub.get(owner) ?? owner].map(nameOf);
   const matched = await matchRepositories(github, organization, repositories, targets);
-  const used = new Set(targets.map(({ name }) => matched.get(name.toLowerCase())));
+  const used = new Set(targets.map(({ name }) => matched.get(name)));
   const unused = (name: string | undefined): Repository | undefined => {
-    const repository = repositories.get(name?.toLowerCase() ?? '');
+    const repository = repositories.get(name ?? '');
     return used.has(repository) ? undefined : repository;
   };
 
@@ -56,7 +55,7 @@ export async function locate(
     const { name, owner } = target;
     const isAssigned = book.assignedRepository(lab, owner) !== undefined;
     const repository =
-      (isAssigned ? repositories : matched).get(name.toLowerCase()) ??
+      (isAssigned ? repositories : matched).get(name) ??
       (isAssigned
         ? undefined
         : namesOf(owner)
@@ -68,7 +67,7 @@ export async function locate(
   }
 
   // The names of former students and of other labs are listed too, so that `lab1-bob-smith` is never taken for one of `bob`.
-  const owners = new Map<string, string>([
+  const owners = new NameMap<string>([
     ...[
       ...onGitHub.keys(),
       ...book.enrollment.left,
@@ -78,7 +77,7 @@ export async function locate(
       book,
       book.course.labs.map(({ id }) => id),
       names,
-    ).map(({ name }) => [name.toLowerCase(), ''] as const),
+    ).map(({ name }) => [name, ''] as const),
     ...targets.flatMap(({ owner, members }) =>
       [...members, owner].flatMap(namesOf).map((name) => [name, owner] as const),
     ),

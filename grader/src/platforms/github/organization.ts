@@ -5,6 +5,7 @@ import { readJson, writeJson } from '../../files/json.ts';
 import type { Book } from '../../term/gradebook/book.ts';
 import { changeFolder } from '../../term/gradebook/change.ts';
 import { readCollected } from '../../term/gradebook/collected.ts';
+import { NameMap } from '../../term/gradebook/names.ts';
 import { UsageError } from '../../usage-error.ts';
 import { GitHub, type Repository } from './client.ts';
 
@@ -77,8 +78,8 @@ export function repositoryUrls(folder: string): (work: Work) => string | undefin
   const known = rememberedOrganization(folder);
   if (known === undefined) return () => undefined;
   const { website = DEFAULT_WEBSITE, organization, names } = known;
-  const keyOf = ({ lab, owner }: Work): string => `${lab} ${owner.toLowerCase()}`;
-  const found = new Map(readCollected(folder).searches.map((one) => [keyOf(one), one.repository?.name]));
+  const keyOf = ({ lab, owner }: Work): string => `${lab} ${owner}`;
+  const found = new NameMap(readCollected(folder).searches.map((one) => [keyOf(one), one.repository?.name]));
   return (work) =>
     `${website}/${organization}/${encodeURIComponent(found.get(keyOf(work)) ?? repositoryName(names, work))}`;
 }
@@ -126,16 +127,16 @@ export function targetsOf(
   labs: readonly string[],
   names: string,
 ): readonly Target[] {
-  const targets = new Map<string, Target>();
+  const targets = new NameMap<Target>();
   for (const { lab, owner, members } of work) {
     if (!labs.includes(lab)) continue;
     const name = repositoryOf(lab, owner, names) ?? repositoryName(names, { lab, owner });
-    const known = targets.get(name.toLowerCase());
+    const known = targets.get(name);
     if (known?.labs.includes(lab))
       throw new UsageError(
         `${name} is the repository of both ${known.owner} and ${owner} in ${lab}. Give each their own in repositories.csv.`,
       );
-    targets.set(name.toLowerCase(), { name, owner, members, labs: [...(known?.labs ?? []), lab] });
+    targets.set(name, { name, owner, members, labs: [...(known?.labs ?? []), lab] });
   }
   return [...targets.values()];
 }

@@ -3,7 +3,7 @@ import { GitError } from '../../git.ts';
 import { counted } from '../../plain-text.ts';
 import type { OwnerEntry, Term } from '../../term/gradebook/term.ts';
 import { Refused } from './api.ts';
-import type { Repository } from './client.ts';
+import type { Repositories, Repository } from './client.ts';
 import { FEEDBACK_BRANCHES, pushPages } from './feedback-branch.ts';
 import { feedbackPages, personalLab } from './feedback-pages.ts';
 import { type Access, type Organization, targetsOf } from './organization.ts';
@@ -15,7 +15,7 @@ const MAX_NAMED = 10;
 export async function publishLabs(
   { github, token }: Access,
   { organization: org, names }: Organization,
-  repositories: ReadonlyMap<string, Repository>,
+  repositories: Repositories,
   term: Term,
   labs: readonly string[],
 ): Promise<number> {
@@ -96,13 +96,13 @@ function printUnreached(term: Term, reached: ReadonlySet<OwnerEntry>): void {
 function ownersByRepository(
   { book, labs }: Term,
   names: string,
-  repositories: ReadonlyMap<string, Repository>,
+  repositories: Repositories,
 ): Map<Repository, OwnerEntry[]> {
   const found = new Map<Repository, OwnerEntry[]>();
   for (const lab of labs) {
     const entries = new Map(lab.owners.map((one) => [one.work.owner, one]));
     for (const target of targetsOf(book, [lab.id], names)) {
-      const repository = repositories.get(target.name.toLowerCase());
+      const repository = repositories.get(target.name);
       const entry = entries.get(target.owner);
       if (repository !== undefined && entry !== undefined)
         found.set(repository, [...(found.get(repository) ?? []), entry]);

@@ -4,22 +4,21 @@ import { type Result, StoredResult } from '../../judging/result/schema.ts';
 import type { Book } from '../../term/gradebook/book.ts';
 import { findOriginal } from '../../term/gradebook/originals.ts';
 import type { Release, ReleasedScore } from '../../term/gradebook/releases.ts';
+import { forLogin } from '../../term/gradebook/releases.ts';
 import type { StudentEntry, StudentLabEntry } from '../../term/gradebook/term.ts';
 
 /** A lab that was released to a student. */
 export interface ReleasedLab {
-  /** In lowercase. */
-  readonly login: string;
   /** Its current state, which may be a later draft. */
   readonly lab: StudentLabEntry;
   readonly release: Release;
   readonly score: ReleasedScore;
 }
 
-export function releasedLab({ student, labs }: StudentEntry, id: string): ReleasedLab | undefined {
+export function releasedLab({ labs }: StudentEntry, id: string): ReleasedLab | undefined {
   const lab = labs.find(({ standing }) => standing.lab === id);
   const score = lab?.score.released;
-  return lab?.release && score && { login: student.login.toLowerCase(), lab, release: lab.release, score };
+  return lab?.release && score && { lab, release: lab.release, score };
 }
 
 export function isHeld({ lab }: ReleasedLab): boolean {
@@ -42,7 +41,7 @@ export interface ReleasedWork {
 export function releasedWork({ folder }: Book, one: ReleasedLab): ReleasedWork | undefined {
   const { graded, standing, work } = one.lab;
   const { results } = one.release;
-  const digest = results?.[one.login];
+  const digest = forLogin(results, one.lab.login);
   if (results !== undefined && digest === undefined) return {};
   // Releases of earlier versions don't name their results.
   if (results === undefined ? isCurrent(one) : digest === graded?.digest) {
@@ -63,11 +62,11 @@ export function releasedWork({ folder }: Book, one: ReleasedLab): ReleasedWork |
 /** How a student's released score changed, one line for each later release. */
 export function changesOf(
   { releases }: Book,
-  { login, release: { lab } }: ReleasedLab,
+  { lab: { login }, release: { lab } }: ReleasedLab,
   format: (score: ReleasedScore) => string,
 ): readonly string[] {
   const scores = releases.flatMap((release) => {
-    const score = release.lab === lab ? release.scores?.[login] : undefined;
+    const score = release.lab === lab ? forLogin(release.scores, login) : undefined;
     return score === undefined ? [] : [{ at: release.at, text: format(score) }];
   });
   return scores.flatMap(({ at, text }, i) => {

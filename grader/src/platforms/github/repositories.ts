@@ -6,9 +6,10 @@ import { updateHandout } from '../../authoring/handout/update.ts';
 import type { Tree } from '../../course/assignment-manifest.ts';
 import { GitError, git, line } from '../../git.ts';
 import { plainText } from '../../plain-text.ts';
+import { NameMap, sameName } from '../../term/gradebook/names.ts';
 import { UsageError } from '../../usage-error.ts';
 import { Refused } from './api.ts';
-import type { Repository } from './client.ts';
+import type { Repositories, Repository } from './client.ts';
 import { gitAccess } from './git-access.ts';
 import type { Access, Target } from './organization.ts';
 import { unprotected } from './preflight.ts';
@@ -32,7 +33,7 @@ interface Job extends Access {
   /** The repositories that got their files in this run. */
   readonly filled: Repository[];
   /** The existing repositories by lowercase name. */
-  readonly existing: ReadonlyMap<string, Repository>;
+  readonly existing: Repositories;
   /** The files of the assignment repository for some labs. */
   readonly treeOf: (labs: readonly string[]) => Promise<Tree>;
   /** The date of commits. */
@@ -45,7 +46,7 @@ interface Job extends Access {
 export async function createRepository(job: Job, target: Target): Promise<Outcome> {
   const { github, org, isDryRun, existing } = job;
   const { name, members } = target;
-  const known = existing.get(name.toLowerCase());
+  const known = existing.get(name);
   if (isDryRun && known === undefined)
     return { changes: ['create it', `invite ${members.join(', ')}`], problems: [] };
   const repository = known ?? (await createEmpty(job, name));
@@ -99,12 +100,12 @@ async function grantAccess(
   const accepted = (await github.collaborators(org, name)).filter(
     ({ login, permissions }) => !permissions?.admin || students.has(login.toLowerCase()),
   );
-  const present = new Set([...accepted, ...invited].map(({ login }) => login.toLowerCase()));
+  const present = new NameMap([...accepted, ...invited].map((user) => [user.login, user]));
   const changes: string[] = [];
   const problems: string[] = [];
   for (const login of members) {
-    if (present.delete(login.toLowerCase())) continue;
-    const expired = invitations.find(({ invitee }) => invitee?.login.toLowerCase() === login.toLowerCase());
+    if (present.delete(login)) continue;
+    const expired = invitations.find(({ invitee }) => invitee && sameName(invitee.login, login));
     const again = expired ? ' again (the invitation expired)' : '';
     if (isDryRun) {
       changes.push(`invite ${login}${again}`);
@@ -123,7 +124,7 @@ async function grantAccess(
       problems.push(`can't invite ${login}: ${error.message}${hint}`);
     }
   }
-  if (present.size > 0) problems.push(`others have access too: ${[...present].join(', ')}`);
+  if (present.size > 0) problems.push(`others have access too: ${[...present.keys()].join(', ')}`);
   return { changes, problems };
 }
 
@@ -140,7 +141,7 @@ async function refusalOf(request: Promise<void>): Promise<Refused | undefined> {
 /** Merges the current version of the assignment into a student's repository. The student's files don't change. */
 export async function updateRepository(job: Job, target: Target): Promise<Outcome> {
   const { existing, isDryRun, token } = job;
-  const repository = existing.get(target.name.toLowerCase());
+  const repository = existing.get(target.name);
   if (repository === undefined)
     return { changes: [], problems: ['no such repository; create it with `npm run repositories -- create`'] };
   const { clone_url: url, default_branch: branch } = repository;

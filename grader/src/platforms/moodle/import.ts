@@ -4,6 +4,7 @@ import { labNumber } from '../../course/policy/lab-id.ts';
 import { Rational } from '../../course/policy/rational.ts';
 import { escapeFormula, formatCsv } from '../../files/csv.ts';
 import { plainText } from '../../plain-text.ts';
+import { sameName } from '../../term/gradebook/names.ts';
 import type { StudentEntry, Term } from '../../term/gradebook/term.ts';
 import { UsageError } from '../../usage-error.ts';
 import { formatScore } from '../canvas/numbers.ts';
@@ -104,7 +105,7 @@ function releasedItems(term: Term, { only, max }: MoodleOptions, skipped: string
 
 function studentsOf({ students }: Term, { without = [] }: MoodleOptions): StudentEntry[] {
   const leftOut = without.map((login) => {
-    const entry = students.find(({ student }) => student.login.toLowerCase() === login.toLowerCase());
+    const entry = students.find(({ student }) => sameName(student.login, login));
     if (entry === undefined)
       throw new UsageError(plainText(`--without: the roster has no login "${login}".`));
     return entry;

@@ -8,6 +8,7 @@ import { UsageError } from '../../usage-error.ts';
 import { ADJUSTMENT_COLUMNS, adjustmentErrors, timeErrors } from './adjustment-rows.ts';
 import { type Book, findStudent, openBook, requireWholeGroup } from './book.ts';
 import { changeFolder } from './change.ts';
+import { sameName } from './names.ts';
 
 /** An adjustment without an id. */
 export interface NewAdjustment extends Omit<Adjustment, 'id' | 'source'> {
@@ -100,7 +101,7 @@ function tagOf(value: unknown, length = 8): string {
 /** The logins of a student, or of the members of a group. */
 export function membersOf(book: Book, name: string, lab: string | undefined): readonly string[] {
   requireWholeGroup(book, name);
-  const isNamed = ({ owner }: Book['work'][number]) => owner.toLowerCase() === name.toLowerCase();
+  const isNamed = ({ owner }: Book['work'][number]) => sameName(owner, name);
   const group = book.work.find((one) => isNamed(one) && one.lab === lab);
   if (group !== undefined) return group.members;
   if (lab === undefined && book.work.some((one) => isNamed(one) && one.members.length > 1))

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { type Adjustment, inForce } from '../../course/policy/adjustments.ts';
 import { isImported } from './adjust.ts';
 import type { Book, OwnerWork } from './book.ts';
+import { sameName } from './names.ts';
 import type { RegradeRequest } from './regrades.ts';
 
 /** The subject of an adjustment that answers no request. */
@@ -31,9 +32,7 @@ function subjectOf({ id }: Adjustment): string | undefined {
 }
 
 export function requestsOf(book: Book, { lab, owner }: OwnerWork): RegradeRequest[] {
-  return book.regradeRequests.filter(
-    (one) => one.lab === lab && one.owner.toLowerCase() === owner.toLowerCase(),
-  );
+  return book.regradeRequests.filter((one) => one.lab === lab && sameName(one.owner, owner));
 }
 
 /** The decisions that name a request. Without any, the only later decision answers it, if it is for all members and fits no other request. */

@@ -9,6 +9,7 @@ import { type Facts, openFacts, readAll } from './facts.ts';
 import { validated } from './folder-errors.ts';
 import { byLogin, byOwner, once } from './lookup.ts';
 import type { Marks } from './marks.ts';
+import { sameName } from './names.ts';
 import { departuresOf, notesOf, warningsOf } from './notes.ts';
 import { type Owner, ownersOf } from './owners.ts';
 import { checkChoices, recordsOf } from './records.ts';
@@ -164,10 +165,7 @@ function bookOf(facts: Facts, withChoices: boolean): Book {
 
 /** Finds a student by login, ignoring case, or by student id. Throws `UsageError` if there is none. */
 export function findStudent(book: Book, login: string): { student: Student; readonly record: StudentRecord } {
-  const lowercase = login.toLowerCase();
-  const student = book.students.find(
-    (one) => one.login.toLowerCase() === lowercase || one.studentId === login,
-  );
+  const student = book.students.find((one) => sameName(one.login, login) || one.studentId === login);
   if (student === undefined)
     throw new UsageError(`"${login}" is not in the roster ${join(book.folder, 'roster.csv')}.`);
   return {

@@ -7,6 +7,7 @@ import { recordAttempt } from './attempts.ts';
 import { type Book, type OwnerWork, openBook } from './book.ts';
 import { changeFolder } from './change.ts';
 import { liftsFor } from './lift.ts';
+import { sameName } from './names.ts';
 import type { RegradeRequest } from './regrades.ts';
 
 /** The number of the issue that a decision answers. Undefined if staff didn't say. */
@@ -70,8 +71,7 @@ export function decide(
         `${name} has no open regrade request #${request} in ${change.lab} (open: ${list(open) || 'none'}). Run \`npm run collect\` to fetch new requests.`,
       );
     if (work === undefined) return record();
-    const isForAll =
-      name.toLowerCase() === work.owner.toLowerCase() || work.members.every((login) => login === work.owner);
+    const isForAll = sameName(name, work.owner) || work.members.every((login) => login === work.owner);
     if (named !== undefined)
       return record(
         subjectFor(book, named) + (isForAll ? '' : PERSONAL),

@@ -1,4 +1,5 @@
 import type { Table, ValidationErrors } from '../../files/csv.ts';
+import { NameMap } from './names.ts';
 import { hasColumns, type KnownNames, parseLab, parseOwner, parseStudent } from './rows.ts';
 
 export const CONFIRMATION_COLUMNS = ['lab', 'login', 'anomaly', 'reason', 'by', 'at'] as const;
@@ -47,7 +48,7 @@ export function readAssignedRepositories(
   errors: ValidationErrors,
 ): AssignedRepository[] {
   if (!hasColumns(table, file, ['lab', 'owner', 'repository'], errors)) return [];
-  const seen = new Map<string, string>();
+  const seen = new NameMap<string>();
   return table.rows.flatMap((row): AssignedRepository[] => {
     const { source } = row;
     const lab = parseLab(row, known, errors);
@@ -59,7 +60,7 @@ export function readAssignedRepositories(
       );
     if (lab === undefined || owner === undefined) return [];
     for (const what of [`owner ${owner}`, `repository ${name}`]) {
-      const key = `${lab} ${what.toLowerCase()}`;
+      const key = `${lab} ${what}`;
       if (seen.has(key)) errors.push(`${source}: ${what} is already in ${seen.get(key)}; keep one row`);
       seen.set(key, source);
     }

@@ -3,6 +3,7 @@ import type { Course } from '../../course/policy/course.ts';
 import { type Row, readTableFile, type Table, type ValidationErrors } from '../../files/csv.ts';
 import type { Collected } from './collected.ts';
 import { once } from './lookup.ts';
+import { NameMap } from './names.ts';
 import type { Release } from './releases.ts';
 import { currentName, provenRenames, type Renames, readRenames } from './renames.ts';
 import type { Student } from './roster.ts';
@@ -12,7 +13,7 @@ import { hasColumns, parseLabId } from './rows.ts';
 export interface Enrollment {
   readonly students: readonly Student[];
   /** By current and earlier logins. */
-  readonly byLogin: ReadonlyMap<string, Student>;
+  readonly byLogin: NameMap<Student>;
   readonly renames: Renames;
   /** The logins in `left.csv`. */
   readonly left: ReadonlySet<string>;
@@ -34,14 +35,14 @@ export function readEnrollment(
   const leavers = table('left.csv');
   const left = new Set(hasColumns(leavers, 'left.csv', ['login'], errors) ? leavers.rows.map(loginIn) : []);
   const students = roster.filter(({ login }) => !left.has(login.toLowerCase()));
-  const current = new Map(students.map((student) => [student.login.toLowerCase(), student]));
+  const current = new NameMap(students.map((student) => [student.login, student]));
   const isCurrent = (login: string): boolean => current.has(login);
-  const renames = new Map([
+  const renames = new NameMap([
     ...provenRenames(accounts, isCurrent),
     ...readRenames(table('renames.csv'), 'renames.csv', errors),
   ]);
   const loginNow = (login: string): string => currentName(renames, login, isCurrent) ?? login.toLowerCase();
-  const byLogin = new Map(current);
+  const byLogin = new NameMap(current);
   for (const old of renames.keys()) {
     const student = current.get(loginNow(old));
     if (student !== undefined) byLogin.set(old, student);
@@ -65,7 +66,7 @@ export function readEnrollment(
   });
   const isFormer = (login: string): boolean =>
     login !== '' &&
-    !byLogin.has(login.toLowerCase()) &&
+    !byLogin.has(login) &&
     currentName(renames, login, (name) => everEnrolled().has(name)) !== undefined;
   return { students, byLogin, renames, left, loginNow, isFormer };
 }

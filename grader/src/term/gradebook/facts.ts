@@ -14,6 +14,7 @@ import { type Enrollment, loginIn, readEnrollment } from './enrollment.ts';
 import { PrivateFolderError, requireValid } from './folder-errors.ts';
 import { byOwner, once } from './lookup.ts';
 import { type Marks, readMarks } from './marks.ts';
+import { sameName } from './names.ts';
 import { type Owner, ownersOf, readGroups, unknownOwner } from './owners.ts';
 import { type Release, readReleases } from './releases.ts';
 import { currentName, withCurrentLogins } from './renames.ts';
@@ -91,7 +92,7 @@ export function openFacts(
   const ownersNamed = once(() => byOwner(ownersOf(course, students, groups)));
   const isOwner = (lab: string, name: string): boolean => ownersNamed()(lab, name).length > 0;
   const withOwnerNow: Facts['withOwnerNow'] = (row) => {
-    if (!renames.has(row.owner.toLowerCase()) || isOwner(row.lab, row.owner)) return row;
+    if (!renames.has(row.owner) || isOwner(row.lab, row.owner)) return row;
     const name = currentName(renames, row.owner, (one) => isOwner(row.lab, one)) ?? loginNow(row.owner);
     return { ...row, owner: ownersNamed()(row.lab, name)[0]?.owner ?? name };
   };
@@ -99,9 +100,7 @@ export function openFacts(
     const name = owner.toLowerCase();
     if (known.students.has(name) || isOwner(lab, owner)) return true;
     // A group that was collected and has no members now is not a typo.
-    const wasCollected = collected.searches.some(
-      (one) => one.lab === lab && one.owner.toLowerCase() === name,
-    );
+    const wasCollected = collected.searches.some((one) => one.lab === lab && sameName(one.owner, name));
     if (wasCollected || formerRows.some(({ group }) => group === name) || isFormer(name))
       formerRows.push({ login: name, source });
     else if (areGroupsValid) errors.push(`${source}: ${unknownOwner(course, lab, owner)}`);

@@ -1,7 +1,8 @@
 import type { Course } from '../../course/policy/course.ts';
 import { byLabNumber } from '../../course/policy/lab-id.ts';
 import type { Table, ValidationErrors } from '../../files/csv.ts';
-import { OWNER, type Student } from './roster.ts';
+import { NameMap, OWNER } from './names.ts';
+import type { Student } from './roster.ts';
 import { hasColumns, type KnownNames, parseLab, parseStudent } from './rows.ts';
 
 /** A student or group that can submit a lab. */
@@ -15,7 +16,7 @@ export interface Owner {
 
 export function readGroups(table: Table, file: string, known: KnownNames, errors: ValidationErrors): Owner[] {
   if (!hasColumns(table, file, ['lab', 'group', 'login'], errors)) return [];
-  const groups = new Map<string, Owner>();
+  const groups = new NameMap<Owner>();
   const seen = new Map<string, string>();
   for (const row of table.rows) {
     const lab = parseLab(row, known, errors);
@@ -34,13 +35,13 @@ export function readGroups(table: Table, file: string, known: KnownNames, errors
       continue;
     }
     seen.set(`${lab} ${login}`, row.source);
-    const key = `${lab} ${group.toLowerCase()}`;
+    const key = `${lab} ${group}`;
     const { owner = group, members = [] } = groups.get(key) ?? {};
     groups.set(key, { lab, owner, members: [...members, login] });
   }
   // A student without a group owns submissions under their login, so no other group can have this name.
   for (const { lab, owner, members } of groups.values()) {
-    const student = known.students.get(owner.toLowerCase());
+    const student = known.students.get(owner);
     if (student === undefined || members.includes(student.login)) continue;
     for (const login of members) {
       errors.push(

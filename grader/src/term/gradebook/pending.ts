@@ -6,6 +6,7 @@ import { daysLate, lastInstant } from '../../course/policy/lateness.ts';
 import { type LabStanding, standingOf } from '../../course/policy/standing.ts';
 import { isBy } from '../../course/policy/submissions.ts';
 import { readBook } from './book.ts';
+import { sameName } from './names.ts';
 import { folderKey, type SubmissionRow } from './submissions.ts';
 
 /**
@@ -25,9 +26,8 @@ export function rowsThatCount(folder: string, course: DatedCourse): ReadonlySet<
       const { lab, owner, pushes, ungraded } = work;
       const { deadline, cutoff } = own.dueDates;
       const due = lastInstant(deadline, course.slipDays.graceMinutes);
-      const names = [login.toLowerCase(), owner.toLowerCase()];
       const chosen = book.choices
-        .filter((choice) => choice.lab === lab && names.includes(choice.owner.toLowerCase()))
+        .filter((choice) => choice.lab === lab && [login, owner].some((name) => sameName(name, choice.owner)))
         .flatMap(({ commit }) =>
           pushes.filter((row) => (row.commit || folderKey(row.repository)).startsWith(commit)),
         );

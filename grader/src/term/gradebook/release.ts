@@ -11,6 +11,7 @@ import { changeFolder } from './change.ts';
 import { findOriginal } from './originals.ts';
 import { keepCourse } from './policy.ts';
 import type { Release } from './releases.ts';
+import { forLogin } from './releases.ts';
 import type { Graded } from './results.ts';
 import { releasedScore } from './score.ts';
 import { studentLab } from './student-lab.ts';
@@ -93,7 +94,7 @@ function isOtherSubmission(
   login: string,
   graded: Graded | undefined,
 ): boolean {
-  const digest = results?.[login.toLowerCase()];
+  const digest = forLogin(results, login);
   if (results === undefined || digest === graded?.digest) return false;
   return (
     digest === undefined ||

@@ -66,10 +66,16 @@ export const Release = z.strictObject({
 export type Release = z.infer<typeof Release>;
 const StoredRelease = z.preprocess(upgradeRelease, Release);
 
+/** A student's entry in the `scores` or `results` of a release. */
+export function forLogin<T>(entries: Readonly<Record<string, T>> | undefined, login: string): T | undefined {
+  const key = login.toLowerCase();
+  return entries !== undefined && Object.hasOwn(entries, key) ? entries[key] : undefined;
+}
+
 /** The last release of a lab to this student. Undefined while the grade is a draft. */
 export function releaseFor(releases: readonly Release[], lab: string, login: string): Release | undefined {
   return releases.findLast(
-    (row) => row.lab === lab && (row.scores === undefined || Object.hasOwn(row.scores, login.toLowerCase())),
+    (row) => row.lab === lab && (row.scores === undefined || forLogin(row.scores, login) !== undefined),
   );
 }
 

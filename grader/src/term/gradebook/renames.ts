@@ -1,14 +1,14 @@
 import type { Table, ValidationErrors } from '../../files/csv.ts';
 import type { Account } from './collected.ts';
+import { NameMap, OWNER } from './names.ts';
 import type { Release } from './releases.ts';
-import { OWNER } from './roster.ts';
 import { hasColumns } from './rows.ts';
 
 /** The next name of a student or group, by the earlier one. All are in lowercase. */
-export type Renames = ReadonlyMap<string, { readonly to: string; readonly source?: string }>;
+export type Renames = NameMap<{ readonly to: string; readonly source?: string }>;
 
 export function readRenames(table: Table, file: string, errors: ValidationErrors): Renames {
-  const renames = new Map<string, { to: string; source: string }>();
+  const renames = new NameMap<{ to: string; source: string }>();
   if (!hasColumns(table, file, ['old', 'new'], errors)) return renames;
   for (const row of table.rows) {
     const [from, to] = [row.cell('old').toLowerCase(), row.cell('new').toLowerCase()];
@@ -27,7 +27,7 @@ export function provenRenames(accounts: readonly Account[], isCurrent: (login: s
   const current = new Map(
     accounts.filter(({ login }) => isCurrent(login)).map(({ id, login }) => [id, login]),
   );
-  return new Map(
+  return new NameMap(
     accounts.flatMap(({ id, login, renamedTo }) => {
       const to = id === undefined ? undefined : (current.get(id) ?? renamedTo?.toLowerCase());
       return to === undefined || isCurrent(login) ? [] : [[login, { to }] as const];

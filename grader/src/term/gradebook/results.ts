@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import type { ValidationErrors } from '../../files/csv.ts';
 import type { Result } from '../../judging/result/schema.ts';
 import { UsageError } from '../../usage-error.ts';
+import { OWNER } from './names.ts';
 import { type LoadOptions, loadResult, type ResultFile, readResultFile } from './result-file.ts';
-import { OWNER } from './roster.ts';
 
 /** An official result. */
 export interface Graded extends Pick<ResultFile, 'result' | 'digest'> {

@@ -1,5 +1,6 @@
 import { columnKey, type Row, type Table, type ValidationErrors } from '../../files/csv.ts';
 import { plainId } from '../../files/numbers.ts';
+import { OWNER } from './names.ts';
 
 /** A student in the roster. Unknown fields are empty. */
 export interface Student {
@@ -16,9 +17,6 @@ export interface Student {
   readonly sisLogin: string;
   readonly source: string;
 }
-
-/** Logins and group names. They are used as folder names. */
-export const OWNER = /^[A-Za-z0-9][A-Za-z0-9_-]{0,63}$/;
 
 export interface Roster {
   readonly students: readonly Student[];

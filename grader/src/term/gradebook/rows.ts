@@ -3,13 +3,13 @@ import type { Choice, Exemption, Extension } from '../../course/policy/standing.
 import { columnKey, type Row, type Table, type ValidationErrors } from '../../files/csv.ts';
 import { parseWholeNumber } from '../../files/numbers.ts';
 import { parseLocalTime } from '../../files/times.ts';
-import { OWNER, type Student } from './roster.ts';
+import { NameMap, OWNER } from './names.ts';
+import type { Student } from './roster.ts';
 
 /** The labs and students that rows can refer to. */
 export interface KnownNames {
   readonly course: Course;
-  /** By lowercase login. */
-  readonly students: ReadonlyMap<string, Student>;
+  readonly students: NameMap<Student>;
 }
 
 export function hasColumns(
@@ -35,7 +35,7 @@ export function parseStudent(
   errors: ValidationErrors,
 ): string | undefined {
   const login = row.cell('login');
-  const student = students.get(login.toLowerCase());
+  const student = students.get(login);
   if (login === '') errors.push(`${row.source}: the login is missing; add it, or delete the row`);
   else if (student === undefined)
     errors.push(
@@ -119,7 +119,7 @@ export function readChoices(
   errors: ValidationErrors,
 ): ChoiceRow[] {
   if (!hasColumns(table, file, ['lab', 'owner', 'commit', 'reason'], errors)) return [];
-  const seen = new Map<string, string>();
+  const seen = new NameMap<string>();
   return table.rows.flatMap((row): ChoiceRow[] => {
     const lab = parseLab(row, known, errors);
     const owner = parseOwner(row, errors);
@@ -128,7 +128,7 @@ export function readChoices(
     if (!isCommit)
       errors.push(`${row.source}: "${commit}" is not a commit id of at least 7 hexadecimal digits`);
     if (lab === undefined || owner === undefined || !isCommit) return [];
-    const key = `${lab} ${owner.toLowerCase()}`;
+    const key = `${lab} ${owner}`;
     const other = seen.get(key);
     if (other !== undefined) {
       errors.push(`${row.source}: ${other} already has a choice for ${owner} in ${lab}`);

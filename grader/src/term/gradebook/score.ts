@@ -13,6 +13,7 @@ import {
 import { counted } from '../../plain-text.ts';
 import { UsageError } from '../../usage-error.ts';
 import type { Release, ReleasedScore, Verdict } from './releases.ts';
+import { forLogin } from './releases.ts';
 import { approvalSummary, formatApproval, VERDICT_TEXTS, verdictOf } from './verdict.ts';
 
 /** A student's current score in one lab, as a release records it. */
@@ -66,7 +67,7 @@ export interface ShownScore {
 export function shownScore(release: Release | undefined, login: string, standing: LabStanding): ShownScore {
   const current = releasedScore(standing);
   if (release === undefined) return { status: 'draft', released: undefined, current };
-  const released = release.scores?.[login.toLowerCase()] ?? current;
+  const released = forLogin(release.scores, login) ?? current;
   return { status: isUnchanged(released, current) ? 'released' : 'changed', released, current };
 }
 

@@ -3,6 +3,7 @@ import { deductionOf, type Standing, scoreOf } from '../../course/policy/standin
 import { formatJson } from '../../files/json.ts';
 import type { Finding } from '../gradebook/attention/finding.ts';
 import type { Release } from '../gradebook/releases.ts';
+import { forLogin } from '../gradebook/releases.ts';
 import type { StudentEntry, Term } from '../gradebook/term.ts';
 import { hasPassed, verdictOf } from '../gradebook/verdict.ts';
 import { checkStatistics } from '../pages/statistics.ts';
@@ -111,7 +112,7 @@ export function findingTexts(findings: readonly Finding[]): Record<'open' | 'fla
 
 /** The verdict is beside the score, so that an unchanged score has the same `as` in every version. */
 function releaseJson({ by, at, scores }: Release, login: string): object {
-  const score = scores?.[login.toLowerCase()];
+  const score = forLogin(scores, login);
   if (score === undefined) return { by, at };
   const { verdict, ...as } = score;
   return { by, at, as, verdict };

@@ -9,6 +9,7 @@ import { readInput } from '../../files/limits.ts';
 import { childrenOf } from '../gradebook/archive.ts';
 import { comparisonOf } from '../gradebook/attention/copying.ts';
 import type { Book, OwnerWork } from '../gradebook/book.ts';
+import { sameName } from '../gradebook/names.ts';
 import { packetPath } from '../gradebook/packet-files.ts';
 import { comparisonPath, isOf } from '../gradebook/saved-pairs.ts';
 
@@ -27,7 +28,7 @@ export function oralOf({ folder }: Book, login: string): readonly object[] {
   );
   const rows = marking.flatMap((row) => {
     const packet = row.cell('packet');
-    if (packet.split('/')[2]?.toLowerCase() !== login.toLowerCase()) return [];
+    if (!sameName(packet.split('/')[2] ?? '', login)) return [];
     const entered = ['outcome', 'points', 'reason', 'by', 'at'].map((column) => [column, row.cell(column)]);
     return [{ packet, ...Object.fromEntries(entered), source: row.source }];
   });

@@ -63,9 +63,7 @@ export function personJson(book: Book, login: string): string {
         .map(({ load }) => load())
         .map((result) => withOldFields(isRevealed(lab) ? revealed(result) : forStudent(result))),
     })),
-    regradeRequests: book.regradeRequests.filter(
-      ({ by }) => book.enrollment.loginNow(by) === student.login.toLowerCase(),
-    ),
+    regradeRequests: book.regradeRequests.filter(({ by }) => book.enrollment.byLogin.get(by) === student),
     oral: oralOf(book, student.login),
     similarity: similarityOf(book, own),
   });

@@ -1,10 +1,12 @@
 /** Rules about what staff have recorded: adjustments, extensions and releases. */
+
 import { Temporal } from 'temporal-polyfill';
 import { plainTime } from '../../../course/policy/dates.ts';
 import { lastInstant } from '../../../course/policy/lateness.ts';
 import { isBy } from '../../../course/policy/submissions.ts';
 import type { Book } from '../book.ts';
 import { ignoredPointsNotes } from '../limit-text.ts';
+import { forLogin } from '../releases.ts';
 import { changesSince, releasedScore } from '../score.ts';
 import type { StudentLab } from '../student-lab.ts';
 import { type Found, oncePerLab } from './finding.ts';
@@ -33,13 +35,13 @@ export function vanishedScores({ login, standing, work, release }: StudentLab): 
   const isPending = work.ungraded.some(
     ({ submittedAt }) => submittedAt === undefined || isBy(submittedAt, standing.dueDates.cutoff),
   );
-  const points = release?.scores?.[login.toLowerCase()]?.points;
+  const points = forLogin(release?.scores, login)?.points;
   if (isPending || release === undefined || points === undefined) return [];
   // Points can come from an adjustment alone. Old releases don't say so.
   const hadResult =
     release.results === undefined
       ? releasedScore(standing).points === undefined
-      : Object.hasOwn(release.results, login.toLowerCase());
+      : forLogin(release.results, login) !== undefined;
   if (!hadResult) return [];
   const text = `${points} points were released, but no submission counts now; undo the change to groups, extensions or submissions, add a renamed group to renames.csv (old,new), or confirm the grade`;
   return [{ kind: 'vanished-score', subject: points, isBlocking: true, text }];

@@ -55,7 +55,7 @@ export function missedWork({ login, standing, work: { lab, owner } }: StudentLab
         return [{ kind, subject: name, isBlocking: true, text }];
       }
       default: {
-        if (book.enrollment.loginNow(name) !== login.toLowerCase()) return [];
+        if (book.enrollment.byLogin.get(name)?.login !== login) return [];
         const problem = seen.isExpired
           ? `the invitation of ${login} has expired; send a new one with \`npm run repositories -- create --lab ${labNumber(lab)}\``
           : `${login} has not accepted the invitation to the repository; send a reminder`;

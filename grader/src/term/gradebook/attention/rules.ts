@@ -12,7 +12,7 @@ import {
 } from './decisions.ts';
 import { CATEGORIES, type Category, type Finding, type Found } from './finding.ts';
 import { harmfulSubmissions, lateFailures } from './lateness.ts';
-import { changedGroups, changedLogins } from './names.ts';
+import { changedGroups, changedLogins } from './renames.ts';
 import { missedWork } from './repositories.ts';
 import { openRequests } from './requests.ts';
 import { possiblyBetterResults, resultNotes, unreliableResult } from './results.ts';

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { readTableFile } from '../../../files/csv.ts';
 import { plainText } from '../../../plain-text.ts';
 import { UsageError } from '../../../usage-error.ts';
+import { sameName } from '../../gradebook/names.ts';
 import type { LabEntry } from '../../gradebook/term.ts';
 
 /** `labs[].firstWrongSteps` of `report.json`: the broken rules of a lab, the most frequent first. */
@@ -36,7 +37,7 @@ export function classroomGrades(folder: string, login: string): object[] {
     .flatMap((name) => readTableFile(join(folder, name), errors).rows);
   if (errors.length > 0) throw new UsageError(errors.join('\n'));
   return rows
-    .filter((row) => row.cell('github_username').toLowerCase() === login.toLowerCase())
+    .filter((row) => sameName(row.cell('github_username'), login))
     .map((row) => ({
       login,
       assignment: row.cell('assignment_name'),

@@ -1,7 +1,9 @@
 /** Rules about students whose login or group has changed. */
+
 import type { Book } from '../book.ts';
 import { loginsOf } from '../enrollment.ts';
 import { byLogin } from '../lookup.ts';
+import { sameName } from '../names.ts';
 import type { StudentLab } from '../student-lab.ts';
 import { type Found, oncePerLab } from './finding.ts';
 
@@ -9,7 +11,9 @@ const searchesByAuthor = oncePerLab(({ searches, enrollment }, lab) =>
   byLogin(
     searches
       .filter((search) => search.lab === lab)
-      .flatMap((search) => search.authors.map((login) => ({ login: enrollment.loginNow(login), search }))),
+      .flatMap((search) =>
+        search.authors.map((login) => ({ login: enrollment.byLogin.get(login)?.login ?? '', search })),
+      ),
   ),
 );
 
@@ -17,10 +21,10 @@ export function changedGroups({ login, work: { lab, owner } }: StudentLab, book:
   // If the repository was renamed with its group, no work is lost.
   const id = book.searchesOf(lab, owner)[0]?.repository?.id;
   const authoredBy = searchesByAuthor(book, lab);
-  const others = authoredBy(login.toLowerCase())
+  const others = authoredBy(login)
     .filter(({ search }) => id === undefined || search.repository?.id !== id)
     .map(({ search }) => search.owner)
-    .filter((other) => other.toLowerCase() !== owner.toLowerCase());
+    .filter((other) => !sameName(other, owner));
   return [...new Set(others)].map((other) => {
     const remedy = book.isOwner(lab, other)
       ? 'correct groups.csv'
