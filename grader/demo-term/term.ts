@@ -68,7 +68,7 @@ export async function demoTerm(
     readPolicy(folder).text,
     undefined,
   );
-  const passed = term.students.filter(({ standing }) => standing.labPartPassed === true).length;
+  const passed = term.students.filter(({ grades }) => grades.labPartPassed === true).length;
   console.log(`\n${passed} of ${term.students.length} students passed the lab part.`);
   console.log(`Report: ${resolve(report, 'index.html')}`);
   console.log(

@@ -24,8 +24,8 @@ export function platformValue(
   skipped: string[],
 ): PlatformValue {
   if (!isReady(course, entry, lab, skipped)) return { kind: 'held' };
-  if (lab === undefined) return scored(entry.standing.grade.grade);
-  const score = entry.labs.find((one) => one.standing.lab === lab)?.score;
+  if (lab === undefined) return scored(entry.grades.grade.grade);
+  const score = entry.labs.find((one) => one.assessment.lab === lab)?.score;
   if (score?.released === undefined) return { kind: 'held' };
   if (score.released.exempt) return { kind: 'exempt' };
   const points = pointsOf(score.released);
@@ -48,23 +48,23 @@ function dependsOn(course: Course, target: string | undefined, lab: string): boo
 
 function isReady(
   course: Course,
-  { student: { login }, standing, labs }: StudentEntry,
+  { student: { login }, grades, labs }: StudentEntry,
   lab: string | undefined,
   skipped: string[],
 ): boolean {
-  if (standing.held) {
+  if (grades.held) {
     skipped.push(`${login}: open misconduct case`);
     return false;
   }
   return labs
-    .filter((one) => dependsOn(course, lab, one.standing.lab))
+    .filter((one) => dependsOn(course, lab, one.assessment.lab))
     .every((one) => {
       const holds = [
         ...one.blockers.map(({ text }) => text),
         ...(one.release === undefined ? ['not released for this student'] : []),
       ];
-      const reasons = [...holds, ...changesSince(one.release, login, one.standing)];
-      if (reasons.length > 0) skipped.push(`${login}, ${one.standing.lab}: ${reasons.join('; ')}`);
+      const reasons = [...holds, ...changesSince(one.release, login, one.assessment)];
+      if (reasons.length > 0) skipped.push(`${login}, ${one.assessment.lab}: ${reasons.join('; ')}`);
       // After a change, a lab still has its released score, but the lab grade is a draft.
       return (lab === undefined ? reasons : holds).length === 0;
     });

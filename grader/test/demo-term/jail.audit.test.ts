@@ -25,9 +25,9 @@ it.skipIf(process.platform !== 'linux')(
     expect(students.map(({ labs: [lab] }) => lab)).toMatchObject([
       // Suspected misconduct.
       { graded: undefined, blockers: [{ kind: 'misconduct' }] },
-      { graded: official, blockers: [], standing: { daysLate: 1 } },
+      { graded: official, blockers: [], assessment: { daysLate: 1 } },
       // Starter code first, then a correct solution within an extension.
-      { graded: official, blockers: [], standing: { daysLate: 0 } },
+      { graded: official, blockers: [], assessment: { daysLate: 0 } },
     ]);
     const points = students.flatMap(({ labs: [lab] }) =>
       lab?.work?.graded.map(({ result }) => result.points),

@@ -24,10 +24,10 @@ describe('a synthetic term of 6 students', () => {
     const cases = new Set<string>();
     for (const seed of SEEDS) {
       const { students } = termOf(readBook(newTerm(seed), course2020));
-      for (const { standing, labs } of students) {
-        if (standing.grade.grade === undefined) cases.add('no lab grade');
-        for (const { kind } of standing.general) cases.add(kind);
-        for (const { standing: lab, findings } of labs) {
+      for (const { grades, labs } of students) {
+        if (grades.grade.grade === undefined) cases.add('no lab grade');
+        for (const { kind } of grades.general) cases.add(kind);
+        for (const { assessment: lab, findings } of labs) {
           const { because, submission, tooLate } = lab.counted;
           cases.add(because);
           for (const { kind } of lab.adjustment.rows) cases.add(kind);

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { standingOf } from '../../src/course/policy/standing.ts';
+import { gradesOf } from '../../src/course/policy/grades.ts';
 import { importMarks, writeMarkingSheet } from '../../src/term/exam/marking.ts';
 import { adjust } from '../../src/term/gradebook/adjust.ts';
 import { findStudent, readBook } from '../../src/term/gradebook/book.ts';
@@ -78,7 +78,7 @@ describe('importing the marking sheet', () => {
 
   const lab4Of = (login: string) => {
     const { record } = findStudent(readBook(folder, course2020), login);
-    const lab4 = standingOf(course2020, record).labs.find(({ lab }) => lab === 'lab4');
+    const lab4 = gradesOf(course2020, record).labs.find(({ lab }) => lab === 'lab4');
     return { passed: lab4?.passed, points: lab4?.adjustment.points.toNumber() };
   };
 

@@ -4,22 +4,17 @@ import { describe, expect, it } from 'vitest';
 import type { AdjustmentKind } from '../../src/course/policy/adjustments.ts';
 import { bestChoice } from '../../src/course/policy/best.ts';
 import type { DatedCourse } from '../../src/course/policy/course.ts';
+import { type Grades, gradesOf, type Picked, type StudentRecord } from '../../src/course/policy/grades.ts';
 import { Rational } from '../../src/course/policy/rational.ts';
-import {
-  type Picked,
-  type Standing,
-  type StudentRecord,
-  standingOf,
-} from '../../src/course/policy/standing.ts';
 import type { Submission } from '../../src/course/policy/submissions.ts';
 import { LABS, labIndex, points, policies, pushesOf } from './arbitraries.ts';
 import { combinations, naiveDays, sum } from './naive.ts';
 import { adjustment, course2020, daysAfter, exemption, extension, push, recordOf } from './records.ts';
 
 /** Positive if `a` is better: passing matters more than the grade. */
-function compare(a: Standing, b: Standing): number {
-  const rank = ({ labPartPassed }: Standing) => (labPartPassed === undefined ? 1 : labPartPassed ? 2 : 0);
-  const grade = ({ grade }: Standing) => grade.grade ?? Rational.ZERO;
+function compare(a: Grades, b: Grades): number {
+  const rank = ({ labPartPassed }: Grades) => (labPartPassed === undefined ? 1 : labPartPassed ? 2 : 0);
+  const grade = ({ grade }: Grades) => grade.grade ?? Rational.ZERO;
   return rank(a) - rank(b) || grade(a).compare(grade(b));
 }
 
@@ -125,14 +120,13 @@ describe('the best choice of submissions', () => {
     fc.assert(
       fc.property(policies, lastDay, record, (policy, lastDay, record) => {
         const course = { ...policy.course, lastDay };
-        const { standing } = bestChoice(course, record);
-        const all = allPicks(course, record).map((pick) => standingOf(course, record, pick));
-        expect(Math.max(...all.map((other) => Math.sign(compare(other, standing))))).toBe(0);
-        found[standing.grade.grade === undefined ? 'noGrades' : 'grades']++;
-        if (standing.labPartPassed) found.passed++;
-        if (standing.labPartPassed === undefined && standing.labs.some((one) => one.isWaiting))
-          found.waiting++;
-        if (compare(standing, standingOf(course, record)) > 0) found.improved++;
+        const { grades } = bestChoice(course, record);
+        const all = allPicks(course, record).map((pick) => gradesOf(course, record, pick));
+        expect(Math.max(...all.map((other) => Math.sign(compare(other, grades))))).toBe(0);
+        found[grades.grade.grade === undefined ? 'noGrades' : 'grades']++;
+        if (grades.labPartPassed) found.passed++;
+        if (grades.labPartPassed === undefined && grades.labs.some((one) => one.isWaiting)) found.waiting++;
+        if (compare(grades, gradesOf(course, record)) > 0) found.improved++;
       }),
       { numRuns: 120 },
     );
@@ -172,9 +166,9 @@ describe('the best choice of submissions', () => {
       lab4: [push(90, daysAfter('lab4', 5))],
       lab5: [push(95, daysAfter('lab5', 0))],
     });
-    expect(standingOf(course2020, record).grade.grade?.toFixed2()).toBe('73.33');
-    const { picked, standing } = bestChoice(course2020, record);
-    expect(standing.grade.grade?.toFixed2()).toBe('87.77');
+    expect(gradesOf(course2020, record).grade.grade?.toFixed2()).toBe('73.33');
+    const { picked, grades } = bestChoice(course2020, record);
+    expect(grades.grade.grade?.toFixed2()).toBe('87.77');
     expect(picked.get('lab3')?.points).toBe(70);
   });
 });

@@ -1,7 +1,7 @@
 import { mkdirSync, rmSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { standingOf } from '../../src/course/policy/standing.ts';
+import { gradesOf } from '../../src/course/policy/grades.ts';
 import { findStudent, PrivateFolderError, readBook } from '../../src/term/gradebook/book.ts';
 import { bookOf, errorsOf, folderWith, ROSTER, resultFiles, writeInto } from './folders.ts';
 import { course2020 } from './records.ts';
@@ -172,13 +172,13 @@ it("a student's grades don't depend on rows about others", () => {
     'adjustments.csv': `${HEADERS['adjustments.csv']}\n1,bob,lab3,points,-50,r,ta,2020-05-01\n`,
     ...resultFiles({ lab: 'lab4', owner: 'g1', commit: 'e'.repeat(40), at: '2020-04-20T10:00:00Z' }),
   };
-  const standing = (files: Record<string, string>) => {
-    const { labs, grade } = standingOf(course2020, findStudent(bookOf(files), 'ada').record);
+  const gradesWith = (files: Record<string, string>) => {
+    const { labs, grade } = gradesOf(course2020, findStudent(bookOf(files), 'ada').record);
     return {
       grade: String(grade.grade),
       labs: labs.map(({ line, counted }) => [line.ledger, counted.because]),
     };
   };
-  expect(standing(own).grade).toBe('160/9');
-  expect(standing(withOthers)).toEqual(standing(own));
+  expect(gradesWith(own).grade).toBe('160/9');
+  expect(gradesWith(withOthers)).toEqual(gradesWith(own));
 });

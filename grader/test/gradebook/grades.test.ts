@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Adjustment } from '../../src/course/policy/adjustments.ts';
+import { gradesOf, type StudentRecord } from '../../src/course/policy/grades.ts';
 import { slipLedger } from '../../src/course/policy/ledger.ts';
 import { Rational } from '../../src/course/policy/rational.ts';
-import { type StudentRecord, standingOf } from '../../src/course/policy/standing.ts';
 import { naiveGrade } from './naive.ts';
 import {
   adjustment,
@@ -81,7 +81,7 @@ describe('the submission that counts', () => {
     push(90, oslo('2020-04-23T00:00')),
   ] as const;
   const record = recordOf({ lab5: [first, second, third] });
-  const lab5 = (more: Partial<StudentRecord> = {}) => standingOf(course2020, { ...record, ...more }).labs[4];
+  const lab5 = (more: Partial<StudentRecord> = {}) => gradesOf(course2020, { ...record, ...more }).labs[4];
 
   it('is the last one before submissions close', () => {
     expect(lab5()).toMatchObject({
@@ -114,7 +114,7 @@ describe('the submission that counts', () => {
 
   it('needs a known time', () => {
     const undated = recordOf({ lab3: [push(90, undefined, { timeSource: 'none' })] });
-    expect(standingOf(course2020, undated).labs[2]).toMatchObject({
+    expect(gradesOf(course2020, undated).labs[2]).toMatchObject({
       counted: { submission: undefined, because: 'no-time', undated: [{ points: 90 }] },
     });
   });
@@ -123,7 +123,7 @@ describe('the submission that counts', () => {
 describe('an extension', () => {
   const record = recordWith([100], [100], [80, 3], [80, 4], [80]);
   const withExtensions = (...times: string[]) =>
-    standingOf(course2020, { ...record, extensions: times.map((until) => extension('lab3', until)) });
+    gradesOf(course2020, { ...record, extensions: times.map((until) => extension('lab3', until)) });
 
   it('moves the deadline, the latest of several', () => {
     const { grade, labs } = withExtensions('2020-02-21T12:00', '2020-02-23T23:59', '2020-02-22T23:59');
@@ -140,20 +140,20 @@ it('the final grade needs passed labs, project and exam', () => {
   const record = recordWith([100], [100], [80], [80], [80]);
   const finalOf = (project: number, exam: number) => {
     const marks = new Map(Object.entries({ project: Rational.of(project), exam: Rational.of(exam) }));
-    const { final, finalPassed } = standingOf(course2020, { ...record, marks });
+    const { final, finalPassed } = gradesOf(course2020, { ...record, marks });
     return { final: final?.toFixed2(), finalPassed };
   };
   expect(finalOf(70, 80)).toEqual({ final: '79.00', finalPassed: true });
   expect(finalOf(60, 100).finalPassed).toBe(false);
-  expect(standingOf(course2020, record).final).toBeUndefined();
+  expect(gradesOf(course2020, record).final).toBeUndefined();
 });
 
 describe('an adjustment', () => {
   const record = recordWith([100], [100], [80, 8], [80], [95]);
   const withRows = (...adjustments: Adjustment[]) => {
-    const standing = standingOf(course2020, { ...record, adjustments });
-    const { mean, grade } = standing.grade;
-    return { ...standing, mean: mean?.toFixed2(), labGrade: grade?.toFixed2() };
+    const grades = gradesOf(course2020, { ...record, adjustments });
+    const { mean, grade } = grades.grade;
+    return { ...grades, mean: mean?.toFixed2(), labGrade: grade?.toFixed2() };
   };
   const revoke = (id: string, value: string) => adjustment('revoke', { id, value });
 
@@ -171,11 +171,11 @@ describe('an adjustment', () => {
     ['-0.000000001', '59.99', false],
   ])('of %s points to 60 decides whether the labs are passed', (value, grade, passed) => {
     const rows = ['lab3', 'lab4', 'lab5'].map((lab, i) => adjustment('points', { id: `a${i}`, lab, value }));
-    const standing = standingOf(course2020, {
+    const grades = gradesOf(course2020, {
       ...recordWith([100], [100], [60], [60], [60]),
       adjustments: rows,
     });
-    expect([standing.grade.grade?.toFixed2(), standing.labPartPassed]).toEqual([grade, passed]);
+    expect([grades.grade.grade?.toFixed2(), grades.labPartPassed]).toEqual([grade, passed]);
   });
 
   it.each(['lab4', undefined])('for a failed oral exam fails the labs, but keeps the grade (%s)', (lab) => {

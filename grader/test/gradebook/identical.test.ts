@@ -26,10 +26,10 @@ it('identical submissions of different students need attention, in one line per 
     ),
   });
   const found = termOf(book).students.flatMap(({ student, labs }) =>
-    labs.flatMap(({ standing, findings: own }) =>
+    labs.flatMap(({ assessment, findings: own }) =>
       own
         .filter(({ category }) => category === 'identical')
-        .map(({ text }) => [student.login, standing.lab, text]),
+        .map(({ text }) => [student.login, assessment.lab, text]),
     ),
   );
   const text = 'identical submissions: ada, bob';

@@ -9,7 +9,7 @@ import { formatDeadline } from '../../src/feedback/terminal/score-text.ts';
 import { latenessNow } from '../../src/judging/lateness-now.ts';
 import { readBook } from '../../src/term/gradebook/book.ts';
 import { rowsThatCount } from '../../src/term/gradebook/pending.ts';
-import { labStandingOf } from '../../src/term/gradebook/score.ts';
+import { assessmentOf } from '../../src/term/gradebook/score.ts';
 import { termOf } from '../../src/term/gradebook/term.ts';
 import { writeTermReport } from '../../src/term/report/report.ts';
 import { type FileContents, folderWith, type Given, ROSTER, resultFiles, writeInto } from './folders.ts';
@@ -57,7 +57,7 @@ function afterDeadline(
   writeInto(folder, resultFiles(...graded));
   const book = readBook(folder, course);
   const labs = termOf(book).students[0]?.labs ?? [];
-  const own = labs.find(({ standing }) => standing.lab === all.at(-1)?.lab);
+  const own = labs.find(({ assessment }) => assessment.lab === all.at(-1)?.lab);
   return {
     book,
     labs,
@@ -178,9 +178,9 @@ it('releases after `deadline` what grading every push would give', () => {
       pushes,
       (course, drawn) => {
         const { book } = afterDeadline(course, drawn);
-        for (const { standing } of afterDeadline(course, drawn, {}, 'abcdef').labs) {
-          const { work, counted, passed } = standing.line;
-          expect(labStandingOf(book, 'ada', standing.lab).line).toMatchObject({ work, counted, passed });
+        for (const { assessment } of afterDeadline(course, drawn, {}, 'abcdef').labs) {
+          const { work, counted, passed } = assessment.line;
+          expect(assessmentOf(book, 'ada', assessment.lab).line).toMatchObject({ work, counted, passed });
         }
       },
     ),

@@ -2,8 +2,8 @@ import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
 import { Temporal } from 'temporal-polyfill';
 import { describe, expect, it } from 'vitest';
+import { gradesOf } from '../../src/course/policy/grades.ts';
 import { Rational } from '../../src/course/policy/rational.ts';
-import { standingOf } from '../../src/course/policy/standing.ts';
 import type { Push } from '../../src/course/policy/submissions.ts';
 import { pointsOf, releasedScore } from '../../src/term/gradebook/score.ts';
 import { LABS, points, policies, pushes, pushesOf } from './arbitraries.ts';
@@ -20,7 +20,7 @@ describe('the lab grade', () => {
       fc.property(policies, pushes, fc.constantFrom(...LABS), hour, ({ course }, pushes, lab, hours) => {
         const gradeWith = (...extra: Push[]) => {
           const all = { ...pushes, [lab]: [...(pushes[lab] ?? []), ...extra] };
-          return String(standingOf(course, recordOf(all)).grade.grade);
+          return String(gradesOf(course, recordOf(all)).grade.grade);
         };
         const hoursAfter = (at: string) => new Date(Date.parse(at) + hours * HOUR).toISOString();
         expect(gradeWith(push(100, hoursAfter('2020-04-22T22:00:00Z')))).toBe(gradeWith());
@@ -114,7 +114,7 @@ describe('under any policy', () => {
           ],
           marks: new Map(Object.entries(marks).map(([name, points]) => [name, Rational.of(points)])),
         });
-        const { grade, labs, labPartPassed, final, finalPassed, letter } = standingOf(course, record);
+        const { grade, labs, labPartPassed, final, finalPassed, letter } = gradesOf(course, record);
         const expected = expectedOf(written, student);
         expect({
           ...{ grade: grade.grade?.toFixed2(), extra: grade.extraDays, labPart: labPartPassed },

@@ -87,8 +87,14 @@ a2,student1,lab5,points,-2.5,style,TA,2020-04-01
       const expected = students.flatMap((entry) => entry.labs[index] ?? []);
       const alone = book.students.map(({ login }) => studentLab(book, login, id));
       const blockersOf = (one) => findingsOf(book, one, BLOCKING).filter(({ isBlocking }) => isBlocking);
-      expect(alone.map((one) => [releasedScore(one.standing), blockersOf(one), one.graded?.digest])).toEqual(
-        expected.map(({ standing, blockers, graded }) => [releasedScore(standing), blockers, graded?.digest]),
+      expect(
+        alone.map((one) => [releasedScore(one.assessment), blockersOf(one), one.graded?.digest]),
+      ).toEqual(
+        expected.map(({ assessment, blockers, graded }) => [
+          releasedScore(assessment),
+          blockers,
+          graded?.digest,
+        ]),
       );
     }
   });

@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { bestChoice } from '../../src/course/policy/best.ts';
-import { standingOf } from '../../src/course/policy/standing.ts';
+import { gradesOf } from '../../src/course/policy/grades.ts';
 import { mode, pushes } from './arbitraries.ts';
 import { inMode, recordOf, recordWith } from './records.ts';
 
-function gradesOf(course, record) {
-  return [standingOf(course, record), bestChoice(course, record).standing].map(({ grade, labPartPassed }) => [
+function summaryOf(course, record) {
+  return [gradesOf(course, record), bestChoice(course, record).grades].map(({ grade, labPartPassed }) => [
     String(grade.grade),
     grade.extraDays,
     labPartPassed,
@@ -20,7 +20,7 @@ it('a practice lab changes no grade, whatever is submitted for it', () => {
       const course = inMode(chosen);
       const [first, ...labs] = course.labs;
       const withPractice = { ...course, labs: [{ ...first, grading: 'practice' }, ...labs] };
-      expect(gradesOf(withPractice, record)).toEqual(gradesOf({ ...course, labs }, record));
+      expect(summaryOf(withPractice, record)).toEqual(summaryOf({ ...course, labs }, record));
     }),
     { seed: 1, numRuns: 20, examples: [['lab-grade', recordWith([0, 9], [90], [90], [90], [90])]] },
   );

@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import { Temporal } from 'temporal-polyfill';
 import type { Adjustment, AdjustmentKind } from '../../src/course/policy/adjustments.ts';
 import { type DatedCourse, readDatedCourse } from '../../src/course/policy/course.ts';
+import type { StudentRecord } from '../../src/course/policy/grades.ts';
 import { gradeLabs, type LabGrade, type Work } from '../../src/course/policy/lab-grade.ts';
 import { Rational } from '../../src/course/policy/rational.ts';
-import type { StudentRecord } from '../../src/course/policy/standing.ts';
 import { distinctSubmissions, type Push } from '../../src/course/policy/submissions.ts';
 
 /** The course in all tests, as JSON. Teachers can change `labs/course.json`. */

@@ -1,6 +1,6 @@
 import { relative } from 'node:path';
 import { assert, describe, expect, it } from 'vitest';
-import { standingOf } from '../../src/course/policy/standing.ts';
+import { gradesOf } from '../../src/course/policy/grades.ts';
 import { type Book, findStudent } from '../../src/term/gradebook/book.ts';
 import { sourceOf } from '../../src/term/gradebook/source.ts';
 import { bookOf, errorsOf, type Given, ROSTER, resultFiles, resultOf } from './folders.ts';
@@ -24,7 +24,7 @@ describe('results', () => {
       'submissions.csv': `${SUBMISSIONS}lab3,g1,r,${A},2020-02-21T10:00:00Z,push,1\nlab3,g1,r,${B},2020-02-21T11:00:00Z,push,2\n`,
       ...resultFiles({ owner: 'g1', points: 75, at: '2020-02-20T10:00:00Z' }),
     });
-    const lab3Of = (login: string) => standingOf(course2020, findStudent(book, login).record).labs[2];
+    const lab3Of = (login: string) => gradesOf(course2020, findStudent(book, login).record).labs[2];
     // The time in submissions.csv replaces the one in the result.
     for (const login of ['ada', 'BOB'])
       expect(lab3Of(login)).toMatchObject({ daysLate: 1, line: { work: { kind: 'handed-in', days: 1 } } });

@@ -35,10 +35,10 @@ function afterDeadline(
       resultFiles({ lab, owner, commit: commit.repeat(40), at: daysAfter(lab, day), points }),
     );
   const [ada, bob] = termOf(readBook(folder, course2020)).students.map(({ labs, best }) => {
-    const own = labs.find(({ standing }) => standing.lab === lab);
+    const own = labs.find(({ assessment }) => assessment.lab === lab);
     return {
       commit: own?.graded?.key[0],
-      days: own?.standing.daysLate,
+      days: own?.assessment.daysLate,
       isHeld: own?.blockers.length !== 0,
       warnings: own?.findings.filter(({ category }) => category === 'late').map(({ text }) => text),
       best: best().grade.grade?.toFixed2(),

@@ -43,7 +43,7 @@ describe('adjust', () => {
       `${before}\r\n2020-05-01T10:00:00Z;a8;ada;lab3;points;-5;"said, ""no""";ta\r\n2020-05-01T10:00:00Z;a9;ada;;revoke;a8;"said, ""no""";ta\r\n`,
     );
     const [ada] = termOf(read(folder)).students;
-    expect(ada?.standing.labs[2]?.adjustment.rows.map(({ id }) => id)).toEqual(['a7']);
+    expect(ada?.grades.labs[2]?.adjustment.rows.map(({ id }) => id)).toEqual(['a7']);
   });
 
   const COLUMNS = ['id', 'login', 'lab', 'kind', 'value', 'reason', 'by', 'at'];
@@ -111,7 +111,7 @@ describe('adjust', () => {
     for (const value of ['0.1', '0.2', '-100', '99.800000001'])
       adjust(folder, course2020, [{ ...given, value }]);
     const [ada] = termOf(read(folder)).students;
-    expect(String(ada?.standing.labs[2]?.adjustment.points)).toBe('100000001/1000000000');
+    expect(String(ada?.grades.labs[2]?.adjustment.points)).toBe('100000001/1000000000');
   });
 
   it.each<[string, Partial<NewAdjustment>, RegExp]>([

@@ -71,7 +71,7 @@ describe('the report shows the alternative lab grade', () => {
       // Submissions that are seven days late count only if staff choose them.
       'choices.csv': `lab,owner,commit,reason\nlab5,ada,${'5'.repeat(40)},agreed\n`,
     });
-    expect(student?.standing.grade.grade?.toFixed2()).toBe('42.22');
+    expect(student?.grades.grade.grade?.toFixed2()).toBe('42.22');
     const flags = student?.labs.map((lab) => lab.findings.map(({ text }) => text));
     expect(flags?.slice(2, 4)).toEqual([[], []]);
     expect(flags?.[4]?.[0]).toMatch(/50\.00.*42\.22/);

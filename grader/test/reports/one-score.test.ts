@@ -1,8 +1,8 @@
 import { parse } from 'csv-parse/sync';
 import { describe, expect, it } from 'vitest';
 import { type DatedCourse, readDatedCourse } from '../../src/course/policy/course.ts';
+import { gradesOf } from '../../src/course/policy/grades.ts';
 import { Rational } from '../../src/course/policy/rational.ts';
-import { standingOf } from '../../src/course/policy/standing.ts';
 import { fillCanvas } from '../../src/platforms/canvas/fill.ts';
 import { readBook } from '../../src/term/gradebook/book.ts';
 import { release } from '../../src/term/gradebook/release.ts';
@@ -78,8 +78,8 @@ describe('the final grade', () => {
       marks: new Map(Object.entries({ ...(project && { project }), exam: Rational.of(90) })),
     };
     const finalGrade = { labs: shares[0], project: shares[1], exam: shares[2] };
-    const standing = standingOf({ ...course2020, labs, finalGrade }, record);
-    expect([standing.labPartPassed, standing.final?.toString(), standing.finalPassed]).toEqual([
+    const grades = gradesOf({ ...course2020, labs, finalGrade }, record);
+    expect([grades.labPartPassed, grades.final?.toString(), grades.finalPassed]).toEqual([
       true,
       final,
       isPassed,

@@ -78,7 +78,7 @@ describe('release', () => {
     const ledger = () => {
       const book = read(folder);
       const [ada] = termOf(book).students;
-      return ada === undefined ? [] : ledgerText(course2020, ada.standing, book.releases);
+      return ada === undefined ? [] : ledgerText(course2020, ada.grades, book.releases);
     };
     expect(ledger().at(-1)).toContain('labs 1, 2, 3, 4, 5');
     releaseLab3(folder);
@@ -189,7 +189,7 @@ describe('release holds back students', () => {
     // Both have no files, but they are two submissions: the later one counts.
     expect(adasLab3(folder)).toMatchObject({
       graded: { grading: { commit: 'd'.repeat(40) } },
-      standing: { daysLate: 2 },
+      assessment: { daysLate: 2 },
     });
     expect(reasonFor(folder, 'ada')).toContain('Its head is missing');
     writeInto(folder, { 'choices.csv': `lab,owner,commit,reason\nlab3,ada,${'d'.repeat(40)},empty\n` });

@@ -62,10 +62,10 @@ describe('a limited score', () => {
     expect(labIn(folder)).toMatchObject({
       score: { current: { points: lifted } },
       findings: [],
-      standing: { passed: true },
+      assessment: { passed: true },
     });
     give(folder, 'revoke', lift.id);
-    expect(labIn(folder).standing.passed).toBe(false);
+    expect(labIn(folder).assessment.passed).toBe(false);
   });
 
   it('warns of oral points that have no effect', () => {
@@ -77,7 +77,7 @@ describe('a limited score', () => {
     vi.unstubAllGlobals();
     expect(log).toHaveBeenCalledWith(expect.stringContaining('lift-limit'));
     expect(log).toHaveBeenLastCalledWith('Added 1 row to adjustments.csv.');
-    expect(labIn(folder).standing.passed).toBe(false);
+    expect(labIn(folder).assessment.passed).toBe(false);
   });
 
   it('is explained in each output, and so is a lift', () => {
@@ -127,8 +127,8 @@ describe('a limited score', () => {
   ])('stays below a mark that is lowered after grading (%#)', (rules, points) => {
     const folder = termWith(limited());
     give(folder, 'points', '5');
-    const { blockers, score, standing } = labIn(folder, rules);
-    expect([score.current.points, standing.passed, blockers.length]).toEqual([points, false, 1]);
+    const { blockers, score, assessment } = labIn(folder, rules);
+    expect([score.current.points, assessment.passed, blockers.length]).toEqual([points, false, 1]);
   });
 });
 

@@ -5,7 +5,7 @@ import { openAnomalies } from '../../term/gradebook/confirm.ts';
 import { decide } from '../../term/gradebook/decide.ts';
 import { privateFolderAt } from '../../term/gradebook/location.ts';
 import { readPolicy } from '../../term/gradebook/policy.ts';
-import { formatScore, labStandingOf, releasedScore } from '../../term/gradebook/score.ts';
+import { assessmentOf, formatScore, releasedScore } from '../../term/gradebook/score.ts';
 import { type Command, command, flag, text } from '../parsing/command.ts';
 import { BY, LAB, labId, nameOf, PRIVATE } from '../parsing/options.ts';
 
@@ -37,9 +37,9 @@ export const APPROVE_COMMAND: Command = command({
     });
     const book = openBook(folder, course);
     const lines = rows.flatMap(({ id, login }) => {
-      const standing = labStandingOf(book, login, lab);
+      const assessment = assessmentOf(book, login, lab);
       return [
-        `Recorded as ${id}: ${login} has ${formatScore(releasedScore(standing))}`,
+        `Recorded as ${id}: ${login} has ${formatScore(releasedScore(assessment))}`,
         ...openAnomalies(book, login, lab).map((one) => `Needs attention: ${login}: ${one.text}`),
       ];
     });

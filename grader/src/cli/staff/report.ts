@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { Temporal } from 'temporal-polyfill';
 import { ADJUSTMENT_KINDS } from '../../course/policy/adjustments.ts';
-import { standingOf } from '../../course/policy/standing.ts';
+import { gradesOf } from '../../course/policy/grades.ts';
 import { untilInterrupted } from '../../feedback/viewer/page/local-server.ts';
 import { writeFile } from '../../files/write.ts';
 import { counted, plainText } from '../../plain-text.ts';
@@ -51,8 +51,8 @@ function bookAt(folder: string | undefined, read: typeof readBook = readBook): B
 
 /** A student's score in a lab, with its late days. */
 function scoreOf(book: Book, login: string, lab: string | undefined): string | undefined {
-  const standing = standingOf(book.course, book.recordOf(login)).labs.find((one) => one.lab === lab);
-  return standing && formatScore(releasedScore(standing));
+  const assessment = gradesOf(book.course, book.recordOf(login)).labs.find((one) => one.lab === lab);
+  return assessment && formatScore(releasedScore(assessment));
 }
 
 /** The current time, to the second. */

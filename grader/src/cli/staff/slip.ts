@@ -1,16 +1,11 @@
 import { Temporal } from 'temporal-polyfill';
 import type { DatedCourse } from '../../course/policy/course.ts';
 import { dayCount, localTime, plainTime } from '../../course/policy/dates.ts';
+import { dueDatesOf, gradesOf, type LabAssessment, type StudentRecord } from '../../course/policy/grades.ts';
 import { isPractice } from '../../course/policy/lab-grade.ts';
 import { labName, labNumber } from '../../course/policy/lab-id.ts';
 import { tooLateText } from '../../course/policy/late-text.ts';
 import { Rational } from '../../course/policy/rational.ts';
-import {
-  dueDatesOf,
-  type LabStanding,
-  type StudentRecord,
-  standingOf,
-} from '../../course/policy/standing.ts';
 import { parseInstant } from '../../files/times.ts';
 import { plainText } from '../../plain-text.ts';
 import { type Book, findStudent, openBook } from '../../term/gradebook/book.ts';
@@ -39,7 +34,7 @@ export function slipText(book: Book, login: string, now: Temporal.Instant): stri
   return [
     `${plainText(student.name)} (${student.login})`,
     '',
-    ...ledgerText(course, standingOf(course, record), book.releases),
+    ...ledgerText(course, gradesOf(course, record), book.releases),
     '',
     `Cost of submitting after ${localTime(now, course.timeZone)}:`,
     ...course.labs.flatMap(({ id, title }) => [
@@ -57,7 +52,7 @@ function costLines(course: DatedCourse, record: StudentRecord, lab: string, now:
     return [`  practice: ${course.slipDays.free === 0 ? 'late days cost nothing' : 'uses no slip days'}`];
   const days = whatIf(course, record, lab, now);
   const last = days.at(-1);
-  const own = standingOf(course, record).labs.find((one) => one.lab === lab);
+  const own = gradesOf(course, record).labs.find((one) => one.lab === lab);
   const closing =
     own === undefined || course.slipDays.maxLateDays === undefined
       ? []
@@ -77,7 +72,7 @@ function costLines(course: DatedCourse, record: StudentRecord, lab: string, now:
 }
 
 /** What a new push does to the submission that counts now. */
-function replacementLines(course: DatedCourse, own: LabStanding, days: readonly LateDay[]): string[] {
+function replacementLines(course: DatedCourse, own: LabAssessment, days: readonly LateDay[]): string[] {
   if (own.choice !== undefined)
     return [`  A new push doesn't count while ${own.choice.source} chooses a commit.`];
   if (course.counts === 'best')
@@ -126,7 +121,7 @@ function partnerLines({ workOf, course, recordOf }: Book, lab: string, login: st
   if (course.slipDays.free === 0)
     return partners.length === 0 ? [] : ['  Late days are charged to each member of the group.'];
   return partners.flatMap((partner) => {
-    const left = standingOf(course, recordOf(partner)).labs.reduce(
+    const left = gradesOf(course, recordOf(partner)).labs.reduce(
       (days, { line }) => days - line.ledger.free,
       course.slipDays.free,
     );

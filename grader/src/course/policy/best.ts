@@ -1,21 +1,21 @@
 import { inForce, type LabAdjustment, labAdjustment } from './adjustments.ts';
 import { approvalsOf } from './approval.ts';
 import type { DatedCourse } from './course.ts';
+import {
+  daysLateOf,
+  dueDatesOf,
+  type Grades,
+  gradesOf,
+  type Picked,
+  type StudentRecord,
+  weightsOf,
+  workOf,
+} from './grades.ts';
 import { chargedDays, labLine, slipCostOf, type Work } from './lab-grade.ts';
 import { labNumber } from './lab-id.ts';
 import { ledgerLine } from './ledger.ts';
 import { passes, passMarkOf } from './pass-mark.ts';
 import { Rational } from './rational.ts';
-import {
-  daysLateOf,
-  dueDatesOf,
-  type Picked,
-  type Standing,
-  type StudentRecord,
-  standingOf,
-  weightsOf,
-  workOf,
-} from './standing.ts';
 import { countedSubmission, type Submission } from './submissions.ts';
 
 interface Option {
@@ -41,10 +41,7 @@ interface Partial {
  * This is dynamic programming over the labs, in the order in which they use slip days. Of two partial choices with equal
  * `days` and `allPassed`, the one with the higher sum stays ahead, whatever follows.
  */
-export function bestChoice(
-  course: DatedCourse,
-  record: StudentRecord,
-): { picked: Picked; standing: Standing } {
+export function bestChoice(course: DatedCourse, record: StudentRecord): { picked: Picked; grades: Grades } {
   const { free } = course.slipDays;
   const adjustments = inForce(record.adjustments);
   const approvals = approvalsOf(
@@ -58,7 +55,7 @@ export function bestChoice(
   let partials: readonly Partial[] = [{ days: 0, allPassed: mayPass, sum: Rational.ZERO, picked: [] }];
   for (const { id, weight, grading } of [...course.labs].sort((a, b) => labNumber(a.id) - labNumber(b.id))) {
     if (grading === 'practice') {
-      const submission = standingOf(course, record).labs.find(({ lab }) => lab === id)?.counted.submission;
+      const submission = gradesOf(course, record).labs.find(({ lab }) => lab === id)?.counted.submission;
       partials = partials.map((partial) => ({ ...partial, picked: [...partial.picked, [id, submission]] }));
       continue;
     }
@@ -97,7 +94,7 @@ export function bestChoice(
     (a, b) => b.passes - a.passes || b.grade.compare(a.grade) || a.partial.days - b.partial.days,
   );
   const picked: Picked = new Map(best?.partial.picked);
-  return { picked, standing: standingOf(course, record, picked) };
+  return { picked, grades: gradesOf(course, record, picked) };
 }
 
 /**

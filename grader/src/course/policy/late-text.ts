@@ -1,8 +1,8 @@
 import type { Course, DatedCourse } from './course.ts';
 import { dayCount } from './dates.ts';
+import type { LabAssessment } from './grades.ts';
 import { type LateRule, lateRuleOf } from './late-rule.ts';
 import { daysLate, lastInstant } from './lateness.ts';
-import type { LabStanding } from './standing.ts';
 
 /** The name of a day that isn't free. */
 export function extraDayName({ slipDays }: Course): string {
@@ -12,7 +12,7 @@ export function extraDayName({ slipDays }: Course): string {
 /** Why a push after a student's cutoff is ignored, such as `more than 3 days late`. */
 export function tooLateText(
   { lastDay, timeZone, slipDays: { graceMinutes } }: DatedCourse,
-  { deadline, cutoff, extension }: LabStanding['dueDates'],
+  { deadline, cutoff, extension }: LabAssessment['dueDates'],
 ): string {
   if (cutoff.equals(lastInstant({ local: lastDay, timeZone }, graceMinutes))) return 'after the last day';
   const days = daysLate(deadline, cutoff, graceMinutes);

@@ -89,7 +89,7 @@ function labPages(
   const [work] = works.sort((a, b) => timeOf(a) - timeOf(b));
   if (member === undefined || work === undefined) return pages;
   const isPersonal = lab.work === 'individual';
-  const days = isCurrent(member) ? member.lab.standing.daysLate : member.score.days;
+  const days = isCurrent(member) ? member.lab.assessment.daysLate : member.score.days;
   const late = isPersonal && days ? `, ${dayCount(days)} late` : '';
   const time =
     work.at === undefined ? '' : ` ${localTime(Temporal.Instant.from(work.at), book.course.timeZone)}`;
@@ -129,9 +129,9 @@ function labPages(
 function missingText({ course }: Book, released: readonly ReleasedLab[]): string {
   const reason = common(
     released.map((one) => {
-      const { standing } = one.lab;
-      return isCurrent(one) && standing.counted.because === 'all-too-late'
-        ? tooLateText(course, standing.dueDates)
+      const { assessment } = one.lab;
+      return isCurrent(one) && assessment.counted.because === 'all-too-late'
+        ? tooLateText(course, assessment.dueDates)
         : '';
     }),
   );

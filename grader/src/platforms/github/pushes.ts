@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import type { Lab } from '../../course/catalogue.ts';
+import { dueDatesOf } from '../../course/policy/grades.ts';
 import { daysLate } from '../../course/policy/lateness.ts';
-import { dueDatesOf } from '../../course/policy/standing.ts';
 import type { TimeSource } from '../../course/policy/submissions.ts';
 import { GitError } from '../../git.ts';
 import type { Book } from '../../term/gradebook/book.ts';

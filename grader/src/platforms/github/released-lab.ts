@@ -16,7 +16,7 @@ export interface ReleasedLab {
 }
 
 export function releasedLab({ labs }: StudentEntry, id: string): ReleasedLab | undefined {
-  const lab = labs.find(({ standing }) => standing.lab === id);
+  const lab = labs.find(({ assessment }) => assessment.lab === id);
   const score = lab?.score.released;
   return lab?.release && score && { lab, release: lab.release, score };
 }
@@ -39,13 +39,13 @@ export interface ReleasedWork {
 
 /** Undefined if it is unknown, or belongs to a group that the student has left. */
 export function releasedWork({ folder }: Book, one: ReleasedLab): ReleasedWork | undefined {
-  const { graded, standing, work } = one.lab;
+  const { graded, assessment, work } = one.lab;
   const { results } = one.release;
   const digest = forLogin(results, one.lab.login);
   if (results !== undefined && digest === undefined) return {};
   // Releases of earlier versions don't name their results.
   if (results === undefined ? isCurrent(one) : digest === graded?.digest) {
-    const { submission } = standing.counted;
+    const { submission } = assessment.counted;
     return { load: graded?.load, commit: submission?.first.commit, at: submission?.at?.toString() };
   }
   if (digest === undefined) return undefined;

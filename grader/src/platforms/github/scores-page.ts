@@ -1,9 +1,9 @@
 import type { DatedCourse } from '../../course/policy/course.ts';
 import { dayCount } from '../../course/policy/dates.ts';
+import type { LabAssessment } from '../../course/policy/grades.ts';
 import { isPractice } from '../../course/policy/lab-grade.ts';
 import { labName } from '../../course/policy/lab-id.ts';
 import { tooLateText } from '../../course/policy/late-text.ts';
-import type { LabStanding } from '../../course/policy/standing.ts';
 import { escapeInline } from '../../feedback/formats/markdown-text.ts';
 import { counted } from '../../plain-text.ts';
 import type { Book } from '../../term/gradebook/book.ts';
@@ -14,11 +14,11 @@ import { changesOf, isCurrent, isHeld, type ReleasedLab, releasedLab } from './r
 
 /** All released scores of a student, with slip days and adjustments. No one else may read it. `published` is its last version. */
 export function scoresPage(book: Book, student: StudentEntry, published: string): string | undefined {
-  const released = student.labs.flatMap(({ standing }) => releasedLab(student, standing.lab) ?? []);
+  const released = student.labs.flatMap(({ assessment }) => releasedLab(student, assessment.lab) ?? []);
   if (released.every(isHeld)) return undefined;
   const { free } = book.course.slipDays;
   const used = released.reduce((days, { score, lab }) => {
-    const { ledger } = lab.standing.line;
+    const { ledger } = lab.assessment.line;
     const charged = score.days ?? 0;
     return days + (charged === ledger.days ? ledger.free : charged);
   }, 0);
@@ -47,7 +47,7 @@ export function scoresPage(book: Book, student: StudentEntry, published: string)
 
 function submittedText(
   course: DatedCourse,
-  { counted: { submission, because }, dueDates, daysLate }: LabStanding,
+  { counted: { submission, because }, dueDates, daysLate }: LabAssessment,
 ): string {
   if (because === 'all-too-late') return `only ${tooLateText(course, dueDates)}`;
   if (submission === undefined) return 'no';
@@ -55,17 +55,17 @@ function submittedText(
 }
 
 function rowOf(course: DatedCourse, one: ReleasedLab, published: string): string {
-  const { lab, line, adjustment, approval } = one.lab.standing;
+  const { lab, line, adjustment, approval } = one.lab.assessment;
   const start = `| ${labName(lab)} | ${formatScore(one.score)} |`;
   // A release doesn't record the other cells, and their current values are drafts.
   if (!isCurrent(one)) return published.split('\n').find((row) => row.startsWith(start)) ?? `${start} | | |`;
-  const late = submittedText(course, one.lab.standing);
+  const late = submittedText(course, one.lab.assessment);
   const { days, free, extra } = line.ledger;
   const charged = days === 0 ? '' : course.slipDays.free === 0 ? days : `${free} free, ${extra} extra`;
   const reasons = adjustment.rows
     .filter(({ kind }) => kind === 'points')
     .map(({ value, reason }) => `${Number(value) > 0 ? '+' : ''}${value}: ${escapeInline(reason)}`);
-  const limit = describeLimit(one.lab.standing);
+  const limit = describeLimit(one.lab.assessment);
   if (limit !== undefined) reasons.push(escapeInline(limit));
   for (const [index, { reason }] of (approval?.attempts ?? []).entries())
     reasons.push(`Attempt ${index + 1}: ${escapeInline(reason)}`);

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { Lab } from '../../course/catalogue.ts';
 import type { Adjustment } from '../../course/policy/adjustments.ts';
-import { scoreOf } from '../../course/policy/standing.ts';
+import { scoreOf } from '../../course/policy/grades.ts';
 import type { Sandbox } from '../../jail/sandbox.ts';
 import { forStudent } from '../../judging/result/audience.ts';
 import type { CheckResult } from '../../judging/result/schema.ts';
@@ -99,7 +99,7 @@ export class PacketMaker {
     const { id, title } = this.#lab.manifest;
     const { course } = this.#term.book;
     const { student } = member;
-    const own = member.labs.find((one) => one.standing.lab === id);
+    const own = member.labs.find((one) => one.assessment.lab === id);
     const members = owner.members.map((one) => ({ login: one.student.login, name: one.student.name }));
     const material = await this.#group(owner, own);
     const graded = own?.graded && withTraces(own.graded);
@@ -132,18 +132,18 @@ export class PacketMaker {
         commit: graded.grading.commit ?? graded.key,
         points: graded.result.points,
         of: graded.result.of,
-        score: own === undefined ? '' : (scoreOf(own.standing)?.toFixed2() ?? 'exempt'),
-        passed: own !== undefined && hasPassed(own.standing),
-        adjustments: (own?.standing.adjustment.rows ?? []).map(
+        score: own === undefined ? '' : (scoreOf(own.assessment)?.toFixed2() ?? 'exempt'),
+        passed: own !== undefined && hasPassed(own.assessment),
+        adjustments: (own?.assessment.adjustment.rows ?? []).map(
           (row) =>
             `${row.id}: ${row.kind}${row.value === '' ? '' : ` ${row.value}`}: ${row.reason} (${row.by}, ${row.at})`,
         ),
-        limit: own && describeLimit(own.standing),
+        limit: own && describeLimit(own.assessment),
         checks: graded.result.checks,
         problems: graded.result.problems.map(({ path, line, message }) => `${path}:${line} ${message}`),
         flags: graded.result.flags,
         toStudent: {
-          adjustments: (own?.standing.adjustment.rows ?? []).map(adjustmentToStudent),
+          adjustments: (own?.assessment.adjustment.rows ?? []).map(adjustmentToStudent),
           flags: forStudent(graded.result).flags,
         },
       },

@@ -1,11 +1,11 @@
 import { needsApproval } from '../../course/policy/approval.ts';
+import type { LabAssessment } from '../../course/policy/grades.ts';
 import { hasCommit } from '../../course/policy/limit.ts';
-import type { LabStanding } from '../../course/policy/standing.ts';
 import { UsageError } from '../../usage-error.ts';
 import { adjust, isRecorded, type NewAdjustment, type Recorded } from './adjust.ts';
 import { whyNoAttempt, whyNotEnough } from './attention/approvals.ts';
 import type { Book } from './book.ts';
-import { labStandingOf } from './score.ts';
+import { assessmentOf } from './score.ts';
 
 /** One student's part in an attempt. An empty `commit` stands for the submission that counts. */
 interface Attendee {
@@ -28,17 +28,17 @@ export function recordAttempt(
   if (key !== undefined && isRecorded(book, key)) return { rows: [], notes: [] };
   if (lab === undefined) throw new UsageError(`${kind} requires --lab.`);
   if (attendees.length === 0) throw new UsageError('Nothing was recorded: select at least one student.');
-  const all = attendees.map((one) => ({ ...one, standing: labStandingOf(book, one.login, lab) }));
+  const all = attendees.map((one) => ({ ...one, assessment: assessmentOf(book, one.login, lab) }));
   if (!needsApproval(course, lab))
     throw new UsageError(`Nothing was recorded: ${lab} needs no approval. See "approval" in course.json.`);
   const open = all.filter(
-    ({ standing: { approval } }) => approval !== undefined && approval.state !== 'approved',
+    ({ assessment: { approval } }) => approval !== undefined && approval.state !== 'approved',
   );
-  const refusals = (open.length === 0 ? all : open).flatMap(({ login, commit, standing }) => {
+  const refusals = (open.length === 0 ? all : open).flatMap(({ login, commit, assessment }) => {
     const why =
-      whyNoAttempt(course, standing) ??
-      whyUnknown(standing, commit) ??
-      (kind === 'approved' ? whyNotEnough(course, standing, commit) : undefined);
+      whyNoAttempt(course, assessment) ??
+      whyUnknown(assessment, commit) ??
+      (kind === 'approved' ? whyNotEnough(course, assessment, commit) : undefined);
     return why === undefined ? [] : [`  ${login}: ${why}.`];
   });
   if (refusals.length > 0) {
@@ -46,21 +46,21 @@ export function recordAttempt(
     throw new UsageError([`Nothing was recorded for ${lab}:`, ...refusals, ...advice].join('\n'));
   }
   const reason = given.reason.trim() || (kind === 'approved' ? 'Approved' : 'Not approved');
-  const rows = open.map(({ login, commit, standing }) => ({
+  const rows = open.map(({ login, commit, assessment }) => ({
     ...given,
     reason,
     login,
-    value: commit || (standing.counted.submission?.first.commit ?? ''),
+    value: commit || (assessment.counted.submission?.first.commit ?? ''),
   }));
   return {
     rows: adjust(folder, course, rows, 'a', key),
     notes: all
       .filter((one) => !open.includes(one))
-      .map(({ login, standing }) => `Skipped ${login}: ${whyNoAttempt(course, standing)}.`),
+      .map(({ login, assessment }) => `Skipped ${login}: ${whyNoAttempt(course, assessment)}.`),
   };
 }
 
-function whyUnknown({ submissions }: LabStanding, commit: string): string | undefined {
+function whyUnknown({ submissions }: LabAssessment, commit: string): string | undefined {
   return commit === '' || submissions.some((one) => hasCommit(one, commit))
     ? undefined
     : `commit ${commit.slice(0, 64)} is not a graded submission; collect and grade it first`;

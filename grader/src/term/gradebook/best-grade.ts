@@ -1,27 +1,27 @@
 import { bestChoice } from '../../course/policy/best.ts';
 import type { DatedCourse } from '../../course/policy/course.ts';
+import { daysLateOf, type Grades, type LabAssessment } from '../../course/policy/grades.ts';
 import { isPractice } from '../../course/policy/lab-grade.ts';
-import { daysLateOf, type LabStanding, type Standing } from '../../course/policy/standing.ts';
 import { isBy } from '../../course/policy/submissions.ts';
 import type { Book, OwnerWork } from './book.ts';
 
 /** A student's grades with the best choice of submissions. */
-export interface BestGrade extends Standing {
+export interface BestGrade extends Grades {
   /** An ungraded submission could be better, so the grades are undefined. */
   readonly isOpen: boolean;
 }
 
 export function bestGrade(book: Book, login: string): BestGrade {
-  const { standing } = bestChoice(book.course, book.recordOf(login));
-  const isOpen = standing.labs.some(
+  const { grades } = bestChoice(book.course, book.recordOf(login));
+  const isOpen = grades.labs.some(
     (own) =>
       !isPractice(book.course, own.lab) &&
       book.workOf(login).some((work) => work.lab === own.lab && canImprove(book.course, own, work)),
   );
-  if (!isOpen) return { ...standing, isOpen };
-  const grade = { ...standing.grade, grade: undefined, mean: undefined, passed: undefined };
+  if (!isOpen) return { ...grades, isOpen };
+  const grade = { ...grades.grade, grade: undefined, mean: undefined, passed: undefined };
   return {
-    ...standing,
+    ...grades,
     isOpen,
     grade,
     labPartPassed: undefined,
@@ -32,7 +32,7 @@ export function bestGrade(book: Book, login: string): BestGrade {
 }
 
 /** Nothing is better than full points on time. */
-function canImprove(course: DatedCourse, { dueDates, exemption }: LabStanding, work: OwnerWork): boolean {
+function canImprove(course: DatedCourse, { dueDates, exemption }: LabAssessment, work: OwnerWork): boolean {
   return (
     exemption === undefined &&
     work.ungraded.some(({ submittedAt }) => isBy(submittedAt, dueDates.cutoff)) &&

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import type { Adjustment } from '../../course/policy/adjustments.ts';
 import type { DatedCourse } from '../../course/policy/course.ts';
+import type { Extension, StudentRecord } from '../../course/policy/grades.ts';
 import { passMarkOf } from '../../course/policy/pass-mark.ts';
-import type { Extension, StudentRecord } from '../../course/policy/standing.ts';
 import { UsageError } from '../../usage-error.ts';
 import type { Search } from './collected.ts';
 import { type Facts, openFacts, readAll } from './facts.ts';

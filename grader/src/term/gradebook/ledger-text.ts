@@ -1,30 +1,30 @@
 import type { Course, DatedCourse } from '../../course/policy/course.ts';
 import { dayCount, localTime, plainTime } from '../../course/policy/dates.ts';
+import type { Grades, LabAssessment } from '../../course/policy/grades.ts';
 import { hasGradedLabs, isFailedByDays, isPractice } from '../../course/policy/lab-grade.ts';
 import { labName, labNumber } from '../../course/policy/lab-id.ts';
 import { extraDayName, lateSentences, tooLateText } from '../../course/policy/late-text.ts';
-import type { LabStanding, Standing } from '../../course/policy/standing.ts';
 import { counted, plainText } from '../../plain-text.ts';
 import { describeLimit } from './limit-text.ts';
 import { type Release, releaseFor } from './releases.ts';
 import { formatScore, type ShownScore, shownScore } from './score.ts';
 
 /** Describes the slip days of one student: a line for each lab, then the remaining days and the lab grade. */
-export function ledgerText(course: DatedCourse, standing: Standing, releases: readonly Release[]): string[] {
+export function ledgerText(course: DatedCourse, grades: Grades, releases: readonly Release[]): string[] {
   const { free, mode } = course.slipDays;
-  const { grade, mean, slipCost, extraDays } = standing.grade;
-  const left = standing.labs.reduce((days, { line }) => days - line.ledger.free, free);
+  const { grade, mean, slipCost, extraDays } = grades.grade;
+  const left = grades.labs.reduce((days, { line }) => days - line.ledger.free, free);
   const balance =
     extraDays === 0 ? `${dayCount(left)} left.` : `All free days used, plus ${extraDays} extra.`;
-  const scoreIn = (one: LabStanding) =>
-    shownScore(releaseFor(releases, one.lab, standing.login), standing.login, one);
+  const scoreIn = (one: LabAssessment) =>
+    shownScore(releaseFor(releases, one.lab, grades.login), grades.login, one);
   const lines = [
     lateSentences(course)
       .map(({ text }) => text)
       .join(' '),
     '',
-    ...standing.labs.flatMap((one) => {
-      const release = releaseFor(releases, one.lab, standing.login);
+    ...grades.labs.flatMap((one) => {
+      const release = releaseFor(releases, one.lab, grades.login);
       const released =
         release === undefined ? '' : ` Released by ${release.by}, ${localTime(release.at, course.timeZone)}.`;
       const score = scoreIn(one);
@@ -40,7 +40,7 @@ export function ledgerText(course: DatedCourse, standing: Standing, releases: re
   if (grade === undefined || mean === undefined) return [...lines, noGradeText(course)];
   const calculation =
     mode === 'lab-grade' ? `${mean.toFixed2()} - ${slipCost.toFixed2()} for ${extraDayName(course)}s = ` : '';
-  const drafts = standing.labs
+  const drafts = grades.labs
     .filter((one) => scoreIn(one).status !== 'released')
     .map(({ lab }) => labNumber(lab));
   const status =
@@ -61,7 +61,7 @@ function scoreText({ status, released, current }: ShownScore): string {
 
 function labLine(
   course: DatedCourse,
-  { lab, line, counted: { submission, because }, dueDates, exemption, daysLate, adjustment }: LabStanding,
+  { lab, line, counted: { submission, because }, dueDates, exemption, daysLate, adjustment }: LabAssessment,
 ): string {
   const name = labName(lab);
   if (exemption !== undefined) return `${name}  exempt (${exemption.source}).`;

@@ -1,12 +1,12 @@
 import type { Adjustment } from '../../course/policy/adjustments.ts';
+import type { LabAssessment } from '../../course/policy/grades.ts';
 import { labNumber } from '../../course/policy/lab-id.ts';
 import { Rational } from '../../course/policy/rational.ts';
-import type { LabStanding } from '../../course/policy/standing.ts';
 import { counted } from '../../plain-text.ts';
-import { labStandingOf, type Records } from './score.ts';
+import { assessmentOf, type Records } from './score.ts';
 
 /** Why a score is limited, or no longer is. The student may read it. Undefined if the limit makes no difference. */
-export function describeLimit({ limit }: LabStanding): string | undefined {
+export function describeLimit({ limit }: LabAssessment): string | undefined {
   if (limit === undefined) return undefined;
   const { points, pointsBefore, text, liftedBy, isCostly } = limit;
   if (liftedBy !== undefined) return `Staff lifted the limit of ${points} points: ${liftedBy.reason}`;
@@ -16,7 +16,7 @@ export function describeLimit({ limit }: LabStanding): string | undefined {
 }
 
 /** Tells staff about adjustments that the limit cuts off. */
-export function ignoredPointsNotes(login: string, { lab, limit }: LabStanding): string[] {
+export function ignoredPointsNotes(login: string, { lab, limit }: LabAssessment): string[] {
   if (limit === undefined || limit.ignoredPoints.equals(Rational.ZERO)) return [];
   return [
     `+${limit.ignoredPoints.toDecimal()} for ${login} has no effect, because the score is limited to ${limit.points}; to lift the limit, run \`${liftCommand(login, lab)}\``,
@@ -34,7 +34,7 @@ export function limitWarnings(
 ): string[] {
   return rows.flatMap(({ login, lab, kind }) =>
     lab !== undefined && (kind === 'points' || kind === 'misconduct')
-      ? ignoredPointsNotes(login, labStandingOf(book, login, lab)).map((note) => `Warning: ${note}`)
+      ? ignoredPointsNotes(login, assessmentOf(book, login, lab)).map((note) => `Warning: ${note}`)
       : [],
   );
 }

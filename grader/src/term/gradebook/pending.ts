@@ -1,9 +1,9 @@
 import type { Temporal } from 'temporal-polyfill';
 import type { DatedCourse } from '../../course/policy/course.ts';
+import { gradesOf, type LabAssessment } from '../../course/policy/grades.ts';
 import { isPractice } from '../../course/policy/lab-grade.ts';
 import { canFailByDays } from '../../course/policy/late-rule.ts';
 import { daysLate, lastInstant } from '../../course/policy/lateness.ts';
-import { type LabStanding, standingOf } from '../../course/policy/standing.ts';
 import { isBy } from '../../course/policy/submissions.ts';
 import { readBook } from './book.ts';
 import { sameName } from './names.ts';
@@ -20,7 +20,7 @@ export function rowsThatCount(folder: string, course: DatedCourse): ReadonlySet<
   for (const { login } of book.students) {
     // Until all labs are graded, only an upper bound of the days used is known.
     let maxDaysUsed = 0;
-    for (const own of standingOf(course, book.recordOf(login)).labs) {
+    for (const own of gradesOf(course, book.recordOf(login)).labs) {
       const work = book.workOf(login).find(({ lab }) => lab === own.lab);
       if (work === undefined) continue;
       const { lab, owner, pushes, ungraded } = work;
@@ -49,7 +49,7 @@ export function rowsThatCount(folder: string, course: DatedCourse): ReadonlySet<
   return sources;
 }
 
-function maxChargedDays(course: DatedCourse, own: LabStanding, rows: readonly SubmissionRow[]): number {
+function maxChargedDays(course: DatedCourse, own: LabAssessment, rows: readonly SubmissionRow[]): number {
   if (own.exemption !== undefined || isPractice(course, own.lab)) return 0;
   const days = rows.map(({ submittedAt: at }) =>
     at === undefined ? 0 : daysLate(own.dueDates.deadline, at, course.slipDays.graceMinutes),

@@ -1,5 +1,5 @@
 import type { DatedCourse } from '../../course/policy/course.ts';
-import { dueDatesOf, type LabSubmissions, type StudentRecord } from '../../course/policy/standing.ts';
+import { dueDatesOf, type LabSubmissions, type StudentRecord } from '../../course/policy/grades.ts';
 import { countedSubmission } from '../../course/policy/submissions.ts';
 import type { ValidationErrors } from '../../files/csv.ts';
 import type { Facts } from './facts.ts';

@@ -53,7 +53,7 @@ export function release(book: Book, row: Pick<Release, 'lab' | 'by' | 'at' | 're
     sequence: (book.releases.at(-1)?.sequence ?? 0) + 1,
     held: heldBack.map(({ login }) => login.toLowerCase()),
     scores: Object.fromEntries(
-      ready.map(({ login, standing }) => [login.toLowerCase(), releasedScore(standing)]),
+      ready.map(({ login, assessment }) => [login.toLowerCase(), releasedScore(assessment)]),
     ),
     results: Object.fromEntries(
       ready.flatMap(({ login, graded }) =>

@@ -1,15 +1,15 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Course, DatedCourse } from '../../course/policy/course.ts';
-import { passes, passMarkOf } from '../../course/policy/pass-mark.ts';
-import { Rational } from '../../course/policy/rational.ts';
 import {
   deductionOf,
+  type Grades,
   givenScore,
-  type LabStanding,
-  type Standing,
+  gradesOf,
+  type LabAssessment,
   type StudentRecord,
-  standingOf,
-} from '../../course/policy/standing.ts';
+} from '../../course/policy/grades.ts';
+import { passes, passMarkOf } from '../../course/policy/pass-mark.ts';
+import { Rational } from '../../course/policy/rational.ts';
 import { counted } from '../../plain-text.ts';
 import { UsageError } from '../../usage-error.ts';
 import type { Release, ReleasedScore, Verdict } from './releases.ts';
@@ -17,20 +17,20 @@ import { forLogin } from './releases.ts';
 import { approvalSummary, formatApproval, VERDICT_TEXTS, verdictOf } from './verdict.ts';
 
 /** A student's current score in one lab, as a release records it. */
-export function releasedScore(standing: LabStanding): ReleasedScore {
-  if (standing.exemption !== undefined) return { exempt: true };
-  const { days } = standing.line.ledger;
-  const points = givenScore(standing)?.toDecimal();
-  const deducted = deductionOf(standing)?.toDecimal();
-  const approval = approvalSummary(standing);
+export function releasedScore(assessment: LabAssessment): ReleasedScore {
+  if (assessment.exemption !== undefined) return { exempt: true };
+  const { days } = assessment.line.ledger;
+  const points = givenScore(assessment)?.toDecimal();
+  const deducted = deductionOf(assessment)?.toDecimal();
+  const approval = approvalSummary(assessment);
   return {
     ...(points === undefined ? {} : { points }),
     ...(deducted === undefined ? {} : { deducted }),
     ...(days === 0 ? {} : { days }),
-    ...(standing.limit?.isCostly ? { limitedTo: standing.limit.points } : {}),
-    ...(standing.limit?.liftedBy ? { limitLifted: true } : {}),
-    ...(standing.adjustment.oralNotPassed ? { oralNotPassed: true } : {}),
-    verdict: verdictOf(standing),
+    ...(assessment.limit?.isCostly ? { limitedTo: assessment.limit.points } : {}),
+    ...(assessment.limit?.liftedBy ? { limitLifted: true } : {}),
+    ...(assessment.adjustment.oralNotPassed ? { oralNotPassed: true } : {}),
+    verdict: verdictOf(assessment),
     ...(approval === undefined ? {} : { approval }),
   };
 }
@@ -64,8 +64,12 @@ export interface ShownScore {
 }
 
 /** `release` is the last one to this student. */
-export function shownScore(release: Release | undefined, login: string, standing: LabStanding): ShownScore {
-  const current = releasedScore(standing);
+export function shownScore(
+  release: Release | undefined,
+  login: string,
+  assessment: LabAssessment,
+): ShownScore {
+  const current = releasedScore(assessment);
   if (release === undefined) return { status: 'draft', released: undefined, current };
   const released = forLogin(release.scores, login) ?? current;
   return { status: isUnchanged(released, current) ? 'released' : 'changed', released, current };
@@ -105,8 +109,12 @@ export function pointsOf({ points }: ReleasedScore): Rational | undefined {
 }
 
 /** Describes how a student's score changed since its release, if it did. */
-export function changesSince(release: Release | undefined, login: string, standing: LabStanding): string[] {
-  const { status, released, current } = shownScore(release, login, standing);
+export function changesSince(
+  release: Release | undefined,
+  login: string,
+  assessment: LabAssessment,
+): string[] {
+  const { status, released, current } = shownScore(release, login, assessment);
   if (released === undefined || status !== 'changed') return [];
   const hasSameText = formatScore(released) === formatScore(current);
   const format = (score: ReleasedScore): string =>
@@ -120,18 +128,18 @@ export interface Records {
 }
 
 /** Throws `UsageError` if the course has no such lab. */
-export function labStandingOf(book: Records, login: string, lab: string): LabStanding {
-  const own = standingForLab(book, login, lab).labs.find((one) => one.lab === lab);
+export function assessmentOf(book: Records, login: string, lab: string): LabAssessment {
+  const own = gradesForLab(book, login, lab).labs.find((one) => one.lab === lab);
   if (own === undefined) throw new UsageError(`The course has no ${lab}.`);
   return own;
 }
 
 /** The grades that decide one lab's score. Reads the results of other labs only if their late days can change it. */
-export function standingForLab({ course, recordOf }: Records, login: string, lab: string): Standing {
-  const alone = standingOf(course, recordOf(login, lab));
+export function gradesForLab({ course, recordOf }: Records, login: string, lab: string): Grades {
+  const alone = gradesOf(course, recordOf(login, lab));
   const { mode, passFail } = course.slipDays;
   const sharesDays =
     (mode === 'lab-score' || passFail === 'fail' || course.counts === 'best') &&
     alone.labs.some(({ line }) => line.ledger.days > 0);
-  return sharesDays ? standingOf(course, recordOf(login)) : alone;
+  return sharesDays ? gradesOf(course, recordOf(login)) : alone;
 }

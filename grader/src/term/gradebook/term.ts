@@ -1,4 +1,4 @@
-import { type Standing, standingOf } from '../../course/policy/standing.ts';
+import { type Grades, gradesOf } from '../../course/policy/grades.ts';
 import type { Finding } from './attention/finding.ts';
 import { BLOCKING, findingsOf } from './attention/rules.ts';
 import { type BestGrade, bestGrade } from './best-grade.ts';
@@ -21,12 +21,12 @@ export interface StudentLabEntry extends StudentLab {
 /** One student in the report. */
 export interface StudentEntry {
   readonly student: Student;
-  readonly standing: Standing;
+  readonly grades: Grades;
   readonly labs: readonly StudentLabEntry[];
   /** The grades with the best choice of submissions. A function, because it is slow and only reports need it. */
   readonly best: () => BestGrade;
   /** An exemption can lower the lab grade. Undefined for students without exemptions. */
-  readonly withoutExemptions: Standing | undefined;
+  readonly withoutExemptions: Grades | undefined;
 }
 
 /** All grades of a term. */
@@ -80,26 +80,26 @@ export function termOf(book: Book): Term {
 
 function studentEntry(book: Book, student: Student): StudentEntry {
   const { course } = book;
-  const grades = once(() => {
+  const computed = once(() => {
     const record = book.recordOf(student.login);
-    const standing = standingOf(course, record);
-    const labs = standing.labs.map(({ lab }) =>
-      studentLabEntry(book, studentLab(book, student.login, lab, standing)),
+    const grades = gradesOf(course, record);
+    const labs = grades.labs.map(({ lab }) =>
+      studentLabEntry(book, studentLab(book, student.login, lab, grades)),
     );
     const withoutExemptions =
-      record.exemptions.length === 0 ? undefined : standingOf(course, { ...record, exemptions: [] });
-    return { standing, labs, withoutExemptions };
+      record.exemptions.length === 0 ? undefined : gradesOf(course, { ...record, exemptions: [] });
+    return { grades, labs, withoutExemptions };
   });
   return {
     student,
-    get standing() {
-      return grades().standing;
+    get grades() {
+      return computed().grades;
     },
     get labs() {
-      return grades().labs;
+      return computed().labs;
     },
     get withoutExemptions() {
-      return grades().withoutExemptions;
+      return computed().withoutExemptions;
     },
     best: once(() => bestGrade(book, student.login)),
   };
@@ -111,7 +111,7 @@ function studentLabEntry(book: Book, one: StudentLab): StudentLabEntry {
   return {
     ...one,
     get score() {
-      return shownScore(one.release, one.login, one.standing);
+      return shownScore(one.release, one.login, one.assessment);
     },
     get findings() {
       return findings();

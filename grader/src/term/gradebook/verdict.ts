@@ -1,4 +1,4 @@
-import type { LabStanding } from '../../course/policy/standing.ts';
+import type { LabAssessment } from '../../course/policy/grades.ts';
 import { counted } from '../../plain-text.ts';
 import type { ReleasedApproval, Verdict } from './releases.ts';
 
@@ -12,11 +12,11 @@ export const VERDICT_TEXTS: Readonly<Record<Verdict, string>> = {
 };
 
 /** Undefined while only the approval is missing. */
-export function hasPassed({ passed, isWaiting }: LabStanding): boolean | undefined {
+export function hasPassed({ passed, isWaiting }: LabAssessment): boolean | undefined {
   return isWaiting ? undefined : passed;
 }
 
-export function verdictOf({ passed, isWaiting, line, adjustment }: LabStanding): Verdict {
+export function verdictOf({ passed, isWaiting, line, adjustment }: LabAssessment): Verdict {
   if (passed) return 'passed';
   if (isWaiting) return 'waiting';
   if (!line.passed) return line.isOutOfDays ? 'out-of-days' : 'too-few-points';
@@ -24,7 +24,7 @@ export function verdictOf({ passed, isWaiting, line, adjustment }: LabStanding):
 }
 
 /** Undefined if the student needs no approval. */
-export function approvalSummary({ approval }: LabStanding): ReleasedApproval | undefined {
+export function approvalSummary({ approval }: LabAssessment): ReleasedApproval | undefined {
   if (approval === undefined) return undefined;
   const { state, attempts, attemptsLeft } = approval;
   return { state, attemptCount: attempts.length, ...(state === 'waiting' ? { attemptsLeft } : {}) };

@@ -1,10 +1,10 @@
 import { Temporal } from 'temporal-polyfill';
 import { adjustedScore, inForce, labAdjustment } from '../../course/policy/adjustments.ts';
 import type { DatedCourse } from '../../course/policy/course.ts';
+import { dueDatesOf, gradesOf, type StudentRecord } from '../../course/policy/grades.ts';
 import { gradeLabs, type LabGrade, type LabLine, labLine, type Work } from '../../course/policy/lab-grade.ts';
 import { daysLate, lastInstant } from '../../course/policy/lateness.ts';
 import { Rational } from '../../course/policy/rational.ts';
-import { dueDatesOf, type StudentRecord, standingOf } from '../../course/policy/standing.ts';
 import { distinctSubmissions } from '../../course/policy/submissions.ts';
 
 /** The cost of submitting a lab a given number of days late. */
@@ -47,8 +47,8 @@ export function whatIf(
   const { deadline, cutoff } = dueDatesOf(course, lab, record.extensions, adjustment.forgivenDays);
   if (record.exemptions.some((one) => one.lab === lab) || Temporal.Instant.compare(now, cutoff) > 0)
     return [];
-  const standing = standingOf(course, record);
-  const current = new Map(standing.labs.map((one): [string, Work] => [one.lab, one.line.work]));
+  const grades = gradesOf(course, record);
+  const current = new Map(grades.labs.map((one): [string, Work] => [one.lab, one.line.work]));
   const workWith = (points: number, days: number): Work => ({
     kind: 'handed-in',
     score: adjustedScore(Rational.of(points), adjustment),
@@ -62,7 +62,7 @@ export function whatIf(
       { commit: 'new', files: 'new', at, timeSource: 'push', sequence: 0, points },
     ]);
     const choice = { commit: 'new', reason: '', source: '' };
-    return standingOf(course, { ...record, work: new Map(record.work).set(lab, { submissions, choice }) })
+    return gradesOf(course, { ...record, work: new Map(record.work).set(lab, { submissions, choice }) })
       .grade;
   };
   const lineIn = ({ labs }: LabGrade): LabLine | undefined => labs.find((one) => one.lab === lab);
@@ -74,7 +74,7 @@ export function whatIf(
   const unbounded = ({ mean, slipCost }: LabGrade): Rational => mean?.minus(slipCost) ?? Rational.ZERO;
   const onTime = submit(FULL_POINTS, 0);
   const usualPassing = minPassing(lineIn(onTime), 0);
-  const currentGrade = gradeOf(standing.grade);
+  const currentGrade = gradeOf(grades.grade);
   // Where the best submission counts, a worse one replaces nothing.
   const isSafe = course.counts === 'best' && current.get(lab)?.kind === 'handed-in';
   const rows: LateDay[] = [];

@@ -1,5 +1,5 @@
+import { gradesOf } from '../../course/policy/grades.ts';
 import { passes } from '../../course/policy/pass-mark.ts';
-import { standingOf } from '../../course/policy/standing.ts';
 import type { Result } from '../../judging/result/schema.ts';
 import { counted } from '../../plain-text.ts';
 import { UsageError } from '../../usage-error.ts';
@@ -64,7 +64,7 @@ function passedWith(term: string, instead: readonly Result[]): string[] {
     listResults(...args).map((own) => ({ ...own, read: (errors) => own.read(errors).map(replace) }));
   const book = readBook(term, readPolicy(term).course, { results });
   return book.students.flatMap(({ login }) =>
-    standingOf(book.course, book.recordOf(login)).labs.flatMap(({ lab, passed }) =>
+    gradesOf(book.course, book.recordOf(login)).labs.flatMap(({ lab, passed }) =>
       passed ? [`${lab} ${login}`] : [],
     ),
   );

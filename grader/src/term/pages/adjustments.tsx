@@ -14,13 +14,13 @@ export function AdjustmentsTable({
   readonly rows: readonly Adjustment[];
 }) {
   const inForce = new Set(
-    members.flatMap(({ standing }) => [
-      ...standing.general,
-      ...standing.labs.flatMap(({ adjustment }) => adjustment.rows),
+    members.flatMap(({ grades }) => [
+      ...grades.general,
+      ...grades.labs.flatMap(({ adjustment }) => adjustment.rows),
     ]),
   );
   const attempts = new Set(
-    members.flatMap(({ standing }) => standing.labs.flatMap(({ approval }) => approval?.attempts ?? [])),
+    members.flatMap(({ grades }) => grades.labs.flatMap(({ approval }) => approval?.attempts ?? [])),
   );
   const stateOf = (row: Adjustment): string => {
     if (!inForce.has(row)) return 'revoked';

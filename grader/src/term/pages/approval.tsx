@@ -1,8 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import { commandLine } from '../../course/command-line.ts';
 import { needsApproval } from '../../course/policy/approval.ts';
+import type { LabAssessment } from '../../course/policy/grades.ts';
 import { labName, labNumber } from '../../course/policy/lab-id.ts';
-import type { LabStanding } from '../../course/policy/standing.ts';
 import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
 import { counted, plainText } from '../../plain-text.ts';
 import { whyNotEnough } from '../gradebook/attention/approvals.ts';
@@ -13,12 +13,12 @@ import { Links, LocalTime, type View, workPath } from './site-view.tsx';
 
 interface Member {
   readonly student: Student;
-  readonly standing: LabStanding;
+  readonly assessment: LabAssessment;
 }
 
 function membersIn({ work, members }: OwnerEntry): Member[] {
-  return members.flatMap(({ student, standing: { labs } }) =>
-    labs.filter(({ lab }) => lab === work.lab).map((standing) => ({ student, standing })),
+  return members.flatMap(({ student, grades: { labs } }) =>
+    labs.filter(({ lab }) => lab === work.lab).map((assessment) => ({ student, assessment })),
   );
 }
 
@@ -26,7 +26,7 @@ function membersIn({ work, members }: OwnerEntry): Member[] {
 export function WaitingTable({ view, lab }: { readonly view: View; readonly lab: LabEntry }) {
   if (!needsApproval(view.term.book.course, lab.id)) return null;
   const rows = lab.owners
-    .map((owner) => ({ owner, waiting: membersIn(owner).filter(({ standing }) => standing.isWaiting) }))
+    .map((owner) => ({ owner, waiting: membersIn(owner).filter(({ assessment }) => assessment.isWaiting) }))
     .filter(({ waiting }) => waiting.length > 0);
   return (
     <>
@@ -54,9 +54,9 @@ export function WaitingTable({ view, lab }: { readonly view: View; readonly lab:
               title: 'Attempts left',
               numeric: true,
               cell: ({ waiting }) =>
-                waiting.map(({ standing }) => <div>{standing.approval?.attemptsLeft}</div>),
+                waiting.map(({ assessment }) => <div>{assessment.approval?.attemptsLeft}</div>),
               sort: ({ waiting }) =>
-                Math.min(...waiting.map(({ standing }) => standing.approval?.attemptsLeft ?? 0)),
+                Math.min(...waiting.map(({ assessment }) => assessment.approval?.attemptsLeft ?? 0)),
             },
           ]}
         />
@@ -70,7 +70,7 @@ export function WaitingCounts({ view }: { readonly view: View }) {
   const { labs, book } = view.term;
   if (book.course.approval === undefined) return null;
   const links = labs.flatMap(({ id, owners }) => {
-    const count = owners.flatMap(membersIn).filter(({ standing }) => standing.isWaiting).length;
+    const count = owners.flatMap(membersIn).filter(({ assessment }) => assessment.isWaiting).length;
     return count === 0
       ? []
       : [
@@ -99,7 +99,7 @@ export function ApprovalCard({ view, owner }: { readonly view: View; readonly ow
   const { work } = owner;
   if (!needsApproval(view.term.book.course, work.lab)) return null;
   const members = membersIn(owner);
-  const open = members.filter(({ standing }) => standing.approval?.state === 'waiting');
+  const open = members.filter(({ assessment }) => assessment.approval?.state === 'waiting');
   return (
     <>
       <h2 id="approval">Approval</h2>
@@ -118,17 +118,17 @@ export function ApprovalCard({ view, owner }: { readonly view: View; readonly ow
   );
 }
 
-function Attempts({ view, student, standing }: Member & { readonly view: View }) {
-  const summary = approvalSummary(standing);
+function Attempts({ view, student, assessment }: Member & { readonly view: View }) {
+  const summary = approvalSummary(assessment);
   const isOpen = summary?.state === 'waiting';
-  const lacking = isOpen && whyNotEnough(view.term.book.course, standing);
-  const commit = isOpen && standing.counted.submission?.first.commit;
-  const attempts = standing.approval?.attempts ?? [];
+  const lacking = isOpen && whyNotEnough(view.term.book.course, assessment);
+  const commit = isOpen && assessment.counted.submission?.first.commit;
+  const attempts = assessment.approval?.attempts ?? [];
   return (
     <>
       <p>
         <strong>{plainText(student.name)}</strong>:{' '}
-        {summary ? formatApproval(summary, standing.isWaiting) : 'exempt'}
+        {summary ? formatApproval(summary, assessment.isWaiting) : 'exempt'}
         {commit && <span class="soft"> · commit {plainText(commit.slice(0, 12))}</span>}
         {lacking && <span class="warn"> · can’t be approved: {lacking}</span>}
       </p>
@@ -160,12 +160,12 @@ function AttemptForm({
       <input type="hidden" name="form" value={randomUUID()} />
       <input type="hidden" name="lab" value={work.lab} />
       <input type="hidden" name="owner" value={work.owner} />
-      {members.map(({ student: { login, name }, standing }) => (
+      {members.map(({ student: { login, name }, assessment }) => (
         <>
           <input
             type="hidden"
             name={`commit-${login}`}
-            value={standing.counted.submission?.first.commit ?? ''}
+            value={assessment.counted.submission?.first.commit ?? ''}
           />
           <label>
             <input type="checkbox" name="member" value={login} checked />

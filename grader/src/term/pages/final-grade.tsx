@@ -1,20 +1,20 @@
 import { finalParts, labsShare } from '../../course/policy/final-grade.ts';
+import type { Grades } from '../../course/policy/grades.ts';
 import { markText, passes } from '../../course/policy/pass-mark.ts';
-import type { Standing } from '../../course/policy/standing.ts';
 import { Table } from '../../feedback/viewer/page/data-table.tsx';
 import { plainText } from '../../plain-text.ts';
 import { Passed, PolicyLink, type View } from './site-view.tsx';
 
 /** Such as `83.50 (B)`. Empty while it is undecided. */
-export function formatFinal({ final, letter }: Standing): string {
+export function formatFinal({ final, letter }: Grades): string {
   if (letter === undefined) return final?.toFixed2() ?? '';
   return plainText(final === undefined ? letter : `${final.toFixed2()} (${letter})`);
 }
 
 /** Shows which part of the final grade is missing or failed. */
-export function FinalParts({ view, standing }: { readonly view: View; readonly standing: Standing }) {
+export function FinalParts({ view, grades }: { readonly view: View; readonly grades: Grades }) {
   const { course, recordOf } = view.term.book;
-  const { marks } = recordOf(standing.login);
+  const { marks } = recordOf(grades.login);
   const parts = finalParts(course)
     .filter(({ share }) => share > 0)
     .map(({ name, share, mark }) => {
@@ -31,9 +31,9 @@ export function FinalParts({ view, standing }: { readonly view: View; readonly s
   const labs = {
     name: 'labs',
     share: labsShare(course),
-    points: standing.grade.grade?.toFixed2() ?? 'none',
+    points: grades.grade.grade?.toFixed2() ?? 'none',
     needs: 'see above',
-    passed: standing.labPartPassed,
+    passed: grades.labPartPassed,
   };
   return (
     <>

@@ -1,7 +1,7 @@
 import { plainTime } from '../../course/policy/dates.ts';
+import { givenScore, scoreOf } from '../../course/policy/grades.ts';
 import { labNumber } from '../../course/policy/lab-id.ts';
 import { passMarkOf } from '../../course/policy/pass-mark.ts';
-import { givenScore, scoreOf } from '../../course/policy/standing.ts';
 import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
 import { listFindings } from '../gradebook/attention/list.ts';
 import type { LabEntry, OwnerEntry, Term } from '../gradebook/term.ts';
@@ -99,14 +99,14 @@ function OwnersTable({ view, lab }: { readonly view: View; readonly lab: LabEntr
   const isGroup = lab.work === 'group';
   const labsOfMembers = ({ members }: OwnerEntry) => labsOf(members, [lab.id]);
   const daysLate = (owner: OwnerEntry) =>
-    Math.max(0, ...labsOfMembers(owner).map(({ standing }) => standing.daysLate));
-  const isPassed = (owner: OwnerEntry) => labsOfMembers(owner).every(({ standing }) => standing.passed);
+    Math.max(0, ...labsOfMembers(owner).map(({ assessment }) => assessment.daysLate));
+  const isPassed = (owner: OwnerEntry) => labsOfMembers(owner).every(({ assessment }) => assessment.passed);
   const hasSubmitted = ({ work }: OwnerEntry) => work.submissions.length > 0;
   /** Adjustments can give members different points. */
   const distinctScores = (owner: OwnerEntry) => [
     ...new Map(
       labsOfMembers(owner).map((one) => [
-        `${one.score.current.points} ${hasPassed(one.standing) === false} ${one.score.status === 'changed' && one.score.released?.points}`,
+        `${one.score.current.points} ${hasPassed(one.assessment) === false} ${one.score.status === 'changed' && one.score.released?.points}`,
         one,
       ]),
     ).values(),
@@ -121,7 +121,7 @@ function OwnersTable({ view, lab }: { readonly view: View; readonly lab: LabEntr
         { title: 'Passed', holds: isPassed },
         {
           title: 'Not passed',
-          holds: (owner) => labsOfMembers(owner).some(({ standing }) => hasPassed(standing) === false),
+          holds: (owner) => labsOfMembers(owner).some(({ assessment }) => hasPassed(assessment) === false),
         },
         { title: 'Late', holds: (owner) => daysLate(owner) > 0 },
         { title: 'Not submitted', holds: (owner) => !hasSubmitted(owner) },
@@ -147,14 +147,14 @@ function OwnersTable({ view, lab }: { readonly view: View; readonly lab: LabEntr
           title: 'Points',
           fit: 'w',
           cell: (owner) =>
-            distinctScores(owner).map(({ score, standing }) => {
-              const points = givenScore(standing)?.toNumber();
+            distinctScores(owner).map(({ score, assessment }) => {
+              const points = givenScore(assessment)?.toNumber();
               return (
                 <div>
                   {points === undefined ? (
                     <span class="soft">{score.current.exempt ? 'exempt' : 'no submission'}</span>
                   ) : (
-                    <PointsBar points={points} isFailed={hasPassed(standing) === false} />
+                    <PointsBar points={points} isFailed={hasPassed(assessment) === false} />
                   )}
                   <LimitMark score={score} />
                   <StillReleased score={score} />
@@ -162,7 +162,7 @@ function OwnersTable({ view, lab }: { readonly view: View; readonly lab: LabEntr
               );
             }),
           sort: (owner) =>
-            labsOfMembers(owner).flatMap(({ standing }) => scoreOf(standing)?.toNumber() ?? [])[0] ?? '',
+            labsOfMembers(owner).flatMap(({ assessment }) => scoreOf(assessment)?.toNumber() ?? [])[0] ?? '',
         },
         {
           title: 'Worst failure',

@@ -14,7 +14,7 @@ interface LimitProps {
 /** Why a result is limited, for whom staff have lifted the limit, and a form to lift it. */
 export function LimitCard({ view, owner: { work, members }, graded }: LimitProps) {
   const limits = members.flatMap(
-    ({ labs }) => labs.find((one) => one.graded === graded)?.standing.limit ?? [],
+    ({ labs }) => labs.find((one) => one.graded === graded)?.assessment.limit ?? [],
   );
   const [limit] = limits;
   const lifts = limits.flatMap(({ liftedBy }) => liftedBy ?? []);

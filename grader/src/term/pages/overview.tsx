@@ -1,6 +1,6 @@
+import { givenScore } from '../../course/policy/grades.ts';
 import { labName, labNumber } from '../../course/policy/lab-id.ts';
 import { passMarkOf } from '../../course/policy/pass-mark.ts';
-import { givenScore } from '../../course/policy/standing.ts';
 import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
 import { plainText } from '../../plain-text.ts';
 import { listFindings } from '../gradebook/attention/list.ts';
@@ -24,12 +24,12 @@ export function overviewPage(view: View): Page {
   const notes = term.book.notes();
   const { students, labs } = term;
   const ids = labs.map(({ id }) => id);
-  const grades = labGrades(students);
-  const passed = students.filter(({ standing }) => standing.labPartPassed === true).length;
-  const daysLeft = students.map(({ standing }) =>
-    standing.grade.extraDays > 0
+  const scores = labGrades(students);
+  const passed = students.filter(({ grades }) => grades.labPartPassed === true).length;
+  const daysLeft = students.map(({ grades }) =>
+    grades.grade.extraDays > 0
       ? 'extra'
-      : String(standing.labs.reduce((days, { line }) => days - line.ledger.free, course.slipDays.free)),
+      : String(grades.labs.reduce((days, { line }) => days - line.ledger.free, course.slipDays.free)),
   );
   const daysLeftBins = [
     'extra',
@@ -42,7 +42,7 @@ export function overviewPage(view: View): Page {
         <h1>Overview</h1>
         <p class="soft">
           {students.length} students · {passed} passed the lab part · mean lab grade{' '}
-          {mean(grades)?.toFixed2() ?? '–'}, median {median(grades)?.toFixed2() ?? '–'}
+          {mean(scores)?.toFixed2() ?? '–'}, median {median(scores)?.toFixed2() ?? '–'}
         </p>
         <NeedsAttention view={view} findings={listFindings(labsOf(students, ids))} labs={ids} />
         {notes.length === 0 ? null : (
@@ -63,7 +63,7 @@ export function overviewPage(view: View): Page {
         <RequirementsTable view={view} labs={labs} maxRows={10} />
         <h2>{course.slipDays.free === 0 ? 'Grades' : 'Grades and slip days'}</h2>
         <div class="plots">
-          <PointsHistogram caption="Lab grades" scores={grades} mark={passMarkOf(course)} />
+          <PointsHistogram caption="Lab grades" scores={scores} mark={passMarkOf(course)} />
           {course.slipDays.free === 0 ? null : (
             <Histogram
               caption="Free slip days left"
@@ -126,8 +126,8 @@ function LabsTable({ view }: { readonly view: View }) {
 
 function StudentsTable({ view }: { readonly view: View }) {
   const { students, book } = view.term;
-  const daysLate = ({ standing }: StudentEntry) =>
-    standing.labs.reduce((sum, { line }) => sum + line.ledger.days, 0);
+  const daysLate = ({ grades }: StudentEntry) =>
+    grades.labs.reduce((sum, { line }) => sum + line.ledger.days, 0);
   return (
     <DataTable
       id="students"
@@ -135,13 +135,13 @@ function StudentsTable({ view }: { readonly view: View }) {
       rows={students}
       search={searchText}
       filters={[
-        { title: 'Passed', holds: ({ standing }) => standing.labPartPassed === true },
-        { title: 'Not passed', holds: ({ standing }) => standing.labPartPassed === false },
-        { title: 'Undecided', holds: ({ standing }) => standing.labPartPassed === undefined },
+        { title: 'Passed', holds: ({ grades }) => grades.labPartPassed === true },
+        { title: 'Not passed', holds: ({ grades }) => grades.labPartPassed === false },
+        { title: 'Undecided', holds: ({ grades }) => grades.labPartPassed === undefined },
         { title: 'Not released', holds: ({ labs }) => labs.some(({ blockers }) => blockers.length > 0) },
         {
           title: book.course.slipDays.free === 0 ? 'Days charged' : 'Extra days',
-          holds: ({ standing }) => standing.grade.extraDays > 0,
+          holds: ({ grades }) => grades.grade.extraDays > 0,
         },
       ]}
       columns={[
@@ -156,22 +156,22 @@ function StudentsTable({ view }: { readonly view: View }) {
           numeric: true,
           cell: (entry: StudentEntry) => <LabCell entry={entry} lab={id} />,
           sort: (entry: StudentEntry) => {
-            const lab = entry.labs.find(({ standing }) => standing.lab === id);
-            return lab === undefined ? '' : (givenScore(lab.standing)?.toNumber() ?? '');
+            const lab = entry.labs.find(({ assessment }) => assessment.lab === id);
+            return lab === undefined ? '' : (givenScore(lab.assessment)?.toNumber() ?? '');
           },
         })),
         { title: 'Days late', numeric: true, cell: daysLate },
         {
           title: 'Lab grade',
           numeric: true,
-          cell: ({ standing }) => standing.grade.grade?.toFixed2() ?? 'none',
-          sort: ({ standing }) => standing.grade.grade?.toNumber() ?? '',
+          cell: ({ grades }) => grades.grade.grade?.toFixed2() ?? 'none',
+          sort: ({ grades }) => grades.grade.grade?.toNumber() ?? '',
         },
         {
           title: 'Lab part',
           fit: 'w',
-          cell: ({ standing }) => <Passed passed={standing.labPartPassed} />,
-          sort: ({ standing }) => passedSort(standing.labPartPassed),
+          cell: ({ grades }) => <Passed passed={grades.labPartPassed} />,
+          sort: ({ grades }) => passedSort(grades.labPartPassed),
         },
         ...(book.marks.length === 0 && book.course.letters === undefined
           ? []
@@ -179,8 +179,8 @@ function StudentsTable({ view }: { readonly view: View }) {
               {
                 title: 'Final',
                 numeric: true,
-                cell: ({ standing }: StudentEntry) => formatFinal(standing),
-                sort: ({ standing }: StudentEntry) => standing.final?.toNumber() ?? '',
+                cell: ({ grades }: StudentEntry) => formatFinal(grades),
+                sort: ({ grades }: StudentEntry) => grades.final?.toNumber() ?? '',
               },
             ]),
       ]}
@@ -189,24 +189,24 @@ function StudentsTable({ view }: { readonly view: View }) {
 }
 
 function LabCell({ entry, lab }: { readonly entry: StudentEntry; readonly lab: string }) {
-  const one = entry.labs.find(({ standing }) => standing.lab === lab);
+  const one = entry.labs.find(({ assessment }) => assessment.lab === lab);
   if (one === undefined) return null;
   return (
     <>
       <CurrentScore one={one} />
-      {one.standing.isWaiting && <small class="warn"> waiting</small>}
+      {one.assessment.isWaiting && <small class="warn"> waiting</small>}
       <LimitMark score={one.score} />
       <StillReleased score={one.score} />
     </>
   );
 }
 
-function CurrentScore({ one: { standing, work } }: { readonly one: StudentLabEntry }) {
-  if (standing.line.work.kind === 'exempt') return <span class="soft">exempt</span>;
-  const score = givenScore(standing);
+function CurrentScore({ one: { assessment, work } }: { readonly one: StudentLabEntry }) {
+  if (assessment.line.work.kind === 'exempt') return <span class="soft">exempt</span>;
+  const score = givenScore(assessment);
   if (score === undefined) return <span class="soft">–</span>;
   return (
-    <a href={workPath(work)} class={standing.passed || standing.isWaiting ? 'quiet' : 'quiet bad'}>
+    <a href={workPath(work)} class={assessment.passed || assessment.isWaiting ? 'quiet' : 'quiet bad'}>
       {score.denominator === 1n ? String(score) : score.toFixed2()}
     </a>
   );

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { ComponentChildren } from 'preact';
 import { hasOralExam } from '../../course/policy/course.ts';
 import { localTime } from '../../course/policy/dates.ts';
-import type { LabStanding } from '../../course/policy/standing.ts';
+import type { LabAssessment } from '../../course/policy/grades.ts';
 import { plainText } from '../../plain-text.ts';
 import type { OwnerWork } from '../gradebook/book.ts';
 import { packetPath } from '../gradebook/packet-files.ts';
@@ -101,9 +101,9 @@ export function Passed({ passed }: { readonly passed: boolean | undefined }) {
   return passed ? <span class="ok verdict">passed</span> : <span class="bad verdict">not passed</span>;
 }
 
-export function LabVerdict({ standing }: { readonly standing: LabStanding }) {
-  const style = standing.passed ? 'ok verdict' : 'bad verdict';
-  return <span class={standing.isWaiting ? 'warn' : style}>{VERDICT_TEXTS[verdictOf(standing)]}</span>;
+export function LabVerdict({ assessment }: { readonly assessment: LabAssessment }) {
+  const style = assessment.passed ? 'ok verdict' : 'bad verdict';
+  return <span class={assessment.isWaiting ? 'warn' : style}>{VERDICT_TEXTS[verdictOf(assessment)]}</span>;
 }
 
 export function passedSort(passed: boolean | undefined): number {
@@ -134,9 +134,9 @@ export function PointsBar({ points, isFailed }: { readonly points: number; reado
 }
 
 /** What the search field of a page finds a student by, including the groups and whether the lab part is passed. */
-export function searchText({ student, labs, standing }: StudentEntry): string {
+export function searchText({ student, labs, grades }: StudentEntry): string {
   const { name, login, studentId, email, section } = student;
-  const passed = standing.labPartPassed === undefined ? '' : standing.labPartPassed ? 'passed' : 'failed';
+  const passed = grades.labPartPassed === undefined ? '' : grades.labPartPassed ? 'passed' : 'failed';
   const owners = new Set(labs.map(({ work }) => work.owner));
   return [name, login, studentId, email, `section ${section}`, passed, ...owners].join(' ');
 }

@@ -1,5 +1,5 @@
+import { scoreOf } from '../../course/policy/grades.ts';
 import { Rational } from '../../course/policy/rational.ts';
-import { scoreOf } from '../../course/policy/standing.ts';
 import type { LabEntry, StudentEntry, Term } from '../gradebook/term.ts';
 
 /** A bar of a histogram. */
@@ -48,17 +48,19 @@ interface LabStatistics {
 const LATE_BINS = 8;
 
 export function labStatistics(term: Term, lab: string): LabStatistics {
-  const labs = term.students.flatMap(({ labs: own }) => own.filter(({ standing }) => standing.lab === lab));
-  const submitted = labs.filter(({ standing }) => standing.line.work.kind === 'handed-in');
+  const labs = term.students.flatMap(({ labs: own }) =>
+    own.filter(({ assessment }) => assessment.lab === lab),
+  );
+  const submitted = labs.filter(({ assessment }) => assessment.line.work.kind === 'handed-in');
   const late = new Array<number>(LATE_BINS).fill(0);
-  for (const { standing } of submitted) {
-    const bin = Math.min(LATE_BINS - 1, standing.daysLate);
+  for (const { assessment } of submitted) {
+    const bin = Math.min(LATE_BINS - 1, assessment.daysLate);
     late[bin] = (late[bin] ?? 0) + 1;
   }
   return {
     submitted: submitted.length,
-    passed: labs.filter(({ standing }) => standing.passed).length,
-    scores: submitted.flatMap(({ standing }) => scoreOf(standing) ?? []),
+    passed: labs.filter(({ assessment }) => assessment.passed).length,
+    scores: submitted.flatMap(({ assessment }) => scoreOf(assessment) ?? []),
     late: late.map((count, days) => ({ label: days === LATE_BINS - 1 ? `${days}+` : String(days), count })),
   };
 }
@@ -154,5 +156,5 @@ export function violatedRequirements(labs: readonly LabEntry[]): readonly Violat
 }
 
 export function labGrades(students: readonly StudentEntry[]): readonly Rational[] {
-  return students.flatMap(({ standing }) => standing.grade.grade ?? []);
+  return students.flatMap(({ grades }) => grades.grade.grade ?? []);
 }

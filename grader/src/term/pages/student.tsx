@@ -1,9 +1,9 @@
 import { plainTime } from '../../course/policy/dates.ts';
+import type { Grades, LabAssessment } from '../../course/policy/grades.ts';
 import { isFailedByDays, isPractice } from '../../course/policy/lab-grade.ts';
 import { labName } from '../../course/policy/lab-id.ts';
 import { extraDayName, lateSentences, tooLateText } from '../../course/policy/late-text.ts';
 import { Rational } from '../../course/policy/rational.ts';
-import type { Standing } from '../../course/policy/standing.ts';
 import { Table } from '../../feedback/viewer/page/data-table.tsx';
 import { counted, plainText } from '../../plain-text.ts';
 import { listFindings } from '../gradebook/attention/list.ts';
@@ -29,13 +29,13 @@ import {
 import { slipColumns } from './slip-columns.ts';
 
 export function studentPage(view: View, entry: StudentEntry): Page {
-  const { student, standing, labs, withoutExemptions } = entry;
+  const { student, grades, labs, withoutExemptions } = entry;
   const best = entry.best();
   const { course } = view.term.book;
   const { free } = course.slipDays;
-  const left = standing.labs.reduce((days, { line }) => days - line.ledger.free, free);
+  const left = grades.labs.reduce((days, { line }) => days - line.ledger.free, free);
   const { adjustments } = view.term.book.recordOf(student.login);
-  const ids = labs.map(({ standing: { lab } }) => lab);
+  const ids = labs.map(({ assessment: { lab } }) => lab);
   const findings = listFindings(entry.labs);
   return {
     title: student.name,
@@ -52,19 +52,19 @@ export function studentPage(view: View, entry: StudentEntry): Page {
         </p>
         <Facts
           facts={[
-            ['Lab grade', standing.grade.grade?.toFixed2() ?? 'none'],
-            ['Lab part', <Passed passed={standing.labPartPassed} />],
+            ['Lab grade', grades.grade.grade?.toFixed2() ?? 'none'],
+            ['Lab part', <Passed passed={grades.labPartPassed} />],
             ...(free === 0 ? [] : [['Days left', left] as const]),
-            [free === 0 ? 'Late days' : 'Extra days', standing.grade.extraDays],
+            [free === 0 ? 'Late days' : 'Extra days', grades.grade.extraDays],
             [
               'Final grade',
-              standing.finalPassed === undefined ? (
+              grades.finalPassed === undefined ? (
                 '–'
               ) : (
                 <>
-                  {formatFinal(standing)}{' '}
+                  {formatFinal(grades)}{' '}
                   <small>
-                    <Passed passed={standing.finalPassed} />
+                    <Passed passed={grades.finalPassed} />
                   </small>
                 </>
               ),
@@ -72,12 +72,12 @@ export function studentPage(view: View, entry: StudentEntry): Page {
           ]}
         />
         <p class="soft">
-          {standing.held ? 'Held back because of an open misconduct case. ' : ''}
+          {grades.held ? 'Held back because of an open misconduct case. ' : ''}
           {labs.every(({ score }) => score.status === 'released')
             ? 'All labs are released.'
             : labs.every(
                   (one) =>
-                    one.score.status === 'released' || isPractice(view.term.book.course, one.standing.lab),
+                    one.score.status === 'released' || isPractice(view.term.book.course, one.assessment.lab),
                 )
               ? 'All labs that count are released.'
               : 'The lab grade is a draft until all labs are released.'}
@@ -89,7 +89,7 @@ export function studentPage(view: View, entry: StudentEntry): Page {
         <section class="scroll" aria-label={free === 0 ? 'Late days' : 'Slip days'}>
           <SlipDays view={view} labs={labs} />
         </section>
-        {standing.labs.map((one) => {
+        {grades.labs.map((one) => {
           const limit = describeLimit(one);
           return (
             limit && (
@@ -99,7 +99,7 @@ export function studentPage(view: View, entry: StudentEntry): Page {
             )
           );
         })}
-        {standing.labs
+        {grades.labs
           .filter(({ line }) => isFailedByDays(course, line))
           .map(({ lab, line }) => (
             <p class="notice">
@@ -120,7 +120,7 @@ export function studentPage(view: View, entry: StudentEntry): Page {
           ))}
         </p>
         <h2>Lab grade</h2>
-        <GradeCalculation view={view} standing={standing} />
+        <GradeCalculation view={view} grades={grades} />
         {[
           ...(withoutExemptions === undefined
             ? []
@@ -130,11 +130,11 @@ export function studentPage(view: View, entry: StudentEntry): Page {
           ...(best.isOpen
             ? ['The best choice of submissions is open until all are graded: npm run grade -- batch']
             : []),
-          ...(best.isOpen || isSameGrade(best, standing)
+          ...(best.isOpen || isSameGrade(best, grades)
             ? []
             : [
                 `With the best choice of submissions, the lab grade would be ${describeGrade(best)}: ${best.labs
-                  .filter((one, index) => one.counted.submission !== standing.labs[index]?.counted.submission)
+                  .filter((one, index) => one.counted.submission !== grades.labs[index]?.counted.submission)
                   .map(
                     ({ lab, counted }) =>
                       `${lab} ${counted.submission?.first.commit.slice(0, 12) ?? 'without a submission'}`,
@@ -144,7 +144,7 @@ export function studentPage(view: View, entry: StudentEntry): Page {
         ].map((line) => (
           <p>{line}</p>
         ))}
-        <FinalParts view={view} standing={standing} />
+        <FinalParts view={view} grades={grades} />
         {adjustments.length === 0 ? null : (
           <>
             <h2 id="adjustments">Adjustments</h2>
@@ -157,18 +157,18 @@ export function studentPage(view: View, entry: StudentEntry): Page {
 }
 
 /** `72.22 (lab part not passed)`. */
-function describeGrade({ grade: { grade }, labPartPassed }: Standing): string {
+function describeGrade({ grade: { grade }, labPartPassed }: Grades): string {
   const passed = labPartPassed === undefined ? 'undecided' : labPartPassed ? 'passed' : 'not passed';
   return `${grade?.toFixed2() ?? 'none'} (lab part ${passed})`;
 }
 
-function isSameGrade(a: Standing, b: Standing): boolean {
+function isSameGrade(a: Grades, b: Grades): boolean {
   const [gradeA, gradeB] = [a.grade.grade ?? Rational.ZERO, b.grade.grade ?? Rational.ZERO];
   return a.labPartPassed === b.labPartPassed && gradeA.equals(gradeB);
 }
 
-function GradeCalculation({ view, standing }: { readonly view: View; readonly standing: Standing }) {
-  const { grade } = standing;
+function GradeCalculation({ view, grades }: { readonly view: View; readonly grades: Grades }) {
+  const { grade } = grades;
   const { mode } = view.term.book.course.slipDays;
   if (grade.mean === undefined || grade.grade === undefined)
     return (
@@ -203,8 +203,8 @@ function GradeCalculation({ view, standing }: { readonly view: View; readonly st
         <> (after deductions for {extraDayName(view.term.book.course)}s)</>
       )}
       . <PassMarks view={view} />
-      {standing.labs.some(({ adjustment }) => adjustment.oralNotPassed) ||
-      standing.general.some(({ kind }) => kind === 'oral-not-passed')
+      {grades.labs.some(({ adjustment }) => adjustment.oralNotPassed) ||
+      grades.general.some(({ kind }) => kind === 'oral-not-passed')
         ? ' The oral exam was not passed.'
         : ''}{' '}
       Grades are rounded down here, but compared exactly ({String(grade.grade)}).
@@ -221,7 +221,7 @@ function SlipDays({ view, labs }: { readonly view: View; readonly labs: readonly
         {
           title: 'Lab',
           isHeading: true,
-          cell: ({ standing: { lab }, work }) => (
+          cell: ({ assessment: { lab }, work }) => (
             <span class="w">
               <a href={view.up + workPath(work)}>
                 {labName(lab)}
@@ -230,11 +230,11 @@ function SlipDays({ view, labs }: { readonly view: View; readonly labs: readonly
             </span>
           ),
         },
-        { title: 'Due', cell: ({ standing }) => <DueDate view={view} standing={standing} /> },
+        { title: 'Due', cell: ({ assessment }) => <DueDate view={view} assessment={assessment} /> },
         { title: 'Submitted', cell: (lab) => <Submitted view={view} lab={lab} /> },
         ...slipColumns(view.term.book.course),
         { title: 'Score', numeric: true, cell: ({ score }) => <Score score={score} /> },
-        { title: 'Result', cell: ({ standing }) => <LabVerdict standing={standing} /> },
+        { title: 'Result', cell: ({ assessment }) => <LabVerdict assessment={assessment} /> },
         {
           title: 'Released',
           cell: ({ release }) =>
@@ -247,10 +247,10 @@ function SlipDays({ view, labs }: { readonly view: View; readonly labs: readonly
 
 function DueDate({
   view,
-  standing: { lab, dueDates },
+  assessment: { lab, dueDates },
 }: {
   readonly view: View;
-  readonly standing: StudentLabEntry['standing'];
+  readonly assessment: LabAssessment;
 }) {
   const due = plainTime(dueDates.deadline.local);
   if (dueDates.extension === undefined)
@@ -275,8 +275,8 @@ function Because({ source, reason }: { readonly source: string; readonly reason:
   );
 }
 
-function Submitted({ view, lab: { standing } }: { readonly view: View; readonly lab: StudentLabEntry }) {
-  const { counted, exemption } = standing;
+function Submitted({ view, lab: { assessment } }: { readonly view: View; readonly lab: StudentLabEntry }) {
+  const { counted, exemption } = assessment;
   if (exemption !== undefined)
     return (
       <>
@@ -286,31 +286,25 @@ function Submitted({ view, lab: { standing } }: { readonly view: View; readonly 
   return (
     <>
       {counted.submission === undefined ? (
-        <Missing view={view} standing={standing} />
+        <Missing view={view} assessment={assessment} />
       ) : (
         <LocalTime view={view} at={counted.submission.first.at} />
       )}
       {counted.because === 'best' ? <span class="soft"> (best submission)</span> : null}
-      {counted.because === 'chosen' && standing.choice !== undefined ? (
+      {counted.because === 'chosen' && assessment.choice !== undefined ? (
         <>
           {' '}
-          <Because {...standing.choice} />
+          <Because {...assessment.choice} />
         </>
       ) : null}
     </>
   );
 }
 
-function Missing({
-  view,
-  standing,
-}: {
-  readonly view: View;
-  readonly standing: StudentLabEntry['standing'];
-}) {
-  const { because } = standing.counted;
+function Missing({ view, assessment }: { readonly view: View; readonly assessment: LabAssessment }) {
+  const { because } = assessment.counted;
   if (because === 'all-too-late')
-    return <span class="bad">only {tooLateText(view.term.book.course, standing.dueDates)}</span>;
+    return <span class="bad">only {tooLateText(view.term.book.course, assessment.dueDates)}</span>;
   if (because === 'no-time') return <span class="warn">unknown time</span>;
   return <span class="soft">not submitted</span>;
 }

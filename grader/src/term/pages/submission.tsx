@@ -104,7 +104,7 @@ function MembersTable({
   readonly owner: OwnerEntry;
 }) {
   const rows = owner.members.flatMap((member) =>
-    member.labs.filter(({ standing }) => standing.lab === lab.id).map((one) => ({ member, ...one })),
+    member.labs.filter(({ assessment }) => assessment.lab === lab.id).map((one) => ({ member, ...one })),
   );
   return (
     <DataTable
@@ -126,8 +126,8 @@ function MembersTable({
         },
         {
           title: 'Lab',
-          cell: ({ standing }) => <LabVerdict standing={standing} />,
-          sort: ({ standing }) => passedSort(hasPassed(standing)),
+          cell: ({ assessment }) => <LabVerdict assessment={assessment} />,
+          sort: ({ assessment }) => passedSort(hasPassed(assessment)),
         },
         ...slipColumns(view.term.book.course),
         { title: 'Released', fit: 'w', cell: ({ release }) => <Released view={view} release={release} /> },
@@ -235,8 +235,8 @@ function SubmissionsTable({ owner, view }: { readonly owner: OwnerEntry; readonl
   const membersWith = (commits: readonly string[]) =>
     members
       .filter(({ labs }) => {
-        const lab = labs.find(({ standing }) => standing.lab === work.lab);
-        const commit = lab?.standing.counted.submission?.first.commit;
+        const lab = labs.find(({ assessment }) => assessment.lab === work.lab);
+        const commit = lab?.assessment.counted.submission?.first.commit;
         return commit !== undefined && commits.includes(commit);
       })
       .map(({ student }) => student.login);

@@ -1,5 +1,5 @@
+import { deductionOf, type Grades, scoreOf } from '../../course/policy/grades.ts';
 import type { Rational } from '../../course/policy/rational.ts';
-import { deductionOf, type Standing, scoreOf } from '../../course/policy/standing.ts';
 import { formatJson } from '../../files/json.ts';
 import type { Finding } from '../gradebook/attention/finding.ts';
 import type { Release } from '../gradebook/releases.ts';
@@ -43,17 +43,17 @@ export function reportJson(term: Term): string {
   });
 }
 
-export function studentJson({ student, standing, labs, best, withoutExemptions }: StudentEntry): object {
+export function studentJson({ student, grades, labs, best, withoutExemptions }: StudentEntry): object {
   return {
     ...student,
-    ...gradesJson(standing),
+    ...gradesJson(grades),
     best: gradesJson(best()),
     ...(withoutExemptions === undefined ? {} : { withoutExemptions: gradesJson(withoutExemptions) }),
-    final: gradeJson(standing.final),
-    letter: standing.letter,
-    finalPassed: standing.finalPassed,
-    held: standing.held,
-    labs: labs.map(({ standing: one, work, graded, release, findings }) => ({
+    final: gradeJson(grades.final),
+    letter: grades.letter,
+    finalPassed: grades.finalPassed,
+    held: grades.held,
+    labs: labs.map(({ assessment: one, work, graded, release, findings }) => ({
       lab: one.lab,
       released: release && releaseJson(release, student.login),
       owner: work.owner,
@@ -118,7 +118,7 @@ function releaseJson({ by, at, scores }: Release, login: string): object {
   return { by, at, as, verdict };
 }
 
-function gradesJson({ grade, labPartPassed }: Standing): object {
+function gradesJson({ grade, labPartPassed }: Grades): object {
   return {
     labGrade: gradeJson(grade.grade),
     mean: gradeJson(grade.mean),

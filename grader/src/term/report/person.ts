@@ -33,7 +33,7 @@ export function personJson(book: Book, login: string): string {
     schema: 'lab-person/1',
     student,
     grades: entry && studentJson({ ...entry, labs: entry.labs.map(withoutSecrets) }),
-    ledger: entry === undefined ? [] : ledgerText(book.course, entry.standing, book.releases),
+    ledger: entry === undefined ? [] : ledgerText(book.course, entry.grades, book.releases),
     extensions: record.extensions,
     exemptions: record.exemptions,
     adjustments: record.adjustments,

@@ -16,8 +16,8 @@ export function* reportFiles(
   const { course, releases } = term.book;
   for (const [path, page] of siteOf(term, policyText, options)) yield [path, page()];
   for (const [name, text] of csvFiles(term)) yield [`csv/${name}`, text];
-  for (const { student, standing } of term.students) {
-    const ledger = ledgerText(course, standing, releases).join('\n');
+  for (const { student, grades } of term.students) {
+    const ledger = ledgerText(course, grades, releases).join('\n');
     yield [`ledgers/${student.login.toLowerCase()}.txt`, `${student.login}\n\n${ledger}\n`];
   }
   yield ['report.json', reportJson(term)];

@@ -31,10 +31,10 @@ function csv<T>(rows: readonly T[], columns: Columns<T>): string {
 }
 
 function gradesCsv({ students, book: { course, marks } }: Term): string {
-  const labOf = ({ labs }: StudentEntry, id: string) => labs.find(({ standing }) => standing.lab === id);
+  const labOf = ({ labs }: StudentEntry, id: string) => labs.find(({ assessment }) => assessment.lab === id);
   const labColumns = course.labs.flatMap(({ id }): [string, Columns<StudentEntry>[string]][] => [
     [id, (entry) => formatScore(labOf(entry, id)?.score.current)],
-    [`${id}DaysLate`, (entry) => labOf(entry, id)?.standing.daysLate],
+    [`${id}DaysLate`, (entry) => labOf(entry, id)?.assessment.daysLate],
   ]);
   const releasedColumns = course.labs.map(({ id }): [string, Columns<StudentEntry>[string]] => [
     `${id}Released`,
@@ -48,21 +48,21 @@ function gradesCsv({ students, book: { course, marks } }: Term): string {
     email: ({ student }) => student.email,
     section: ({ student }) => student.section,
     ...Object.fromEntries(labColumns),
-    extraDays: ({ standing }) => standing.grade.extraDays,
-    meanOfLabs: ({ standing }) => standing.grade.mean?.toFixed2(),
-    labGrade: ({ standing }) => standing.grade.grade?.toFixed2(),
-    labPart: ({ standing }) => formatPassed(standing.labPartPassed),
+    extraDays: ({ grades }) => grades.grade.extraDays,
+    meanOfLabs: ({ grades }) => grades.grade.mean?.toFixed2(),
+    labGrade: ({ grades }) => grades.grade.grade?.toFixed2(),
+    labPart: ({ grades }) => formatPassed(grades.labPartPassed),
   };
   const after: Columns<StudentEntry> = {
-    finalGrade: ({ standing }) => standing.final?.toFixed2(),
-    ...(course.letters && { letter: ({ standing }: StudentEntry) => standing.letter }),
-    all: ({ standing }) => formatPassed(standing.finalPassed),
+    finalGrade: ({ grades }) => grades.final?.toFixed2(),
+    ...(course.letters && { letter: ({ grades }: StudentEntry) => grades.letter }),
+    all: ({ grades }) => formatPassed(grades.finalPassed),
     labGradeWithoutExemptions: ({ withoutExemptions }) => withoutExemptions?.grade.grade?.toFixed2(),
     labPartWithoutExemptions: ({ withoutExemptions }) =>
       withoutExemptions && formatPassed(withoutExemptions.labPartPassed),
     bestLabGrade: ({ best }) => best().grade.grade?.toFixed2(),
     bestLabPart: ({ best }) => formatPassed(best().labPartPassed),
-    held: ({ standing }) => (standing.held ? 'held' : ''),
+    held: ({ grades }) => (grades.held ? 'held' : ''),
     ...Object.fromEntries(releasedColumns),
   };
   const partColumns = partNames(course).map((name): [string, Columns<StudentEntry>[string]] => [
@@ -84,27 +84,27 @@ function formatScore(score: ReleasedScore | undefined): string | undefined {
 function labsCsv({ students, book }: Term): string {
   const rows = students
     .flatMap(({ labs }) => labs)
-    .map((lab) => ({ ...lab, first: lab.standing.counted.submission?.first }));
+    .map((lab) => ({ ...lab, first: lab.assessment.counted.submission?.first }));
   const approvalColumns: Columns<(typeof rows)[number]> = {
-    approval: ({ standing }) => standing.approval?.state,
-    attemptsLeft: ({ standing }) => standing.approval?.attemptsLeft,
+    approval: ({ assessment }) => assessment.approval?.state,
+    attemptsLeft: ({ assessment }) => assessment.approval?.attemptsLeft,
   };
   return csv(rows, {
     login: ({ login }) => login,
-    lab: ({ standing }) => standing.lab,
+    lab: ({ assessment }) => assessment.lab,
     owner: ({ work }) => work.owner,
-    state: ({ standing }) => standing.line.work.kind,
+    state: ({ assessment }) => assessment.line.work.kind,
     points: ({ first }) => first?.points,
     score: ({ score }) => formatScore(score.current),
     submittedAt: ({ first }) => first?.at,
     timeSource: ({ first }) => first?.timeSource,
     commit: ({ first }) => first?.commit,
-    due: ({ standing }) => standing.dueDates.deadline.local,
-    daysLate: ({ standing }) => standing.daysLate,
-    charged: ({ standing }) => standing.line.ledger.days,
-    free: ({ standing }) => standing.line.ledger.free,
-    extra: ({ standing }) => standing.line.ledger.extra,
-    passed: ({ standing }) => formatPassed(hasPassed(standing)),
+    due: ({ assessment }) => assessment.dueDates.deadline.local,
+    daysLate: ({ assessment }) => assessment.daysLate,
+    charged: ({ assessment }) => assessment.line.ledger.days,
+    free: ({ assessment }) => assessment.line.ledger.free,
+    extra: ({ assessment }) => assessment.line.ledger.extra,
+    passed: ({ assessment }) => formatPassed(hasPassed(assessment)),
     result: ({ graded }) => graded?.path,
     open: ({ findings }) => findingTexts(findings).open.join('; '),
     flags: ({ findings }) => findingTexts(findings).flags.join('; '),
@@ -112,7 +112,7 @@ function labsCsv({ students, book }: Term): string {
     released: ({ score }) => formatScore(score.released),
     status: ({ score }) => score.status,
     pointsBeforeLimit: ({ first }) => first?.limit?.pointsBefore ?? first?.points,
-    limit: ({ standing }) => describeLimit(standing),
+    limit: ({ assessment }) => describeLimit(assessment),
     ...(book.course.approval === undefined ? {} : approvalColumns),
   });
 }

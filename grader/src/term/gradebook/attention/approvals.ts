@@ -1,9 +1,9 @@
 import type { Adjustment } from '../../../course/policy/adjustments.ts';
 import { needsApproval } from '../../../course/policy/approval.ts';
 import type { Course } from '../../../course/policy/course.ts';
+import { type LabAssessment, scoreOf } from '../../../course/policy/grades.ts';
 import { hasCommit, limitedScore } from '../../../course/policy/limit.ts';
 import { markText, passes, passMarkOf } from '../../../course/policy/pass-mark.ts';
-import { type LabStanding, scoreOf } from '../../../course/policy/standing.ts';
 import type { Submission } from '../../../course/policy/submissions.ts';
 import { counted } from '../../../plain-text.ts';
 import { isAttempt } from '../adjustment-rows.ts';
@@ -12,7 +12,7 @@ import type { StudentLab } from '../student-lab.ts';
 import type { Found } from './finding.ts';
 
 /** Why a further attempt doesn't count. Undefined if it does. */
-export function whyNoAttempt(course: Course, { lab, approval }: LabStanding): string | undefined {
+export function whyNoAttempt(course: Course, { lab, approval }: LabAssessment): string | undefined {
   if (!needsApproval(course, lab)) return `${lab} needs no approval`;
   if (approval === undefined) return `the student is exempt from ${lab}`;
   const { state, attempts } = approval;
@@ -24,15 +24,15 @@ export function whyNoAttempt(course: Course, { lab, approval }: LabStanding): st
 }
 
 /** Why the work that counts, or the commit that was shown, can't be approved. */
-export function whyNotEnough(course: Course, standing: LabStanding, commit = ''): string | undefined {
-  const { lab, line, submissions, adjustment } = standing;
+export function whyNotEnough(course: Course, assessment: LabAssessment, commit = ''): string | undefined {
+  const { lab, line, submissions, adjustment } = assessment;
   const mark = passMarkOf(course, lab);
   const needed = `but passing takes ${markText(mark)}`;
   if (line.isOutOfDays) return 'the work has too many late days';
   if (!line.passed)
     return line.work.kind === 'nothing'
       ? 'no graded submission counts'
-      : `the score is ${scoreOf(standing)?.toDecimal()}, ${needed}`;
+      : `the score is ${scoreOf(assessment)?.toDecimal()}, ${needed}`;
   const shown = commit === '' ? undefined : submissions.find((one) => hasCommit(one, commit));
   const score = shown && limitedScore(shown, adjustment).score;
   return score === undefined || passes(score, mark)
@@ -41,22 +41,22 @@ export function whyNotEnough(course: Course, standing: LabStanding, commit = '')
 }
 
 /** Attempts that don't count, and an approval that doesn't fit the work that counts. */
-export function approvalProblems({ standing }: StudentLab, { course }: Book): Found[] {
-  const { approval, adjustment } = standing;
+export function approvalProblems({ assessment }: StudentLab, { course }: Book): Found[] {
+  const { approval, adjustment } = assessment;
   const ignored = approval?.ignored ?? adjustment.rows.filter(({ kind }) => isAttempt(kind));
   const found = ignored.map(
     ({ id, source }): Found => ({
       kind: 'ignored-attempt',
       subject: id,
-      text: `${source} doesn't count, because ${whyNoAttempt(course, standing)}; revoke ${id}${approval ? ' or an earlier attempt' : ''}`,
+      text: `${source} doesn't count, because ${whyNoAttempt(course, assessment)}; revoke ${id}${approval ? ' or an earlier attempt' : ''}`,
     }),
   );
   const row = approval?.attempts.find(({ kind }) => kind === 'approved');
   if (row === undefined) return found;
-  const { submission } = standing.counted;
+  const { submission } = assessment.counted;
   const commit = submission?.first.commit.slice(0, 12) ?? 'none';
   const subject = `${row.id} ${commit}`;
-  const lacking = whyNotEnough(course, standing);
+  const lacking = whyNotEnough(course, assessment);
   if (lacking !== undefined)
     found.push({
       kind: 'idle-approval',

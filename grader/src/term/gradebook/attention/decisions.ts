@@ -22,25 +22,25 @@ export function openMisconduct({ grades: { labs, general } }: StudentLab): Found
     }));
 }
 
-export function ignoredPoints({ login, standing }: StudentLab): Found[] {
-  return ignoredPointsNotes(login, standing).map((text) => ({ kind: 'ignored-points', text }));
+export function ignoredPoints({ login, assessment }: StudentLab): Found[] {
+  return ignoredPointsNotes(login, assessment).map((text) => ({ kind: 'ignored-points', text }));
 }
 
-export function changedScores({ login, standing, release }: StudentLab): Found[] {
-  return changesSince(release, login, standing).map((text) => ({ kind: 'changed-score', text }));
+export function changedScores({ login, assessment, release }: StudentLab): Found[] {
+  return changesSince(release, login, assessment).map((text) => ({ kind: 'changed-score', text }));
 }
 
-export function vanishedScores({ login, standing, work, release }: StudentLab): Found[] {
-  if (standing.counted.submission !== undefined) return [];
+export function vanishedScores({ login, assessment, work, release }: StudentLab): Found[] {
+  if (assessment.counted.submission !== undefined) return [];
   const isPending = work.ungraded.some(
-    ({ submittedAt }) => submittedAt === undefined || isBy(submittedAt, standing.dueDates.cutoff),
+    ({ submittedAt }) => submittedAt === undefined || isBy(submittedAt, assessment.dueDates.cutoff),
   );
   const points = forLogin(release?.scores, login)?.points;
   if (isPending || release === undefined || points === undefined) return [];
   // Points can come from an adjustment alone. Old releases don't say so.
   const hadResult =
     release.results === undefined
-      ? releasedScore(standing).points === undefined
+      ? releasedScore(assessment).points === undefined
       : forLogin(release.results, login) !== undefined;
   if (!hadResult) return [];
   const text = `${points} points were released, but no submission counts now; undo the change to groups, extensions or submissions, add a renamed group to renames.csv (old,new), or confirm the grade`;
@@ -52,9 +52,9 @@ const plausibleEnd = oncePerLab(({ course }) =>
 );
 
 /** Extensions whose date is probably mistyped. */
-export function mistypedExtensions({ login, standing, work }: StudentLab, book: Book): Found[] {
+export function mistypedExtensions({ login, assessment, work }: StudentLab, book: Book): Found[] {
   const { course } = book;
-  const { lab, dueDates, daysLate, counted } = standing;
+  const { lab, dueDates, daysLate, counted } = assessment;
   const own = book.extensionsOf(login).filter((one) => one.lab === lab);
   const { extension: used, deadline } = dueDates;
   const usedIndex = own.findIndex(({ source }) => source === used?.source);

@@ -2,19 +2,19 @@
 
 import { commandLine } from '../../../course/command-line.ts';
 import type { DatedCourse } from '../../../course/policy/course.ts';
+import {
+  daysLateOf,
+  type Grades,
+  gradesOf,
+  type LabAssessment,
+  scoreOf,
+  workOf,
+} from '../../../course/policy/grades.ts';
 import { chargedDays, labLine } from '../../../course/policy/lab-grade.ts';
 import { canFailByDays } from '../../../course/policy/late-rule.ts';
 import { lastInstant } from '../../../course/policy/lateness.ts';
 import { ledgerLine } from '../../../course/policy/ledger.ts';
 import { Rational } from '../../../course/policy/rational.ts';
-import {
-  daysLateOf,
-  type LabStanding,
-  type Standing,
-  scoreOf,
-  standingOf,
-  workOf,
-} from '../../../course/policy/standing.ts';
 import { isBy, lastPushed, type Submission } from '../../../course/policy/submissions.ts';
 import { counted as countOf } from '../../../plain-text.ts';
 import type { Book } from '../book.ts';
@@ -23,7 +23,7 @@ import type { Found } from './finding.ts';
 import { formatVersion } from './versions.ts';
 
 /** The last push has extra days and fails the lab, although an earlier one passed it or may have. */
-export function lateFailures({ standing: own, work }: StudentLab, { course }: Book): Found[] {
+export function lateFailures({ assessment: own, work }: StudentLab, { course }: Book): Found[] {
   const { lab, line, counted, dueDates } = own;
   if (line.passed || line.ledger.extra === 0 || counted.because === 'chosen') return [];
   if (course.counts === 'best' || !canFailByDays(course, lab)) return [];
@@ -47,7 +47,7 @@ export function lateFailures({ standing: own, work }: StudentLab, { course }: Bo
   return found('ungraded', `a push that is not graded may pass it; run \`${commandLine('grade', 'batch')}\``);
 }
 
-function wouldPass(course: DatedCourse, own: LabStanding, submission: Submission): boolean {
+function wouldPass(course: DatedCourse, own: LabAssessment, submission: Submission): boolean {
   const { lab, line, dueDates, exemption, adjustment } = own;
   const work = workOf(exemption, adjustment, submission, daysLateOf(course, dueDates, submission));
   return labLine(course, lab, work, ledgerLine(lab, chargedDays(work), line.ledger.freeBefore)).passed;
@@ -56,15 +56,15 @@ function wouldPass(course: DatedCourse, own: LabStanding, submission: Submission
 /** A push after the deadline that leaves a student worse off than the last punctual version, or than no submission. */
 export function harmfulSubmissions(one: StudentLab, book: Book): Found[] {
   const { course } = book;
-  const { login, standing: own, grades, work } = one;
+  const { login, assessment: own, grades, work } = one;
   const { lab, line, counted, dueDates } = own;
   if (line.work.kind !== 'handed-in' || counted.submission === undefined) return [];
   // That is an anomaly with the same remedy.
   if (lateFailures(one, book).length > 0) return [];
   const subject = counted.submission.first.commit;
-  const instead = (submission: Submission | undefined): Standing => {
+  const instead = (submission: Submission | undefined): Grades => {
     const picked = new Map(grades.labs.map((other) => [other.lab, other.counted.submission]));
-    return standingOf(course, book.recordOf(login), picked.set(lab, submission));
+    return gradesOf(course, book.recordOf(login), picked.set(lab, submission));
   };
 
   const due = lastInstant(dueDates.deadline, course.slipDays.graceMinutes);
@@ -91,11 +91,11 @@ export function harmfulSubmissions(one: StudentLab, book: Book): Found[] {
   return [{ kind: 'costly-late-submission', subject, text }];
 }
 
-function isWorse(actual: Standing, other: Standing, lab: string): boolean {
-  const points = ({ labs }: Standing): Rational =>
+function isWorse(actual: Grades, other: Grades, lab: string): boolean {
+  const points = ({ labs }: Grades): Rational =>
     Rational.sum(labs.flatMap((one) => (one.lab === lab ? (scoreOf(one) ?? []) : [])));
   // Early in the term, both grades can be at their minimum of 0.
-  const unbounded = ({ grade }: Standing): Rational => (grade.mean ?? Rational.ZERO).minus(grade.slipCost);
+  const unbounded = ({ grade }: Grades): Rational => (grade.mean ?? Rational.ZERO).minus(grade.slipCost);
   // A later lab can fail for lack of the free days that this one uses.
   const failsLab = other.labs.some(({ line }, index) => line.passed && !actual.labs[index]?.line.passed);
   return failsLab || points(other).exceeds(points(actual)) || unbounded(other).exceeds(unbounded(actual));

@@ -1,6 +1,6 @@
 import type { DatedCourse } from '../../../course/policy/course.ts';
+import type { LabAssessment } from '../../../course/policy/grades.ts';
 import { labNumber } from '../../../course/policy/lab-id.ts';
-import type { LabStanding } from '../../../course/policy/standing.ts';
 import { isBy } from '../../../course/policy/submissions.ts';
 import type { Book } from '../book.ts';
 import type { StudentLab } from '../student-lab.ts';
@@ -10,9 +10,9 @@ import { type Found, oncePerLab } from './finding.ts';
 const isCollected = oncePerLab(({ searches }, lab) => searches.some((one) => one.lab === lab));
 
 /** Work that `collect` may have missed. */
-export function missedWork({ login, standing, work: { lab, owner } }: StudentLab, book: Book): Found[] {
+export function missedWork({ login, assessment, work: { lab, owner } }: StudentLab, book: Book): Found[] {
   const rows = book.rowsOf(lab, owner);
-  const hasWork = rows.length + standing.submissions.length > 0;
+  const hasWork = rows.length + assessment.submissions.length > 0;
   const [search] = book.searchesOf(lab, owner);
   if (search === undefined) {
     if (hasWork || !isCollected(book, lab)) return [];
@@ -45,7 +45,7 @@ export function missedWork({ login, standing, work: { lab, owner } }: StudentLab
         return [{ kind, subject: commit, isBlocking: !hasWork, text }];
       }
       case 'lost-push': {
-        if (hasWork && !couldCount(book.course, standing, rows, seen.pushedAt)) return [];
+        if (hasWork && !couldCount(book.course, assessment, rows, seen.pushedAt)) return [];
         const text = `a force push removed commit ${name.slice(0, 12)}, which may have had work; have it pushed again, or confirm the grade`;
         return [{ kind, subject: name, isBlocking: true, text }];
       }
@@ -68,7 +68,7 @@ export function missedWork({ login, standing, work: { lab, owner } }: StudentLab
 /** Whether a push whose commit is gone could count instead of the student's other work. */
 function couldCount(
   course: DatedCourse,
-  { dueDates: { cutoff }, choice }: LabStanding,
+  { dueDates: { cutoff }, choice }: LabAssessment,
   rows: readonly SubmissionRow[],
   at: string | undefined,
 ): boolean {

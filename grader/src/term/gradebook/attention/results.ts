@@ -1,8 +1,8 @@
 /** Rules about how a submission was graded. */
 import { FULL_POINTS } from '../../../course/catalogue.ts';
 import { inForce, labAdjustment } from '../../../course/policy/adjustments.ts';
+import { dueDatesOf, gradesOf } from '../../../course/policy/grades.ts';
 import { passMarkOf } from '../../../course/policy/pass-mark.ts';
-import { dueDatesOf, standingOf } from '../../../course/policy/standing.ts';
 import { countedSubmission, type Submission } from '../../../course/policy/submissions.ts';
 import { forStudent } from '../../../judging/result/audience.ts';
 import { wasJudged } from '../../../judging/result/final.ts';
@@ -13,7 +13,7 @@ import { type Graded, unreadableReason } from '../results.ts';
 import { type StudentLab, studentLab } from '../student-lab.ts';
 import { type Found, oncePerLab } from './finding.ts';
 
-export function unreliableResult({ standing, graded }: StudentLab, book: Book): Found[] {
+export function unreliableResult({ assessment, graded }: StudentLab, book: Book): Found[] {
   if (graded === undefined) return [];
   const { course } = book;
   const { result, grading, key } = graded;
@@ -21,7 +21,7 @@ export function unreliableResult({ standing, graded }: StudentLab, book: Book): 
   const add = (kind: string, text: string) => found.push({ kind, subject: key, text });
   const unreadable = unreadableReason(graded)?.replace(/\.$/, '');
   // Staff can decide that an unreadable submission counts, with 0 points.
-  if (unreadable !== undefined && standing.counted.because !== 'chosen')
+  if (unreadable !== undefined && assessment.counted.because !== 'chosen')
     add(
       'unreadable',
       `the submission can't be read (${unreadable}); choose it or another one in choices.csv`,
@@ -29,11 +29,11 @@ export function unreliableResult({ standing, graded }: StudentLab, book: Book): 
   if (result.provisional)
     add('provisional', 'provisional result: some checks are inconclusive; grade the submission again');
   if (result.scope !== 'all') add('public-only', 'hidden checks were not run; grade the submission again');
-  const usual = usualConditions(book, standing.lab);
+  const usual = usualConditions(book, assessment.lab);
   const different = usual === undefined ? '' : differences(conditionsOf(result), usual).join(', ');
   if (different !== '')
     add('other-conditions', `graded differently from most submissions (${different}); grade the lab again`);
-  if (hasOtherRules(result, { ...passMarkOf(course, standing.lab), safetyLimit: course.safetyLimit }))
+  if (hasOtherRules(result, { ...passMarkOf(course, assessment.lab), safetyLimit: course.safetyLimit }))
     add(
       'other-rules',
       'graded before `safetyLimit` or the pass mark changed in course.json; run `npm run grade -- batch`',
@@ -64,9 +64,9 @@ function countedResult(book: Book, login: string, lab: string): Graded | undefin
 
 /** Where the best submission counts, the grade also depends on the others: an unreliable one might win with full points. */
 export function possiblyBetterResults(one: StudentLab, book: Book): Found[] {
-  const { submission, because, tooLate } = one.standing.counted;
+  const { submission, because, tooLate } = one.assessment.counted;
   if (book.course.counts !== 'best' || because === 'chosen' || submission === undefined) return [];
-  return one.standing.submissions.flatMap((other): Found[] => {
+  return one.assessment.submissions.flatMap((other): Found[] => {
     if (other === submission || other.at === undefined) return [];
     const { commit } = other.first;
     const start = `commit ${commit.slice(0, 12)} may be the best`;
@@ -81,13 +81,13 @@ export function possiblyBetterResults(one: StudentLab, book: Book): Found[] {
   });
 }
 
-function couldWin({ course, recordOf }: Book, { login, standing }: StudentLab, other: Submission): boolean {
+function couldWin({ course, recordOf }: Book, { login, assessment }: StudentLab, other: Submission): boolean {
   const record = recordOf(login);
   const points = FULL_POINTS;
   const perfect: Submission = { ...other, points, first: { ...other.first, points, limit: undefined } };
-  const submissions = standing.submissions.map((one) => (one === other ? perfect : one));
-  const work = new Map(record.work).set(standing.lab, { submissions, choice: undefined });
-  return standingOf(course, { ...record, work }).labs.some(({ counted }) => counted.submission === perfect);
+  const submissions = assessment.submissions.map((one) => (one === other ? perfect : one));
+  const work = new Map(record.work).set(assessment.lab, { submissions, choice: undefined });
+  return gradesOf(course, { ...record, work }).labs.some(({ counted }) => counted.submission === perfect);
 }
 
 export function resultNotes({ graded }: StudentLab): Found[] {

@@ -61,7 +61,7 @@ export function findingsOf(
   one: StudentLab,
   categories: readonly Category[] = CATEGORIES,
 ): Finding[] {
-  const isExempt = one.standing.exemption !== undefined;
+  const isExempt = one.assessment.exemption !== undefined;
   return RULES.flatMap(({ category, find, evenIfExempt }) => {
     if (!categories.includes(category) || (isExempt && !evenIfExempt)) return [];
     return find(one, book).flatMap(({ subject = '', isBlocking = false, ...found }): Finding[] => {
@@ -69,7 +69,7 @@ export function findingsOf(
       if (category !== 'anomaly') return [{ ...finding, isBlocking: category === 'blocker' }];
       if (isConfirmed(book, one, finding.key)) return [];
       // A score that is already released stays so.
-      const isReleased = shownScore(one.release, one.login, one.standing).status === 'released';
+      const isReleased = shownScore(one.release, one.login, one.assessment).status === 'released';
       return [{ ...finding, isBlocking: isBlocking && !isReleased }];
     });
   });

@@ -28,7 +28,7 @@ function isOptional({ parts }: Result, { part }: CheckResult): boolean {
 }
 
 /** A violation that the student couldn't see. Its key and text are part of the student's export, so they say nothing about the run. */
-export function hiddenViolations({ standing, work, graded }: StudentLab, { course }: Book): Found[] {
+export function hiddenViolations({ assessment, work, graded }: StudentLab, { course }: Book): Found[] {
   if (graded === undefined) return [];
   const { result, grading } = graded;
   const checks = unseenViolations(result);
@@ -41,7 +41,7 @@ export function hiddenViolations({ standing, work, graded }: StudentLab, { cours
     {
       kind: 'hidden-violation',
       subject: createHash('sha256').update(covered).digest('hex').slice(0, 12),
-      isBlocking: course.safetyLimit === true && standing.line.passed && !isOptional(result, check),
+      isBlocking: course.safetyLimit === true && assessment.line.passed && !isOptional(result, check),
       text: `only ${check.hidden ? 'a hidden check' : 'a secret seed'} finds a safety violation in the code of ${work.owner} (“${check.title}”); read the run in the report, adjust the points if needed, and confirm the grade`,
       check: check.id,
     },
@@ -49,8 +49,8 @@ export function hiddenViolations({ standing, work, graded }: StudentLab, { cours
 }
 
 /** Staff lifted a limit, but the score is limited all the same. */
-export function idleLifts({ standing }: StudentLab): Found[] {
-  const { lab, limit, adjustment, counted, submissions } = standing;
+export function idleLifts({ assessment }: StudentLab): Found[] {
+  const { lab, limit, adjustment, counted, submissions } = assessment;
   const lift = adjustment.rows.findLast(({ kind }) => kind === 'lift-limit');
   const commit = counted.submission?.first.commit.slice(0, 12);
   if (lift === undefined || limit?.isCostly !== true) return [];

@@ -1,7 +1,7 @@
 /** Rules about which version of the code counts. */
 import type { DatedCourse } from '../../../course/policy/course.ts';
+import type { LabAssessment } from '../../../course/policy/grades.ts';
 import { tooLateText } from '../../../course/policy/late-text.ts';
-import type { LabStanding } from '../../../course/policy/standing.ts';
 import { comparePushes, isBy, lastPushed, type Submission } from '../../../course/policy/submissions.ts';
 import { counted as countOf } from '../../../plain-text.ts';
 import type { Book, OwnerWork } from '../book.ts';
@@ -12,7 +12,7 @@ import type { Found } from './finding.ts';
 /** The ungraded pushes that may count, or that may show that the late code which counts was pushed earlier. */
 function pendingRows(
   course: DatedCourse,
-  { counted: { submission, because }, submissions, dueDates, daysLate }: LabStanding,
+  { counted: { submission, because }, submissions, dueDates, daysLate }: LabAssessment,
   work: OwnerWork,
 ): readonly SubmissionRow[] {
   if (work.ungraded.length === 0) return [];
@@ -42,10 +42,10 @@ function pendingRows(
 }
 
 /** The reasons why the version that counts isn't known yet. */
-export function unknownVersion({ standing, work }: StudentLab, { course }: Book): Found[] {
-  const { undated, submission } = standing.counted;
+export function unknownVersion({ assessment, work }: StudentLab, { course }: Book): Found[] {
+  const { undated, submission } = assessment.counted;
   const found: Found[] = [];
-  for (const { commit, source } of pendingRows(course, standing, work))
+  for (const { commit, source } of pendingRows(course, assessment, work))
     found.push({ kind: 'not-graded', subject: commit, text: `not graded yet: ${source}` });
   for (const { commit } of undated.map(({ first }) => first)) {
     const text = `commit ${commit.slice(0, 12)} has no submission time; add it to submissions.csv`;
@@ -59,8 +59,8 @@ export function unknownVersion({ standing, work }: StudentLab, { course }: Book)
   return found;
 }
 
-export function ignoredSubmissions({ standing, work }: StudentLab, { course }: Book): Found[] {
-  const { counted, dueDates } = standing;
+export function ignoredSubmissions({ assessment, work }: StudentLab, { course }: Book): Found[] {
+  const { counted, dueDates } = assessment;
   // `deadline` doesn't grade these pushes, but during the term they can mean that an extension is missing.
   const skipped =
     course.slipDays.maxLateDays === undefined
@@ -73,7 +73,7 @@ export function ignoredSubmissions({ standing, work }: StudentLab, { course }: B
 }
 
 /** Late code that was pushed before, with other points. */
-export function unequalPoints({ standing: { counted, submissions, daysLate } }: StudentLab): Found[] {
+export function unequalPoints({ assessment: { counted, submissions, daysLate } }: StudentLab): Found[] {
   const { submission, because } = counted;
   if (submission?.first.code === undefined || daysLate === 0 || because === 'chosen') return [];
   const earlier = submissions

@@ -62,7 +62,7 @@ interface DueDates {
 }
 
 /** One student's result in one lab, with everything that it was computed from. */
-export interface LabStanding {
+export interface LabAssessment {
   readonly lab: string;
   readonly line: LabLine;
   readonly dueDates: DueDates;
@@ -83,9 +83,9 @@ export interface LabStanding {
 }
 
 /** The grades of one student. */
-export interface Standing extends FinalGrade {
+export interface Grades extends FinalGrade {
   readonly login: string;
-  readonly labs: readonly LabStanding[];
+  readonly labs: readonly LabAssessment[];
   readonly grade: LabGrade;
   /** Whether the student passed all labs, the lab grade and the oral exam. Undefined if it depends on a missing lab grade or approval. */
   readonly labPartPassed: boolean | undefined;
@@ -129,7 +129,7 @@ export type Picked = ReadonlyMap<string, Submission | undefined>;
  * Computes the grades of one student, with the submissions in `pick` if it is given. Throws `RangeError` if a choice by staff
  * is invalid.
  */
-export function standingOf(course: DatedCourse, record: StudentRecord, pick?: Picked): Standing {
+export function gradesOf(course: DatedCourse, record: StudentRecord, pick?: Picked): Grades {
   const rows = inForce(record.adjustments);
   const entries = [...course.labs].sort((a, b) => labNumber(a.id) - labNumber(b.id));
   const approvals = approvalsOf(
@@ -181,7 +181,7 @@ export function standingOf(course: DatedCourse, record: StudentRecord, pick?: Pi
     return { inputs, work };
   });
   const grade = gradeLabs(course, new Map(prepared.map(({ inputs, work }) => [inputs.lab, work])));
-  const labs = prepared.flatMap(({ inputs }): LabStanding[] => {
+  const labs = prepared.flatMap(({ inputs }): LabAssessment[] => {
     const line = grade.labs.find(({ lab }) => lab === inputs.lab);
     if (line === undefined) return [];
     const isEnough = line.passed && !inputs.adjustment.oralNotPassed;
@@ -243,19 +243,19 @@ export function weightsOf({ labs }: DatedCourse, { exemptions }: StudentRecord):
 }
 
 /** A lab's score in all outputs: after adjustments and, in mode `lab-score`, extra days. Undefined if the student is exempt. */
-export function scoreOf({ line }: LabStanding): Rational | undefined {
+export function scoreOf({ line }: LabAssessment): Rational | undefined {
   return line.work.kind === 'exempt' ? undefined : (line.counted ?? line.work.score);
 }
 
 /** The points that extra days took off a lab's own score, if any. */
-export function deductionOf({ line: { work, counted } }: LabStanding): Rational | undefined {
+export function deductionOf({ line: { work, counted } }: LabAssessment): Rational | undefined {
   if (work.kind === 'exempt' || counted === undefined || counted.equals(work.score)) return undefined;
   return work.score.minus(counted);
 }
 
 /** Like `scoreOf`, but undefined if there is neither a submission nor an adjustment of the score. */
-export function givenScore(standing: LabStanding): Rational | undefined {
-  const { adjustment, line } = standing;
+export function givenScore(assessment: LabAssessment): Rational | undefined {
+  const { adjustment, line } = assessment;
   const isGiven = adjustment.setTo !== undefined || adjustment.rows.some(({ kind }) => kind === 'points');
-  return line.work.kind === 'nothing' && !isGiven ? undefined : scoreOf(standing);
+  return line.work.kind === 'nothing' && !isGiven ? undefined : scoreOf(assessment);
 }
