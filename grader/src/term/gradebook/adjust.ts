@@ -3,9 +3,8 @@ import { join } from 'node:path';
 import type { Adjustment } from '../../course/policy/adjustments.ts';
 import type { DatedCourse } from '../../course/policy/course.ts';
 import { addRows } from '../../files/csv.ts';
-import { isOldOralImport } from '../../files/formats/gradebook.ts';
 import { UsageError } from '../../usage-error.ts';
-import { ADJUSTMENT_COLUMNS, adjustmentErrors, timeErrors } from './adjustment-rows.ts';
+import { ADJUSTMENT_COLUMNS, adjustmentErrors, isImported, timeErrors } from './adjustment-rows.ts';
 import { type Book, findStudent, openBook, requireWholeGroup } from './book.ts';
 import { changeFolder } from './change.ts';
 import { sameName } from './names.ts';
@@ -25,11 +24,6 @@ export interface Recorded {
 
 /** The start of an id: `oral` if the row was imported from a marking sheet, otherwise `a`. */
 type Origin = 'a' | 'oral';
-
-/** Whether an adjustment was imported from a marking sheet. */
-export function isImported({ id, reason }: Pick<Adjustment, 'id' | 'reason'>): boolean {
-  return /^oral\d+(-\w+)?$/.test(id) || isOldOralImport(reason);
-}
 
 /**
  * Adds rows to `adjustments.csv` and returns them with their new ids. Existing rows are not changed. Throws `UsageError` and

@@ -1,5 +1,6 @@
 import { ADJUSTMENT_KINDS, type Adjustment, type AdjustmentKind } from '../../course/policy/adjustments.ts';
 import type { Table, ValidationErrors } from '../../files/csv.ts';
+import { isOldOralImport } from '../../files/formats/gradebook.ts';
 import { parseDecimal, parseWholeNumber } from '../../files/numbers.ts';
 import { parseDateOrTime } from '../../files/times.ts';
 import { hasColumns, type KnownNames, parseLab, parseStudent } from './rows.ts';
@@ -132,4 +133,9 @@ export function adjustmentErrors(kind: AdjustmentKind, lab: string | undefined, 
     case 'oral-not-passed':
       return value === '' ? [] : ['oral-not-passed has no value, because it does not change points'];
   }
+}
+
+/** Whether an adjustment was imported from a marking sheet. */
+export function isImported({ id, reason }: Pick<Adjustment, 'id' | 'reason'>): boolean {
+  return /^oral\d+(-\w+)?$/.test(id) || isOldOralImport(reason);
 }

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { type Adjustment, inForce } from '../../course/policy/adjustments.ts';
-import { isImported } from './adjust.ts';
+import { isImported } from './adjustment-rows.ts';
 import type { Book, OwnerWork } from './book.ts';
 import { sameName } from './names.ts';
 import type { RegradeRequest } from './regrades.ts';
