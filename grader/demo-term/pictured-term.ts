@@ -4,8 +4,8 @@ import { mutated, readMutants, readReference } from '../src/authoring/lab/mutant
 import { readLab } from '../src/course/catalogue.ts';
 import { readCourseHere } from '../src/course/course-here.ts';
 import { feedbackPages } from '../src/platforms/github/feedback-pages.ts';
-import { readBook } from '../src/term/gradebook/book.ts';
-import { readPolicy } from '../src/term/gradebook/policy.ts';
+import { readBook } from '../src/term/gradebook/book/book.ts';
+import { readPolicy } from '../src/term/gradebook/tables/policy.ts';
 import { termOf } from '../src/term/gradebook/term.ts';
 import { termCourse } from './course.ts';
 import { type Sample, termLab } from './samples.ts';

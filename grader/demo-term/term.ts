@@ -2,9 +2,9 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import type { Course, DatedCourse } from '../src/course/policy/course.ts';
-import { readBook } from '../src/term/gradebook/book.ts';
-import { outsideRepository } from '../src/term/gradebook/location.ts';
-import { readPolicy } from '../src/term/gradebook/policy.ts';
+import { readBook } from '../src/term/gradebook/book/book.ts';
+import { outsideRepository } from '../src/term/gradebook/folder/location.ts';
+import { readPolicy } from '../src/term/gradebook/tables/policy.ts';
 import { batch } from '../src/term/grading/batch.ts';
 import { writeTermReport } from '../src/term/report/report.ts';
 import { UsageError } from '../src/usage-error.ts';

@@ -10,8 +10,8 @@ import { type Command, command, flag, integer, text } from './parsing/command.ts
 import { BY, COLUMN, LAB, ORGANIZATION, PRIVATE, SANDBOX } from './parsing/options.ts';
 
 async function policyAt(folder: string | undefined) {
-  const { privateFolderAt } = await import('../term/gradebook/location.ts');
-  const { readPolicy } = await import('../term/gradebook/policy.ts');
+  const { privateFolderAt } = await import('../term/gradebook/folder/location.ts');
+  const { readPolicy } = await import('../term/gradebook/tables/policy.ts');
   return readPolicy(privateFolderAt(folder));
 }
 
@@ -167,7 +167,7 @@ export const generalCommands = (
     }),
     run: async ({ out, update, date, lab, private: folder, gradescope, hidden, timeout }) => {
       const { handoutCommand } = await import('./staff/handout.ts');
-      const { namedPrivateFolder } = await import('../term/gradebook/location.ts');
+      const { namedPrivateFolder } = await import('../term/gradebook/folder/location.ts');
       return handoutCommand(courseRoot(), {
         out,
         update,
@@ -284,7 +284,7 @@ export const generalCommands = (
     }),
     run: async ({ student, private: named, at }) => {
       const { slipCommand } = await import('./staff/slip.ts');
-      const { privateFolderAt } = await import('../term/gradebook/location.ts');
+      const { privateFolderAt } = await import('../term/gradebook/folder/location.ts');
       const folder = privateFolderAt(named);
       return slipCommand((await policyAt(named)).course, folder, student, at);
     },

@@ -1,7 +1,7 @@
 import type { Course } from '../course/policy/course.ts';
 import { isPractice } from '../course/policy/lab-grade.ts';
 import { Rational } from '../course/policy/rational.ts';
-import { changesSince, pointsOf, releasedVerdict } from '../term/gradebook/score.ts';
+import { changesSince, pointsOf, releasedVerdict } from '../term/gradebook/scores/score.ts';
 import type { StudentEntry, Term } from '../term/gradebook/term.ts';
 
 /** `none`: released, but there is nothing to enter. `held`: not released to this student. */

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { gradesOf } from '../../src/course/policy/grades.ts';
 import { importMarks, writeMarkingSheet } from '../../src/term/exam/marking.ts';
-import { adjust } from '../../src/term/gradebook/adjust.ts';
-import { findStudent, readBook } from '../../src/term/gradebook/book.ts';
+import { adjust } from '../../src/term/gradebook/actions/adjust.ts';
+import { findStudent, readBook } from '../../src/term/gradebook/book/book.ts';
 import { folderWith, resultFiles } from '../gradebook/folders.ts';
 import { course2020 } from '../gradebook/records.ts';
 

@@ -4,8 +4,8 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { oralCommand } from '../../src/cli/staff/oral.ts';
 import type { Packet } from '../../src/term/exam/packet.ts';
 import type { StudentCopy } from '../../src/term/exam/student-copy.tsx';
-import { adjust } from '../../src/term/gradebook/adjust.ts';
-import { readBook } from '../../src/term/gradebook/book.ts';
+import { adjust } from '../../src/term/gradebook/actions/adjust.ts';
+import { readBook } from '../../src/term/gradebook/book/book.ts';
 import { course2020 } from '../gradebook/records.ts';
 import { makeTerm } from './term.ts';
 

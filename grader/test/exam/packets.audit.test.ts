@@ -12,7 +12,7 @@ import { REPORT_COMMANDS } from '../../src/cli/staff/report.ts';
 import type { Packet } from '../../src/term/exam/packet.ts';
 import { requireChromium } from '../../src/term/exam/pdf.ts';
 import type { QuestionKind } from '../../src/term/exam/question.ts';
-import { readBook } from '../../src/term/gradebook/book.ts';
+import { readBook } from '../../src/term/gradebook/book/book.ts';
 import { personJson } from '../../src/term/report/person.ts';
 import { course2020 } from '../gradebook/records.ts';
 import { scratchFolder } from '../scratch-folder.ts';

@@ -5,9 +5,9 @@ import { zipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
 import { addRows, readTable } from '../../src/files/csv.ts';
 import { readExport } from '../../src/platforms/canvas/export.ts';
-import { termFiles } from '../../src/term/gradebook/archive.ts';
-import { readPolicy } from '../../src/term/gradebook/policy.ts';
-import { planPurge } from '../../src/term/gradebook/purge.ts';
+import { termFiles } from '../../src/term/gradebook/actions/archive.ts';
+import { planPurge } from '../../src/term/gradebook/actions/purge.ts';
+import { readPolicy } from '../../src/term/gradebook/tables/policy.ts';
 import { bookOf, errorsOf, folderWith, ROSTER } from '../gradebook/folders.ts';
 import { course2020 } from '../gradebook/records.ts';
 

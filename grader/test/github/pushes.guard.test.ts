@@ -5,7 +5,7 @@ import { readLab } from '../../src/course/catalogue.ts';
 import { git, line } from '../../src/git.ts';
 import type { GitHub, PushEvent } from '../../src/platforms/github/client.ts';
 import { collectOne } from '../../src/platforms/github/pushes.ts';
-import { readBook } from '../../src/term/gradebook/book.ts';
+import { readBook } from '../../src/term/gradebook/book/book.ts';
 import { addLines } from '../../src/term/grading/submissions-file.ts';
 import { folderWith, ROSTER } from '../gradebook/folders.ts';
 import { course2020, daysAfter } from '../gradebook/records.ts';

@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { Result } from '../../src/judging/result/schema.ts';
-import { type Book, PrivateFolderError, readBook } from '../../src/term/gradebook/book.ts';
+import { type Book, PrivateFolderError, readBook } from '../../src/term/gradebook/book/book.ts';
 import { resultId } from '../../src/term/grading/result-path.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 import { course2020 } from './records.ts';

@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { gradesOf } from '../../src/course/policy/grades.ts';
 import { Rational } from '../../src/course/policy/rational.ts';
 import type { Push } from '../../src/course/policy/submissions.ts';
-import { pointsOf, releasedScore } from '../../src/term/gradebook/score.ts';
+import { pointsOf, releasedScore } from '../../src/term/gradebook/scores/score.ts';
 import { LABS, points, policies, pushes, pushesOf } from './arbitraries.ts';
 import { type NaiveCourse, naiveApprovals, naiveFinal, naiveLabPart, naiveTerm, roundDown } from './naive.ts';
 import { withoutEachSetting } from './policies.ts';

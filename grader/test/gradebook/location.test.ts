@@ -1,7 +1,11 @@
 import { dirname, join } from 'node:path';
 import { courseRoot } from 'harness/runtime';
 import { describe, expect, it, vi } from 'vitest';
-import { namedPrivateFolder, privateFolderAt, privateFolderPath } from '../../src/term/gradebook/location.ts';
+import {
+  namedPrivateFolder,
+  privateFolderAt,
+  privateFolderPath,
+} from '../../src/term/gradebook/folder/location.ts';
 import { UsageError } from '../../src/usage-error.ts';
 import { folderWith } from './folders.ts';
 

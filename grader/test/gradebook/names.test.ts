@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { NameMap } from '../../src/term/gradebook/names.ts';
-import { forLogin } from '../../src/term/gradebook/releases.ts';
+import { forLogin } from '../../src/term/gradebook/tables/releases.ts';
+import { NameMap } from '../../src/term/names.ts';
 
 it('finds a name in any spelling', () => {
   const names = new NameMap([['Ada', 1]]).set('ADA', 2);

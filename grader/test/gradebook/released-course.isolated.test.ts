@@ -1,8 +1,8 @@
 import { expect, it, vi } from 'vitest';
-import { readBook } from '../../src/term/gradebook/book.ts';
-import { upgradeFolder } from '../../src/term/gradebook/change.ts';
-import { readPolicy } from '../../src/term/gradebook/policy.ts';
-import { release } from '../../src/term/gradebook/release.ts';
+import { release } from '../../src/term/gradebook/actions/release.ts';
+import { readBook } from '../../src/term/gradebook/book/book.ts';
+import { upgradeFolder } from '../../src/term/gradebook/tables/change.ts';
+import { readPolicy } from '../../src/term/gradebook/tables/policy.ts';
 import { folderWith, ROSTER, resultFiles } from './folders.ts';
 import { POLICY_2020 } from './records.ts';
 

@@ -1,8 +1,8 @@
 import { Temporal } from 'temporal-polyfill';
 import { describe, expect, it } from 'vitest';
 import { slipText } from '../../src/cli/staff/slip.ts';
-import { readBook } from '../../src/term/gradebook/book.ts';
-import { whatIf } from '../../src/term/gradebook/what-if.ts';
+import { readBook } from '../../src/term/gradebook/book/book.ts';
+import { whatIf } from '../../src/term/gradebook/scores/what-if.ts';
 import { folderWith, ROSTER, resultFiles } from './folders.ts';
 import { course2020, daysAfter, oslo, push, recordOf } from './records.ts';
 

@@ -2,11 +2,11 @@ import { existsSync, readdirSync, readFileSync, rmSync, statSync, utimesSync, wr
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
-import { archive } from '../../src/term/gradebook/archive.ts';
-import { migrateResults } from '../../src/term/gradebook/migrate.ts';
-import { originalsOf, readOriginal } from '../../src/term/gradebook/originals.ts';
-import { planPurge, purge } from '../../src/term/gradebook/purge.ts';
-import { readResults } from '../../src/term/gradebook/results.ts';
+import { archive } from '../../src/term/gradebook/actions/archive.ts';
+import { planPurge, purge } from '../../src/term/gradebook/actions/purge.ts';
+import { migrateResults } from '../../src/term/gradebook/results/migrate.ts';
+import { originalsOf, readOriginal } from '../../src/term/gradebook/results/originals.ts';
+import { readResults } from '../../src/term/gradebook/results/results.ts';
 import { merge } from '../../src/term/grading/merge.ts';
 import { ResultStore } from '../../src/term/grading/result-store.ts';
 import { describeChanges } from '../../src/term/grading/score-changes.ts';

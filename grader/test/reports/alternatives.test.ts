@@ -1,6 +1,6 @@
 import { parse } from 'csv-parse/sync';
 import { describe, expect, it } from 'vitest';
-import { readBook } from '../../src/term/gradebook/book.ts';
+import { readBook } from '../../src/term/gradebook/book/book.ts';
 import { termOf } from '../../src/term/gradebook/term.ts';
 import { siteOf } from '../../src/term/pages/site.ts';
 import { csvFiles } from '../../src/term/report/tables.ts';

@@ -1,7 +1,7 @@
 import { parse } from 'csv-parse/sync';
 import { describe, expect, it } from 'vitest';
 import { readDatedCourse } from '../../src/course/policy/course.ts';
-import { readBook } from '../../src/term/gradebook/book.ts';
+import { readBook } from '../../src/term/gradebook/book/book.ts';
 import { termOf } from '../../src/term/gradebook/term.ts';
 import { personJson } from '../../src/term/report/person.ts';
 import { reportFiles } from '../../src/term/report/report.ts';

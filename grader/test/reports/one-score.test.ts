@@ -4,8 +4,8 @@ import { type DatedCourse, readDatedCourse } from '../../src/course/policy/cours
 import { gradesOf } from '../../src/course/policy/grades.ts';
 import { Rational } from '../../src/course/policy/rational.ts';
 import { fillCanvas } from '../../src/platforms/canvas/fill.ts';
-import { readBook } from '../../src/term/gradebook/book.ts';
-import { release } from '../../src/term/gradebook/release.ts';
+import { release } from '../../src/term/gradebook/actions/release.ts';
+import { readBook } from '../../src/term/gradebook/book/book.ts';
 import { termOf } from '../../src/term/gradebook/term.ts';
 import { reportFiles } from '../../src/term/report/report.ts';
 import { bookOf, folderWith, resultFiles, writeInto } from '../gradebook/folders.ts';

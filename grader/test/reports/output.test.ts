@@ -1,7 +1,7 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { writeReport } from '../../src/term/gradebook/output.ts';
+import { writeReport } from '../../src/term/gradebook/folder/output.ts';
 import { folderWith } from '../gradebook/folders.ts';
 
 const report = new Map([

@@ -5,7 +5,7 @@ import axe from 'axe-core';
 import { type Browser, chromium, type Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { requireChromium } from '../../src/term/exam/pdf.ts';
-import { readBook } from '../../src/term/gradebook/book.ts';
+import { readBook } from '../../src/term/gradebook/book/book.ts';
 import { writeTermReport } from '../../src/term/report/report.ts';
 import { serveReport } from '../../src/term/report/serve.ts';
 import { gradedTerm, POINTS } from '../demo-term/labs.ts';

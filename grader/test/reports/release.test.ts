@@ -1,10 +1,10 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { adjust } from '../../src/term/gradebook/adjust.ts';
-import { readBook } from '../../src/term/gradebook/book.ts';
-import { ledgerText } from '../../src/term/gradebook/ledger-text.ts';
-import { release } from '../../src/term/gradebook/release.ts';
+import { adjust } from '../../src/term/gradebook/actions/adjust.ts';
+import { release } from '../../src/term/gradebook/actions/release.ts';
+import { readBook } from '../../src/term/gradebook/book/book.ts';
+import { ledgerText } from '../../src/term/gradebook/scores/ledger-text.ts';
 import { termOf } from '../../src/term/gradebook/term.ts';
 import { siteOf } from '../../src/term/pages/site.ts';
 import { folderWith, type Given, ROSTER, resultFiles, resultOf, writeInto } from '../gradebook/folders.ts';

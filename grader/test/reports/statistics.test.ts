@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { CheckFailure, CheckResult } from '../../src/judging/result/schema.ts';
-import { readBook } from '../../src/term/gradebook/book.ts';
+import { readBook } from '../../src/term/gradebook/book/book.ts';
 import { termOf } from '../../src/term/gradebook/term.ts';
 import { hardestChecks, violatedRequirements } from '../../src/term/pages/statistics.ts';
 import { folderWith, type Given, ROSTER, resultFiles } from '../gradebook/folders.ts';

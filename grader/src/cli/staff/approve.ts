@@ -1,11 +1,11 @@
 import { Temporal } from 'temporal-polyfill';
 import { plainText } from '../../plain-text.ts';
-import { openBook } from '../../term/gradebook/book.ts';
-import { openAnomalies } from '../../term/gradebook/confirm.ts';
-import { decide } from '../../term/gradebook/decide.ts';
-import { privateFolderAt } from '../../term/gradebook/location.ts';
-import { readPolicy } from '../../term/gradebook/policy.ts';
-import { assessmentOf, formatScore, releasedScore } from '../../term/gradebook/score.ts';
+import { openAnomalies } from '../../term/gradebook/actions/confirm.ts';
+import { decide } from '../../term/gradebook/actions/decide.ts';
+import { openBook } from '../../term/gradebook/book/book.ts';
+import { privateFolderAt } from '../../term/gradebook/folder/location.ts';
+import { assessmentOf, formatScore, releasedScore } from '../../term/gradebook/scores/score.ts';
+import { readPolicy } from '../../term/gradebook/tables/policy.ts';
 import { type Command, command, flag, text } from '../parsing/command.ts';
 import { BY, LAB, labId, nameOf, PRIVATE } from '../parsing/options.ts';
 

@@ -1,7 +1,7 @@
 import { plainText } from '../../plain-text.ts';
 import type { Category } from '../../term/gradebook/attention/finding.ts';
 import { HOW_TO_CONFIRM, type ListedFinding } from '../../term/gradebook/attention/list.ts';
-import type { Book } from '../../term/gradebook/book.ts';
+import type { Book } from '../../term/gradebook/book/book.ts';
 
 /** These can mean that a wrong grade is released, so none is left out. */
 const ALWAYS_SHOWN: readonly Category[] = ['anomaly', 'late', 'limit', 'changed'];

@@ -5,7 +5,7 @@ import { counted, plainText } from '../../plain-text.ts';
 import { findTargets } from '../../platforms/canvas/columns.ts';
 import { readExport } from '../../platforms/canvas/export.ts';
 import { fillCanvas } from '../../platforms/canvas/fill.ts';
-import { outsideRepository } from '../../term/gradebook/location.ts';
+import { outsideRepository } from '../../term/gradebook/folder/location.ts';
 import type { Term } from '../../term/gradebook/term.ts';
 import { UsageError } from '../../usage-error.ts';
 

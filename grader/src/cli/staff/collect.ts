@@ -5,9 +5,9 @@ import { collectLabs } from '../../platforms/github/collect.ts';
 import { connect, findOrganization, type OrganizationOptions } from '../../platforms/github/organization.ts';
 import { listFindings } from '../../term/gradebook/attention/list.ts';
 import { findingsOf } from '../../term/gradebook/attention/rules.ts';
-import { openBook } from '../../term/gradebook/book.ts';
-import { privateFolderAt } from '../../term/gradebook/location.ts';
-import { studentLab } from '../../term/gradebook/student-lab.ts';
+import { openBook } from '../../term/gradebook/book/book.ts';
+import { privateFolderAt } from '../../term/gradebook/folder/location.ts';
+import { studentLab } from '../../term/gradebook/scores/student-lab.ts';
 import { printAttention } from './attention.ts';
 
 /** The options of `npm run collect`. */

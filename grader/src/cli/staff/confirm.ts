@@ -1,11 +1,11 @@
 import { Temporal } from 'temporal-polyfill';
 import { plainText } from '../../plain-text.ts';
-import { membersOf } from '../../term/gradebook/adjust.ts';
-import { openBook } from '../../term/gradebook/book.ts';
-import { changeFolder } from '../../term/gradebook/change.ts';
-import { confirm } from '../../term/gradebook/confirm.ts';
-import { privateFolderAt } from '../../term/gradebook/location.ts';
-import { readPolicy } from '../../term/gradebook/policy.ts';
+import { membersOf } from '../../term/gradebook/actions/adjust.ts';
+import { confirm } from '../../term/gradebook/actions/confirm.ts';
+import { openBook } from '../../term/gradebook/book/book.ts';
+import { privateFolderAt } from '../../term/gradebook/folder/location.ts';
+import { changeFolder } from '../../term/gradebook/tables/change.ts';
+import { readPolicy } from '../../term/gradebook/tables/policy.ts';
 import { type Command, command, text } from '../parsing/command.ts';
 import { BY, LAB, labId, nameOf, PRIVATE } from '../parsing/options.ts';
 

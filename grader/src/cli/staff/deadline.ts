@@ -15,14 +15,14 @@ import {
   type OrganizationOptions,
 } from '../../platforms/github/organization.ts';
 import { publishLabs } from '../../platforms/github/publish.ts';
+import { needsRelease, readiness, release, wasRevealed } from '../../term/gradebook/actions/release.ts';
 import { isAboutCopying } from '../../term/gradebook/attention/finding.ts';
 import { type ListedFinding, listFindings } from '../../term/gradebook/attention/list.ts';
-import { readBook } from '../../term/gradebook/book.ts';
-import { changeFolder } from '../../term/gradebook/change.ts';
-import { privateFolderAt } from '../../term/gradebook/location.ts';
-import type { Policy } from '../../term/gradebook/policy.ts';
-import { needsRelease, readiness, release, wasRevealed } from '../../term/gradebook/release.ts';
-import { rememberResults } from '../../term/gradebook/results.ts';
+import { readBook } from '../../term/gradebook/book/book.ts';
+import { privateFolderAt } from '../../term/gradebook/folder/location.ts';
+import { rememberResults } from '../../term/gradebook/results/results.ts';
+import { changeFolder } from '../../term/gradebook/tables/change.ts';
+import type { Policy } from '../../term/gradebook/tables/policy.ts';
 import type { Term } from '../../term/gradebook/term.ts';
 import { batch } from '../../term/grading/batch.ts';
 import { writeTermReport } from '../../term/report/report.ts';

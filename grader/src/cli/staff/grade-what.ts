@@ -1,7 +1,7 @@
 import { listedLabNumbers } from '../../course/catalogue.ts';
 import { parseLabs } from '../../course/parse-labs.ts';
-import { privateFolderAt, privateFolderPath } from '../../term/gradebook/location.ts';
-import { readCourseOf } from '../../term/gradebook/policy.ts';
+import { privateFolderAt, privateFolderPath } from '../../term/gradebook/folder/location.ts';
+import { readCourseOf } from '../../term/gradebook/tables/policy.ts';
 import { UsageError } from '../../usage-error.ts';
 import { type GradeOptions, gradeCommand } from './grade.ts';
 

@@ -19,9 +19,9 @@ import {
 } from '../../platforms/github/organization.ts';
 import { preflight } from '../../platforms/github/preflight.ts';
 import { createRepository, updateRepository } from '../../platforms/github/repositories.ts';
-import { openBook, readBook } from '../../term/gradebook/book.ts';
-import { storeCollected } from '../../term/gradebook/collected.ts';
-import { privateFolderAt } from '../../term/gradebook/location.ts';
+import { openBook, readBook } from '../../term/gradebook/book/book.ts';
+import { privateFolderAt } from '../../term/gradebook/folder/location.ts';
+import { storeCollected } from '../../term/gradebook/tables/collected.ts';
 import { UsageError } from '../../usage-error.ts';
 
 interface RepositoriesOptions extends OrganizationOptions {

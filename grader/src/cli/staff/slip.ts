@@ -8,9 +8,9 @@ import { tooLateText } from '../../course/policy/late-text.ts';
 import { Rational } from '../../course/policy/rational.ts';
 import { parseInstant } from '../../files/times.ts';
 import { plainText } from '../../plain-text.ts';
-import { type Book, findStudent, openBook } from '../../term/gradebook/book.ts';
-import { ledgerText } from '../../term/gradebook/ledger-text.ts';
-import { type LateDay, whatIf } from '../../term/gradebook/what-if.ts';
+import { type Book, findStudent, openBook } from '../../term/gradebook/book/book.ts';
+import { ledgerText } from '../../term/gradebook/scores/ledger-text.ts';
+import { type LateDay, whatIf } from '../../term/gradebook/scores/what-if.ts';
 import { UsageError } from '../../usage-error.ts';
 
 /** The days that are listed for a lab, besides the last one. */

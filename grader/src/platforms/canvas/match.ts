@@ -1,5 +1,5 @@
-import { groupBy } from '../../term/gradebook/lookup.ts';
 import type { StudentEntry } from '../../term/gradebook/term.ts';
+import { groupBy } from '../../term/lookup.ts';
 import type { CanvasExport } from './export.ts';
 
 const ID_COLUMNS = ['ID', 'SIS User ID', 'SIS Login ID'] as const;

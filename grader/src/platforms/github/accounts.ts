@@ -1,6 +1,6 @@
-import type { Book } from '../../term/gradebook/book.ts';
-import type { Account } from '../../term/gradebook/collected.ts';
-import { sameName } from '../../term/gradebook/names.ts';
+import type { Book } from '../../term/gradebook/book/book.ts';
+import type { Account } from '../../term/gradebook/tables/collected.ts';
+import { sameName } from '../../term/names.ts';
 import { unless } from './api.ts';
 import type { GitHub } from './client.ts';
 

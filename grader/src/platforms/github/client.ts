@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { NameMap } from '../../term/gradebook/names.ts';
+import { NameMap } from '../../term/names.ts';
 import { UsageError } from '../../usage-error.ts';
 import { Api, type ApiOptions, parseReply, Refused, unless } from './api.ts';
 

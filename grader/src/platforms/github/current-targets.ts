@@ -1,6 +1,6 @@
-import type { Book } from '../../term/gradebook/book.ts';
-import type { Account } from '../../term/gradebook/collected.ts';
-import { NameMap, sameName } from '../../term/gradebook/names.ts';
+import type { Book } from '../../term/gradebook/book/book.ts';
+import type { Account } from '../../term/gradebook/tables/collected.ts';
+import { NameMap, sameName } from '../../term/names.ts';
 import type { GitHub, Repositories } from './client.ts';
 import { locate } from './locate.ts';
 import { type Organization, type Target, targetsOf } from './organization.ts';

@@ -12,11 +12,11 @@ import { messageLabels, messagesIn } from '../../feedback/viewer/message-labels.
 import { forStudent, revealed } from '../../judging/result/audience.ts';
 import type { CheckResult, Result } from '../../judging/result/schema.ts';
 import { counted } from '../../plain-text.ts';
-import type { Book } from '../../term/gradebook/book.ts';
-import type { ReleasedScore } from '../../term/gradebook/releases.ts';
-import { formatScore, pointsOf, releasedVerdict } from '../../term/gradebook/score.ts';
+import type { Book } from '../../term/gradebook/book/book.ts';
+import { formatScore, pointsOf, releasedVerdict } from '../../term/gradebook/scores/score.ts';
+import { VERDICT_TEXTS } from '../../term/gradebook/scores/verdict.ts';
+import type { ReleasedScore } from '../../term/gradebook/tables/releases.ts';
 import type { LabEntry, Term } from '../../term/gradebook/term.ts';
-import { VERDICT_TEXTS } from '../../term/gradebook/verdict.ts';
 import {
   changesOf,
   isCurrent,

@@ -1,4 +1,4 @@
-import { NameMap } from '../../term/gradebook/names.ts';
+import { NameMap } from '../../term/names.ts';
 import { UsageError } from '../../usage-error.ts';
 import { unless } from './api.ts';
 import type { GitHub, Repositories, Repository } from './client.ts';

@@ -1,7 +1,7 @@
-import type { Book } from '../../term/gradebook/book.ts';
-import type { Search } from '../../term/gradebook/collected.ts';
-import { groupBy } from '../../term/gradebook/lookup.ts';
-import { NameMap } from '../../term/gradebook/names.ts';
+import type { Book } from '../../term/gradebook/book/book.ts';
+import type { Search } from '../../term/gradebook/tables/collected.ts';
+import { groupBy } from '../../term/lookup.ts';
+import { NameMap } from '../../term/names.ts';
 import { unless } from './api.ts';
 import type { GitHub, Repositories, Repository } from './client.ts';
 import { matchRepositories } from './group-repositories.ts';

@@ -2,10 +2,10 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
 import { readJson, writeJson } from '../../files/json.ts';
-import type { Book } from '../../term/gradebook/book.ts';
-import { changeFolder } from '../../term/gradebook/change.ts';
-import { readCollected } from '../../term/gradebook/collected.ts';
-import { NameMap } from '../../term/gradebook/names.ts';
+import type { Book } from '../../term/gradebook/book/book.ts';
+import { changeFolder } from '../../term/gradebook/tables/change.ts';
+import { readCollected } from '../../term/gradebook/tables/collected.ts';
+import { NameMap } from '../../term/names.ts';
 import { UsageError } from '../../usage-error.ts';
 import { GitHub, type Repository } from './client.ts';
 

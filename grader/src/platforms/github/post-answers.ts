@@ -1,6 +1,6 @@
 import { escapeInline } from '../../feedback/formats/markdown-text.ts';
-import { answersTo, type Decision, requestsOf } from '../../term/gradebook/answers.ts';
-import { forgetRegradeRequest } from '../../term/gradebook/regrades.ts';
+import { answersTo, type Decision, requestsOf } from '../../term/gradebook/book/answers.ts';
+import { forgetRegradeRequest } from '../../term/gradebook/tables/regrades.ts';
 import type { OwnerEntry, Term } from '../../term/gradebook/term.ts';
 import type { GitHub } from './client.ts';
 import { isCurrent, releasedLab } from './released-lab.ts';

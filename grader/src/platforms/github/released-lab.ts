@@ -1,10 +1,10 @@
 import { join } from 'node:path';
 import { parseJson } from '../../files/json.ts';
 import { type Result, StoredResult } from '../../judging/result/schema.ts';
-import type { Book } from '../../term/gradebook/book.ts';
-import { findOriginal } from '../../term/gradebook/originals.ts';
-import type { Release, ReleasedScore } from '../../term/gradebook/releases.ts';
-import { forLogin } from '../../term/gradebook/releases.ts';
+import type { Book } from '../../term/gradebook/book/book.ts';
+import { findOriginal } from '../../term/gradebook/results/originals.ts';
+import type { Release, ReleasedScore } from '../../term/gradebook/tables/releases.ts';
+import { forLogin } from '../../term/gradebook/tables/releases.ts';
 import type { StudentEntry, StudentLabEntry } from '../../term/gradebook/term.ts';
 
 /** A lab that was released to a student. */

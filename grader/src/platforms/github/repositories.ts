@@ -6,7 +6,7 @@ import { updateHandout } from '../../authoring/handout/update.ts';
 import type { Tree } from '../../course/assignment-manifest.ts';
 import { GitError, git, line } from '../../git.ts';
 import { plainText } from '../../plain-text.ts';
-import { NameMap, sameName } from '../../term/gradebook/names.ts';
+import { NameMap, sameName } from '../../term/names.ts';
 import { UsageError } from '../../usage-error.ts';
 import { Refused } from './api.ts';
 import type { Repositories, Repository } from './client.ts';

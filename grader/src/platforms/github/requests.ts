@@ -1,5 +1,5 @@
-import type { Book } from '../../term/gradebook/book.ts';
-import { type RegradeRequest, readRegradeRequests } from '../../term/gradebook/regrades.ts';
+import type { Book } from '../../term/gradebook/book/book.ts';
+import { type RegradeRequest, readRegradeRequests } from '../../term/gradebook/tables/regrades.ts';
 import { type GitHub, type Issue, REGRADE, type Repository } from './client.ts';
 import { type Organization, targetsOf } from './organization.ts';
 

@@ -6,9 +6,9 @@ import { labName } from '../../course/policy/lab-id.ts';
 import { tooLateText } from '../../course/policy/late-text.ts';
 import { escapeInline } from '../../feedback/formats/markdown-text.ts';
 import { counted } from '../../plain-text.ts';
-import type { Book } from '../../term/gradebook/book.ts';
-import { describeLimit } from '../../term/gradebook/limit-text.ts';
-import { formatScore, releasedVerdict } from '../../term/gradebook/score.ts';
+import type { Book } from '../../term/gradebook/book/book.ts';
+import { describeLimit } from '../../term/gradebook/scores/limit-text.ts';
+import { formatScore, releasedVerdict } from '../../term/gradebook/scores/score.ts';
 import type { StudentEntry } from '../../term/gradebook/term.ts';
 import { changesOf, isCurrent, isHeld, type ReleasedLab, releasedLab } from './released-lab.ts';
 

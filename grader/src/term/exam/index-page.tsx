@@ -7,7 +7,7 @@ import { THEME } from '../../feedback/viewer/page/theme.ts';
 import { readExactFile } from '../../files/csv.ts';
 import { writeFile } from '../../files/write.ts';
 import { plainText } from '../../plain-text.ts';
-import { packetPath } from '../gradebook/packet-files.ts';
+import { packetPath } from '../gradebook/folder/packet-files.ts';
 import { pdfOf } from './pdf.ts';
 
 const STYLE = `${THEME}

@@ -6,10 +6,10 @@ import { readInput } from '../../files/limits.ts';
 import { parseDecimal } from '../../files/numbers.ts';
 import { parseDateOrTime } from '../../files/times.ts';
 import { UsageError } from '../../usage-error.ts';
-import { adjust, type NewAdjustment, type RecordedAdjustment } from '../gradebook/adjust.ts';
-import { adjustmentErrors, isImported, timeErrors } from '../gradebook/adjustment-rows.ts';
-import { type Book, readBook } from '../gradebook/book.ts';
-import { changeFolder } from '../gradebook/change.ts';
+import { adjust, type NewAdjustment, type RecordedAdjustment } from '../gradebook/actions/adjust.ts';
+import { type Book, readBook } from '../gradebook/book/book.ts';
+import { adjustmentErrors, isImported, timeErrors } from '../gradebook/tables/adjustment-rows.ts';
+import { changeFolder } from '../gradebook/tables/change.ts';
 import type { Packet } from './packet.ts';
 
 const COLUMNS = ['packet', 'name', 'outcome', 'points', 'reason', 'by', 'at'] as const;

@@ -1,14 +1,14 @@
 import { type Grades, gradesOf } from '../../course/policy/grades.ts';
+import { once } from '../lookup.ts';
 import type { Finding } from './attention/finding.ts';
 import { BLOCKING, findingsOf } from './attention/rules.ts';
-import { type BestGrade, bestGrade } from './best-grade.ts';
-import type { Book, OwnerWork } from './book.ts';
-import { once } from './lookup.ts';
-import type { Release } from './releases.ts';
-import type { Graded } from './results.ts';
-import type { Student } from './roster.ts';
-import { type ShownScore, shownScore } from './score.ts';
-import { type StudentLab, studentLab } from './student-lab.ts';
+import type { Book, OwnerWork } from './book/book.ts';
+import type { Graded } from './results/results.ts';
+import { type BestGrade, bestGrade } from './scores/best-grade.ts';
+import { type ShownScore, shownScore } from './scores/score.ts';
+import { type StudentLab, studentLab } from './scores/student-lab.ts';
+import type { Release } from './tables/releases.ts';
+import type { Student } from './tables/roster.ts';
 
 /** One lab of one student in the report. */
 export interface StudentLabEntry extends StudentLab {

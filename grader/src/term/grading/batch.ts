@@ -17,12 +17,17 @@ import { readFolder } from '../../submissions/read-folder.ts';
 import { type ReadSubmission, readRepository } from '../../submissions/read-repository.ts';
 import { UnavailableSubmission, UnreadableSubmission, unreadable } from '../../submissions/selection.ts';
 import { UsageError } from '../../usage-error.ts';
-import { privateFolderAt } from '../gradebook/location.ts';
-import { groupBy } from '../gradebook/lookup.ts';
-import { rowsThatCount } from '../gradebook/pending.ts';
-import { loadResult, readResultFile, withoutTraces } from '../gradebook/result-file.ts';
-import { parseLabId } from '../gradebook/rows.ts';
-import { folderName, mostTrusted, readSubmissions, type SubmissionRow } from '../gradebook/submissions.ts';
+import { rowsThatCount } from '../gradebook/book/pending.ts';
+import { privateFolderAt } from '../gradebook/folder/location.ts';
+import { loadResult, readResultFile, withoutTraces } from '../gradebook/results/result-file.ts';
+import { parseLabId } from '../gradebook/tables/rows.ts';
+import {
+  folderName,
+  mostTrusted,
+  readSubmissions,
+  type SubmissionRow,
+} from '../gradebook/tables/submissions.ts';
+import { groupBy } from '../lookup.ts';
 import { Cache } from './cache.ts';
 import { type Alone, gradeLab } from './grade.ts';
 import { type Provenance, reusedResult, type Terms } from './official-result.ts';

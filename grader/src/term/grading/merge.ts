@@ -5,10 +5,15 @@ import { isFinal } from '../../judging/result/final.ts';
 import { type Result, StoredResult } from '../../judging/result/schema.ts';
 import { counted } from '../../plain-text.ts';
 import { UsageError } from '../../usage-error.ts';
-import { type Conditions, conditionsOf, differences } from '../gradebook/conditions.ts';
-import { privateFolderAt } from '../gradebook/location.ts';
-import { keepOriginal, originalsOf, readOriginal, unpack } from '../gradebook/originals.ts';
-import { type ResultFile, readResultFile, resultFilesIn, withoutTraces } from '../gradebook/result-file.ts';
+import { privateFolderAt } from '../gradebook/folder/location.ts';
+import { type Conditions, conditionsOf, differences } from '../gradebook/results/conditions.ts';
+import { keepOriginal, originalsOf, readOriginal, unpack } from '../gradebook/results/originals.ts';
+import {
+  type ResultFile,
+  readResultFile,
+  resultFilesIn,
+  withoutTraces,
+} from '../gradebook/results/result-file.ts';
 import { mergePseudonyms } from './pseudonyms.ts';
 import { reasonToKeep } from './replacement.ts';
 import { resultId, resultPath } from './result-path.ts';

@@ -1,8 +1,8 @@
 import { isFinal, wasJudged } from '../../judging/result/final.ts';
 import type { Result } from '../../judging/result/schema.ts';
 import { counted, plainText } from '../../plain-text.ts';
-import { findIdentical, formatIdentical } from '../gradebook/identical.ts';
-import type { SubmissionRow } from '../gradebook/submissions.ts';
+import { findIdentical, formatIdentical } from '../gradebook/results/identical.ts';
+import type { SubmissionRow } from '../gradebook/tables/submissions.ts';
 
 /** The outcome of a row. */
 export interface Ended {

@@ -2,8 +2,8 @@ import { join } from 'node:path';
 import { LAB_ID } from '../../course/policy/lab-id.ts';
 import type { Result } from '../../judging/result/schema.ts';
 import { UsageError } from '../../usage-error.ts';
-import { OWNER } from '../gradebook/names.ts';
-import { folderKey } from '../gradebook/submissions.ts';
+import { folderKey } from '../gradebook/tables/submissions.ts';
+import { OWNER } from '../names.ts';
 
 /** The id of a result: its commit, otherwise the folder of its row, otherwise the hash of its files. */
 export function resultId({ commit, folder, hashes }: NonNullable<Result['grading']>): string {

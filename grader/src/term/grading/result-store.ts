@@ -8,9 +8,14 @@ import { writeFile } from '../../files/write.ts';
 import { withOldFields } from '../../judging/deprecated/result-fields.ts';
 import type { Result } from '../../judging/result/schema.ts';
 import { UsageError } from '../../usage-error.ts';
-import { changeFolder } from '../gradebook/change.ts';
-import { digestOf, findOriginal, keepOriginal } from '../gradebook/originals.ts';
-import { formatScores, type ResultFile, readResultFile, withoutTraces } from '../gradebook/result-file.ts';
+import { digestOf, findOriginal, keepOriginal } from '../gradebook/results/originals.ts';
+import {
+  formatScores,
+  type ResultFile,
+  readResultFile,
+  withoutTraces,
+} from '../gradebook/results/result-file.ts';
+import { changeFolder } from '../gradebook/tables/change.ts';
 import { reasonToKeep } from './replacement.ts';
 import { pathOf } from './result-path.ts';
 

@@ -3,9 +3,9 @@ import { passes } from '../../course/policy/pass-mark.ts';
 import type { Result } from '../../judging/result/schema.ts';
 import { counted } from '../../plain-text.ts';
 import { UsageError } from '../../usage-error.ts';
-import { readBook } from '../gradebook/book.ts';
-import { readPolicy } from '../gradebook/policy.ts';
-import { type Graded, type ListResults, listResults } from '../gradebook/results.ts';
+import { readBook } from '../gradebook/book/book.ts';
+import { type Graded, type ListResults, listResults } from '../gradebook/results/results.ts';
+import { readPolicy } from '../gradebook/tables/policy.ts';
 import { gradingOf, pathOf, resultId } from './result-path.ts';
 import type { Replacement, ResultStore } from './result-store.ts';
 

@@ -3,8 +3,8 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
 import { readJson, writeJson } from '../../files/json.ts';
-import { changeFolder } from '../gradebook/change.ts';
-import { hasCurrentFormat } from '../gradebook/folder-format.ts';
+import { hasCurrentFormat } from '../gradebook/folder/folder-format.ts';
+import { changeFolder } from '../gradebook/tables/change.ts';
 
 const Seed = z
   .int()

@@ -5,9 +5,9 @@ import { parseWholeNumber } from '../../files/numbers.ts';
 import { parseInstant } from '../../files/times.ts';
 import { writeFile } from '../../files/write.ts';
 import { UsageError } from '../../usage-error.ts';
-import { changeFolder } from '../gradebook/change.ts';
-import { parseLabId } from '../gradebook/rows.ts';
-import type { SubmissionRow } from '../gradebook/submissions.ts';
+import { changeFolder } from '../gradebook/tables/change.ts';
+import { parseLabId } from '../gradebook/tables/rows.ts';
+import type { SubmissionRow } from '../gradebook/tables/submissions.ts';
 
 const COLUMNS = [
   'lab',

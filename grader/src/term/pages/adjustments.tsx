@@ -2,7 +2,7 @@ import type { Adjustment } from '../../course/policy/adjustments.ts';
 import { labNumber } from '../../course/policy/lab-id.ts';
 import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
 import { plainText } from '../../plain-text.ts';
-import { isAttempt } from '../gradebook/adjustment-rows.ts';
+import { isAttempt } from '../gradebook/tables/adjustment-rows.ts';
 import type { StudentEntry } from '../gradebook/term.ts';
 
 /** Adjustments of some students, with whether they still apply. */

@@ -1,8 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import type { CheckResult } from '../../judging/result/schema.ts';
 import { plainText } from '../../plain-text.ts';
-import type { OwnerWork } from '../gradebook/book.ts';
-import type { RegradeRequest } from '../gradebook/regrades.ts';
+import type { OwnerWork } from '../gradebook/book/book.ts';
+import type { RegradeRequest } from '../gradebook/tables/regrades.ts';
 
 /** Records an adjustment of points, and the regrade request that it answers. */
 export function AnswerForm({

@@ -6,9 +6,9 @@ import { labName, labNumber } from '../../course/policy/lab-id.ts';
 import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
 import { counted, plainText } from '../../plain-text.ts';
 import { whyNotEnough } from '../gradebook/attention/approvals.ts';
-import type { Student } from '../gradebook/roster.ts';
+import { approvalSummary, formatApproval } from '../gradebook/scores/verdict.ts';
+import type { Student } from '../gradebook/tables/roster.ts';
 import type { LabEntry, OwnerEntry } from '../gradebook/term.ts';
-import { approvalSummary, formatApproval } from '../gradebook/verdict.ts';
 import { Links, LocalTime, type View, workPath } from './site-view.tsx';
 
 interface Member {

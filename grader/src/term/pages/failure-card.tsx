@@ -2,7 +2,7 @@ import { formatFailure, formatViolation, placeOf } from '../../judging/result/fa
 import type { CheckFailure, CheckResult } from '../../judging/result/schema.ts';
 import { plainText } from '../../plain-text.ts';
 import type { OpenRequest } from '../gradebook/attention/finding.ts';
-import type { Graded } from '../gradebook/results.ts';
+import type { Graded } from '../gradebook/results/results.ts';
 import { AnswerForm } from './answer-form.tsx';
 import type { FailureGroup } from './failures.ts';
 import { CheckTitle, HandoutText } from './result-view.tsx';

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { counted, plainText } from '../../plain-text.ts';
-import { liftCommand } from '../gradebook/limit-text.ts';
-import type { Graded } from '../gradebook/results.ts';
+import type { Graded } from '../gradebook/results/results.ts';
+import { liftCommand } from '../gradebook/scores/limit-text.ts';
 import type { OwnerEntry } from '../gradebook/term.ts';
 import type { View } from './site-view.tsx';
 

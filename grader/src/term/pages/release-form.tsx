@@ -1,6 +1,6 @@
 import { labNumber } from '../../course/policy/lab-id.ts';
 import { counted } from '../../plain-text.ts';
-import { needsRelease, readiness } from '../gradebook/release.ts';
+import { needsRelease, readiness } from '../gradebook/actions/release.ts';
 import type { LabEntry } from '../gradebook/term.ts';
 import type { View } from './site-view.tsx';
 

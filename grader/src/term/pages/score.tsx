@@ -1,5 +1,5 @@
-import type { ReleasedScore } from '../gradebook/releases.ts';
-import { limitSuffix, pointsOf, type ShownScore } from '../gradebook/score.ts';
+import { limitSuffix, pointsOf, type ShownScore } from '../gradebook/scores/score.ts';
+import type { ReleasedScore } from '../gradebook/tables/releases.ts';
 
 function formatPoints(score: ReleasedScore): string {
   return score.exempt ? 'exempt' : (pointsOf(score)?.toFixed2() ?? '–');

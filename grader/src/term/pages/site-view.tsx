@@ -5,11 +5,11 @@ import { hasOralExam } from '../../course/policy/course.ts';
 import { localTime } from '../../course/policy/dates.ts';
 import type { LabAssessment } from '../../course/policy/grades.ts';
 import { plainText } from '../../plain-text.ts';
-import type { OwnerWork } from '../gradebook/book.ts';
-import { packetPath } from '../gradebook/packet-files.ts';
-import type { Release } from '../gradebook/releases.ts';
+import type { OwnerWork } from '../gradebook/book/book.ts';
+import { packetPath } from '../gradebook/folder/packet-files.ts';
+import { VERDICT_TEXTS, verdictOf } from '../gradebook/scores/verdict.ts';
+import type { Release } from '../gradebook/tables/releases.ts';
 import type { OwnerEntry, StudentEntry, Term } from '../gradebook/term.ts';
-import { VERDICT_TEXTS, verdictOf } from '../gradebook/verdict.ts';
 
 /** The data that every page needs. */
 export interface View {

@@ -2,10 +2,10 @@ import { deductionOf, type Grades, scoreOf } from '../../course/policy/grades.ts
 import type { Rational } from '../../course/policy/rational.ts';
 import { formatJson } from '../../files/json.ts';
 import type { Finding } from '../gradebook/attention/finding.ts';
-import type { Release } from '../gradebook/releases.ts';
-import { forLogin } from '../gradebook/releases.ts';
+import { hasPassed, verdictOf } from '../gradebook/scores/verdict.ts';
+import type { Release } from '../gradebook/tables/releases.ts';
+import { forLogin } from '../gradebook/tables/releases.ts';
 import type { StudentEntry, Term } from '../gradebook/term.ts';
-import { hasPassed, verdictOf } from '../gradebook/verdict.ts';
 import { checkStatistics } from '../pages/statistics.ts';
 import { firstWrongSteps } from './deprecated/report-fields.ts';
 

@@ -6,12 +6,12 @@ import { readExactFile, tableFiles } from '../../files/csv.ts';
 import { requireKnownVersion } from '../../files/formats/versions.ts';
 import { parseValidJson } from '../../files/json.ts';
 import { readInput } from '../../files/limits.ts';
-import { childrenOf } from '../gradebook/archive.ts';
+import { childrenOf } from '../gradebook/actions/archive.ts';
 import { comparisonOf } from '../gradebook/attention/copying.ts';
-import type { Book, OwnerWork } from '../gradebook/book.ts';
-import { sameName } from '../gradebook/names.ts';
-import { packetPath } from '../gradebook/packet-files.ts';
-import { comparisonPath, isOf } from '../gradebook/saved-pairs.ts';
+import type { Book, OwnerWork } from '../gradebook/book/book.ts';
+import { packetPath } from '../gradebook/folder/packet-files.ts';
+import { comparisonPath, isOf } from '../gradebook/results/saved-pairs.ts';
+import { sameName } from '../names.ts';
 
 /** The parts of a packet that are only about its student. The other parts contain names and code of the group. */
 const Packet = z.object({

@@ -1,7 +1,7 @@
 import { join, relative, resolve, sep } from 'node:path';
-import type { Book } from '../gradebook/book.ts';
-import { ledgerText } from '../gradebook/ledger-text.ts';
-import { writeReport } from '../gradebook/output.ts';
+import type { Book } from '../gradebook/book/book.ts';
+import { writeReport } from '../gradebook/folder/output.ts';
+import { ledgerText } from '../gradebook/scores/ledger-text.ts';
 import { type Term, termOf } from '../gradebook/term.ts';
 import { type SiteOptions, siteOf } from '../pages/site.ts';
 import { reportJson } from './json.ts';

@@ -1,12 +1,12 @@
 import { escapeFormula, FOR_EXCEL, formatCsv } from '../../files/csv.ts';
 import { plainText } from '../../plain-text.ts';
-import { ADJUSTMENT_COLUMNS } from '../gradebook/adjustment-rows.ts';
-import { describeLimit } from '../gradebook/limit-text.ts';
-import { partField, partNames } from '../gradebook/marks.ts';
-import type { ReleasedScore } from '../gradebook/releases.ts';
-import { pointsOf } from '../gradebook/score.ts';
+import { describeLimit } from '../gradebook/scores/limit-text.ts';
+import { pointsOf } from '../gradebook/scores/score.ts';
+import { hasPassed } from '../gradebook/scores/verdict.ts';
+import { ADJUSTMENT_COLUMNS } from '../gradebook/tables/adjustment-rows.ts';
+import { partField, partNames } from '../gradebook/tables/marks.ts';
+import type { ReleasedScore } from '../gradebook/tables/releases.ts';
 import type { StudentEntry, Term } from '../gradebook/term.ts';
-import { hasPassed } from '../gradebook/verdict.ts';
 import { checkStatistics } from '../pages/statistics.ts';
 import { findingTexts } from './json.ts';
 

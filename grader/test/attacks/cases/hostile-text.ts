@@ -2,7 +2,7 @@ import { formatResult } from '../../../src/feedback/formats/index.ts';
 import { sheet } from '../../../src/feedback/terminal/sheet.ts';
 import type { Result } from '../../../src/judging/result/schema.ts';
 import { paperOf } from '../../../src/paper.ts';
-import { readBook } from '../../../src/term/gradebook/book.ts';
+import { readBook } from '../../../src/term/gradebook/book/book.ts';
 import { termOf } from '../../../src/term/gradebook/term.ts';
 import { reportFiles } from '../../../src/term/report/report.ts';
 import { folderWith } from '../../gradebook/folders.ts';

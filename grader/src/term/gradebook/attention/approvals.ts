@@ -6,9 +6,9 @@ import { hasCommit, limitedScore } from '../../../course/policy/limit.ts';
 import { markText, passes, passMarkOf } from '../../../course/policy/pass-mark.ts';
 import type { Submission } from '../../../course/policy/submissions.ts';
 import { counted } from '../../../plain-text.ts';
-import { isAttempt } from '../adjustment-rows.ts';
-import type { Book } from '../book.ts';
-import type { StudentLab } from '../student-lab.ts';
+import type { Book } from '../book/book.ts';
+import type { StudentLab } from '../scores/student-lab.ts';
+import { isAttempt } from '../tables/adjustment-rows.ts';
 import type { Found } from './finding.ts';
 
 /** Why a further attempt doesn't count. Undefined if it does. */

@@ -1,8 +1,8 @@
-import type { Book } from '../book.ts';
-import { findIdentical, formatIdentical } from '../identical.ts';
-import { byOwner } from '../lookup.ts';
-import { readComparison } from '../saved-pairs.ts';
-import type { StudentLab } from '../student-lab.ts';
+import { byOwner } from '../../lookup.ts';
+import type { Book } from '../book/book.ts';
+import { findIdentical, formatIdentical } from '../results/identical.ts';
+import { readComparison } from '../results/saved-pairs.ts';
+import type { StudentLab } from '../scores/student-lab.ts';
 import { type Found, oncePerLab } from './finding.ts';
 
 type Shared = Found & { readonly owners: readonly string[] };

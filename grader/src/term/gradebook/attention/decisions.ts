@@ -4,11 +4,11 @@ import { Temporal } from 'temporal-polyfill';
 import { plainTime } from '../../../course/policy/dates.ts';
 import { lastInstant } from '../../../course/policy/lateness.ts';
 import { isBy } from '../../../course/policy/submissions.ts';
-import type { Book } from '../book.ts';
-import { ignoredPointsNotes } from '../limit-text.ts';
-import { forLogin } from '../releases.ts';
-import { changesSince, releasedScore } from '../score.ts';
-import type { StudentLab } from '../student-lab.ts';
+import type { Book } from '../book/book.ts';
+import { ignoredPointsNotes } from '../scores/limit-text.ts';
+import { changesSince, releasedScore } from '../scores/score.ts';
+import type { StudentLab } from '../scores/student-lab.ts';
+import { forLogin } from '../tables/releases.ts';
 import { type Found, oncePerLab } from './finding.ts';
 
 /** An open case holds a student back in all labs. */

@@ -1,8 +1,8 @@
 import type { CheckResult } from '../../../judging/result/schema.ts';
-import type { Book } from '../book.ts';
-import { once } from '../lookup.ts';
-import type { RegradeRequest } from '../regrades.ts';
-import type { SavedPair } from '../saved-pairs.ts';
+import { once } from '../../lookup.ts';
+import type { Book } from '../book/book.ts';
+import type { SavedPair } from '../results/saved-pairs.ts';
+import type { RegradeRequest } from '../tables/regrades.ts';
 
 /**
  * The most urgent first. A `blocker` holds the student back until its cause is gone. An `anomaly` may hold the student back, and

@@ -17,8 +17,8 @@ import { ledgerLine } from '../../../course/policy/ledger.ts';
 import { Rational } from '../../../course/policy/rational.ts';
 import { isBy, lastPushed, type Submission } from '../../../course/policy/submissions.ts';
 import { counted as countOf } from '../../../plain-text.ts';
-import type { Book } from '../book.ts';
-import type { StudentLab } from '../student-lab.ts';
+import type { Book } from '../book/book.ts';
+import type { StudentLab } from '../scores/student-lab.ts';
 import type { Found } from './finding.ts';
 import { formatVersion } from './versions.ts';
 

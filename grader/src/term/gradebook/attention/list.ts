@@ -1,6 +1,6 @@
 import { byLabNumber } from '../../../course/policy/lab-id.ts';
-import { groupBy } from '../lookup.ts';
-import type { StudentLab } from '../student-lab.ts';
+import { groupBy } from '../../lookup.ts';
+import type { StudentLab } from '../scores/student-lab.ts';
 import { CATEGORIES, type Category, type Finding } from './finding.ts';
 
 export const HOW_TO_CONFIRM =

@@ -1,10 +1,10 @@
 /** Rules about students whose login or group has changed. */
 
-import type { Book } from '../book.ts';
-import { loginsOf } from '../enrollment.ts';
-import { byLogin } from '../lookup.ts';
-import { sameName } from '../names.ts';
-import type { StudentLab } from '../student-lab.ts';
+import { byLogin } from '../../lookup.ts';
+import { sameName } from '../../names.ts';
+import type { Book } from '../book/book.ts';
+import type { StudentLab } from '../scores/student-lab.ts';
+import { loginsOf } from '../tables/enrollment.ts';
 import { type Found, oncePerLab } from './finding.ts';
 
 const searchesByAuthor = oncePerLab(({ searches, enrollment }, lab) =>

@@ -2,9 +2,9 @@ import type { DatedCourse } from '../../../course/policy/course.ts';
 import type { LabAssessment } from '../../../course/policy/grades.ts';
 import { labNumber } from '../../../course/policy/lab-id.ts';
 import { isBy } from '../../../course/policy/submissions.ts';
-import type { Book } from '../book.ts';
-import type { StudentLab } from '../student-lab.ts';
-import type { SubmissionRow } from '../submissions.ts';
+import type { Book } from '../book/book.ts';
+import type { StudentLab } from '../scores/student-lab.ts';
+import type { SubmissionRow } from '../tables/submissions.ts';
 import { type Found, oncePerLab } from './finding.ts';
 
 const isCollected = oncePerLab(({ searches }, lab) => searches.some((one) => one.lab === lab));

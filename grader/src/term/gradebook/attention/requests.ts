@@ -1,8 +1,8 @@
 import { forStudent } from '../../../judging/result/audience.ts';
 import { placeOf } from '../../../judging/result/failure-text.ts';
-import { answersTo, requestsOf } from '../answers.ts';
-import type { Book } from '../book.ts';
-import type { StudentLab } from '../student-lab.ts';
+import { answersTo, requestsOf } from '../book/answers.ts';
+import type { Book } from '../book/book.ts';
+import type { StudentLab } from '../scores/student-lab.ts';
 import type { Found } from './finding.ts';
 
 /** Regrade requests without an answer, with the check and the place in the code. */

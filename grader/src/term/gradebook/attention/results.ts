@@ -6,11 +6,11 @@ import { passMarkOf } from '../../../course/policy/pass-mark.ts';
 import { countedSubmission, type Submission } from '../../../course/policy/submissions.ts';
 import { forStudent } from '../../../judging/result/audience.ts';
 import { wasJudged } from '../../../judging/result/final.ts';
-import type { Book } from '../book.ts';
-import { conditionsOf, differences, hasOtherRules } from '../conditions.ts';
-import { groupBy } from '../lookup.ts';
-import { type Graded, unreadableReason } from '../results.ts';
-import { type StudentLab, studentLab } from '../student-lab.ts';
+import { groupBy } from '../../lookup.ts';
+import type { Book } from '../book/book.ts';
+import { conditionsOf, differences, hasOtherRules } from '../results/conditions.ts';
+import { type Graded, unreadableReason } from '../results/results.ts';
+import { type StudentLab, studentLab } from '../scores/student-lab.ts';
 import { type Found, oncePerLab } from './finding.ts';
 
 export function unreliableResult({ assessment, graded }: StudentLab, book: Book): Found[] {

@@ -1,6 +1,6 @@
-import type { Book } from '../book.ts';
-import { shownScore } from '../score.ts';
-import type { StudentLab } from '../student-lab.ts';
+import type { Book } from '../book/book.ts';
+import { shownScore } from '../scores/score.ts';
+import type { StudentLab } from '../scores/student-lab.ts';
 import { approvalProblems } from './approvals.ts';
 import { identicalCode, similarCode } from './copying.ts';
 import {

@@ -2,9 +2,9 @@ import { createHash } from 'node:crypto';
 import { hasCommit } from '../../../course/policy/limit.ts';
 import { isPublicFailure, isUnsafe, secretViolations } from '../../../judging/points/limit.ts';
 import type { CheckResult, Result } from '../../../judging/result/schema.ts';
-import type { Book } from '../book.ts';
-import { liftCommand } from '../limit-text.ts';
-import type { StudentLab } from '../student-lab.ts';
+import type { Book } from '../book/book.ts';
+import { liftCommand } from '../scores/limit-text.ts';
+import type { StudentLab } from '../scores/student-lab.ts';
 import type { Found } from './finding.ts';
 
 /** One check for each safety guarantee that only hidden checks or secret seeds break. Those of required parts are first. */

@@ -4,9 +4,9 @@ import type { LabAssessment } from '../../../course/policy/grades.ts';
 import { tooLateText } from '../../../course/policy/late-text.ts';
 import { comparePushes, isBy, lastPushed, type Submission } from '../../../course/policy/submissions.ts';
 import { counted as countOf } from '../../../plain-text.ts';
-import type { Book, OwnerWork } from '../book.ts';
-import type { StudentLab } from '../student-lab.ts';
-import type { SubmissionRow } from '../submissions.ts';
+import type { Book, OwnerWork } from '../book/book.ts';
+import type { StudentLab } from '../scores/student-lab.ts';
+import type { SubmissionRow } from '../tables/submissions.ts';
 import type { Found } from './finding.ts';
 
 /** The ungraded pushes that may count, or that may show that the late code which counts was pushed earlier. */

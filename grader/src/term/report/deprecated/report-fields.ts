@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { readTableFile } from '../../../files/csv.ts';
 import { plainText } from '../../../plain-text.ts';
 import { UsageError } from '../../../usage-error.ts';
-import { sameName } from '../../gradebook/names.ts';
 import type { LabEntry } from '../../gradebook/term.ts';
+import { sameName } from '../../names.ts';
 
 /** `labs[].firstWrongSteps` of `report.json`: the broken rules of a lab, the most frequent first. */
 export function firstWrongSteps({ id: lab, owners }: LabEntry): object[] {

@@ -1,0 +1,125 @@
+import { createHash, randomUUID } from 'node:crypto';
+import { join } from 'node:path';
+import type { Adjustment } from '../../../course/policy/adjustments.ts';
+import type { DatedCourse } from '../../../course/policy/course.ts';
+import { addRows } from '../../../files/csv.ts';
+import { UsageError } from '../../../usage-error.ts';
+import { sameName } from '../../names.ts';
+import { type Book, findStudent, openBook, requireWholeGroup } from '../book/book.ts';
+import { ADJUSTMENT_COLUMNS, adjustmentErrors, isImported, timeErrors } from '../tables/adjustment-rows.ts';
+import { changeFolder } from '../tables/change.ts';
+
+/** An adjustment without an id. */
+export interface NewAdjustment extends Omit<Adjustment, 'id' | 'source'> {
+  /** The request that it answers. It becomes part of the id, because git can't merge copies of a file with different columns. */
+  readonly subject?: string | undefined;
+}
+export type RecordedAdjustment = Omit<Adjustment, 'source'>;
+
+export interface Recorded {
+  readonly rows: readonly RecordedAdjustment[];
+  /** What else staff should know, such as what happens to regrade requests. */
+  readonly notes: readonly string[];
+}
+
+/** The start of an id: `oral` if the row was imported from a marking sheet, otherwise `a`. */
+type Origin = 'a' | 'oral';
+
+/**
+ * Adds rows to `adjustments.csv` and returns them with their new ids. Existing rows are not changed. Throws `UsageError` and
+ * records nothing if an adjustment is invalid. A repeated call with the same `request` adds nothing.
+ */
+export function adjust(
+  folder: string,
+  course: DatedCourse,
+  given: readonly NewAdjustment[],
+  origin: Origin = 'a',
+  request: string = randomUUID(),
+): readonly RecordedAdjustment[] {
+  return changeFolder(folder, () => {
+    const book = openBook(folder, course);
+    const valid = given.map((one) => validate(book, one));
+    const rows =
+      origin === 'oral'
+        ? withImportIds(valid, book.adjustments)
+        : withNewIds(valid, book.adjustments, request);
+    if (rows.length > 0) addRows(join(folder, 'adjustments.csv'), ADJUSTMENT_COLUMNS, rows);
+    return rows;
+  });
+}
+
+/** Whether `adjust` has added rows for this `request`. */
+export function isRecorded({ adjustments }: Book, request: string): boolean {
+  const tag = tagOf(request);
+  return adjustments.some(({ id }) => id.endsWith(tag));
+}
+
+/** Ids such as `a7-3f9c2b1d`. The tag keeps the ids of two assistants apart, and identifies a repeated request. */
+function withNewIds(
+  rows: readonly NewAdjustment[],
+  earlier: readonly Adjustment[],
+  request: string,
+): RecordedAdjustment[] {
+  const last = earlier.reduce(
+    (max, { id }) => Math.max(max, Number(/^(?:a|oral)(\d+)/.exec(id)?.[1] ?? 0)),
+    0,
+  );
+  const tag = tagOf(request);
+  return rows
+    .filter((row) => !earlier.some(({ id, login }) => login === row.login && id.endsWith(tag)))
+    .map(({ subject, ...row }, i) => ({
+      ...row,
+      id: `a${last + 1 + i}${subject ? `-${subject}` : ''}${tag}`,
+    }));
+}
+
+/** The same mark gets the same id in each copy of the folder, so it counts once if two assistants import it. */
+function withImportIds(rows: readonly NewAdjustment[], earlier: readonly Adjustment[]): RecordedAdjustment[] {
+  const imported: RecordedAdjustment[] = earlier.filter(isImported);
+  return rows.map((row) => {
+    const { login, lab, kind, value } = row;
+    const own = imported.filter((one) => one.login === login && one.lab === lab).map(({ id }) => id);
+    const recorded = {
+      ...row,
+      id: `oral${own.length + 1}${tagOf([login, lab, kind, value, own.sort()], 12)}`,
+    };
+    imported.push(recorded);
+    return recorded;
+  });
+}
+
+function tagOf(value: unknown, length = 8): string {
+  return `-${createHash('sha256').update(JSON.stringify(value)).digest('hex').slice(0, length)}`;
+}
+
+/** The logins of a student, or of the members of a group. */
+export function membersOf(book: Book, name: string, lab: string | undefined): readonly string[] {
+  requireWholeGroup(book, name);
+  const isNamed = ({ owner }: Book['work'][number]) => sameName(owner, name);
+  const group = book.work.find((one) => isNamed(one) && one.lab === lab);
+  if (group !== undefined) return group.members;
+  if (lab === undefined && book.work.some((one) => isNamed(one) && one.members.length > 1))
+    throw new UsageError(`${name} is a group. Add its lab with --lab.`);
+  return [findStudent(book, name).student.login];
+}
+
+function validate(book: Book, given: NewAdjustment): NewAdjustment {
+  const { student } = findStudent(book, given.login);
+  const errors = adjustmentErrors(given.kind, given.lab, given.value);
+  for (const name of ['reason', 'by'] as const)
+    if (given[name].trim() === '') errors.push(`"${name}" is missing`);
+  errors.push(...timeErrors(given.at));
+  if (given.lab !== undefined && !book.course.labs.some(({ id }) => id === given.lab))
+    errors.push(`the course has no ${given.lab}`);
+  let { value } = given;
+  if (given.kind === 'revoke') {
+    const ids = book.adjustments.filter(({ login }) => login === student.login).map(({ id }) => id);
+    // The tag can be left out.
+    const matches = ids.includes(value) ? [value] : ids.filter((id) => id.startsWith(`${value}-`));
+    if (matches.length === 0) errors.push(`${student.login} has no adjustment ${value} to revoke`);
+    if (matches.length > 1) errors.push(`${value} is ambiguous; use ${matches.join(' or ')}`);
+    value = matches[0] ?? value;
+  }
+  if (errors.length > 0) throw new UsageError(`Invalid adjustment: ${errors.join('; ')}.`);
+  return { ...given, value, login: student.login, reason: given.reason.trim(), by: given.by.trim() };
+}

@@ -1,0 +1,117 @@
+import type { DatedCourse } from '../../../course/policy/course.ts';
+import { UsageError } from '../../../usage-error.ts';
+import { sameName } from '../../names.ts';
+import { answersTo, NO_REQUEST, PERSONAL, requestsOf, subjectFor, unnamedSince } from '../book/answers.ts';
+import { type Book, type OwnerWork, openBook } from '../book/book.ts';
+import { isAttempt, plainValue } from '../tables/adjustment-rows.ts';
+import { changeFolder } from '../tables/change.ts';
+import type { RegradeRequest } from '../tables/regrades.ts';
+import { adjust, membersOf, type NewAdjustment, type Recorded } from './adjust.ts';
+import { recordAttempt } from './attempts.ts';
+import { liftsFor } from './lift.ts';
+
+/** The number of the issue that a decision answers. Undefined if staff didn't say. */
+type RequestName = number | 'none' | undefined;
+
+interface NewDecision extends Omit<NewAdjustment, 'login' | 'subject'> {
+  /** A student or group. */
+  readonly name: string;
+  readonly request?: RequestName;
+}
+
+export function parseRequestName(text: string | undefined): RequestName {
+  if (text === undefined || text === 'none') return text;
+  if (/^#?\d{1,9}$/.test(text)) return Number(text.replace('#', ''));
+  throw new UsageError(`--request requires the number of an issue or "none", not "${text}".`);
+}
+
+/** Records an adjustment for a student or group, with the regrade request that it answers. A repeated call with the same `key` adds nothing. */
+export function decide(
+  folder: string,
+  course: DatedCourse,
+  { name, request, ...given }: NewDecision,
+  key?: string,
+): Recorded {
+  const isPoints = given.kind === 'points' && given.lab !== undefined;
+  if (typeof request === 'number' && !isPoints)
+    throw new UsageError('--request requires --lab and --points.');
+  const change = { ...given, value: plainValue(given.kind, given.value) };
+  return changeFolder(folder, () => {
+    const book = openBook(folder, course);
+    const logins = membersOf(book, name, change.lab);
+    if (isAttempt(change.kind)) {
+      const attendees = logins.map((login) => ({ login, commit: change.value }));
+      return recordAttempt(book, attendees, change, key);
+    }
+    if (change.kind === 'lift-limit' && change.lab !== undefined) {
+      const lifts = liftsFor(book, logins, change.lab, change.value).map((lift) => ({ ...change, ...lift }));
+      return { rows: adjust(folder, course, lifts, 'a', key), notes: [] };
+    }
+    const record = (
+      subject?: string,
+      notes: readonly string[] = [],
+      first: readonly NewAdjustment[] = [],
+    ): Recorded => ({
+      rows: adjust(
+        folder,
+        course,
+        [...first, ...logins.map((login) => ({ ...change, login, subject }))],
+        'a',
+        key,
+      ),
+      notes,
+    });
+    if (!isPoints) return record();
+    if (request === 'none') return record(NO_REQUEST);
+    const work = logins.flatMap((login) => book.workOf(login)).find(({ lab }) => lab === change.lab);
+    const open = work === undefined ? [] : requestsOf(book, work);
+    const named = open.find(({ issue }) => issue === request);
+    if (request !== undefined && named === undefined)
+      throw new UsageError(
+        `${name} has no open regrade request #${request} in ${change.lab} (open: ${list(open) || 'none'}). Run \`npm run collect\` to fetch new requests.`,
+      );
+    if (work === undefined) return record();
+    const isForAll = sameName(name, work.owner) || work.members.every((login) => login === work.owner);
+    if (named !== undefined)
+      return record(
+        subjectFor(book, named) + (isForAll ? '' : PERSONAL),
+        [describe(named, isForAll)],
+        logins.flatMap((login) => revokeUnnamed(book, work, named, { ...change, login })),
+      );
+    const unanswered = open.filter((one) => answersTo(book, work, one).length === 0);
+    const [only] = unanswered;
+    if (only === undefined) return record();
+    if (unanswered.length === 1 && isForAll) return record(subjectFor(book, only), [describe(only, true)]);
+    const why = isForAll ? `${work.owner} has several` : `it is for one member of ${work.owner}`;
+    return record(NO_REQUEST, [
+      `This answers no regrade request, because ${why}. Still open: ${list(unanswered)}.`,
+      'To make it an answer, repeat the command with --request NUMBER. The points then count once.',
+    ]);
+  });
+}
+
+/** An answer replaces the same adjustment without a request, so that its points count once. */
+function revokeUnnamed(
+  book: Book,
+  work: OwnerWork,
+  request: RegradeRequest,
+  answer: NewAdjustment,
+): NewAdjustment[] {
+  const same = unnamedSince(book, work, request).findLast(
+    ({ login, value, reason }) =>
+      login === answer.login && Number(value) === Number(answer.value) && reason === answer.reason.trim(),
+  );
+  const reason = `Recorded again as the answer to #${request.issue}`;
+  return same === undefined ? [] : [{ ...answer, kind: 'revoke', value: same.id, reason }];
+}
+
+function describe(request: RegradeRequest, isForAll: boolean): string {
+  const posted = isForAll
+    ? 'The points and the reason will be posted there.'
+    : 'The whole group reads it, so the points and the reason will not be posted there.';
+  return `This answers regrade request ${list([request])}. ${posted}`;
+}
+
+function list(requests: readonly RegradeRequest[]): string {
+  return requests.map(({ issue, check }) => `#${issue}${check === '' ? '' : ` “${check}”`}`).join(', ');
+}

@@ -1,0 +1,131 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { readInput } from '../../../files/limits.ts';
+import { writeFile } from '../../../files/write.ts';
+import { counted, plainText } from '../../../plain-text.ts';
+import { UsageError } from '../../../usage-error.ts';
+import { HOW_TO_CONFIRM } from '../attention/list.ts';
+import { BLOCKING, findingsOf } from '../attention/rules.ts';
+import type { Book } from '../book/book.ts';
+import { findOriginal } from '../results/originals.ts';
+import type { Graded } from '../results/results.ts';
+import { releasedScore } from '../scores/score.ts';
+import { studentLab } from '../scores/student-lab.ts';
+import { changeFolder } from '../tables/change.ts';
+import { keepCourse } from '../tables/policy.ts';
+import type { Release } from '../tables/releases.ts';
+import { forLogin } from '../tables/releases.ts';
+import { labsOf, type Term } from '../term.ts';
+
+/** A release, and why some students were held back. */
+interface Released {
+  readonly release: Release;
+  /** Other things that need attention. */
+  readonly warnings: readonly string[];
+  readonly heldBack: readonly { readonly login: string; readonly reasons: readonly string[] }[];
+}
+
+/**
+ * Releases the results of a lab and records them in `releases.jsonl`. Students with blockers are held back until the lab is released
+ * again. Throws `UsageError` if there is nothing to release. Read `book` within the same `changeFolder`, so that it is current.
+ */
+export function release(book: Book, row: Pick<Release, 'lab' | 'by' | 'at' | 'reveal'>): Released {
+  const { lab } = row;
+  if (!book.course.labs.some(({ id }) => id === lab)) throw new UsageError(`The course has no ${lab}.`);
+  const own = book.students.map(({ login }) => {
+    const one = studentLab(book, login, lab);
+    const findings = findingsOf(book, one, BLOCKING);
+    return {
+      ...one,
+      findings,
+      reasons: findings.flatMap(({ isBlocking, text }) => (isBlocking ? text : [])),
+    };
+  });
+  const heldBack = own.flatMap(({ login, reasons }) => (reasons.length === 0 ? [] : [{ login, reasons }]));
+  const ready = own.filter(({ reasons }) => reasons.length === 0);
+  if (ready.length === 0 || own.every(({ graded }) => graded === undefined)) {
+    const [first] = heldBack;
+    const reason = first === undefined ? '' : ` For ${first.login}: ${first.reasons.join('; ')}`;
+    throw new UsageError(`${lab} has no results to release.${reason}`);
+  }
+  const released: Release = {
+    ...row,
+    sequence: (book.releases.at(-1)?.sequence ?? 0) + 1,
+    held: heldBack.map(({ login }) => login.toLowerCase()),
+    scores: Object.fromEntries(
+      ready.map(({ login, assessment }) => [login.toLowerCase(), releasedScore(assessment)]),
+    ),
+    results: Object.fromEntries(
+      ready.flatMap(({ login, graded }) =>
+        graded === undefined ? [] : [[login.toLowerCase(), graded.digest]],
+      ),
+    ),
+  };
+  changeFolder(book.folder, () => {
+    keepCourse(book.folder, book.course);
+    const path = join(book.folder, 'releases.jsonl');
+    const before = existsSync(path) ? readInput(path, 'log').toString().replace(/\n?$/, '\n') : '';
+    writeFile(path, `${before}${JSON.stringify(released)}\n`);
+  });
+  const hasAnomalies = own.some(({ findings }) => findings.some(({ category }) => category === 'anomaly'));
+  const warnings = [
+    ...book.warnings().map((text) => `Needs attention: ${text}`),
+    ...ready.flatMap(({ login, findings }) =>
+      findings.map(({ text }) => `Needs attention: ${login}: ${text}`),
+    ),
+    ...(hasAnomalies ? [HOW_TO_CONFIRM] : []),
+  ];
+  return { release: released, heldBack, warnings };
+}
+
+/** Whether a release now would change anything for any student. */
+export function needsRelease(term: Term, lab: string): boolean {
+  return labsOf(term.students, [lab]).some(
+    ({ login, blockers, release: last, score, graded }) =>
+      blockers.length === 0 &&
+      (last === undefined || score.status === 'changed' || isOtherSubmission(term.book, last, login, graded)),
+  );
+}
+
+/** Pages show the released submission, so another one needs a release even if it has the same score. */
+function isOtherSubmission(
+  { folder }: Book,
+  { results }: Release,
+  login: string,
+  graded: Graded | undefined,
+): boolean {
+  const digest = forLogin(results, login);
+  if (results === undefined || digest === graded?.digest) return false;
+  return (
+    digest === undefined ||
+    graded === undefined ||
+    findOriginal(join(folder, graded.path), digest) === undefined
+  );
+}
+
+/** How many students a release now would reach, and how many it would hold back. */
+export function readiness(term: Term, lab: string): { ready: number; heldBack: number } {
+  const own = labsOf(term.students, [lab]);
+  const heldBack = own.filter(({ blockers }) => blockers.length > 0).length;
+  return { ready: own.length - heldBack, heldBack };
+}
+
+/** A correction shows the hidden checks if the earlier release did. */
+export function wasRevealed({ book }: Term, lab: string): boolean {
+  return book.releases.some((one) => one.lab === lab && one.reveal);
+}
+
+/** Describes a release for staff, with the students who were held back. */
+export function describeRelease({
+  release: { lab, by, reveal, scores = {} },
+  heldBack,
+  warnings,
+}: Released): string[] {
+  const count = counted(Object.keys(scores).length, 'student');
+  return [
+    `${by} released ${lab} to ${count}${reveal ? ', with hidden checks' : ''}.`,
+    ...heldBack.map(({ login, reasons }) => `Held back: ${login}: ${reasons.join('; ')}`),
+    ...(heldBack.length === 0 ? [] : ['Release the lab again when this is settled.']),
+    ...warnings,
+  ].map((line) => plainText(line));
+}

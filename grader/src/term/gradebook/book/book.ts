@@ -1,0 +1,192 @@
+import { join } from 'node:path';
+import type { Adjustment } from '../../../course/policy/adjustments.ts';
+import type { DatedCourse } from '../../../course/policy/course.ts';
+import type { Extension, StudentRecord } from '../../../course/policy/grades.ts';
+import { passMarkOf } from '../../../course/policy/pass-mark.ts';
+import { UsageError } from '../../../usage-error.ts';
+import { byLogin, byOwner, once } from '../../lookup.ts';
+import { sameName } from '../../names.ts';
+import { validated } from '../folder/folder-errors.ts';
+import { type Graded, type ListResults, listResults, type ResultFolder } from '../results/results.ts';
+import type { Search } from '../tables/collected.ts';
+import type { Marks } from '../tables/marks.ts';
+import { type Owner, ownersOf } from '../tables/owners.ts';
+import { type RegradeRequest, readRegradeRequests } from '../tables/regrades.ts';
+import type { Release } from '../tables/releases.ts';
+import type { Student } from '../tables/roster.ts';
+import type { ChoiceRow } from '../tables/rows.ts';
+import type { SubmissionRow } from '../tables/submissions.ts';
+import { type Facts, openFacts, readAll } from './facts.ts';
+import { departuresOf, notesOf, warningsOf } from './notes.ts';
+import { checkChoices, recordsOf } from './records.ts';
+import { matchResults, OwnerWork, type Submitted } from './work.ts';
+
+export { PrivateFolderError } from '../folder/folder-errors.ts';
+export type { OwnerWork };
+
+/** The validated contents of the private folder. */
+export interface Book
+  extends Pick<
+    Facts,
+    'collected' | 'confirmations' | 'enrollment' | 'formerRows' | 'isOwner' | 'searches' | 'withOwnerNow'
+  > {
+  readonly folder: string;
+  readonly course: DatedCourse;
+  /** In the order of the roster. */
+  readonly students: readonly Student[];
+  /** Ordered by lab and owner. */
+  readonly work: readonly OwnerWork[];
+  /** A student's work in each lab. Logins are written as in the roster. */
+  readonly workOf: (login: string) => readonly OwnerWork[];
+  /** With `lab`, the record has only the submissions of this lab. */
+  readonly recordOf: (login: string, lab?: string) => StudentRecord;
+  /** The rows of `submissions.csv`. */
+  readonly rowsOf: (lab: string, owner: string) => readonly SubmissionRow[];
+  readonly extensionsOf: (login: string) => readonly Extension[];
+  readonly marks: readonly Marks[];
+  readonly adjustments: readonly Adjustment[];
+  readonly choices: readonly ChoiceRow[];
+  readonly releases: readonly Release[];
+  /** Open issues in the students' repositories. */
+  readonly regradeRequests: readonly RegradeRequest[];
+  /** What `collect` found, first under today's name and then under earlier ones. */
+  readonly searchesOf: (lab: string, owner: string) => readonly Search[];
+  /** The name in `repositories.csv`. */
+  readonly assignedRepository: (lab: string, owner: string) => string | undefined;
+  /** The name of the repository that staff assigned, or that `collect` found with the pattern `names`. */
+  readonly repositoryOf: (lab: string, owner: string, names: string) => string | undefined;
+  /** Problems of the private folder that need attention. */
+  readonly warnings: () => readonly string[];
+  /** Notes about the rows of students who left. */
+  readonly departures: () => readonly string[];
+  /** Remarks about the private folder, including `departures`. */
+  readonly notes: () => readonly string[];
+}
+
+interface BookOptions {
+  /** False before everything is graded, since the chosen submissions may not be graded yet. */
+  readonly withChoices?: boolean;
+  readonly results?: ListResults;
+}
+
+/**
+ * Reads the whole private folder, without traces. Throws `PrivateFolderError` if it contains any error, because grades from
+ * incomplete data could be wrong.
+ */
+export function readBook(
+  folder: string,
+  course: DatedCourse,
+  { withChoices = true, results = listResults }: BookOptions = {},
+): Book {
+  const facts = validated(folder, (errors) => readAll(openFacts(folder, course, results, errors), errors));
+  const book = bookOf(facts, withChoices);
+  const records = book.students.map(({ login }) => book.recordOf(login));
+  validated(folder, (errors) => checkChoices(course, records, errors));
+  return book;
+}
+
+/**
+ * Like `readBook`, for commands about a few students or one lab. Submissions and results are read when they are first needed,
+ * so using the book can throw `PrivateFolderError` too.
+ */
+export function openBook(
+  folder: string,
+  course: DatedCourse,
+  { withChoices = true, results = listResults }: BookOptions = {},
+): Book {
+  const facts = validated(folder, (errors) => openFacts(folder, course, results, errors));
+  const book = bookOf(facts, withChoices);
+  const recordOf = (login: string, lab?: string): StudentRecord => {
+    const record = book.recordOf(login, lab);
+    validated(folder, (errors) => checkChoices(course, [record], errors));
+    return record;
+  };
+  return { ...book, recordOf };
+}
+
+function bookOf(facts: Facts, withChoices: boolean): Book {
+  const { folder, course, roster, groups, marks, adjustments, choices, releases } = facts;
+  const rows = once(() => validated(folder, facts.readSubmissions));
+  const folders = once(() => validated(folder, facts.listResults));
+  const index = once(() => ({ rowsOf: byOwner(rows()), foldersOf: byOwner(folders()) }));
+  const resultsIn = (some: readonly ResultFolder[]): Graded[] =>
+    validated(folder, (errors) => some.flatMap(({ read }) => read(errors)));
+  const readWork = ({ lab, owner }: Owner): Submitted =>
+    matchResults(
+      resultsIn(index().foldersOf(lab, owner)),
+      index().rowsOf(lab, owner),
+      passMarkOf(course, lab),
+    );
+
+  const work = ownersOf(course, roster.students, groups).map((owner) => new OwnerWork(owner, readWork));
+  const membershipsOf = byLogin(work.flatMap((one) => one.members.map((login) => ({ login, one }))));
+  const workOf = (login: string): OwnerWork[] => membershipsOf(login).map(({ one }) => one);
+  const recordWith = recordsOf(withChoices ? facts : { ...facts, choices: [] });
+  const { collected, confirmations, enrollment, isOwner, searches, withOwnerNow } = facts;
+  const searchesOf = byOwner(searches);
+  const assignedTo = byOwner(facts.assigned);
+  const assignedRepository: Book['assignedRepository'] = (lab, owner) => assignedTo(lab, owner)[0]?.name;
+  return {
+    folder,
+    course,
+    students: roster.students,
+    work,
+    workOf,
+    recordOf: (login, lab) =>
+      recordWith(
+        login,
+        workOf(login).filter((one) => lab === undefined || one.lab === lab),
+      ),
+    rowsOf: (lab, owner) => index().rowsOf(lab, owner),
+    extensionsOf: byLogin(facts.extensions),
+    marks,
+    adjustments,
+    choices,
+    releases,
+    regradeRequests: readRegradeRequests(folder).map(withOwnerNow),
+    collected,
+    confirmations,
+    enrollment,
+    formerRows: facts.formerRows,
+    isOwner,
+    withOwnerNow,
+    searches,
+    searchesOf,
+    assignedRepository,
+    repositoryOf: (lab, owner, names) =>
+      assignedRepository(lab, owner) ??
+      searchesOf(lab, owner).find((one) => one.names === names && one.repository !== undefined)?.repository
+        ?.name,
+    warnings: once(() => warningsOf(facts)),
+    departures: () => departuresOf(facts),
+    notes: once(() => [...departuresOf(facts), ...notesOf(facts, work, rows(), resultsIn(folders()))]),
+  };
+}
+
+/** Finds a student by login, ignoring case, or by student id. Throws `UsageError` if there is none. */
+export function findStudent(book: Book, login: string): { student: Student; readonly record: StudentRecord } {
+  const student = book.students.find((one) => sameName(one.login, login) || one.studentId === login);
+  if (student === undefined)
+    throw new UsageError(`"${login}" is not in the roster ${join(book.folder, 'roster.csv')}.`);
+  return {
+    student,
+    get record() {
+      return book.recordOf(student.login);
+    },
+  };
+}
+
+/** Throws `UsageError` if a group lacks a member only because their new login is not linked to the old one yet. */
+export function requireWholeGroup({ formerRows, enrollment, collected, students }: Book, name: string): void {
+  for (const { login, group, source } of formerRows) {
+    if (group !== name.toLowerCase() || enrollment.left.has(login)) continue;
+    const { studentId, email } = collected.accounts.find((one) => one.login === login) ?? {};
+    const same = students.find(
+      (one) => (studentId && one.studentId === studentId) || (email && one.email === email),
+    );
+    if (same !== undefined)
+      throw new UsageError(
+        `${source}: ${login} seems to be ${same.login} now. First add "${login},${same.login}" to renames.csv (old,new).`,
+      );
+  }
+}

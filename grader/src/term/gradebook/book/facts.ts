@@ -1,0 +1,149 @@
+import { join } from 'node:path';
+import type { Adjustment } from '../../../course/policy/adjustments.ts';
+import type { DatedCourse } from '../../../course/policy/course.ts';
+import { readTableFile, type Table, tableFiles, type ValidationErrors } from '../../../files/csv.ts';
+import { byOwner, once } from '../../lookup.ts';
+import { sameName } from '../../names.ts';
+import { PrivateFolderError, requireValid } from '../folder/folder-errors.ts';
+import type { ListResults, ResultFolder } from '../results/results.ts';
+import { readAdjustments } from '../tables/adjustment-rows.ts';
+import { type Collected, readCollected, type Search } from '../tables/collected.ts';
+import {
+  type AssignedRepository,
+  type Confirmation,
+  readAssignedRepositories,
+  readConfirmations,
+} from '../tables/decisions.ts';
+import { type Enrollment, loginIn, readEnrollment } from '../tables/enrollment.ts';
+import { type Marks, readMarks } from '../tables/marks.ts';
+import { type Owner, ownersOf, readGroups, unknownOwner } from '../tables/owners.ts';
+import { type Release, readReleases } from '../tables/releases.ts';
+import { currentName, withCurrentLogins } from '../tables/renames.ts';
+import { type Roster, readRoster } from '../tables/roster.ts';
+import {
+  type ChoiceRow,
+  type KnownNames,
+  readChoices,
+  readExemptions,
+  readExtensions,
+} from '../tables/rows.ts';
+import { readSubmissions, type SubmissionRow } from '../tables/submissions.ts';
+
+/** The files of the private folder, before they are matched with each other. The large ones are read on demand. */
+export interface Facts {
+  readonly folder: string;
+  readonly course: DatedCourse;
+  readonly roster: Roster;
+  readonly groups: readonly Owner[];
+  readonly extensions: ReturnType<typeof readExtensions>;
+  readonly exemptions: ReturnType<typeof readExemptions>;
+  readonly adjustments: readonly Adjustment[];
+  readonly choices: readonly ChoiceRow[];
+  readonly marks: readonly Marks[];
+  readonly releases: readonly Release[];
+  readonly enrollment: Enrollment;
+  /** The ignored rows of students who left. */
+  readonly formerRows: readonly {
+    readonly login: string;
+    readonly source: string;
+    readonly group?: string;
+  }[];
+  /** As stored, with the names of that time. */
+  readonly collected: Collected;
+  /** With today's names. Those that were stored under today's name come first. */
+  readonly searches: readonly Search[];
+  readonly confirmations: readonly Confirmation[];
+  readonly assigned: readonly AssignedRepository[];
+  readonly isOwner: (lab: string, name: string) => boolean;
+  /** Replaces an earlier name of a student or group. */
+  readonly withOwnerNow: <T extends Pick<Owner, 'lab' | 'owner'>>(row: T) => T;
+  readonly readSubmissions: (errors: ValidationErrors) => readonly SubmissionRow[];
+  readonly listResults: (errors: ValidationErrors) => readonly ResultFolder[];
+}
+
+export function openFacts(
+  folder: string,
+  course: DatedCourse,
+  list: ListResults,
+  errors: ValidationErrors,
+): Facts {
+  if (tableFiles(join(folder, 'roster.csv')).length === 0) {
+    throw new PrivateFolderError(
+      `${folder} has no roster.csv. Create it as described in docs/for-teachers/private-folder.md.`,
+    );
+  }
+  const roster = readRoster(readTableFile(join(folder, 'roster.csv'), errors), 'roster.csv', errors);
+  // Other files refer to students and groups, so their errors would only hide the cause.
+  requireValid(folder, errors);
+  const collected = readCollected(folder);
+  const releases = readReleases(folder, course, errors);
+  const enrollment = readEnrollment(folder, course, roster.students, collected, releases, errors);
+  const { students, renames, loginNow, isFormer } = enrollment;
+  const known = { course, students: enrollment.byLogin };
+  type Parse<T> = (table: Table, file: string, names: KnownNames, errors: ValidationErrors) => T;
+  const readRows = <T>(file: string, parse: Parse<T>, found: ValidationErrors = errors): T =>
+    parse(readTableFile(join(folder, file), found), file, known, found);
+  const formerRows: Facts['formerRows'][number][] = [];
+  const readStudentRows = <T>(file: string, parse: Parse<T>): T =>
+    readRows(file, (table, ...rest) => {
+      for (const row of table.rows.filter((one) => isFormer(loginIn(one)))) {
+        formerRows.push({ login: loginIn(row), source: row.source, group: row.cell('group').toLowerCase() });
+      }
+      return parse({ ...table, rows: table.rows.filter((row) => !isFormer(loginIn(row))) }, ...rest);
+    });
+
+  requireValid(folder, errors);
+  const groups = readStudentRows('groups.csv', readGroups);
+  const areGroupsValid = errors.length === 0;
+  const ownersNamed = once(() => byOwner(ownersOf(course, students, groups)));
+  const isOwner = (lab: string, name: string): boolean => ownersNamed()(lab, name).length > 0;
+  const withOwnerNow: Facts['withOwnerNow'] = (row) => {
+    if (!renames.has(row.owner) || isOwner(row.lab, row.owner)) return row;
+    const name = currentName(renames, row.owner, (one) => isOwner(row.lab, one)) ?? loginNow(row.owner);
+    return { ...row, owner: ownersNamed()(row.lab, name)[0]?.owner ?? name };
+  };
+  const hasOwner = ({ lab, owner, source }: ChoiceRow | AssignedRepository): boolean => {
+    const name = owner.toLowerCase();
+    if (known.students.has(name) || isOwner(lab, owner)) return true;
+    // A group that was collected and has no members now is not a typo.
+    const wasCollected = collected.searches.some((one) => one.lab === lab && sameName(one.owner, name));
+    if (wasCollected || formerRows.some(({ group }) => group === name) || isFormer(name))
+      formerRows.push({ login: name, source });
+    else if (areGroupsValid) errors.push(`${source}: ${unknownOwner(course, lab, owner)}`);
+    return false;
+  };
+  const labs = course.labs.map(({ id }) => id);
+  const age = ({ lab, owner }: Search): number => (isOwner(lab, owner) ? 0 : 1);
+  return {
+    folder,
+    course,
+    roster: { ...roster, students },
+    groups,
+    extensions: readStudentRows('extensions.csv', readExtensions),
+    exemptions: readStudentRows('exemptions.csv', readExemptions),
+    adjustments: readStudentRows('adjustments.csv', readAdjustments),
+    choices: readRows('choices.csv', readChoices).map(withOwnerNow).filter(hasOwner),
+    marks: readStudentRows('marks.csv', readMarks),
+    confirmations: readStudentRows('confirmations.csv', readConfirmations),
+    assigned: readRows('repositories.csv', readAssignedRepositories).map(withOwnerNow).filter(hasOwner),
+    releases: renames.size === 0 ? releases : releases.map((one) => withCurrentLogins(one, loginNow)),
+    enrollment,
+    formerRows,
+    collected,
+    searches: [...collected.searches].sort((a, b) => age(a) - age(b)).map(withOwnerNow),
+    isOwner,
+    withOwnerNow,
+    readSubmissions: (found) => readRows('submissions.csv', readSubmissions, found).map(withOwnerNow),
+    listResults: (found) => list(folder, labs, found).map(withOwnerNow),
+  };
+}
+
+/** Reads the submissions and all results now. */
+export function readAll(facts: Facts, errors: ValidationErrors): Facts {
+  const rows = facts.readSubmissions(errors);
+  const folders = facts.listResults(errors).map(({ lab, owner, read }): ResultFolder => {
+    const graded = read(errors);
+    return { lab, owner, read: () => graded };
+  });
+  return { ...facts, readSubmissions: () => rows, listResults: () => folders };
+}

@@ -1,0 +1,68 @@
+import { byOwner, groupBy } from '../../lookup.ts';
+import { misnamedFiles } from '../folder/misnamed-files.ts';
+import type { Graded } from '../results/results.ts';
+import { ignoredMarksNotes } from '../tables/marks.ts';
+import { type Owner, unknownOwner, withoutGroup } from '../tables/owners.ts';
+import { currentName } from '../tables/renames.ts';
+import type { SubmissionRow } from '../tables/submissions.ts';
+import type { Facts } from './facts.ts';
+import { isOutdated } from './work.ts';
+
+/** Warnings about rows and results that are ignored, and about students without a group. */
+export function notesOf(
+  { course, roster, groups, marks, withOwnerNow }: Facts,
+  owners: readonly Owner[],
+  rows: readonly SubmissionRow[],
+  results: readonly Graded[],
+): string[] {
+  const notes = [...roster.notes, ...ignoredMarksNotes(marks)];
+  const rowsOf = byOwner(rows);
+  const current: Pick<SubmissionRow, 'lab' | 'owner' | 'source'>[] = [];
+  for (const one of results) {
+    const { lab, owner } = withOwnerNow({ lab: one.lab, owner: one.owner });
+    const { path } = one;
+    if (isOutdated(one, rowsOf(lab, owner)))
+      notes.push(`${path}: ignored: submissions.csv has no row with this folder and time`);
+    else current.push({ lab, owner, source: path });
+  }
+  // Groups change and students leave, so submissions without an owner are not errors.
+  const ownersNamed = byOwner(owners);
+  const ignored = [...current, ...rows].filter(({ lab, owner }) => ownersNamed(lab, owner).length === 0);
+  const byReason = groupBy(ignored, ({ lab, owner }) => unknownOwner(course, lab, owner));
+  for (const [reason, [first, ...others]] of byReason)
+    notes.push(
+      `${first?.source}${others.length === 0 ? '' : ` and ${others.length} more`}: ignored: ${reason}`,
+    );
+  for (const { id, work } of course.labs) {
+    if (work !== 'group' || groups.length === 0) continue;
+    for (const { login } of withoutGroup(id, roster.students, groups))
+      notes.push(`${login} has no group for ${id}`);
+  }
+  return notes;
+}
+
+/** Files and rows that staff probably meant to have an effect, each with its remedy. */
+export function warningsOf({ folder, course, enrollment, isOwner }: Facts): string[] {
+  const { renames, byLogin, isFormer } = enrollment;
+  const isUsed = (name: string): boolean => course.labs.some(({ id }) => isOwner(id, name));
+  const isKnown = (name: string): boolean => byLogin.has(name) || isUsed(name) || isFormer(name);
+  return [
+    ...misnamedFiles(folder).map(
+      ({ name, expected }) =>
+        `${name} is not read; save its contents as ${expected} if they should count, and move it out of the private folder`,
+    ),
+    ...[...renames].flatMap(([, { to, source }]) =>
+      source === undefined || currentName(renames, to, isKnown) !== undefined
+        ? []
+        : [`${source} has no effect, because ${to} is not in roster.csv or groups.csv; correct the name`],
+    ),
+  ];
+}
+
+/** One note for each student who left and still has rows. */
+export function departuresOf({ formerRows }: Facts): string[] {
+  return [...groupBy(formerRows, ({ login }) => login)].map(
+    ([login, rows]) =>
+      `${login} is no longer in the course, so these rows are ignored: ${rows.map(({ source }) => source).join('; ')}. If only the name changed, add it to renames.csv (old,new).`,
+  );
+}

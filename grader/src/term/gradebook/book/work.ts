@@ -1,0 +1,115 @@
+import { highestFailing, type PassMark } from '../../../course/policy/pass-mark.ts';
+import { distinctSubmissions, type Push, type Submission } from '../../../course/policy/submissions.ts';
+import { type Graded, unreadableReason } from '../results/results.ts';
+import type { Owner } from '../tables/owners.ts';
+import { pushHistory } from '../tables/push-history.ts';
+import { isResultOfRow, type SubmissionRow, TRUST } from '../tables/submissions.ts';
+
+/** The results and the rows of `submissions.csv` of one lab and owner, matched with each other. */
+export interface Submitted {
+  readonly submissions: readonly Submission[];
+  readonly graded: readonly Graded[];
+  /** One row for each push, oldest first. */
+  readonly pushes: readonly SubmissionRow[];
+  readonly ungraded: readonly SubmissionRow[];
+}
+
+/** The work of one student or group on one lab. Its results are read when they are first needed. */
+export class OwnerWork implements Owner, Submitted {
+  readonly lab: string;
+  readonly owner: string;
+  readonly members: readonly string[];
+  readonly #read: (owner: Owner) => Submitted;
+  #submitted: Submitted | undefined;
+
+  constructor({ lab, owner, members }: Owner, read: (owner: Owner) => Submitted) {
+    this.lab = lab;
+    this.owner = owner;
+    this.members = members;
+    this.#read = read;
+  }
+
+  get submissions(): readonly Submission[] {
+    return this.#load().submissions;
+  }
+
+  get graded(): readonly Graded[] {
+    return this.#load().graded;
+  }
+
+  get pushes(): readonly SubmissionRow[] {
+    return this.#load().pushes;
+  }
+
+  get ungraded(): readonly SubmissionRow[] {
+    return this.#load().ungraded;
+  }
+
+  resultOf(submission: Submission | undefined): Graded | undefined {
+    return this.graded.find(({ grading, key }) => (grading.commit ?? key) === submission?.first.commit);
+  }
+
+  #load(): Submitted {
+    this.#submitted ??= this.#read(this);
+    return this.#submitted;
+  }
+}
+
+export function matchResults(
+  results: readonly Graded[],
+  rows: readonly SubmissionRow[],
+  mark: PassMark,
+): Submitted {
+  const graded = results.filter((one) => !isOutdated(one, rows));
+  const pushes = pushHistory(rows);
+  return {
+    submissions: distinctSubmissions(
+      graded.flatMap((one) => pushesOf(one, pushes)).map((push) => limitedBelow(mark, push)),
+    ),
+    pushes,
+    graded,
+    ungraded: pushes.filter((row) => !graded.some((one) => isResultOfRow(row, one))),
+  };
+}
+
+/** The files in a plain folder can change, so its result counts only while its owner has a row with the time of the result. */
+export function isOutdated(one: Graded, rows: readonly SubmissionRow[]): boolean {
+  return one.grading.commit === undefined && !rows.some((row) => isResultOfRow(row, one));
+}
+
+/** A limited result must not pass because the mark was lowered after it was graded. */
+function limitedBelow(mark: PassMark, push: Push): Push {
+  const max = highestFailing(mark);
+  if (push.limit === undefined || push.limit.points <= max) return push;
+  return { ...push, points: Math.min(push.points, max), limit: { ...push.limit, points: max } };
+}
+
+function pushesOf(one: Graded, rows: readonly SubmissionRow[]): Push[] {
+  const [first, ...again] = rows.filter((row) => isResultOfRow(row, one));
+  const push = firstPushOf(one, first);
+  return [
+    push,
+    ...again.map(({ submittedAt: at, timeSource, sequence }) => ({ ...push, at, timeSource, sequence })),
+  ];
+}
+
+function firstPushOf(one: Graded, row: SubmissionRow | undefined): Push {
+  const { grading } = one;
+  const { points, pointsBeforeLimit = points, limit } = one.result;
+  // submissions.csv can have a newer time than the result, but the date of a commit never replaces the time of a push.
+  const isRowBetter =
+    row?.submittedAt !== undefined && TRUST[row.timeSource] <= Math.max(1, TRUST[grading.timeSource]);
+  const { submittedAt: at, timeSource } = isRowBetter ? row : grading;
+  const commit = grading.commit ?? one.key;
+  return {
+    commit,
+    // The files of unreadable submissions are unknown, so each of them is a distinct submission.
+    files: unreadableReason(one) === undefined ? grading.hashes.files : commit,
+    code: grading.hashes.syntax ?? row?.codeHash,
+    at,
+    timeSource: at === undefined ? 'none' : timeSource,
+    sequence: row?.sequence ?? 0,
+    points,
+    ...(limit && { limit: { ...limit, pointsBefore: pointsBeforeLimit } }),
+  };
+}

@@ -1,0 +1,24 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import * as z from 'zod';
+import { FORMAT_VERSION, requireKnownVersion } from '../../../files/formats/versions.ts';
+import { readJson } from '../../../files/json.ts';
+
+/** The version of a private folder. Folders of versions 1 and 2 don't have this file. */
+export const FORMAT_FILE = 'format.json';
+export const FORMAT = { schema: `lab-private-folder/${FORMAT_VERSION}` } as const;
+
+const Format = z.object({ schema: z.string().regex(/^lab-private-folder\/\d+$/) });
+
+/** Whether a folder has today's format. Throws `UsageError` if it has a later one. */
+export function hasCurrentFormat(folder: string): boolean {
+  const path = join(folder, FORMAT_FILE);
+  if (!existsSync(path)) return false;
+  const { schema } = readJson(path, Format);
+  requireKnownVersion(schema, path);
+  return schema === FORMAT.schema;
+}
+
+export function isArchive(folder: string): boolean {
+  return existsSync(join(folder, 'SHA256SUMS'));
+}

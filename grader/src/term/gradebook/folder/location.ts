@@ -1,0 +1,48 @@
+import { statSync } from 'node:fs';
+import { join, relative, resolve, sep } from 'node:path';
+import { courseRoot } from 'harness/runtime';
+import { UsageError } from '../../../usage-error.ts';
+import { hasCurrentFormat } from './folder-format.ts';
+
+/** The private folder that the user chose, with `--private` or `$LABS_PRIVATE`. */
+export function namedPrivateFolder(option: string | undefined): string | undefined {
+  return option ?? (process.env.LABS_PRIVATE || undefined);
+}
+
+/**
+ * The absolute path of the private folder, by default next to the repository. The default folder may not exist. Throws
+ * `UsageError` if the user chose a folder that doesn't exist or is in the repository.
+ */
+export function privateFolderPath(option: string | undefined): string {
+  const named = namedPrivateFolder(option);
+  if (named === undefined) return join(courseRoot(), '..', 'distributed-systems-labs-private');
+  return outsideRepository(requireFolder(resolve(named)));
+}
+
+/** Like `privateFolderPath`, but always throws `UsageError` if the folder doesn't exist. */
+export function privateFolderAt(option: string | undefined): string {
+  return requireFolder(privateFolderPath(option));
+}
+
+/** Returns the absolute path. Throws `UsageError` if it is in the repository, where personal data could be published. */
+export function outsideRepository(path: string): string {
+  const absolute = resolve(path);
+  const fromRoot = relative(courseRoot(), absolute);
+  if (fromRoot !== '..' && !fromRoot.startsWith(`..${sep}`)) {
+    throw new UsageError(
+      `${path} is inside the repository, where personal data could be published. Choose a path outside.`,
+    );
+  }
+  return absolute;
+}
+
+function requireFolder(path: string): string {
+  if (statSync(path, { throwIfNoEntry: false })?.isDirectory() === true) {
+    // Throws for a folder of a newer release.
+    hasCurrentFormat(path);
+    return path;
+  }
+  throw new UsageError(
+    `The private folder ${path} does not exist.\nCreate it as described in docs/for-teachers/private-folder.md, or choose another one with --private or $LABS_PRIVATE.`,
+  );
+}

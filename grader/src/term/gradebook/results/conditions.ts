@@ -1,0 +1,34 @@
+import type { Course } from '../../../course/policy/course.ts';
+import type { PassMark } from '../../../course/policy/pass-mark.ts';
+import type { Result } from '../../../judging/result/schema.ts';
+
+/** How a result was graded. Results of one lab are comparable only if all of this is equal. */
+export type Conditions = Readonly<
+  Record<'checks' | 'tool' | 'version of Node' | 'seeds', string | undefined>
+>;
+
+export function conditionsOf({ grading, tool }: Result): Conditions {
+  return {
+    checks: grading?.hashes.checks,
+    tool: grading?.hashes.tool,
+    'version of Node': majorVersion(tool.node),
+    seeds: grading?.seeds.join(', '),
+  };
+}
+
+export function differences(a: Conditions, b: Conditions): (keyof Conditions)[] {
+  return (Object.keys(a) as (keyof Conditions)[]).filter((name) => a[name] !== b[name]);
+}
+
+export function majorVersion(version: string): string {
+  return version.replace(/^v?(\d+).*$/, '$1');
+}
+
+/** Whether a change of the rules can change a result's points. A result without the setting doesn't depend on it. */
+export function hasOtherRules(
+  { safetyLimit, limit, passAbove }: Result,
+  rules: PassMark & Pick<Course, 'safetyLimit'>,
+): boolean {
+  if (safetyLimit !== undefined && safetyLimit !== (rules.safetyLimit === true)) return true;
+  return limit !== undefined && passAbove !== rules.passAbove;
+}

@@ -1,0 +1,135 @@
+import { existsSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import * as z from 'zod';
+import { upgradeResult } from '../../../files/formats/result.ts';
+import { anyVersion } from '../../../files/formats/versions.ts';
+import { formatJson, parseJson } from '../../../files/json.ts';
+import { readInput } from '../../../files/limits.ts';
+import { CheckFailure, type CheckResult, Result, StoredResult } from '../../../judging/result/schema.ts';
+import { digestOf, readOriginal } from './originals.ts';
+
+const SCORES = 'lab-scores/3';
+
+const UntracedFailure = CheckFailure.omit({ replay: true, history: true }).extend({
+  run: CheckFailure.shape.run.unwrap().omit({ trace: true }).optional(),
+});
+
+/** Skips the steps of failing runs, which take most of the time to validate. Official results have no `extra` runs. */
+const Untraced = Result.omit({ extra: true }).extend({
+  checks: z.array(Result.shape.checks.element.extend({ failure: UntracedFailure.optional() })),
+  deductions: z
+    .array(Result.shape.deductions.unwrap().element.extend({ failure: UntracedFailure.optional() }))
+    .optional(),
+});
+const StoredUntraced: z.ZodType<Result> = anyVersion(
+  Result.shape.schema.value,
+  z.compile(Untraced),
+  upgradeResult,
+);
+
+/** A result without its traces. They are in the original that `digest` names. */
+const Scores = z.compile(
+  Untraced.extend({ schema: z.literal(SCORES), digest: z.string().regex(/^[0-9a-f]{64}$/) }),
+);
+
+/** Unlike a union, this reports the field that is wrong. */
+const Content = z.looseObject({}).transform((json, context) => {
+  const { data, error } = (json.schema === SCORES ? Scores : StoredUntraced).safeParse(json);
+  for (const { path, message } of error?.issues ?? []) context.addIssue({ code: 'custom', path, message });
+  return data ?? z.NEVER;
+});
+
+/** A file with the scores of a result, or with a complete result of any version. */
+export interface ResultFile {
+  /** Without traces, counterexamples, replays, histories, output and code. */
+  readonly result: Result;
+  /** SHA-256 of the complete result as it was first written. A migration doesn't change it. */
+  readonly digest: string;
+  /** Whether the file itself contains the traces. */
+  readonly isComplete: boolean;
+}
+
+/** Throws `UsageError` for invalid content. `name` is the file name that errors use. */
+export function parseResultFile(bytes: Buffer, name: string): ResultFile {
+  const content = parseJson(bytes.toString(), name, Content);
+  if (!('digest' in content))
+    return { result: withoutTraces(content), digest: digestOf(bytes), isComplete: true };
+  const { digest, ...scores } = content;
+  return { result: { ...scores, schema: Result.shape.schema.value }, digest, isComplete: false };
+}
+
+export function readResultFile(path: string, name: string = path): ResultFile {
+  return parseResultFile(readInput(path, 'result', name), name);
+}
+
+export function formatScores({ result, digest }: Omit<ResultFile, 'isComplete'>): string {
+  return formatJson({ ...result, schema: SCORES, digest });
+}
+
+export interface LoadOptions {
+  /** False loads only counterexamples, output and code, which is much faster. */
+  readonly traces?: boolean;
+}
+
+/** The complete result of a file that was read from `path`, even if another result has replaced it since. */
+export function loadResult(
+  path: string,
+  { result, digest }: Omit<ResultFile, 'isComplete'>,
+  { traces = true }: LoadOptions = {},
+): Result {
+  const original = parseJson(
+    readOriginal(path, digest).toString(),
+    path,
+    traces ? StoredResult : StoredUntraced,
+  );
+  const checks = new Map(original.checks.map((check) => [check.id, check]));
+  const code = original.grading?.code;
+  // Scores always come from the plain file, so that all outputs agree.
+  return {
+    ...result,
+    checks: result.checks.map((check) => {
+      const { output, failure } = checks.get(check.id) ?? check;
+      return { ...check, output, ...(check.failure && failure && { failure }) };
+    }),
+    ...(result.deductions && {
+      deductions: result.deductions.map((one, index) => {
+        const failure = original.deductions?.[index]?.failure;
+        return { ...one, ...(failure && { failure }) };
+      }),
+    }),
+    ...(original.extra && { extra: original.extra }),
+    ...(result.grading && code && { grading: { ...result.grading, code } }),
+  };
+}
+
+export function withoutTraces(result: Result): Result {
+  const checks = result.checks.map(
+    (check): CheckResult => ({
+      ...check,
+      output: '',
+      ...(check.failure && { failure: withoutTrace(check.failure) }),
+    }),
+  );
+  const deductions = result.deductions?.map((one) => ({
+    ...one,
+    ...(one.failure && { failure: withoutTrace(one.failure) }),
+  }));
+  const untraced = { ...result, checks, ...(deductions && { deductions }) };
+  if (result.grading === undefined) return untraced;
+  const { code: _, ...grading } = result.grading;
+  return { ...untraced, grading };
+}
+
+function withoutTrace({ replay: _replay, history: _history, ...failure }: CheckFailure): CheckFailure {
+  if (failure.run === undefined) return { ...failure, counterexample: [] };
+  const { trace: _, ...run } = failure.run;
+  return { ...failure, counterexample: [], run };
+}
+
+/** The sorted paths of the result files at any depth below `folder`. */
+export function resultFilesIn(folder: string): string[] {
+  return (existsSync(folder) ? readdirSync(folder, { recursive: true, encoding: 'utf8' }) : [])
+    .filter((name) => name.endsWith('.json'))
+    .sort()
+    .map((name) => join(folder, name));
+}

@@ -1,0 +1,160 @@
+import { existsSync, readdirSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import type { ValidationErrors } from '../../../files/csv.ts';
+import type { Result } from '../../../judging/result/schema.ts';
+import { UsageError } from '../../../usage-error.ts';
+import { OWNER } from '../../names.ts';
+import { type LoadOptions, loadResult, type ResultFile, readResultFile } from './result-file.ts';
+
+/** An official result. */
+export interface Graded extends Pick<ResultFile, 'result' | 'digest'> {
+  readonly lab: string;
+  readonly owner: string;
+  /** The file name without `.json`: a commit id, or a hash for a plain folder. */
+  readonly key: string;
+  /** Relative to the private folder. */
+  readonly path: string;
+  readonly grading: NonNullable<Result['grading']>;
+  /** Reads the complete result, each time. Throws `UsageError` if its traces are missing or damaged. */
+  readonly load: (options?: LoadOptions) => Result;
+}
+
+/** Why a submission could not be graded at all. Undefined for other submissions. */
+export function unreadableReason({ result }: Graded): string | undefined {
+  return result.problems.find(({ kind }) => kind === 'submission')?.message;
+}
+
+/** The same with the complete result. Don't keep it, because it can be large. */
+export function withTraces(graded: Graded): Graded {
+  const result = graded.load();
+  return { ...graded, result, grading: result.grading ?? graded.grading, load: () => result };
+}
+
+/** A folder `results/labN/<owner>` that is not read yet. */
+export interface ResultFolder {
+  readonly lab: string;
+  readonly owner: string;
+  readonly read: (errors: ValidationErrors) => readonly Graded[];
+}
+
+/** Lists the folders with the official results of a term with these labs. */
+export type ListResults = (
+  folder: string,
+  labs: readonly string[],
+  errors: ValidationErrors,
+) => readonly ResultFolder[];
+
+type ReadFile = (path: string, name: string) => ResultFile;
+
+export const listResults: ListResults = listWith(readResultFile);
+
+/** Reads all `results/labN/<owner>/<commit>.json`. */
+export function readResults(
+  folder: string,
+  labs: readonly string[],
+  errors: ValidationErrors,
+): readonly Graded[] {
+  return listResults(folder, labs, errors).flatMap(({ read }) => read(errors));
+}
+
+/** Like `listResults`, but a file is read again only after a change. */
+export function rememberResults(): ListResults {
+  const known = new Map<string, { readonly version: string; readonly file: ResultFile }>();
+  return listWith((path, name) => {
+    const { mtimeMs, size, ino } = statSync(path);
+    const version = `${mtimeMs} ${size} ${ino}`;
+    const previous = known.get(path);
+    if (previous?.version === version) return previous.file;
+    const file = readResultFile(path, name);
+    known.set(path, { version, file });
+    return file;
+  });
+}
+
+function listWith(read: ReadFile): ListResults {
+  return (folder, labs, errors) => {
+    const root = join(folder, 'results');
+    if (!existsSync(root)) return [];
+    return namesIn(root).flatMap((lab) => {
+      if (!statSync(join(root, lab)).isDirectory()) return [];
+      if (!labs.includes(lab)) {
+        errors.push(`results/${lab}: the course has no ${lab}`);
+        return [];
+      }
+      let first: Result | undefined;
+      return namesIn(join(root, lab)).map((owner) => ({
+        lab,
+        owner,
+        read: (found: ValidationErrors) => {
+          const own = readOwner(read, folder, lab, owner, found);
+          for (const { result } of own) {
+            first ??= result;
+            shareTexts(result, first);
+          }
+          return own;
+        },
+      }));
+    });
+  };
+}
+
+function readOwner(
+  read: ReadFile,
+  folder: string,
+  lab: string,
+  owner: string,
+  errors: ValidationErrors,
+): Graded[] {
+  const own = `results/${lab}/${owner}`;
+  if (!OWNER.test(owner)) {
+    errors.push(`${own}: "${owner}" is not a valid login or group name`);
+    return [];
+  }
+  if (!statSync(join(folder, own)).isDirectory()) {
+    errors.push(`${own}: must be a folder`);
+    return [];
+  }
+  return namesIn(join(folder, own))
+    .filter((name) => name.endsWith('.json'))
+    .flatMap((name): Graded[] => {
+      const path = `${own}/${name}`;
+      const file = attempt(() => read(join(folder, path), path), errors);
+      if (file === undefined) return [];
+      const { result, digest } = file;
+      const { grading } = result;
+      if (grading === undefined) errors.push(`${path}: not an official result ("grading" is missing)`);
+      else if (result.lab.id !== lab || grading.owner !== owner) {
+        errors.push(`${path}: contains the result of ${grading.owner} for ${result.lab.id}`);
+      } else {
+        const load = (options?: LoadOptions) => loadResult(join(folder, path), file, options);
+        return [{ lab, owner, key: name.slice(0, -'.json'.length), path, result, grading, digest, load }];
+      }
+      return [];
+    });
+}
+
+/** The results of a lab repeat the texts of its checks. This keeps only one copy of them in memory. */
+function shareTexts({ checks }: Result, first: Result): void {
+  checks.forEach((check, index) => {
+    const { id, title, hint } = first.checks[index] ?? check;
+    if (check.id === id) check.id = id;
+    if (check.title === title) check.title = title;
+    if (check.hint === hint) check.hint = hint;
+  });
+}
+
+function namesIn(folder: string): string[] {
+  return readdirSync(folder)
+    .filter((name) => !name.startsWith('.'))
+    .sort();
+}
+
+function attempt(read: () => ResultFile, errors: ValidationErrors): ResultFile | undefined {
+  try {
+    return read();
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    errors.push(error.message);
+    return undefined;
+  }
+}

@@ -1,0 +1,46 @@
+import { bestChoice } from '../../../course/policy/best.ts';
+import type { DatedCourse } from '../../../course/policy/course.ts';
+import { daysLateOf, type Grades, type LabAssessment } from '../../../course/policy/grades.ts';
+import { isPractice } from '../../../course/policy/lab-grade.ts';
+import { isBy } from '../../../course/policy/submissions.ts';
+import type { Book, OwnerWork } from '../book/book.ts';
+
+/** A student's grades with the best choice of submissions. */
+export interface BestGrade extends Grades {
+  /** An ungraded submission could be better, so the grades are undefined. */
+  readonly isOpen: boolean;
+}
+
+export function bestGrade(book: Book, login: string): BestGrade {
+  const { grades } = bestChoice(book.course, book.recordOf(login));
+  const isOpen = grades.labs.some(
+    (own) =>
+      !isPractice(book.course, own.lab) &&
+      book.workOf(login).some((work) => work.lab === own.lab && canImprove(book.course, own, work)),
+  );
+  if (!isOpen) return { ...grades, isOpen };
+  const grade = { ...grades.grade, grade: undefined, mean: undefined, passed: undefined };
+  return {
+    ...grades,
+    isOpen,
+    grade,
+    labPartPassed: undefined,
+    final: undefined,
+    finalPassed: undefined,
+    letter: undefined,
+  };
+}
+
+/** Nothing is better than full points on time. */
+function canImprove(course: DatedCourse, { dueDates, exemption }: LabAssessment, work: OwnerWork): boolean {
+  return (
+    exemption === undefined &&
+    work.ungraded.some(({ submittedAt }) => isBy(submittedAt, dueDates.cutoff)) &&
+    !work.submissions.some(
+      (one) =>
+        one.at !== undefined &&
+        daysLateOf(course, dueDates, one) === 0 &&
+        work.graded.every(({ result }) => one.points >= result.of + result.hiddenNotRun),
+    )
+  );
+}

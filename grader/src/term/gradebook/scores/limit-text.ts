@@ -1,0 +1,40 @@
+import type { Adjustment } from '../../../course/policy/adjustments.ts';
+import type { LabAssessment } from '../../../course/policy/grades.ts';
+import { labNumber } from '../../../course/policy/lab-id.ts';
+import { Rational } from '../../../course/policy/rational.ts';
+import { counted } from '../../../plain-text.ts';
+import { assessmentOf, type Records } from './score.ts';
+
+/** Why a score is limited, or no longer is. The student may read it. Undefined if the limit makes no difference. */
+export function describeLimit({ limit }: LabAssessment): string | undefined {
+  if (limit === undefined) return undefined;
+  const { points, pointsBefore, text, liftedBy, isCostly } = limit;
+  if (liftedBy !== undefined) return `Staff lifted the limit of ${points} points: ${liftedBy.reason}`;
+  return isCostly
+    ? `${counted(pointsBefore, 'point')}, limited to ${points} until this is fixed: ${text}`
+    : undefined;
+}
+
+/** Tells staff about adjustments that the limit cuts off. */
+export function ignoredPointsNotes(login: string, { lab, limit }: LabAssessment): string[] {
+  if (limit === undefined || limit.ignoredPoints.equals(Rational.ZERO)) return [];
+  return [
+    `+${limit.ignoredPoints.toDecimal()} for ${login} has no effect, because the score is limited to ${limit.points}; to lift the limit, run \`${liftCommand(login, lab)}\``,
+  ];
+}
+
+export function liftCommand(name: string, lab: string): string {
+  return `npm run report -- adjust --student ${name} --lab ${labNumber(lab)} --kind lift-limit --reason TEXT`;
+}
+
+/** Warnings about adjustments that were just recorded in `book`. */
+export function limitWarnings(
+  book: Records,
+  rows: readonly Pick<Adjustment, 'login' | 'lab' | 'kind'>[],
+): string[] {
+  return rows.flatMap(({ login, lab, kind }) =>
+    lab !== undefined && (kind === 'points' || kind === 'misconduct')
+      ? ignoredPointsNotes(login, assessmentOf(book, login, lab)).map((note) => `Warning: ${note}`)
+      : [],
+  );
+}

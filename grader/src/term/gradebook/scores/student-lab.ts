@@ -1,0 +1,33 @@
+import type { Grades, LabAssessment } from '../../../course/policy/grades.ts';
+import { UsageError } from '../../../usage-error.ts';
+import type { Book, OwnerWork } from '../book/book.ts';
+import type { Graded } from '../results/results.ts';
+import { type Release, releaseFor } from '../tables/releases.ts';
+import { gradesForLab } from './score.ts';
+
+/** One lab of one student. */
+export interface StudentLab {
+  readonly login: string;
+  readonly assessment: LabAssessment;
+  /** For all labs. Unless `studentLab` was given them, they may lack the submissions of other labs. */
+  readonly grades: Grades;
+  readonly work: OwnerWork;
+  /** The result of the submission that counts. */
+  readonly graded: Graded | undefined;
+  /** Undefined while the grade is a draft for this student. */
+  readonly release: Release | undefined;
+}
+
+/** Without `grades`, this reads only the results that decide the lab's score. Throws `UsageError` if the course has no such lab. */
+export function studentLab(
+  book: Book,
+  login: string,
+  lab: string,
+  grades: Grades = gradesForLab(book, login, lab),
+): StudentLab {
+  const assessment = grades.labs.find((one) => one.lab === lab);
+  const work = book.workOf(login).find((one) => one.lab === lab);
+  if (assessment === undefined || work === undefined) throw new UsageError(`The course has no ${lab}.`);
+  const graded = work.resultOf(assessment.counted.submission);
+  return { login, assessment, grades, work, graded, release: releaseFor(book.releases, lab, login) };
+}

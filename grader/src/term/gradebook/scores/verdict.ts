@@ -1,0 +1,37 @@
+import type { LabAssessment } from '../../../course/policy/grades.ts';
+import { counted } from '../../../plain-text.ts';
+import type { ReleasedApproval, Verdict } from '../tables/releases.ts';
+
+export const VERDICT_TEXTS: Readonly<Record<Verdict, string>> = {
+  passed: 'passed',
+  waiting: 'waiting for approval',
+  'too-few-points': 'not passed',
+  'out-of-days': 'not passed (too many late days)',
+  'not-approved': 'not passed (not approved)',
+  'oral-not-passed': 'not passed',
+};
+
+/** Undefined while only the approval is missing. */
+export function hasPassed({ passed, isWaiting }: LabAssessment): boolean | undefined {
+  return isWaiting ? undefined : passed;
+}
+
+export function verdictOf({ passed, isWaiting, line, adjustment }: LabAssessment): Verdict {
+  if (passed) return 'passed';
+  if (isWaiting) return 'waiting';
+  if (!line.passed) return line.isOutOfDays ? 'out-of-days' : 'too-few-points';
+  return adjustment.oralNotPassed ? 'oral-not-passed' : 'not-approved';
+}
+
+/** Undefined if the student needs no approval. */
+export function approvalSummary({ approval }: LabAssessment): ReleasedApproval | undefined {
+  if (approval === undefined) return undefined;
+  const { state, attempts, attemptsLeft } = approval;
+  return { state, attemptCount: attempts.length, ...(state === 'waiting' ? { attemptsLeft } : {}) };
+}
+
+export function formatApproval({ state, attemptsLeft = 0 }: ReleasedApproval, isWaiting: boolean): string {
+  if (state === 'approved') return 'approved';
+  if (state === 'rejected') return 'not approved (no attempts left)';
+  return `${isWaiting ? VERDICT_TEXTS.waiting : 'not approved yet'} (${counted(attemptsLeft, 'attempt')} left)`;
+}

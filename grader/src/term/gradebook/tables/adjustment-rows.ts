@@ -1,0 +1,145 @@
+import {
+  ADJUSTMENT_KINDS,
+  type Adjustment,
+  type AdjustmentKind,
+} from '../../../course/policy/adjustments.ts';
+import type { Table, ValidationErrors } from '../../../files/csv.ts';
+import { isOldOralImport } from '../../../files/formats/gradebook.ts';
+import { parseDecimal, parseWholeNumber } from '../../../files/numbers.ts';
+import { parseDateOrTime } from '../../../files/times.ts';
+import { hasColumns, type KnownNames, parseLab, parseStudent } from './rows.ts';
+
+/** The columns of `adjustments.csv`, in the order of a new file. */
+export const ADJUSTMENT_COLUMNS = ['id', 'login', 'lab', 'kind', 'value', 'reason', 'by', 'at'] as const;
+
+export function readAdjustments(
+  table: Table,
+  file: string,
+  known: KnownNames,
+  errors: ValidationErrors,
+): Adjustment[] {
+  if (!hasColumns(table, file, ADJUSTMENT_COLUMNS, errors)) return [];
+  const errorCount = errors.length;
+  const rows = table.rows.flatMap((row): Adjustment[] => {
+    const before = errors.length;
+    const { cell } = row;
+    // If two assistants created the file, a merge can repeat its header.
+    if (cell('login') === 'login' && cell('kind') === 'kind') return [];
+    const required = { id: cell('id'), reason: cell('reason'), by: cell('by'), at: isoTime(cell('at')) };
+    const login = parseStudent(row, known, errors);
+    const kind = ADJUSTMENT_KINDS.find((one) => one === cell('kind').toLowerCase());
+    const value = plainValue(kind, cell('value'));
+    const lab = row.cell('lab') === '' ? undefined : parseLab(row, known, errors);
+    const problems = [
+      ...(kind === undefined
+        ? [`unknown kind "${cell('kind')}" (known: ${ADJUSTMENT_KINDS.join(', ')})`]
+        : adjustmentErrors(kind, lab, value)),
+      ...Object.entries(required).flatMap(([name, text]) => (text === '' ? [`"${name}" is missing`] : [])),
+      ...timeErrors(required.at),
+    ];
+    errors.push(...problems.map((problem) => `${row.source}: ${problem}`));
+    if (errors.length > before || login === undefined || kind === undefined) return [];
+    return [{ ...required, login, lab, kind, value, source: row.source }];
+  });
+  const hasInvalidRows = errors.length > errorCount;
+  const byId = new Map<string, Adjustment>();
+  for (const row of rows) {
+    const other = byId.get(row.id);
+    if (other === undefined) byId.set(row.id, row);
+    else if (!isSameRecord(row, other))
+      errors.push(`${row.source}: id ${row.id} is already in ${other.source}; give this row another id`);
+  }
+  for (const row of rows) {
+    // An invalid row has its own message, and may be the target.
+    if (row.kind !== 'revoke' || hasInvalidRows) continue;
+    const target = byId.get(row.value);
+    if (target === undefined) errors.push(`${row.source}: revokes ${row.value}, which does not exist`);
+    else if (target.login !== row.login)
+      errors.push(`${row.source}: revokes ${row.value}, which is about ${target.login}`);
+    else if (rows.indexOf(target) >= rows.indexOf(row)) {
+      errors.push(`${row.source}: revokes ${row.value}, which is not an earlier row`);
+    }
+  }
+  return [...byId.values()];
+}
+
+/** Whether a merge has repeated a row that a command recorded. Only these rows have a tag in their id. */
+function isSameRecord(a: Adjustment, b: Adjustment): boolean {
+  return (
+    /-[0-9a-f]{8,}$/.test(a.id) &&
+    (['login', 'lab', 'kind', 'value'] as const).every((key) => a[key] === b[key])
+  );
+}
+
+/** Error messages about the time of an adjustment. A missing time is not reported here. */
+export function timeErrors(at: string): string[] {
+  const { problem } = parseDateOrTime(at);
+  return at === '' || problem === undefined ? [] : [problem];
+}
+
+/** A time in ISO 8601 stays as it was written, and so does an invalid one. */
+function isoTime(text: string): string {
+  return /^[\d-]{10}[T ]\d\d:[\d:.]+(Z|[+-]\d\d:?\d\d)?$/.test(text)
+    ? text
+    : (parseDateOrTime(text).value ?? text);
+}
+
+/** The value of an adjustment, with a number such as `+2,5` in its plain form. */
+export function plainValue(kind: string | undefined, text: string): string {
+  if (kind === 'late-registration') return String(parseWholeNumber(text) ?? text);
+  if (kind === 'lift-limit' || isAttempt(kind)) return text.toLowerCase();
+  return kind === 'revoke' ? text : (parseDecimal(text) ?? text);
+}
+
+/** Whether rows of this kind record an attempt to get a lab approved. */
+export function isAttempt(kind: string | undefined): boolean {
+  return kind === 'approved' || kind === 'not-approved';
+}
+
+/** Error messages about the lab and value of an adjustment. */
+export function adjustmentErrors(kind: AdjustmentKind, lab: string | undefined, value: string): string[] {
+  const isNumberFrom = (min: number) =>
+    /^-?\d{1,3}(\.\d{1,9})?$/.test(value) && Number(value) >= min && Number(value) <= 100;
+  const given = `"${value.length > 40 ? `${value.slice(0, 40)}…` : value}"`;
+  const labErrors = lab === undefined ? [`${kind} requires a lab`] : [];
+  switch (kind) {
+    case 'points':
+      return [
+        ...labErrors,
+        ...(isNumberFrom(-100)
+          ? []
+          : [`points must be a number from -100 to 100, such as -10 or 2.5, not ${given}`]),
+      ];
+    case 'misconduct':
+      if (value === '') return [];
+      return [
+        ...labErrors,
+        ...(isNumberFrom(0)
+          ? []
+          : [`misconduct must have a score from 0 to 100, or no value while the case is open, not ${given}`]),
+      ];
+    case 'late-registration':
+      return [
+        ...labErrors,
+        ...(/^\d{1,3}$/.test(value) ? [] : [`late-registration must have a number of days, not ${given}`]),
+      ];
+    case 'approved':
+    case 'not-approved':
+    case 'lift-limit':
+      return [
+        ...labErrors,
+        ...(/^([0-9a-f]{7,64})?$/.test(value)
+          ? []
+          : [`${kind} must have a commit id of at least 7 digits, or no value, not ${given}`]),
+      ];
+    case 'revoke':
+      return value === '' ? ['revoke requires the id of an adjustment as its value'] : [];
+    case 'oral-not-passed':
+      return value === '' ? [] : ['oral-not-passed has no value, because it does not change points'];
+  }
+}
+
+/** Whether an adjustment was imported from a marking sheet. */
+export function isImported({ id, reason }: Pick<Adjustment, 'id' | 'reason'>): boolean {
+  return /^oral\d+(-\w+)?$/.test(id) || isOldOralImport(reason);
+}

@@ -1,0 +1,74 @@
+import { existsSync, readFileSync, realpathSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { writeJson } from '../../../files/json.ts';
+import { withLockSync } from '../../../files/lock.ts';
+import { writeFile } from '../../../files/write.ts';
+import { UsageError } from '../../../usage-error.ts';
+import { FORMAT, FORMAT_FILE, hasCurrentFormat, isArchive } from '../folder/folder-format.ts';
+import { migrateResults } from '../results/migrate.ts';
+import { keepReleasedCourse } from './policy.ts';
+
+/** With these lines, git keeps the rows that both sides added, and shares no locks or reports. */
+const GIT_SETTINGS: Readonly<Record<string, readonly string[]>> = {
+  '.gitattributes': [
+    '/adjustments.csv merge=union',
+    '/releases.jsonl merge=union',
+    '/confirmations.csv merge=union',
+  ],
+  '.gitignore': ['/*.lock.*', '*.scratch', '/report/'],
+};
+
+/** The folders that this process is changing. */
+const locked = new Set<string>();
+
+/**
+ * The only way to change a private folder: waits until no other command changes it, upgrades it, and runs `work`. Read the data that a
+ * change depends on within `work`. Calls can be nested. Throws `UsageError` for an archive, and for a folder of a newer release.
+ */
+export function changeFolder<T>(folder: string, work: () => T): T {
+  const real = realpathSync(folder);
+  if (locked.has(real)) return work();
+  if (isArchive(folder)) {
+    throw new UsageError(
+      `${folder} is an archive, which is never changed. To continue the term, copy the folder and delete SHA256SUMS in the copy.`,
+    );
+  }
+  return withLockSync(join(folder, '.change.lock'), () => {
+    const added = [FORMAT_FILE, ...Object.keys(GIT_SETTINGS)]
+      .map((name) => join(folder, name))
+      .filter((path) => !existsSync(path));
+    locked.add(real);
+    try {
+      if (!hasCurrentFormat(folder)) upgrade(folder);
+      for (const [name, lines] of Object.entries(GIT_SETTINGS)) addLines(join(folder, name), lines);
+      return work();
+    } catch (error) {
+      // A refused change adds no files.
+      for (const path of added) rmSync(path, { force: true });
+      throw error;
+    } finally {
+      locked.delete(real);
+    }
+  });
+}
+
+/** Upgrades a folder, also files that an earlier release added after its first upgrade. */
+export function upgradeFolder(folder: string): void {
+  const wasCurrent = hasCurrentFormat(folder);
+  changeFolder(folder, () => {
+    if (wasCurrent) upgrade(folder);
+  });
+}
+
+/** The version is written last, so that the next command continues an upgrade that was killed. */
+function upgrade(folder: string): void {
+  keepReleasedCourse(folder);
+  migrateResults(folder);
+  writeJson(join(folder, FORMAT_FILE), FORMAT);
+}
+
+function addLines(path: string, lines: readonly string[]): void {
+  const text = existsSync(path) ? readFileSync(path, 'utf8') : '';
+  const missing = lines.filter((line) => !text.split(/\r?\n/).includes(line));
+  if (missing.length > 0) writeFile(path, `${text.replace(/[^\n]$/, '$&\n')}${missing.join('\n')}\n`);
+}

@@ -1,0 +1,84 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import * as z from 'zod';
+import { readJson, writeJson } from '../../../files/json.ts';
+import { changeFolder } from './change.ts';
+
+export const COLLECTED_FILE = 'collected.json';
+
+/** Something that `collect` saw, and that may hide a submission. `name` is that of a repository, commit, branch, file or student. */
+const Observation = z.discriminatedUnion('kind', [
+  z.object({ kind: z.literal('missing-repository'), name: z.string() }),
+  z.object({ kind: z.literal('unfetchable'), name: z.string() }),
+  z.object({ kind: z.literal('lost-push'), name: z.string(), pushedAt: z.string().optional() }),
+  z.object({ kind: z.literal('second-repository'), name: z.string(), commit: z.string() }),
+  z.object({
+    kind: z.literal('other-branch'),
+    name: z.string(),
+    commit: z.string(),
+    /** Relative to the private folder. */
+    clone: z.string(),
+    pushedAt: z.string().optional(),
+  }),
+  z.object({ kind: z.literal('wrong-folder'), name: z.string(), expected: z.string() }),
+  z.object({ kind: z.literal('invitation'), name: z.string(), isExpired: z.boolean() }),
+]);
+export type Observation = z.infer<typeof Observation>;
+
+/** The last search for the repository of a student or group. It stays when the owner is gone. */
+const Search = z.object({
+  lab: z.string(),
+  owner: z.string(),
+  /** The lowercase logins of all students who were members while the repository had work. */
+  authors: z.array(z.string()),
+  /** The pattern of repository names. */
+  names: z.string(),
+  /** The repository that was last found. */
+  repository: z.object({ name: z.string(), id: z.int().optional() }).optional(),
+  findings: z.array(Observation),
+});
+export type Search = z.infer<typeof Search>;
+
+/** A login that was in the roster during a `collect`. */
+const Account = z.object({
+  /** In lowercase. */
+  login: z.string(),
+  studentId: z.string(),
+  email: z.string(),
+  id: z.int().optional(),
+  /** The login on GitHub, if it differs. */
+  renamedTo: z.string().optional(),
+});
+export type Account = z.infer<typeof Account>;
+
+const Collected = z.object({ accounts: z.array(Account), searches: z.array(Search) });
+export type Collected = z.infer<typeof Collected>;
+
+export function readCollected(folder: string): Collected {
+  const path = join(folder, COLLECTED_FILE);
+  const advice = 'Restore the file (after a merge conflict, take either side), and collect again.';
+  return existsSync(path) ? readJson(path, Collected, { advice }) : { accounts: [], searches: [] };
+}
+
+/** Adds or replaces entries. They are sorted and have no times, so that git can merge the file. */
+export function storeCollected(folder: string, { accounts = [], searches = [] }: Partial<Collected>): void {
+  changeFolder(folder, () => {
+    const old = readCollected(folder);
+    writeJson(
+      join(folder, COLLECTED_FILE),
+      Collected.parse({
+        accounts: lastOfEach([...old.accounts, ...accounts], ({ login }) => login),
+        searches: lastOfEach(
+          [...old.searches, ...searches],
+          ({ lab, owner }) => `${lab} ${owner.toLowerCase()}`,
+        ),
+      }),
+    );
+  });
+}
+
+function lastOfEach<T>(all: readonly T[], keyOf: (one: T) => string): T[] {
+  return [...new Map(all.map((one) => [keyOf(one), one]))]
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .map(([, one]) => one);
+}

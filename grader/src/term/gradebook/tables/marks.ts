@@ -1,0 +1,76 @@
+import type { Course } from '../../../course/policy/course.ts';
+import { finalParts } from '../../../course/policy/final-grade.ts';
+import { Rational } from '../../../course/policy/rational.ts';
+import { columnKey, type Table, type ValidationErrors } from '../../../files/csv.ts';
+import { parseDecimal } from '../../../files/numbers.ts';
+import { hasColumns, type KnownNames, parseStudent } from './rows.ts';
+
+/** A student's row in `marks.csv`. */
+export interface Marks {
+  readonly login: string;
+  /** From 0 to 100, for each part of the final grade that is graded so far. */
+  readonly points: ReadonlyMap<string, Rational>;
+  /** Columns that seem to have points, but are not parts of the final grade. */
+  readonly ignored: readonly string[];
+  readonly source: string;
+}
+
+/** Columns that identify a student, and may have small numbers. */
+const ABOUT_STUDENT = ['login', 'id', 'studentId', 'section', 'group'];
+/** Scripts may read these columns of `grades.csv` by position. */
+const FIRST_PARTS = ['project', 'exam'];
+
+/** The parts of the final grade other than the labs, including those without a share. */
+export function partNames(course: Course): string[] {
+  const names = finalParts(course).map(({ name }) => name);
+  return [...new Set([...FIRST_PARTS.filter((name) => names.includes(name)), ...names])];
+}
+
+/** The column or field of a part in an output whose other ones are `taken`. */
+export function partField(name: string, taken: readonly string[]): string {
+  return taken.some((other) => columnKey(other) === columnKey(name)) ? `finalGrade.${name}` : name;
+}
+
+export function readMarks(table: Table, file: string, known: KnownNames, errors: ValidationErrors): Marks[] {
+  const required = finalParts(known.course)
+    .filter(({ share }) => share > 0)
+    .map(({ name }) => name);
+  if (!hasColumns(table, file, ['login', ...required], errors)) return [];
+  const names = partNames(known.course);
+  const expected = new Set(['', ...ABOUT_STUDENT, ...names].map(columnKey));
+  const others = table.header.filter((name) => !expected.has(columnKey(name)));
+  const seen = new Map<string, string>();
+  return table.rows.flatMap((row): Marks[] => {
+    const login = parseStudent(row, known, errors);
+    const points = new Map<string, Rational>();
+    for (const name of names) {
+      const text = row.cell(name);
+      const value = parsePoints(text);
+      if (value !== undefined) points.set(name, value);
+      else if (text !== '')
+        errors.push(`${row.source}: ${name} must be a number from 0 to 100, not "${text}"`);
+    }
+    if (login === undefined) return [];
+    const other = seen.get(login);
+    if (other !== undefined) {
+      errors.push(`${row.source}: ${login} is already in ${other}`);
+      return [];
+    }
+    seen.set(login, row.source);
+    const ignored = others.filter((name) => parsePoints(row.cell(name)) !== undefined);
+    return [{ login, points, ignored, source: row.source }];
+  });
+}
+
+function parsePoints(cell: string): Rational | undefined {
+  const text = parseDecimal(cell.replace(/%$/, ''));
+  return text !== undefined && Number(text) >= 0 && Number(text) <= 100 ? Rational.parse(text) : undefined;
+}
+
+/** One note for each column whose points don't count. */
+export function ignoredMarksNotes(marks: readonly Marks[]): string[] {
+  return [...new Set(marks.flatMap(({ ignored }) => ignored))].map(
+    (name) =>
+      `marks.csv: column "${name}" is ignored; if its points should count, it needs its own part in \`finalGrade\` in course.json`,
+  );
+}

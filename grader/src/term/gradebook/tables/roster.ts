@@ -1,0 +1,147 @@
+import { columnKey, type Row, type Table, type ValidationErrors } from '../../../files/csv.ts';
+import { plainId } from '../../../files/numbers.ts';
+import { OWNER } from '../../names.ts';
+
+/** A student in the roster. Unknown fields are empty. */
+export interface Student {
+  readonly name: string;
+  /** "SIS User ID" in Canvas. */
+  readonly studentId: string;
+  /** GitHub login, as written in the roster. GitHub ignores case. */
+  readonly login: string;
+  readonly email: string;
+  readonly section: string;
+  /** "ID" in Canvas. */
+  readonly canvasId: string;
+  /** "SIS Login ID" in Canvas. */
+  readonly sisLogin: string;
+  readonly source: string;
+}
+
+export interface Roster {
+  readonly students: readonly Student[];
+  /** About ignored rows and damaged ids. */
+  readonly notes: readonly string[];
+}
+
+/** The columns for Canvas can be added to a roster of any format. */
+type Person = Omit<Student, 'canvasId' | 'sisLogin' | 'source'>;
+type Reader = (row: Row) => Person | { readonly ignored: string };
+
+/** The supported formats. Each has columns that no earlier one has. */
+const FORMATS: readonly { readonly columns: readonly string[]; readonly read: Reader }[] = [
+  {
+    // Classroom 50. Its roster includes teachers, and invited students without a username.
+    columns: ['username', 'first_name', 'last_name'],
+    read: (row) => {
+      const role = row.cell('role').toLowerCase();
+      if (role !== '' && role !== 'student') return { ignored: `role is ${role}` };
+      return {
+        name: [row.cell('first_name'), row.cell('last_name')].filter((part) => part !== '').join(' '),
+        studentId: '',
+        login: row.cell('username'),
+        email: row.cell('email'),
+        section: row.cell('section'),
+      };
+    },
+  },
+  {
+    // Grades from GitHub Classroom, with one row per student and assignment.
+    columns: ['github_username', 'roster_identifier'],
+    read: (row) => readClassroomRow(row, row.cell('roster_identifier')),
+  },
+  {
+    // The roster of GitHub Classroom.
+    columns: ['identifier', 'github_username'],
+    read: (row) => readClassroomRow(row, row.cell('identifier')),
+  },
+  {
+    columns: ['login'],
+    read: (row) => ({
+      name: row.cell('name'),
+      studentId: plainId(row.cell('studentId')),
+      login: row.cell('login'),
+      email: row.cell('email'),
+      section: row.cell('section'),
+    }),
+  },
+];
+
+/** Teachers choose what `identifier` is: a name, an email address or a student id. `name` is from the GitHub profile. */
+function readClassroomRow(row: Row, identifier: string): Person {
+  const isAddress = identifier.includes('@');
+  const isNumber = /^[\w-]*\d[\w-]*$/.test(identifier);
+  return {
+    name: (isAddress || isNumber ? '' : identifier) || row.cell('name'),
+    studentId: isNumber && !isAddress ? identifier : '',
+    login: row.cell('github_username'),
+    email: isAddress ? identifier : '',
+    section: row.cell('group_name'),
+  };
+}
+
+export function readRoster(table: Table, file: string, errors: ValidationErrors): Roster {
+  const format = FORMATS.find(({ columns }) =>
+    columns.every((name) => table.columns.includes(columnKey(name))),
+  );
+  if (format === undefined) {
+    if (table.columns.length > 0) {
+      errors.push(
+        `${table.source ?? file}: column "login" is missing (columns: name, studentId, login, email, section)`,
+      );
+    }
+    return { students: [], notes: [] };
+  }
+  const hasRowPerAssignment = format.columns.includes('roster_identifier');
+  const students: Student[] = [];
+  const notes: string[] = [];
+  const seen = new Map<string, string>();
+  for (const row of table.rows) {
+    const read = format.read(row);
+    if ('ignored' in read) {
+      notes.push(`${row.source}: ignored: ${read.ignored}`);
+      continue;
+    }
+    if (read.login === '') {
+      notes.push(`${row.source}: ignored: ${read.name || read.email || 'student'} has no GitHub login yet`);
+      continue;
+    }
+    if (!OWNER.test(read.login)) {
+      errors.push(`${row.source}: "${read.login}" is not a GitHub login`);
+      continue;
+    }
+    const login = read.login.toLowerCase();
+    if (hasRowPerAssignment && seen.has(`login ${login}`)) continue;
+    if (/^\d([.,]\d+)?E\+\d+$/i.test(read.studentId))
+      notes.push(
+        `${row.source}: a spreadsheet has rounded the student id to ${read.studentId}; format the column as text and enter it again`,
+      );
+    const canvasId = plainId(row.cell('canvasId'));
+    const sisLogin = row.cell('sisLogin') || row.cell('sisLoginId');
+    for (const [what, value] of [
+      ['login', login],
+      ['student id', read.studentId],
+      ['email address', read.email.toLowerCase()],
+      ['Canvas id', canvasId],
+      ['SIS login', sisLogin.toLowerCase()],
+    ] as const) {
+      if (value === '') continue;
+      const other = seen.get(`${what} ${value}`);
+      if (other === undefined) seen.set(`${what} ${value}`, row.source);
+      else errors.push(`${row.source}: ${what} ${value} is already in ${other}`);
+    }
+    const { name, studentId, email, section } = read;
+    students.push({
+      name: name || read.login,
+      studentId,
+      login: read.login,
+      email,
+      section,
+      canvasId,
+      sisLogin,
+      source: row.source,
+    });
+  }
+  if (students.length === 0 && errors.length === 0) errors.push(`${table.workbook ?? file} has no students`);
+  return { students, notes };
+}

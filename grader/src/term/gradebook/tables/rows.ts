@@ -1,0 +1,140 @@
+import type { Course } from '../../../course/policy/course.ts';
+import type { Choice, Exemption, Extension } from '../../../course/policy/grades.ts';
+import { columnKey, type Row, type Table, type ValidationErrors } from '../../../files/csv.ts';
+import { parseWholeNumber } from '../../../files/numbers.ts';
+import { parseLocalTime } from '../../../files/times.ts';
+import { NameMap, OWNER } from '../../names.ts';
+import type { Student } from './roster.ts';
+
+/** The labs and students that rows can refer to. */
+export interface KnownNames {
+  readonly course: Course;
+  readonly students: NameMap<Student>;
+}
+
+export function hasColumns(
+  table: Table,
+  file: string,
+  columns: readonly string[],
+  errors: ValidationErrors,
+): boolean {
+  if (table.columns.length === 0) return false;
+  const missing = columns.filter((name) => !table.columns.includes(columnKey(name)));
+  if (missing.length > 0) {
+    errors.push(
+      `${table.source ?? file}: missing columns: ${missing.join(', ')} (required: ${columns.join(', ')})`,
+    );
+  }
+  return missing.length === 0;
+}
+
+/** The login in a row, as written in the roster. */
+export function parseStudent(
+  row: Row,
+  { students }: KnownNames,
+  errors: ValidationErrors,
+): string | undefined {
+  const login = row.cell('login');
+  const student = students.get(login);
+  if (login === '') errors.push(`${row.source}: the login is missing; add it, or delete the row`);
+  else if (student === undefined)
+    errors.push(
+      `${row.source}: "${login}" is not in the roster; correct the login, or add it to left.csv or renames.csv`,
+    );
+  return student?.login;
+}
+
+/** The login or group name in a row. It may not exist. */
+export function parseOwner(row: Row, errors: ValidationErrors): string | undefined {
+  const owner = row.cell('owner');
+  if (OWNER.test(owner)) return owner;
+  errors.push(`${row.source}: "${owner}" is not a valid login or group name`);
+  return undefined;
+}
+
+/** The id of a lab, from `Lab 1`, `lab1` or `1`. */
+export function parseLabId(text: string): string {
+  if (/^lab\d$/.test(text)) return text;
+  const lab = text.toLowerCase().replace(/\s+/g, '');
+  const number = parseWholeNumber(lab.replace(/^lab[_-]?/, ''));
+  return number === undefined ? lab : `lab${number}`;
+}
+
+export function parseLab(row: Row, { course }: KnownNames, errors: ValidationErrors): string | undefined {
+  const lab = parseLabId(row.cell('lab'));
+  if (course.labs.some(({ id }) => id === lab)) return lab;
+  errors.push(`${row.source}: "${row.cell('lab')}" is not a lab of this course`);
+  return undefined;
+}
+
+type ExtensionRow = Extension & { readonly login: string };
+
+export function readExtensions(
+  table: Table,
+  file: string,
+  known: KnownNames,
+  errors: ValidationErrors,
+): ExtensionRow[] {
+  if (!hasColumns(table, file, ['lab', 'login', 'until', 'reason'], errors)) return [];
+  return table.rows.flatMap((row) => {
+    const login = parseStudent(row, known, errors);
+    const lab = parseLab(row, known, errors);
+    const { value: until, problem } = parseLocalTime(row.cell('until'), known.course.timeZone);
+    if (until === undefined) {
+      errors.push(`${row.source}: until ${problem}`);
+    } else if (login !== undefined && lab !== undefined) {
+      return [{ login, lab, until, reason: row.cell('reason'), source: row.source }];
+    }
+    return [];
+  });
+}
+
+type ExemptionRow = Exemption & { readonly login: string };
+
+export function readExemptions(
+  table: Table,
+  file: string,
+  known: KnownNames,
+  errors: ValidationErrors,
+): ExemptionRow[] {
+  if (!hasColumns(table, file, ['lab', 'login', 'reason'], errors)) return [];
+  return table.rows.flatMap((row) => {
+    const login = parseStudent(row, known, errors);
+    const lab = parseLab(row, known, errors);
+    if (login === undefined || lab === undefined) return [];
+    return [{ login, lab, reason: row.cell('reason'), source: row.source }];
+  });
+}
+
+/** The owner is a group, a student, or one member of a group. */
+export interface ChoiceRow extends Choice {
+  readonly lab: string;
+  readonly owner: string;
+}
+
+export function readChoices(
+  table: Table,
+  file: string,
+  known: KnownNames,
+  errors: ValidationErrors,
+): ChoiceRow[] {
+  if (!hasColumns(table, file, ['lab', 'owner', 'commit', 'reason'], errors)) return [];
+  const seen = new NameMap<string>();
+  return table.rows.flatMap((row): ChoiceRow[] => {
+    const lab = parseLab(row, known, errors);
+    const owner = parseOwner(row, errors);
+    const commit = row.cell('commit').toLowerCase();
+    const isCommit = /^[0-9a-f]{7,64}$/.test(commit);
+    if (!isCommit)
+      errors.push(`${row.source}: "${commit}" is not a commit id of at least 7 hexadecimal digits`);
+    if (lab === undefined || owner === undefined || !isCommit) return [];
+    const key = `${lab} ${owner}`;
+    const other = seen.get(key);
+    if (other !== undefined) {
+      errors.push(`${row.source}: ${other} already has a choice for ${owner} in ${lab}`);
+      return [];
+    }
+    seen.set(key, row.source);
+    return [{ lab, owner, commit, reason: row.cell('reason'), source: row.source }];
+  });
+}

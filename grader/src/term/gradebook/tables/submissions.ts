@@ -1,0 +1,145 @@
+import { createHash } from 'node:crypto';
+import { normalize } from 'node:path';
+import { Temporal } from 'temporal-polyfill';
+import * as z from 'zod';
+import type { TimeSource } from '../../../course/policy/submissions.ts';
+import type { Table, ValidationErrors } from '../../../files/csv.ts';
+import { parseWholeNumber } from '../../../files/numbers.ts';
+import { parseInstant } from '../../../files/times.ts';
+import { SubmissionTime } from '../../../judging/result/schema.ts';
+import type { Graded } from '../results/results.ts';
+import { hasColumns, type KnownNames, parseLab, parseOwner } from './rows.ts';
+
+/** A row of `submissions.csv`. */
+export interface SubmissionRow {
+  readonly lab: string;
+  readonly owner: string;
+  /** A clone, a bundle or a plain folder, relative to the private folder. */
+  readonly repository: string;
+  /** Empty for a plain folder. */
+  readonly commit: string;
+  /** An instant in UTC, in the format of results. */
+  readonly submittedAt: string | undefined;
+  readonly timeSource: TimeSource;
+  readonly sequence: number;
+  /** A hash of the student's files without comments and formatting. `collect` writes it. */
+  readonly codeHash?: string | undefined;
+  readonly source: string;
+}
+
+/** How far a time is trusted, by its source: 0 is best. Staff can correct the times of the platform. */
+export const TRUST: Readonly<Record<TimeSource, number>> = {
+  staff: 0,
+  push: 1,
+  workflow: 1,
+  'commit-unverified': 2,
+  none: 3,
+};
+const WHOLE_SECOND_IN_UTC = z.regexes.datetime({ precision: 0 });
+const TIME_SOURCES = Object.keys(TRUST) as TimeSource[];
+
+export function readSubmissions(
+  table: Table,
+  file: string,
+  known: KnownNames,
+  errors: ValidationErrors,
+): SubmissionRow[] {
+  const columns = ['lab', 'owner', 'repository', 'commit', 'submittedAt', 'timeSource', 'sequence'];
+  if (!hasColumns(table, file, columns, errors)) return [];
+  const seen = new Map<string, string>();
+  return table.rows.flatMap((row): SubmissionRow[] => {
+    const before = errors.length;
+    const lab = parseLab(row, known, errors);
+    const owner = parseOwner(row, errors);
+    const at = row.cell('submittedAt');
+    const submittedAt = instantOf(at);
+    const timeSource = TIME_SOURCES.find((one) => one === (row.cell('timeSource').toLowerCase() || 'none'));
+    const sequence = parseWholeNumber(row.cell('sequence') || '0') ?? Number.NaN;
+    const repository = row.cell('repository');
+    if (at !== '' && submittedAt === undefined) {
+      errors.push(`${row.source}: submittedAt ${parseInstant(at).problem ?? 'is out of range'}`);
+    }
+    if (timeSource === undefined) {
+      errors.push(
+        `${row.source}: unknown timeSource "${row.cell('timeSource')}" (known: ${TIME_SOURCES.join(', ')})`,
+      );
+    }
+    if (!Number.isSafeInteger(sequence)) errors.push(`${row.source}: sequence must be a whole number`);
+    // A commit can have a row for each push and each source of its time.
+    const commit = row.cell('commit').toLowerCase();
+    const push = timeSource === 'staff' ? '' : `${submittedAt} ${sequence}`;
+    const submission =
+      commit === '' ? `folder ${folderName(repository)}` : `commit ${commit} ${String(timeSource)} ${push}`;
+    const key = `${lab} ${owner?.toLowerCase()} ${submission}`;
+    const other = repository === '' && commit === '' ? undefined : seen.get(key);
+    seen.set(key, row.source);
+    if (other !== undefined)
+      errors.push(
+        commit === ''
+          ? `${row.source}: this folder is already in ${other}; use a separate folder for each submission`
+          : `${row.source}: same owner, commit and timeSource as in ${other}`,
+      );
+    if (errors.length > before || lab === undefined || owner === undefined || timeSource === undefined)
+      return [];
+    return [
+      {
+        lab,
+        owner,
+        repository,
+        commit,
+        submittedAt,
+        timeSource: submittedAt === undefined ? 'none' : timeSource,
+        sequence,
+        codeHash: row.cell('codeHash') || undefined,
+        source: row.source,
+      },
+    ];
+  });
+}
+
+/** Converts a time with an offset to UTC, in the format of results. Undefined if it is invalid. */
+export function instantOf(text: string): string | undefined {
+  // Almost all times have this format already, and Temporal is slow.
+  if (WHOLE_SECOND_IN_UTC.test(text)) return text;
+  return SubmissionTime.safeParse(parseInstant(text).value).data;
+}
+
+/** Normalizes the path of a plain folder, so that results can be matched with rows. */
+export function folderName(repository: string): string {
+  return normalize(repository).replace(/(?<=.)\/+$/, '');
+}
+
+/** The file name for results of a plain folder. It doesn't depend on the files, so a new result replaces the old one. */
+export function folderKey(repository: string): string {
+  return createHash('sha256').update(folderName(repository)).digest('hex');
+}
+
+/**
+ * Whether a result belongs to a row. The files in a plain folder can change, so a result of a folder must also have the time
+ * of the row.
+ */
+export function isResultOfRow(row: SubmissionRow, { grading }: Pick<Graded, 'grading'>): boolean {
+  const { commit, folder, submittedAt, timeSource } = grading;
+  if (row.commit !== '') return commit?.startsWith(row.commit) === true;
+  return (
+    commit === undefined &&
+    folder === folderName(row.repository) &&
+    submittedAt === row.submittedAt &&
+    timeSource === row.timeSource
+  );
+}
+
+/** The row with the most trusted time. */
+export function mostTrusted(rows: readonly SubmissionRow[]): SubmissionRow | undefined {
+  return [...rows].sort(
+    (a, b) =>
+      TRUST[a.timeSource] - TRUST[b.timeSource] ||
+      byTime(a.submittedAt, b.submittedAt) ||
+      a.sequence - b.sequence,
+  )[0];
+}
+
+function byTime(a: string | undefined, b: string | undefined): number {
+  if (a === undefined || b === undefined) return Number(a === undefined) - Number(b === undefined);
+  return Temporal.Instant.compare(a, b);
+}
