@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import { termLab } from '../../demo-term/samples.ts';
 import { createTerm } from '../../demo-term/term.ts';
 import { readLab } from '../../src/course/catalogue.ts';
-import { readBook } from '../../src/term/gradebook/book.ts';
-import { release } from '../../src/term/gradebook/release.ts';
+import { release } from '../../src/term/gradebook/actions/release.ts';
+import { readBook } from '../../src/term/gradebook/book/book.ts';
 import { termOf } from '../../src/term/gradebook/term.ts';
 import { batch } from '../../src/term/grading/batch.ts';
 import { course2020 } from '../gradebook/records.ts';
@@ -24,10 +24,10 @@ it.skipIf(process.platform !== 'linux')(
     const official = { grading: { sandbox: 'bubblewrap' }, result: { points: 100 } };
     expect(students.map(({ labs: [lab] }) => lab)).toMatchObject([
       // Suspected misconduct.
-      { graded: undefined, blockers: [expect.stringContaining('misconduct')] },
-      { graded: official, blockers: [], standing: { daysLate: 1 } },
+      { graded: undefined, blockers: [{ kind: 'misconduct' }] },
+      { graded: official, blockers: [], assessment: { daysLate: 1 } },
       // Starter code first, then a correct solution within an extension.
-      { graded: official, blockers: [], standing: { daysLate: 0 } },
+      { graded: official, blockers: [], assessment: { daysLate: 0 } },
     ]);
     const points = students.flatMap(({ labs: [lab] }) =>
       lab?.work?.graded.map(({ result }) => result.points),

@@ -1,7 +1,7 @@
 import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { readBook } from '../../src/term/gradebook/book.ts';
+import { readBook } from '../../src/term/gradebook/book/book.ts';
 import { termOf } from '../../src/term/gradebook/term.ts';
 import { reportFiles } from '../../src/term/report/report.ts';
 import { course2020 } from '../gradebook/records.ts';
@@ -24,10 +24,10 @@ describe('a synthetic term of 6 students', () => {
     const cases = new Set<string>();
     for (const seed of SEEDS) {
       const { students } = termOf(readBook(newTerm(seed), course2020));
-      for (const { standing, labs } of students) {
-        if (standing.grade.grade === undefined) cases.add('no lab grade');
-        for (const { kind } of standing.general) cases.add(kind);
-        for (const { standing: lab, flags } of labs) {
+      for (const { grades, labs } of students) {
+        if (grades.grade.grade === undefined) cases.add('no lab grade');
+        for (const { kind } of grades.general) cases.add(kind);
+        for (const { assessment: lab, findings } of labs) {
           const { because, submission, tooLate } = lab.counted;
           cases.add(because);
           for (const { kind } of lab.adjustment.rows) cases.add(kind);
@@ -42,7 +42,7 @@ describe('a synthetic term of 6 students', () => {
             lab.submissions.some(({ first }) => first.at > submission.first.at)
           )
             cases.add('reverted files');
-          if (flags.some(({ text, summary }) => text !== summary)) cases.add('harmful submission');
+          if (findings.some(({ category }) => category === 'late')) cases.add('harmful submission');
         }
       }
     }

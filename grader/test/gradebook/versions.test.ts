@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { readBook } from '../../src/term/gradebook/book.ts';
-import { rowsThatCount } from '../../src/term/gradebook/pending.ts';
+import { readBook } from '../../src/term/gradebook/book/book.ts';
+import { rowsThatCount } from '../../src/term/gradebook/book/pending.ts';
 import { termOf } from '../../src/term/gradebook/term.ts';
 import { type FileContents, folderWith, ROSTER, resultFiles, writeInto } from './folders.ts';
 import { course2020, daysAfter } from './records.ts';
@@ -35,12 +35,12 @@ function afterDeadline(
       resultFiles({ lab, owner, commit: commit.repeat(40), at: daysAfter(lab, day), points }),
     );
   const [ada, bob] = termOf(readBook(folder, course2020)).students.map(({ labs, best }) => {
-    const own = labs.find(({ standing }) => standing.lab === lab);
+    const own = labs.find(({ assessment }) => assessment.lab === lab);
     return {
       commit: own?.graded?.key[0],
-      days: own?.standing.daysLate,
+      days: own?.assessment.daysLate,
       isHeld: own?.blockers.length !== 0,
-      warnings: own?.flags.filter(({ kind }) => kind === 'late').map(({ text }) => text),
+      warnings: own?.findings.filter(({ category }) => category === 'late').map(({ text }) => text),
       best: best().grade.grade?.toFixed2(),
     };
   });

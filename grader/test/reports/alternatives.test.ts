@@ -1,6 +1,6 @@
 import { parse } from 'csv-parse/sync';
 import { describe, expect, it } from 'vitest';
-import { readBook } from '../../src/term/gradebook/book.ts';
+import { readBook } from '../../src/term/gradebook/book/book.ts';
 import { termOf } from '../../src/term/gradebook/term.ts';
 import { siteOf } from '../../src/term/pages/site.ts';
 import { csvFiles } from '../../src/term/report/tables.ts';
@@ -71,8 +71,8 @@ describe('the report shows the alternative lab grade', () => {
       // Submissions that are seven days late count only if staff choose them.
       'choices.csv': `lab,owner,commit,reason\nlab5,ada,${'5'.repeat(40)},agreed\n`,
     });
-    expect(student?.standing.grade.grade?.toFixed2()).toBe('42.22');
-    const flags = student?.labs.map((lab) => lab.flags.map(({ text }) => text));
+    expect(student?.grades.grade.grade?.toFixed2()).toBe('42.22');
+    const flags = student?.labs.map((lab) => lab.findings.map(({ text }) => text));
     expect(flags?.slice(2, 4)).toEqual([[], []]);
     expect(flags?.[4]?.[0]).toMatch(/50\.00.*42\.22/);
   });

@@ -3,10 +3,10 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { readDatedCourse } from '../../src/course/policy/course.ts';
 import { feedbackPages } from '../../src/platforms/github/feedback-pages.ts';
 import { platformValue } from '../../src/platforms/platform-value.ts';
-import { readBook } from '../../src/term/gradebook/book.ts';
-import { confirm } from '../../src/term/gradebook/confirm.ts';
-import { decide } from '../../src/term/gradebook/decide.ts';
-import { needsRelease, release } from '../../src/term/gradebook/release.ts';
+import { confirm } from '../../src/term/gradebook/actions/confirm.ts';
+import { decide } from '../../src/term/gradebook/actions/decide.ts';
+import { needsRelease, release } from '../../src/term/gradebook/actions/release.ts';
+import { readBook } from '../../src/term/gradebook/book/book.ts';
 import { termOf } from '../../src/term/gradebook/term.ts';
 import { siteOf } from '../../src/term/pages/site.ts';
 import { reportJson } from '../../src/term/report/json.ts';
@@ -126,9 +126,9 @@ describe('an attempt', () => {
     expect(() => give(login, lab, 'approved')).toThrow(reason);
     expect(read().book.adjustments).toHaveLength(rows.length);
     writeInto(folder, typed(...rows, `${login},${lab},approved`));
-    const flags = read().students.flatMap(({ labs }) => labs.flatMap((one) => one.flags));
-    expect(flags.filter(({ kind }) => kind === 'anomaly')).toMatchObject([
-      { text: expect.stringContaining(reason) },
+    const findings = read().students.flatMap(({ labs }) => labs.flatMap((one) => one.findings));
+    expect(findings.filter(({ category }) => category === 'anomaly')).toMatchObject([
+      { text: expect.stringContaining(reason), isBlocking: false },
     ]);
   });
 
@@ -198,7 +198,7 @@ describe('a released verdict', () => {
     const { read, releaseLab } = setUp({}, {});
     releaseLab('lab1');
     const term = read(courseWith({ passAbove: 96 }));
-    expect(term.students[0].labs[0].flags[0].text).toContain('95 points, passed to 95 points, not passed');
+    expect(term.students[0].labs[0].findings[0].text).toContain('95 points, passed to 95 points, not passed');
     expect(adasValue(term, 'lab1')).toBe(100);
   });
 

@@ -2,10 +2,10 @@ import { parse } from 'csv-parse/sync';
 import { describe, expect, it, vi } from 'vitest';
 import { importCommand } from '../../src/cli/staff/oral.ts';
 import { feedbackPages } from '../../src/platforms/github/feedback-pages.ts';
-import { readBook } from '../../src/term/gradebook/book.ts';
-import { confirm } from '../../src/term/gradebook/confirm.ts';
-import { decide } from '../../src/term/gradebook/decide.ts';
-import { release } from '../../src/term/gradebook/release.ts';
+import { confirm } from '../../src/term/gradebook/actions/confirm.ts';
+import { decide } from '../../src/term/gradebook/actions/decide.ts';
+import { release } from '../../src/term/gradebook/actions/release.ts';
+import { readBook } from '../../src/term/gradebook/book/book.ts';
 import { termOf } from '../../src/term/gradebook/term.ts';
 import { groupFailures } from '../../src/term/pages/failures.ts';
 import { personJson } from '../../src/term/report/person.ts';
@@ -57,15 +57,15 @@ describe('a limited score', () => {
     const folder = termWith(limited());
     give(folder, kind, value);
     expect(labIn(folder).score.current).toEqual({ points, limitedTo: 60, verdict: 'too-few-points' });
-    expect(labIn(folder).flags.filter((flag) => flag.kind === 'limit')).toHaveLength(warnings);
+    expect(labIn(folder).findings.filter(({ category }) => category === 'limit')).toHaveLength(warnings);
     const [lift] = give(folder, 'lift-limit').rows;
     expect(labIn(folder)).toMatchObject({
       score: { current: { points: lifted } },
-      flags: [],
-      standing: { passed: true },
+      findings: [],
+      assessment: { passed: true },
     });
     give(folder, 'revoke', lift.id);
-    expect(labIn(folder).standing.passed).toBe(false);
+    expect(labIn(folder).assessment.passed).toBe(false);
   });
 
   it('warns of oral points that have no effect', () => {
@@ -77,7 +77,7 @@ describe('a limited score', () => {
     vi.unstubAllGlobals();
     expect(log).toHaveBeenCalledWith(expect.stringContaining('lift-limit'));
     expect(log).toHaveBeenLastCalledWith('Added 1 row to adjustments.csv.');
-    expect(labIn(folder).standing.passed).toBe(false);
+    expect(labIn(folder).assessment.passed).toBe(false);
   });
 
   it('is explained in each output, and so is a lift', () => {
@@ -127,8 +127,8 @@ describe('a limited score', () => {
   ])('stays below a mark that is lowered after grading (%#)', (rules, points) => {
     const folder = termWith(limited());
     give(folder, 'points', '5');
-    const { blockers, score, standing } = labIn(folder, rules);
-    expect([score.current.points, standing.passed, blockers.length]).toEqual([points, false, 1]);
+    const { blockers, score, assessment } = labIn(folder, rules);
+    expect([score.current.points, assessment.passed, blockers.length]).toEqual([points, false, 1]);
   });
 });
 
@@ -145,12 +145,12 @@ describe('a lift', () => {
     writeInto(folder, resultFiles({ ...limited(), ...LATER }));
     expect(labIn(folder)).toMatchObject({
       score: { current: { points: '60' } },
-      anomalies: [{ kind: 'idle-lift' }],
+      findings: [{ kind: 'idle-lift' }],
     });
     writeInto(folder, {
       'adjustments.csv': 'id,login,lab,kind,value,reason,by,at\n1,ada,3,lift-limit,,x,ta,2020-05-01\n',
     });
-    expect(labIn(folder)).toMatchObject({ score: { current: { points: '91' } }, anomalies: [] });
+    expect(labIn(folder)).toMatchObject({ score: { current: { points: '91' } }, findings: [] });
   });
 
   it('is recorded once by the form of the served report', async () => {
@@ -179,7 +179,7 @@ describe('a violation that students cannot see', () => {
       const folder = termWith(unlimited(wrong, check));
       expect(labIn(folder).blockers).toHaveLength(1);
       expect(
-        labIn(termWith({ ...unlimited(), more: { checks: [check] } }), { safetyLimit: false }).anomalies,
+        labIn(termWith({ ...unlimited(), more: { checks: [check] } }), { safetyLimit: false }).findings,
       ).toMatchObject([{ isBlocking: false }]);
       expect(filesOf(folder).get('index.html')).toContain('lab3-ada.html#unseen');
       expect(filesOf(folder).get('submissions/lab3-ada.html')).toContain('run of unseen');
@@ -192,8 +192,8 @@ describe('a violation that students cannot see', () => {
   );
 
   it('is listed only if no public run breaks the same guarantee', () => {
-    expect(labIn(termWith(limited(unsafe('unseen', true)))).anomalies).toEqual([]);
-    expect(labIn(termWith(limited(unsafe('unseen', true, 3, 'validity')))).anomalies).toMatchObject([
+    expect(labIn(termWith(limited(unsafe('unseen', true)))).findings).toEqual([]);
+    expect(labIn(termWith(limited(unsafe('unseen', true, 3, 'validity')))).findings).toMatchObject([
       { isBlocking: false },
     ]);
   });

@@ -1,10 +1,11 @@
 import { Temporal } from 'temporal-polyfill';
 import { plainText } from '../../plain-text.ts';
-import { openBook } from '../../term/gradebook/book.ts';
-import { decide } from '../../term/gradebook/decide.ts';
-import { privateFolderAt } from '../../term/gradebook/location.ts';
-import { readPolicy } from '../../term/gradebook/policy.ts';
-import { formatScore, labStandingOf, releasedScore } from '../../term/gradebook/score.ts';
+import { openAnomalies } from '../../term/gradebook/actions/confirm.ts';
+import { decide } from '../../term/gradebook/actions/decide.ts';
+import { openBook } from '../../term/gradebook/book/book.ts';
+import { privateFolderAt } from '../../term/gradebook/folder/location.ts';
+import { assessmentOf, formatScore, releasedScore } from '../../term/gradebook/scores/score.ts';
+import { readPolicy } from '../../term/gradebook/tables/policy.ts';
 import { type Command, command, flag, text } from '../parsing/command.ts';
 import { BY, LAB, labId, nameOf, PRIVATE } from '../parsing/options.ts';
 
@@ -36,10 +37,10 @@ export const APPROVE_COMMAND: Command = command({
     });
     const book = openBook(folder, course);
     const lines = rows.flatMap(({ id, login }) => {
-      const standing = labStandingOf(book, login, lab);
+      const assessment = assessmentOf(book, login, lab);
       return [
-        `Recorded as ${id}: ${login} has ${formatScore(releasedScore(standing))}`,
-        ...book.anomaliesOf(login, standing).map((one) => `Needs attention: ${login}: ${one.text}`),
+        `Recorded as ${id}: ${login} has ${formatScore(releasedScore(assessment))}`,
+        ...openAnomalies(book, login, lab).map((one) => `Needs attention: ${login}: ${one.text}`),
       ];
     });
     for (const line of [...lines, ...notes]) console.log(plainText(line));

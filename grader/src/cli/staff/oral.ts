@@ -3,6 +3,7 @@ import { availableParallelism } from 'node:os';
 import { basename, dirname, join, resolve } from 'node:path';
 import { formatTrace, type Trace } from 'harness/trace';
 import { labNumbers, readLab } from '../../course/catalogue.ts';
+import { labNumber } from '../../course/policy/lab-id.ts';
 import { writeJson } from '../../files/json.ts';
 import { writeFile } from '../../files/write.ts';
 import { withSandbox } from '../../jail/open.ts';
@@ -19,12 +20,12 @@ import { openPrinter, type Printer, pdfOf } from '../../term/exam/pdf.ts';
 import { repeatRun } from '../../term/exam/runs.ts';
 import { readPacket, startsAlike } from '../../term/exam/saved-packet.ts';
 import { studentCopy, studentPage } from '../../term/exam/student-copy.tsx';
-import { type Book, findStudent, openBook } from '../../term/gradebook/book.ts';
-import { changeFolder } from '../../term/gradebook/change.ts';
-import { limitWarnings } from '../../term/gradebook/limit-text.ts';
-import { outsideRepository } from '../../term/gradebook/location.ts';
-import { packetPath } from '../../term/gradebook/packet-files.ts';
-import { sourceOf } from '../../term/gradebook/source.ts';
+import { type Book, findStudent, openBook } from '../../term/gradebook/book/book.ts';
+import { sourceOf } from '../../term/gradebook/book/source.ts';
+import { outsideRepository } from '../../term/gradebook/folder/location.ts';
+import { packetPath } from '../../term/gradebook/folder/packet-files.ts';
+import { limitWarnings } from '../../term/gradebook/scores/limit-text.ts';
+import { changeFolder } from '../../term/gradebook/tables/change.ts';
 import { type OwnerEntry, type StudentEntry, type Term, termOf } from '../../term/gradebook/term.ts';
 import { Slots } from '../../term/grading/slots.ts';
 import { UsageError } from '../../usage-error.ts';
@@ -107,7 +108,7 @@ async function writePackets(
   const total = groups.reduce((sum, { members }) => sum + members.length, 0);
   const makers = new Map(
     groups.map(({ lab }) => {
-      const current = readLab(Number(lab.slice(3)));
+      const current = readLab(labNumber(lab));
       return [lab, new PacketMaker(sandbox, term, current, readOral(current), seed)];
     }),
   );
@@ -193,7 +194,7 @@ export async function replayCommand(
   const work = book.work.find((one) => one.lab === saved.lab.id && one.owner === saved.group.name);
   const commit = saved.result?.commit ?? '';
   const source = work && sourceOf(book, work, commit);
-  const lab = readLab(Number(saved.lab.id.slice(3)));
+  const lab = readLab(labNumber(saved.lab.id));
   if (source === undefined)
     throw new UsageError(`submissions.csv has no repository for the commit ${commit.slice(0, 12)}.`);
   const {

@@ -1,23 +1,24 @@
 import { join } from 'node:path';
 import { Temporal } from 'temporal-polyfill';
 import { ADJUSTMENT_KINDS } from '../../course/policy/adjustments.ts';
-import { standingOf } from '../../course/policy/standing.ts';
+import { gradesOf } from '../../course/policy/grades.ts';
 import { untilInterrupted } from '../../feedback/viewer/page/local-server.ts';
 import { writeFile } from '../../files/write.ts';
 import { counted, plainText } from '../../plain-text.ts';
 import { repositoryUrls } from '../../platforms/github/organization.ts';
-import { membersOf } from '../../term/gradebook/adjust.ts';
-import { archive } from '../../term/gradebook/archive.ts';
-import { type Book, openBook, readBook } from '../../term/gradebook/book.ts';
-import { changeFolder, upgradeFolder } from '../../term/gradebook/change.ts';
-import { decide, parseRequestName } from '../../term/gradebook/decide.ts';
-import { FORMAT, isArchive } from '../../term/gradebook/folder-format.ts';
-import { limitWarnings } from '../../term/gradebook/limit-text.ts';
-import { outsideRepository, privateFolderAt } from '../../term/gradebook/location.ts';
-import { readPolicy } from '../../term/gradebook/policy.ts';
-import { planPurge, purge } from '../../term/gradebook/purge.ts';
-import { describeRelease, release } from '../../term/gradebook/release.ts';
-import { formatScore, releasedScore } from '../../term/gradebook/score.ts';
+import { membersOf } from '../../term/gradebook/actions/adjust.ts';
+import { archive } from '../../term/gradebook/actions/archive.ts';
+import { decide, parseRequestName } from '../../term/gradebook/actions/decide.ts';
+import { planPurge, purge } from '../../term/gradebook/actions/purge.ts';
+import { describeRelease, release } from '../../term/gradebook/actions/release.ts';
+import { listFindings } from '../../term/gradebook/attention/list.ts';
+import { type Book, openBook, readBook } from '../../term/gradebook/book/book.ts';
+import { FORMAT, isArchive } from '../../term/gradebook/folder/folder-format.ts';
+import { outsideRepository, privateFolderAt } from '../../term/gradebook/folder/location.ts';
+import { limitWarnings } from '../../term/gradebook/scores/limit-text.ts';
+import { formatScore, releasedScore } from '../../term/gradebook/scores/score.ts';
+import { changeFolder, upgradeFolder } from '../../term/gradebook/tables/change.ts';
+import { readPolicy } from '../../term/gradebook/tables/policy.ts';
 import { termOf } from '../../term/gradebook/term.ts';
 import { personJson } from '../../term/report/person.ts';
 import { writeTermReport } from '../../term/report/report.ts';
@@ -37,7 +38,7 @@ import {
   SANDBOX,
 } from '../parsing/options.ts';
 import { APPROVE_COMMAND } from './approve.ts';
-import { printAttention, termItems } from './attention.ts';
+import { printAttention } from './attention.ts';
 import { openCanvas } from './canvas.ts';
 import { CONFIRM_COMMAND } from './confirm.ts';
 import { MOODLE_COMMAND } from './moodle.ts';
@@ -50,8 +51,8 @@ function bookAt(folder: string | undefined, read: typeof readBook = readBook): B
 
 /** A student's score in a lab, with its late days. */
 function scoreOf(book: Book, login: string, lab: string | undefined): string | undefined {
-  const standing = standingOf(book.course, book.recordOf(login)).labs.find((one) => one.lab === lab);
-  return standing && formatScore(releasedScore(standing));
+  const assessment = gradesOf(book.course, book.recordOf(login)).labs.find((one) => one.lab === lab);
+  return assessment && formatScore(releasedScore(assessment));
 }
 
 /** The current time, to the second. */
@@ -340,14 +341,7 @@ export const REPORT_COMMANDS: readonly Command[] = [
       const blocked = term.students.filter(({ labs }) => labs.some((one) => one.blockers.length > 0)).length;
       console.log(`Wrote the report: ${join(folder, 'index.html')}`);
       if (blocked > 0) console.log(`Students who need attention: ${blocked}`);
-      const items = termItems(
-        term,
-        term.labs.map(({ id }) => id),
-      );
-      printAttention(
-        term.book,
-        items.filter(({ kind }) => kind === 'anomaly' || kind === 'limit'),
-      );
+      printAttention(term.book, listFindings(term.students.flatMap(({ labs }) => labs)));
       return 0;
     },
   }),

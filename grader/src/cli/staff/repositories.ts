@@ -5,6 +5,7 @@ import { requireListed } from '../../authoring/handout/listed-labs.ts';
 import type { Tree } from '../../course/assignment-manifest.ts';
 import { type Lab, readLab } from '../../course/catalogue.ts';
 import type { DatedCourse } from '../../course/policy/course.ts';
+import { labNumber } from '../../course/policy/lab-id.ts';
 import { counted, plainText } from '../../plain-text.ts';
 import { findAccounts } from '../../platforms/github/accounts.ts';
 import { Refused } from '../../platforms/github/api.ts';
@@ -18,9 +19,9 @@ import {
 } from '../../platforms/github/organization.ts';
 import { preflight } from '../../platforms/github/preflight.ts';
 import { createRepository, updateRepository } from '../../platforms/github/repositories.ts';
-import { openBook, readBook } from '../../term/gradebook/book.ts';
-import { storeCollected } from '../../term/gradebook/collected.ts';
-import { privateFolderAt } from '../../term/gradebook/location.ts';
+import { openBook, readBook } from '../../term/gradebook/book/book.ts';
+import { privateFolderAt } from '../../term/gradebook/folder/location.ts';
+import { storeCollected } from '../../term/gradebook/tables/collected.ts';
 import { UsageError } from '../../usage-error.ts';
 
 interface RepositoriesOptions extends OrganizationOptions {
@@ -51,7 +52,7 @@ export async function repositoriesCommand(
   const existing = await access.github.repositories(org);
   const trees = new Map<string, Promise<Tree>>();
   const treeOf = (of: readonly string[]) => {
-    const tree = trees.get(of.join()) ?? makeTree(of.map((id) => readLab(Number(id.slice(3)))));
+    const tree = trees.get(of.join()) ?? makeTree(of.map((id) => readLab(labNumber(id))));
     trees.set(of.join(), tree);
     return tree;
   };
@@ -79,7 +80,7 @@ export async function repositoriesCommand(
   );
   // An assignment that can't be handed out must not leave an empty repository behind.
   if (what === 'create' && !isDryRun)
-    for (const target of targets) if (!existing.has(target.name.toLowerCase())) await treeOf(target.labs);
+    for (const target of targets) if (!existing.has(target.name)) await treeOf(target.labs);
   rememberOrganization(folder, organization, existing.values());
   const date = `${new Date().toISOString().slice(0, 19)}Z`;
   const scratch = mkdtempSync(join(tmpdir(), 'lab-repositories-'));

@@ -2,15 +2,16 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { readSubmission, SubmissionError, toolRoot } from 'harness/runtime';
 import { type Lab, readLab, skeletonFolder } from '../../course/catalogue.ts';
+import { labNumber } from '../../course/policy/lab-id.ts';
 import { formatJson } from '../../files/json.ts';
 import { withSandbox } from '../../jail/open.ts';
 import type { Sandbox } from '../../jail/sandbox.ts';
 import { readGradedFiles } from '../../submissions/graded-files.ts';
 import { UnreadableSubmission } from '../../submissions/selection.ts';
-import type { Book } from '../../term/gradebook/book.ts';
-import { changeFolder } from '../../term/gradebook/change.ts';
-import { writeReport } from '../../term/gradebook/output.ts';
-import { sourceOf } from '../../term/gradebook/source.ts';
+import type { Book } from '../../term/gradebook/book/book.ts';
+import { sourceOf } from '../../term/gradebook/book/source.ts';
+import { writeReport } from '../../term/gradebook/folder/output.ts';
+import { changeFolder } from '../../term/gradebook/tables/change.ts';
 import { termOf } from '../../term/gradebook/term.ts';
 import { compare } from '../../term/similarity/compare.ts';
 import { pairPath, pairsWithPage, similarityPages } from '../../term/similarity/pages.tsx';
@@ -47,7 +48,7 @@ async function writeComparison(
   sandbox: Sandbox,
   { book, lab: id, earlier, out, threshold }: SimilarityOptions,
 ): Promise<number> {
-  const lab = readLab(Number(id.slice(3)));
+  const lab = readLab(labNumber(id));
   const notes: string[] = [];
   const submissions = [
     ...(await readTerm(sandbox, book, lab, notes)),

@@ -2,14 +2,14 @@ import { basename } from 'node:path';
 import type { Lab } from '../../course/catalogue.ts';
 import type { DatedCourse } from '../../course/policy/course.ts';
 import { counted, plainText } from '../../plain-text.ts';
-import { type Book, openBook, readBook } from '../../term/gradebook/book.ts';
-import { changeFolder } from '../../term/gradebook/change.ts';
-import { type Finding, type Search, storeCollected } from '../../term/gradebook/collected.ts';
-import { type RegradeRequest, writeRegradeRequests } from '../../term/gradebook/regrades.ts';
+import { type Book, openBook, readBook } from '../../term/gradebook/book/book.ts';
+import { changeFolder } from '../../term/gradebook/tables/change.ts';
+import { type Observation, type Search, storeCollected } from '../../term/gradebook/tables/collected.ts';
+import { type RegradeRequest, writeRegradeRequests } from '../../term/gradebook/tables/regrades.ts';
 import { addLines, type SubmissionLine } from '../../term/grading/submissions-file.ts';
 import { findAccounts } from './accounts.ts';
 import { Refused, unless } from './api.ts';
-import type { Repository, User } from './client.ts';
+import type { Repositories, User } from './client.ts';
 import { followRenames, type Located, locate } from './locate.ts';
 import { type Access, type Organization, rememberOrganization } from './organization.ts';
 import { collectOne } from './pushes.ts';
@@ -26,12 +26,12 @@ interface Found {
 
 /**
  * Fetches the repositories of some labs, and stores submissions, regrade requests and findings in the private folder. Returns whether
- * it printed something that needs review. The gradebook turns the findings into anomalies.
+ * it printed something that needs review. The gradebook turns what it saw into anomalies.
  */
 export async function collectLabs(
   access: Access,
   organization: Organization,
-  repositories: ReadonlyMap<string, Repository>,
+  repositories: Repositories,
   folder: string,
   course: DatedCourse,
   labs: readonly Lab[],
@@ -84,7 +84,7 @@ async function collectOwner(
   const earlier = book.searchesOf(lab, owner);
   const last = earlier.find((one) => one.repository !== undefined);
   const authors = earlier.flatMap((one) => one.authors);
-  const findings: Finding[] = [];
+  const findings: Observation[] = [];
   let requests = book.regradeRequests.filter((one) => one.lab === lab && one.owner === owner);
   if (repository === undefined) {
     const stray = await findStrayWork(inspection, owner, undefined, others);
@@ -107,7 +107,7 @@ async function collectOwner(
   );
   for (const note of notes) console.log(plainText(note));
   findings.push(
-    ...lost.map(({ commit, at }): Finding => ({ kind: 'lost-push', name: commit, pushedAt: at })),
+    ...lost.map(({ commit, at }): Observation => ({ kind: 'lost-push', name: commit, pushedAt: at })),
   );
   const commits = lines.map(({ commit }) => commit);
   if (fetchError === undefined)
@@ -160,7 +160,7 @@ async function collectOwner(
 /** The lowercase login that the roster has for an account, if any. */
 function studentLogin({ enrollment, collected }: Book, { id, login }: User): string[] {
   const stored = id === undefined ? undefined : collected.accounts.find((one) => one.id === id);
-  const student = enrollment.byLogin.get(stored?.login ?? login.toLowerCase());
+  const student = enrollment.byLogin.get(stored?.login ?? login);
   return student === undefined ? [] : [student.login.toLowerCase()];
 }
 

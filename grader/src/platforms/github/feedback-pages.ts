@@ -1,6 +1,7 @@
 import { Temporal } from 'temporal-polyfill';
 import { FULL_POINTS } from '../../course/catalogue.ts';
 import { dayCount, localTime, plainTime } from '../../course/policy/dates.ts';
+import { labName } from '../../course/policy/lab-id.ts';
 import { tooLateText } from '../../course/policy/late-text.ts';
 import { markText, passes, passMarkOf } from '../../course/policy/pass-mark.ts';
 import { markdown } from '../../feedback/formats/markdown.ts';
@@ -11,11 +12,11 @@ import { messageLabels, messagesIn } from '../../feedback/viewer/message-labels.
 import { forStudent, revealed } from '../../judging/result/audience.ts';
 import type { CheckResult, Result } from '../../judging/result/schema.ts';
 import { counted } from '../../plain-text.ts';
-import type { Book } from '../../term/gradebook/book.ts';
-import type { ReleasedScore } from '../../term/gradebook/releases.ts';
-import { formatScore, pointsOf, releasedVerdict } from '../../term/gradebook/score.ts';
+import type { Book } from '../../term/gradebook/book/book.ts';
+import { formatScore, pointsOf, releasedVerdict } from '../../term/gradebook/scores/score.ts';
+import { VERDICT_TEXTS } from '../../term/gradebook/scores/verdict.ts';
+import type { ReleasedScore } from '../../term/gradebook/tables/releases.ts';
 import type { LabEntry, Term } from '../../term/gradebook/term.ts';
-import { VERDICT_TEXTS } from '../../term/gradebook/verdict.ts';
 import {
   changesOf,
   isCurrent,
@@ -88,7 +89,7 @@ function labPages(
   const [work] = works.sort((a, b) => timeOf(a) - timeOf(b));
   if (member === undefined || work === undefined) return pages;
   const isPersonal = lab.work === 'individual';
-  const days = isCurrent(member) ? member.lab.standing.daysLate : member.score.days;
+  const days = isCurrent(member) ? member.lab.assessment.daysLate : member.score.days;
   const late = isPersonal && days ? `, ${dayCount(days)} late` : '';
   const time =
     work.at === undefined ? '' : ` ${localTime(Temporal.Instant.from(work.at), book.course.timeZone)}`;
@@ -128,9 +129,9 @@ function labPages(
 function missingText({ course }: Book, released: readonly ReleasedLab[]): string {
   const reason = common(
     released.map((one) => {
-      const { standing } = one.lab;
-      return isCurrent(one) && standing.counted.because === 'all-too-late'
-        ? tooLateText(course, standing.dueDates)
+      const { assessment } = one.lab;
+      return isCurrent(one) && assessment.counted.because === 'all-too-late'
+        ? tooLateText(course, assessment.dueDates)
         : '';
     }),
   );
@@ -149,9 +150,7 @@ function describeScore(term: Term, released: readonly ReleasedLab[], result: Res
   if (isShared && released.every(({ score }) => score.points === result?.points.toString())) return shown;
   const own = personalLab(term);
   const where =
-    own === undefined
-      ? "the course's gradebook"
-      : `\`${SCORES}\`, in your repository for Lab ${own.id.slice(3)}`;
+    own === undefined ? "the course's gradebook" : `\`${SCORES}\`, in your repository for ${labName(own.id)}`;
   const checks =
     result === undefined
       ? ''
@@ -209,5 +208,5 @@ function timeOf({ at }: ReleasedWork): number {
 }
 
 function titleOf({ id, title }: LabEntry): string {
-  return escapeInline(`Lab ${id.slice(3)}: ${title}`);
+  return escapeInline(`${labName(id)}: ${title}`);
 }

@@ -1,11 +1,11 @@
 import { join } from 'node:path';
 import type { Lab } from '../../course/catalogue.ts';
+import { dueDatesOf } from '../../course/policy/grades.ts';
 import { daysLate } from '../../course/policy/lateness.ts';
-import { dueDatesOf } from '../../course/policy/standing.ts';
 import type { TimeSource } from '../../course/policy/submissions.ts';
 import { GitError } from '../../git.ts';
-import type { Book } from '../../term/gradebook/book.ts';
-import { compareRows, isFromPlatform, pushHistory } from '../../term/gradebook/push-history.ts';
+import type { Book } from '../../term/gradebook/book/book.ts';
+import { compareRows, isFromPlatform, pushHistory } from '../../term/gradebook/tables/push-history.ts';
 import type { SubmissionLine } from '../../term/grading/submissions-file.ts';
 import { type Branch, unmergedBranches } from './branches.ts';
 import type { PushEvent, Repository } from './client.ts';

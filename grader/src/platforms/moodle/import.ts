@@ -5,6 +5,7 @@ import { Rational } from '../../course/policy/rational.ts';
 import { escapeFormula, formatCsv } from '../../files/csv.ts';
 import { plainText } from '../../plain-text.ts';
 import type { StudentEntry, Term } from '../../term/gradebook/term.ts';
+import { sameName } from '../../term/names.ts';
 import { UsageError } from '../../usage-error.ts';
 import { formatScore } from '../canvas/numbers.ts';
 import { isReleased, platformValue } from '../platform-value.ts';
@@ -104,7 +105,7 @@ function releasedItems(term: Term, { only, max }: MoodleOptions, skipped: string
 
 function studentsOf({ students }: Term, { without = [] }: MoodleOptions): StudentEntry[] {
   const leftOut = without.map((login) => {
-    const entry = students.find(({ student }) => student.login.toLowerCase() === login.toLowerCase());
+    const entry = students.find(({ student }) => sameName(student.login, login));
     if (entry === undefined)
       throw new UsageError(plainText(`--without: the roster has no login "${login}".`));
     return entry;

@@ -1,18 +1,18 @@
 import { createHash } from 'node:crypto';
 import type { Lab } from '../../course/catalogue.ts';
 import type { Adjustment } from '../../course/policy/adjustments.ts';
-import { scoreOf } from '../../course/policy/standing.ts';
+import { scoreOf } from '../../course/policy/grades.ts';
 import type { Sandbox } from '../../jail/sandbox.ts';
 import { forStudent } from '../../judging/result/audience.ts';
 import type { CheckResult } from '../../judging/result/schema.ts';
 import { type GradedFiles, readGradedFiles } from '../../submissions/graded-files.ts';
 import { UnreadableSubmission } from '../../submissions/selection.ts';
-import { describeLimit } from '../gradebook/limit-text.ts';
-import { packetId } from '../gradebook/packet-files.ts';
-import { withTraces } from '../gradebook/results.ts';
-import { sourceOf } from '../gradebook/source.ts';
-import type { OwnerEntry, StudentEntry, StudentLab, Term } from '../gradebook/term.ts';
-import { hasPassed } from '../gradebook/verdict.ts';
+import { sourceOf } from '../gradebook/book/source.ts';
+import { packetId } from '../gradebook/folder/packet-files.ts';
+import { withTraces } from '../gradebook/results/results.ts';
+import { describeLimit } from '../gradebook/scores/limit-text.ts';
+import { hasPassed } from '../gradebook/scores/verdict.ts';
+import type { OwnerEntry, StudentEntry, StudentLabEntry, Term } from '../gradebook/term.ts';
 import { type Authorship, authorshipOf, type Share, shareOf } from './authorship.ts';
 import type { OralLab } from './lab-questions.ts';
 import type { Question } from './question.ts';
@@ -99,7 +99,7 @@ export class PacketMaker {
     const { id, title } = this.#lab.manifest;
     const { course } = this.#term.book;
     const { student } = member;
-    const own = member.labs.find((one) => one.standing.lab === id);
+    const own = member.labs.find((one) => one.assessment.lab === id);
     const members = owner.members.map((one) => ({ login: one.student.login, name: one.student.name }));
     const material = await this.#group(owner, own);
     const graded = own?.graded && withTraces(own.graded);
@@ -132,18 +132,18 @@ export class PacketMaker {
         commit: graded.grading.commit ?? graded.key,
         points: graded.result.points,
         of: graded.result.of,
-        score: own === undefined ? '' : (scoreOf(own.standing)?.toFixed2() ?? 'exempt'),
-        passed: own !== undefined && hasPassed(own.standing),
-        adjustments: (own?.standing.adjustment.rows ?? []).map(
+        score: own === undefined ? '' : (scoreOf(own.assessment)?.toFixed2() ?? 'exempt'),
+        passed: own !== undefined && hasPassed(own.assessment),
+        adjustments: (own?.assessment.adjustment.rows ?? []).map(
           (row) =>
             `${row.id}: ${row.kind}${row.value === '' ? '' : ` ${row.value}`}: ${row.reason} (${row.by}, ${row.at})`,
         ),
-        limit: own && describeLimit(own.standing),
+        limit: own && describeLimit(own.assessment),
         checks: graded.result.checks,
         problems: graded.result.problems.map(({ path, line, message }) => `${path}:${line} ${message}`),
         flags: graded.result.flags,
         toStudent: {
-          adjustments: (own?.standing.adjustment.rows ?? []).map(adjustmentToStudent),
+          adjustments: (own?.assessment.adjustment.rows ?? []).map(adjustmentToStudent),
           flags: forStudent(graded.result).flags,
         },
       },
@@ -154,7 +154,7 @@ export class PacketMaker {
     };
   }
 
-  #group(owner: OwnerEntry, own: StudentLab | undefined): Promise<GroupMaterial> {
+  #group(owner: OwnerEntry, own: StudentLabEntry | undefined): Promise<GroupMaterial> {
     const commit = own?.graded?.grading.commit ?? own?.graded?.key ?? '';
     const key = `${owner.work.owner} ${commit}`;
     const known = this.#groups.get(key);

@@ -1,7 +1,8 @@
 import type { Adjustment } from '../../course/policy/adjustments.ts';
+import { labNumber } from '../../course/policy/lab-id.ts';
 import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
 import { plainText } from '../../plain-text.ts';
-import { isAttempt } from '../gradebook/adjustment-rows.ts';
+import { isAttempt } from '../gradebook/tables/adjustment-rows.ts';
 import type { StudentEntry } from '../gradebook/term.ts';
 
 /** Adjustments of some students, with whether they still apply. */
@@ -13,13 +14,13 @@ export function AdjustmentsTable({
   readonly rows: readonly Adjustment[];
 }) {
   const inForce = new Set(
-    members.flatMap(({ standing }) => [
-      ...standing.general,
-      ...standing.labs.flatMap(({ adjustment }) => adjustment.rows),
+    members.flatMap(({ grades }) => [
+      ...grades.general,
+      ...grades.labs.flatMap(({ adjustment }) => adjustment.rows),
     ]),
   );
   const attempts = new Set(
-    members.flatMap(({ standing }) => standing.labs.flatMap(({ approval }) => approval?.attempts ?? [])),
+    members.flatMap(({ grades }) => grades.labs.flatMap(({ approval }) => approval?.attempts ?? [])),
   );
   const stateOf = (row: Adjustment): string => {
     if (!inForce.has(row)) return 'revoked';
@@ -33,7 +34,7 @@ export function AdjustmentsTable({
       columns={[
         { title: 'Id', cell: ({ id, source }) => <span title={source}>{plainText(id)}</span> },
         ...(members.length === 1 ? [] : [{ title: 'Student', cell: ({ login }: Adjustment) => login }]),
-        { title: 'Lab', cell: ({ lab }) => lab?.slice(3) ?? 'all' },
+        { title: 'Lab', cell: ({ lab }) => (lab === undefined ? 'all' : labNumber(lab)) },
         { title: 'Kind', cell: ({ kind }) => kind },
         { title: 'Value', cell: ({ value }) => plainText(value) },
         { title: 'Reason', cell: ({ reason }) => plainText(reason) },

@@ -1,12 +1,14 @@
 import { plainTime } from '../../course/policy/dates.ts';
+import { givenScore, scoreOf } from '../../course/policy/grades.ts';
+import { labNumber } from '../../course/policy/lab-id.ts';
 import { passMarkOf } from '../../course/policy/pass-mark.ts';
-import { givenScore, scoreOf } from '../../course/policy/standing.ts';
 import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
+import { listFindings } from '../gradebook/attention/list.ts';
+import { hasPassed } from '../gradebook/scores/verdict.ts';
 import type { LabEntry, OwnerEntry, Term } from '../gradebook/term.ts';
-import { hasPassed } from '../gradebook/verdict.ts';
+import { labsOf } from '../gradebook/term.ts';
 import { WaitingTable } from './approval.tsx';
 import { groupFailures } from './failures.ts';
-import { findIssues } from './issues.ts';
 import { NeedsAttention } from './needs-attention.tsx';
 import type { Page } from './page.tsx';
 import { PointsHistogram } from './pass-marks.tsx';
@@ -32,7 +34,7 @@ import { hardestChecks, labStatistics, mean, median } from './statistics.ts';
 export function labPage(view: View, lab: LabEntry): Page {
   const { term } = view;
   const statistics = labStatistics(term, lab.id);
-  const number = lab.id.slice(3);
+  const number = labNumber(lab.id);
   const owners = lab.work === 'group' ? 'groups' : 'students';
   const submitted = lab.owners.filter(({ work }) => work.submissions.length > 0).length;
   return {
@@ -57,7 +59,7 @@ export function labPage(view: View, lab: LabEntry): Page {
         </div>
         <NeedsAttention
           view={view}
-          issues={findIssues(term.students, [lab.id], view.similar)}
+          findings={listFindings(labsOf(term.students, [lab.id]))}
           labs={[lab.id]}
         />
         <WaitingTable view={view} lab={lab} />
@@ -86,7 +88,7 @@ export function ScoreHistogram({ term, lab }: { readonly term: Term; readonly la
   const { scores } = labStatistics(term, lab.id);
   return (
     <PointsHistogram
-      caption={`Points in lab ${lab.id.slice(3)}`}
+      caption={`Points in lab ${labNumber(lab.id)}`}
       scores={scores}
       mark={passMarkOf(term.book.course, lab.id)}
     />
@@ -95,17 +97,16 @@ export function ScoreHistogram({ term, lab }: { readonly term: Term; readonly la
 
 function OwnersTable({ view, lab }: { readonly view: View; readonly lab: LabEntry }) {
   const isGroup = lab.work === 'group';
-  const labsOf = ({ members }: OwnerEntry) =>
-    members.flatMap(({ labs }) => labs.filter(({ standing }) => standing.lab === lab.id));
+  const labsOfMembers = ({ members }: OwnerEntry) => labsOf(members, [lab.id]);
   const daysLate = (owner: OwnerEntry) =>
-    Math.max(0, ...labsOf(owner).map(({ standing }) => standing.daysLate));
-  const isPassed = (owner: OwnerEntry) => labsOf(owner).every(({ standing }) => standing.passed);
+    Math.max(0, ...labsOfMembers(owner).map(({ assessment }) => assessment.daysLate));
+  const isPassed = (owner: OwnerEntry) => labsOfMembers(owner).every(({ assessment }) => assessment.passed);
   const hasSubmitted = ({ work }: OwnerEntry) => work.submissions.length > 0;
   /** Adjustments can give members different points. */
   const distinctScores = (owner: OwnerEntry) => [
     ...new Map(
-      labsOf(owner).map((one) => [
-        `${one.score.current.points} ${hasPassed(one.standing) === false} ${one.score.status === 'changed' && one.score.released?.points}`,
+      labsOfMembers(owner).map((one) => [
+        `${one.score.current.points} ${hasPassed(one.assessment) === false} ${one.score.status === 'changed' && one.score.released?.points}`,
         one,
       ]),
     ).values(),
@@ -120,7 +121,7 @@ function OwnersTable({ view, lab }: { readonly view: View; readonly lab: LabEntr
         { title: 'Passed', holds: isPassed },
         {
           title: 'Not passed',
-          holds: (owner) => labsOf(owner).some(({ standing }) => hasPassed(standing) === false),
+          holds: (owner) => labsOfMembers(owner).some(({ assessment }) => hasPassed(assessment) === false),
         },
         { title: 'Late', holds: (owner) => daysLate(owner) > 0 },
         { title: 'Not submitted', holds: (owner) => !hasSubmitted(owner) },
@@ -146,14 +147,14 @@ function OwnersTable({ view, lab }: { readonly view: View; readonly lab: LabEntr
           title: 'Points',
           fit: 'w',
           cell: (owner) =>
-            distinctScores(owner).map(({ score, standing }) => {
-              const points = givenScore(standing)?.toNumber();
+            distinctScores(owner).map(({ score, assessment }) => {
+              const points = givenScore(assessment)?.toNumber();
               return (
                 <div>
                   {points === undefined ? (
                     <span class="soft">{score.current.exempt ? 'exempt' : 'no submission'}</span>
                   ) : (
-                    <PointsBar points={points} isFailed={hasPassed(standing) === false} />
+                    <PointsBar points={points} isFailed={hasPassed(assessment) === false} />
                   )}
                   <LimitMark score={score} />
                   <StillReleased score={score} />
@@ -161,7 +162,7 @@ function OwnersTable({ view, lab }: { readonly view: View; readonly lab: LabEntr
               );
             }),
           sort: (owner) =>
-            labsOf(owner).flatMap(({ standing }) => scoreOf(standing)?.toNumber() ?? [])[0] ?? '',
+            labsOfMembers(owner).flatMap(({ assessment }) => scoreOf(assessment)?.toNumber() ?? [])[0] ?? '',
         },
         {
           title: 'Worst failure',

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { counted, plainText } from '../../plain-text.ts';
-import { liftCommand } from '../gradebook/limit-text.ts';
-import type { Graded } from '../gradebook/results.ts';
+import type { Graded } from '../gradebook/results/results.ts';
+import { liftCommand } from '../gradebook/scores/limit-text.ts';
 import type { OwnerEntry } from '../gradebook/term.ts';
 import type { View } from './site-view.tsx';
 
@@ -14,7 +14,7 @@ interface LimitProps {
 /** Why a result is limited, for whom staff have lifted the limit, and a form to lift it. */
 export function LimitCard({ view, owner: { work, members }, graded }: LimitProps) {
   const limits = members.flatMap(
-    ({ labs }) => labs.find((one) => one.graded === graded)?.standing.limit ?? [],
+    ({ labs }) => labs.find((one) => one.graded === graded)?.assessment.limit ?? [],
   );
   const [limit] = limits;
   const lifts = limits.flatMap(({ liftedBy }) => liftedBy ?? []);

@@ -3,14 +3,13 @@ import { join } from 'node:path';
 import type { ComponentChildren } from 'preact';
 import { hasOralExam } from '../../course/policy/course.ts';
 import { localTime } from '../../course/policy/dates.ts';
-import type { LabStanding } from '../../course/policy/standing.ts';
+import type { LabAssessment } from '../../course/policy/grades.ts';
 import { plainText } from '../../plain-text.ts';
-import type { OwnerWork } from '../gradebook/book.ts';
-import { packetPath } from '../gradebook/packet-files.ts';
-import type { Release } from '../gradebook/releases.ts';
+import type { OwnerWork } from '../gradebook/book/book.ts';
+import { packetPath } from '../gradebook/folder/packet-files.ts';
+import { VERDICT_TEXTS, verdictOf } from '../gradebook/scores/verdict.ts';
+import type { Release } from '../gradebook/tables/releases.ts';
 import type { OwnerEntry, StudentEntry, Term } from '../gradebook/term.ts';
-import { VERDICT_TEXTS, verdictOf } from '../gradebook/verdict.ts';
-import type { SavedPair } from '../similarity/saved-pairs.ts';
 
 /** The data that every page needs. */
 export interface View {
@@ -21,8 +20,6 @@ export interface View {
   readonly up: string;
   /** The relative path from the folder of the report to the private folder, such as `../`. */
   readonly privateFolder: string;
-  /** Pairs of submissions above the threshold of the last comparison, by lab. */
-  readonly similar: ReadonlyMap<string, readonly SavedPair[]>;
   /** The address of a repository on GitHub, if it is known. */
   readonly repositoryUrl: (work: Pick<OwnerWork, 'lab' | 'owner'>) => string | undefined;
   /** Whether this machine serves the pages. Otherwise they show commands instead of forms. */
@@ -104,9 +101,9 @@ export function Passed({ passed }: { readonly passed: boolean | undefined }) {
   return passed ? <span class="ok verdict">passed</span> : <span class="bad verdict">not passed</span>;
 }
 
-export function LabVerdict({ standing }: { readonly standing: LabStanding }) {
-  const style = standing.passed ? 'ok verdict' : 'bad verdict';
-  return <span class={standing.isWaiting ? 'warn' : style}>{VERDICT_TEXTS[verdictOf(standing)]}</span>;
+export function LabVerdict({ assessment }: { readonly assessment: LabAssessment }) {
+  const style = assessment.passed ? 'ok verdict' : 'bad verdict';
+  return <span class={assessment.isWaiting ? 'warn' : style}>{VERDICT_TEXTS[verdictOf(assessment)]}</span>;
 }
 
 export function passedSort(passed: boolean | undefined): number {
@@ -137,10 +134,10 @@ export function PointsBar({ points, isFailed }: { readonly points: number; reado
 }
 
 /** What the search field of a page finds a student by, including the groups and whether the lab part is passed. */
-export function searchText({ student, labs, standing }: StudentEntry): string {
+export function searchText({ student, labs, grades }: StudentEntry): string {
   const { name, login, studentId, email, section } = student;
-  const passed = standing.labPartPassed === undefined ? '' : standing.labPartPassed ? 'passed' : 'failed';
-  const owners = new Set(labs.map(({ work }) => work?.owner));
+  const passed = grades.labPartPassed === undefined ? '' : grades.labPartPassed ? 'passed' : 'failed';
+  const owners = new Set(labs.map(({ work }) => work.owner));
   return [name, login, studentId, email, `section ${section}`, passed, ...owners].join(' ');
 }
 

@@ -1,17 +1,19 @@
+import { labName, labNumber } from '../../course/policy/lab-id.ts';
 import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
 import { wasJudged } from '../../judging/result/final.ts';
 import type { CheckResult } from '../../judging/result/schema.ts';
 import { counted, plainText } from '../../plain-text.ts';
-import type { Graded } from '../gradebook/results.ts';
-import type { OpenRequest } from '../gradebook/review.ts';
+import type { OpenRequest } from '../gradebook/attention/finding.ts';
+import { listFindings } from '../gradebook/attention/list.ts';
+import type { Graded } from '../gradebook/results/results.ts';
+import { hasPassed } from '../gradebook/scores/verdict.ts';
 import type { LabEntry, OwnerEntry } from '../gradebook/term.ts';
-import { hasPassed } from '../gradebook/verdict.ts';
+import { labsOf } from '../gradebook/term.ts';
 import { AdjustmentsTable } from './adjustments.tsx';
 import { AnswerForm } from './answer-form.tsx';
 import { ApprovalCard } from './approval.tsx';
 import { FailureCard } from './failure-card.tsx';
 import { groupFailures, hasSamePlace } from './failures.ts';
-import { findIssues } from './issues.ts';
 import { LimitCard } from './limit.tsx';
 import { NeedsAttention } from './needs-attention.tsx';
 import type { Page } from './page.tsx';
@@ -31,20 +33,20 @@ import { slipColumns } from './slip-columns.ts';
 /** The page about the work of a student or group on one lab. */
 export function submissionPage(view: View, lab: LabEntry, owner: OwnerEntry): Page {
   const { work, counted: results, members } = owner;
-  const issues = findIssues(members, [lab.id], view.similar);
-  const requests = issues.flatMap(({ request }) => request ?? []);
+  const findings = listFindings(labsOf(members, [lab.id]));
+  const requests = findings.flatMap(({ request }) => request ?? []);
   const repository = view.repositoryUrl(work);
   const adjustments = view.term.book.adjustments.filter(
     (row) => work.members.includes(row.login) && (row.lab === undefined || row.lab === lab.id),
   );
   return {
-    title: `${work.owner}, lab ${lab.id.slice(3)}`,
+    title: `${work.owner}, lab ${labNumber(lab.id)}`,
     body: (
       <>
         <h1>{plainText(work.owner)}</h1>
         <p class="soft">
           <a href={`${view.up}labs/${lab.id}.html`}>
-            Lab {lab.id.slice(3)} · {lab.title}
+            {labName(lab.id)} · {lab.title}
           </a>
           {repository === undefined ? null : (
             <>
@@ -54,8 +56,8 @@ export function submissionPage(view: View, lab: LabEntry, owner: OwnerEntry): Pa
           )}
         </p>
         <MembersTable view={view} lab={lab} owner={owner} />
-        {issues.length === 0 ? null : (
-          <NeedsAttention view={view} issues={issues} labs={[lab.id]} isAboutOne />
+        {findings.length === 0 ? null : (
+          <NeedsAttention view={view} findings={findings} labs={[lab.id]} isAboutOne />
         )}
         <ApprovalCard view={view} owner={owner} />
         {results.map((graded, index) => (
@@ -73,14 +75,16 @@ export function submissionPage(view: View, lab: LabEntry, owner: OwnerEntry): Pa
         ) : (
           <AdjustmentsTable members={members} rows={adjustments} />
         )}
-        {issues.map(({ kind, text }) => kind === 'limit' && <p class="notice">{plainText(text)}</p>)}
+        {findings.map(
+          ({ category, text }) => category === 'limit' && <p class="notice">{plainText(text)}</p>,
+        )}
         {view.isServed ? (
           <section class="failure">
             <AnswerForm work={work} requests={requests} />
           </section>
         ) : (
           <pre>
-            npm run report -- adjust --student {work.owner} --lab {lab.id.slice(3)} --points +5 --reason "…"
+            npm run report -- adjust --student {work.owner} --lab {labNumber(lab.id)} --points +5 --reason "…"
           </pre>
         )}
         <h2>Submissions</h2>
@@ -100,7 +104,7 @@ function MembersTable({
   readonly owner: OwnerEntry;
 }) {
   const rows = owner.members.flatMap((member) =>
-    member.labs.filter(({ standing }) => standing.lab === lab.id).map((one) => ({ member, ...one })),
+    member.labs.filter(({ assessment }) => assessment.lab === lab.id).map((one) => ({ member, ...one })),
   );
   return (
     <DataTable
@@ -122,8 +126,8 @@ function MembersTable({
         },
         {
           title: 'Lab',
-          cell: ({ standing }) => <LabVerdict standing={standing} />,
-          sort: ({ standing }) => passedSort(hasPassed(standing)),
+          cell: ({ assessment }) => <LabVerdict assessment={assessment} />,
+          sort: ({ assessment }) => passedSort(hasPassed(assessment)),
         },
         ...slipColumns(view.term.book.course),
         { title: 'Released', fit: 'w', cell: ({ release }) => <Released view={view} release={release} /> },
@@ -231,8 +235,8 @@ function SubmissionsTable({ owner, view }: { readonly owner: OwnerEntry; readonl
   const membersWith = (commits: readonly string[]) =>
     members
       .filter(({ labs }) => {
-        const lab = labs.find(({ standing }) => standing.lab === work.lab);
-        const commit = lab?.standing.counted.submission?.first.commit;
+        const lab = labs.find(({ assessment }) => assessment.lab === work.lab);
+        const commit = lab?.assessment.counted.submission?.first.commit;
         return commit !== undefined && commits.includes(commit);
       })
       .map(({ student }) => student.login);

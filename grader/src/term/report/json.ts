@@ -1,9 +1,11 @@
+import { deductionOf, type Grades, scoreOf } from '../../course/policy/grades.ts';
 import type { Rational } from '../../course/policy/rational.ts';
-import { deductionOf, type Standing, scoreOf } from '../../course/policy/standing.ts';
 import { formatJson } from '../../files/json.ts';
-import type { Release } from '../gradebook/releases.ts';
+import type { Finding } from '../gradebook/attention/finding.ts';
+import { hasPassed, verdictOf } from '../gradebook/scores/verdict.ts';
+import type { Release } from '../gradebook/tables/releases.ts';
+import { forLogin } from '../gradebook/tables/releases.ts';
 import type { StudentEntry, Term } from '../gradebook/term.ts';
-import { hasPassed, verdictOf } from '../gradebook/verdict.ts';
 import { checkStatistics } from '../pages/statistics.ts';
 import { firstWrongSteps } from './deprecated/report-fields.ts';
 
@@ -41,20 +43,20 @@ export function reportJson(term: Term): string {
   });
 }
 
-export function studentJson({ student, standing, labs, best, withoutExemptions }: StudentEntry): object {
+export function studentJson({ student, grades, labs, best, withoutExemptions }: StudentEntry): object {
   return {
     ...student,
-    ...gradesJson(standing),
+    ...gradesJson(grades),
     best: gradesJson(best()),
     ...(withoutExemptions === undefined ? {} : { withoutExemptions: gradesJson(withoutExemptions) }),
-    final: gradeJson(standing.final),
-    letter: standing.letter,
-    finalPassed: standing.finalPassed,
-    held: standing.held,
-    labs: labs.map(({ standing: one, work, graded, release, blockers, flags }) => ({
+    final: gradeJson(grades.final),
+    letter: grades.letter,
+    finalPassed: grades.finalPassed,
+    held: grades.held,
+    labs: labs.map(({ assessment: one, work, graded, release, findings }) => ({
       lab: one.lab,
       released: release && releaseJson(release, student.login),
-      owner: work?.owner,
+      owner: work.owner,
       state: one.line.work.kind,
       because: one.counted.because,
       score: scoreOf(one)?.toString(),
@@ -94,21 +96,29 @@ export function studentJson({ student, standing, labs, best, withoutExemptions }
       timeSource: one.counted.submission?.first.timeSource,
       commit: one.counted.submission?.first.commit,
       result: graded?.path,
-      open: blockers,
-      flags: flags.map(({ text }) => text),
+      ...findingTexts(findings),
     })),
   };
 }
 
+/** `open` holds the student back, and `flags` doesn't. Similar code has a report of its own. */
+export function findingTexts(findings: readonly Finding[]): Record<'open' | 'flags', string[]> {
+  const texts = (isBlocking: boolean): string[] =>
+    findings
+      .filter((one) => one.isBlocking === isBlocking && one.category !== 'similar')
+      .map(({ text }) => text);
+  return { open: texts(true), flags: texts(false) };
+}
+
 /** The verdict is beside the score, so that an unchanged score has the same `as` in every version. */
 function releaseJson({ by, at, scores }: Release, login: string): object {
-  const score = scores?.[login.toLowerCase()];
+  const score = forLogin(scores, login);
   if (score === undefined) return { by, at };
   const { verdict, ...as } = score;
   return { by, at, as, verdict };
 }
 
-function gradesJson({ grade, labPartPassed }: Standing): object {
+function gradesJson({ grade, labPartPassed }: Grades): object {
   return {
     labGrade: gradeJson(grade.grade),
     mean: gradeJson(grade.mean),

@@ -1,7 +1,7 @@
 import { join, relative, resolve, sep } from 'node:path';
-import type { Book } from '../gradebook/book.ts';
-import { ledgerText } from '../gradebook/ledger-text.ts';
-import { writeReport } from '../gradebook/output.ts';
+import type { Book } from '../gradebook/book/book.ts';
+import { writeReport } from '../gradebook/folder/output.ts';
+import { ledgerText } from '../gradebook/scores/ledger-text.ts';
 import { type Term, termOf } from '../gradebook/term.ts';
 import { type SiteOptions, siteOf } from '../pages/site.ts';
 import { reportJson } from './json.ts';
@@ -16,8 +16,8 @@ export function* reportFiles(
   const { course, releases } = term.book;
   for (const [path, page] of siteOf(term, policyText, options)) yield [path, page()];
   for (const [name, text] of csvFiles(term)) yield [`csv/${name}`, text];
-  for (const { student, standing } of term.students) {
-    const ledger = ledgerText(course, standing, releases).join('\n');
+  for (const { student, grades } of term.students) {
+    const ledger = ledgerText(course, grades, releases).join('\n');
     yield [`ledgers/${student.login.toLowerCase()}.txt`, `${student.login}\n\n${ledger}\n`];
   }
   yield ['report.json', reportJson(term)];

@@ -4,6 +4,7 @@ import { readTableFile } from '../../../files/csv.ts';
 import { plainText } from '../../../plain-text.ts';
 import { UsageError } from '../../../usage-error.ts';
 import type { LabEntry } from '../../gradebook/term.ts';
+import { sameName } from '../../names.ts';
 
 /** `labs[].firstWrongSteps` of `report.json`: the broken rules of a lab, the most frequent first. */
 export function firstWrongSteps({ id: lab, owners }: LabEntry): object[] {
@@ -36,7 +37,7 @@ export function classroomGrades(folder: string, login: string): object[] {
     .flatMap((name) => readTableFile(join(folder, name), errors).rows);
   if (errors.length > 0) throw new UsageError(errors.join('\n'));
   return rows
-    .filter((row) => row.cell('github_username').toLowerCase() === login.toLowerCase())
+    .filter((row) => sameName(row.cell('github_username'), login))
     .map((row) => ({
       login,
       assignment: row.cell('assignment_name'),
