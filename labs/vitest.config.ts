@@ -15,7 +15,10 @@ const harness = join(tool, 'harness/src');
  */
 export default defineConfig({
   resolve: {
-    alias: { 'harness/author': join(harness, 'author.ts'), 'harness/student': join(harness, 'student.ts') },
+    alias: {
+      'harness/author': join(harness, 'programs/author.ts'),
+      'harness/student': join(harness, 'student.ts'),
+    },
   },
   test: {
     root,

@@ -9,7 +9,11 @@ export async function buildLibrary(): Promise<BuiltFile[]> {
   const { exports } = JSON.parse(readFileSync(join(ROOT, 'harness', 'package.json'), 'utf8'));
   const entries = Object.values<string>(exports).map((path) => join('harness', path));
   const { outputFiles } = await build({
-    entryPoints: entries.map((path) => join(ROOT, path)),
+    entryPoints: entries.map((path) => {
+      const out = basename(path, '.ts');
+      // Labs of earlier releases import it too.
+      return { in: join(ROOT, out === 'author' ? 'harness/src/programs/author.ts' : path), out };
+    }),
     outdir: join(DIST, 'lib'),
     absWorkingDir: ROOT,
     write: false,

@@ -2,31 +2,20 @@
 export { default as fc } from 'fast-check';
 export { consoleOfRun, note } from './checks/current-run.ts';
 export { expect } from './checks/expect.ts';
-export { type Depth, type Exploration, exploration } from './checks/exploration.ts';
+export { canReach, type Depth, type Exploration, exploration, explore, reach } from './checks/exploration.ts';
 export { formatNodes } from './checks/format-nodes.ts';
 export { formatValue, nameInLog } from './checks/format-value.ts';
 export { type Choices, Interleaving, interleavings } from './checks/interleaving.ts';
 export { type Body, type CheckText, checksOf, labTest } from './checks/lab-test.ts';
 export { listener, type ObservedCall } from './checks/listener.ts';
+export { defineLab, type LabManifest } from './checks/manifest.ts';
 export { adversaryOf, scenariosOf } from './checks/own-scenario.ts';
+export { property } from './checks/property.ts';
 export { requirement } from './checks/requirement.ts';
+export { type ScenarioOptions, simulate } from './checks/simulate.ts';
 export type { Students } from './checks/students.ts';
 export { type ClusterDefinition, defineCluster } from './cluster/definition.ts';
 export * from './deprecated/author.ts';
-export { defineLab, type LabManifest } from './deprecated/manifest.ts';
-// These functions are current. Their wrappers translate old options.
-export {
-  canReach,
-  datagramConditions,
-  explore,
-  property,
-  reach,
-  type ScenarioOptions,
-  type ScheduleOptions,
-  schedules,
-  simulate,
-  tcpConditions,
-} from './deprecated/options.ts';
 export { type Collection, type Indicated, indications, type Observer, observer } from './explore/observer.ts';
 export type { Predicate, WorldView } from './explore/property.ts';
 export type { Result } from './explore/result.ts';
@@ -48,15 +37,17 @@ export type { AdversaryFault } from './sim/adversary-plan.ts';
 export type { Answer, Clients, ClientsOptions } from './sim/clients.ts';
 export type { Monitor, ObservedStep, Violation } from './sim/monitor.ts';
 export { type AdversaryOptions, adversaries } from './sim/random-adversaries.ts';
-export type { FaultKind } from './sim/random-schedules.ts';
+export { type FaultKind, type ScheduleOptions, schedules } from './sim/random-schedules.ts';
 export { type Mistake, type Rule, ruleMonitor } from './sim/rules.ts';
 export type { RunView, ShownLog } from './sim/run-view.ts';
 export type { Holds, Scenario } from './sim/scenario.ts';
 export type { Fault, Schedule } from './sim/schedule.ts';
 export {
   type DatagramConditions,
+  datagramConditions,
   RELIABLE,
   type TcpConditions,
+  tcpConditions,
 } from './sockets/conditions.ts';
 export { ConnectionClosed } from './sockets/errors.ts';
 export type { StudentProcess } from './sockets/student-process.ts';
@@ -68,18 +59,16 @@ export type { UdpPeer } from './sockets/udp-peer.ts';
 
 export type { AttackOptions, OwnScenarioOptions } from './checks/own-scenario.ts';
 export type { Arbitraries, Property } from './checks/property.ts';
-export type { ScenarioOptions as CurrentScenarioOptions } from './checks/simulate.ts';
 export type { LoadDefinition } from './cluster/definition.ts';
-export type { Stage as SearchStage, Stages as StagedSearch, TcpOptions } from './deprecated/options.ts';
-export type { Names as OldNames, WithOldNames } from './deprecated/rename.ts';
 export type { Envelope } from './explore/envelopes.ts';
+export type { Stages as StagedSearch } from './explore/explore.ts';
 export type { Links, NetworkKind } from './explore/network.ts';
 export type { StateOrder } from './explore/node-states.ts';
 export type { StateMachine } from './explore/observer.ts';
 export type { Ended, SearchFailure, StartState } from './explore/result.ts';
 export type { SearchOrder } from './explore/search.ts';
 export type { InspectableNode, MakeNode, ScenarioEvent } from './explore/setup.ts';
-export type { Goal, Invariant, Setup, Stage as CurrentSearchStage } from './explore/stage.ts';
+export type { Goal, Invariant, Setup, Stage as SearchStage } from './explore/stage.ts';
 export type { EffectDetails, Event as SearchEvent, Step } from './explore/step.ts';
 export type { BankInput, BankState } from './linearizability/bank.ts';
 export type { CheckOptions } from './linearizability/check.ts';
@@ -95,7 +84,6 @@ export type { AdversaryPlan, Move } from './sim/adversary-plan.ts';
 export type { PropertyViolation } from './sim/errors.ts';
 export type { Conditions, Delay } from './sim/network.ts';
 export type { LinkFault } from './sim/network-change.ts';
-export type { ScheduleOptions as CurrentScheduleOptions } from './sim/random-schedules.ts';
 export type { Router } from './sim/simulation-options.ts';
 export type { JsonValue, LogEntry, TraceStep } from './sim/trace.ts';
 export type { Break, Corruption, Direction, Fate, OldFate } from './sockets/conditions.ts';

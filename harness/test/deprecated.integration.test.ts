@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import * as author from '../src/author.ts';
 import { expectedChecks } from '../src/checks/expected.ts';
 import { listedChecks } from '../src/deprecated/manifest.ts';
+import * as author from '../src/programs/author.ts';
 import { inspectStructure, supervise } from '../src/runtime.ts';
 import { causalPast, tellStep } from '../src/trace.ts';
 import { judgeTexts } from './judge/judge-texts.ts';

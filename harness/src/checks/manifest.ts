@@ -65,3 +65,8 @@ export const LabManifest = z.strictObject({
     .optional(),
 });
 export type LabManifest = z.infer<typeof LabManifest>;
+
+/** Declares a lab. Throws a `ZodError` that names an invalid field. */
+export function defineLab(manifest: z.input<typeof LabManifest>): LabManifest {
+  return LabManifest.parse(manifest);
+}

@@ -1,4 +1,4 @@
-/** Names of release 1 in `harness/author`. */
+/** Names of earlier releases in `harness/author`. */
 import { note } from '../checks/current-run.ts';
 import { nameInLog } from '../checks/format-value.ts';
 import type { ObservedCall } from '../checks/listener.ts';
@@ -10,7 +10,12 @@ import { RELIABLE, RELIABLE_DATAGRAMS } from '../sockets/conditions.ts';
 import { ConnectionClosed } from '../sockets/errors.ts';
 import type { RunContext } from '../sockets/student-process.ts';
 
+export type { ScenarioOptions as CurrentScenarioOptions } from '../checks/simulate.ts';
+export type { Stage as CurrentSearchStage } from '../explore/stage.ts';
+export type { ScheduleOptions as CurrentScheduleOptions } from '../sim/random-schedules.ts';
 export { defineHidden, type HiddenManifest } from './manifest.ts';
+export type { TcpOptions } from './options.ts';
+export type { Names as OldNames, WithOldNames } from './rename.ts';
 
 /** @deprecated Use `RELIABLE`. */
 export const CALM = RELIABLE;

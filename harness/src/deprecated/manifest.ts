@@ -27,7 +27,7 @@ export const HiddenManifest = z.strictObject({
 });
 export type HiddenManifest = z.infer<typeof HiddenManifest>;
 
-/** Declares a lab. Throws a `ZodError` that names an invalid field. */
+/** `defineLab`, which here also accepts `parts[].checks`. */
 export function defineLab(manifest: z.input<typeof LabManifest>): LabManifest {
   return LabManifest.parse(manifest);
 }

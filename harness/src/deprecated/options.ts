@@ -20,8 +20,8 @@ const SCHEDULE = { calmAt: 'stableAt' } as const;
 const FAULT = { way: 'direction', by: 'ms' } as const;
 const CRASHES = { most: 'max' } as const;
 
-export type ScenarioOptions<S> = WithOldNames<simulator.ScenarioOptions<S>, typeof SCENARIO>;
-export type ScheduleOptions = WithOldNames<random.ScheduleOptions, typeof SCHEDULES>;
+type ScenarioOptions<S> = WithOldNames<simulator.ScenarioOptions<S>, typeof SCENARIO>;
+type ScheduleOptions = WithOldNames<random.ScheduleOptions, typeof SCHEDULES>;
 
 /** Runs nodes of the submission in the simulator. See {@link simulator.simulate}. */
 export function simulate<S>(options: ScenarioOptions<S>): Scenario {
@@ -46,7 +46,7 @@ export const property: typeof properties.property = (arbitraries, run, options) 
   return { ...body, run: (student, ...values) => body.run(student, ...values.map(readable)) };
 };
 
-export interface Stage extends Omit<CurrentStage, 'crashes'> {
+interface Stage extends Omit<CurrentStage, 'crashes'> {
   readonly crashes?: WithOldNames<NonNullable<CurrentStage['crashes']>, typeof CRASHES>;
   /** @deprecated Use `minWorlds`. */
   readonly fewest?: number;
@@ -54,7 +54,7 @@ export interface Stage extends Omit<CurrentStage, 'crashes'> {
   readonly guard?: (run: () => void) => void;
 }
 
-export interface Stages {
+interface Stages {
   reach(goal: Goal, stage: Stage): Stages;
   explore(stage: Stage): Result;
   canReach(goal: Goal, stage: Stage): Result;

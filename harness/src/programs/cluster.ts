@@ -1,11 +1,11 @@
 /** A cluster of real processes: the coordinator or, with the argument `node`, one of its nodes. */
 
-import * as author from '../author.ts';
 import { runCluster } from '../cluster/coordinator.ts';
 import { measureLoad } from '../cluster/load.ts';
 import { runNode } from '../cluster/node-process.ts';
 import { ClusterJob } from '../cluster/records.ts';
 import { lineReader, RECORD_FD } from '../system/json-lines.ts';
+import * as author from './author.ts';
 
 async function coordinate(): Promise<void> {
   // Windows can't close half of a pipe, and may report its end as an error, so the job ends with a line break.

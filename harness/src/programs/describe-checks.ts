@@ -1,7 +1,8 @@
 /** Used by the build and by `--test`: reads the checks that a lab's files declare. */
-import * as author from '../author.ts';
+
 import type { ExpectedCheck } from '../checks/expected.ts';
 import { type BundledFile, loadChecks } from '../checks/load-checks.ts';
+import * as author from './author.ts';
 
 export { expectedChecks, requirementsIn } from '../checks/expected.ts';
 export { LabManifest, listedChecks } from '../deprecated/manifest.ts';

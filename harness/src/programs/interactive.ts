@@ -3,7 +3,6 @@
  * JSON line each.
  */
 
-import * as author from '../author.ts';
 import type { Exploration } from '../checks/exploration.ts';
 import type { Body } from '../checks/lab-test.ts';
 import { loadChecks } from '../checks/load-checks.ts';
@@ -18,6 +17,7 @@ import { markIdle, markProgress, onProgress } from '../node/progress.ts';
 import { RunFailed, Subject } from '../run/subject.ts';
 import { Trace } from '../sim/trace.ts';
 import { RECORD_FD, readLines, writeRecord } from '../system/json-lines.ts';
+import * as author from './author.ts';
 
 /** As in the judge. */
 const STACK_FRAMES = 50;
