@@ -5,6 +5,7 @@ export { expect } from './checks/expect.ts';
 export { canReach, type Depth, type Exploration, exploration, explore, reach } from './checks/exploration.ts';
 export { formatNodes } from './checks/format-nodes.ts';
 export { formatValue, nameInLog } from './checks/format-value.ts';
+export { GuaranteeMonitor } from './checks/guarantee-monitor.ts';
 export { type Choices, Interleaving, interleavings } from './checks/interleaving.ts';
 export { type Body, type CheckText, checksOf, labTest } from './checks/lab-test.ts';
 export { listener, type ObservedCall } from './checks/listener.ts';
@@ -16,9 +17,17 @@ export { type ScenarioOptions, simulate } from './checks/simulate.ts';
 export type { Students } from './checks/students.ts';
 export { type ClusterDefinition, defineCluster } from './cluster/definition.ts';
 export * from './deprecated/author.ts';
+export type { CheckedGuarantee, ProgressGuarantee, SafetyGuarantee } from './explore/checked-guarantee.ts';
 export { type Collection, type Indicated, indications, type Observer, observer } from './explore/observer.ts';
 export type { Predicate, WorldView } from './explore/property.ts';
 export type { Result } from './explore/result.ts';
+export { invariantOf } from './explore/stage.ts';
+export { agreement, type Decision } from './guarantees/agreement.ts';
+export { exactlyOnce } from './guarantees/exactly-once.ts';
+export { linearizability } from './guarantees/linearizability.ts';
+export { termination } from './guarantees/termination.ts';
+export { validity } from './guarantees/validity.ts';
+export { emittedValues, type NodeValue, requestedValues } from './guarantees/values.ts';
 export { bank } from './linearizability/bank.ts';
 export { checkLinearizability, type Verdict } from './linearizability/check.ts';
 export type { HistoryFormat } from './linearizability/format-violation.ts';
@@ -40,7 +49,7 @@ export { type AdversaryOptions, adversaries } from './sim/random-adversaries.ts'
 export { type FaultKind, type ScheduleOptions, schedules } from './sim/random-schedules.ts';
 export { type Mistake, type Rule, ruleMonitor } from './sim/rules.ts';
 export type { RunView, ShownLog } from './sim/run-view.ts';
-export type { Holds, Scenario } from './sim/scenario.ts';
+export type { Holds, Scenario, TimeLimit } from './sim/scenario.ts';
 export type { Fault, Schedule } from './sim/schedule.ts';
 export {
   type DatagramConditions,
@@ -60,6 +69,7 @@ export type { UdpPeer } from './sockets/udp-peer.ts';
 export type { AttackOptions, OwnScenarioOptions } from './checks/own-scenario.ts';
 export type { Arbitraries, Property } from './checks/property.ts';
 export type { LoadDefinition } from './cluster/definition.ts';
+export type { FactObserver } from './explore/checked-guarantee.ts';
 export type { Envelope } from './explore/envelopes.ts';
 export type { Stages as StagedSearch } from './explore/explore.ts';
 export type { Links, NetworkKind } from './explore/network.ts';
@@ -68,8 +78,20 @@ export type { StateMachine } from './explore/observer.ts';
 export type { Ended, SearchFailure, StartState } from './explore/result.ts';
 export type { SearchOrder } from './explore/search.ts';
 export type { InspectableNode, MakeNode, ScenarioEvent } from './explore/setup.ts';
-export type { Goal, Invariant, Setup, Stage as SearchStage } from './explore/stage.ts';
+export type {
+  Exploration as SearchOptions,
+  Goal,
+  Invariant,
+  Setup,
+  Stage as SearchStage,
+} from './explore/stage.ts';
 export type { EffectDetails, Event as SearchEvent, Step } from './explore/step.ts';
+export type { AgreementOptions } from './guarantees/agreement.ts';
+export type { ExactlyOnceOptions } from './guarantees/exactly-once.ts';
+export type { LinearizabilityOptions } from './guarantees/linearizability.ts';
+export type { TerminationOptions } from './guarantees/termination.ts';
+export type { ValidityOptions } from './guarantees/validity.ts';
+export type { DecisionOrProposal, GuaranteeName } from './guarantees/values.ts';
 export type { BankInput, BankState } from './linearizability/bank.ts';
 export type { CheckOptions } from './linearizability/check.ts';
 export type { KeyValueInput } from './linearizability/key-value.ts';

@@ -225,7 +225,7 @@ const LAYERS = {
   grader:
     'cli init github gradescope handout authoring own-tests reports oral similarity grading deprecated gradebook viewer judging hints sandbox course formats files',
   harness:
-    'programs deprecated judge diagnose cluster interactive run checks explore sim sockets linearizability load node system',
+    'programs deprecated judge diagnose cluster interactive run guarantees checks explore sim sockets linearizability load node system',
 };
 
 it.each(Object.entries(LAYERS))(

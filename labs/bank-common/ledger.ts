@@ -1,4 +1,4 @@
-import type { Guarantee, History, Message, NodeId, Operation } from 'harness/author';
+import type { Guarantee, History, Holds, Message, NodeId, Operation } from 'harness/author';
 import { formatResult, isSameResult, type Order } from './bank-model.ts';
 import { DURABILITY, EXACTLY_ONCE, VALIDITY } from './guarantees.ts';
 import type { Result, Value } from './types.ts';
@@ -14,15 +14,19 @@ interface Request {
   first?: { readonly node: NodeId; readonly slot: number; readonly result: Result };
 }
 
-/** What a lab calls the positions of its log. */
+/** What a lab calls the positions of its log, and what replicas have done with them. */
 interface Nouns {
   readonly one: string;
   readonly many: string;
+  readonly done?: string;
 }
 
 /** Judges a replicated bank by what clients send and get, and by what replicas execute. A lab's subclass reads these from the steps. */
 export class Ledger {
+  /** The highest slot that any node has executed. */
+  last = 0;
   protected crashCount = 0;
+  protected readonly positions = new Map<NodeId, number>();
   private broken: { readonly guarantee: Guarantee; readonly text: string } | undefined;
   private readonly requests = new Map<string, Request>();
   private readonly latest = new Map<number, number>();
@@ -39,6 +43,24 @@ export class Ledger {
   holds(guarantee?: Guarantee): true | string {
     if (this.broken === undefined) return true;
     return guarantee === undefined || this.broken.guarantee === guarantee ? this.broken.text : true;
+  }
+
+  /** The slot that the node executed last, or that its last snapshot ends at. */
+  position(node: NodeId): number {
+    return this.positions.get(node) ?? 0;
+  }
+
+  /** Whether these nodes execute every slot that any node has executed by now. A leader may keep adding no-ops, so the goal doesn't move. */
+  caughtUp(ids: () => readonly NodeId[]): Holds {
+    const { last } = this;
+    const { many, done = 'executed' } = this.nouns;
+    return () => {
+      const late = ids().filter((id) => this.position(id) < last);
+      return (
+        late.length === 0 ||
+        late.map((id) => `node ${id} has ${done} ${this.position(id)} of ${last} ${many}`).join(', ')
+      );
+    };
   }
 
   answerTo({ clientId, clientSeq }: Value): Result | undefined {
@@ -89,6 +111,11 @@ export class Ledger {
     }
     const both = `${formatResult(first.result)}, and then ${formatResult(result)}`;
     this.report(EXACTLY_ONCE, `${formatRequest(val)} got two different answers: ${both}`);
+  }
+
+  protected moveTo(node: NodeId, slot: number): void {
+    this.positions.set(node, slot);
+    this.last = Math.max(this.last, slot);
   }
 
   protected addSlot(node: NodeId, slot: number, val: Value): void {

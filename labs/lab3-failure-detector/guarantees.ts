@@ -1,6 +1,13 @@
-import type { Guarantee } from 'harness/author';
+import type { Guarantee, NodeValue, ProgressGuarantee } from 'harness/author';
+import { haveLeader, trusts } from './checks/trust.ts';
 
 /** Requirements 3.23 to 3.25. None is about safety: an eventual detector may be wrong for a while. */
 export const COMPLETENESS: Guarantee = { id: 'completeness', title: 'Strong completeness', kind: 'progress' };
 export const ACCURACY: Guarantee = { id: 'accuracy', title: 'Eventual strong accuracy', kind: 'progress' };
-export const AGREEMENT: Guarantee = { id: 'agreement', title: 'Eventual agreement', kind: 'progress' };
+export const AGREEMENT: ProgressGuarantee<NodeValue> = {
+  id: 'agreement',
+  title: 'Eventual agreement',
+  kind: 'progress',
+  observer: trusts,
+  holds: (announced, up, all) => haveLeader(announced, up, all, Math.max(...up)),
+};

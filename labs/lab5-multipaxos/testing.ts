@@ -1,10 +1,9 @@
 /** For your own tests: see docs/for-students/own-tests.md. */
-import { adversaryOf, type Clients, type Scenario, type Schedule, scenariosOf } from 'harness/author';
-import type { Order } from '../bank-common/bank-model.ts';
+import { adversaryOf, type Scenario, type Schedule, scenariosOf } from 'harness/author';
+import { OwnClients } from '../bank-common/own-clients.ts';
 import { SteeredLeaders } from '../paxos-common/steered-leaders.ts';
-import { expectOneBank, expectServed } from './checks/expectations.ts';
 import type { Lab5, Result, Transaction } from './checks/interface.ts';
-import { MS, runBank, serve } from './checks/runs.ts';
+import { MS, runBank } from './checks/runs.ts';
 
 export { expect } from 'harness/author';
 export { balance, deposit, reconfigure, transfer, withdrawal } from '../bank-common/transactions.ts';
@@ -36,21 +35,15 @@ export function simulate(nodes: number | Schedule = 3, replicas?: readonly numbe
       : runBank({ ...setting, schedule: nodes }, (env) => leaders.election(env));
   const { run, facts, outcomes } = bank;
   const play = run.play.bind(run);
-  const clients: Clients<Order, Result>[] = [];
+  const clients = new OwnClients(bank);
   run.start();
   return Object.assign(run, {
     play: (): void => play({ lead: (node, choice) => leaders.change(run, node, choice) }),
-    client: (account: string, ...transactions: readonly Transaction[]): Client => {
-      const orders = transactions.map((transaction) => ({ account, transaction }));
-      const client = serve(run, [orders], { firstId: 100 + clients.length, retryAfter: MS });
-      clients.push(client);
-      return { results: () => client.history.flatMap(({ output }) => output ?? []) };
-    },
+    client: clients.start,
     expectProgress: (): void => {
       const up = facts.replicasOf(outcomes.last + 1).filter((id) => run.up.includes(id));
       if (typeof nodes !== 'number') leaders.settle(run, Math.max(...up));
-      for (const client of clients) expectServed(bank, 'In the end', client, 200 * MS);
-      expectOneBank(bank);
+      clients.expectServed();
     },
   });
 }

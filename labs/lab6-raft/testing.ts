@@ -1,16 +1,9 @@
 /** For your own tests: see docs/for-students/own-tests.md. */
-import {
-  adversaryOf,
-  type Clients,
-  type NodeId,
-  type Scenario,
-  type Schedule,
-  scenariosOf,
-} from 'harness/author';
-import type { Order } from '../bank-common/bank-model.ts';
-import { MS, serve } from '../bank-common/clients.ts';
+import { adversaryOf, type NodeId, type Scenario, type Schedule, scenariosOf } from 'harness/author';
+import { MS } from '../bank-common/clients.ts';
+import { OwnClients } from '../bank-common/own-clients.ts';
 import type { Result, Transaction } from '../bank-common/types.ts';
-import { expectLeader, expectOneBank, expectServed } from './checks/expectations.ts';
+import { expectLeader } from './checks/expectations.ts';
 import type { Lab6 } from './checks/interface.ts';
 import { NEVER, Raft } from './checks/runs.ts';
 
@@ -37,7 +30,7 @@ export function simulate(nodes: number | Schedule = 3, snapshotEvery: number = N
   });
   const { run } = raft;
   const play = run.play.bind(run);
-  const clients: Clients<Order, Result>[] = [];
+  const clients = new OwnClients(raft);
   return Object.assign(run, {
     play: (): void => {
       raft.hurry(0);
@@ -45,15 +38,7 @@ export function simulate(nodes: number | Schedule = 3, snapshotEvery: number = N
     },
     leader: (...among: readonly NodeId[]): NodeId =>
       expectLeader(raft, 'In your scenario', among.length > 0 ? among : run.up),
-    client: (account: string, ...transactions: readonly Transaction[]) => {
-      const orders = transactions.map((transaction) => ({ account, transaction }));
-      const client = serve(run, [orders], { firstId: 100 + clients.length, retryAfter: MS });
-      clients.push(client);
-      return { results: () => client.history.flatMap(({ output }) => output ?? []) };
-    },
-    expectProgress: (): void => {
-      for (const client of clients) expectServed(raft, 'In the end', client);
-      expectOneBank(raft);
-    },
+    client: clients.start,
+    expectProgress: (): void => clients.expectServed(),
   });
 }

@@ -1,4 +1,10 @@
-import type { Collection, WorldView } from 'harness/author';
+import {
+  agreement as agreementOn,
+  type Collection,
+  type Invariant,
+  invariantOf,
+  type WorldView,
+} from 'harness/author';
 import { quorumOf } from './quorum.ts';
 
 const ACCEPTED = 'accepted';
@@ -33,8 +39,12 @@ export function acceptancesIn(world: WorldView): readonly Acceptance[] {
 
 /** For each value that a quorum of `nodeCount` nodes accepted in one round: the acceptance that completed the quorum. */
 export function chosenIn(world: WorldView, nodeCount: number): readonly Acceptance[] {
+  return chosenAmong(acceptancesIn(world), nodeCount);
+}
+
+function chosenAmong(acceptances: readonly Acceptance[], nodeCount: number): readonly Acceptance[] {
   const counts = new Map<string, number>();
-  return acceptancesIn(world).filter(({ slot, rnd, val }) => {
+  return acceptances.filter(({ slot, rnd, val }) => {
     const key = `${slot} ${rnd} ${val}`;
     const count = (counts.get(key) ?? 0) + 1;
     counts.set(key, count);
@@ -42,19 +52,14 @@ export function chosenIn(world: WorldView, nodeCount: number): readonly Acceptan
   });
 }
 
-/** An invariant: no two values are chosen for the same slot. */
-export function agreement(nodeCount: number) {
-  return {
-    name: 'Agreement: only one value is chosen',
-    holds: (world: WorldView): true | string => {
-      const first = new Map<string, Acceptance>();
-      for (const next of chosenIn(world, nodeCount)) {
-        const other = first.get(next.slot) ?? next;
-        if (other.val !== next.val)
-          return `two values are chosen for slot ${next.slot}: ${other.val} in round ${other.rnd}, and ${next.val} in round ${next.rnd}`;
-        first.set(next.slot, other);
-      }
-      return true;
-    },
-  };
+/** No two values are chosen for the same slot. It is about the roles alone, so it names no guarantee of the lab. */
+export function agreement(nodeCount: number): Invariant {
+  const oneValue = agreementOn({
+    decisions: accepted,
+    select: (all: readonly Acceptance[]) =>
+      chosenAmong(all, nodeCount).map(({ slot, val, rnd }) => ({ subject: slot, value: val, rnd })),
+    format: (a, b) =>
+      `two values are chosen for slot ${a.subject}: ${a.value} in round ${a.rnd}, and ${b.value} in round ${b.rnd}`,
+  });
+  return { name: 'Agreement: only one value is chosen', holds: invariantOf(oneValue).holds };
 }

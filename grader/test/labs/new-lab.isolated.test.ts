@@ -201,7 +201,7 @@ describe('a new lab, next to one without a private part', { timeout: 180_000 }, 
     const files = [
       ...read(toolRoot(), 'docs/for-lab-authors.md').matchAll(/^```\w+\n\/\/ (\S+)\n(.*?)^```/gms),
     ];
-    expect(files).toHaveLength(4);
+    expect(files).toHaveLength(5);
     for (const [, path, text] of files) put(path, text);
     expect(await run('audit lab12')).toContain('6 of 6 mutants');
   });

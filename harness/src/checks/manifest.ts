@@ -56,8 +56,8 @@ export const LabManifest = z.strictObject({
   /** Seed of the public checks. */
   seed: z.int().nonnegative(),
   parts: z.array(PartEntry).min(1),
-  /** With guarantees, outcomes decide the points. Without, each check earns its points or none. */
-  guarantees: z.array(Guarantee).min(1).optional(),
+  /** With guarantees, outcomes decide the points. Without, each check earns its points or none. The code of a guarantee is left out. */
+  guarantees: z.array(z.object(Guarantee.shape)).min(1).optional(),
   /** The steps of the work, in the recommended order. */
   stages: z
     .array(z.strictObject({ id, title: z.string().min(1) }))

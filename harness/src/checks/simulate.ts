@@ -1,3 +1,4 @@
+import type { CheckedGuarantee } from '../explore/checked-guarantee.ts';
 import type { NodeHandlers } from '../node/handlers.ts';
 import type { Env, NodeId } from '../node/node.ts';
 import { type Ending, Findings } from '../sim/findings.ts';
@@ -9,6 +10,7 @@ import { type Schedule, STABLE } from '../sim/schedule.ts';
 import { withRecentSlots } from '../sim/shown-logs.ts';
 import { Simulation } from '../sim/simulation.ts';
 import { currentRun } from './current-run.ts';
+import { GuaranteeMonitor } from './guarantee-monitor.ts';
 
 export interface ScenarioOptions<S> {
   /** The number of nodes, or their ids. A schedule determines it otherwise. */
@@ -17,6 +19,8 @@ export interface ScenarioOptions<S> {
   readonly schedule?: Schedule;
   /** Creates a node. Each call gets a new instance of the submission, so nodes share nothing. */
   readonly node: (student: S, env: Env) => object;
+  /** Those about safety are checked after each step. Wait for the others with `expectReached`. */
+  readonly guarantees?: readonly CheckedGuarantee[];
   readonly monitors?: readonly Monitor[];
   readonly conditions?: Partial<Conditions>;
   readonly seed?: number;
@@ -42,14 +46,16 @@ export interface ScenarioOptions<S> {
  * ```
  */
 export function simulate<S>(options: ScenarioOptions<S>): Scenario {
-  const { schedule, monitors, maxSteps } = options;
+  const { schedule, guarantees = [], monitors = [], maxSteps } = options;
+  const watcher = new GuaranteeMonitor(guarantees);
   const run = currentRun();
   const count = schedule?.nodes ?? options.nodes ?? 1;
   const nodes = typeof count === 'number' ? Array.from({ length: count }, (_, i) => i) : count;
+  const seed = schedule?.seed ?? options.seed ?? 0;
   const simulation = new Simulation({
     nodes: [...nodes].sort((a, b) => a - b),
     make: (env) => options.node(run.makeSubmission() as S, env) as NodeHandlers,
-    seed: schedule?.seed ?? options.seed ?? 0,
+    seed,
     conditions: schedule?.conditions ?? { ...STABLE, ...options.conditions },
     clockRates: schedule?.clockRates ?? {},
     tracing: options.traced === true || run.tracing === 'whole' ? 'steps' : run.tracing,
@@ -57,7 +63,7 @@ export function simulate<S>(options: ScenarioOptions<S>): Scenario {
     onCall: (call) => {
       run.log.lastCall = call;
     },
-    ...(monitors === undefined ? {} : { monitors }),
+    monitors: guarantees.length === 0 ? monitors : [watcher, ...monitors],
     ...(maxSteps === undefined ? {} : { maxSteps }),
   });
   for (const loss of options.isLossless === true ? [] : run.lost) simulation.network.withhold(loss);
@@ -76,7 +82,12 @@ export function simulate<S>(options: ScenarioOptions<S>): Scenario {
       ...(findings.adversary && run.tracing === 'steps' && { moves: findings.adversary.moves }),
     }),
   });
-  return new Scenario(simulation, schedule, run, schedule?.seed ?? options.seed ?? 0, findings);
+  const scenario: Scenario = new Scenario(simulation, schedule, run, seed, findings, (guarantee) =>
+    watcher.holds(guarantee, scenario.up, scenario.ids),
+  );
+  for (const guarantee of guarantees)
+    if (guarantee.kind === 'safety') scenario.expectAlways(guarantee, () => watcher.holds(guarantee));
+  return scenario;
 }
 
 function withShortLogs(report: RunReport): RunReport {

@@ -10,7 +10,15 @@ import { Property } from './property.ts';
 import { RandomWalks } from './random-walks.ts';
 import type { Ended, Result, SearchFailure, StartState } from './result.ts';
 import { Search, type WorldFilter } from './search.ts';
-import { boundsOf, type Goal, type Setup, type Stage, worldLimit } from './stage.ts';
+import {
+  boundsOf,
+  type Goal,
+  invariantsOf,
+  observersOf,
+  type Setup,
+  type Stage,
+  worldLimit,
+} from './stage.ts';
 import { type Event, handlerOf, type Step } from './step.ts';
 
 /** A stage that searches for `goal`, or for violations only. */
@@ -51,14 +59,17 @@ export class ExplorationRun {
     this.#stages = stages;
     this.#options = options;
     this.#notes = [...options.notes];
-    const { nodes, make, network, events, observers, constants } = setup;
+    const { nodes, make, network, events, constants } = setup;
     this.#system = new NodeSystem(
       {
         nodes,
         make,
         network,
         scenario: events ?? [],
-        observers: observers ?? [],
+        observers: observersOf(
+          setup,
+          stages.map(({ stage }) => stage),
+        ),
         order: options.order,
         crashes: stages.some(({ stage }) => (stage.crashes?.max ?? 0) > 0),
         ...(constants === undefined ? {} : { constants }),
@@ -114,7 +125,7 @@ export class ExplorationRun {
   }
 
   #filterFor({ goal, stage }: SearchStage): WorldFilter {
-    const invariants = (stage.invariants ?? []).map(({ name, holds, guarantee }) => ({
+    const invariants = invariantsOf(stage).map(({ name, holds, guarantee }) => ({
       name,
       guarantee,
       property: new Property(holds, this.#system),

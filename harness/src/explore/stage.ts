@@ -1,5 +1,6 @@
 import type { Guarantee } from '../node/guarantee.ts';
 import type { NodeId } from '../node/node.ts';
+import type { CheckedGuarantee } from './checked-guarantee.ts';
 import type { Links, NetworkKind } from './network.ts';
 import type { Bounds } from './node-system.ts';
 import type { Observer } from './observer.ts';
@@ -37,6 +38,8 @@ export interface Setup<N extends InspectableNode = InspectableNode> {
 
 /** Possible events, properties to check, and the extent of the search. */
 export interface Stage {
+  /** Those about safety must hold in every world. Their observers are added to the search. */
+  readonly guarantees?: readonly CheckedGuarantee[];
   readonly invariants?: readonly Invariant[];
   /** Worlds in which this doesn't hold are neither counted nor explored further. */
   readonly within?: Predicate;
@@ -71,6 +74,37 @@ const MAX_WORLDS = 10_000_000;
 
 export function worldLimit(stage: Stage): number {
   return stage.limit?.worlds ?? MAX_WORLDS;
+}
+
+/** A guarantee as an invariant, or as the goal of `canReach`. The search must have the guarantee or its observer. */
+export function invariantOf(guarantee: CheckedGuarantee, name: string = guarantee.title): Invariant {
+  const holds: Predicate = ({ nodes, isUp, observed }) => {
+    const facts = observed(guarantee.observer.name) as readonly unknown[];
+    return guarantee.kind === 'safety'
+      ? guarantee.holds(facts)
+      : guarantee.holds(facts, nodes.filter(isUp), nodes);
+  };
+  return { name, holds, guarantee };
+}
+
+/** Guarantees with the same id are parts of one invariant. */
+export function invariantsOf({ guarantees = [], invariants = [] }: Stage): readonly Invariant[] {
+  const safety = guarantees.filter(({ kind }) => kind === 'safety');
+  const joined = [...new Map(safety.map((one) => [one.id, one])).values()].map((guarantee): Invariant => {
+    const parts = safety.filter(({ id }) => id === guarantee.id).map((part) => invariantOf(part).holds);
+    const holds: Predicate = (world) => parts.map((part) => part(world)).find((one) => one !== true) ?? true;
+    return { name: guarantee.title, holds, guarantee };
+  });
+  return [...joined, ...invariants];
+}
+
+/** A guarantee of a later stage also needs the facts of the earlier ones. */
+export function observersOf({ observers = [] }: Setup, stages: readonly Stage[]): readonly Observer[] {
+  const all = [
+    ...observers,
+    ...stages.flatMap(({ guarantees = [] }) => guarantees.map((one) => one.observer)),
+  ];
+  return all.filter(({ name }, i) => all.findIndex((first) => first.name === name) === i);
 }
 
 export function boundsOf(setup: Setup, { links, timers, crashes, drops }: Stage): Bounds {

@@ -2,7 +2,7 @@ import { type Choice, choicesOfStep, formatChoice, jsonOf } from '../explore/cho
 import { type Move, makeMove } from '../explore/moves.ts';
 import { NodeSystem } from '../explore/node-system.ts';
 import { Property } from '../explore/property.ts';
-import { boundsOf, type Setup, type Stage } from '../explore/stage.ts';
+import { boundsOf, invariantsOf, observersOf, type Setup, type Stage } from '../explore/stage.ts';
 import type { NetworkStep, Step } from '../explore/step.ts';
 import type { Snapshot } from '../node/state/snapshot.ts';
 import { stateOf } from '../sim/step-details.ts';
@@ -51,7 +51,7 @@ export class InteractiveRun {
   constructor(setup: Setup, stages: readonly Stage[]) {
     this.#setup = setup;
     this.#stages = stages;
-    const { nodes, make, network, events, observers, constants } = setup;
+    const { nodes, make, network, events, constants } = setup;
     this.#system = new NodeSystem(
       {
         nodes,
@@ -59,16 +59,14 @@ export class InteractiveRun {
         // Losing and duplicating messages are choices.
         network: network.kind === 'ordered' ? { kind: 'ordered', loses: true } : UNORDERED,
         scenario: events ?? [],
-        observers: observers ?? [],
+        observers: observersOf(setup, stages),
         order: 'kept',
         crashes: true,
         ...(constants === undefined ? {} : { constants }),
       },
       boundsOf(setup, FREE),
     );
-    const invariants = new Map(
-      stages.flatMap((stage) => stage.invariants ?? []).map((one) => [one.name, one]),
-    );
+    const invariants = new Map(stages.flatMap(invariantsOf).map((one) => [one.name, one]));
     this.#properties = [...invariants.values()].map(({ name, holds }) => ({
       name,
       property: new Property(holds, this.#system),

@@ -19,10 +19,11 @@ export const DEFAULT_FORMAT: HistoryFormat<unknown, unknown, unknown> = {
 /** Only the last operations before the blocked one are listed. */
 const MAX_OPERATIONS = 6;
 
-/** Explains why a history is not linearizable. */
+/** Explains why a history is not linearizable. Without `hasClock`, its times mean nothing to a reader. */
 export function formatIllegal<Input, Output, State>(
   { prefix, blocked, state }: Extract<Verdict<Input, Output, State>, { readonly verdict: 'illegal' }>,
   format: HistoryFormat<Input, Output, State>,
+  hasClock = true,
 ): string {
   const formatOperation = ({ client, input, output }: Operation<Input, Output>) =>
     `client ${client}: ${format.operation(input, output)}`;
@@ -32,5 +33,5 @@ export function formatIllegal<Input, Output, State>(
   const { call, return: end } = blocked;
   const when = end === undefined ? `called at ${call} ms` : `called at ${call} ms, returned at ${end} ms`;
   const position = listed.length === 0 ? 'can’t come first' : `can’t come after ${listed.join('; ')}`;
-  return `${formatOperation(blocked)} (${when}) ${position}, because then ${format.state(state)}`;
+  return `${formatOperation(blocked)}${hasClock ? ` (${when})` : ''} ${position}, because then ${format.state(state)}`;
 }

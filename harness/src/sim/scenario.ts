@@ -1,10 +1,10 @@
-import type { Claim } from '../node/guarantee.ts';
+import type { Claim, Guarantee } from '../node/guarantee.ts';
 import type { Message, NodeId, Value } from '../node/node.ts';
 import { encodeState } from '../node/state/encode.ts';
 import { Adversary, type OwnMoves } from './adversary.ts';
 import { Clients, type ClientsOptions } from './clients.ts';
 import { PropertyViolation } from './errors.ts';
-import { Findings } from './findings.ts';
+import type { Findings } from './findings.ts';
 import { stream } from './random.ts';
 import { plan, type Schedule, stabilize } from './schedule.ts';
 import type { Simulation } from './simulation.ts';
@@ -13,6 +13,13 @@ import { toJson } from './trace.ts';
 
 /** Returns `true` or describes the mistake, with values. */
 export type Holds = () => true | string;
+
+/** Within `within` ms, a property starts to hold and then holds for `stays` ms. It is checked `every` so many ms, by default a hundred times. */
+export interface TimeLimit {
+  readonly within: number;
+  readonly stays?: number;
+  readonly every?: number;
+}
 
 /** When a scenario ends early, besides at a failure. */
 interface ScenarioEnd {
@@ -39,7 +46,9 @@ export class Scenario {
     schedule: Schedule | undefined,
     end: ScenarioEnd,
     seed: number,
-    findings: Findings = new Findings(simulation),
+    findings: Findings,
+    /** Whether one of the run's `guarantees` holds now: `true`, or what is wrong. */
+    readonly holds: (guarantee: Guarantee) => true | string,
   ) {
     this.#findings = findings;
     this.#simulation = simulation;
@@ -258,18 +267,11 @@ export class Scenario {
     this.#checkStep();
   }
 
-  /**
-   * Checks a liveness property with a time limit, which the textbook's property doesn't have: within `within` ms, it starts to hold
-   * and then holds for `stays` ms. It is checked `every` so many ms, by default a hundred times.
-   */
+  /** Checks a liveness property with a time limit, which the textbook's property doesn't have. */
   expectEventually(
     property: Claim,
     holds: Holds,
-    {
-      within,
-      stays = 0,
-      every = Math.floor(within / 100),
-    }: { readonly within: number; readonly stays?: number; readonly every?: number },
+    { within, stays = 0, every = Math.floor(within / 100) }: TimeLimit,
   ): void {
     const startTime = this.time;
     let since: number | undefined;
@@ -282,6 +284,11 @@ export class Scenario {
         throw new PropertyViolation(property, `${this.time - startTime} ms later: ${mistake}`, true, mistake);
       this.runFor(Math.max(1, Math.min(every, left)));
     }
+  }
+
+  /** Like `expectEventually`, for one of the run's `guarantees`. */
+  expectReached(guarantee: Guarantee, limit: TimeLimit): void {
+    this.expectEventually(guarantee, () => this.holds(guarantee), limit);
   }
 
   /** Checks a property now. */

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { type Message, Node, type NodeId } from '../../src/node/node.ts';
 import { PropertyViolation } from '../../src/sim/errors.ts';
+import { Findings } from '../../src/sim/findings.ts';
 import type { Monitor } from '../../src/sim/monitor.ts';
 import { type Holds, Scenario } from '../../src/sim/scenario.ts';
 import type { SimulationOptions } from '../../src/sim/simulation-options.ts';
@@ -23,7 +24,15 @@ class Pinger extends Node {
 }
 
 function start(nodes: number, script: Script, options: Partial<SimulationOptions> = {}): Scenario {
-  const run = new Scenario(simulate(nodes, script, options), undefined, { stopAtViolation: false }, 0);
+  const simulation = simulate(nodes, script, options);
+  const run = new Scenario(
+    simulation,
+    undefined,
+    { stopAtViolation: false },
+    0,
+    new Findings(simulation),
+    () => true,
+  );
   run.start();
   return run;
 }

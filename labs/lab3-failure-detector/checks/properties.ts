@@ -1,7 +1,8 @@
 /** The guarantees, judged by what the nodes emit. Their time limits leave room for other designs than the handout's. */
-import { formatNodes, formatValue, type NodeId } from 'harness/author';
+import type { NodeId } from 'harness/author';
 import { ACCURACY, AGREEMENT, COMPLETENESS } from '../guarantees.ts';
 import { DELTA, type Run } from './runs.ts';
+import { haveLeader } from './trust.ts';
 
 /** Ten times what the handout's algorithm needs to notice a crash, before its delay has grown. */
 export const GENEROUS_MS = 20 * DELTA;
@@ -11,27 +12,20 @@ export function timeLimit(run: Run): number {
   return 3 * GENEROUS_MS + 8 * Math.min(run.outputs.maxTimer, 100 * run.time);
 }
 
-/** Whether all the given nodes trust `leader` now. Until a node announces a leader, it trusts the highest id. */
+/** Whether all the given nodes trust `leader` now. */
 export function allTrust(run: Run, ids: readonly NodeId[], leader: NodeId): true | string {
-  const wrong = new Map<string, NodeId[]>();
-  for (const id of ids) {
-    const last = run.outputs.of(id).trusts.at(-1);
-    if ((last === undefined ? run.ids.at(-1) : last.leader) === leader) continue;
-    const trusted = last === undefined ? '' : formatValue(last.leader);
-    wrong.set(trusted, [...(wrong.get(trusted) ?? []), id]);
-  }
-  if (wrong.size === 0) return true;
-  const groups = [...wrong].map(([trusted, nodes]) =>
-    trusted === ''
-      ? `${formatNodes(nodes)} announced no leader`
-      : `${formatNodes(nodes)} ${nodes.length === 1 ? 'trusts' : 'trust'} ${trusted}`,
+  const announced = ids.flatMap((node) =>
+    run.outputs
+      .of(node)
+      .trusts.slice(-1)
+      .map((one) => ({ node, value: one.leader })),
   );
-  return `${groups.join(', ')}; expected ${leader}`;
+  return haveLeader(announced, ids, run.ids, leader);
 }
 
 /** Whether all running nodes trust the highest one. */
 export function allTrustHighest(run: Run): true | string {
-  return allTrust(run, run.up, Math.max(...run.up));
+  return run.holds(AGREEMENT);
 }
 
 /** `when` describes the situation, such as `after a partition`. */

@@ -1,4 +1,5 @@
 import { type Env, formatValue, type NodeId, type Scenario, type Schedule, simulate } from 'harness/author';
+import { AGREEMENT } from '../guarantees.ts';
 import type { Lab3, SuspectRestorer } from './interface.ts';
 import { Outputs } from './outputs.ts';
 import { detectorRules, leaderRules } from './rules.ts';
@@ -39,6 +40,7 @@ export function runLeaders({ delta = DELTA, ...setting }: Setting): Run {
       submissions.set(env.id, student);
       return new student.LeaderNode(env, delta);
     },
+    guarantees: [AGREEMENT],
     monitors: [leaderRules(nodesOf(setting), delta, submissions), outputs],
   });
   return Object.assign(run, { outputs });

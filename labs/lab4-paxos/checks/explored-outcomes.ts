@@ -1,13 +1,7 @@
-import type { Collection, WorldView } from 'harness/author';
-import { AGREEMENT, VALIDITY } from '../guarantees.ts';
-import {
-  areProposed,
-  finalOutcomes,
-  haveOneValue,
-  isDecision,
-  type Outcome,
-  outcomesIn,
-} from './outcomes.ts';
+import { type Invariant, invariantOf, type WorldView } from 'harness/author';
+import { agreementOf, finalOutcomes, isDecision, type Outcome, outcomes, validityOf } from './outcomes.ts';
+
+export { outcomes };
 
 /** The nodes of each exploration. */
 export const IDS = [0, 1, 2];
@@ -15,11 +9,6 @@ export const IDS = [0, 1, 2];
 export function clientValueOf(node: number): string {
   return `v${node}`;
 }
-
-export const outcomes: Collection<Outcome> = {
-  name: 'outcomes',
-  itemsOf: ({ node, effects }) => outcomesIn(node, effects),
-};
 
 export function finalsIn(world: WorldView): readonly Outcome[] {
   return finalOutcomes(world.observed(outcomes.name) as readonly Outcome[], IDS.length);
@@ -30,15 +19,7 @@ export function hasVote(world: WorldView): boolean {
   return !(world.observed(outcomes.name) as readonly Outcome[]).every(isDecision);
 }
 
-export const GUARANTEES = [
-  {
-    name: 'Validity: a decided value comes from a client',
-    guarantee: VALIDITY,
-    holds: (world: WorldView) => areProposed(finalsIn(world), IDS.map(clientValueOf)),
-  },
-  {
-    name: 'Agreement: only one value is chosen',
-    guarantee: AGREEMENT,
-    holds: (world: WorldView) => haveOneValue(finalsIn(world)),
-  },
+export const GUARANTEES: readonly Invariant[] = [
+  invariantOf(validityOf(IDS.map(clientValueOf)), 'Validity: a decided value comes from a client'),
+  invariantOf(agreementOf(IDS.length), 'Agreement: only one value is chosen'),
 ];

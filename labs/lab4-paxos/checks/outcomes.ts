@@ -3,13 +3,22 @@
  * emitted, and the votes that it announced in a learn. They know nothing of the step rules, of timing or of storage.
  */
 import {
+  agreement,
+  type Collection,
   type Effect,
   formatNodes,
   formatValue,
+  GuaranteeMonitor,
   type NodeId,
+  type NodeValue,
   type ObservedStep,
+  requestedValues,
+  type SafetyGuarantee,
+  type Step,
   type Value,
+  validity,
 } from 'harness/author';
+import { AGREEMENT, DURABILITY, VALIDITY } from '../guarantees.ts';
 import { NO_VALUE, quorumOf } from './interface.ts';
 
 /** A node accepted `value` in round `rnd` or, without a round, decided it. */
@@ -34,6 +43,11 @@ export function outcomesIn(node: NodeId, effects: readonly Effect[]): readonly O
   return outcomes;
 }
 
+export const outcomes: Collection<Outcome> = {
+  name: 'outcomes',
+  itemsOf: ({ node, effects }) => outcomesIn(node, effects),
+};
+
 /** The decisions, and the votes that complete a quorum. After any of them, the value must never change. */
 export function finalOutcomes(outcomes: readonly Outcome[], nodeCount: number): readonly Outcome[] {
   const voters = new Map<string, Set<NodeId>>();
@@ -46,11 +60,20 @@ export function finalOutcomes(outcomes: readonly Outcome[], nodeCount: number): 
   });
 }
 
-/** Decisions come first, because they are easier to understand than votes. */
-export function haveOneValue(finals: readonly Outcome[]): true | string {
-  const [first, ...others] = [...finals.filter(isDecision), ...finals.filter((one) => !isDecision(one))];
-  const other = others.find(({ value }) => value !== first?.value);
-  if (first === undefined || other === undefined) return true;
+export function isDecision({ rnd }: Outcome): boolean {
+  return rnd === undefined;
+}
+
+const ONE_VALUE = agreement({
+  ...AGREEMENT,
+  decisions: outcomes,
+  // Decisions come first, because they are easier to understand than votes.
+  select: (finals) => [...finals.filter(isDecision), ...finals.filter((one) => !isDecision(one))],
+  format: formatConflict,
+});
+export const haveOneValue: (finals: readonly Outcome[]) => true | string = ONE_VALUE.holds;
+
+function formatConflict(first: Outcome, other: Outcome): string {
   const [a, b] = [formatValue(first.value), formatValue(other.value)];
   if (!isDecision(first))
     return `two values are chosen: ${a} in round ${first.rnd}, and ${b} in round ${other.rnd}`;
@@ -60,53 +83,84 @@ export function haveOneValue(finals: readonly Outcome[]): true | string {
   return `${formatNodes([first.node, other.node].sort((x, y) => x - y))} decided different values, ${values}`;
 }
 
-export function areProposed(outcomes: readonly Outcome[], proposed: readonly Value[]): true | string {
-  const invented = outcomes.find((one) => isDecision(one) && !proposed.includes(one.value));
-  if (invented === undefined) return true;
-  return `node ${invented.node} decided ${formatValue(invented.value)}, which no client proposed`;
+export function agreementOf(nodeCount: number): SafetyGuarantee<Outcome> {
+  return { ...ONE_VALUE, holds: (all) => haveOneValue(finalOutcomes(all, nodeCount)) };
 }
 
-export function isDecision({ rnd }: Outcome): boolean {
-  return rnd === undefined;
+/** A decided value is one of `known`, or of `proposals`. */
+export function validityOf(known: readonly Value[], proposals?: Collection<NodeValue>): SafetyGuarantee {
+  const isAllowed = (one: Outcome): boolean => !isDecision(one) || known.includes(one.value);
+  return validity({ ...VALIDITY, decisions: outcomes, proposals, isAllowed });
 }
 
-/** Judges a simulated run. Each verdict is `true`, or says what is wrong. */
+/** An outcome, or a crash after a value became final. */
+type Entry = Outcome | { readonly crashed: NodeId };
+
+/** Like agreement, for a value that a crash of all nodes has wiped out. */
+function durabilityOf(nodeCount: number): SafetyGuarantee<Entry> {
+  const finalsIn = (entries: readonly Entry[]): readonly Outcome[] =>
+    finalOutcomes(
+      entries.filter((one) => 'node' in one),
+      nodeCount,
+    );
+  const next = (entries: readonly Entry[], { node, event, effects }: Step): readonly Entry[] => {
+    if (event.type === 'crash')
+      return finalsIn(entries).length > 0 ? [...entries, { crashed: node }] : entries;
+    let all = entries;
+    for (const outcome of outcomesIn(node, effects)) {
+      const isKnown = all.some(
+        (one) => 'node' in one && one.node === node && one.rnd === outcome.rnd && one.value === outcome.value,
+      );
+      if (!isKnown) all = [...all, outcome];
+    }
+    return all;
+  };
+  const holds = (entries: readonly Entry[]): true | string => {
+    const beforeLast = entries.slice(
+      0,
+      entries.findLastIndex((one) => 'node' in one),
+    );
+    const crashed = new Set(beforeLast.flatMap((one) => ('crashed' in one ? one.crashed : [])));
+    const verdict = crashed.size < nodeCount || haveOneValue(finalsIn(entries));
+    return verdict === true || `${verdict}; all nodes crashed in between`;
+  };
+  return {
+    ...DURABILITY,
+    kind: 'safety',
+    observer: { name: 'outcomes and crashes', start: [], next },
+    holds,
+  };
+}
+
+/** `forged` are the client values of nodes that the check plays itself. What breaks durability also breaks agreement, so it comes first. */
+export function safetyOf(nodeCount: number, forged: readonly Value[] = []): readonly SafetyGuarantee[] {
+  return [
+    validityOf(forged, requestedValues('propose', 'value')),
+    durabilityOf(nodeCount),
+    agreementOf(nodeCount),
+  ];
+}
+
+/** @deprecated Use `validityOf`. */
+export function areProposed(decided: readonly Outcome[], proposed: readonly Value[]): true | string {
+  return validityOf(proposed).holds(decided);
+}
+
+/** @deprecated Pass `safetyOf` to `simulate`. */
 export class OutcomeObserver {
   validity: true | string = true;
   agreement: true | string = true;
-  /** Like agreement, for a value that a crash of all nodes has wiped out. */
   durability: true | string = true;
-  private readonly nodeCount: number;
-  private readonly proposed: Value[];
-  private readonly outcomes: Outcome[] = [];
-  /** The nodes that have crashed since a value became final. */
-  private crashed: Set<NodeId> | undefined;
+  private readonly monitor: GuaranteeMonitor;
 
-  /** `proposed` are the client values of nodes that the check plays itself. */
   constructor(nodeCount: number, proposed: readonly string[] = []) {
-    this.nodeCount = nodeCount;
-    this.proposed = [...proposed];
+    this.monitor = new GuaranteeMonitor(safetyOf(nodeCount, proposed));
   }
 
-  add({ node, event, effects, done }: ObservedStep): void {
-    if (event.type === 'request') this.proposed.push(event.request.value);
-    if (event.type === 'crash') this.crashed?.add(node);
-    for (const outcome of outcomesIn(node, done < effects.length ? effects.slice(0, done) : effects)) {
-      const { rnd, value } = outcome;
-      if (this.outcomes.some((one) => one.node === node && one.rnd === rnd && one.value === value)) continue;
-      this.outcomes.push(outcome);
-      this.judge();
-    }
-  }
-
-  private judge(): void {
-    const finals = finalOutcomes(this.outcomes, this.nodeCount);
-    if (finals.length === 0) return;
-    this.crashed ??= new Set();
-    this.validity = areProposed(finals, this.proposed);
-    const verdict = haveOneValue(finals);
-    if (verdict === true) return;
-    if (this.crashed.size < this.nodeCount) this.agreement = verdict;
-    else this.durability = `${verdict}; all nodes crashed in between`;
+  add(step: ObservedStep): void {
+    this.monitor.step(step);
+    this.validity = this.monitor.holds(VALIDITY);
+    this.durability = this.monitor.holds(DURABILITY);
+    if (this.durability === true) this.agreement = this.monitor.holds(AGREEMENT);
   }
 }

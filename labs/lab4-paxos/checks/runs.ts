@@ -12,9 +12,8 @@ import {
 import { HeartbeatElection } from '../../paxos-common/heartbeat-election.ts';
 import type { LeaderElection } from '../../paxos-common/leader-election.ts';
 import { RestlessElection, ScriptedElection } from '../../paxos-common/scripted-elections.ts';
-import { AGREEMENT, DURABILITY, VALIDITY } from '../guarantees.ts';
 import type { Lab4 } from './interface.ts';
-import { OutcomeObserver } from './outcomes.ts';
+import { safetyOf } from './outcomes.ts';
 import { OwnElection } from './own-election.ts';
 import { paxosRules, RULES_OF, type Rules, SAFETY, type Stage } from './rules.ts';
 
@@ -104,7 +103,6 @@ export function runPaxos(
   const nodeCount = 'schedule' in setting ? setting.schedule.nodes : setting.nodes;
   const isTimed = !('schedule' in setting) || hasTrueClocks(setting.schedule);
   const rules = [...RULES_OF[stage], ...moreRules].filter((rule) => isTimed || SAFETY.includes(rule));
-  const outcomes = new OutcomeObserver(nodeCount, forgedValues);
   const run = simulate<Lab4>({
     seed: draw.seed,
     ...setting,
@@ -113,6 +111,7 @@ export function runPaxos(
       elected.set(env.id, election);
       return new student.PaxosNode(env, facade(election, METHODS), MS);
     },
+    guarantees: safetyOf(nodeCount, forgedValues),
     monitors: [
       paxosRules(
         {
@@ -125,7 +124,6 @@ export function runPaxos(
       ),
       {
         step: (step) => {
-          outcomes.add(step);
           onStep(step);
           return undefined;
         },
@@ -133,9 +131,6 @@ export function runPaxos(
     ],
   });
   if (about.length > 0) run.expectRules('Every step follows Paxos', ...about);
-  run.expectAlways(VALIDITY, () => outcomes.validity);
-  run.expectAlways(AGREEMENT, () => outcomes.agreement);
-  run.expectAlways(DURABILITY, () => outcomes.durability);
   return run;
 }
 

@@ -1,45 +1,18 @@
+import { expect, type NodeId, requirement, type Scenario } from 'harness/author';
 import {
-  type Clients,
-  expect,
-  expectLinearizable,
-  type Guarantee,
-  type Holds,
-  type NodeId,
-  requirement,
-  type Scenario,
-} from 'harness/author';
-import { bankFormat, type Order, replicatedBank } from '../../bank-common/bank-model.ts';
-import { balance, deposits } from '../../bank-common/transactions.ts';
+  expectOneBank,
+  expectProgress,
+  expectReads,
+  expectServed,
+  restartAll,
+} from '../../bank-common/expectations.ts';
+import { deposits } from '../../bank-common/transactions.ts';
 import { formatRequest } from '../../bank-common/values.ts';
-import { DURABILITY, LINEARIZABILITY, PROGRESS } from '../guarantees.ts';
-import { ALPHA, quorumOf, type Result, type Value } from './interface.ts';
+import { DURABILITY } from '../guarantees.ts';
+import { ALPHA, quorumOf, type Value } from './interface.ts';
 import { type Bank, fixed, MS, runBank, SOON, send, serve, waitFor } from './runs.ts';
 
-/** Fails the check, with the history, if no order of all operations so far explains all answers. */
-export function expectOneBank({ outcomes, claimOf }: Bank, guarantee: Guarantee = LINEARIZABILITY): void {
-  expectLinearizable(claimOf(guarantee), replicatedBank, outcomes.history, bankFormat);
-}
-
-export function expectProgress(bank: Bank, title: string, holds: Holds, within: number = SOON): void {
-  const deadline = bank.run.time + within;
-  const holdsSafely = (): true | string => {
-    const verdict = holds();
-    // A missing answer must not hide a wrong one.
-    if (verdict !== true && bank.run.time >= deadline) expectOneBank(bank);
-    return verdict;
-  };
-  bank.run.expectEventually(bank.claimOf({ ...PROGRESS, title }), holdsSafely, { within });
-}
-
-/** All clients get their answers within this time. */
-export function expectServed(
-  bank: Bank,
-  when: string,
-  clients: Clients<Order, Result>,
-  within: number = SOON,
-): void {
-  expectProgress(bank, `${when}, every client gets its answers`, () => clients.finished, within);
-}
+export { expectOneBank, expectProgress, expectReads, expectServed };
 
 /** Sends a request to the leader, and runs until its answer. The client repeats it while it waits. */
 export function expectAnswer(bank: Bank, when: string, leader: NodeId, val: Value): void {
@@ -64,15 +37,7 @@ export function expectCaughtUp(
   ids: () => readonly NodeId[],
   within: number = SOON,
 ): void {
-  const { outcomes } = bank;
-  // A leader may keep adding no-ops, so the goal doesn't move.
-  const { last } = outcomes;
-  const holds = (): true | string => {
-    const late = ids().filter((id) => outcomes.executed(id) < last);
-    const positions = late.map((id) => `node ${id} has executed ${outcomes.executed(id)} of ${last} slots`);
-    return late.length === 0 || positions.join(', ');
-  };
-  expectProgress(bank, `${when}, the replicas execute all slots`, holds, within);
+  expectProgress(bank, `${when}, the replicas execute all slots`, bank.outcomes.caughtUp(ids), within);
 }
 
 /** Silent replicas are safe. So a check of safety first requires an answer in a reliable network. */
@@ -82,24 +47,10 @@ export function mustServe(): void {
   expectServed(bank, 'In a reliable network', serve(bank.run, [deposits(1)]), 20 * MS);
 }
 
-/** New clients read all balances, and get answers that agree with all earlier ones. */
-export function expectReads(
-  bank: Bank,
-  when: string,
-  within: number = SOON,
-  guarantee: Guarantee = LINEARIZABILITY,
-): void {
-  const orders = ['a', 'b', 'c'].map((account) => [{ account, transaction: balance }]);
-  expectServed(bank, when, serve(bank.run, orders, { firstId: 900 }), within);
-  expectOneBank(bank, guarantee);
-}
-
 /** All nodes crash, and all but `down` restart: their disks have every result that a client received. */
 export function expectRecovery(bank: Bank, down: NodeId | undefined, within: number): void {
-  const { run } = bank;
   expectOneBank(bank);
-  for (const id of run.ids) run.crash(id);
-  run.start(...run.ids.filter((id) => id !== down));
+  restartAll(bank, down);
   expectReads(bank, 'After a crash of all nodes', within, DURABILITY);
 }
 

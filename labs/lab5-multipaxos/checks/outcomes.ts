@@ -9,13 +9,10 @@ import { ChosenValues } from './chosen-values.ts';
  * rule, and concludes nothing from a missing message, so it holds for every design.
  */
 export class Outcomes extends Ledger implements Monitor {
-  /** The highest slot that any node has executed. */
-  last = 0;
   /** A replica has continued from the state of another one. */
   hasTransferredState = false;
   /** Undefined after a request to reconfigure: from then on, only the replicas know their quorums. */
   private chosen: ChosenValues | undefined;
-  private readonly positions = new Map<NodeId, number>();
 
   constructor(replicas: readonly NodeId[]) {
     super(AGREEMENT, { one: 'slot', many: 'slots' });
@@ -24,7 +21,7 @@ export class Outcomes extends Ledger implements Monitor {
 
   /** The slot of the node's last `apply` or `state`. */
   executed(node: NodeId): number {
-    return this.positions.get(node) ?? 0;
+    return this.position(node);
   }
 
   step({ node, time, event, effects, done }: ObservedStep): undefined {
@@ -47,8 +44,7 @@ export class Outcomes extends Ledger implements Monitor {
       if (type === 'reply') this.addReply(effect.indication, time);
       if ((type !== 'apply' && type !== 'state') || typeof slot !== 'number') continue;
       if (type === 'state' && event.type === 'deliver') this.hasTransferredState = true;
-      this.positions.set(node, slot);
-      this.last = Math.max(this.last, slot);
+      this.moveTo(node, slot);
       if (type !== 'apply' || !isValue(val)) continue;
       // A slot may hold a batch of requests. The first one stands for it.
       if (slot !== previousSlot) this.addSlot(node, slot, val);

@@ -6,11 +6,12 @@ import {
   type Holds,
   type Monitor,
   type NodeId,
-  type Scenario,
   type Schedule,
   simulate,
 } from 'harness/author';
+import { replicatedBank } from '../../bank-common/bank-model.ts';
 import { MS, requestOf, serve } from '../../bank-common/clients.ts';
+import type { BankRun } from '../../bank-common/expectations.ts';
 import { hasNoStorm } from '../../bank-common/storm.ts';
 import { toResult } from '../../bank-common/values.ts';
 import { HeartbeatElection } from '../../paxos-common/heartbeat-election.ts';
@@ -48,8 +49,7 @@ export function fixed(leader: NodeId): Elections {
 }
 
 /** A run, and its monitor's view. */
-export interface Bank {
-  readonly run: Scenario;
+export interface Bank extends BankRun {
   readonly facts: Facts;
   readonly outcomes: Outcomes;
   /** What a failure counts as: the guarantee, with the part that pays for it. See `excusesTransfer`. */
@@ -127,6 +127,8 @@ export function runBank(setting: Setting, elections: Elections = heartbeats): Ba
     run,
     facts: rules.facts,
     outcomes,
+    model: replicatedBank,
+    limits: { progress: SOON, clients: SOON },
     claimOf: (guarantee) => (isExcused() ? excused(guarantee) : guarantee),
   };
 }

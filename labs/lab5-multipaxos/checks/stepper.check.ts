@@ -1,16 +1,19 @@
 /** Whole replicas to step through with `--explore`. They are worth no points: they have too many worlds for a complete search. */
 import {
+  agreement,
   type Collection,
+  type Decision,
   type Env,
   exploration,
   explore,
   labTest,
   type NodeId,
-  type WorldView,
 } from 'harness/author';
 import { formatResult } from '../../bank-common/bank-model.ts';
+import { appliedValues } from '../../bank-common/explored-log.ts';
 import { deposit } from '../../bank-common/transactions.ts';
-import { formatRequest, toResult } from '../../bank-common/values.ts';
+import { toResult } from '../../bank-common/values.ts';
+import { AGREEMENT, EXACTLY_ONCE } from '../guarantees.ts';
 import type { Lab5 } from './interface.ts';
 import { multiPaxosRules } from './rules.ts';
 import { MS, requestOf } from './runs.ts';
@@ -26,23 +29,7 @@ const TIMES = 3;
 /** These rules need an election, a steady network, or the disk, which is a later stage. */
 const UNWATCHED = ['leader-trusts-itself', 'accepts-once', 'keeps-log', 'sync-before-send'];
 
-/** All facts with the same subject must have the same value. */
-interface Fact {
-  readonly subject: string;
-  readonly value: string;
-}
-
-const executed: Collection<Fact> = {
-  name: 'executed',
-  itemsOf: ({ effects }) =>
-    effects
-      .flatMap((one) => (one.type === 'emit' && one.indication.type === 'apply' ? [one.indication] : []))
-      // A slot may hold a batch of requests. The first one stands for it.
-      .filter(({ slot }, i, all) => typeof slot === 'number' && slot !== all[i - 1]?.slot)
-      .map(({ slot, val }) => ({ subject: `slot ${slot} was executed with`, value: formatRequest(val) })),
-};
-
-const answered: Collection<Fact> = {
+const answered: Collection<Decision> = {
   name: 'answered',
   itemsOf: ({ effects }) =>
     effects.flatMap((effect) => {
@@ -50,20 +37,27 @@ const answered: Collection<Fact> = {
       const { clientId } = effect.indication;
       const result = toResult(effect.indication.result);
       if (typeof clientId !== 'number' || result === undefined) return [];
-      return [{ subject: `the request of client ${clientId} got the answers`, value: formatResult(result) }];
+      return [{ subject: clientId, value: formatResult(result) }];
     }),
 };
 
-function isConsistent({ name }: Collection<Fact>): (world: WorldView) => true | string {
-  return (world) => {
-    const values = new Map<string, string>();
-    for (const { subject, value } of world.observed(name) as readonly Fact[]) {
-      if (values.has(subject)) return `${subject} ${values.get(subject)} and ${value}`;
-      values.set(subject, value);
-    }
-    return true;
-  };
-}
+const guarantees = [
+  agreement({
+    ...AGREEMENT,
+    decisions: appliedValues(
+      'slot',
+      (slot) => typeof slot === 'number',
+      ({ val }) => val,
+    ),
+    format: (a, b) => `slot ${a.subject} was executed with ${a.value} and ${b.value}`,
+  }),
+  // A request that is executed twice gets two answers.
+  agreement({
+    ...EXACTLY_ONCE,
+    decisions: answered,
+    format: (a, b) => `the request of client ${a.subject} got the answers ${a.value} and ${b.value}`,
+  }),
+];
 
 labTest<Lab5>(
   'whole-replicas',
@@ -87,11 +81,7 @@ labTest<Lab5>(
             run: (one: SteeredReplica) => one.trust(leader),
           })),
         ]),
-        observers: [executed, answered],
-        invariants: [
-          { name: 'Agreement', holds: isConsistent(executed) },
-          { name: 'Exactly once', holds: isConsistent(answered) },
-        ],
+        guarantees,
         timers: 1,
         crashes: { max: 1 },
         // Vitest runs each exploration as a test.

@@ -1,46 +1,19 @@
+import { formatNodes, type Guarantee, type NodeId } from 'harness/author';
+import { MS } from '../../bank-common/clients.ts';
 import {
-  type Clients,
-  expectLinearizable,
-  formatNodes,
-  type Guarantee,
-  type Holds,
-  type Model,
-  type NodeId,
-} from 'harness/author';
-import { type Balances, bankFormat, type Order, replicatedBank } from '../../bank-common/bank-model.ts';
-import { MS, serve } from '../../bank-common/clients.ts';
-import { balance } from '../../bank-common/transactions.ts';
+  expectReads as expectBankReads,
+  expectOneBank,
+  expectProgress,
+  expectServed,
+  restartAll,
+} from '../../bank-common/expectations.ts';
 import type { Result, Value } from '../../bank-common/types.ts';
 import { formatRequest } from '../../bank-common/values.ts';
 import { DURABILITY, LINEARIZABILITY, PROGRESS } from '../guarantees.ts';
 import { isAhead } from './entries.ts';
-import { Raft } from './runs.ts';
+import { LONG, Raft } from './runs.ts';
 
-/** Enough for many elections that fail. */
-export const LONG = 100 * MS;
-
-/** Clients that never retry leave many operations open. Searching each account on its own keeps that fast. */
-const byAccount: Model<Order, Result, Balances> = {
-  ...replicatedBank,
-  partition: ({ account, transaction }) => (transaction.type === 'transfer' ? undefined : account),
-};
-
-/** Fails the check, with the history, if no order of all operations so far explains all answers. */
-export function expectOneBank({ outcomes }: Raft, guarantee: Guarantee = LINEARIZABILITY): void {
-  expectLinearizable(guarantee, byAccount, outcomes.history, bankFormat);
-}
-
-/** Runs until `holds`, and hardly longer, so that a check can go on before the next heartbeat. */
-export function expectProgress(raft: Raft, title: string, holds: Holds, within: number = LONG): void {
-  const deadline = raft.run.time + within;
-  const holdsSafely = (): true | string => {
-    const verdict = holds();
-    // A missing answer must not hide a wrong one.
-    if (verdict !== true && raft.run.time >= deadline) expectOneBank(raft);
-    return verdict;
-  };
-  raft.run.expectEventually({ ...PROGRESS, title }, holdsSafely, { within, every: 3 });
-}
+export { expectOneBank, expectProgress, expectServed, LONG, restartAll };
 
 /** Runs until one of these nodes leads, and the others follow it. */
 export function expectLeader(raft: Raft, when: string, ids: readonly NodeId[] = raft.run.up): NodeId {
@@ -116,17 +89,9 @@ export function expectCommit(raft: Raft, when: string, ids: readonly NodeId[] = 
 
 /** These nodes apply every entry that any node has applied. */
 export function expectCaughtUp(raft: Raft, when: string, ids: readonly NodeId[] = raft.run.up): void {
-  const { outcomes } = raft;
-  // A leader may keep adding no-ops, so the goal doesn't move.
-  const { last } = outcomes;
-  expectProgress(raft, `${when}, all replicas apply all entries`, () => {
-    const late = ids.filter((id) => outcomes.position(id) < last);
-    if (last === 0) return 'no node has emitted apply';
-    return (
-      late.length === 0 ||
-      late.map((id) => `node ${id} has applied ${outcomes.position(id)} of ${last} entries`).join(', ')
-    );
-  });
+  const holds =
+    raft.outcomes.last === 0 ? () => 'no node has emitted apply' : raft.outcomes.caughtUp(() => ids);
+  expectProgress(raft, `${when}, all replicas apply all entries`, holds);
 }
 
 /** The nodes that are up commit another request, all apply the whole log, and all answers so far fit one bank. */
@@ -136,26 +101,10 @@ export function expectAgreement(raft: Raft, when: string): void {
   expectOneBank(raft);
 }
 
-export function expectServed(
-  raft: Raft,
-  when: string,
-  clients: Clients<Order, Result>,
-  within = 2 * LONG,
-): void {
-  expectProgress(raft, `${when}, every client gets its answers`, () => clients.finished, within);
-}
-
-/** New clients read all balances, and get answers that agree with all earlier ones. */
+/** The readers get new ids, so a check can read several times. */
 export function expectReads(raft: Raft, when: string, guarantee: Guarantee = LINEARIZABILITY): void {
-  const reads = ['a', 'b', 'c'].map((account) => [{ account, transaction: balance }]);
-  const firstId = 900 + raft.outcomes.history.length;
-  expectServed(raft, when, serve(raft.run, reads, { firstId, retryAfter: MS }));
-  expectOneBank(raft, guarantee);
-}
-
-export function restartAll(raft: Raft, ...down: readonly NodeId[]): void {
-  for (const id of raft.run.ids) raft.run.crash(id);
-  raft.run.start(...raft.others(...down));
+  const readers = { firstId: 900 + raft.outcomes.history.length, retryAfter: MS };
+  expectBankReads(raft, when, raft.limits.clients, guarantee, readers);
 }
 
 /** All nodes crash, and all but `down` restart: their disks have every result that a client received. */

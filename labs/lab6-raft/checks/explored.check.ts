@@ -1,12 +1,12 @@
 import {
+  agreement,
   type Collection,
   checksOf,
+  type Decision,
   type Depth,
   type Env,
   exploration,
   explore,
-  type Guarantee,
-  type Invariant,
   labTest,
   type Monitor,
   type NodeId,
@@ -18,8 +18,8 @@ import {
   type WorldView,
 } from 'harness/author';
 import { requestOf } from '../../bank-common/clients.ts';
+import { appliedValues } from '../../bank-common/explored-log.ts';
 import { deposit } from '../../bank-common/transactions.ts';
-import { formatRequest } from '../../bank-common/values.ts';
 import { ELECTION_SAFETY, STATE_MACHINE_SAFETY } from '../guarantees.ts';
 import { isCount, type Lab6, toValue } from './interface.ts';
 import { RaftRules } from './rules.ts';
@@ -30,53 +30,30 @@ const NODES = [0, 1, 2];
 const MAX_DEPTH = 30;
 const hint = 'The model checker found a shortest trace: every step in it matters.';
 
-/** All facts with the same subject must have the same value. */
-interface Fact {
-  readonly subject: string;
-  readonly value: string;
-}
-
-const leaders: Collection<Fact> = {
+const leaders: Collection<Decision> = {
   name: 'leaders',
   itemsOf: ({ node, effects }) =>
     effects.flatMap((effect) =>
       effect.type === 'emit' && effect.indication.type === 'leader' && isCount(effect.indication.term)
-        ? [{ subject: `term ${effect.indication.term} has two leaders:`, value: `node ${node}` }]
+        ? [{ subject: effect.indication.term, value: node }]
         : [],
     ),
 };
 
-const applied: Collection<Fact> = {
-  name: 'applied',
-  itemsOf: ({ effects }) =>
-    effects
-      .flatMap((effect) =>
-        effect.type === 'emit' && effect.indication.type === 'apply' ? [effect.indication] : [],
-      )
-      // An entry may hold a batch of requests. The first one stands for it.
-      .filter(({ index }, i, all) => isCount(index) && index !== all[i - 1]?.index)
-      .map(({ index, command }) => ({
-        subject: `entry ${index} was applied with`,
-        value: formatRequest(toValue(command)),
-      })),
-};
+const applied = appliedValues('index', isCount, ({ command }) => toValue(command));
 
-const factsIn = (world: WorldView, { name }: Collection<Fact>): readonly Fact[] =>
-  world.observed(name) as readonly Fact[];
-
-function consistency(guarantee: Guarantee, facts: Collection<Fact>): Invariant {
-  const holds = (world: WorldView): true | string => {
-    const values = new Map<string, string>();
-    for (const { subject, value } of factsIn(world, facts)) {
-      if (values.has(subject)) return `${subject} ${values.get(subject)} and ${value}`;
-      values.set(subject, value);
-    }
-    return true;
-  };
-  return { name: guarantee.title, guarantee, holds };
-}
-
-const invariants = [consistency(ELECTION_SAFETY, leaders), consistency(STATE_MACHINE_SAFETY, applied)];
+const guarantees = [
+  agreement({
+    ...ELECTION_SAFETY,
+    decisions: leaders,
+    format: (a, b) => `term ${a.subject} has two leaders: node ${a.value} and node ${b.value}`,
+  }),
+  agreement({
+    ...STATE_MACHINE_SAFETY,
+    decisions: applied,
+    format: (a, b) => `entry ${a.subject} was applied with ${a.value} and ${b.value}`,
+  }),
+];
 
 const time = (node: NodeId, times = 1): ScenarioEvent<TimedReplica> => ({
   node,
@@ -96,7 +73,6 @@ function setupOf(student: Lab6, events: readonly ScenarioEvent<TimedReplica>[]):
     make: (env: Env) => new TimedReplica(student, env),
     network: { kind: 'unordered', duplicates: true, loses: true },
     events,
-    observers: [leaders, applied],
   };
 }
 
@@ -111,7 +87,7 @@ const rules = (hasDisk: boolean) => (): readonly Monitor[] => [
 function deepening(worlds: number, depth: Depth, search: (stage: SearchStage) => Result): Result {
   const isDeep = depth.within(1).bound.depth === undefined;
   for (let steps = 6, before = 0; ; steps++) {
-    const result = search({ invariants, bound: { depth: steps }, minWorlds: 30 });
+    const result = search({ guarantees, bound: { depth: steps }, minWorlds: 30 });
     if (
       result.verdict !== 'pass' ||
       steps === MAX_DEPTH ||
@@ -152,7 +128,7 @@ check(
     const setup = setupOf(student, [time(0), time(1, 2), client(0), client(1)]);
     const committed = {
       name: 'an entry is applied',
-      holds: (world: WorldView) => factsIn(world, applied).length > 0,
+      holds: (world: WorldView) => (world.observed(applied.name) as readonly Decision[]).length > 0,
     };
     return deepening(10_000, depth, (stage) => {
       // Nodes 0 and 2 commit an entry. Node 1 has heard nothing yet.
@@ -196,7 +172,7 @@ labTest<Lab6>(
           NODES.flatMap((node) => [time(node, 6), client(node)]),
         ),
         network: { kind: 'unordered', duplicates: false, loses: true },
-        invariants,
+        guarantees,
         crashes: { max: 1 },
         // Vitest runs each exploration as a test.
         bound: { depth: 2 },

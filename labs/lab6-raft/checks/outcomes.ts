@@ -14,22 +14,14 @@ interface Applied {
 
 /** Judges the safety guarantees by the leaders, the applied commands, and the clients' answers. It knows no step rule, so it holds for every design. */
 export class Outcomes extends Ledger implements Monitor {
-  /** The highest index that any node has applied. */
-  last = 0;
   private highestTerm = 0;
   /** By the type of the message or indication that shows the leader, and the term. */
   private readonly leaders = new Map<string, NodeId>();
   private readonly applied = new Map<number, Applied>();
   private readonly appends: AppendEntries[] = [];
-  private readonly positions = new Map<NodeId, number>();
 
   constructor() {
-    super(STATE_MACHINE_SAFETY, { one: 'entry', many: 'entries' });
-  }
-
-  /** The index of the node's last `apply` or `restore`. */
-  position(node: NodeId): number {
-    return this.positions.get(node) ?? 0;
+    super(STATE_MACHINE_SAFETY, { one: 'entry', many: 'entries', done: 'applied' });
   }
 
   step({ node, time, event, effects, done }: ObservedStep): undefined {
@@ -46,8 +38,7 @@ export class Outcomes extends Ledger implements Monitor {
       if (type === 'reply') this.addReply(effect.indication, time);
       if (type === 'leader' && isCount(term)) this.addLeader(node, term, type);
       if ((type !== 'apply' && type !== 'restore') || !isCount(index)) continue;
-      this.positions.set(node, index);
-      this.last = Math.max(this.last, index);
+      this.moveTo(node, index);
       if (type === 'restore') continue;
       const val = toValue(command);
       // An entry may hold a batch of requests. The first one stands for it.

@@ -7,7 +7,9 @@ import {
   type Schedule,
   simulate,
 } from 'harness/author';
+import { replicatedBank } from '../../bank-common/bank-model.ts';
 import { MS, requestOf } from '../../bank-common/clients.ts';
+import type { BankRun } from '../../bank-common/expectations.ts';
 import { hasNoStorm } from '../../bank-common/storm.ts';
 import { deposit } from '../../bank-common/transactions.ts';
 import { request, type Value } from '../../bank-common/types.ts';
@@ -22,9 +24,17 @@ import { Timers } from './timers.ts';
 /** A `snapshotEvery` that no run reaches. */
 export const NEVER = 1_000_000;
 export const MAX_TIMEOUT = 6 * MS;
+/** Enough for many elections that fail. */
+export const LONG = 100 * MS;
 const MAX_TICKS = 60;
 const BANK_METHODS = ['execute', 'balances', 'restore'] as const;
 const FIRST_SINGLE_CLIENT = 200;
+
+/** Clients that never retry leave many operations open. Searching each account on its own keeps that fast. */
+const BY_ACCOUNT: BankRun['model'] = {
+  ...replicatedBank,
+  partition: ({ account, transaction }) => (transaction.type === 'transfer' ? undefined : account),
+};
 
 export interface Setting {
   readonly nodes?: number;
@@ -45,7 +55,10 @@ export interface Sent {
 }
 
 /** A `Replica` on each node. The run starts at once, and fails when it breaks a safety guarantee. */
-export class Raft {
+export class Raft implements BankRun {
+  readonly model = BY_ACCOUNT;
+  /** A wait ends within 3 ms of its event, so that a check can go on before the next heartbeat. */
+  readonly limits = { progress: LONG, clients: 2 * LONG, every: 3 };
   readonly run: Scenario;
   readonly history: History;
   readonly outcomes = new Outcomes();

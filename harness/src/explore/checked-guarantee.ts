@@ -1,0 +1,23 @@
+import type { Guarantee } from '../node/guarantee.ts';
+import type { NodeId } from '../node/node.ts';
+import type { Collection, StateMachine } from './observer.ts';
+
+/** Gathers the facts of a run from its steps. Observers with the same name count as one. */
+export type FactObserver<F> = Collection<F> | StateMachine<readonly F[]>;
+
+export interface SafetyGuarantee<F = unknown> extends Guarantee {
+  readonly kind: 'safety';
+  readonly observer: FactObserver<F>;
+  /** Returns `true`, or what is wrong. */
+  holds(facts: readonly F[]): true | string;
+}
+
+export interface ProgressGuarantee<F = unknown> extends Guarantee {
+  readonly kind: 'progress';
+  readonly observer: FactObserver<F>;
+  /** Returns `true`, or what is still missing. */
+  holds(facts: readonly F[], up: readonly NodeId[], all: readonly NodeId[]): true | string;
+}
+
+/** A guarantee with the code that checks it. The simulator, the model checker and the stepper all run this code. */
+export type CheckedGuarantee = SafetyGuarantee | ProgressGuarantee;
