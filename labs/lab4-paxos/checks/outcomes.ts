@@ -37,8 +37,17 @@ export function outcomesIn(node: NodeId, effects: readonly Effect[]): readonly O
     if (effect.type !== 'send' || effect.message.type !== 'learn') continue;
     const { from, rnd, val } = effect.message;
     // A node that has accepted nothing may say so, with `NO_ROUND` or `NO_VALUE`.
-    if (from === node && typeof rnd === 'number' && rnd >= 0 && typeof val === 'string' && val !== NO_VALUE)
-      outcomes.push({ node, rnd, value: val });
+    if (
+      from !== node ||
+      typeof rnd !== 'number' ||
+      !(rnd >= 0) ||
+      typeof val !== 'string' ||
+      val === NO_VALUE
+    )
+      continue;
+    // The copies of a broadcast are one vote.
+    const last = outcomes.at(-1);
+    if (last?.rnd !== rnd || last.value !== val) outcomes.push({ node, rnd, value: val });
   }
   return outcomes;
 }
