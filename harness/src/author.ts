@@ -2,34 +2,32 @@
 export { default as fc } from 'fast-check';
 export { consoleOfRun, note } from './checks/current-run.ts';
 export { expect } from './checks/expect.ts';
-export { type Depth, type Exploration, exploration } from './checks/exploration.ts';
+export { canReach, type Depth, type Exploration, exploration, explore, reach } from './checks/exploration.ts';
 export { formatNodes } from './checks/format-nodes.ts';
 export { formatValue, nameInLog } from './checks/format-value.ts';
+export { GuaranteeMonitor } from './checks/guarantee-monitor.ts';
 export { type Choices, Interleaving, interleavings } from './checks/interleaving.ts';
 export { type Body, type CheckText, checksOf, labTest } from './checks/lab-test.ts';
 export { listener, type ObservedCall } from './checks/listener.ts';
+export { defineLab, type LabManifest } from './checks/manifest.ts';
 export { adversaryOf, scenariosOf } from './checks/own-scenario.ts';
+export { property } from './checks/property.ts';
 export { requirement } from './checks/requirement.ts';
+export { type ScenarioOptions, simulate } from './checks/simulate.ts';
 export type { Students } from './checks/students.ts';
 export { type ClusterDefinition, defineCluster } from './cluster/definition.ts';
 export * from './deprecated/author.ts';
-export { defineLab, type LabManifest } from './deprecated/manifest.ts';
-// These functions are current. Their wrappers translate old options.
-export {
-  canReach,
-  datagramConditions,
-  explore,
-  property,
-  reach,
-  type ScenarioOptions,
-  type ScheduleOptions,
-  schedules,
-  simulate,
-  tcpConditions,
-} from './deprecated/options.ts';
+export type { CheckedGuarantee, ProgressGuarantee, SafetyGuarantee } from './explore/checked-guarantee.ts';
 export { type Collection, type Indicated, indications, type Observer, observer } from './explore/observer.ts';
 export type { Predicate, WorldView } from './explore/property.ts';
 export type { Result } from './explore/result.ts';
+export { invariantOf } from './explore/stage.ts';
+export { agreement, type Decision } from './guarantees/agreement.ts';
+export { exactlyOnce } from './guarantees/exactly-once.ts';
+export { linearizability } from './guarantees/linearizability.ts';
+export { termination } from './guarantees/termination.ts';
+export { validity } from './guarantees/validity.ts';
+export { emittedValues, type NodeValue, requestedValues } from './guarantees/values.ts';
 export { bank } from './linearizability/bank.ts';
 export { checkLinearizability, type Verdict } from './linearizability/check.ts';
 export type { HistoryFormat } from './linearizability/format-violation.ts';
@@ -48,15 +46,17 @@ export type { AdversaryFault } from './sim/adversary-plan.ts';
 export type { Answer, Clients, ClientsOptions } from './sim/clients.ts';
 export type { Monitor, ObservedStep, Violation } from './sim/monitor.ts';
 export { type AdversaryOptions, adversaries } from './sim/random-adversaries.ts';
-export type { FaultKind } from './sim/random-schedules.ts';
+export { type FaultKind, type ScheduleOptions, schedules } from './sim/random-schedules.ts';
 export { type Mistake, type Rule, ruleChecker, ruleMonitor } from './sim/rules.ts';
 export type { RunView, ShownLog } from './sim/run-view.ts';
-export type { Holds, Scenario } from './sim/scenario.ts';
+export type { Holds, Scenario, TimeLimit } from './sim/scenario.ts';
 export type { Fault, Schedule } from './sim/schedule.ts';
 export {
   type DatagramConditions,
+  datagramConditions,
   RELIABLE,
   type TcpConditions,
+  tcpConditions,
 } from './sockets/conditions.ts';
 export { ConnectionClosed } from './sockets/errors.ts';
 export type { StudentProcess } from './sockets/student-process.ts';
@@ -68,19 +68,30 @@ export type { UdpPeer } from './sockets/udp-peer.ts';
 
 export type { AttackOptions, OwnScenarioOptions } from './checks/own-scenario.ts';
 export type { Arbitraries, Property } from './checks/property.ts';
-export type { ScenarioOptions as CurrentScenarioOptions } from './checks/simulate.ts';
 export type { LoadDefinition } from './cluster/definition.ts';
-export type { Stage as SearchStage, Stages as StagedSearch, TcpOptions } from './deprecated/options.ts';
-export type { Names as OldNames, WithOldNames } from './deprecated/rename.ts';
+export type { FactObserver } from './explore/checked-guarantee.ts';
 export type { Envelope } from './explore/envelopes.ts';
+export type { Stages as StagedSearch } from './explore/explore.ts';
 export type { Links, NetworkKind } from './explore/network.ts';
 export type { StateOrder } from './explore/node-states.ts';
 export type { StateMachine } from './explore/observer.ts';
 export type { Ended, SearchFailure, StartState } from './explore/result.ts';
 export type { SearchOrder } from './explore/search.ts';
 export type { InspectableNode, MakeNode, ScenarioEvent } from './explore/setup.ts';
-export type { Goal, Invariant, Setup, Stage as CurrentSearchStage } from './explore/stage.ts';
+export type {
+  Exploration as SearchOptions,
+  Goal,
+  Invariant,
+  Setup,
+  Stage as SearchStage,
+} from './explore/stage.ts';
 export type { EffectDetails, Event as SearchEvent, Step } from './explore/step.ts';
+export type { AgreementOptions } from './guarantees/agreement.ts';
+export type { ExactlyOnceOptions } from './guarantees/exactly-once.ts';
+export type { LinearizabilityOptions } from './guarantees/linearizability.ts';
+export type { TerminationOptions } from './guarantees/termination.ts';
+export type { ValidityOptions } from './guarantees/validity.ts';
+export type { DecisionOrProposal, GuaranteeName } from './guarantees/values.ts';
 export type { BankInput, BankState } from './linearizability/bank.ts';
 export type { CheckOptions } from './linearizability/check.ts';
 export type { KeyValueInput } from './linearizability/key-value.ts';
@@ -95,7 +106,6 @@ export type { AdversaryPlan, Move } from './sim/adversary-plan.ts';
 export type { PropertyViolation } from './sim/errors.ts';
 export type { Conditions, Delay } from './sim/network.ts';
 export type { LinkFault } from './sim/network-change.ts';
-export type { ScheduleOptions as CurrentScheduleOptions } from './sim/random-schedules.ts';
 export type { Router } from './sim/simulation-options.ts';
 export type { JsonValue, LogEntry, TraceStep } from './sim/trace.ts';
 export type { Break, Corruption, Direction, Fate, OldFate } from './sockets/conditions.ts';
