@@ -46,17 +46,15 @@ export type { AdversaryFault } from './sim/adversary-plan.ts';
 export type { Answer, Clients, ClientsOptions } from './sim/clients.ts';
 export type { Monitor, ObservedStep, Violation } from './sim/monitor.ts';
 export { type AdversaryOptions, adversaries } from './sim/random-adversaries.ts';
-export { type FaultKind, type ScheduleOptions, schedules } from './sim/random-schedules.ts';
+export type { FaultKind } from './sim/random-schedules.ts';
 export { type Mistake, type Rule, ruleChecker, ruleMonitor } from './sim/rules.ts';
 export type { RunView, ShownLog } from './sim/run-view.ts';
 export type { Holds, Scenario, TimeLimit } from './sim/scenario.ts';
 export type { Fault, Schedule } from './sim/schedule.ts';
 export {
   type DatagramConditions,
-  datagramConditions,
   RELIABLE,
   type TcpConditions,
-  tcpConditions,
 } from './sockets/conditions.ts';
 export { ConnectionClosed } from './sockets/errors.ts';
 export type { StudentProcess } from './sockets/student-process.ts';

@@ -1,8 +1,11 @@
-import { expect, it } from 'vitest';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
 import { expectedChecks } from '../src/checks/expected.ts';
 import { listedChecks } from '../src/deprecated/manifest.ts';
 import * as author from '../src/programs/author.ts';
-import { inspectStructure, supervise } from '../src/runtime.ts';
+import { checkTypes, inspectStructure, supervise } from '../src/runtime.ts';
 import { causalPast, tellStep } from '../src/trace.ts';
 import { judgeTexts } from './judge/judge-texts.ts';
 
@@ -69,6 +72,23 @@ it('runs checks with the old names for processes and sockets', async () => {
     { job: { mode: 'processes' } },
   );
   expect(outcomes.map(({ verdict, failure }) => failure?.message ?? verdict)).toEqual(['pass']);
+});
+
+it('has types for old options', async () => {
+  const text = `import * as author from ${JSON.stringify(join(import.meta.dirname, '../src/author.ts'))};
+    declare const make: never;
+    author.simulate({ node: make, mostSteps: 1, tellsLast: 1, losesNothing: true });
+    author.explore({ nodes: 1, make, network: make, crashes: { most: 1 }, fewest: 1, guard: (run) => run() });
+    author.schedules({ nodes: [1, 2], faults: [], calmWithin: 1 });
+    author.tcpConditions({ piece: 1 });
+    author.defineLab({ id: 'lab1', title: 't', folder: 'f', files: [], given: [], exports: {}, seed: 1,
+      parts: [{ id: 'a', title: 't', checks: [{ id: 'b', title: 't', points: 1, hint: 'h' }] }] });
+    author.simulate({ node: make, neverAnOption: 1 });`;
+  const folder = mkdtempSync(join(tmpdir(), 'old-options-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  writeFileSync(join(folder, 'old.ts'), text);
+  const errors = await checkTypes({ folder, files: [{ path: 'old.ts', text }], outside: [] }, { node: true });
+  expect(errors).toMatchObject([{ line: 9 }]);
 });
 
 it('rejects a listed check that no file declares', () => {

@@ -66,7 +66,14 @@ export const LabManifest = z.strictObject({
 });
 export type LabManifest = z.infer<typeof LabManifest>;
 
+interface PartInput extends z.input<typeof PartEntry> {
+  /** @deprecated Declare checks with `checksOf`. */
+  readonly checks?: readonly object[];
+}
+
 /** Declares a lab. Throws a `ZodError` that names an invalid field. */
-export function defineLab(manifest: z.input<typeof LabManifest>): LabManifest {
+export function defineLab(
+  manifest: Omit<z.input<typeof LabManifest>, 'parts'> & { parts: PartInput[] },
+): LabManifest {
   return LabManifest.parse(manifest);
 }

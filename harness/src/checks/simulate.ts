@@ -32,6 +32,12 @@ export interface ScenarioOptions<S> {
   readonly isLossless?: boolean;
   /** Always record a trace, for benchmarks. */
   readonly traced?: boolean;
+  /** @deprecated Use `maxSteps`. */
+  readonly mostSteps?: number;
+  /** @deprecated Use `shownSteps`. */
+  readonly tellsLast?: number;
+  /** @deprecated Use `isLossless`. */
+  readonly losesNothing?: boolean;
 }
 
 /**

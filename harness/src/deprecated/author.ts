@@ -14,7 +14,14 @@ export type { ScenarioOptions as CurrentScenarioOptions } from '../checks/simula
 export type { Stage as CurrentSearchStage } from '../explore/stage.ts';
 export type { ScheduleOptions as CurrentScheduleOptions } from '../sim/random-schedules.ts';
 export { defineHidden, type HiddenManifest } from './manifest.ts';
-export type { TcpOptions } from './options.ts';
+// These three are current, but their old options need other types.
+export {
+  datagramConditions,
+  type ScheduleOptions,
+  schedules,
+  type TcpOptions,
+  tcpConditions,
+} from './options.ts';
 export type { Names as OldNames, WithOldNames } from './rename.ts';
 
 /** @deprecated Use `RELIABLE`. */

@@ -6,7 +6,7 @@ import * as simulator from '../checks/simulate.ts';
 import type { Stages as CurrentStages } from '../explore/explore.ts';
 import type { Result } from '../explore/result.ts';
 import type { InspectableNode } from '../explore/setup.ts';
-import type { Stage as CurrentStage, Goal, Setup } from '../explore/stage.ts';
+import type { Goal, Setup, Stage } from '../explore/stage.ts';
 import * as random from '../sim/random-schedules.ts';
 import type { Scenario } from '../sim/scenario.ts';
 import type { Fault, Schedule } from '../sim/schedule.ts';
@@ -20,11 +20,10 @@ const SCHEDULE = { calmAt: 'stableAt' } as const;
 const FAULT = { way: 'direction', by: 'ms' } as const;
 const CRASHES = { most: 'max' } as const;
 
-type ScenarioOptions<S> = WithOldNames<simulator.ScenarioOptions<S>, typeof SCENARIO>;
-type ScheduleOptions = WithOldNames<random.ScheduleOptions, typeof SCHEDULES>;
+export type ScheduleOptions = WithOldNames<random.ScheduleOptions, typeof SCHEDULES>;
 
 /** Runs nodes of the submission in the simulator. See {@link simulator.simulate}. */
-export function simulate<S>(options: ScenarioOptions<S>): Scenario {
+export function simulate<S>(options: simulator.ScenarioOptions<S>): Scenario {
   const current = renamed<simulator.ScenarioOptions<S>>(options, SCENARIO);
   if (current.schedule === undefined) return simulator.simulate(current);
   const schedule = renamed<Schedule>(current.schedule, SCHEDULE);
@@ -46,21 +45,13 @@ export const property: typeof properties.property = (arbitraries, run, options) 
   return { ...body, run: (student, ...values) => body.run(student, ...values.map(readable)) };
 };
 
-interface Stage extends Omit<CurrentStage, 'crashes'> {
-  readonly crashes?: WithOldNames<NonNullable<CurrentStage['crashes']>, typeof CRASHES>;
-  /** @deprecated Use `minWorlds`. */
-  readonly fewest?: number;
-  /** @deprecated Not called: counted budgets stop a handler that doesn't return. */
-  readonly guard?: (run: () => void) => void;
-}
-
 interface Stages {
   reach(goal: Goal, stage: Stage): Stages;
   explore(stage: Stage): Result;
   canReach(goal: Goal, stage: Stage): Result;
 }
 
-function currentStage<T extends Stage>(stage: T): T & CurrentStage {
+function currentStage<T extends Stage>(stage: T): T {
   const crashes = stage.crashes && { crashes: renamed(stage.crashes, CRASHES) };
   return renamed({ ...stage, ...crashes }, { fewest: 'minWorlds' });
 }

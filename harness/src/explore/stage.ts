@@ -36,6 +36,10 @@ export interface Setup<N extends InspectableNode = InspectableNode> {
   readonly constants?: Iterable<object>;
 }
 
+type CrashLimit =
+  | { /** How many crashes there can be in a run. */ readonly max: number }
+  | { /** @deprecated Use `max`. */ readonly most: number; readonly max?: number };
+
 /** Possible events, properties to check, and the extent of the search. */
 export interface Stage {
   /** Those about safety must hold in every world. Their observers are added to the search. */
@@ -48,9 +52,7 @@ export interface Stage {
   /** How many timers can fire in a run. Default: any number. */
   readonly timers?: number;
   /** Crashes between steps, and between the effects of a handler. Default: none. */
-  readonly crashes?: {
-    /** How many crashes there can be in a run. */
-    readonly max: number;
+  readonly crashes?: CrashLimit & {
     /** The nodes that can crash. Default: all. */
     readonly nodes?: readonly NodeId[];
     /** Whether crashed nodes can restart. Default: `true`. */
@@ -65,6 +67,10 @@ export interface Stage {
   readonly limit?: { readonly worlds?: number };
   /** A search with fewer worlds fails. Otherwise, nodes that do nothing would pass. */
   readonly minWorlds?: number;
+  /** @deprecated Use `minWorlds`. */
+  readonly fewest?: number;
+  /** @deprecated Not called: counted budgets stop a handler that doesn't return. */
+  readonly guard?: (run: () => void) => void;
 }
 
 export type Exploration<N extends InspectableNode = InspectableNode> = Setup<N> & Stage;

@@ -3,11 +3,8 @@ export * from '../author.ts';
 export { defineLab } from '../deprecated/manifest.ts';
 export {
   canReach,
-  datagramConditions,
   explore,
   property,
   reach,
-  schedules,
   simulate,
-  tcpConditions,
 } from '../deprecated/options.ts';
