@@ -9,7 +9,7 @@ import { Progress } from './grader/test/progress.ts';
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const isLong = ({ moduleId }: TestSpecification) =>
-      /\/(attacks|install|lab\d+)\.(guard|audit)\./.test(moduleId);
+      /\/(attacks|install|terms|new-lab|lab\d+)\.(guard|audit|isolated)\./.test(moduleId);
     const sorted = await super.sort(files);
     return [...sorted.filter(isLong), ...sorted.filter((file) => !isLong(file))];
   }
@@ -76,11 +76,11 @@ export default defineConfig({
       },
       project('integration', 1),
       // These tests freeze the intrinsics of their process, or mock modules.
-      project('isolated', 2, true),
-      project('guard', 3),
-      alone('guard', 4),
-      project('audit', 5),
-      alone('audit', 6),
+      project('isolated', 1, true),
+      project('guard', 2),
+      alone('guard', 3),
+      project('audit', 4),
+      alone('audit', 5),
     ],
   },
 });
