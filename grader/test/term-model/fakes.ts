@@ -1,4 +1,5 @@
 /** GitHub, git and the jail, in memory. */
+
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { readLab, skeletonFolder } from '../../src/course/catalogue.ts';
@@ -9,6 +10,7 @@ import { blobIds, overlay, wantedOf } from '../../src/submissions/overlay.ts';
 import type { readRepository as realReadRepository } from '../../src/submissions/read-repository.ts';
 import type { Entry } from '../../src/submissions/selection.ts';
 import type { judgeInSandbox } from '../../src/term/grading/judge-in-sandbox.ts';
+import { NameMap } from '../../src/term/names.ts';
 import { POINTS, type Repository, required, type Student, UNSAFE, type World } from './world.ts';
 
 let world: World;
@@ -35,7 +37,7 @@ function write({ name, readers }: Repository, place: string, text: string) {
 }
 
 export const github = {
-  repositories: async () => new Map(world.repositories.map((one) => [one.name.toLowerCase(), describe(one)])),
+  repositories: async () => new NameMap(world.repositories.map((one) => [one.name, describe(one)])),
   repository: async (_, name) => find(name) && describe(at(name)),
   user: async (login) =>
     world.accounts.map(userOf).find((one) => one.login.toLowerCase() === login.toLowerCase()),
