@@ -5,6 +5,7 @@ import { assert, describe, expect, it } from 'vitest';
 import { listFiles } from '../../src/files/list.ts';
 import { StoredResult } from '../../src/judging/result/schema.ts';
 import { readPacket, startsAlike } from '../../src/term/exam/saved-packet.ts';
+import { readOriginal } from '../../src/term/gradebook/results/originals.ts';
 import { loadResult, readResultFile, resultFilesIn } from '../../src/term/gradebook/results/result-file.ts';
 import { readComparison } from '../../src/term/gradebook/results/saved-pairs.ts';
 import { readSecrets } from '../../src/term/grading/seeds.ts';
@@ -101,9 +102,12 @@ describe.each([
 
   it('loses no value of a result in an upgrade', async () => {
     const { term } = unpack(version);
-    const results = resultFilesIn(join(term, 'results')).map((path) => ({ path, before: json(path) }));
+    const results = resultFilesIn(join(term, 'results')).map((path) => {
+      const { isComplete, digest } = readResultFile(path);
+      return { path, before: isComplete ? json(path) : JSON.parse(readOriginal(path, digest).toString()) };
+    });
     await report(term, 'upgrade');
-    expect(results).toHaveLength(8);
+    expect(results).toHaveLength(version < 3 ? 8 : 9);
     for (const { path, before } of results)
       expect(lostValues(before, loadResult(path, readResultFile(path))), path).toEqual([]);
   });

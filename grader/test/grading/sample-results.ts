@@ -50,7 +50,7 @@ export function outcome(id: string, more: Partial<ReportedOutcome> = {}): Report
 export function report(outcomes: readonly ReportedOutcome[], more: Partial<JudgeReport> = {}): JudgeReport {
   return {
     problems: [],
-    outcomes: new Map(outcomes.map((one) => [one.id, one])),
+    outcomes,
     declared: lab.expected.map(({ id }) => id),
     starts: 2,
     ...more,

@@ -1,8 +1,8 @@
 import { readdirSync } from 'node:fs';
 import { readOriginals, withOriginals } from 'harness/runtime';
 import { expect, it } from 'vitest';
-import { variantNames } from '../../src/authoring/private-part.ts';
-import { readPrivateCode, readVariant } from '../../src/authoring/sources.ts';
+import { variantNames } from '../../src/authoring/lab/private-part.ts';
+import { readPrivateCode, readVariant } from '../../src/authoring/lab/sources.ts';
 import { labNumbers, privateFolder, readLab } from '../../src/course/catalogue.ts';
 import { findTypeErrors } from '../../src/judging/type-errors.ts';
 

@@ -118,7 +118,7 @@ export class InteractiveRun {
         return { from, to, message: toJson(message), count };
       }),
       events: this.#events.filter(({ node }, i) => left[i] !== 0 && this.#system.isUp(world, node)),
-      canCrash: this.#stages.some(({ crashes }) => (crashes !== undefined && crashes.max) ?? 0 > 0),
+      canCrash: this.#stages.some(({ crashes }) => (crashes?.max ?? 0) > 0),
       properties: this.#properties.map(({ name, property }) => {
         const outcome = property.evaluate(world);
         return { name, outcome: outcome === false ? `${name} does not hold` : outcome };
