@@ -2,7 +2,7 @@ import type { Guarantee } from '../node/guarantee.ts';
 import type { NodeId } from '../node/node.ts';
 import type { Collection, StateMachine } from './observer.ts';
 
-/** Gathers the facts of a run from its steps. Observers with the same name count as one. */
+/** Collects the facts of a run from its steps. Observers with the same name count as one. */
 export type FactObserver<F> = Collection<F> | StateMachine<readonly F[]>;
 
 export interface SafetyGuarantee<F = unknown> extends Guarantee {
