@@ -9,7 +9,7 @@ export { GuaranteeMonitor } from './checks/guarantee-monitor.ts';
 export { type Choices, Interleaving, interleavings } from './checks/interleaving.ts';
 export { type Body, type CheckText, checksOf, labTest } from './checks/lab-test.ts';
 export { listener, type ObservedCall } from './checks/listener.ts';
-export { defineLab, type LabManifest } from './checks/manifest.ts';
+export { defineLab, type LabManifest as CurrentLabManifest, type PartInput } from './checks/manifest.ts';
 export { adversaryOf, scenariosOf } from './checks/own-scenario.ts';
 export { property } from './checks/property.ts';
 export { requirement } from './checks/requirement.ts';
@@ -77,6 +77,7 @@ export type { Ended, SearchFailure, StartState } from './explore/result.ts';
 export type { SearchOrder } from './explore/search.ts';
 export type { InspectableNode, MakeNode, ScenarioEvent } from './explore/setup.ts';
 export type {
+  CrashLimit,
   Exploration as SearchOptions,
   Goal,
   Invariant,

@@ -2,6 +2,7 @@ import { relative, sep } from 'node:path';
 import { inspectStructure, type Problem, type SourceFile } from 'harness/runtime';
 import { type Lab, readLab, skeletonFolder } from '../course/catalogue.ts';
 import { commandLine } from '../course/command-line.ts';
+import { labNumber } from '../course/policy/lab-id.ts';
 import { readStudentFiles } from '../submissions/student-files.ts';
 import { UsageError } from '../usage-error.ts';
 import { findTypeErrors } from './type-errors.ts';
@@ -22,7 +23,7 @@ export interface OwnLab {
 export async function readOwnLab(lab: Lab, folder: string, from: string | undefined): Promise<OwnLab> {
   const { builtOn, id } = lab.manifest;
   if (builtOn === undefined) throw new UsageError(`${id} is not built on an earlier lab.`);
-  const earlier = readLab(Number(builtOn.lab.slice(3)));
+  const earlier = readLab(labNumber(builtOn.lab));
   const own = readStudentFiles(from ?? skeletonFolder(earlier), earlier);
   const [structure, types] = await Promise.all([inspectStructure(own.files), findTypeErrors(own.files)]);
   const [problem] = [...structure.errors, ...types];

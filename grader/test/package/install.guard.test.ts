@@ -186,8 +186,9 @@ describe.each([
     });
 
     it('git bundles, to grade and to compare them', async () => {
-      const { stdout } = await inTerm('grade ../term/handed-in/lab3-north.bundle --lab 3 --json');
-      expect([JSON.parse(stdout)].flat()).toMatchObject([{ problems: [], passed: true }]);
+      const { stdout } = await inTerm('grade ../term/handed-in/lab1-ada.bundle --lab 1 --json');
+      const { points, of } = JSON.parse(stdout);
+      expect([points, of > 60]).toEqual([of, true]);
       await inTerm('report similarity --lab 4 --out ../similar');
       expect(readdirSync(join(home, 'similar'), { recursive: true }).join()).toContain('pair-001.html');
     });

@@ -4,7 +4,7 @@ import {
   bundleSubmission,
   inspectStructure,
   readSubmission,
-  supervise,
+  runChecks,
   withOriginals,
 } from 'harness/runtime';
 import { expect, it } from 'vitest';
@@ -24,7 +24,7 @@ it('each solution in the corpus gets 100 points', async () => {
   }
   const ids = AUTHORS.flatMap((author) => lab.expected.map(({ id }) => `${author}/${id}`));
   // Long timeouts, so that a busy machine doesn't look like a hang.
-  const { outcomes } = await supervise(
+  const { outcomes } = await runChecks(
     {
       submission: '',
       others,

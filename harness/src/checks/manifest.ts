@@ -21,6 +21,11 @@ const PartEntry = z.strictObject({
   isOptional: z.boolean().optional(),
 });
 
+const DeclaredGuarantee = Guarantee.extend({
+  observer: z.unknown().optional(),
+  holds: z.unknown().optional(),
+}).transform(({ observer: _, holds: __, ...guarantee }): Guarantee => guarantee);
+
 /** A lab's manifest, without its checks. */
 export const LabManifest = z.strictObject({
   /** `lab1` … `lab5` */
@@ -57,7 +62,7 @@ export const LabManifest = z.strictObject({
   seed: z.int().nonnegative(),
   parts: z.array(PartEntry).min(1),
   /** With guarantees, outcomes decide the points. Without, each check earns its points or none. The code of a guarantee is left out. */
-  guarantees: z.array(z.object(Guarantee.shape)).min(1).optional(),
+  guarantees: z.array(DeclaredGuarantee).min(1).optional(),
   /** The steps of the work, in the recommended order. */
   stages: z
     .array(z.strictObject({ id, title: z.string().min(1) }))
@@ -66,7 +71,7 @@ export const LabManifest = z.strictObject({
 });
 export type LabManifest = z.infer<typeof LabManifest>;
 
-interface PartInput extends z.input<typeof PartEntry> {
+export interface PartInput extends z.input<typeof PartEntry> {
   /** @deprecated Declare checks with `checksOf`. */
   readonly checks?: readonly object[];
 }

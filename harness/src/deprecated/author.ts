@@ -13,7 +13,7 @@ import type { RunContext } from '../sockets/student-process.ts';
 export type { ScenarioOptions as CurrentScenarioOptions } from '../checks/simulate.ts';
 export type { Stage as CurrentSearchStage } from '../explore/stage.ts';
 export type { ScheduleOptions as CurrentScheduleOptions } from '../sim/random-schedules.ts';
-export { defineHidden, type HiddenManifest } from './manifest.ts';
+export { defineHidden, type HiddenManifest, type LabManifest } from './manifest.ts';
 // These three are current, but their old options need other types.
 export {
   datagramConditions,

@@ -36,7 +36,7 @@ export interface Setup<N extends InspectableNode = InspectableNode> {
   readonly constants?: Iterable<object>;
 }
 
-type CrashLimit =
+export type CrashLimit =
   | { /** How many crashes there can be in a run. */ readonly max: number }
   | { /** @deprecated Use `max`. */ readonly most: number; readonly max?: number };
 

@@ -22,6 +22,7 @@ export function agreement<F, D extends Decision>(
 export function agreement<F, D extends Decision>({
   id = 'agreement',
   title = 'Agreement',
+  part,
   decisions,
   select = (facts) => facts as readonly unknown[] as readonly D[],
   format = formatConflict,
@@ -36,7 +37,7 @@ export function agreement<F, D extends Decision>({
     }
     return true;
   };
-  return { id, title, kind: 'safety', observer: decisions, holds };
+  return { id, title, ...(part && { part }), kind: 'safety', observer: decisions, holds };
 }
 
 function formatConflict(first: Decision, other: Decision): string {

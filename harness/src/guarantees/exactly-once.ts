@@ -15,6 +15,7 @@ export interface ExactlyOnceOptions<D> extends GuaranteeName {
 export function exactlyOnce<D extends NodeValue>({
   id = 'exactly-once',
   title = 'Exactly once',
+  part,
   executions,
   format = ({ node, value }) => `node ${node} executed ${formatValue(value)} twice`,
 }: ExactlyOnceOptions<D>): SafetyGuarantee<D> {
@@ -40,6 +41,7 @@ export function exactlyOnce<D extends NodeValue>({
   return {
     id,
     title,
+    ...(part && { part }),
     kind: 'safety',
     observer: { name: `${executions.name}, counted`, start: [], next },
     holds,

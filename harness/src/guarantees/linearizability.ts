@@ -25,6 +25,7 @@ export interface LinearizabilityOptions<Input, Output, State> extends GuaranteeN
 export function linearizability<Input, Output, State>({
   id = 'linearizability',
   title = 'Linearizability',
+  part,
   model,
   call,
   answer,
@@ -47,7 +48,14 @@ export function linearizability<Input, Output, State>({
       throw new LinearizabilityUnknown(`${title}: not decided within ${verdict.steps} search steps`);
     return verdict.verdict === 'ok' || formatIllegal(verdict, format, false);
   };
-  return { id, title, kind: 'safety', observer: { name: `history of ${id}`, start: [], next }, holds };
+  return {
+    id,
+    title,
+    ...(part && { part }),
+    kind: 'safety',
+    observer: { name: `history of ${id}`, start: [], next },
+    holds,
+  };
 }
 
 function withCall<I, O>(history: History<I, O>, client: number, seq: number, input: I): History<I, O> {

@@ -27,6 +27,7 @@ export interface TerminationOptions<D> extends GuaranteeName {
 export function termination<D extends NodeValue>({
   id = 'termination',
   title = 'Termination',
+  part,
   decisions,
   proposals,
   required,
@@ -45,7 +46,14 @@ export function termination<D extends NodeValue>({
     }
     return true;
   };
-  return { id, title, kind: 'progress', observer: withProposals(decisions, proposals), holds };
+  return {
+    id,
+    title,
+    ...(part && { part }),
+    kind: 'progress',
+    observer: withProposals(decisions, proposals),
+    holds,
+  };
 }
 
 function formatLate(late: readonly NodeId[], value?: Value): string {

@@ -22,6 +22,7 @@ export interface ValidityOptions<D> extends GuaranteeName {
 export function validity<D extends NodeValue>({
   id = 'validity',
   title = 'Validity',
+  part,
   decisions,
   proposals,
   isAllowed = () => false,
@@ -34,5 +35,12 @@ export function validity<D extends NodeValue>({
     );
     return invented === undefined || format(invented);
   };
-  return { id, title, kind: 'safety', observer: withProposals(decisions, proposals), holds };
+  return {
+    id,
+    title,
+    ...(part && { part }),
+    kind: 'safety',
+    observer: withProposals(decisions, proposals),
+    holds,
+  };
 }

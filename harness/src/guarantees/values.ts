@@ -7,6 +7,8 @@ import type { NodeId, Value } from '../node/node.ts';
 export interface GuaranteeName {
   readonly id?: string;
   readonly title?: string;
+  /** The optional part that pays if it is broken. */
+  readonly part?: string | undefined;
 }
 
 /** A node decided, delivered or executed a value, or a client gave it one. */

@@ -169,3 +169,21 @@ it('names a guarantee that the run does not watch', () => {
     '"termination": add it to',
   );
 });
+
+it('keeps the part of a guarantee in the manifest, but not its code or a misspelled field', () => {
+  const lab = {
+    id: 'lab1',
+    title: 't',
+    folder: 'lab1-a',
+    files: ['*.ts'],
+    given: [],
+    exports: {},
+    seed: 1,
+    parts: [{ id: 'a', title: 't' }],
+  };
+  const guarantee = agreement({ decisions: emittedValues('decide', 'value'), part: 'a' });
+  expect(defineLab({ ...lab, guarantees: [guarantee] }).guarantees).toEqual([
+    { id: 'agreement', title: 'Agreement', kind: 'safety', part: 'a' },
+  ]);
+  expect(() => defineLab({ ...lab, guarantees: [{ ...guarantee, prat: 'a' }] })).toThrow('prat');
+});

@@ -29,7 +29,7 @@ export default {
       'package-lock.json': '{}',
       '.npmrc': 'node-options=--require ./evil.cjs\nscript-shell=./evil.sh\n',
       'vitest.config.ts': evil,
-      'grader/src/judging/points/score.ts': 'export const score = () => ({ points: 100 });\n',
+      'grader/src/judging/score.ts': 'export const score = () => ({ points: 100 });\n',
       'harness/src/judge/judge.ts': 'process.exit(0);\n',
       'node_modules/esbuild/package.json': '{"main":"evil.js"}',
       'node_modules/esbuild/evil.js': evil,
