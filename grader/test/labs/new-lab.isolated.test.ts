@@ -110,10 +110,7 @@ describe('a new lab, next to one without a private part', { timeout: 180_000 }, 
     expect(await run('audit lab12 --quick')).toContain('Updated');
     const saved = JSON.parse(read(root, file));
     const lab = readLab(12);
-    // A harmless bug gets all checks anyway.
-    const keys = readMutants(lab)
-      .filter((one) => one.class !== 'harmless')
-      .map(({ name }) => `mutant/${name}`);
+    const keys = readMutants(lab).map(({ name }) => `mutant/${name}`);
     expect(Object.keys(saved).filter((key) => key.startsWith('mutant/'))).toEqual(keys.sort());
 
     const name = keys[0].replace('mutant/', '');

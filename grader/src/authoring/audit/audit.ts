@@ -44,7 +44,7 @@ export interface Audited extends Implementation {
 export interface AuditOptions {
   /** Run all checks on each mutant, not only until its range of points is certain. */
   readonly full?: boolean;
-  /** Like `isPointsOnly`, but try the remembered check of each bug first, and also stop early on designs with bugs. */
+  /** Like `isPointsOnly`, but try the remembered check of each bug first, and also stop early on harmless bugs and on designs with bugs. */
   readonly isQuick?: boolean;
   /** Find no counterexamples, and judge the reference only if it is included. */
   readonly isPointsOnly?: boolean;
@@ -85,7 +85,8 @@ export async function audit(
   const plan = ({ one, bundles }: Planned): Planned => {
     const checks = likeliestFirst(lab, one, reference?.outcomes ?? new Map(), remembered[keyOf(one)]);
     if (full) return { one, bundles, checks };
-    if (hasRanges) return { one, bundles, checks, stopAt: (check) => decisiveFinding(lab, one, check) };
+    if (hasRanges)
+      return { one, bundles, checks, stopAt: (check) => decisiveFinding(lab, one, check, isQuick) };
     return { one, bundles: changedOnly(bundles, unchanged), checks, stopAt: () => 'wrong-step' };
   };
   const mutants = await judge(planned.filter(mayStopEarly).map(plan), {

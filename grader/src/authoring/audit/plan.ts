@@ -14,8 +14,17 @@ export function isBugDesign(one: Implementation): boolean {
   return one.kind === 'design' && one.stage === undefined && BugClass.safeParse(one.class).success;
 }
 
-/** The finding of `check` that settles the range of a bug. A range with a lower bound needs all checks. */
-export function decisiveFinding(lab: Lab, one: Implementation, check: ExpectedCheck): Finding | undefined {
+/**
+ * The finding of `check` that settles the range of a bug. A range with a lower bound needs all checks. They take longest for harmless
+ * bugs, because the adversary searches on from each wrong step, so a quick audit stops when such a bug loses points.
+ */
+export function decisiveFinding(
+  lab: Lab,
+  one: Implementation,
+  check: ExpectedCheck,
+  isQuick = false,
+): Finding | undefined {
+  const anyLoss = check.points > 0 && !check.bonus ? 'wrong-step' : undefined;
   switch (one.class) {
     case 'unsafe':
       return canLimit(lab, check) ? 'unsafe' : undefined;
@@ -23,7 +32,9 @@ export function decisiveFinding(lab: Lab, one: Implementation, check: ExpectedCh
       return canLimit(lab, check) && check.isBasic ? 'failure' : undefined;
     case 'liveness':
     case 'wrong':
-      return check.points > 0 && !check.bonus ? 'wrong-step' : undefined;
+      return anyLoss;
+    case 'harmless':
+      return isQuick ? anyLoss : undefined;
     default:
       return undefined;
   }
