@@ -39,7 +39,9 @@ const env = {
 
 async function run(cwd, [program, ...args], exitCode = 0) {
   const result = await execa(program, args, { cwd, env, extendEnv: false, reject: false, all: true });
-  expect(result.exitCode, `${result.command}\n${result.all}`).toBe(exitCode);
+  // Vitest would take a printed stack for its own, and crash while it looks for the bundle's source map.
+  const printed = result.all.replace(/^\s+at /gm, '    in ');
+  expect(result.exitCode, `${result.command}\n${printed}`).toBe(exitCode);
   return result;
 }
 
