@@ -9,7 +9,7 @@ import { Progress } from './grader/test/progress.ts';
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const isLong = ({ moduleId }: TestSpecification) =>
-      /\/(attacks|install|terms|new-lab|lab\d+)\.(guard|audit|isolated)\./.test(moduleId);
+      /\/(attacks|install|lab\d+)\.(guard|audit)\./.test(moduleId);
     const sorted = await super.sort(files);
     return [...sorted.filter(isLong), ...sorted.filter((file) => !isLong(file))];
   }
@@ -70,7 +70,7 @@ export default defineConfig({
           name: 'unit',
           isolate: false,
           include: tests('.test.ts'),
-          exclude: tests('.{integration,isolated,guard,audit}.test.ts'),
+          exclude: tests('.{integration,isolated,guard,guard-isolated,audit}.test.ts'),
           setupFiles: ['grader/test/no-processes.ts'],
         },
       },
@@ -78,6 +78,7 @@ export default defineConfig({
       // These tests freeze the intrinsics of their process, or mock modules.
       project('isolated', 1, true),
       project('guard', 2),
+      project('guard-isolated', 2, true),
       alone('guard', 3),
       project('audit', 4),
       alone('audit', 5),

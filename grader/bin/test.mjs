@@ -23,7 +23,7 @@ const tests = (projects, ...options) => [
 const COMMANDS = {
   all: () => [...staticChecks, tests(['unit', 'integration', 'isolated'], ...args)],
   unit: () => [tests(['unit'], ...args)],
-  guard: () => [tests(['guard', 'guard-alone'], ...args)],
+  guard: () => [tests(['guard', 'guard-isolated', 'guard-alone'], ...args)],
   full: () => {
     const isContinued = words.includes('--continue');
     // For vitest.config.ts.

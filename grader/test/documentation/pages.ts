@@ -41,7 +41,7 @@ export function commandsIn({ text }: Page): string[] {
 const NOT_RUN: readonly (readonly [RegExp, string])[] = [
   [/^npm ci$/, 'installs packages from a registry'],
   [/^npm (test|run test:)/, 'runs this test'],
-  [/\blab12\b/, 'adds a lab, and new-lab.isolated.test.ts runs it'],
+  [/\blab12\b/, 'adds a lab, and new-lab.guard-isolated.test.ts runs it'],
   [/^npm (install|pack)\b|^npx ds-labs init /, 'install.guard.test.ts runs it'],
   [/^sudo /, 'changes the settings of the machine'],
   [/--cluster --load$/, 'takes a minute, and load.audit.test.ts runs it'],
