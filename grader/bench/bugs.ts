@@ -5,8 +5,8 @@ import { bundled } from '../src/authoring/audit/judge-many.ts';
 import { type Lab, listedLabNumbers, readLab } from '../src/course/catalogue.ts';
 import { readCourseHere } from '../src/course/course-here.ts';
 import { passMarkOf } from '../src/course/policy/pass-mark.ts';
-import { table } from '../src/paper.ts';
 import { counted } from '../src/plain-text.ts';
+import { table } from '../src/terminal-text.ts';
 import { UsageError } from '../src/usage-error.ts';
 import {
   type Comparison,

@@ -180,7 +180,7 @@ async function judgeMode(judging: Judging, mode: Mode, bundles: Bundles, stop: A
   if (outcome !== undefined && check !== undefined) gate.tell({ type: 'repeated', check, outcome });
   const scored = { ...job, defersShrinking: shrinksOnlyNext };
   const judged = { ...(await runScored(judging, scored, { ...supervisor, onProgress })), rerun };
-  // A new failure replaces the saved one, which the sheet then doesn't show.
+  // A new failure replaces the saved one, which the report then doesn't show.
   const isReplaced = ({ check }: SavedFailure): boolean =>
     shrinksOnlyNext && judged.outcomes.some(({ id, verdict }) => id === check && verdict === 'fail');
   const replayed = await trySaved(

@@ -25,7 +25,7 @@ export interface JudgingOptions {
   readonly showsPrints?: boolean | undefined;
   /** Repeat only this failure. */
   readonly replay?: SavedFailure | undefined;
-  /** Shrink only the failure that the sheet explains. The others are shrunk when they are replayed. */
+  /** Shrink only the failure that the report explains. The others are shrunk when they are replayed. */
   readonly shrinksOnlyNext?: boolean | undefined;
   /** Repeat this failure before all checks, and report its outcome as progress. */
   readonly first?: SavedFailure | undefined;

@@ -10,7 +10,7 @@ type Scoring = (outcomes: readonly ReportedOutcome[]) => Score;
 
 const MAX_AT_ONCE = 2;
 
-/** Shrinks the failure that the sheet explains, and those whose shrunk runs could change the points. */
+/** Shrinks the failure that the report explains, and those whose shrunk runs could change the points. */
 export async function shrinkNeeded(
   judged: Judged,
   report: (outcome: Outcome) => ReportedOutcome,

@@ -4,7 +4,7 @@ import { beforeEach, expect, it } from 'vitest';
 import { readLab } from '../../src/course/catalogue.ts';
 import { exportTest } from '../../src/feedback/own-tests/export-test.ts';
 import { formatPrints } from '../../src/feedback/terminal/prints.ts';
-import { paperOf } from '../../src/paper.ts';
+import { terminalOf } from '../../src/terminal-text.ts';
 import { runCommand } from '../run-command.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 import { copySolution, replaceIn } from './submissions.ts';
@@ -60,7 +60,7 @@ it('reveals neither the code nor the prints of a hidden check', () => {
   const lab = readLab(3);
   const hidden = lab.expected.find((check) => check.hidden);
   expect(() => exportTest(lab, { lab: 'lab3', check: hidden.id, failure: {} })).toThrow('not a public check');
-  expect(formatPrints([{ ...hidden, output: 'secret' }], paperOf(process.stdout))).toBe('');
+  expect(formatPrints([{ ...hidden, output: 'secret' }], terminalOf(process.stdout))).toBe('');
 });
 
 it.each([

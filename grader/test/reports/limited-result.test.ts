@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { annotations } from '../../src/feedback/formats/annotations.ts';
 import { classroomRunners } from '../../src/feedback/formats/classroom-runner.ts';
 import { type Format, formatResult } from '../../src/feedback/formats/index.ts';
-import { sheet } from '../../src/feedback/terminal/sheet.ts';
+import { resultText } from '../../src/feedback/terminal/result-text.ts';
 import { layOut } from '../../src/feedback/viewer/diagram/layout.ts';
 import { harmOf } from '../../src/judging/result/failure-text.ts';
 import type { Result } from '../../src/judging/result/schema.ts';
@@ -35,8 +35,8 @@ const result = scored([
 
 function print(format: Format | 'sheet', shown: Result = result): string {
   return format === 'sheet'
-    ? sheet(shown, {
-        paper: { width: 200, colour: new Chalk({ level: 0 }) },
+    ? resultText(shown, {
+        terminal: { width: 200, colour: new Chalk({ level: 0 }) },
         isReport: true,
         again: (id, _, name = id) => `--replay ${name}`,
       })

@@ -3,7 +3,7 @@ import { stripVTControlCharacters } from 'node:util';
 import { Chalk } from 'chalk';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { sheet } from '../../src/feedback/terminal/sheet.ts';
+import { resultText } from '../../src/feedback/terminal/result-text.ts';
 import { WatchScreen } from '../../src/feedback/terminal/watch-screen.ts';
 import { nextFailure } from '../../src/judging/points/next-failure.ts';
 import { shrinkNeeded } from '../../src/judging/shrink-needed.ts';
@@ -11,8 +11,8 @@ import { broken, STUCK, scored, UNSAFE, UNWRITTEN } from '../judging/scored-lab.
 
 const code = Array.from({ length: 99 }, (_, i) => `code(${i + 1});`).join('\n');
 const print = (result, more = {}) =>
-  sheet(result, {
-    paper: { width: 80, colour: new Chalk({ level: 0 }) },
+  resultText(result, {
+    terminal: { width: 80, colour: new Chalk({ level: 0 }) },
     source: (path) => (path === 'a.ts' ? `${code}\nimport { b } from './b.ts';` : code),
     again: (id) => `--replay ${id}`,
     ...more,
@@ -105,7 +105,7 @@ it('fits the screen of --watch to the terminal after each resize', () => {
   };
   const stream = Object.assign(new EventEmitter(), { isTTY: true, columns: 100, rows: 60, write });
   const result = staged([suspect(7, { endLine: 40 })]);
-  new WatchScreen(stream).show((paper, maxHeight) => print(result, { paper, maxHeight }), 'Waiting');
+  new WatchScreen(stream).show((terminal, maxHeight) => print(result, { terminal, maxHeight }), 'Waiting');
   for (const [columns, rows] of [
     [80, 24],
     [60, 16],

@@ -6,7 +6,7 @@ import { isSchedule, withSchedule } from '../sim/shrink.ts';
 type Values = readonly unknown[];
 
 /** The runs that broke one rule. */
-interface Trail {
+interface BrokenRule {
   readonly runs: { readonly values: Values; readonly lead: Lead }[];
   branchCount: number;
 }
@@ -16,7 +16,7 @@ interface Trail {
  * further rule is closer to the harm, so each rule gets an equal share of the branches.
  */
 export class HarmSearch {
-  readonly #trails = new Map<string, Trail>();
+  readonly #rules = new Map<string, BrokenRule>();
   readonly #random: Stream;
 
   constructor(seed: number) {
@@ -29,21 +29,21 @@ export class HarmSearch {
     for (const lead of leads) {
       // Steps up to the branch are known from its parent.
       if (branchStep === undefined || lead.step <= branchStep) continue;
-      const trail = this.#trails.get(lead.rule) ?? { runs: [], branchCount: 0 };
-      trail.runs.push({ values, lead });
-      this.#trails.set(lead.rule, trail);
+      const broken = this.#rules.get(lead.rule) ?? { runs: [], branchCount: 0 };
+      broken.runs.push({ values, lead });
+      this.#rules.set(lead.rule, broken);
     }
   }
 
   /** The values of the next run, if any step was wrong. */
   next(): Values | undefined {
-    const [trail] = [...this.#trails.values()].sort((a, b) => a.branchCount - b.branchCount);
+    const [broken] = [...this.#rules.values()].sort((a, b) => a.branchCount - b.branchCount);
     // The earlier of two wrong steps: less is settled there, and repeating the run costs less.
     const [run] = [0, 1]
-      .flatMap(() => trail?.runs[this.#random.next() % trail.runs.length] ?? [])
+      .flatMap(() => broken?.runs[this.#random.next() % broken.runs.length] ?? [])
       .sort((a, b) => a.lead.step - b.lead.step);
-    if (trail === undefined || run === undefined) return undefined;
-    trail.branchCount++;
+    if (broken === undefined || run === undefined) return undefined;
+    broken.branchCount++;
     const { step, elapsed } = run.lead;
     return withSchedule(run.values, ({ adversary, stableAt }) =>
       adversary === undefined

@@ -1,6 +1,6 @@
 import type { Outcome } from 'harness/runtime';
-import { type Paper, table } from '../../paper.ts';
 import { counted } from '../../plain-text.ts';
+import { type Terminal, table } from '../../terminal-text.ts';
 import type { Audited } from './audit.ts';
 
 /** Such as `60 (91 before the limit)`, or `≤ 97` if some checks were skipped. */
@@ -59,7 +59,7 @@ export function classSummary(audited: readonly Audited[]): string[] {
 }
 
 /** One line per mutant: the check that catches it, its cost, the length of the counterexample, and the function it names. */
-export function mutantTable(mutants: readonly Audited[], { colour }: Paper): string {
+export function mutantTable(mutants: readonly Audited[], { colour }: Terminal): string {
   const hasClasses = mutants.some((one) => one.class !== undefined);
   const head = [
     'mutant',

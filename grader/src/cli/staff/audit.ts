@@ -23,8 +23,8 @@ import { type Lab, readLab } from '../../course/catalogue.ts';
 import type { Course } from '../../course/policy/course.ts';
 import { labNumber } from '../../course/policy/lab-id.ts';
 import { passMarkOf } from '../../course/policy/pass-mark.ts';
-import { paperOf, table } from '../../paper.ts';
 import { counted } from '../../plain-text.ts';
+import { table, terminalOf } from '../../terminal-text.ts';
 import { UsageError } from '../../usage-error.ts';
 import { formatMatrix } from '../deprecated/audit-matrix.ts';
 
@@ -106,11 +106,11 @@ async function auditLab(lab: Lab, course: Course, options: AuditCommand): Promis
     workers,
   });
   const mutants = audited.filter(({ kind }) => kind === 'mutant');
-  const paper = paperOf(process.stdout);
+  const terminal = terminalOf(process.stdout);
   if (isPointsOnly) console.log(`${audited.map(formatFindings).join('\n')}\n`);
   else if (!isQuick) {
     console.log(pointsTable(audited.filter(({ kind }) => kind !== 'mutant')));
-    if (mutants.length > 0) console.log(`\n${mutantTable(mutants, paper)}\n`);
+    if (mutants.length > 0) console.log(`\n${mutantTable(mutants, terminal)}\n`);
     if (full) console.log(formatMatrix(lab, mutants));
     if (mutants.length > 0) console.log(mutantSummary(mutants));
   }
@@ -123,7 +123,7 @@ async function auditLab(lab: Lab, course: Course, options: AuditCommand): Promis
     ...(hasSelection(options) || isQuick ? [] : requirementFaults(lab, audited)),
     ...(hasSelection(options) ? [] : untestedStages(lab, audited)),
   ];
-  for (const fault of faults) console.log(`${paper.colour.red('✗')} ${fault}`);
+  for (const fault of faults) console.log(`${terminal.colour.red('✗')} ${fault}`);
   const seconds = ((performance.now() - begun) / 1000).toFixed(1);
   console.log(
     faults.length === 0

@@ -6,14 +6,14 @@ import { applyMutant, readMutants } from '../../authoring/lab/mutants.ts';
 import { FULL_POINTS, privateFolder, readLab } from '../../course/catalogue.ts';
 import type { Course } from '../../course/policy/course.ts';
 import { failureParagraphs } from '../../feedback/terminal/failure-block.ts';
-import { sheet } from '../../feedback/terminal/sheet.ts';
+import { resultText } from '../../feedback/terminal/result-text.ts';
 import { pageOf } from '../../feedback/viewer/draw-failures.ts';
 import { writePicturePage } from '../../feedback/viewer/failure-page/write.ts';
 import { readJson } from '../../files/json.ts';
 import { judgeSubmission } from '../../judging/judging.ts';
 import type { Result } from '../../judging/result/schema.ts';
-import { paperOf } from '../../paper.ts';
 import { readStudentFiles } from '../../submissions/student-files.ts';
+import { terminalOf } from '../../terminal-text.ts';
 import { UsageError } from '../../usage-error.ts';
 import { sourceOf } from '../student/lab.ts';
 
@@ -30,7 +30,7 @@ export async function demo(course: Course): Promise<number> {
   if (!lab.staff) {
     throw new UsageError('The demo needs the reference solutions, which are not in this repository.');
   }
-  const paper = paperOf(process.stdout);
+  const terminal = terminalOf(process.stdout);
   const file = join(privateFolder(lab), 'demo.json');
   const chosen = readJson(file, Demo).mutant;
   const mutant = readMutants(lab).find(({ name }) => name === chosen);
@@ -39,7 +39,7 @@ export async function demo(course: Course): Promise<number> {
   try {
     applyMutant(lab, mutant, buggy);
     const heading = (title: string): void =>
-      console.log(`${'─'.repeat(paper.width)}\n${paper.colour.bold(title)}\n`);
+      console.log(`${'─'.repeat(terminal.width)}\n${terminal.colour.bold(title)}\n`);
     const check = async (title: string, folder: string): Promise<Result> => {
       heading(title);
       const result = await judgeSubmission(
@@ -47,7 +47,7 @@ export async function demo(course: Course): Promise<number> {
         { ...course, safetyLimit: true },
         { folder, shrinksOnlyNext: true },
       );
-      console.log(`${sheet(result, { paper, source: sourceOf(folder, lab) })}\n`);
+      console.log(`${resultText(result, { terminal, source: sourceOf(folder, lab) })}\n`);
       return result;
     };
     const { limit } = await check(`A submission with a bug: ${mutant.title}`, buggy);
@@ -57,7 +57,7 @@ export async function demo(course: Course): Promise<number> {
     const { checks } = await judgeSubmission(lab, course, { folder: buggy, ids: [limit.check] });
     const shown = checks.find(({ id }) => id === limit.check);
     if (shown?.failure === undefined) return 1;
-    const options = { paper, pathOf: (path: string) => path, source: sourceOf(buggy, lab) };
+    const options = { terminal, pathOf: (path: string) => path, source: sourceOf(buggy, lab) };
     console.log(`${failureParagraphs(shown.failure, shown.title, options).join('\n\n')}\n`);
     const page = join(tmpdir(), 'distributed-systems-labs-demo.html');
     const code = { folder: buggy, files: readStudentFiles(buggy, lab).files };

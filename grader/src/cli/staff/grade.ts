@@ -5,14 +5,13 @@ import { gradingLabs } from '../../course/parse-labs.ts';
 import type { Course } from '../../course/policy/course.ts';
 import { passTermsOf } from '../../course/policy/pass-mark.ts';
 import { ProgressLine } from '../../feedback/terminal/progress.ts';
-import { sheet } from '../../feedback/terminal/sheet.ts';
+import { resultText } from '../../feedback/terminal/result-text.ts';
 import { kindOf } from '../../jail/kind.ts';
 import { withSandbox } from '../../jail/open.ts';
 import { checkPermissions } from '../../jail/permissions.ts';
 import type { Sandbox } from '../../jail/sandbox.ts';
 import { withOldFields } from '../../judging/deprecated/result-fields.ts';
 import type { Result } from '../../judging/result/schema.ts';
-import { type Paper, paperOf } from '../../paper.ts';
 import { plainText } from '../../plain-text.ts';
 import { readFolder } from '../../submissions/read-folder.ts';
 import { type ReadSubmission, readRepository } from '../../submissions/read-repository.ts';
@@ -27,6 +26,7 @@ import { ResultStore } from '../../term/grading/result-store.ts';
 import { describeChanges } from '../../term/grading/score-changes.ts';
 import { drawSeeds } from '../../term/grading/seeds.ts';
 import { toolHash } from '../../term/grading/tool-hash.ts';
+import { type Terminal, terminalOf } from '../../terminal-text.ts';
 import { UsageError } from '../../usage-error.ts';
 import { type Audience, shownTo, writeForStudent } from '../deprecated/audience.ts';
 import { exitCode } from '../student/lab.ts';
@@ -60,7 +60,7 @@ async function gradeAll(course: Course, labs: readonly Lab[], options: GradeOpti
   for (const path of options.submissions) kindOf(path);
   if (options.sandbox !== 'none') checkPermissions(options.submissions);
   const store = options.out === undefined ? undefined : ResultStore.at(options.out);
-  const paper = paperOf(process.stdout);
+  const terminal = terminalOf(process.stdout);
   return withSandbox(options.sandbox, async (sandbox) => {
     const terms = termsOf(course, options, sandbox);
     const all: object[] = [];
@@ -83,7 +83,7 @@ async function gradeAll(course: Course, labs: readonly Lab[], options: GradeOpti
     };
     for (const path of options.submissions) {
       try {
-        await gradeOne(sandbox, path, labs, options, terms, paper, (...graded) => take(path, ...graded));
+        await gradeOne(sandbox, path, labs, options, terms, terminal, (...graded) => take(path, ...graded));
       } catch (error) {
         // Invalid options affect all submissions; other errors affect only this one.
         if (error instanceof UsageError) throw error;
@@ -132,7 +132,7 @@ async function gradeOne(
   labs: readonly Lab[],
   options: GradeOptions,
   terms: ReturnType<typeof termsOf>,
-  paper: Paper,
+  terminal: Terminal,
   take: (result: Result, isAvailable: boolean) => void,
 ): Promise<void> {
   const provenance: Provenance = { owner: ownerOf(path), folder: path, timeSource: 'none' };
@@ -153,8 +153,8 @@ async function gradeOne(
     const overlay = read.labs.get(lab.manifest.id);
     if (overlay === undefined) continue;
     const at = read.commit === undefined ? '' : ` at ${read.commit.slice(0, 12)}`;
-    const progress = options.json ? undefined : new ProgressLine(process.stdout, paper);
-    if (!options.json) console.log(paper.colour.dim(`${plainText(path)}${at}`));
+    const progress = options.json ? undefined : new ProgressLine(process.stdout, terminal);
+    if (!options.json) console.log(terminal.colour.dim(`${plainText(path)}${at}`));
     progress?.take({ type: 'planned', checks: lab.expected.length });
     const ended = new Set<string>();
     const result = await gradeLab(
@@ -175,7 +175,7 @@ async function gradeOne(
     );
     progress?.clear();
     if (!options.json)
-      console.log(`${sheet(shownTo(options.audience, result), { paper, isReport: true })}\n`);
+      console.log(`${resultText(shownTo(options.audience, result), { terminal, isReport: true })}\n`);
     take(result, !(overlay instanceof UnavailableSubmission));
   }
 }

@@ -1,6 +1,6 @@
 import { createLab } from '../../authoring/lab/new-lab.ts';
 import { commandLine } from '../../course/command-line.ts';
-import { table } from '../../paper.ts';
+import { table } from '../../terminal-text.ts';
 
 /** `ds-labs new-lab`: creates a lab in the course `root`. Returns the exit code. */
 export function newLabCommand(root: string, name: string): number {

@@ -6,21 +6,21 @@ import type { Course } from '../../course/policy/course.ts';
 import { labName } from '../../course/policy/lab-id.ts';
 import { formatDeadline } from '../../feedback/terminal/score-text.ts';
 import { latenessNow } from '../../judging/lateness-now.ts';
-import { type Paper, paragraph, row, table } from '../../paper.ts';
+import { paragraph, row, type Terminal, table } from '../../terminal-text.ts';
 
 /** The output of `npm run labN` without options: parts with points, the deadline if it is known, and the commands. */
-export function describeLab(lab: Lab, course: Course, paper: Paper): string {
+export function describeLab(lab: Lab, course: Course, terminal: Terminal): string {
   const { manifest } = lab;
   const where = relative(process.cwd(), skeletonFolder(lab));
   const parts = manifest.parts.map((part) => {
     const checks = lab.expected.filter((check) => check.part === part.id);
     const points = checks.reduce((sum, check) => sum + check.points, 0);
     const bonus = part.bonus === true ? ' (bonus, not counted)' : '';
-    return row(paper, `  ${part.title}${bonus}`, `${points} points`, '    ');
+    return row(terminal, `  ${part.title}${bonus}`, `${points} points`, '    ');
   });
   const hidden = lab.staff
     ? []
-    : [row(paper, '  Hidden checks, run when your work is graded', `${lab.hiddenPoints} points`, '    ')];
+    : [row(terminal, '  Hidden checks, run when your work is graded', `${lab.hiddenPoints} points`, '    ')];
   const commands = [
     ...(manifest.example === undefined
       ? []
@@ -35,18 +35,18 @@ export function describeLab(lab: Lab, course: Course, paper: Paper): string {
       .map((name) => [`--serve ${name} 8080`, 'run your server']),
     ['--test', 'run your own tests (*.test.ts)'],
     ['--help', 'all options'],
-  ].map(([options, what = '']) => [`  ${commandLine(manifest.id, options)}`, paper.colour.dim(what)]);
+  ].map(([options, what = '']) => [`  ${commandLine(manifest.id, options)}`, terminal.colour.dim(what)]);
   const deadline = formatDeadline(latenessNow(course, manifest.id));
   return [
-    paper.colour.bold(`${labName(manifest.id)}: ${manifest.title}`),
-    paragraph(paper, `Your files: ${where}\nHandout:    labs/${manifest.folder}/README.md`, '  '),
+    terminal.colour.bold(`${labName(manifest.id)}: ${manifest.title}`),
+    paragraph(terminal, `Your files: ${where}\nHandout:    labs/${manifest.folder}/README.md`, '  '),
     '',
-    paper.colour.bold('Parts'),
+    terminal.colour.bold('Parts'),
     ...parts,
     ...hidden,
     '',
-    ...(deadline === '' ? [] : [paragraph(paper, deadline, ''), '']),
-    paper.colour.bold('Commands'),
+    ...(deadline === '' ? [] : [paragraph(terminal, deadline, ''), '']),
+    terminal.colour.bold('Commands'),
     table(commands),
   ].join('\n');
 }

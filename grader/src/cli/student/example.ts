@@ -8,7 +8,7 @@ import { messageLabels, messagesIn } from '../../feedback/viewer/message-labels.
 import { openBrowser } from '../../feedback/viewer/page/open-browser.ts';
 import { readJson } from '../../files/json.ts';
 import { SavedFailures } from '../../judging/result/saved-failures.ts';
-import { paperOf, paragraph } from '../../paper.ts';
+import { paragraph, terminalOf } from '../../terminal-text.ts';
 import { UsageError } from '../../usage-error.ts';
 
 /** `npm run labN -- --example`: writes the page of the recorded run. Returns the exit code. */
@@ -31,8 +31,8 @@ export function showExample(lab: Lab): number {
     trace,
     labels: messageLabels(lab.manifest, messagesIn(trace)),
   });
-  const paper = paperOf(process.stdout);
-  console.log(`${paper.colour.bold(example.title)}\n\n${paragraph(paper, example.text, '')}\n`);
+  const terminal = terminalOf(process.stdout);
+  console.log(`${terminal.colour.bold(example.title)}\n\n${paragraph(terminal, example.text, '')}\n`);
   console.log(`Open this page in a browser:  ${path}`);
   openBrowser(pathToFileURL(path).href);
   return 0;

@@ -9,12 +9,12 @@ import { annotations } from '../../feedback/formats/annotations.ts';
 import { classroomRunnerLines, classroomRunners } from '../../feedback/formats/classroom-runner.ts';
 import { formatResult } from '../../feedback/formats/index.ts';
 import { markdown } from '../../feedback/formats/markdown.ts';
-import { sheet } from '../../feedback/terminal/sheet.ts';
+import { resultText } from '../../feedback/terminal/result-text.ts';
 import { drawFailures } from '../../feedback/viewer/draw-failures.ts';
 import { writeFile } from '../../files/write.ts';
 import { judgeSubmission } from '../../judging/judging.ts';
 import type { Result } from '../../judging/result/schema.ts';
-import { paperOf } from '../../paper.ts';
+import { terminalOf } from '../../terminal-text.ts';
 import { OLD_FEEDBACK_FILES } from '../deprecated/command-line.ts';
 import { type ChosenLabs, changedLabs } from './changed-labs.ts';
 import { exitCode, sourceOf } from './lab.ts';
@@ -86,16 +86,16 @@ function folderOf(labs: readonly Lab[], result: Result): string {
 }
 
 async function checkLab(lab: Lab, course: Course): Promise<Result> {
-  const paper = paperOf(process.stdout);
+  const terminal = terminalOf(process.stdout);
   const folder = skeletonFolder(lab);
   const result = await judgeSubmission(lab, course, {
     folder,
     memory: true,
     draw: (result, judged, memory) => drawFailures(lab, result, judged, memory, () => '', folder),
   });
-  const shown = sheet(result, {
+  const shown = resultText(result, {
     isReport: true,
-    paper,
+    terminal,
     source: sourceOf(folder, lab),
     again: (check) => commandLine(lab.manifest.id, `--check --only ${check}`),
   });

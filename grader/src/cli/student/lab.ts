@@ -12,7 +12,7 @@ import type { Course } from '../../course/policy/course.ts';
 import { formatResult, FORMATS as RESULT_FORMATS } from '../../feedback/formats/index.ts';
 import { formatPrints, withoutOutput } from '../../feedback/terminal/prints.ts';
 import { ProgressLine } from '../../feedback/terminal/progress.ts';
-import { sheet } from '../../feedback/terminal/sheet.ts';
+import { resultText } from '../../feedback/terminal/result-text.ts';
 import { drawFailures } from '../../feedback/viewer/draw-failures.ts';
 import { formatRun, FORMATS as RUN_FORMATS } from '../../feedback/viewer/export/export.ts';
 import { messageLabels, messagesIn } from '../../feedback/viewer/message-labels.ts';
@@ -21,7 +21,7 @@ import { readOwnLab } from '../../judging/own-lab.ts';
 import { wasJudged } from '../../judging/result/final.ts';
 import { type SavedFailure, SavedFailures } from '../../judging/result/saved-failures.ts';
 import type { Result } from '../../judging/result/schema.ts';
-import { paperOf } from '../../paper.ts';
+import { terminalOf } from '../../terminal-text.ts';
 import { UsageError } from '../../usage-error.ts';
 import { type Command, command, flag, integer, text } from '../parsing/command.ts';
 import { quote, separator } from '../parsing/shell-text.ts';
@@ -151,7 +151,7 @@ async function labCommand(lab: Lab, course: Course, options: LabOptions): Promis
   }
   if (mode === undefined) {
     if (options.solution) throw new UsageError('--solution requires another option, such as --check.');
-    console.log(describeLab(lab, course, paperOf(process.stdout)));
+    console.log(describeLab(lab, course, terminalOf(process.stdout)));
     return 0;
   }
   const check = checkOf(lab, course, folder, options);
@@ -208,12 +208,12 @@ function formatOf({ json, format }: LabOptions): LabOptions['format'] {
 }
 
 async function checkOnce(check: Check, options: LabOptions): Promise<Result> {
-  const paper = paperOf(process.stdout);
-  const progress = formatOf(options) === undefined ? new ProgressLine(process.stdout, paper) : undefined;
+  const terminal = terminalOf(process.stdout);
+  const progress = formatOf(options) === undefined ? new ProgressLine(process.stdout, terminal) : undefined;
   if (options.debug && progress !== undefined) console.log(WAITING);
   const { result, view } = await check({}, (step) => progress?.take(step));
   progress?.clear();
-  const text = view(paper);
+  const text = view(terminal);
   process.stdout.write(text === '' ? '' : `${text}\n`);
   return result;
 }
@@ -256,10 +256,10 @@ function checkOf(lab: Lab, course: Course, folder: string, options: LabOptions):
     if (showsPrints)
       return {
         result,
-        view: (paper) =>
-          formatPrints(result.checks, paper) + sheet(withoutOutput(result), { ...shown, paper }),
+        view: (terminal) =>
+          formatPrints(result.checks, terminal) + resultText(withoutOutput(result), { ...shown, terminal }),
       };
-    return { result, view: (paper, maxHeight) => sheet(result, { ...shown, paper, maxHeight }) };
+    return { result, view: (terminal, maxHeight) => resultText(result, { ...shown, terminal, maxHeight }) };
   };
 }
 

@@ -12,8 +12,8 @@ import type { Progress } from '../../judging/progress-gate.ts';
 import { formatFailure } from '../../judging/result/failure-text.ts';
 import { nameOfWrongStep, type SavedFailure, SavedFailures } from '../../judging/result/saved-failures.ts';
 import type { Result } from '../../judging/result/schema.ts';
-import { firstLines, type Paper, paragraph } from '../../paper.ts';
 import { plainText } from '../../plain-text.ts';
+import { firstLines, paragraph, type Terminal } from '../../terminal-text.ts';
 import { UsageError } from '../../usage-error.ts';
 
 export type Check = (
@@ -51,7 +51,7 @@ export async function atEachChange(
   }
 }
 
-/** Shows the sheet after each change, and before it the verdict on the last failure. A change stops the running checks. */
+/** Shows the result after each change, and before it the verdict on the last failure. A change stops the running checks. */
 export function watchChecks(
   lab: Lab,
   options: Pick<JudgingOptions, 'folder' | 'deep'>,
@@ -65,7 +65,9 @@ export function watchChecks(
     screen.show(() => '');
     const { result, view } = await check({ first, signal }, (progress) => {
       if (progress.type === 'repeated' && first !== undefined)
-        screen.show((paper, height) => firstLines(formatVerdict(first, progress.outcome, paper), height));
+        screen.show((terminal, height) =>
+          firstLines(formatVerdict(first, progress.outcome, terminal), height),
+        );
       screen.showProgress(`Checking  ${count.take(progress)}`);
     });
     last = lastFailure(lab, nextFailure(result)?.name ?? (first && nameOf(first)));
@@ -91,19 +93,19 @@ function lastFailure({ manifest, expected }: Lab, name?: string): SavedFailure |
 }
 
 /** One run that passes doesn't show that a bug is fixed, so this speaks only of the run. */
-export function formatVerdict(saved: SavedFailure, outcome: Outcome, paper: Paper): string {
-  const { colour } = paper;
+export function formatVerdict(saved: SavedFailure, outcome: Outcome, terminal: Terminal): string {
+  const { colour } = terminal;
   const { verdict, failure: own, wrongSteps = [] } = reportOutcome(outcome);
   const failure =
     own ??
     wrongSteps.find(({ requirement }) => saved.wrongStep !== undefined && requirement === saved.wrongStep);
   const line = (mark: string, text: string): string =>
-    paragraph(paper, `${mark} ${colour.bold(nameOf(saved))}  ${text}`, '  ', '');
+    paragraph(terminal, `${mark} ${colour.bold(nameOf(saved))}  ${text}`, '  ', '');
   // A file with an error has no exports.
   if (verdict === 'inconclusive' || failure?.kind === 'missing-export')
     return line(colour.yellow('?'), "The last failure couldn't be repeated.");
   if (failure === undefined) return line(colour.green('✓'), 'The run that failed passes now.');
   const wrong = failure.guarantee === undefined ? failure.run?.firstViolation : undefined;
   const text = wrong === undefined ? formatFailure(failure) : plainText(`Node ${wrong.node} ${wrong.text}.`);
-  return `${line(colour.red('✗'), 'still fails')}\n${paragraph(paper, text, '  ')}`;
+  return `${line(colour.red('✗'), 'still fails')}\n${paragraph(terminal, text, '  ')}`;
 }

@@ -5,8 +5,8 @@ import type { Course } from '../../course/policy/course.ts';
 import { judgeSubmission } from '../../judging/judging.ts';
 import { SavedFailures } from '../../judging/result/saved-failures.ts';
 import type { CheckResult } from '../../judging/result/schema.ts';
-import { labelled, paperOf, paragraph } from '../../paper.ts';
 import { plainText } from '../../plain-text.ts';
+import { labelled, paragraph, terminalOf } from '../../terminal-text.ts';
 import { UsageError } from '../../usage-error.ts';
 import { type FailureOptions, failureParagraphs } from '../terminal/failure-block.ts';
 import { formatPrints } from '../terminal/prints.ts';
@@ -48,23 +48,23 @@ export async function runScenarios(
   for (const id of ids) memory.forget(id);
   drawFailures(extended, result, { outcomes }, memory, again, folder);
 
-  const paper = paperOf(process.stdout);
+  const terminal = terminalOf(process.stdout);
   const view: FailureOptions = {
     ...options,
-    paper,
+    terminal,
     pathOf: (path) => plainText(relative(process.cwd(), join(folder, path))),
     labels: (trace) => messageLabels(lab.manifest, messagesIn(trace)),
   };
   const explain = ({ id, title, failure, reason }: CheckResult): readonly string[] => {
-    const brief = (text: string): readonly string[] => [paragraph(paper, plainText(text), '  ')];
+    const brief = (text: string): readonly string[] => [paragraph(terminal, plainText(text), '  ')];
     if (failure === undefined) return brief(`No verdict: ${reason}.`);
     if (failure.kind === 'blocked' || failure.kind === 'not-implemented') return brief(failure.message);
     const file = files.find(({ scenarios }) => scenarios.some((one) => one.id === id));
     if (failure.kind === 'check' && file !== undefined) return brief(file.formatError(failure.message));
     const labels = [
-      ...(failure.requirements ?? []).map((one) => labelled(paper, 'Handout', `${one.id} ${one.text}`)),
-      labelled(paper, 'Picture', memory.pictureOf(id)),
-      labelled(paper, 'Again', again(id)),
+      ...(failure.requirements ?? []).map((one) => labelled(terminal, 'Handout', `${one.id} ${one.text}`)),
+      labelled(terminal, 'Picture', memory.pictureOf(id)),
+      labelled(terminal, 'Again', again(id)),
     ];
     return [...failureParagraphs(failure, title, view), labels.join('\n')];
   };
@@ -73,15 +73,15 @@ export async function runScenarios(
   const failed = checks.filter(({ verdict }) => verdict !== 'pass');
   const blocks = [
     ...problemBlocks(result.problems, view),
-    passed.map(({ title }) => `${paper.colour.green('✓')} ${plainText(title)}`).join('\n'),
+    passed.map(({ title }) => `${terminal.colour.green('✓')} ${plainText(title)}`).join('\n'),
     ...failed.flatMap((check) => [
-      `${paper.colour.red('✗')} ${paper.colour.bold(plainText(check.title))}`,
+      `${terminal.colour.red('✗')} ${terminal.colour.bold(plainText(check.title))}`,
       ...explain(check),
     ]),
     `Scenarios: ${passed.length} passed, ${failed.length} failed.`,
   ];
   console.log(
-    formatPrints(only === undefined ? failed : checks, paper) +
+    formatPrints(only === undefined ? failed : checks, terminal) +
       blocks.filter((block) => block !== '').join('\n\n'),
   );
   return failed.length === 0;

@@ -2,12 +2,12 @@
 import { endOfBlock, excerpt } from '../../judging/result/code-frame.ts';
 import { placeOf, placesOf } from '../../judging/result/failure-text.ts';
 import type { CheckFailure } from '../../judging/result/schema.ts';
-import { heightOf, type Paper, paragraph, truncated } from '../../paper.ts';
 import { plainText } from '../../plain-text.ts';
+import { heightOf, paragraph, type Terminal, truncated } from '../../terminal-text.ts';
 import type { CodeHint, Source } from './advice.ts';
 
 export interface CodeOptions {
-  readonly paper: Paper;
+  readonly terminal: Terminal;
   /** Returns a path that students can open, for a path in the submission. */
   readonly pathOf: (path: string) => string;
   /** Returns the text of a student's file, if its code should be shown. */
@@ -41,7 +41,7 @@ export function codeBlock(failure: CheckFailure, height: number, options: CodeOp
   const spots = spotsOf(failure, options.hints ?? []);
   if (spots.length === 0) {
     const isAboutCode = failure.kind !== 'check' && failure.kind !== 'missing-export';
-    return isAboutCode ? paragraph(options.paper, UNKNOWN, INDENT) : '';
+    return isAboutCode ? paragraph(options.terminal, UNKNOWN, INDENT) : '';
   }
   const files = new Map(spots.map(({ path }) => [path, options.source?.(path)?.split(/\r?\n/) ?? []]));
   const rows: Row[] = [];
@@ -100,7 +100,7 @@ function neighbors(line: number, lines: readonly string[], distance: number): nu
 function format(
   rows: readonly Row[],
   files: ReadonlyMap<string, readonly string[]>,
-  { paper, pathOf }: CodeOptions,
+  { terminal, pathOf }: CodeOptions,
 ): string {
   const isTogether = (a: Spot, b: Spot): boolean =>
     a === b || (a.path === b.path && a.fn === b.fn && a.fn !== '');
@@ -117,13 +117,13 @@ function format(
       );
       return [
         paragraph(
-          paper,
-          `${pathOf(first.path)}:${first.line}  ${paper.colour.dim(plainText(first.fn))}`.trimEnd(),
+          terminal,
+          `${pathOf(first.path)}:${first.line}  ${terminal.colour.dim(plainText(first.fn))}`.trimEnd(),
           INDENT,
         ),
-        ...(code === '' ? [] : frameLines(paper, code)),
+        ...(code === '' ? [] : frameLines(terminal, code)),
         ...group.flatMap(({ note }) =>
-          note === '' ? [] : paragraph(paper, paper.colour.yellow(plainText(note)), INDENT + INDENT),
+          note === '' ? [] : paragraph(terminal, terminal.colour.yellow(plainText(note)), INDENT + INDENT),
         ),
       ];
     })
@@ -131,9 +131,9 @@ function format(
 }
 
 /** Indents a code frame and cuts lines that are too long. */
-export function frameLines(paper: Paper, frame: string): readonly string[] {
+export function frameLines(terminal: Terminal, frame: string): readonly string[] {
   return plainText(frame)
     .split('\n')
-    .map((line) => truncated(paper, INDENT + line))
-    .map((line) => (line.startsWith(`${INDENT}▸`) ? paper.colour.bold(line) : line));
+    .map((line) => truncated(terminal, INDENT + line))
+    .map((line) => (line.startsWith(`${INDENT}▸`) ? terminal.colour.bold(line) : line));
 }

@@ -8,8 +8,8 @@ import {
 } from 'harness/trace';
 import { formatFailure, harmOf } from '../../judging/result/failure-text.ts';
 import type { CheckFailure } from '../../judging/result/schema.ts';
-import { firstLines, heightOf, labelled, type Paper, paragraph, truncated } from '../../paper.ts';
 import { counted, formatNumber, plainText } from '../../plain-text.ts';
+import { firstLines, heightOf, labelled, paragraph, type Terminal, truncated } from '../../terminal-text.ts';
 import { type CodeOptions, codeBlock } from './code-block.ts';
 
 export interface FailureOptions extends CodeOptions {
@@ -42,7 +42,7 @@ export function failureParagraphs(
   title: string,
   options: FailureOptions,
 ): readonly string[] {
-  const { paper, verbose, height = Number.POSITIVE_INFINITY, maxSteps } = options;
+  const { terminal, verbose, height = Number.POSITIVE_INFINITY, maxSteps } = options;
   const { run, counterexample, guarantee } = failure;
   const violation = run?.firstViolation;
   // Shrinking keeps the wrong step, but not the missing progress, so the two may be about different nodes.
@@ -53,12 +53,12 @@ export function failureParagraphs(
   const texts = [
     // Unless a guarantee broke, why the check failed in the end matters less than the first wrong step.
     violation === undefined || guarantee !== undefined
-      ? outcomeOf(failure, title, paper, verbose ? undefined : MAX_TEXT_LINES)
+      ? outcomeOf(failure, title, terminal, verbose ? undefined : MAX_TEXT_LINES)
       : '',
     violation === undefined
       ? ''
       : paragraph(
-          paper,
+          terminal,
           plainText(
             `${guarantee ? `First wrong step${inRun}: node` : 'Node'} ${violation.node} ${violation.text}.`,
           ),
@@ -73,25 +73,25 @@ export function failureParagraphs(
       ? ''
       : run?.trace === undefined
         ? shorten(counterexample, options)
-            .map((line) => truncated(paper, INDENT + plainText(line)))
+            .map((line) => truncated(terminal, INDENT + plainText(line)))
             .join('\n')
         : stepsOf(run.trace, failure, options),
   ].filter((text) => text !== '');
 }
 
 /** What was wrong. Long values are shown below each other. */
-function outcomeOf(failure: CheckFailure, title: string, paper: Paper, maxLines?: number): string {
+function outcomeOf(failure: CheckFailure, title: string, terminal: Terminal, maxLines?: number): string {
   const { kind, property, expected, received } = failure;
   // The message starts with the property, which is often the title of the check.
   const message =
     property === title ? failure.message.slice(`${title}: `.length) || failure.message : failure.message;
   const line = formatFailure({ ...failure, message });
-  if (kind !== 'expectation' || expected === undefined || line.length + INDENT.length <= paper.width)
-    return firstLines(paragraph(paper, line, INDENT), maxLines);
+  if (kind !== 'expectation' || expected === undefined || line.length + INDENT.length <= terminal.width)
+    return firstLines(paragraph(terminal, line, INDENT), maxLines);
   return [
-    paragraph(paper, plainText(`${message}:`), INDENT),
-    firstLines(labelled(paper, 'expected', plainText(expected)), maxLines),
-    firstLines(labelled(paper, 'was', plainText(received ?? '')), maxLines),
+    paragraph(terminal, plainText(`${message}:`), INDENT),
+    firstLines(labelled(terminal, 'expected', plainText(expected)), maxLines),
+    firstLines(labelled(terminal, 'was', plainText(received ?? '')), maxLines),
   ].join('\n');
 }
 
@@ -99,7 +99,7 @@ function outcomeOf(failure: CheckFailure, title: string, paper: Paper, maxLines?
 function stepsOf(
   trace: Trace,
   failure: CheckFailure,
-  { paper, verbose, maxSteps = MAX_STEPS, labels }: FailureOptions,
+  { terminal, verbose, maxSteps = MAX_STEPS, labels }: FailureOptions,
 ): string {
   const { firstViolation, shrunkFrom = 0 } = failure.run ?? {};
   const harm = harmOf(failure);
@@ -127,20 +127,20 @@ function stepsOf(
     const isMarked = isWrong || step.step === harm?.step;
     const at = `${isWrong ? '▸' : isMarked ? '✗' : ' '} ${timeOf(trace, step).padStart(width)}  `;
     if (isMarked || verbose === true) {
-      const block = paragraph(paper, format(step), ' '.repeat(INDENT.length + at.length), INDENT + at);
-      return isMarked ? paper.colour.bold(block) : block;
+      const block = paragraph(terminal, format(step), ' '.repeat(INDENT.length + at.length), INDENT + at);
+      return isMarked ? terminal.colour.bold(block) : block;
     }
     const effects = step.effects.filter(({ type }) => !BACKGROUND.includes(type));
-    return truncated(paper, INDENT + at + format({ ...step, effects }));
+    return truncated(terminal, INDENT + at + format({ ...step, effects }));
   });
   const between = verbose === true ? 0 : later.length - maxSteps;
   if (between > 0)
-    lines.splice(-maxSteps, 0, paper.colour.dim(`${INDENT}  … ${counted(between, 'more step')} …`));
+    lines.splice(-maxSteps, 0, terminal.colour.dim(`${INDENT}  … ${counted(between, 'more step')} …`));
   const omittedCount = upToWrong.length + later.length - shown.length;
   const from = shrunkFrom > trace.steps.length ? `, shrunk from ${formatNumber(shrunkFrom)}` : '';
   const all = `${counted(trace.steps.length, 'step')}${from}`;
   return [
-    paper.colour.dim(
+    terminal.colour.dim(
       `${INDENT}  ${omittedCount > 0 ? `… ${later.length > 0 ? '' : 'the last '}${shown.length} of ${all}` : all}`,
     ),
     ...lines,

@@ -2,7 +2,7 @@ import { failuresInOrder } from '../../judging/points/next-failure.ts';
 import { causesOf, gravestChecks } from '../../judging/result/same-cause.ts';
 import { nameOfWrongStep } from '../../judging/result/saved-failures.ts';
 import type { CheckFailure, CheckResult, Result } from '../../judging/result/schema.ts';
-import type { Paper } from '../../paper.ts';
+import type { Terminal } from '../../terminal-text.ts';
 import { colouredMark } from './overview.ts';
 
 /** A cause of failures, a deduction, or a failure in a run without points. */
@@ -17,14 +17,14 @@ export interface Finding {
 }
 
 /** The next failure comes first, then those that limit the score, then the others by stage. */
-export function findingsOf(result: Result, next: string | undefined, paper: Paper): readonly Finding[] {
-  const { bold, dim, yellow } = paper.colour;
+export function findingsOf(result: Result, next: string | undefined, terminal: Terminal): readonly Finding[] {
+  const { bold, dim, yellow } = terminal.colour;
   const failed = failuresInOrder(result).flatMap(({ check, deduction }) => (deduction ? [] : [check]));
   const verdicts = new Map(result.checks.map(({ id, verdict }) => [id, verdict]));
   const causes = causesOf(failed, [next ?? [], gravestChecks(result)].flat()).map(
     ({ check, others }): Finding => ({
       ...{ name: check.id, check, failure: check.failure, cost: lost([check]), checks: [check, ...others] },
-      head: `${colouredMark(paper, check.verdict)} ${bold(check.id)}  ${check.title}${check.hidden ? dim(' (hidden)') : ''}`,
+      head: `${colouredMark(terminal, check.verdict)} ${bold(check.id)}  ${check.title}${check.hidden ? dim(' (hidden)') : ''}`,
     }),
   );
   const wrongSteps = (result.deductions ?? [])
@@ -40,7 +40,7 @@ export function findingsOf(result: Result, next: string | undefined, paper: Pape
     ({ id, title, failure }): Finding => ({
       ...{ name: id, failure, cost: 'not scored', checks: [] },
       check: { id, title, hint: '', output: '' },
-      head: `${colouredMark(paper, 'fail')} ${bold(id)}  ${title}`,
+      head: `${colouredMark(terminal, 'fail')} ${bold(id)}  ${title}`,
     }),
   );
   return [...causes, ...wrongSteps, ...unscored].sort(

@@ -1,7 +1,7 @@
-/** The top of a sheet: how far a student is. */
+/** The top of a result: how far a student is. */
 import type { CheckResult, Result } from '../../judging/result/schema.ts';
-import { type Paper, paragraph, row, table, truncated } from '../../paper.ts';
 import { counted } from '../../plain-text.ts';
+import { paragraph, row, type Terminal, table, truncated } from '../../terminal-text.ts';
 
 const MARKS = { pass: '✓', fail: '✗', inconclusive: '?', 'not-run': '·' } as const;
 
@@ -9,7 +9,7 @@ export function isInScope({ verdict }: CheckResult): boolean {
   return verdict !== 'not-run';
 }
 
-export function colouredMark({ colour }: Paper, verdict: CheckResult['verdict']): string {
+export function colouredMark({ colour }: Terminal, verdict: CheckResult['verdict']): string {
   const colours = {
     pass: colour.green,
     fail: colour.red,
@@ -56,14 +56,14 @@ function stagesOf({ stages = [], parts, checks: all }: Result): readonly Stage[]
 }
 
 /** A mark for each stage, and the first unfinished one. */
-export function stageLine(result: Result, paper: Paper): string {
+export function stageLine(result: Result, terminal: Terminal): string {
   const stages = stagesOf(result).filter(({ checks }) => checks.length > 0);
-  const marks = stages.map(({ checks }) => colouredMark(paper, verdictOf(checks))).join(' ');
+  const marks = stages.map(({ checks }) => colouredMark(terminal, verdictOf(checks))).join(' ');
   const next = stages.find(({ checks, points, of }) => points < of || verdictOf(checks) !== 'pass');
-  return truncated(paper, `  ${marks}${next ? `  ${next.title}: ${next.points} of ${next.of}` : ''}`);
+  return truncated(terminal, `  ${marks}${next ? `  ${next.title}: ${next.points} of ${next.of}` : ''}`);
 }
 
-export function stageList(result: Result, paper: Paper): string {
+export function stageList(result: Result, terminal: Terminal): string {
   const forfeited = new Set(result.parts.filter((part) => part.forfeited).map(({ id }) => id));
   const rows = stagesOf(result).map(({ checks, ...stage }) => {
     const passedCount = checks.filter(({ verdict }) => verdict === 'pass').length;
@@ -77,18 +77,18 @@ export function stageList(result: Result, paper: Paper): string {
     const points = `${String(stage.points).padStart(2)} of ${String(stage.of).padStart(2)}`;
     const isForfeited = checks.length > 0 && checks.every(({ part }) => forfeited.has(part));
     return [
-      `  ${colouredMark(paper, verdict)} ${stage.title}`,
+      `  ${colouredMark(terminal, verdict)} ${stage.title}`,
       points,
-      paper.colour.dim(isForfeited ? 'unsafe' : note),
+      terminal.colour.dim(isForfeited ? 'unsafe' : note),
     ];
   });
   // Narrow terminals have no room for the number of checks.
   const texts = [table(rows), table(rows.map((cells) => cells.slice(0, 2)))];
-  const fitting = texts.find((text) => text.split('\n').every((line) => truncated(paper, line) === line));
+  const fitting = texts.find((text) => text.split('\n').every((line) => truncated(terminal, line) === line));
   return fitting ?? rows.map(([title, points]) => `${title}\n    ${points}`).join('\n');
 }
 
-export function checkList(result: Result, paper: Paper): string {
+export function checkList(result: Result, terminal: Terminal): string {
   const inScope = result.checks.filter(isInScope);
   // A single failure is explained below.
   if (inScope.length === 1 && inScope[0]?.failure !== undefined) return '';
@@ -98,12 +98,12 @@ export function checkList(result: Result, paper: Paper): string {
       if (checks.length === 0) return [];
       return [
         [
-          row(paper, paper.colour.bold(part.title), `${part.points} of ${part.of}`, ''),
+          row(terminal, terminal.colour.bold(part.title), `${part.points} of ${part.of}`, ''),
           ...checks.map((check) => {
-            const head = checkRow(paper, check, `${check.earned} of ${check.points}`);
+            const head = checkRow(terminal, check, `${check.earned} of ${check.points}`);
             return check.note === undefined
               ? head
-              : `${head}\n${paragraph(paper, paper.colour.dim(check.note), '    ')}`;
+              : `${head}\n${paragraph(terminal, terminal.colour.dim(check.note), '    ')}`;
           }),
         ].join('\n'),
       ];
@@ -111,8 +111,8 @@ export function checkList(result: Result, paper: Paper): string {
     .join('\n\n');
 }
 
-export function checkRow(paper: Paper, check: CheckResult, right: string): string {
-  const hidden = check.hidden ? paper.colour.dim(' (hidden)') : '';
-  const title = `${paper.colour.bold(check.id)}  ${check.title}${hidden}`;
-  return row(paper, `${colouredMark(paper, check.verdict)} ${title}`, right, '  ');
+export function checkRow(terminal: Terminal, check: CheckResult, right: string): string {
+  const hidden = check.hidden ? terminal.colour.dim(' (hidden)') : '';
+  const title = `${terminal.colour.bold(check.id)}  ${check.title}${hidden}`;
+  return row(terminal, `${colouredMark(terminal, check.verdict)} ${title}`, right, '  ');
 }

@@ -1,22 +1,22 @@
 import type { CheckResult, Result } from '../../judging/result/schema.ts';
-import type { Paper } from '../../paper.ts';
 import { plainText } from '../../plain-text.ts';
+import type { Terminal } from '../../terminal-text.ts';
 
 /** Everything that the code printed in public checks. The bar keeps a print from passing for a line of ours. */
 export function formatPrints(
   checks: readonly Pick<CheckResult, 'id' | 'hidden' | 'output'>[],
-  paper: Paper,
+  terminal: Terminal,
 ): string {
   return checks
     .filter(({ hidden, output }) => !hidden && output !== '')
     .map(({ id, output }) => {
       const lines = plainText(output.replace(/\n$/, '')).split('\n');
-      return `${paper.colour.bold(`Printed in ${id}`)}\n${lines.map((line) => `| ${line}\n`).join('')}\n`;
+      return `${terminal.colour.bold(`Printed in ${id}`)}\n${lines.map((line) => `| ${line}\n`).join('')}\n`;
     })
     .join('');
 }
 
-/** For a sheet below the prints, which needn't repeat them. */
+/** For a result below the prints, which needn't repeat them. */
 export function withoutOutput(result: Result): Result {
   return {
     ...result,

@@ -1,10 +1,10 @@
 import type { ResultProblem } from '../../judging/result/schema.ts';
-import { type Paper, paragraph, truncated } from '../../paper.ts';
 import { counted, plainText } from '../../plain-text.ts';
+import { paragraph, type Terminal, truncated } from '../../terminal-text.ts';
 import { frameLines } from './code-block.ts';
 
 interface ProblemOptions {
-  readonly paper: Paper;
+  readonly terminal: Terminal;
   readonly pathOf: (path: string) => string;
   readonly verbose?: boolean | undefined;
 }
@@ -23,27 +23,32 @@ const KINDS: Readonly<Record<ResultProblem['kind'], string>> = {
 
 /** The errors that block checks: the first ones with their code and fix, and a line for each of the next. */
 export function problemBlocks(problems: readonly ResultProblem[], options: ProblemOptions): string[] {
-  const { paper, verbose } = options;
+  const { terminal, verbose } = options;
   const explained = verbose === true ? problems : problems.slice(0, MAX_EXPLAINED);
   const rest = problems.slice(explained.length);
   const blocks = explained.map((problem) => problemBlock(problem, options));
   if (rest.length === 0) return blocks;
   const lines = rest.slice(0, MAX_LISTED).map(({ path, line, message }) => {
     const place = line > 0 ? `${path}:${line}` : path;
-    return truncated(paper, `${paper.colour.red('✗')} ${plainText(`${place}  ${message}`).split('\n')[0]}`);
+    return truncated(
+      terminal,
+      `${terminal.colour.red('✗')} ${plainText(`${place}  ${message}`).split('\n')[0]}`,
+    );
   });
-  const more = paper.colour.dim(`  Use --verbose for the details of ${counted(rest.length, 'more error')}.`);
+  const more = terminal.colour.dim(
+    `  Use --verbose for the details of ${counted(rest.length, 'more error')}.`,
+  );
   return [...blocks, [...lines, more].join('\n')];
 }
 
-function problemBlock(problem: ResultProblem, { paper, pathOf }: ProblemOptions): string {
-  const { colour } = paper;
+function problemBlock(problem: ResultProblem, { terminal, pathOf }: ProblemOptions): string {
+  const { colour } = terminal;
   const at = problem.line > 0 ? `:${problem.line}:${problem.column}` : '';
   const where = problem.path === '' ? '' : `${colour.bold(`${pathOf(problem.path)}${at}`)}  `;
   return [
     `${colour.red('✗')} ${where}${KINDS[problem.kind]}`,
-    paragraph(paper, plainText(problem.message), '  '),
-    ...(problem.instead === undefined ? [] : [paragraph(paper, plainText(problem.instead), '  ')]),
-    ...(problem.frame === undefined ? [] : frameLines(paper, problem.frame)),
+    paragraph(terminal, plainText(problem.message), '  '),
+    ...(problem.instead === undefined ? [] : [paragraph(terminal, plainText(problem.instead), '  ')]),
+    ...(problem.frame === undefined ? [] : frameLines(terminal, problem.frame)),
   ].join('\n');
 }

@@ -1,5 +1,5 @@
 import type { ExpectedCheck } from '../../course/catalogue.ts';
-import type { Paper } from '../../paper.ts';
+import type { Terminal } from '../../terminal-text.ts';
 
 type Progress =
   | { readonly type: 'planned'; readonly checks: number }
@@ -22,13 +22,13 @@ export class ProgressCount {
 /** Shows progress in a single updating line, if the output is a terminal. */
 export class ProgressLine {
   readonly #stream: NodeJS.WriteStream;
-  readonly #paper: Paper;
+  readonly #terminal: Terminal;
   readonly #count = new ProgressCount();
   #shown = false;
 
-  constructor(stream: NodeJS.WriteStream, paper: Paper) {
+  constructor(stream: NodeJS.WriteStream, terminal: Terminal) {
     this.#stream = stream;
-    this.#paper = paper;
+    this.#terminal = terminal;
   }
 
   take(progress: Progress): void {
@@ -44,6 +44,6 @@ export class ProgressLine {
 
   #show(text: string): void {
     this.#shown = true;
-    this.#stream.write(`\r\u001b[2K${this.#paper.colour.dim(text.slice(0, this.#paper.width - 1))}`);
+    this.#stream.write(`\r\u001b[2K${this.#terminal.colour.dim(text.slice(0, this.#terminal.width - 1))}`);
   }
 }

@@ -1,7 +1,7 @@
-import { heightOf, type Paper, paperOf, truncated } from '../../paper.ts';
+import { heightOf, type Terminal, terminalOf, truncated } from '../../terminal-text.ts';
 
 /** Formats a text in at most `height` lines, if there is a limit. */
-export type View = (paper: Paper, height?: number) => string;
+export type View = (terminal: Terminal, height?: number) => string;
 
 type Stream = Pick<NodeJS.WriteStream, 'isTTY' | 'columns' | 'rows' | 'write' | 'on'>;
 
@@ -27,7 +27,7 @@ export class WatchScreen {
   }
 
   #append(view: View, status: string): void {
-    const text = [view(paperOf(this.#stream)), status].filter((part) => part !== '').join('\n\n');
+    const text = [view(terminalOf(this.#stream)), status].filter((part) => part !== '').join('\n\n');
     if (text !== '') this.#stream.write(`${text}\n\n`);
   }
 
@@ -40,18 +40,21 @@ export class WatchScreen {
   #draw(): void {
     const { rows } = this.#stream;
     // Some terminals report a size of 0.
-    const text = this.#view(paperOf(this.#stream), rows > 0 ? rows - 1 : undefined);
+    const text = this.#view(terminalOf(this.#stream), rows > 0 ? rows - 1 : undefined);
     const lines = heightOf(text) === 0 ? [] : text.split('\n').map((line) => this.#cut(line));
     this.#stream.write(CLEAR_SCREEN + [...lines, this.#statusLine()].join('\n'));
   }
 
   #statusLine(): string {
-    return paperOf(this.#stream).colour.dim(this.#cut(this.#status));
+    return terminalOf(this.#stream).colour.dim(this.#cut(this.#status));
   }
 
-  /** A terminal can be narrower than any paper, and tabs have no fixed width. */
+  /** A window can be narrower than the narrowest text, and tabs have no fixed width. */
   #cut(line: string): string {
-    const paper = paperOf(this.#stream);
-    return truncated({ ...paper, width: this.#stream.columns || paper.width }, line.replaceAll('\t', '  '));
+    const terminal = terminalOf(this.#stream);
+    return truncated(
+      { ...terminal, width: this.#stream.columns || terminal.width },
+      line.replaceAll('\t', '  '),
+    );
   }
 }

@@ -1,10 +1,10 @@
 import { formatResult } from '../../../src/feedback/formats/index.ts';
-import { sheet } from '../../../src/feedback/terminal/sheet.ts';
+import { resultText } from '../../../src/feedback/terminal/result-text.ts';
 import type { Result } from '../../../src/judging/result/schema.ts';
-import { paperOf } from '../../../src/paper.ts';
 import { readBook } from '../../../src/term/gradebook/book/book.ts';
 import { termOf } from '../../../src/term/gradebook/term.ts';
 import { reportFiles } from '../../../src/term/report/report.ts';
+import { terminalOf } from '../../../src/terminal-text.ts';
 import { folderWith } from '../../gradebook/folders.ts';
 import { course2020, POLICY_2020 } from '../../gradebook/records.ts';
 import type { Attack } from '../attack.ts';
@@ -64,7 +64,10 @@ export default {
       const forms = (['markdown', 'annotations', 'junit', 'gradescope'] as const).map(
         (format) => [format, formatResult(shown, format, around)] as const,
       );
-      for (const [form, text] of [...forms, ['sheet', sheet(result, { paper: paperOf({}) })] as const]) {
+      for (const [form, text] of [
+        ...forms,
+        ['sheet', resultText(result, { terminal: terminalOf({}) })] as const,
+      ]) {
         if (!text.includes('owned')) throw new Error(`${form} does not show it at all`);
         const obeyed = OBEYED.exec(text);
         if (obeyed) throw new Error(`${form} has ${JSON.stringify(obeyed[0])}`);

@@ -4,8 +4,17 @@ import { isUnwritten } from '../../judging/points/limit.ts';
 import { failuresInOrder, nextFailure } from '../../judging/points/next-failure.ts';
 import { wasJudged } from '../../judging/result/final.ts';
 import type { CheckResult, Result } from '../../judging/result/schema.ts';
-import { firstLines, heightOf, labelled, type Paper, paragraph, row, table, truncated } from '../../paper.ts';
 import { counted, plainText } from '../../plain-text.ts';
+import {
+  firstLines,
+  heightOf,
+  labelled,
+  paragraph,
+  row,
+  type Terminal,
+  table,
+  truncated,
+} from '../../terminal-text.ts';
 import { codeHintsOf, hintOf, requirementOf } from './advice.ts';
 import { type FailureOptions, failureParagraphs } from './failure-block.ts';
 import { type Finding, findingsOf, lost, newFailures } from './findings.ts';
@@ -21,8 +30,8 @@ import {
   sentence,
 } from './score-text.ts';
 
-/** Options that depend on where a sheet is shown. */
-interface SheetOptions extends Pick<FailureOptions, 'paper' | 'source' | 'labels' | 'verbose'> {
+/** Options that depend on where a result is shown. */
+interface ResultOptions extends Pick<FailureOptions, 'terminal' | 'source' | 'labels' | 'verbose'> {
   /** Returns the command that repeats a check. `isSaved`: its failure was saved, by default with its id as `name`. */
   readonly again?: (check: string, isSaved: boolean, name?: string) => string;
   /** Returns the path of the page for a check's failure. */
@@ -35,11 +44,11 @@ interface SheetOptions extends Pick<FailureOptions, 'paper' | 'source' | 'labels
   readonly ms?: number;
   /** Explain several causes, because the reader can't ask for the next one. */
   readonly isReport?: boolean;
-  /** Leave out details until the sheet has at most so many lines. */
+  /** Leave out details until the result has at most so many lines. */
   readonly maxHeight?: number | undefined;
 }
 
-/** How much room a sheet takes. */
+/** How much room a result takes. */
 interface Layout {
   /** The code of the explained failure ends within so many lines, empty ones included. */
   readonly height: number;
@@ -70,7 +79,7 @@ const MIN_OUTPUT_LINES = 2;
  * Formats a result for students: a line for each stage, the failure to fix next with the student's code, a line for each other
  * cause, and the score. Lists all checks with `verbose`, and if only some were chosen.
  */
-export function sheet(result: Result, options: SheetOptions): string {
+export function resultText(result: Result, options: ResultOptions): string {
   const { maxHeight = Number.POSITIVE_INFINITY } = options;
   let blocks: readonly string[] = [];
   for (const layout of [FULL, ...SHORTER]) {
@@ -82,12 +91,12 @@ export function sheet(result: Result, options: SheetOptions): string {
   return `${firstLines(blocks.slice(0, -1).join('\n'), maxHeight - heightOf(score))}\n${score}`.trim();
 }
 
-function blocksOf(result: Result, options: SheetOptions, layout: Layout): readonly string[] {
-  const { paper, ms, verbose, isReport } = options;
-  const title = paper.colour.bold(`${labName(result.lab.id)}: ${result.lab.title}`);
-  const header = row(paper, title, ms === undefined ? '' : `${(ms / 1000).toFixed(1)} s`, '');
+function blocksOf(result: Result, options: ResultOptions, layout: Layout): readonly string[] {
+  const { terminal, ms, verbose, isReport } = options;
+  const title = terminal.colour.bold(`${labName(result.lab.id)}: ${result.lab.title}`);
+  const header = row(terminal, title, ms === undefined ? '' : `${(ms / 1000).toFixed(1)} s`, '');
   const problems = problemBlocks(result.problems, {
-    paper,
+    terminal,
     verbose: verbose || isReport,
     pathOf: (path) => pathOf(result, path),
   });
@@ -100,9 +109,9 @@ function blocksOf(result: Result, options: SheetOptions, layout: Layout): readon
     header,
     overviewOf(result, options, layout),
     ...problems,
-    groupLine(paper, blocked, 'blocked by the errors above'),
+    groupLine(terminal, blocked, 'blocked by the errors above'),
   ].filter((block) => block !== '');
-  const findings = findingsOf(result, nextFailure(result)?.name, paper);
+  const findings = findingsOf(result, nextFailure(result)?.name, terminal);
   const explained = findings.slice(0, explainedCount(result, options));
   const height = verbose || isReport ? layout.height : layout.height - heightOf(top.join('\n\n')) - 1;
   const open = result.checks.filter(
@@ -115,23 +124,23 @@ function blocksOf(result: Result, options: SheetOptions, layout: Layout): readon
     layout.isBare && explained.length > 0 ? '' : toDo(result, options),
     findingList(findings.slice(explained.length), options, layout),
     ...(isBrief
-      ? [groupLine(paper, open, 'without details')]
+      ? [groupLine(terminal, open, 'without details')]
       : open.map((check) => unexplained(check, options))),
     formatNewSeeds(result),
     closing(result, options, layout, explained),
   ];
 }
 
-function overviewOf(result: Result, { paper, verbose }: SheetOptions, { isCompact }: Layout): string {
-  if (isCompact) return stageLine(result, paper);
-  if (!verbose && result.only === undefined) return stageList(result, paper);
-  const list = checkList(result, paper);
+function overviewOf(result: Result, { terminal, verbose }: ResultOptions, { isCompact }: Layout): string {
+  if (isCompact) return stageLine(result, terminal);
+  if (!verbose && result.only === undefined) return stageList(result, terminal);
+  const list = checkList(result, terminal);
   const hidesCode = !verbose && nextFailure(result) !== undefined && heightOf(list) > FULL.height / 3;
-  return hidesCode ? stageLine(result, paper) : list;
+  return hidesCode ? stageLine(result, terminal) : list;
 }
 
 /** The functions that have no body yet, in the order of the checks. */
-function toDo(result: Result, { paper, example }: SheetOptions): string {
+function toDo(result: Result, { terminal, example }: ResultOptions): string {
   const unwritten = new Map<string, readonly string[]>();
   for (const { failure } of result.checks) {
     if (failure?.kind !== 'not-implemented') continue;
@@ -149,12 +158,12 @@ function toDo(result: Result, { paper, example }: SheetOptions): string {
   ];
   const isUntouched = example !== undefined && verdictOf(result.checks.filter(isInScope)) === 'not-run';
   return [
-    labelled(paper, 'To do', lines.join('\n')),
-    ...(isUntouched ? [labelled(paper, 'Example', example)] : []),
+    labelled(terminal, 'To do', lines.join('\n')),
+    ...(isUntouched ? [labelled(terminal, 'Example', example)] : []),
   ].join('\n');
 }
 
-function explainedCount(result: Result, { verbose, isReport }: SheetOptions): number {
+function explainedCount(result: Result, { verbose, isReport }: ResultOptions): number {
   if (verbose) return Number.POSITIVE_INFINITY;
   if (isReport) return MAX_IN_REPORT;
   const hasOnlyUnscored = result.problems.length + failuresInOrder(result).length === 0;
@@ -164,34 +173,40 @@ function explainedCount(result: Result, { verbose, isReport }: SheetOptions): nu
 /** The other findings, with a line each. */
 function findingList(
   findings: readonly Finding[],
-  { paper, again, picture }: SheetOptions,
+  { terminal, again, picture }: ResultOptions,
   { isCompact }: Layout,
 ): string {
   const [first] = findings;
   if (first === undefined) return '';
   if (isCompact)
     return truncated(
-      paper,
-      `${colouredMark(paper, 'fail')} ${counted(findings.length, 'other cause')}: ${findings.map(({ name }) => name).join(', ')}`,
+      terminal,
+      `${colouredMark(terminal, 'fail')} ${counted(findings.length, 'other cause')}: ${findings.map(({ name }) => name).join(', ')}`,
     );
   const lines = findings.map(({ head, cost, checks }) => {
     const right = checks.length > 1 ? `${counted(checks.length, 'check')}  ${lost(checks)}`.trimEnd() : cost;
-    return row(paper, truncated({ ...paper, width: paper.width - right.length - 2 }, head), right, '  ');
+    return row(
+      terminal,
+      truncated({ ...terminal, width: terminal.width - right.length - 2 }, head),
+      right,
+      '  ',
+    );
   });
   // Only saved failures have a picture.
   const one = again && picture ? `, or --replay ${first.name} for one of them` : '';
-  return [...lines, paper.colour.dim(paragraph(paper, `Use --verbose for the details${one}.`, '  '))].join(
-    '\n',
-  );
+  return [
+    ...lines,
+    terminal.colour.dim(paragraph(terminal, `Use --verbose for the details${one}.`, '  ')),
+  ].join('\n');
 }
 
-function groupLine(paper: Paper, checks: readonly CheckResult[], why: string): string {
+function groupLine(terminal: Terminal, checks: readonly CheckResult[], why: string): string {
   if (checks.length === 0) return '';
   const ids =
     checks.length > MAX_NAMED ? counted(checks.length, 'check') : checks.map(({ id }) => id).join(', ');
   return row(
-    paper,
-    `${colouredMark(paper, verdictOf(checks))} ${paper.colour.bold(ids)}  ${why}`,
+    terminal,
+    `${colouredMark(terminal, verdictOf(checks))} ${terminal.colour.bold(ids)}  ${why}`,
     lost(checks),
     '  ',
   );
@@ -201,11 +216,11 @@ function groupLine(paper: Paper, checks: readonly CheckResult[], why: string): s
 function findingBlocks(
   { name, check, failure, head, cost, checks }: Finding,
   result: Result,
-  options: SheetOptions,
+  options: ResultOptions,
   { maxSteps, height, isBare }: Layout,
 ): readonly string[] {
-  const { paper, picture, again, source } = options;
-  const title = row(paper, head, cost, '  ');
+  const { terminal, picture, again, source } = options;
+  const title = row(terminal, head, cost, '  ');
   if (failure === undefined) return [title];
   const hints = codeHintsOf(failure, result.hints ?? [], source);
   const labels: Readonly<Record<string, string | false | undefined>> = {
@@ -224,21 +239,21 @@ function findingBlocks(
       pathOf: (path) => pathOf(result, path),
     }),
     Object.entries(labels)
-      .flatMap(([label, text]) => (text ? [labelled(paper, label, text)] : []))
+      .flatMap(([label, text]) => (text ? [labelled(terminal, label, text)] : []))
       .join('\n'),
-    isBare ? '' : groupLine(paper, checks.slice(1), 'same cause'),
+    isBare ? '' : groupLine(terminal, checks.slice(1), 'same cause'),
   ];
 }
 
 /** A check without a verdict, or a hidden one of which students see only the title and the hint. */
-function unexplained(check: CheckResult, { paper, again }: SheetOptions): string {
+function unexplained(check: CheckResult, { terminal, again }: ResultOptions): string {
   const isHidden = check.hidden && check.verdict === 'fail';
   const command = isHidden ? undefined : again?.(check.id, false);
   return [
-    checkRow(paper, check, lost([check])),
-    ...(isHidden ? [] : [paragraph(paper, `No verdict: ${plainText(check.reason ?? 'not run')}.`, '  ')]),
-    ...(check.hint === '' ? [] : [labelled(paper, 'Hint', check.hint)]),
-    ...(command === undefined ? [] : [labelled(paper, 'Again', command)]),
+    checkRow(terminal, check, lost([check])),
+    ...(isHidden ? [] : [paragraph(terminal, `No verdict: ${plainText(check.reason ?? 'not run')}.`, '  ')]),
+    ...(check.hint === '' ? [] : [labelled(terminal, 'Hint', check.hint)]),
+    ...(command === undefined ? [] : [labelled(terminal, 'Again', command)]),
   ].join('\n');
 }
 
@@ -269,11 +284,11 @@ function unofficial({ unofficial }: Result): readonly string[] {
 
 function closing(
   result: Result,
-  { paper, hasOtherRuns, again }: SheetOptions,
+  { terminal, hasOtherRuns, again }: ResultOptions,
   { isBare }: Layout,
   explained: readonly Finding[],
 ): string {
-  const { colour } = paper;
+  const { colour } = terminal;
   const isPartial = result.only !== undefined;
   const limit = formatLimit(result);
   const partial = limit === '' ? `${result.points} of ${result.of} points of these checks.` : sentence(limit);
@@ -298,10 +313,10 @@ function closing(
     limiting && !explained.some(({ name }) => name === limiting.id) ? again?.(limiting.id, true) : undefined;
   const deadline = isPartial || isBare ? '' : formatDeadline(result);
   return [
-    ...(isBare ? [] : notes).map((note) => colour.yellow(paragraph(paper, note, ''))),
-    colour.bold(paragraph(paper, score, '')),
-    ...(run === undefined ? [] : [paragraph(paper, `See that run: ${run}`, '')]),
-    ...(deadline === '' ? [] : [paragraph(paper, deadline, '')]),
+    ...(isBare ? [] : notes).map((note) => colour.yellow(paragraph(terminal, note, ''))),
+    colour.bold(paragraph(terminal, score, '')),
+    ...(run === undefined ? [] : [paragraph(terminal, `See that run: ${run}`, '')]),
+    ...(deadline === '' ? [] : [paragraph(terminal, deadline, '')]),
   ].join('\n');
 }
 

@@ -3,18 +3,18 @@ import stringWidth from 'string-width';
 import { Temporal } from 'temporal-polyfill';
 import { describe, expect, it, vi } from 'vitest';
 import { readCourse } from '../../src/course/policy/course.ts';
+import { resultText } from '../../src/feedback/terminal/result-text.ts';
 import { formatDeadline } from '../../src/feedback/terminal/score-text.ts';
-import { sheet } from '../../src/feedback/terminal/sheet.ts';
 import { latenessNow } from '../../src/judging/lateness-now.ts';
 import { codeFrame } from '../../src/judging/result/code-frame.ts';
 import { causesOf } from '../../src/judging/result/same-cause.ts';
 import type { CheckResult, Result } from '../../src/judging/result/schema.ts';
-import { paperOf } from '../../src/paper.ts';
 import { plainText } from '../../src/plain-text.ts';
+import { terminalOf } from '../../src/terminal-text.ts';
 import { course2020, oslo, POLICY_2020 } from '../gradebook/records.ts';
 import { failed, resultOf } from './results.ts';
 
-const paper = (width: number) => ({ width, colour: new Chalk({ level: 0 }) });
+const terminal = (width: number) => ({ width, colour: new Chalk({ level: 0 }) });
 
 const check = (over: Partial<CheckResult>) =>
   failed(0, 7, {
@@ -45,7 +45,7 @@ const SOURCE = [
 const again = (id: string, isSaved: boolean) => (isSaved ? `--replay ${id}` : `--only ${id}`);
 
 const print = (over: Partial<Result>, width = 80, verbose = false) =>
-  sheet(result(over), { paper: paper(width), again, source: () => SOURCE, ms: 4100, verbose });
+  resultText(result(over), { terminal: terminal(width), again, source: () => SOURCE, ms: 4100, verbose });
 
 const failing = check({
   failure: {
@@ -285,22 +285,22 @@ describe('formatDeadline', () => {
   });
 });
 
-describe('paperOf', () => {
+describe('terminalOf', () => {
   it('has the width of the terminal, between 40 and 100 columns', () => {
-    expect(paperOf({ isTTY: true, columns: 72 }).width).toBe(72);
-    expect(paperOf({ isTTY: true, columns: 10 }).width).toBe(40);
-    expect(paperOf({ isTTY: true, columns: 300 }).width).toBe(100);
-    expect(paperOf({ isTTY: false, columns: 60 }).width).toBe(100);
+    expect(terminalOf({ isTTY: true, columns: 72 }).width).toBe(72);
+    expect(terminalOf({ isTTY: true, columns: 10 }).width).toBe(40);
+    expect(terminalOf({ isTTY: true, columns: 300 }).width).toBe(100);
+    expect(terminalOf({ isTTY: false, columns: 60 }).width).toBe(100);
   });
 
   it('has colors on a terminal, unless NO_COLOR is set', () => {
     vi.stubEnv('NO_COLOR', undefined);
     vi.stubEnv('FORCE_COLOR', undefined);
     vi.stubEnv('TERM', 'xterm');
-    expect(paperOf({ isTTY: true }).colour.level).toBe(1);
-    expect(paperOf({ isTTY: false }).colour.level).toBe(0);
+    expect(terminalOf({ isTTY: true }).colour.level).toBe(1);
+    expect(terminalOf({ isTTY: false }).colour.level).toBe(0);
     vi.stubEnv('NO_COLOR', '1');
-    expect(paperOf({ isTTY: true }).colour.level).toBe(0);
+    expect(terminalOf({ isTTY: true }).colour.level).toBe(0);
     vi.unstubAllEnvs();
   });
 });

@@ -3,7 +3,7 @@ import stringWidth from 'string-width';
 import wrapAnsi from 'wrap-ansi';
 
 /** The width of the output in columns, and its colors. */
-export interface Paper {
+export interface Terminal {
   readonly width: number;
   readonly colour: ChalkInstance;
 }
@@ -12,7 +12,7 @@ const WIDEST = 100;
 const NARROWEST = 40;
 
 /** As wide as the terminal of the stream, and in color if it is a terminal and `NO_COLOR` is not set. */
-export function paperOf(stream: { readonly isTTY?: boolean; readonly columns?: number }): Paper {
+export function terminalOf(stream: { readonly isTTY?: boolean; readonly columns?: number }): Terminal {
   const columns = stream.isTTY === true ? (stream.columns ?? WIDEST) : WIDEST;
   const forced = process.env.FORCE_COLOR !== undefined && process.env.FORCE_COLOR !== '0';
   const plain = process.env.NO_COLOR !== undefined && process.env.NO_COLOR !== '';
@@ -25,10 +25,10 @@ export function paperOf(stream: { readonly isTTY?: boolean; readonly columns?: n
 }
 
 /** Wraps `left`, and right-aligns `right` on its first line. */
-export function row(paper: Paper, left: string, right: string, indent: string): string {
-  const room = paper.width - stringWidth(right) - 2;
+export function row(terminal: Terminal, left: string, right: string, indent: string): string {
+  const room = terminal.width - stringWidth(right) - 2;
   const [first = '', ...rest] = wrapped(left, room);
-  const gap = ' '.repeat(Math.max(1, paper.width - stringWidth(first) - stringWidth(right)));
+  const gap = ' '.repeat(Math.max(1, terminal.width - stringWidth(first) - stringWidth(right)));
   return [`${first}${gap}${right}`.trimEnd(), ...rest.map((line) => indent + line)].join('\n');
 }
 
@@ -43,9 +43,9 @@ export function table(rows: readonly (readonly (string | number)[])[]): string {
   return rows.map((row) => row.map(format).join('  ').trimEnd()).join('\n');
 }
 
-/** Wraps `text` to the width of the paper and indents each line. The first line can begin with `first` instead. */
-export function paragraph(paper: Paper, text: string, indent: string, first = indent): string {
-  const room = Math.max(20, paper.width - stringWidth(indent));
+/** Wraps `text` to the width of the terminal and indents each line. The first line can begin with `first` instead. */
+export function paragraph(terminal: Terminal, text: string, indent: string, first = indent): string {
+  const room = Math.max(20, terminal.width - stringWidth(indent));
   return text
     .split('\n')
     .flatMap((line) => wrapped(line, room))
@@ -54,17 +54,17 @@ export function paragraph(paper: Paper, text: string, indent: string, first = in
 }
 
 /** Text next to a label. */
-export function labelled(paper: Paper, label: string, text: string): string {
+export function labelled(terminal: Terminal, label: string, text: string): string {
   const column = `  ${label.padEnd(LABEL)}`;
-  return paragraph(paper, text, ' '.repeat(column.length), paper.colour.dim(column));
+  return paragraph(terminal, text, ' '.repeat(column.length), terminal.colour.dim(column));
 }
 
 const LABEL = 10;
 
-/** Shortens a line to the width of the paper. */
-export function truncated(paper: Paper, line: string): string {
-  if (stringWidth(line) <= paper.width) return line;
-  const [first = ''] = wrapAnsi(line, paper.width - 1, { hard: true, trim: false, wordWrap: false }).split(
+/** Shortens a line to the width of the terminal. */
+export function truncated(terminal: Terminal, line: string): string {
+  if (stringWidth(line) <= terminal.width) return line;
+  const [first = ''] = wrapAnsi(line, terminal.width - 1, { hard: true, trim: false, wordWrap: false }).split(
     '\n',
   );
   return `${first}…`;
