@@ -1,5 +1,5 @@
 import type { Guarantee, NodeValue, ProgressGuarantee } from 'harness/author';
-import { haveLeader, trusts } from './checks/trust.ts';
+import { haveLeader, trusts } from './checks/rules/trust.ts';
 
 /** Requirements 3.23 to 3.25. None is about safety: an eventual detector may be wrong for a while. */
 export const COMPLETENESS: Guarantee = { id: 'completeness', title: 'Strong completeness', kind: 'progress' };

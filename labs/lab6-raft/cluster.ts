@@ -1,8 +1,8 @@
 import { defineCluster, type Env } from 'harness/author';
 import { LOAD } from '../bank-common/clients.ts';
-import { Bank } from './checks/bank.ts';
 import type { Lab6 } from './checks/interface.ts';
 import { RaftRules } from './checks/rules.ts';
+import { Bank } from './checks/support/bank.ts';
 
 /** The time between heartbeats, in ms. */
 const MS = 200;

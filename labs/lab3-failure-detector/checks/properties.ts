@@ -1,8 +1,8 @@
 /** The guarantees, judged by what the nodes emit. Their time limits leave room for other designs than the handout's. */
 import type { NodeId } from 'harness/author';
 import { ACCURACY, AGREEMENT, COMPLETENESS } from '../guarantees.ts';
+import { haveLeader } from './rules/trust.ts';
 import { DELTA, type Run } from './runs.ts';
-import { haveLeader } from './trust.ts';
 
 /** Ten times what the handout's algorithm needs to notice a crash, before its delay has grown. */
 export const GENEROUS_MS = 20 * DELTA;

@@ -24,7 +24,6 @@ import {
   type Submissions,
   TIMEOUT,
 } from './history.ts';
-import { LEADER_RULES } from './leader-rules.ts';
 import {
   forbid,
   formatDelay,
@@ -35,6 +34,7 @@ import {
   requireSet,
   requireSuspected,
 } from './mistakes.ts';
+import { LEADER_RULES } from './rules/leader-rules.ts';
 
 const ALL = [COMPLETENESS.id, ACCURACY.id, AGREEMENT.id];
 

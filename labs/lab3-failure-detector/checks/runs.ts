@@ -1,8 +1,8 @@
 import { type Env, formatValue, type NodeId, type Scenario, type Schedule, simulate } from 'harness/author';
 import { AGREEMENT } from '../guarantees.ts';
 import type { Lab3, SuspectRestorer } from './interface.ts';
-import { Outputs } from './outputs.ts';
 import { detectorRules, leaderRules } from './rules.ts';
+import { Outputs } from './support/outputs.ts';
 
 /** The default `delta`, in virtual ms. */
 export const DELTA = 100;

@@ -8,9 +8,9 @@ import {
 } from 'harness/author';
 import { lastTimer } from '../../paxos-common/last-timer.ts';
 import { PROGRESS, SECOND_VALUE, VALIDITY } from '../guarantees.ts';
-import { inTime } from './duties.ts';
-import type { History } from './history.ts';
 import { contentOf, isDecide, keyOf, received, sentIn } from './messages.ts';
+import { inTime } from './rules/duties.ts';
+import type { History } from './rules/history.ts';
 import {
   BACK_OFF,
   idleAfter,
@@ -19,8 +19,8 @@ import {
   roundStartsAfter,
   shouldPropose,
   whyNotPropose,
-} from './progress.ts';
-import { eachAccept } from './proposer-rules.ts';
+} from './rules/progress.ts';
+import { eachAccept } from './rules/proposer-rules.ts';
 
 const FIELDS: Readonly<Record<string, Readonly<Record<string, 'number' | 'string'>>>> = {
   prepare: { from: 'number', crnd: 'number' },

@@ -1,10 +1,15 @@
 import { type Monitor, type NodeId, type ObservedStep, type Rule, ruleMonitor } from 'harness/author';
-import { ACCEPTOR_RULES, ANSWER_RULES, STORAGE_RULES } from './acceptor-rules.ts';
-import { DECISION_RULES, DECISION_STORAGE_RULES, LEARNER_RULES, SPREADING_RULES } from './decision-rules.ts';
-import { History, type Setting } from './history.ts';
 import { ELECTION_RULES, MESSAGE_RULES, RETRY_RULES, ROUND_RULES } from './node-rules.ts';
-import { advanceWaits } from './progress.ts';
-import { PROPOSER_RULES, ROUND_STORAGE_RULES } from './proposer-rules.ts';
+import { ACCEPTOR_RULES, ANSWER_RULES, STORAGE_RULES } from './rules/acceptor-rules.ts';
+import {
+  DECISION_RULES,
+  DECISION_STORAGE_RULES,
+  LEARNER_RULES,
+  SPREADING_RULES,
+} from './rules/decision-rules.ts';
+import { History, type Setting } from './rules/history.ts';
+import { advanceWaits } from './rules/progress.ts';
+import { PROPOSER_RULES, ROUND_STORAGE_RULES } from './rules/proposer-rules.ts';
 
 export type Rules = readonly Rule<History>[];
 

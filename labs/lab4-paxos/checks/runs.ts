@@ -14,8 +14,8 @@ import type { LeaderElection } from '../../paxos-common/leader-election.ts';
 import { RestlessElection, ScriptedElection } from '../../paxos-common/scripted-elections.ts';
 import type { Lab4 } from './interface.ts';
 import { safetyOf } from './outcomes.ts';
-import { OwnElection } from './own-election.ts';
 import { paxosRules, RULES_OF, type Rules, SAFETY, type Stage } from './rules.ts';
+import { OwnElection } from './support/own-election.ts';
 
 /** The `ms` of all nodes, and the `delta` of their failure detectors, in virtual ms. */
 export const MS = 100;

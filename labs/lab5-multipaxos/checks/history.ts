@@ -2,11 +2,11 @@ import type { Message, NodeEvent, NodeId, ObservedStep } from 'harness/author';
 import { isSameValue, isValue } from '../../bank-common/values.ts';
 import { lastTimer } from '../../paxos-common/last-timer.ts';
 import { isOfRoles } from '../../paxos-common/messages.ts';
-import { DecidedLog } from './decided-log.ts';
 import { NO_ROUND, type Value } from './interface.ts';
-import type { Leaders } from './leaders.ts';
-import { NodeHistory, type Reports } from './node-history.ts';
-import { Votes } from './votes.ts';
+import { NodeHistory, type Reports } from './rules/node-history.ts';
+import { Votes } from './rules/votes.ts';
+import { DecidedLog } from './support/decided-log.ts';
+import type { Leaders } from './support/leaders.ts';
 
 export { isOfRoles };
 

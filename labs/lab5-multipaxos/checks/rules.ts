@@ -1,14 +1,14 @@
 import { formatValue, type Monitor, type NodeId, type Rule, ruleChecker } from 'harness/author';
 import { isValue } from '../../bank-common/values.ts';
 import { WRONG_LOG } from '../guarantees.ts';
-import { ACCEPTOR_RULES } from './acceptor-rules.ts';
-import { handlerOf } from './duty.ts';
-import { DUTIES, RETRY_RULES } from './duty-rules.ts';
-import { EXECUTION_RULES } from './execution-rules.ts';
 import { RunHistory, type RunOptions } from './history.ts';
-import { LEADER_RULES } from './leader-rules.ts';
-import type { Proposal } from './node-history.ts';
-import { BANK_VIEW } from './view.ts';
+import { ACCEPTOR_RULES } from './rules/acceptor-rules.ts';
+import { handlerOf } from './rules/duty.ts';
+import { DUTIES, RETRY_RULES } from './rules/duty-rules.ts';
+import { EXECUTION_RULES } from './rules/execution-rules.ts';
+import { LEADER_RULES } from './rules/leader-rules.ts';
+import type { Proposal } from './rules/node-history.ts';
+import { BANK_VIEW } from './support/view.ts';
 
 type Field = readonly [name: string, isValid: (value: unknown) => boolean];
 

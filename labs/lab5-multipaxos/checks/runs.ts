@@ -18,10 +18,10 @@ import { HeartbeatElection } from '../../paxos-common/heartbeat-election.ts';
 import { FixedElection, RestlessElection, ScriptedElection } from '../../paxos-common/scripted-elections.ts';
 import { AGREEMENT, DURABILITY, EXACTLY_ONCE, PROGRESS, VALIDITY } from '../guarantees.ts';
 import type { Lab5, LeaderElection, Result, Transaction, Value } from './interface.ts';
-import { Leaders } from './leaders.ts';
-import { Outcomes } from './outcomes.ts';
 import { DISK, type Facts, multiPaxosRules } from './rules.ts';
-import { BANK_VIEW } from './view.ts';
+import { Leaders } from './support/leaders.ts';
+import { Outcomes } from './support/outcomes.ts';
+import { BANK_VIEW } from './support/view.ts';
 
 export { MS, requestOf, serve };
 

@@ -2,7 +2,7 @@
 import { formatNodes, type Message, type NodeId } from 'harness/author';
 import { isFromLeader } from './interface.ts';
 import { MAX_TIMEOUT, type Raft, type Sent } from './runs.ts';
-import { MAX_DELAY } from './timers.ts';
+import { MAX_DELAY } from './support/timers.ts';
 
 const MAX_TRIES = 5;
 

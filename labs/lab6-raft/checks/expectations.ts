@@ -10,8 +10,8 @@ import {
 import type { Result, Value } from '../../bank-common/types.ts';
 import { formatRequest } from '../../bank-common/values.ts';
 import { DURABILITY, LINEARIZABILITY, PROGRESS } from '../guarantees.ts';
-import { isAhead } from './entries.ts';
 import { LONG, Raft } from './runs.ts';
+import { isAhead } from './support/entries.ts';
 
 export { expectOneBank, expectProgress, expectServed, LONG, restartAll };
 

@@ -1,7 +1,7 @@
 import type { Value as Data, Env, Message } from 'harness/author';
 import type { Value } from '../../bank-common/types.ts';
 import { fieldsOf, isValue } from '../../bank-common/values.ts';
-import type { Bank } from './bank.ts';
+import type { Bank } from './support/bank.ts';
 
 /** Lab 6's submission, as its checks use it. */
 export interface Lab6 {

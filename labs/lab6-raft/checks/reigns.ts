@@ -4,10 +4,10 @@
  */
 import { fc, formatNodes, type NodeId } from 'harness/author';
 import { campaign, drain, holdCampaign, redeliver } from './campaigns.ts';
-import { isAhead, START } from './entries.ts';
 import { expectCommit, expectOneBank } from './expectations.ts';
 import type { Position } from './interface.ts';
 import { Raft } from './runs.ts';
+import { isAhead, START } from './support/entries.ts';
 
 export interface Reign {
   /** The first suitable node is the candidate. The next ones are its voters, and then its followers. */

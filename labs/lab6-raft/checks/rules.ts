@@ -1,11 +1,11 @@
 import { type Monitor, type NodeId, type ObservedStep, ruleChecker, type Violation } from 'harness/author';
-import { COMMIT_RULES } from './commit-rules.ts';
-import { ELECTION_RULES } from './election-rules.ts';
-import { History } from './history.ts';
 import { toRaftMessage } from './interface.ts';
-import { LOG_RULES } from './log-rules.ts';
-import type { Act, RaftRule } from './rule.ts';
-import { RAFT_VIEW } from './view.ts';
+import { COMMIT_RULES } from './rules/commit-rules.ts';
+import { ELECTION_RULES } from './rules/election-rules.ts';
+import { History } from './rules/history.ts';
+import { LOG_RULES } from './rules/log-rules.ts';
+import type { Act, RaftRule } from './rules/rule.ts';
+import { RAFT_VIEW } from './support/view.ts';
 
 const RULES: readonly RaftRule[] = [...ELECTION_RULES, ...LOG_RULES, ...COMMIT_RULES];
 

@@ -14,12 +14,12 @@ import { hasNoStorm } from '../../bank-common/storm.ts';
 import { deposit } from '../../bank-common/transactions.ts';
 import { request, type Value } from '../../bank-common/types.ts';
 import { PROGRESS, SAFETY } from '../guarantees.ts';
-import { Bank } from './bank.ts';
-import type { History } from './history.ts';
 import type { Lab6 } from './interface.ts';
-import { Outcomes } from './outcomes.ts';
+import type { History } from './rules/history.ts';
 import { RaftRules } from './rules.ts';
-import { Timers } from './timers.ts';
+import { Bank } from './support/bank.ts';
+import { Outcomes } from './support/outcomes.ts';
+import { Timers } from './support/timers.ts';
 
 /** A `snapshotEvery` that no run reaches. */
 export const NEVER = 1_000_000;

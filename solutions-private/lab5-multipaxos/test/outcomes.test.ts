@@ -3,9 +3,9 @@ import { checkLinearizability, fc } from 'harness/author';
 import { expect, it } from 'vitest';
 import { replicatedBank } from '../../../labs/bank-common/bank-model.ts';
 import { balance, change, deposit, withdrawal } from '../../../labs/bank-common/transactions.ts';
-import { DecidedLog } from '../../../labs/lab5-multipaxos/checks/decided-log.ts';
 import { NO_OP, request, type Value } from '../../../labs/lab5-multipaxos/checks/interface.ts';
-import { Outcomes } from '../../../labs/lab5-multipaxos/checks/outcomes.ts';
+import { DecidedLog } from '../../../labs/lab5-multipaxos/checks/support/decided-log.ts';
+import { Outcomes } from '../../../labs/lab5-multipaxos/checks/support/outcomes.ts';
 import { AGREEMENT, DURABILITY, EXACTLY_ONCE, VALIDITY } from '../../../labs/lab5-multipaxos/guarantees.ts';
 
 const NODES = [0, 1, 2];

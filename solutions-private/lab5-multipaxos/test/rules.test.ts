@@ -2,8 +2,8 @@ import type { Effect, Env, Message, NodeEvent, NodeId } from 'harness/author';
 import { describe, expect, it } from 'vitest';
 import { deposit } from '../../../labs/bank-common/transactions.ts';
 import { request } from '../../../labs/lab5-multipaxos/checks/interface.ts';
-import { Leaders } from '../../../labs/lab5-multipaxos/checks/leaders.ts';
 import { multiPaxosRules } from '../../../labs/lab5-multipaxos/checks/rules.ts';
+import { Leaders } from '../../../labs/lab5-multipaxos/checks/support/leaders.ts';
 import { ScriptedElection } from '../../../labs/paxos-common/scripted-elections.ts';
 
 const START = { type: 'start', again: false } as const;

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { deposit } from '../../../labs/bank-common/transactions.ts';
-import { Outcomes } from '../../../labs/lab6-raft/checks/outcomes.ts';
 import { RaftRules } from '../../../labs/lab6-raft/checks/rules.ts';
-import { RAFT_VIEW } from '../../../labs/lab6-raft/checks/view.ts';
+import { Outcomes } from '../../../labs/lab6-raft/checks/support/outcomes.ts';
+import { RAFT_VIEW } from '../../../labs/lab6-raft/checks/support/view.ts';
 
 const TIMER = { type: 'timer', name: 'tick' };
 const SYNC = { type: 'sync' };

@@ -1,0 +1,208 @@
+import { formatValue, type Message, type Mistake, type ObservedStep, type Rule } from 'harness/author';
+import type { Origin } from '../../../paxos-common/acceptor-history.ts';
+import type { Duty } from '../../../paxos-common/duties.ts';
+import { PROGRESS, SECOND_VALUE, VALIDITY } from '../../guarantees.ts';
+import { NO_ROUND, NO_VALUE } from '../interface.ts';
+import { contentOf, isDecide, received, roundOf, sentIn } from '../messages.ts';
+import { includes, type Vote, voteIn } from './acceptor-history.ts';
+import { inTime } from './duties.ts';
+import type { History } from './history.ts';
+
+const PREPARE = 'Acceptor.handlePrepare';
+const ACCEPT = 'Acceptor.handleAccept';
+
+/** A wrong answer, and the earlier answer that it contradicts, if any. */
+interface WrongAnswer {
+  readonly text: string;
+  readonly earlier?: Origin & { readonly rnd: number; readonly val?: string };
+}
+
+type AnswerCheck = (answer: Message, step: ObservedStep, history: History) => WrongAnswer | undefined;
+
+const promisedTooLow: AnswerCheck = (promise, step, history) => {
+  const rnd = roundOf(promise);
+  const { acceptor } = history.of(step.node);
+  const { answered } = acceptor;
+  if (acceptor.isTimely(promise) || history.mayBeHidden('prepare', step.node, rnd)) return undefined;
+  if (received(step, 'prepare')?.crnd !== rnd) {
+    // A node may repeat a promise.
+    if (acceptor.wasAskedFor(promise)) return undefined;
+    return { text: `sent a promise for round ${rnd} without a prepare for it` };
+  }
+  if (rnd >= answered.rnd) return undefined;
+  return {
+    text: `promised round ${rnd}, after it had promised or accepted round ${answered.rnd}`,
+    earlier: answered,
+  };
+};
+
+const reportedWrongly: AnswerCheck = (promise, step, history) => {
+  const vote = voteIn(promise);
+  const last = history.of(step.node).acceptor.lastVoteBelow(roundOf(promise));
+  if (includes([last], vote) || (vote.rnd >= last.rnd && history.mayHaveVoted(step.node, vote, step)))
+    return undefined;
+  const truth = vote.rnd > last.rnd ? 'it had not accepted that' : `it had accepted ${formatVote(last)}`;
+  return {
+    text: `reported ${formatVote(vote)} in its promise for round ${promise.rnd}; ${truth}`,
+    earlier: last,
+  };
+};
+
+const acceptedTooLow: AnswerCheck = (learn, step, history) => {
+  const vote = voteIn(learn);
+  const { acceptor, decision } = history.of(step.node);
+  if (vote.val === decision || history.mayHaveVoted(step.node, vote, step)) return undefined;
+  const { answered } = acceptor;
+  const isAsked = received(step, 'accept')?.rnd === vote.rnd || acceptor.wasAskedFor(learn);
+  if (!isAsked || vote.rnd >= answered.rnd)
+    return { text: `sent a learn for ${formatVote(vote)} without an accept for that` };
+  return {
+    text: `accepted round ${vote.rnd}, after it had promised or accepted round ${answered.rnd}`,
+    earlier: answered,
+  };
+};
+
+/** What an acceptor may answer. */
+export const ACCEPTOR_RULES: readonly Rule<History>[] = [
+  {
+    id: 'promise-higher-rounds',
+    requirement: '4.1',
+    explains: SECOND_VALUE,
+    hint: 'Compare with `rnd`, and raise it. An accept raises it too.',
+    check: withinOneLife('promise', promisedTooLow),
+  },
+  {
+    id: 'report-accepted-value',
+    requirement: '4.2',
+    explains: [...SECOND_VALUE, VALIDITY.id],
+    hint: 'Only `handleAccept` changes `vrnd` and `vval`, and it changes both.',
+    check: withinOneLife('promise', reportedWrongly),
+  },
+  {
+    id: 'accept-current-rounds',
+    requirement: '4.3',
+    explains: [...SECOND_VALUE, VALIDITY.id],
+    hint: 'Compare with `rnd`, which both a promise and an accept raise.',
+    check: withinOneLife('learn', acceptedTooLow),
+  },
+];
+
+/** What must survive a crash. */
+export const STORAGE_RULES: readonly Rule<History>[] = [
+  {
+    id: 'remember-answers',
+    requirement: '4.24',
+    explains: [...SECOND_VALUE, VALIDITY.id],
+    hint: 'Read the state of the acceptor in `onStart`. Store a round and its value with one put.',
+    check: (step, history) =>
+      // An acceptor that answers low prepares without a crash has not forgotten anything, so only votes count.
+      forgotten('promise', reportedWrongly, step, history) ??
+      forgotten('learn', acceptedTooLow, step, history),
+  },
+  {
+    id: 'store-before-answer',
+    requirement: '4.23',
+    explains: SECOND_VALUE,
+    hint: 'Put, sync, then send.',
+    check: storedTooLate,
+  },
+];
+
+/** An acceptor that doesn't answer is safe, but it can stop progress. */
+export const ANSWER_RULES: readonly Rule<History>[] = [
+  {
+    id: 'answer-prepares',
+    requirement: '4.1',
+    explains: [PROGRESS.id],
+    hint: '`NO_ROUND` is lower than every round.',
+    check: inTime((step, history) => dutyToAnswer('prepare', step, history)),
+  },
+  {
+    id: 'answer-accepts',
+    requirement: '4.3',
+    explains: [PROGRESS.id],
+    hint: 'The promised round itself is accepted, and so are a higher one and a repeated accept.',
+    check: inTime((step, history) => dutyToAnswer('accept', step, history)),
+  },
+];
+
+function withinOneLife(type: 'promise' | 'learn', check: AnswerCheck): Rule<History>['check'] {
+  const handlers = [type === 'promise' ? PREPARE : ACCEPT];
+  return (step, history) => {
+    for (const { message, index } of sentIn(step.effects, type)) {
+      const { text, earlier } = check(message, step, history) ?? {};
+      if (text === undefined || (earlier !== undefined && earlier.life < history.of(step.node).life))
+        continue;
+      return { text, handlers, effect: index, wrong: contentOf(message) };
+    }
+    return undefined;
+  };
+}
+
+function forgotten(
+  type: 'promise' | 'learn',
+  check: AnswerCheck,
+  step: ObservedStep,
+  history: History,
+): Mistake | undefined {
+  const { life } = history.of(step.node);
+  if (life === 0) return undefined;
+  for (const { message, index } of sentIn(step.effects, type)) {
+    const { text, earlier } = check(message, step, history) ?? {};
+    if (earlier === undefined || earlier.life === life) continue;
+    const { rnd, val, step: cause } = earlier;
+    return {
+      text: `${text} before its crash`,
+      handlers: ['PaxosNode.onStart'],
+      effect: index,
+      wrong: contentOf(message),
+      ...(cause && { cause, forgotten: val === undefined ? [rnd] : [rnd, val] }),
+    };
+  }
+  return undefined;
+}
+
+function formatVote({ rnd, val }: Vote): string {
+  return rnd === NO_ROUND && val === NO_VALUE ? 'nothing' : `${formatValue(val)} in round ${rnd}`;
+}
+
+function dutyToAnswer(type: 'prepare' | 'accept', step: ObservedStep, history: History): Duty | undefined {
+  const message = received(step, type);
+  if (message === undefined || message.from === step.node) return undefined;
+  const { acceptor, hasEverDecided, life } = history.of(step.node);
+  const rnd = roundOf(message);
+  // A restarted node may have stored a round or a decision that no step has shown.
+  if (hasEverDecided || life > 0 || rnd < acceptor.highestKnown + (type === 'prepare' ? 1 : 0))
+    return undefined;
+  const answer = type === 'prepare' ? 'promise' : 'learn';
+  return {
+    text: `did not answer the ${type} for round ${rnd} with a ${answer}, although it knew no higher round`,
+    handlers: [type === 'prepare' ? PREPARE : ACCEPT, 'PaxosNode.onMessage'],
+    ignored: contentOf(message),
+    isEndedBy: ({ effects }) =>
+      effects.some(isDecide) ||
+      sentIn(effects, answer).length > 0 ||
+      sentIn(effects, 'prepare', 'promise', 'learn').some((sent) => roundOf(sent.message) > rnd),
+  };
+}
+
+function storedTooLate(step: ObservedStep, history: History): Mistake | undefined {
+  const node = history.of(step.node);
+  for (const { message, index } of sentIn(step.effects, 'promise', 'learn')) {
+    const rnd = roundOf(message);
+    // It may have stored its own round when it started it. A node that has decided may keep only the decision.
+    if (rnd % history.setting.nodeCount === step.node || node.decision !== undefined) continue;
+    if (message.type === 'promise' && rnd <= node.acceptor.answered.rnd) continue;
+    const before = step.effects.slice(0, index);
+    const storage = node.acceptor.storageOf(message, before);
+    if (storage === 'synced') continue;
+    const put = before.findIndex(({ type }) => type === 'put');
+    const missing = storage === 'put' ? 'without a sync after the put' : 'before it had stored it';
+    return {
+      text: `sent a ${message.type} for round ${rnd} ${missing}`,
+      effect: put >= 0 ? put : index,
+      handlers: ['PaxosNode.onMessage'],
+    };
+  }
+  return undefined;
+}

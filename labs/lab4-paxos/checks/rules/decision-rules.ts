@@ -1,0 +1,176 @@
+import {
+  formatNodes,
+  formatValue,
+  type Mistake,
+  type ObservedStep,
+  type Rule,
+  type Value,
+} from 'harness/author';
+import { lastTimer } from '../../../paxos-common/last-timer.ts';
+import { PROGRESS, SECOND_VALUE, VALIDITY } from '../../guarantees.ts';
+import { contains, contentOf, isDecide, isOfRoles, received } from '../messages.ts';
+import { LIVENESS } from '../node-rules.ts';
+import { inTime } from './duties.ts';
+import type { History } from './history.ts';
+import { ignoredQuestion, MAX_WAIT, uninformedAfter } from './progress.ts';
+
+const LEARN = 'Learner.handleLearn';
+
+/** What a node may decide. */
+export const DECISION_RULES: readonly Rule<History>[] = [
+  {
+    id: 'count-learns',
+    requirement: '4.8',
+    explains: [...SECOND_VALUE, VALIDITY.id],
+    hint: 'Count the nodes that have accepted in one round, each once.',
+    check: (step, history) =>
+      eachDecision(step, (value, effect) => {
+        const learn = received(step, 'learn');
+        if (learn === undefined || typeof value !== 'string') return undefined;
+        const counts = [...new Set([...history.of(step.node).learns.keys(), Number(learn.rnd)])].map(
+          (rnd) => {
+            const senders = [...history.learnsFor(rnd, step)].filter(([, val]) => val === value);
+            return { rnd, senders: senders.map(([id]) => id) };
+          },
+        );
+        if (counts.some(({ senders }) => senders.length >= history.quorum)) return undefined;
+        if (history.mayBeChosen(value, step)) return undefined;
+        const known = counts.filter(({ senders }) => senders.length > 0);
+        const votes = known.map(({ rnd, senders }) => `${formatNodes(senders)} in round ${rnd}`).join(', ');
+        const text = `decided ${formatValue(value)} after learns from ${votes || 'no node'}; expected at least ${history.quorum} in one round`;
+        return { text, handlers: [LEARN], effect, wrong: value };
+      }),
+  },
+  {
+    id: 'decide-chosen-value',
+    requirement: '4.20',
+    explains: [...SECOND_VALUE, VALIDITY.id],
+    hint: 'A value that one node has proposed or accepted can still be replaced.',
+    check: (step, history) =>
+      eachDecision(step, (value, effect) => {
+        if (typeof value !== 'string')
+          return { text: `decided ${formatValue(value)}; expected a string`, handlers: [], effect };
+        const { otherMessages, storedDecision } = history.of(step.node);
+        if (received(step, 'learn') || value === storedDecision || history.mayBeChosen(value, step))
+          return undefined;
+        const told = [
+          ...otherMessages,
+          ...(step.event.type === 'deliver' ? [step.event.message] : []),
+        ].findLast((message) => !isOfRoles(message) && contains(message, value));
+        const text = `decided ${formatValue(value)}, which no quorum has accepted in one round`;
+        return { text, handlers: [], effect, ...(told && history.sources.get(told)) };
+      }),
+  },
+  {
+    id: 'decide-once',
+    requirement: '4.21',
+    explains: [],
+    hint: 'Ignore decisions after the first one.',
+    check: (step, history) => {
+      let { decision } = history.of(step.node);
+      return eachDecision(step, (value, effect) => {
+        if (decision === undefined) {
+          decision = String(value);
+          return undefined;
+        }
+        const text = `decided ${formatValue(value)}, after it had decided ${formatValue(decision)}`;
+        return { text, effect, handlers: [] };
+      });
+    },
+  },
+];
+
+export const LEARNER_RULES: readonly Rule<History>[] = [
+  {
+    id: 'decide-on-quorum',
+    requirement: '4.8',
+    explains: [PROGRESS.id],
+    hint: 'More than half of the nodes are enough.',
+    check: inTime((step, history) => {
+      const { event } = step;
+      const node = history.of(step.node);
+      if (event.type !== 'deliver' || event.message.type !== 'learn' || node.hasEverDecided || node.life > 0)
+        return undefined;
+      const rnd = Number(event.message.rnd);
+      // Its learner may have moved on, even with a learn of its own that no step shows.
+      if (rnd < Math.max(node.learnRound, node.acceptor.highestKnown)) return undefined;
+      const senders = new Set([event.from, ...(rnd === node.learnRound ? node.learnsFrom : [])]);
+      if (senders.size < history.quorum) return undefined;
+      const text = `did not decide after learns from ${formatNodes(senders)} in round ${rnd}`;
+      return {
+        text,
+        handlers: [LEARN],
+        ignored: contentOf(event.message),
+        isEndedBy: ({ effects }) => effects.some(isDecide),
+      };
+    }),
+  },
+];
+
+export const DECISION_STORAGE_RULES: readonly Rule<History>[] = [
+  {
+    id: 'repeat-decision',
+    requirement: '4.26',
+    explains: [PROGRESS.id],
+    hint: 'Store and sync the decision, and read it in `onStart`.',
+    check: inTime((step, history) => {
+      const { storedDecision, decidedIn } = history.of(step.node);
+      if (step.event.type !== 'start' || storedDecision === undefined) return undefined;
+      return {
+        text: `restarted without emitting ${formatValue(storedDecision)}, which it had decided before its crash`,
+        handlers: ['PaxosNode.onStart'],
+        ...(decidedIn && { cause: decidedIn, forgotten: [storedDecision] }),
+        effect: decidedIn?.effects.findIndex(isDecide) ?? -1,
+        isEndedBy: ({ effects }) => effects.some(isDecide),
+      };
+    }),
+  },
+];
+
+/** They look at what nodes send, not at what arrives, so they hold in any network. */
+export const SPREADING_RULES: readonly Rule<History>[] = [
+  {
+    // An undecided node asks for the decision, or a node that has decided sends it.
+    id: 'spread-decision',
+    requirement: '4.22',
+    explains: [PROGRESS.id],
+    hint: 'Set a timer until all nodes have decided.',
+    check: (step, history) => {
+      const uninformed = uninformedAfter(step, history);
+      if (uninformed <= MAX_WAIT * history.setting.ms) return undefined;
+      const text = `is undecided; for ${uninformed} ms, it has not asked, and no node that has decided has told it`;
+      return {
+        text,
+        handlers: ['PaxosNode.onTimer'],
+        ...lastTimer(step, history.of(step.node).timer),
+        ...LIVENESS,
+      };
+    },
+  },
+  {
+    id: 'answer-questions',
+    requirement: '4.22',
+    explains: [PROGRESS.id],
+    hint: 'Answer each question: the last answer may have been lost.',
+    check: (step, history) => {
+      const question = ignoredQuestion(step, history);
+      if (question === undefined) return undefined;
+      const waited = step.time - (history.of(question.from).ignoredSince ?? step.time);
+      if (waited <= MAX_WAIT * history.setting.ms) return undefined;
+      const text = `has decided, but did not answer node ${question.from}, which has got no answer for ${waited} ms`;
+      return { text, handlers: ['PaxosNode.onMessage'], ignored: contentOf(question.message), ...LIVENESS };
+    },
+  },
+];
+
+function eachDecision(
+  { effects }: ObservedStep,
+  check: (value: Value, effect: number) => Mistake | undefined,
+): Mistake | undefined {
+  for (const [index, effect] of effects.entries()) {
+    if (effect.type !== 'emit' || effect.indication.type !== 'decide') continue;
+    const mistake = check(effect.indication.value, index);
+    if (mistake !== undefined) return mistake;
+  }
+  return undefined;
+}

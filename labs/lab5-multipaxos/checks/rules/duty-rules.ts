@@ -1,0 +1,331 @@
+import { type Effect, formatNodes, type Message, type Rule } from 'harness/author';
+import { contentOf, isSameValue, isValue } from '../../../bank-common/values.ts';
+import type { Duty } from '../../../paxos-common/duties.ts';
+import { roundOf } from '../../../paxos-common/messages.ts';
+import { NO_PROGRESS } from '../../guarantees.ts';
+import type { RunHistory } from '../history.ts';
+import { ALPHA, quorumOf } from '../interface.ts';
+import { inTime } from './duty.ts';
+
+/** The handout allows 20 times `ms` between two attempts. The rest is for drifting clocks. */
+const MAX_WAIT = 24;
+
+/** Steps that a replica must take. A missing one explains why a run makes no progress. */
+export const DUTIES: readonly Rule<RunHistory>[] = [
+  {
+    id: 'answers-prepare',
+    requirement: '5.1',
+    explains: NO_PROGRESS,
+    hint: 'Only the rounds that it promised or accepted count.',
+    check: inTime(({ effects }, history) => dutyToAnswer('prepare', effects, history)),
+  },
+  {
+    id: 'answers-accept',
+    requirement: '5.3',
+    explains: NO_PROGRESS,
+    hint: 'A round that is equal to the promised one is accepted.',
+    check: inTime(({ effects }, history) => dutyToAnswer('accept', effects, history)),
+  },
+  {
+    id: 'redirects-waiting',
+    requirement: '5.21',
+    explains: NO_PROGRESS,
+    hint: 'Keep the requests that are neither answered nor redirected.',
+    check: inTime((_, history) => {
+      const { id, node, leader, emitted } = history.now;
+      if (node.leader !== id || leader === id) return undefined;
+      const waiting = history.waitingClient();
+      if (waiting === undefined) return undefined;
+      const text = `lost the lead, and did not redirect client ${waiting[0]}, which waits for the answer to request ${waiting[1]}`;
+      const [clientId, clientSeq] = waiting;
+      const isOtherRedirected = emitted.some(
+        ({ indication }) => indication.type === 'redirect' && indication.clientId === clientId,
+      );
+      const cause = node.requestedIn.get(`${clientId}/${clientSeq}`);
+      const isEndedBy = (): boolean => history.now.leader === id || isServed(history, clientId, clientSeq);
+      // It redirects an earlier request, so it has not kept this one.
+      return isOtherRedirected && cause?.event.type === 'request'
+        ? { text, isEndedBy, handlers: ['Replica.onRequest'], cause, ignored: contentOf(cause.event.request) }
+        : { text, isEndedBy, handlers: ['Replica.onTrust'], isIncomplete: true };
+    }),
+  },
+  {
+    id: 'starts-phase-1',
+    requirement: '5.28',
+    explains: NO_PROGRESS,
+    hint: 'Start a new round each time that the replica becomes the leader: in onTrust, and in onStart.',
+    check: inTime((_, history) => {
+      const { now, log } = history;
+      const { id, node, event, executed, leader } = now;
+      if (leader !== id || !log.isReplicaFrom(1, id) || (node.leader === id && event.type !== 'start'))
+        return undefined;
+      // A single replica needs no messages.
+      const isEndedBy = (): boolean =>
+        history.now.leader !== id ||
+        log.replicasOf(executed + 1).length === 1 ||
+        history.now.sent.some(({ message }) => message.type === 'prepare');
+      if (isEndedBy()) return undefined;
+      const text = 'began to trust itself, but sent no prepare after that';
+      const handler = event.type === 'start' ? 'Replica.onStart' : 'Replica.onTrust';
+      return { text, isEndedBy, handlers: [handler], isIncomplete: true };
+    }),
+  },
+  {
+    id: 'proposes-reported',
+    requirement: '5.30',
+    explains: NO_PROGRESS,
+    hint: 'Send the accepts that handlePromise returns, as far as the window reaches.',
+    check: inTime((_, history) => {
+      const { id, node, event, leader, sent } = history.now;
+      if (leader !== id || event.type !== 'deliver' || event.message.type !== 'promise') return undefined;
+      if (event.message.rnd !== node.crnd || !history.log.isReplicaFrom(1, id)) return undefined;
+      const promises = node.promises.get(node.crnd);
+      if (promises?.size !== quorumOf(history.log.replicasOf(node.executed + 1).length)) return undefined;
+      const reported = Math.max(0, ...[...promises.values()].flatMap((slots) => [...slots.keys()]));
+      for (let slot = node.executed + 1; slot <= Math.min(reported, node.executed + ALPHA); slot++) {
+        if (sent.some(({ message }) => message.type === 'accept' && message.slot === slot)) continue;
+        if (history.isDecided(slot) || node.proposed.get(slot)?.rnd === node.crnd) continue;
+        const text = `did not propose slot ${slot}, although a quorum has promised round ${node.crnd} and reported slots up to ${reported}`;
+        const isEndedBy = inRound(
+          history,
+          () => history.isDecided(slot) || node.proposed.get(slot)?.rnd === node.crnd,
+        );
+        return { text, isEndedBy, handlers: [], ignored: contentOf(event.message) };
+      }
+      return undefined;
+    }),
+  },
+  {
+    id: 'executes-next',
+    requirement: '5.24',
+    explains: NO_PROGRESS,
+    hint: 'Pass each learn to the learner, and execute its decision.',
+    check: inTime((_, history) => {
+      const { now, log } = history;
+      const { id, node, event, leader, emitted } = now;
+      if (leader !== id || event.type !== 'deliver' || event.message.type !== 'learn') return undefined;
+      const slot = node.executed + 1;
+      if (event.message.slot !== slot || event.message.rnd !== node.crnd || !log.isReplicaFrom(1, id))
+        return undefined;
+      const acceptors = node.learns.get(`${slot} ${node.crnd}`) ?? new Set();
+      if (acceptors.size < quorumOf(log.replicasOf(slot).length)) return undefined;
+      if (emitted.some(({ indication }) => indication.type === 'apply' || indication.type === 'state'))
+        return undefined;
+      const text = `did not execute slot ${slot}, although ${formatNodes([...acceptors])} have accepted it in round ${node.crnd}`;
+      const isEndedBy = inRound(history, () => history.now.executed >= slot);
+      return { text, isEndedBy, handlers: [], ignored: contentOf(event.message) };
+    }),
+  },
+  {
+    id: 'answers-again',
+    requirement: '5.18',
+    explains: NO_PROGRESS,
+    hint: 'Remember the result of each client’s last request.',
+    check: inTime((_, history) => {
+      const { now, log } = history;
+      const { id, node, event, leader, emitted, sent } = now;
+      if (leader !== id || event.type !== 'request' || event.request.type !== 'request') return undefined;
+      const promises = node.promises.get(node.crnd);
+      if (!log.isReplicaFrom(1, id) || (promises?.size ?? 0) < quorumOf(log.replicasOf(1).length))
+        return undefined;
+      const clientId = Number(event.request.clientId);
+      const clientSeq = Number(event.request.clientSeq);
+      if (log.session(clientId)?.clientSeq !== clientSeq) return undefined;
+      // A client that has sent a later request knows this answer.
+      if ((node.waiting.get(clientId) ?? 0) > clientSeq) return undefined;
+      if (log.resultOf(clientId, clientSeq, node.executed) === undefined) return undefined;
+      if (emitted.some(({ indication }) => indication.type === 'reply' && indication.clientId === clientId))
+        return undefined;
+      const text = `did not answer request ${clientSeq} of client ${clientId}, which it had executed`;
+      const session = log.session(clientId);
+      const cause = node.life === 0 ? node.executedIn.get(session?.slot ?? 0) : undefined;
+      const isProposedAgain = sent.some(({ message }) => isRequest(message.val, clientId, clientSeq));
+      const isEndedBy = inRound(history, () => isServed(history, clientId, clientSeq));
+      // The node has forgotten the result since it executed the request.
+      return isProposedAgain && session !== undefined && cause !== undefined
+        ? { text, isEndedBy, handlers: [], cause, wrong: { ...session.result } }
+        : { text, isEndedBy, handlers: [], ignored: contentOf(event.request) };
+    }),
+  },
+  {
+    id: 'proposes-request',
+    requirement: '5.30',
+    explains: NO_PROGRESS,
+    hint: 'Call propose in onRequest, and after each executed slot.',
+    check: inTime((_, history) => {
+      const { log, now } = history;
+      const { id, node, event, leader, sent } = now;
+      if (leader !== id || event.type !== 'request' || event.request.type !== 'request') return undefined;
+      const promises = node.promises.get(node.crnd);
+      if (!log.isReplicaFrom(1, id) || (promises?.size ?? 0) < quorumOf(log.replicasOf(1).length))
+        return undefined;
+      const clientId = Number(event.request.clientId);
+      const clientSeq = Number(event.request.clientSeq);
+      const request = history.requestOf(clientId, clientSeq);
+      if ((log.session(clientId)?.clientSeq ?? 0) >= clientSeq || history.latest.get(clientId) !== clientSeq)
+        return undefined;
+      if (sent.some(({ message }) => message.type === 'accept' && isSameValue(message.val, request)))
+        return undefined;
+      const last = Math.max(node.executed, node.lastProposed);
+      const reported = Math.max(0, ...[...(promises?.values() ?? [])].flatMap((slots) => [...slots.keys()]));
+      const isFree = last < node.executed + ALPHA && last >= reported;
+      if (!isFree || !log.isSameConfiguration(node.executed + 1, last + 1)) return undefined;
+      // A replica may propose the requests of a client one after the other, and need not propose a decided one again.
+      for (let slot = node.executed + 1; slot <= Math.max(last, log.last + ALPHA); slot++) {
+        const proposal = node.proposed.get(slot);
+        if (proposal?.rnd === node.crnd && proposal.val.clientId === clientId) return undefined;
+        if (isSameValue(history.votes.chosenIn(slot, true), request)) return undefined;
+      }
+      // A read needs no slot.
+      if (request?.transaction.type === 'balance' || isServed(history, clientId, clientSeq)) return undefined;
+      const isEndedBy = inRound(
+        history,
+        () =>
+          node.lastProposed > last || history.now.executed > last || isServed(history, clientId, clientSeq),
+      );
+      const lost = node.proposals.findLast(({ val }) => isSameValue(val, request));
+      const text =
+        lost === undefined
+          ? `did not propose request ${clientSeq} of client ${clientId}, although slot ${last + 1} is free`
+          : `did not propose request ${clientSeq} of client ${clientId} again, which it had proposed for slot ${lost.slot}`;
+      return { text, isEndedBy, handlers: [], ignored: contentOf(event.request) };
+    }),
+  },
+  {
+    id: 'answers-executed',
+    requirement: '5.17',
+    explains: NO_PROGRESS,
+    hint: 'Remember which clients wait, until they have their answers.',
+    check: inTime((_, history) => {
+      const { id, node, leader, emitted } = history.now;
+      if (leader !== id) return undefined;
+      for (const { indication, effect } of emitted) {
+        const { type, val, slot, result } = indication;
+        if (type !== 'apply' || !isValue(val) || result === undefined) continue;
+        // A read may have been answered without its slot.
+        if (val.transaction.type === 'balance') continue;
+        const { clientId, clientSeq } = val;
+        const isWaiting =
+          node.waiting.get(clientId) === clientSeq && history.latest.get(clientId) === clientSeq;
+        const isAnswered = emitted.some(
+          (one) => one.indication.type === 'reply' && one.indication.clientId === clientId,
+        );
+        if (!isWaiting || isAnswered) continue;
+        const text = `executed request ${clientSeq} of client ${clientId} in slot ${String(slot)}, and did not answer it`;
+        return {
+          text,
+          isEndedBy: () => history.now.leader !== id || isServed(history, clientId, clientSeq),
+          handlers: [],
+          effect,
+        };
+      }
+      return undefined;
+    }),
+  },
+];
+
+function isRequest(val: unknown, clientId: number, clientSeq: number): boolean {
+  return isValue(val) && val.clientId === clientId && val.clientSeq === clientSeq;
+}
+
+/** How often a leader repeats itself. `accepts-once` holds only while no message is lost. */
+export const RETRY_RULES: readonly Rule<RunHistory>[] = [
+  {
+    id: 'keeps-trying',
+    requirement: '5.31',
+    explains: NO_PROGRESS,
+    hint: 'Start a higher round after a backoff, which has a limit.',
+    check({ time }, history) {
+      const { ms } = history.options;
+      if (ms === undefined || history.now.event.type !== 'timer') return undefined;
+      if (history.idleMsAfter(time) <= MAX_WAIT * ms) return undefined;
+      const text = `has not sent a prepare or accept for more than ${MAX_WAIT * ms} ms, although it leads and client ${history.waitingClient()?.[0]} waits`;
+      const { event, node } = history.now;
+      const isOwn = event.name !== 'timeout';
+      return {
+        ...{ text, handlers: [], liveness: true, background: [...history.background] },
+        ...(isOwn ? { isIncomplete: true } : node.timer),
+      };
+    },
+  },
+  {
+    id: 'accepts-once',
+    requirement: '5.47',
+    explains: [],
+    hint: 'Remember the last slot that you have sent.',
+    check({ time }, { now, options }) {
+      const { node, event, proposals } = now;
+      if (options.ms === undefined || event.type === 'timer') return undefined;
+      for (const { message, effect } of proposals) {
+        const sentAt = node.proposed.get(Number(message.slot));
+        if (sentAt === undefined || sentAt.rnd !== message.rnd || time - sentAt.time > options.ms / 2)
+          continue;
+        const text = `sent the accept for slot ${String(message.slot)} again after ${time - sentAt.time} ms`;
+        return { text, handlers: [], effect };
+      }
+      return undefined;
+    },
+  },
+];
+
+function dutyToAnswer(
+  type: 'prepare' | 'accept',
+  effects: readonly Effect[],
+  history: RunHistory,
+): Duty | undefined {
+  const { event, node } = history.now;
+  if (event.type !== 'deliver' || event.message.type !== type) return undefined;
+  const { message } = event;
+  const { slot, crnd, rnd } = message;
+  const isPrepare = type === 'prepare';
+  const isOld = isPrepare ? roundOf(message) <= node.receivedRound : roundOf(message) < node.receivedRound;
+  if (isOld || mayIgnore(history, Number(slot), effects)) return undefined;
+  const what = isPrepare ? `round ${String(crnd)}` : `slot ${String(slot)} in round ${String(rnd)}`;
+  return {
+    text: `did not answer the ${type} of ${what}; the highest round before was ${node.receivedRound}`,
+    isEndedBy: () => isAnswered(history, isPrepare ? 'promise' : 'learn', message),
+    handlers: [isPrepare ? 'Acceptor.handlePrepare' : 'Acceptor.handleAccept'],
+    ignored: contentOf(message),
+  };
+}
+
+/** Whether the node may ignore a prepare or accept for this slot, or has answered it. */
+function mayIgnore({ log, now }: RunHistory, slot: number, effects: readonly Effect[]): boolean {
+  const { id, event, node } = now;
+  // A new replica may not know yet that it is one, and one that lags doesn't know the replicas of later slots.
+  const isNew = !log.isReplicaFrom(1, id);
+  return (
+    (event.type === 'deliver' && event.from === id) ||
+    slot <= node.everExecuted ||
+    slot > node.executed + ALPHA ||
+    isNew ||
+    effects.some((effect) => effect.type === 'send' && event.type === 'deliver' && effect.to === event.from)
+  );
+}
+
+/** Whether the current step answers a prepare or accept, or the node may have moved on. */
+function isAnswered({ now }: RunHistory, type: string, { slot, rnd, crnd }: Message): boolean {
+  const { node, sent, executed } = now;
+  const round = Number(rnd ?? crnd);
+  // Its own acceptor may have promised a round that no message shows.
+  const mayHaveLed = !node.showsOwnPromises && node.hasLed;
+  if (node.receivedRound > round || executed >= Number(slot) || mayHaveLed) return true;
+  return sent.some(({ message }) => message.type === type && message.rnd === round);
+}
+
+/** Whether the current step answers or redirects a request, or its client has given it up. */
+function isServed({ now, latest }: RunHistory, clientId: number, clientSeq: number): boolean {
+  return (
+    latest.get(clientId) !== clientSeq ||
+    now.emitted.some(
+      ({ indication }) => indication.clientId === clientId && indication.clientSeq === clientSeq,
+    )
+  );
+}
+
+/** A leader's duty ends when it loses the lead, or any node starts a higher round. */
+function inRound(history: RunHistory, isDone: () => boolean): () => boolean {
+  const { id, node } = history.now;
+  const { crnd } = node;
+  return () => history.now.leader !== id || history.highestRound > crnd || isDone();
+}

@@ -1,0 +1,261 @@
+import { formatValue, type Message, type Mistake, type Rule } from 'harness/author';
+import { formatResult, isSameResult } from '../../../bank-common/bank-model.ts';
+import { contentOf, formatRequest, isSameValue, toResult } from '../../../bank-common/values.ts';
+import { LINEARIZABILITY, NO_PROGRESS, WRONG_LOG, WRONG_STATE } from '../../guarantees.ts';
+import { isOfRoles, type RunHistory } from '../history.ts';
+
+/** Returns the first mistake among the indications of a type. */
+function eachEmitted(
+  type: string,
+  check: (indication: Message, history: RunHistory, executed: number) => string | undefined,
+  explain: (indication: Message, history: RunHistory) => Partial<Mistake> = () => ({}),
+): Rule<RunHistory>['check'] {
+  return (_, history): Mistake | undefined => {
+    for (const { indication, effect, executed } of history.now.emitted) {
+      const text = indication.type === type ? check(indication, history, executed) : undefined;
+      if (text !== undefined) return { text, handlers: [], effect, ...explain(indication, history) };
+    }
+    return undefined;
+  };
+}
+
+/** Replicas execute the decided log, and clients get its results. */
+export const EXECUTION_RULES: readonly Rule<RunHistory>[] = [
+  {
+    id: 'state',
+    requirement: '5.25',
+    explains: WRONG_LOG,
+    hint: 'Store and send balances, sessions and slot together, as of one slot.',
+    check: eachEmitted(
+      'state',
+      ({ slot, accounts }, { log }, executed) => {
+        if (typeof slot !== 'number' || !Array.isArray(accounts))
+          return 'emitted a state without slot or accounts';
+        if (slot > log.last)
+          return `continued from a state after slot ${slot}, but only ${log.last} slots are decided`;
+        if (slot < executed)
+          return `continued from a state after slot ${slot}, but had executed slot ${executed}`;
+        const wrong = wrongBalance(log.balancesAfter(slot), accounts);
+        return wrong && `continued from a state after slot ${slot} with ${wrong}`;
+      },
+      (_, { now }) =>
+        now.event.type === 'deliver' ? { effect: -1, handlers: ['StateMachine.restore'] } : {},
+    ),
+  },
+  {
+    id: 'announces-state',
+    requirement: '5.25',
+    explains: [],
+    hint: 'Emit the state in onStart, after you have loaded it.',
+    check: eachEmitted(
+      'apply',
+      ({ slot }, { now }, executed) =>
+        now.node.life > 0 && executed === 0 && Number(slot) > 1
+          ? `continued with slot ${formatValue(slot)} after its crash, but emitted no state`
+          : undefined,
+      () => ({ effect: -1, handlers: ['Replica.onStart'] }),
+    ),
+  },
+  {
+    id: 'in-order',
+    requirement: '5.24',
+    explains: WRONG_LOG,
+    hint: 'Execute up to the first gap, and keep later decisions until it is filled.',
+    check: eachEmitted('apply', ({ slot }, _, executed) =>
+      slot === executed + 1 ? undefined : `executed slot ${formatValue(slot)} after slot ${executed}`,
+    ),
+  },
+  {
+    id: 'decided-first',
+    requirement: '5.23',
+    explains: WRONG_LOG,
+    hint: 'Count votes slot by slot, of one round, and of the replicas of the slot.',
+    check: eachEmitted(
+      'apply',
+      ({ slot, val }, { log }) => {
+        const decided = log.at(Number(slot));
+        if (decided !== undefined && isSameValue(decided.val, val)) return undefined;
+        return decided === undefined
+          ? `executed ${formatRequest(val)} in slot ${formatValue(slot)} before a quorum of the replicas ${log.replicasOf(log.last + 1).join(', ')} had sent learns of one round for slot ${log.last + 1}`
+          : `executed ${formatRequest(val)} in slot ${formatValue(slot)}, where ${formatRequest(decided.val)} was decided`;
+      },
+      ({ slot, val }, history) => {
+        const { event } = history.now;
+        const message = event.type === 'deliver' ? event.message : undefined;
+        if (message === undefined) return {};
+        if (message.type === 'learn') return { handlers: ['Learner.handleLearn'], wrong: { slot, val } };
+        // A prepare, promise or accept decides nothing.
+        return isOfRoles(message) ? { ignored: contentOf(message) } : {};
+      },
+    ),
+  },
+  {
+    // A request that is decided in two slots takes effect once.
+    id: 'once',
+    requirement: '5.18',
+    explains: WRONG_STATE,
+    hint: 'Compare clientSeq with the client’s last request when you execute a slot, not only when a request arrives.',
+    check: eachEmitted(
+      'apply',
+      ({ slot, val, result }, { log }) => {
+        const decided = log.at(Number(slot));
+        if (decided?.repeats !== 'this' || !isSameValue(decided.val, val)) return undefined;
+        const what = `executed ${formatRequest(val)} again in slot ${formatValue(slot)}`;
+        return wrongResult(decided.result, result, what);
+      },
+      returned,
+    ),
+  },
+  {
+    // A request that is older than the client’s last executed one has no result.
+    id: 'outdated',
+    requirement: '5.19',
+    explains: WRONG_STATE,
+    hint: 'Compare clientSeq with the client’s last request when you execute a slot.',
+    check: eachEmitted(
+      'apply',
+      ({ slot, val, result }, { log }) =>
+        log.at(Number(slot))?.repeats === 'later' && toResult(result)?.ok
+          ? `executed ${formatRequest(val)} in slot ${formatValue(slot)} with a result, after a later request of this client`
+          : undefined,
+      returned,
+    ),
+  },
+  {
+    id: 'result',
+    requirement: '5.24',
+    explains: WRONG_STATE,
+    hint: 'A result follows from the request and the earlier slots alone.',
+    check: eachEmitted(
+      'apply',
+      ({ slot, val, result }, { log }) => {
+        const decided = log.at(Number(slot));
+        if (decided === undefined || decided.repeats !== undefined || !isSameValue(decided.val, val))
+          return undefined;
+        return wrongResult(
+          decided.result,
+          result,
+          `executed ${formatRequest(val)} in slot ${formatValue(slot)}`,
+        );
+      },
+      returned,
+    ),
+  },
+  {
+    // Replicas keep the log until all of them have executed it.
+    id: 'keeps-log',
+    requirement: '5.36',
+    explains: [],
+    hint: 'Forget the minimum of the slots that all replicas have executed. A silent replica counts as 0.',
+    check: eachEmitted(
+      'state',
+      ({ slot }, history, executed) => {
+        const { id, event } = history.now;
+        if (event.type !== 'deliver') return undefined;
+        // The answer to an old message may be a state: the replica has executed more since, so its log was free to go.
+        const isOutdated = history.originOf(event.message)?.receiver !== executed;
+        const isNew = !history.log.isReplicaFrom(executed + 1, id);
+        if (isOutdated || isNew || history.node(event.from).skipped.has(executed + 1)) return undefined;
+        return `received the state after slot ${formatValue(slot)} from node ${event.from} instead of the log after slot ${executed}`;
+      },
+      lostLog,
+    ),
+  },
+  {
+    // A read without a slot reflects all requests that were answered before it.
+    id: 'read-fresh',
+    requirement: '5.22',
+    explains: [LINEARIZABILITY.id],
+    hint: 'Another leader may have changed the balance. Give the read a slot, or confirm your round with a quorum first.',
+    check: eachEmitted('reply', ({ clientId, clientSeq }, history) => {
+      const [client, seq] = [Number(clientId), Number(clientSeq)];
+      const { log, now } = history;
+      const needed = history.answeredBefore.get(`${client}/${seq}`) ?? 0;
+      // A node that has not asked the others can only answer from its own state.
+      if (
+        now.event.type !== 'request' ||
+        Math.max(now.executed, now.node.everExecuted) >= needed ||
+        log.resultOf(client, seq, log.last) !== undefined
+      )
+        return undefined;
+      return `answered request ${seq} of client ${client} from its state after slot ${now.executed}, but the request in slot ${needed} had been answered before`;
+    }),
+  },
+  {
+    id: 'reply-executed',
+    requirement: '5.17',
+    explains: WRONG_STATE,
+    hint: 'Answer when you execute the slot, and keep the result for a repeated request.',
+    check: eachEmitted(
+      'reply',
+      ({ clientId, clientSeq, result }, history) => {
+        const { log } = history;
+        // A read needs no slot, and a client ignores the answers to its earlier requests.
+        const isRead = history.requestOf(Number(clientId), Number(clientSeq))?.transaction.type === 'balance';
+        if (isRead || Number(clientSeq) < (history.latest.get(Number(clientId)) ?? 0)) return undefined;
+        const due = log.resultOf(Number(clientId), Number(clientSeq), log.last);
+        const request = `request ${formatValue(clientSeq)} of client ${formatValue(clientId)}`;
+        if (due === undefined) return `answered ${request} before its slot and all earlier ones were decided`;
+        return wrongResult(due, result, `answered ${request}`);
+      },
+      returned,
+    ),
+  },
+  {
+    id: 'redirect-form',
+    requirement: '5.20',
+    explains: NO_PROGRESS,
+    hint: 'Use the id that election.leader() returns.',
+    check: eachEmitted('redirect', ({ clientId, leader }, { options, now }) => {
+      if (leader === -1) return undefined;
+      const redirected = `redirected client ${formatValue(clientId)} to ${formatValue(leader)}`;
+      if (!options.nodes.some((id) => id === leader)) return redirected;
+      return now.hasNoLeader ? `${redirected}, but trusts no node; expected -1` : undefined;
+    }),
+  },
+];
+
+/** A wrong result comes from the method that returned it. */
+function returned({ result }: Message): Partial<Mistake> {
+  return result === undefined ? {} : { wrong: result };
+}
+
+/** The receiver may have forgotten a slot that it had executed. Otherwise, the sender forgot or ignored its log. */
+function lostLog(_: Message, history: RunHistory): Partial<Mistake> {
+  const { node, event, emitted } = history.now;
+  const slot = (emitted[0]?.executed ?? node.executed) + 1;
+  const decided = history.log.at(slot);
+  if (event.type !== 'deliver' || decided === undefined) return {};
+  const sender = history.node(event.from);
+  const own = node.executedIn.get(slot);
+  const cause = own ?? sender.executedIn.get(slot);
+  const effect = cause?.effects.findIndex(({ type }) => type === 'emit') ?? -1;
+  const handlers = ['CatchUp.sendMissing'];
+  return cause === undefined ? { handlers } : { handlers, cause, effect, forgotten: [{ ...decided.val }] };
+}
+
+function wrongResult(
+  due: Parameters<typeof formatResult>[0],
+  given: unknown,
+  what: string,
+): string | undefined {
+  const result = toResult(given);
+  const isRight = due === undefined || result === undefined ? due === result : isSameResult(due, result);
+  return isRight
+    ? undefined
+    : `${what} with the result ${formatResult(result)}; expected ${formatResult(due)}`;
+}
+
+function wrongBalance(due: ReadonlyMap<string, number>, accounts: readonly unknown[]): string | undefined {
+  const given = new Map(accounts.filter(isBalance));
+  for (const account of new Set([...due.keys(), ...given.keys()])) {
+    const balance = given.get(account) ?? 0;
+    if (balance !== (due.get(account) ?? 0))
+      return `balance ${balance} of ${formatValue(account)}; expected ${due.get(account) ?? 0}`;
+  }
+  return undefined;
+}
+
+function isBalance(entry: unknown): entry is readonly [string, number] {
+  return Array.isArray(entry) && typeof entry[0] === 'string' && typeof entry[1] === 'number';
+}

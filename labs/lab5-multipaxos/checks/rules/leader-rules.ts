@@ -1,0 +1,217 @@
+import { formatNodes, formatValue, type Message, type Mistake, type Rule } from 'harness/author';
+import { formatRequest, isSameValue, isValue } from '../../../bank-common/values.ts';
+import { LINEARIZABILITY, NO_PROGRESS, VALIDITY, WRONG_LOG } from '../../guarantees.ts';
+import { placeOf, type RunHistory, type Sent } from '../history.ts';
+import { ALPHA, quorumOf } from '../interface.ts';
+
+/** Returns the first mistake among the new proposals of a step. */
+function eachProposal(
+  check: (accept: Message, history: RunHistory, earlier: readonly Sent[]) => Mistake | undefined,
+): Rule<RunHistory>['check'] {
+  return (_, history) => {
+    const { proposals } = history.now;
+    for (const [i, { message, effect }] of proposals.entries()) {
+      const mistake = check(message, history, proposals.slice(0, i));
+      if (mistake !== undefined) return { effect, ...mistake };
+    }
+    return undefined;
+  };
+}
+
+/** Each prepare and each accept follows from the promises that the leader received. */
+export const LEADER_RULES: readonly Rule<RunHistory>[] = [
+  {
+    id: 'leader-trusts-itself',
+    requirement: '5.27',
+    explains: NO_PROGRESS,
+    hint: 'Stop leading in onTrust when another node is trusted.',
+    check(_, { now }) {
+      if (now.mayLead) return undefined;
+      const sent = now.sent.find(({ message }) => message.type === 'prepare' || message.type === 'accept');
+      if (sent === undefined) return undefined;
+      const { lostLeadIn } = now.node;
+      const isLate = lostLeadIn !== undefined && now.event.type !== 'request';
+      return {
+        text: `sent a message ${sent.message.type}, but does not trust itself`,
+        handlers: ['Replica.onTrust'],
+        ...(isLate ? { cause: lostLeadIn, isIncomplete: true } : { effect: sent.effect }),
+      };
+    },
+  },
+  {
+    id: 'own-round',
+    requirement: '5.29',
+    explains: WRONG_LOG,
+    hint: 'Store crnd before you send the prepares, and continue above it after a crash.',
+    check(_, { now, options, owners, log }) {
+      const { id, node } = now;
+      const count = options.nodes.length;
+      const handlers = ['Proposer.increaseCrnd'];
+      for (const { message, effect } of now.sent) {
+        if (message.type === 'accept') {
+          const rnd = Number(message.rnd);
+          const owner = owners.get(rnd);
+          const isPrepared =
+            log.replicasOf(Number(message.slot)).length === 1 ||
+            owner?.node === id ||
+            now.sent.some((one) => one.message.crnd === rnd);
+          if (!isPrepared)
+            return { text: `sent an accept of round ${rnd}, which it did not prepare`, handlers, effect };
+        }
+        if (message.type !== 'prepare') continue;
+        const crnd = Number(message.crnd);
+        if (crnd < 0 || crnd % count !== id) {
+          const text = `prepared round ${crnd}; its rounds are ${id}, ${id + count}, ${id + 2 * count}, …`;
+          return { text, handlers, effect };
+        }
+        const owner = owners.get(crnd);
+        if (owner !== undefined && owner.life < node.life) {
+          const text = `prepared round ${crnd}, which it had already prepared before its crash`;
+          return { text, handlers: ['Replica.onStart'], effect, cause: owner.cause, forgotten: [crnd] };
+        }
+      }
+      return undefined;
+    },
+  },
+  {
+    id: 'to-replicas',
+    requirement: '5.26',
+    explains: NO_PROGRESS,
+    hint: 'Send them to the configuration of the slot, not to all nodes.',
+    check(_, { now, log }) {
+      for (const { to, message, effect } of now.sent) {
+        if (message.type !== 'prepare' && message.type !== 'accept') continue;
+        const replicas = log.replicasOf(Number(message.slot));
+        if (replicas.includes(to)) continue;
+        const text = `sent a message ${message.type} for slot ${String(message.slot)} to node ${to}; the replicas of this slot are ${replicas.join(', ')}`;
+        const receivers = now.sent
+          .filter((one) => one.message.type === message.type && one.message.slot === message.slot)
+          .map((one) => one.to);
+        return { text, handlers: [], effect, wrong: receivers, expected: replicas };
+      }
+      return undefined;
+    },
+  },
+  {
+    id: 'quorum-first',
+    requirement: '5.30',
+    explains: WRONG_LOG,
+    hint: 'Count the promises of the replicas of the slot. A new configuration needs its own phase 1.',
+    check: eachProposal((accept, { now, log }) => {
+      const replicas = log.replicasOf(Number(accept.slot));
+      const promises = now.node.promises.get(Number(accept.rnd));
+      const promised = replicas.filter((id) => promises?.has(id));
+      const hidden = !now.node.showsOwnPromises && !promised.includes(now.id) ? 1 : 0;
+      if (promised.length + hidden >= quorumOf(replicas.length)) return undefined;
+      const text = `proposed slot ${String(accept.slot)} in round ${String(accept.rnd)} after promises of ${formatNodes(promised)}; a quorum is ${quorumOf(replicas.length)} of the replicas ${replicas.join(', ')}`;
+      return { text, handlers: [] };
+    }),
+  },
+  {
+    id: 'one-value',
+    requirement: '5.29',
+    explains: WRONG_LOG,
+    hint: 'Start a new round before you propose another value.',
+    check: eachProposal((accept, { proposed }, earlier) => {
+      const other =
+        proposed.get(placeOf(accept)) ??
+        earlier.find(({ message }) => placeOf(message) === placeOf(accept))?.message.val;
+      if (other === undefined || isSameValue(other, accept.val)) return undefined;
+      const text = `proposed ${formatRequest(accept.val)} for slot ${String(accept.slot)} in round ${String(accept.rnd)}, where it had proposed ${formatRequest(other)}`;
+      return { text, handlers: proposerHandlers };
+    }),
+  },
+  {
+    id: 'highest-vrnd',
+    requirement: '5.8',
+    explains: WRONG_LOG,
+    hint: 'Compare vrnd slot by slot. A client’s request only fits into a slot without reports.',
+    check: eachProposal((accept, history) => {
+      const reported = reportsFor(accept, history);
+      if (reported === undefined || reported.isFree || reported.isHighest) return undefined;
+      // A leader may know the decision from elsewhere.
+      if (isSameValue(history.log.at(Number(accept.slot))?.val, accept.val)) return undefined;
+      const { highest } = reported;
+      const text = `proposed ${formatRequest(accept.val)} for slot ${String(accept.slot)}; the highest vrnd reported there is ${highest?.vrnd}, for ${formatRequest(highest?.val)}`;
+      return { text, handlers: proposerHandlers };
+    }),
+  },
+  {
+    id: 'validity',
+    requirement: '5.17',
+    explains: [VALIDITY.id, LINEARIZABILITY.id],
+    hint: 'Copy clientId, clientSeq, account and transaction from the request.',
+    check: eachProposal((accept, history) => {
+      const reported = reportsFor(accept, history);
+      const { val } = accept;
+      if (!isValue(val) || val.noop || reported === undefined || reported.isHighest) return undefined;
+      if (!reported.isFree || isSameValue(history.requestOf(val.clientId, val.clientSeq), val))
+        return undefined;
+      const text = `proposed ${formatRequest(val)} for slot ${formatValue(accept.slot)}, which no client sent like that`;
+      return { text, handlers: ['Replica.onRequest'], effect: -1 };
+    }),
+  },
+  {
+    // At most ALPHA slots are in flight beyond the decided ones.
+    id: 'window',
+    requirement: '5.30',
+    explains: [],
+    hint: 'Stop at adu + ALPHA, also with reported values.',
+    check: eachProposal((accept, { log }) => {
+      if (Number(accept.slot) <= log.last + ALPHA) return undefined;
+      const text = `proposed slot ${String(accept.slot)} when only the slots up to ${log.last} were decided`;
+      return { text, handlers: proposerHandlers };
+    }),
+  },
+  {
+    id: 'no-gaps',
+    requirement: '5.30',
+    explains: NO_PROGRESS,
+    hint: 'Fill a slot without a value with a no-op.',
+    check: eachProposal((accept, history, earlier) => {
+      const { log, now } = history;
+      if (history.proposed.has(placeOf(accept))) return undefined;
+      for (let slot = log.last + 1; slot < Number(accept.slot); slot++) {
+        const isProposed =
+          now.node.proposed.get(slot)?.rnd === accept.rnd ||
+          earlier.some(({ message }) => message.slot === slot);
+        if (isProposed || history.isDecided(slot)) continue;
+        const text = `proposed slot ${String(accept.slot)} in round ${String(accept.rnd)} before slot ${slot}`;
+        return { text, handlers: [] };
+      }
+      return undefined;
+    }),
+  },
+];
+
+const proposerHandlers = ['Proposer.handlePromise', 'Proposer.propose'];
+
+/**
+ * What the promises of a new proposal's round say about its slot. The leader may use any quorum among them. Undefined for a
+ * repeated proposal, and without a quorum.
+ */
+function reportsFor(accept: Message, { now, log, proposed }: RunHistory) {
+  if (proposed.has(placeOf(accept))) return undefined;
+  const slot = Number(accept.slot);
+  const replicas = log.replicasOf(slot);
+  const quorum = quorumOf(replicas.length);
+  const promises = now.node.promises.get(Number(accept.rnd));
+  const reports = replicas.flatMap((id) => {
+    const promise = promises?.get(id);
+    return promise === undefined ? [] : [promise.get(slot)];
+  });
+  // The leader may have used its own promise without a message.
+  const isOwnHidden = !now.node.showsOwnPromises && !promises?.has(now.id);
+  if (reports.length < quorum || isOwnHidden) return undefined;
+  const votes = reports.filter((vote) => vote !== undefined);
+  const isHighest = votes.some(
+    ({ vrnd, val }) =>
+      isSameValue(val, accept.val) &&
+      reports.length - votes.filter((other) => other.vrnd > vrnd).length >= quorum,
+  );
+  const highest = votes.reduce<(typeof votes)[number] | undefined>(
+    (best, vote) => (best === undefined || vote.vrnd > best.vrnd ? vote : best),
+    undefined,
+  );
+  return { isFree: reports.length - votes.length >= quorum, isHighest, highest };
+}

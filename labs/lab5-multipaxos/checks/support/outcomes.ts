@@ -1,0 +1,56 @@
+import type { Monitor, NodeId, ObservedStep } from 'harness/author';
+import { Ledger } from '../../../bank-common/ledger.ts';
+import { isValue, toResult } from '../../../bank-common/values.ts';
+import { AGREEMENT } from '../../guarantees.ts';
+import { ChosenValues } from '../rules/chosen-values.ts';
+
+/**
+ * Judges the safety guarantees by what clients send and get, what replicas execute, and the votes that they send. It knows no step
+ * rule, and concludes nothing from a missing message, so it holds for every design.
+ */
+export class Outcomes extends Ledger implements Monitor {
+  /** A replica has continued from the state of another one. */
+  hasTransferredState = false;
+  /** Undefined after a request to reconfigure: from then on, only the replicas know their quorums. */
+  private chosen: ChosenValues | undefined;
+
+  constructor(replicas: readonly NodeId[]) {
+    super(AGREEMENT, { one: 'slot', many: 'slots' });
+    this.chosen = new ChosenValues(replicas);
+  }
+
+  /** The slot of the node's last `apply` or `state`. */
+  executed(node: NodeId): number {
+    return this.position(node);
+  }
+
+  step({ node, time, event, effects, done }: ObservedStep): undefined {
+    if (event.type === 'crash') this.crashCount++;
+    else if (
+      event.type === 'request' &&
+      this.addRequest(event.request, time)?.transaction.type === 'reconfigure'
+    )
+      this.chosen = undefined;
+    let previousSlot: number | undefined;
+    for (let i = 0; i < done; i++) {
+      const effect = effects[i];
+      if (effect === undefined) break;
+      if (effect.type !== 'emit') {
+        const conflict = this.chosen?.add(node, effect);
+        if (conflict !== undefined) this.report(AGREEMENT, conflict);
+        continue;
+      }
+      const { type, slot, val, result } = effect.indication;
+      if (type === 'reply') this.addReply(effect.indication, time);
+      if ((type !== 'apply' && type !== 'state') || typeof slot !== 'number') continue;
+      if (type === 'state' && event.type === 'deliver') this.hasTransferredState = true;
+      this.moveTo(node, slot);
+      if (type !== 'apply' || !isValue(val)) continue;
+      // A slot may hold a batch of requests. The first one stands for it.
+      if (slot !== previousSlot) this.addSlot(node, slot, val);
+      previousSlot = slot;
+      if (!val.noop) this.addExecution(node, slot, val, toResult(result));
+    }
+    return undefined;
+  }
+}

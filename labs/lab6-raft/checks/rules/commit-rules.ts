@@ -1,0 +1,130 @@
+import { formatRequest, isSameValue } from '../../../bank-common/values.ts';
+import { WRONG_LOG } from '../../guarantees.ts';
+import { isCount, toValue } from '../interface.ts';
+import { formatPosition, START } from '../support/entries.ts';
+import { commandName } from './history.ts';
+import { type Act, figure2, type RaftRule } from './rule.ts';
+
+function appliedIndex({ indication }: Act): number | undefined {
+  return indication?.type === 'apply' && isCount(indication.index) ? indication.index : undefined;
+}
+
+/** An index that a leader applies or announces although it is not committed. A single node needs no messages. */
+function earlyCommit(
+  act: Act,
+): { readonly index: number; readonly term: number; readonly isOnMajority: boolean } | undefined {
+  const { node, history, message } = act;
+  const index =
+    message?.type === 'append-entries' ? message.leaderCommit : node.isLeader ? appliedIndex(act) : 0;
+  if (index === undefined || index <= history.committed.index || history.majority === 1) return undefined;
+  const term = message?.term ?? node.term;
+  return { index, term, isOnMajority: index <= history.replicated(term, history.majority) };
+}
+
+export const COMMIT_RULES: readonly RaftRule[] = [
+  {
+    id: 'commits-on-majority',
+    requirement: '6.15',
+    explains: WRONG_LOG,
+    hint: 'matchIndex starts at 0 in each term. Only a successful reply of this term raises it, to the index in that reply.',
+    check: figure2('Leaders, rule 4', (act) => {
+      const early = earlyCommit(act);
+      if (early === undefined || early.isOnMajority) return undefined;
+      return `committed entry ${early.index}, which no majority has confirmed in term ${early.term}`;
+    }),
+  },
+  {
+    id: 'commits-own-term',
+    requirement: '6.16',
+    explains: WRONG_LOG,
+    hint: 'Count replicas only for an entry of the current term. Earlier entries are committed with it.',
+    check: figure2('Leaders, rule 4; see Figure 8', (act) => {
+      const early = earlyCommit(act);
+      if (!early?.isOnMajority) return undefined;
+      const position = act.history.entries.at(act.history.inTerm(early.term).end, early.index);
+      return (
+        position && `committed ${formatPosition(position)} by counting replicas, but leads term ${early.term}`
+      );
+    }),
+  },
+  {
+    id: 'leader-syncs',
+    requirement: '6.25',
+    explains: WRONG_LOG,
+    hint: 'The leader counts toward a majority only with entries that it has synced.',
+    needsDisk: true,
+    check: figure2('State: the log is persistent', (act) => {
+      const index = appliedIndex(act);
+      if (index === undefined || !act.node.unsynced.has(commandName(toValue(act.indication?.command))))
+        return undefined;
+      const position = act.history.countedCopy(act.node, index);
+      return position && `counted its own copy of ${formatPosition(position)} before it synced`;
+    }),
+  },
+  {
+    id: 'applies-in-order',
+    requirement: '6.18',
+    explains: WRONG_LOG,
+    hint: 'Apply the entry after lastApplied, until lastApplied reaches commitIndex. Neither ever decreases.',
+    check: figure2('All Servers, rule 1', (act) => {
+      const { node, history, indication, step } = act;
+      if (indication?.type === 'restore' && Number(indication.index) < node.applied)
+        return `went back from entry ${node.applied} to a snapshot up to ${indication.index}`;
+      const index = appliedIndex(act);
+      if (index === undefined || index === node.applied + 1) return undefined;
+      // No-ops need no indication, and an entry may hold a batch of requests.
+      const isNoOp = (at: number): boolean =>
+        history.entries.get(history.entries.at(history.committed, at) ?? START)?.val.noop !== false;
+      const isBatch = step.effects.some(
+        (one) =>
+          one.type === 'emit' &&
+          one.indication.index === index &&
+          !isSameValue(toValue(one.indication.command), toValue(indication?.command)),
+      );
+      const isAllowed =
+        index > node.applied
+          ? isNoOp(node.applied + 1) && isNoOp(index - 1)
+          : index === node.applied && isBatch;
+      return isAllowed ? undefined : `applied entry ${index}, but the next one was ${node.applied + 1}`;
+    }),
+  },
+  {
+    id: 'applies-committed',
+    requirement: '6.17',
+    explains: WRONG_LOG,
+    hint: 'A follower commits up to leaderCommit, but not beyond the last entry that this message has confirmed.',
+    check: figure2('AppendEntries, rule 5', (act) => {
+      const { node, history, indication } = act;
+      const index = appliedIndex(act);
+      if (index === undefined || node.isLeader || index === node.applied || history.majority === 1)
+        return undefined;
+      // Of three nodes, the leader and this one are a majority.
+      const end = index <= history.committed.index ? history.committed : history.commitOf(node.term, node.id);
+      const val = toValue(indication?.command);
+      if (index > end.index) return `applied ${formatRequest(val)} in entry ${index}, which is not committed`;
+      const known = history.entries.get(history.entries.at(end, index) ?? START);
+      if (known === undefined || known.val.noop || isSameValue(known.val, val)) return undefined;
+      return `applied ${formatRequest(val)} in entry ${index}, but the committed one is ${formatRequest(known.val)}`;
+    }),
+  },
+  {
+    id: 'replies-after-applying',
+    requirement: '6.9',
+    explains: WRONG_LOG,
+    hint: 'Answer when the client’s own command is applied. Another leader may have put a different one at its index.',
+    check: figure2('Leaders, rule 2', ({ history, indication, step }) => {
+      if (indication?.type !== 'reply') return undefined;
+      const name = commandName({
+        clientId: Number(indication.clientId),
+        clientSeq: Number(indication.clientSeq),
+      });
+      if (history.appliedCommands.has(name) || !history.writes.has(name)) return undefined;
+      const isAppliedNow = step.effects.some(
+        (one) => one.type === 'emit' && commandName(toValue(one.indication.command)) === name,
+      );
+      return isAppliedNow
+        ? undefined
+        : `answered request ${indication.clientSeq} of client ${indication.clientId}, which no node has applied`;
+    }),
+  },
+];

@@ -1,0 +1,135 @@
+import { formatValue } from 'harness/author';
+import { MS } from '../../../bank-common/clients.ts';
+import { PROGRESS, TWO_LEADERS, WRONG_LOG } from '../../guarantees.ts';
+import { invalidField, isCount, isFromLeader } from '../interface.ts';
+import { formatPosition, isAhead } from '../support/entries.ts';
+import { voteName } from './history.ts';
+import { type Act, figure2, forgotten, type RaftRule } from './rule.ts';
+
+/** The earlier vote of a node that now votes for another candidate in the same term. */
+function otherVote({ node, message, to }: Act) {
+  if (message?.type !== 'request-vote' && (message?.type !== 'vote' || !message.voteGranted))
+    return undefined;
+  const candidate = message.type === 'vote' ? to : node.id;
+  const vote = node.votes.get(message.term);
+  if (vote === undefined || vote.candidate === candidate) return undefined;
+  const text = `voted for node ${candidate} in term ${message.term}, but had voted for node ${vote.candidate}`;
+  return { ...vote, text, hasCrashed: vote.crashCount < node.crashCount };
+}
+
+export const ELECTION_RULES: readonly RaftRule[] = [
+  {
+    id: 'message-fields',
+    requirement: '6.1',
+    explains: [PROGRESS.id],
+    hint: 'Give your messages the types of messages.ts, and the compiler finds such mistakes.',
+    check: figure2('arguments and results of the RPCs', ({ sent, message }) => {
+      const field = sent !== undefined && message === undefined ? invalidField(sent) : undefined;
+      return field && `sent ${sent?.type} with ${formatValue(sent?.[field])} as its ${field}`;
+    }),
+  },
+  {
+    id: 'keeps-term',
+    requirement: '6.26',
+    explains: TWO_LEADERS,
+    hint: 'Store each new term, and load it in onStart.',
+    check: figure2('State: currentTerm is persistent', ({ node, message }) => {
+      if (message === undefined || message.term >= node.termAtCrash) return undefined;
+      return forgotten(
+        `sent ${message.type} in term ${message.term}, but was in term ${node.termAtCrash} before its crash`,
+      );
+    }),
+  },
+  {
+    id: 'rejects-old-term',
+    requirement: '6.7',
+    explains: TWO_LEADERS,
+    hint: 'Compare the terms before anything else.',
+    check: figure2('RequestVote and AppendEntries, rule 1', ({ node, message }) => {
+      const { request, promisedTerm } = node;
+      const isAccepted =
+        request?.type === 'request-vote'
+          ? message?.type === 'vote' && message.voteGranted
+          : message?.type === 'append-reply' && message.success;
+      if (request === undefined || !isAccepted || request.term >= promisedTerm) return undefined;
+      return `accepted ${request.type} of term ${request.term}, but was in term ${promisedTerm}`;
+    }),
+  },
+  {
+    id: 'adopts-term',
+    requirement: '6.6',
+    explains: TWO_LEADERS,
+    hint: 'Requests and replies both tell of a newer term. Enter it as a follower.',
+    check: figure2('All Servers, rule 2', ({ node, message, step }) => {
+      // A message may wait for a sync.
+      if (message === undefined || message.term >= node.term || step.time - node.termSince <= MS / 2)
+        return undefined;
+      return `sent ${message.type} in term ${message.term}, but has known of term ${node.term} since ${node.termSince} ms`;
+    }),
+  },
+  {
+    id: 'one-vote',
+    requirement: '6.3',
+    explains: TWO_LEADERS,
+    hint: 'Only a higher term frees the vote. A candidate has voted for itself.',
+    check: figure2('RequestVote, rule 2', (act) => {
+      const vote = otherVote(act);
+      return vote?.hasCrashed === false ? vote.text : undefined;
+    }),
+  },
+  {
+    id: 'keeps-vote',
+    requirement: '6.26',
+    explains: TWO_LEADERS,
+    hint: 'Store each vote, also that of a candidate for itself, and load it in onStart.',
+    check: figure2('State: votedFor is persistent', (act) => {
+      const vote = otherVote(act);
+      if (!vote?.hasCrashed) return undefined;
+      return { ...forgotten(`${vote.text} before its crash`), cause: vote.step, forgotten: [vote.candidate] };
+    }),
+  },
+  {
+    id: 'syncs-vote',
+    requirement: '6.24',
+    explains: TWO_LEADERS,
+    hint: 'Put the vote, sync, and then send.',
+    needsDisk: true,
+    check: figure2('State: update stable storage before responding', ({ node, message, to = -1 }) => {
+      if (message?.type !== 'vote' || !message.voteGranted || !node.unsynced.has(voteName(message.term, to)))
+        return undefined;
+      return `sent its vote for node ${to} in term ${message.term} before it synced`;
+    }),
+  },
+  {
+    id: 'up-to-date',
+    requirement: '6.19',
+    explains: WRONG_LOG,
+    hint: 'Compare the terms of the last entries first. The lengths decide only if these are equal.',
+    check: figure2('RequestVote, rule 2', ({ node, message, to = -1 }) => {
+      const { request, stored } = node;
+      if (message?.type !== 'vote' || !message.voteGranted || request?.type !== 'request-vote')
+        return undefined;
+      const end = { index: request.lastLogIndex, term: request.lastLogTerm };
+      // A repeated vote changes nothing.
+      if (!isAhead(stored, end) || node.votes.has(message.term)) return undefined;
+      const text = `voted for node ${to}, whose log ends at index ${end.index} in term ${end.term}, but has stored ${formatPosition(stored)}`;
+      return node.storedAtCrashCount < node.crashCount ? `${text} before its crash` : text;
+    }),
+  },
+  {
+    id: 'majority-elects',
+    requirement: '6.4',
+    explains: TWO_LEADERS,
+    hint: 'Count each voter once, and only votes that were granted in this term. A newer term ends the lead.',
+    check: figure2('Candidates, rule 2', ({ node, history, message, indication }) => {
+      const term =
+        indication?.type === 'leader' ? indication.term : message && isFromLeader(message) && message.term;
+      if (!isCount(term)) return undefined;
+      if (history.inTerm(term).leader === node.id) return undefined;
+      const size = history.voteCount(term, node.id);
+      return size >= history.majority
+        ? undefined
+        : `leads term ${term} with ${size} of ${history.ids.length} votes; it needs ${history.majority}`;
+    }),
+  },
+];

@@ -1,0 +1,273 @@
+/**
+ * What the messages of a run prove about its nodes. A replica may ignore a message, answer it later, or lose what it has not
+ * confirmed, so these facts are bounds: what a node surely has, and what it can't have.
+ */
+import type { Effect, Message, NodeId, ObservedStep } from 'harness/author';
+import {
+  isCount,
+  majorityOf,
+  type Position,
+  type RaftMessage,
+  toRaftMessage,
+  toValue,
+} from '../interface.ts';
+import { Entries, isAhead, keyOf, positionsIn, START } from '../support/entries.ts';
+
+export class NodeFacts {
+  crashCount = 0;
+  /** The highest term that it knows, and since when. A request for a vote doesn't count, because it may be ignored. */
+  term = 0;
+  termSince = 0;
+  /** The highest term in which it has voted, confirmed entries or led, now and at its last crash. */
+  promisedTerm = 0;
+  termAtCrash = 0;
+  /** The last term in which it has led since its start, and the last in which it has heard from a leader. */
+  ledTerm = -1;
+  followedTerm = -1;
+  /** It has promised to keep this log. */
+  stored = START;
+  storedAtCrashCount = 0;
+  /** The index of its last `apply` or `restore` since its start. */
+  applied = 0;
+  /** Up to this index, it may have entries in a snapshot. */
+  covered = 0;
+  /** Answers to its requests for votes. */
+  answerCount = 0;
+  /** The request of this step, unless an earlier one waits for its answer. */
+  request: RaftMessage | undefined;
+  readonly waiting = { votes: 0, appends: 0 };
+  readonly votes = new Map<
+    number,
+    { readonly candidate: NodeId; readonly step: ObservedStep; readonly crashCount: number }
+  >();
+  /** Names of the entries, requests for votes and commands that have reached it, and of those that came after its last sync. */
+  readonly received = new Set<number | string>();
+  readonly unsynced = new Set<number | string>();
+
+  constructor(readonly id: NodeId) {}
+
+  /** As far as it knows. */
+  get isLeader(): boolean {
+    return this.ledTerm === this.term;
+  }
+
+  receive(name: number | string): void {
+    if (!this.received.has(name)) this.unsynced.add(name);
+    this.received.add(name);
+  }
+}
+
+export class TermFacts {
+  leader: NodeId | undefined;
+  /** The last entry that its leader has mentioned. */
+  end = START;
+  /** By candidate: the votes that have reached it. */
+  readonly voters = new Map<NodeId, Set<NodeId>>();
+  /** By follower: the highest index that has reached it, and that it has confirmed. */
+  readonly delivered = new Map<NodeId, number>();
+  readonly confirmed = new Map<NodeId, number>();
+}
+
+export const voteName = (term: number, candidate: NodeId): string => `vote ${term} ${candidate}`;
+export const commandName = ({ clientId, clientSeq }: { clientId: number; clientSeq: number }): string =>
+  `${clientId}/${clientSeq}`;
+
+export class History {
+  readonly entries = new Entries();
+  readonly majority: number;
+  /** The last entry that the confirmations so far commit, whether or not they have reached the leader. */
+  committed = START;
+  /** The names of the requests that need an entry, and of those that a node has applied. */
+  readonly writes = new Set<string>();
+  readonly appliedCommands = new Set<string>();
+  private readonly nodes = new Map<NodeId, NodeFacts>();
+  private readonly terms = new Map<number, TermFacts>();
+
+  constructor(readonly ids: readonly NodeId[]) {
+    this.majority = majorityOf(ids.length);
+  }
+
+  of(id: NodeId): NodeFacts {
+    return this.nodes.get(id) ?? (this.nodes.set(id, new NodeFacts(id)).get(id) as NodeFacts);
+  }
+
+  inTerm(term: number): TermFacts {
+    return this.terms.get(term) ?? (this.terms.set(term, new TermFacts()).get(term) as TermFacts);
+  }
+
+  /** The highest index of a term's log that `count` nodes have: its leader, `witness`, and those that have confirmed it. */
+  replicated(term: number, count: number, witness?: NodeId): number {
+    const { leader, end, confirmed, delivered } = this.inTerm(term);
+    const indexOf = (id: NodeId): number =>
+      id === leader ? end.index : ((id === witness ? delivered : confirmed).get(id) ?? 0);
+    return this.ids.map(indexOf).sort((a, b) => b - a)[count - 1] ?? 0;
+  }
+
+  /** What a term has committed: an entry of its own on a majority, or any entry on all nodes (section 5.4.2). */
+  commitOf(term: number, witness?: NodeId): Position {
+    const at = (count: number): Position =>
+      this.entries.at(this.inTerm(term).end, this.replicated(term, count, witness)) ?? START;
+    const onMajority = at(this.majority);
+    return onMajority.term === term ? onMajority : at(this.ids.length);
+  }
+
+  /** The nodes whose votes have reached a candidate, and itself. */
+  voteCount(term: number, candidate: NodeId): number {
+    return new Set(this.inTerm(term).voters.get(candidate)).add(candidate).size;
+  }
+
+  /** Whether a node can have an entry. A leader has those that it made, even if it crashed before it showed that it leads. */
+  mayHave(node: NodeFacts, position: Position): boolean {
+    if (position.index <= node.covered || node.received.has(keyOf(position))) return true;
+    return (
+      this.inTerm(position.term).leader === node.id || this.voteCount(position.term, node.id) >= this.majority
+    );
+  }
+
+  addEvent({ node: id, event, time }: ObservedStep): void {
+    const node = this.of(id);
+    node.request = undefined;
+    if (event.type === 'request') {
+      const val = toValue(event.request);
+      node.receive(commandName(val));
+      if (val.transaction.type !== 'balance') this.writes.add(commandName(val));
+    }
+    const message = event.type === 'deliver' ? toRaftMessage(event.message) : undefined;
+    if (event.type === 'deliver' && message !== undefined) this.addDelivery(node, event.from, message, time);
+    if (event.type !== 'crash') return;
+    node.crashCount++;
+    node.term = node.promisedTerm;
+    node.termAtCrash = node.promisedTerm;
+    node.ledTerm = -1;
+    node.followedTerm = -1;
+    node.applied = 0;
+    Object.assign(node.waiting, { votes: 0, appends: 0 });
+    // A candidate may ask for votes while it still writes its own.
+    for (const [term, { candidate }] of node.votes)
+      if (node.unsynced.has(voteName(term, candidate)) && candidate === id) node.votes.delete(term);
+  }
+
+  addEffect(step: ObservedStep, effect: Effect, message: RaftMessage | undefined): void {
+    const node = this.of(step.node);
+    if (effect.type === 'sync') node.unsynced.clear();
+    if (effect.type === 'send' && message !== undefined) this.addSend(node, effect.to, message, step);
+    if (effect.type === 'emit') this.addIndication(node, effect.indication, step);
+  }
+
+  /** The entry of its own term that a leader applies, if it needs its own copy for a majority. */
+  countedCopy({ id, term }: NodeFacts, index: number): Position | undefined {
+    const { leader, end } = this.inTerm(term);
+    if (leader !== id || this.replicated(term, this.majority + 1) >= index) return undefined;
+    const position = this.entries.at(end, index);
+    return position?.term === term ? position : undefined;
+  }
+
+  private addDelivery(node: NodeFacts, from: NodeId, message: RaftMessage, time: number): void {
+    const { term } = message;
+    if (message.type === 'request-vote') {
+      if (node.waiting.votes++ === 0) node.request = message;
+      if (from !== node.id) node.receive(voteName(term, from));
+      return;
+    }
+    this.learnTerm(node, term, time);
+    if (message.type === 'vote') {
+      const { voters } = this.inTerm(term);
+      node.answerCount++;
+      if (message.voteGranted) voters.set(node.id, (voters.get(node.id) ?? new Set<NodeId>()).add(from));
+    }
+    if (message.type !== 'append-entries' && message.type !== 'install-snapshot') return;
+    if (node.waiting.appends++ === 0) node.request = message;
+    if (term === node.term) node.followedTerm = term;
+    const positions = positionsIn(message);
+    for (const position of message.type === 'append-entries' ? positions.slice(1) : positions)
+      if (!this.mayHave(node, position)) node.receive(keyOf(position));
+    if (message.type === 'install-snapshot') node.covered = Math.max(node.covered, message.lastIncludedIndex);
+    const { delivered } = this.inTerm(term);
+    delivered.set(node.id, Math.max(delivered.get(node.id) ?? 0, positions.at(-1)?.index ?? 0));
+    if (term >= node.promisedTerm)
+      node.stored = this.withoutConflicts(node.stored, positions, message.type === 'install-snapshot');
+  }
+
+  /** What surely remains of a log after a leader has shown these entries. */
+  private withoutConflicts(end: Position, positions: readonly Position[], isSnapshot: boolean): Position {
+    const overlap = positions.filter(({ index }) => index <= end.index);
+    const last = overlap.at(-1);
+    if (last === undefined)
+      return isSnapshot && !this.entries.contains(positions[0] ?? START, end) ? START : end;
+    if (this.entries.contains(end, last)) return end;
+    return overlap.findLast((position) => this.entries.contains(end, position)) ?? START;
+  }
+
+  private addSend(node: NodeFacts, to: NodeId, message: RaftMessage, step: ObservedStep): void {
+    const { term } = message;
+    const facts = this.inTerm(term);
+    this.learnTerm(node, term, step.time);
+    if (message.type === 'request-vote' && !node.votes.has(term)) {
+      this.addVote(node, term, node.id, step);
+      // A sync earlier in this step has stored the vote.
+      if (!step.effects.slice(0, step.done).some(({ type }) => type === 'sync'))
+        node.receive(voteName(term, node.id));
+    } else if (message.type === 'vote') {
+      node.waiting.votes = 0;
+      if (!message.voteGranted) return;
+      this.addVote(node, term, to, step);
+      node.promisedTerm = Math.max(node.promisedTerm, term);
+    } else if (message.type === 'append-reply') {
+      node.waiting.appends = 0;
+      if (message.success) this.addConfirmation(node, term, message.matchIndex);
+    } else if (message.type !== 'request-vote') {
+      this.addLeader(node, term);
+      if (message.type === 'append-entries') this.entries.add(message);
+      const end = positionsIn(message).at(-1) ?? START;
+      if (end.index > facts.end.index) facts.end = end;
+    }
+  }
+
+  private addConfirmation(node: NodeFacts, term: number, matchIndex: number): void {
+    const { confirmed, end } = this.inTerm(term);
+    node.promisedTerm = Math.max(node.promisedTerm, term);
+    if (matchIndex <= (confirmed.get(node.id) ?? 0)) return;
+    confirmed.set(node.id, matchIndex);
+    // A newer leader may have replaced the entries while this reply waited.
+    if (term === node.term) this.addStored(node, this.entries.at(end, matchIndex));
+    const committed = this.commitOf(term);
+    // The leader may have crashed before it synced its own copy. Then a later term commits other entries.
+    if (isAhead(committed, this.committed)) this.committed = committed;
+  }
+
+  private addIndication(node: NodeFacts, { type, term, index, command }: Message, step: ObservedStep): void {
+    if (type === 'leader' && isCount(term)) {
+      this.learnTerm(node, term, step.time);
+      this.addLeader(node, term);
+    }
+    if ((type !== 'apply' && type !== 'restore') || !isCount(index)) return;
+    node.applied = index;
+    node.covered = Math.max(node.covered, index);
+    if (type === 'restore') return;
+    this.appliedCommands.add(commandName(toValue(command)));
+    if (node.isLeader) this.addStored(node, this.countedCopy(node, index));
+  }
+
+  private addStored(node: NodeFacts, position: Position | undefined): void {
+    if (position === undefined || !isAhead(position, node.stored)) return;
+    node.stored = position;
+    node.storedAtCrashCount = node.crashCount;
+  }
+
+  private addVote(node: NodeFacts, term: number, candidate: NodeId, step: ObservedStep): void {
+    if (!node.votes.has(term)) node.votes.set(term, { candidate, step, crashCount: node.crashCount });
+  }
+
+  private addLeader(node: NodeFacts, term: number): void {
+    this.inTerm(term).leader ??= node.id;
+    node.ledTerm = Math.max(node.ledTerm, term);
+    node.followedTerm = node.ledTerm;
+    node.promisedTerm = Math.max(node.promisedTerm, term);
+  }
+
+  private learnTerm(node: NodeFacts, term: number, time: number): void {
+    if (term <= node.term) return;
+    node.term = term;
+    node.termSince = time;
+  }
+}

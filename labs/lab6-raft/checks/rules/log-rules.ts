@@ -1,0 +1,121 @@
+import { formatRequest, isSameValue } from '../../../bank-common/values.ts';
+import { PROGRESS, WRONG_LOG } from '../../guarantees.ts';
+import type { Position } from '../interface.ts';
+import { toValue } from '../interface.ts';
+import { formatPosition, isAhead, keyOf, positionsIn } from '../support/entries.ts';
+import { type Act, figure2, forgotten, type RaftRule } from './rule.ts';
+
+/** How a node shows that it lacks an entry that it has confirmed. */
+function lostEntry({ node, history, message }: Act): string | undefined {
+  const { request, stored } = node;
+  if (message?.type === 'request-vote') {
+    const end = { index: message.lastLogIndex, term: message.lastLogTerm };
+    if (!isAhead(stored, end) || !history.entries.contains(stored, end) || message.term < node.term)
+      return undefined;
+    return `asked for votes with a log that ends at index ${end.index}, but had stored ${formatPosition(stored)}`;
+  }
+  if (message?.type !== 'append-reply' || message.success || request?.type !== 'append-entries')
+    return undefined;
+  const previous = { index: request.prevLogIndex, term: request.prevLogTerm };
+  // A node may reject what begins inside its snapshot.
+  const isKept = previous.index > node.covered && history.entries.contains(stored, previous);
+  if (request.term !== message.term || !isKept) return undefined;
+  return `rejected entries after ${formatPosition(previous)}, but had stored that entry`;
+}
+
+export const LOG_RULES: readonly RaftRule[] = [
+  {
+    id: 'log-matching',
+    requirement: '6.11',
+    explains: WRONG_LOG,
+    hint: 'An entry keeps its term and index forever. prevLogIndex and prevLogTerm describe the entry just before the first one that is sent.',
+    check: figure2('AppendEntries, arguments', ({ node, history, message }) => {
+      if (message?.type !== 'append-entries') return undefined;
+      const positions = positionsIn(message);
+      for (const [offset, position] of positions.entries()) {
+        const known = history.entries.get(position);
+        const [previous, entry] = [positions[offset - 1], message.entries[offset - 1]];
+        if (known === undefined && position.term < message.term && !history.mayHave(node, position))
+          return `sent entries with ${formatPosition(position)}, which no leader has made`;
+        if (known === undefined || previous === undefined || entry === undefined) continue;
+        if (known.previous.term !== previous.term)
+          return `sent ${formatPosition(position)} after an entry of term ${previous.term}, but it follows one of term ${known.previous.term}`;
+        const val = toValue(entry.command);
+        if (!isSameValue(known.val, val))
+          return `sent ${formatRequest(val)} as ${formatPosition(position)}, which is ${formatRequest(known.val)}`;
+      }
+      return undefined;
+    }),
+  },
+  {
+    id: 'consistency-check',
+    requirement: '6.12',
+    explains: WRONG_LOG,
+    hint: 'Check prevLogIndex and prevLogTerm, also in a heartbeat. Confirm only up to the last entry of the message: later ones may be from another leader.',
+    check: figure2('AppendEntries, rule 2', ({ node, history, message }) => {
+      if (message?.type !== 'append-reply' || !message.success || message.matchIndex <= node.covered)
+        return undefined;
+      const { end, confirmed } = history.inTerm(message.term);
+      const text = `confirmed the leader's log up to index ${message.matchIndex}`;
+      if (message.matchIndex > end.index)
+        return `${text}, but the leader has only shown it up to ${end.index}`;
+      let position: Position | undefined = history.entries.at(end, message.matchIndex);
+      while (position !== undefined && position.index > (confirmed.get(node.id) ?? 0)) {
+        if (!history.mayHave(node, position))
+          return `${text}, but never received ${formatPosition(position)}`;
+        position = history.entries.get(position)?.previous;
+      }
+      return undefined;
+    }),
+  },
+  {
+    id: 'syncs-entries',
+    requirement: '6.25',
+    explains: WRONG_LOG,
+    hint: 'Put the entries, sync, and then send.',
+    needsDisk: true,
+    check: figure2('State: update stable storage before responding', ({ node, history, message }) => {
+      if (message?.type !== 'append-reply' || !message.success) return undefined;
+      const position = history.entries.at(history.inTerm(message.term).end, message.matchIndex);
+      return position && node.unsynced.has(keyOf(position))
+        ? `confirmed ${formatPosition(position)} before it synced`
+        : undefined;
+    }),
+  },
+  {
+    id: 'keeps-entries',
+    requirement: '6.13',
+    explains: WRONG_LOG,
+    hint: 'Delete entries only from one that has another term than the leader’s. A late or repeated message must not shorten the log.',
+    check: figure2('AppendEntries, rule 3', (act) =>
+      act.node.storedAtCrashCount === act.node.crashCount ? lostEntry(act) : undefined,
+    ),
+  },
+  {
+    id: 'keeps-log',
+    requirement: '6.27',
+    explains: WRONG_LOG,
+    hint: 'Store each change of the log, also on the leader, and load it in onStart.',
+    check: figure2('State: the log is persistent', (act) => {
+      const text = act.node.storedAtCrashCount < act.node.crashCount ? lostEntry(act) : undefined;
+      return text && forgotten(`${text} before its crash`);
+    }),
+  },
+  {
+    id: 'last-entry',
+    requirement: '6.20',
+    explains: [...WRONG_LOG, PROGRESS.id],
+    hint: 'lastLogTerm is the term of the last entry, not the current term.',
+    check: figure2('RequestVote, arguments', ({ node, history, message }) => {
+      if (message?.type !== 'request-vote') return undefined;
+      const end = { index: message.lastLogIndex, term: message.lastLogTerm };
+      const isPossible =
+        end.index === 0
+          ? end.term === 0
+          : end.term > 0 && end.term < message.term && history.mayHave(node, end);
+      return isPossible
+        ? undefined
+        : `asked for votes with ${formatPosition(end)} as its last one, which it doesn't have`;
+    }),
+  },
+];

@@ -1,0 +1,44 @@
+import type { Message, Mistake, NodeId, ObservedStep, Rule } from 'harness/author';
+import type { RaftMessage } from '../interface.ts';
+import type { History, NodeFacts } from './history.ts';
+
+/** One effect of a step: a message of the handout with its receiver, or an indication. The history ends before it. */
+export interface Act {
+  readonly step: ObservedStep;
+  /** Its index among the step's effects. */
+  readonly effect: number;
+  readonly node: NodeFacts;
+  readonly history: History;
+  /** Anything that was sent. */
+  readonly sent?: Message;
+  readonly message?: RaftMessage | undefined;
+  readonly to?: NodeId;
+  readonly indication?: Message;
+}
+
+/** A rule of Figure 2, for single effects: one step can confirm entries, apply them and answer a client. */
+export interface RaftRule extends Rule<Act> {
+  /** Only checks from the stage of persistence on watch it. */
+  readonly needsDisk?: true;
+}
+
+const HANDLERS = { start: 'onStart', deliver: 'onMessage', timer: 'onTimer', request: 'onRequest' };
+
+/**
+ * Creates the `check` of a rule with this place in Figure 2. If the effect is wrong, `check` returns a text that follows "node 1",
+ * or a mistake that blames other code.
+ */
+export function figure2(place: string, check: (act: Act) => string | Mistake | undefined): RaftRule['check'] {
+  return ({ event }, act) => {
+    const found = check(act);
+    if (found === undefined) return undefined;
+    const handlers = [`Replica.${Reflect.get(HANDLERS, event.type) ?? 'onTimer'}`];
+    const mistake = typeof found === 'string' ? { text: found, handlers, effect: act.effect } : found;
+    return { ...mistake, text: `${mistake.text} (Figure 2, ${place})` };
+  };
+}
+
+/** A mistake in what a node stores or loads. */
+export function forgotten(text: string): Mistake {
+  return { text, handlers: ['Replica.onStart'], effect: -1 };
+}

@@ -1,0 +1,89 @@
+import type { Message, Monitor, NodeId, ObservedStep } from 'harness/author';
+import { Ledger } from '../../../bank-common/ledger.ts';
+import type { Value } from '../../../bank-common/types.ts';
+import { formatRequest, isSameValue, toResult } from '../../../bank-common/values.ts';
+import { ELECTION_SAFETY, LEADER_COMPLETENESS, STATE_MACHINE_SAFETY } from '../../guarantees.ts';
+import { type AppendEntries, isCount, isFromLeader, toRaftMessage, toValue } from '../interface.ts';
+
+/** The first time that a node applied an index. `term` is the highest term that existed then. */
+interface Applied {
+  readonly node: NodeId;
+  readonly val: Value;
+  readonly term: number;
+}
+
+/** Judges the safety guarantees by the leaders, the applied commands, and the clients' answers. It knows no step rule, so it holds for every design. */
+export class Outcomes extends Ledger implements Monitor {
+  private highestTerm = 0;
+  /** By the type of the message or indication that shows the leader, and the term. */
+  private readonly leaders = new Map<string, NodeId>();
+  private readonly applied = new Map<number, Applied>();
+  private readonly appends: AppendEntries[] = [];
+
+  constructor() {
+    super(STATE_MACHINE_SAFETY, { one: 'entry', many: 'entries', done: 'applied' });
+  }
+
+  step({ node, time, event, effects, done }: ObservedStep): undefined {
+    if (event.type === 'request') this.addRequest(event.request, time);
+    if (event.type === 'crash') {
+      this.crashCount++;
+      this.positions.delete(node);
+    }
+    let previous: unknown;
+    for (const effect of effects.slice(0, done)) {
+      if (effect.type === 'send') this.addMessage(node, effect.message);
+      if (effect.type !== 'emit') continue;
+      const { type, term, index, command, result } = effect.indication;
+      if (type === 'reply') this.addReply(effect.indication, time);
+      if (type === 'leader' && isCount(term)) this.addLeader(node, term, type);
+      if ((type !== 'apply' && type !== 'restore') || !isCount(index)) continue;
+      this.moveTo(node, index);
+      if (type === 'restore') continue;
+      const val = toValue(command);
+      // An entry may hold a batch of requests. The first one stands for it.
+      if (index !== previous) this.addSlot(node, index, val);
+      previous = index;
+      if (!this.applied.has(index)) this.applied.set(index, { node, val, term: this.highestTerm });
+      if (!val.noop) this.addExecution(node, index, val, toResult(result));
+    }
+    return undefined;
+  }
+
+  private addMessage(node: NodeId, sent: Message): void {
+    const message = toRaftMessage(sent);
+    if (message === undefined) return;
+    this.highestTerm = Math.max(this.highestTerm, message.term);
+    if (isFromLeader(message)) this.addLeader(node, message.term, 'message');
+    if (message.type !== 'append-entries' || message.entries.length === 0) return;
+    this.appends.push(message);
+    for (const [offset, { command }] of message.entries.entries()) {
+      const index = message.prevLogIndex + 1 + offset;
+      const first = this.applied.get(index);
+      // The leader of an earlier term may not know the entry.
+      if (first === undefined || message.term <= first.term) continue;
+      const val = toValue(command);
+      if (isSameValue(first.val, val) || !this.wasSent(index, first.val)) continue;
+      const loss = `but node ${node} leads the later term ${message.term} with ${formatRequest(val)} there`;
+      this.report(
+        LEADER_COMPLETENESS,
+        `node ${first.node} applied ${formatRequest(first.val)} in entry ${index}, ${loss}`,
+      );
+    }
+  }
+
+  /** Otherwise the submission numbers or packs its entries in another way than its indications. */
+  private wasSent(index: number, val: Value): boolean {
+    return this.appends.some(({ prevLogIndex, entries }) => {
+      const entry = entries[index - prevLogIndex - 1];
+      return entry !== undefined && isSameValue(toValue(entry.command), val);
+    });
+  }
+
+  private addLeader(node: NodeId, term: number, evidence: string): void {
+    const first = this.leaders.get(`${evidence} ${term}`);
+    if (first === undefined) this.leaders.set(`${evidence} ${term}`, node);
+    else if (first !== node)
+      this.report(ELECTION_SAFETY, `nodes ${first} and ${node} both lead term ${term}`);
+  }
+}

@@ -1,0 +1,67 @@
+import type { Message, RunView, ShownLog } from 'harness/author';
+import { clientOf } from '../../../bank-common/clients.ts';
+import { formatEntry } from '../../../bank-common/format-order.ts';
+import { fieldsOf } from '../../../bank-common/values.ts';
+import { type AppendEntries, isCount, type RaftMessage, toRaftMessage, toValue } from '../interface.ts';
+
+/** Clients and logs in pictures. A log shows what its replica has sent, accepted and applied, so it fits every design. */
+export const RAFT_VIEW: RunView = {
+  clientOf,
+
+  updateLog({ event, effects }, log) {
+    if (event.type === 'crash' && event.lost.length > 0)
+      for (const [index, entry] of log.entries)
+        if (entry.state === 'open') log.set(index, { ...entry, state: 'stale' });
+    const sent = effects.flatMap((effect) => (effect.type === 'send' ? (parse(effect.message) ?? []) : []));
+    const received = event.type === 'deliver' ? parse(event.message) : undefined;
+    const reply = sent.find((message) => message.type === 'append-reply');
+    // A replica may store entries now, and confirm them later.
+    const isAccepted = reply?.success ?? effects.some(({ type }) => type === 'put');
+    if (received?.type === 'append-entries' && isAccepted) addEntries(log, received);
+    for (const message of sent) {
+      if (message.type === 'append-entries') addEntries(log, message);
+      if (message.type === 'request-vote') deleteFrom(log, message.lastLogIndex + 1);
+    }
+    for (const effect of effects) {
+      const { type, index, command } = fieldsOf(effect.type === 'emit' && effect.indication);
+      if (!isCount(index)) continue;
+      if (type === 'restore') log.setSnapshot(index);
+      if (type === 'apply') addApplied(log, index, formatEntry(toValue(command)));
+    }
+  },
+};
+
+function parse(message: unknown): RaftMessage | undefined {
+  return toRaftMessage(fieldsOf(message) as Message);
+}
+
+function addEntries(log: ShownLog, { prevLogIndex, entries }: AppendEntries): void {
+  let index = prevLogIndex;
+  for (const { term, command } of entries) {
+    index++;
+    const [text, note] = [formatEntry(toValue(command)), `term ${term}`];
+    const known = log.entries.get(index);
+    if (known?.state === 'final') {
+      if (known.text !== text)
+        log.set(index, { ...known, note: `applied, then replaced by ${text} of ${note}` });
+      continue;
+    }
+    if (known !== undefined && known.note !== note) deleteFrom(log, index);
+    log.set(index, { text, note, state: 'open' });
+  }
+}
+
+function addApplied(log: ShownLog, index: number, text: string): void {
+  const known = log.entries.get(index);
+  if (known?.state !== 'final')
+    log.set(index, {
+      text,
+      note: known?.text === text ? `${known.note}, applied` : 'applied',
+      state: 'final',
+    });
+}
+
+function deleteFrom(log: ShownLog, first: number): void {
+  for (const [index, { state }] of [...log.entries])
+    if (index >= first && state !== 'final') log.delete(index);
+}
