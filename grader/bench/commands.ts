@@ -1,11 +1,11 @@
 /** Wall-clock times of whole commands. */
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { toolRoot } from 'harness/runtime';
 import { listedLabNumbers, privateFolder, readLab } from '../src/course/catalogue.ts';
 import { readCourseHere } from '../src/course/course-here.ts';
+import { withScratch } from '../src/files/scratch.ts';
 import { UsageError } from '../src/usage-error.ts';
 
 export const program = (root: string = toolRoot()): string => join(root, 'grader', 'bin', 'run.mjs');
@@ -50,8 +50,7 @@ export function benchGrade(): number {
 /** Prints the median time of each command, and its ratio to the first. They take turns, so that load affects all alike. */
 function compare(runCount: number, commands: Readonly<Record<string, readonly string[]>>): void {
   const rows = Object.entries(commands).map(([name, args]) => ({ name, args, times: [] as number[] }));
-  const cwd = mkdtempSync(join(tmpdir(), 'lab-bench-'));
-  try {
+  withScratch('bench', (cwd) => {
     for (let run = 0; run < runCount; run++) {
       for (const { name, args, times } of rows) {
         const begun = performance.now();
@@ -61,9 +60,7 @@ function compare(runCount: number, commands: Readonly<Record<string, readonly st
         times.push(performance.now() - begun);
       }
     }
-  } finally {
-    rmSync(cwd, { recursive: true, force: true });
-  }
+  });
   printMedians(rows);
 }
 

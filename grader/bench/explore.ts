@@ -1,9 +1,8 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { build } from 'esbuild';
 import { execa } from 'execa';
 import { toolRoot } from 'harness/runtime';
+import { withScratch } from '../src/files/scratch.ts';
 import { UsageError } from '../src/usage-error.ts';
 
 const PROGRAM = 'harness/test/explore/bench.program.ts';
@@ -14,8 +13,7 @@ const PROGRAM = 'harness/test/explore/bench.program.ts';
  * like the judge.
  */
 export async function benchExplore(): Promise<number> {
-  const folder = mkdtempSync(join(tmpdir(), 'bench-explore-'));
-  try {
+  return withScratch('bench', async (folder) => {
     const outfile = join(folder, 'bench.mjs');
     await build({
       absWorkingDir: toolRoot(),
@@ -31,7 +29,5 @@ export async function benchExplore(): Promise<number> {
     });
     await execa(process.execPath, ['--max-old-space-size=8192', outfile], { stdio: 'inherit' });
     return 0;
-  } finally {
-    rmSync(folder, { recursive: true, force: true });
-  }
+  });
 }

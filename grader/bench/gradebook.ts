@@ -1,7 +1,7 @@
-import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { toolRoot } from 'harness/runtime';
+import { withScratch } from '../src/files/scratch.ts';
 import { UsageError } from '../src/usage-error.ts';
 import { type Cost, measureCommand, measureEdit } from './gradebook/measure.ts';
 import { syntheticTerm } from './gradebook/term.ts';
@@ -38,14 +38,8 @@ export async function benchGradebook({ students, against }: GradebookOptions): P
     // The first command of a checkout builds it.
     await measureCommand(other, ['slip', '--help']);
   }
-  for (const count of students === undefined ? STUDENT_COUNTS : [students]) {
-    const scratch = mkdtempSync(join(tmpdir(), 'bench-gradebook-'));
-    try {
-      await measureTerm(scratch, count, other);
-    } finally {
-      rmSync(scratch, { recursive: true, force: true });
-    }
-  }
+  for (const count of students === undefined ? STUDENT_COUNTS : [students])
+    await withScratch('bench', (scratch) => measureTerm(scratch, count, other));
   return 0;
 }
 

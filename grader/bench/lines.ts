@@ -1,11 +1,12 @@
 /** How often the first screen of `--check` shows the faulty line of a student's mistake. */
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { execa } from 'execa';
 import type { SourceFile } from 'harness/runtime';
 import { type Lab, listedLabNumbers, readLab } from '../src/course/catalogue.ts';
 import { readCourseHere } from '../src/course/course-here.ts';
+import { withScratch } from '../src/files/scratch.ts';
 import { UsageError } from '../src/usage-error.ts';
 import { program } from './commands.ts';
 import { filesOfMistake, firstScreen, readMistakes, showsFault } from './lines/mistakes.ts';
@@ -45,9 +46,8 @@ export async function benchLines(
 
 /** Runs the students' command in a fresh folder, so that it sees no saved failures. */
 async function check(lab: Lab, name: string, files: readonly SourceFile[]): Promise<string> {
-  const cwd = mkdtempSync(join(tmpdir(), 'lab-bench-'));
-  const folder = join(cwd, 'impl');
-  try {
+  return withScratch('bench', async (cwd) => {
+    const folder = join(cwd, 'impl');
     for (const { path, text } of files) {
       mkdirSync(dirname(join(folder, path)), { recursive: true });
       writeFileSync(join(folder, path), text);
@@ -61,7 +61,5 @@ async function check(lab: Lab, name: string, files: readonly SourceFile[]): Prom
     if (stdout === '' || (exitCode !== 0 && exitCode !== 1))
       throw new UsageError(`Can't measure ${name}, because --check gave no verdict:\n${stdout}${stderr}`);
     return stdout;
-  } finally {
-    rmSync(cwd, { recursive: true, force: true });
-  }
+  });
 }

@@ -1,10 +1,9 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { toolRoot } from 'harness/runtime';
 import { applyMutant, type Mutant } from '../src/authoring/lab/mutants.ts';
 import { readLab } from '../src/course/catalogue.ts';
+import { withScratch } from '../src/files/scratch.ts';
 import { ENDLESS_LOOPS } from './endless-loops.ts';
 
 /** `npm run bench -- loops`: the time of `lab4 --check` with each endless loop, in turns with the reference. */
@@ -23,14 +22,11 @@ export async function benchLoops(): Promise<number> {
 }
 
 async function timeCheck(mutant: Mutant, expectedExitCode: number): Promise<number> {
-  const cwd = mkdtempSync(join(tmpdir(), 'bench-loops-'));
-  try {
+  return withScratch('bench', async (cwd) => {
     applyMutant(readLab(4), mutant, join(cwd, 'impl'));
     const args = [join(toolRoot(), 'grader/bin/run.mjs'), 'lab4', '--check', '--impl', 'impl'];
     const { exitCode, stderr, durationMs } = await execa(process.execPath, args, { cwd, reject: false });
     if (exitCode !== expectedExitCode) throw new Error(`${mutant.name}: exit code ${exitCode}\n${stderr}`);
     return durationMs;
-  } finally {
-    rmSync(cwd, { recursive: true, force: true });
-  }
+  });
 }

@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto';
+import { sha256 } from '../../src/files/hash.ts';
 import type { CheckResult } from '../../src/judging/result/schema.ts';
 
 const CHECK_COUNT = 25;
@@ -17,19 +17,15 @@ export interface SyntheticSubmission {
   readonly stepCount: number;
 }
 
-export function hashOf(text: string): string {
-  return createHash('sha256').update(text).digest('hex');
-}
-
 /** An official result of about the size of a real one, in format version 2, so that earlier checkouts can read it too. */
 export function syntheticResult(submission: SyntheticSubmission): object {
   const { lab, owner, commit, submittedAt, failed } = submission;
   const points = (CHECK_COUNT - failed.length) * CHECK_POINTS;
-  const files = hashOf(commit);
+  const files = sha256(commit);
   return {
     schema: 'lab-result/1',
     tool: { name: 'distributed-systems-labs', version: '0.1.0', node: 'v20.19.0' },
-    lab: { id: lab, title: lab, hash: hashOf(lab) },
+    lab: { id: lab, title: lab, hash: sha256(lab) },
     submission: { folder: owner, files: [{ path: 'node.ts', sha256: files }], outside: [], flags: [] },
     seed: 1,
     scope: 'all',
@@ -54,7 +50,7 @@ export function syntheticResult(submission: SyntheticSubmission): object {
       timeSource: 'push',
       sandbox: 'bubblewrap',
       seeds: [1, 2, 3],
-      hashes: { files, code: files, checks: hashOf(lab), tool: hashOf('tool') },
+      hashes: { files, code: files, checks: sha256(lab), tool: sha256('tool') },
       code: failed.length === 0 ? [] : [{ path: 'node.ts', text: `// ${commit}\n${CODE}` }],
     },
     judgeStarts: 1,

@@ -1,6 +1,7 @@
 import { formatCsv } from '../../src/files/csv.ts';
+import { sha256 } from '../../src/files/hash.ts';
 import { formatJson } from '../../src/files/json.ts';
-import { hashOf, type SyntheticSubmission, syntheticResult } from './results.ts';
+import { type SyntheticSubmission, syntheticResult } from './results.ts';
 
 const HOUR_MS = 3_600_000;
 /** About 11 MB, like a run of Lab 5 that makes no progress and can't be shrunk. */
@@ -97,9 +98,9 @@ function table(name: string, header: string, rows: readonly (string | number)[][
 /** One or two submissions. Half of them fail checks, some are late, and one group in 100 has a long trace in Lab 5. */
 function submissionsOf(lab: (typeof LABS)[number], owner: string, index: number): SyntheticSubmission[] {
   return (index % 10 < 7 ? [0, 1] : [1]).map((version) => {
-    const commit = hashOf(`${lab.id} ${owner} ${version}`).slice(0, 40);
+    const commit = sha256(`${lab.id} ${owner} ${version}`).slice(0, 40);
     const draw = (what: string, count: number): number =>
-      Number.parseInt(hashOf(commit + what).slice(0, 8), 16) % count;
+      Number.parseInt(sha256(commit + what).slice(0, 8), 16) % count;
     const isLong = lab.id === 'lab5' && version === 1 && index % 100 === 50;
     const failedCount = isLong || draw('fails', 2) === 0 ? 1 + draw('count', 5) : 0;
     const earliest = Date.parse(`${lab.deadline}Z`) - (version === 0 ? 300 : 120) * HOUR_MS;
