@@ -1,5 +1,5 @@
-import { createHash } from 'node:crypto';
 import * as z from 'zod';
+import { sha256 } from '../files/hash.ts';
 import { LAB_ID } from './policy/lab-id.ts';
 
 /** The manifest in the root of an assignment repository. */
@@ -29,8 +29,4 @@ export function hashesOf(tree: Tree): Record<string, string> {
   return Object.fromEntries(
     [...tree].sort(([a], [b]) => (a < b ? -1 : 1)).map(([path, content]) => [path, sha256(content)]),
   );
-}
-
-export function sha256(content: Buffer | string): string {
-  return createHash('sha256').update(content).digest('hex');
 }

@@ -1,4 +1,3 @@
-import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import {
@@ -8,6 +7,7 @@ import {
   type Mode,
   type Requirement,
 } from 'harness/runtime';
+import { sha256 } from '../files/hash.ts';
 import { UsageError } from '../usage-error.ts';
 import { BrokenLab, builtPart, labFolders } from './built-labs.ts';
 import { numberOfFolder } from './lab-folders.ts';
@@ -85,7 +85,7 @@ export function readLab(number: number): Lab {
       expected.some(({ hidden }) => hidden) ||
       (publicPoints >= FULL_POINTS && existsSync(join(privateFolder(built), 'solution'))),
     hiddenPoints: FULL_POINTS - publicPoints,
-    hash: createHash('sha256').update(text).digest('hex'),
+    hash: sha256(text),
   };
 }
 

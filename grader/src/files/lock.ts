@@ -2,11 +2,11 @@
  * A process claims a lock with an empty file whose name identifies it, and has the lock if it then finds no other claim. No two processes
  * use the same name, so the claim of a killed process can be deleted without a race, and a full disk can't leave half a claim.
  */
-import { createHash } from 'node:crypto';
 import { readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { hostname, uptime } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { UsageError } from '../usage-error.ts';
+import { sha256 } from './hash.ts';
 import { isRunning } from './write.ts';
 
 const MAX_PAUSE_MS = 200;
@@ -78,7 +78,7 @@ function ownClaim(path: string): string {
 }
 
 function hostId(): string {
-  return createHash('sha256').update(hostname()).digest('hex').slice(0, 8);
+  return sha256(hostname()).slice(0, 8);
 }
 
 function inUse(claim: string): UsageError {

@@ -129,3 +129,13 @@ function isoDate(year: string, month: string, day: string): string | undefined {
 function pad(number: number | string): string {
   return String(number).padStart(2, '0');
 }
+
+/** The current time in UTC, to the second. */
+export function now(): string {
+  return Temporal.Now.instant().round('second').toString();
+}
+
+/** A time in UTC, without fractions of a second. */
+export function toUtc(time: string | number): string {
+  return `${new Date(time).toISOString().slice(0, 19)}Z`;
+}

@@ -1,4 +1,5 @@
-import { HandoutManifest, MANIFEST, sha256 } from '../course/assignment-manifest.ts';
+import { HandoutManifest, MANIFEST } from '../course/assignment-manifest.ts';
+import { sha256 } from '../files/hash.ts';
 import { parseValidJson } from '../files/json.ts';
 import { type Entry, isFile, MAX_BYTES } from './selection.ts';
 

@@ -3,6 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { courseRoot, type SourceFile, withOriginals } from 'harness/runtime';
 import type { Lab } from '../course/catalogue.ts';
+import { sha256 } from '../files/hash.ts';
 import { listFiles } from '../files/list.ts';
 import { plainText } from '../plain-text.ts';
 import type { AssignmentFiles } from './assignment-files.ts';
@@ -118,9 +119,7 @@ function hashCode(
     ({ path, text }) => existsSync(path) && normalize(readFileSync(path)) === text,
   );
   if (isUntouched) return undefined;
-  return createHash('sha256')
-    .update(JSON.stringify(texts.map(({ text }) => text).sort()))
-    .digest('hex');
+  return sha256(JSON.stringify(texts.map(({ text }) => text).sort()));
 }
 
 /**

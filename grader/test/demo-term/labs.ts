@@ -1,6 +1,6 @@
 import type { Sample, TermLab } from '../../demo-term/samples.ts';
 import { createTerm } from '../../demo-term/term.ts';
-import { sha256 } from '../../src/course/assignment-manifest.ts';
+import { sha256 } from '../../src/files/hash.ts';
 import type { CheckResult } from '../../src/judging/result/schema.ts';
 import { resultFiles, writeInto } from '../gradebook/folders.ts';
 import { course2020 } from '../gradebook/records.ts';

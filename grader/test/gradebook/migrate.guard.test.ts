@@ -2,8 +2,8 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, it } from 'vitest';
-import { readResults } from '../../src/term/gradebook/results/results.ts';
 import { changeFolder } from '../../src/term/gradebook/tables/change.ts';
+import { readResults } from '../read-results.ts';
 import { folderWith, ROSTER, resultFiles } from './folders.ts';
 import { course2020 } from './records.ts';
 

@@ -5,12 +5,12 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { readTable } from '../../src/files/csv.ts';
 import { Result } from '../../src/judging/result/schema.ts';
 import { planPurge } from '../../src/term/gradebook/actions/purge.ts';
-import { readResults } from '../../src/term/gradebook/results/results.ts';
 import { isResultOfRow, readSubmissions } from '../../src/term/gradebook/tables/submissions.ts';
 import { merge } from '../../src/term/grading/merge.ts';
 import { officialResult } from '../../src/term/grading/official-result.ts';
 import { UsageError } from '../../src/usage-error.ts';
 import { course2020 } from '../gradebook/records.ts';
+import { readResults } from '../read-results.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 import { lab, outcome, overlay, provenance, report, result, terms, writeResult } from './sample-results.ts';
 
@@ -136,7 +136,7 @@ it.each([
   const errors: string[] = [];
   const table = readTable(Buffer.from(csv), 'submissions.csv', errors);
   const known = { course: course2020, students: new Map() };
-  const [row] = readSubmissions(table, 'submissions.csv', known, errors);
+  const [row] = readSubmissions(table, known, errors);
   const submitted = { ...provenance, submittedAt: row?.submittedAt };
   const made = officialResult(lab, overlay, report([outcome('highest-leads')]), submitted, terms);
   writeFileSync(join(folder, 'submissions.csv'), csv);

@@ -6,12 +6,12 @@ import { archive } from '../../src/term/gradebook/actions/archive.ts';
 import { planPurge, purge } from '../../src/term/gradebook/actions/purge.ts';
 import { migrateResults } from '../../src/term/gradebook/results/migrate.ts';
 import { originalsOf, readOriginal } from '../../src/term/gradebook/results/originals.ts';
-import { readResults } from '../../src/term/gradebook/results/results.ts';
 import { merge } from '../../src/term/grading/merge.ts';
 import { ResultStore } from '../../src/term/grading/result-store.ts';
 import { describeChanges } from '../../src/term/grading/score-changes.ts';
 import { folderWith, type Given, ROSTER, resultFiles, resultOf, writeInto } from '../gradebook/folders.ts';
 import { course2020 } from '../gradebook/records.ts';
+import { readResults } from '../read-results.ts';
 
 const PATH = 'results/lab3/ada/aaaaaaaaaaaa.json';
 const at = '2020-01-20T10:00:00Z';

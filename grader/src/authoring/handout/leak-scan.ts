@@ -1,7 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { sha256, type Tree } from '../../course/assignment-manifest.ts';
+import type { Tree } from '../../course/assignment-manifest.ts';
 import { readCourse } from '../../course/policy/course.ts';
+import { sha256 } from '../../files/hash.ts';
 import { git } from '../../git.ts';
 import { UsageError } from '../../usage-error.ts';
 import type { Secrets } from './secrets.ts';

@@ -1,12 +1,12 @@
-import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
-import { sha256 } from '../../course/assignment-manifest.ts';
 import { type Lab, privateFolder } from '../../course/catalogue.ts';
 import { readExactFile, type ValidationErrors } from '../../files/csv.ts';
+import { sha256 } from '../../files/hash.ts';
 import { parseJson } from '../../files/json.ts';
 import { listFiles } from '../../files/list.ts';
+import { blobIds } from '../../submissions/overlay.ts';
 import { UsageError } from '../../usage-error.ts';
 import { generateSkeleton, solutionParts } from '../lab/generate-skeleton.ts';
 import { readMutants } from '../lab/mutants.ts';
@@ -83,7 +83,7 @@ export function readSecrets(root: string, people: string | undefined): Secrets {
     }
     if (kind !== 'solution') addPhrase(phrases, path, `the path of ${name}`);
     files.set(sha256(content), name);
-    for (const hash of [sha256(content), gitHash(content)]) phrases.set(hash, `a hash of ${name}`);
+    for (const hash of [sha256(content), blobIds(content)[0]]) phrases.set(hash, `a hash of ${name}`);
   }
   for (const secrets of [short, common, variants]) for (const sequence of published) secrets.delete(sequence);
   for (const hash of starterCodeHashes) {
@@ -92,7 +92,7 @@ export function readSecrets(root: string, people: string | undefined): Secrets {
   }
   // A solution file without secret parts is equal to its starter code, so its hash is public.
   for (const path of listFiles(join(root, 'skeletons'))) {
-    phrases.delete(gitHash(readFileSync(join(root, 'skeletons', path))));
+    phrases.delete(blobIds(readFileSync(join(root, 'skeletons', path)))[0]);
   }
   addChecks(phrases, labs);
   if (people !== undefined && existsSync(people)) addPeople(phrases, people);
@@ -155,9 +155,4 @@ function addPeople(phrases: Map<string, string>, folder: string): void {
 function addPhrase(phrases: Map<string, string>, text: string, what: string): void {
   const list = words(text);
   if (list.length >= 3 || /\d{4}/.test(text) || /^\S{6,} \S+$/.test(text)) phrases.set(list.join(' '), what);
-}
-
-/** The id of a file in git. */
-function gitHash(content: Buffer): string {
-  return createHash('sha1').update(`blob ${content.length}\0`).update(content).digest('hex');
 }

@@ -1,10 +1,10 @@
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
 import { HandoutManifest, MANIFEST, type Tree } from '../../course/assignment-manifest.ts';
 import { requireKnownVersion } from '../../files/formats/versions.ts';
 import { parseJson, parseValidJson } from '../../files/json.ts';
+import { withScratch } from '../../files/scratch.ts';
 import { GitError, git, line } from '../../git.ts';
 import { UsageError } from '../../usage-error.ts';
 import { DEFAULT_DATE, storeCommit, storeTree, writeFiles } from './repository.ts';
@@ -53,24 +53,23 @@ export function updateHandout(folder: string, tree: Tree, date = DEFAULT_DATE): 
   );
   if (changed.length === 0) return { changed, changedByStudent: [], skippedStarterCode };
 
-  const scratch = mkdtempSync(join(tmpdir(), 'lab-handout-'));
   try {
-    writeFiles(scratch, new Map(updated.map((path) => [path, tree.get(path) ?? Buffer.alloc(0)])));
-    const merged = mergeCommit(folder, { head, base, date, updated, removed, scratch });
-    git(folder, ['merge', '--quiet', '--ff-only', merged]);
-    const changedByStudent = changed.filter((path) => {
-      const own = atHead.get(path);
-      return own !== undefined && own !== atBase.get(path);
+    return withScratch('handout', (scratch) => {
+      writeFiles(scratch, new Map(updated.map((path) => [path, tree.get(path) ?? Buffer.alloc(0)])));
+      const merged = mergeCommit(folder, { head, base, date, updated, removed, scratch });
+      git(folder, ['merge', '--quiet', '--ff-only', merged]);
+      const changedByStudent = changed.filter((path) => {
+        const own = atHead.get(path);
+        return own !== undefined && own !== atBase.get(path);
+      });
+      return { commit: merged, changed, changedByStudent, skippedStarterCode };
     });
-    return { commit: merged, changed, changedByStudent, skippedStarterCode };
   } catch (error) {
     if (error instanceof GitError)
       throw new UsageError(
         `The update can't be merged into ${folder}. Nothing was changed.\n${error.message}`,
       );
     throw error;
-  } finally {
-    rmSync(scratch, { recursive: true, force: true });
   }
 }
 
@@ -96,9 +95,8 @@ function mergeCommit(folder: string, { head, base, date, updated, removed, scrat
  * the student deleted a file.
  */
 function mergeTrees(folder: string, head: string, update: string, base: string): string {
-  const work = mkdtempSync(join(tmpdir(), 'lab-merge-'));
-  const env = { GIT_INDEX_FILE: join(work, 'index'), GIT_WORK_TREE: work, GIT_DIR: gitFolder(folder) };
-  try {
+  return withScratch('merge', (work) => {
+    const env = { GIT_INDEX_FILE: join(work, 'index'), GIT_WORK_TREE: work, GIT_DIR: gitFolder(folder) };
     git(work, ['read-tree', '-i', '-m', '--aggressive', base, head, update], { env });
     const unmerged = new Set(
       git(work, ['ls-files', '-u', '-z'], { env })
@@ -118,9 +116,7 @@ function mergeTrees(folder: string, head: string, update: string, base: string):
     });
     git(work, ['update-index', '-z', '--index-info'], { input: entries.join(''), env });
     return line(git(work, ['write-tree'], { env }));
-  } finally {
-    rmSync(work, { recursive: true, force: true });
-  }
+  });
 }
 
 /** Merges a file by lines and returns its id. The new version wins in conflicts. */

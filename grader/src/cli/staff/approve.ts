@@ -1,10 +1,11 @@
-import { Temporal } from 'temporal-polyfill';
+import { now } from '../../files/times.ts';
 import { plainText } from '../../plain-text.ts';
 import { openAnomalies } from '../../term/gradebook/actions/confirm.ts';
 import { decide } from '../../term/gradebook/actions/decide.ts';
 import { openBook } from '../../term/gradebook/book/book.ts';
 import { privateFolderAt } from '../../term/gradebook/folder/location.ts';
-import { assessmentOf, formatScore, releasedScore } from '../../term/gradebook/scores/score.ts';
+import { formatScore, releasedScore } from '../../term/gradebook/scores/score.ts';
+import { studentLab } from '../../term/gradebook/scores/student-lab.ts';
 import { readPolicy } from '../../term/gradebook/tables/policy.ts';
 import { type Command, command, flag, text } from '../parsing/command.ts';
 import { BY, LAB, labId, nameOf, PRIVATE } from '../parsing/options.ts';
@@ -33,11 +34,11 @@ export const APPROVE_COMMAND: Command = command({
       value: commit,
       reason,
       by: nameOf(by),
-      at: Temporal.Now.instant().round('second').toString(),
+      at: now(),
     });
     const book = openBook(folder, course);
     const lines = rows.flatMap(({ id, login }) => {
-      const assessment = assessmentOf(book, login, lab);
+      const { assessment } = studentLab(book, login, lab);
       return [
         `Recorded as ${id}: ${login} has ${formatScore(releasedScore(assessment))}`,
         ...openAnomalies(book, login, lab).map((one) => `Needs attention: ${login}: ${one.text}`),

@@ -1,4 +1,4 @@
-import { Temporal } from 'temporal-polyfill';
+import { now } from '../../files/times.ts';
 import { plainText } from '../../plain-text.ts';
 import { membersOf } from '../../term/gradebook/actions/adjust.ts';
 import { confirm } from '../../term/gradebook/actions/confirm.ts';
@@ -23,10 +23,9 @@ export const CONFIRM_COMMAND: Command = command({
   run: ({ student, lab: number, reason, by, private: named }) => {
     const folder = privateFolderAt(named);
     const lab = labId(number);
-    const at = Temporal.Now.instant().round('second').toString();
     const rows = changeFolder(folder, () => {
       const book = openBook(folder, readPolicy(folder).course);
-      return confirm(book, membersOf(book, student, lab), { lab, reason, by: nameOf(by), at });
+      return confirm(book, membersOf(book, student, lab), { lab, reason, by: nameOf(by), at: now() });
     });
     for (const { login, anomaly } of rows) console.log(plainText(`Confirmed for ${login}: ${anomaly}`));
     console.log(

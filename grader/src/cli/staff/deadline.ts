@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { createInterface } from 'node:readline/promises';
-import { Temporal } from 'temporal-polyfill';
 import { requireListed } from '../../authoring/handout/listed-labs.ts';
 import { readLab } from '../../course/catalogue.ts';
 import { withLock } from '../../files/lock.ts';
+import { now } from '../../files/times.ts';
 import type { Sandbox } from '../../jail/sandbox.ts';
 import { counted } from '../../plain-text.ts';
 import { collectLabs } from '../../platforms/github/collect.ts';
@@ -113,8 +113,7 @@ async function run(
       console.log('Not released. Repeat the command when you are ready.');
       return 1;
     }
-    const at = Temporal.Now.instant().round('second').toString();
-    const row = { lab, by: options.by, at, reveal: wasRevealed(term, lab) };
+    const row = { lab, by: options.by, at: now(), reveal: wasRevealed(term, lab) };
     changeFolder(folder, () => release(readBook(folder, course, { results }), row));
     console.log(
       `${lab} is released to ${counted(ready, 'student')}.${heldBack === 0 ? '' : ` Held back: ${heldBack}.`}`,

@@ -1,4 +1,3 @@
-import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import * as z from 'zod';
@@ -10,6 +9,7 @@ import { resultText } from '../../feedback/terminal/result-text.ts';
 import { pageOf } from '../../feedback/viewer/draw-failures.ts';
 import { writePicturePage } from '../../feedback/viewer/failure-page/write.ts';
 import { readJson } from '../../files/json.ts';
+import { withScratch } from '../../files/scratch.ts';
 import { judgeSubmission } from '../../judging/judging.ts';
 import type { Result } from '../../judging/result/schema.ts';
 import { readStudentFiles } from '../../submissions/student-files.ts';
@@ -35,8 +35,7 @@ export async function demo(course: Course): Promise<number> {
   const chosen = readJson(file, Demo).mutant;
   const mutant = readMutants(lab).find(({ name }) => name === chosen);
   if (mutant === undefined) throw new UsageError(`${file}: Lab ${LAB} has no mutant ${chosen}.`);
-  const buggy = mkdtempSync(join(tmpdir(), 'lab-demo-'));
-  try {
+  return withScratch('demo', async (buggy) => {
     applyMutant(lab, mutant, buggy);
     const heading = (title: string): void =>
       console.log(`${'─'.repeat(terminal.width)}\n${terminal.colour.bold(title)}\n`);
@@ -66,7 +65,5 @@ export async function demo(course: Course): Promise<number> {
     const reference = await check('The reference solution', join(privateFolder(lab), 'solution'));
     console.log(`See the bug in your browser:  ${page}`);
     return reference.points === FULL_POINTS ? 0 : 1;
-  } finally {
-    rmSync(buggy, { recursive: true, force: true });
-  }
+  });
 }

@@ -50,7 +50,7 @@ interface OralOptions {
  */
 export async function oralCommand(options: OralOptions): Promise<number> {
   const { book, student, lab, out } = options;
-  const login = student === undefined ? undefined : findStudent(book, student).student.login;
+  const login = student === undefined ? undefined : findStudent(book, student).login;
   const available = new Set(labNumbers().map((number) => `lab${number}`));
   const term = termOf(book);
   const labs = term.labs.filter(

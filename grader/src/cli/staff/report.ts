@@ -1,8 +1,8 @@
 import { join } from 'node:path';
-import { Temporal } from 'temporal-polyfill';
 import { ADJUSTMENT_KINDS } from '../../course/policy/adjustments.ts';
 import { gradesOf } from '../../course/policy/grades.ts';
 import { untilInterrupted } from '../../feedback/viewer/page/local-server.ts';
+import { now } from '../../files/times.ts';
 import { writeFile } from '../../files/write.ts';
 import { counted, plainText } from '../../plain-text.ts';
 import { repositoryUrls } from '../../platforms/github/organization.ts';
@@ -53,11 +53,6 @@ function bookAt(folder: string | undefined, read: typeof readBook = readBook): B
 function scoreOf(book: Book, login: string, lab: string | undefined): string | undefined {
   const assessment = gradesOf(book.course, book.recordOf(login)).labs.find((one) => one.lab === lab);
   return assessment && formatScore(releasedScore(assessment));
-}
-
-/** The current time, to the second. */
-function now(): string {
-  return Temporal.Now.instant().round('second').toString();
 }
 
 /** Copies the data of a term. */

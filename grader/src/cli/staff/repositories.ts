@@ -6,6 +6,7 @@ import type { Tree } from '../../course/assignment-manifest.ts';
 import { type Lab, readLab } from '../../course/catalogue.ts';
 import type { DatedCourse } from '../../course/policy/course.ts';
 import { labNumber } from '../../course/policy/lab-id.ts';
+import { toUtc } from '../../files/times.ts';
 import { counted, plainText } from '../../plain-text.ts';
 import { findAccounts } from '../../platforms/github/accounts.ts';
 import { Refused } from '../../platforms/github/api.ts';
@@ -82,7 +83,7 @@ export async function repositoriesCommand(
   if (what === 'create' && !isDryRun)
     for (const target of targets) if (!existing.has(target.name)) await treeOf(target.labs);
   rememberOrganization(folder, organization, existing.values());
-  const date = `${new Date().toISOString().slice(0, 19)}Z`;
+  const date = toUtc(Date.now());
   const scratch = mkdtempSync(join(tmpdir(), 'lab-repositories-'));
   const job = {
     ...access,

@@ -1,7 +1,13 @@
 import { Temporal } from 'temporal-polyfill';
 import type { DatedCourse } from '../../course/policy/course.ts';
 import { dayCount, localTime, plainTime } from '../../course/policy/dates.ts';
-import { dueDatesOf, gradesOf, type LabAssessment, type StudentRecord } from '../../course/policy/grades.ts';
+import {
+  dueDatesOf,
+  freeDaysLeft,
+  gradesOf,
+  type LabAssessment,
+  type StudentRecord,
+} from '../../course/policy/grades.ts';
 import { isPractice } from '../../course/policy/lab-grade.ts';
 import { labName, labNumber } from '../../course/policy/lab-id.ts';
 import { tooLateText } from '../../course/policy/late-text.ts';
@@ -30,7 +36,8 @@ export function slipCommand(
 /** The output of `npm run slip`. Throws `UsageError` for an unknown student. */
 export function slipText(book: Book, login: string, now: Temporal.Instant): string[] {
   const { course } = book;
-  const { student, record } = findStudent(book, login);
+  const student = findStudent(book, login);
+  const record = book.recordOf(student.login);
   return [
     `${plainText(student.name)} (${student.login})`,
     '',
@@ -120,14 +127,9 @@ function partnerLines({ workOf, course, recordOf }: Book, lab: string, login: st
   const partners = group?.members.filter((one) => one !== login) ?? [];
   if (course.slipDays.free === 0)
     return partners.length === 0 ? [] : ['  Late days are charged to each member of the group.'];
-  return partners.flatMap((partner) => {
-    const left = gradesOf(course, recordOf(partner)).labs.reduce(
-      (days, { line }) => days - line.ledger.free,
-      course.slipDays.free,
-    );
-    return [
-      `  ${partner}, in the same group, has ${dayCount(left)} left. Late days are charged to each member.`,
-    ];
+  return partners.map((partner) => {
+    const left = freeDaysLeft(course, gradesOf(course, recordOf(partner)));
+    return `  ${partner}, in the same group, has ${dayCount(left)} left. Late days are charged to each member.`;
   });
 }
 

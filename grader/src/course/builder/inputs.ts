@@ -1,6 +1,6 @@
-import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
+import { sha256 } from '../../files/hash.ts';
 
 /** By path in the course: the hash of a file's contents, or of the names in a folder. Times of files aren't reliable enough for grades. */
 export type Fingerprints = Readonly<Record<string, string>>;
@@ -37,5 +37,5 @@ function fingerprint(path: string): string {
   const stats = statSync(path, { throwIfNoEntry: false });
   if (stats === undefined) return MISSING;
   const contents = stats.isDirectory() ? `/${readdirSync(path).sort().join('/')}` : readFileSync(path);
-  return createHash('sha256').update(contents).digest('hex');
+  return sha256(contents);
 }

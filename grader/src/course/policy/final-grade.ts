@@ -18,10 +18,6 @@ export interface FinalGrade {
   readonly letter: string | undefined;
 }
 
-export function labsShare({ finalGrade }: Course): number {
-  return finalGrade.labs;
-}
-
 /** The parts besides the labs. */
 export function finalParts(course: Course): FinalPart[] {
   return Object.entries(course.finalGrade)
@@ -52,7 +48,9 @@ export function finalGradeOf(
     .map((part) => ({ ...part, points: marks.get(part.name) }));
   if (labPartPassed === undefined || parts.some(({ points }) => points === undefined))
     return { final: undefined, finalPassed: undefined, letter: undefined };
-  const all = [{ share: labsShare(course), points: labGrade }, ...parts].filter(({ share }) => share > 0);
+  const all = [{ share: course.finalGrade.labs, points: labGrade }, ...parts].filter(
+    ({ share }) => share > 0,
+  );
   const weighted = all.flatMap(({ share, points }) => points?.times(Rational.of(share)) ?? []);
   const final = weighted.length < all.length ? undefined : Rational.sum(weighted).over(Rational.of(100));
   const allPassed =

@@ -259,3 +259,7 @@ export function givenScore(assessment: LabAssessment): Rational | undefined {
   const isGiven = adjustment.setTo !== undefined || adjustment.rows.some(({ kind }) => kind === 'points');
   return line.work.kind === 'nothing' && !isGiven ? undefined : scoreOf(assessment);
 }
+
+export function freeDaysLeft({ slipDays }: DatedCourse, { labs }: Grades): number {
+  return labs.reduce((days, { line }) => days - line.ledger.free, slipDays.free);
+}

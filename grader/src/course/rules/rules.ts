@@ -2,7 +2,7 @@ import { counted } from '../../plain-text.ts';
 import { needsApproval } from '../policy/approval.ts';
 import { type Course, hasOralExam } from '../policy/course.ts';
 import { plainTime } from '../policy/dates.ts';
-import { finalParts, labsShare, lettersOf } from '../policy/final-grade.ts';
+import { finalParts, lettersOf } from '../policy/final-grade.ts';
 import { hasGradedLabs } from '../policy/lab-grade.ts';
 import { byLabNumber, labNumber } from '../policy/lab-id.ts';
 import { highestFailing, markText, passes, passMarkOf } from '../policy/pass-mark.ts';
@@ -130,7 +130,7 @@ function oralRules(course: Course): string[] {
 function finalGrade(course: Course): RulesSection {
   const title = 'Final grade';
   const parts = finalParts(course).filter(({ share }) => share > 0);
-  const share = labsShare(course);
+  const share = course.finalGrade.labs;
   const hasLabGrade = hasGradedLabs(course);
   if (parts.length === 0)
     return {

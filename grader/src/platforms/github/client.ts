@@ -1,4 +1,5 @@
 import * as z from 'zod';
+import { toUtc } from '../../files/times.ts';
 import { NameMap } from '../../term/names.ts';
 import { UsageError } from '../../usage-error.ts';
 import { Api, type ApiOptions, parseReply, Refused, unless } from './api.ts';
@@ -296,8 +297,4 @@ export class GitHub {
       .map((run) => ({ commit: run.head_sha, at: toUtc(run.created_at), isForced: false }))
       .sort((a, b) => a.at.localeCompare(b.at));
   }
-}
-
-function toUtc(time: string): string {
-  return `${new Date(time).toISOString().slice(0, 19)}Z`;
 }

@@ -1,5 +1,6 @@
 import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { toUtc } from '../../files/times.ts';
 import { GitError, git, line } from '../../git.ts';
 import { type Entry, parseEntry } from '../../submissions/selection.ts';
 import { gitAccess } from './git-access.ts';
@@ -87,8 +88,7 @@ export class Clone {
 
   /** The commit date. Students can set it to anything. */
   commitDate(commit: string): string {
-    const date = line(this.#git('show', '-s', '--format=%cI', commit));
-    return `${new Date(date).toISOString().slice(0, 19)}Z`;
+    return toUtc(line(this.#git('show', '-s', '--format=%cI', commit)));
   }
 
   #fetch(url: string, refspec: string, ...more: string[]): void {

@@ -1,7 +1,7 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { AUTHOR, storeCommit, storeTree, writeFiles } from '../../authoring/handout/repository.ts';
+import { withScratch } from '../../files/scratch.ts';
+import { toUtc } from '../../files/times.ts';
 import { GitError, git, line } from '../../git.ts';
 import type { Repository } from './client.ts';
 import type { Published } from './feedback-pages.ts';
@@ -22,8 +22,7 @@ export function pushPages(
   pagesFor: (published: Published) => ReadonlyMap<string, string>,
 ): string | undefined {
   const env = gitAccess(url, token);
-  const folder = mkdtempSync(join(tmpdir(), 'lab-feedback-'));
-  try {
+  return withScratch('feedback', (folder) => {
     git(folder, ['init', '-q', '--bare', '--template=', 'git']);
     const bare = join(folder, 'git');
     const run: Git = (...args) => line(git(bare, args, { env }));
@@ -35,13 +34,11 @@ export function pushPages(
     const over = head === undefined ? undefined : { commit: head, removed: [] };
     const tree = storeTree(bare, [...pages.keys()], join(folder, 'pages'), over);
     if (head !== undefined && run('rev-parse', `${head}^{tree}`) === tree) return undefined;
-    const date = `${new Date().toISOString().slice(0, 19)}Z`;
+    const date = toUtc(Date.now());
     const commit = storeCommit(bare, tree, head === undefined ? [] : [head], 'Publish results', date);
     run('push', '-q', url, `${commit}:refs/heads/${branch}`);
     return branch;
-  } finally {
-    rmSync(folder, { recursive: true, force: true });
-  }
+  });
 }
 
 type Git = (...args: string[]) => string;

@@ -53,8 +53,8 @@ export function feedbackPages(
 ): ReadonlyMap<string, string> {
   const pages = new Map<string, string>();
   for (const lab of term.labs.filter(({ id }) => labs.includes(id))) {
-    const members = lab.owners.find((one) => one.work.owner === owner)?.members ?? [];
-    const released = members.flatMap((student) => releasedLab(student, lab.id) ?? []);
+    const { members = [], labs: own = [] } = lab.owners.find((one) => one.work.owner === owner) ?? {};
+    const released = own.flatMap((one) => releasedLab(one) ?? []);
     // All members read the page, so it waits until no one is held back. Until then, the old page stays.
     if (released.length === members.length && !released.some(isHeld))
       for (const [path, text] of labPages(term, lab, released, repositoryUrl)) pages.set(path, text);

@@ -18,14 +18,13 @@ export async function postAnswers(
   org: string,
   repository: string,
   { book }: Term,
-  { work, members }: OwnerEntry,
+  { work, labs }: OwnerEntry,
 ): Promise<{ answered: number[]; reopened: number[] }> {
   const answered: number[] = [];
   const reopened: number[] = [];
-  const isReleased = members
-    .map((one) => releasedLab(one, work.lab))
-    .every((one) => one !== undefined && isCurrent(one));
-  const isCutOff = members.every((one) => releasedLab(one, work.lab)?.score.limitedTo !== undefined);
+  const released = labs.map(releasedLab);
+  const isReleased = released.every((one) => one !== undefined && isCurrent(one));
+  const isCutOff = released.every((one) => one?.score.limitedTo !== undefined);
   for (const request of requestsOf(book, work)) {
     const answers = answersTo(book, work, request);
     if (answers.length === 0 || (!isReleased && answers.some(({ value }) => Number(value) !== 0))) continue;

@@ -3,9 +3,8 @@ import { parseJson } from '../../files/json.ts';
 import { type Result, StoredResult } from '../../judging/result/schema.ts';
 import type { Book } from '../../term/gradebook/book/book.ts';
 import { findOriginal } from '../../term/gradebook/results/originals.ts';
-import type { Release, ReleasedScore } from '../../term/gradebook/tables/releases.ts';
-import { forLogin } from '../../term/gradebook/tables/releases.ts';
-import type { StudentEntry, StudentLabEntry } from '../../term/gradebook/term.ts';
+import { forLogin, type Release, type ReleasedScore } from '../../term/gradebook/tables/releases.ts';
+import type { StudentLabEntry } from '../../term/gradebook/term.ts';
 
 /** A lab that was released to a student. */
 export interface ReleasedLab {
@@ -15,10 +14,9 @@ export interface ReleasedLab {
   readonly score: ReleasedScore;
 }
 
-export function releasedLab({ labs }: StudentEntry, id: string): ReleasedLab | undefined {
-  const lab = labs.find(({ assessment }) => assessment.lab === id);
-  const score = lab?.score.released;
-  return lab?.release && score && { lab, release: lab.release, score };
+export function releasedLab(lab: StudentLabEntry): ReleasedLab | undefined {
+  const score = lab.score.released;
+  return lab.release && score && { lab, release: lab.release, score };
 }
 
 export function isHeld({ lab }: ReleasedLab): boolean {

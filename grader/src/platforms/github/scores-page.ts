@@ -14,7 +14,7 @@ import { changesOf, isCurrent, isHeld, type ReleasedLab, releasedLab } from './r
 
 /** All released scores of a student, with slip days and adjustments. No one else may read it. `published` is its last version. */
 export function scoresPage(book: Book, student: StudentEntry, published: string): string | undefined {
-  const released = student.labs.flatMap(({ assessment }) => releasedLab(student, assessment.lab) ?? []);
+  const released = student.labs.flatMap((one) => releasedLab(one) ?? []);
   if (released.every(isHeld)) return undefined;
   const { free } = book.course.slipDays;
   const used = released.reduce((days, { score, lab }) => {

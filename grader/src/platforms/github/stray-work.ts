@@ -1,7 +1,6 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join, posix } from 'node:path';
 import type { Lab } from '../../course/catalogue.ts';
+import { withScratch } from '../../files/scratch.ts';
 import { GitError } from '../../git.ts';
 import { wantedOf } from '../../submissions/overlay.ts';
 import { type Entry, prefixesOf, workIn } from '../../submissions/selection.ts';
@@ -68,19 +67,16 @@ export async function findStrayWork(
   const rows = new Set(book.rowsOf(lab.manifest.id, owner).map(({ commit }) => commit));
   for (const other of others) {
     // It may be a stranger's, so no copy is kept.
-    const folder = mkdtempSync(join(tmpdir(), 'lab-collect-'));
     try {
       const url = other.clone_url;
-      const clone = new Clone(folder, url, token);
-      const commit = clone
-        .fetchBranches(url)
-        .map(({ commit }) => commit)
-        .find((head) => !rows.has(head) && workAt(clone, head, lab).some(isNew));
+      const commit = withScratch('collect', (folder) => {
+        const clone = new Clone(folder, url, token);
+        const heads = clone.fetchBranches(url).map(({ commit }) => commit);
+        return heads.find((head) => !rows.has(head) && workAt(clone, head, lab).some(isNew));
+      });
       if (commit !== undefined) findings.push({ kind: 'second-repository', name: other.name, commit });
     } catch (error) {
       findings.push(unfetchable(error, other));
-    } finally {
-      rmSync(folder, { recursive: true, force: true });
     }
   }
   return findings;

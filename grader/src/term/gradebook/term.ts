@@ -1,3 +1,4 @@
+import type { DatedCourse } from '../../course/policy/course.ts';
 import { type Grades, gradesOf } from '../../course/policy/grades.ts';
 import { once } from '../lookup.ts';
 import type { Finding } from './attention/finding.ts';
@@ -12,6 +13,7 @@ import type { Student } from './tables/roster.ts';
 
 /** One lab of one student in the report. */
 export interface StudentLabEntry extends StudentLab {
+  readonly student: Student;
   readonly score: ShownScore;
   readonly findings: readonly Finding[];
   /** The findings that hold the student back. They are faster to find than all. */
@@ -38,11 +40,7 @@ export interface Term {
 }
 
 /** One lab in the report. */
-export interface LabEntry {
-  readonly id: string;
-  readonly title: string;
-  readonly deadline: string;
-  readonly work: 'individual' | 'group';
+export interface LabEntry extends Readonly<DatedCourse['labs'][number]> {
   /** The last release of the lab. */
   readonly release: Release | undefined;
   /** All students or groups, including those without a submission. */
@@ -55,6 +53,8 @@ export interface OwnerEntry {
   /** Each result that counts for at least one member. */
   readonly counted: readonly Graded[];
   readonly members: readonly StudentEntry[];
+  /** This lab of each member. */
+  readonly labs: readonly StudentLabEntry[];
 }
 
 /** The grades of a term. Each is computed when it is first needed, so a page about one student is fast in a large class. */
@@ -66,13 +66,12 @@ export function termOf(book: Book): Term {
       members.set(work, (members.get(work) ?? []).concat(entry));
   }
   const labs = book.course.labs.map(
-    ({ id, title, deadline, work }): LabEntry => ({
-      id,
-      title,
-      deadline,
-      work,
-      release: book.releases.findLast(({ lab }) => lab === id),
-      owners: book.work.filter(({ lab }) => lab === id).map((one) => ownerEntry(one, members.get(one) ?? [])),
+    (lab): LabEntry => ({
+      ...lab,
+      release: book.releases.findLast((one) => one.lab === lab.id),
+      owners: book.work
+        .filter((one) => one.lab === lab.id)
+        .map((one) => ownerEntry(one, members.get(one) ?? [])),
     }),
   );
   return { book, students, labs };
@@ -83,9 +82,7 @@ function studentEntry(book: Book, student: Student): StudentEntry {
   const computed = once(() => {
     const record = book.recordOf(student.login);
     const grades = gradesOf(course, record);
-    const labs = grades.labs.map(({ lab }) =>
-      studentLabEntry(book, studentLab(book, student.login, lab, grades)),
-    );
+    const labs = grades.labs.map(({ lab }) => studentLabEntry(book, student, lab, grades));
     const withoutExemptions =
       record.exemptions.length === 0 ? undefined : gradesOf(course, { ...record, exemptions: [] });
     return { grades, labs, withoutExemptions };
@@ -105,11 +102,13 @@ function studentEntry(book: Book, student: Student): StudentEntry {
   };
 }
 
-function studentLabEntry(book: Book, one: StudentLab): StudentLabEntry {
+function studentLabEntry(book: Book, student: Student, lab: string, grades: Grades): StudentLabEntry {
+  const one = studentLab(book, student.login, lab, grades);
   const findings = once(() => findingsOf(book, one));
   const blockers = once(() => findingsOf(book, one, BLOCKING).filter(({ isBlocking }) => isBlocking));
   return {
     ...one,
+    student,
     get score() {
       return shownScore(one.release, one.login, one.assessment);
     },
@@ -126,8 +125,11 @@ function ownerEntry(work: OwnerWork, members: readonly StudentEntry[]): OwnerEnt
   return {
     work,
     members,
+    get labs() {
+      return labsOf(members, [work.lab]);
+    },
     get counted() {
-      return [...new Set(members.flatMap(({ labs }) => labs.find((one) => one.work === work)?.graded ?? []))];
+      return [...new Set(this.labs.flatMap(({ graded }) => graded ?? []))];
     },
   };
 }

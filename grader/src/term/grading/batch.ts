@@ -37,7 +37,7 @@ import { formatKept } from './replacement.ts';
 import { pathOf } from './result-path.ts';
 import { ResultStore } from './result-store.ts';
 import { describeChanges } from './score-changes.ts';
-import { drawSeeds, readSeeds } from './seeds.ts';
+import { drawSeeds, type LabSeeds, readSecrets } from './seeds.ts';
 import { Slots } from './slots.ts';
 import { toolHash } from './tool-hash.ts';
 
@@ -277,7 +277,7 @@ function readRows(folder: string, course: Course): readonly SubmissionRow[] {
   }
   const errors: ValidationErrors = [];
   const table = readTableFile(path, errors);
-  const rows = readSubmissions(table, 'submissions.csv', { course, students: new Map() }, errors);
+  const rows = readSubmissions(table, { course, students: new Map() }, errors);
   for (const { commit, repository, source } of rows) {
     if (repository === '') errors.push(`${source}: "repository" is missing`);
     // A branch can point to another commit tomorrow.
@@ -317,13 +317,9 @@ function shardOf(rows: readonly SubmissionRow[], shard: string | undefined): rea
 }
 
 /** Shards run on different machines, which would draw different seeds. So the seeds must already exist. */
-function seedsFor(
-  folder: string,
-  labs: readonly string[],
-  { shard }: BatchOptions,
-): ReturnType<typeof readSeeds> {
+function seedsFor(folder: string, labs: readonly string[], { shard }: BatchOptions): LabSeeds {
   if (shard === undefined) return drawSeeds(folder, labs);
-  const seeds = readSeeds(folder);
+  const { seeds } = readSecrets(folder);
   const missing = labs.filter((lab) => seeds[lab] === undefined);
   if (missing.length === 0) return seeds;
   throw new UsageError(

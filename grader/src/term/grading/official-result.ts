@@ -1,9 +1,9 @@
-import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import type { Budgets, SourceFile } from 'harness/runtime';
 import type { Lab } from '../../course/catalogue.ts';
 import type { PassTerms } from '../../course/policy/pass-mark.ts';
 import { TOOL } from '../../course/tool.ts';
+import { sha256 } from '../../files/hash.ts';
 import { score } from '../../judging/points/score.ts';
 import { placeOf } from '../../judging/result/failure-text.ts';
 import type { ReportedOutcome } from '../../judging/result/judging-records.ts';
@@ -37,7 +37,7 @@ export interface Terms extends PassTerms {
 }
 
 /** SHA-256 of an empty set of files. */
-const NO_FILES = createHash('sha256').digest('hex');
+const NO_FILES = sha256('');
 
 /** Combines our own manifest with the report of the sandbox. `report` is absent for an unreadable submission. */
 export function officialResult(
@@ -57,12 +57,7 @@ export function officialResult(
     lab: { id: lab.manifest.id, title: lab.manifest.title, hash: lab.hash },
     submission: {
       folder: isReadable ? join(folder, overlay.prefix).replace(/\/$/, '') : folder,
-      files: isReadable
-        ? overlay.files.map(({ path, text }) => ({
-            path,
-            sha256: createHash('sha256').update(text).digest('hex'),
-          }))
-        : [],
+      files: isReadable ? overlay.files.map(({ path, text }) => ({ path, sha256: sha256(text) })) : [],
       outside: isReadable ? [...overlay.outside] : [],
       flags: isReadable ? [...overlay.flags] : [],
     },

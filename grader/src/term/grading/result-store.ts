@@ -2,13 +2,14 @@ import { existsSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import * as z from 'zod';
 import { requireKnownVersion } from '../../files/formats/versions.ts';
+import { sha256 } from '../../files/hash.ts';
 import { formatJson, parseValidJson } from '../../files/json.ts';
 import { readInput } from '../../files/limits.ts';
 import { writeFile } from '../../files/write.ts';
 import { withOldFields } from '../../judging/deprecated/result-fields.ts';
 import type { Result } from '../../judging/result/schema.ts';
 import { UsageError } from '../../usage-error.ts';
-import { digestOf, findOriginal, keepOriginal } from '../gradebook/results/originals.ts';
+import { findOriginal, keepOriginal } from '../gradebook/results/originals.ts';
 import {
   formatScores,
   type ResultFile,
@@ -79,7 +80,7 @@ export class ResultStore {
       else {
         const bytes = original ?? Buffer.from(JSON.stringify(result));
         keepOriginal(path, bytes);
-        replace(path, current, formatScores({ result: after, digest: digestOf(bytes) }));
+        replace(path, current, formatScores({ result: after, digest: sha256(bytes) }));
       }
       this.#written.set(name, { before, after });
       return undefined;

@@ -25,7 +25,7 @@ const SeedsFile = z
     error: 'has an unknown field; only lab ids such as "lab1" and "pseudonyms" are allowed',
   });
 
-type LabSeeds = Readonly<Record<string, readonly number[]>>;
+export type LabSeeds = Readonly<Record<string, readonly number[]>>;
 
 /** The contents of seeds.json: seeds by lab, and the key for pseudonyms under `pseudonyms`. */
 interface Secrets {
@@ -43,11 +43,6 @@ export function readSecrets(privateFolder: string): Secrets {
     advice: 'Restore the file from a backup: with new seeds, all submissions must be graded again.',
   });
   return { seeds, pseudonymKey: pseudonyms };
-}
-
-/** The existing secret seeds by lab. Throws `UsageError` if seeds.json is invalid. */
-export function readSeeds(privateFolder: string): LabSeeds {
-  return readSecrets(privateFolder).seeds;
 }
 
 /**

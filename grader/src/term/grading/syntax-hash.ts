@@ -1,5 +1,5 @@
-import { createHash } from 'node:crypto';
 import { canonicalCode, isCode, type SourceFile } from 'harness/runtime';
+import { sha256 } from '../../files/hash.ts';
 
 /** A hash of a file and its path that ignores comments and formatting. */
 export function hashSyntax(file: SourceFile): string {
@@ -9,8 +9,4 @@ export function hashSyntax(file: SourceFile): string {
 /** One hash for the files of a submission, in any order. */
 export function combineHashes(hashes: readonly string[]): string {
   return sha256(hashes.toSorted().join('\n'));
-}
-
-function sha256(text: string): string {
-  return createHash('sha256').update(text).digest('hex');
 }

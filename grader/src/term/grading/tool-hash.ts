@@ -1,10 +1,10 @@
-import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { builtFile, canonicalCode, courseRoot, isCode, readOriginals, toolRoot } from 'harness/runtime';
 import { readCached, writeCached } from '../../course/cache.ts';
 import type { Lab } from '../../course/catalogue.ts';
+import { sha256 } from '../../files/hash.ts';
 import { GRADING_PROGRAM } from '../../jail/stage.ts';
 
 /** Written by the build: SHA-256 of `decides.ts` and everything it imports, without comments. */
@@ -94,5 +94,5 @@ function textOf(...path: string[]): string {
 }
 
 function hashOf(value: unknown): string {
-  return createHash('sha256').update(JSON.stringify(value)).digest('hex');
+  return sha256(JSON.stringify(value));
 }

@@ -1,32 +1,19 @@
 import { randomUUID } from 'node:crypto';
 import { commandLine } from '../../course/command-line.ts';
 import { needsApproval } from '../../course/policy/approval.ts';
-import type { LabAssessment } from '../../course/policy/grades.ts';
 import { labName, labNumber } from '../../course/policy/lab-id.ts';
 import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
 import { counted, plainText } from '../../plain-text.ts';
 import { whyNotEnough } from '../gradebook/attention/approvals.ts';
 import { approvalSummary, formatApproval } from '../gradebook/scores/verdict.ts';
-import type { Student } from '../gradebook/tables/roster.ts';
-import type { LabEntry, OwnerEntry } from '../gradebook/term.ts';
+import type { LabEntry, OwnerEntry, StudentLabEntry } from '../gradebook/term.ts';
 import { Links, LocalTime, type View, workPath } from './site-view.tsx';
-
-interface Member {
-  readonly student: Student;
-  readonly assessment: LabAssessment;
-}
-
-function membersIn({ work, members }: OwnerEntry): Member[] {
-  return members.flatMap(({ student, grades: { labs } }) =>
-    labs.filter(({ lab }) => lab === work.lab).map((assessment) => ({ student, assessment })),
-  );
-}
 
 /** The students and groups whose lab lacks only the approval. */
 export function WaitingTable({ view, lab }: { readonly view: View; readonly lab: LabEntry }) {
   if (!needsApproval(view.term.book.course, lab.id)) return null;
   const rows = lab.owners
-    .map((owner) => ({ owner, waiting: membersIn(owner).filter(({ assessment }) => assessment.isWaiting) }))
+    .map((owner) => ({ owner, waiting: owner.labs.filter(({ assessment }) => assessment.isWaiting) }))
     .filter(({ waiting }) => waiting.length > 0);
   return (
     <>
@@ -70,7 +57,7 @@ export function WaitingCounts({ view }: { readonly view: View }) {
   const { labs, book } = view.term;
   if (book.course.approval === undefined) return null;
   const links = labs.flatMap(({ id, owners }) => {
-    const count = owners.flatMap(membersIn).filter(({ assessment }) => assessment.isWaiting).length;
+    const count = owners.flatMap(({ labs }) => labs).filter(({ assessment }) => assessment.isWaiting).length;
     return count === 0
       ? []
       : [
@@ -96,31 +83,31 @@ export function WaitingCounts({ view }: { readonly view: View }) {
 
 /** Each member's attempts, and a form for the next one. */
 export function ApprovalCard({ view, owner }: { readonly view: View; readonly owner: OwnerEntry }) {
-  const { work } = owner;
+  const { work, labs: members } = owner;
   if (!needsApproval(view.term.book.course, work.lab)) return null;
-  const members = membersIn(owner);
-  const open = members.filter(({ assessment }) => assessment.approval?.state === 'waiting');
+  const isOpen = members.some(canAttempt);
   return (
     <>
       <h2 id="approval">Approval</h2>
       <section class="failure">
         <header class="why">
           {members.map((member) => (
-            <Attempts view={view} {...member} />
+            <Attempts view={view} member={member} />
           ))}
-          {open.length > 0 && !view.isServed && (
+          {isOpen && !view.isServed && (
             <pre>{commandLine('report', `approve --student ${work.owner} --lab ${labNumber(work.lab)}`)}</pre>
           )}
         </header>
-        {open.length > 0 && view.isServed && <AttemptForm owner={owner} members={open} />}
+        {isOpen && view.isServed && <AttemptForm owner={owner} />}
       </section>
     </>
   );
 }
 
-function Attempts({ view, student, assessment }: Member & { readonly view: View }) {
+function Attempts({ view, member }: { readonly view: View; readonly member: StudentLabEntry }) {
+  const { student, assessment } = member;
   const summary = approvalSummary(assessment);
-  const isOpen = summary?.state === 'waiting';
+  const isOpen = canAttempt(member);
   const lacking = isOpen && whyNotEnough(view.term.book.course, assessment);
   const commit = isOpen && assessment.counted.submission?.first.commit;
   const attempts = assessment.approval?.attempts ?? [];
@@ -148,19 +135,17 @@ function Attempts({ view, student, assessment }: Member & { readonly view: View 
   );
 }
 
-function AttemptForm({
-  owner: { work },
-  members,
-}: {
-  readonly owner: OwnerEntry;
-  readonly members: readonly Member[];
-}) {
+function canAttempt({ assessment }: StudentLabEntry): boolean {
+  return assessment.approval?.state === 'waiting';
+}
+
+function AttemptForm({ owner: { work, labs } }: { readonly owner: OwnerEntry }) {
   return (
     <form class="answer" method="post" action="../approve">
       <input type="hidden" name="form" value={randomUUID()} />
       <input type="hidden" name="lab" value={work.lab} />
       <input type="hidden" name="owner" value={work.owner} />
-      {members.map(({ student: { login, name }, assessment }) => (
+      {labs.filter(canAttempt).map(({ student: { login, name }, assessment }) => (
         <>
           <input
             type="hidden"

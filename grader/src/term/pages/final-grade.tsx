@@ -1,4 +1,4 @@
-import { finalParts, labsShare } from '../../course/policy/final-grade.ts';
+import { finalParts } from '../../course/policy/final-grade.ts';
 import type { Grades } from '../../course/policy/grades.ts';
 import { markText, passes } from '../../course/policy/pass-mark.ts';
 import { Table } from '../../feedback/viewer/page/data-table.tsx';
@@ -30,7 +30,7 @@ export function FinalParts({ view, grades }: { readonly view: View; readonly gra
   if (parts.length === 0) return null;
   const labs = {
     name: 'labs',
-    share: labsShare(course),
+    share: course.finalGrade.labs,
     points: grades.grade.grade?.toFixed2() ?? 'none',
     needs: 'see above',
     passed: grades.labPartPassed,

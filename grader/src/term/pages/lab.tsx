@@ -5,8 +5,7 @@ import { passMarkOf } from '../../course/policy/pass-mark.ts';
 import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
 import { listFindings } from '../gradebook/attention/list.ts';
 import { hasPassed } from '../gradebook/scores/verdict.ts';
-import type { LabEntry, OwnerEntry, Term } from '../gradebook/term.ts';
-import { labsOf } from '../gradebook/term.ts';
+import { type LabEntry, labsOf, type OwnerEntry, type Term } from '../gradebook/term.ts';
 import { WaitingTable } from './approval.tsx';
 import { groupFailures } from './failures.ts';
 import { NeedsAttention } from './needs-attention.tsx';
@@ -65,7 +64,7 @@ export function labPage(view: View, lab: LabEntry): Page {
         <WaitingTable view={view} lab={lab} />
         <h2>{lab.work === 'group' ? 'Groups' : 'Students'}</h2>
         <OwnersTable view={view} lab={lab} />
-        <RequirementsTable view={view} labs={[lab]} maxRows={10} />
+        <RequirementsTable view={view} labs={[lab]} />
         <h2>Checks</h2>
         <ChecksTable lab={lab} />
         <h2>
@@ -97,15 +96,14 @@ export function ScoreHistogram({ term, lab }: { readonly term: Term; readonly la
 
 function OwnersTable({ view, lab }: { readonly view: View; readonly lab: LabEntry }) {
   const isGroup = lab.work === 'group';
-  const labsOfMembers = ({ members }: OwnerEntry) => labsOf(members, [lab.id]);
   const daysLate = (owner: OwnerEntry) =>
-    Math.max(0, ...labsOfMembers(owner).map(({ assessment }) => assessment.daysLate));
-  const isPassed = (owner: OwnerEntry) => labsOfMembers(owner).every(({ assessment }) => assessment.passed);
+    Math.max(0, ...owner.labs.map(({ assessment }) => assessment.daysLate));
+  const isPassed = (owner: OwnerEntry) => owner.labs.every(({ assessment }) => assessment.passed);
   const hasSubmitted = ({ work }: OwnerEntry) => work.submissions.length > 0;
   /** Adjustments can give members different points. */
   const distinctScores = (owner: OwnerEntry) => [
     ...new Map(
-      labsOfMembers(owner).map((one) => [
+      owner.labs.map((one) => [
         `${one.score.current.points} ${hasPassed(one.assessment) === false} ${one.score.status === 'changed' && one.score.released?.points}`,
         one,
       ]),
@@ -121,7 +119,7 @@ function OwnersTable({ view, lab }: { readonly view: View; readonly lab: LabEntr
         { title: 'Passed', holds: isPassed },
         {
           title: 'Not passed',
-          holds: (owner) => labsOfMembers(owner).some(({ assessment }) => hasPassed(assessment) === false),
+          holds: (owner) => owner.labs.some(({ assessment }) => hasPassed(assessment) === false),
         },
         { title: 'Late', holds: (owner) => daysLate(owner) > 0 },
         { title: 'Not submitted', holds: (owner) => !hasSubmitted(owner) },
@@ -162,7 +160,7 @@ function OwnersTable({ view, lab }: { readonly view: View; readonly lab: LabEntr
               );
             }),
           sort: (owner) =>
-            labsOfMembers(owner).flatMap(({ assessment }) => scoreOf(assessment)?.toNumber() ?? [])[0] ?? '',
+            owner.labs.flatMap(({ assessment }) => scoreOf(assessment)?.toNumber() ?? [])[0] ?? '',
         },
         {
           title: 'Worst failure',
@@ -184,7 +182,7 @@ function OwnersTable({ view, lab }: { readonly view: View; readonly lab: LabEntr
               {
                 title: 'Oral exam',
                 fit: 'w' as const,
-                cell: (owner: OwnerEntry) => <PacketLinks view={view} owner={owner} />,
+                cell: (owner: OwnerEntry) => <PacketLinks view={view} labs={owner.labs} />,
               },
             ]
           : []),

@@ -12,10 +12,8 @@ interface LimitProps {
 }
 
 /** Why a result is limited, for whom staff have lifted the limit, and a form to lift it. */
-export function LimitCard({ view, owner: { work, members }, graded }: LimitProps) {
-  const limits = members.flatMap(
-    ({ labs }) => labs.find((one) => one.graded === graded)?.assessment.limit ?? [],
-  );
+export function LimitCard({ view, owner: { work, labs }, graded }: LimitProps) {
+  const limits = labs.flatMap((one) => (one.graded === graded ? (one.assessment.limit ?? []) : []));
   const [limit] = limits;
   const lifts = limits.flatMap(({ liftedBy }) => liftedBy ?? []);
   const isCostly = limits.some((one) => one.isCostly);

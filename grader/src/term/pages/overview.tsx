@@ -1,11 +1,10 @@
-import { givenScore } from '../../course/policy/grades.ts';
+import { freeDaysLeft, givenScore } from '../../course/policy/grades.ts';
 import { labName, labNumber } from '../../course/policy/lab-id.ts';
 import { passMarkOf } from '../../course/policy/pass-mark.ts';
 import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
 import { plainText } from '../../plain-text.ts';
 import { listFindings } from '../gradebook/attention/list.ts';
-import type { StudentEntry, StudentLabEntry } from '../gradebook/term.ts';
-import { labsOf } from '../gradebook/term.ts';
+import { labsOf, type StudentEntry, type StudentLabEntry } from '../gradebook/term.ts';
 import { WaitingCounts } from './approval.tsx';
 import { formatFinal } from './final-grade.tsx';
 import { ScoreHistogram } from './lab.tsx';
@@ -16,7 +15,7 @@ import { Histogram } from './plots.tsx';
 import { RequirementsTable } from './result-view.tsx';
 import { LimitMark, StillReleased } from './score.tsx';
 import { LocalTime, Passed, passedSort, searchText, studentPath, type View, workPath } from './site-view.tsx';
-import { labGrades, labStatistics, mean, median } from './statistics.ts';
+import { labStatistics, mean, median } from './statistics.ts';
 
 export function overviewPage(view: View): Page {
   const { term } = view;
@@ -24,12 +23,10 @@ export function overviewPage(view: View): Page {
   const notes = term.book.notes();
   const { students, labs } = term;
   const ids = labs.map(({ id }) => id);
-  const scores = labGrades(students);
+  const scores = students.flatMap(({ grades }) => grades.grade.grade ?? []);
   const passed = students.filter(({ grades }) => grades.labPartPassed === true).length;
   const daysLeft = students.map(({ grades }) =>
-    grades.grade.extraDays > 0
-      ? 'extra'
-      : String(grades.labs.reduce((days, { line }) => days - line.ledger.free, course.slipDays.free)),
+    grades.grade.extraDays > 0 ? 'extra' : String(freeDaysLeft(course, grades)),
   );
   const daysLeftBins = [
     'extra',
@@ -60,7 +57,7 @@ export function overviewPage(view: View): Page {
         <StudentsTable view={view} />
         <h2>Labs</h2>
         <LabsTable view={view} />
-        <RequirementsTable view={view} labs={labs} maxRows={10} />
+        <RequirementsTable view={view} labs={labs} />
         <h2>{course.slipDays.free === 0 ? 'Grades' : 'Grades and slip days'}</h2>
         <div class="plots">
           <PointsHistogram caption="Lab grades" scores={scores} mark={passMarkOf(course)} />

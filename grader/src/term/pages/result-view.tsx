@@ -24,17 +24,17 @@ export function HandoutText({ text }: { readonly text: string }) {
   return <>{parts}</>;
 }
 
+const MAX_REQUIREMENTS = 10;
+
 /** What many submissions got wrong, with a link to one of them. */
 export function RequirementsTable({
   view,
   labs,
-  maxRows,
 }: {
   readonly view: View;
   readonly labs: readonly LabEntry[];
-  readonly maxRows?: number;
 }) {
-  const rows = violatedRequirements(labs).slice(0, maxRows);
+  const rows = violatedRequirements(labs).slice(0, MAX_REQUIREMENTS);
   if (rows.length === 0) return null;
   return (
     <>

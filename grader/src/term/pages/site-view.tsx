@@ -9,7 +9,7 @@ import type { OwnerWork } from '../gradebook/book/book.ts';
 import { packetPath } from '../gradebook/folder/packet-files.ts';
 import { VERDICT_TEXTS, verdictOf } from '../gradebook/scores/verdict.ts';
 import type { Release } from '../gradebook/tables/releases.ts';
-import type { OwnerEntry, StudentEntry, Term } from '../gradebook/term.ts';
+import type { OwnerEntry, StudentEntry, StudentLabEntry, Term } from '../gradebook/term.ts';
 
 /** The data that every page needs. */
 export interface View {
@@ -141,8 +141,8 @@ export function searchText({ student, labs, grades }: StudentEntry): string {
   return [name, login, studentId, email, `section ${section}`, passed, ...owners].join(' ');
 }
 
-function packetsOf(view: View, { work, members }: OwnerEntry): { path: string; name: string }[] {
-  return members.flatMap(({ student: { login, name } }) => {
+function packetsOf(view: View, labs: readonly StudentLabEntry[]): { path: string; name: string }[] {
+  return labs.flatMap(({ work, student: { login, name } }) => {
     const path = `${packetPath('oral', { lab: work.lab, group: work.owner, login })}.html`;
     return existsSync(join(view.term.book.folder, path)) ? [{ path, name }] : [];
   });
@@ -150,12 +150,12 @@ function packetsOf(view: View, { work, members }: OwnerEntry): { path: string; n
 
 /** A course without an oral exam can still use packets, for example to approve labs. */
 export function hasOralColumn(view: View, owners: readonly OwnerEntry[]): boolean {
-  return hasOralExam(view.term.book.course) || owners.some((owner) => packetsOf(view, owner).length > 0);
+  return hasOralExam(view.term.book.course) || owners.some(({ labs }) => packetsOf(view, labs).length > 0);
 }
 
 /** Links to the packets for the oral exams of a lab, if they were written. */
-export function PacketLinks({ view, owner }: { readonly view: View; readonly owner: OwnerEntry }) {
-  const packets = packetsOf(view, owner);
+export function PacketLinks({ view, labs }: { readonly view: View; readonly labs: OwnerEntry['labs'] }) {
+  const packets = packetsOf(view, labs);
   return (
     <Links
       links={packets.map(({ path, name }) => ({

@@ -1,6 +1,8 @@
 import { scoreOf } from '../../course/policy/grades.ts';
 import { Rational } from '../../course/policy/rational.ts';
-import type { LabEntry, StudentEntry, Term } from '../gradebook/term.ts';
+import type { CheckResult } from '../../judging/result/schema.ts';
+import { type LabEntry, labsOf, type Term } from '../gradebook/term.ts';
+import { groupBy } from '../lookup.ts';
 
 /** A bar of a histogram. */
 export interface Bin {
@@ -48,9 +50,7 @@ interface LabStatistics {
 const LATE_BINS = 8;
 
 export function labStatistics(term: Term, lab: string): LabStatistics {
-  const labs = term.students.flatMap(({ labs: own }) =>
-    own.filter(({ assessment }) => assessment.lab === lab),
-  );
+  const labs = labsOf(term.students, [lab]);
   const submitted = labs.filter(({ assessment }) => assessment.line.work.kind === 'handed-in');
   const late = new Array<number>(LATE_BINS).fill(0);
   for (const { assessment } of submitted) {
@@ -66,50 +66,33 @@ export function labStatistics(term: Term, lab: string): LabStatistics {
 }
 
 /** The verdicts of a check on all submissions that count. */
-interface CheckStatistics {
+interface CheckStatistics extends Pick<CheckResult, 'id' | 'title' | 'part' | 'hidden' | 'points'> {
   readonly lab: string;
-  readonly id: string;
-  readonly title: string;
-  readonly part: string;
-  readonly hidden: boolean;
-  readonly points: number;
   readonly passed: number;
   readonly failed: number;
   readonly inconclusive: number;
   readonly notRun: number;
 }
 
-const VERDICTS = {
-  pass: 'passed',
-  fail: 'failed',
-  inconclusive: 'inconclusive',
-  'not-run': 'notRun',
-} as const;
-
 /** Ordered like the checks in the results. */
 export function checkStatistics(lab: LabEntry): readonly CheckStatistics[] {
-  const checks = new Map<string, { -readonly [Key in keyof CheckStatistics]: CheckStatistics[Key] }>();
-  for (const { counted } of lab.owners) {
-    for (const { result } of counted) {
-      for (const { id, title, part, hidden, points, verdict } of result.checks) {
-        const counts = checks.get(id) ?? {
-          lab: lab.id,
-          id,
-          title,
-          part,
-          hidden,
-          points,
-          passed: 0,
-          failed: 0,
-          inconclusive: 0,
-          notRun: 0,
-        };
-        counts[VERDICTS[verdict]]++;
-        checks.set(id, counts);
-      }
-    }
-  }
-  return [...checks.values()];
+  const all = lab.owners.flatMap(({ counted }) => counted.flatMap(({ result }) => result.checks));
+  return [...groupBy(all, ({ id }) => id).values()].map((same) => {
+    const [{ id, title, part, hidden, points }] = same;
+    const count = (verdict: CheckResult['verdict']) => same.filter((one) => one.verdict === verdict).length;
+    return {
+      lab: lab.id,
+      id,
+      title,
+      part,
+      hidden,
+      points,
+      passed: count('pass'),
+      failed: count('fail'),
+      inconclusive: count('inconclusive'),
+      notRun: count('not-run'),
+    };
+  });
 }
 
 /** The checks of a lab, ordered by the share of submissions that pass them. */
@@ -153,8 +136,4 @@ export function violatedRequirements(labs: readonly LabEntry[]): readonly Violat
     }
   }
   return [...found.values()].sort((a, b) => b.owners.length - a.owners.length || compare(a.id, b.id));
-}
-
-export function labGrades(students: readonly StudentEntry[]): readonly Rational[] {
-  return students.flatMap(({ grades }) => grades.grade.grade ?? []);
 }

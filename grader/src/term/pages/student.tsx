@@ -1,5 +1,5 @@
 import { plainTime } from '../../course/policy/dates.ts';
-import type { Grades, LabAssessment } from '../../course/policy/grades.ts';
+import { freeDaysLeft, type Grades, type LabAssessment } from '../../course/policy/grades.ts';
 import { isFailedByDays, isPractice } from '../../course/policy/lab-grade.ts';
 import { labName } from '../../course/policy/lab-id.ts';
 import { extraDayName, lateSentences, tooLateText } from '../../course/policy/late-text.ts';
@@ -33,7 +33,7 @@ export function studentPage(view: View, entry: StudentEntry): Page {
   const best = entry.best();
   const { course } = view.term.book;
   const { free } = course.slipDays;
-  const left = grades.labs.reduce((days, { line }) => days - line.ledger.free, free);
+  const left = freeDaysLeft(course, grades);
   const { adjustments } = view.term.book.recordOf(student.login);
   const ids = labs.map(({ assessment: { lab } }) => lab);
   const findings = listFindings(entry.labs);

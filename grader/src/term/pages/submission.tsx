@@ -7,8 +7,7 @@ import type { OpenRequest } from '../gradebook/attention/finding.ts';
 import { listFindings } from '../gradebook/attention/list.ts';
 import type { Graded } from '../gradebook/results/results.ts';
 import { hasPassed } from '../gradebook/scores/verdict.ts';
-import type { LabEntry, OwnerEntry } from '../gradebook/term.ts';
-import { labsOf } from '../gradebook/term.ts';
+import type { LabEntry, OwnerEntry, StudentLabEntry } from '../gradebook/term.ts';
 import { AdjustmentsTable } from './adjustments.tsx';
 import { AnswerForm } from './answer-form.tsx';
 import { ApprovalCard } from './approval.tsx';
@@ -33,7 +32,7 @@ import { slipColumns } from './slip-columns.ts';
 /** The page about the work of a student or group on one lab. */
 export function submissionPage(view: View, lab: LabEntry, owner: OwnerEntry): Page {
   const { work, counted: results, members } = owner;
-  const findings = listFindings(labsOf(members, [lab.id]));
+  const findings = listFindings(owner.labs);
   const requests = findings.flatMap(({ request }) => request ?? []);
   const repository = view.repositoryUrl(work);
   const adjustments = view.term.book.adjustments.filter(
@@ -55,7 +54,7 @@ export function submissionPage(view: View, lab: LabEntry, owner: OwnerEntry): Pa
             </>
           )}
         </p>
-        <MembersTable view={view} lab={lab} owner={owner} />
+        <MembersTable view={view} owner={owner} />
         {findings.length === 0 ? null : (
           <NeedsAttention view={view} findings={findings} labs={[lab.id]} isAboutOne />
         )}
@@ -94,28 +93,17 @@ export function submissionPage(view: View, lab: LabEntry, owner: OwnerEntry): Pa
   };
 }
 
-function MembersTable({
-  view,
-  lab,
-  owner,
-}: {
-  readonly view: View;
-  readonly lab: LabEntry;
-  readonly owner: OwnerEntry;
-}) {
-  const rows = owner.members.flatMap((member) =>
-    member.labs.filter(({ assessment }) => assessment.lab === lab.id).map((one) => ({ member, ...one })),
-  );
+function MembersTable({ view, owner }: { readonly view: View; readonly owner: OwnerEntry }) {
   return (
     <DataTable
       id="members"
       label="Members"
-      rows={rows}
+      rows={owner.labs}
       columns={[
         {
           title: 'Name',
           fit: 'w',
-          cell: ({ member: { student } }) => (
+          cell: ({ student }) => (
             <a href={`${view.up}${studentPath(student.login)}`}>{plainText(student.name)}</a>
           ),
         },
@@ -135,9 +123,7 @@ function MembersTable({
           ? [
               {
                 title: 'Oral exam',
-                cell: ({ member }: { readonly member: OwnerEntry['members'][number] }) => (
-                  <PacketLinks view={view} owner={{ ...owner, members: [member] }} />
-                ),
+                cell: (one: StudentLabEntry) => <PacketLinks view={view} labs={[one]} />,
               },
             ]
           : []),
@@ -231,15 +217,11 @@ function CheckList({ title, checks }: { readonly title: string; readonly checks:
 
 /** All submissions of a student or group for one lab. */
 function SubmissionsTable({ owner, view }: { readonly owner: OwnerEntry; readonly view: View }) {
-  const { work, members } = owner;
+  const { work, labs } = owner;
   const membersWith = (commits: readonly string[]) =>
-    members
-      .filter(({ labs }) => {
-        const lab = labs.find(({ assessment }) => assessment.lab === work.lab);
-        const commit = lab?.assessment.counted.submission?.first.commit;
-        return commit !== undefined && commits.includes(commit);
-      })
-      .map(({ student }) => student.login);
+    labs
+      .filter(({ assessment }) => commits.includes(assessment.counted.submission?.first.commit ?? ''))
+      .map(({ login }) => login);
   if (work.submissions.length + work.ungraded.length === 0) return <p class="soft">None.</p>;
   return (
     <>

@@ -2,8 +2,7 @@ import { formatJson } from '../../files/json.ts';
 import { withOldFields } from '../../judging/deprecated/result-fields.ts';
 import { forStudent, revealed } from '../../judging/result/audience.ts';
 import { isAboutCopying } from '../gradebook/attention/finding.ts';
-import type { Book } from '../gradebook/book/book.ts';
-import { findStudent } from '../gradebook/book/book.ts';
+import { type Book, findStudent } from '../gradebook/book/book.ts';
 import { ledgerText } from '../gradebook/scores/ledger-text.ts';
 import { partField } from '../gradebook/tables/marks.ts';
 import { type StudentLabEntry, termOf } from '../gradebook/term.ts';
@@ -16,7 +15,8 @@ import { oralOf, similarityOf } from './person-files.ts';
  * only after the lab was released with `--reveal`.
  */
 export function personJson(book: Book, login: string): string {
-  const { student, record } = findStudent(book, login);
+  const student = findStudent(book, login);
+  const record = book.recordOf(student.login);
   const term = termOf(book);
   const entry = term.students.find((one) => one.student === student);
   const own = book.workOf(student.login);

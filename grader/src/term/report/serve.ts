@@ -1,8 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { extname, join, sep } from 'node:path';
-import { Temporal } from 'temporal-polyfill';
 import { type Answer, type LocalServer, serveLocally } from '../../feedback/viewer/page/local-server.ts';
+import { now } from '../../files/times.ts';
 import { UsageError } from '../../usage-error.ts';
 import { membersOf } from '../gradebook/actions/adjust.ts';
 import { recordAttempt } from '../gradebook/actions/attempts.ts';
@@ -56,7 +56,7 @@ export async function serveReport({ folder, by, repositoryUrl }: ServeOptions): 
     const { book } = read();
     const field = (key: string) => form.get(key)?.trim() ?? '';
     const lab = field('lab');
-    const at = Temporal.Now.instant().round('second').toString();
+    const at = now();
     if (name === 'release') {
       const term = termOf(book);
       const isRepeated = book.releases.some((one) => one.lab === lab) && !needsRelease(term, lab);

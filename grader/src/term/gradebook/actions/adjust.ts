@@ -1,8 +1,9 @@
-import { createHash, randomUUID } from 'node:crypto';
+import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import type { Adjustment } from '../../../course/policy/adjustments.ts';
 import type { DatedCourse } from '../../../course/policy/course.ts';
 import { addRows } from '../../../files/csv.ts';
+import { sha256 } from '../../../files/hash.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { sameName } from '../../names.ts';
 import { type Book, findStudent, openBook, requireWholeGroup } from '../book/book.ts';
@@ -89,7 +90,7 @@ function withImportIds(rows: readonly NewAdjustment[], earlier: readonly Adjustm
 }
 
 function tagOf(value: unknown, length = 8): string {
-  return `-${createHash('sha256').update(JSON.stringify(value)).digest('hex').slice(0, length)}`;
+  return `-${sha256(JSON.stringify(value)).slice(0, length)}`;
 }
 
 /** The logins of a student, or of the members of a group. */
@@ -100,11 +101,11 @@ export function membersOf(book: Book, name: string, lab: string | undefined): re
   if (group !== undefined) return group.members;
   if (lab === undefined && book.work.some((one) => isNamed(one) && one.members.length > 1))
     throw new UsageError(`${name} is a group. Add its lab with --lab.`);
-  return [findStudent(book, name).student.login];
+  return [findStudent(book, name).login];
 }
 
 function validate(book: Book, given: NewAdjustment): NewAdjustment {
-  const { student } = findStudent(book, given.login);
+  const student = findStudent(book, given.login);
   const errors = adjustmentErrors(given.kind, given.lab, given.value);
   for (const name of ['reason', 'by'] as const)
     if (given[name].trim() === '') errors.push(`"${name}" is missing`);

@@ -1,4 +1,3 @@
-import { createHash } from 'node:crypto';
 import {
   copyFileSync,
   existsSync,
@@ -9,6 +8,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
+import { sha256 } from '../../../files/hash.ts';
 import { writeFolder } from '../../../files/write.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { FORMAT_FILE, isArchive } from '../folder/folder-format.ts';
@@ -56,7 +56,7 @@ function copyTerm(folder: string, policyText: string, out: string): number {
       const path = join(copy, name);
       mkdirSync(dirname(path), { recursive: true });
       write(path);
-      sums.push(`${createHash('sha256').update(readFileSync(path)).digest('hex')}  ${name}`);
+      sums.push(`${sha256(readFileSync(path))}  ${name}`);
     };
     for (const name of files) add(name, (path) => copyFileSync(join(folder, name), path));
     add('course.json', (path) => writeFileSync(path, policyText));

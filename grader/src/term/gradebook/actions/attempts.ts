@@ -4,7 +4,7 @@ import { hasCommit } from '../../../course/policy/limit.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { whyNoAttempt, whyNotEnough } from '../attention/approvals.ts';
 import type { Book } from '../book/book.ts';
-import { assessmentOf } from '../scores/score.ts';
+import { studentLab } from '../scores/student-lab.ts';
 import { adjust, isRecorded, type NewAdjustment, type Recorded } from './adjust.ts';
 
 /** One student's part in an attempt. An empty `commit` stands for the submission that counts. */
@@ -28,7 +28,7 @@ export function recordAttempt(
   if (key !== undefined && isRecorded(book, key)) return { rows: [], notes: [] };
   if (lab === undefined) throw new UsageError(`${kind} requires --lab.`);
   if (attendees.length === 0) throw new UsageError('Nothing was recorded: select at least one student.');
-  const all = attendees.map((one) => ({ ...one, assessment: assessmentOf(book, one.login, lab) }));
+  const all = attendees.map((one) => ({ ...one, assessment: studentLab(book, one.login, lab).assessment }));
   if (!needsApproval(course, lab))
     throw new UsageError(`Nothing was recorded: ${lab} needs no approval. See "approval" in course.json.`);
   const open = all.filter(

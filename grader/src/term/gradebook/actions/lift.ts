@@ -1,7 +1,7 @@
 import { hasCommit } from '../../../course/policy/limit.ts';
 import { UsageError } from '../../../usage-error.ts';
 import type { Book } from '../book/book.ts';
-import { assessmentOf } from '../scores/score.ts';
+import { studentLab } from '../scores/student-lab.ts';
 
 /**
  * The rows that lift the limit for those of the students who have one: of `commit`, or of the submission that counts if it is
@@ -14,7 +14,7 @@ export function liftsFor(
   commit: string,
 ): { login: string; value: string }[] {
   const lifts = logins.flatMap((login) => {
-    const { submissions, counted } = assessmentOf(book, login, lab);
+    const { submissions, counted } = studentLab(book, login, lab).assessment;
     const submission = commit === '' ? counted.submission : submissions.find((one) => hasCommit(one, commit));
     return submission?.first.limit === undefined ? [] : [{ login, value: commit || submission.first.commit }];
   });

@@ -1,5 +1,5 @@
-import { createHash } from 'node:crypto';
 import { hasCommit } from '../../../course/policy/limit.ts';
+import { sha256 } from '../../../files/hash.ts';
 import { isPublicFailure, isUnsafe, secretViolations } from '../../../judging/points/limit.ts';
 import type { CheckResult, Result } from '../../../judging/result/schema.ts';
 import type { Book } from '../book/book.ts';
@@ -40,7 +40,7 @@ export function hiddenViolations({ assessment, work, graded }: StudentLab, { cou
   return [
     {
       kind: 'hidden-violation',
-      subject: createHash('sha256').update(covered).digest('hex').slice(0, 12),
+      subject: sha256(covered).slice(0, 12),
       isBlocking: course.safetyLimit === true && assessment.line.passed && !isOptional(result, check),
       text: `only ${check.hidden ? 'a hidden check' : 'a secret seed'} finds a safety violation in the code of ${work.owner} (“${check.title}”); read the run in the report, adjust the points if needed, and confirm the grade`,
       check: check.id,

@@ -1,5 +1,5 @@
-import { createHash } from 'node:crypto';
 import { type Adjustment, inForce } from '../../../course/policy/adjustments.ts';
+import { sha256 } from '../../../files/hash.ts';
 import { sameName } from '../../names.ts';
 import { isImported } from '../tables/adjustment-rows.ts';
 import type { RegradeRequest } from '../tables/regrades.ts';
@@ -20,9 +20,7 @@ export interface Decision extends Pick<Adjustment, 'value' | 'reason'> {
 /** The part of an adjustment's id that names a request. The checksum keeps apart the issues of a student's old and new group. */
 export function subjectFor({ course }: Book, { lab, owner, issue, at }: RegradeRequest): string {
   const group = course.labs.find(({ id }) => id === lab)?.work === 'group' ? owner.toLowerCase() : '';
-  const checksum = createHash('sha256')
-    .update(`${group} ${Date.parse(at)}`)
-    .digest('hex');
+  const checksum = sha256(`${group} ${Date.parse(at)}`);
   return `request${issue}-${checksum.slice(0, 4)}`;
 }
 

@@ -1,5 +1,4 @@
 import { join } from 'node:path';
-import type { Adjustment } from '../../../course/policy/adjustments.ts';
 import type { DatedCourse } from '../../../course/policy/course.ts';
 import type { Extension, StudentRecord } from '../../../course/policy/grades.ts';
 import { passMarkOf } from '../../../course/policy/pass-mark.ts';
@@ -9,12 +8,9 @@ import { sameName } from '../../names.ts';
 import { validated } from '../folder/folder-errors.ts';
 import { type Graded, type ListResults, listResults, type ResultFolder } from '../results/results.ts';
 import type { Search } from '../tables/collected.ts';
-import type { Marks } from '../tables/marks.ts';
 import { type Owner, ownersOf } from '../tables/owners.ts';
 import { type RegradeRequest, readRegradeRequests } from '../tables/regrades.ts';
-import type { Release } from '../tables/releases.ts';
 import type { Student } from '../tables/roster.ts';
-import type { ChoiceRow } from '../tables/rows.ts';
 import type { SubmissionRow } from '../tables/submissions.ts';
 import { type Facts, openFacts, readAll } from './facts.ts';
 import { departuresOf, notesOf, warningsOf } from './notes.ts';
@@ -25,13 +21,7 @@ export { PrivateFolderError } from '../folder/folder-errors.ts';
 export type { OwnerWork };
 
 /** The validated contents of the private folder. */
-export interface Book
-  extends Pick<
-    Facts,
-    'collected' | 'confirmations' | 'enrollment' | 'formerRows' | 'isOwner' | 'searches' | 'withOwnerNow'
-  > {
-  readonly folder: string;
-  readonly course: DatedCourse;
+export interface Book extends Omit<Facts, 'readSubmissions' | 'listResults'> {
   /** In the order of the roster. */
   readonly students: readonly Student[];
   /** Ordered by lab and owner. */
@@ -43,10 +33,6 @@ export interface Book
   /** The rows of `submissions.csv`. */
   readonly rowsOf: (lab: string, owner: string) => readonly SubmissionRow[];
   readonly extensionsOf: (login: string) => readonly Extension[];
-  readonly marks: readonly Marks[];
-  readonly adjustments: readonly Adjustment[];
-  readonly choices: readonly ChoiceRow[];
-  readonly releases: readonly Release[];
   /** Open issues in the students' repositories. */
   readonly regradeRequests: readonly RegradeRequest[];
   /** What `collect` found, first under today's name and then under earlier ones. */
@@ -105,7 +91,7 @@ export function openBook(
 }
 
 function bookOf(facts: Facts, withChoices: boolean): Book {
-  const { folder, course, roster, groups, marks, adjustments, choices, releases } = facts;
+  const { folder, course, roster, groups, searches, withOwnerNow } = facts;
   const rows = once(() => validated(folder, facts.readSubmissions));
   const folders = once(() => validated(folder, facts.listResults));
   const index = once(() => ({ rowsOf: byOwner(rows()), foldersOf: byOwner(folders()) }));
@@ -122,13 +108,11 @@ function bookOf(facts: Facts, withChoices: boolean): Book {
   const membershipsOf = byLogin(work.flatMap((one) => one.members.map((login) => ({ login, one }))));
   const workOf = (login: string): OwnerWork[] => membershipsOf(login).map(({ one }) => one);
   const recordWith = recordsOf(withChoices ? facts : { ...facts, choices: [] });
-  const { collected, confirmations, enrollment, isOwner, searches, withOwnerNow } = facts;
   const searchesOf = byOwner(searches);
   const assignedTo = byOwner(facts.assigned);
   const assignedRepository: Book['assignedRepository'] = (lab, owner) => assignedTo(lab, owner)[0]?.name;
   return {
-    folder,
-    course,
+    ...facts,
     students: roster.students,
     work,
     workOf,
@@ -139,18 +123,7 @@ function bookOf(facts: Facts, withChoices: boolean): Book {
       ),
     rowsOf: (lab, owner) => index().rowsOf(lab, owner),
     extensionsOf: byLogin(facts.extensions),
-    marks,
-    adjustments,
-    choices,
-    releases,
     regradeRequests: readRegradeRequests(folder).map(withOwnerNow),
-    collected,
-    confirmations,
-    enrollment,
-    formerRows: facts.formerRows,
-    isOwner,
-    withOwnerNow,
-    searches,
     searchesOf,
     assignedRepository,
     repositoryOf: (lab, owner, names) =>
@@ -164,16 +137,11 @@ function bookOf(facts: Facts, withChoices: boolean): Book {
 }
 
 /** Finds a student by login, ignoring case, or by student id. Throws `UsageError` if there is none. */
-export function findStudent(book: Book, login: string): { student: Student; readonly record: StudentRecord } {
+export function findStudent(book: Book, login: string): Student {
   const student = book.students.find((one) => sameName(one.login, login) || one.studentId === login);
   if (student === undefined)
     throw new UsageError(`"${login}" is not in the roster ${join(book.folder, 'roster.csv')}.`);
-  return {
-    student,
-    get record() {
-      return book.recordOf(student.login);
-    },
-  };
+  return student;
 }
 
 /** Throws `UsageError` if a group lacks a member only because their new login is not linked to the old one yet. */

@@ -72,7 +72,7 @@ export function openFacts(
       `${folder} has no roster.csv. Create it as described in docs/for-teachers/private-folder.md.`,
     );
   }
-  const roster = readRoster(readTableFile(join(folder, 'roster.csv'), errors), 'roster.csv', errors);
+  const roster = readRoster(readTableFile(join(folder, 'roster.csv'), errors), errors);
   // Other files refer to students and groups, so their errors would only hide the cause.
   requireValid(folder, errors);
   const collected = readCollected(folder);
@@ -80,9 +80,9 @@ export function openFacts(
   const enrollment = readEnrollment(folder, course, roster.students, collected, releases, errors);
   const { students, renames, loginNow, isFormer } = enrollment;
   const known = { course, students: enrollment.byLogin };
-  type Parse<T> = (table: Table, file: string, names: KnownNames, errors: ValidationErrors) => T;
+  type Parse<T> = (table: Table, names: KnownNames, errors: ValidationErrors) => T;
   const readRows = <T>(file: string, parse: Parse<T>, found: ValidationErrors = errors): T =>
-    parse(readTableFile(join(folder, file), found), file, known, found);
+    parse(readTableFile(join(folder, file), found), known, found);
   const formerRows: Facts['formerRows'][number][] = [];
   const readStudentRows = <T>(file: string, parse: Parse<T>): T =>
     readRows(file, (table, ...rest) => {

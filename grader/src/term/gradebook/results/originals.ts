@@ -1,7 +1,7 @@
-import { createHash } from 'node:crypto';
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
+import { sha256 } from '../../../files/hash.ts';
 import { MAX_BYTES, readInput } from '../../../files/limits.ts';
 import { writeFile } from '../../../files/write.ts';
 import { UsageError } from '../../../usage-error.ts';
@@ -11,24 +11,20 @@ const ORIGINAL = /^(.+\.json)\.([0-9a-f]{16})-[0-9a-f]{8}\.gz$/;
 /** The header of gzip names the operating system. */
 const SYSTEM = { offset: 9, unknown: 255 };
 
-export function digestOf(bytes: Uint8Array): string {
-  return createHash('sha256').update(bytes).digest('hex');
-}
-
 /** Keeps a complete result next to its result file `path`, compressed. It is never changed again. */
 export function keepOriginal(path: string, bytes: Buffer): void {
-  const digest = digestOf(bytes);
+  const digest = sha256(bytes);
   if (findOriginal(path, digest) !== undefined) return;
   const packed = gzipSync(bytes);
   packed[SYSTEM.offset] = SYSTEM.unknown;
   // Versions of zlib compress differently. With the checksum, git never has to merge two contents of one name.
-  writeFile(`${path}.${digest.slice(0, 16)}-${digestOf(packed).slice(0, 8)}.gz`, packed);
+  writeFile(`${path}.${digest.slice(0, 16)}-${sha256(packed).slice(0, 8)}.gz`, packed);
 }
 
 /** The complete result with this digest that is or was at `path`. Throws `UsageError` if it is missing or damaged. */
 export function readOriginal(path: string, digest: string): Buffer {
   const current = existsSync(path) ? readInput(path, 'result') : undefined;
-  const bytes = current !== undefined && digestOf(current) === digest ? current : findOriginal(path, digest);
+  const bytes = current !== undefined && sha256(current) === digest ? current : findOriginal(path, digest);
   if (bytes !== undefined) return bytes;
   throw new UsageError(
     `${path}.${digest.slice(0, 16)}-*.gz is missing or damaged. It has the traces of this result. Restore it from a backup, or grade the lab again.`,
@@ -39,7 +35,7 @@ export function readOriginal(path: string, digest: string): Buffer {
 export function findOriginal(path: string, digest: string): Buffer | undefined {
   return originalsOf(path, digest)
     .map(unpack)
-    .find((bytes) => bytes !== undefined && digestOf(bytes) === digest);
+    .find((bytes) => bytes !== undefined && sha256(bytes) === digest);
 }
 
 /** The paths of the originals of a result file: all of them, or those with a digest. */

@@ -3,10 +3,11 @@ import { join } from 'node:path';
 import * as z from 'zod';
 import { upgradeResult } from '../../../files/formats/result.ts';
 import { anyVersion } from '../../../files/formats/versions.ts';
+import { sha256 } from '../../../files/hash.ts';
 import { formatJson, parseJson } from '../../../files/json.ts';
 import { readInput } from '../../../files/limits.ts';
 import { CheckFailure, type CheckResult, Result, StoredResult } from '../../../judging/result/schema.ts';
-import { digestOf, readOriginal } from './originals.ts';
+import { readOriginal } from './originals.ts';
 
 const SCORES = 'lab-scores/3';
 
@@ -53,7 +54,7 @@ export interface ResultFile {
 export function parseResultFile(bytes: Buffer, name: string): ResultFile {
   const content = parseJson(bytes.toString(), name, Content);
   if (!('digest' in content))
-    return { result: withoutTraces(content), digest: digestOf(bytes), isComplete: true };
+    return { result: withoutTraces(content), digest: sha256(bytes), isComplete: true };
   const { digest, ...scores } = content;
   return { result: { ...scores, schema: Result.shape.schema.value }, digest, isComplete: false };
 }

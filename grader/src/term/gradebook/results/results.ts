@@ -48,15 +48,6 @@ type ReadFile = (path: string, name: string) => ResultFile;
 
 export const listResults: ListResults = listWith(readResultFile);
 
-/** Reads all `results/labN/<owner>/<commit>.json`. */
-export function readResults(
-  folder: string,
-  labs: readonly string[],
-  errors: ValidationErrors,
-): readonly Graded[] {
-  return listResults(folder, labs, errors).flatMap(({ read }) => read(errors));
-}
-
 /** Like `listResults`, but a file is read again only after a change. */
 export function rememberResults(): ListResults {
   const known = new Map<string, { readonly version: string; readonly file: ResultFile }>();

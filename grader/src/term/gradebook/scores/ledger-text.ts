@@ -1,6 +1,6 @@
 import type { Course, DatedCourse } from '../../../course/policy/course.ts';
 import { dayCount, localTime, plainTime } from '../../../course/policy/dates.ts';
-import type { Grades, LabAssessment } from '../../../course/policy/grades.ts';
+import { freeDaysLeft, type Grades, type LabAssessment } from '../../../course/policy/grades.ts';
 import { hasGradedLabs, isFailedByDays, isPractice } from '../../../course/policy/lab-grade.ts';
 import { labName, labNumber } from '../../../course/policy/lab-id.ts';
 import { extraDayName, lateSentences, tooLateText } from '../../../course/policy/late-text.ts';
@@ -13,7 +13,7 @@ import { formatScore, type ShownScore, shownScore } from './score.ts';
 export function ledgerText(course: DatedCourse, grades: Grades, releases: readonly Release[]): string[] {
   const { free, mode } = course.slipDays;
   const { grade, mean, slipCost, extraDays } = grades.grade;
-  const left = grades.labs.reduce((days, { line }) => days - line.ledger.free, free);
+  const left = freeDaysLeft(course, grades);
   const balance =
     extraDays === 0 ? `${dayCount(left)} left.` : `All free days used, plus ${extraDays} extra.`;
   const scoreIn = (one: LabAssessment) =>

@@ -3,7 +3,8 @@ import type { LabAssessment } from '../../../course/policy/grades.ts';
 import { labNumber } from '../../../course/policy/lab-id.ts';
 import { Rational } from '../../../course/policy/rational.ts';
 import { counted } from '../../../plain-text.ts';
-import { assessmentOf, type Records } from './score.ts';
+import type { Book } from '../book/book.ts';
+import { studentLab } from './student-lab.ts';
 
 /** Why a score is limited, or no longer is. The student may read it. Undefined if the limit makes no difference. */
 export function describeLimit({ limit }: LabAssessment): string | undefined {
@@ -29,12 +30,12 @@ export function liftCommand(name: string, lab: string): string {
 
 /** Warnings about adjustments that were just recorded in `book`. */
 export function limitWarnings(
-  book: Records,
+  book: Book,
   rows: readonly Pick<Adjustment, 'login' | 'lab' | 'kind'>[],
 ): string[] {
   return rows.flatMap(({ login, lab, kind }) =>
     lab !== undefined && (kind === 'points' || kind === 'misconduct')
-      ? ignoredPointsNotes(login, assessmentOf(book, login, lab)).map((note) => `Warning: ${note}`)
+      ? ignoredPointsNotes(login, studentLab(book, login, lab).assessment).map((note) => `Warning: ${note}`)
       : [],
   );
 }

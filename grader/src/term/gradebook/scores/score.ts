@@ -1,19 +1,10 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Course, DatedCourse } from '../../../course/policy/course.ts';
-import {
-  deductionOf,
-  type Grades,
-  givenScore,
-  gradesOf,
-  type LabAssessment,
-  type StudentRecord,
-} from '../../../course/policy/grades.ts';
+import type { Course } from '../../../course/policy/course.ts';
+import { deductionOf, givenScore, type LabAssessment } from '../../../course/policy/grades.ts';
 import { passes, passMarkOf } from '../../../course/policy/pass-mark.ts';
 import { Rational } from '../../../course/policy/rational.ts';
 import { counted } from '../../../plain-text.ts';
-import { UsageError } from '../../../usage-error.ts';
-import type { Release, ReleasedScore, Verdict } from '../tables/releases.ts';
-import { forLogin } from '../tables/releases.ts';
+import { forLogin, type Release, type ReleasedScore, type Verdict } from '../tables/releases.ts';
 import { approvalSummary, formatApproval, VERDICT_TEXTS, verdictOf } from './verdict.ts';
 
 /** A student's current score in one lab, as a release records it. */
@@ -120,26 +111,4 @@ export function changesSince(
   const format = (score: ReleasedScore): string =>
     `${formatScore(score)}${hasSameText && score.verdict ? `, ${VERDICT_TEXTS[score.verdict]}` : ''}`;
   return [`changed from ${format(released)} to ${format(current)} since the release; release the lab again`];
-}
-
-export interface Records {
-  readonly course: DatedCourse;
-  readonly recordOf: (login: string, lab?: string) => StudentRecord;
-}
-
-/** Throws `UsageError` if the course has no such lab. */
-export function assessmentOf(book: Records, login: string, lab: string): LabAssessment {
-  const own = gradesForLab(book, login, lab).labs.find((one) => one.lab === lab);
-  if (own === undefined) throw new UsageError(`The course has no ${lab}.`);
-  return own;
-}
-
-/** The grades that decide one lab's score. Reads the results of other labs only if their late days can change it. */
-export function gradesForLab({ course, recordOf }: Records, login: string, lab: string): Grades {
-  const alone = gradesOf(course, recordOf(login, lab));
-  const { mode, passFail } = course.slipDays;
-  const sharesDays =
-    (mode === 'lab-score' || passFail === 'fail' || course.counts === 'best') &&
-    alone.labs.some(({ line }) => line.ledger.days > 0);
-  return sharesDays ? gradesOf(course, recordOf(login)) : alone;
 }

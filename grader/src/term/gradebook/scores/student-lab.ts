@@ -1,9 +1,8 @@
-import type { Grades, LabAssessment } from '../../../course/policy/grades.ts';
+import { type Grades, gradesOf, type LabAssessment } from '../../../course/policy/grades.ts';
 import { UsageError } from '../../../usage-error.ts';
 import type { Book, OwnerWork } from '../book/book.ts';
 import type { Graded } from '../results/results.ts';
 import { type Release, releaseFor } from '../tables/releases.ts';
-import { gradesForLab } from './score.ts';
 
 /** One lab of one student. */
 export interface StudentLab {
@@ -30,4 +29,14 @@ export function studentLab(
   if (assessment === undefined || work === undefined) throw new UsageError(`The course has no ${lab}.`);
   const graded = work.resultOf(assessment.counted.submission);
   return { login, assessment, grades, work, graded, release: releaseFor(book.releases, lab, login) };
+}
+
+/** The grades that decide one lab's score. Reads the results of other labs only if their late days can change it. */
+function gradesForLab({ course, recordOf }: Book, login: string, lab: string): Grades {
+  const alone = gradesOf(course, recordOf(login, lab));
+  const { mode, passFail } = course.slipDays;
+  const sharesDays =
+    (mode === 'lab-score' || passFail === 'fail' || course.counts === 'best') &&
+    alone.labs.some(({ line }) => line.ledger.days > 0);
+  return sharesDays ? gradesOf(course, recordOf(login)) : alone;
 }

@@ -1,4 +1,5 @@
 import { Temporal } from 'temporal-polyfill';
+import { FULL_POINTS } from '../../../course/catalogue.ts';
 import { adjustedScore, inForce, labAdjustment } from '../../../course/policy/adjustments.ts';
 import type { DatedCourse } from '../../../course/policy/course.ts';
 import { dueDatesOf, gradesOf, type StudentRecord } from '../../../course/policy/grades.ts';
@@ -35,7 +36,6 @@ export interface LateDay {
   readonly failedLabs: readonly string[];
 }
 
-const FULL_POINTS = 100;
 const ALL_POINTS = Array.from({ length: FULL_POINTS + 1 }, (_, points) => points);
 
 /**

@@ -12,13 +12,8 @@ import { hasColumns, type KnownNames, parseLab, parseStudent } from './rows.ts';
 /** The columns of `adjustments.csv`, in the order of a new file. */
 export const ADJUSTMENT_COLUMNS = ['id', 'login', 'lab', 'kind', 'value', 'reason', 'by', 'at'] as const;
 
-export function readAdjustments(
-  table: Table,
-  file: string,
-  known: KnownNames,
-  errors: ValidationErrors,
-): Adjustment[] {
-  if (!hasColumns(table, file, ADJUSTMENT_COLUMNS, errors)) return [];
+export function readAdjustments(table: Table, known: KnownNames, errors: ValidationErrors): Adjustment[] {
+  if (!hasColumns(table, ADJUSTMENT_COLUMNS, errors)) return [];
   const errorCount = errors.length;
   const rows = table.rows.flatMap((row): Adjustment[] => {
     const before = errors.length;

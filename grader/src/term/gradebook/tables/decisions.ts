@@ -7,13 +7,8 @@ export const CONFIRMATION_COLUMNS = ['lab', 'login', 'anomaly', 'reason', 'by', 
 /** Staff have seen an anomaly, which is named by its key, and the grade is right despite it. */
 export type Confirmation = Readonly<Record<(typeof CONFIRMATION_COLUMNS)[number], string>>;
 
-export function readConfirmations(
-  table: Table,
-  file: string,
-  known: KnownNames,
-  errors: ValidationErrors,
-): Confirmation[] {
-  if (!hasColumns(table, file, CONFIRMATION_COLUMNS, errors)) return [];
+export function readConfirmations(table: Table, known: KnownNames, errors: ValidationErrors): Confirmation[] {
+  if (!hasColumns(table, CONFIRMATION_COLUMNS, errors)) return [];
   return table.rows.flatMap((row): Confirmation[] => {
     // If two assistants created the file, a merge can repeat its header.
     if (row.cell('lab') === 'lab') return [];
@@ -43,11 +38,10 @@ export interface AssignedRepository {
 
 export function readAssignedRepositories(
   table: Table,
-  file: string,
   known: KnownNames,
   errors: ValidationErrors,
 ): AssignedRepository[] {
-  if (!hasColumns(table, file, ['lab', 'owner', 'repository'], errors)) return [];
+  if (!hasColumns(table, ['lab', 'owner', 'repository'], errors)) return [];
   const seen = new NameMap<string>();
   return table.rows.flatMap((row): AssignedRepository[] => {
     const { source } = row;

@@ -33,13 +33,13 @@ export function readEnrollment(
   const table = (file: string, found: ValidationErrors = errors): Table =>
     readTableFile(join(folder, file), found);
   const leavers = table('left.csv');
-  const left = new Set(hasColumns(leavers, 'left.csv', ['login'], errors) ? leavers.rows.map(loginIn) : []);
+  const left = new Set(hasColumns(leavers, ['login'], errors) ? leavers.rows.map(loginIn) : []);
   const students = roster.filter(({ login }) => !left.has(login.toLowerCase()));
   const current = new NameMap(students.map((student) => [student.login, student]));
   const isCurrent = (login: string): boolean => current.has(login);
   const renames = new NameMap([
     ...provenRenames(accounts, isCurrent),
-    ...readRenames(table('renames.csv'), 'renames.csv', errors),
+    ...readRenames(table('renames.csv'), errors),
   ]);
   const loginNow = (login: string): string => currentName(renames, login, isCurrent) ?? login.toLowerCase();
   const byLogin = new NameMap(current);

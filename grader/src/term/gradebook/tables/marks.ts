@@ -31,11 +31,11 @@ export function partField(name: string, taken: readonly string[]): string {
   return taken.some((other) => columnKey(other) === columnKey(name)) ? `finalGrade.${name}` : name;
 }
 
-export function readMarks(table: Table, file: string, known: KnownNames, errors: ValidationErrors): Marks[] {
+export function readMarks(table: Table, known: KnownNames, errors: ValidationErrors): Marks[] {
   const required = finalParts(known.course)
     .filter(({ share }) => share > 0)
     .map(({ name }) => name);
-  if (!hasColumns(table, file, ['login', ...required], errors)) return [];
+  if (!hasColumns(table, ['login', ...required], errors)) return [];
   const names = partNames(known.course);
   const expected = new Set(['', ...ABOUT_STUDENT, ...names].map(columnKey));
   const others = table.header.filter((name) => !expected.has(columnKey(name)));

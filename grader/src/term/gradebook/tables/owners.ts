@@ -14,8 +14,8 @@ export interface Owner {
   readonly members: readonly string[];
 }
 
-export function readGroups(table: Table, file: string, known: KnownNames, errors: ValidationErrors): Owner[] {
-  if (!hasColumns(table, file, ['lab', 'group', 'login'], errors)) return [];
+export function readGroups(table: Table, known: KnownNames, errors: ValidationErrors): Owner[] {
+  if (!hasColumns(table, ['lab', 'group', 'login'], errors)) return [];
   const groups = new NameMap<Owner>();
   const seen = new Map<string, string>();
   for (const row of table.rows) {

@@ -57,7 +57,7 @@ function requireSameTerm(folder: string, course: DatedCourse): void {
   const releases = readReleases(folder, course, []);
   if (releases.length === 0) return;
   const table = readTableFile(join(folder, 'submissions.csv'), []);
-  const rows = readSubmissions(table, 'submissions.csv', { course, students: new Map() }, []);
+  const rows = readSubmissions(table, { course, students: new Map() }, []);
   for (const { id, deadline } of course.labs) {
     const scores = Object.values(releases.findLast(({ lab }) => lab === id)?.scores ?? {});
     const times = rows.flatMap(({ lab, submittedAt }) => (lab === id ? (submittedAt ?? []) : []));

@@ -7,9 +7,9 @@ import { hasColumns } from './rows.ts';
 /** The next name of a student or group, by the earlier one. All are in lowercase. */
 export type Renames = NameMap<{ readonly to: string; readonly source?: string }>;
 
-export function readRenames(table: Table, file: string, errors: ValidationErrors): Renames {
+export function readRenames(table: Table, errors: ValidationErrors): Renames {
   const renames = new NameMap<{ to: string; source: string }>();
-  if (!hasColumns(table, file, ['old', 'new'], errors)) return renames;
+  if (!hasColumns(table, ['old', 'new'], errors)) return renames;
   for (const row of table.rows) {
     const [from, to] = [row.cell('old').toLowerCase(), row.cell('new').toLowerCase()];
     const invalid = [from, to].find((name) => !OWNER.test(name));

@@ -80,14 +80,14 @@ function readClassroomRow(row: Row, identifier: string): Person {
   };
 }
 
-export function readRoster(table: Table, file: string, errors: ValidationErrors): Roster {
+export function readRoster(table: Table, errors: ValidationErrors): Roster {
   const format = FORMATS.find(({ columns }) =>
     columns.every((name) => table.columns.includes(columnKey(name))),
   );
   if (format === undefined) {
     if (table.columns.length > 0) {
       errors.push(
-        `${table.source ?? file}: column "login" is missing (columns: name, studentId, login, email, section)`,
+        `${table.source}: column "login" is missing (columns: name, studentId, login, email, section)`,
       );
     }
     return { students: [], notes: [] };
@@ -142,6 +142,7 @@ export function readRoster(table: Table, file: string, errors: ValidationErrors)
       source: row.source,
     });
   }
-  if (students.length === 0 && errors.length === 0) errors.push(`${table.workbook ?? file} has no students`);
+  if (students.length === 0 && errors.length === 0)
+    errors.push(`${table.workbook ?? 'roster.csv'} has no students`);
   return { students, notes };
 }

@@ -12,18 +12,11 @@ export interface KnownNames {
   readonly students: NameMap<Student>;
 }
 
-export function hasColumns(
-  table: Table,
-  file: string,
-  columns: readonly string[],
-  errors: ValidationErrors,
-): boolean {
+export function hasColumns(table: Table, columns: readonly string[], errors: ValidationErrors): boolean {
   if (table.columns.length === 0) return false;
   const missing = columns.filter((name) => !table.columns.includes(columnKey(name)));
   if (missing.length > 0) {
-    errors.push(
-      `${table.source ?? file}: missing columns: ${missing.join(', ')} (required: ${columns.join(', ')})`,
-    );
+    errors.push(`${table.source}: missing columns: ${missing.join(', ')} (required: ${columns.join(', ')})`);
   }
   return missing.length === 0;
 }
@@ -69,13 +62,8 @@ export function parseLab(row: Row, { course }: KnownNames, errors: ValidationErr
 
 type ExtensionRow = Extension & { readonly login: string };
 
-export function readExtensions(
-  table: Table,
-  file: string,
-  known: KnownNames,
-  errors: ValidationErrors,
-): ExtensionRow[] {
-  if (!hasColumns(table, file, ['lab', 'login', 'until', 'reason'], errors)) return [];
+export function readExtensions(table: Table, known: KnownNames, errors: ValidationErrors): ExtensionRow[] {
+  if (!hasColumns(table, ['lab', 'login', 'until', 'reason'], errors)) return [];
   return table.rows.flatMap((row) => {
     const login = parseStudent(row, known, errors);
     const lab = parseLab(row, known, errors);
@@ -91,13 +79,8 @@ export function readExtensions(
 
 type ExemptionRow = Exemption & { readonly login: string };
 
-export function readExemptions(
-  table: Table,
-  file: string,
-  known: KnownNames,
-  errors: ValidationErrors,
-): ExemptionRow[] {
-  if (!hasColumns(table, file, ['lab', 'login', 'reason'], errors)) return [];
+export function readExemptions(table: Table, known: KnownNames, errors: ValidationErrors): ExemptionRow[] {
+  if (!hasColumns(table, ['lab', 'login', 'reason'], errors)) return [];
   return table.rows.flatMap((row) => {
     const login = parseStudent(row, known, errors);
     const lab = parseLab(row, known, errors);
@@ -112,13 +95,8 @@ export interface ChoiceRow extends Choice {
   readonly owner: string;
 }
 
-export function readChoices(
-  table: Table,
-  file: string,
-  known: KnownNames,
-  errors: ValidationErrors,
-): ChoiceRow[] {
-  if (!hasColumns(table, file, ['lab', 'owner', 'commit', 'reason'], errors)) return [];
+export function readChoices(table: Table, known: KnownNames, errors: ValidationErrors): ChoiceRow[] {
+  if (!hasColumns(table, ['lab', 'owner', 'commit', 'reason'], errors)) return [];
   const seen = new NameMap<string>();
   return table.rows.flatMap((row): ChoiceRow[] => {
     const lab = parseLab(row, known, errors);

@@ -1,9 +1,9 @@
-import { createHash } from 'node:crypto';
 import { normalize } from 'node:path';
 import { Temporal } from 'temporal-polyfill';
 import * as z from 'zod';
 import type { TimeSource } from '../../../course/policy/submissions.ts';
 import type { Table, ValidationErrors } from '../../../files/csv.ts';
+import { sha256 } from '../../../files/hash.ts';
 import { parseWholeNumber } from '../../../files/numbers.ts';
 import { parseInstant } from '../../../files/times.ts';
 import { SubmissionTime } from '../../../judging/result/schema.ts';
@@ -38,14 +38,9 @@ export const TRUST: Readonly<Record<TimeSource, number>> = {
 const WHOLE_SECOND_IN_UTC = z.regexes.datetime({ precision: 0 });
 const TIME_SOURCES = Object.keys(TRUST) as TimeSource[];
 
-export function readSubmissions(
-  table: Table,
-  file: string,
-  known: KnownNames,
-  errors: ValidationErrors,
-): SubmissionRow[] {
+export function readSubmissions(table: Table, known: KnownNames, errors: ValidationErrors): SubmissionRow[] {
   const columns = ['lab', 'owner', 'repository', 'commit', 'submittedAt', 'timeSource', 'sequence'];
-  if (!hasColumns(table, file, columns, errors)) return [];
+  if (!hasColumns(table, columns, errors)) return [];
   const seen = new Map<string, string>();
   return table.rows.flatMap((row): SubmissionRow[] => {
     const before = errors.length;
@@ -111,7 +106,7 @@ export function folderName(repository: string): string {
 
 /** The file name for results of a plain folder. It doesn't depend on the files, so a new result replaces the old one. */
 export function folderKey(repository: string): string {
-  return createHash('sha256').update(folderName(repository)).digest('hex');
+  return sha256(folderName(repository));
 }
 
 /**
