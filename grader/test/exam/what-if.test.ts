@@ -4,8 +4,6 @@ import { firstDifference, formatOutcome, type OralRun } from '../../src/term/exa
 
 /** A run with one step for each list of effects. */
 const run = (...steps: TraceEffect[][]): OralRun => ({
-  scenario: 'oral-x',
-  change: {},
   trace: {
     schema: 'trace/1',
     nodes: [0, 1],

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { SourceFile } from 'harness/runtime';
 import { ts } from 'ts-morph';
-import type { CodeFile } from '../../src/term/similarity/tokens.ts';
 
 const ROOT = join(import.meta.dirname, '..', '..', '..');
 const LAB = join(ROOT, 'solutions-private', 'lab4-paxos');
@@ -25,7 +25,7 @@ export interface Random {
 /** Five independent solutions of Lab 4, whose functions can be mixed. */
 export class Corpus {
   readonly functions = FILES.flatMap(({ functions }) => functions);
-  readonly starterCode: readonly CodeFile[] = [...FILES, { path: 'messages.ts' }].map(({ path }) => ({
+  readonly starterCode: readonly SourceFile[] = [...FILES, { path: 'messages.ts' }].map(({ path }) => ({
     path,
     text: readFileSync(join(ROOT, 'skeletons', 'lab4-paxos', path), 'utf8'),
   }));
@@ -58,7 +58,7 @@ export class Corpus {
   }
 
   /** A submission in which `authors[i]` wrote function i. */
-  compose(authors: readonly number[]): readonly CodeFile[] {
+  compose(authors: readonly number[]): readonly SourceFile[] {
     const authorOf = (name = '') => authors[this.functions.indexOf(name)] ?? 0;
     const files = FILES.map(({ path, functions }) => {
       const head = this.codeOf(authorOf(functions[0]), path);
@@ -72,7 +72,7 @@ export class Corpus {
 const WORDS = ['node', 'item', 'current', 'previous', 'votes', 'ballot', 'handler', 'temp'];
 
 /** Renames parameters, variables and private members. */
-export function renamed(files: readonly CodeFile[], random: Random): readonly CodeFile[] {
+export function renamed(files: readonly SourceFile[], random: Random): readonly SourceFile[] {
   const names = new Map<string, string>();
   const collectNames = (node: ts.Node): void => {
     const isRenamed =
@@ -109,7 +109,7 @@ export function renamed(files: readonly CodeFile[], random: Random): readonly Co
 }
 
 /** Shuffles the members of each class and, by new names, the files. */
-export function reordered(files: readonly CodeFile[], random: Random): readonly CodeFile[] {
+export function reordered(files: readonly SourceFile[], random: Random): readonly SourceFile[] {
   return files.map(({ path, text }) => {
     const declaration = parse(text).statements.find(ts.isClassDeclaration);
     if (declaration === undefined) return { path, text };
@@ -124,7 +124,7 @@ export function reordered(files: readonly CodeFile[], random: Random): readonly 
 }
 
 /** Changes line breaks, indentation, quotes, semicolons and comments. */
-export function reformatted(files: readonly CodeFile[], random: Random): readonly CodeFile[] {
+export function reformatted(files: readonly SourceFile[], random: Random): readonly SourceFile[] {
   const printer = ts.createPrinter({ removeComments: true });
   return files.map(({ path, text }) => {
     const lines = printer

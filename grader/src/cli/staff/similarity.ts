@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { readSubmission, SubmissionError, toolRoot } from 'harness/runtime';
+import { readSubmission, type SourceFile, SubmissionError, toolRoot } from 'harness/runtime';
 import { type Lab, readLab, skeletonFolder } from '../../course/catalogue.ts';
 import { labNumber } from '../../course/policy/lab-id.ts';
 import { formatJson } from '../../files/json.ts';
@@ -16,7 +16,6 @@ import { termOf } from '../../term/gradebook/term.ts';
 import { compare } from '../../term/similarity/compare.ts';
 import { pairPath, pairsWithPage, similarityPages } from '../../term/similarity/pages.tsx';
 import { cleanText, type Submission } from '../../term/similarity/submission.ts';
-import type { CodeFile } from '../../term/similarity/tokens.ts';
 import { tokensInSandbox } from '../../term/similarity/tokens-in-sandbox.ts';
 import { UsageError } from '../../usage-error.ts';
 
@@ -166,7 +165,7 @@ function foldersIn(folder: string): string[] {
 }
 
 /** Reads the starter code and harness files, which all students may copy. */
-function readPublicCode(lab: Lab): readonly CodeFile[] {
+function readPublicCode(lab: Lab): readonly SourceFile[] {
   const harness = HARNESS_FILES.map((name) => join(toolRoot(), 'harness', 'src', name))
     .filter(existsSync)
     .map((path) => ({ path, text: readFileSync(path, 'utf8') }));

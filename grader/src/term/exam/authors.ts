@@ -1,9 +1,7 @@
+import type { Student } from '../gradebook/tables/roster.ts';
+
 /** A member of the group, from the roster. */
-export interface Member {
-  readonly login: string;
-  readonly name: string;
-  readonly email: string;
-}
+export type Member = Pick<Student, 'login' | 'name' | 'email'>;
 
 /** The author of a commit. Both fields can be set to anything. */
 interface CommitAuthor {

@@ -1,17 +1,19 @@
-import { createHash } from 'node:crypto';
 import type { Lab } from '../../course/catalogue.ts';
 import type { Adjustment } from '../../course/policy/adjustments.ts';
 import { scoreOf } from '../../course/policy/grades.ts';
+import { sha256 } from '../../files/hash.ts';
 import type { Sandbox } from '../../jail/sandbox.ts';
 import { forStudent } from '../../judging/result/audience.ts';
 import type { CheckResult } from '../../judging/result/schema.ts';
 import { type GradedFiles, readGradedFiles } from '../../submissions/graded-files.ts';
 import { UnreadableSubmission } from '../../submissions/selection.ts';
+import { wasRevealed } from '../gradebook/actions/release.ts';
 import { sourceOf } from '../gradebook/book/source.ts';
 import { packetId } from '../gradebook/folder/packet-files.ts';
 import { withTraces } from '../gradebook/results/results.ts';
 import { describeLimit } from '../gradebook/scores/limit-text.ts';
 import { hasPassed } from '../gradebook/scores/verdict.ts';
+import type { Student } from '../gradebook/tables/roster.ts';
 import type { OwnerEntry, StudentEntry, StudentLabEntry, Term } from '../gradebook/term.ts';
 import { type Authorship, authorshipOf, type Share, shareOf } from './authorship.ts';
 import type { OralLab } from './lab-questions.ts';
@@ -27,11 +29,7 @@ export interface Packet {
   readonly id: string;
   readonly course: string;
   readonly lab: { readonly id: string; readonly title: string };
-  readonly student: {
-    readonly login: string;
-    readonly name: string;
-    readonly studentId: string;
-  };
+  readonly student: Pick<Student, 'login' | 'name' | 'studentId'>;
   readonly group: {
     readonly name: string;
     readonly members: readonly { readonly login: string; readonly name: string }[];
@@ -43,8 +41,7 @@ export interface Packet {
         readonly of: number;
         /** Points with adjustments, such as `67.50`. */
         readonly score: string;
-        /** With adjustments, including a failed oral exam. */
-        /** Undefined while the lab waits for approval. */
+        /** With adjustments, including a failed oral exam. Undefined while the lab waits for approval. */
         readonly passed: boolean | undefined;
         /** The adjustments that apply, as text. */
         readonly adjustments: readonly string[];
@@ -57,12 +54,7 @@ export interface Packet {
         readonly toStudent: { readonly adjustments: readonly string[]; readonly flags: readonly string[] };
       }
     | undefined;
-  readonly written:
-    | {
-        readonly share: Share;
-        readonly flags: readonly string[];
-      }
-    | undefined;
+  readonly written: { readonly share: Share; readonly flags: readonly string[] } | undefined;
   /** Why questions or data are missing. */
   readonly missing: readonly string[];
   /** The seed of the questions. */
@@ -104,7 +96,7 @@ export class PacketMaker {
     const material = await this.#group(owner, own);
     const graded = own?.graded && withTraces(own.graded);
     // A question about a hidden check would reveal it to other students.
-    const isRevealed = this.#term.book.releases.some((row) => row.lab === id && row.reveal);
+    const isRevealed = wasRevealed(this.#term, id);
     const seed = this.#seed ?? deriveSeed(id, owner.work.owner, student.login, graded?.grading.seeds ?? []);
     const drawn = await drawQuestions(
       {
@@ -210,5 +202,5 @@ function adjustmentToStudent({ kind, value, reason }: Adjustment): string {
 
 /** Derives a seed from the secret seeds of grading, so that students can't predict it. */
 function deriveSeed(...parts: readonly unknown[]): number {
-  return createHash('sha256').update(JSON.stringify(parts)).digest().readUInt32BE(0) & 0x7fffffff;
+  return Number.parseInt(sha256(JSON.stringify(parts)).slice(0, 8), 16) & 0x7fffffff;
 }

@@ -22,8 +22,6 @@ export type { Change, FunctionPlace } from './run-records.ts';
 
 /** A run of a scenario with the code of a submission. */
 export interface OralRun {
-  readonly scenario: string;
-  readonly change: Change;
   readonly trace: Trace;
   /** The error, if the code threw or timed out. */
   readonly broken?: string | undefined;
@@ -38,18 +36,12 @@ export interface Inspected {
 
 /** Runs scenarios with one submission, in the sandbox. */
 export class Runs {
-  readonly #sandbox: Sandbox;
-  readonly #lab: Lab;
-  readonly #oral: OralLab;
-  readonly #files: readonly SourceFile[];
+  readonly #start: (runs: readonly WantedRun[]) => Promise<Made>;
   readonly #runs = new Map<string, Promise<OralRun | string>>();
   #queue: { readonly wanted: WantedRun; readonly resolve: (run: OralRun | string) => void }[] = [];
 
-  private constructor(sandbox: Sandbox, lab: Lab, oral: OralLab, files: readonly SourceFile[]) {
-    this.#sandbox = sandbox;
-    this.#lab = lab;
-    this.#oral = oral;
-    this.#files = files;
+  private constructor(start: (runs: readonly WantedRun[]) => Promise<Made>) {
+    this.#start = start;
   }
 
   /** Inspects `files` like grading does, and runs all scenarios without random changes. */
@@ -60,19 +52,13 @@ export class Runs {
     files: readonly SourceFile[],
   ): Promise<Inspected> {
     const wanted = (oral?.questions.scenarios ?? []).map(({ id }): WantedRun => ({ id, change: {} }));
-    const { outline, problem, made } = await runInSandbox(
-      sandbox,
-      lab,
-      oral?.checks ?? [],
-      files,
-      wanted,
-      true,
-    );
+    const checks = oral?.checks ?? [];
+    const { outline, problem, made } = await runInSandbox(sandbox, lab, checks, files, wanted, true);
     if (problem !== undefined) return { outline, runs: problem };
     if (oral === undefined) return { outline, runs: 'the lab has no scenarios' };
-    const runs = new Runs(sandbox, lab, oral, files);
+    const runs = new Runs((more) => runInSandbox(sandbox, lab, checks, files, more, false));
     for (const [i, one] of wanted.entries()) {
-      runs.#runs.set(keyOf(one), Promise.resolve(toOralRun(one, made[i])));
+      runs.#runs.set(keyOf(one), Promise.resolve(toOralRun(made[i])));
     }
     return { outline, runs };
   }
@@ -97,15 +83,8 @@ export class Runs {
   async #runQueue(): Promise<void> {
     const queue = this.#queue;
     this.#queue = [];
-    const { problem, made } = await runInSandbox(
-      this.#sandbox,
-      this.#lab,
-      this.#oral.checks,
-      this.#files,
-      queue.map(({ wanted }) => wanted),
-      false,
-    );
-    for (const [i, { wanted, resolve }] of queue.entries()) resolve(problem ?? toOralRun(wanted, made[i]));
+    const { problem, made } = await this.#start(queue.map(({ wanted }) => wanted));
+    for (const [i, { resolve }] of queue.entries()) resolve(problem ?? toOralRun(made[i]));
   }
 }
 
@@ -118,16 +97,22 @@ export async function repeatRun(
   wanted: WantedRun,
 ): Promise<OralRun | string> {
   const { problem, made } = await runInSandbox(sandbox, lab, checks, files, [wanted], true);
-  return problem ?? toOralRun(wanted, made[0]);
+  return problem ?? toOralRun(made[0]);
 }
 
 function keyOf({ id, change: { lost, crash, smaller } }: WantedRun): string {
   return JSON.stringify([id, lost, crash, smaller]);
 }
 
-function toOralRun({ id, change }: WantedRun, made: MadeRun | undefined): OralRun | string {
+function toOralRun(made: MadeRun | undefined): OralRun | string {
   if (made === undefined) return 'the judge process did not report it';
-  return 'reason' in made ? made.reason : { scenario: id, change, ...made };
+  return 'reason' in made ? made.reason : made;
+}
+
+interface Made {
+  readonly outline: readonly FunctionPlace[];
+  readonly problem: string | undefined;
+  readonly made: readonly MadeRun[];
 }
 
 /** Starts the sandbox once. If it ends early, completed runs are kept. `made` has the order of `runs`. */
@@ -138,11 +123,7 @@ async function runInSandbox(
   files: readonly SourceFile[],
   runs: readonly WantedRun[],
   isNew: boolean,
-): Promise<{
-  readonly outline: readonly FunctionPlace[];
-  readonly problem: string | undefined;
-  readonly made: readonly MadeRun[];
-}> {
+): Promise<Made> {
   const made: MadeRun[] = [];
   let inspected: Extract<OralRecord, { type: 'inspected' }> | undefined;
   let isComplete = false;

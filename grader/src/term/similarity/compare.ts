@@ -1,13 +1,6 @@
-import {
-  File,
-  type FileEntry,
-  FingerprintIndex,
-  Region,
-  TokenizedFile,
-  WinnowFilter,
-} from '@dodona/dolos-core';
+import { File, type FileEntry, FingerprintIndex, TokenizedFile, WinnowFilter } from '@dodona/dolos-core';
+import type { SourceFile } from 'harness/runtime';
 import { type Concatenation, concatenate, type Submission, type Tokenizer } from './submission.ts';
-import type { CodeFile } from './tokens.ts';
 
 /** Tokens per fingerprint. Shorter fingerprints occur in all submissions, and longer ones change with each small edit. */
 const KGRAM = 15;
@@ -57,7 +50,7 @@ export interface Comparison {
  */
 export function compare(
   submissions: readonly Submission[],
-  given: readonly CodeFile[],
+  given: readonly SourceFile[],
   tokensOf: Tokenizer,
 ): Comparison {
   const index = new FingerprintIndex(KGRAM, WINDOW);
@@ -127,11 +120,5 @@ function fragmentsOf(index: FingerprintIndex, left: FileEntry, right: FileEntry)
 }
 
 function tokenized(name: string, { lines, kinds, places }: Concatenation): TokenizedFile {
-  return new TokenizedFile(
-    new File(name, lines.join('\n')),
-    [...kinds],
-    places.map(
-      ({ startRow, startColumn, endRow, endColumn }) => new Region(startRow, startColumn, endRow, endColumn),
-    ),
-  );
+  return new TokenizedFile(new File(name, lines.join('\n')), [...kinds], [...places]);
 }

@@ -1,5 +1,6 @@
+import { Region } from '@dodona/dolos-core';
+import type { SourceFile } from 'harness/runtime';
 import type { Tokens } from './token-records.ts';
-import type { CodeFile } from './tokens.ts';
 
 /** Splits a text into tokens. Returns undefined if it can't be parsed. */
 export type Tokenizer = (text: string) => Tokens | undefined;
@@ -14,7 +15,7 @@ export interface Submission {
   readonly people: readonly string[];
   /** Submissions of earlier years are only compared with those of this year. */
   readonly earlier: boolean;
-  readonly files: readonly CodeFile[];
+  readonly files: readonly SourceFile[];
 }
 
 /** The original place of a line in the concatenation. */
@@ -31,16 +32,9 @@ export interface Concatenation {
   readonly origins: readonly Origin[];
   /** The tokens of all files, with their places in the whole text. */
   readonly kinds: readonly string[];
-  readonly places: readonly Place[];
+  readonly places: readonly Region[];
   /** Files that can't be parsed. They are not compared. */
   readonly unparsed: readonly string[];
-}
-
-export interface Place {
-  readonly startRow: number;
-  readonly startColumn: number;
-  readonly endRow: number;
-  readonly endColumn: number;
 }
 
 /** Removes a byte order mark and normalizes line ends. */
@@ -48,11 +42,11 @@ export function cleanText(text: string): string {
   return text.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n');
 }
 
-export function concatenate(files: readonly CodeFile[], tokensOf: Tokenizer): Concatenation {
+export function concatenate(files: readonly SourceFile[], tokensOf: Tokenizer): Concatenation {
   const lines: string[] = [];
   const origins: Origin[] = [];
   const kinds: string[] = [];
-  const places: Place[] = [];
+  const places: Region[] = [];
   const unparsed: string[] = [];
   for (const { path, text } of [...files].sort((a, b) => (a.path < b.path ? -1 : 1))) {
     const clean = cleanText(text);
@@ -65,12 +59,7 @@ export function concatenate(files: readonly CodeFile[], tokensOf: Tokenizer): Co
         const start = place(tokens.starts[i] ?? 0);
         const end = place(tokens.ends[i] ?? 0);
         kinds.push(kind);
-        places.push({
-          startRow: start.row,
-          startColumn: start.column,
-          endRow: end.row,
-          endColumn: end.column,
-        });
+        places.push(new Region(start.row, start.column, end.row, end.column));
       }
     }
     for (const [i, line] of ownLines.entries()) {

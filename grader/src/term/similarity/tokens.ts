@@ -5,12 +5,6 @@ import type { Tokens } from './token-records.ts';
 /** TypeScript's parser takes 0.3 s to load, so only comparisons load it. */
 const { ts }: typeof import('ts-morph') = createRequire(import.meta.url)('ts-morph');
 
-/** A file of a submission. */
-export interface CodeFile {
-  readonly path: string;
-  readonly text: string;
-}
-
 /** Names and literals only count by their kind, so renaming has no effect. */
 const KINDS: ReadonlyMap<Ts.SyntaxKind, string> = new Map([
   [ts.SyntaxKind.Identifier, 'name'],
