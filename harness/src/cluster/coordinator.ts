@@ -4,6 +4,7 @@ import { createInterface } from 'node:readline';
 import { SourceMap } from '../load/source-map.ts';
 import { submissionFrames } from '../load/stack.ts';
 import type { NodeId } from '../node/node.ts';
+import { typeOf } from '../sim/causal-past.ts';
 import { formatMessage, formatPrint } from '../sim/format-trace.ts';
 import type { JsonValue } from '../sim/trace.ts';
 import { COMMANDS, type Command, CommandError, parseCommand } from './command.ts';
@@ -196,10 +197,6 @@ export class Coordinator {
     const where = place === undefined ? '' : `  ${place.path}:${place.line}:${place.column}`;
     this.#print(`node ${node} is down: ${call} threw ${message}${where}`);
   }
-}
-
-function typeOf(message: JsonValue): string {
-  return String(Reflect.get(Object(message), 'type'));
 }
 
 /** Whether `value` has all fields of `expected`, recursively. It may have more. */

@@ -3,6 +3,7 @@ import { createInterface } from 'node:readline';
 import * as z from 'zod';
 import type { NodeId } from '../node/node.ts';
 import { JsonValue } from '../sim/trace.ts';
+import { LOOPBACK, portOf } from '../sockets/loopback.ts';
 
 /** A message on the wire, with the life of its sender and its number on the link. */
 const Frame = z.object({ life: z.int(), count: z.int(), message: JsonValue });
@@ -48,10 +49,7 @@ export class Mesh {
   listen(port: number): Promise<number> {
     return new Promise((done, fail) => {
       this.#server.once('error', fail);
-      this.#server.listen(port, '127.0.0.1', () => {
-        const address = this.#server.address();
-        done(typeof address === 'object' && address !== null ? address.port : port);
-      });
+      this.#server.listen(port, LOOPBACK, () => done(portOf(this.#server)));
     });
   }
 
@@ -82,7 +80,7 @@ export class Mesh {
   }
 
   #connect(link: Link): void {
-    const socket = connect({ port: link.port, host: '127.0.0.1', noDelay: true });
+    const socket = connect({ port: link.port, host: LOOPBACK, noDelay: true });
     link.socket = socket;
     socket.once('connect', () => {
       link.isConnected = true;
