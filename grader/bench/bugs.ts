@@ -2,6 +2,7 @@ import type { Bundles } from 'harness/runtime';
 import { audit } from '../src/authoring/audit/audit.ts';
 import { type Filter, parseSelection } from '../src/authoring/audit/implementations.ts';
 import { bundled } from '../src/authoring/audit/judge-many.ts';
+import type { BenchOptions } from '../src/cli/staff/bench.ts';
 import { type Lab, listedLabNumbers, readLab } from '../src/course/catalogue.ts';
 import { readCourseHere } from '../src/course/course-here.ts';
 import { passMarkOf } from '../src/course/policy/pass-mark.ts';
@@ -18,13 +19,6 @@ import {
 } from './bugs/efforts.ts';
 import { adversaryChecks, search } from './bugs/search.ts';
 
-interface BugsOptions {
-  readonly labs: readonly number[] | undefined;
-  readonly only: string | undefined;
-  readonly seeds: number | undefined;
-  readonly budget: number | undefined;
-}
-
 interface Row {
   readonly name: string;
   readonly shownBy: string | undefined;
@@ -38,7 +32,7 @@ export async function benchBugs({
   only,
   seeds = 3,
   budget = 200_000,
-}: BugsOptions): Promise<number> {
+}: BenchOptions): Promise<number> {
   const isSelected = parseSelection({ only, class: 'unsafe' });
   const measured: (readonly Row[])[] = [];
   for (const lab of labs.map(readLab).filter(({ staff, manifest }) => staff && manifest.guarantees)) {

@@ -1,7 +1,9 @@
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { existsSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { toolRoot } from 'harness/runtime';
+import type { BenchOptions } from '../src/cli/staff/bench.ts';
 import { withScratch } from '../src/files/scratch.ts';
+import { writeTree } from '../src/files/write.ts';
 import { UsageError } from '../src/usage-error.ts';
 import { type Cost, measureCommand, measureEdit } from './gradebook/measure.ts';
 import { syntheticTerm } from './gradebook/term.ts';
@@ -23,14 +25,8 @@ const TASKS: Readonly<Record<string, Task>> = {
   report: commandTask('report'),
 };
 
-interface GradebookOptions {
-  readonly students: number | undefined;
-  /** Another checkout, with its packages installed. */
-  readonly against: string | undefined;
-}
-
 /** `npm run bench -- gradebook`: measures staff commands on a synthetic term. Checkouts take turns, each on its own copy. */
-export async function benchGradebook({ students, against }: GradebookOptions): Promise<number> {
+export async function benchGradebook({ students, against }: BenchOptions): Promise<number> {
   const other = against === undefined ? undefined : resolve(against);
   if (other !== undefined) {
     if (!existsSync(join(other, 'grader/bin/run.mjs')))
@@ -49,10 +45,8 @@ async function measureTerm(scratch: string, studentCount: number, other: string 
   for (const [path, text] of syntheticTerm(studentCount)) {
     fileCount++;
     size += text.length;
-    for (const folder of other === undefined ? [ownFolder] : [ownFolder, otherFolder]) {
-      mkdirSync(dirname(join(folder, path)), { recursive: true });
-      writeFileSync(join(folder, path), text);
-    }
+    for (const folder of other === undefined ? [ownFolder] : [ownFolder, otherFolder])
+      writeTree(folder, [[path, text]]);
   }
   console.log(`\n${studentCount} students, ${fileCount} files, ${Math.round(size / 2 ** 20)} MB`);
   printRow('', ['wall time', 'CPU time', 'peak memory']);

@@ -1,12 +1,13 @@
 /** How often the first screen of `--check` shows the faulty line of a student's mistake. */
-import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { execa } from 'execa';
 import type { SourceFile } from 'harness/runtime';
 import { type Lab, listedLabNumbers, readLab } from '../src/course/catalogue.ts';
 import { readCourseHere } from '../src/course/course-here.ts';
 import { withScratch } from '../src/files/scratch.ts';
+import { writeTree } from '../src/files/write.ts';
 import { UsageError } from '../src/usage-error.ts';
 import { program } from './commands.ts';
 import { filesOfMistake, firstScreen, readMistakes, showsFault } from './lines/mistakes.ts';
@@ -48,10 +49,10 @@ export async function benchLines(
 async function check(lab: Lab, name: string, files: readonly SourceFile[]): Promise<string> {
   return withScratch('bench', async (cwd) => {
     const folder = join(cwd, 'impl');
-    for (const { path, text } of files) {
-      mkdirSync(dirname(join(folder, path)), { recursive: true });
-      writeFileSync(join(folder, path), text);
-    }
+    writeTree(
+      folder,
+      files.map(({ path, text }) => [path, text]),
+    );
     const args = [program(), lab.manifest.id, '--check', '--impl', folder];
     const { exitCode, stdout, stderr } = await execa(process.execPath, args, {
       cwd,

@@ -3,13 +3,11 @@ import type { BenchOptions } from '../src/cli/staff/bench.ts';
 import { UsageError } from '../src/usage-error.ts';
 
 /** Returns the exit code. */
-export async function runBench(
-  what: string,
-  { students, against, labs, only, seeds, budget }: BenchOptions,
-): Promise<number> {
+export async function runBench(what: string, options: BenchOptions): Promise<number> {
+  const { against, labs, only } = options;
   const benchmarks: Record<string, () => Promise<number>> = {
     check: async () => (await import('./commands.ts')).benchCheck(labs, against),
-    bugs: async () => (await import('./bugs.ts')).benchBugs({ labs, only, seeds, budget }),
+    bugs: async () => (await import('./bugs.ts')).benchBugs(options),
     watch: async () => (await import('./watch.ts')).benchWatch(only),
     lines: async () => (await import('./lines.ts')).benchLines(labs, only),
     start: async () => (await import('./commands.ts')).benchStart(),
@@ -18,7 +16,7 @@ export async function runBench(
     explore: async () => (await import('./explore.ts')).benchExplore(),
     linearizability: async () => (await import('./linearizability.ts')).benchLinearizability(),
     loops: async () => (await import('./loops.ts')).benchLoops(),
-    gradebook: async () => (await import('./gradebook.ts')).benchGradebook({ students, against }),
+    gradebook: async () => (await import('./gradebook.ts')).benchGradebook(options),
   };
   const run = benchmarks[what];
   if (run === undefined) throw new Error(`unknown benchmark: ${what}`);

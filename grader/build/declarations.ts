@@ -1,26 +1,25 @@
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { listFiles } from '../src/files/list.ts';
+import { withScratch } from '../src/files/scratch.ts';
 import { ROOT } from './bundle.ts';
 
 /** The `.d.ts` files for some source files and their imports, by their path in the repository. */
 export function declarationsOf(...entries: readonly string[]): Record<string, string> {
-  const scratch = mkdtempSync(join(tmpdir(), 'lab-declarations-'));
-  const [config, outDir] = [join(scratch, 'tsconfig.json'), join(scratch, 'types')];
-  const compilerOptions = {
-    noEmit: false,
-    noCheck: true,
-    declaration: true,
-    emitDeclarationOnly: true,
-    newLine: 'lf',
-    typeRoots: [join(ROOT, 'node_modules/@types')],
-    rootDir: ROOT,
-    outDir,
-  };
-  const files = entries.map((path) => join(ROOT, path));
-  try {
+  return withScratch('declarations', (scratch) => {
+    const [config, outDir] = [join(scratch, 'tsconfig.json'), join(scratch, 'types')];
+    const compilerOptions = {
+      noEmit: false,
+      noCheck: true,
+      declaration: true,
+      emitDeclarationOnly: true,
+      newLine: 'lf',
+      typeRoots: [join(ROOT, 'node_modules/@types')],
+      rootDir: ROOT,
+      outDir,
+    };
+    const files = entries.map((path) => join(ROOT, path));
     writeFileSync(
       config,
       JSON.stringify({ extends: join(ROOT, 'tsconfig.json'), compilerOptions, include: [], files }),
@@ -31,7 +30,5 @@ export function declarationsOf(...entries: readonly string[]): Record<string, st
     return Object.fromEntries(
       listFiles(outDir).map((path) => [path, readFileSync(join(outDir, path), 'utf8')]),
     );
-  } finally {
-    rmSync(scratch, { recursive: true, force: true });
-  }
+  });
 }

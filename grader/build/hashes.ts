@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto';
+import { sha256 } from '../src/files/hash.ts';
 import { type BuiltFile, bundle, contentsOf, ES_MODULE } from './bundle.ts';
 
 const LAB_BUILDER = ['lab-builder.cjs', 'describe-checks.cjs', 'student.js'];
@@ -15,8 +15,4 @@ export async function buildHashes(programs: readonly BuiltFile[]): Promise<Built
     ['outside.sha256', sha256(contentsOf(outside, 'outside.mjs'))],
     ['lab-builder.sha256', sha256(LAB_BUILDER.map((name) => contentsOf(programs, name)).join())],
   ];
-}
-
-function sha256(text: string): string {
-  return createHash('sha256').update(text).digest('hex');
 }

@@ -71,6 +71,8 @@ export interface Table {
   readonly style: CsvStyle;
 }
 
+const NO_TABLE: Table = { header: [], columns: [], rows: [], style: PLAIN };
+
 /** Functions that read input files add their error messages to this list, so that users see all of them at once. */
 export type ValidationErrors = string[];
 
@@ -93,7 +95,15 @@ export function readTableFile(path: string, errors: ValidationErrors): Table {
   errors.push(
     `${basename(first)} and ${basename(second)} both exist, and differ; keep the one that is up to date, and move the other out of the folder`,
   );
-  return newTable([]);
+  return NO_TABLE;
+}
+
+/** Reads a table, and throws `UsageError` with its errors. */
+export function requireTable(path: string, read: typeof readTableFile = readTableFile): Table {
+  const errors: ValidationErrors = [];
+  const table = read(path, errors);
+  if (errors.length > 0) throw new UsageError(errors.join('\n'));
+  return table;
 }
 
 function isSameTable(a: Table, b: Table): boolean {
@@ -113,7 +123,7 @@ function isSameTable(a: Table, b: Table): boolean {
 /** Like `readTableFile`, but ignores a copy in another format. */
 export function readExactFile(path: string, errors: ValidationErrors): Table {
   const file = basename(path);
-  if (!existsSync(path)) return newTable([]);
+  if (!existsSync(path)) return NO_TABLE;
   try {
     const bytes = readInput(path, 'table', file);
     let last = lastTables.get(file);
@@ -127,7 +137,7 @@ export function readExactFile(path: string, errors: ValidationErrors): Table {
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     errors.push(error.message);
-    return newTable([]);
+    return NO_TABLE;
   }
 }
 
@@ -135,7 +145,7 @@ export function readExactFile(path: string, errors: ValidationErrors): Table {
 export function readTable(bytes: Uint8Array, file: string, errors: ValidationErrors): Table {
   const fail = (error: string) => {
     errors.push(error);
-    return newTable([]);
+    return NO_TABLE;
   };
   let csv: Csv;
   try {
@@ -173,19 +183,8 @@ export function readTable(bytes: Uint8Array, file: string, errors: ValidationErr
     return [{ source, cells, cell }];
   });
   const workbook = isWorkbook(bytes) ? file : undefined;
-  return {
-    source: headerSource,
-    workbook,
-    titles: csv.titles,
-    header: header.cells,
-    columns,
-    rows,
-    style: csv.style,
-  };
-}
-
-function newTable(header: readonly string[]): Table {
-  return { header, columns: header.map(columnKey), rows: [], style: PLAIN };
+  const { titles, style } = csv;
+  return { source: headerSource, workbook, titles, header: header.cells, columns, rows, style };
 }
 
 export function columnKey(name: string): string {
@@ -214,10 +213,8 @@ export function addRows<Column extends string>(
   rows: readonly Readonly<Partial<Record<Column, string | undefined>>>[],
   read: typeof readTableFile = readTableFile,
 ): void {
-  const errors: ValidationErrors = [];
   const isEmpty = tableFiles(path).every((one) => readInput(one, 'table').toString('utf8').trim() === '');
-  const old = isEmpty ? newTable([]) : read(path, errors);
-  if (errors.length > 0) throw new UsageError(errors.join('\n'));
+  const old = isEmpty ? NO_TABLE : requireTable(path, read);
   const missing = header.filter(
     (name) =>
       old.columns.length === 0 || (!old.columns.includes(columnKey(name)) && rows.some((row) => row[name])),
@@ -233,8 +230,12 @@ export function addRows<Column extends string>(
       return escapeFormula((column && row[column]) ?? '');
     }),
   }));
-  const text = formatTable(table, [...table.rows, ...added]);
-  // Never write a file that can't be read again.
+  writeTable(path, table, [...table.rows, ...added]);
+}
+
+/** Writes a table that got new rows. Throws `UsageError` instead of writing a file that can't be read again. */
+export function writeTable(path: string, table: Table, rows: readonly Pick<Row, 'cells'>[]): void {
+  const text = formatTable(table, rows);
   const changed = `With the new rows, ${basename(path)}`;
   requireSize(Buffer.byteLength(text), 'table', changed);
   requireTableLines(text, changed);

@@ -34,6 +34,6 @@ function utf16Of([a, b, c, d]: Uint8Array): string | undefined {
 }
 
 /** Reads a file that an editor may have saved, without its byte order mark. Throws `UsageError`. */
-export function readText(path: string, kind: InputKind, file: string = path): string {
-  return decodeText(readInput(path, kind, file), file).replace(/^\uFEFF+/, '');
+export function readText(path: string, kind: InputKind): string {
+  return decodeText(readInput(path, kind), path).replace(/^\uFEFF+/, '');
 }

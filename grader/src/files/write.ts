@@ -64,6 +64,14 @@ export function writeFolder(path: string, write: (folder: string) => void, mode 
   }
 }
 
+/** Writes files by their path in `folder`, which no one else may use yet: unlike `writeFile`, this is not atomic. */
+export function writeTree(folder: string, files: Iterable<readonly [string, string | Uint8Array]>): void {
+  for (const [name, content] of files) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
+    writeFileSync(join(folder, name), content);
+  }
+}
+
 /**
  * Creates a folder and its parents, readable only by their owner. Node's recursive `mkdir` never returns
  * where no folder can be created, such as in /proc.

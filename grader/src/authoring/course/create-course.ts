@@ -1,17 +1,16 @@
 import {
   existsSync,
   lstatSync,
-  mkdirSync,
   mkdtempSync,
   readdirSync,
   realpathSync,
   renameSync,
   rmSync,
   statSync,
-  writeFileSync,
 } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { toolRoot } from 'harness/runtime';
+import { writeTree } from '../../files/write.ts';
 import { UsageError } from '../../usage-error.ts';
 import { type CourseFiles, courseFiles, TARBALL } from './course-files.ts';
 import { packTool } from './pack-tool.ts';
@@ -57,11 +56,7 @@ export function writeAll(folder: string, files: CourseFiles): void {
   const scratch = mkdtempSync(join(base, '.ds-labs-init-'));
   const moved: string[] = [];
   try {
-    for (const [name, content] of files) {
-      const path = join(scratch, relative(base, folder), name);
-      mkdirSync(dirname(path), { recursive: true });
-      writeFileSync(path, content);
-    }
+    writeTree(join(scratch, relative(base, folder)), files);
     for (const name of readdirSync(scratch)) {
       renameSync(join(scratch, name), join(base, name));
       moved.push(name);

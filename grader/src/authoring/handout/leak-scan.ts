@@ -173,18 +173,12 @@ function leaksOfCourse(text: string): Leak[] {
   }
 }
 
-function filesOf(folder: string): string[] {
-  const found: string[] = [];
-  const walk = (under: string): void => {
-    for (const entry of readdirSync(join(folder, under), { withFileTypes: true })) {
-      const path = under === '' ? entry.name : `${under}/${entry.name}`;
-      if (entry.isDirectory()) {
-        if (path !== 'node_modules') walk(path);
-      } else found.push(path);
-    }
-  };
-  walk('');
-  return found;
+function filesOf(folder: string, under = ''): string[] {
+  return readdirSync(join(folder, under), { withFileTypes: true }).flatMap((entry) => {
+    const path = under + entry.name;
+    if (!entry.isDirectory()) return [path];
+    return path === 'node_modules' ? [] : filesOf(folder, `${path}/`);
+  });
 }
 
 interface GitObject {

@@ -51,7 +51,7 @@ export function storeTree(
   from: string,
   over?: { readonly commit: string; readonly removed: readonly string[] },
 ): string {
-  const index = join(line(git(folder, ['rev-parse', '--absolute-git-dir'])), 'handout-index');
+  const index = join(gitFolder(folder), 'handout-index');
   const env = { GIT_INDEX_FILE: index };
   const sources = paths.map((path) => `${join(from, path)}\n`).join('');
   const ids = line(
@@ -80,4 +80,8 @@ export function storeCommit(
 ): string {
   const args = ['commit-tree', tree, ...parents.flatMap((parent) => ['-p', parent]), '-m', message];
   return line(git(folder, args, { env: identity(date) }));
+}
+
+export function gitFolder(folder: string): string {
+  return line(git(folder, ['rev-parse', '--absolute-git-dir']));
 }

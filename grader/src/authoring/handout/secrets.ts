@@ -2,12 +2,11 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
 import { type Lab, privateFolder } from '../../course/catalogue.ts';
-import { readExactFile, type ValidationErrors } from '../../files/csv.ts';
+import { readExactFile, requireTable } from '../../files/csv.ts';
 import { sha256 } from '../../files/hash.ts';
 import { parseJson } from '../../files/json.ts';
 import { listFiles } from '../../files/list.ts';
 import { blobIds } from '../../submissions/overlay.ts';
-import { UsageError } from '../../usage-error.ts';
 import { generateSkeleton, solutionParts } from '../lab/generate-skeleton.ts';
 import { readMutants } from '../lab/mutants.ts';
 import { isCommonCode } from './common-code.ts';
@@ -139,10 +138,7 @@ const PERSONAL_COLUMNS = ['name', 'studentId', 'login', 'email', 'username', 'id
 /** Adds names, student ids, email addresses and logins from the CSV files of the private folder. */
 function addPeople(phrases: Map<string, string>, folder: string): void {
   for (const name of readdirSync(folder).filter((file) => /\.csv$|^(roster|classroom.*)\.xlsx$/.test(file))) {
-    const errors: ValidationErrors = [];
-    const { rows } = readExactFile(join(folder, name), errors);
-    if (errors.length > 0) throw new UsageError(errors.join('\n'));
-    for (const row of rows) {
+    for (const row of requireTable(join(folder, name), readExactFile).rows) {
       for (const column of PERSONAL_COLUMNS) {
         const value = row.cell(column);
         if (value.length >= MIN_NAME_LENGTH) addPhrase(phrases, value, `${column} in ${name}`);

@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs';
+import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
 import { HandoutManifest, MANIFEST, type Tree } from '../../course/assignment-manifest.ts';
@@ -7,7 +7,7 @@ import { parseJson, parseValidJson } from '../../files/json.ts';
 import { withScratch } from '../../files/scratch.ts';
 import { GitError, git, line } from '../../git.ts';
 import { UsageError } from '../../usage-error.ts';
-import { DEFAULT_DATE, storeCommit, storeTree, writeFiles } from './repository.ts';
+import { DEFAULT_DATE, gitFolder, storeCommit, storeTree, writeFiles } from './repository.ts';
 
 /** The result of an update. */
 export interface Update {
@@ -56,7 +56,10 @@ export function updateHandout(folder: string, tree: Tree, date = DEFAULT_DATE): 
   try {
     return withScratch('handout', (scratch) => {
       writeFiles(scratch, new Map(updated.map((path) => [path, tree.get(path) ?? Buffer.alloc(0)])));
-      const merged = mergeCommit(folder, { head, base, date, updated, removed, scratch });
+      const newTree = storeTree(folder, updated, scratch, { commit: base, removed });
+      const update = storeCommit(folder, newTree, [base], 'Update the assignment', date);
+      const result = mergeTrees(folder, head, update, base);
+      const merged = storeCommit(folder, result, [head, update], 'Merge an update of the assignment', date);
       git(folder, ['merge', '--quiet', '--ff-only', merged]);
       const changedByStudent = changed.filter((path) => {
         const own = atHead.get(path);
@@ -71,23 +74,6 @@ export function updateHandout(folder: string, tree: Tree, date = DEFAULT_DATE): 
       );
     throw error;
   }
-}
-
-interface Merge {
-  readonly head: string;
-  readonly base: string;
-  readonly date: string;
-  readonly updated: readonly string[];
-  readonly removed: readonly string[];
-  readonly scratch: string;
-}
-
-/** Stores the new version as a commit after the last one, and merges it with `head`. Returns the id of the merge commit. */
-function mergeCommit(folder: string, { head, base, date, updated, removed, scratch }: Merge): string {
-  const newTree = storeTree(folder, updated, scratch, { commit: base, removed });
-  const update = storeCommit(folder, newTree, [base], 'Update the assignment', date);
-  const result = mergeTrees(folder, head, update, base);
-  return storeCommit(folder, result, [head, update], 'Merge an update of the assignment', date);
 }
 
 /**
@@ -123,15 +109,11 @@ function mergeTrees(folder: string, head: string, update: string, base: string):
 function mergeFile(folder: string, work: string, mine: string, old: string, given: string): string {
   const paths = [mine, old, given].map((id, i) => {
     const path = join(work, `side-${i}`);
-    writeFiles(work, new Map([[`side-${i}`, git(folder, ['cat-file', 'blob', id])]]));
+    writeFileSync(path, git(folder, ['cat-file', 'blob', id]));
     return path;
   });
   const text = git(work, ['merge-file', '-p', '--theirs', ...paths]);
   return line(git(folder, ['hash-object', '-w', '--no-filters', '--stdin'], { input: text }));
-}
-
-function gitFolder(folder: string): string {
-  return line(git(folder, ['rev-parse', '--absolute-git-dir']));
 }
 
 /** Reads the manifest of an assignment repository. Throws `UsageError` for other folders. */

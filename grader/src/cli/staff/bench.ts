@@ -6,6 +6,7 @@ import { UsageError } from '../../usage-error.ts';
 
 export interface BenchOptions {
   readonly students: number | undefined;
+  /** Another checkout, with its packages installed. */
   readonly against: string | undefined;
   readonly labs: readonly number[] | undefined;
   readonly only: string | undefined;

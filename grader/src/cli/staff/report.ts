@@ -55,14 +55,6 @@ function scoreOf(book: Book, login: string, lab: string | undefined): string | u
   return assessment && formatScore(releasedScore(assessment));
 }
 
-/** Copies the data of a term. */
-function archiveCommand(folder: string | undefined, to: string): number {
-  const from = privateFolderAt(folder);
-  const made = archive(from, readPolicy(from).text, to);
-  console.log(`Archived ${made.files} files in ${made.folder}.`);
-  return 0;
-}
-
 /** Lists old data about people, and deletes it if `yes` is set. */
 function purgeCommand(folder: string | undefined, before: string, yes: boolean): number {
   const from = privateFolderAt(folder);
@@ -270,7 +262,12 @@ const OTHER_COMMANDS: readonly Command[] = [
     purpose: 'Copies everything that is needed to compute the grades of a term again.',
     example: '--to ../archive-2027',
     options: () => ({ to: { ...text('The new folder'), demandOption: true }, private: PRIVATE }),
-    run: ({ to, private: folder }) => archiveCommand(folder, to),
+    run: ({ to, private: folder }) => {
+      const from = privateFolderAt(folder);
+      const made = archive(from, readPolicy(from).text, to);
+      console.log(`Archived ${made.files} files in ${made.folder}.`);
+      return 0;
+    },
   }),
   command({
     name: 'purge',

@@ -1,11 +1,9 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { requireListed } from '../../authoring/handout/listed-labs.ts';
 import type { Tree } from '../../course/assignment-manifest.ts';
 import { type Lab, readLab } from '../../course/catalogue.ts';
 import type { DatedCourse } from '../../course/policy/course.ts';
 import { labNumber } from '../../course/policy/lab-id.ts';
+import { withScratch } from '../../files/scratch.ts';
 import { toUtc } from '../../files/times.ts';
 import { counted, plainText } from '../../plain-text.ts';
 import { findAccounts } from '../../platforms/github/accounts.ts';
@@ -19,7 +17,7 @@ import {
   rememberOrganization,
 } from '../../platforms/github/organization.ts';
 import { preflight } from '../../platforms/github/preflight.ts';
-import { createRepository, updateRepository } from '../../platforms/github/repositories.ts';
+import { createRepository, type Outcome, updateRepository } from '../../platforms/github/repositories.ts';
 import { openBook, readBook } from '../../term/gradebook/book/book.ts';
 import { privateFolderAt } from '../../term/gradebook/folder/location.ts';
 import { storeCollected } from '../../term/gradebook/tables/collected.ts';
@@ -83,46 +81,39 @@ export async function repositoriesCommand(
   if (what === 'create' && !isDryRun)
     for (const target of targets) if (!existing.has(target.name)) await treeOf(target.labs);
   rememberOrganization(folder, organization, existing.values());
-  const date = toUtc(Date.now());
-  const scratch = mkdtempSync(join(tmpdir(), 'lab-repositories-'));
   const job = {
     ...access,
     org,
     isDryRun,
     existing,
     treeOf,
-    date,
-    scratch,
+    date: toUtc(Date.now()),
     students,
     hasRulesets: checked?.hasRulesets,
     filled: [],
   };
   const run = { create: createRepository, update: updateRepository }[what];
   let [changedCount, problemCount] = [0, 0];
-  try {
+  await withScratch('repositories', async (scratch) => {
     for (const target of targets) {
-      let outcome: Awaited<ReturnType<typeof run>>;
-      try {
-        outcome = await run(job, target);
-      } catch (error) {
-        // Continue with the others. Repeating the command does only what is left.
-        if (error instanceof UsageError && !(error instanceof Refused)) throw error;
-        outcome = { changes: [], problems: [error instanceof Error ? error.message : String(error)] };
-      }
-      const { changes, problems, notes } = outcome;
+      const { changes, problems, notes } = await run({ ...job, scratch }, target).catch(failedOutcome);
       printOnce(notes);
       if (changes.length > 0) console.log(`${target.name}: ${changes.join(', ')}`);
       for (const problem of problems) console.log(`${target.name}: needs attention: ${plainText(problem)}`);
       changedCount += changes.length > 0 ? 1 : 0;
       problemCount += problems.length > 0 ? 1 : 0;
     }
-  } finally {
-    rmSync(scratch, { recursive: true, force: true });
-  }
+  });
   if (existing.size === 0) rememberOrganization(folder, organization, job.filled);
   const attention = problemCount === 0 ? '' : `; ${problemCount} need attention`;
   console.log(
     `${org}: ${counted(targets.length, 'repository', 'repositories')}, ${changedCount} ${isDryRun ? 'would change' : 'changed'}${attention}`,
   );
   return problemCount === 0 ? 0 : 1;
+}
+
+/** The command continues with the other repositories. Repeating it does only what is left. */
+function failedOutcome(error: unknown): Outcome {
+  if (error instanceof UsageError && !(error instanceof Refused)) throw error;
+  return { changes: [], problems: [error instanceof Error ? error.message : String(error)] };
 }

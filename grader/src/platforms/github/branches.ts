@@ -7,7 +7,6 @@ import { starterVersion, versionAt } from './versions.ts';
 export interface Branch {
   readonly name: string;
   readonly commit: string;
-  readonly committedAt: string;
   /** There is no later submission. Otherwise, it is probably an abandoned experiment. */
   readonly isNewer: boolean;
 }
@@ -31,6 +30,6 @@ export function unmergedBranches(
     const isNewer = !submitted.some(
       ({ submittedAt = '' }) => Date.parse(submittedAt) > Date.parse(committedAt),
     );
-    return [{ name, commit, committedAt, isNewer }];
+    return [{ name, commit, isNewer }];
   });
 }

@@ -224,10 +224,10 @@ export class GitHub {
     await this.#api.create('POST /repos/{owner}/{repo}/labels', { ...target, ...look }, find);
   }
 
-  /** The open issues of a repository, or only those with a label, oldest first. */
-  async openIssues(org: string, repo: string, label?: string): Promise<readonly Issue[]> {
+  /** The open issues of a repository, oldest first. */
+  async openIssues(org: string, repo: string): Promise<readonly Issue[]> {
     const issues = await this.#api.list(Issue, 'GET /repos/{owner}/{repo}/issues', {
-      ...{ owner: org, repo, labels: label, state: 'open' },
+      ...{ owner: org, repo, state: 'open' },
       ...{ sort: 'created', direction: 'asc' },
     });
     return issues.filter((issue) => issue.pull_request === undefined);

@@ -12,9 +12,9 @@ import { Refused, unless } from './api.ts';
 import type { Repositories, User } from './client.ts';
 import { followRenames, type Located, locate } from './locate.ts';
 import { type Access, type Organization, rememberOrganization } from './organization.ts';
-import { collectOne } from './pushes.ts';
+import { collectOne, type Inspection } from './pushes.ts';
 import { requestsIn } from './requests.ts';
-import { findStrayWork, type Inspection } from './stray-work.ts';
+import { findStrayWork } from './stray-work.ts';
 
 /** Everything that was found for one student or group. */
 interface Found {

@@ -5,6 +5,7 @@ import { readJson, writeJson } from '../../files/json.ts';
 import type { Book } from '../../term/gradebook/book/book.ts';
 import { changeFolder } from '../../term/gradebook/tables/change.ts';
 import { readCollected } from '../../term/gradebook/tables/collected.ts';
+import type { Owner } from '../../term/gradebook/tables/owners.ts';
 import { NameMap } from '../../term/names.ts';
 import { UsageError } from '../../usage-error.ts';
 import { GitHub, type Repository } from './client.ts';
@@ -68,10 +69,7 @@ function rememberedOrganization(folder: string): Organization | undefined {
   return existsSync(path) ? readJson(path, Organization) : undefined;
 }
 
-interface Work {
-  readonly lab: string;
-  readonly owner: string;
-}
+type Work = Pick<Owner, 'lab' | 'owner'>;
 
 /** Returns a function for the addresses of repositories. They are undefined if no command has used GitHub yet. */
 export function repositoryUrls(folder: string): (work: Work) => string | undefined {
@@ -112,11 +110,8 @@ export function connect(variables: Readonly<Record<string, string | undefined>> 
 }
 
 /** A repository that a student or group should have. */
-export interface Target {
+export interface Target extends Omit<Owner, 'lab'> {
   readonly name: string;
-  readonly owner: string;
-  /** Logins. */
-  readonly members: readonly string[];
   /** Several if the names of repositories don't contain the lab. */
   readonly labs: readonly string[];
 }

@@ -27,7 +27,9 @@ interface Collected {
   readonly lost: readonly Pick<PushEvent, 'commit' | 'at'>[];
 }
 
-interface Collection extends Access {
+const NOTHING: Collected = { lines: [], notes: [], needsReview: false, branches: [], lost: [] };
+
+export interface Inspection extends Access {
   readonly org: string;
   readonly lab: Lab;
   readonly book: Book;
@@ -47,11 +49,11 @@ type Place = Pick<SubmissionLine, 'lab' | 'owner' | 'repository'>;
  * files, even back to an earlier version.
  */
 export async function collectOne(
-  collection: Collection,
+  inspection: Inspection,
   owner: string,
   repository: Repository,
 ): Promise<Collected> {
-  const { lab, book, token } = collection;
+  const { lab, book, token } = inspection;
   const { id } = lab.manifest;
   const place: Place = { lab: id, owner, repository: `repositories/${id}/${owner}.git` };
   const url = repository.clone_url;
@@ -60,16 +62,10 @@ export async function collectOne(
     const head = clone.fetchBranch(url, repository.default_branch);
     if (head === undefined) {
       const branches = unmergedBranches(clone, url, head, lab, []);
-      return {
-        branches,
-        lines: [],
-        lost: [],
-        notes: [`${owner}: the repository is empty`],
-        needsReview: false,
-      };
+      return { ...NOTHING, branches, notes: [`${owner}: the repository is empty`] };
     }
-    const pushes = await findPushes(collection, place, repository, clone, head);
-    const found = submissionsAmong(pushes, collection, owner, (commit) =>
+    const pushes = await findPushes(inspection, place, repository, clone, head);
+    const found = submissionsAmong(pushes, inspection, owner, (commit) =>
       clone.fetchCommit(url, commit) ? versionAt(clone, commit, lab) : undefined,
     );
     return { ...found, branches: unmergedBranches(clone, url, head, lab, found.lines) };
@@ -77,19 +73,17 @@ export async function collectOne(
     if (!(error instanceof GitError)) throw error;
     const fetchError = error.message.split('\n').at(-1) ?? '';
     return {
-      lines: [],
-      lost: [],
+      ...NOTHING,
       notes: [`${owner}: can't be fetched: ${fetchError}`],
       needsReview: true,
       fetchError,
-      branches: [],
     };
   }
 }
 
 /** The pushes to the default branch, oldest first, including those that GitHub no longer lists. The last one is its head. */
 async function findPushes(
-  { github, org, book }: Collection,
+  { github, org, book }: Inspection,
   place: Place,
   repository: Repository,
   clone: Clone,
@@ -152,11 +146,11 @@ function merge(
 /** `read` returns undefined for a commit that no longer exists. */
 function submissionsAmong(
   pushes: readonly Pushed[],
-  collection: Collection,
+  inspection: Inspection,
   owner: string,
   read: (commit: string) => Version | undefined,
 ): Omit<Collected, 'branches'> {
-  const { id } = collection.lab.manifest;
+  const { id } = inspection.lab.manifest;
   const notes: string[] = [];
   const lost: Pick<PushEvent, 'commit' | 'at'>[] = [];
   const changes: { readonly push: Pushed; readonly version: Version | undefined }[] = [];
@@ -171,7 +165,7 @@ function submissionsAmong(
       notes.push(`${name} no longer exists: a force push removed it`);
       lost.push({ commit, at });
     } else if (
-      previous === undefined ? isWork(version, at, collection) : version.files !== previous.version?.files
+      previous === undefined ? isWork(version, at, inspection) : version.files !== previous.version?.files
     )
       changes.push({ push, version });
   }
@@ -180,7 +174,7 @@ function submissionsAmong(
   const found = changes.map(({ push, version }) =>
     isHashed ? push : { ...push, codeHash: version?.codeHash() ?? push.codeHash },
   );
-  const byStaff = collection.book.rowsOf(id, owner).filter(({ timeSource }) => timeSource === 'staff');
+  const byStaff = inspection.book.rowsOf(id, owner).filter(({ timeSource }) => timeSource === 'staff');
   const uncorrected = new Set(pushHistory<SubmissionLine>([...byStaff, ...found]));
   const lines = found.filter((line) => uncorrected.has(line));
   const isUnverified = lines.some(({ timeSource }) => timeSource === 'commit-unverified');
@@ -193,7 +187,7 @@ function submissionsAmong(
 }
 
 /** Starter code is not a first submission, nor is a late change of its comments or formatting, which would only cost days. */
-function isWork(version: Version, at: string, { lab, book: { course } }: Collection): boolean {
+function isWork(version: Version, at: string, { lab, book: { course } }: Inspection): boolean {
   const starter = starterVersion(lab);
   if (version.files === undefined || version.files === starter.files) return false;
   const { deadline } = dueDatesOf(course, lab.manifest.id, []);

@@ -5,7 +5,7 @@ import { writeRepository } from '../../authoring/handout/repository.ts';
 import { updateHandout } from '../../authoring/handout/update.ts';
 import type { Tree } from '../../course/assignment-manifest.ts';
 import { GitError, git, line } from '../../git.ts';
-import { plainText } from '../../plain-text.ts';
+import { counted, plainText } from '../../plain-text.ts';
 import { NameMap, sameName } from '../../term/names.ts';
 import { UsageError } from '../../usage-error.ts';
 import { Refused } from './api.ts';
@@ -155,7 +155,7 @@ export async function updateRepository(job: Job, target: Target): Promise<Outcom
       const { commit, changed, changedByStudent } = updateHandout(folder, tree, job.date);
       if (commit === undefined) return { changes: [], problems: [] };
       const problems = changedByStudent.map((path) => `the student had changed ${path}`);
-      const files = `${changed.length} file${changed.length === 1 ? '' : 's'}`;
+      const files = counted(changed.length, 'file');
       if (isDryRun) return { changes: [`update ${files}`], problems };
       git(folder, ['push', '-q', url, `${commit}:refs/heads/${branch}`], { env });
       return { changes: [`${files} updated`], problems };

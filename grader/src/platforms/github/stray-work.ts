@@ -4,18 +4,11 @@ import { withScratch } from '../../files/scratch.ts';
 import { GitError } from '../../git.ts';
 import { wantedOf } from '../../submissions/overlay.ts';
 import { type Entry, prefixesOf, workIn } from '../../submissions/selection.ts';
-import type { Book } from '../../term/gradebook/book/book.ts';
 import type { Observation } from '../../term/gradebook/tables/collected.ts';
 import type { Branch } from './branches.ts';
 import type { Repository } from './client.ts';
 import { Clone } from './clone.ts';
-import type { Access } from './organization.ts';
-
-export interface Inspection extends Access {
-  readonly org: string;
-  readonly lab: Lab;
-  readonly book: Book;
-}
+import type { Inspection } from './pushes.ts';
 
 /** Folders of an assignment repository whose files can be named like those of a lab. */
 const TOOL_FOLDER = /(^|\/)(harness|grader|dist|node_modules|\.[^/]+)\/|^(labs|docs)\/(?!.*skeletons\/)/;

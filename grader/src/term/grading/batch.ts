@@ -5,7 +5,7 @@ import { type Lab, labNumbers } from '../../course/catalogue.ts';
 import { gradingLabs } from '../../course/parse-labs.ts';
 import { type Course, hasDates } from '../../course/policy/course.ts';
 import { passTermsOf } from '../../course/policy/pass-mark.ts';
-import { readTableFile, tableFiles, type ValidationErrors } from '../../files/csv.ts';
+import { readTableFile, requireTable, tableFiles, type ValidationErrors } from '../../files/csv.ts';
 import { makeFolder } from '../../files/write.ts';
 import { kindOf } from '../../jail/kind.ts';
 import { withSandbox } from '../../jail/open.ts';
@@ -93,7 +93,7 @@ async function gradeRows(course: Course, chosen: readonly Lab[], options: BatchO
   const cache = new Cache(out);
   const pseudonymOf = options.pseudonyms ? store.change(() => pseudonyms(folder, rows, out)) : undefined;
   const nameOf = ({ owner }: SubmissionRow) => pseudonymOf?.(owner) ?? owner;
-  const progress = new BatchProgress(rows.length, options, nameOf, readGroups(folder));
+  const progress = new BatchProgress(rows.length, options.pseudonyms, nameOf, readGroups(folder));
 
   // Rows with a valid result don't need the jail.
   const left: SubmissionRow[] = [];
@@ -255,9 +255,7 @@ function updateTime(store: ResultStore, old: Result, { submittedAt, timeSource }
 
 /** Returns a function that finds the group of a student in a lab. Throws `UsageError` if groups.csv can't be read. */
 function readGroups(folder: string): (row: SubmissionRow) => string {
-  const errors: ValidationErrors = [];
-  const { rows } = readTableFile(join(folder, 'groups.csv'), errors);
-  if (errors.length > 0) throw new UsageError(errors.join('\n'));
+  const { rows } = requireTable(join(folder, 'groups.csv'));
   const groups = new Map(
     rows.map((row) => [
       `${parseLabId(row.cell('lab'))} ${row.cell('login').toLowerCase()}`,

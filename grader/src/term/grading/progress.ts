@@ -14,15 +14,10 @@ export interface Ended {
   readonly error?: string;
 }
 
-interface ProgressOptions {
-  /** Print pseudonyms instead of names, and no points. */
-  readonly pseudonyms: boolean;
-}
-
 /** Prints the progress of a batch: one line per graded row, and a status line on a terminal. */
 export class BatchProgress {
   readonly #total: number;
-  readonly #options: ProgressOptions;
+  readonly #usesPseudonyms: boolean;
   readonly #nameOf: (row: SubmissionRow) => string;
   readonly #groupOf: (row: SubmissionRow) => string;
   readonly #ended: Ended[] = [];
@@ -31,15 +26,15 @@ export class BatchProgress {
   #done = 0;
   #shown = false;
 
-  /** `groupOf`: returns the group of the row's owner, or else the owner. */
+  /** `usesPseudonyms`: print no points or commits. `groupOf`: returns the group of the row's owner, or else the owner. */
   constructor(
     total: number,
-    options: ProgressOptions,
+    usesPseudonyms: boolean,
     nameOf: (row: SubmissionRow) => string,
     groupOf: (row: SubmissionRow) => string,
   ) {
     this.#total = total;
-    this.#options = options;
+    this.#usesPseudonyms = usesPseudonyms;
     this.#nameOf = nameOf;
     this.#groupOf = groupOf;
   }
@@ -98,7 +93,7 @@ export class BatchProgress {
     const what =
       result === undefined
         ? `could not be graded: ${this.#told(error ?? '')}`
-        : this.#options.pseudonyms
+        : this.#usesPseudonyms
           ? how
           : !wasJudged(result)
             ? `not judged: ${this.#told(result.problems[0]?.message ?? '')}`
@@ -109,13 +104,13 @@ export class BatchProgress {
 
   /** Omits the commit if pseudonyms are used, because its id would reveal the author. */
   #named(row: SubmissionRow, between: string): string {
-    const commit = this.#options.pseudonyms ? [] : [row.commit.slice(0, 12)];
+    const commit = this.#usesPseudonyms ? [] : [row.commit.slice(0, 12)];
     return [row.lab, this.#nameOf(row), ...commit].join(between);
   }
 
   /** Messages can contain paths and names, so they are hidden if pseudonyms are used. */
   #told(text: string): string {
-    return this.#options.pseudonyms
+    return this.#usesPseudonyms
       ? 'to see why, grade without --pseudonyms'
       : (plainText(text).split('\n')[0] ?? '').slice(0, 200);
   }

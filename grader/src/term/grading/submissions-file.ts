@@ -1,10 +1,7 @@
 import { join } from 'node:path';
-import { columnKey, escapeFormula, formatTable, readTableFile } from '../../files/csv.ts';
-import { requireSize, requireTableLines } from '../../files/limits.ts';
+import { columnKey, escapeFormula, requireTable, writeTable } from '../../files/csv.ts';
 import { parseWholeNumber } from '../../files/numbers.ts';
 import { parseInstant } from '../../files/times.ts';
-import { writeFile } from '../../files/write.ts';
-import { UsageError } from '../../usage-error.ts';
 import { changeFolder } from '../gradebook/tables/change.ts';
 import { parseLabId } from '../gradebook/tables/rows.ts';
 import type { SubmissionRow } from '../gradebook/tables/submissions.ts';
@@ -31,9 +28,7 @@ export type SubmissionLine = Omit<SubmissionRow, 'source'>;
 export function addLines(folder: string, lines: readonly SubmissionLine[]): void {
   changeFolder(folder, () => {
     const path = join(folder, 'submissions.csv');
-    const errors: string[] = [];
-    const table = readTableFile(path, errors);
-    if (errors.length > 0) throw new UsageError(errors.join('\n'));
+    const table = requireTable(path);
     const header = [...table.header, ...COLUMNS.filter((name) => !table.columns.includes(columnKey(name)))];
     const columns = header.map((title) => COLUMNS.find((name) => columnKey(name) === columnKey(title)));
     const hashColumn = columns.indexOf('codeHash');
@@ -58,11 +53,7 @@ export function addLines(folder: string, lines: readonly SubmissionLine[]): void
       }
     }
     if (!isChanged) return;
-    const text = formatTable({ ...table, header }, rows);
-    const changed = 'With the new rows, submissions.csv';
-    requireSize(Buffer.byteLength(text), 'table', changed);
-    requireTableLines(text, changed);
-    writeFile(path, text);
+    writeTable(path, { ...table, header }, rows);
   });
 }
 

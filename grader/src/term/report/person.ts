@@ -1,6 +1,7 @@
 import { formatJson } from '../../files/json.ts';
 import { withOldFields } from '../../judging/deprecated/result-fields.ts';
 import { forStudent, revealed } from '../../judging/result/audience.ts';
+import { wasRevealed } from '../gradebook/actions/release.ts';
 import { isAboutCopying } from '../gradebook/attention/finding.ts';
 import { type Book, findStudent } from '../gradebook/book/book.ts';
 import { ledgerText } from '../gradebook/scores/ledger-text.ts';
@@ -20,7 +21,7 @@ export function personJson(book: Book, login: string): string {
   const term = termOf(book);
   const entry = term.students.find((one) => one.student === student);
   const own = book.workOf(student.login);
-  const isRevealed = (lab: string) => book.releases.some((row) => row.lab === lab && row.reveal);
+  const isRevealed = (lab: string) => wasRevealed(term, lab);
   const rowsAbout = <T extends { readonly login: string }>(rows: readonly T[]) =>
     rows.filter((row) => row.login === student.login);
   const withoutSecrets = (one: StudentLabEntry): StudentLabEntry => ({

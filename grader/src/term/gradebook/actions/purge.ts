@@ -1,7 +1,6 @@
 import {
   existsSync,
   mkdirSync,
-  mkdtempSync,
   realpathSync,
   rmdirSync,
   rmSync,
@@ -9,7 +8,6 @@ import {
   symlinkSync,
   writeFileSync,
 } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { Temporal } from 'temporal-polyfill';
 import * as z from 'zod';
@@ -26,6 +24,7 @@ import {
 } from '../../../files/csv.ts';
 import { formatJson, parseValidJson } from '../../../files/json.ts';
 import { readInput } from '../../../files/limits.ts';
+import { withScratch } from '../../../files/scratch.ts';
 import { parseDateOrTime } from '../../../files/times.ts';
 import { writeFile } from '../../../files/write.ts';
 import { UsageError } from '../../../usage-error.ts';
@@ -333,8 +332,7 @@ function isChoiceDeleted(
 
 /** Throws `UsageError` if the remaining data would be invalid. */
 function checkRemainingData(folder: string, { paths, rewritten }: PurgePlan, course: DatedCourse): void {
-  const scratch = mkdtempSync(join(tmpdir(), 'purge-'));
-  try {
+  withScratch('purge', (scratch) => {
     for (const file of termFiles(folder)) {
       if (paths.some((path) => file === path || file.startsWith(path + sep))) continue;
       const copy = join(scratch, file);
@@ -343,15 +341,15 @@ function checkRemainingData(folder: string, { paths, rewritten }: PurgePlan, cou
       if (changed === undefined) symlinkSync(resolve(folder, file), copy);
       else writeFileSync(copy, changed.text);
     }
-    readBook(scratch, course);
-  } catch (error) {
-    if (!(error instanceof PrivateFolderError)) throw error;
-    throw new UsageError(
-      `Nothing was deleted, because the remaining data would be invalid:\n${error.message.replaceAll(scratch, folder)}`,
-    );
-  } finally {
-    rmSync(scratch, { recursive: true, force: true });
-  }
+    try {
+      readBook(scratch, course);
+    } catch (error) {
+      if (!(error instanceof PrivateFolderError)) throw error;
+      throw new UsageError(
+        `Nothing was deleted, because the remaining data would be invalid:\n${error.message.replaceAll(scratch, folder)}`,
+      );
+    }
+  });
 }
 
 function readRows(folder: string, file: string, read = readTableFile): Table {

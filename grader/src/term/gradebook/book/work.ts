@@ -1,5 +1,6 @@
 import { highestFailing, type PassMark } from '../../../course/policy/pass-mark.ts';
 import { distinctSubmissions, type Push, type Submission } from '../../../course/policy/submissions.ts';
+import { once } from '../../lookup.ts';
 import { type Graded, unreadableReason } from '../results/results.ts';
 import type { Owner } from '../tables/owners.ts';
 import { pushHistory } from '../tables/push-history.ts';
@@ -19,14 +20,13 @@ export class OwnerWork implements Owner, Submitted {
   readonly lab: string;
   readonly owner: string;
   readonly members: readonly string[];
-  readonly #read: (owner: Owner) => Submitted;
-  #submitted: Submitted | undefined;
+  readonly #load: () => Submitted;
 
   constructor({ lab, owner, members }: Owner, read: (owner: Owner) => Submitted) {
     this.lab = lab;
     this.owner = owner;
     this.members = members;
-    this.#read = read;
+    this.#load = once(() => read(this));
   }
 
   get submissions(): readonly Submission[] {
@@ -47,11 +47,6 @@ export class OwnerWork implements Owner, Submitted {
 
   resultOf(submission: Submission | undefined): Graded | undefined {
     return this.graded.find(({ grading, key }) => (grading.commit ?? key) === submission?.first.commit);
-  }
-
-  #load(): Submitted {
-    this.#submitted ??= this.#read(this);
-    return this.#submitted;
   }
 }
 

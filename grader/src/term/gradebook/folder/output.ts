@@ -1,6 +1,6 @@
-import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { writeFolder } from '../../../files/write.ts';
+import { existsSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { writeFolder, writeTree } from '../../../files/write.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { outsideRepository } from './location.ts';
 
@@ -13,11 +13,6 @@ export function writeReport(path: string, files: Iterable<readonly [string, stri
   if (existsSync(out) && readdirSync(out).length > 0 && !existsSync(join(out, MARKER))) {
     throw new UsageError(`${path} exists and is not a report. Choose another folder.`);
   }
-  writeFolder(out, (folder) => {
-    for (const [name, text] of files) {
-      mkdirSync(dirname(join(folder, name)), { recursive: true });
-      writeFileSync(join(folder, name), text);
-    }
-  });
+  writeFolder(out, (folder) => writeTree(folder, files));
   return out;
 }

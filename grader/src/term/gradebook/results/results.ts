@@ -109,8 +109,14 @@ function readOwner(
     .filter((name) => name.endsWith('.json'))
     .flatMap((name): Graded[] => {
       const path = `${own}/${name}`;
-      const file = attempt(() => read(join(folder, path), path), errors);
-      if (file === undefined) return [];
+      let file: ResultFile;
+      try {
+        file = read(join(folder, path), path);
+      } catch (error) {
+        if (!(error instanceof UsageError)) throw error;
+        errors.push(error.message);
+        return [];
+      }
       const { result, digest } = file;
       const { grading } = result;
       if (grading === undefined) errors.push(`${path}: not an official result ("grading" is missing)`);
@@ -138,14 +144,4 @@ function namesIn(folder: string): string[] {
   return readdirSync(folder)
     .filter((name) => !name.startsWith('.'))
     .sort();
-}
-
-function attempt(read: () => ResultFile, errors: ValidationErrors): ResultFile | undefined {
-  try {
-    return read();
-  } catch (error) {
-    if (!(error instanceof UsageError)) throw error;
-    errors.push(error.message);
-    return undefined;
-  }
 }

@@ -15,16 +15,8 @@ export function readConfirmations(table: Table, known: KnownNames, errors: Valid
     const lab = parseLab(row, known, errors);
     const login = parseStudent(row, known, errors);
     if (lab === undefined || login === undefined) return [];
-    return [
-      {
-        lab,
-        login,
-        anomaly: row.cell('anomaly'),
-        reason: row.cell('reason'),
-        by: row.cell('by'),
-        at: row.cell('at'),
-      },
-    ];
+    const { cell } = row;
+    return [{ lab, login, anomaly: cell('anomaly'), reason: cell('reason'), by: cell('by'), at: cell('at') }];
   });
 }
 
