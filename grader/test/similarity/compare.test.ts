@@ -23,7 +23,7 @@ it('the files of a submission are joined in alphabetical order', () => {
   expect(lines).toEqual(['let a;', '', 'const b =', '  2;']);
   expect(origins[3]).toEqual({ path: 'b.ts', line: 2 });
   expect(kinds.at(-1)).toBe('number');
-  expect(places.at(-1)).toEqual({ startRow: 3, startColumn: 2, endRow: 3, endColumn: 3 });
+  expect(places.at(-1)).toEqual({ startRow: 3, startCol: 2, endRow: 3, endCol: 3 });
 });
 
 describe('the similarity of two submissions', () => {
