@@ -4,7 +4,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { gradesOf } from '../../src/course/policy/grades.ts';
 import { importMarks, writeMarkingSheet } from '../../src/term/exam/marking.ts';
 import { adjust } from '../../src/term/gradebook/actions/adjust.ts';
-import { findStudent, readBook } from '../../src/term/gradebook/book/book.ts';
+import { readBook } from '../../src/term/gradebook/book/book.ts';
 import { folderWith, resultFiles } from '../gradebook/folders.ts';
 import { course2020 } from '../gradebook/records.ts';
 
@@ -77,7 +77,7 @@ describe('importing the marking sheet', () => {
   }
 
   const lab4Of = (login: string) => {
-    const { record } = findStudent(readBook(folder, course2020), login);
+    const record = readBook(folder, course2020).recordOf(login);
     const lab4 = gradesOf(course2020, record).labs.find(({ lab }) => lab === 'lab4');
     return { passed: lab4?.passed, points: lab4?.adjustment.points.toNumber() };
   };

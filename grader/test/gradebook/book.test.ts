@@ -2,7 +2,7 @@ import { mkdirSync, rmSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { gradesOf } from '../../src/course/policy/grades.ts';
-import { findStudent, PrivateFolderError, readBook } from '../../src/term/gradebook/book/book.ts';
+import { PrivateFolderError, readBook } from '../../src/term/gradebook/book/book.ts';
 import { bookOf, errorsOf, folderWith, ROSTER, resultFiles, writeInto } from './folders.ts';
 import { course2020 } from './records.ts';
 
@@ -173,7 +173,7 @@ it("a student's grades don't depend on rows about others", () => {
     ...resultFiles({ lab: 'lab4', owner: 'g1', commit: 'e'.repeat(40), at: '2020-04-20T10:00:00Z' }),
   };
   const gradesWith = (files: Record<string, string>) => {
-    const { labs, grade } = gradesOf(course2020, findStudent(bookOf(files), 'ada').record);
+    const { labs, grade } = gradesOf(course2020, bookOf(files).recordOf('ada'));
     return {
       grade: String(grade.grade),
       labs: labs.map(({ line, counted }) => [line.ledger, counted.because]),

@@ -9,7 +9,7 @@ import { formatDeadline } from '../../src/feedback/terminal/score-text.ts';
 import { latenessNow } from '../../src/judging/lateness-now.ts';
 import { readBook } from '../../src/term/gradebook/book/book.ts';
 import { rowsThatCount } from '../../src/term/gradebook/book/pending.ts';
-import { assessmentOf } from '../../src/term/gradebook/scores/score.ts';
+import { studentLab } from '../../src/term/gradebook/scores/student-lab.ts';
 import { termOf } from '../../src/term/gradebook/term.ts';
 import { writeTermReport } from '../../src/term/report/report.ts';
 import { type FileContents, folderWith, type Given, ROSTER, resultFiles, writeInto } from './folders.ts';
@@ -180,7 +180,11 @@ it('releases after `deadline` what grading every push would give', () => {
         const { book } = afterDeadline(course, drawn);
         for (const { assessment } of afterDeadline(course, drawn, {}, 'abcdef').labs) {
           const { work, counted, passed } = assessment.line;
-          expect(assessmentOf(book, 'ada', assessment.lab).line).toMatchObject({ work, counted, passed });
+          expect(studentLab(book, 'ada', assessment.lab).assessment.line).toMatchObject({
+            work,
+            counted,
+            passed,
+          });
         }
       },
     ),

@@ -24,7 +24,8 @@ describe('results', () => {
       'submissions.csv': `${SUBMISSIONS}lab3,g1,r,${A},2020-02-21T10:00:00Z,push,1\nlab3,g1,r,${B},2020-02-21T11:00:00Z,push,2\n`,
       ...resultFiles({ owner: 'g1', points: 75, at: '2020-02-20T10:00:00Z' }),
     });
-    const lab3Of = (login: string) => gradesOf(course2020, findStudent(book, login).record).labs[2];
+    const lab3Of = (login: string) =>
+      gradesOf(course2020, book.recordOf(findStudent(book, login).login)).labs[2];
     // The time in submissions.csv replaces the one in the result.
     for (const login of ['ada', 'BOB'])
       expect(lab3Of(login)).toMatchObject({ daysLate: 1, line: { work: { kind: 'handed-in', days: 1 } } });
