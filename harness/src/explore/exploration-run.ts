@@ -14,12 +14,12 @@ import {
   boundsOf,
   type Goal,
   invariantsOf,
-  observersOf,
   type Setup,
   type Stage,
+  systemOptionsOf,
   worldLimit,
 } from './stage.ts';
-import { type Event, handlerOf, type Step } from './step.ts';
+import { handlerOf, type Step } from './step.ts';
 
 /** A stage that searches for `goal`, or for violations only. */
 export interface SearchStage {
@@ -59,23 +59,9 @@ export class ExplorationRun {
     this.#stages = stages;
     this.#options = options;
     this.#notes = [...options.notes];
-    const { nodes, make, network, events, constants } = setup;
-    this.#system = new NodeSystem(
-      {
-        nodes,
-        make,
-        network,
-        scenario: events ?? [],
-        observers: observersOf(
-          setup,
-          stages.map(({ stage }) => stage),
-        ),
-        order: options.order,
-        crashes: stages.some(({ stage }) => (stage.crashes?.max ?? 0) > 0),
-        ...(constants === undefined ? {} : { constants }),
-      },
-      boundsOf(setup, stages[0]?.stage ?? {}),
-    );
+    const all = stages.map(({ stage }) => stage);
+    const system = { ...systemOptionsOf(setup, all), order: options.order };
+    this.#system = new NodeSystem(system, boundsOf(setup, all[0] ?? {}));
   }
 
   /** Throws `OrderMatters`, and errors of invariants and observers. */
@@ -217,46 +203,25 @@ export class ExplorationRun {
     const { name, outcome, guarantee } = this.#violation ?? { name: '', outcome: false };
     const message = typeof outcome === 'string' ? outcome : `${name} does not hold`;
     const views = this.#viewsOf(world);
-    return this.#result(
-      'fail',
-      'violation',
-      `${name}: ${message}, after ${formatCount(steps.length, 'step')}`,
-      {
-        failure: {
-          type: 'invariant',
-          invariant: name,
-          message,
-          steps,
-          views,
-          ...(guarantee && { guarantee }),
-        },
-      },
-    );
+    const summary = `${name}: ${message}, after ${formatCount(steps.length, 'step')}`;
+    return this.#result('fail', 'violation', summary, {
+      failure: { type: 'invariant', invariant: name, message, steps, views, ...(guarantee && { guarantee }) },
+    });
   }
 
   #failed(error: unknown): Result {
+    if (!(error instanceof HandlerFailure || error instanceof NonDeterminism)) throw error;
+    // The steps to the world in which the handler ran. `inspect()` runs in the newest world.
+    const path = this.#pathTo(error.event === 'inspect' ? 'last' : 'expanding');
+    const steps = [...this.#prefix, ...stepsAlong(this.#system, path)];
     if (error instanceof HandlerFailure) {
       const { node, event, cause } = error;
-      const steps = this.#stepsBefore(event);
+      const failure: SearchFailure = { type: 'error', node, event, error: cause, steps };
       const summary = `node ${node} failed in ${handlerOf(event)}: ${error.message}`;
-      return this.#result('fail', 'failure', summary, {
-        failure: { type: 'error', node, event, error: cause, steps },
-      });
+      return this.#result('fail', 'failure', summary, { failure });
     }
-    if (error instanceof NonDeterminism) {
-      const { node, event } = error;
-      const steps = this.#stepsBefore(event);
-      return this.#result('fail', 'failure', error.message, {
-        failure: { type: 'non-determinism', node, event, steps },
-      });
-    }
-    throw error;
-  }
-
-  /** Returns the steps to the world in which a handler ran. `inspect()` runs in the newest world. */
-  #stepsBefore(event: Event | 'inspect'): readonly Step[] {
-    const path = this.#pathTo(event === 'inspect' ? 'last' : 'expanding');
-    return [...this.#prefix, ...stepsAlong(this.#system, path)];
+    const failure: SearchFailure = { type: 'non-determinism', node: error.node, event: error.event, steps };
+    return this.#result('fail', 'failure', error.message, { failure });
   }
 
   #startState(): StartState {

@@ -1,4 +1,5 @@
 import type { NodeId } from '../node/node.ts';
+import { doubled } from './doubled.ts';
 import type { Envelope } from './envelopes.ts';
 import { CRASH, DROP, EventBudget, FIRST_EVENT, TIMER } from './event-budget.ts';
 import type { Links, Network, NetworkKind } from './network.ts';
@@ -318,11 +319,7 @@ export class NodeSystem implements TransitionSystem, WorldReader {
   #add(node: NodeId, step: number, envelope: number, kind: number): void {
     this.#registerEnvelopes();
     const index = this.#count++ * STRIDE;
-    if (index === this.#transitions.length) {
-      const larger = new Int32Array(index * 2);
-      larger.set(this.#transitions);
-      this.#transitions = larger;
-    }
+    if (index === this.#transitions.length) this.#transitions = doubled(this.#transitions);
     this.#transitions[index] = step;
     this.#transitions[index + 1] = envelope;
     this.#transitions[index + 2] = kind;

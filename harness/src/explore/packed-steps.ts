@@ -1,3 +1,5 @@
+import { doubled } from './doubled.ts';
+
 /** Integers of a step: the state after it, its flags, the index of its first send, and how many sends there are. */
 const STRIDE = 4;
 const HAS_EFFECT = 1;
@@ -50,10 +52,4 @@ export class PackedSteps {
   send(step: number, i: number): number {
     return this.#sends[(this.#records[step * STRIDE + 2] as number) + i] as number;
   }
-}
-
-function doubled(array: Int32Array): Int32Array<ArrayBuffer> {
-  const larger = new Int32Array(array.length * 2);
-  larger.set(array);
-  return larger;
 }

@@ -1,3 +1,4 @@
+import { doubled } from './doubled.ts';
 import type { TransitionSystem } from './transition-system.ts';
 import { WorldSet } from './world-set.ts';
 
@@ -73,7 +74,7 @@ export class Search {
   }
 
   /** Expands worlds until the search ends or `shouldPause` returns true. */
-  run(shouldPause: () => boolean = never): void {
+  run(shouldPause: () => boolean = () => false): void {
     if (!this.#hasStarted) this.#start();
     while (this.#stop === undefined && !shouldPause()) {
       const number = this.#nextToExpand();
@@ -161,14 +162,4 @@ export class Search {
     }
     if (this.#options.isFound?.(world)) this.#stop = 'found';
   }
-}
-
-function never(): boolean {
-  return false;
-}
-
-function doubled(array: Int32Array): Int32Array {
-  const larger = new Int32Array(array.length * 2);
-  larger.set(array);
-  return larger;
 }

@@ -2,7 +2,7 @@ import type { Guarantee } from '../node/guarantee.ts';
 import type { NodeId } from '../node/node.ts';
 import type { CheckedGuarantee } from './checked-guarantee.ts';
 import type { Links, NetworkKind } from './network.ts';
-import type { Bounds } from './node-system.ts';
+import type { Bounds, NodeSystemOptions } from './node-system.ts';
 import type { Observer } from './observer.ts';
 import type { Predicate } from './property.ts';
 import type { SearchOrder } from './search.ts';
@@ -105,12 +105,30 @@ export function invariantsOf({ guarantees = [], invariants = [] }: Stage): reado
 }
 
 /** A guarantee of a later stage also needs the facts of the earlier ones. */
-export function observersOf({ observers = [] }: Setup, stages: readonly Stage[]): readonly Observer[] {
+function observersOf({ observers = [] }: Setup, stages: readonly Stage[]): readonly Observer[] {
   const all = [
     ...observers,
     ...stages.flatMap(({ guarantees = [] }) => guarantees.map((one) => one.observer)),
   ];
   return all.filter(({ name }, i) => all.findIndex((first) => first.name === name) === i);
+}
+
+export function systemOptionsOf(setup: Setup, stages: readonly Stage[]): Omit<NodeSystemOptions, 'order'> {
+  const { nodes, make, network, events: scenario = [], constants } = setup;
+  const observers = observersOf(setup, stages);
+  return {
+    nodes,
+    make,
+    network,
+    scenario,
+    observers,
+    crashes: hasCrashes(stages),
+    ...(constants && { constants }),
+  };
+}
+
+export function hasCrashes(stages: readonly Stage[]): boolean {
+  return stages.some(({ crashes }) => (crashes?.max ?? 0) > 0);
 }
 
 export function boundsOf(setup: Setup, { links, timers, crashes, drops }: Stage): Bounds {

@@ -1,3 +1,4 @@
+import { doubled } from './doubled.ts';
 import type { Envelopes } from './envelopes.ts';
 import type { Links, Network } from './network.ts';
 
@@ -73,7 +74,7 @@ export class UnorderedNetwork implements Network {
       }
       while (bits !== 0) {
         const bit = 31 - Math.clz32(bits & -bits);
-        if (count === this.found.length) this.#growFound();
+        if (count === this.found.length) this.found = doubled(this.found);
         this.found[count++] = this.#envelopeOf[(word << 5) + bit] as number;
         bits &= bits - 1;
       }
@@ -87,7 +88,7 @@ export class UnorderedNetwork implements Network {
     for (let envelope = 0; envelope < this.#firstCopy.length; envelope++) {
       const bit = this.#firstCopy[envelope] as number;
       if (!hasBit(world, start + bit)) continue;
-      if (count === this.found.length) this.#growFound();
+      if (count === this.found.length) this.found = doubled(this.found);
       this.found[count++] = envelope;
     }
     return count;
@@ -136,11 +137,7 @@ export class UnorderedNetwork implements Network {
 
   /** Makes room for the mask of `state`, because reads beyond the end of a typed array are slow. */
   #reserve(state: number): void {
-    while ((state + 1) * this.#stride > this.#ignored.length) {
-      const larger = new Int32Array(this.#ignored.length * 2);
-      larger.set(this.#ignored);
-      this.#ignored = larger;
-    }
+    while ((state + 1) * this.#stride > this.#ignored.length) this.#ignored = doubled(this.#ignored);
   }
 
   #newBit(envelope: number): number {
@@ -156,12 +153,6 @@ export class UnorderedNetwork implements Network {
     this.#deliverable = widened(this.#deliverable, this.#stride, stride);
     this.#ignored = widened(this.#ignored, this.#stride, stride);
     this.#stride = stride;
-  }
-
-  #growFound(): void {
-    const larger = new Int32Array(this.found.length * 2);
-    larger.set(this.found);
-    this.found = larger;
   }
 }
 

@@ -1,3 +1,5 @@
+import { doubled } from './doubled.ts';
+
 /** Integers of a table entry: the hash, then the number of the world plus 1 (0 marks an empty entry). */
 const STRIDE = 2;
 
@@ -85,11 +87,7 @@ export class WorldSet {
 
   #append(world: Int32Array): void {
     const start = this.#size * this.#width;
-    if (start + this.#width > this.#rows.length) {
-      const rows = new Int32Array(this.#rows.length * 2);
-      rows.set(this.#rows);
-      this.#rows = rows;
-    }
+    if (start + this.#width > this.#rows.length) this.#rows = doubled(this.#rows);
     const rows = this.#rows;
     for (let i = 0; i < world.length; i++) rows[start + i] = world[i] as number;
     this.#size++;

@@ -2,7 +2,14 @@ import { type Choice, choicesOfStep, formatChoice, jsonOf } from '../explore/cho
 import { type Move, makeMove } from '../explore/moves.ts';
 import { NodeSystem } from '../explore/node-system.ts';
 import { Property } from '../explore/property.ts';
-import { boundsOf, invariantsOf, observersOf, type Setup, type Stage } from '../explore/stage.ts';
+import {
+  boundsOf,
+  hasCrashes,
+  invariantsOf,
+  type Setup,
+  type Stage,
+  systemOptionsOf,
+} from '../explore/stage.ts';
 import type { NetworkStep, Step } from '../explore/step.ts';
 import type { Snapshot } from '../node/state/snapshot.ts';
 import { stateOf } from '../sim/step-details.ts';
@@ -51,21 +58,10 @@ export class InteractiveRun {
   constructor(setup: Setup, stages: readonly Stage[]) {
     this.#setup = setup;
     this.#stages = stages;
-    const { nodes, make, network, events, constants } = setup;
-    this.#system = new NodeSystem(
-      {
-        nodes,
-        make,
-        // Losing and duplicating messages are choices.
-        network: network.kind === 'ordered' ? { kind: 'ordered', loses: true } : UNORDERED,
-        scenario: events ?? [],
-        observers: observersOf(setup, stages),
-        order: 'kept',
-        crashes: true,
-        ...(constants === undefined ? {} : { constants }),
-      },
-      boundsOf(setup, FREE),
-    );
+    // Losing and duplicating messages are choices.
+    const network = setup.network.kind === 'ordered' ? ORDERED : UNORDERED;
+    const options = { ...systemOptionsOf(setup, stages), network, order: 'kept', crashes: true } as const;
+    this.#system = new NodeSystem(options, boundsOf(setup, FREE));
     const invariants = new Map(stages.flatMap(invariantsOf).map((one) => [one.name, one]));
     this.#properties = [...invariants.values()].map(({ name, holds }) => ({
       name,
@@ -118,7 +114,7 @@ export class InteractiveRun {
         return { from, to, message: toJson(message), count };
       }),
       events: this.#events.filter(({ node }, i) => left[i] !== 0 && this.#system.isUp(world, node)),
-      canCrash: this.#stages.some(({ crashes }) => (crashes?.max ?? 0) > 0),
+      canCrash: hasCrashes(this.#stages),
       properties: this.#properties.map(({ name, property }) => {
         const outcome = property.evaluate(world);
         return { name, outcome: outcome === false ? `${name} does not hold` : outcome };
@@ -196,6 +192,7 @@ export class InteractiveRun {
   }
 }
 
+const ORDERED = { kind: 'ordered', loses: true } as const;
 const UNORDERED = { kind: 'unordered', duplicates: false, loses: true } as const;
 const FREE: Stage = { crashes: { max: Number.POSITIVE_INFINITY } };
 

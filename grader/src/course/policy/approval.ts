@@ -20,7 +20,7 @@ export function needsApproval({ approval, labs }: Course, lab: string): boolean 
 export function approvalsOf(
   course: Course,
   rows: readonly Adjustment[],
-  exemptLabs: readonly string[],
+  exemptions: readonly { readonly lab: string }[],
 ): ReadonlyMap<string, Approval> {
   if (course.approval === undefined) return new Map();
   const perLab = course.approval.attempts;
@@ -30,7 +30,7 @@ export function approvalsOf(
     isApproved(attempts) ? 0 : Math.min(perLab - attempts.length, retries + (attempts.length === 0 ? 1 : 0));
   const labs = new Map<string, { attempts: Adjustment[]; ignored: Adjustment[] }>(
     course.labs
-      .filter(({ id }) => needsApproval(course, id) && !exemptLabs.includes(id))
+      .filter(({ id }) => needsApproval(course, id) && !exemptions.some(({ lab }) => lab === id))
       .map(({ id }) => [id, { attempts: [], ignored: [] }]),
   );
   for (const row of rows) {

@@ -44,11 +44,7 @@ interface Partial {
 export function bestChoice(course: DatedCourse, record: StudentRecord): { picked: Picked; grades: Grades } {
   const { free } = course.slipDays;
   const adjustments = inForce(record.adjustments);
-  const approvals = approvalsOf(
-    course,
-    adjustments,
-    record.exemptions.map(({ lab }) => lab),
-  );
+  const approvals = approvalsOf(course, adjustments, record.exemptions);
   const mayPass =
     [...approvals.values()].every(({ state }) => state !== 'rejected') &&
     !adjustments.some(({ lab, kind }) => lab === undefined && kind === 'oral-not-passed');

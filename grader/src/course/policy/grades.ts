@@ -132,11 +132,7 @@ export type Picked = ReadonlyMap<string, Submission | undefined>;
 export function gradesOf(course: DatedCourse, record: StudentRecord, pick?: Picked): Grades {
   const rows = inForce(record.adjustments);
   const entries = [...course.labs].sort((a, b) => labNumber(a.id) - labNumber(b.id));
-  const approvals = approvalsOf(
-    course,
-    rows,
-    record.exemptions.map(({ lab }) => lab),
-  );
+  const approvals = approvalsOf(course, rows, record.exemptions);
   let freeDays = course.slipDays.free;
   const prepared = entries.map(({ id }) => {
     const exemption = record.exemptions.find(({ lab }) => lab === id);

@@ -33,7 +33,7 @@ export function AdjustmentsTable({
       rows={rows}
       columns={[
         { title: 'Id', cell: ({ id, source }) => <span title={source}>{plainText(id)}</span> },
-        ...(members.length === 1 ? [] : [{ title: 'Student', cell: ({ login }: Adjustment) => login }]),
+        { title: 'Student', isOmitted: members.length === 1, cell: ({ login }) => login },
         { title: 'Lab', cell: ({ lab }) => (lab === undefined ? 'all' : labNumber(lab)) },
         { title: 'Kind', cell: ({ kind }) => kind },
         { title: 'Value', cell: ({ value }) => plainText(value) },

@@ -1,27 +1,41 @@
 import { randomUUID } from 'node:crypto';
+import type { RenderableProps } from 'preact';
 import type { CheckResult } from '../../judging/result/schema.ts';
 import { plainText } from '../../plain-text.ts';
 import type { OwnerWork } from '../gradebook/book/book.ts';
 import type { RegradeRequest } from '../gradebook/tables/regrades.ts';
 
-/** Records an adjustment of points, and the regrade request that it answers. */
-export function AnswerForm({
-  work: { lab, owner },
-  check,
-  requests,
-  suggested,
-}: {
+interface WorkProps {
   readonly work: Pick<OwnerWork, 'lab' | 'owner'>;
+}
+
+/** A form about the work of a student or group on one lab. */
+export function WorkForm({
+  action,
+  work,
+  children,
+}: RenderableProps<WorkProps & { readonly action: string }>) {
+  return (
+    <form class="answer" method="post" action={`../${action}`}>
+      <input type="hidden" name="form" value={randomUUID()} />
+      <input type="hidden" name="lab" value={work.lab} />
+      <input type="hidden" name="owner" value={work.owner} />
+      {children}
+    </form>
+  );
+}
+
+interface AnswerProps extends WorkProps {
   readonly check?: CheckResult;
   readonly requests: readonly RegradeRequest[];
   /** Selected at first. Without it, staff have to choose. */
   readonly suggested?: RegradeRequest | undefined;
-}) {
+}
+
+/** Records an adjustment of points, and the regrade request that it answers. */
+export function AnswerForm({ work, check, requests, suggested }: AnswerProps) {
   return (
-    <form class="answer" method="post" action="../adjust">
-      <input type="hidden" name="form" value={randomUUID()} />
-      <input type="hidden" name="lab" value={lab} />
-      <input type="hidden" name="owner" value={owner} />
+    <WorkForm action="adjust" work={work}>
       {check === undefined ? null : (
         <input type="hidden" name="check" value={check.hidden ? check.title : check.id} />
       )}
@@ -48,6 +62,6 @@ export function AnswerForm({
         </label>
       )}
       <button type="submit">Record</button>
-    </form>
+    </WorkForm>
   );
 }

@@ -1,4 +1,3 @@
-import { randomUUID } from 'node:crypto';
 import { commandLine } from '../../course/command-line.ts';
 import { needsApproval } from '../../course/policy/approval.ts';
 import { labName, labNumber } from '../../course/policy/lab-id.ts';
@@ -7,6 +6,7 @@ import { counted, plainText } from '../../plain-text.ts';
 import { whyNotEnough } from '../gradebook/attention/approvals.ts';
 import { approvalSummary, formatApproval } from '../gradebook/scores/verdict.ts';
 import type { LabEntry, OwnerEntry, StudentLabEntry } from '../gradebook/term.ts';
+import { WorkForm } from './answer-form.tsx';
 import { Links, LocalTime, type View, workPath } from './site-view.tsx';
 
 /** The students and groups whose lab lacks only the approval. */
@@ -58,14 +58,8 @@ export function WaitingCounts({ view }: { readonly view: View }) {
   if (book.course.approval === undefined) return null;
   const links = labs.flatMap(({ id, owners }) => {
     const count = owners.flatMap(({ labs }) => labs).filter(({ assessment }) => assessment.isWaiting).length;
-    return count === 0
-      ? []
-      : [
-          {
-            text: `${counted(count, 'student')} in ${labName(id)}`,
-            href: `${view.up}labs/${id}.html#waiting`,
-          },
-        ];
+    const text = `${counted(count, 'student')} in ${labName(id)}`;
+    return count === 0 ? [] : [{ text, href: `${view.up}labs/${id}.html#waiting` }];
   });
   return (
     <>
@@ -141,10 +135,7 @@ function canAttempt({ assessment }: StudentLabEntry): boolean {
 
 function AttemptForm({ owner: { work, labs } }: { readonly owner: OwnerEntry }) {
   return (
-    <form class="answer" method="post" action="../approve">
-      <input type="hidden" name="form" value={randomUUID()} />
-      <input type="hidden" name="lab" value={work.lab} />
-      <input type="hidden" name="owner" value={work.owner} />
+    <WorkForm action="approve" work={work}>
       {labs.filter(canAttempt).map(({ student: { login, name }, assessment }) => (
         <>
           <input
@@ -171,6 +162,6 @@ function AttemptForm({ owner: { work, labs } }: { readonly owner: OwnerEntry }) 
         <input name="comment" maxLength={500} autocomplete="off" placeholder="Students see this" />
       </label>
       <button type="submit">Record attempt</button>
-    </form>
+    </WorkForm>
   );
 }

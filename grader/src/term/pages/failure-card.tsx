@@ -11,14 +11,7 @@ import type { View } from './site-view.tsx';
 /** The lines shown before and after the one that failed. */
 const CONTEXT = 9;
 
-/** One cause of lost points: the explanation, the student's code beside it, and a form to change the points. */
-export function FailureCard({
-  view,
-  graded,
-  group: { checks, lost, anchor, note },
-  shown,
-  requests,
-}: {
+interface CardProps {
   readonly view: View;
   readonly graded: Graded;
   readonly group: FailureGroup;
@@ -26,7 +19,11 @@ export function FailureCard({
   readonly shown: string | undefined;
   /** The open regrade requests for the submission. */
   readonly requests: readonly OpenRequest[];
-}) {
+}
+
+/** One cause of lost points: the explanation, the student's code beside it, and a form to change the points. */
+export function FailureCard({ view, graded, group, shown, requests }: CardProps) {
+  const { checks, lost, anchor, note } = group;
   const [check, ...others] = checks;
   const { failure } = check;
   const own = requests.filter(({ result }) => checks.some(({ id }) => id === result?.id));
@@ -65,7 +62,7 @@ export function FailureCard({
             </details>
           )}
         </div>
-        <FailingCode graded={graded} failure={failure} shown={shown} />
+        <FailingCode graded={graded} group={group} shown={shown} />
       </div>
       {view.isServed ? (
         <AnswerForm
@@ -111,15 +108,8 @@ function Explanation({ check, failure }: { readonly check: CheckResult; readonly
 }
 
 /** The student's code around the place where a check failed. */
-function FailingCode({
-  graded,
-  failure,
-  shown,
-}: {
-  readonly graded: Graded;
-  readonly failure: CheckFailure | undefined;
-  readonly shown: string | undefined;
-}) {
+function FailingCode({ graded, group, shown }: Pick<CardProps, 'graded' | 'group' | 'shown'>) {
+  const { failure } = group.checks[0];
   const place = failure && placeOf(failure);
   if (place === undefined) return null;
   const lines = graded.grading.code?.find(({ path }) => path === place.path)?.text.split(/\r?\n/) ?? [];

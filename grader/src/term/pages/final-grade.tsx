@@ -3,7 +3,7 @@ import type { Grades } from '../../course/policy/grades.ts';
 import { markText, passes } from '../../course/policy/pass-mark.ts';
 import { Table } from '../../feedback/viewer/page/data-table.tsx';
 import { plainText } from '../../plain-text.ts';
-import { Passed, PolicyLink, type View } from './site-view.tsx';
+import { OptionalPolicyLink, Passed, type View } from './site-view.tsx';
 
 /** Such as `83.50 (B)`. Empty while it is undecided. */
 export function formatFinal({ final, letter }: Grades): string {
@@ -46,14 +46,11 @@ export function FinalParts({ view, grades }: { readonly view: View; readonly gra
             {
               title: 'Share',
               numeric: true,
-              cell: ({ name, share }) =>
-                view.policy.lines.has(`finalGrade.${name}`) ? (
-                  <PolicyLink view={view} path={`finalGrade.${name}`}>
-                    {share}%
-                  </PolicyLink>
-                ) : (
-                  `${share}%`
-                ),
+              cell: ({ name, share }) => (
+                <OptionalPolicyLink view={view} path={`finalGrade.${name}`}>
+                  {share}%
+                </OptionalPolicyLink>
+              ),
             },
             { title: 'Points', numeric: true, cell: ({ points }) => points },
             { title: 'To pass', cell: ({ needs }) => needs },

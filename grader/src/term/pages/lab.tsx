@@ -11,7 +11,7 @@ import { groupFailures } from './failures.ts';
 import { NeedsAttention } from './needs-attention.tsx';
 import type { Page } from './page.tsx';
 import { PointsHistogram } from './pass-marks.tsx';
-import { Histogram, percent } from './plots.tsx';
+import { Histogram } from './plots.tsx';
 import { ReleaseForm } from './release-form.tsx';
 import { CheckTitle, RequirementsTable } from './result-view.tsx';
 import { LimitMark, StillReleased } from './score.tsx';
@@ -19,7 +19,6 @@ import {
   hasOralColumn,
   Links,
   PacketLinks,
-  PointsBar,
   PolicyLink,
   policyOfLab,
   Released,
@@ -152,7 +151,10 @@ function OwnersTable({ view, lab }: { readonly view: View; readonly lab: LabEntr
                   {points === undefined ? (
                     <span class="soft">{score.current.exempt ? 'exempt' : 'no submission'}</span>
                   ) : (
-                    <PointsBar points={points} isFailed={hasPassed(assessment) === false} />
+                    <>
+                      <span class="meter" style={`--part:${points}`} />
+                      <span class={hasPassed(assessment) === false ? 'bad' : undefined}>{points}</span>
+                    </>
                   )}
                   <LimitMark score={score} />
                   <StillReleased score={score} />
@@ -177,15 +179,12 @@ function OwnersTable({ view, lab }: { readonly view: View; readonly lab: LabEntr
           },
         },
         { title: 'Days late', numeric: true, cell: daysLate },
-        ...(hasOralColumn(view, lab.owners)
-          ? [
-              {
-                title: 'Oral exam',
-                fit: 'w' as const,
-                cell: (owner: OwnerEntry) => <PacketLinks view={view} labs={owner.labs} />,
-              },
-            ]
-          : []),
+        {
+          title: 'Oral exam',
+          fit: 'w',
+          isOmitted: !hasOralColumn(view, lab.owners),
+          cell: ({ labs }) => <PacketLinks view={view} labs={labs} />,
+        },
       ]}
     />
   );
@@ -209,7 +208,8 @@ function ChecksTable({ lab }: { readonly lab: LabEntry }) {
           cell: ({ passed, of }) => (
             <>
               <span class="meter" style={`--part:${(passed * 100) / of}`} />
-              {percent({ part: passed, of })}
+              {/* Rounded down, so that only all of them are 100%. */}
+              {Math.floor((passed * 100) / of)}%
             </>
           ),
           sort: ({ passed, of }) => passed / of,

@@ -1,11 +1,11 @@
-import { randomUUID } from 'node:crypto';
 import { counted, plainText } from '../../plain-text.ts';
 import type { Graded } from '../gradebook/results/results.ts';
 import { liftCommand } from '../gradebook/scores/limit-text.ts';
 import type { OwnerEntry } from '../gradebook/term.ts';
+import { WorkForm } from './answer-form.tsx';
 import type { View } from './site-view.tsx';
 
-interface LimitProps {
+export interface LimitProps {
   readonly view: View;
   readonly owner: OwnerEntry;
   readonly graded: Graded;
@@ -35,17 +35,14 @@ export function LimitCard({ view, owner: { work, labs }, graded }: LimitProps) {
         {isCostly && !view.isServed && <pre>{liftCommand(work.owner, work.lab)}</pre>}
       </header>
       {isCostly && view.isServed && (
-        <form class="answer" method="post" action="../lift">
-          <input type="hidden" name="form" value={randomUUID()} />
-          <input type="hidden" name="lab" value={work.lab} />
-          <input type="hidden" name="owner" value={work.owner} />
+        <WorkForm action="lift" work={work}>
           <input type="hidden" name="commit" value={graded.grading.commit ?? graded.key} />
           <label class="comment">
             Reason
             <input name="comment" required maxLength={500} autocomplete="off" />
           </label>
           <button type="submit">Lift the limit</button>
-        </form>
+        </WorkForm>
       )}
     </section>
   );

@@ -35,6 +35,7 @@ const MAX_LINKS = 3;
 /** The findings as a list. Those after the first ones are folded. */
 export function NeedsAttention(props: ListProps) {
   const { view, findings, isAboutOne } = props;
+  if (isAboutOne && findings.length === 0) return null;
   const warnings = isAboutOne ? [] : view.term.book.warnings();
   const max = isAboutOne ? MAX_SHOWN_OF_ONE : MAX_SHOWN;
   const held = new Set(findings.flatMap(({ isBlocking, owners }) => (isBlocking ? owners : [])));

@@ -170,16 +170,13 @@ function StudentsTable({ view }: { readonly view: View }) {
           cell: ({ grades }) => <Passed passed={grades.labPartPassed} />,
           sort: ({ grades }) => passedSort(grades.labPartPassed),
         },
-        ...(book.marks.length === 0 && book.course.letters === undefined
-          ? []
-          : [
-              {
-                title: 'Final',
-                numeric: true,
-                cell: ({ grades }: StudentEntry) => formatFinal(grades),
-                sort: ({ grades }: StudentEntry) => grades.final?.toNumber() ?? '',
-              },
-            ]),
+        {
+          title: 'Final',
+          numeric: true,
+          isOmitted: book.marks.length === 0 && book.course.letters === undefined,
+          cell: ({ grades }) => formatFinal(grades),
+          sort: ({ grades }) => grades.final?.toNumber() ?? '',
+        },
       ]}
     />
   );

@@ -95,8 +95,3 @@ export function Histogram({
     </figure>
   );
 }
-
-/** Rounded down, so that only all of them are 100%. */
-export function percent({ part, of }: { readonly part: number; readonly of: number }): string {
-  return of === 0 ? '–' : `${Math.floor((part * 100) / of)}%`;
-}

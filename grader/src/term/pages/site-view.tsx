@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import type { ComponentChildren } from 'preact';
+import type { RenderableProps } from 'preact';
 import { hasOralExam } from '../../course/policy/course.ts';
 import { localTime } from '../../course/policy/dates.ts';
 import type { LabAssessment } from '../../course/policy/grades.ts';
@@ -35,16 +35,15 @@ export function workPath({ lab, owner }: Pick<OwnerWork, 'lab' | 'owner'>): stri
   return `submissions/${lab}-${owner.toLowerCase()}.html`;
 }
 
+type PolicyLinkProps = RenderableProps<{ readonly view: View; readonly path: string }>;
+
+/** Only its text, if the policy doesn't have the setting. */
+export function OptionalPolicyLink(props: PolicyLinkProps) {
+  return props.view.policy.lines.has(props.path) ? <PolicyLink {...props} /> : props.children;
+}
+
 /** Links to the line of the policy that a number comes from. */
-export function PolicyLink({
-  view,
-  path,
-  children,
-}: {
-  readonly view: View;
-  readonly path: string;
-  readonly children?: ComponentChildren;
-}) {
+export function PolicyLink({ view, path, children }: PolicyLinkProps) {
   const line = view.policy.lines.get(path);
   return (
     <a
@@ -108,29 +107,6 @@ export function LabVerdict({ assessment }: { readonly assessment: LabAssessment 
 
 export function passedSort(passed: boolean | undefined): number {
   return passed === undefined ? 1 : passed ? 2 : 0;
-}
-
-export function Facts({ facts }: { readonly facts: readonly (readonly [string, ComponentChildren])[] }) {
-  return (
-    <dl class="facts">
-      {facts.map(([name, value]) => (
-        <div>
-          <dt>{name}</dt>
-          <dd>{value}</dd>
-        </div>
-      ))}
-    </dl>
-  );
-}
-
-/** A bar with a number from 0 to 100 behind it. */
-export function PointsBar({ points, isFailed }: { readonly points: number; readonly isFailed: boolean }) {
-  return (
-    <>
-      <span class="meter" style={`--part:${points}`} />
-      <span class={isFailed ? 'bad' : undefined}>{points}</span>
-    </>
-  );
 }
 
 /** What the search field of a page finds a student by, including the groups and whether the lab part is passed. */

@@ -1,3 +1,4 @@
+import type { ComponentChildren } from 'preact';
 import { plainTime } from '../../course/policy/dates.ts';
 import { freeDaysLeft, type Grades, type LabAssessment } from '../../course/policy/grades.ts';
 import { isFailedByDays, isPractice } from '../../course/policy/lab-grade.ts';
@@ -17,9 +18,9 @@ import type { Page } from './page.tsx';
 import { PassMarks } from './pass-marks.tsx';
 import { Score } from './score.tsx';
 import {
-  Facts,
   LabVerdict,
   LocalTime,
+  OptionalPolicyLink,
   Passed,
   PolicyLink,
   policyOfLab,
@@ -30,13 +31,10 @@ import { slipColumns } from './slip-columns.ts';
 
 export function studentPage(view: View, entry: StudentEntry): Page {
   const { student, grades, labs, withoutExemptions } = entry;
-  const best = entry.best();
   const { course } = view.term.book;
   const { free } = course.slipDays;
-  const left = freeDaysLeft(course, grades);
   const { adjustments } = view.term.book.recordOf(student.login);
   const ids = labs.map(({ assessment: { lab } }) => lab);
-  const findings = listFindings(entry.labs);
   return {
     title: student.name,
     body: (
@@ -50,41 +48,37 @@ export function studentPage(view: View, entry: StudentEntry): Page {
           )}{' '}
           ({student.source})
         </p>
-        <Facts
-          facts={[
-            ['Lab grade', grades.grade.grade?.toFixed2() ?? 'none'],
-            ['Lab part', <Passed passed={grades.labPartPassed} />],
-            ...(free === 0 ? [] : [['Days left', left] as const]),
-            [free === 0 ? 'Late days' : 'Extra days', grades.grade.extraDays],
-            [
-              'Final grade',
-              grades.finalPassed === undefined ? (
-                '–'
-              ) : (
-                <>
-                  {formatFinal(grades)}{' '}
-                  <small>
-                    <Passed passed={grades.finalPassed} />
-                  </small>
-                </>
-              ),
-            ],
-          ]}
-        />
+        <dl class="facts">
+          {fact('Lab grade', grades.grade.grade?.toFixed2() ?? 'none')}
+          {fact('Lab part', <Passed passed={grades.labPartPassed} />)}
+          {free !== 0 && fact('Days left', freeDaysLeft(course, grades))}
+          {fact(free === 0 ? 'Late days' : 'Extra days', grades.grade.extraDays)}
+          {fact(
+            'Final grade',
+            grades.finalPassed === undefined ? (
+              '–'
+            ) : (
+              <>
+                {formatFinal(grades)}{' '}
+                <small>
+                  <Passed passed={grades.finalPassed} />
+                </small>
+              </>
+            ),
+          )}
+        </dl>
         <p class="soft">
           {grades.held ? 'Held back because of an open misconduct case. ' : ''}
           {labs.every(({ score }) => score.status === 'released')
             ? 'All labs are released.'
             : labs.every(
-                  (one) =>
-                    one.score.status === 'released' || isPractice(view.term.book.course, one.assessment.lab),
+                  ({ score, assessment }) =>
+                    score.status === 'released' || isPractice(course, assessment.lab),
                 )
               ? 'All labs that count are released.'
               : 'The lab grade is a draft until all labs are released.'}
         </p>
-        {findings.length === 0 ? null : (
-          <NeedsAttention view={view} findings={findings} labs={ids} isAboutOne />
-        )}
+        <NeedsAttention view={view} findings={listFindings(labs)} labs={ids} isAboutOne />
         <h2 id="ledger">{`Labs and ${free === 0 ? 'late' : 'slip'} days`}</h2>
         <section class="scroll" aria-label={free === 0 ? 'Late days' : 'Slip days'}>
           <SlipDays view={view} labs={labs} />
@@ -109,41 +103,18 @@ export function studentPage(view: View, entry: StudentEntry): Page {
         <p>
           {lateSentences(course).map(({ path, text }) => (
             <>
-              {view.policy.lines.has(path) ? (
-                <PolicyLink view={view} path={path}>
-                  {text}
-                </PolicyLink>
-              ) : (
-                text
-              )}{' '}
+              <OptionalPolicyLink view={view} path={path}>
+                {text}
+              </OptionalPolicyLink>{' '}
             </>
           ))}
         </p>
         <h2>Lab grade</h2>
         <GradeCalculation view={view} grades={grades} />
-        {[
-          ...(withoutExemptions === undefined
-            ? []
-            : [
-                `Without exemptions, the lab grade would be ${describeGrade(withoutExemptions)}. An exemption can lower the mean.`,
-              ]),
-          ...(best.isOpen
-            ? ['The best choice of submissions is open until all are graded: npm run grade -- batch']
-            : []),
-          ...(best.isOpen || isSameGrade(best, grades)
-            ? []
-            : [
-                `With the best choice of submissions, the lab grade would be ${describeGrade(best)}: ${best.labs
-                  .filter((one, index) => one.counted.submission !== grades.labs[index]?.counted.submission)
-                  .map(
-                    ({ lab, counted }) =>
-                      `${lab} ${counted.submission?.first.commit.slice(0, 12) ?? 'without a submission'}`,
-                  )
-                  .join(', ')}. Staff can choose submissions in choices.csv.`,
-              ]),
-        ].map((line) => (
-          <p>{line}</p>
-        ))}
+        {withoutExemptions && (
+          <p>{`Without exemptions, the lab grade would be ${describeGrade(withoutExemptions)}. An exemption can lower the mean.`}</p>
+        )}
+        <BestChoice best={entry.best()} grades={grades} />
         <FinalParts view={view} grades={grades} />
         {adjustments.length === 0 ? null : (
           <>
@@ -156,15 +127,40 @@ export function studentPage(view: View, entry: StudentEntry): Page {
   };
 }
 
+function fact(name: string, value: ComponentChildren) {
+  return (
+    <div>
+      <dt>{name}</dt>
+      <dd>{value}</dd>
+    </div>
+  );
+}
+
 /** `72.22 (lab part not passed)`. */
 function describeGrade({ grade: { grade }, labPartPassed }: Grades): string {
   const passed = labPartPassed === undefined ? 'undecided' : labPartPassed ? 'passed' : 'not passed';
   return `${grade?.toFixed2() ?? 'none'} (lab part ${passed})`;
 }
 
-function isSameGrade(a: Grades, b: Grades): boolean {
-  const [gradeA, gradeB] = [a.grade.grade ?? Rational.ZERO, b.grade.grade ?? Rational.ZERO];
-  return a.labPartPassed === b.labPartPassed && gradeA.equals(gradeB);
+function BestChoice({
+  best,
+  grades,
+}: {
+  readonly best: ReturnType<StudentEntry['best']>;
+  readonly grades: Grades;
+}) {
+  if (best.isOpen)
+    return <p>The best choice of submissions is open until all are graded: npm run grade -- batch</p>;
+  const isSameGrade = (best.grade.grade ?? Rational.ZERO).equals(grades.grade.grade ?? Rational.ZERO);
+  if (isSameGrade && best.labPartPassed === grades.labPartPassed) return null;
+  const changes = best.labs
+    .filter((one, index) => one.counted.submission !== grades.labs[index]?.counted.submission)
+    .map(
+      ({ lab, counted }) =>
+        `${lab} ${counted.submission?.first.commit.slice(0, 12) ?? 'without a submission'}`,
+    );
+  const text = `With the best choice of submissions, the lab grade would be ${describeGrade(best)}`;
+  return <p>{`${text}: ${changes.join(', ')}. Staff can choose submissions in choices.csv.`}</p>;
 }
 
 function GradeCalculation({ view, grades }: { readonly view: View; readonly grades: Grades }) {
@@ -231,7 +227,7 @@ function SlipDays({ view, labs }: { readonly view: View; readonly labs: readonly
           ),
         },
         { title: 'Due', cell: ({ assessment }) => <DueDate view={view} assessment={assessment} /> },
-        { title: 'Submitted', cell: (lab) => <Submitted view={view} lab={lab} /> },
+        { title: 'Submitted', cell: ({ assessment }) => <Submitted view={view} assessment={assessment} /> },
         ...slipColumns(view.term.book.course),
         { title: 'Score', numeric: true, cell: ({ score }) => <Score score={score} /> },
         { title: 'Result', cell: ({ assessment }) => <LabVerdict assessment={assessment} /> },
@@ -245,13 +241,12 @@ function SlipDays({ view, labs }: { readonly view: View; readonly labs: readonly
   );
 }
 
-function DueDate({
-  view,
-  assessment: { lab, dueDates },
-}: {
+interface AssessmentProps {
   readonly view: View;
   readonly assessment: LabAssessment;
-}) {
+}
+
+function DueDate({ view, assessment: { lab, dueDates } }: AssessmentProps) {
   const due = plainTime(dueDates.deadline.local);
   if (dueDates.extension === undefined)
     return (
@@ -275,7 +270,7 @@ function Because({ source, reason }: { readonly source: string; readonly reason:
   );
 }
 
-function Submitted({ view, lab: { assessment } }: { readonly view: View; readonly lab: StudentLabEntry }) {
+function Submitted({ view, assessment }: AssessmentProps) {
   const { counted, exemption } = assessment;
   if (exemption !== undefined)
     return (
@@ -301,7 +296,7 @@ function Submitted({ view, lab: { assessment } }: { readonly view: View; readonl
   );
 }
 
-function Missing({ view, assessment }: { readonly view: View; readonly assessment: LabAssessment }) {
+function Missing({ view, assessment }: AssessmentProps) {
   const { because } = assessment.counted;
   if (because === 'all-too-late')
     return <span class="bad">only {tooLateText(view.term.book.course, assessment.dueDates)}</span>;

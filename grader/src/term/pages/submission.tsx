@@ -5,15 +5,14 @@ import type { CheckResult } from '../../judging/result/schema.ts';
 import { counted, plainText } from '../../plain-text.ts';
 import type { OpenRequest } from '../gradebook/attention/finding.ts';
 import { listFindings } from '../gradebook/attention/list.ts';
-import type { Graded } from '../gradebook/results/results.ts';
 import { hasPassed } from '../gradebook/scores/verdict.ts';
-import type { LabEntry, OwnerEntry, StudentLabEntry } from '../gradebook/term.ts';
+import type { LabEntry, OwnerEntry } from '../gradebook/term.ts';
 import { AdjustmentsTable } from './adjustments.tsx';
 import { AnswerForm } from './answer-form.tsx';
 import { ApprovalCard } from './approval.tsx';
 import { FailureCard } from './failure-card.tsx';
 import { groupFailures, hasSamePlace } from './failures.ts';
-import { LimitCard } from './limit.tsx';
+import { LimitCard, type LimitProps } from './limit.tsx';
 import { NeedsAttention } from './needs-attention.tsx';
 import type { Page } from './page.tsx';
 import { Score } from './score.tsx';
@@ -55,9 +54,7 @@ export function submissionPage(view: View, lab: LabEntry, owner: OwnerEntry): Pa
           )}
         </p>
         <MembersTable view={view} owner={owner} />
-        {findings.length === 0 ? null : (
-          <NeedsAttention view={view} findings={findings} labs={[lab.id]} isAboutOne />
-        )}
+        <NeedsAttention view={view} findings={findings} labs={[lab.id]} isAboutOne />
         <ApprovalCard view={view} owner={owner} />
         {results.map((graded, index) => (
           <ResultView
@@ -119,33 +116,23 @@ function MembersTable({ view, owner }: { readonly view: View; readonly owner: Ow
         },
         ...slipColumns(view.term.book.course),
         { title: 'Released', fit: 'w', cell: ({ release }) => <Released view={view} release={release} /> },
-        ...(hasOralColumn(view, [owner])
-          ? [
-              {
-                title: 'Oral exam',
-                cell: (one: StudentLabEntry) => <PacketLinks view={view} labs={[one]} />,
-              },
-            ]
-          : []),
+        {
+          title: 'Oral exam',
+          isOmitted: !hasOralColumn(view, [owner]),
+          cell: (one) => <PacketLinks view={view} labs={[one]} />,
+        },
       ]}
     />
   );
 }
 
-/** A result: each cause of lost points, then all checks, and everything that is needed to reproduce it. */
-function ResultView({
-  view,
-  owner,
-  graded,
-  requests,
-  name,
-}: {
-  readonly view: View;
-  readonly owner: OwnerEntry;
-  readonly graded: Graded;
+interface ResultProps extends LimitProps {
   readonly requests: readonly OpenRequest[];
   readonly name: string;
-}) {
+}
+
+/** A result: each cause of lost points, then all checks, and everything that is needed to reproduce it. */
+function ResultView({ view, owner, graded, requests, name }: ResultProps) {
   const { result, grading, path, key } = graded;
   // Only failures need the counterexamples and the code.
   const hasFailures = [...result.checks, ...(result.deductions ?? [])].some(

@@ -16,8 +16,6 @@ interface DiagramProps {
   readonly bare?: boolean;
   /** The accessible name. */
   readonly name: string;
-  /** Further SVG elements, drawn on top. */
-  readonly children?: JSX.Element | undefined;
 }
 
 /** The number of message colors. Further types reuse them. */
@@ -112,7 +110,6 @@ export function Diagram(props: DiagramProps): JSX.Element {
           onSelect={onSelect}
         />
       ))}
-      {props.children}
       {bare === true ? null : (
         <g class="header">
           {layout.lanes.map(({ name, x }) => (

@@ -2,7 +2,7 @@ import { line } from 'd3-shape';
 import type { HistoryReport } from 'harness/trace';
 import type { ComponentChildren, JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
-import { counted, plainText } from '../../../plain-text.ts';
+import { counted } from '../../../plain-text.ts';
 import { label } from '../diagram/index.ts';
 import { BOX, layOutHistory } from './layout.ts';
 
@@ -37,9 +37,7 @@ export function HistoryView({
             {'Object '}
             <select
               value={object ?? ''}
-              onChange={(event) =>
-                setObject(event.currentTarget.value === '' ? undefined : event.currentTarget.value)
-              }
+              onChange={(event) => setObject(event.currentTarget.value || undefined)}
             >
               <option value="">all objects</option>
               {objects.map((one) => (
@@ -65,9 +63,7 @@ export function HistoryView({
           width={layout.width}
           height={layout.height}
           role="img"
-          aria-label={plainText(
-            `History of ${layout.rows.length} clients. The list below contains the order.`,
-          )}
+          aria-label={`History of ${layout.rows.length} clients. The list below contains the order.`}
         >
           {layout.rows.map(({ client, y }) => (
             <g key={client}>

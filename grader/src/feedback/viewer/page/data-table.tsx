@@ -11,6 +11,7 @@ export interface Column<T> {
   readonly fit?: 'w' | 'wide';
   /** Its cells are the headings of their rows. */
   readonly isHeading?: boolean;
+  readonly isOmitted?: boolean;
 }
 
 interface TableProps<T> {
@@ -30,7 +31,8 @@ export interface Filter<T> {
   readonly holds: (row: T) => boolean;
 }
 
-export function Table<T>({ id, columns, rows, class: name, search, filters = [] }: TableProps<T>) {
+export function Table<T>({ id, columns: all, rows, class: name, search, filters = [] }: TableProps<T>) {
+  const columns = all.filter(({ isOmitted }) => !isOmitted);
   const isSorted = id !== undefined;
   const matching = (row: T) => filters.flatMap(({ holds }, index) => (holds(row) ? index : [])).join(' ');
   return (

@@ -1,5 +1,5 @@
 import { stalledRequest } from 'harness/trace';
-import type { ComponentChildren, JSX } from 'preact';
+import type { JSX, RenderableProps } from 'preact';
 import { useCallback, useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { counted, plainText } from '../../../../plain-text.ts';
 import { CodeView } from '../../code/code-view.tsx';
@@ -120,13 +120,7 @@ export function App({ data }: { readonly data: PageData }): JSX.Element {
   );
 }
 
-function Header({
-  data,
-  children,
-}: {
-  readonly data: PageData;
-  readonly children: ComponentChildren;
-}): JSX.Element {
+function Header({ data, children }: RenderableProps<{ readonly data: PageData }>): JSX.Element {
   const { wrong, message, title, requirements = [], trace, harm, breaksGuarantee } = data;
   const headline = wrong === undefined || breaksGuarantee ? message : `Node ${wrong.node} ${wrong.text}`;
   // Otherwise, the hint is shown in the code.

@@ -58,11 +58,8 @@ export function EventList(props: ListProps): JSX.Element {
   );
 }
 
-interface LinesProps {
+interface LinesProps extends Pick<ListProps, 'wrong' | 'selected' | 'onSelect'> {
   readonly lines: readonly { readonly step: number; readonly text: string }[];
-  readonly wrong: number | undefined;
-  readonly selected: number | undefined;
-  readonly onSelect: (step: number) => void;
 }
 
 /** A chunk of the list. It renders again only if its selection changes, because a list can have 10,000 lines. */

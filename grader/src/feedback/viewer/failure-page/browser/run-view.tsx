@@ -1,14 +1,15 @@
 import { formatStep, formatTrace } from 'harness/trace';
 import type { ComponentChildren, JSX } from 'preact';
-import { useCallback, useLayoutEffect, useMemo, useState } from 'preact/hooks';
+import { useCallback, useMemo, useState } from 'preact/hooks';
 import { label, layOut, messageTypes, type Picture } from '../../diagram/index.ts';
 import { LogTable } from '../../logs/log-table.tsx';
 import type { PageData } from '../page-data.ts';
-import { causesOf, stepAfterKey } from '../related-steps.ts';
+import { causesOf } from '../related-steps.ts';
 import { statesOf } from '../state-changes.ts';
 import { DiagramPane } from './diagram-pane.tsx';
 import { EventList } from './event-list.tsx';
 import { type RunContext, StepDetailsView } from './step-details.tsx';
+import { useStepKeys } from './step-keys.ts';
 import { Suspects } from './suspects.tsx';
 import { Timeline } from './timeline.tsx';
 import { Toolbar, type View } from './toolbar.tsx';
@@ -25,11 +26,11 @@ interface RunViewProps extends RunContext {
 
 /** A run as a diagram or a list, with the code and the changes of the selected step beside it. */
 export function RunView(props: RunViewProps): JSX.Element {
-  const { picture, onSelect } = props;
+  const { picture, onSelect, suspects, first, children, ...context } = props;
   const { trace, wrong } = picture;
   const last = trace.steps.at(-1)?.step;
   const [hiddenTypes, setHiddenTypes] = useState<ReadonlySet<string>>(new Set());
-  const [selected, setSelected] = useState(props.first ?? wrong?.step ?? last);
+  const [selected, setSelected] = useState(first ?? wrong?.step ?? last);
   const [width, setWidth] = useState(820);
   /** Set while only this step and its causes are shown. */
   const [anchor, setAnchor] = useState<number | undefined>(undefined);
@@ -64,18 +65,7 @@ export function RunView(props: RunViewProps): JSX.Element {
   const layout = useMemo(() => layOut(picture, axis, filter, width), [picture, axis, filter, width]);
   const steps = useMemo(() => trace.steps.filter(({ step }) => layout.byStep.has(step)), [trace, layout]);
 
-  // Not after the next frame: a second key press may come earlier.
-  useLayoutEffect(() => {
-    const onKeyDown = (event: KeyboardEvent) => {
-      if (event.ctrlKey || event.metaKey || event.altKey || isTyping(event.target)) return;
-      if (event.key === '/') document.querySelector<HTMLInputElement>('.find')?.focus();
-      const next = stepAfterKey(event.key, chosen, layout.events, wrong?.step);
-      if (next !== undefined) select(next);
-      if (next !== undefined || event.key === '/') event.preventDefault();
-    };
-    document.addEventListener('keydown', onKeyDown);
-    return () => document.removeEventListener('keydown', onKeyDown);
-  }, [chosen, layout, wrong, select]);
+  useStepKeys(chosen, layout, wrong?.step, select);
 
   const find = (text: string) => {
     const lines = formatTrace({ ...trace, steps });
@@ -124,12 +114,7 @@ export function RunView(props: RunViewProps): JSX.Element {
           <LogTable trace={trace} step={chosen} />
         </section>
         <aside class="side" aria-label="Selected step">
-          <Suspects
-            suspects={props.suspects}
-            files={props.files}
-            folder={props.folder}
-            isOpen={selected === (wrong?.step ?? last)}
-          />
+          <Suspects suspects={suspects} {...context} isOpen={selected === (wrong?.step ?? last)} />
           {chosen === undefined ? null : (
             <StepDetailsView
               key={chosen.step}
@@ -137,12 +122,10 @@ export function RunView(props: RunViewProps): JSX.Element {
               step={chosen}
               states={states.get(chosen.step)}
               onSelect={select}
-              files={props.files}
-              folder={props.folder}
-              bug={props.bug}
+              {...context}
             />
           )}
-          {props.children}
+          {children}
         </aside>
       </div>
       <Timeline
@@ -157,13 +140,5 @@ export function RunView(props: RunViewProps): JSX.Element {
         {chosen === undefined ? '' : `Step ${chosen.step}: ${label(formatStep(chosen), 200)}`}
       </p>
     </div>
-  );
-}
-
-function isTyping(target: EventTarget | null): boolean {
-  return (
-    target instanceof HTMLInputElement ||
-    target instanceof HTMLSelectElement ||
-    target instanceof HTMLTextAreaElement
   );
 }

@@ -146,13 +146,11 @@ interface ChangesProps {
   readonly title: string;
   readonly before: State;
   readonly after: State;
-  /** Show the fields that didn't change, too. */
-  readonly isWhole?: boolean;
 }
 
 /** How the state of a node changed. */
-function StateChanges({ title, before, after, isWhole: isWholeFirst = false }: ChangesProps): JSX.Element {
-  const [isWhole, setWhole] = useState(isWholeFirst);
+function StateChanges({ title, before, after }: ChangesProps): JSX.Element {
+  const [isWhole, setWhole] = useState(false);
   const changes = useMemo(() => changesBetween(before, after), [before, after]);
   const others = Object.keys(after).filter((path) => after[path] === before[path]);
   return (

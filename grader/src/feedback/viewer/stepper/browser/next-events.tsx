@@ -89,13 +89,16 @@ export function NextEvents({ position, layout, labels, onChoose }: NextProps): J
   );
 }
 
-interface FlightProps {
+const FAULTS = [
+  ['drop', 'Lose', '✕'],
+  ['duplicate', 'Duplicate', '+'],
+] as const;
+
+interface FlightProps extends Pick<NextProps, 'layout' | 'onChoose'> {
   readonly flight: PositionView['inFlight'][number];
   /** Whether the receiver is running. */
   readonly isUp: boolean;
-  readonly layout: Layout;
   readonly text: string;
-  readonly onChoose: (choice: Choice) => void;
 }
 
 /** A message in flight: an arrow that delivers it, and buttons that lose or duplicate it. */
@@ -121,24 +124,18 @@ function Flight({ flight, isUp, layout, text, onChoose }: FlightProps): JSX.Elem
       >
         <span>{`${from === to ? '↻ ' : ''}${label(text, 80)}${count > 1 ? ` ×${count}` : ''}`}</span>
       </button>
-      <button
-        type="button"
-        class="icon"
-        aria-label={`Lose ${name}`}
-        title="Lose this message"
-        onClick={() => onChoose({ type: 'drop', from, to, message })}
-      >
-        ✕
-      </button>
-      <button
-        type="button"
-        class="icon"
-        aria-label={`Duplicate ${name}`}
-        title="Duplicate this message"
-        onClick={() => onChoose({ type: 'duplicate', from, to, message })}
-      >
-        +
-      </button>
+      {FAULTS.map(([fault, verb, icon]) => (
+        <button
+          key={fault}
+          type="button"
+          class="icon"
+          aria-label={`${verb} ${name}`}
+          title={`${verb} this message`}
+          onClick={() => onChoose({ type: fault, from, to, message })}
+        >
+          {icon}
+        </button>
+      ))}
     </div>
   );
 }

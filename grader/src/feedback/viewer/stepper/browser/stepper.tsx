@@ -6,7 +6,8 @@ import { CodeView } from '../../code/code-view.tsx';
 import { label, labelOf, layOut, type Picture } from '../../diagram/index.ts';
 import { DiagramPane } from '../../failure-page/browser/diagram-pane.tsx';
 import { bugOf, StepDetailsView } from '../../failure-page/browser/step-details.tsx';
-import { causesOf, stepAfterKey } from '../../failure-page/related-steps.ts';
+import { useStepKeys } from '../../failure-page/browser/step-keys.ts';
+import { causesOf } from '../../failure-page/related-steps.ts';
 import { statesOf } from '../../failure-page/state-changes.ts';
 import { LogTable } from '../../logs/log-table.tsx';
 import type { PageRun } from '../messages.ts';
@@ -72,26 +73,22 @@ function Header({
   act,
 }: PartProps & { readonly isSearching: boolean; readonly onStop: () => void }): JSX.Element {
   const { at, next, positions, isViolated, hasThrown } = view;
-  const previous = positions.at(-2)?.at;
+  const goTo = (target: number | undefined, text: string) => (
+    <button
+      type="button"
+      disabled={target === undefined}
+      onClick={() => act({ type: 'view', at: target ?? at })}
+    >
+      {text}
+    </button>
+  );
   const { wrong, message } = page;
   const violation = wrong === undefined ? message : `node ${wrong.node} ${wrong.text}`;
   return (
     <header>
       <nav aria-label="Run">
-        <button
-          type="button"
-          disabled={previous === undefined}
-          onClick={() => act({ type: 'view', at: previous ?? at })}
-        >
-          ← Undo
-        </button>
-        <button
-          type="button"
-          disabled={next === undefined}
-          onClick={() => act({ type: 'view', at: next ?? at })}
-        >
-          Redo →
-        </button>
+        {goTo(positions.at(-2)?.at, '← Undo')}
+        {goTo(next, 'Redo →')}
         <button type="button" onClick={() => act({ type: 'save' })}>
           Save
         </button>
@@ -160,18 +157,7 @@ function Run({ run, act }: PartProps): JSX.Element {
   const layout = useMemo(() => layOut(picture, 'rank', undefined, width), [picture, width]);
   const states = useMemo(() => statesOf(steps), [steps]);
   const chosen = steps.find(({ step }) => step === selected);
-  // Not after the next frame: a second key press may come earlier.
-  useLayoutEffect(() => {
-    const onKeyDown = (event: KeyboardEvent) => {
-      if (event.ctrlKey || event.metaKey || event.altKey || event.target instanceof HTMLSelectElement) return;
-      const next = stepAfterKey(event.key, chosen, layout.events, wrong?.step);
-      if (next === undefined) return;
-      event.preventDefault();
-      setSelected(next);
-    };
-    document.addEventListener('keydown', onKeyDown);
-    return () => document.removeEventListener('keydown', onKeyDown);
-  }, [chosen, layout, wrong]);
+  useStepKeys(chosen, layout, wrong?.step, setSelected);
   return (
     <div class={trace.hasClients ? 'panes wide' : 'panes'}>
       <section class="pane" aria-label="Run">
