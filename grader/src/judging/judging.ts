@@ -56,6 +56,10 @@ export async function judgeSubmission(
       throw error;
     },
   );
+  if (options.replay && (options.replay.isOutdated || found.outcomes.some(({ isOutdated }) => isOutdated)))
+    console.error(
+      `Note: ${options.replay.check} has changed since this failure was saved, so the whole check runs.`,
+    );
   const mark = passTermsOf(course, lab.manifest.id);
   // One repeated run says nothing about the score of the lab.
   const safetyLimit = course.safetyLimit === true && options.replay === undefined;
@@ -124,9 +128,7 @@ function replayed(
   const chosen = lab.expected.filter((one) => one.id === check);
   if (chosen.length === 0)
     throw new UsageError(`This is a failure of the check ${check}, which is not in this repository.`);
-  if (isOutdated)
-    console.error(`Note: ${check} has changed since this failure was saved, so the whole check runs.`);
-  else if (hasOtherDelays)
+  if (hasOtherDelays && !isOutdated)
     console.error(
       'Note: an earlier release saved this run, so its message delays differ now. If it passes, run --check too.',
     );

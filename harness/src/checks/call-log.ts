@@ -21,6 +21,8 @@ export interface RunSummary {
   /** The first wrong step of each simulation. */
   readonly wrongSteps: readonly FirstViolation[];
   readonly leads: readonly Lead[];
+  /** How many reigns were played, and how many of them decided something. */
+  readonly reigns?: { readonly played: number; readonly decisive: number };
 }
 
 /** Further lines are only counted. */
@@ -88,8 +90,14 @@ export class CallLog {
   }
 
   get summary(): RunSummary {
+    const sum = (count: (one: RunReporter) => number): number =>
+      this.#simulations.reduce((total, one) => total + count(one), 0);
     return {
-      steps: this.#simulations.reduce((sum, { simulation }) => sum + simulation.steps, 0),
+      steps: sum(({ simulation }) => simulation.steps),
+      reigns: {
+        played: sum(({ findings }) => findings.reignStarts.length),
+        decisive: sum(({ findings }) => findings.decisiveReignCount),
+      },
       wrongSteps: this.#simulations.flatMap(({ findings }) => findings.wrongStep ?? []),
       leads: this.#simulations.flatMap(({ findings }) => findings.leads),
     };

@@ -135,6 +135,8 @@ async function runCheck(
       ...(usage.steps === 0 ? {} : { steps: usage.steps }),
       ...(usage.worlds === 0 ? {} : { worlds: usage.worlds }),
       ...(usage.stepsToFailure ? { stepsToFailure: usage.stepsToFailure } : {}),
+      ...(usage.isOutdated && { isOutdated: true }),
+      ...(usage.reigns && { reigns: usage.reigns }),
       ...(isTruncated ? { printed } : {}),
       ms: Math.round(performance.now() - startedAt),
       output: text,

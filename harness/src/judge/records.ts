@@ -123,6 +123,10 @@ export const Outcome = z.object({
   reason: z.string().optional(),
   /** With `tracesReplays`: the last run of a check that passed. */
   trace: Trace.optional(),
+  /** How many reigns its runs played, and how many of them decided something. */
+  reigns: z.object({ played: z.int(), decisive: z.int() }).optional(),
+  /** The check has changed since the run to repeat was saved, so all of it ran. */
+  isOutdated: z.literal(true).optional(),
   /** What an exploration searched. */
   note: z.string().optional(),
 });

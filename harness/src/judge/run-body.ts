@@ -6,16 +6,18 @@ import { forgetLoops } from '../node/counter.ts';
 import type { Failure, Replay } from '../run/failure.ts';
 import { RunFailed, type Subject } from '../run/subject.ts';
 import { withoutAdversary } from '../sim/random-adversaries.ts';
+import { Reigns } from '../sim/reigns.ts';
 import { hasAdversary, isSchedule } from '../sim/shrink.ts';
 import { addTrace, explainFailure } from './explain-failure.ts';
+import { findHarm } from './find-harm.ts';
+import { branchAdversary, branchReigns, HarmSearch } from './harm-search.ts';
 import type { Effort } from './records.ts';
-import { findHarm } from './run-adversary.ts';
 import { runExploration } from './run-exploration.ts';
 import { Runs, type Usage } from './runs.ts';
 import { type FailedRun, findFailure } from './shrink-failure.ts';
 import { shrinkValues } from './shrink-values.ts';
 
-/** With `deep`, an adversary gets so many times more runs. */
+/** With `deep`, an adversary and reigns get so many times more runs. */
 const DEEP_EFFORT = 10;
 
 export interface BodyOptions extends Effort {
@@ -47,7 +49,8 @@ export async function runBody(
     return [];
   }
   const runs = new Runs(body, subject, usage);
-  if (replays !== undefined) {
+  if (typeof body === 'object' && replays?.some(({ values }) => !fits(body, values))) usage.isOutdated = true;
+  if (replays !== undefined && usage.isOutdated !== true) {
     for (const replay of replays) await runReplay(runs, replay, options);
   } else if (typeof body === 'object') {
     for (const seed of body.seed === undefined ? options.seeds : [body.seed])
@@ -58,6 +61,11 @@ export async function runBody(
     if (failure !== undefined) throw new RunFailed(await explained(runs, { values: [], failure }, options));
   }
   return wrongStepsOf(runs, options);
+}
+
+/** A course may have kept the check of an earlier release, so only the check can tell whether it still has such runs. */
+function fits({ arbitraries }: Property<unknown>, values: readonly unknown[]): boolean {
+  return arbitraries.every((one, i) => !(one instanceof Reigns) || one.fits(values[i]));
 }
 
 async function runReplay(runs: Runs, replay: Replay, options: BodyOptions): Promise<void> {
@@ -78,30 +86,45 @@ async function runProperty(
   seed: number,
 ): Promise<void> {
   runs.usage.seed = seed;
-  const arbitrary = fc.tuple(...body.arbitraries);
+  const arbitraries = body.arbitraries.map((one) =>
+    one instanceof Reigns ? one.forCode(runs.subject.numbers) : one,
+  );
+  const arbitrary = fc.tuple(...arbitraries);
   const sample = (count: number): (readonly unknown[])[] =>
     fc.sample(arbitrary, { seed, numRuns: Math.min(count, options.maxRuns ?? count) });
+  const reigns = arbitraries.find((one) => one instanceof Reigns);
   let samples = sample(body.runs);
   let found: FailedRun | undefined;
-  if (samples.some(hasAdversary)) {
-    const effort = options.deep === true ? DEEP_EFFORT : 1;
-    if (effort > 1) samples = sample(body.runs * effort);
+  if (reigns !== undefined || samples.some(hasAdversary)) {
+    if (options.deep === true) samples = sample(body.runs * DEEP_EFFORT);
+    const branch = reigns === undefined ? branchAdversary : branchReigns(reigns, arbitraries.indexOf(reigns));
     found = await findHarm(
       runs,
       options.plainSchedules ? samples.map(withPlainSchedule) : samples,
-      seed,
-      effort,
+      new HarmSearch(seed, branch),
+      samples.length / body.runs,
     );
   } else {
     found = await firstFailure(runs, samples);
   }
   if (found === undefined) return;
-  const index = samples.indexOf(found.values);
+  const { values } = found;
   // With other values, an adversary would make other moves.
-  if (options.skipsExplaining === true || index < 0 || hasAdversary(found.values))
+  if (options.skipsExplaining === true || hasAdversary(values) || !(reigns || samples.includes(values)))
     throw new RunFailed(await explained(runs, found, options));
-  const smallest = await shrinkValues(runs, found, { arbitrary, seed, index });
+  // A branch is no sample, so only its reigns can shrink.
+  const smallest = await (reigns === undefined
+    ? shrinkValues(runs, found, arbitrary, { seed, path: String(samples.indexOf(values)) })
+    : shrinkValues(runs, found, onlyShrinking(reigns, arbitraries, values), { examples: [[[...values]]] }));
   throw new RunFailed(await explainFailure(runs.repeat, found, smallest, options.defersShrinking));
+}
+
+function onlyShrinking(
+  one: fc.Arbitrary<unknown>,
+  all: readonly fc.Arbitrary<unknown>[],
+  values: readonly unknown[],
+): fc.Arbitrary<unknown[]> {
+  return fc.tuple(...all.map((other, i) => (other === one ? one : fc.constant(values[i]))));
 }
 
 function withPlainSchedule(values: readonly unknown[]): readonly unknown[] {

@@ -12,6 +12,10 @@ export interface Usage {
   worlds: number;
   /** The steps until the failure was first seen. */
   stepsToFailure?: number;
+  /** Of the runs that passed. */
+  reigns?: RunSummary['reigns'];
+  /** The check has changed since the run to repeat was saved, so all of it ran. */
+  isOutdated?: true;
   /** What an exploration searched. */
   note?: string;
   /** The seed of the current property. */
@@ -96,8 +100,10 @@ export class Runs {
     return typeof body === 'object' ? (student) => body.run(student, ...values) : body;
   }
 
-  #note(values: Values, { wrongSteps }: RunSummary): void {
-    const { seed } = this.usage;
+  #note(values: Values, { wrongSteps, reigns }: RunSummary): void {
+    const { seed, reigns: { played = 0, decisive = 0 } = {} } = this.usage;
+    if (reigns?.played)
+      this.usage.reigns = { played: played + reigns.played, decisive: decisive + reigns.decisive };
     for (const { step, violation } of wrongSteps) {
       const { rule, requirement = rule } = violation;
       const known = this.wrongRuns.get(requirement);

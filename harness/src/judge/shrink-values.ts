@@ -7,18 +7,15 @@ import { Budget, type FailedRun, findFailure, inputOf, lastStepOf, type Run } fr
 /** The limits for shrinking the values of a property. */
 const MAX_WORK = { runs: 200, steps: 30_000 };
 
-/** Where values come from: sample number `index` of this seed. */
-interface Origin {
-  readonly arbitrary: Arbitrary<unknown[]>;
-  readonly seed: number;
-  readonly index: number;
-}
+/** Where the failing values come from: the `path` of a sample with this `seed`, or the only one of `examples`. */
+type Origin = Pick<fc.Parameters<[unknown[]]>, 'seed' | 'path' | 'examples'>;
 
 /** Finds smaller values with which a property fails. Afterwards, the console has the output of their run. */
 export async function shrinkValues(
   runs: Runs,
   first: FailedRun,
-  { arbitrary, seed, index }: Origin,
+  arbitrary: Arbitrary<unknown[]>,
+  origin: Origin,
 ): Promise<FailedRun> {
   // Each try could use up the whole budget of a handler.
   if (first.failure.cause === 'loop') return first;
@@ -45,7 +42,7 @@ export async function shrinkValues(
     output = runs.subject.console.take();
     return false;
   });
-  await fc.check(holds, { seed, path: String(index), numRuns: 1 });
+  await fc.check(holds, { ...origin, numRuns: 1 });
   runs.subject.console.restore(output);
   return smallest;
 }

@@ -4,6 +4,7 @@ import type { BuildOptions } from 'esbuild';
 import { parseBundle } from './bundle-tree.ts';
 import { type Output, resolveImports, runEsbuild } from './esbuild.ts';
 import { instrument } from './instrument.ts';
+import { numbersIn } from './numbers.ts';
 import { NotExamined, type Problem } from './problem.ts';
 import { hasPrivateNames, hasRenamedClasses, isRefusedBySes } from './rewrite-needs.ts';
 import { findSimilarFile } from './similar-file.ts';
@@ -119,7 +120,7 @@ async function buildFiles(
     const tree = parseBundle(`${modules} }; })`);
     const constants = mode === 'simulated' ? findConstants(tree) : undefined;
     const shared = constants === undefined ? '' : `, constants: () => [${constants.join(', ')}]`;
-    const whole = `${modules}${shared} }; })`;
+    const whole = `${modules}${shared}, numbers: [${numbersIn(tree)}] }; })`;
     return {
       ...(isCounted ? instrument({ code: whole, map }, tree) : { code: `() => ${whole}`, map }),
       loads,

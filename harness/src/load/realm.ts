@@ -14,6 +14,8 @@ export interface Factory {
   (console: object): Exports;
   /** Evaluates it once for all nodes, if its modules have no state. Then the engine optimizes its code once, and not for each node. */
   readonly share?: (console: object) => Exports;
+  /** The integers in its code. */
+  readonly numbers?: readonly number[];
 }
 
 export interface RealmOptions {
@@ -113,6 +115,7 @@ type Bundled = (console: object) => {
   readonly loads: Readonly<Record<string, readonly string[]>>;
   /** The values of all module variables, if the modules have no state. */
   readonly constants?: () => readonly unknown[];
+  readonly numbers: readonly number[];
 };
 
 /**
@@ -127,7 +130,8 @@ export function loadFactory(
 ): Factory {
   if (!options.locked) {
     const make = (vm.runInThisContext(code, { filename: SUBMISSION_URL }) as Instrumented)(counter);
-    return (console) => exportsOf(make(console), exports, () => {});
+    const load = (console: object): Exports => exportsOf(make(console), exports, () => {});
+    return Object.assign(load, { numbers: make({}).numbers });
   }
   lockRealm(options);
   const compartment = makeCompartment(options);
@@ -137,14 +141,15 @@ export function loadFactory(
     const frozen = new Set<unknown>();
     return exportsOf(make(console), exports, (value) => freezeExports(value, intrinsics, frozen));
   };
-  if (make({}).constants === undefined) return load;
+  const { constants, numbers } = make({});
+  if (constants === undefined) return Object.assign(load, { numbers });
   const share = (console: object) => {
     const bundled = make(console);
     const frozen = new Set<unknown>();
     const freezeAll = () => freezeCompletely(bundled.constants?.() ?? [], intrinsics, frozen);
     return exportsOf(bundled, exports, freezeAll);
   };
-  return Object.assign(load, { share });
+  return Object.assign(load, { share, numbers });
 }
 
 function exportsOf(

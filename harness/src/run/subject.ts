@@ -54,6 +54,11 @@ export class Subject {
     this.#mode = mode;
   }
 
+  /** The integers in the submission's code. */
+  get numbers(): readonly number[] {
+    return this.#factory.numbers ?? [];
+  }
+
   /** Loads the submission and calls `body` with its exports. Throws `RunFailed`. */
   async run(body: SubjectBody, options: RunOptions = PLAIN): Promise<PassedRun> {
     const log = new CallLog(options.isTrial !== true);

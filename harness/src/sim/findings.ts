@@ -10,12 +10,14 @@ export interface Ending {
   readonly hasThrown?: boolean;
 }
 
-/** A wrong step after which an adversary may be able to break a safety guarantee. */
+/** A wrong step after which an adversary, or further reigns, may be able to break a safety guarantee. */
 export interface Lead {
   readonly rule: string;
   readonly step: number;
   /** For how long the adversary had acted, in ms. */
   readonly elapsed: number;
+  /** The index of its reign. */
+  readonly reign: number;
 }
 
 /** Relates the wrong steps of a simulation to its outcome. */
@@ -23,6 +25,9 @@ export class Findings {
   /** The ids of the safety guarantees that the check watches. */
   readonly guarded = new Set<string>();
   adversary: Adversary | undefined;
+  /** The step after which each reign began. */
+  readonly reignStarts: number[] = [];
+  decisiveReignCount = 0;
   /** The wrong step at which the check ended the run. */
   fatal: FirstViolation | undefined;
   readonly #simulation: Simulation;
@@ -37,14 +42,18 @@ export class Findings {
   }
 
   get leads(): readonly Lead[] {
-    const { adversary } = this;
-    if (adversary === undefined) return [];
+    const { adversary, reignStarts, guarded } = this;
+    if (adversary === undefined && reignStarts.length === 0) return [];
     return this.#simulation.violations
-      .filter((one) => one.step <= adversary.lastStep && [...this.guarded].some((id) => canBreak(one, id)))
+      .filter(
+        (one) =>
+          one.step <= (adversary?.lastStep ?? one.step) && [...guarded].some((id) => canBreak(one, id)),
+      )
       .map(({ violation, step, time }) => ({
         rule: violation.rule,
         step,
-        elapsed: time - adversary.startTime,
+        elapsed: time - (adversary?.startTime ?? 0),
+        reign: reignStarts.findLastIndex((start) => start < step),
       }));
   }
 

@@ -1,5 +1,6 @@
 import { withBudget } from '../node/counter.ts';
 import { DurableStore } from '../node/durable-store.ts';
+import type { Effect } from '../node/effect.ts';
 import { EffectRecorder } from '../node/effect-recorder.ts';
 import type { NodeHandlers } from '../node/handlers.ts';
 import type { Message, NodeId, Value } from '../node/node.ts';
@@ -30,8 +31,8 @@ export class Host {
   readonly index: number;
   readonly recorder: EffectRecorder;
   readonly store = new DurableStore();
-  /** Identifies the latest setting of each timer: an earlier one must not fire. */
-  readonly timers = new Map<string, number>();
+  /** The latest setting of each timer, with the local time at which it is due. An earlier setting must not fire. */
+  readonly timers = new Map<string, { readonly ms: number; readonly due: number }>();
   readonly indications: Message[] = [];
   /** Events that arrived while the node was paused. */
   readonly waiting: (() => void)[] = [];
@@ -42,8 +43,11 @@ export class Host {
   isPaused = false;
   /** How far its clock has jumped ahead, in ms. */
   clockOffset = 0;
+  hasReadClock = false;
   /** The node crashes in its next handler after so many effects. */
   crashAfter: number | undefined;
+  /** If positive, that crash waits until so many handlers have put something. */
+  writesUntilCrash = 0;
   readonly print: Print = (line) => this.#options.onPrint(this, line);
   readonly #options: HostOptions;
   #startCount = 0;
@@ -51,14 +55,17 @@ export class Host {
   #random: Stream | undefined;
 
   constructor(options: HostOptions) {
-    const { id, nodes, clockRate, now, onEffect, onRead } = options;
+    const { id, nodes, onEffect, onRead } = options;
     this.#options = options;
     this.id = id;
     this.index = nodes.indexOf(id);
     this.recorder = new EffectRecorder({
       id,
       nodes,
-      now: () => Math.floor((now() * clockRate) / 1000) + this.clockOffset,
+      now: () => {
+        this.hasReadClock = true;
+        return this.now;
+      },
       random: () => this.#nextRandom(),
       stored: (key) => {
         const value = this.store.get(key);
@@ -67,6 +74,17 @@ export class Host {
       },
       ...(onEffect === undefined ? {} : { onEffect }),
     });
+  }
+
+  /** The local time in ms. */
+  get now(): number {
+    return Math.floor((this.#options.now() * this.#options.clockRate) / 1000) + this.clockOffset;
+  }
+
+  /** After how many of a handler's effects the node crashes, if it does. */
+  crashPointIn(effects: readonly Effect[]): number | undefined {
+    if (this.writesUntilCrash > 0 && effects.some(({ type }) => type === 'put')) this.writesUntilCrash--;
+    return this.writesUntilCrash === 0 ? this.crashAfter : undefined;
   }
 
   get hasStarted(): boolean {

@@ -5,6 +5,7 @@ import { Adversary, type OwnMoves } from './adversary.ts';
 import { Clients, type ClientsOptions } from './clients.ts';
 import { PropertyViolation } from './errors.ts';
 import type { Findings } from './findings.ts';
+import { hurry, settle } from './local-time.ts';
 import { stream } from './random.ts';
 import { plan, type Schedule, stabilize } from './schedule.ts';
 import type { Simulation } from './simulation.ts';
@@ -119,15 +120,32 @@ export class Scenario {
     if (!(ms >= 0 && Number.isSafeInteger(ms)))
       throw new Error(`advanceClock() requires a whole number of ms from 0, not ${ms}`);
     this.#simulation.advanceClock(id, ms);
-    this.#simulation.recordNetworkChange({
-      type: 'other',
-      text: `the clock of node ${id} jumps ${ms} ms ahead`,
-    });
   }
 
-  /** Crashes a node, which keeps only its durable storage. With `afterEffects`, it crashes in its next handler, after so many effects. */
-  crash(id: NodeId, options: { readonly afterEffects?: number } = {}): void {
-    this.#simulation.crash(id, options.afterEffects);
+  /** Lets about `ms` pass at one node only, in no time: its timers fire in their order and its clock jumps along, until `isDone`. */
+  hurry(id: NodeId, ms: number, isDone = (): boolean => false): void {
+    hurry(this.#simulation, id, ms, isDone);
+  }
+
+  /** Runs until `isDone`, or until no message is on its way. These nodes may put off each step for `maxDelay` ms. */
+  settle(ids: readonly NodeId[], maxDelay: number, isDone = (): boolean => false): void {
+    settle(this.#simulation, ids, maxDelay, isDone);
+  }
+
+  /** Plays each of the `reigns` with `play`, which returns whether the nodes decided something in it. The audit counts these. */
+  playReigns<T>(all: readonly T[], play: (reign: T) => boolean): void {
+    for (const reign of all) {
+      this.#findings.reignStarts.push(this.#simulation.steps);
+      if (play(reign)) this.#findings.decisiveReignCount++;
+    }
+  }
+
+  /**
+   * Crashes a node, which keeps only its durable storage. With `afterEffects`, it crashes in its next handler, after so many effects. With
+   * `atWrite: 2` as well, it does so in the second next handler that puts something.
+   */
+  crash(id: NodeId, options: { readonly afterEffects?: number; readonly atWrite?: number } = {}): void {
+    this.#simulation.crash(id, options.afterEffects, options.atWrite);
   }
 
   /** Restarts a crashed node with its durable storage. */

@@ -47,6 +47,8 @@ export class Simulation {
   readonly #calls: CallRecorder | undefined;
   /** How many messages were delivered so far. */
   delivered = 0;
+  /** How many messages are on their way. */
+  inFlight = 0;
   /** The clients that got no answer. */
   waitingClients: (() => readonly number[]) | undefined;
   /** Called after each step of a node. */
@@ -103,7 +105,7 @@ export class Simulation {
 
   /** All indications that a node emitted so far, in order. */
   indications(id: NodeId): readonly Message[] {
-    return this.#host(id).indications;
+    return this.host(id).indications;
   }
 
   /** How many messages of a type, or in total, were sent so far. */
@@ -113,29 +115,29 @@ export class Simulation {
   }
 
   isUp(id: NodeId): boolean {
-    return this.#host(id).node !== undefined;
+    return this.host(id).node !== undefined;
   }
 
   /** The node as it is now: an object of the submission. Throws if the node is down. */
   state(id: NodeId): NodeHandlers {
-    const { node } = this.#host(id);
+    const { node } = this.host(id);
     if (node === undefined) throw new Error(`node ${id} is down`);
     return node;
   }
 
   /** Objects that a node refers to and that are not part of its state. */
   constantsOf(id: NodeId): ReadonlySet<object> {
-    const { env } = this.#host(id).recorder;
+    const { env } = this.host(id).recorder;
     return new Set<object>([env, env.nodes, env.storage]);
   }
 
   store(id: NodeId): DurableStore {
-    return this.#host(id).store;
+    return this.host(id).store;
   }
 
   /** Starts a node, or restarts it after a crash. If it is up, this only cancels a crash that was planned for its next handler. */
   start(id: NodeId): void {
-    const host = this.#host(id);
+    const host = this.host(id);
     host.crashAfter = undefined;
     if (host.node !== undefined) return;
     const event = { type: 'start', again: host.hasStarted } as const;
@@ -155,11 +157,12 @@ export class Simulation {
    * Stops a node, which loses its timers and unsynced puts. With `afterEffects`, it crashes in its next handler, after so many
    * effects.
    */
-  crash(id: NodeId, afterEffects?: number): void {
-    const host = this.#host(id);
+  crash(id: NodeId, afterEffects?: number, atWrite = 0): void {
+    const host = this.host(id);
     const { node: state, store } = host;
     if (state === undefined) return;
     host.crashAfter = afterEffects;
+    host.writesUntilCrash = atWrite;
     if (afterEffects !== undefined) return;
     const lost = [...store.unsynced.keys()];
     store.crash();
@@ -176,14 +179,14 @@ export class Simulation {
 
   /** Stops a node until `resume`. Events wait meanwhile. */
   pause(id: NodeId): void {
-    const host = this.#host(id);
+    const host = this.host(id);
     if (host.node === undefined || host.isPaused) return;
     host.isPaused = true;
     this.#fault(host, { type: 'pause' });
   }
 
   resume(id: NodeId): void {
-    const host = this.#host(id);
+    const host = this.host(id);
     if (!host.isPaused) return;
     host.isPaused = false;
     this.#fault(host, { type: 'resume' });
@@ -206,7 +209,7 @@ export class Simulation {
 
   /** Delivers a message now, whatever the state of the network. A node that is down or paused misses it. */
   deliver(from: NodeId, to: NodeId, message: Message): void {
-    const host = this.#host(to);
+    const host = this.host(to);
     if (host.node === undefined || host.isPaused) return;
     this.delivered++;
     this.isForged = true;
@@ -215,26 +218,29 @@ export class Simulation {
 
   /** Like `deliver`, for a late copy of a message that `from` has really sent to `to`. */
   redeliver(from: NodeId, to: NodeId, message: Message): void {
-    const host = this.#host(to);
+    const host = this.host(to);
     if (host.node !== undefined && !host.isPaused)
       this.#receive(host, from, message, this.trace?.addCopy(from, to, message));
   }
 
   /** Delivers a client's request now. A node that is down or paused misses it. */
   request(client: NodeId, to: NodeId, request: Message): void {
-    const host = this.#host(to);
+    const host = this.host(to);
     if (host.node === undefined || host.isPaused) return;
     this.#run(host, { type: 'request', client, request: toMessage(request) });
   }
 
   /** Fires a timer now, if it is set and its node isn't paused. */
   fireTimer(id: NodeId, name: string): void {
-    const host = this.#host(id);
+    const host = this.host(id);
     if (!host.isPaused && host.timers.delete(name)) this.#run(host, { type: 'timer', name });
   }
 
   advanceClock(id: NodeId, ms: number): void {
-    this.#host(id).clockOffset += ms;
+    const host = this.host(id);
+    host.clockOffset += ms;
+    if (host.hasReadClock)
+      this.recordNetworkChange({ type: 'other', text: `the clock of node ${id} jumps ${ms} ms ahead` });
   }
 
   /** Runs all events until `time`, inclusive. */
@@ -274,7 +280,7 @@ export class Simulation {
     }
     const effects = this.#printed.length === 0 ? all : withoutPrints(all);
     this.interceptor?.afterHandler(host.id, event, effects);
-    const { crashAfter } = host;
+    const crashAfter = host.crashPointIn(effects);
     const done = Math.min(crashAfter ?? effects.length, effects.length);
     const observed = { node: host.id, time: this.#time, event, effects, done, state: node };
     const recorded = this.#calls?.take();
@@ -317,7 +323,7 @@ export class Simulation {
 
   #send(host: Host, effect: Extract<Effect, { type: 'send' }>, step: RecordedStep | undefined): void {
     const { to, message } = effect;
-    const target = this.#host(to);
+    const target = this.host(to);
     this.#sentByType.set(message.type, (this.#sentByType.get(message.type) ?? 0) + 1);
     const routed = this.network.route(host.index, target.index);
     const isInFlight = routed === 'sent' || routed === 'duplicated';
@@ -327,7 +333,11 @@ export class Simulation {
     const delays = this.interceptor?.reroute(host.id, to, message, planned) ?? planned;
     const fate = isInFlight ? (FATES[delays.length] ?? 'duplicated') : routed;
     const sent = step === undefined ? undefined : this.trace?.addSend(step, effect, fate);
-    const arrive = () => this.#receive(target, host.id, message, sent);
+    const arrive = (): void => {
+      this.inFlight--;
+      this.#receive(target, host.id, message, sent);
+    };
+    this.inFlight += delays.length;
     for (const ms of delays) this.#schedule(this.#time + ms, target, arrive);
   }
 
@@ -342,7 +352,7 @@ export class Simulation {
   }
 
   #setTimer(host: Host, name: string, ms: number): void {
-    const setting = this.#sequence;
+    const setting = { ms, due: host.now + ms };
     host.timers.set(name, setting);
     this.#schedule(this.#time + host.toVirtualMs(ms), host, () => {
       if (host.timers.get(name) === setting) this.fireTimer(host.id, name);
@@ -378,7 +388,7 @@ export class Simulation {
     return { node: host.id, time: this.#time, simulation: this };
   }
 
-  #host(id: NodeId): Host {
+  host(id: NodeId): Host {
     const host = this.#hosts.get(id);
     if (host === undefined) throw new Error(`there is no node ${id}: the nodes are ${this.ids.join(', ')}`);
     return host;

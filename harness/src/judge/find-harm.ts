@@ -1,5 +1,5 @@
 import { type Failure, isUnsafe } from '../run/failure.ts';
-import { HarmSearch } from './harm-search.ts';
+import type { Candidate, HarmSearch } from './harm-search.ts';
 import type { Runs } from './runs.ts';
 import type { FailedRun } from './shrink-failure.ts';
 
@@ -11,32 +11,32 @@ const BRANCHES_PER_RUN = 2;
 const GRAVITY = { inOptionalPart: 0, other: 1, unsafe: 2 };
 
 /**
- * Runs a property with an adversary. Returns the run that broke a safety guarantee, otherwise the first one that failed: a run without
+ * Runs a property with an adversary or with reigns. Returns the run that broke a safety guarantee, otherwise the first one that failed: a run without
  * progress must not hide an unsafe one. `effort` multiplies the budget.
  */
 export async function findHarm(
   runs: Runs,
   samples: readonly (readonly unknown[])[],
-  seed: number,
+  search: HarmSearch,
   effort: number,
 ): Promise<FailedRun | undefined> {
-  const search = new HarmSearch(seed);
   let stepsLeft = MAX_EXTRA_STEPS * effort;
   let found: FailedRun | undefined;
-  function* candidates(): Generator<{ readonly values: readonly unknown[]; readonly isBranch: boolean }> {
+  function* candidates(): Generator<Candidate> {
     for (const [i, sample] of samples.entries()) {
-      yield { values: sample, isBranch: false };
+      yield { values: sample, knownSteps: 0 };
       for (let count = 0; stepsLeft > 0 && (count < BRANCHES_PER_RUN || i === samples.length - 1); count++) {
-        const values = search.next();
-        if (values === undefined) break;
-        yield { values, isBranch: true };
+        const branch = search.next();
+        if (branch === undefined) break;
+        yield branch;
       }
     }
   }
-  for (const { values, isBranch } of candidates()) {
+  for (const candidate of candidates()) {
+    const { values, knownSteps } = candidate;
     const { steps, leads, failure } = await runs.attempt(values);
-    if (isBranch || found !== undefined) stepsLeft -= Math.max(steps, MIN_RUN_STEPS);
-    search.add(values, leads);
+    if (knownSteps > 0 || found !== undefined) stepsLeft -= Math.max(steps, MIN_RUN_STEPS);
+    search.add(candidate, leads);
     if (failure === undefined) continue;
     if (found === undefined || gravityOf(failure) > gravityOf(found.failure)) {
       found = { values, failure };
