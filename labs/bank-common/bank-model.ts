@@ -47,6 +47,12 @@ export const replicatedBank: Model<Order, Result, Balances> = {
       .join(';'),
 };
 
+/** Clients that never retry leave many operations open. Searching each account on its own keeps that fast. */
+export const bankByAccount: Model<Order, Result, Balances> = {
+  ...replicatedBank,
+  partition: ({ account, transaction }) => (transaction.type === 'transfer' ? undefined : account),
+};
+
 export const bankFormat: HistoryFormat<Order, Result, Balances> = {
   operation: (order, result) =>
     `${formatOrder(order)}${result === undefined ? ', unanswered' : ` → ${formatResult(result)}`}`,

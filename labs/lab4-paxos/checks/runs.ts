@@ -74,6 +74,8 @@ export const draws: fc.Arbitrary<Draw> = fc.noBias(
 type Setting = ({ readonly nodes: number } | { readonly schedule: Schedule }) & {
   readonly elections?: Elections;
   readonly isLossless?: boolean;
+  /** The check fires timers early, so no rule about times applies. */
+  readonly isUntimed?: boolean;
   /** The run is watched with the rules of this stage and the earlier ones. */
   readonly stage: Stage;
   /** Further rules that hold in this run. */
@@ -95,13 +97,14 @@ export function runPaxos(
     moreRules = [],
     about = [],
     forgedValues,
+    isUntimed = false,
     onStep = () => {},
     ...setting
   }: Setting,
 ): Scenario {
   const elected = new Map<NodeId, LeaderElection>();
   const nodeCount = 'schedule' in setting ? setting.schedule.nodes : setting.nodes;
-  const isTimed = !('schedule' in setting) || hasTrueClocks(setting.schedule);
+  const isTimed = !isUntimed && (!('schedule' in setting) || hasTrueClocks(setting.schedule));
   const rules = [...RULES_OF[stage], ...moreRules].filter((rule) => isTimed || SAFETY.includes(rule));
   const run = simulate<Lab4>({
     seed: draw.seed,

@@ -1,11 +1,10 @@
-import { checksOf, type NodeId, property } from 'harness/author';
+import { checksOf, property } from 'harness/author';
 import { balance, deposit, deposits } from '../../bank-common/transactions.ts';
 import { DURABILITY } from '../guarantees.ts';
 import { expectAnswer, expectOneBank, expectRecovery, expectServed, mustServe } from './expectations.ts';
-import { type Lab5, request, type Value } from './interface.ts';
+import { type Lab5, request } from './interface.ts';
 import { ask, fixed, MS, runBank, SOON, serve } from './runs.ts';
-import { Script } from './script.ts';
-import { playTerms, terms } from './terms.ts';
+import { playReigns, reigns } from './support/reigns.ts';
 
 const check = checksOf<Lab5>('bank');
 
@@ -121,8 +120,6 @@ check(
   },
 );
 
-const depositOf = (clientId: number): Value => request(clientId, 1, 'a', deposit(clientId - 99));
-
 check(
   'rp-power-cut',
   {
@@ -132,50 +129,9 @@ check(
     requires: ['5.29', '5.32', '5.33'],
     hint: 'Put, sync, then send: a crash may come between any two effects.',
   },
-  () => {
-    for (const afterEffects of [undefined, 1, 2, 3, 4, 5]) {
-      /** Node 1, which both quorums share, gets the last message of a type and crashes. */
-      const crashAt = (script: Script, type: string, from: NodeId): void => {
-        if (afterEffects !== undefined) script.bank.run.crash(1, { afterEffects });
-        script.deliver(script.messages(type, from, 1).slice(-1));
-        script.restart(1);
-      };
-      const vote = new Script({ hasDisk: true });
-      vote.elect(0, [1]);
-      vote.propose(0, depositOf(100), []);
-      crashAt(vote, 'accept', 0);
-      vote.bank.run.crash(0);
-      vote.finish(2);
-
-      const promise = new Script({ hasDisk: true });
-      promise.elect(0, [1]);
-      promise.elect(2, []);
-      crashAt(promise, 'prepare', 2);
-      promise.propose(0, depositOf(100), [1]);
-      promise.propose(2, depositOf(101), [1]);
-      promise.finish(2);
-    }
-    // Node 1 knows a round only from its vote, and gets an older accept after its crash.
-    const missed = new Script({ hasDisk: true });
-    missed.elect(0, [1]);
-    missed.elect(2, [0]);
-    missed.propose(2, depositOf(100), [1]);
-    missed.restart(1);
-    missed.propose(0, depositOf(101), [1]);
-    missed.bank.run.crash(2);
-    missed.finish(0);
-    // The leader crashes before it gets its own messages. Then the promises arrive again.
-    const round = new Script({ hasDisk: true });
-    round.delaysOwnMessages = true;
-    round.elect(2, [0, 1]);
-    round.propose(2, depositOf(100), [0, 1]);
-    round.restart(2);
-    round.delaysOwnMessages = false;
-    round.elect(2, []);
-    round.deliver(round.messages('promise', 1, 2));
-    round.propose(2, depositOf(101), [1]);
-    round.finish(1);
-  },
+  property([reigns({ hasDisk: true, nodes: [3] })], (_student, all) => playReigns(all, { hasDisk: true }), {
+    runs: 350,
+  }),
 );
 
 check(
@@ -186,11 +142,5 @@ check(
     stage: 'disk',
     requires: ['5.18', '5.33', '5.34'],
   },
-  property(
-    [terms(true)],
-    (_student, drawn) => playTerms(new Script({ hasDisk: true, excusesTransfer: true }), drawn, depositOf),
-    {
-      runs: 30,
-    },
-  ),
+  property([reigns({ hasDisk: true })], (_student, all) => playReigns(all, { hasDisk: true }), { runs: 150 }),
 );

@@ -4,6 +4,7 @@ import { attack } from './attack.ts';
 import { expectCaughtUp, expectNextLeader, expectServed } from './expectations.ts';
 import type { Lab5 } from './interface.ts';
 import { MS, runBank, serve } from './runs.ts';
+import { playReigns, reigns } from './support/reigns.ts';
 
 const check = checksOf<Lab5>('bank');
 
@@ -111,5 +112,21 @@ check(
       });
     },
     { runs: 8 },
+  ),
+);
+
+check(
+  'rp-long-reigns',
+  {
+    title: 'No slot or answer is lost when a replica has missed a long reign',
+    points: 0,
+    stage: 'catching-up',
+    requires: ['5.18', '5.23', '5.30', '5.35'],
+    hint: 'Look at each limit in your code, such as the size of a batch or of a table. What happens to the items beyond it?',
+  },
+  property(
+    [reigns({ hasDisk: true, isLong: true, nodes: [3, 3, 3, 3, 3, 4, 5] })],
+    (_student, all) => playReigns(all, { hasDisk: true }),
+    { runs: 40 },
   ),
 );

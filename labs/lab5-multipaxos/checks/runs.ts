@@ -68,6 +68,8 @@ export interface Setting {
   readonly hasDisk?: boolean;
   /** The check plays other nodes, so the run can't break a guarantee. */
   readonly isForged?: boolean;
+  /** The check fires timers early, so no rule about times applies. */
+  readonly isUntimed?: boolean;
   /** One leader stays, and no message is lost. */
   readonly isSteady?: boolean;
   /**
@@ -92,7 +94,10 @@ export function runBank(setting: Setting, elections: Elections = heartbeats): Ba
     ...(hasDisk ? [] : DISK),
     ...(isSteady ? [] : ['accepts-once']),
   ];
-  const rules = multiPaxosRules({ nodes, replicas, leadersOf: (id) => leaders.get(id), ms: MS }, except);
+  const rules = multiPaxosRules(
+    { nodes, replicas, leadersOf: (id) => leaders.get(id), ...(setting.isUntimed ? {} : { ms: MS }) },
+    except,
+  );
   const outcomes = new Outcomes(replicas);
   const isExcused = (): boolean => excusesTransfer === true && outcomes.hasTransferredState;
   // The checks of reconfiguration charge for wrong steps in a transfer.

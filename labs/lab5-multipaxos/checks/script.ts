@@ -1,59 +1,36 @@
-import { formatNodes, type Message, type Monitor, type NodeId, type ObservedStep } from 'harness/author';
+import { formatNodes, type NodeId, recordSent, type SentMessage } from 'harness/author';
 import { balance, overdraft } from '../../bank-common/transactions.ts';
 import { isSameValue } from '../../bank-common/values.ts';
-import { ScriptedElection } from '../../paxos-common/scripted-elections.ts';
+import { ManualLeaders } from '../../paxos-common/manual-leaders.ts';
 import { expectAnswer, expectOneBank } from './expectations.ts';
 import { request, type Value } from './interface.ts';
 import { type Bank, MS, runBank, type Setting, send, waitFor } from './runs.ts';
 
-export interface Envelope {
-  readonly from: NodeId;
-  readonly to: NodeId;
-  readonly message: Message;
-}
-
 /** How long a message takes, and enough time for a phase and its announcement. */
 const DELAY = 1;
 const PHASE = 6 * DELAY;
-/** The elections change only when the script says so. */
-const NEVER = 10_000 * MS;
 
 /**
  * A real run in which the check decides who leads, and which messages arrive. Only `finish` requires progress: a design that doesn't
  * follow the script just gets another run.
  */
-export class Script implements Monitor {
+export class Script {
   readonly bank: Bank;
   /** All messages so far, lost ones included. */
-  readonly sent: Envelope[] = [];
+  readonly sent: SentMessage[] = [];
   /** Whether messages arrive that don't belong to the roles, such as announcements of decisions. */
   spreadsNews = false;
-  /** Whether a node's messages to itself are still in flight at its next crash. */
-  delaysOwnMessages = false;
-  private readonly trusted = new Map<NodeId, NodeId>();
+  private readonly leaders = new ManualLeaders();
 
   /** Starts all nodes. None of them leads. */
   constructor(setting: Setting = {}) {
-    this.bank = runBank(
-      { ...setting, delay: DELAY, monitor: this },
-      (env) => new ScriptedElection(env, () => this.trusted.get(env.id) ?? -1, NEVER),
-    );
+    this.bank = runBank({ ...setting, delay: DELAY, monitor: recordSent(this.sent) }, this.leaders.election);
     this.bank.run.start();
-  }
-
-  step({ node: from, effects, done }: ObservedStep): undefined {
-    for (const effect of effects.slice(0, done))
-      if (effect.type === 'send') this.sent.push({ from, to: effect.to, message: effect.message });
-    return undefined;
   }
 
   /** These nodes, or all, trust `leader` from now on. */
   trust(leader: NodeId, ids: readonly NodeId[] = this.bank.run.ids): void {
-    for (const id of ids) {
-      if ((this.trusted.get(id) ?? -1) === leader) continue;
-      this.trusted.set(id, leader);
-      this.bank.run.fireTimer(id, 'timeout');
-    }
+    this.leaders.trust(this.bank.run, leader, ids);
   }
 
   /** `leader` starts to lead, and no other node notices. Its prepares reach `promisers`, and its accepts of reported slots `voters`. */
@@ -81,23 +58,19 @@ export class Script implements Monitor {
   }
 
   /** The messages of a type that one node has sent to another. */
-  messages(type: string, from: NodeId, to: NodeId): readonly Envelope[] {
+  messages(type: string, from: NodeId, to: NodeId): readonly SentMessage[] {
     return this.sent.filter((one) => one.message.type === type && one.from === from && one.to === to);
   }
 
   /** These messages arrive now: late, or for the second time. */
-  deliver(envelopes: readonly Envelope[]): void {
+  deliver(envelopes: readonly SentMessage[]): void {
     for (const { from, to, message } of envelopes) this.bank.run.redeliver(from, to, message);
     this.bank.run.runFor(PHASE);
   }
 
   /** These nodes crash, and restart without a leader. */
   restart(...ids: readonly NodeId[]): void {
-    for (const id of ids) {
-      this.bank.run.crash(id);
-      this.trusted.delete(id);
-      this.bank.run.restart(id);
-    }
+    for (const id of ids) this.leaders.restart(this.bank.run, id);
   }
 
   /** The faults stop, and all nodes trust `leader`. It must fill a slot, and know the balance. */
@@ -112,17 +85,17 @@ export class Script implements Monitor {
   }
 
   private connect(leader: NodeId, promisers: readonly NodeId[], voters: readonly NodeId[]): void {
-    const { spreadsNews, delaysOwnMessages } = this;
+    const { spreadsNews } = this;
     const exceptions = [
       ...(promisers.length > 0 ? [`prepares from node ${leader} to ${formatNodes(promisers)}`] : []),
       ...(voters.length > 0 ? [`accepts from node ${leader} to ${formatNodes(voters)}`] : []),
       ...(spreadsNews ? [] : ['promises and learns']),
     ];
-    const lost = `every ${spreadsNews ? 'prepare and accept' : 'message'}${delaysOwnMessages ? '' : ' to another node'}`;
+    const lost = `every ${spreadsNews ? 'prepare and accept' : 'message'} to another node`;
     this.bank.run.drop(
       exceptions.length > 0 ? `${lost} (except ${exceptions.join(', ')})` : lost,
       (from, to, { type }) => {
-        if (type === 'promise' || type === 'learn' || (from === to && !delaysOwnMessages)) return false;
+        if (type === 'promise' || type === 'learn' || from === to) return false;
         if (type !== 'prepare' && type !== 'accept') return !spreadsNews;
         return from !== leader || !(type === 'prepare' ? promisers : voters).includes(to);
       },

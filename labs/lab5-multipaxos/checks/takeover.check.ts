@@ -4,7 +4,7 @@ import { expectAnswer, expectReads, expectServed } from './expectations.ts';
 import { ALPHA, type Lab5, request } from './interface.ts';
 import { fixed, MS, runBank, runLeader, SOON, serve, trusting, waitFor } from './runs.ts';
 import { Script } from './script.ts';
-import { playTerms, terms } from './terms.ts';
+import { playReigns, reigns } from './support/reigns.ts';
 
 const check = checksOf<Lab5>('bank');
 const stage = 'new-leader';
@@ -102,82 +102,6 @@ check(
   },
 );
 
-/** In each story, a mistake gives a slot two values. */
-const STORIES: readonly ((script: Script) => void)[] = [
-  // The old leader proposes after a promise to the new one.
-  (script) => {
-    script.elect(0, [1]);
-    script.elect(2, [1]);
-    script.propose(0, refused(100), [1]);
-    script.propose(2, refused(101), [1]);
-  },
-  // The old leader hears of a decision in a slot in which it voted for another value.
-  (script) => {
-    script.elect(0, [1]);
-    script.propose(0, refused(100), []);
-    script.spreadsNews = true;
-    script.elect(2, [1]);
-    script.propose(2, refused(101), [1]);
-  },
-  // Two votes are reported, in both orders. The later one is chosen.
-  ...[0, 1].map((old) => (script: Script) => {
-    script.elect(old, [2]);
-    script.propose(old, refused(100), []);
-    script.trust(-1);
-    script.elect(2, [1 - old]);
-    script.propose(2, refused(101), [1 - old]);
-    script.elect(0, [1]);
-  }),
-  // Node 1 votes in two of three open slots.
-  (script) => {
-    script.elect(0, [1]);
-    script.propose(0, refused(100), []);
-    const late = script.messages('accept', 0, 1);
-    script.propose(0, refused(101), [1]);
-    script.propose(0, refused(102), []);
-    script.deliver(late);
-    script.bank.run.crash(0);
-  },
-  // Node 0 votes twice in a slot, and is the only one to report it.
-  (script) => {
-    script.elect(0, [1]);
-    script.propose(0, refused(100), []);
-    script.elect(2, [1]);
-    script.propose(2, refused(101), [0]);
-    script.elect(1, [0]);
-  },
-  // Node 1 votes in a round whose prepare it missed, and then gets an older accept.
-  (script) => {
-    script.elect(0, [1]);
-    script.elect(2, [0]);
-    script.propose(2, refused(101), [1]);
-    script.propose(0, refused(100), [1]);
-    script.elect(0, [1]);
-  },
-  // A promise of an earlier round arrives again.
-  (script) => {
-    script.elect(0, [1]);
-    script.elect(2, [1]);
-    script.propose(2, refused(101), [1]);
-    script.elect(0, []);
-    script.deliver(script.messages('promise', 1, 0));
-    script.propose(0, refused(100), [1]);
-  },
-  // A vote of an earlier round arrives late, and the leader has another value by then.
-  (script) => {
-    script.elect(0, [1]);
-    script.bank.run.cut(1, 0);
-    script.elect(2, [0]);
-    script.propose(0, refused(100), [1]);
-    script.trust(-1);
-    script.elect(0, [2], []);
-    script.deliver(script.messages('learn', 1, 0));
-    script.propose(0, refused(101), []);
-    script.bank.run.heal();
-    script.elect(2, [1]);
-  },
-];
-
 check(
   'rp-old-leader',
   {
@@ -186,13 +110,7 @@ check(
     requires: ['5.2', '5.3', '5.7', '5.8', '5.12', '5.23'],
     stage,
   },
-  () => {
-    for (const story of STORIES) {
-      const script = new Script();
-      story(script);
-      script.finish(2);
-    }
-  },
+  property([reigns({ nodes: [3] })], (_student, all) => playReigns(all), { runs: 150 }),
 );
 
 check(
@@ -203,11 +121,7 @@ check(
     requires: ['5.23', '5.29', '5.30'],
     stage,
   },
-  property(
-    [terms(false)],
-    (_student, drawn) => playTerms(new Script({ excusesTransfer: true }), drawn, refused),
-    { runs: 30 },
-  ),
+  property([reigns({ nodes: [4, 5, 5] })], (_student, all) => playReigns(all), { runs: 60 }),
 );
 
 check(

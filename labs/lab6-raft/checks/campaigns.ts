@@ -1,8 +1,14 @@
 /** Steers elections by dropping messages and firing timers. A replica's design may prevent the outcome, so nothing here fails a check. */
-import { formatNodes, type Message, type NodeId } from 'harness/author';
+import {
+  type Dice,
+  formatNodes,
+  type Message,
+  type NodeId,
+  pickMessage,
+  type SentMessage,
+} from 'harness/author';
 import { isFromLeader } from './interface.ts';
-import { MAX_TIMEOUT, type Raft, type Sent } from './runs.ts';
-import { MAX_DELAY } from './support/timers.ts';
+import { MAX_DELAY, MAX_TIMEOUT, type Raft } from './runs.ts';
 
 const MAX_TRIES = 5;
 
@@ -40,7 +46,7 @@ export function campaign(
 export function holdCampaign(raft: Raft, rival: NodeId, voters: readonly NodeId[]): () => void {
   const { run } = raft;
   const since = raft.sent.length;
-  const requests = (): readonly Sent[] =>
+  const requests = (): readonly SentMessage[] =>
     raft.sent
       .slice(since)
       .filter(
@@ -66,33 +72,44 @@ export function holdCampaign(raft: Raft, rival: NodeId, voters: readonly NodeId[
   };
 }
 
+/** Several nodes campaign at once, twice, because the first attempt may only even out their terms. */
+export function contest(raft: Raft, candidates: readonly NodeId[], dice: Dice): void {
+  const { run } = raft;
+  const [loss, duplication] = [dice.pick(0, 0.2, 0.4), dice.pick(0.2, 0.6)];
+  const hearsLeaders = dice.chance(0.5);
+  const delay = (): number => 1 + dice.below(8);
+  run.route(
+    `${formatNodes(candidates.toSorted())} campaign, and messages get lost, delayed and duplicated`,
+    (from, to, message) => {
+      if (from === to) return undefined;
+      if (dice.chance(loss) || (isFromLeader(message) && !hearsLeaders)) return [];
+      const isOfElection = message.type === 'request-vote' || message.type === 'vote';
+      return isOfElection && dice.chance(duplication) ? [delay(), delay() + dice.below(12)] : [delay()];
+    },
+  );
+  for (const _ of [1, 2]) {
+    for (const id of candidates) raft.hurry(id);
+    drain(raft, run.ids);
+  }
+}
+
 function outwait(raft: Raft, id: NodeId): void {
   raft.run.advanceClock(id, MAX_TIMEOUT);
   raft.hurry(id);
 }
 
-/** Each type of message has the same chance, however rare it is. */
+/** Each number picks an earlier message, which arrives again. */
 export function redeliver(raft: Raft, picks: readonly number[], receivers: readonly NodeId[]): void {
   for (const pick of picks) {
-    const earlier = raft.sent.filter(({ to }) => receivers.includes(to));
-    const types = [...new Set(earlier.map(({ message }) => message.type))];
-    const ofType = earlier.filter(({ message }) => message.type === types[pick % types.length]);
-    const sent = ofType[Math.floor(pick / types.length) % ofType.length];
+    const sent = pickMessage(
+      raft.sent.filter(({ to }) => receivers.includes(to)),
+      pick,
+    );
     if (sent !== undefined) raft.run.redeliver(sent.from, sent.to, sent.message);
   }
 }
 
 /** Runs until these nodes have nothing left to do before their next heartbeat or timeout, or until `isDone`. */
-export function drain(
-  { run, timers, sent }: Raft,
-  ids: readonly NodeId[],
-  isDone = (): boolean => false,
-): void {
-  const deadline = run.time + 20 * MAX_DELAY;
-  for (let quietSince = run.time; run.time < deadline && !isDone(); ) {
-    const before = run.delivered + sent.length;
-    run.runFor(1);
-    if (run.delivered + sent.length > before) quietSince = run.time;
-    else if (!timers.hasShortTimer(ids) || run.time - quietSince > MAX_DELAY + 1) return;
-  }
+export function drain({ run }: Raft, ids: readonly NodeId[], isDone?: () => boolean): void {
+  run.settle(ids, MAX_DELAY, isDone);
 }

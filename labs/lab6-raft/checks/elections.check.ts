@@ -1,4 +1,4 @@
-import { adversaries, checksOf, expect, fc, property, requirement } from 'harness/author';
+import { adversaries, checksOf, expect, nodeCountOf, property, requirement } from 'harness/author';
 import { MS } from '../../bank-common/clients.ts';
 import { attack } from './attack.ts';
 import { electSoon, expectLeader } from './expectations.ts';
@@ -153,13 +153,13 @@ check(
     requires: ['6.3', '6.4', '6.6', '6.7', '6.8'],
   },
   property(
-    [fc.oneof(...[3, 3, 5].map((nodes) => fc.tuple(fc.constant(nodes), reigns({ nodes, maxRequests: 0 }))))],
-    (_student, [nodes, all]) => {
-      const raft = new Raft({ nodes, delay: 1 });
+    [reigns({ maxRequests: 0 })],
+    (_student, all) => {
+      const raft = new Raft({ nodes: nodeCountOf(all), delay: 1 });
       play(raft, all);
       electSoon(raft, 'When faults have stopped');
     },
-    { runs: 40 },
+    { runs: 60 },
   ),
 );
 

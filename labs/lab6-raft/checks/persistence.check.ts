@@ -1,4 +1,4 @@
-import { adversaries, checksOf, property } from 'harness/author';
+import { adversaries, checksOf, nodeCountOf, property } from 'harness/author';
 import { MS } from '../../bank-common/clients.ts';
 import { attack } from './attack.ts';
 import { campaign, holdCampaign } from './campaigns.ts';
@@ -11,7 +11,7 @@ import {
   expectRecovery,
 } from './expectations.ts';
 import type { Lab6 } from './interface.ts';
-import { playForSafety, reigns } from './reigns.ts';
+import { MOSTLY_THREE, playForSafety, reigns } from './reigns.ts';
 import { Raft } from './runs.ts';
 
 const check = checksOf<Lab6>('raft');
@@ -162,9 +162,9 @@ check(
     requires: ['6.26', '6.27'],
   },
   property(
-    [reigns({ nodes: 3, hasRestarts: true, maxRequests: 3 })],
+    [reigns({ nodes: MOSTLY_THREE, hasRestarts: true, maxRequests: 3 })],
     (_student, all) => {
-      playForSafety(new Raft({ delay: 1, hasDisk: true }), all);
+      playForSafety(new Raft({ nodes: nodeCountOf(all), delay: 1, hasDisk: true }), all);
     },
     { runs: 130 },
   ),

@@ -1,97 +1,134 @@
-/**
- * Random runs that consist of short reigns. The worst bugs of Raft need several leaders in a row that each get only so far, and faults at
- * random times rarely cause that. No message is forged, and no sequence of reigns is written down.
- */
-import { fc, formatNodes, type NodeId } from 'harness/author';
-import { campaign, drain, holdCampaign, redeliver } from './campaigns.ts';
+/** The reigns of Raft. No message is forged, and no sequence of reigns is written down. */
+import {
+  type Reign as AnyReign,
+  diceOf,
+  type fc,
+  formatNodes,
+  type NodeId,
+  reigns as reignsOf,
+} from 'harness/author';
+import { drawWorkload, LAST_WORKLOAD, Workload, type WorkloadFields } from '../../bank-common/workload.ts';
+import { campaign, contest, drain, holdCampaign, redeliver } from './campaigns.ts';
 import { expectCommit, expectOneBank } from './expectations.ts';
 import type { Position } from './interface.ts';
 import { Raft } from './runs.ts';
 import { isAhead, START } from './support/entries.ts';
 
-export interface Reign {
-  /** The first suitable node is the candidate. The next ones are its voters, and then its followers. */
-  readonly order: readonly NodeId[];
+/** The first suitable node in `order` is the candidate. The next ones are its voters, and then its followers. */
+export interface Reign extends AnyReign, WorkloadFields {
+  /** The last leader goes on, if it still believes that it leads. */
+  readonly stays: boolean;
+  /** Before the reign, so many nodes campaign at once. */
+  readonly contenders: number;
   /** Choose the candidate and its voters without looking at their logs. Otherwise it is a new one that should win. */
   readonly isBlind: boolean;
   /** Another node times out first, but its requests for votes arrive only after this reign. */
   readonly hasRival: boolean;
-  /** How many clients ask it after its election. */
-  readonly requests: number;
-  /** They ask only when a follower has confirmed something, and from then on its messages are lost. */
+  /** First, it reaches all nodes for so many heartbeats, with a request for each. One follower may lose messages in either direction. */
+  readonly calmBeats: number;
+  /** Clients ask only when a follower has confirmed something, and from then on its messages are lost. */
   readonly areRequestsLate: boolean;
   /** How many nodes get its entries, and in at most how many messages each. */
   readonly followers: number;
   readonly messages: number;
   /** Each number picks an earlier message, which arrives again. */
   readonly late: readonly number[];
+  /** A node crashes in a handler that stores something. */
+  readonly crashes: boolean;
   /** These nodes restart in the end. */
   readonly restarts: readonly NodeId[];
 }
 
 export interface ReignOptions {
-  readonly nodes: number;
+  /** By default, each run draws 3, 4 or 5. */
+  readonly nodes?: number | readonly number[];
   readonly hasRestarts?: boolean;
   readonly maxRequests?: number;
+  /** Clients read, and repeat their requests. */
+  readonly hasSessions?: boolean;
+  /** An early reign serves many requests. */
+  readonly isLong?: boolean;
 }
 
-const MAX_REIGNS = 14;
-/** Enough to repair a log. */
-const ENOUGH = 9;
+/** For `nodes`, where a bug needs many reigns in a row: that is less likely with more nodes. */
+export const MOSTLY_THREE: readonly number[] = [3, 3, 3, 3, 3, 3, 4, 5];
+
+/** As a number of messages: no limit. */
+const ENOUGH = 0;
 
 /** For a run whose messages take 1 ms. */
 export function reigns({
   nodes,
   hasRestarts = false,
   maxRequests = 2,
-}: ReignOptions): fc.Arbitrary<readonly Reign[]> {
-  const ids = Array.from({ length: nodes }, (_, id) => id);
-  const sometimes = <T>(items: fc.Arbitrary<readonly T[]>): fc.Arbitrary<readonly T[]> =>
-    fc.oneof(
-      { withCrossShrink: true },
-      { weight: 2, arbitrary: fc.constant([]) },
-      { weight: 1, arbitrary: items },
-    );
-  // Bare majorities hide less than full ones.
-  const bare = Math.floor(nodes / 2);
-  const reign = fc.record<Reign>({
-    restarts: hasRestarts ? sometimes(fc.subarray(ids, { minLength: 1 })) : fc.constant([]),
-    order: fc.shuffledSubarray(ids, { minLength: nodes }),
-    isBlind: fc.constantFrom(false, false, false, false, true),
-    hasRival: fc.constantFrom(false, false, false, hasRestarts, true),
-    requests: fc.constantFrom(0, 0, 1, 1, maxRequests).map((count) => Math.min(count, maxRequests)),
-    areRequestsLate: fc.constantFrom(false, false, false, true),
-    followers: fc.constantFrom(0, 0, 0, 1, bare, bare, bare, nodes - 1),
-    messages: fc.constantFrom(ENOUGH, ENOUGH, ENOUGH, ENOUGH, 1, 2),
-    late: sometimes(fc.array(fc.nat(999), { minLength: 1, maxLength: 3 })),
+  hasSessions = false,
+  isLong = false,
+}: ReignOptions = {}): fc.Arbitrary<readonly Reign[]> {
+  return reignsOf<Omit<Reign, keyof AnyReign>>({
+    ...(nodes !== undefined && { nodes: [nodes].flat() }),
+    maxLength: isLong ? 5 : hasSessions ? 7 : 12,
+    draw: (dice) => {
+      const { ids } = dice;
+      // Bare majorities hide less than full ones.
+      const bare = Math.floor(ids.length / 2);
+      const some = (): readonly NodeId[] => dice.shuffle(ids).slice(dice.below(ids.length));
+      return {
+        ...drawWorkload(dice, { hasSessions, isLong }),
+        stays: dice.fault('stays', 0.3),
+        contenders: dice.fault('contests', maxRequests === 0 ? 0.7 : 0.15)
+          ? 2 + dice.below(ids.length - 1)
+          : 0,
+        isBlind: dice.chance(0.2),
+        hasRival: dice.fault('rivals', hasRestarts ? 0.6 : 0.4),
+        calmBeats: maxRequests > 0 && dice.fault('calm', 0.2) ? dice.pick(1, 2, 4) : 0,
+        requests: Math.min(maxRequests, dice.pick(0, 0, 1, 1, maxRequests, Number(hasSessions || isLong))),
+        areRequestsLate: dice.chance(0.25),
+        followers: dice.pick(0, 0, hasSessions ? bare : 0, 1, bare, bare, bare, ids.length - 1),
+        messages: dice.chance(1 / 3) ? dice.pick(1, 2) : ENOUGH,
+        late: dice.fault('late', 0.6)
+          ? Array.from({ length: 1 + dice.below(3) }, () => dice.below(1000))
+          : [],
+        crashes: hasRestarts && dice.fault('crashes', 0.4),
+        restarts: hasRestarts && dice.chance(dice.style('restarts', 0.15, 0.5)) ? some() : [],
+      };
+    },
   });
-  return fc.noBias(fc.array(reign, { maxLength: MAX_REIGNS, size: 'max' }));
 }
 
 /** Plays the reigns. Afterwards, the network is reliable. */
 export function play(raft: Raft, all: readonly Reign[]): void {
-  const { run, history } = raft;
+  const { run, history, outcomes } = raft;
+  const workload = new Workload(outcomes, (to, val) => raft.send(to, val), true);
   /** The logs of the leaders so far, which nobody may have confirmed. */
   const ownEnds = new Map<NodeId, Position>();
   const endOf = (id: NodeId): Position =>
     [ownEnds.get(id) ?? START, history.of(id).stored].reduce((a, b) => (isAhead(a, b) ? a : b));
   const bare = history.majority - 1;
+  const hasRequests = all.some(({ requests }) => requests > 0);
   let last: NodeId | undefined;
-  for (const reign of all) {
+  run.playReigns(all, (reign) => {
+    const { order } = reign;
+    const dice = diceOf(reign.seed, 'reign');
+    const applied = outcomes.last;
+    if (reign.contenders > 0) contest(raft, order.slice(-reign.contenders), diceOf(reign.seed, 'contest'));
     const supportersOf = (id: NodeId): readonly NodeId[] =>
-      reign.order.filter((other) => other !== id && (reign.isBlind || !isAhead(endOf(other), endOf(id))));
-    const candidate = reign.order.find(
-      (id) => reign.isBlind || (id !== last && supportersOf(id).length >= bare),
-    );
-    if (candidate === undefined) continue;
-    const voters = supportersOf(candidate).slice(0, bare);
-    const others = [...new Set([...voters, ...reign.order.filter((id) => id !== candidate)])];
+      order.filter((other) => other !== id && (reign.isBlind || !isAhead(endOf(other), endOf(id))));
+    const staying = raft.leaders.find((id) => reign.stays && id === last);
+    const candidate =
+      staying ?? order.find((id) => reign.isBlind || (id !== last && supportersOf(id).length >= bare));
+    if (candidate === undefined) return false;
+    const voters = staying === undefined ? supportersOf(candidate).slice(0, bare) : [];
+    const others = [...new Set([...voters, ...order.filter((id) => id !== candidate)])];
     const rival = others.at(-1);
     const release = reign.hasRival && rival !== undefined ? holdCampaign(raft, rival, voters) : undefined;
-    if (campaign(raft, candidate, voters, reign.late.slice(1))) {
+    const victims = reign.crashes ? [dice.pick(candidate, ...voters, ...others.slice(0, 1))] : [];
+    for (const id of victims) run.crash(id, { atWrite: 1 + dice.below(4), afterEffects: 1 + dice.below(5) });
+    const isElected = campaign(raft, candidate, voters, reign.late.slice(1));
+    if (isElected) {
       const { ledTerm: term } = history.of(candidate);
+      if (reign.burst + reign.calmBeats > 0) leadCalmly(raft, workload, candidate, others, reign);
       const { index } = history.inTerm(term).end;
-      lead(raft, candidate, others.slice(0, reign.followers), reign);
+      lead(raft, workload, candidate, others.slice(0, reign.followers), reign);
       // A leader that has no reply may never send its entries.
       ownEnds.set(
         candidate,
@@ -99,10 +136,12 @@ export function play(raft: Raft, all: readonly Reign[]): void {
       );
       last = candidate;
     }
-    for (const id of reign.restarts) run.crash(id);
-    for (const id of reign.restarts) run.restart(id);
+    const restarting = order.filter((id) => reign.restarts.includes(id) || victims.includes(id));
+    for (const id of restarting) run.crash(id);
+    for (const id of restarting) run.restart(id);
     release?.();
-  }
+    return hasRequests ? outcomes.last > applied : isElected;
+  });
   run.dropNothing();
 }
 
@@ -112,33 +151,72 @@ export function play(raft: Raft, all: readonly Reign[]): void {
  */
 export function playForSafety(raft: Raft, all: readonly Reign[]): void {
   const { ids } = raft.run;
-  const order = all.at(-1)?.order.toReversed() ?? ids;
-  play(raft, [
-    ...all,
-    {
-      restarts: [],
-      order,
-      isBlind: false,
-      hasRival: false,
-      areRequestsLate: false,
-      requests: 1,
-      followers: ids.length,
-      messages: ENOUGH,
-      late: [],
-    },
-  ]);
+  const last: Reign = {
+    ...LAST_WORKLOAD,
+    order: all.at(-1)?.order.toReversed() ?? ids,
+    seed: 0,
+    reads: all.some(({ reads }) => reads),
+    stays: false,
+    contenders: 0,
+    isBlind: false,
+    hasRival: false,
+    calmBeats: 0,
+    areRequestsLate: false,
+    followers: ids.length,
+    messages: ENOUGH,
+    late: [],
+    crashes: false,
+    restarts: [],
+  };
+  play(raft, [...all, last]);
   expectOneBank(raft);
   // Replicas that do nothing are safe.
   if (raft.outcomes.last === 0) expectCommit(new Raft({ isLossless: true }), 'In a reliable network');
 }
 
-function lead(
+/** Serves the burst, and the requests of a calm phase. The last of `others` is the follower that loses messages. */
+function leadCalmly(
   raft: Raft,
+  workload: Workload,
   leader: NodeId,
-  followers: readonly NodeId[],
-  { requests, areRequestsLate, messages, late }: Reign,
+  others: readonly NodeId[],
+  reign: Reign,
 ): void {
   const { run } = raft;
+  const dice = diceOf(reign.seed, 'calm');
+  const weak = others.at(-1);
+  const [lossTo, lossFrom] = [dice.pick(0, 0, 0.3, 0.7, 1, 1), dice.pick(0, 0, 0.3, 0.7, 1)];
+  const percent = (share: number): string => `${100 * share} %`;
+  run.drop(
+    `${percent(lossTo)} of the messages to node ${weak}, and ${percent(lossFrom)} of those from it`,
+    (from, to) => from !== to && dice.chance(to === weak ? lossTo : from === weak ? lossFrom : 0),
+  );
+  const beat = (): void => {
+    raft.hurry(leader);
+    drain(raft, run.ids);
+  };
+  const wait = (isAnswered: () => boolean): void => {
+    drain(raft, run.ids, isAnswered);
+    for (let count = 0; count < 2 && !isAnswered(); count++) beat();
+  };
+  workload.serve({ ...reign, requests: 0 }, leader, dice, wait);
+  for (let count = 0; count < reign.calmBeats; count++) {
+    workload.serve({ ...reign, burst: 0, requests: 1 }, leader, dice, wait);
+    beat();
+  }
+  drain(raft, run.ids);
+}
+
+function lead(
+  raft: Raft,
+  workload: Workload,
+  leader: NodeId,
+  followers: readonly NodeId[],
+  reign: Reign,
+): void {
+  const { run } = raft;
+  const { areRequestsLate, messages, late } = reign;
+  const dice = diceOf(reign.seed, 'requests');
   const counts = new Map<NodeId, number>();
   const allowed = messages === ENOUGH ? 'those' : `the first ${messages}`;
   const exception =
@@ -147,8 +225,9 @@ function lead(
     if (from === to) return false;
     if (from !== leader) return to !== leader || !followers.includes(from);
     counts.set(to, (counts.get(to) ?? 0) + 1);
-    return !followers.includes(to) || (counts.get(to) ?? 0) > messages;
+    return !followers.includes(to) || (messages !== ENOUGH && (counts.get(to) ?? 0) > messages);
   });
+  const wait = (): void => drain(raft, [leader, ...followers]);
   const isCutShort = areRequestsLate && followers.length > 0;
   if (isCutShort) {
     const { confirmed } = raft.history.inTerm(raft.history.of(leader).ledTerm);
@@ -156,12 +235,16 @@ function lead(
     drain(raft, [leader, ...followers], () => confirmed.size > 0);
     run.drop('all further messages', (from, to) => from !== to);
   }
-  for (let i = 0; i < requests; i++) raft.submit(leader);
-  drain(raft, [leader, ...followers]);
+  // A new leader may not know yet what is committed.
+  const probesFirst = dice.chance(0.3);
+  if (probesFirst) workload.probe(reign, raft.leaders, dice, wait);
+  workload.serve({ ...reign, burst: 0 }, leader, dice, wait);
+  wait();
   if (followers.length > 0 && !isCutShort) {
     // The heartbeat repairs logs, and announces what is committed.
     raft.hurry(leader);
-    drain(raft, [leader, ...followers]);
+    wait();
   }
+  if (!probesFirst) workload.probe(reign, raft.leaders, dice, wait);
   redeliver(raft, late, run.ids);
 }

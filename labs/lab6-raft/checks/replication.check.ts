@@ -1,4 +1,4 @@
-import { adversaries, checksOf, expect, fc, property, requirement } from 'harness/author';
+import { adversaries, checksOf, expect, fc, nodeCountOf, property, requirement } from 'harness/author';
 import { MS } from '../../bank-common/clients.ts';
 import { attack } from './attack.ts';
 import { campaign } from './campaigns.ts';
@@ -11,7 +11,7 @@ import {
   expectOneBank,
 } from './expectations.ts';
 import type { Lab6 } from './interface.ts';
-import { play, playForSafety, reigns } from './reigns.ts';
+import { MOSTLY_THREE, play, playForSafety, reigns } from './reigns.ts';
 import { Raft } from './runs.ts';
 
 const check = checksOf<Lab6>('raft');
@@ -276,11 +276,27 @@ check(
     requires: ['6.12', '6.13', '6.15', '6.16', '6.17', '6.19', '6.20'],
   },
   property(
-    [reigns({ nodes: 3 })],
+    [reigns({ nodes: MOSTLY_THREE })],
     (_student, all) => {
-      playForSafety(new Raft({ delay: 1 }), all);
+      playForSafety(new Raft({ nodes: nodeCountOf(all), delay: 1 }), all);
     },
     { runs: 240 },
+  ),
+);
+
+check(
+  'rp-long-reigns',
+  {
+    title: 'No applied entry is lost after a long reign',
+    points: 0,
+    stage,
+    requires: ['6.12', '6.13', '6.15', '6.17'],
+    hint: 'Look at each limit in your code, such as the number of entries in a message. What happens to the entries beyond it?',
+  },
+  property(
+    [reigns({ nodes: MOSTLY_THREE, isLong: true })],
+    (_student, all) => playForSafety(new Raft({ nodes: nodeCountOf(all), delay: 1 }), all),
+    { runs: 30 },
   ),
 );
 

@@ -1,13 +1,13 @@
 import {
   facade,
-  type Message,
-  type Monitor,
   type NodeId,
+  recordSent,
   type Scenario,
   type Schedule,
+  type SentMessage,
   simulate,
 } from 'harness/author';
-import { replicatedBank } from '../../bank-common/bank-model.ts';
+import { bankByAccount } from '../../bank-common/bank-model.ts';
 import { MS, requestOf } from '../../bank-common/clients.ts';
 import type { BankRun } from '../../bank-common/expectations.ts';
 import { hasNoStorm } from '../../bank-common/storm.ts';
@@ -19,22 +19,16 @@ import type { History } from './rules/history.ts';
 import { RaftRules } from './rules.ts';
 import { Bank } from './support/bank.ts';
 import { Outcomes } from './support/outcomes.ts';
-import { Timers } from './support/timers.ts';
 
 /** A `snapshotEvery` that no run reaches. */
 export const NEVER = 1_000_000;
 export const MAX_TIMEOUT = 6 * MS;
 /** Enough for many elections that fail. */
 export const LONG = 100 * MS;
-const MAX_TICKS = 60;
+/** The longest that a replica may put off a step. */
+export const MAX_DELAY = MS / 4;
 const BANK_METHODS = ['execute', 'balances', 'restore'] as const;
 const FIRST_SINGLE_CLIENT = 200;
-
-/** Clients that never retry leave many operations open. Searching each account on its own keeps that fast. */
-const BY_ACCOUNT: BankRun['model'] = {
-  ...replicatedBank,
-  partition: ({ account, transaction }) => (transaction.type === 'transfer' ? undefined : account),
-};
 
 export interface Setting {
   readonly nodes?: number;
@@ -48,23 +42,16 @@ export interface Setting {
   readonly shownSteps?: number;
 }
 
-export interface Sent {
-  readonly from: NodeId;
-  readonly to: NodeId;
-  readonly message: Message;
-}
-
 /** A `Replica` on each node. The run starts at once, and fails when it breaks a safety guarantee. */
 export class Raft implements BankRun {
-  readonly model = BY_ACCOUNT;
+  readonly model = bankByAccount;
   /** A wait ends within 3 ms of its event, so that a check can go on before the next heartbeat. */
   readonly limits = { progress: LONG, clients: 2 * LONG, every: 3 };
   readonly run: Scenario;
   readonly history: History;
   readonly outcomes = new Outcomes();
-  readonly timers = new Timers();
   /** All messages so far, also lost ones. */
-  readonly sent: Sent[] = [];
+  readonly sent: SentMessage[] = [];
   submittedCount = 0;
 
   constructor({
@@ -78,17 +65,10 @@ export class Raft implements BankRun {
   }: Setting = {}) {
     const ids = Array.from({ length: schedule?.nodes ?? nodes }, (_, id) => id);
     const rules = new RaftRules(ids, ({ needsDisk }) => hasDisk || !needsDisk);
-    const recorder: Monitor = {
-      step: ({ node: from, effects, done }) => {
-        for (const effect of effects.slice(0, done))
-          if (effect.type === 'send') this.sent.push({ from, to: effect.to, message: effect.message });
-        return undefined;
-      },
-    };
     this.history = rules.history;
     this.run = simulate<Lab6>({
       node: (student, env) => new student.Replica(env, facade(new Bank(), BANK_METHODS), MS, snapshotEvery),
-      monitors: [this.outcomes, rules, this.timers, recorder],
+      monitors: [this.outcomes, rules, recordSent(this.sent)],
       shownSteps,
       // Replicas may look at the clock every few ms.
       maxSteps: 200_000,
@@ -115,19 +95,8 @@ export class Raft implements BankRun {
    * on its effect.
    */
   hurry(id: NodeId): void {
-    const ms = this.history.of(id).isLeader ? MS : MAX_TIMEOUT;
-    const [name, length] = this.timers.nearest(id, ms) ?? [];
-    if (name === undefined || length === undefined) return;
-    if (2 * length >= ms) {
-      this.run.fireTimer(id, name);
-      return;
-    }
-    // A replica with one periodic timer compares the clock with a deadline, or counts ticks.
-    this.run.advanceClock(id, ms);
-    for (let count = 0; count < Math.min(ms / length, MAX_TICKS); count++) {
-      this.run.fireTimer(id, name);
-      if (!this.timers.wasIdle) return;
-    }
+    const { length } = this.sent;
+    this.run.hurry(id, this.history.of(id).isLeader ? MS : MAX_TIMEOUT, () => this.sent.length > length);
   }
 
   /** A new client sends one deposit, and never repeats it. So this needs no sessions. */

@@ -1,4 +1,4 @@
-import { adversaries, checksOf, expect, property, requirement } from 'harness/author';
+import { adversaries, checksOf, expect, nodeCountOf, property, requirement } from 'harness/author';
 import { MS, serve } from '../../bank-common/clients.ts';
 import { balance, deposit, orders, withdrawal } from '../../bank-common/transactions.ts';
 import { request } from '../../bank-common/types.ts';
@@ -16,6 +16,7 @@ import {
   restartAll,
 } from './expectations.ts';
 import type { Lab6 } from './interface.ts';
+import { playForSafety, reigns } from './reigns.ts';
 import { MAX_TIMEOUT, Raft } from './runs.ts';
 
 const check = checksOf<Lab6>('raft');
@@ -194,6 +195,36 @@ check(
     expectRepeatedAnswer(raft, 'When faults have stopped', read);
     expectOneBank(raft);
   },
+);
+
+check(
+  'ss-reigns',
+  {
+    title: 'Reads and repeated requests get the right answers from old and new leaders',
+    points: 0,
+    stage,
+    requires: ['6.28', '6.29', '6.30'],
+  },
+  property(
+    [reigns({ hasRestarts: true, hasSessions: true })],
+    (_student, all) => playForSafety(new Raft({ nodes: nodeCountOf(all), delay: 1, hasDisk: true }), all),
+    { runs: 50 },
+  ),
+);
+
+check(
+  'ss-long-reigns',
+  {
+    title: 'A request takes effect once, however many clients there are',
+    points: 0,
+    stage,
+    requires: ['6.27', '6.28'],
+  },
+  property(
+    [reigns({ nodes: 3, hasRestarts: true, hasSessions: true, isLong: true })],
+    (_student, all) => playForSafety(new Raft({ delay: 1, hasDisk: true }), all),
+    { runs: 20 },
+  ),
 );
 
 check(

@@ -1,4 +1,4 @@
-import { adversaries, checksOf, expect, fc, property, requirement } from 'harness/author';
+import { adversaries, checksOf, expect, fc, nodeCountOf, property, requirement } from 'harness/author';
 import { MS, serve } from '../../bank-common/clients.ts';
 import { deposit, deposits, orders } from '../../bank-common/transactions.ts';
 import { request } from '../../bank-common/types.ts';
@@ -15,7 +15,7 @@ import {
   expectSnapshots,
 } from './expectations.ts';
 import type { Lab6 } from './interface.ts';
-import { play, reigns } from './reigns.ts';
+import { MOSTLY_THREE, play, playForSafety, reigns } from './reigns.ts';
 import { Raft } from './runs.ts';
 
 const check = checksOf<Lab6>('snapshots');
@@ -206,6 +206,25 @@ check(
       expectSnapshots();
     },
     { runs: 60 },
+  ),
+);
+
+check(
+  'sn-sessions',
+  {
+    title: 'Snapshots keep all balances and sessions through calm and short reigns',
+    points: 0,
+    stage,
+    requires: ['6.32', '6.33', '6.34'],
+  },
+  property(
+    [
+      reigns({ nodes: MOSTLY_THREE, hasRestarts: true, hasSessions: true, maxRequests: 4 }),
+      fc.integer({ min: 2, max: 6 }),
+    ],
+    (_student, all, snapshotEvery) =>
+      playForSafety(new Raft({ nodes: nodeCountOf(all), delay: 1, hasDisk: true, snapshotEvery }), all),
+    { runs: 50 },
   ),
 );
 

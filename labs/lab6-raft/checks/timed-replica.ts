@@ -8,9 +8,8 @@ import {
 } from 'harness/author';
 import { MS } from '../../bank-common/clients.ts';
 import type { Lab6 } from './interface.ts';
-import { MAX_TIMEOUT, NEVER } from './runs.ts';
+import { MAX_DELAY, MAX_TIMEOUT, NEVER } from './runs.ts';
 import { Bank } from './support/bank.ts';
-import { MAX_DELAY } from './support/timers.ts';
 
 /** An `Env` whose timers run on a clock of its own. The model checker's clock stands still, so a replica that reads it would never time out. */
 class ClockedEnv implements Env {

@@ -1,0 +1,82 @@
+import {
+  type fc,
+  type NodeId,
+  nodeCountOf,
+  recordSent,
+  reigns as reignsOf,
+  type SentMessage,
+} from 'harness/author';
+import { ManualLeaders } from '../../../paxos-common/manual-leaders.ts';
+import { Director } from '../../../paxos-common/reigns/director.ts';
+import { drawReign, isTidy, lastReign, type PaxosReign } from '../../../paxos-common/reigns/reign.ts';
+import { progress } from '../../guarantees.ts';
+import type { Stage } from '../rules.ts';
+import { allDecided, type Draw, decisions, MS, propose, runPaxos, SOON } from '../runs.ts';
+
+/** The early rounds leave votes on minorities, and the later ones mostly reach a quorum. A node that decides stops, so few nodes learn. */
+export function reigns(hasDisk: boolean): fc.Arbitrary<readonly PaxosReign[]> {
+  return reignsOf({
+    maxLength: 6,
+    draw: (dice) => {
+      const isEarly = dice.index < dice.style('minorities', 0, 1, 2, 2, 3, 3);
+      const strays = (probability: number): boolean => dice.chance(isTidy(dice) ? 0.05 : probability);
+      const voters = isEarly ? 'too-few' : 'quorum';
+      return drawReign(dice, hasDisk, {
+        start: strays(0.45) ? dice.pick('returns', 'returns', 'stays', 'next-round') : 'highest-round',
+        voters: strays(0.4) ? dice.pick('too-few', 'quorum', 'one', 'none') : voters,
+        learners: dice.pick('none', 'none', 'leader', 'one'),
+        news: dice.fault('news', 0.6) ? dice.pick('to-one', 'with-one') : 'none',
+      });
+    },
+  });
+}
+
+/** Plays the reigns. Nodes that do nothing are safe, so a leader has to decide in the end. */
+export function playReigns(draw: Draw, stage: Stage, all: readonly PaxosReign[]): void {
+  const sent: SentMessage[] = [];
+  const recorder = recordSent(sent);
+  const leaders = new ManualLeaders();
+  const withoutValue = new Set<NodeId>();
+  const run = runPaxos(draw, {
+    stage,
+    nodes: nodeCountOf(all),
+    isLossless: true,
+    isUntimed: true,
+    elections: leaders.election,
+    onStep: (step) => {
+      recorder.step(step);
+      if (step.event.type === 'start') withoutValue.add(step.node);
+    },
+  });
+  // Each request has another value, so that it shows if a restarted node proposes again in an old round.
+  let edition = 0;
+  const onLead = (id: NodeId): void => {
+    if (withoutValue.delete(id)) propose(run, draw, [id], edition++);
+  };
+  const decidedCount = (): number => run.ids.filter((id) => decisions(run, id).length > 0).length;
+  const canLead = (id: NodeId): boolean => decisions(run, id).length === 0;
+  const director = new Director({ run, sent, leaders, ms: MS, canLead, onLead });
+  run.start();
+  run.playReigns([...all, lastReign(all)], (reign) => {
+    const [before, since] = [decidedCount(), sent.length];
+    director.play(reign, (cast) => {
+      const hasVoted = (id: NodeId): boolean => director.hasSent(since, id, 'learn');
+      director.wait(
+        cast,
+        () =>
+          reign.promisers === 'too-few' ||
+          reign.start !== 'highest-round' ||
+          reign.losesAccepts ||
+          cast.voters.every(hasVoted),
+      );
+    });
+    return decidedCount() > before;
+  });
+  if (decidedCount() > 0) return;
+  run.dropNothing();
+  leaders.trust(run, 0);
+  onLead(0);
+  run.expectEventually(progress('when the faults stop, the leader decides'), () => allDecided(run, [0]), {
+    within: 4 * SOON,
+  });
+}

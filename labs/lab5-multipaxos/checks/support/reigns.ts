@@ -1,0 +1,107 @@
+import {
+  type Dice,
+  diceOf,
+  type fc,
+  type NodeId,
+  nodeCountOf,
+  recordSent,
+  reigns as reignsOf,
+  type SentMessage,
+} from 'harness/author';
+import { bankByAccount } from '../../../bank-common/bank-model.ts';
+import { drawWorkload, LAST_WORKLOAD, Workload, type WorkloadFields } from '../../../bank-common/workload.ts';
+import { ManualLeaders } from '../../../paxos-common/manual-leaders.ts';
+import type { Cast } from '../../../paxos-common/reigns/cast.ts';
+import { Director } from '../../../paxos-common/reigns/director.ts';
+import { drawReign, isTidy, lastReign, type PaxosReign } from '../../../paxos-common/reigns/reign.ts';
+import { expectOneBank, mustServe } from '../expectations.ts';
+import { MS, runBank, send } from '../runs.ts';
+
+export type BankReign = PaxosReign & WorkloadFields;
+
+export interface ReignOptions {
+  /** The check comes after the stage of the disk, and so after that of repeated requests. */
+  readonly hasDisk?: boolean;
+  /** An early reign serves many requests. */
+  readonly isLong?: boolean;
+  readonly nodes?: readonly number[];
+}
+
+export function reigns({
+  hasDisk = false,
+  isLong = false,
+  nodes,
+}: ReignOptions = {}): fc.Arbitrary<readonly BankReign[]> {
+  return reignsOf({
+    maxLength: isLong ? 4 : 6,
+    ...(nodes && { nodes }),
+    draw: (dice) => {
+      const workload = drawWorkload(dice, { hasSessions: hasDisk, isLong });
+      const reign = drawReign(dice, hasDisk, {
+        start: dice.chance(0.35)
+          ? dice.pick('stays', 'stays', 'returns', 'returns', 'next-round')
+          : 'highest-round',
+        voters: dice.chance(isTidy(dice) ? 0.15 : 0.55)
+          ? dice.pick('too-few', 'too-few', 'one', 'none', 'all')
+          : 'quorum',
+        learners: dice.chance(isTidy(dice) ? 0.05 : 0.25) ? 'none' : dice.pick('leader', 'all'),
+        news: dice.chance(dice.style('news', 0.2, 0.7))
+          ? dice.pick('quorum', 'quorum', 'all', 'all', 'with-one')
+          : 'none',
+      });
+      if (workload.burst === 0) return { ...reign, ...workload };
+      // The nodes outside of the quorum fall behind.
+      const served = {
+        start: 'highest-round',
+        promisers: 'quorum',
+        voters: 'quorum',
+        learners: 'all',
+      } as const;
+      return {
+        ...reign,
+        ...workload,
+        ...served,
+        news: 'quorum',
+        losesAccepts: false,
+        duplicates: 'none',
+        crashes: false,
+        comesBack: false,
+      };
+    },
+  });
+}
+
+/** Plays the reigns. Before the stage of the disk, the requests change nothing, because they may still be executed twice. */
+export function playReigns(all: readonly BankReign[], { hasDisk = false }: ReignOptions = {}): void {
+  const sent: SentMessage[] = [];
+  const leaders = new ManualLeaders();
+  const setting = { nodes: nodeCountOf(all), delay: 1, hasDisk, isUntimed: true, excusesTransfer: true };
+  const bank = runBank({ ...setting, monitor: recordSent(sent) }, leaders.election);
+  const { run, outcomes } = bank;
+  const director = new Director({ run, sent, leaders, ms: MS, canLead: () => true });
+  const workload = new Workload(outcomes, (to, val) => send(bank, to, val), hasDisk);
+  const serve = (reign: BankReign, cast: Cast, dice: Dice): void => {
+    const canDecide =
+      reign.start !== 'returns' &&
+      !reign.losesAccepts &&
+      cast.learners.includes(cast.leader) &&
+      [reign.promisers, reign.voters].every((share) => share === 'quorum' || share === 'all');
+    const wait = (isAnswered: () => boolean): void => {
+      const { length } = sent;
+      director.wait(cast, () =>
+        canDecide ? isAnswered() : sent.length > length || director.hasSent(0, cast.leader, 'accept'),
+      );
+    };
+    workload.serve(reign, cast.leader, dice, wait);
+    const believers = run.ids.filter((id: NodeId) => leaders.trustsItself(id));
+    workload.probe(reign, believers, dice, () => director.wait(cast));
+  };
+  run.start();
+  run.playReigns<BankReign>([...all, { ...lastReign(all), ...LAST_WORKLOAD, news: 'quorum' }], (reign) => {
+    const { last } = outcomes;
+    director.play(reign, (cast) => serve(reign, cast, diceOf(reign.seed, 'requests')));
+    return outcomes.last > last;
+  });
+  expectOneBank({ ...bank, model: bankByAccount });
+  if (outcomes.last === 0) mustServe();
+}

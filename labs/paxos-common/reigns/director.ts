@@ -1,0 +1,249 @@
+import { type Dice, diceOf, type NodeId, pickMessage, type Scenario, type SentMessage } from 'harness/author';
+import type { ManualLeaders } from '../manual-leaders.ts';
+import { roundOf } from '../messages.ts';
+import { quorumOf } from '../quorum.ts';
+import { type Cast, castOf, connect } from './cast.ts';
+import type { PaxosReign } from './reign.ts';
+
+/** A run whose messages are recorded in `sent`, and whose elections are those of `leaders`. */
+export interface Stage {
+  readonly run: Scenario;
+  readonly sent: readonly SentMessage[];
+  readonly leaders: ManualLeaders;
+  /** The unit of the nodes' timers. */
+  readonly ms: number;
+  /** Whether a node would still start a round. */
+  canLead(id: NodeId): boolean;
+  /** Called when a node starts to trust itself, or goes on doing so. */
+  onLead?(id: NodeId): void;
+}
+
+/** How many rounds a leader may start until one is the highest. */
+const MAX_ROUNDS = 12;
+const MAX_FLOOD = 10;
+/** In units of the nodes' timers: a leader must have retried by then. */
+const MAX_BACKOFF = 21;
+const COMEBACK: Partial<PaxosReign> = {
+  start: 'stays',
+  promisers: 'all',
+  voters: 'quorum',
+  oldPromises: true,
+  comesBack: false,
+  crashes: false,
+  restarts: 'none',
+};
+
+/**
+ * Plays reigns of Paxos. The run is real: no message is forged, and nothing here requires that a node does what its reign expects. So a
+ * safe design passes, whatever it makes of them.
+ */
+export class Director {
+  private readonly pastLeaders: NodeId[] = [];
+  /** How many messages had been sent when each node last restarted. */
+  private readonly restartedAt = new Map<NodeId, number>();
+
+  constructor(private readonly stage: Stage) {}
+
+  /** `serve` is called when the leader has its promises. */
+  play(reign: PaxosReign, serve: (cast: Cast) => void = () => {}): void {
+    const { run, sent, leaders } = this.stage;
+    const ranked = reign.picksOldest ? this.byOldestVote(reign.order) : reign.order;
+    const returning = this.returningLeader(reign);
+    const leader = returning ?? this.newLeader(reign.order, ranked);
+    if (leader === undefined) return;
+    const cast = castOf(reign, leader, ranked);
+    const earlier = [...sent];
+    const rounds = earlier.filter(isProposal).map(({ message }) => roundOf(message));
+    const isHighest = returning === undefined && reign.start !== 'next-round';
+    const minRound = isHighest ? rounds.reduce((a, b) => Math.max(a, b), -1) + 1 : 0;
+    const rival = this.pastLeaders.findLast((id) => id !== leader);
+    this.pastLeaders.push(leader);
+    connect(run, reign, cast, minRound);
+    const others = run.ids.filter((id) => id !== leader && (reign.othersResign || !leaders.trustsItself(id)));
+    leaders.trust(run, leader, others);
+    const victim = reign.crashes ? this.planCrash(reign, cast) : undefined;
+
+    const dice = diceOf(reign.seed, 'floods');
+    if (returning === undefined) this.elect(leader, minRound);
+    else this.resume(cast, earlier, reign.oldPromises && dice.chance(0.5));
+    if (reign.oldPromises) this.flood(earlier, 'promise', leader, dice);
+    const outsider = ranked.findLast((id) => id !== leader && !cast.promisers.includes(id));
+    if (reign.oldLearns === 'outsider') this.flood(earlier, 'learn', outsider ?? cast.one, dice);
+    const isEarly = dice.chance(0.4);
+    if (isEarly) this.floodAll(reign, cast, earlier, dice);
+    const havePromised = (): boolean =>
+      returning !== undefined ||
+      cast.promisers.every((id) => id === leader || this.hasSent(earlier.length, id, 'promise'));
+    if (reign.oldAccepts === 'before') {
+      this.settle(cast.circle, havePromised);
+      this.deliver(lastSent(earlier, 'accept', rival, cast.promisers, 2));
+    }
+    this.wait(cast, havePromised);
+    serve(cast);
+    if (reign.oldAccepts === 'after') this.deliver(lastSent(earlier, 'accept', rival, cast.voters, 2));
+    if (!isEarly) this.floodAll(reign, cast, earlier, dice);
+    this.settle(cast.circle);
+    for (let count = 0; count < reign.timeouts; count++) this.timeOut(cast, run.ids, MAX_BACKOFF);
+    if (reign.comesBack) {
+      this.restart(leader);
+      this.play({ ...reign, ...COMEBACK, seed: reign.seed + 1 }, serve);
+    }
+
+    const followers = cast.circle.slice(1);
+    const restarting = { none: [], one: [cast.one], leader: [leader], followers, all: run.ids }[
+      reign.restarts
+    ];
+    for (const id of new Set([...restarting, ...(victim === undefined ? [] : [victim])])) this.restart(id);
+  }
+
+  /** Runs until no message is on its way. Unless `isDone`, the nodes also get the time to do what they may have put off. */
+  wait(cast: Cast, isDone = (): boolean => true): void {
+    this.settle(cast.circle, isDone);
+    for (let count = 0; count < 3 && !isDone(); count++) this.timeOut(cast, cast.circle, 1);
+    this.settle([]);
+  }
+
+  /** Whether a node has sent a message of this type, after the first `since` messages of the run. */
+  hasSent(since: number, id: NodeId, type: string): boolean {
+    return this.stage.sent.slice(since).some(({ from, message }) => from === id && message.type === type);
+  }
+
+  private returningLeader({ start, seed }: PaxosReign): NodeId | undefined {
+    const last = this.pastLeaders.at(-1);
+    if (start === 'stays') return last;
+    const earlier = this.pastLeaders.filter((id) => id !== last);
+    return start === 'returns' && earlier.length > 0 ? diceOf(seed, 'leader').pick(...earlier) : undefined;
+  }
+
+  private newLeader(order: readonly NodeId[], ranked: readonly NodeId[]): NodeId | undefined {
+    const quorum = ranked.slice(0, quorumOf(ranked.length));
+    return [...order.filter((id) => quorum.includes(id)), ...order].find((id) => this.stage.canLead(id));
+  }
+
+  /** Of nodes with the same last vote, one that has restarted since comes first, because it may have forgotten it. */
+  private byOldestVote(order: readonly NodeId[]): readonly NodeId[] {
+    const { sent } = this.stage;
+    const ageOf = (id: NodeId): readonly number[] => {
+      // A leader may vote without sending itself a learn.
+      const at = sent.findLastIndex(
+        ({ from, message }) => from === id && ['learn', 'accept'].includes(message.type),
+      );
+      const vote = sent[at]?.message;
+      return [
+        Number(vote?.rnd ?? -1),
+        Number(vote?.slot ?? 0),
+        Number((this.restartedAt.get(id) ?? 0) <= at),
+      ];
+    };
+    const ages = new Map(order.map((id) => [id, ageOf(id)]));
+    const compare = (a: readonly number[] = [], b: readonly number[] = []): number =>
+      a.map((value, i) => value - (b[i] ?? 0)).find((difference) => difference !== 0) ?? 0;
+    return order.toSorted((a, b) => compare(ages.get(a), ages.get(b)));
+  }
+
+  private elect(leader: NodeId, minRound: number): void {
+    const { run, sent, leaders, ms } = this.stage;
+    for (let count = 0; count < MAX_ROUNDS; count++) {
+      const since = sent.length;
+      const proposal = (): SentMessage | undefined =>
+        sent.slice(since).findLast((one) => one.from === leader && isProposal(one));
+      leaders.trust(run, -1, [leader]);
+      this.lead(leader);
+      run.hurry(leader, proposal() === undefined ? MAX_BACKOFF * ms : 0, () => proposal() !== undefined);
+      const message = proposal()?.message;
+      if (message === undefined || roundOf(message) >= minRound) return;
+    }
+  }
+
+  /** The last prepare and accepts of an earlier leader arrive now. If `isLate`, promises reach it before it trusts itself again. */
+  private resume(cast: Cast, earlier: readonly SentMessage[], isLate: boolean): void {
+    const { leader, promisers, voters } = cast;
+    if (isLate) this.stage.onLead?.(leader);
+    else this.lead(leader);
+    this.deliver(lastSent(earlier, 'prepare', leader, promisers, 1));
+    if (isLate) {
+      this.settle(cast.circle);
+      this.deliver(
+        earlier.filter(({ to, message }) => to === leader && message.type === 'promise').slice(-2),
+      );
+      this.settle(cast.circle);
+      this.lead(leader);
+    }
+    this.deliver(lastSent(earlier, 'accept', leader, voters, 2));
+  }
+
+  private lead(id: NodeId): void {
+    this.stage.leaders.trust(this.stage.run, id, [id]);
+    this.stage.onLead?.(id);
+  }
+
+  private floodAll(reign: PaxosReign, cast: Cast, earlier: readonly SentMessage[], dice: Dice): void {
+    if (reign.oldLearns === 'leader') this.flood(earlier, 'learn', cast.leader, dice);
+    for (let count = 0; count < reign.floods; count++) {
+      const picked = pickMessage(earlier, dice.below(10_000));
+      if (picked !== undefined) this.flood(earlier, picked.message.type, picked.to, dice);
+    }
+  }
+
+  private flood(earlier: readonly SentMessage[], type: string, receiver: NodeId, dice: Dice): void {
+    const all = earlier.filter(({ to, message }) => to === receiver && message.type === type);
+    this.deliver(dice.shuffle(all).slice(0, MAX_FLOOD));
+  }
+
+  private deliver(messages: readonly SentMessage[]): void {
+    for (const { from, to, message } of messages) this.stage.run.redeliver(from, to, message);
+  }
+
+  /** Each of these nodes does the next thing that it would send within so many units of its timers. */
+  private timeOut(cast: Cast, ids: readonly NodeId[], units: number): void {
+    const { run, sent, ms } = this.stage;
+    for (const id of ids) {
+      const { length } = sent;
+      run.hurry(id, units * ms, () => sent.length > length);
+    }
+    this.settle(cast.circle);
+  }
+
+  /** Before old accepts arrive, the node that matters is one that has just promised, or voted without a promise. */
+  private planCrash({ oldAccepts, seed }: PaxosReign, { circle, promisers, voters }: Cast): NodeId {
+    const dice = diceOf(seed, 'crash');
+    const exposed = { none: [], before: promisers, after: voters.filter((id) => !promisers.includes(id)) }[
+      oldAccepts
+    ];
+    const target = dice.shuffle(circle.slice(1)).find((id) => exposed.includes(id));
+    const victim = target ?? dice.pick(...circle, ...circle.slice(1));
+    const atWrite = target === undefined ? dice.pick(1, 2, 2, 3) : 1;
+    this.stage.run.crash(victim, { atWrite, afterEffects: dice.pick(1, 2, 2, 3, 4, 5, 99, 99) });
+    return victim;
+  }
+
+  /** A node that crashes meanwhile restarts at once. */
+  private settle(ids: readonly NodeId[], isDone = (): boolean => false): void {
+    const { run, ms } = this.stage;
+    run.settle(ids, ms / 4, () => isDone() || run.up.length < run.ids.length);
+    const down = run.ids.filter((id) => !run.up.includes(id));
+    for (const id of down) this.restart(id);
+    if (down.length > 0) run.settle(ids, ms / 4, isDone);
+  }
+
+  private restart(id: NodeId): void {
+    this.restartedAt.set(id, this.stage.sent.length);
+    this.stage.leaders.restart(this.stage.run, id);
+  }
+}
+
+function isProposal({ message }: SentMessage): boolean {
+  return message.type === 'prepare' || message.type === 'accept';
+}
+
+/** The last `count` messages of a type from `sender` to each of `receivers`. */
+function lastSent(
+  sent: readonly SentMessage[],
+  type: string,
+  sender: NodeId | undefined,
+  receivers: readonly NodeId[],
+  count: number,
+): readonly SentMessage[] {
+  const all = sent.filter(({ from, message }) => from === sender && message.type === type);
+  return receivers.flatMap((id) => all.filter(({ to }) => to === id).slice(-count));
+}
