@@ -1,4 +1,5 @@
 import { checksOf, expect, fc, property, requirement } from 'harness/author';
+import { expectFields } from '../../paxos-common/expect-fields.ts';
 import { type Lab4, NO_ROUND, NO_VALUE } from './interface.ts';
 import type { AcceptorInput } from './oracle.ts';
 import { expectAcceptorAnswer } from './role-answers.ts';
@@ -38,7 +39,7 @@ check(
     const acceptor = new student.Acceptor(1);
     const promise = (crnd: number) => acceptor.handlePrepare(prepare(crnd, 2));
     const expected = { to: 2, from: 1 };
-    expect(promise(2), 'the promise of a new acceptor').toEqual({
+    expectFields(promise(2), 'the promise of a new acceptor').toEqual({
       ...expected,
       rnd: 2,
       vrnd: NO_ROUND,
@@ -47,15 +48,18 @@ check(
     acceptor.handlePrepare(prepare(4));
     acceptor.handleAccept(accept(4, 'a'));
     const reported = { vrnd: 4, vval: 'a' };
-    expect(promise(5), "the promise after 'a' was accepted in round 4").toEqual({
+    expectFields(promise(5), "the promise after 'a' was accepted in round 4").toEqual({
       ...expected,
       rnd: 5,
       ...reported,
     });
-    expect(promise(8), 'the next promise').toEqual({ ...expected, rnd: 8, ...reported });
+    expectFields(promise(8), 'the next promise').toEqual({ ...expected, rnd: 8, ...reported });
     acceptor.handleAccept(accept(8, 'b'));
     acceptor.handleAccept(accept(7, 'c'));
-    expect(promise(11), "the promise after 'b' was accepted in round 8, and round 7 was ignored").toEqual({
+    expectFields(
+      promise(11),
+      "the promise after 'b' was accepted in round 8, and round 7 was ignored",
+    ).toEqual({
       ...expected,
       rnd: 11,
       vrnd: 8,
@@ -75,16 +79,16 @@ check(
   (student) => {
     const acceptor = new student.Acceptor(2);
     const learn = (rnd: number, val: string) => acceptor.handleAccept(accept(rnd, val));
-    expect(learn(1, 'a'), 'the learn for round 1, without any promise').toEqual({
+    expectFields(learn(1, 'a'), 'the learn for round 1, without any promise').toEqual({
       from: 2,
       rnd: 1,
       val: 'a',
     });
     acceptor.handlePrepare(prepare(5));
     expect(learn(4, 'b'), 'the learn for round 4, after a promise for round 5').toBeUndefined();
-    expect(learn(5, 'c'), 'the learn for the promised round 5').toEqual({ from: 2, rnd: 5, val: 'c' });
-    expect(learn(5, 'c'), 'the learn for a repeated accept').toEqual({ from: 2, rnd: 5, val: 'c' });
-    expect(learn(7, 'd'), 'the learn for round 7, after a promise for round 5').toEqual({
+    expectFields(learn(5, 'c'), 'the learn for the promised round 5').toEqual({ from: 2, rnd: 5, val: 'c' });
+    expectFields(learn(5, 'c'), 'the learn for a repeated accept').toEqual({ from: 2, rnd: 5, val: 'c' });
+    expectFields(learn(7, 'd'), 'the learn for round 7, after a promise for round 5').toEqual({
       from: 2,
       rnd: 7,
       val: 'd',

@@ -1,4 +1,5 @@
 import { checksOf, expect, fc, property } from 'harness/author';
+import { expectFields } from '../../paxos-common/expect-fields.ts';
 import { type Lab4, NO_ROUND, NO_VALUE, type PromiseReport, quorumOf } from './interface.ts';
 import { proposerAnswer } from './oracle.ts';
 import { createProposer, increaseCrnd } from './role-answers.ts';
@@ -48,7 +49,7 @@ check(
       proposer.clientValue = 'a';
       for (let from = 0; from < nodeCount; from++) {
         const isComplete = from + 1 === quorumOf(nodeCount);
-        expect(
+        expectFields(
           proposer.handlePromise(promise(0, from, 0)),
           `the answer to promise ${from + 1} from ${nodeCount} nodes`,
         ).toEqual(isComplete ? { from: 0, rnd: 0, val: 'a' } : undefined);
@@ -80,7 +81,7 @@ check(
     increaseCrnd(proposer, 5);
     expect(handle(2, 11), 'the answer to the first promise for round 11').toBeUndefined();
     expect(handle(3, 11), 'the answer to the second promise for round 11').toBeUndefined();
-    expect(handle(4, 11), 'the answer to the third promise for round 11').toEqual({
+    expectFields(handle(4, 11), 'the answer to the third promise for round 11').toEqual({
       from: 1,
       rnd: 11,
       val: 'a',
@@ -101,7 +102,7 @@ check(
     increaseCrnd(proposer, 3);
     proposer.handlePromise(promise(1, 0, 4));
     proposer.clientValue = 'new';
-    expect(
+    expectFields(
       proposer.handlePromise(promise(1, 2, 4)),
       'the accept, after the client value arrived between the two promises',
     ).toEqual({ from: 1, rnd: 4, val: 'new' });
@@ -110,7 +111,7 @@ check(
     proposer.handlePromise(promise(1, 2, 7));
     increaseCrnd(proposer, 3);
     proposer.handlePromise(promise(1, 1, 10));
-    expect(
+    expectFields(
       proposer.handlePromise(promise(1, 2, 10)),
       'the accept without a reported value, after a round with one',
     ).toEqual({ from: 1, rnd: 10, val: 'new' });
@@ -142,7 +143,7 @@ check(
       const reports = [first, second].map(([vrnd, vval]) =>
         vrnd === undefined ? 'nothing' : `${vval} (${vrnd})`,
       );
-      expect(
+      expectFields(
         proposer.handlePromise(promise(4, 2, 4, ...second)),
         `the accept after reports of ${reports.join(' and ')}`,
       ).toEqual({ from: 4, rnd: 4, val });
@@ -190,7 +191,7 @@ check(
         // As in Paxos, each round has one value, and a node reports only lower rounds.
         const vrnd = Math.max(NO_ROUND, Math.min(acceptedRounds[from] ?? NO_ROUND, rnd - 1));
         promises.push(promise(id, from, rnd, vrnd, vrnd === NO_ROUND ? NO_VALUE : `v${vrnd}`));
-        expect(
+        expectFields(
           proposer.handlePromise(promises.at(-1) ?? promise(id, from, rnd)),
           `the answer of node ${id} of ${nodeCount} to the last promise`,
         ).toEqual(proposerAnswer(id, nodeCount, crnd, 'client', promises));

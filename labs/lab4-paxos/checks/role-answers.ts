@@ -3,6 +3,7 @@
  * sees it, so that one mistake is charged once.
  */
 import { expect, requirement } from 'harness/author';
+import { expectFields } from '../../paxos-common/expect-fields.ts';
 import type { Lab4, Learn, Learner, Proposer } from './interface.ts';
 import { type AcceptorInput, acceptorAnswer, isLearnable, learnerAnswer } from './oracle.ts';
 
@@ -15,7 +16,7 @@ export function expectAcceptorAnswer(
   const expected = acceptorAnswer(id, inputs);
   const ofPrepare = answer === undefined || expected === undefined ? '4.1' : '4.2';
   requirement('accept' in (inputs.at(-1) ?? {}) ? '4.3' : ofPrepare, () =>
-    expect(answer, note).toEqual(expected),
+    expectFields(answer, note).toEqual(expected),
   );
 }
 

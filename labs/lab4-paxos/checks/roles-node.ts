@@ -49,13 +49,13 @@ export class RolesNode {
     const { env, acceptor, proposer, learner } = this;
     if (message.type === 'prepare') {
       const promise = acceptor.handlePrepare(body<Prepare>(message));
-      if (promise !== undefined) env.send(promise.to, { type: 'promise', ...promise });
+      if (promise !== undefined) env.send(promise.to, { ...promise, type: 'promise' });
     } else if (message.type === 'promise') {
       const accept = proposer.handlePromise(body<PromiseReport>(message));
-      if (accept !== undefined) env.broadcast({ type: 'accept', ...accept });
+      if (accept !== undefined) env.broadcast({ ...accept, type: 'accept' });
     } else if (message.type === 'accept') {
       const learn = acceptor.handleAccept(body<Accept>(message));
-      if (learn !== undefined) env.send(LEARNER, { type: 'learn', ...learn });
+      if (learn !== undefined) env.send(LEARNER, { ...learn, type: 'learn' });
     } else if (message.type === 'learn') {
       const value = learner?.handleLearn(body<Learn>(message));
       if (value !== undefined) env.emit({ type: 'decide', value });

@@ -1,4 +1,5 @@
 import { checksOf, expect, fc, property, requirement } from 'harness/author';
+import { expectFields } from '../../paxos-common/expect-fields.ts';
 import { type Accept, type Lab5, type Prepare, request } from './interface.ts';
 import { type AcceptorInput, acceptorAnswer } from './oracle.ts';
 
@@ -16,7 +17,10 @@ check(
   { title: 'The acceptor promises a higher round', points: 1, stage: 'roles', requires: ['5.1', '5.4'] },
   (student) => {
     const acceptor = new student.Acceptor(1);
-    expect(acceptor.handlePrepare(prepare(2, 1, 5)), 'the answer to the first prepare, of round 5').toEqual({
+    expectFields(
+      acceptor.handlePrepare(prepare(2, 1, 5)),
+      'the answer to the first prepare, of round 5',
+    ).toEqual({
       to: 2,
       from: 1,
       rnd: 5,
@@ -43,7 +47,7 @@ check(
     acceptor.handlePrepare(prepare(1, 1, 4));
     for (const slot of [2, 1, 7]) {
       const answer = { from: 0, slot, rnd: 4, val: val(slot, 4) };
-      expect(acceptor.handleAccept(accept(1, slot, 4)), `the vote in slot ${slot}`).toEqual(answer);
+      expectFields(acceptor.handleAccept(accept(1, slot, 4)), `the vote in slot ${slot}`).toEqual(answer);
     }
     expect(acceptor.handleAccept(accept(2, 2, 5))?.rnd, 'the round of the vote for a higher round').toBe(5);
     expect(acceptor.handleAccept(accept(2, 2, 5))?.slot, 'the slot of the vote for a repeated accept').toBe(
@@ -103,18 +107,21 @@ check(
     }
     const report = (slot: number, vrnd: number) => ({ slot, vrnd, vval: val(slot, vrnd) });
     const promise = acceptor.handlePrepare(prepare(2, 3, 5));
-    expect(promise?.slots, 'the reported votes from slot 3 on').toEqual([
+    expectFields(promise?.slots, 'the reported votes from slot 3 on').toEqual([
       report(3, 4),
       report(4, 1),
       report(6, 1),
     ]);
     const before = JSON.stringify(promise);
     acceptor.handleAccept(accept(2, 4, 5));
-    expect(
+    expectFields(
       acceptor.handlePrepare(prepare(1, 1, 7))?.slots,
       'the reported votes from slot 1 on, after another vote in slot 4',
     ).toEqual([report(2, 4), report(3, 4), report(4, 5), report(6, 1)]);
-    expect(acceptor.handlePrepare(prepare(1, 7, 10))?.slots, 'the reported votes from slot 7 on').toEqual([]);
+    expectFields(
+      acceptor.handlePrepare(prepare(1, 7, 10))?.slots,
+      'the reported votes from slot 7 on',
+    ).toEqual([]);
     expect(JSON.stringify(promise), 'the first promise, after later calls').toBe(before);
   },
 );
@@ -215,7 +222,7 @@ check(
             : role.handlePrepare(Object.freeze({ ...next.prepare }));
         const due = acceptorAnswer(id, inputs);
         requirement(requirementOf(inputs, answer !== undefined && due !== undefined), () =>
-          expect(answer, `the last answer of acceptor ${id}`).toEqual(due),
+          expectFields(answer, `the last answer of acceptor ${id}`).toEqual(due),
         );
       }
     },

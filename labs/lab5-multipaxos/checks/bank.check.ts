@@ -1,6 +1,7 @@
-import { checksOf, expect, fc, property } from 'harness/author';
+import { checksOf, fc, property } from 'harness/author';
 import { execute } from '../../bank-common/bank-model.ts';
 import { balance, deposit, transfer, withdrawal } from '../../bank-common/transactions.ts';
+import { expectFields } from '../../paxos-common/expect-fields.ts';
 import type { Lab5, Transaction } from './interface.ts';
 
 const check = checksOf<Lab5>('bank');
@@ -18,15 +19,19 @@ check(
   },
   (student) => {
     const bank = new student.Bank();
-    expect(bank.execute('a', balance), 'the balance of a new account').toEqual(done(0));
-    expect(bank.execute('a', deposit(7)), 'a deposit of 7').toEqual(done(7));
-    expect(bank.execute('a', withdrawal(8)), 'a withdrawal of 8 from 7').toEqual(refused(7, 'overdraft'));
-    expect(bank.execute('a', withdrawal(7)), 'a withdrawal of 7 from 7').toEqual(done(0));
+    expectFields(bank.execute('a', balance), 'the balance of a new account').toEqual(done(0));
+    expectFields(bank.execute('a', deposit(7)), 'a deposit of 7').toEqual(done(7));
+    expectFields(bank.execute('a', withdrawal(8)), 'a withdrawal of 8 from 7').toEqual(
+      refused(7, 'overdraft'),
+    );
+    expectFields(bank.execute('a', withdrawal(7)), 'a withdrawal of 7 from 7').toEqual(done(0));
     bank.execute('a', deposit(10));
-    expect(bank.execute('a', transfer(4, 'b')), 'a transfer of 4 from 10').toEqual(done(6));
-    expect(bank.execute('b', balance), 'the balance of "b" after a transfer of 4').toEqual(done(4));
-    expect(bank.execute('b', transfer(5, 'a')), 'a transfer of 5 from 4').toEqual(refused(4, 'overdraft'));
-    expect(bank.execute('a', transfer(6, 'a')), 'a transfer of 6 to the same account').toEqual(done(6));
+    expectFields(bank.execute('a', transfer(4, 'b')), 'a transfer of 4 from 10').toEqual(done(6));
+    expectFields(bank.execute('b', balance), 'the balance of "b" after a transfer of 4').toEqual(done(4));
+    expectFields(bank.execute('b', transfer(5, 'a')), 'a transfer of 5 from 4').toEqual(
+      refused(4, 'overdraft'),
+    );
+    expectFields(bank.execute('a', transfer(6, 'a')), 'a transfer of 6 to the same account').toEqual(done(6));
   },
 );
 
@@ -38,9 +43,9 @@ check(
     bank.execute('a', deposit(6));
     for (const amount of [0, -3, 1.5, Number.NaN, Number.POSITIVE_INFINITY, 2 ** 53]) {
       for (const wrong of [deposit(amount), withdrawal(amount), transfer(amount, 'b')])
-        expect(bank.execute('a', wrong), `a ${wrong.type} of ${amount}`).toEqual(refused(6, 'amount'));
+        expectFields(bank.execute('a', wrong), `a ${wrong.type} of ${amount}`).toEqual(refused(6, 'amount'));
     }
-    expect(bank.execute('b', balance), 'the balance of "b" after refused transfers').toEqual(done(0));
+    expectFields(bank.execute('b', balance), 'the balance of "b" after refused transfers').toEqual(done(0));
   },
 );
 
@@ -70,9 +75,10 @@ check(
       for (const [on, what] of orders) {
         const { result, changes } = execute(balances, on, what);
         for (const [name, left] of changes) balances.set(name, left);
-        expect(bank.execute(on, Object.freeze({ ...what })), `a ${what.type} on account "${on}"`).toEqual(
-          result,
-        );
+        expectFields(
+          bank.execute(on, Object.freeze({ ...what })),
+          `a ${what.type} on account "${on}"`,
+        ).toEqual(result);
       }
     },
     { runs: 100 },

@@ -1,6 +1,7 @@
-import { checksOf, expect, type NodeId, requirement } from 'harness/author';
+import { checksOf, type NodeId, requirement } from 'harness/author';
 import { balance, deposit, refused, withdrawal } from '../../bank-common/transactions.ts';
 import { formatRequest } from '../../bank-common/values.ts';
+import { expectFields } from '../../paxos-common/expect-fields.ts';
 import { expectAnswer, expectOneBank, expectProgress, mustServe } from './expectations.ts';
 import { type Lab5, request, type Value } from './interface.ts';
 import { answers, type Bank, SOON, send, waitFor } from './runs.ts';
@@ -29,7 +30,7 @@ check(
       const redirect = () => bank.run.emitted(id, 'redirect').findLast((one) => one.clientId === clientId);
       waitFor(bank, () => redirect() !== undefined);
       requirement(about, () =>
-        expect(redirect(), what).toEqual({ type: 'redirect', clientId, clientSeq: 1, leader }),
+        expectFields(redirect(), what).toEqual({ type: 'redirect', clientId, clientSeq: 1, leader }),
       );
     };
     script.trust(2, [1, 2]);

@@ -1,4 +1,5 @@
 import { checksOf, expect, fc, property, requirement } from 'harness/author';
+import { expectFields } from '../../paxos-common/expect-fields.ts';
 import { type Lab5, type Learn, quorumOf, request } from './interface.ts';
 import { type LearnerInput, learnerAnswer } from './oracle.ts';
 
@@ -19,7 +20,7 @@ check(
       for (let from = 0; from < quorum; from++) {
         const decision = from + 1 === quorum ? { slot: 3, val: val(3, 2) } : undefined;
         const answer = learner.handleLearn(learn(from, 3, 2));
-        expect(answer, `the answer to vote ${from + 1} of ${nodeCount} nodes`).toEqual(decision);
+        expectFields(answer, `the answer to vote ${from + 1} of ${nodeCount} nodes`).toEqual(decision);
       }
       expect(
         learner.handleLearn(learn(nodeCount - 1, 3, 2)),
@@ -56,7 +57,7 @@ check(
       const given = votes
         .slice(0, i + 1)
         .map((vote) => `node ${vote[0]} for slot ${vote[1]} in round ${vote[2]}`);
-      expect(
+      expectFields(
         learner.handleLearn(learn(from, slot, rnd)),
         `the answer after the votes of ${given.join(', ')}`,
       ).toEqual(isDecided && { slot, val: val(slot, rnd) });
@@ -98,9 +99,10 @@ check(
         const vote = learn(from % nodeCount, slot, rnd);
         inputs.push({ learn: vote });
         requirement(inputs.some((given) => 'forget' in given && given.forget >= slot) ? '5.13' : '5.12', () =>
-          expect(learner.handleLearn(vote), `the last answer of a learner of ${nodeCount} nodes`).toEqual(
-            learnerAnswer(nodeCount, inputs),
-          ),
+          expectFields(
+            learner.handleLearn(vote),
+            `the last answer of a learner of ${nodeCount} nodes`,
+          ).toEqual(learnerAnswer(nodeCount, inputs)),
         );
       }
     },

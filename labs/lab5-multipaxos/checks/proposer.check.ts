@@ -1,4 +1,5 @@
 import { checksOf, expect, fc, property, requirement } from 'harness/author';
+import { expectFields } from '../../paxos-common/expect-fields.ts';
 import {
   type Accept,
   ALPHA,
@@ -52,9 +53,10 @@ check(
       );
     }
     requirement('5.7', () =>
-      expect(proposer.handlePromise(promise(1, 0, 6)), 'the answer to the third promise of round 6').toEqual(
-        [],
-      ),
+      expectFields(
+        proposer.handlePromise(promise(1, 0, 6)),
+        'the answer to the third promise of round 6',
+      ).toEqual([]),
     );
     const spaced = new student.Proposer(1, 3, 0, 7);
     spaced.increaseCrnd();
@@ -67,7 +69,7 @@ check(
         const answer = one.handlePromise(promise(id, from, id));
         const isQuorum = from + 1 === quorumOf(nodeCount);
         requirement('5.7', () =>
-          expect(answer, `the answer to promise ${from + 1} of ${nodeCount} nodes`).toEqual(
+          expectFields(answer, `the answer to promise ${from + 1} of ${nodeCount} nodes`).toEqual(
             isQuorum ? [] : undefined,
           ),
         );
@@ -94,7 +96,7 @@ check(
       proposer.increaseCrnd();
       proposer.increaseCrnd();
       proposer.handlePromise(first);
-      expect(
+      expectFields(
         proposer.handlePromise(second),
         'the accepts after votes of rounds 3 and 1 in slot 1, and of rounds 1 and 4 in slot 2',
       ).toEqual([accept(2, 1, 8, val(1, 3)), accept(2, 2, 8, val(2, 4))]);
@@ -102,7 +104,7 @@ check(
     const proposer = new student.Proposer(1, 3, 0);
     proposer.handlePromise(promise(1, 0, 1, report(1, 0)));
     const answer = proposer.handlePromise(promise(1, 2, 1));
-    expect(answer, 'the accepts after one vote, of round 0').toEqual([accept(1, 1, 1, val(1, 0))]);
+    expectFields(answer, 'the accepts after one vote, of round 0').toEqual([accept(1, 1, 1, val(1, 0))]);
   },
 );
 
@@ -114,7 +116,7 @@ check(
     for (let k = 0; k < 2; k++) proposer.increaseCrnd();
     proposer.handlePromise(promise(0, 1, 6, report(1, 1), report(5, 1)));
     proposer.adu = 1;
-    expect(
+    expectFields(
       proposer.handlePromise(promise(0, 2, 6, report(3, 2))),
       'the accepts after reports of slots 3 and 5',
     ).toEqual([
@@ -144,7 +146,7 @@ check(
     for (let slot = 7; slot <= 5 + ALPHA; slot++) {
       const proposal = proposer.propose(mine(slot));
       requirement('5.10', () =>
-        expect(proposal, `a proposal when adu is 5 and slots 6 to ${slot - 1} are proposed`).toEqual(
+        expectFields(proposal, `a proposal when adu is 5 and slots 6 to ${slot - 1} are proposed`).toEqual(
           accept(1, slot, 1, mine(slot)),
         ),
       );
@@ -154,7 +156,7 @@ check(
     );
     proposer.adu = 6;
     requirement('5.10', () =>
-      expect(proposer.propose(mine(20)), 'a proposal after slot 6 is decided').toEqual(
+      expectFields(proposer.propose(mine(20)), 'a proposal after slot 6 is decided').toEqual(
         accept(1, 6 + ALPHA, 1, mine(20)),
       ),
     );
@@ -243,7 +245,7 @@ check(
         }
         const due = proposerAnswer(id, nodeCount, crnd, first, inputs);
         requirement(requirementOf(next === 'propose', answer, due), () =>
-          expect(answer, `the last answer of proposer ${id} of ${nodeCount}`).toEqual(due),
+          expectFields(answer, `the last answer of proposer ${id} of ${nodeCount}`).toEqual(due),
         );
       }
     },

@@ -43,7 +43,7 @@ export class RolesNode {
     const body: unknown = message;
     if (message.type === 'prepare') {
       const answer = acceptor.handlePrepare(body as Prepare);
-      if (answer !== undefined) env.send(answer.to, { type: 'promise', ...answer });
+      if (answer !== undefined) env.send(answer.to, { ...answer, type: 'promise' });
     } else if (message.type === 'promise') {
       const accepts = proposer.handlePromise(body as PromiseReport);
       if (accepts === undefined) return;
@@ -51,7 +51,7 @@ export class RolesNode {
       for (let seq = 1; seq <= this.ownValues; seq++) this.propose(seq);
     } else if (message.type === 'accept') {
       const answer = acceptor.handleAccept(body as Accept);
-      if (answer !== undefined) env.send(LEARNER, { type: 'learn', ...answer });
+      if (answer !== undefined) env.send(LEARNER, { ...answer, type: 'learn' });
     }
   }
 

@@ -1,4 +1,4 @@
-import { checksOf, expect, fc, property } from 'harness/author';
+import { checksOf, fc, property } from 'harness/author';
 import {
   type Lab4,
   type Learn,
@@ -13,6 +13,7 @@ import {
   expectLearnerAnswers,
   increaseCrnd,
 } from '../../../labs/lab4-paxos/checks/role-answers.ts';
+import { expectFields } from '../../../labs/paxos-common/expect-fields.ts';
 
 const acceptor = checksOf<Lab4>('acceptor');
 const proposer = checksOf<Lab4>('proposer');
@@ -116,7 +117,7 @@ proposer(
           const vval = vrnd === NO_ROUND ? NO_VALUE : `v${vrnd}`;
           const promise = Object.freeze({ to: id, from, rnd, vrnd, vval });
           promises.push(promise);
-          expect(
+          expectFields(
             role.handlePromise(promise),
             `the answer of node ${id} of ${nodeCount} to the last promise`,
           ).toEqual(proposerAnswer(id, nodeCount, crnd, clientValue, promises));
