@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { formatScore } from '../../src/feedback/terminal/score-text.ts';
 import { forStudent } from '../../src/judging/result/audience.ts';
 import {
   broken,
@@ -22,8 +23,9 @@ const failure = fc
     fc.constantFrom(broken(), broken(), broken(), UNSAFE, STUCK, UNWRITTEN),
     fc.option(requirement, { nil: undefined, freq: 2 }),
     seed,
+    fc.constantFrom(undefined, ...['a', 'b'].map((fn) => ({ path: 'role.ts', line: 1, column: 1, fn }))),
   )
-  .map(([base, requirement, seed]) => ({ ...base, requirement, seed }));
+  .map(([base, requirement, seed, lastCall]) => ({ ...base, requirement, seed, lastCall }));
 const anyRows: fc.Arbitrary<Row[]> = fc.array(
   fc.record({
     points: fc.nat(9),
@@ -51,6 +53,16 @@ describe('laws of scoring', () => {
         expect(scored(rows, { passAbove }).points).toBeGreaterThanOrEqual(
           scored(without, { passAbove }).points,
         );
+    }));
+
+  it('a passing score below an unsafe run announces a review', () =>
+    always((rows) => {
+      for (const safetyLimit of [true, false]) {
+        const result = scored(rows, { passAbove: 3, safetyLimit });
+        const isUnsafe = rows.some(({ failure }) => failure?.guarantee?.kind === 'safety');
+        const text = formatScore(result);
+        expect(text.includes('staff will review')).toBe(isUnsafe && text.includes(': passed'));
+      }
     }));
 
   it('one harmless requirement costs at most 5 points', () =>
@@ -139,6 +151,9 @@ describe('with 80 points of passed checks', () => {
     { points: 10, ...row },
     { points: 10, ...row },
   ];
+  const CALL = { path: 'role.ts', line: 1, column: 1, fn: 'Role.handle' };
+  const wrongAnswers = (...more): Row[] =>
+    more.map((one, i) => ({ points: 10, failure: broken(`3.${i + 1}`, { lastCall: CALL, ...one }) }));
   it.each<[string, Row[], number]>([
     ['a public safety violation limits', twice({ failure: UNSAFE }), 60],
     ['a failed basic check limits', twice({ failure: UNWRITTEN, isBasic: true }), 60],
@@ -189,13 +204,24 @@ describe('with 80 points of passed checks', () => {
       83,
     ],
     [
-      'the check pays if that part has earned nothing',
+      'that costs no more than leaving the part out, even if it has earned nothing',
       [
         { points: 17, part: 'extra', failure: STUCK },
         { points: 3, failure: { ...UNSAFE, guarantee: { ...UNSAFE.guarantee, part: 'extra' } } },
       ],
+      83,
+    ],
+    [
+      'an optional part earns nothing until its basic scenario passes',
+      [
+        { points: 20, part: 'extra' },
+        { points: 0, part: 'extra', isBasic: true, failure: STUCK },
+      ],
       80,
     ],
+    ['the wrong answers of one method cost 5', wrongAnswers({}, {}), 95],
+    ['those of two methods cost 5 each', wrongAnswers({}, { lastCall: { ...CALL, fn: 'Role.other' } }), 90],
+    ['the last call of a run is no cause', wrongAnswers({ run: { steps: 3 } }, { run: { steps: 3 } }), 90],
     [
       'an unsafe optional part is forfeited',
       [
@@ -206,6 +232,11 @@ describe('with 80 points of passed checks', () => {
     ],
   ])('%s', (_, rows, points) => {
     expect(scored([{ points: 80 }, ...rows]).points).toBe(points);
+  });
+
+  it('a method is no single cause in code that fails a basic scenario', () => {
+    const rows = [{ points: 80 }, { points: 0, isBasic: true, failure: STUCK }, ...wrongAnswers({}, {})];
+    expect(scored(rows).pointsBeforeLimit).toBe(90);
   });
 
   it('the limit names a safety violation before a basic check', () => {

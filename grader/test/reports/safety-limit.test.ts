@@ -213,3 +213,15 @@ it('the causes of a result include the points that passed checks lose', () => {
   });
   expect(groupFailures(result).map(({ lost }) => lost)).toEqual([20, 2]);
 });
+
+describe('unsafe code that passes without a limit', () => {
+  it('is announced to the student, and listed for staff until they confirm it', () => {
+    const folder = termWith(unlimited(unsafe('open', false)));
+    expect(labIn(folder).findings).toMatchObject([{ kind: 'unsafe-pass', check: 'open', isBlocking: false }]);
+    release(read(folder).book, { ...SIGNED, reveal: false });
+    const page = feedbackPages(read(folder), ['lab1', 'lab3'], 'ada', '').get('lab3.md');
+    expect(page).toMatch(/: passed.*staff will review/s);
+    confirm(read(folder).book, ['ada'], { ...SIGNED, reason: 'Read the run' });
+    expect(labIn(folder).findings).toEqual([]);
+  });
+});

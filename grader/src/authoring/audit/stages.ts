@@ -44,6 +44,18 @@ function gainFaults(milestones: readonly Milestone[]): string[] {
   });
 }
 
+/** Lists the optional parts in which code can earn points without working. */
+export function ungatedPartNotes({ manifest, expected }: Lab): string[] {
+  return manifest.parts
+    .filter(
+      ({ id, isOptional }) => isOptional && !expected.some(({ part, isBasic }) => part === id && isBasic),
+    )
+    .map(
+      ({ id }) =>
+        `Note: the optional part ${id} has no check with isBasic, so code that leaves it out may earn some of its points.`,
+    );
+}
+
 /** Lists the stages at which no design stops. The reference stands for the last one. */
 export function untestedStages({ manifest }: Lab, audited: readonly Audited[]): string[] {
   return (manifest.stages ?? [])

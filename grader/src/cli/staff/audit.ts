@@ -9,7 +9,7 @@ import { implementations, parseSelection, type Selection } from '../../authoring
 import { remember, rememberedFile } from '../../authoring/audit/remembered.ts';
 import { listRequirements, requirementFaults } from '../../authoring/audit/requirements.ts';
 import { RUNS_EACH, soak } from '../../authoring/audit/soak.ts';
-import { stageFaults, untestedStages } from '../../authoring/audit/stages.ts';
+import { stageFaults, ungatedPartNotes, untestedStages } from '../../authoring/audit/stages.ts';
 import {
   classSummary,
   formatFindings,
@@ -115,7 +115,8 @@ async function auditLab(lab: Lab, course: Course, options: AuditCommand): Promis
     if (mutants.length > 0) console.log(mutantSummary(mutants));
   }
   if (isQuick && remember(lab, audited)) console.log(`Updated ${rememberedFile(lab)}.`);
-  for (const line of [...classSummary(audited), ...strictMarkNotes(audited, mark)]) console.log(line);
+  for (const line of [...classSummary(audited), ...strictMarkNotes(audited, mark), ...ungatedPartNotes(lab)])
+    console.log(line);
   const faults = [
     ...auditFaults(audited, passAbove),
     ...classFaults(lab, audited, passAbove),

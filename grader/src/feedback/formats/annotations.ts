@@ -1,5 +1,5 @@
+import { gravestChecks } from '../../judging/points/limit.ts';
 import { wasJudged } from '../../judging/result/final.ts';
-import { gravestChecks } from '../../judging/result/same-cause.ts';
 import type { CheckResult, Result } from '../../judging/result/schema.ts';
 import { plainText } from '../../plain-text.ts';
 import { annotatedPlace, checksInScope, formatDetails, wrongStepsOf } from './check-text.ts';

@@ -1,5 +1,5 @@
 import type { Result } from '../../judging/result/schema.ts';
-import { formatDeduction, formatForfeit, formatLimit } from '../terminal/score-text.ts';
+import { formatDeduction, formatForfeit, formatLimit, formatReview } from '../terminal/score-text.ts';
 import { formatDetails, formatProblems } from './check-text.ts';
 import { countedChecks } from './counted-checks.ts';
 
@@ -11,7 +11,9 @@ export function gradescope(result: Result): string {
   const tests = gradescopeTests(result);
   const output = [
     `${result.lab.id}: ${result.points} of ${result.of} points`,
-    ...[formatLimit(result), ...result.parts.map(formatForfeit)].filter((text) => text !== ''),
+    ...[formatLimit(result), ...result.parts.map(formatForfeit), formatReview(result)].filter(
+      (text) => text !== '',
+    ),
     ...(result.deductions ?? []).map(formatDeduction),
     ...(result.hiddenNotRun > 0 ? [`${result.hiddenNotRun} hidden points not checked`] : []),
     ...formatProblems(result),

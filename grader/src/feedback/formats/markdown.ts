@@ -1,6 +1,7 @@
 import { labName } from '../../course/policy/lab-id.ts';
+import { gravestChecks } from '../../judging/points/limit.ts';
 import { wasJudged } from '../../judging/result/final.ts';
-import { causesOf, gravestChecks } from '../../judging/result/same-cause.ts';
+import { causesOf } from '../../judging/result/same-cause.ts';
 import type { CheckResult, Result } from '../../judging/result/schema.ts';
 import { formatDeadline, formatForfeit, formatScore } from '../terminal/score-text.ts';
 import { checksInScope, formatDetails, formatProblems, wrongStepsOf } from './check-text.ts';

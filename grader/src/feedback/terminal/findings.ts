@@ -1,5 +1,6 @@
+import { gravestChecks } from '../../judging/points/limit.ts';
 import { failuresInOrder } from '../../judging/points/next-failure.ts';
-import { causesOf, gravestChecks } from '../../judging/result/same-cause.ts';
+import { causesOf } from '../../judging/result/same-cause.ts';
 import { nameOfWrongStep } from '../../judging/result/saved-failures.ts';
 import type { CheckFailure, CheckResult, Result } from '../../judging/result/schema.ts';
 import type { Terminal } from '../../terminal-text.ts';

@@ -2,7 +2,7 @@ import { Temporal } from 'temporal-polyfill';
 import { FULL_POINTS } from '../../course/catalogue.ts';
 import { lateNotice } from '../../course/policy/late-text.ts';
 import { markText } from '../../course/policy/pass-mark.ts';
-import { isUnwritten } from '../../judging/points/limit.ts';
+import { isUnwritten, unlimitedHarm } from '../../judging/points/limit.ts';
 import type { Deduction, Result } from '../../judging/result/schema.ts';
 import { counted, plainText } from '../../plain-text.ts';
 
@@ -18,7 +18,7 @@ type Score = Pick<
   | 'needsApproval'
   | 'hiddenNotRun'
 > &
-  Partial<Pick<Result, 'checks'>>;
+  Partial<Pick<Result, 'checks' | 'parts'>>;
 
 /** Such as `91 points, limited to 60 until this is fixed: …`; '' if there is no limit to tell about. */
 export function formatLimit({
@@ -46,7 +46,18 @@ export function formatForfeit({ title, forfeited }: Result['parts'][number]): st
 }
 
 export function formatDeduction({ requirement, points }: Deduction): string {
-  return `Requirement ${plainText(requirement)} costs ${counted(points, 'point')} in total.`;
+  const cost =
+    points === 0
+      ? 'nothing more: another failure has the same cause'
+      : `${counted(points, 'point')} in total`;
+  return `Requirement ${plainText(requirement)} costs ${cost}.`;
+}
+
+/** What must accompany a passing score if the result shows unsafe code; otherwise ''. */
+export function formatReview({ limit, parts = [], checks = [] }: Score): string {
+  return unlimitedHarm({ limit, parts, checks }) === undefined
+    ? ''
+    : 'A run broke a safety guarantee, so staff will review a passing score.';
 }
 
 /** What runs that don't count found out about guarantees. */
@@ -65,7 +76,7 @@ export function formatSearches({ extra, checks }: Pick<Result, 'extra' | 'checks
   return isBroken
     ? [
         ...notes,
-        'A guarantee broke in an extra run that is not scored. In grading, a secret seed may find it too.',
+        'A guarantee broke in an extra run that is not scored. In grading, a secret seed may find it too. Staff will review unsafe code that passes.',
       ]
     : notes;
 }
@@ -84,10 +95,11 @@ export function formatScore(result: Score): string {
     return `${sentence(limit)} ${needed}${hiddenNotRun === 0 ? '' : " Hidden checks don't lift the limit."}`;
   const score = `${points} of ${of} points`;
   const hidden = hiddenNotRun === 0 ? '' : ` Hidden checks are worth ${hiddenNotRun} more.`;
+  const review = ` ${formatReview(result)}`.trimEnd();
   if (result.needsApproval && (outlook === 'passed' || outlook === 'certain'))
-    return `${score}: enough to pass (${mark}), if an assistant approves the lab.${hidden}`;
-  if (outlook === 'passed') return `${score}: passed (${mark}).`;
-  if (outlook === 'certain') return `${score}: enough to pass (${mark}).${hidden}`;
+    return `${score}: enough to pass (${mark}), if an assistant approves the lab.${review}${hidden}`;
+  if (outlook === 'passed') return `${score}: passed (${mark}).${review}`;
+  if (outlook === 'certain') return `${score}: enough to pass (${mark}).${review}${hidden}`;
   return `${score}. ${needed}${hidden}`;
 }
 

@@ -3,7 +3,7 @@
 import type { CheckFailure, CheckResult, Deduction } from '../result/schema.ts';
 import { isPublicFailure } from './limit.ts';
 
-/** What a requirement costs at most, however many checks fail because of it. */
+/** What a requirement or a faulty method costs at most, however many checks fail because of it. */
 const MAX_DEDUCTION = 5;
 /** What a requirement costs if no check fails because of it. */
 const WRONG_STEP_DEDUCTION = 2;
@@ -26,8 +26,16 @@ export interface Deducted {
   readonly charged: ReadonlyMap<string, Pick<CheckResult, 'earned' | 'chargedFor'>>;
 }
 
-/** `seed` is the public seed. */
-export function deduct(checks: readonly ChargedCheck[], seed: number): Deducted {
+/** A harmless failure, with the requirements and the method that may have caused it. */
+interface Suspected extends ChargedCheck {
+  readonly causes: readonly string[];
+}
+
+/**
+ * `seed` is the public seed. `isWorking`: the code is safe and passes the basic scenarios. Only then do the wrong answers of a method
+ * count as one mistake, because a method that does nothing has wrong answers too.
+ */
+export function deduct(checks: readonly ChargedCheck[], seed: number, isWorking: boolean): Deducted {
   // Required parts pay first. Then come public checks, which students can repeat.
   const ordered = checks.toSorted(
     (a, b) => Number(a.isOptional) - Number(b.isOptional) || Number(a.hidden) - Number(b.hidden),
@@ -38,7 +46,11 @@ export function deduct(checks: readonly ChargedCheck[], seed: number): Deducted 
     ...harmless.flatMap(suspectsOf),
     ...failed.flatMap(({ failure }) => failure?.requirement ?? []),
   ]);
-  const charges = [...chargeFailures(harmless), ...chargeWrongSteps(ordered, paid, seed)];
+  const suspected = harmless.map((check) => ({
+    ...check,
+    causes: [...suspectsOf(check), ...(isWorking ? methodOf(check) : [])],
+  }));
+  const charges = [...chargeFailures(suspected), ...chargeWrongSteps(ordered, paid, seed)];
   const charged = checks.flatMap(({ id, points }) => {
     const own = charges.filter(({ shares }) => shares.has(id));
     const earned = own.reduce((left, { shares }) => left - (shares.get(id) ?? 0), points);
@@ -52,6 +64,13 @@ export function deduct(checks: readonly ChargedCheck[], seed: number): Deducted 
 /** The requirements that may have failed a check. */
 function suspectsOf({ failure, requires }: ChargedCheck): readonly string[] {
   return failure?.requirement === undefined ? requires : [failure.requirement];
+}
+
+/** The method whose answer was wrong, if the check called it directly. In a run, the last call says nothing about the cause. */
+function methodOf(check: ChargedCheck): string[] {
+  const { lastCall, run } = check.failure ?? {};
+  if (lastCall === undefined || run !== undefined || suspectsOf(check).length === 0) return [];
+  return [`${lastCall.path} ${lastCall.fn}`];
 }
 
 /** Whether a failed check shows only a broken requirement, in code that works otherwise. */
@@ -74,46 +93,52 @@ function isHarmless(check: ChargedCheck, all: readonly ChargedCheck[], seed: num
   return isAboutRequirement && isBuilt && !suspectsOf(check).some((id) => harmful.includes(id));
 }
 
-function chargeFailures(checks: readonly ChargedCheck[]): Charge[] {
+function chargeFailures(checks: readonly Suspected[]): Charge[] {
   const { blamed } = cheapestBlame(
     checks,
-    [...new Set(checks.flatMap(suspectsOf))],
+    [...new Set(checks.flatMap(({ causes }) => causes))],
     Number.POSITIVE_INFINITY,
   );
   const charges = new Map<string, Charge>();
+  const costs = new Map<string, number>();
   for (const check of checks) {
     const suspects = suspectsOf(check);
     // Of several suspects, one is named only if that saves points.
-    const requirement = suspects.length === 1 ? suspects[0] : blamed.find((id) => suspects.includes(id));
-    if (requirement === undefined) continue;
+    const cause =
+      blamed.find((id) => check.causes.includes(id)) ?? (suspects.length === 1 ? suspects[0] : undefined);
+    const requirement = suspects.find((id) => id === cause) ?? suspects[0];
+    if (cause === undefined || requirement === undefined) continue;
     const charge = charges.get(requirement) ?? { requirement, points: 0, check: check.id, shares: new Map() };
     charges.set(requirement, charge);
-    pay(charge, check.id, Math.min(check.points, MAX_DEDUCTION - charge.points));
+    const cost = costs.get(cause) ?? 0;
+    const share = Math.min(check.points, MAX_DEDUCTION - cost);
+    costs.set(cause, cost + share);
+    pay(charge, check.id, share);
   }
   return [...charges.values()];
 }
 
 /**
- * Chooses the requirements that explain failed checks at the lowest cost: each costs `MAX_DEDUCTION`, and a check that none
+ * Chooses the causes that explain failed checks at the lowest cost: each costs `MAX_DEDUCTION`, and a check that none
  * explains costs its points. The search is exact below `maxCost`, because with a greedy one, a fix could lower the score.
  */
 function cheapestBlame(
-  checks: readonly ChargedCheck[],
+  checks: readonly Suspected[],
   candidates: readonly string[],
   maxCost: number,
 ): { readonly blamed: readonly string[]; readonly cost: number } {
   const [next, ...others] = candidates
-    .map((id) => ({ id, points: pointsOf(checks.filter((check) => suspectsOf(check).includes(id))) }))
+    .map((id) => ({ id, points: pointsOf(checks.filter((check) => check.causes.includes(id))) }))
     .filter(({ points }) => points > MAX_DEDUCTION)
     .sort((a, b) => b.points - a.points)
     .map(({ id }) => id);
   const unexplained = checks.filter(
-    (check) => !suspectsOf(check).some((id) => id === next || others.includes(id)),
+    (check) => !check.causes.some((id) => id === next || others.includes(id)),
   );
   if (next === undefined || pointsOf(unexplained) + MAX_DEDUCTION >= maxCost)
     return { blamed: [], cost: pointsOf(checks) };
   const rest = cheapestBlame(
-    checks.filter((check) => !suspectsOf(check).includes(next)),
+    checks.filter((check) => !check.causes.includes(next)),
     others,
     maxCost - MAX_DEDUCTION,
   );

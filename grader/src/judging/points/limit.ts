@@ -48,7 +48,7 @@ export function reasonToLimit(checks: readonly CheckResult[], seed: number): Rea
   const failed = checks.filter(
     (check) => check.verdict === 'fail' && isPublicFailure(check, seed) && blamedPart(check) === undefined,
   );
-  const stuck = failed.filter((check) => check.isBasic === true && !isStoppedByJail(check));
+  const stuck = failed.filter((check) => failsBasicScenario(check, seed));
   const check = failed.find(isUnsafe) ?? stuck.find((one) => !isUnwritten(one)) ?? stuck[0];
   return check && reasonOf(check);
 }
@@ -57,7 +57,40 @@ export function reasonToLimit(checks: readonly CheckResult[], seed: number): Rea
 export function reasonToForfeit(checks: readonly CheckResult[], seed: number): Reason | undefined {
   const unsafe = checks.filter((check) => isUnsafe(check) || blamedPart(check) !== undefined);
   const check = unsafe.find((one) => isPublicFailure(one, seed)) ?? unsafe[0];
-  return check && reasonOf(check);
+  if (check !== undefined) return reasonOf(check);
+  const stuck = checks.find((one) => failsBasicScenario(one, seed));
+  if (stuck === undefined || checks.every(isUnwritten)) return undefined;
+  return { check: stuck.id, text: `its basic scenario “${stuck.title}” fails` };
+}
+
+function failsBasicScenario(check: CheckResult, seed: number): boolean {
+  return (
+    check.isBasic === true &&
+    check.verdict === 'fail' &&
+    isPublicFailure(check, seed) &&
+    !isStoppedByJail(check)
+  );
+}
+
+/** The checks that cost an optional part by the harm that they show, and not because the part doesn't work yet. */
+function harmfulForfeits({ parts, checks }: Pick<Result, 'parts' | 'checks'>): string[] {
+  const isStuck = (check: CheckResult): boolean =>
+    check.isBasic === true && !isUnsafe(check) && blamedPart(check) === undefined;
+  return parts
+    .flatMap(({ forfeited }) => forfeited?.check ?? [])
+    .filter((id) => !checks.some((check) => check.id === id && isStuck(check)));
+}
+
+/** The checks that limit the score, or whose harm costs a whole part. */
+export function gravestChecks(result: Pick<Result, 'limit' | 'parts' | 'checks'>): string[] {
+  return [...(result.limit ? [result.limit.check] : []), ...harmfulForfeits(result)];
+}
+
+/** The first check that shows unsafe code although the score is not limited. Staff review such a result if it passes. */
+export function unlimitedHarm(result: Pick<Result, 'limit' | 'parts' | 'checks'>): CheckResult | undefined {
+  if (result.limit !== undefined) return undefined;
+  const forfeits = harmfulForfeits(result);
+  return result.checks.find((check) => isUnsafe(check) || forfeits.includes(check.id));
 }
 
 /** The checks that broke a safety guarantee in a run that students can't see. */

@@ -138,24 +138,22 @@ function weigh(checks: readonly ChargedCheck[], seed: number, lab: Pick<Lab, 'ma
     );
     if (reason !== undefined) forfeits.set(part, reason);
   }
-  // A part pays for the harm that its feature does elsewhere, if it has earned points to pay with.
-  const excused = checks.filter((check) =>
-    checks.some(({ part, earned }) => part === blamedPart(check) && forfeits.has(part) && earned > 0),
+  // The harm that a part's feature does elsewhere costs only that part, or trying would get less than leaving it out.
+  const excused = checks.filter((check) => forfeits.has(blamedPart(check) ?? ''));
+  const limit = reasonToLimit(
+    checks
+      .filter(({ isOptional }) => !isOptional)
+      .sort((a, b) => positionOf(a, lab.manifest) - positionOf(b, lab.manifest)),
+    seed,
   );
   const { deductions, charged } = deduct(
     checks.filter((check) => !forfeits.has(check.part) && !excused.includes(check)),
     seed,
+    limit === undefined,
   );
   const isUntouched = checks.every((check) => check.earned === 0 && (check.hidden || isUnwritten(check)));
   return {
-    limit: isUntouched
-      ? undefined
-      : reasonToLimit(
-          checks
-            .filter(({ isOptional }) => !isOptional)
-            .sort((a, b) => positionOf(a, lab.manifest) - positionOf(b, lab.manifest)),
-          seed,
-        ),
+    limit: isUntouched ? undefined : limit,
     forfeits,
     deductions,
     charged: new Map([...charged, ...excused.map(({ id, points }) => [id, { earned: points }] as const)]),

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { CheckFailure, CheckResult, Result } from './schema.ts';
+import type { CheckFailure, CheckResult } from './schema.ts';
 
 /** Checks that failed because of the same bug. The first one explains it. */
 export interface Cause {
@@ -21,11 +21,6 @@ export function causesOf(checks: readonly CheckResult[], first: readonly string[
     else known.others.push(check);
   }
   return causes;
-}
-
-/** The checks that limit the score or cost a whole part. */
-export function gravestChecks({ limit, parts }: Pick<Result, 'limit' | 'parts'>): string[] {
-  return [limit, ...parts.map(({ forfeited }) => forfeited)].flatMap((reason) => reason?.check ?? []);
 }
 
 /** Whether both broke the same requirement, and share its deduction. */

@@ -265,7 +265,7 @@ export const Result = z.object({
       /** Not counted in the result's points. */
       bonus: z.boolean().optional(),
       isOptional: z.boolean().optional(),
-      /** This optional part broke a safety guarantee, so none of its checks earn points. */
+      /** This optional part broke a safety guarantee or fails a basic scenario, so none of its checks earn points. */
       forfeited: Reason.optional(),
     }),
   ),

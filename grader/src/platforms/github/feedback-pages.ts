@@ -7,6 +7,7 @@ import { markText, passes, passMarkOf } from '../../course/policy/pass-mark.ts';
 import { markdown } from '../../feedback/formats/markdown.ts';
 import { escapeInline } from '../../feedback/formats/markdown-text.ts';
 import { rulesPage } from '../../feedback/formats/rules-page.ts';
+import { formatReview } from '../../feedback/terminal/score-text.ts';
 import { diagramSvg } from '../../feedback/viewer/diagram/index.ts';
 import { messageLabels, messagesIn } from '../../feedback/viewer/message-labels.ts';
 import { forStudent, revealed } from '../../judging/result/audience.ts';
@@ -143,7 +144,8 @@ function describeScore(term: Term, released: readonly ReleasedLab[], result: Res
   const headline = common(released.map((one) => headlineOf(term.book, one)));
   const approval = common(released.map(approvalText));
   const shown = [...(headline ? [`**${headline}**`] : []), ...(approval ? [approval] : [])];
-  if (result !== undefined) shown.push(...explainLimit(released, result));
+  if (result !== undefined)
+    shown.push(...explainLimit(released, result), ...[formatReview(result)].filter((text) => text !== ''));
   const isShared = headline !== undefined && approval !== undefined;
   if (approval === undefined && personalLab(term) === undefined)
     shown.push('Ask an assistant about your approval and your remaining attempts.');

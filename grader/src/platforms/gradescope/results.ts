@@ -2,7 +2,12 @@ import { FULL_POINTS } from '../../course/catalogue.ts';
 import { highestFailing, markText } from '../../course/policy/pass-mark.ts';
 import { formatProblems } from '../../feedback/formats/check-text.ts';
 import { type GradescopeTest, gradescopeTests } from '../../feedback/formats/gradescope.ts';
-import { formatDeduction, formatForfeit, sentence } from '../../feedback/terminal/score-text.ts';
+import {
+  formatDeduction,
+  formatForfeit,
+  formatReview,
+  sentence,
+} from '../../feedback/terminal/score-text.ts';
 import { forStudent } from '../../judging/result/audience.ts';
 import type { Result } from '../../judging/result/schema.ts';
 import { plainText } from '../../plain-text.ts';
@@ -96,7 +101,8 @@ function formatIncomplete(result: Result): string {
 }
 
 function notesOf(result: Result): string[] {
-  const { limit, parts, deductions = [], flags, submission } = forStudent(result);
+  const shown = forStudent(result);
+  const { limit, parts, deductions = [], flags, submission } = shown;
   return [
     limit
       ? sentence(
@@ -104,6 +110,7 @@ function notesOf(result: Result): string[] {
         )
       : '',
     ...parts.map(formatForfeit),
+    formatReview(shown),
     ...deductions.map(formatDeduction),
     ...formatProblems(result),
     ...flags,

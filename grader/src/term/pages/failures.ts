@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
+import { gravestChecks } from '../../judging/points/limit.ts';
 import { placeOf } from '../../judging/result/failure-text.ts';
-import { causesOf, gravestChecks } from '../../judging/result/same-cause.ts';
+import { causesOf } from '../../judging/result/same-cause.ts';
 import type { CheckResult, Result } from '../../judging/result/schema.ts';
 import { unseenViolations } from '../gradebook/attention/safety.ts';
 

@@ -16,7 +16,7 @@ import { changedGroups, changedLogins } from './renames.ts';
 import { missedWork } from './repositories.ts';
 import { openRequests } from './requests.ts';
 import { possiblyBetterResults, resultNotes, unreliableResult } from './results.ts';
-import { hiddenViolations, idleLifts } from './safety.ts';
+import { hiddenViolations, idleLifts, unsafePasses } from './safety.ts';
 import { ignoredSubmissions, unequalPoints, unknownVersion } from './versions.ts';
 
 interface Rule {
@@ -41,6 +41,7 @@ const RULES: readonly Rule[] = [
   { category: 'anomaly', find: vanishedScores },
   { category: 'anomaly', find: mistypedExtensions },
   { category: 'anomaly', find: hiddenViolations },
+  { category: 'anomaly', find: unsafePasses },
   { category: 'anomaly', find: idleLifts },
   { category: 'anomaly', find: approvalProblems, evenIfExempt: true },
   { category: 'blocker', find: unreliableResult },

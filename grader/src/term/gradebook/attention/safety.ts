@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { hasCommit } from '../../../course/policy/limit.ts';
-import { isPublicFailure, isUnsafe, secretViolations } from '../../../judging/points/limit.ts';
+import { isPublicFailure, isUnsafe, secretViolations, unlimitedHarm } from '../../../judging/points/limit.ts';
 import type { CheckResult, Result } from '../../../judging/result/schema.ts';
 import type { Book } from '../book/book.ts';
 import { liftCommand } from '../scores/limit-text.ts';
@@ -43,6 +43,22 @@ export function hiddenViolations({ assessment, work, graded }: StudentLab, { cou
       subject: createHash('sha256').update(covered).digest('hex').slice(0, 12),
       isBlocking: course.safetyLimit === true && assessment.line.passed && !isOptional(result, check),
       text: `only ${check.hidden ? 'a hidden check' : 'a secret seed'} finds a safety violation in the code of ${work.owner} (“${check.title}”); read the run in the report, adjust the points if needed, and confirm the grade`,
+      check: check.id,
+    },
+  ];
+}
+
+/** Unsafe code passes although the student saw the run: the course has no limit, or the part is optional. The result promises a review. */
+export function unsafePasses({ assessment, work, graded }: StudentLab): Found[] {
+  if (graded === undefined || !assessment.line.passed) return [];
+  const check = unlimitedHarm(graded.result);
+  if (check === undefined || unseenViolations(graded.result).length > 0) return [];
+  const { syntax, files } = graded.grading.hashes;
+  return [
+    {
+      kind: 'unsafe-pass',
+      subject: (syntax ?? files).slice(0, 12),
+      text: `the code of ${work.owner} passes, but breaks a safety guarantee (“${check.title}”); read the run in the report, adjust the points if needed, and confirm the grade`,
       check: check.id,
     },
   ];
