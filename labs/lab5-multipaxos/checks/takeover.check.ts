@@ -13,7 +13,7 @@ check(
   'rp-new-leader',
   {
     title: 'A new leader replaces a crashed one',
-    points: 3,
+    points: 2,
     requires: ['5.28', '5.30'],
     hint: 'The new leader needs the votes of a quorum in all slots from adu + 1 on.',
     stage,

@@ -24,7 +24,7 @@ export function expectLeader(raft: Raft, when: string, ids: readonly NodeId[] = 
     leader = raft.leaders.find((id) => ids.includes(id) && history.of(id).term === term);
     if (leader === undefined) return `none of ${formatNodes(ids)} leads term ${term}`;
     const strays = ids.filter((id) => history.of(id).followedTerm !== term);
-    return strays.length === 0 || `no append-entries of node ${leader} has reached ${formatNodes(strays)}`;
+    return strays.length === 0 || `no heartbeat of node ${leader} has reached ${formatNodes(strays)}`;
   });
   return leader as NodeId;
 }

@@ -55,7 +55,7 @@ check(
   'rp-minority-down',
   {
     title: 'A majority is enough, and the others catch up',
-    points: 2,
+    points: 1,
     stage,
     isBasic: true,
     requires: ['6.14', '6.15'],

@@ -1,7 +1,8 @@
 import { adversaries, checksOf, expect, property, requirement } from 'harness/author';
 import { MS, serve } from '../../bank-common/clients.ts';
 import { balance, deposit, orders, withdrawal } from '../../bank-common/transactions.ts';
-import { request } from '../../bank-common/types.ts';
+import { type Result, request, type Value } from '../../bank-common/types.ts';
+import { fieldsOf, toResult } from '../../bank-common/values.ts';
 import { attack } from './attack.ts';
 import { campaign } from './campaigns.ts';
 import {
@@ -20,6 +21,17 @@ import { MAX_TIMEOUT, Raft } from './runs.ts';
 
 const check = checksOf<Lab6>('raft');
 const stage = 'sessions';
+
+/** The results that any replica has given a request, in an `apply` or a `reply`. */
+function resultsOf({ run }: Raft, { clientId, clientSeq }: Value): Result[] {
+  return run.ids
+    .flatMap((id) => [...run.emitted(id, 'apply'), ...run.emitted(id, 'reply')])
+    .filter((one) => {
+      const named = one.type === 'apply' ? fieldsOf(one.command) : one;
+      return named.clientId === clientId && named.clientSeq === clientSeq;
+    })
+    .flatMap(({ result }) => toResult(result) ?? []);
+}
 
 check(
   'ss-repeated',
@@ -84,7 +96,7 @@ check(
 
 check(
   'ss-old-request',
-  { title: 'An old request changes nothing', points: 1, stage, requires: ['6.29'] },
+  { title: 'An old request changes nothing, and has no result', points: 1, stage, requires: ['6.29'] },
   () => {
     for (const before of ['an answer', 'a restart', 'nothing']) {
       const raft = new Raft({ hasDisk: true });
@@ -97,6 +109,8 @@ check(
       const leader = electSoon(raft, 'In a reliable network');
       raft.send(leader, first);
       raft.run.runFor(MS);
+      // The session must still be that of the second request.
+      expectRepeatedAnswer(raft, 'After the old request', second);
       const read = request(101, 1, 'a', balance);
       raft.send(leader, read);
       const { balance: found } = expectAnswer(raft, 'In a reliable network', read);
@@ -104,6 +118,13 @@ check(
       requirement('6.29', () =>
         expect(found, 'the balance after request 1 arrived later than request 2').toBe(wasExecuted ? 25 : 20),
       );
+      // A replica may remember the result that the request once had.
+      for (const { balance: given } of resultsOf(raft, first))
+        requirement('6.29', () =>
+          expect(given, 'the balance in a result of request 1, which arrived later than request 2').toBe(
+            wasExecuted ? 5 : undefined,
+          ),
+        );
     }
   },
 );

@@ -3,6 +3,7 @@ import { MS, serve } from '../../bank-common/clients.ts';
 import { deposit, deposits, orders } from '../../bank-common/transactions.ts';
 import { request } from '../../bank-common/types.ts';
 import { attack } from './attack.ts';
+import { expectDiscardedLog } from './discarded-log.ts';
 import {
   electSoon,
   expectAgreement,
@@ -51,7 +52,13 @@ check(
 
 check(
   'sn-restart',
-  { title: 'Replicas restart from their snapshots, with the sessions', points: 1, stage, requires: ['6.32'] },
+  {
+    title: 'Replicas restart from their snapshots, with the sessions',
+    points: 1,
+    stage,
+    isBasic: true,
+    requires: ['6.32'],
+  },
   () => {
     const raft = new Raft({ hasDisk: true, snapshotEvery: 1 });
     expectRepeatedAnswer(raft, 'In a reliable network', FIRST);
@@ -71,6 +78,7 @@ check(
     title: 'A follower that lags gets the snapshot, and can lead with it',
     points: 2,
     stage,
+    isBasic: true,
     requires: ['6.32', '6.33', '6.34'],
   },
   () => {
@@ -124,6 +132,7 @@ check(
     run.crash(second);
     run.heal();
     expectAgreement(raft, 'After the second leader crashed');
+    for (const restarts of [false, true]) expectDiscardedLog(restarts);
     expectSnapshots();
   },
 );

@@ -66,6 +66,8 @@ export class TermFacts {
   /** By follower: the highest index that has reached it, and that it has confirmed. */
   readonly delivered = new Map<NodeId, number>();
   readonly confirmed = new Map<NodeId, number>();
+  /** The nodes that a message of the leader's own types has reached. */
+  readonly contacted = new Set<NodeId>();
 }
 
 export const voteName = (term: number, candidate: NodeId): string => `vote ${term} ${candidate}`;
@@ -134,6 +136,7 @@ export class History {
     }
     const message = event.type === 'deliver' ? toRaftMessage(event.message) : undefined;
     if (event.type === 'deliver' && message !== undefined) this.addDelivery(node, event.from, message, time);
+    else if (event.type === 'deliver') this.addOwnMessage(node, this.of(event.from));
     if (event.type !== 'crash') return;
     node.crashCount++;
     node.term = node.promisedTerm;
@@ -186,6 +189,14 @@ export class History {
     delivered.set(node.id, Math.max(delivered.get(node.id) ?? 0, positions.at(-1)?.index ?? 0));
     if (term >= node.promisedTerm)
       node.stored = this.withoutConflicts(node.stored, positions, message.type === 'install-snapshot');
+  }
+
+  /** Heartbeats may have a type of their own. A single message could be something else, such as the refusal of a pre-vote. */
+  private addOwnMessage(node: NodeFacts, sender: NodeFacts): void {
+    if (!sender.isLeader || sender.term < node.term) return;
+    const { contacted } = this.inTerm(sender.term);
+    if (contacted.has(node.id)) node.followedTerm = Math.max(node.followedTerm, sender.term);
+    contacted.add(node.id);
   }
 
   /** What surely remains of a log after a leader has shown these entries. */

@@ -1,0 +1,31 @@
+import { checksOf } from 'harness/author';
+import { loseOnce } from '../../bank-common/lose-once.ts';
+import { electSoon, expectAgreement } from './expectations.ts';
+import type { Lab6 } from './interface.ts';
+import { Raft } from './runs.ts';
+
+checksOf<Lab6>('raft')(
+  'rp-lost-once',
+  {
+    title: 'One lost message doesn’t stop the bank',
+    points: 1,
+    stage: 'replication',
+    isBasic: true,
+    requires: ['6.2', '6.14'],
+    hint: 'A candidate times out again, and a leader repeats what a follower has not confirmed.',
+  },
+  () => {
+    for (const type of ['request-vote', 'vote', 'append-entries', 'append-reply']) {
+      const raft = new Raft({ delay: 1 });
+      const { run } = raft;
+      // Without node 0, each majority needs the messages between the other two.
+      run.crash(0);
+      if (type.startsWith('append')) {
+        electSoon(raft, 'With a minority down');
+        run.runFor(5);
+      }
+      loseOnce(run, [1, 2], type);
+      expectAgreement(raft, `After one ${type} was lost`);
+    }
+  },
+);
