@@ -4,7 +4,7 @@ import { auditFaults } from '../../src/authoring/audit/faults.ts';
 import { parseSelection } from '../../src/authoring/audit/implementations.ts';
 import { decisiveFinding, likeliestFirst } from '../../src/authoring/audit/plan.ts';
 import { requirementFaults } from '../../src/authoring/audit/requirements.ts';
-import { stageFaults, untestedStages } from '../../src/authoring/audit/stages.ts';
+import { stageFaults, ungatedPartNotes, untestedStages } from '../../src/authoring/audit/stages.ts';
 
 const check = (id, points, over = {}) => ({
   id,
@@ -150,4 +150,10 @@ describe('stages', () => {
   it('each need a design, except the last', () => {
     expect(untestedStages(lab, designs({ one: 20 }))).toEqual(['no design has "stage": "two"']);
   });
+});
+
+it('notes an optional part without a basic check', () => {
+  expect(ungatedPartNotes(lab)).toEqual([expect.stringContaining('optional part extra')]);
+  const gate = check('gate', 0, { part: 'extra', isBasic: true });
+  expect(ungatedPartNotes({ ...lab, expected: [...lab.expected, gate] })).toEqual([]);
 });

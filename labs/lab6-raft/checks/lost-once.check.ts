@@ -20,11 +20,11 @@ checksOf<Lab6>('raft')(
       const { run } = raft;
       // Without node 0, each majority needs the messages between the other two.
       run.crash(0);
-      if (type.startsWith('append')) {
-        electSoon(raft, 'With a minority down');
-        run.runFor(5);
-      }
+      const leader = type.startsWith('append') ? electSoon(raft, 'With a minority down') : undefined;
+      run.runFor(5);
       loseOnce(run, [1, 2], type);
+      // The lost message is then about an entry, and no heartbeat.
+      if (leader !== undefined) raft.submit(leader);
       expectAgreement(raft, `After one ${type} was lost`);
     }
   },

@@ -1,0 +1,22 @@
+import { expect, it } from 'vitest';
+import { implementations } from '../../src/authoring/audit/implementations.ts';
+import { bundled, judgeMany } from '../../src/authoring/audit/judge-many.ts';
+import { readLab } from '../../src/course/catalogue.ts';
+import { reportOutcome } from '../../src/judging/explain.ts';
+import { score } from '../../src/judging/points/score.ts';
+
+it.each([
+  [5, 'refuses-reconfiguration', 'rc-refused', 'rc-works'],
+  [6, 'snapshot-unconfirmed', 'sn-bounded', 'sn-install'],
+])('Lab %i: %s earns nothing for %s, because %s fails', async (number, name, passing, gate) => {
+  const lab = readLab(number);
+  const { files } = implementations(lab).find((one) => one.name === name);
+  const declared = [passing, gate];
+  const checks = lab.expected.filter(({ id }) => declared.includes(id));
+  const entry = { checks, bundles: await bundled(lab, name, files) };
+  const [{ outcomes }] = await judgeMany(lab, [entry], { skipsExplaining: true });
+  expect(declared.map((id) => outcomes.get(id).verdict)).toEqual(['pass', 'fail']);
+  const findings = { declared, outcomes: [...outcomes.values()].map((one) => reportOutcome(one)) };
+  const { points, limit } = score(lab, checks, findings, { passAbove: 60, safetyLimit: true });
+  expect([points, limit]).toEqual([0, undefined]);
+});
