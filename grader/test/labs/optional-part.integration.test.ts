@@ -7,7 +7,7 @@ import { score } from '../../src/judging/points/score.ts';
 
 it.each([
   [5, 'refuses-reconfiguration', 'rc-refused', 'rc-works'],
-  [6, 'snapshot-unconfirmed', 'sn-bounded', 'sn-install'],
+  [6, 'candidate-forgets-compacted-term', 'sn-bounded', 'sn-install'],
 ])('Lab %i: %s earns nothing for %s, because %s fails', async (number, name, passing, gate) => {
   const lab = readLab(number);
   const { files } = implementations(lab).find((one) => one.name === name);
