@@ -234,6 +234,15 @@ describe('with 80 points of passed checks', () => {
     expect(scored([{ points: 80 }, ...rows]).points).toBe(points);
   });
 
+  it('a faulty method is charged to requirements that are known to be broken', () => {
+    const unsure = { points: 10, requires: ['3.3', '3.1'], failure: broken(undefined, { lastCall: CALL }) };
+    const { deductions } = scored([{ points: 70 }, ...wrongAnswers({}, {}), unsure]);
+    expect(deductions?.map(({ requirement, points }) => `${requirement}: ${points}`)).toEqual([
+      '3.1: 5',
+      '3.2: 0',
+    ]);
+  });
+
   it('a method is no single cause in code that fails a basic scenario', () => {
     const rows = [{ points: 80 }, { points: 0, isBasic: true, failure: STUCK }, ...wrongAnswers({}, {})];
     expect(scored(rows).pointsBeforeLimit).toBe(90);

@@ -106,7 +106,8 @@ function chargeFailures(checks: readonly Suspected[]): Charge[] {
     // Of several suspects, one is named only if that saves points.
     const cause =
       blamed.find((id) => check.causes.includes(id)) ?? (suspects.length === 1 ? suspects[0] : undefined);
-    const requirement = suspects.find((id) => id === cause) ?? suspects[0];
+    const requirement =
+      suspects.find((id) => id === cause) ?? suspects.find((id) => charges.has(id)) ?? suspects[0];
     if (cause === undefined || requirement === undefined) continue;
     const charge = charges.get(requirement) ?? { requirement, points: 0, check: check.id, shares: new Map() };
     charges.set(requirement, charge);
