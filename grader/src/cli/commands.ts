@@ -215,7 +215,9 @@ export const generalCommands = (
       class: text('Use only these classes or kinds of submissions, such as unsafe,stuck or design'),
       points: flag('Print only points and failed checks, which is faster'),
       quick: flag('Try the check that last showed each seeded bug first, and print only problems'),
-      exact: flag('Run all checks on a seeded bug, even when its range of points is certain'),
+      exact: flag(
+        'Run all checks on a seeded bug, even when its range of points is certain; --mutate: search each change alone',
+      ),
       jobs: integer('jobs', 1, 'Run this many judge processes at a time (default: 2)'),
       soak: integer('soak', 1, 'Instead, run correct solutions with this many seeds'),
       from: integer('from', 1, '--soak: begin with this seed (default: 1)'),
@@ -224,6 +226,32 @@ export const generalCommands = (
         1,
         'Instead, count for how many of so many seeds random runs show each unsafe bug',
       ),
+      vary: integer(
+        'vary',
+        1,
+        'Instead, test that each unsafe bug is limited with so many other seeds, and with its delays halved and doubled',
+      ),
+      mutate: {
+        ...text(
+          'Instead, make so many one-line changes to correct solutions (default: all), and list harmful ones that pass',
+        ),
+        mayBeEmpty: true,
+        coerce: (value: unknown) =>
+          value === '' ? ('all' as const) : integer('mutate', 1, '').coerce(value),
+      },
+      seed: {
+        ...integer('seed', 0, 'the seed of the sample and the search (default: 1)'),
+        needs: ['mutate'],
+      },
+      effort: {
+        ...integer('effort', 0, 'search for harm with so many seeds (default: 20)'),
+        needs: ['mutate'],
+      },
+      save: { ...text('write the changes and their results to this JSON file'), needs: ['mutate'] },
+      sample: {
+        ...text('take the changes, and the harm found so far, from a file of --save'),
+        needs: ['mutate'],
+      },
       busy: flag('Instead, compare the results of an idle machine with those of a busy one'),
       ...OLD_OPTIONS.audit,
     }),

@@ -1,3 +1,4 @@
+import type { Insertion } from './records.ts';
 import type { Site, Sites } from './sites.ts';
 
 export interface Edit {
@@ -16,21 +17,38 @@ export interface Change extends Edit {
   readonly also?: Edit;
 }
 
+/** An edit that is in effect if the expression `test` is true. */
+type Switch = Edit & { readonly test: string };
+
+export function editsOf(change: Change): readonly Edit[] {
+  return change.also === undefined ? [change] : [change, change.also];
+}
+
 /** One bundle with all changes. The field `change` of its counter has the index of the one that is in effect. */
 export function withSwitches(sites: Sites, changes: readonly Change[]): string {
-  const edits = new Map<Site, (Edit & { readonly test: string })[]>();
+  const edits = new Map<Site, Switch[]>();
   for (const [index, change] of changes.entries()) {
-    for (const edit of change.also === undefined ? [change] : [change, change.also]) {
+    for (const edit of editsOf(change)) {
       if (!edits.has(edit.site)) edits.set(edit.site, []);
       edits.get(edit.site)?.push({ ...edit, test: `${sites.counter}.change===${index}` });
     }
   }
   return sites.wrapped((site) => {
     const here = edits.get(site);
-    if (here === undefined) return undefined;
-    if (!site.isStatement) return [`(${here.map(({ test, code }) => `${test}?(${code}):`).join('')}`, ')'];
-    const branches = (wanted: Edit['where'], end = ''): string =>
-      here.map(({ where, test, code }) => (where === wanted ? `if(${test}){${code}}${end}` : '')).join('');
-    return [branches('before') + branches('instead', 'else '), branches('after')];
+    return here && textsAround(site, here);
   });
+}
+
+/** Puts a change in effect for good. The old code stays, so insertions for other sites can be added. */
+export function insertionsOf(sites: Sites, change: Change): Insertion[] {
+  return editsOf(change).flatMap((edit) =>
+    sites.insertions([edit.site], (site) => textsAround(site, [{ ...edit, test: 'true' }])),
+  );
+}
+
+function textsAround(site: Site, here: readonly Switch[]): readonly [string, string] {
+  if (!site.isStatement) return [`(${here.map(({ test, code }) => `${test}?(${code}):`).join('')}`, ')'];
+  const branches = (wanted: Edit['where'], end = ''): string =>
+    here.map(({ where, test, code }) => (where === wanted ? `if(${test}){${code}}${end}` : '')).join('');
+  return [branches('before') + branches('instead', 'else '), branches('after')];
 }

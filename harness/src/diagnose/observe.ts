@@ -34,6 +34,8 @@ const PASSING = { run: 250, all: 6000 };
 /** The work for the random runs of one check. */
 const MAX_COST_OF_CHECK = 200;
 const MAX_SAMPLES = 12;
+/** For a survey: the runs of each check, and the most work for one. */
+const SURVEY = { runs: 2, cost: 1500 };
 
 /** Repeats runs with a bundle that notes which sites run, and their values. */
 export class Observer {
@@ -102,6 +104,15 @@ export class Observer {
     this.#values = values;
     await this.#run(shortest.check, shortest.body, TARGET.run);
     return { target, shortest, values, failing, passing: runs.filter(({ verdict }) => verdict !== 'fail') };
+  }
+
+  /** By site: its first values in a few runs of each check. A site that didn't run has none. */
+  async survey(ids: readonly string[], seed: number): Promise<Observations['values']> {
+    const values: unknown[][] = [];
+    this.#values = values;
+    for (const id of ids)
+      for (const body of this.#runsOf({ id }, seed, SURVEY.runs)) await this.#run(id, body, SURVEY.cost);
+    return values;
   }
 
   async #firstFailure(checks: readonly FailedCheck[], seed: number): Promise<Observed | undefined> {

@@ -47,3 +47,39 @@ export const Diagnosis = z.object({
   cleared: z.array(Lines),
 });
 export type Diagnosis = z.infer<typeof Diagnosis>;
+
+/** Asks a judge process for small changes to correct code, for an audit. */
+export const MutationRequest = DiagnosisRequest.pick({ map: true, paths: true }).extend({
+  /** The name of the code. */
+  base: z.string(),
+  /** Changes are made of the values that the code has in these checks. */
+  checks: z.array(z.string()),
+  /** Unless it is empty: names of bases or changes. */
+  only: z.array(z.string()).readonly(),
+  seed: z.int(),
+  /** The size of the sample. Without it, all changes are returned. */
+  count: z.int().optional(),
+});
+export type MutationRequest = z.infer<typeof MutationRequest>;
+
+/** A text for an offset of a bundle. `order` sorts texts with the same offset. */
+const Insertion = z.object({ at: z.int(), order: z.int(), text: z.string() });
+export type Insertion = z.infer<typeof Insertion>;
+
+/** A change as plain data. */
+export const Mutation = z.object({
+  /** `base@hash`. It stays the same as long as the base does. */
+  name: z.string(),
+  path: z.string(),
+  line: z.int(),
+  /** What was changed, such as "without this statement". */
+  how: z.string(),
+  /** `old code → new code`, in the bundle's names. */
+  edit: z.string(),
+  /** A sample has the changes with the lowest ranks, also across bases. */
+  rank: z.number(),
+  /** The lines of the bundle that it affects. Changes without a common one can be combined. */
+  bundleLines: z.array(z.int()),
+  insertions: z.array(Insertion),
+});
+export type Mutation = z.infer<typeof Mutation>;

@@ -1,6 +1,7 @@
 import { type AnyNode, parseExpressionAt } from 'acorn';
 import { childrenOf } from '../load/bundle-tree.ts';
 import type { SourceMap } from '../load/source-map.ts';
+import type { Insertion } from './records.ts';
 
 /** A statement or an expression of the student that can be observed and replaced. */
 export interface Site {
@@ -62,7 +63,14 @@ export class Sites {
 
   /** The bundle with texts before and after sites. */
   wrapped(around: (site: Site) => readonly [string, string] | undefined): string {
-    const insertions = this.all.flatMap((site) => {
+    return withInsertions(this.#code, this.insertions(this.all, around));
+  }
+
+  insertions(
+    sites: readonly Site[],
+    around: (site: Site) => readonly [string, string] | undefined,
+  ): Insertion[] {
+    return sites.flatMap((site) => {
       const { id, node, parent, isStatement, text } = site;
       const texts = around(site);
       if (texts === undefined) return [];
@@ -73,9 +81,6 @@ export class Sites {
         { at: node.end, order: -id, text: texts[1] + close },
       ];
     });
-    insertions.sort((a, b) => a.at - b.at || a.order - b.order);
-    const pieces = insertions.map(({ at, text }, i) => this.#code.slice(insertions[i - 1]?.at, at) + text);
-    return pieces.join('') + this.#code.slice(insertions.at(-1)?.at);
   }
 
   #visit(node: AnyNode, parent: AnyNode, outer: Scope): void {
@@ -135,6 +140,12 @@ export class Sites {
     this.all.push(site);
     this.#byNode.set(node, site);
   }
+}
+
+export function withInsertions(code: string, insertions: readonly Insertion[]): string {
+  const sorted = insertions.toSorted((a, b) => a.at - b.at || a.order - b.order);
+  const pieces = sorted.map(({ at, text }, i) => code.slice(sorted[i - 1]?.at, at) + text);
+  return pieces.join('') + code.slice(sorted.at(-1)?.at);
 }
 
 /** Whether `f(node)` can stand in the place of an expression, if `f` returns its argument. */

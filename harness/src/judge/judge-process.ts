@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import type { Diagnosis } from '../diagnose/records.ts';
+import type { Diagnosis, Mutation } from '../diagnose/records.ts';
 import type { Frame } from '../load/stack.ts';
 import { formatStall, type Stall } from '../load/watchdog.ts';
 import type { Failure, StopCause } from '../run/failure.ts';
@@ -29,6 +29,7 @@ export interface JudgeProcessResult {
   readonly outcomes: readonly Outcome[];
   readonly stoppedChecks: readonly StoppedCheck[];
   readonly diagnosis?: Diagnosis;
+  readonly mutations?: readonly Mutation[];
   /** Set if the process did not finish its job. */
   readonly breakdown?: Breakdown;
 }
@@ -128,6 +129,7 @@ class RecordReader {
   /** Checks with processes run concurrently. */
   readonly #current = new Set<string>();
   #diagnosis: Diagnosis | undefined;
+  readonly #mutations: Mutation[] = [];
 
   constructor(onProgress: JudgeProcessOptions['onProgress'], onEnd: () => void, stop: () => void) {
     this.#onProgress = onProgress;
@@ -153,6 +155,7 @@ class RecordReader {
       outcomes: this.#outcomes,
       stoppedChecks: interrupted,
       ...(this.#diagnosis && { diagnosis: this.#diagnosis }),
+      ...(this.#mutations.length > 0 && { mutations: this.#mutations }),
       ...(breakdown === undefined ? {} : { breakdown }),
     };
   }
@@ -176,6 +179,9 @@ class RecordReader {
         break;
       case 'diagnosed':
         this.#diagnosis = record.diagnosis;
+        break;
+      case 'mutation':
+        this.#mutations.push(record.mutation);
         break;
       case 'stalled':
         this.stall = record;

@@ -2,7 +2,8 @@ import { fileURLToPath } from 'node:url';
 import { CallLog } from '../checks/call-log.ts';
 import type { Body } from '../checks/lab-test.ts';
 import { loadChecks } from '../checks/load-checks.ts';
-import type { DiagnosisRequest } from '../diagnose/records.ts';
+import type { DiagnosisRequest, MutationRequest } from '../diagnose/records.ts';
+import type { Load } from '../diagnose/trials.ts';
 import { LinearizabilityUnknown } from '../linearizability/history-report.ts';
 import { loadFactory, lockRealm, type RealmOptions } from '../load/realm.ts';
 import { startWatchdog } from '../load/watchdog.ts';
@@ -39,6 +40,8 @@ export async function judge(job: Job, author: object, nextId: () => string | und
     await judgeProcesses(job, bodies, fileURLToPath(new URL('./runner.cjs', import.meta.url)), write);
   } else if (job.diagnose !== undefined) {
     await diagnoseFailure(job, job.diagnose, bodies);
+  } else if (job.mutate !== undefined) {
+    await listMutations(job, job.mutate, bodies);
   } else {
     if (job.locked) await watch(job);
     if (job.locked) lockRealm(realmOptions(job));
@@ -57,11 +60,25 @@ async function diagnoseFailure(
   // Thousands of runs fail, and nobody reads their stacks.
   Error.stackTraceLimit = 0;
   await watch(job);
-  const diagnosis = await diagnose(request, job.submission, bodies, job.seeds[0] ?? 0, (code, counter) => {
+  const diagnosis = await diagnose(request, job.submission, bodies, job.seeds[0] ?? 0, loaderFor(job));
+  if (diagnosis !== undefined) write({ type: 'diagnosed', diagnosis });
+}
+
+async function listMutations(
+  job: Job,
+  request: MutationRequest,
+  bodies: ReadonlyMap<string, Body<unknown>>,
+): Promise<void> {
+  const { mutations } = await import('../diagnose/mutations.ts');
+  for (const mutation of await mutations(request, job.submission, bodies, job.seeds[0] ?? 0, loaderFor(job)))
+    write({ type: 'mutation', mutation });
+}
+
+function loaderFor(job: Job): Load {
+  return (code, counter) => {
     const factory = loadFactory(code, job.exports, realmOptions(job), counter);
     return () => new Subject(factory, job.exports, job.mode);
-  });
-  if (diagnosis !== undefined) write({ type: 'diagnosed', diagnosis });
+  };
 }
 
 async function watch({ limitMs, locate }: Job): Promise<void> {

@@ -1,6 +1,6 @@
 import * as z from 'zod';
 import { Mode } from '../checks/manifest.ts';
-import { Diagnosis, DiagnosisRequest } from '../diagnose/records.ts';
+import { Diagnosis, DiagnosisRequest, Mutation, MutationRequest } from '../diagnose/records.ts';
 import { Failure, Replay } from '../run/failure.ts';
 import { Trace } from '../sim/trace.ts';
 import { StallSchema } from '../sockets/reply-schema.ts';
@@ -47,6 +47,8 @@ const Plan = z.object({
   stopAt: z.record(z.string(), Finding).optional(),
   /** Search for the cause of a failure, instead of running `ids`. */
   diagnose: DiagnosisRequest.optional(),
+  /** List changes to the submission, instead of running `ids`. */
+  mutate: MutationRequest.optional(),
 });
 
 /** How hard it searches, and how much it reports. */
@@ -137,6 +139,7 @@ export const JudgeRecord = z.discriminatedUnion('type', [
   /** Written about once a second while a check makes progress. */
   z.object({ type: z.literal('alive') }),
   z.object({ type: z.literal('diagnosed'), diagnosis: Diagnosis }),
+  z.object({ type: z.literal('mutation'), mutation: Mutation }),
   StallSchema,
   z.object({ type: z.literal('finished') }),
 ]);

@@ -6,7 +6,7 @@ import type { Env, Message, NodeId, Value } from './node.ts';
 import { markProgress } from './progress.ts';
 
 /** The limit of timers in a real process: 24.8 days. */
-const MAX_TIMER_MS = 2 ** 31 - 1;
+export const MAX_TIMER_MS = 2 ** 31 - 1;
 
 /** An indication stays on its node and may describe its whole state, so it may be larger than a message. */
 const MAX_INDICATION_BYTES = 1024 * 1024;

@@ -70,10 +70,13 @@ export interface Selection {
   readonly class?: string | undefined;
 }
 
+export function parseList(list: string = ''): readonly string[] {
+  return list.split(',').flatMap((word) => word.trim() || []);
+}
+
 /** Returns a filter for the implementations that a command line selects. */
 export function parseSelection(selection: Selection): Filter {
-  const parse = (list = '') => list.split(',').flatMap((word) => word.trim() || []);
-  const [names, classes] = [parse(selection.only), parse(selection.class)];
+  const [names, classes] = [parseList(selection.only), parseList(selection.class)];
   const known: readonly string[] = [...DesignClass.options, ...KINDS];
   const unknown = classes.find((word) => !known.includes(word));
   if (unknown !== undefined) throw new UsageError(`Unknown --class "${unknown}". Use: ${known.join(', ')}`);

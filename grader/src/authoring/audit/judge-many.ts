@@ -3,6 +3,7 @@ import {
   bundleForModes,
   type Finding,
   type Job,
+  type Mode,
   modesOf,
   type Outcome,
   problemsIn,
@@ -15,7 +16,7 @@ import { UsageError } from '../../usage-error.ts';
 
 /** A bundled implementation with the checks to run on it, in order. */
 export interface Entry {
-  readonly bundles: Bundles;
+  readonly bundles: ReadonlyMap<Mode, { readonly code: string }>;
   readonly checks: readonly ExpectedCheck[];
   /** The finding of a check after which the remaining checks are skipped. */
   readonly stopAt?: (check: ExpectedCheck) => Finding | undefined;

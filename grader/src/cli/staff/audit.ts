@@ -5,7 +5,12 @@ import { compareUnderLoad } from '../../authoring/audit/busy.ts';
 import { classFaults, strictMarkNotes } from '../../authoring/audit/classes.ts';
 import { auditFaults } from '../../authoring/audit/faults.ts';
 import { hitRates } from '../../authoring/audit/hit-rates.ts';
-import { implementations, parseSelection, type Selection } from '../../authoring/audit/implementations.ts';
+import {
+  type Implementation,
+  implementations,
+  parseSelection,
+  type Selection,
+} from '../../authoring/audit/implementations.ts';
 import { remember, rememberedFile } from '../../authoring/audit/remembered.ts';
 import { listRequirements, requirementFaults } from '../../authoring/audit/requirements.ts';
 import { RUNS_EACH, soak } from '../../authoring/audit/soak.ts';
@@ -18,6 +23,7 @@ import {
   pointsTable,
 } from '../../authoring/audit/tables.ts';
 import { requireAuditable } from '../../authoring/audit/validate.ts';
+import { luckyCatches } from '../../authoring/audit/vary.ts';
 import { labsWithPrivatePart } from '../../authoring/lab/private-part.ts';
 import { type Lab, readLab } from '../../course/catalogue.ts';
 import type { Course } from '../../course/policy/course.ts';
@@ -27,8 +33,9 @@ import { counted } from '../../plain-text.ts';
 import { table, terminalOf } from '../../terminal-text.ts';
 import { UsageError } from '../../usage-error.ts';
 import { formatMatrix } from '../deprecated/audit-matrix.ts';
+import { type MutateCommand, mutateCommand } from './audit-mutate.ts';
 
-interface AuditCommand extends Selection {
+interface AuditCommand extends Selection, MutateCommand {
   readonly labs: readonly number[];
   /** Print points and failed checks, without counterexamples. */
   readonly points?: boolean;
@@ -45,6 +52,8 @@ interface AuditCommand extends Selection {
   readonly from: number;
   /** Try so many seeds on each unsafe implementation, instead of the audit. */
   readonly hits?: number | undefined;
+  /** Try so many other seeds, and other delays, on each unsafe implementation, instead of the audit. */
+  readonly vary?: number | undefined;
   /** Compare the results of an idle and of a busy machine, instead of the audit. */
   readonly busy?: boolean;
   /** Run all checks on each mutant. */
@@ -55,6 +64,14 @@ interface AuditCommand extends Selection {
 export async function auditCommand(course: Course, options: AuditCommand): Promise<number> {
   if (options.quick && (options.exact || options.full))
     throw new UsageError('--quick skips checks, and --exact runs them all. Use one of them.');
+  const modes = ['mutate', 'vary', 'hits', 'soak', 'busy', 'requirements', 'quick'] as const;
+  const [mode, other] = modes.filter((key) => options[key]);
+  if ((mode === 'mutate' || mode === 'vary') && other !== undefined)
+    throw new UsageError(`Use either --${mode} or --${other}.`);
+  if (mode === 'mutate' && options.class !== undefined)
+    throw new UsageError('--mutate changes only correct solutions. Select them with --only, not --class.');
+  if ((options.save ?? options.sample) !== undefined && options.labs.length > 1)
+    throw new UsageError('A file has the changes of one lab. Name only one lab with --save or --sample.');
   const labs = options.labs.map(readLab);
   for (const lab of labs) {
     if (!labsWithPrivatePart().includes(labNumber(lab.manifest.id))) {
@@ -71,14 +88,15 @@ export async function auditCommand(course: Course, options: AuditCommand): Promi
   if (options.busy === true) return busyCommand(labs, course, options);
   if (options.hits !== undefined) return hitsCommand(labs, options.hits, options);
   let exitCode = 0;
-  for (const lab of labs) {
-    const failed =
-      options.soak === undefined
-        ? await auditLab(lab, course, options)
-        : await soakCommand(lab, options.soak, options);
-    exitCode = Math.max(exitCode, failed);
-  }
+  for (const lab of labs) exitCode = Math.max(exitCode, await testLab(lab, course, options));
   return exitCode;
+}
+
+function testLab(lab: Lab, course: Course, options: AuditCommand): Promise<number> {
+  if (options.mutate !== undefined) return mutateCommand(lab, course, options);
+  if (options.vary !== undefined) return varyCommand(lab, options.vary, options);
+  if (options.soak !== undefined) return soakCommand(lab, options.soak, options);
+  return auditLab(lab, course, options);
 }
 
 async function auditLab(lab: Lab, course: Course, options: AuditCommand): Promise<number> {
@@ -159,14 +177,31 @@ async function soakCommand(lab: Lab, last: number, options: AuditCommand): Promi
   return falsePositives.length === 0 ? 0 : 1;
 }
 
+function unsafeBugs(lab: Lab, selection: Selection): readonly Implementation[] {
+  const includes = parseSelection(selection);
+  const bugs = implementations(lab).filter((one) => one.class === 'unsafe' && includes(one));
+  if (bugs.length > 0) return bugs;
+  throw new UsageError(
+    `No implementation of ${lab.manifest.id} with the class unsafe matches. Check --only and --class.`,
+  );
+}
+
+async function varyCommand(lab: Lab, seedCount: number, options: AuditCommand): Promise<number> {
+  const bugs = unsafeBugs(lab, options);
+  let missCount = 0;
+  for await (const miss of luckyCatches(lab, bugs, seedCount, options.jobs)) {
+    missCount++;
+    console.log(`✗ ${miss}`);
+  }
+  console.log(
+    `${lab.manifest.id}, ${counted(bugs.length, 'unsafe bug')} with ${counted(seedCount, 'other seed')} and with other delays: ${counted(missCount, 'problem')}`,
+  );
+  return missCount === 0 ? 0 : 1;
+}
+
 async function hitsCommand(labs: readonly Lab[], seedCount: number, options: AuditCommand): Promise<number> {
-  const includes = parseSelection(options);
   for (const lab of labs) {
-    const bugs = implementations(lab).filter((one) => one.class === 'unsafe' && includes(one));
-    if (bugs.length === 0)
-      throw new UsageError(
-        `No implementation of ${lab.manifest.id} with the class unsafe matches. Check --only and --class.`,
-      );
+    const bugs = unsafeBugs(lab, options);
     const rows = (await hitRates(lab, bugs, seedCount, options.jobs)).map(({ name, hits }) => [
       name,
       `${hits.length} of ${seedCount}`,
