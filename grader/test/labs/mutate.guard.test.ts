@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { runCommand } from '../run-command.ts';
@@ -30,6 +30,15 @@ it('samples changes of a real lab, and judges the saved ones again', async () =>
   );
   expect(again.exitCode).toBe(0);
   expect(read(second)).toEqual([stopped]);
+
+  // Without its insertions, the change is the reference, which passes.
+  const escaping = { ...stopped, insertions: [], harm: { check: 'pn-other', seed: 7 } };
+  writeFileSync(second, JSON.stringify({ ...JSON.parse(readFileSync(first, 'utf8')), changes: [escaping] }));
+  const found = await audit('lab4', '--mutate', '--sample', second, ...quick);
+  expect(found.exitCode).toBe(1);
+  expect(found.stdout).toContain(`✗ ${stopped.name} ${stopped.path}:${stopped.line} gets 100 points`);
+  expect(found.stdout).toContain(`${stopped.edit}\n    pn-other shows harm with the seed 7`);
+  expect(found.stdout).toContain('Harmful changes that pass: 1 of 1 (100.0 %)');
 
   expect(await audit('lab5', '--mutate', '--sample', first)).toMatchObject({
     exitCode: 2,

@@ -3,7 +3,6 @@ import {
   bundleForModes,
   type Finding,
   type Job,
-  type Mode,
   modesOf,
   type Outcome,
   problemsIn,
@@ -16,7 +15,7 @@ import { UsageError } from '../../usage-error.ts';
 
 /** A bundled implementation with the checks to run on it, in order. */
 export interface Entry {
-  readonly bundles: ReadonlyMap<Mode, { readonly code: string }>;
+  readonly bundles: Bundles;
   readonly checks: readonly ExpectedCheck[];
   /** The finding of a check after which the remaining checks are skipped. */
   readonly stopAt?: (check: ExpectedCheck) => Finding | undefined;

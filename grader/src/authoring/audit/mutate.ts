@@ -195,7 +195,8 @@ export class MutationAudit {
   }
 
   #bundles(base: string, changes: readonly Change[]): Entry['bundles'] {
-    return new Map([['simulated', { code: codeWith(this.#sample, base, changes) }]]);
+    const code = codeWith(this.#sample, base, changes);
+    return new Map([['simulated', { code, map: '', loads: new Map(), problems: [] }]]);
   }
 }
 

@@ -3,7 +3,7 @@ import { scaleDelays } from 'harness/runtime';
 import type { Lab } from '../../course/catalogue.ts';
 import { canLimit } from '../../judging/points/limit.ts';
 import type { Implementation } from './implementations.ts';
-import { bundled } from './judge-many.ts';
+import { bundled, type Entry } from './judge-many.ts';
 import { judgeUntil, limited } from './judge-until.ts';
 import { likeliestFirst } from './plan.ts';
 import { keyOf, readRemembered } from './remembered.ts';
@@ -18,7 +18,7 @@ export async function* luckyCatches(
   workers?: number,
 ): AsyncGenerator<string> {
   const remembered = readRemembered(lab);
-  let entries = [];
+  let entries: (Entry & { readonly one: Implementation })[] = [];
   for (const one of bugs) {
     const all = likeliestFirst(lab, one, new Map(), remembered[keyOf(one)]);
     const checks = all.filter((check) => canLimit(lab, check));
@@ -39,8 +39,6 @@ export async function* luckyCatches(
     for (const { one, stop } of judged)
       if (stop === undefined) yield `the ${one.kind} ${one.name} is not limited with the seed ${seed}`;
     // A scripted run or an exploration finds the same with every seed.
-    entries = entries.filter(
-      (_, i) => judged[i]?.stop === undefined || judged[i].stop.failure?.seed !== undefined,
-    );
+    entries = judged.filter(({ stop }) => stop === undefined || stop.failure?.seed !== undefined);
   }
 }
