@@ -14,7 +14,6 @@ import { Vocabulary } from './vocabulary.ts';
 
 /** The odds are those of repairs. People often leave a statement out, but rarely write one too many. */
 const ODDS_OF_ADDITIONS = 0.1;
-const LONG_CODE = /^(.{160}).+/;
 
 /** `code` is the bundle of the base, and `runSeed` the seed of the runs in which it is observed. */
 export async function mutations(
@@ -52,9 +51,12 @@ export async function mutations(
 }
 
 function formatEdit({ site, where, code }: Edit): string {
-  const [old, added] = [site.text, code].map((text) => text.replace(/\s+/g, ' ').replace(LONG_CODE, '$1…'));
-  const texts = { instead: added || '(nothing)', before: `${added} ${old}`, after: `${old} ${added}` };
-  return site.isEntry ? `(nothing) → ${added}` : `${old} → ${texts[where]}`;
+  const [old, added] = [
+    site.isEntry ? '' : site.text,
+    site.isStatement ? code.replace(/([^;])$/, '$1;') : code,
+  ];
+  const now = { instead: added, before: `${added} ${old}`, after: `${old} ${added}` }[where];
+  return [old, now].map((text) => text.replace(/\s+/g, ' ').trim() || '(nothing)').join(' → ');
 }
 
 function hashOf(change: Change): string {
