@@ -11,6 +11,7 @@ import {
   parseSelection,
   type Selection,
 } from '../../authoring/audit/implementations.ts';
+import { reachFaults, reachSummary } from '../../authoring/audit/reach.ts';
 import { remember, rememberedFile } from '../../authoring/audit/remembered.ts';
 import { listRequirements, requirementFaults } from '../../authoring/audit/requirements.ts';
 import { RUNS_EACH, soak } from '../../authoring/audit/soak.ts';
@@ -133,12 +134,18 @@ async function auditLab(lab: Lab, course: Course, options: AuditCommand): Promis
     if (mutants.length > 0) console.log(mutantSummary(mutants));
   }
   if (isQuick && remember(lab, audited)) console.log(`Updated ${rememberedFile(lab)}.`);
-  for (const line of [...classSummary(audited), ...strictMarkNotes(audited, mark), ...ungatedPartNotes(lab)])
+  for (const line of [
+    ...classSummary(audited),
+    ...reachSummary(audited),
+    ...strictMarkNotes(audited, mark),
+    ...ungatedPartNotes(lab),
+  ])
     console.log(line);
   const faults = [
     ...auditFaults(audited, passAbove),
     ...classFaults(lab, audited, passAbove),
     ...stageFaults(lab, audited),
+    ...reachFaults(audited),
     ...(hasSelection(options) || isQuick ? [] : requirementFaults(lab, audited)),
     ...(hasSelection(options) ? [] : untestedStages(lab, audited)),
   ];
