@@ -207,9 +207,11 @@ export class Director {
   /** Before old accepts arrive, the node that matters is one that has just promised, or voted without a promise. */
   private planCrash({ oldAccepts, seed }: PaxosReign, { circle, promisers, voters }: Cast): NodeId {
     const dice = diceOf(seed, 'crash');
-    const exposed = { none: [], before: promisers, after: voters.filter((id) => !promisers.includes(id)) }[
-      oldAccepts
-    ];
+    const exposed: readonly NodeId[] = {
+      none: [],
+      before: promisers,
+      after: voters.filter((id) => !promisers.includes(id)),
+    }[oldAccepts];
     const target = dice.shuffle(circle.slice(1)).find((id) => exposed.includes(id));
     const victim = target ?? dice.pick(...circle, ...circle.slice(1));
     const atWrite = target === undefined ? dice.pick(1, 2, 2, 3) : 1;

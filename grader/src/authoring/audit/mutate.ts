@@ -1,9 +1,9 @@
 /** Tests the checks on bugs that they weren't written for: which one-line changes do harm, and still pass? */
 import { Script } from 'node:vm';
 import { type Finding, hasFinding, type Outcome } from 'harness/runtime';
-import { sha256 } from '../../course/assignment-manifest.ts';
 import type { ExpectedCheck, Lab } from '../../course/catalogue.ts';
 import { type PassMark, passes } from '../../course/policy/pass-mark.ts';
+import { sha256 } from '../../files/hash.ts';
 import { reportOutcome } from '../../judging/explain.ts';
 import { canLimit } from '../../judging/points/limit.ts';
 import { score } from '../../judging/points/score.ts';
