@@ -63,6 +63,10 @@ export class Ledger {
     };
   }
 
+  get requestCount(): number {
+    return this.requests.size;
+  }
+
   answerTo({ clientId, clientSeq }: Value): Result | undefined {
     return this.requests.get(`${clientId}/${clientSeq}`)?.answers[0]?.result;
   }

@@ -23,14 +23,18 @@ export const LAST_WORKLOAD: WorkloadFields = {
   repeats: false,
 };
 
-/** Without sessions, clients never repeat a request. `isLong` gives one of the first two reigns a burst. */
+/** In which runs one of the first two reigns has a burst. */
+export type Bursts = 'never' | 'half' | 'always';
+
+/** Without sessions, clients never read, or repeat a request. */
 export function drawWorkload(
   dice: ReignDice,
-  { hasSessions, isLong }: { readonly hasSessions: boolean; readonly isLong: boolean },
-): WorkloadFields {
+  hasSessions: boolean,
+  bursts: Bursts,
+): Omit<WorkloadFields, 'requests'> {
+  const isLong = bursts === 'half' ? dice.style('long', false, true) : bursts === 'always';
   const hasBurst = isLong && dice.index === dice.style('burst', 1, 0, 0, 0);
   return {
-    requests: dice.pick(1, 1, 1, 0, 2, 3),
     burst: hasBurst ? dice.size() : 0,
     hasOneClient: dice.style('clients', false, false, true),
     reads: hasSessions && dice.chance(dice.style('reads', 0.2, 0.8)),
@@ -46,6 +50,8 @@ const GROUP = 10;
 export class Workload {
   private readonly asked: Value[] = [];
   private clientCount = 0;
+  /** A second burst could make the log longer than the handouts allow for. */
+  private hasServedBurst = false;
 
   /** Unless `changes`, all requests are overdrafts. */
   constructor(
@@ -69,7 +75,9 @@ export class Workload {
     };
     // With an account for each request, the search for a linearization stays fast, and the state grows.
     const next = (): Value => this.next(reign, `a${this.asked.length}`, deposit(1));
-    for (let left = reign.burst; left > 0; ) {
+    const burst = this.hasServedBurst ? 0 : reign.burst;
+    this.hasServedBurst ||= burst > 0;
+    for (let left = burst; left > 0; ) {
       const values = Array.from({ length: reign.hasOneClient ? 1 : Math.min(GROUP, left) }, next);
       left = ask(values) ? left - values.length : 0;
     }

@@ -7,7 +7,7 @@ import { withSchedule } from '../sim/shrink.ts';
 type Values = readonly unknown[];
 
 /** Returns the values of a run that is the same up to a wrong step, and goes on differently. */
-export type Brancher = (values: Values, lead: Lead, seed: number) => Values;
+type Brancher = (values: Values, lead: Lead, seed: number) => Values;
 
 /** A run to try. Its steps up to `knownSteps` are those of an earlier run. */
 export interface Candidate {

@@ -2,13 +2,16 @@
 import type { NodeId } from '../node/node.ts';
 import type { Simulation } from './simulation.ts';
 
+/** A node that counts very short ticks gets less far, instead of using up the steps of the run. */
+const MAX_TIMERS = 100;
+
 /** Lets about `ms` pass at one node only, in no time: its clock jumps, and its timers fire in their order, until `isDone`. */
 export function hurry(simulation: Simulation, id: NodeId, ms: number, isDone: () => boolean): void {
   const host = simulation.host(id);
   // A node that compares its clock with a deadline then needs one tick instead of many.
   if (host.hasReadClock) simulation.advanceClock(id, ms);
   const end = host.now + ms;
-  while (!host.isPaused && !isDone()) {
+  for (let count = 0; count < MAX_TIMERS && !host.isPaused && !isDone(); count++) {
     const [next] = [...host.timers].sort(([, a], [, b]) => a.due - b.due);
     if (next === undefined || next[1].due > end) return;
     const [name, { due }] = next;

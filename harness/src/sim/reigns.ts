@@ -28,7 +28,6 @@ export interface ReignsOptions<Fields> {
 /** What the reigns of one run share. */
 interface Run {
   readonly nodeCount: number;
-  readonly length: number;
   readonly styles: Map<string, unknown>;
   readonly numbersInCode: readonly number[];
 }
@@ -44,9 +43,8 @@ const ZEROS: Stream = { next: () => 0 };
 /** The dice for the fields of one reign. */
 export class ReignDice extends Dice {
   readonly ids: readonly NodeId[];
-  /** The position of the reign, from 0, and the number of reigns in its run. */
+  /** The position of the reign, from 0. */
   readonly index: number;
-  readonly length: number;
   readonly #run: Run;
 
   /** @internal */
@@ -54,7 +52,6 @@ export class ReignDice extends Dice {
     super(numbers);
     this.ids = Array.from({ length: run.nodeCount }, (_, id) => id);
     this.index = index;
-    this.length = run.length;
     this.#run = run;
   }
 
@@ -108,7 +105,8 @@ export class Reigns<Fields extends object = object> extends fc.Arbitrary<readonl
   branchAt(all: List, index: number, seed: number): List {
     const numbers = stream(seed, 'branch');
     const dice = new Dice(numbers);
-    const length = index + 1 + dice.below(MAX_ADDED_REIGNS + 1);
+    const wanted = index + 1 + dice.below(MAX_ADDED_REIGNS + 1);
+    const length = Math.max(index + 1, Math.min(wanted, this.#options.maxLength + MAX_ADDED_REIGNS));
     const [other, ...added] = this.#draw(numbers, nodeCountOf(all), length, index);
     const changes = Object.entries(other ?? {}).filter(([name]) => isOwn(name) && dice.chance(0.2));
     const last = all.slice(index, index + 1).map((reign) => ({ ...reign, ...Object.fromEntries(changes) }));
@@ -144,7 +142,7 @@ export class Reigns<Fields extends object = object> extends fc.Arbitrary<readonl
   }
 
   #draw(numbers: Stream, nodeCount: number, length: number, from = 0): readonly (Reign & Fields)[] {
-    const run: Run = { nodeCount, length, styles: new Map(), numbersInCode: this.#numbersInCode };
+    const run: Run = { nodeCount, styles: new Map(), numbersInCode: this.#numbersInCode };
     return Array.from({ length: length - from }, (_, i) => {
       const dice = new ReignDice(numbers, run, from + i);
       return { order: dice.shuffle(dice.ids), seed: dice.below(2 ** 31), ...this.#options.draw(dice) };

@@ -1,9 +1,25 @@
 import { checksOf, property } from 'harness/author';
+import { DirectedRun } from './directed-run.ts';
+import { survivePowerCut } from './fault-runs.ts';
 import type { Lab4 } from './interface.ts';
-import { draws } from './runs.ts';
-import { playReigns, reigns } from './support/reigns.ts';
+import { CASTS, CRASH_RACES, RACES, RACES_OF_FIVE, type Race } from './races.ts';
+import type { Stage } from './rules.ts';
+import { type Draw, draws, MS } from './runs.ts';
 
 const check = checksOf<Lab4>('node');
+
+/** Time for delayed learns, which count too. */
+const AFTERMATH = MS / 2;
+
+function playAll(races: readonly Race[], stage: Stage, draw: Draw): void {
+  for (const race of races) {
+    for (const [a, b, c] of CASTS) {
+      const run = new DirectedRun(draw, stage);
+      race(run, a, b, c);
+      run.wait(AFTERMATH);
+    }
+  }
+}
 
 check(
   'pn-races',
@@ -14,17 +30,36 @@ check(
     requires: ['4.20'],
     hint: 'Write down rnd, vrnd and vval of each node after each step. Which node should have stopped the second value?',
   },
-  property([draws, reigns(false)], (_student, draw, all) => playReigns(draw, 'retries', all), { runs: 450 }),
+  property(
+    [draws],
+    (_student, draw) => {
+      playAll(RACES, 'retries', draw);
+      for (const race of RACES_OF_FIVE) {
+        const run = new DirectedRun(draw, 'retries', 5);
+        race(run);
+        run.wait(AFTERMATH);
+        if (race === RACES_OF_FIVE.at(-1)) run.finish(3);
+      }
+    },
+    { runs: 1 },
+  ),
 );
 
 check(
   'pn-crash-races',
   {
     title: 'Messages from before a crash choose no second value',
-    points: 2,
+    points: 1,
     stage: 'restarts',
     requires: ['4.23', '4.24', '4.25'],
     hint: 'Compare what the node knew before its crash with what it knows afterwards.',
   },
-  property([draws, reigns(true)], (_student, draw, all) => playReigns(draw, 'restarts', all), { runs: 650 }),
+  property(
+    [draws],
+    (_student, draw) => {
+      playAll(CRASH_RACES, 'restarts', draw);
+      survivePowerCut(draw);
+    },
+    { runs: 1 },
+  ),
 );

@@ -2,10 +2,35 @@ import { adversaries, checksOf, fc, property, schedules } from 'harness/author';
 import { playWithHeartbeats, playWithLeaders, survivePowerCut } from './fault-runs.ts';
 import type { Lab4 } from './interface.ts';
 import { draws, MS } from './runs.ts';
+import { playReigns, reigns } from './support/reigns.ts';
 
 const check = checksOf<Lab4>('node');
 
 const FAULTS = ['loss', 'duplication', 'delay', 'crash', 'restart', 'partition', 'one-way'] as const;
+
+check(
+  'pn-reigns',
+  {
+    title: 'Leaders that each get only so far choose no second value',
+    points: 0,
+    stage: 'retries',
+    requires: ['4.20'],
+    hint: 'Write down rnd, vrnd and vval of each node after each step. Which node should have stopped the second value?',
+  },
+  property([draws, reigns(false)], (_student, draw, all) => playReigns(draw, 'retries', all), { runs: 180 }),
+);
+
+check(
+  'pn-crash-reigns',
+  {
+    title: 'Restarts between short reigns choose no second value',
+    points: 1,
+    stage: 'restarts',
+    requires: ['4.23', '4.24', '4.25'],
+    hint: 'Compare what the node knew before its crash with what it knows afterwards.',
+  },
+  property([draws, reigns(true)], (_student, draw, all) => playReigns(draw, 'restarts', all), { runs: 350 }),
+);
 
 check(
   'pn-agreement',

@@ -74,6 +74,7 @@ export const draws: fc.Arbitrary<Draw> = fc.noBias(
 type Setting = ({ readonly nodes: number } | { readonly schedule: Schedule }) & {
   readonly elections?: Elections;
   readonly isLossless?: boolean;
+  readonly maxSteps?: number;
   /** The check fires timers early, so no rule about times applies. */
   readonly isUntimed?: boolean;
   /** The run is watched with the rules of this stage and the earlier ones. */

@@ -64,6 +64,7 @@ export interface Setting {
   /** How long each message takes, in ms. Default: up to 10. */
   readonly delay?: number;
   readonly isLossless?: boolean;
+  readonly maxSteps?: number;
   /** The check comes after the stage of the disk, or belongs to it. */
   readonly hasDisk?: boolean;
   /** The check plays other nodes, so the run can't break a guarantee. */
@@ -116,6 +117,7 @@ export function runBank(setting: Setting, elections: Elections = heartbeats): Ba
     },
     monitors: [outcomes, untilExcused, ...(monitor === undefined ? [] : [monitor])],
     shownSteps: 24,
+    ...(setting.maxSteps === undefined ? {} : { maxSteps: setting.maxSteps }),
     ...(schedule === undefined ? { nodes: count } : { schedule }),
     ...(isLossless === undefined ? {} : { isLossless }),
     ...(delay === undefined ? {} : { conditions: { delay: { min: delay, max: delay, shape: 'even' } } }),
@@ -127,7 +129,11 @@ export function runBank(setting: Setting, elections: Elections = heartbeats): Ba
   };
   for (const guarantee of isForged ? [] : [AGREEMENT, VALIDITY, EXACTLY_ONCE, DURABILITY])
     watch(guarantee, () => outcomes.holds(guarantee));
-  if (isRandom) watch(PROGRESS, hasNoStorm(run, MS));
+  if (isRandom)
+    watch(
+      PROGRESS,
+      hasNoStorm(run, MS, () => outcomes.requestCount),
+    );
   return {
     run,
     facts: rules.facts,

@@ -102,6 +102,40 @@ check(
   },
 );
 
+/** Reigns draw these too rarely. In each story, a mistake gives a slot two values. */
+const STORIES: readonly ((script: Script) => void)[] = [
+  // Node 1 votes in a round whose prepare it missed, and then gets an older accept.
+  (script) => {
+    script.elect(0, [1]);
+    script.elect(2, [0]);
+    script.propose(2, refused(101), [1]);
+    script.propose(0, refused(100), [1]);
+    script.elect(0, [1]);
+  },
+  // A promise of an earlier round arrives again.
+  (script) => {
+    script.elect(0, [1]);
+    script.elect(2, [1]);
+    script.propose(2, refused(101), [1]);
+    script.elect(0, []);
+    script.deliver(script.messages('promise', 1, 0));
+    script.propose(0, refused(100), [1]);
+  },
+  // A vote of an earlier round arrives late, and the leader has another value by then.
+  (script) => {
+    script.elect(0, [1]);
+    script.bank.run.cut(1, 0);
+    script.elect(2, [0]);
+    script.propose(0, refused(100), [1]);
+    script.trust(-1);
+    script.elect(0, [2], []);
+    script.deliver(script.messages('learn', 1, 0));
+    script.propose(0, refused(101), []);
+    script.bank.run.heal();
+    script.elect(2, [1]);
+  },
+];
+
 check(
   'rp-old-leader',
   {
@@ -110,7 +144,13 @@ check(
     requires: ['5.2', '5.3', '5.7', '5.8', '5.12', '5.23'],
     stage,
   },
-  property([reigns({ nodes: [3] })], (_student, all) => playReigns(all), { runs: 150 }),
+  () => {
+    for (const story of STORIES) {
+      const script = new Script();
+      story(script);
+      script.finish(2);
+    }
+  },
 );
 
 check(
@@ -121,7 +161,7 @@ check(
     requires: ['5.23', '5.29', '5.30'],
     stage,
   },
-  property([reigns({ nodes: [4, 5, 5] })], (_student, all) => playReigns(all), { runs: 60 }),
+  property([reigns()], (_student, all) => playReigns(all), { runs: 130 }),
 );
 
 check(

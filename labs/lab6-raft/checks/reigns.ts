@@ -7,7 +7,13 @@ import {
   type NodeId,
   reigns as reignsOf,
 } from 'harness/author';
-import { drawWorkload, LAST_WORKLOAD, Workload, type WorkloadFields } from '../../bank-common/workload.ts';
+import {
+  type Bursts,
+  drawWorkload,
+  LAST_WORKLOAD,
+  Workload,
+  type WorkloadFields,
+} from '../../bank-common/workload.ts';
 import { campaign, contest, drain, holdCampaign, redeliver } from './campaigns.ts';
 import { expectCommit, expectOneBank } from './expectations.ts';
 import type { Position } from './interface.ts';
@@ -46,8 +52,7 @@ export interface ReignOptions {
   readonly maxRequests?: number;
   /** Clients read, and repeat their requests. */
   readonly hasSessions?: boolean;
-  /** An early reign serves many requests. */
-  readonly isLong?: boolean;
+  readonly bursts?: Bursts;
 }
 
 /** For `nodes`, where a bug needs many reigns in a row: that is less likely with more nodes. */
@@ -62,18 +67,18 @@ export function reigns({
   hasRestarts = false,
   maxRequests = 2,
   hasSessions = false,
-  isLong = false,
+  bursts = 'never',
 }: ReignOptions = {}): fc.Arbitrary<readonly Reign[]> {
   return reignsOf<Omit<Reign, keyof AnyReign>>({
     ...(nodes !== undefined && { nodes: [nodes].flat() }),
-    maxLength: isLong ? 5 : hasSessions ? 7 : 12,
+    maxLength: hasSessions ? 6 : bursts === 'never' ? 12 : 5,
     draw: (dice) => {
       const { ids } = dice;
       // Bare majorities hide less than full ones.
       const bare = Math.floor(ids.length / 2);
       const some = (): readonly NodeId[] => dice.shuffle(ids).slice(dice.below(ids.length));
       return {
-        ...drawWorkload(dice, { hasSessions, isLong }),
+        ...drawWorkload(dice, hasSessions, bursts),
         stays: dice.fault('stays', 0.3),
         contenders: dice.fault('contests', maxRequests === 0 ? 0.7 : 0.15)
           ? 2 + dice.below(ids.length - 1)
@@ -81,7 +86,10 @@ export function reigns({
         isBlind: dice.chance(0.2),
         hasRival: dice.fault('rivals', hasRestarts ? 0.6 : 0.4),
         calmBeats: maxRequests > 0 && dice.fault('calm', 0.2) ? dice.pick(1, 2, 4) : 0,
-        requests: Math.min(maxRequests, dice.pick(0, 0, 1, 1, maxRequests, Number(hasSessions || isLong))),
+        requests: Math.min(
+          maxRequests,
+          dice.pick(0, 0, 1, 1, maxRequests, Number(hasSessions || bursts !== 'never')),
+        ),
         areRequestsLate: dice.chance(0.25),
         followers: dice.pick(0, 0, hasSessions ? bare : 0, 1, bare, bare, bare, ids.length - 1),
         messages: dice.chance(1 / 3) ? dice.pick(1, 2) : ENOUGH,

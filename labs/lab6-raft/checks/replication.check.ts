@@ -294,7 +294,7 @@ check(
     hint: 'Look at each limit in your code, such as the number of entries in a message. What happens to the entries beyond it?',
   },
   property(
-    [reigns({ nodes: MOSTLY_THREE, isLong: true })],
+    [reigns({ nodes: MOSTLY_THREE, bursts: 'always' })],
     (_student, all) => playForSafety(new Raft({ nodes: nodeCountOf(all), delay: 1 }), all),
     { runs: 30 },
   ),

@@ -77,7 +77,10 @@ export class Raft implements BankRun {
       ...(delay === undefined ? {} : { conditions: { delay: { min: delay, max: delay, shape: 'even' } } }),
     });
     for (const guarantee of SAFETY) this.run.expectAlways(guarantee, () => this.outcomes.holds(guarantee));
-    this.run.expectAlways(PROGRESS, hasNoStorm(this.run, MS));
+    this.run.expectAlways(
+      PROGRESS,
+      hasNoStorm(this.run, MS, () => this.outcomes.requestCount),
+    );
     this.run.start();
   }
 

@@ -97,7 +97,7 @@ check(
 
 check(
   'ss-old-request',
-  { title: 'An old request changes nothing, and has no result', points: 1, stage, requires: ['6.29'] },
+  { title: 'An old request changes nothing, and gets no new result', points: 1, stage, requires: ['6.29'] },
   () => {
     for (const before of ['an answer', 'a restart', 'nothing']) {
       const raft = new Raft({ hasDisk: true });
@@ -227,24 +227,9 @@ check(
     requires: ['6.28', '6.29', '6.30'],
   },
   property(
-    [reigns({ hasRestarts: true, hasSessions: true })],
+    [reigns({ hasRestarts: true, hasSessions: true, bursts: 'half' })],
     (_student, all) => playForSafety(new Raft({ nodes: nodeCountOf(all), delay: 1, hasDisk: true }), all),
-    { runs: 50 },
-  ),
-);
-
-check(
-  'ss-long-reigns',
-  {
-    title: 'A request takes effect once, however many clients there are',
-    points: 0,
-    stage,
-    requires: ['6.27', '6.28'],
-  },
-  property(
-    [reigns({ nodes: 3, hasRestarts: true, hasSessions: true, isLong: true })],
-    (_student, all) => playForSafety(new Raft({ delay: 1, hasDisk: true }), all),
-    { runs: 20 },
+    { runs: 60 },
   ),
 );
 

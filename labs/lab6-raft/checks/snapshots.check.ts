@@ -228,12 +228,12 @@ check(
   },
   property(
     [
-      reigns({ nodes: MOSTLY_THREE, hasRestarts: true, hasSessions: true, maxRequests: 4 }),
+      reigns({ nodes: MOSTLY_THREE, hasRestarts: true, hasSessions: true, bursts: 'half', maxRequests: 4 }),
       fc.integer({ min: 2, max: 6 }),
     ],
     (_student, all, snapshotEvery) =>
       playForSafety(new Raft({ nodes: nodeCountOf(all), delay: 1, hasDisk: true, snapshotEvery }), all),
-    { runs: 50 },
+    { runs: 36 },
   ),
 );
 

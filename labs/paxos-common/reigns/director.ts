@@ -18,6 +18,8 @@ export interface Stage {
   onLead?(id: NodeId): void;
 }
 
+/** For a whole run. Nodes may look at the clock every few ms. */
+export const MAX_STEPS = 200_000;
 /** How many rounds a leader may start until one is the highest. */
 const MAX_ROUNDS = 12;
 const MAX_FLOOD = 10;
@@ -53,7 +55,10 @@ export class Director {
     if (leader === undefined) return;
     const cast = castOf(reign, leader, ranked);
     const earlier = [...sent];
-    const rounds = earlier.filter(isProposal).map(({ message }) => roundOf(message));
+    const rounds = earlier
+      .filter(isProposal)
+      .map(({ message }) => roundOf(message))
+      .filter(Number.isFinite);
     const isHighest = returning === undefined && reign.start !== 'next-round';
     const minRound = isHighest ? rounds.reduce((a, b) => Math.max(a, b), -1) + 1 : 0;
     const rival = this.pastLeaders.findLast((id) => id !== leader);
@@ -187,7 +192,9 @@ export class Director {
 
   private flood(earlier: readonly SentMessage[], type: string, receiver: NodeId, dice: Dice): void {
     const all = earlier.filter(({ to, message }) => to === receiver && message.type === type);
-    this.deliver(dice.shuffle(all).slice(0, MAX_FLOOD));
+    // With only some of the old promises, the new ones complete another quorum.
+    const count = type === 'promise' ? dice.pick(1, 2, MAX_FLOOD) : MAX_FLOOD;
+    this.deliver(dice.shuffle(type === 'promise' ? all.slice(-2 * count) : all).slice(0, count));
   }
 
   private deliver(messages: readonly SentMessage[]): void {

@@ -4,7 +4,7 @@ import type { Reign, ReignDice } from 'harness/author';
 export type Share = 'none' | 'one' | 'too-few' | 'quorum' | 'all';
 
 /** What one leader of Paxos achieves, and the faults that come with it. */
-export interface PaxosFields {
+interface PaxosFields {
   /** A node starts a round above all others, or the next one that it would choose; or the last leader, or an earlier one, goes on. */
   readonly start: 'highest-round' | 'next-round' | 'stays' | 'returns';
   /** The promisers are the nodes with the oldest votes, so that a chosen value depends on as few of them as possible. */

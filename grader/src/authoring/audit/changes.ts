@@ -34,7 +34,7 @@ const Sample = z.object({
 });
 export type Sample = z.infer<typeof Sample>;
 
-export interface Sampling {
+interface Sampling {
   /** Without it, all changes are made. */
   readonly count?: number | undefined;
   readonly seed: number;

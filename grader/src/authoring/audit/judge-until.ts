@@ -6,7 +6,7 @@ import { type Entry, judgeMany, type Outcomes } from './judge-many.ts';
 
 type StopAt = NonNullable<Entry['stopAt']>;
 
-export interface Stopped {
+interface Stopped {
   readonly outcomes: Outcomes;
   /** The outcome that it stopped at. */
   readonly stop: Outcome | undefined;

@@ -13,7 +13,7 @@ import { type Failed, type Group, groupsOf, searchGroups } from './group-search.
 import type { Entry, Outcomes } from './judge-many.ts';
 import { judgeUntil, limited } from './judge-until.ts';
 
-export interface MutateOptions {
+interface MutateOptions {
   readonly mark: PassMark;
   readonly seed: number;
   /** The number of seeds for the search. */

@@ -90,7 +90,10 @@ export function gravestChecks(result: Pick<Result, 'limit' | 'parts' | 'checks'>
 export function unlimitedHarm(result: Pick<Result, 'limit' | 'parts' | 'checks'>): CheckResult | undefined {
   if (result.limit !== undefined) return undefined;
   const forfeits = harmfulForfeits(result);
-  return result.checks.find((check) => isUnsafe(check) || forfeits.includes(check.id));
+  return result.checks.find(
+    (check) =>
+      isUnsafe(check) || (forfeits.includes(check.id) && check.failure?.guarantee?.kind === 'safety'),
+  );
 }
 
 /** The checks that broke a safety guarantee in a run that students can't see. */

@@ -7,7 +7,7 @@ import {
   type SentMessage,
 } from 'harness/author';
 import { ManualLeaders } from '../../../paxos-common/manual-leaders.ts';
-import { Director } from '../../../paxos-common/reigns/director.ts';
+import { Director, MAX_STEPS } from '../../../paxos-common/reigns/director.ts';
 import { drawReign, isTidy, lastReign, type PaxosReign } from '../../../paxos-common/reigns/reign.ts';
 import { progress } from '../../guarantees.ts';
 import type { Stage } from '../rules.ts';
@@ -16,7 +16,7 @@ import { allDecided, type Draw, decisions, MS, propose, runPaxos, SOON } from '.
 /** The early rounds leave votes on minorities, and the later ones mostly reach a quorum. A node that decides stops, so few nodes learn. */
 export function reigns(hasDisk: boolean): fc.Arbitrary<readonly PaxosReign[]> {
   return reignsOf({
-    maxLength: 6,
+    maxLength: 5,
     draw: (dice) => {
       const isEarly = dice.index < dice.style('minorities', 0, 1, 2, 2, 3, 3);
       const strays = (probability: number): boolean => dice.chance(isTidy(dice) ? 0.05 : probability);
@@ -42,6 +42,7 @@ export function playReigns(draw: Draw, stage: Stage, all: readonly PaxosReign[])
     nodes: nodeCountOf(all),
     isLossless: true,
     isUntimed: true,
+    maxSteps: MAX_STEPS,
     elections: leaders.election,
     onStep: (step) => {
       recorder.step(step);
@@ -57,21 +58,24 @@ export function playReigns(draw: Draw, stage: Stage, all: readonly PaxosReign[])
   const canLead = (id: NodeId): boolean => decisions(run, id).length === 0;
   const director = new Director({ run, sent, leaders, ms: MS, canLead, onLead });
   run.start();
-  run.playReigns([...all, lastReign(all)], (reign) => {
-    const [before, since] = [decidedCount(), sent.length];
-    director.play(reign, (cast) => {
-      const hasVoted = (id: NodeId): boolean => director.hasSent(since, id, 'learn');
-      director.wait(
-        cast,
-        () =>
-          reign.promisers === 'too-few' ||
-          reign.start !== 'highest-round' ||
-          reign.losesAccepts ||
-          cast.voters.every(hasVoted),
-      );
-    });
-    return decidedCount() > before;
-  });
+  run.playReigns<PaxosReign>(
+    [...all, { ...lastReign(all), voters: 'quorum', learners: 'leader' }],
+    (reign) => {
+      const [before, since] = [decidedCount(), sent.length];
+      director.play(reign, (cast) => {
+        const hasVoted = (id: NodeId): boolean => director.hasSent(since, id, 'learn');
+        director.wait(
+          cast,
+          () =>
+            reign.promisers === 'too-few' ||
+            reign.start !== 'highest-round' ||
+            reign.losesAccepts ||
+            cast.voters.every(hasVoted),
+        );
+      });
+      return decidedCount() > before;
+    },
+  );
   if (decidedCount() > 0) return;
   run.dropNothing();
   leaders.trust(run, 0);

@@ -12,12 +12,12 @@ import { bankByAccount } from '../../../bank-common/bank-model.ts';
 import { drawWorkload, LAST_WORKLOAD, Workload, type WorkloadFields } from '../../../bank-common/workload.ts';
 import { ManualLeaders } from '../../../paxos-common/manual-leaders.ts';
 import type { Cast } from '../../../paxos-common/reigns/cast.ts';
-import { Director } from '../../../paxos-common/reigns/director.ts';
+import { Director, MAX_STEPS } from '../../../paxos-common/reigns/director.ts';
 import { drawReign, isTidy, lastReign, type PaxosReign } from '../../../paxos-common/reigns/reign.ts';
 import { expectOneBank, mustServe } from '../expectations.ts';
 import { MS, runBank, send } from '../runs.ts';
 
-export type BankReign = PaxosReign & WorkloadFields;
+type BankReign = PaxosReign & WorkloadFields;
 
 export interface ReignOptions {
   /** The check comes after the stage of the disk, and so after that of repeated requests. */
@@ -36,7 +36,10 @@ export function reigns({
     maxLength: isLong ? 4 : 6,
     ...(nodes && { nodes }),
     draw: (dice) => {
-      const workload = drawWorkload(dice, { hasSessions: hasDisk, isLong });
+      const workload = {
+        ...drawWorkload(dice, hasDisk, isLong ? 'always' : 'never'),
+        requests: dice.pick(1, 1, 1, 0, 2, 3),
+      };
       const reign = drawReign(dice, hasDisk, {
         start: dice.chance(0.35)
           ? dice.pick('stays', 'stays', 'returns', 'returns', 'next-round')
@@ -76,7 +79,7 @@ export function playReigns(all: readonly BankReign[], { hasDisk = false }: Reign
   const sent: SentMessage[] = [];
   const leaders = new ManualLeaders();
   const setting = { nodes: nodeCountOf(all), delay: 1, hasDisk, isUntimed: true, excusesTransfer: true };
-  const bank = runBank({ ...setting, monitor: recordSent(sent) }, leaders.election);
+  const bank = runBank({ ...setting, maxSteps: MAX_STEPS, monitor: recordSent(sent) }, leaders.election);
   const { run, outcomes } = bank;
   const director = new Director({ run, sent, leaders, ms: MS, canLead: () => true });
   const workload = new Workload(outcomes, (to, val) => send(bank, to, val), hasDisk);
