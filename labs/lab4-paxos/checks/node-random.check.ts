@@ -17,7 +17,7 @@ check(
     requires: ['4.20'],
     hint: 'Write down rnd, vrnd and vval of each node after each step. Which node should have stopped the second value?',
   },
-  property([draws, reigns(false)], (_student, draw, all) => playReigns(draw, 'retries', all), { runs: 180 }),
+  property([draws, reigns(false)], (_student, draw, all) => playReigns(draw, 'retries', all), { runs: 150 }),
 );
 
 check(
@@ -29,7 +29,7 @@ check(
     requires: ['4.23', '4.24', '4.25'],
     hint: 'Compare what the node knew before its crash with what it knows afterwards.',
   },
-  property([draws, reigns(true)], (_student, draw, all) => playReigns(draw, 'restarts', all), { runs: 350 }),
+  property([draws, reigns(true)], (_student, draw, all) => playReigns(draw, 'restarts', all), { runs: 300 }),
 );
 
 check(

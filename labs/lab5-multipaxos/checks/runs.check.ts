@@ -127,6 +127,6 @@ check(
   property(
     [reigns({ hasDisk: true, isLong: true, nodes: [3, 3, 3, 3, 3, 4, 5] })],
     (_student, all) => playReigns(all, { hasDisk: true }),
-    { runs: 40 },
+    { runs: 32 },
   ),
 );

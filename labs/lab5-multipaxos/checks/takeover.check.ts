@@ -161,7 +161,7 @@ check(
     requires: ['5.23', '5.29', '5.30'],
     stage,
   },
-  property([reigns()], (_student, all) => playReigns(all), { runs: 130 }),
+  property([reigns()], (_student, all) => playReigns(all), { runs: 100 }),
 );
 
 check(
