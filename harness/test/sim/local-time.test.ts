@@ -36,6 +36,19 @@ describe('hurry', () => {
   });
 });
 
+describe('hurry, with very short ticks', () => {
+  it('fires only so many', () => {
+    const run = startAll(
+      simulate(1, (env) => ({
+        onStart: () => env.setTimer('tick', 1),
+        onTimer: () => env.setTimer('tick', 1),
+      })),
+    );
+    hurry(run, 0, 5000, () => false);
+    expect(run.steps).toBe(101);
+  });
+});
+
 describe('settle', () => {
   const answersAfter =
     (ms: number): Script =>
