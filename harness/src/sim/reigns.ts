@@ -108,7 +108,9 @@ export class Reigns<Fields extends object = object> extends fc.Arbitrary<readonl
     const wanted = index + 1 + dice.below(MAX_ADDED_REIGNS + 1);
     const length = Math.max(index + 1, Math.min(wanted, this.#options.maxLength + MAX_ADDED_REIGNS));
     const [other, ...added] = this.#draw(numbers, nodeCountOf(all), length, index);
-    const changes = Object.entries(other ?? {}).filter(([name]) => isOwn(name) && dice.chance(0.2));
+    const changes = Object.entries(other ?? {}).filter(
+      ([name]) => name !== 'order' && dice.chance(name === 'seed' ? 0.5 : 0.2),
+    );
     const last = all.slice(index, index + 1).map((reign) => ({ ...reign, ...Object.fromEntries(changes) }));
     return [...all.slice(0, index), ...last, ...added];
   }

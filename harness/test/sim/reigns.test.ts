@@ -31,7 +31,7 @@ describe('reigns', () => {
         const index = at % all.length;
         const branch = arbitrary.branchAt(all, index, seed);
         expect(branch.slice(0, index)).toEqual(all.slice(0, index));
-        expect(branch[index]).toMatchObject({ order: all[index]?.order, seed: all[index]?.seed });
+        expect(branch[index]).toMatchObject({ order: all[index]?.order });
       }),
       { seed: 1 },
     );

@@ -192,9 +192,14 @@ export class Director {
 
   private flood(earlier: readonly SentMessage[], type: string, receiver: NodeId, dice: Dice): void {
     const all = earlier.filter(({ to, message }) => to === receiver && message.type === type);
-    // With only some of the old promises, the new ones complete another quorum.
-    const count = type === 'promise' ? dice.pick(1, 2, MAX_FLOOD) : MAX_FLOOD;
-    this.deliver(dice.shuffle(type === 'promise' ? all.slice(-2 * count) : all).slice(0, count));
+    // If one of the last promises is missing, a new one completes another quorum.
+    const quorum = quorumOf(this.stage.run.ids.length);
+    const isPartial = type === 'promise' && dice.chance(0.65);
+    this.deliver(
+      isPartial
+        ? dice.shuffle(all.slice(-quorum)).slice(0, quorum - 1)
+        : dice.shuffle(all).slice(0, MAX_FLOOD),
+    );
   }
 
   private deliver(messages: readonly SentMessage[]): void {

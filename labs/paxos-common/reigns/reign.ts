@@ -64,7 +64,7 @@ export function drawReign(
     oldAccepts: dice.fault('old accepts', 0.7) ? dice.pick('before', 'after') : 'none',
     floods: dice.fault('late', 0.4) ? dice.pick(1, 2) : 0,
     timeouts: dice.fault('timeouts', isTidy(dice) ? 0.15 : 0.5) ? dice.pick(1, 1, 3) : 0,
-    comesBack: hasDisk && dice.fault('comebacks', 0.35),
+    comesBack: hasDisk && dice.fault('comebacks', choices.voters === 'quorum' ? 0.6 : 0.15),
     crashes: hasDisk && dice.fault('crashes', 0.5),
     restarts:
       hasDisk && dice.chance(dice.style('restarts', 0.2, 0.5, 0.9))
