@@ -37,7 +37,7 @@ export function drawWorkload(
   return {
     burst: hasBurst ? dice.size() : 0,
     hasOneClient: dice.style('clients', false, false, true),
-    reads: hasSessions && dice.chance(dice.style('reads', 0.2, 0.8)),
+    reads: hasSessions && dice.chance(dice.style('reads', 0.3, 0.9, 0.9)),
     repeats: hasSessions && dice.chance(dice.style('repeats', 0.2, 0.7)),
   };
 }

@@ -2,7 +2,6 @@ import {
   type Dice,
   diceOf,
   type fc,
-  type NodeId,
   nodeCountOf,
   recordSent,
   reigns as reignsOf,
@@ -41,14 +40,14 @@ export function reigns({
         requests: dice.pick(1, 1, 1, 0, 2, 3),
       };
       const reign = drawReign(dice, hasDisk, {
-        start: dice.chance(0.35)
-          ? dice.pick('stays', 'stays', 'returns', 'returns', 'next-round')
+        start: dice.chance(0.45)
+          ? dice.pick('stays', 'stays', 'stays', 'stays', 'returns', 'returns', 'next-round')
           : 'highest-round',
         voters: dice.chance(isTidy(dice) ? 0.15 : 0.55)
           ? dice.pick('too-few', 'too-few', 'one', 'none', 'all')
           : 'quorum',
         learners: dice.chance(isTidy(dice) ? 0.05 : 0.25) ? 'none' : dice.pick('leader', 'all'),
-        news: dice.chance(dice.style('news', 0.2, 0.7))
+        news: dice.chance(dice.style('news', 0.2, 0.9))
           ? dice.pick('quorum', 'quorum', 'all', 'all', 'with-one')
           : 'none',
       });
@@ -96,7 +95,10 @@ export function playReigns(all: readonly BankReign[], { hasDisk = false }: Reign
       );
     };
     workload.serve(reign, cast.leader, dice, wait);
-    const believers = run.ids.filter((id: NodeId) => leaders.trustsItself(id));
+    // The answers of old leaders are more likely to be wrong, and cost fewer steps.
+    const believers = run.ids.filter(
+      (id) => leaders.trustsItself(id) && (id !== cast.leader || dice.chance(0.5)),
+    );
     workload.probe(reign, believers, dice, () => director.wait(cast));
   };
   run.start();
