@@ -215,7 +215,9 @@ export class History {
       if (to === step.node) this.looped.add(message.type);
       const key = keyOf(message);
       node.receivers.set(key, (node.receivers.get(key) ?? new Set<NodeId>()).add(to));
-      if (message.type === 'promise' || message.type === 'learn')
+      // A node may tell its decision in a learn, although it never voted for it in that round.
+      const isNews = message.val === node.decision && !includes(node.acceptor.possible, voteIn(message));
+      if (message.type === 'promise' || (message.type === 'learn' && !isNews))
         node.acceptor.answer(message, { life: node.life, step });
     }
     // The node may have promised its own round directly, even if it crashed before the prepare left.
