@@ -26,6 +26,10 @@ export const LAST_WORKLOAD: WorkloadFields = {
 /** In which runs one of the first two reigns has a burst. */
 export type Bursts = 'never' | 'half' | 'always';
 
+export function burstIndex(dice: ReignDice): number {
+  return dice.style('burst', 1, 0, 0, 0);
+}
+
 /** Without sessions, clients never read, or repeat a request. */
 export function drawWorkload(
   dice: ReignDice,
@@ -33,10 +37,10 @@ export function drawWorkload(
   bursts: Bursts,
 ): Omit<WorkloadFields, 'requests'> {
   const isLong = bursts === 'half' ? dice.style('long', false, true) : bursts === 'always';
-  const hasBurst = isLong && dice.index === dice.style('burst', 1, 0, 0, 0);
+  const hasBurst = isLong && dice.index === burstIndex(dice);
   return {
     burst: hasBurst ? dice.size() : 0,
-    hasOneClient: dice.style('clients', false, false, true),
+    hasOneClient: dice.style('clients', false, true),
     reads: hasSessions && dice.chance(dice.style('reads', 0.3, 0.9, 0.9)),
     repeats: hasSessions && dice.chance(dice.style('repeats', 0.2, 0.7)),
   };
@@ -50,7 +54,7 @@ const GROUP = 10;
 export class Workload {
   private readonly asked: Value[] = [];
   private clientCount = 0;
-  /** A second burst could make the log longer than the handouts allow for. */
+  /** A run has one burst: more could make the log longer than the handouts allow for. */
   private hasServedBurst = false;
 
   /** Unless `changes`, all requests are overdrafts. */
@@ -67,11 +71,13 @@ export class Workload {
     dice: Dice,
     wait: (isAnswered: () => boolean) => void,
   ): void {
-    const ask = (values: readonly Value[]): boolean => {
+    // A leader that has left a request unanswered only collects the others.
+    let isServing = true;
+    const ask = (values: readonly Value[]): void => {
       const isAnswered = (): boolean => values.every((val) => this.ledger.answerTo(val) !== undefined);
       for (const val of values) this.send(leader, val);
-      wait(isAnswered);
-      return isAnswered();
+      wait(isServing ? isAnswered : () => true);
+      isServing = isAnswered();
     };
     // With an account for each request, the search for a linearization stays fast, and the state grows.
     const next = (): Value => this.next(reign, `a${this.asked.length}`, deposit(1));
@@ -79,7 +85,8 @@ export class Workload {
     this.hasServedBurst ||= burst > 0;
     for (let left = burst; left > 0; ) {
       const values = Array.from({ length: reign.hasOneClient ? 1 : Math.min(GROUP, left) }, next);
-      left = ask(values) ? left - values.length : 0;
+      ask(values);
+      left -= values.length;
     }
     const write = (): Value => {
       const amount = this.asked.length + 1;

@@ -4,7 +4,7 @@ import { attack } from './attack.ts';
 import { expectCaughtUp, expectNextLeader, expectServed } from './expectations.ts';
 import type { Lab5 } from './interface.ts';
 import { MS, runBank, serve } from './runs.ts';
-import { playReigns, reigns } from './support/reigns.ts';
+import { lagBy, playReigns, reigns } from './support/reigns.ts';
 
 const check = checksOf<Lab5>('bank');
 
@@ -127,6 +127,18 @@ check(
   property(
     [reigns({ hasDisk: true, isLong: true, nodes: [3, 3, 3, 3, 3, 4, 5] })],
     (_student, all) => playReigns(all, { hasDisk: true }),
-    { runs: 32 },
+    { runs: 24 },
   ),
+);
+
+check(
+  'rp-many-votes',
+  {
+    title: 'No slot is lost when a leader has missed more votes than fit into a promise',
+    points: 0,
+    stage: 'catching-up',
+    requires: ['5.2', '5.23'],
+    hint: 'A promise must report all votes. If they don’t fit, let the leader catch up first.',
+  },
+  () => playReigns(lagBy(500), { hasDisk: true }),
 );

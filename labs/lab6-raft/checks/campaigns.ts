@@ -11,6 +11,7 @@ import { isFromLeader } from './interface.ts';
 import { MAX_DELAY, MAX_TIMEOUT, type Raft } from './runs.ts';
 
 const MAX_TRIES = 5;
+const MAX_ANSWERS = 16;
 
 /** Returns whether the candidate leads. The first attempt may only tell it the current term. */
 export function campaign(
@@ -72,8 +73,13 @@ export function holdCampaign(raft: Raft, rival: NodeId, voters: readonly NodeId[
   };
 }
 
-/** Several nodes campaign at once, twice, because the first attempt may only even out their terms. */
-export function contest(raft: Raft, candidates: readonly NodeId[], dice: Dice): void {
+/** Several nodes campaign at once, twice, because the first attempt may only even out their terms. Each time, those of `restarts` that didn't win restart, and get the requests for votes again. */
+export function contest(
+  raft: Raft,
+  candidates: readonly NodeId[],
+  restarts: readonly NodeId[],
+  dice: Dice,
+): void {
   const { run } = raft;
   const [loss, duplication] = [dice.pick(0, 0.2, 0.4), dice.pick(0.2, 0.6)];
   const hearsLeaders = dice.chance(0.5);
@@ -88,8 +94,26 @@ export function contest(raft: Raft, candidates: readonly NodeId[], dice: Dice): 
     },
   );
   for (const _ of [1, 2]) {
+    const since = raft.sent.length;
     for (const id of candidates) raft.hurry(id);
     drain(raft, run.ids);
+    const losers = restarts.filter((id) => run.ids.includes(id) && !raft.leaders.includes(id));
+    for (const id of losers) run.crash(id);
+    for (const id of losers) run.restart(id);
+    for (const { from, to, message } of dice.shuffle(raft.sent.slice(since)))
+      if (message.type === 'request-vote' && losers.includes(to)) run.redeliver(from, to, message);
+    drain(raft, run.ids);
+  }
+}
+
+/** Each node that believes that it leads gets the last answers again that don't tell it of a newer term. */
+export function redeliverAnswers({ run, sent, leaders, history }: Raft): void {
+  for (const id of leaders) {
+    const answers = sent.filter(
+      ({ to, message }) =>
+        to === id && !isFromLeader(message) && !(Number(message.term) > history.of(id).term),
+    );
+    for (const { from, message } of answers.slice(-MAX_ANSWERS)) run.redeliver(from, id, message);
   }
 }
 

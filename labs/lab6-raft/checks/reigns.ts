@@ -14,7 +14,7 @@ import {
   Workload,
   type WorkloadFields,
 } from '../../bank-common/workload.ts';
-import { campaign, contest, drain, holdCampaign, redeliver } from './campaigns.ts';
+import { campaign, contest, drain, holdCampaign, redeliver, redeliverAnswers } from './campaigns.ts';
 import { expectCommit, expectOneBank } from './expectations.ts';
 import type { Position } from './interface.ts';
 import { Raft } from './runs.ts';
@@ -39,6 +39,9 @@ export interface Reign extends AnyReign, WorkloadFields {
   readonly messages: number;
   /** Each number picks an earlier message, which arrives again. */
   readonly late: readonly number[];
+  /** The answers of the followers are lost, and leaders get earlier ones again. */
+  readonly losesAnswers: boolean;
+  readonly oldAnswers: boolean;
   /** A node crashes in a handler that stores something. */
   readonly crashes: boolean;
   /** These nodes restart in the end. */
@@ -80,22 +83,33 @@ export function reigns({
       return {
         ...drawWorkload(dice, hasSessions, bursts),
         stays: dice.fault('stays', 0.3),
-        contenders: dice.fault('contests', maxRequests === 0 ? 0.7 : 0.15)
+        contenders: dice.fault('contests', maxRequests === 0 ? 0.7 : hasRestarts ? 0.25 : 0.1)
           ? 2 + dice.below(ids.length - 1)
           : 0,
         isBlind: dice.chance(0.2),
         hasRival: dice.fault('rivals', hasRestarts ? 0.6 : 0.4),
-        calmBeats: maxRequests > 0 && dice.fault('calm', 0.2) ? dice.pick(1, 2, 4) : 0,
+        calmBeats: maxRequests > 0 && dice.fault('calm', hasSessions ? 0.5 : 0.15) ? dice.pick(1, 2, 4) : 0,
         requests: Math.min(
           maxRequests,
           dice.pick(0, 0, 1, 1, maxRequests, Number(hasSessions || bursts !== 'never')),
         ),
         areRequestsLate: dice.chance(0.25),
-        followers: dice.pick(0, 0, hasSessions ? bare : 0, 1, bare, bare, bare, ids.length - 1),
+        followers: dice.pick(
+          0,
+          hasSessions ? bare : 0,
+          hasSessions ? bare : 0,
+          1,
+          bare,
+          bare,
+          bare,
+          ids.length - 1,
+        ),
         messages: dice.chance(1 / 3) ? dice.pick(1, 2) : ENOUGH,
         late: dice.fault('late', 0.6)
           ? Array.from({ length: 1 + dice.below(3) }, () => dice.below(1000))
           : [],
+        losesAnswers: dice.fault('answers', hasSessions ? 0.5 : 0.25),
+        oldAnswers: dice.fault('answers', 0.9),
         crashes: hasRestarts && dice.fault('crashes', 0.4),
         restarts: hasRestarts && dice.chance(dice.style('restarts', 0.15, 0.5)) ? some() : [],
       };
@@ -118,7 +132,8 @@ export function play(raft: Raft, all: readonly Reign[]): void {
     const { order } = reign;
     const dice = diceOf(reign.seed, 'reign');
     const applied = outcomes.last;
-    if (reign.contenders > 0) contest(raft, order.slice(-reign.contenders), diceOf(reign.seed, 'contest'));
+    if (reign.contenders > 0)
+      contest(raft, order.slice(-reign.contenders), reign.restarts, diceOf(reign.seed, 'contest'));
     const supportersOf = (id: NodeId): readonly NodeId[] =>
       order.filter((other) => other !== id && (reign.isBlind || !isAhead(endOf(other), endOf(id))));
     const staying = raft.leaders.find((id) => reign.stays && id === last);
@@ -134,7 +149,9 @@ export function play(raft: Raft, all: readonly Reign[]): void {
     const isElected = campaign(raft, candidate, voters, reign.late.slice(1));
     if (isElected) {
       const { ledTerm: term } = history.of(candidate);
-      if (reign.burst + reign.calmBeats > 0) leadCalmly(raft, workload, candidate, others, reign);
+      // Otherwise, the burst gets only as far as the other requests.
+      if (reign.calmBeats > 0 || (reign.burst > 0 && dice.chance(0.7)))
+        leadCalmly(raft, workload, candidate, others, reign);
       const { index } = history.inTerm(term).end;
       lead(raft, workload, candidate, others.slice(0, reign.followers), reign);
       // A leader that has no reply may never send its entries.
@@ -173,6 +190,8 @@ export function playForSafety(raft: Raft, all: readonly Reign[]): void {
     followers: ids.length,
     messages: ENOUGH,
     late: [],
+    losesAnswers: false,
+    oldAnswers: false,
     crashes: false,
     restarts: [],
   };
@@ -209,7 +228,7 @@ function leadCalmly(
   };
   workload.serve({ ...reign, requests: 0 }, leader, dice, wait);
   for (let count = 0; count < reign.calmBeats; count++) {
-    workload.serve({ ...reign, burst: 0, requests: 1 }, leader, dice, wait);
+    workload.serve({ ...reign, requests: 1 }, leader, dice, wait);
     beat();
   }
   drain(raft, run.ids);
@@ -229,12 +248,15 @@ function lead(
   const allowed = messages === ENOUGH ? 'those' : `the first ${messages}`;
   const exception =
     followers.length === 0 ? '' : ` but ${allowed} between node ${leader} and ${formatNodes(followers)}`;
-  run.drop(`all messages${exception}`, (from, to) => {
-    if (from === to) return false;
-    if (from !== leader) return to !== leader || !followers.includes(from);
-    counts.set(to, (counts.get(to) ?? 0) + 1);
-    return !followers.includes(to) || (messages !== ENOUGH && (counts.get(to) ?? 0) > messages);
-  });
+  run.drop(
+    `all messages${exception}${reign.losesAnswers ? `, and all to node ${leader}` : ''}`,
+    (from, to) => {
+      if (from === to) return false;
+      if (from !== leader) return to !== leader || !followers.includes(from) || reign.losesAnswers;
+      counts.set(to, (counts.get(to) ?? 0) + 1);
+      return !followers.includes(to) || (messages !== ENOUGH && (counts.get(to) ?? 0) > messages);
+    },
+  );
   const wait = (): void => drain(raft, [leader, ...followers]);
   const isCutShort = areRequestsLate && followers.length > 0;
   if (isCutShort) {
@@ -246,7 +268,7 @@ function lead(
   // A new leader may not know yet what is committed.
   const probesFirst = dice.chance(0.3);
   if (probesFirst) workload.probe(reign, raft.leaders, dice, wait);
-  workload.serve({ ...reign, burst: 0 }, leader, dice, wait);
+  workload.serve(reign, leader, dice, wait);
   wait();
   if (followers.length > 0 && !isCutShort) {
     // The heartbeat repairs logs, and announces what is committed.
@@ -254,5 +276,9 @@ function lead(
     wait();
   }
   if (!probesFirst) workload.probe(reign, raft.leaders, dice, wait);
+  if (reign.oldAnswers) {
+    redeliverAnswers(raft);
+    wait();
+  }
   redeliver(raft, late, run.ids);
 }

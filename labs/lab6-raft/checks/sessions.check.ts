@@ -167,12 +167,22 @@ check(
   },
   () => {
     // A refusal is a read too.
-    for (const transaction of [balance, withdrawal(3)]) {
+    for (const [transaction, isWaiting] of [
+      [balance, false],
+      [withdrawal(3), false],
+      [balance, true],
+    ] as const) {
       const raft = new Raft({ hasDisk: true });
       const { run } = raft;
       const old = electSoon(raft, 'In a reliable network');
       expectAnswer(raft, 'In a reliable network', raft.submit(old));
       expectRepeatedAnswer(raft, 'In a reliable network', request(100, 1, 'a', balance));
+      if (isWaiting) {
+        // Another read waits for the answers that arrive late.
+        for (const id of raft.others(old)) run.cut(id, old);
+        raft.send(old, request(102, 1, 'a', balance));
+        run.runFor(MS / 2);
+      }
       const replies = raft.sent.filter(({ to }) => to === old);
       run.isolate(old);
       run.runFor(MS / 5);

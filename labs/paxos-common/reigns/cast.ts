@@ -30,9 +30,10 @@ export function castOf(reign: PaxosReign, leader: NodeId, ranked: readonly NodeI
   const isOutside = dice.chance(reign.comesBack ? 0.6 : 0.1);
   const promisers = take(reign.promisers, ranked, isOutside);
   // A node that votes without a promise must reject older accepts too.
-  const voterOrder =
-    reign.oldAccepts === 'after' ? ranked.toReversed() : dice.pick(ranked, ranked, dice.shuffle(ranked));
-  const voters = take(reign.voters, voterOrder, isOutside || dice.chance(0.1));
+  const others = reign.oldAccepts === 'after' ? ranked.toReversed() : dice.shuffle(ranked);
+  const voters = reign.hasOtherVoters
+    ? take(reign.voters, others, isOutside || dice.chance(0.2))
+    : take(reign.voters, ranked, isOutside);
   return {
     leader,
     // Late promises are those with the newest votes.

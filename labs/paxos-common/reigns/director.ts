@@ -51,7 +51,7 @@ export class Director {
     const { run, sent, leaders } = this.stage;
     const ranked = reign.picksOldest ? this.byOldestVote(reign.order) : reign.order;
     const returning = this.returningLeader(reign);
-    const leader = returning ?? this.newLeader(reign.order, ranked);
+    const leader = returning ?? this.newLeader(reign.lags ? ranked : reign.order, ranked);
     if (leader === undefined) return;
     const cast = castOf(reign, leader, ranked);
     const earlier = [...sent];
@@ -68,6 +68,11 @@ export class Director {
     leaders.trust(run, leader, others);
     const victim = reign.crashes ? this.planCrash(reign, cast) : undefined;
 
+    const followers = cast.circle.slice(1);
+    const restarting = { none: [], one: [cast.one], leader: [leader], followers, all: run.ids }[
+      reign.restarts
+    ];
+
     const dice = diceOf(reign.seed, 'floods');
     if (returning === undefined) this.elect(leader, minRound);
     else this.resume(cast, earlier, reign.oldPromises && dice.chance(0.5));
@@ -80,7 +85,13 @@ export class Director {
       returning !== undefined ||
       cast.promisers.every((id) => id === leader || this.hasSent(earlier.length, id, 'promise'));
     if (reign.oldAccepts === 'before') {
-      this.settle(cast.circle, havePromised);
+      // Nodes may also restart while the leader's accepts are on their way.
+      const early = dice.chance(0.5) ? restarting : [];
+      this.settle(
+        cast.circle,
+        early.length > 0 ? () => this.hasSent(earlier.length, leader, 'accept') : havePromised,
+      );
+      for (const id of early) this.restart(id);
       this.deliver(lastSent(earlier, 'accept', rival, cast.promisers, 2));
     }
     this.wait(cast, havePromised);
@@ -94,10 +105,6 @@ export class Director {
       this.play({ ...reign, ...COMEBACK, seed: reign.seed + 1 }, serve);
     }
 
-    const followers = cast.circle.slice(1);
-    const restarting = { none: [], one: [cast.one], leader: [leader], followers, all: run.ids }[
-      reign.restarts
-    ];
     for (const id of new Set([...restarting, ...(victim === undefined ? [] : [victim])])) this.restart(id);
   }
 

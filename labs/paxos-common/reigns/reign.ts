@@ -9,8 +9,12 @@ interface PaxosFields {
   readonly start: 'highest-round' | 'next-round' | 'stays' | 'returns';
   /** The promisers are the nodes with the oldest votes, so that a chosen value depends on as few of them as possible. */
   readonly picksOldest: boolean;
+  /** The first of them leads. */
+  readonly lags: boolean;
   readonly promisers: Share;
   readonly voters: Share;
+  /** Otherwise, the voters are chosen like the promisers. */
+  readonly hasOtherVoters: boolean;
   readonly learners: 'none' | 'leader' | 'one' | 'all';
   /** Who gets messages of the student's own types: one node; one node, and those it writes to; promisers and voters; or all. */
   readonly news: 'none' | 'to-one' | 'with-one' | 'quorum' | 'all';
@@ -51,17 +55,20 @@ export function drawReign(
 ): PaxosFields {
   const promisers = !isTidy(dice) && dice.chance(0.4) ? dice.pick('all', 'too-few') : 'quorum';
   const isShort = promisers === 'too-few' || choices.voters === 'too-few';
+  const oldAccepts = dice.fault('old accepts', 0.7) ? dice.pick('before', 'after') : 'none';
   return {
     ...choices,
     promisers,
     picksOldest: dice.chance(isTidy(dice) ? 0.8 : 0.5),
+    lags: false,
     othersResign: !dice.chance(dice.style('rivals', 0.3, 1)),
     losesAccepts: !isTidy(dice) && dice.fault('loss', 0.3),
     // A message that counts twice, or in the wrong round, does harm only where it completes a quorum.
     duplicates: dice.fault('duplicates', isShort ? 0.7 : 0.2) ? dice.pick('at-once', 'later') : 'none',
     oldPromises: dice.fault('late', promisers === 'too-few' || choices.start === 'stays' ? 0.8 : 0.15),
     oldLearns: dice.fault('late', isShort ? 0.6 : 0.2) ? dice.pick('leader', 'outsider') : 'none',
-    oldAccepts: dice.fault('old accepts', 0.7) ? dice.pick('before', 'after') : 'none',
+    oldAccepts,
+    hasOtherVoters: oldAccepts === 'after' || dice.chance(0.35),
     floods: dice.fault('late', 0.4) ? dice.pick(1, 2) : 0,
     timeouts: dice.fault('timeouts', isTidy(dice) ? 0.15 : 0.5) ? dice.pick(1, 1, 3) : 0,
     comesBack: hasDisk && dice.fault('comebacks', choices.voters === 'quorum' ? 0.6 : 0.15),
@@ -80,8 +87,10 @@ export function lastReign(all: readonly Reign[]): PaxosReign {
     seed: 0,
     start: 'highest-round',
     picksOldest: true,
+    lags: false,
     promisers: 'quorum',
     voters: 'all',
+    hasOtherVoters: false,
     learners: 'all',
     news: 'none',
     othersResign: true,

@@ -8,7 +8,13 @@ import {
   type SentMessage,
 } from 'harness/author';
 import { bankByAccount } from '../../../bank-common/bank-model.ts';
-import { drawWorkload, LAST_WORKLOAD, Workload, type WorkloadFields } from '../../../bank-common/workload.ts';
+import {
+  burstIndex,
+  drawWorkload,
+  LAST_WORKLOAD,
+  Workload,
+  type WorkloadFields,
+} from '../../../bank-common/workload.ts';
 import { ManualLeaders } from '../../../paxos-common/manual-leaders.ts';
 import type { Cast } from '../../../paxos-common/reigns/cast.ts';
 import { Director, MAX_STEPS } from '../../../paxos-common/reigns/director.ts';
@@ -25,6 +31,19 @@ export interface ReignOptions {
   readonly isLong?: boolean;
   readonly nodes?: readonly number[];
 }
+
+/** A reign in which a bare quorum decides. */
+const SERVED: Partial<PaxosReign> = {
+  start: 'highest-round',
+  promisers: 'quorum',
+  voters: 'quorum',
+  hasOtherVoters: false,
+  learners: 'all',
+  losesAccepts: false,
+  duplicates: 'none',
+  crashes: false,
+  comesBack: false,
+};
 
 export function reigns({
   hasDisk = false,
@@ -51,26 +70,27 @@ export function reigns({
           ? dice.pick('quorum', 'quorum', 'all', 'all', 'with-one')
           : 'none',
       });
-      if (workload.burst === 0) return { ...reign, ...workload };
       // The nodes outside of the quorum fall behind.
-      const served = {
-        start: 'highest-round',
-        promisers: 'quorum',
-        voters: 'quorum',
-        learners: 'all',
-      } as const;
-      return {
-        ...reign,
-        ...workload,
-        ...served,
-        news: 'quorum',
-        losesAccepts: false,
-        duplicates: 'none',
-        crashes: false,
-        comesBack: false,
-      };
+      if (workload.burst > 0) return { ...reign, ...workload, ...SERVED, news: 'quorum' };
+      const isCatchingUp = isLong && dice.index === burstIndex(dice) + 1 && dice.chance(0.6);
+      return { ...reign, ...workload, ...(isCatchingUp && { ...SERVED, picksOldest: true, lags: true }) };
     },
   });
+}
+
+/** Node 2 misses so many requests, and then leads with one of the others. */
+export function lagBy(burst: number): readonly BankReign[] {
+  const reign = {
+    ...lastReign([]),
+    ...LAST_WORKLOAD,
+    ...SERVED,
+    order: [0, 1, 2],
+    oldLearns: 'none',
+  } as const;
+  return [
+    { ...reign, burst, news: 'quorum' },
+    { ...reign, lags: true },
+  ];
 }
 
 /** Plays the reigns. Before the stage of the disk, the requests change nothing, because they may still be executed twice. */
