@@ -4,7 +4,7 @@ import { attack } from './attack.ts';
 import { expectCaughtUp, expectNextLeader, expectServed } from './expectations.ts';
 import type { Lab5 } from './interface.ts';
 import { MS, runBank, serve } from './runs.ts';
-import { lagBy, playReigns, reigns } from './support/reigns.ts';
+import { lagBy, playReigns, reigns, reignsWithOldLeaders } from './support/reigns.ts';
 
 const check = checksOf<Lab5>('bank');
 
@@ -31,6 +31,18 @@ check(
     },
     { runs: 25 },
   ),
+);
+
+check(
+  'rp-old-leaders-read',
+  {
+    title: 'Replicas that still trust themselves give no old balance',
+    points: 0,
+    stage: 'repeated-requests',
+    requires: ['5.18', '5.22'],
+    hint: 'Another leader may have changed the balance, however recently this one decided a slot.',
+  },
+  property([reignsWithOldLeaders()], (_student, all) => playReigns(all, { hasSessions: true }), { runs: 80 }),
 );
 
 check(

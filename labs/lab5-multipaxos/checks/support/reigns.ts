@@ -78,6 +78,28 @@ export function reigns({
   });
 }
 
+/** Reigns that succeed, while all earlier leaders go on trusting themselves, hear of some decisions, and get reads. */
+export function reignsWithOldLeaders(): fc.Arbitrary<readonly BankReign[]> {
+  return reignsOf({
+    maxLength: 5,
+    nodes: [3, 3, 3, 4, 5],
+    draw: (dice) => ({
+      ...drawReign(dice, false, {
+        start: dice.pick('highest-round', 'highest-round', 'stays'),
+        voters: dice.pick('quorum', 'quorum', 'quorum', 'all'),
+        learners: 'all',
+        news: dice.pick('quorum', 'quorum', 'all', 'none'),
+      }),
+      ...drawWorkload(dice, true, 'never'),
+      promisers: 'quorum' as const,
+      othersResign: false,
+      timeouts: 0,
+      requests: 1,
+      reads: !dice.chance(0.2),
+    }),
+  });
+}
+
 /** Node 2 misses so many requests, and then leads with one of the others. */
 export function lagBy(burst: number): readonly BankReign[] {
   const reign = {
@@ -93,15 +115,21 @@ export function lagBy(burst: number): readonly BankReign[] {
   ];
 }
 
-/** Plays the reigns. Before the stage of the disk, the requests change nothing, because they may still be executed twice. */
-export function playReigns(all: readonly BankReign[], { hasDisk = false }: ReignOptions = {}): void {
+/** Plays the reigns. Without sessions, the requests change nothing, because they may still be executed twice. */
+export function playReigns(
+  all: readonly BankReign[],
+  {
+    hasDisk = false,
+    hasSessions = hasDisk,
+  }: { readonly hasDisk?: boolean; readonly hasSessions?: boolean } = {},
+): void {
   const sent: SentMessage[] = [];
   const leaders = new ManualLeaders();
   const setting = { nodes: nodeCountOf(all), delay: 1, hasDisk, isUntimed: true, excusesTransfer: true };
   const bank = runBank({ ...setting, maxSteps: MAX_STEPS, monitor: recordSent(sent) }, leaders.election);
   const { run, outcomes } = bank;
   const director = new Director({ run, sent, leaders, ms: MS, canLead: () => true });
-  const workload = new Workload(outcomes, (to, val) => send(bank, to, val), hasDisk);
+  const workload = new Workload(outcomes, (to, val) => send(bank, to, val), hasSessions);
   const serve = (reign: BankReign, cast: Cast, dice: Dice): void => {
     const canDecide =
       reign.start !== 'returns' &&
