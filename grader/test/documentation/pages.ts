@@ -65,7 +65,7 @@ const REPLACEMENTS: readonly (readonly [string | RegExp, string])[] = [
   [/ bench -- lines$/, '$& --lab 3 --only negative-index'],
   ['--hits 20', '--hits 1'],
   ['--vary 5', '--vary 1 --only ignores-reported-values'],
-  ['--mutate 300', '--mutate 2 --effort 0 --only reference'],
+  [/--mutate 300( --effort 1)?/, '--mutate 2 --effort 0 --only reference'],
   ['--soak 1000', '--soak 1 --only restore'],
   [/ demo -- term.*/, ' demo -- term --students 2 --groups 1'],
 ];
