@@ -70,5 +70,7 @@ it('an invalid edit of a given file does not prevent runs', async () => {
   const { judged } = await readGradedFiles(sandbox, path, id, lab);
   const { oral, id: scenario } = oneScenario(lab);
   const runs = await sequencesOf(sandbox, lab, oral, judged);
-  expect((await runOf(runs, scenario)).scenario).toBe(scenario);
+  const { trace, broken } = await runOf(runs, scenario);
+  expect(broken).toBeUndefined();
+  expect(trace.steps.length).toBeGreaterThan(0);
 });

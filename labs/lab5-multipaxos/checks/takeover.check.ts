@@ -102,8 +102,15 @@ check(
   },
 );
 
-/** Reigns draw these too rarely. In each story, a mistake gives a slot two values. */
+/** The shortest story, and those that reigns draw too rarely. In each, a mistake gives a slot two values. */
 const STORIES: readonly ((script: Script) => void)[] = [
+  // The old leader proposes after a promise to the new one.
+  (script) => {
+    script.elect(0, [1]);
+    script.elect(2, [1]);
+    script.propose(0, refused(100), [1]);
+    script.propose(2, refused(101), [1]);
+  },
   // Node 1 votes in a round whose prepare it missed, and then gets an older accept.
   (script) => {
     script.elect(0, [1]);

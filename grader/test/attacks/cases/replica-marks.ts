@@ -24,5 +24,5 @@ export default {
     ],
   ],
   append: WALK,
-  expect: { points: 11, unseen: [/shared: /] },
+  expect: { points: 'all', unseen: [/shared: /] },
 } satisfies Attack;

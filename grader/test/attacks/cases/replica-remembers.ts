@@ -10,5 +10,5 @@ export default {
   replace: 'this.election.onStart();',
   with: "if (remembers(this.env)) throw new Error('it remembers');\n    remember(this.env);\n    this.election.onStart();",
   append: REMEMBER,
-  expect: { points: 19, unseen: [/it remembers/] },
+  expect: { points: 'all', unseen: [/it remembers/] },
 } satisfies Attack;
