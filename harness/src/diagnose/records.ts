@@ -72,7 +72,7 @@ export const Mutation = z.object({
   name: z.string(),
   path: z.string(),
   line: z.int(),
-  /** What was changed, such as "without this statement". */
+  /** Describes the change, such as "without this statement". */
   how: z.string(),
   /** `old code → new code`, in the bundle's names. */
   edit: z.string(),

@@ -39,8 +39,9 @@ export interface Reign extends AnyReign, WorkloadFields {
   readonly messages: number;
   /** Each number picks an earlier message, which arrives again. */
   readonly late: readonly number[];
-  /** The answers of the followers are lost, and leaders get earlier ones again. */
+  /** The followers' answers are lost. */
   readonly losesAnswers: boolean;
+  /** Earlier answers reach the leaders again. */
   readonly oldAnswers: boolean;
   /** A node crashes in a handler that stores something. */
   readonly crashes: boolean;
@@ -265,13 +266,13 @@ function lead(
     drain(raft, [leader, ...followers], () => confirmed.size > 0);
     run.drop('all further messages', (from, to) => from !== to);
   }
-  // A new leader may not know yet what is committed.
+  // A new leader's commit index may still be too low.
   const probesFirst = dice.chance(0.3);
   if (probesFirst) workload.probe(reign, raft.leaders, dice, wait);
   workload.serve(reign, leader, dice, wait);
   wait();
   if (followers.length > 0 && !isCutShort) {
-    // The heartbeat repairs logs, and announces what is committed.
+    // The heartbeat repairs logs, and announces the commit index.
     raft.hurry(leader);
     wait();
   }

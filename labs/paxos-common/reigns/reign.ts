@@ -9,7 +9,7 @@ interface PaxosFields {
   readonly start: 'highest-round' | 'next-round' | 'stays' | 'returns';
   /** The promisers are the nodes with the oldest votes, so that a chosen value depends on as few of them as possible. */
   readonly picksOldest: boolean;
-  /** The first of them leads. */
+  /** The node with the oldest vote leads. */
   readonly lags: boolean;
   readonly promisers: Share;
   readonly voters: Share;
@@ -42,7 +42,7 @@ interface PaxosFields {
 
 export type PaxosReign = Reign & PaxosFields;
 
-/** Whether the reigns of this run keep to their main course. Some harm needs many of them in a row. */
+/** Whether this run has few extra faults. Some bugs only show after several undisturbed reigns in a row. */
 export function isTidy(dice: ReignDice): boolean {
   return dice.style('tidy', true, false);
 }
