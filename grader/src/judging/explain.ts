@@ -10,11 +10,15 @@ type Frames = NonNullable<Outcome['failure']>['frames'];
 /** Converts an outcome to a failure with places in the student's files. */
 export type Explain = (outcome: Outcome) => CheckFailure | undefined;
 
-/** Explains the failure and the wrong steps of an outcome. By default, they get no places. */
-export function reportOutcome(
-  outcome: Outcome,
-  explain: Explain = explainer(() => undefined, []),
-): ReportedOutcome {
+/** Explains without the submission's files. It still names the method that was called last, because points depend on it. */
+const withoutFiles: Explain = (outcome) => {
+  const name = outcome.failure?.call;
+  const outline = name === undefined ? [] : [{ name, path: '', line: 0, endLine: 0, column: 0 }];
+  return explainer(() => undefined, outline)(outcome);
+};
+
+/** Explains the failure and the wrong steps of an outcome. */
+export function reportOutcome(outcome: Outcome, explain: Explain = withoutFiles): ReportedOutcome {
   const { failure: _, wrongSteps, ...rest } = outcome;
   const failure = explain(outcome);
   return {

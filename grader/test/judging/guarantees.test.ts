@@ -243,6 +243,17 @@ describe('with 80 points of passed checks', () => {
     ]);
   });
 
+  it('a requirement costs at most 5, even if a method and a run break it', () => {
+    const run = { points: 3, failure: broken('3.1') };
+    const { deductions } = scored([{ points: 77 }, ...wrongAnswers({}, {}), run]);
+    expect(deductions?.find(({ requirement }) => requirement === '3.1')?.points).toBe(5);
+  });
+
+  it('a student learns of the review if a hidden check costs an optional part', () => {
+    const result = scored([{ points: 90 }, { points: 10, part: 'extra', hidden: true, failure: UNSAFE }]);
+    expect(formatScore(forStudent(result))).toContain('staff will review');
+  });
+
   it('a method is no single cause in code that fails a basic scenario', () => {
     const rows = [{ points: 80 }, { points: 0, isBasic: true, failure: STUCK }, ...wrongAnswers({}, {})];
     expect(scored(rows).pointsBeforeLimit).toBe(90);

@@ -112,7 +112,7 @@ function chargeFailures(checks: readonly Suspected[]): Charge[] {
     const charge = charges.get(requirement) ?? { requirement, points: 0, check: check.id, shares: new Map() };
     charges.set(requirement, charge);
     const cost = costs.get(cause) ?? 0;
-    const share = Math.min(check.points, MAX_DEDUCTION - cost);
+    const share = Math.min(check.points, MAX_DEDUCTION - Math.max(cost, charge.points));
     costs.set(cause, cost + share);
     pay(charge, check.id, share);
   }

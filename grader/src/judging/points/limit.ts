@@ -90,9 +90,10 @@ export function gravestChecks(result: Pick<Result, 'limit' | 'parts' | 'checks'>
 export function unlimitedHarm(result: Pick<Result, 'limit' | 'parts' | 'checks'>): CheckResult | undefined {
   if (result.limit !== undefined) return undefined;
   const forfeits = harmfulForfeits(result);
+  // In a student's copy, a secret run has no guarantee.
   return result.checks.find(
     (check) =>
-      isUnsafe(check) || (forfeits.includes(check.id) && check.failure?.guarantee?.kind === 'safety'),
+      isUnsafe(check) || (forfeits.includes(check.id) && check.failure?.guarantee?.kind !== 'progress'),
   );
 }
 
