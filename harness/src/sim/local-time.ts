@@ -5,17 +5,17 @@ import type { Simulation } from './simulation.ts';
 /** A node that counts very short ticks gets less far, instead of using up the steps of the run. */
 const MAX_TIMERS = 100;
 
-/** Lets about `ms` pass at one node only, in no time: its clock jumps, and its timers fire in their order, until `isDone`. */
+/** Lets `ms` pass at one node only, or up to twice that if it reads the clock. Its timers fire in their order, until `isDone`. */
 export function hurry(simulation: Simulation, id: NodeId, ms: number, isDone: () => boolean): void {
   const host = simulation.host(id);
   // A node that compares its clock with a deadline then needs one tick instead of many.
-  if (host.hasReadClock) simulation.advanceClock(id, ms);
+  if (host.hasReadClock && ms > 0) simulation.advanceClock(id, ms);
   const end = host.now + ms;
   for (let count = 0; count < MAX_TIMERS && !host.isPaused && !isDone(); count++) {
     const [next] = [...host.timers].sort(([, a], [, b]) => a.due - b.due);
     if (next === undefined || next[1].due > end) return;
     const [name, { due }] = next;
-    if (due > host.now) simulation.advanceClock(id, Math.ceil(due - host.now));
+    if (due > host.now) simulation.advanceClock(id, Math.ceil(due - host.now), !host.hasReadClock);
     simulation.fireTimer(id, name);
   }
 }

@@ -122,7 +122,7 @@ export class Scenario {
     this.#simulation.advanceClock(id, ms);
   }
 
-  /** Lets about `ms` pass at one node only, in no time: its timers fire in their order and its clock jumps along, until `isDone`. */
+  /** Lets `ms` pass at one node only, or up to twice that if it reads the clock. Its timers fire in their order, until `isDone`. */
   hurry(id: NodeId, ms: number, isDone = (): boolean => false): void {
     hurry(this.#simulation, id, ms, isDone);
   }

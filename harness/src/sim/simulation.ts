@@ -236,10 +236,9 @@ export class Simulation {
     if (!host.isPaused && host.timers.delete(name)) this.#run(host, { type: 'timer', name });
   }
 
-  advanceClock(id: NodeId, ms: number): void {
-    const host = this.host(id);
-    host.clockOffset += ms;
-    if (host.hasReadClock)
+  advanceClock(id: NodeId, ms: number, isSilent = false): void {
+    this.host(id).clockOffset += ms;
+    if (!isSilent)
       this.recordNetworkChange({ type: 'other', text: `the clock of node ${id} jumps ${ms} ms ahead` });
   }
 
