@@ -30,7 +30,7 @@ export function burstIndex(dice: ReignDice): number {
   return dice.style('burst', 1, 0, 0, 0);
 }
 
-/** Without sessions, clients never read, or repeat a request. */
+/** Without sessions, clients neither read nor repeat a request. */
 export function drawWorkload(
   dice: ReignDice,
   hasSessions: boolean,
@@ -71,7 +71,7 @@ export class Workload {
     dice: Dice,
     wait: (isAnswered: () => boolean) => void,
   ): void {
-    // A leader that has left a request unanswered only collects the others.
+    // Once a request stays unanswered, send the rest without waiting for answers.
     let isServing = true;
     const ask = (values: readonly Value[]): void => {
       const isAnswered = (): boolean => values.every((val) => this.ledger.answerTo(val) !== undefined);

@@ -61,7 +61,7 @@ const REPLACEMENTS: readonly (readonly [string | RegExp, string])[] = [
   [/ audit -- lab3( --quick)?$/, '$& --only restore'],
   [/ bench -- gradebook$/, '$& --students 2'],
   [/ bench -- bugs$/, '$& --lab 4 --only ignores-reported-values --seeds 1 --budget 5000'],
-  [/ bench -- check( --lab 5,6)?$/, ' bench -- check --lab 1'],
+  [/ bench -- check$/, '$& --lab 1'],
   [/ bench -- lines$/, '$& --lab 3 --only negative-index'],
   ['--hits 20', '--hits 1'],
   ['--vary 5', '--vary 1 --only ignores-reported-values'],

@@ -12,7 +12,7 @@ import { statementChanges } from './statement-changes.ts';
 import { type Load, Trials } from './trials.ts';
 import { Vocabulary } from './vocabulary.ts';
 
-/** The odds are those of repairs. People often leave a statement out, but rarely write one too many. */
+/** Scales the odds of changes that add a statement: people rarely write one too many. */
 const ODDS_OF_ADDITIONS = 0.1;
 
 /** `code` is the bundle of the base, and `runSeed` the seed of the runs in which it is observed. */

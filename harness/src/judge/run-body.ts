@@ -63,7 +63,7 @@ export async function runBody(
   return wrongStepsOf(runs, options);
 }
 
-/** A course may have kept the check of an earlier release, so only the check can tell whether it still has such runs. */
+/** Whether saved values still have the fields that the check's reigns draw. */
 function fits({ arbitraries }: Property<unknown>, values: readonly unknown[]): boolean {
   return arbitraries.every((one, i) => !(one instanceof Reigns) || one.fits(values[i]));
 }

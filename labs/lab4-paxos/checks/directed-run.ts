@@ -1,4 +1,4 @@
-import type { Message, NodeId, ObservedStep, Scenario } from 'harness/author';
+import type { Message, NodeId, ObservedStep, Scenario, SentMessage } from 'harness/author';
 import { progress } from '../guarantees.ts';
 import { NO_ROUND } from './interface.ts';
 import { isOfRoles, roundOf, sentIn } from './messages.ts';
@@ -20,7 +20,7 @@ const MAX_ATTEMPTS = 6;
 export class DirectedRun {
   private readonly run: Scenario;
   private readonly draw: Draw;
-  private readonly sent: { readonly from: NodeId; readonly to: NodeId; readonly message: Message }[] = [];
+  private readonly sent: SentMessage[] = [];
   private readonly leaders = new Set<NodeId>();
   private readonly withValue = new Set<NodeId>();
   /** The highest round that each node has started. */

@@ -102,7 +102,7 @@ check(
   },
 );
 
-/** The shortest story, and those that reigns draw too rarely. In each, a mistake gives a slot two values. */
+/** Races in which a mistake gives a slot two values. Except for the first, reigns draw them too rarely. */
 const STORIES: readonly ((script: Script) => void)[] = [
   // The old leader proposes after a promise to the new one.
   (script) => {

@@ -23,7 +23,7 @@ checksOf<Lab6>('raft')(
       const leader = type.startsWith('append') ? electSoon(raft, 'With a minority down') : undefined;
       run.runFor(5);
       loseOnce(run, [1, 2], type);
-      // The lost message is then about an entry, and no heartbeat.
+      // So the lost message carries an entry, and is not a heartbeat.
       if (leader !== undefined) raft.submit(leader);
       expectAgreement(raft, `After one ${type} was lost`);
     }

@@ -6,7 +6,7 @@ import { type Cast, castOf, connect } from './cast.ts';
 import type { PaxosReign } from './reign.ts';
 
 /** A run whose messages are recorded in `sent`, and whose elections are those of `leaders`. */
-export interface Stage {
+interface Stage {
   readonly run: Scenario;
   readonly sent: readonly SentMessage[];
   readonly leaders: ManualLeaders;
@@ -47,7 +47,7 @@ export class Director {
   constructor(private readonly stage: Stage) {}
 
   /** `serve` is called when the leader has its promises. */
-  play(reign: PaxosReign, serve: (cast: Cast) => void = () => {}): void {
+  play(reign: PaxosReign, serve: (cast: Cast) => void): void {
     const { run, sent, leaders } = this.stage;
     const ranked = reign.picksOldest ? this.byOldestVote(reign.order) : reign.order;
     const returning = this.returningLeader(reign);
@@ -213,7 +213,7 @@ export class Director {
     for (const { from, to, message } of messages) this.stage.run.redeliver(from, to, message);
   }
 
-  /** Each of these nodes does the next thing that it would send within so many units of its timers. */
+  /** Fires each node's timers until it sends something, for at most `units` × `ms`. */
   private timeOut(cast: Cast, ids: readonly NodeId[], units: number): void {
     const { run, sent, ms } = this.stage;
     for (const id of ids) {
@@ -223,7 +223,7 @@ export class Director {
     this.settle(cast.circle);
   }
 
-  /** Before old accepts arrive, the node that matters is one that has just promised, or voted without a promise. */
+  /** If old accepts will arrive, prefers a node that has just promised, or that votes without a promise. */
   private planCrash({ oldAccepts, seed }: PaxosReign, { circle, promisers, voters }: Cast): NodeId {
     const dice = diceOf(seed, 'crash');
     const exposed: readonly NodeId[] = {

@@ -27,7 +27,7 @@ interface MutateOptions {
   readonly onSuspects: (changes: readonly Change[], harm: Harm) => void;
 }
 
-/** The runs of each random check in the screening, and the steps above which it skips a public script. That can't show an escape. */
+/** Screening makes few runs of each random check, and skips long public scripts: a change that they catch is no escape anyway. */
 const SCREENING = { maxRuns: 2, maxSteps: 1000 };
 /** The most changes whose code a judge process gets at a time. */
 const BATCH = 100;

@@ -24,7 +24,7 @@ import { MS, runBank, send } from '../runs.ts';
 
 type BankReign = PaxosReign & WorkloadFields;
 
-export interface ReignOptions {
+interface ReignOptions {
   /** The check comes after the stage of the disk, and so after that of repeated requests. */
   readonly hasDisk?: boolean;
   /** An early reign serves many requests. */
