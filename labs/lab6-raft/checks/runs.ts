@@ -27,6 +27,7 @@ export const MAX_TIMEOUT = 6 * MS;
 export const LONG = 100 * MS;
 /** The longest that a replica may put off a step. */
 export const MAX_DELAY = MS / 4;
+const SLOW_TIMERS = 10;
 const BANK_METHODS = ['execute', 'balances', 'restore'] as const;
 const FIRST_SINGLE_CLIENT = 200;
 
@@ -99,7 +100,11 @@ export class Raft implements BankRun {
    */
   hurry(id: NodeId): void {
     const { length } = this.sent;
-    this.run.hurry(id, this.history.of(id).isLeader ? MS : MAX_TIMEOUT, () => this.sent.length > length);
+    const hasSent = (): boolean => this.sent.length > length;
+    const usual = this.history.of(id).isLeader ? MS : MAX_TIMEOUT;
+    this.run.hurry(id, usual, hasSent);
+    // Timers that are longer than the handout allows must not hide unsafe code.
+    if (!hasSent() && this.run.up.includes(id)) this.run.hurry(id, SLOW_TIMERS * usual, hasSent);
   }
 
   /** A new client sends one deposit, and never repeats it. So this needs no sessions. */
