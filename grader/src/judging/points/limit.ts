@@ -90,7 +90,7 @@ export function gravestChecks(result: Pick<Result, 'limit' | 'parts' | 'checks'>
 export function unlimitedHarm(result: Pick<Result, 'limit' | 'parts' | 'checks'>): CheckResult | undefined {
   if (result.limit !== undefined) return undefined;
   const forfeits = harmfulForfeits(result);
-  // In a student's copy, a secret run has no guarantee.
+  // A student's copy doesn't say which guarantee a secret run broke.
   return result.checks.find(
     (check) =>
       isUnsafe(check) || (forfeits.includes(check.id) && check.failure?.guarantee?.kind !== 'progress'),
