@@ -84,6 +84,7 @@ function watch(load: NodeJS.Require): void {
 
   /** Pauses the main thread and steps out of one function after another: the first that does not return has the loop. */
   const locateAndKill = (cause: Stall['cause']): void => {
+    if (Atomics.compareExchange(mark, 0, seenMark, -1) !== seenMark) return;
     clearInterval(watching);
     const { Session }: typeof import('node:inspector') = load('node:inspector');
     const session = new Session();

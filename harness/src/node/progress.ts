@@ -1,6 +1,6 @@
 /** What the main thread shares with the thread of `load/watchdog.ts`. Each array has one number. */
 export interface SharedProgress {
-  /** Changes whenever the process makes progress. 0 while it waits for work. */
+  /** Changes whenever the process makes progress. 0 while it waits for work, and -1 once the thread has decided to end it. */
   readonly mark: Int32Array;
   /** 1 during a call into the submission. */
   readonly inSubmission: Int32Array;
@@ -24,13 +24,18 @@ let listener = (): void => {};
 /** Renews the limit on processor time. Call it only for work whose amount is limited by a count, such as runs and steps. */
 export function markProgress(): void {
   mark = (mark % MAX_MARK) + 1;
-  sharedProgress.mark[0] = mark;
+  setMark(mark);
   listener();
 }
 
 /** Suspends the limit on processor time until the next progress. */
 export function markIdle(): void {
-  sharedProgress.mark[0] = 0;
+  setMark(0);
+}
+
+/** Never returns in a process that is about to be ended: the next check would get the blame. The thread waits for processor time. */
+function setMark(next: number): void {
+  if (Atomics.exchange(sharedProgress.mark, 0, next) === -1) for (;;);
 }
 
 /** Calls `report` about once a second while the process makes progress. */
