@@ -1,11 +1,18 @@
 /** Wall-clock times of whole commands. */
+
 import { spawnSync } from 'node:child_process';
-import { existsSync } from 'node:fs';
+import { existsSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { toolRoot } from 'harness/runtime';
+import {
+  type Implementation,
+  implementations,
+  parseSelection,
+} from '../src/authoring/audit/implementations.ts';
 import { listedLabNumbers, privateFolder, readLab } from '../src/course/catalogue.ts';
 import { readCourseHere } from '../src/course/course-here.ts';
 import { withScratch } from '../src/files/scratch.ts';
+import { writeTree } from '../src/files/write.ts';
 import { UsageError } from '../src/usage-error.ts';
 
 export const program = (root: string = toolRoot()): string => join(root, 'grader', 'bin', 'run.mjs');
@@ -20,20 +27,47 @@ export function benchStart(): number {
   return 0;
 }
 
-/** Times `--check` of the reference solutions, in turns with each other, or each with that of the checkout `against`. */
-export function benchCheck(labs: readonly number[] | undefined, against: string | undefined): number {
+/** By lab: the slowest of the seeded bugs that were timed. `--only` times others. */
+const SLOWEST_BUGS: Readonly<Record<string, string>> = {};
+
+/**
+ * Times `--check` of each reference solution in turns with that of the checkout `against`. Without one, it takes turns with the starter
+ * code, the lab's unfinished stages, and the seeded bugs that `only` selects.
+ */
+export function benchCheck(
+  labs: readonly number[] | undefined,
+  against: string | undefined,
+  only: string | undefined,
+): number {
   const other = against === undefined ? undefined : program(resolve(against));
   if (other !== undefined && !existsSync(other))
     throw new UsageError(`--against requires a checkout of this project, not ${against}.`);
-  const ids = (labs ?? listedLabNumbers(readCourseHere())).map((number) => readLab(number).manifest.id);
-  const check = (id: string, file: string = program()): string[] => [file, id, '--check', '--solution'];
-  const here = (id: string): [string, string[]] => [`${id} --check --solution`, check(id)];
-  const groups =
-    other === undefined
-      ? [ids.map(here)]
-      : ids.map((id) => [[`${id}, the other checkout`, check(id, other)], here(id)]);
-  // The median ignores a first run that builds a checkout.
-  for (const commands of groups) compare(5, Object.fromEntries(commands));
+  for (const lab of (labs ?? listedLabNumbers(readCourseHere())).map(readLab)) {
+    const { id } = lab.manifest;
+    const check = (file: string, ...code: string[]): string[] => [file, id, '--check', ...code];
+    const reference = { [`${id} --check --solution`]: check(program(), '--solution') };
+    // The median ignores a first run that builds a checkout.
+    if (other !== undefined) {
+      compare(5, { [`${id}, the other checkout`]: check(other, '--solution'), ...reference });
+      continue;
+    }
+    const isTimed = (one: Implementation): boolean =>
+      only === undefined
+        ? one.kind === 'skeleton' || one.stage !== undefined || one.name === SLOWEST_BUGS[id]
+        : parseSelection({ only })(one);
+    withScratch('bench', (folder) => {
+      const unfinished = implementations(lab)
+        .filter(isTimed)
+        .map(({ name, files }) => {
+          writeTree(
+            join(folder, name),
+            files.map(({ path, text }) => [path, text]),
+          );
+          return [`  ${name}`, check(program(), '--impl', join(folder, name))];
+        });
+      compare(3, { ...reference, ...Object.fromEntries(unfinished) });
+    });
+  }
   return 0;
 }
 
@@ -53,9 +87,11 @@ function compare(runCount: number, commands: Readonly<Record<string, readonly st
   withScratch('bench', (cwd) => {
     for (let run = 0; run < runCount; run++) {
       for (const { name, args, times } of rows) {
+        // Saved failures would add runs.
+        rmSync(join(cwd, '.lab'), { recursive: true, force: true });
         const begun = performance.now();
         const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd, encoding: 'utf8' });
-        if (status !== 0)
+        if (status !== 0 && !(status === 1 && args.includes('--impl')))
           throw new UsageError(`Can't measure "${name}", because it failed:\n${stdout}${stderr}`);
         times.push(performance.now() - begun);
       }
@@ -70,7 +106,7 @@ export function printMedians(rows: readonly { readonly name: string; readonly ti
     const ms = times.sort((a, b) => a - b)[times.length >> 1] ?? 0;
     first ??= ms;
     console.log(
-      `${name.padEnd(26)}${ms.toFixed(0).padStart(7)} ms  ${(ms / first).toFixed(2)} ×  (median of ${times.length})`,
+      `${name.padEnd(36)}${ms.toFixed(0).padStart(7)} ms  ${(ms / first).toFixed(2)} ×  (median of ${times.length})`,
     );
   }
 }

@@ -6,7 +6,7 @@ import { UsageError } from '../src/usage-error.ts';
 export async function runBench(what: string, options: BenchOptions): Promise<number> {
   const { against, labs, only } = options;
   const benchmarks: Record<string, () => Promise<number>> = {
-    check: async () => (await import('./commands.ts')).benchCheck(labs, against),
+    check: async () => (await import('./commands.ts')).benchCheck(labs, against, only),
     bugs: async () => (await import('./bugs.ts')).benchBugs(options),
     watch: async () => (await import('./watch.ts')).benchWatch(only),
     lines: async () => (await import('./lines.ts')).benchLines(labs, only),

@@ -226,6 +226,7 @@ export const generalCommands = (
         1,
         'Instead, count for how many of so many seeds random runs show each unsafe bug',
       ),
+      lines: flag('Instead, count the mutants whose changed line is on the first screen of --check'),
       vary: integer(
         'vary',
         1,
@@ -344,7 +345,7 @@ export const generalCommands = (
       against: text('gradebook, check: also measure this other checkout, and print the ratios'),
       lab: text('check, bugs, lines: measure only these labs, such as 4 or 4,5'),
       only: text(
-        'bugs, lines: use only seeded bugs whose name contains this text, or one of several, such as a,b',
+        'check, bugs, lines: use only seeded bugs whose name contains this text, or one of several, such as a,b',
       ),
       seeds: integer('seeds', 1, 'bugs: the number of searches for each bug (default: 3)'),
       budget: integer('budget', 1, 'bugs: the handler calls after which a search gives up (default: 200000)'),
@@ -358,7 +359,7 @@ export const generalCommands = (
       allow({ students }, 'gradebook');
       allow({ against }, 'gradebook', 'check');
       allow({ lab }, 'check', 'bugs', 'lines');
-      allow({ only }, 'bugs', 'watch', 'lines');
+      allow({ only }, 'check', 'bugs', 'watch', 'lines');
       allow({ seeds, budget }, 'bugs');
       const labs = lab === undefined ? undefined : parseLabs(lab);
       const { benchCommand } = await import('./staff/bench.ts');

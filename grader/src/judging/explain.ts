@@ -61,9 +61,8 @@ export function explainer(
     const { firstViolation: wrong, trace, original: _, originalViolation: __, ...others } = run;
     const rest = { ...others, ...(trace === undefined ? {} : { trace: placedTrace(trace, map) }) };
     if (wrong === undefined) return rest;
-    const { frames, handlers, calls = [], hint: _hint, requirement: _requirement, ...told } = wrong;
-    const places = calls.flatMap((name) => declared(name) ?? []);
-    if (places.length === 0) places.push(...placesOf(frames, map));
+    const { frames, handlers, hint: _hint, requirement: _requirement, ...told } = wrong;
+    const places = placesOf(frames, map);
     if (places.length === 0) places.push(...handlers.flatMap((name) => declared(name) ?? []).slice(0, 1));
     return { ...rest, firstViolation: { ...told, places } };
   };
@@ -108,6 +107,11 @@ export function explainer(
     const lastCall = isPlaced ? undefined : declared(failure.call);
     const hint = failure.run?.firstViolation?.hint;
     const requirement = failure.requirement ?? failure.run?.firstViolation?.requirement;
+    const suspects = (failure.loop ?? []).flatMap(({ text, frames }) =>
+      placesOf(frames, map)
+        .slice(0, 1)
+        .map(({ path, line, fn }) => ({ path, line, fn, reason: `is where ${text}` })),
+    );
     return {
       kind: failure.kind,
       message: failure.message,
@@ -123,6 +127,7 @@ export function explainer(
       ...(failure.replay === undefined ? {} : { replay: failure.replay }),
       ...(place === undefined ? {} : { place }),
       ...(lastCall === undefined ? {} : { lastCall }),
+      ...(suspects.length > 0 && { suspects }),
       ...(run === undefined ? {} : { run }),
       ...(failure.history === undefined ? {} : { history: failure.history }),
     };

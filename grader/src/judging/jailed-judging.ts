@@ -6,8 +6,11 @@ import { NotExamined, type Outcome } from 'harness/runtime';
 import { readRequest, writeRecord } from '../jail/records.ts';
 import { examine } from './examine.ts';
 import { type Explain, reportOutcome } from './explain.ts';
+import { nextFailure } from './points/next-failure.ts';
+import { score } from './points/score.ts';
 import { Gate } from './progress-gate.ts';
 import { JudgingRequest, type ReportedOutcome } from './result/judging-records.ts';
+import { addSuspects } from './suspects.ts';
 
 void judge();
 
@@ -37,7 +40,25 @@ async function judge(): Promise<void> {
   });
   if (examination !== undefined) {
     const { declared, outcomes, starts } = examination.judged;
-    writeRecord({ type: 'judged', declared, outcomes: outcomes.map(withPlaces), starts });
+    const reported = outcomes.map(withPlaces);
+    writeRecord({ type: 'judged', declared, outcomes: reported, starts });
+    // Only a failure that `--check` shows too: the values at its lines would give secret runs away.
+    const [seed = 0] = request.seeds;
+    const checks = request.lab.expected.filter(({ id, hidden }) => {
+      const { failure, wrongSteps = [] } = reported.find((one) => one.id === id) ?? {};
+      return !hidden && [failure, ...wrongSteps].every((one) => (one?.seed ?? seed) === seed);
+    });
+    const lab = { ...request.lab, expected: checks, requirements: [], staff: true, hiddenPoints: 0 };
+    const result = { ...score(lab, checks, { outcomes: reported, declared }, { passAbove: 0, seed }), seed };
+    await addSuspects(result, lab, examination.code, files, { ...request, folder, official });
+    const { check, deduction, failure } = nextFailure(result) ?? {};
+    if (failure?.suspects !== undefined)
+      writeRecord({
+        type: 'suspected',
+        id: check?.id,
+        requirement: deduction?.requirement,
+        suspects: failure.suspects,
+      });
   }
   // The bundler's process may still run. It ends with the jail, but without a jail it would keep this process
   // alive.

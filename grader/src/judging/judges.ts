@@ -22,10 +22,8 @@ import {
 import { createJob, GUARD_MS, supervision, WAIT_MS } from './job.ts';
 import type { Judging, JudgingOptions } from './options.ts';
 import { exporting } from './own-lab.ts';
-import { blamedPart, canLimit, isUnsafe } from './points/limit.ts';
-import { hasGuarantees } from './points/score.ts';
-import { publicFirst } from './public-first.ts';
 import type { SavedFailure } from './result/saved-failures.ts';
+import { runScored } from './scored-runs.ts';
 
 /** The combined results of all judge processes for a submission. */
 export interface Judged extends Judgement {
@@ -200,44 +198,4 @@ async function judgeMode(judging: Judging, mode: Mode, bundles: Bundles, stop: A
   ];
   const extras = [replayed, fresh, await searchAgain(job, supervisor, saved, random, soFar)];
   return extras.every((extra) => extra === NOTHING) ? judged : { ...judged, extra: together(extras) };
-}
-
-/** Runs the checks that earn points, so that `--check` and official grading agree on whether the score is limited. */
-function runScored(
-  { lab, checks, official }: Judging,
-  job: Job,
-  supervisor: SupervisorOptions,
-): Promise<Judgement> {
-  if (!hasGuarantees(lab)) return runChecks(job, supervisor);
-  if (official === undefined)
-    return runChecks(job, { ...supervisor, needed: (outcomes) => neededForLimit(lab, checks, outcomes) });
-  // Then each phase has its own jail.
-  if (lab.manifest.processes !== undefined) return runChecks(job, supervisor);
-  return publicFirst(inJudgingOrder(checks, job.mode), job.seeds, ({ ids, seeds, seedsOf, amend }) =>
-    runChecks(
-      { ...job, ids, seeds, seedsOf },
-      {
-        ...supervisor,
-        onProgress: (one) =>
-          supervisor.onProgress?.(one.type === 'end' ? { ...one, outcome: amend(one.outcome) } : one),
-      },
-    ),
-  );
-}
-
-/** `--check` skips checks after several have ended their process. These must still run: those that can limit the score, until one does. */
-export function neededForLimit(
-  lab: Pick<JudgedLab, 'manifest'>,
-  checks: readonly ExpectedCheck[],
-  outcomes: readonly Outcome[],
-): string[] {
-  const deciding = checks.filter((check) => canLimit(lab, check));
-  const limits = (outcome: Outcome): boolean =>
-    outcome.verdict === 'fail' &&
-    blamedPart(outcome) === undefined &&
-    deciding.some(({ id, isBasic }) => id === outcome.id && (isBasic === true || isUnsafe(outcome)));
-  if (outcomes.some(limits)) return [];
-  return deciding
-    .toSorted((a, b) => Number(b.isBasic === true) - Number(a.isBasic === true))
-    .map(({ id }) => id);
 }

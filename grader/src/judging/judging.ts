@@ -14,12 +14,12 @@ import { withHints } from './hints/with-hints.ts';
 import type { Judged } from './judges.ts';
 import { latenessNow } from './lateness-now.ts';
 import type { JudgingOptions } from './options.ts';
-import { score, withRequirements } from './points/score.ts';
+import { nextFailure } from './points/next-failure.ts';
+import { type Score, score, withRequirements } from './points/score.ts';
 import { Gate, type Progress } from './progress-gate.ts';
 import { remember, rememberShrunk, rememberWrongSteps } from './remember.ts';
 import { type SavedFailure, SavedFailures } from './result/saved-failures.ts';
 import { type CheckFailure, Result } from './result/schema.ts';
-import { shrinkNeeded } from './shrink-needed.ts';
 import { addSuspects } from './suspects.ts';
 
 export interface CheckOptions extends JudgingOptions {
@@ -42,6 +42,8 @@ export async function judgeSubmission(
   const submission = readStudentFiles(options.folder, lab);
   const seed = options.seed ?? lab.manifest.seed;
   const debug = options.inspect !== undefined;
+  // One repeated run says nothing about the score of the lab.
+  const safetyLimit = course.safetyLimit === true && options.replay === undefined;
 
   onProgress({ type: 'planned', checks: chosen.length });
   const gate = new Gate(onProgress);
@@ -50,59 +52,71 @@ export async function judgeSubmission(
     judged: found,
     code,
     explain,
-  } = await examine(submission, { ...options, lab, checks: chosen, seeds: [seed], saved, gate }).catch(
-    (error: unknown) => {
-      if (error instanceof NotExamined) throw new UsageError(`${error.message} Try again.`);
-      throw error;
-    },
-  );
+  } = await examine(submission, {
+    ...options,
+    safetyLimit,
+    lab,
+    checks: chosen,
+    seeds: [seed],
+    saved,
+    gate,
+  }).catch((error: unknown) => {
+    if (error instanceof NotExamined) throw new UsageError(`${error.message} Try again.`);
+    throw error;
+  });
   if (options.replay && (options.replay.isOutdated || found.outcomes.some(({ isOutdated }) => isOutdated)))
     console.error(
       `Note: ${options.replay.check} has changed since this failure was saved, so the whole check runs.`,
     );
   const mark = passTermsOf(course, lab.manifest.id);
-  // One repeated run says nothing about the score of the lab.
-  const safetyLimit = course.safetyLimit === true && options.replay === undefined;
-  const { judged, scored } = await shrinkNeeded(
-    found,
-    (outcome) => reportOutcome(outcome, explain),
-    (outcomes) => score(lab, chosen, { outcomes, declared: found.declared }, { ...mark, safetyLimit, seed }),
-  );
-  const result = Result.parse({
-    schema: 'lab-result/1',
-    tool: TOOL,
-    lab: { id: lab.manifest.id, title: lab.manifest.title, hash: lab.hash },
-    submission: {
-      folder: options.folder,
-      files: submission.files.map(({ path, text }) => ({
-        path,
-        sha256: createHash('sha256').update(text).digest('hex'),
-      })),
-      outside: [...submission.outside],
-    },
-    seed,
-    ...(options.only === undefined && options.replay === undefined
-      ? {}
-      : { only: options.only ?? chosen.map(({ id }) => id).join() }),
-    unofficial: [
-      ...(debug ? ['it ran in the debugger, without limits'] : []),
-      ...(options.only === undefined ? [] : ['only some checks were run']),
-      ...(options.deep === true ? ['it searched longer than grading does'] : []),
-      ...(options.own === undefined ? [] : ['it used your own solution of the earlier lab']),
-      ...(options.replay === undefined ? [] : ['only a saved failure was repeated']),
-      ...(options.seed === undefined || options.seed === lab.manifest.seed
-        ? []
-        : [`it used another seed than ${lab.manifest.seed}`]),
-    ],
-    problems,
-    ...mark,
-    ...scored,
-    flags: [...scored.flags, ...submission.flags],
-    ...latenessNow(course, lab.manifest.id),
-    ...(judged.extra === undefined ? {} : { extra: extraResult(judged.extra, lab, explain) }),
-    judgeStarts: judged.starts,
-  } satisfies Result);
-  if (options.skipsSuspects !== true) await addSuspects(result, lab, code, submission.files, options);
+  const scoreOf = ({ outcomes, declared }: Judged): Score =>
+    score(
+      lab,
+      chosen,
+      { outcomes: outcomes.map((one) => reportOutcome(one, explain)), declared },
+      { ...mark, safetyLimit, seed },
+    );
+  const resultOf = (judged: Judged, scored = scoreOf(judged)): Result =>
+    Result.parse({
+      schema: 'lab-result/1',
+      tool: TOOL,
+      lab: { id: lab.manifest.id, title: lab.manifest.title, hash: lab.hash },
+      submission: {
+        folder: options.folder,
+        files: submission.files.map(({ path, text }) => ({
+          path,
+          sha256: createHash('sha256').update(text).digest('hex'),
+        })),
+        outside: [...submission.outside],
+      },
+      seed,
+      ...(options.only === undefined && options.replay === undefined
+        ? {}
+        : { only: options.only ?? chosen.map(({ id }) => id).join() }),
+      unofficial: [
+        ...(debug ? ['it ran in the debugger, without limits'] : []),
+        ...(options.only === undefined ? [] : ['only some checks were run']),
+        ...(options.deep === true ? ['it searched longer than grading does'] : []),
+        ...(options.own === undefined ? [] : ['it used your own solution of the earlier lab']),
+        ...(options.replay === undefined ? [] : ['only a saved failure was repeated']),
+        ...(options.seed === undefined || options.seed === lab.manifest.seed
+          ? []
+          : [`it used another seed than ${lab.manifest.seed}`]),
+      ],
+      problems,
+      ...mark,
+      ...scored,
+      flags: [...scored.flags, ...submission.flags],
+      ...latenessNow(course, lab.manifest.id),
+      ...(judged.extra === undefined ? {} : { extra: extraResult(judged.extra, lab, explain) }),
+      judgeStarts: judged.starts,
+    } satisfies Result);
+  const early = resultOf(found);
+  onProgress({ type: 'scored', result: early });
+  const judged = await withNextShrunk(found, early);
+  const result = judged === found ? early : resultOf(judged);
+  if (options.skipsSuspects !== true)
+    await addSuspects(result, lab, code, submission.files, { ...options, suggestEdits: course.suggestEdits });
   if (memory !== undefined && options.replay === undefined) {
     remember(memory, result, judged.extra, saved);
     options.draw?.(result, judged, memory);
@@ -117,6 +131,17 @@ export async function judgeSubmission(
       options.draw?.(result, judged, memory);
   }
   return withHints(result, submission.files, lab);
+}
+
+/** Shrinks the failure that the report explains, if that was put off. The points stay. */
+async function withNextShrunk(judged: Judged, result: Result): Promise<Judged> {
+  const next = nextFailure(result);
+  const outcome = judged.outcomes.findLast(({ id }) => id === next?.check.id);
+  if (outcome === undefined || next?.failure.run?.isUnshrunk !== true) return judged;
+  const shrunk = await judged.rerun?.(outcome.id, { defersSearch: outcome.needsSearch !== undefined });
+  // A busy machine must not cost a verdict that is already known.
+  if (shrunk?.verdict !== outcome.verdict) return judged;
+  return { ...judged, outcomes: judged.outcomes.map((one) => (one === outcome ? shrunk : one)) };
 }
 
 function replayed(

@@ -17,6 +17,10 @@ export interface JudgingOptions {
   readonly inspect?: string | undefined;
   /** Repeat saved failures, and save new ones. */
   readonly memory?: boolean | undefined;
+  /** The course limits the score of unsafe code, so a limited score needs no further search for harm. */
+  readonly safetyLimit?: boolean | undefined;
+  /** The report may say which edit makes a failing run pass. */
+  readonly suggestEdits?: boolean | undefined;
   /** Explore all states, and let adversaries search longer. */
   readonly deep?: boolean | undefined;
   /** The group's own earlier lab, which the checks use instead of the given one. */

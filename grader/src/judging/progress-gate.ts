@@ -1,9 +1,12 @@
 import type { Outcome } from 'harness/runtime';
 import type { ExpectedCheck } from '../course/catalogue.ts';
+import type { Result } from './result/schema.ts';
 
 /** The progress of the checks of a submission. */
 export type Progress =
   | { readonly type: 'planned'; readonly checks: number }
+  /** The points are final, but the failure to fix next is not explained yet. */
+  | { readonly type: 'scored'; readonly result: Result }
   | { readonly type: 'started'; readonly check: ExpectedCheck }
   | {
       /** `repeated`: the run of the option `first`. */

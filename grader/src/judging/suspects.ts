@@ -24,11 +24,12 @@ export interface JudgedCode {
   readonly outline: Outline;
 }
 
-const MAX_SUSPECTS = 3;
+const MAX_SUSPECTS = 5;
+const MAX_OF_KIND = 2;
 
 /** Sets `suspects` of the next failure. The search has its own process, and if that breaks down, the failure keeps its places. */
 export async function addSuspects(
-  result: Result,
+  result: Parameters<typeof nextFailure>[0] & Pick<Result, 'seed'>,
   lab: JudgedLab,
   { bundles, outline }: JudgedCode,
   files: readonly SourceFile[],
@@ -62,7 +63,7 @@ export async function addSuspects(
       (id) => !alsoFailed.some((one) => one.id === id),
     ),
     map: bundle.map,
-    paths: [...result.submission.files, ...(options.own?.files ?? [])]
+    paths: [...files, ...(options.own?.files ?? [])]
       .map(({ path }) => path)
       .filter((path) => !lab.manifest.given.includes(path)),
     focus: placesOf(failure).flatMap((place) => functionAt(place, outline) ?? []),
@@ -72,7 +73,7 @@ export async function addSuspects(
     diagnose,
   });
   const { diagnosis } = await runJudgeProcess(job, supervisionFor(options), GUARD_MS);
-  const suspects = diagnosis && chooseSuspects(failure, diagnosis, outline);
+  const suspects = diagnosis && chooseSuspects(failure, diagnosis, outline, options.suggestEdits);
   if (suspects !== undefined) failure.suspects = withCallees(suspects, files, outline);
 }
 
@@ -94,52 +95,71 @@ function functionAt(
   return outline.findLast((one) => one.path === path && one.line <= line && line <= one.endLine);
 }
 
-/** Confirmed repairs come before the place at which the failure showed. Other repairs may only hide it, so they need that place to agree. */
+/**
+ * Confirmed repairs come first, then the place at which the failure showed, and the assignments that it depends on. Other repairs may
+ * only hide the failure. A reason says what happened at the line, and how to change it only with `suggestEdits`.
+ */
 export function chooseSuspects(
   failure: CheckFailure,
-  { repairs, cleared, telltale }: Diagnosis,
+  { repairs, origins, effects = [], lastTest, cleared, telltale }: Diagnosis,
   outline: Outline,
+  suggestEdits = false,
 ): Suspect[] {
-  const repaired = (repair: Diagnosis['repairs'][number]): Suspect => ({
-    path: repair.path,
-    line: repair.line,
-    fn: functionAt(repair, outline)?.name ?? '',
-    reason: repair.isConfirmed ? `matters: the run passes ${repair.how}` : 'affects whether the run fails',
+  const at = ({ path, line, text }: Diagnosis['origins'][number]): Suspect => ({
+    ...{ path, line, fn: functionAt({ path, line }, outline)?.name ?? '' },
+    reason: text,
   });
+  const repaired = ({ path, line, isConfirmed, how, values }: Diagnosis['repairs'][number]): Suspect => {
+    const edit = suggestEdits && isConfirmed ? `. The run passes ${how}` : '';
+    const text = `${isConfirmed ? 'decides' : 'affects'} whether the run fails${values ? `. It ran${values}` : ''}${edit}`;
+    return at({ path, line, text });
+  };
   const confirmed = repairs.filter(({ isConfirmed }) => isConfirmed).map(repaired);
+  const partial = repairs.filter(({ isConfirmed }) => !isConfirmed).map(repaired);
+  const assigned = origins.map(at);
   const shown = (place: Place, reason: string): Suspect => {
     const { path, line, fn } = place;
     const around = functionAt(place, outline);
-    return { path, line, ...(around?.line === line && { endLine: around.endLine }), fn, reason };
+    if (around?.line === line) return { path, line, endLine: around.endLine, fn, reason };
+    const values = effects.findLast((one) => one.path === path && one.line === line)?.text;
+    return { path, line, fn, reason: values ? `${reason}. It ran${values}` : reason };
   };
-  if (failure.place !== undefined) return distinct([shown(failure.place, 'throws the error'), ...confirmed]);
-  const places = placesOf(failure).filter(
-    (place) =>
-      !cleared.some(({ path, line }) => path === place.path && line === functionAt(place, outline)?.line),
-  );
-  const seen = places.map((place) =>
-    shown(
-      place,
-      failure.run === undefined
-        ? "was called last. We don't know which line is wrong"
-        : 'takes part in the wrong step',
-    ),
-  );
+  if (failure.suspects !== undefined)
+    return distinct([...failure.suspects, ...confirmed.slice(0, MAX_OF_KIND), ...assigned]);
+  if (failure.place !== undefined)
+    return distinct([
+      shown(failure.place, 'throws the error'),
+      ...confirmed.slice(0, MAX_OF_KIND),
+      ...assigned.slice(0, MAX_OF_KIND),
+    ]);
+  const seen = placesOf(failure)
+    .filter(
+      (place) =>
+        !cleared.some(({ path, line }) => path === place.path && line === functionAt(place, outline)?.line),
+    )
+    .map((place) =>
+      shown(place, failure.run === undefined ? 'was called last' : 'takes part in the wrong step'),
+    );
   if (confirmed.length > 0) {
-    // The wrong step, or the caller in another file, may be the better place for the same repair.
-    const other =
-      failure.run &&
-      seen.find(({ path, fn }, i) => confirmed.every((one) => (i === 0 ? one.fn !== fn : one.path !== path)));
-    return [...distinct(confirmed), ...(other ? [other] : [])];
+    // The wrong step may be the better place for the same repair.
+    const other = seen.slice(0, 1).filter(({ fn }) => failure.run && confirmed.every((one) => one.fn !== fn));
+    return distinct([...confirmed, ...assigned.slice(0, 1), ...other]);
   }
-  const partial = repairs.map(repaired).filter(({ fn }) => places.some((place) => place.fn === fn));
-  const rare = (telltale === undefined ? [] : [telltale]).map(({ path, line, passed, compared }) => ({
-    path,
-    line,
-    fn: functionAt({ path, line }, outline)?.name ?? '',
-    reason: `runs in the failing runs, but in ${passed} of ${compared} passing ones`,
-  }));
-  return distinct([...seen.slice(0, 1), ...partial.slice(0, 1), ...rare, ...seen.slice(1)]);
+  const rare = (telltale === undefined ? [] : [telltale]).map(({ passed, compared, ...lines }) =>
+    at({ ...lines, text: `runs in the failing runs, but in ${passed} of ${compared} passing ones` }),
+  );
+  // Without a wrong effect, the step did too little.
+  const tested =
+    lastTest && seen.every(({ endLine }) => endLine !== undefined) && failure.run ? [at(lastTest)] : [];
+  return distinct([
+    ...seen.slice(0, 1),
+    ...partial.slice(0, 1),
+    ...assigned.slice(0, MAX_OF_KIND),
+    ...tested,
+    ...rare,
+    ...partial.slice(1, MAX_OF_KIND),
+    ...seen.slice(1),
+  ]);
 }
 
 /** If only a function is known, the mistake may as well be in one that it calls in the same file. */

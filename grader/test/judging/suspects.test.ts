@@ -22,7 +22,7 @@ const repair = { path: 'disk.ts', line: 7, endLine: 7, how: 'without this statem
 it('shows a confirmed repair first, and no method that is cleared', () => {
   const suspects = chooseSuspects(
     wrongStep,
-    { repairs: [{ ...repair, isConfirmed: true }], cleared: [role] },
+    { repairs: [{ ...repair, isConfirmed: true }], origins: [], cleared: [role] },
     outline,
   );
   expect(suspects).toMatchObject([
@@ -31,10 +31,27 @@ it('shows a confirmed repair first, and no method that is cleared', () => {
   ]);
 });
 
-it('has no suspects for a stall if no repair is confirmed', () => {
-  expect(
-    chooseSuspects(stall, { repairs: [{ ...repair, isConfirmed: false }], cleared: [] }, outline),
-  ).toEqual([]);
+it('says what happened at a line, and suggests an edit only if the course wants that', () => {
+  const repairs = [{ ...repair, isConfirmed: true, values: ' in step 3 with `rnd` = 2' }];
+  const reasonOf = (suggestEdits) =>
+    chooseSuspects(stall, { repairs, origins: [], cleared: [] }, outline, suggestEdits)[0].reason;
+  expect(reasonOf(undefined)).toBe('decides whether the run fails. It ran in step 3 with `rnd` = 2');
+  expect(reasonOf(true)).toContain('The run passes without this statement');
+});
+
+it('never suggests an edit that is not confirmed', () => {
+  const diagnosis = { repairs: [{ ...repair, isConfirmed: false }], origins: [], cleared: [] };
+  expect(chooseSuspects(stall, diagnosis, outline, true)).toMatchObject([
+    { reason: 'affects whether the run fails' },
+  ]);
+});
+
+it('shows the assignments that a wrong step depends on', () => {
+  const origins = [{ path: 'node.ts', line: 25, text: 'set `this.votedFor` to -1' }];
+  expect(chooseSuspects(wrongStep, { repairs: [], origins, cleared: [] }, outline)[1]).toEqual({
+    ...{ path: 'node.ts', line: 25, fn: node.name },
+    reason: origins[0].text,
+  });
 });
 
 it('adds the functions that a suspected function calls, but none to a suspected line', () => {

@@ -1,10 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { readMistakes } from '../../bench/lines/mistakes.ts';
 import { audit } from '../../src/authoring/audit/audit.ts';
 import { classFaults } from '../../src/authoring/audit/classes.ts';
 import { auditFaults } from '../../src/authoring/audit/faults.ts';
 import { implementations } from '../../src/authoring/audit/implementations.ts';
+import { firstScreen } from '../../src/authoring/audit/lines.ts';
 import { requirementFaults } from '../../src/authoring/audit/requirements.ts';
 import { soak } from '../../src/authoring/audit/soak.ts';
 import { stageFaults, untestedStages } from '../../src/authoring/audit/stages.ts';
@@ -36,10 +38,10 @@ export function guardLab(number: number): void {
 }
 
 /**
- * Tests the checks of a lab. `mutantNames` are also checked with the command that students use. For `minNamed` of the mutants that
- * break a rule, the wrong step alone must lead to the changed function.
+ * Tests the checks of a lab. `mutantNames` are also checked with the command that students use. The first screen must show the faulty
+ * line of `minShown` of the lab's mistakes.
  */
-export function auditLab(number: number, mutantNames: readonly string[], minNamed = 0.85): void {
+export function auditLab(number: number, mutantNames: readonly string[], minShown = 0): void {
   const scratch = scratchFolder();
   const lab = readLab(number);
   describe(`the checks of Lab ${number}`, () => {
@@ -62,11 +64,6 @@ export function auditLab(number: number, mutantNames: readonly string[], minName
       const mutants = audited.filter(({ kind }) => kind === 'mutant');
       expect(mutants.length).toBeGreaterThanOrEqual(25);
       expect(new Set(mutants.map(({ name }) => name)).size).toBe(mutants.length);
-      // The report can't name wiring in a constructor.
-      const byRule = mutants.flatMap(({ mutant, caught }) =>
-        caught?.byRule === true && mutant?.handler.endsWith('.constructor') === false ? [caught] : [],
-      );
-      expect(byRule.filter(({ isRight }) => isRight).length).toBeGreaterThanOrEqual(minNamed * byRule.length);
     });
 
     it('have no false positive with another seed', async () => {
@@ -74,6 +71,15 @@ export function auditLab(number: number, mutantNames: readonly string[], minName
       expect(falsePositives).toEqual([]);
       expect(runs).toBeGreaterThanOrEqual(implementations * checks.length);
     });
+
+    if (minShown > 0)
+      it('show the faulty line on the first screen', { timeout: HANG_MS }, async () => {
+        const missed = [];
+        const mistakes = readMistakes(lab);
+        for (const mistake of mistakes)
+          if (!(await firstScreen(lab, mistake)).isShown) missed.push(mistake.name);
+        expect(mistakes.length - missed.length, `missed: ${missed}`).toBeGreaterThanOrEqual(minShown);
+      });
 
     for (const name of mutantNames) {
       it(`report the mutant ${name} to students, with its file`, async () => {

@@ -50,7 +50,7 @@ describe('an audit reports', () => {
     const [check] = lab.expected;
     if (check === undefined) throw new Error('no checks');
     const outcome = { id: check.id, verdict: 'fail', runs: 1, ms: 1, output: '' } as const;
-    const caught = { check, outcome, steps: 26, byRule: true, places: [], isRight: true };
+    const caught = { check, outcome, steps: 26 };
     expect(auditFaults([one({ caught })])).toEqual([
       `the mutant x: the counterexample of ${check.id} has 26 steps, more than 25`,
     ]);

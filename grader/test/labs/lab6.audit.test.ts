@@ -6,7 +6,6 @@ import { readMutants } from '../../src/authoring/lab/mutants.ts';
 import { readLab } from '../../src/course/catalogue.ts';
 import { auditLab } from './audit-lab.ts';
 
-// Students divide their replica as they like, so a rule knows the method that sent a message, but not the helper that was wrong.
 auditLab(6, ['half-is-a-majority'], 0.45);
 
 const lab = readLab(6);

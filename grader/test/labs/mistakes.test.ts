@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
-import { filesOfMistake, readMistakes, showsFault } from '../../bench/lines/mistakes.ts';
+import { readMistakes } from '../../bench/lines/mistakes.ts';
+import { changedLines, showsFault } from '../../src/authoring/audit/lines.ts';
 import { readBase } from '../../src/authoring/lab/designs.ts';
+import { mutated } from '../../src/authoring/lab/mutants.ts';
 import { readLab } from '../../src/course/catalogue.ts';
 
 test.each([3, 4, 5])('the mistakes of Lab %i apply, at the lines that they name', (number) => {
@@ -8,8 +10,8 @@ test.each([3, 4, 5])('the mistakes of Lab %i apply, at the lines that they name'
   const mistakes = readMistakes(lab);
   expect(mistakes).not.toEqual([]);
   for (const mistake of mistakes) {
-    const [before = [], after = []] = [readBase(lab, mistake), filesOfMistake(lab, mistake)].map((files) =>
-      files.find(({ path }) => path === mistake.file)?.text.split('\n'),
+    const [before = [], after = []] = [readBase(lab, mistake), mutated(readBase(lab, mistake), mistake)].map(
+      (files) => files.find(({ path }) => path === mistake.file)?.text.split('\n'),
     );
     const changed = after.flatMap((line, index) => (line === before[index] ? [] : index + 1));
     const [first = 0] = changed;
@@ -27,4 +29,14 @@ test.each([
 ])('judges a report with %s', (_, report, isShown) => {
   const files = [{ path: 'a.ts', text: 'right();\n  wrong();' }];
   expect(showsFault(report, { file: 'a.ts', lines: [2] }, files)).toBe(isShown);
+});
+
+test.each([
+  ['a replaced line', 'a\nB\nc\nd', [2]],
+  ['an added line', 'a\nb\nx\nc\nd', [3]],
+  ['swapped lines', 'a\nc\nb\nd', [2, 3]],
+  ['a removed line', 'a\nc\nd', [1, 2]],
+  ['an emptied line', 'a\n  \nc\nd', [1, 3]],
+])('finds the changed lines of %s', (_what, after, lines) => {
+  expect(changedLines('a\nb\nc\nd', after)).toEqual(lines);
 });

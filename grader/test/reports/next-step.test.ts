@@ -6,7 +6,6 @@ import { describe, expect, it } from 'vitest';
 import { resultText } from '../../src/feedback/terminal/result-text.ts';
 import { WatchScreen } from '../../src/feedback/terminal/watch-screen.ts';
 import { nextFailure } from '../../src/judging/points/next-failure.ts';
-import { shrinkNeeded } from '../../src/judging/shrink-needed.ts';
 import { broken, STUCK, scored, UNSAFE, UNWRITTEN } from '../judging/scored-lab.ts';
 
 const code = Array.from({ length: 99 }, (_, i) => `code(${i + 1});`).join('\n');
@@ -118,33 +117,4 @@ it('fits the screen of --watch to the terminal after each resize', () => {
     expect(text.split('\n').filter((line) => line.length > columns)).toEqual([]);
     if (rows >= 16) expect(text).toMatch(/code\(7\).*limited to 60.*--replay c1\nWaiting/s);
   }
-});
-
-it.each([
-  ['only the next failure', [], ['c1']],
-  ['unsafe runs too, if they decide a deduction', [broken('3.2')], ['c1', 'c2']],
-])('shrinks %s', async (_, wrongSteps, expected) => {
-  const run = { steps: 5, isUnshrunk: true };
-  const outcomes = [
-    { id: 'c0', points: 80, verdict: 'pass', wrongSteps },
-    { id: 'c1', points: 10, verdict: 'fail', failure: { ...STUCK, run } },
-    {
-      id: 'c2',
-      points: 10,
-      verdict: 'fail',
-      stage: 'second',
-      failure: { ...UNSAFE, requirement: '3.1', run },
-    },
-  ];
-  const ids = [];
-  const rerun = async (id) => {
-    ids.push(id);
-    return {
-      ...outcomes.find((one) => one.id === id),
-      failure: id === 'c1' ? STUCK : { ...UNSAFE, requirement: '3.2' },
-    };
-  };
-  const shrunk = await shrinkNeeded({ outcomes, rerun }, (one) => one, scored);
-  expect(ids).toEqual(expected);
-  expect(shrunk.scored.pointsBeforeLimit).toBe(80);
 });

@@ -62,7 +62,7 @@ describe('the output of --check', () => {
   it('shows a line for each part, the failure with its code, and the score last', () => {
     expect(print({ checks: [failing] })).toBe(
       [
-        'Lab 3: T                                                                   4.1 s',
+        'Lab 3: T                                                    0 of 7 points, 4.1 s',
         '',
         '  ✗ Part   0 of  7  0 of 1 check',
         '',
@@ -70,6 +70,7 @@ describe('the output of --check', () => {
         '',
         '  subscriber A after suspect(2): expected [1], was []',
         '',
+        '  The marked lines are guesses, the most likely first.',
         '  sub/a.ts:2  MonLeaderDetector.suspect',
         '  ▸ 2 │ suspect(id: NodeId): void {',
         '    3 │   this.all.add(id);',

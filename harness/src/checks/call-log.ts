@@ -120,14 +120,15 @@ export class CallLog {
 
   lines(ending: Ending = {}): readonly string[] {
     const own = this.#dropped === 0 ? this.#lines : [...this.#lines, `… and ${this.#dropped} more`];
-    return [...own, ...(this.#reported?.lines(ending).map(truncate) ?? [])];
+    return [...own, ...(this.reported?.lines(ending).map(truncate) ?? [])];
   }
 
   report(ending: Ending): RunReport | undefined {
-    return this.#reported?.report(ending);
+    return this.reported?.report(ending);
   }
 
-  get #reported(): RunReporter | undefined {
+  /** The simulation that a report would be about. */
+  get reported(): RunReporter | undefined {
     return this.#simulations.find(({ findings }) => findings.fatal !== undefined) ?? this.#simulations.at(-1);
   }
 

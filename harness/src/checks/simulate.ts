@@ -77,6 +77,7 @@ export function simulate<S>(options: ScenarioOptions<S>): Scenario {
   const focusOf = (ending: Ending): Focus => ({
     firstViolation: findings.causeOf(ending),
     isUnsafe: ending.guarantee?.kind === 'safety',
+    isLoop: ending.isLoop,
     maxSteps: options.shownSteps ?? Number.POSITIVE_INFINITY,
   });
   run.log.attach({

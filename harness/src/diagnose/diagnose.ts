@@ -7,6 +7,7 @@ import { Observer } from './observe.ts';
 import type { Diagnosis, DiagnosisRequest } from './records.ts';
 import { RepairSearch } from './repair-search.ts';
 import { type Site, Sites } from './sites.ts';
+import { Slice } from './slice.ts';
 import { statementChanges } from './statement-changes.ts';
 import { clearedSites, isConstant, isIn, telltaleOf, weigh } from './suspicion.ts';
 import { type Load, Trials } from './trials.ts';
@@ -25,24 +26,36 @@ export async function diagnose(
 ): Promise<Diagnosis | undefined> {
   const sites = new Sites(code, new SourceMap(request.map), request.paths);
   const trials = new Trials();
-  const seen = await new Observer(sites, trials, load, bodies).observe(request, seed);
+  const observer = new Observer(sites, trials, load, bodies);
+  const seen = await observer.observe(request, seed);
   if (seen === undefined) return undefined;
+  const followed = await observer.follow(request.target, seen.target);
+  const slice = followed && new Slice(followed);
   const cleared = clearedSites(sites, seen);
-  const weights = weigh(sites, seen, request.focus, cleared);
+  const weights = weigh(sites, seen, request.focus, cleared, slice?.distances);
   const changes = likelyChanges(weights, new Vocabulary(sites, seen.values));
   const counter = { ...trials.counter, change: -1 };
   const newSubject = load(withSwitches(sites, changes), counter);
   const subject = newSubject();
-  const repairs = await new RepairSearch(trials, seen, request.focus).find(changes, (change) => {
-    counter.change = changes.indexOf(change);
-    return isConstant(change.site) ? newSubject() : subject;
-  });
+  const repairs = await new RepairSearch(trials, seen, request.focus).find(
+    changes,
+    (change) => {
+      counter.change = changes.indexOf(change);
+      return isConstant(change.site) ? newSubject() : subject;
+    },
+    () => observer.newRuns([request.target, ...request.alsoFailed], seed),
+  );
   const isCleared = (lines: DiagnosisRequest['focus'][number]): boolean =>
     [...cleared].some((site) => isIn(site, lines));
   const telltale = telltaleOf(weights, seen);
   return {
     ...(telltale && !isCleared(telltale) && { telltale }),
-    repairs: repairs.filter((repair) => repair.isConfirmed || !isCleared(repair)),
+    repairs: repairs
+      .filter((repair) => repair.isConfirmed || !isCleared(repair))
+      .map((repair) => ({ ...repair, values: slice?.valuesAt(repair) })),
+    origins: slice?.origins((site) => weights.get(site) ?? 0.1) ?? [],
+    effects: slice?.effects,
+    lastTest: slice?.lastTest,
     cleared: request.focus.filter(isCleared),
   };
 }

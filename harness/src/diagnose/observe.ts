@@ -1,10 +1,15 @@
 import fc from 'fast-check';
+import type { RunReporter } from '../checks/call-log.ts';
+import { currentRun } from '../checks/current-run.ts';
 import type { Body } from '../checks/lab-test.ts';
 import { callNumber } from '../node/counter.ts';
+import type { Failure } from '../run/failure.ts';
 import type { Subject, SubjectBody } from '../run/subject.ts';
+import { Flow, type Use } from './flow.ts';
 import type { DiagnosisRequest, FailedCheck } from './records.ts';
 import type { Sites } from './sites.ts';
 import type { Load, Trial, Trials } from './trials.ts';
+import type { Values } from './vocabulary.ts';
 
 /** A run of the unchanged submission. */
 export interface Observed extends Trial {
@@ -21,9 +26,18 @@ export interface Observations {
   /** The cheapest run that fails in the same way. */
   readonly shortest: Observed;
   /** By site: its first values in that run. */
-  readonly values: readonly (readonly unknown[] | undefined)[];
+  readonly values: Values;
   readonly failing: readonly Observed[];
   readonly passing: readonly Observed[];
+}
+
+/** A failing run with the origin of each value. */
+export interface Followed {
+  readonly uses: readonly Use[];
+  readonly failure: Failure;
+  readonly reported: RunReporter | undefined;
+  /** It is the run that the report shows. */
+  readonly isShown: boolean;
 }
 
 export const MAX_VALUES = 400;
@@ -34,6 +48,7 @@ const PASSING = { run: 250, all: 6000 };
 /** The work for the random runs of one check. */
 const MAX_COST_OF_CHECK = 200;
 const MAX_SAMPLES = 12;
+const MAX_NEW_SEEDS = 200;
 /** For a survey: the runs of each check, and the most work for one. */
 const SURVEY = { runs: 2, cost: 1500 };
 
@@ -44,9 +59,12 @@ export class Observer {
   readonly #subject: Subject;
   readonly #hits: Int32Array;
   readonly #lastCalls: Int32Array;
+  readonly #sites: Sites;
   #values: unknown[][] | undefined;
+  #flow: Flow | undefined;
 
   constructor(sites: Sites, trials: Trials, load: Load, bodies: ReadonlyMap<string, Body<unknown>>) {
+    this.#sites = sites;
     this.#trials = trials;
     this.#bodies = bodies;
     this.#hits = new Int32Array(sites.all.length);
@@ -69,6 +87,8 @@ export class Observer {
       this.#values[id] ??= [];
       if (this.#values[id].length < MAX_VALUES) this.#values[id].push(value);
     }
+    const site = this.#flow && this.#sites.all[id];
+    if (site !== undefined) this.#flow?.see(site, value);
     return value;
   };
 
@@ -106,8 +126,46 @@ export class Observer {
     return { target, shortest, values, failing, passing: runs.filter(({ verdict }) => verdict !== 'fail') };
   }
 
+  /** Repeats the run that the report shows. If that is a path of an exploration, it takes `alike`, without numbers for its steps. */
+  async follow({ id, replay }: FailedCheck, alike: Observed): Promise<Followed | undefined> {
+    const check = this.#bodies.get(id);
+    const isRandom = typeof check === 'object' && check.kind !== 'exploration';
+    const shown: SubjectBody | undefined =
+      typeof check === 'function'
+        ? check
+        : isRandom && replay
+          ? (student) => check.run(student, ...replay.values)
+          : undefined;
+    const { lost = [], stopAtViolation = false, rule } = replay ?? {};
+    let log: ReturnType<typeof currentRun>['log'] | undefined;
+    const flow = new Flow(this.#sites, () => {
+      const simulation = log?.reported?.simulation;
+      return { simulation, step: simulation?.steps ?? callNumber() };
+    });
+    const body: SubjectBody = (student) => {
+      ({ log } = currentRun());
+      return (shown ?? alike.body)(student);
+    };
+    this.#values = undefined;
+    this.#flow = flow;
+    const options = { tracing: 'steps', ...(shown && { lost, stopAtViolation, rule }) } as const;
+    const { verdict, failure } = await this.#trials.run(this.#subject, body, TARGET.run, options);
+    this.#flow = undefined;
+    return verdict === 'fail' && failure
+      ? { uses: flow.uses, failure, reported: log?.reported, isShown: shown !== undefined }
+      : undefined;
+  }
+
+  /** Runs of the random ones of these checks that no one has made yet. The checks take turns. */
+  *newRuns(checks: readonly FailedCheck[], seed: number): Generator<Pick<Observed, 'check' | 'body'>> {
+    const random = checks.filter(({ id }) => typeof this.#bodies.get(id) === 'object');
+    for (let i = 1; i <= MAX_NEW_SEEDS; i++)
+      for (const { id } of random)
+        for (const body of this.#runsOf({ id }, seed + i, 1)) yield { check: id, body };
+  }
+
   /** By site: its first values in a few runs of each check. A site that didn't run has none. */
-  async survey(ids: readonly string[], seed: number): Promise<Observations['values']> {
+  async survey(ids: readonly string[], seed: number): Promise<Values> {
     const values: unknown[][] = [];
     this.#values = values;
     for (const id of ids)

@@ -29,18 +29,30 @@ export const DiagnosisRequest = z.object({
 });
 export type DiagnosisRequest = z.infer<typeof DiagnosisRequest>;
 
+/** What happened at a line. `text` continues "Line 7". */
+const Evidence = z.object({ path: z.string(), line: z.int(), text: z.string() });
+export type Evidence = z.infer<typeof Evidence>;
+
 /** A small change of the code with which the failing run passes. */
 const Repair = Lines.extend({
   /** Continues "the run passes". */
   how: z.string(),
-  /** It also repairs most similar failures, and breaks none of the runs that were tried. */
+  /** It also repairs most similar failures, breaks none of the runs that were tried, and survives a search with new seeds. */
   isConfirmed: z.boolean(),
+  /** When the line ran, and its values. Continues "it ran". */
+  values: z.string().optional(),
 });
 export type Repair = z.infer<typeof Repair>;
 
 export const Diagnosis = z.object({
   /** The best first. */
   repairs: z.array(Repair),
+  /** The assignments whose values reached the wrong step, the most suspect first. */
+  origins: z.array(Evidence),
+  /** The values at the lines where the wrong step had an effect. */
+  effects: z.array(Evidence).optional(),
+  /** The last condition that the wrong step tested. */
+  lastTest: Evidence.optional(),
   /** Code that runs in all runs that fail alike, and in few of the `compared` ones that pass. */
   telltale: Lines.extend({ passed: z.int(), compared: z.int() }).optional(),
   /** The functions of `focus` that checks call directly, and whose file is part of no such check that fails. */

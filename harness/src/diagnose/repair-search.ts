@@ -19,6 +19,8 @@ const CONVINCING = { repairedRuns: 5, alteredShare: 0.15 };
 /** A repair is no rival of one that is so many times more likely. */
 const MAX_ODDS_RATIO = 4;
 const MAX_REPAIRS = 8;
+/** The search with new seeds: for so many changes, and its work for each. */
+const NEW_SEEDS = { changes: 3, cost: 4000 };
 
 interface Finding {
   readonly change: Change;
@@ -52,8 +54,12 @@ export class RepairSearch {
     });
   }
 
-  /** `changes`: the most likely first. `apply` returns the submission with a change. */
-  async find(changes: readonly Change[], apply: (change: Change) => Subject): Promise<readonly Repair[]> {
+  /** `changes`: the most likely first. `apply` returns the submission with a change. `newRuns` have new seeds. */
+  async find(
+    changes: readonly Change[],
+    apply: (change: Change) => Subject,
+    newRuns: () => Iterable<Pick<Observed, 'check' | 'body'>>,
+  ): Promise<readonly Repair[]> {
     const findings: Finding[] = [];
     let end = this.#trials.spent + MAX_COST;
     for (const change of changes) {
@@ -68,13 +74,31 @@ export class RepairSearch {
     }
     findings.sort((a, b) => Number(b.isSound) - Number(a.isSound) || b.repaired - a.repaired);
     const best = findings[0]?.repaired ?? 0;
-    return findings
+    const distinct = findings
       .filter(({ change }, i) => findings.findIndex((other) => isSamePlace(other.change, change)) === i)
-      .slice(0, MAX_REPAIRS)
-      .map(({ change: { site, how }, isSound, repaired }) => ({
-        ...{ path: site.path, line: site.line, endLine: site.line, how },
-        isConfirmed: isSound && repaired === best,
-      }));
+      .slice(0, MAX_REPAIRS);
+    const repairs: Repair[] = [];
+    for (const [i, { change, isSound, repaired }] of distinct.entries()) {
+      const { site, how } = change;
+      const isCandidate = isSound && repaired === best && i < NEW_SEEDS.changes;
+      const isConfirmed = isCandidate && (await this.#survives(apply(change), newRuns()));
+      repairs.push({ path: site.path, line: site.line, endLine: site.line, how, isConfirmed });
+    }
+    return repairs;
+  }
+
+  /** Whether no new run fails like the target. A change may repair the known runs by accident, and keep the bug. */
+  async #survives(subject: Subject, runs: Iterable<Pick<Observed, 'check' | 'body'>>): Promise<boolean> {
+    const { target } = this.#seen;
+    const end = this.#trials.spent + NEW_SEEDS.cost;
+    for (const { check, body } of runs) {
+      if (this.#trials.spent >= end) break;
+      const { verdict, rule, failure } = await this.#trials.run(subject, body, end - this.#trials.spent);
+      const guarantee = target.failure?.guarantee?.id;
+      const isAlike = guarantee === undefined ? check === target.check : guarantee === failure?.guarantee?.id;
+      if (verdict === 'fail' && rule === target.rule && (rule !== undefined || isAlike)) return false;
+    }
+    return true;
   }
 
   async #try(change: Change, subject: Subject): Promise<Finding | undefined> {

@@ -27,13 +27,14 @@ export function clearedSites(sites: Sites, { target, failing, passing }: Observa
 
 /**
  * Weighs the sites of the failing run. A site weighs more if it runs mostly in failing runs (the Ochiai coefficient), ran shortly before
- * the failure, runs in few steps, or is in a function that the failure names.
+ * the failure, runs in few steps, is in a function that the failure names, or has a short one of the `distances` to the wrong step.
  */
 export function weigh(
   sites: Sites,
   { target, shortest, failing, passing }: Observations,
   focus: readonly Lines[],
   cleared: ReadonlySet<Site>,
+  distances: ReadonlyMap<Site, number> | undefined,
 ): ReadonlyMap<Site, number> {
   const alike = [target, ...failing.filter(({ rule }) => rule === target.rule)];
   const ran = sites.all.filter((site) => ranIn(shortest, site) && ranIn(target, site));
@@ -45,7 +46,8 @@ export function weigh(
     const recency = 1 / (1 + calls.indexOf(shortest.lastCalls[site.id] ?? 0));
     const rarity = 1 / Math.sqrt(shortest.hits[site.id] || calls.length);
     const named = focus.some((lines) => isIn(site, lines)) ? 1 : 0;
-    return spectrum * (0.4 + recency + rarity / 2 + named) * (cleared.has(site) ? 0.05 : 1);
+    const nearness = 3 / (3 + (distances?.get(site) ?? Number.POSITIVE_INFINITY));
+    return spectrum * (0.4 + recency + rarity / 2 + named / 2 + nearness) * (cleared.has(site) ? 0.05 : 1);
   };
   return new Map(ran.map((site) => [site, weightOf(site)]));
 }

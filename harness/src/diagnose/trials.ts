@@ -1,6 +1,7 @@
 import { PLAIN, type RunOptions } from '../checks/current-run.ts';
 import { LinearizabilityUnknown } from '../linearizability/history-report.ts';
 import { type Counter, callNumber } from '../node/counter.ts';
+import type { Failure } from '../run/failure.ts';
 import { RunFailed, type Subject, type SubjectBody } from '../run/subject.ts';
 
 /** Evaluates a bundle, and returns a function that makes a subject with new modules. */
@@ -14,6 +15,7 @@ export interface Trial {
   readonly verdict: 'pass' | 'fail' | 'cut';
   /** The rule of its wrong step. */
   readonly rule: string | undefined;
+  readonly failure?: Failure;
   readonly steps: number;
   readonly isSimulated: boolean;
   /** About one for each call into the submission. */
@@ -54,7 +56,12 @@ export class Trials {
     enter: () => 0,
   };
 
-  async run(subject: Subject, body: SubjectBody, maxCost: number): Promise<Trial> {
+  async run(
+    subject: Subject,
+    body: SubjectBody,
+    maxCost: number,
+    options?: Partial<RunOptions>,
+  ): Promise<Trial> {
     const before = this.spent;
     this.spent += COST_OF_START;
     this.#limit = before + maxCost;
@@ -66,11 +73,15 @@ export class Trials {
       cost: this.spent - before,
     });
     try {
-      return end('pass', (await subject.run(body, { ...PLAIN, ...this.strictness, isTrial: true })).steps);
+      return end(
+        'pass',
+        (await subject.run(body, { ...PLAIN, ...this.strictness, ...options, isTrial: true })).steps,
+      );
     } catch (error) {
       if (error instanceof LinearizabilityUnknown) return end('cut', 1);
       if (!(error instanceof RunFailed)) throw error;
-      return end('fail', error.steps, error.failure.run?.firstViolation?.rule);
+      const { failure, steps } = error;
+      return { ...end('fail', steps, failure.run?.firstViolation?.rule), failure };
     } finally {
       subject.console.take();
       this.#stopped = undefined;

@@ -1,7 +1,6 @@
 import { types } from 'node:util';
 import type { AnyNode } from 'acorn';
 import { ownValue } from '../sim/own-value.ts';
-import type { Observations } from './observe.ts';
 import { type Site, type Sites, variablesIn } from './sites.ts';
 
 /** A variable or field, such as `this.log.length`, with a value that it had. */
@@ -10,6 +9,9 @@ export interface Term {
   readonly value: unknown;
   readonly kind: string;
 }
+
+/** By site: its first values. */
+export type Values = readonly (readonly unknown[] | undefined)[];
 
 const TERM = /^[\p{ID_Start}_$][\p{ID_Continue}$]*(\.[\p{ID_Start}_$][\p{ID_Continue}$]*)*$/u;
 const MAX_FIELDS = 24;
@@ -41,11 +43,11 @@ export class Vocabulary {
   /** Calls and assignments, with the local variables that they use. */
   readonly actions: readonly (Site & { readonly needs: readonly string[] })[];
   readonly #called = new Set<string>();
-  readonly #values: Observations['values'];
+  readonly #values: Values;
   /** By class for fields of `this`, otherwise by function. */
   readonly #terms = new Map<AnyNode | undefined, Map<string, Term>>();
 
-  constructor(sites: Sites, values: Observations['values']) {
+  constructor(sites: Sites, values: Values) {
     this.sites = sites;
     this.#values = values;
     this.actions = sites.all

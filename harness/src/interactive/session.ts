@@ -220,7 +220,7 @@ export class StepSession {
       step === undefined || 'network' in step || effect === undefined
         ? undefined
         : step.details?.stacks[effect];
-    return reportViolation({ ...first, ...(stack === undefined ? {} : { stack }) });
+    return reportViolation({ ...first, stack: { stack } });
   }
 }
 

@@ -21,8 +21,12 @@ export async function explainFailure(
   }
   // A loop or a storm of messages is not shrunk: each try could use up the whole budget.
   const { steps, firstViolation } = smallest.failure.run;
-  if (first.failure.cause === 'loop' || (steps > MAX_SHRUNK_STEPS && firstViolation === undefined))
-    return addTrace(run, { values, lost: [], stopAtViolation: false }, first.failure);
+  const isEndless = first.failure.loop !== undefined || steps > MAX_SHRUNK_STEPS;
+  if (first.failure.cause === 'loop' || (isEndless && firstViolation === undefined)) {
+    const whole = { values, lost: [], stopAtViolation: false };
+    if (!defersShrinking) return addTrace(run, whole, first.failure);
+    return { ...first.failure, ...replayOf(whole), run: { ...first.failure.run, isUnshrunk: true } };
+  }
   const input = inputOf(values, first.failure);
   const hasViolation = input.stopAtViolation;
   // Smaller runs were stopped at a violation. Without that, the check might pass.

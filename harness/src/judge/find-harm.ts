@@ -12,7 +12,7 @@ const GRAVITY = { inOptionalPart: 0, other: 1, unsafe: 2 };
 
 /**
  * Runs a property with an adversary or with reigns. Returns the run that broke a safety guarantee, otherwise the first one that failed: a run without
- * progress must not hide an unsafe one. `effort` multiplies the budget.
+ * progress must not hide an unsafe one. `effort` multiplies the budget. With 0, the usage says whether a search could find more.
  */
 export async function findHarm(
   runs: Runs,
@@ -22,6 +22,7 @@ export async function findHarm(
 ): Promise<FailedRun | undefined> {
   let stepsLeft = MAX_EXTRA_STEPS * effort;
   let found: FailedRun | undefined;
+  if (effort === 0) runs.usage.needsSearch = false;
   function* candidates(): Generator<Candidate> {
     for (const [i, sample] of samples.entries()) {
       yield { values: sample, knownSteps: 0 };
@@ -44,8 +45,10 @@ export async function findHarm(
     }
     const isFutile =
       failure.cause !== undefined || !['property', 'expectation', 'thrown'].includes(failure.kind);
-    if (gravityOf(failure) === GRAVITY.unsafe || isFutile || stepsLeft <= 0) break;
+    if (gravityOf(failure) === GRAVITY.unsafe || isFutile) return found;
+    if (stepsLeft <= 0) break;
   }
+  if (effort === 0) runs.usage.needsSearch = found !== undefined || search.next() !== undefined;
   return found;
 }
 

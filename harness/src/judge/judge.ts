@@ -153,6 +153,7 @@ async function runCheck(
       ...(usage.worlds === 0 ? {} : { worlds: usage.worlds }),
       ...(usage.stepsToFailure ? { stepsToFailure: usage.stepsToFailure } : {}),
       ...(usage.isOutdated && { isOutdated: true }),
+      ...(usage.needsSearch !== undefined && { needsSearch: usage.needsSearch }),
       ...(usage.reigns && { reigns: usage.reigns }),
       ...(isTruncated ? { printed } : {}),
       ms: Math.round(performance.now() - startedAt),

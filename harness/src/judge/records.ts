@@ -63,7 +63,9 @@ const Effort = z.object({
   remembersLoops: z.boolean().optional(),
   /** Report failures as they were found, without shrinking or a trace. */
   skipsExplaining: z.boolean().optional(),
-  /** Remove no faults and messages from simulated runs. Unlike `skipsExplaining`, this keeps all that points depend on. */
+  /** Don't search on for harm after a wrong step or a failure. The outcome says whether that is still to do. */
+  defersSearch: z.boolean().optional(),
+  /** Don't shrink simulated runs. Unlike `skipsExplaining`, this keeps all that points depend on. */
   defersShrinking: z.boolean().optional(),
   /** Repeat runs for an output with the prints of nodes: those of failures, or of all checks. */
   prints: z.enum(['failures', 'all']).optional(),
@@ -129,6 +131,8 @@ export const Outcome = z.object({
   reigns: z.object({ played: z.int(), decisive: z.int() }).optional(),
   /** The check has changed since the run to repeat was saved, so all of it ran. */
   isOutdated: z.literal(true).optional(),
+  /** With `defersSearch`: whether a search for harm can change this outcome. */
+  needsSearch: z.boolean().optional(),
   /** What an exploration searched. */
   note: z.string().optional(),
 });

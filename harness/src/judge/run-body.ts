@@ -102,15 +102,17 @@ async function runProperty(
       runs,
       options.plainSchedules ? samples.map(withPlainSchedule) : samples,
       new HarmSearch(seed, branch),
-      samples.length / body.runs,
+      options.defersSearch === true ? 0 : samples.length / body.runs,
     );
   } else {
     found = await firstFailure(runs, samples);
   }
   if (found === undefined) return;
   const { values } = found;
+  const isPutOff =
+    options.skipsExplaining === true || (options.defersShrinking === true && found.failure.run);
   // With other values, an adversary would make other moves.
-  if (options.skipsExplaining === true || hasAdversary(values) || !(reigns || samples.includes(values)))
+  if (isPutOff || hasAdversary(values) || !(reigns || samples.includes(values)))
     throw new RunFailed(await explained(runs, found, options));
   // A branch is no sample, so only its reigns can shrink.
   const smallest = await (reigns === undefined

@@ -16,6 +16,8 @@ export interface Usage {
   reigns?: RunSummary['reigns'];
   /** The check has changed since the run to repeat was saved, so all of it ran. */
   isOutdated?: true;
+  /** Set if the search for harm was put off. */
+  needsSearch?: boolean;
   /** What an exploration searched. */
   note?: string;
   /** The seed of the current property. */

@@ -228,11 +228,16 @@ export async function findFailure(
 
 /** Whether both runs broke a safety guarantee, or the same rule in the same handler or, without a rule, the same property or line. */
 function isSameFailure(a: Failure, b: Failure): boolean {
-  if (a.guarantee?.part !== b.guarantee?.part) return false;
+  if (a.guarantee?.part !== b.guarantee?.part || requirementOf(a) !== requirementOf(b)) return false;
   if (isUnsafe(a) || isUnsafe(b)) return isUnsafe(a) && isUnsafe(b);
   const identify = ({ kind, property, frames, run }: Failure) =>
     run?.firstViolation === undefined
       ? [kind, property, frames[0]]
       : [run.firstViolation.rule, run.firstViolation.handlers];
   return isDeepStrictEqual(identify(a), identify(b));
+}
+
+/** Points depend on it, and they are known before a failure is shrunk. */
+export function requirementOf({ requirement, run }: Failure): string | undefined {
+  return requirement ?? run?.firstViolation?.requirement;
 }

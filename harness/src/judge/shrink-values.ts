@@ -2,7 +2,15 @@ import fc, { type Arbitrary } from 'fast-check';
 import { PLAIN } from '../checks/current-run.ts';
 import type { Failure } from '../run/failure.ts';
 import type { Runs } from './runs.ts';
-import { Budget, type FailedRun, findFailure, inputOf, lastStepOf, type Run } from './shrink-failure.ts';
+import {
+  Budget,
+  type FailedRun,
+  findFailure,
+  inputOf,
+  lastStepOf,
+  type Run,
+  requirementOf,
+} from './shrink-failure.ts';
 
 /** The limits for shrinking the values of a property. */
 const MAX_WORK = { runs: 200, steps: 30_000 };
@@ -18,7 +26,7 @@ export async function shrinkValues(
   origin: Origin,
 ): Promise<FailedRun> {
   // Each try could use up the whole budget of a handler.
-  if (first.failure.cause === 'loop') return first;
+  if (first.failure.cause === 'loop' || first.failure.loop !== undefined) return first;
   const budget = new Budget(MAX_WORK);
   const paidRun: Run = (...args) => budget.pay(() => runs.repeat(...args));
   let smallest = first;
@@ -47,13 +55,15 @@ export async function shrinkValues(
   return smallest;
 }
 
-/** Points depend on the guarantee and the requirement, so shrinking must keep them. */
+/** Points depend on the kind, the guarantee and the requirement, so shrinking must keep them. */
 function isOtherBug(first: Failure, other: Failure): boolean {
   if (other.cause === 'loop') return true;
-  if (inputOf([], first).stopAtViolation) return false;
+  if (inputOf([], first).stopAtViolation)
+    return first.run?.firstViolation?.requirement !== other.run?.firstViolation?.requirement;
   return (
+    first.kind !== other.kind ||
     first.guarantee?.part !== other.guarantee?.part ||
     first.guarantee?.id !== other.guarantee?.id ||
-    first.requirement !== other.requirement
+    requirementOf(first) !== requirementOf(other)
   );
 }

@@ -25,6 +25,9 @@ import type { Failure } from './failure.ts';
 
 /** Error names and messages can be of any length. */
 const MAX_TEXT = 10_000;
+const FROZEN = /object is not extensible|^Cannot (assign to read only|delete) property/;
+const FROZEN_ADVICE =
+  '. Messages, stored values and env.nodes are frozen: change a copy, such as [...list] or { ...object }';
 const UNREADABLE = 'threw an error that throws when it is read';
 
 /**
@@ -37,7 +40,8 @@ export function describeFailure(error: unknown, log: CallLog): Failure {
   const isInterrupted =
     guarantee?.kind === 'safety' || (error instanceof PropertyViolation && error.mistake === '');
   const requirement = isInterrupted ? undefined : requirementOf(error);
-  const ending = { guarantee, hasThrown: description.frames.length > 0 };
+  const isLoop = description.loop !== undefined;
+  const ending = { guarantee, isLoop, hasThrown: isLoop || description.frames.length > 0 };
   const run = log.report(ending);
   return {
     ...description,
@@ -87,7 +91,13 @@ function describe(error: unknown): Description {
   if (error instanceof LinearizabilityUnknown) {
     return { kind: 'property', message: error.message, frames: [], undecided: true };
   }
-  if (error instanceof TooManySteps) return { kind: 'thrown', message: error.message, frames: [] };
+  if (error instanceof TooManySteps) {
+    const loop = error.loop?.map(({ text, stack }) => ({
+      text,
+      frames: submissionFrames(stack?.stack ?? ''),
+    }));
+    return { kind: 'thrown', message: error.message, frames: [], ...(loop && { loop }) };
+  }
   if (error instanceof HandlerError) {
     const cause = describe(error.cause);
     const message = `node ${error.node}, in ${error.call}: ${cause.message}`;
@@ -123,7 +133,8 @@ function describe(error: unknown): Description {
   const name = readText(error, 'name');
   const message = readText(error, 'message');
   if (isNotImplemented(error)) return { kind: 'not-implemented', message, frames };
-  if (frames.length > 0) return { kind: 'thrown', message: `threw ${name}: ${message}`, frames };
+  const advice = name === 'TypeError' && FROZEN.test(message) ? FROZEN_ADVICE : '';
+  if (frames.length > 0) return { kind: 'thrown', message: `threw ${name}: ${message}${advice}`, frames };
   return { kind: 'check', message: `${name}: ${message}\n${wholeStack(error).slice(0, MAX_TEXT)}`, frames };
 }
 

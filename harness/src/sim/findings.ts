@@ -8,6 +8,8 @@ export interface Ending {
   readonly guarantee?: BrokenGuarantee | undefined;
   /** The submission threw at a known line. */
   readonly hasThrown?: boolean;
+  /** Its messages went back and forth without progress. */
+  readonly isLoop?: boolean;
 }
 
 /** A wrong step after which an adversary, or further reigns, may be able to break a safety guarantee. */

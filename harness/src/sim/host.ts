@@ -3,7 +3,7 @@ import { DurableStore } from '../node/durable-store.ts';
 import type { Effect } from '../node/effect.ts';
 import { EffectRecorder } from '../node/effect-recorder.ts';
 import type { NodeHandlers } from '../node/handlers.ts';
-import type { Message, NodeId, Value } from '../node/node.ts';
+import type { Message, NodeId } from '../node/node.ts';
 import type { Origin, Print } from '../node/output.ts';
 import { ownValue } from './own-value.ts';
 import { type Stream, stream } from './random.ts';
@@ -21,8 +21,6 @@ export interface HostOptions {
   readonly onPrint: (host: Host, line: string) => Origin;
   /** Called from within the handler at each effect. */
   readonly onEffect?: () => void;
-  /** Called with each value that the node reads from its storage. */
-  readonly onRead?: (value: Value) => void;
 }
 
 /** A simulated machine that holds a node. It outlives the node's crashes. */
@@ -55,7 +53,7 @@ export class Host {
   #random: Stream | undefined;
 
   constructor(options: HostOptions) {
-    const { id, nodes, onEffect, onRead } = options;
+    const { id, nodes, onEffect } = options;
     this.#options = options;
     this.id = id;
     this.index = nodes.indexOf(id);
@@ -67,11 +65,7 @@ export class Host {
         return this.now;
       },
       random: () => this.#nextRandom(),
-      stored: (key) => {
-        const value = this.store.get(key);
-        onRead?.(value);
-        return value;
-      },
+      stored: (key) => this.store.get(key),
       ...(onEffect === undefined ? {} : { onEffect }),
     });
   }

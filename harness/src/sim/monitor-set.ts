@@ -1,15 +1,17 @@
 import type { NodeId } from '../node/node.ts';
-import type { RecordedStep } from './call-recorder.ts';
-import { type FaultLocation, FaultLocator } from './fault-locator.ts';
 import type { Monitor, ObservedStep, Violation } from './monitor.ts';
 
 /** The first step of a run that broke a rule. */
-export interface FirstViolation extends FaultLocation {
+export interface FirstViolation {
   /** Its number in the trace. */
   readonly step: number;
   readonly time: number;
   readonly node: NodeId;
   readonly violation: Violation;
+  /** Where the wrong effect was requested, if stacks are recorded. */
+  readonly stack?: { readonly stack?: string | undefined } | undefined;
+  /** The number of the violation's `cause`, if a trace is recorded. */
+  readonly causeStep?: number | undefined;
 }
 
 /** The monitors of one run, and the violations that they found. */
@@ -17,7 +19,8 @@ export class MonitorSet {
   /** For each rule that was broken: the first step that broke it, in the order of the run. */
   readonly violations: FirstViolation[] = [];
   readonly #monitors: readonly Monitor[];
-  readonly #locator = new FaultLocator();
+  /** Only steps that a monitor may still refer to stay in memory. */
+  readonly #recorded = new WeakMap<ObservedStep, { number: number; stacks: readonly Error[] }>();
 
   constructor(monitors: readonly Monitor[]) {
     this.#monitors = monitors;
@@ -27,21 +30,17 @@ export class MonitorSet {
     return this.violations[0];
   }
 
-  /** Passes a step to all monitors. `number` is its number in the trace. */
-  observe(number: number, observed: ObservedStep, recorded?: RecordedStep): void {
-    if (recorded !== undefined) this.#locator.add(observed, recorded);
+  /** Passes a step to all monitors. `number` is its number in the trace, and `stacks` are those of its effects. */
+  observe(number: number, observed: ObservedStep, stacks?: readonly Error[]): void {
+    if (stacks !== undefined) this.#recorded.set(observed, { number, stacks });
     for (const monitor of this.#monitors) {
       const violation = monitor.step(observed);
       if (violation === undefined) continue;
       if (this.violations.some((known) => known.violation.rule === violation.rule)) continue;
       const { node, time } = observed;
-      this.violations.push({
-        step: number,
-        time,
-        node,
-        violation,
-        ...this.#locator.locate(violation, observed),
-      });
+      const cause = this.#recorded.get(violation.cause ?? observed);
+      const stack = cause?.stacks[violation.effect ?? -1];
+      this.violations.push({ step: number, time, node, violation, stack, causeStep: cause?.number });
     }
   }
 }

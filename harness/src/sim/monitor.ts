@@ -33,17 +33,17 @@ export interface Violation {
   readonly explains?: readonly string[];
   /** Index of the wrong effect, if there is one. */
   readonly effect?: number;
-  /** The wrong part of this effect. Reports name the method that returned it, if there is one. */
-  readonly wrong?: Value;
-  /** What should be in its place. If a method returned it, the code after that is wrong. */
-  readonly expected?: Value;
-  /** The handler ignored this message, request or value. Reports name the last method that received it. */
-  readonly ignored?: Value;
-  /** The handler did too little. Reports name the last method that it called. */
-  readonly isIncomplete?: true;
-  /** The earlier step with the mistake. The fields above are about it. */
+  /** The earlier step with the mistake. `effect` is about it. */
   readonly cause?: ObservedStep;
-  /** The node knew these values after `cause`, and lost them later. Reports name the method that stored, replaced or loaded them. */
+  /** @deprecated Ignored: reports follow the values themselves. */
+  readonly wrong?: Value;
+  /** @deprecated Ignored. */
+  readonly expected?: Value;
+  /** @deprecated Ignored. */
+  readonly ignored?: Value;
+  /** @deprecated Ignored. */
+  readonly isIncomplete?: true;
+  /** @deprecated Ignored. */
   readonly forgotten?: readonly Value[];
   /** The rule requires progress: it only holds while the network delivers messages. */
   readonly liveness?: true;

@@ -51,8 +51,6 @@ export const RunReport = z.object({
       handlers: z.array(z.string()).readonly(),
       /** The stack at the wrong effect. */
       frames: z.array(Frame).readonly(),
-      /** The method with the mistake and its callers, if they were recorded. They are better than `frames`. */
-      calls: z.array(z.string()).readonly().optional(),
       /** The rule requires progress, which is impossible while messages are lost. */
       liveness: z.literal(true).optional(),
     })
@@ -66,6 +64,8 @@ export interface Focus {
   readonly firstViolation: FirstViolation | undefined;
   /** A safety guarantee is broken: show the run up to the harm. */
   readonly isUnsafe: boolean;
+  /** Messages went back and forth: show the last ones. */
+  readonly isLoop?: boolean | undefined;
   /** Otherwise, without a wrong step: show only so many steps, the last ones. */
   readonly maxSteps: number;
 }
@@ -130,8 +130,7 @@ export function reportViolation(first: FirstViolation): NonNullable<RunReport['f
   const { rule, text, hint, requirement, handlers, liveness, explains } = first.violation;
   return {
     ...{ step: first.step, node: first.node, rule, text, handlers: [...handlers] },
-    frames: submissionFrames(first.stack ?? ''),
-    ...(first.calls === undefined ? {} : { calls: [...first.calls] }),
+    frames: submissionFrames(first.stack?.stack ?? ''),
     ...(hint === undefined ? {} : { hint }),
     ...(requirement === undefined ? {} : { requirement }),
     ...(explains === undefined ? {} : { explains }),
@@ -151,6 +150,7 @@ function relevantTrace(simulation: Simulation, focus: Focus): Trace | undefined 
   // Nodes that contradict each other may never have heard of each other, so the causal past isn't enough.
   if (isUnsafe) return withoutIdle(whole, firstViolation?.step);
   if (firstViolation === undefined) {
+    if (focus.isLoop === true) return lastStepsAndFaults(whole, MAX_PLAIN_STEPS);
     const request = stalledRequest(whole, simulation.waitingClients?.() ?? []);
     if (request.length > 0) return explainStall(whole, request, Math.min(maxSteps, MAX_LIVENESS_STEPS));
     const isLong = whole.steps.length > Math.min(maxSteps, MAX_LIVENESS_STEPS);

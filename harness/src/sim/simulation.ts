@@ -4,7 +4,6 @@ import { dispatch, HANDLERS, type HandledEvent, type NodeHandlers } from '../nod
 import { toMessage } from '../node/message.ts';
 import type { Message, NodeId } from '../node/node.ts';
 import { type Origin, withOutput } from '../node/output.ts';
-import { CallRecorder } from './call-recorder.ts';
 import { HandlerError } from './errors.ts';
 import { EventQueue } from './event-queue.ts';
 import { Host } from './host.ts';
@@ -14,14 +13,12 @@ import type { NetworkChange } from './network-change.ts';
 import { viewOf } from './run-view.ts';
 import type { Interceptor, Router, SimulationOptions } from './simulation-options.ts';
 import { StepDetailsRecorder, stateOf } from './step-details.ts';
-import { StepLimit } from './step-limit.ts';
+import { type Hop, StepLimit } from './step-limit.ts';
 import type { TraceEvent } from './trace.ts';
 import { type RecordedStep, type SentMessage, TraceRecorder } from './trace-recorder.ts';
 
 /** Ten times the steps of a long run of a lab. */
 const MAX_STEPS = 50_000;
-/** Stacks are recorded for so many steps: in a longer run they would take too long. */
-const MAX_STEPS_WITH_STACKS = 10_000;
 /** The most lines that are kept of a constructor: as many as of a handler. */
 const MAX_LINES = 10_000;
 /** The fate of a message, by the number of its copies. */
@@ -44,7 +41,6 @@ export class Simulation {
   readonly network: Network;
   readonly trace: TraceRecorder | undefined;
   readonly details: StepDetailsRecorder | undefined;
-  readonly #calls: CallRecorder | undefined;
   /** How many messages were delivered so far. */
   delivered = 0;
   /** How many messages are on their way. */
@@ -77,7 +73,6 @@ export class Simulation {
     this.network = new Network(nodes.length, seed, conditions);
     this.trace = tracing === 'off' ? undefined : new TraceRecorder(nodes, viewOf(monitors));
     this.details = tracing === 'places' ? new StepDetailsRecorder() : undefined;
-    this.#calls = tracing === 'places' ? new CallRecorder() : undefined;
     this.#monitors = new MonitorSet(monitors);
     this.#stepLimit = new StepLimit(maxSteps);
     this.#hosts = new Map(nodes.map((id) => [id, this.#makeHost(id)]));
@@ -142,14 +137,13 @@ export class Simulation {
     if (host.node !== undefined) return;
     const event = { type: 'start', again: host.hasStarted } as const;
     this.#printed.length = 0;
+    this.#steps++;
     try {
       host.start(() => withOutput(host.print, () => this.#options.make(host.recorder.env)));
     } catch (error) {
-      this.#steps++;
       this.#recordStep(host, event, undefined, this.#printed);
       throw new HandlerError(id, 'the constructor', error);
     }
-    this.#calls?.watch(host.node);
     this.#run(host, event);
   }
 
@@ -220,7 +214,7 @@ export class Simulation {
   redeliver(from: NodeId, to: NodeId, message: Message): void {
     const host = this.host(to);
     if (host.node !== undefined && !host.isPaused)
-      this.#receive(host, from, message, this.trace?.addCopy(from, to, message));
+      this.#receive({ from, to, message, depth: 1 }, host, this.trace?.addCopy(from, to, message));
   }
 
   /** Delivers a client's request now. A node that is down or paused misses it. */
@@ -259,14 +253,14 @@ export class Simulation {
     this.#queue.push({ time, sequence: this.#sequence++, host, run });
   }
 
-  #run(host: Host, event: HandledEvent, received?: SentMessage): void {
+  #run(host: Host, event: HandledEvent, received?: SentMessage, hop?: Hop): void {
     const { node } = host;
     if (node === undefined) return;
-    this.#steps++;
+    // A start began with the constructor.
+    if (event.type !== 'start') this.#steps++;
     const call = `${host.className}.${HANDLERS[event.type]}`;
     this.#options.onCall?.(call);
-    this.#stepLimit.check(this.#steps, this.#time, host.id, call);
-    this.#calls?.take();
+    this.#stepLimit.check(this.#steps, this.#time, host.id, call, hop);
     const printedByConstructor = event.type === 'start' ? [...this.#printed] : [];
     if (this.#printed.length > 0) this.#printed.length = 0;
     let all: readonly Effect[];
@@ -274,7 +268,7 @@ export class Simulation {
       all = withOutput(host.print, () => host.recorder.invoke(() => dispatch(node, event)));
     } catch (error) {
       this.#recordStep(host, event, received, [...printedByConstructor, ...this.#printed]);
-      this.#recordDetails(host, call, this.#calls?.take().stacks);
+      this.#recordDetails(host, call, this.details?.takeStacks());
       throw new HandlerError(host.id, call, error);
     }
     const effects = this.#printed.length === 0 ? all : withoutPrints(all);
@@ -282,24 +276,22 @@ export class Simulation {
     const crashAfter = host.crashPointIn(effects);
     const done = Math.min(crashAfter ?? effects.length, effects.length);
     const observed = { node: host.id, time: this.#time, event, effects, done, state: node };
-    const recorded = this.#calls?.take();
-    // The handler may have created objects of other classes.
-    this.#calls?.watch(node);
-    this.#monitors.observe(this.#steps, observed, recorded);
+    const stacks = this.details?.takeStacks();
+    this.#monitors.observe(this.#steps, observed, stacks ?? (this.trace && []));
     const step = this.#recordStep(host, event, received, printedByConstructor);
     const carriedOut = done === effects.length ? all : all.slice(0, all.indexOf(effects[done] as Effect));
-    for (const effect of carriedOut) this.#apply(host, effect, step);
+    for (const effect of carriedOut) {
+      if (effect.type === 'send') this.#send(host, effect, step, hop, stacks?.[effects.indexOf(effect)]);
+      else this.#apply(host, effect, step);
+    }
     if (step !== undefined && done < effects.length) step.undone = effects.length - done;
-    this.#recordDetails(host, call, recorded?.stacks);
+    this.#recordDetails(host, call, stacks);
     if (crashAfter !== undefined) this.crash(host.id);
     this.afterStep?.();
   }
 
-  #apply(host: Host, effect: Effect, step: RecordedStep | undefined): void {
+  #apply(host: Host, effect: Exclude<Effect, { type: 'send' }>, step: RecordedStep | undefined): void {
     switch (effect.type) {
-      case 'send':
-        this.#send(host, effect, step);
-        return;
       case 'setTimer':
         this.#setTimer(host, effect.name, effect.ms);
         break;
@@ -314,13 +306,20 @@ export class Simulation {
         break;
       case 'emit':
         host.indications.push(effect.indication);
+        this.#stepLimit.noteProgress();
         break;
     }
     if (step !== undefined) this.trace?.addEffect(step, effect);
     if (effect.type === 'emit') for (const listener of this.#listeners) listener(effect.indication, host.id);
   }
 
-  #send(host: Host, effect: Extract<Effect, { type: 'send' }>, step: RecordedStep | undefined): void {
+  #send(
+    host: Host,
+    effect: Extract<Effect, { type: 'send' }>,
+    step: RecordedStep | undefined,
+    cause: Hop | undefined,
+    stack: Error | undefined,
+  ): void {
     const { to, message } = effect;
     const target = this.host(to);
     this.#sentByType.set(message.type, (this.#sentByType.get(message.type) ?? 0) + 1);
@@ -334,16 +333,20 @@ export class Simulation {
     const sent = step === undefined ? undefined : this.trace?.addSend(step, effect, fate);
     const arrive = (): void => {
       this.inFlight--;
-      this.#receive(target, host.id, message, sent);
+      this.#receive(
+        { from: host.id, to, message, cause, depth: (cause?.depth ?? 0) + 1, stack },
+        target,
+        sent,
+      );
     };
     this.inFlight += delays.length;
     for (const ms of delays) this.#schedule(this.#time + ms, target, arrive);
   }
 
-  #receive(host: Host, from: NodeId, message: Message, sent: SentMessage | undefined): void {
+  #receive(hop: Hop, host: Host, sent: SentMessage | undefined): void {
     if (host.node !== undefined) {
       this.delivered++;
-      this.#run(host, { type: 'deliver', from, message }, sent);
+      this.#run(host, { type: 'deliver', from: hop.from, message: hop.message }, sent, hop);
     } else if (sent !== undefined) {
       // The other copy of a duplicated message has arrived or may still arrive.
       sent.effect.fate = sent.effect.fate === 'duplicated' ? 'sent' : 'down';
@@ -402,8 +405,7 @@ export class Simulation {
       clockRate: clockRates?.[id] ?? 1000,
       now: () => this.#time,
       onPrint: (host, line) => this.#print(host, line),
-      onEffect: () => this.#calls?.addEffect(this.#steps <= MAX_STEPS_WITH_STACKS),
-      onRead: (value) => this.#calls?.addRead(value),
+      onEffect: () => this.details?.addStack(this.#steps, this.#stepLimit.isNearLoop),
     });
   }
 }

@@ -6,6 +6,10 @@ import type { StepDetails, Trace, TraceStep } from './trace.ts';
 /** Bounds on the memory for the details of a long run. */
 const MAX_STEPS = 10_000;
 const MAX_CHARACTERS = 1_500_000;
+/** The most effects of a handler with a stack. Formatting 10,000 stacks of an endless loop would take half a minute. */
+const MAX_STACKS = 200;
+/** Stands for the stack at an effect beyond that. */
+const NO_STACK = Object.assign(new Error(), { stack: '' });
 
 /** The state of a node as text: its fields, and its storage below `storage`. */
 export function stateOf(
@@ -48,6 +52,19 @@ export class StepDetailsRecorder {
   /** The last state of each node, as JSON. */
   readonly #last = new Map<number, string>();
   #characters = 0;
+  readonly #stacks: Error[] = [];
+
+  /** Notes the stack at an effect of step number `step`. Late steps get none, unless they are `isWanted`. */
+  addStack(step: number, isWanted: boolean): void {
+    // V8 formats the stack of an error only when it is read.
+    if (step <= MAX_STEPS || isWanted)
+      this.#stacks.push(this.#stacks.length < MAX_STACKS ? new Error() : NO_STACK);
+  }
+
+  /** Returns the stacks since the last time. */
+  takeStacks(): readonly Error[] {
+    return this.#stacks.splice(0);
+  }
 
   /** Keeps the details of a step of `node`. An unchanged state is omitted. */
   keep(

@@ -94,8 +94,32 @@ describe('a diagnosis', () => {
     expect(diagnosis?.repairs[0]).toMatchObject({ line, isConfirmed: true });
   });
 
+  it('follows a value from the wrong step through a message and a restart, without any rule', async () => {
+    const text = CORRECT.replace("put('word', word)", "put('word', word + word)").replace(
+      "this.env.emit({ type: 'heard', word });",
+      "if (word === 'aa') throw new Error('twice');",
+    );
+    expect((await diagnosisOf(text, 'word'))?.origins).toMatchObject([
+      { line: 16, text: expect.stringMatching(/^set `this.word` to "aa" in step \d \(node 0, 0 ms\)/) },
+      { line: 20, text: expect.stringMatching(/^stored "word" in step 2 /) },
+    ]);
+  });
+
+  it('shows the assignment of a frozen value that a later handler changes', async () => {
+    const text = CORRECT.replace(
+      "this.env.setTimer('tell', 10);",
+      "this.env.setTimer('tell', 10); this.count = 0;\nthis.log = this.env.storage.get('log') ?? [];",
+    )
+      .replace("put('word', word)", "put('log', [word])")
+      .replace("if (name === 'tell')", 'this.log.push(this.count);');
+    expect((await diagnosisOf(text, 'word'))?.origins[0]).toMatchObject({
+      line: 18,
+      text: expect.stringContaining('set `this.log` to a frozen value'),
+    });
+  });
+
   it('blames nothing if no change helps, and clears a method that passes its own checks', async () => {
-    expect(await diagnosisOf(CORRECT, 'impossible')).toEqual({ repairs: [], cleared: [VOTE] });
+    expect(await diagnosisOf(CORRECT, 'impossible')).toMatchObject({ repairs: [], cleared: [VOTE] });
   });
 
   it('keeps the meaning of unusual syntax, and can change it', async () => {

@@ -132,6 +132,29 @@ describe('the step limit', () => {
     });
   });
 
+  it('ends a loop of equal messages much sooner, and names it', () => {
+    const run = simulate(2, pinger);
+    expect(errorOf(() => startAndRun(run, 1_000_000)).message).toMatch(
+      /^messages go back and forth without progress: node [01] sent “ping” to node [01] 50\d times, and node [01] sent “ping” to node [01] 50\d times$/,
+    );
+    expect(run.steps).toBeLessThan(1100);
+  });
+
+  it.each([
+    ['ends a loop of changing messages later', false, 10_023],
+    ['lets messages go back and forth while a node emits something', true, 20_001],
+  ])('%s', (_what, emits, steps) => {
+    class Counter extends Pinger {
+      onMessage(from, { count = 0 }) {
+        if (emits && count % 500 === 0) this.env.emit({ type: 'progress' });
+        this.env.send(from, { type: 'ping', count: count + 1 });
+      }
+    }
+    const run = simulate(2, (env) => new Counter(env), { maxSteps: 20_000 });
+    expect(errorOf(() => startAndRun(run, 1_000_000))).toBeInstanceOf(TooManySteps);
+    expect(run.steps).toBe(steps);
+  });
+
   it('can be lower', () => {
     const run = simulate(3, pinger, { maxSteps: 100 });
     expect(errorOf(() => startAndRun(run, 1_000_000))).toMatchObject({

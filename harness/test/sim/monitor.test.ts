@@ -80,6 +80,7 @@ describe('the first violation', () => {
     const run = startAndRun(simulate(2, pinger, { monitors }), 100);
     expect(run.firstViolation).toEqual({
       step: 5,
+      causeStep: 5,
       time: 30,
       node: 1,
       violation: { rule: 'early', text: 'at 30', handlers: [], effect: 0 },
@@ -136,8 +137,7 @@ describe('the first violation', () => {
     const functionsOnStack = (tracing: 'steps' | 'places') => {
       const run = startAll(simulate(1, (env) => new Emitter(env), { monitors: [monitor], tracing }));
       run.deliver(0, 0, { type: 'x' });
-      // Frames of the harness, which records the calls, are not reported.
-      return run.firstViolation?.stack?.match(/Emitter\.(?!wrapped)\w+/g);
+      return run.firstViolation?.stack?.stack.match(/Emitter\.\w+/g);
     };
     expect(functionsOnStack('places')).toEqual(['Emitter.emitThree', 'Emitter.onMessage']);
     expect(functionsOnStack('steps')).toBeUndefined();

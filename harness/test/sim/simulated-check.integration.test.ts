@@ -112,10 +112,13 @@ describe('a simulated check', () => {
     );
   });
 
-  it('names the busiest handler if a run never ends', () => {
+  it('names the messages of a loop, and the lines that send them', () => {
     expect(failureOf('ping-pong')).toMatchObject({
       kind: 'thrown',
-      message: expect.stringMatching(/after 50000 steps .* node [01]'s Subject.onMessage ran 2500 times$/),
+      message: expect.stringContaining('node 0 sent “go” to node 1 500 times'),
+      loop: [0, 1].map(() => ({
+        frames: [expect.objectContaining({ fn: expect.stringContaining('onMessage') })],
+      })),
       call: 'Subject.onMessage',
       frames: [],
     });

@@ -193,7 +193,6 @@ const INNER_DETECTOR_RULES = DETECTOR_RULES.map(
       const wrong = rule.check(step, history);
       if (wrong === undefined || wrong.effect !== undefined || history.detectorOf(step) === undefined)
         return wrong;
-      if (step.event.type === 'deliver') return { ...wrong, ignored: step.event.message };
       const hasRun = step.event.type === 'timer' && step.effects.length > 0;
       return hasRun ? { ...wrong, handlers: ['EvtFailureDetector.onTimer', ...wrong.handlers] } : wrong;
     },

@@ -8,7 +8,7 @@ import {
 } from 'harness/author';
 import { lastTimer } from '../../paxos-common/last-timer.ts';
 import { PROGRESS, SECOND_VALUE, VALIDITY } from '../guarantees.ts';
-import { contentOf, isDecide, keyOf, received, sentIn } from './messages.ts';
+import { isDecide, keyOf, received, sentIn } from './messages.ts';
 import { inTime } from './rules/duties.ts';
 import type { History } from './rules/history.ts';
 import {
@@ -101,15 +101,13 @@ export const ROUND_RULES: readonly Rule<History>[] = [
       const { requests, requestSteps, life } = history.of(step.node);
       const [first] = requests;
       if (life > 0) return undefined;
-      const mistake = eachAccept(step, 'val', (_rnd, val) => {
+      const mistake = eachAccept(step, (_rnd, val) => {
         const isReported = [...history.proposed.values()].includes(val);
         if (isReported || val === first || !requests.includes(val)) return undefined;
         return `proposed ${formatValue(val)}; its first client value was ${formatValue(first)}`;
       });
-      const cause = requestSteps.get(String(mistake?.wrong));
-      return mistake && cause
-        ? { text: mistake.text, handlers: ['PaxosNode.onRequest'], cause, ignored: { value: mistake.wrong } }
-        : mistake;
+      const cause = requestSteps.get(String(sentIn(step.effects, 'accept')[0]?.message.val));
+      return mistake && cause ? { text: mistake.text, handlers: ['PaxosNode.onRequest'], cause } : mistake;
     },
   },
   {
@@ -142,9 +140,6 @@ export const ROUND_RULES: readonly Rule<History>[] = [
       return {
         text: `started no round within ${history.setting.ms} ms, although it trusted itself and had a client value`,
         handlers: [handlerOf(step)],
-        ...(step.event.type === 'request'
-          ? { ignored: contentOf(step.event.request) }
-          : { isIncomplete: true }),
         isEndedBy: (later) =>
           sentIn(later.effects, 'prepare', 'accept').length > 0 ||
           later.effects.some(isDecide) ||

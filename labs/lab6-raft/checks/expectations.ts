@@ -19,12 +19,18 @@ export { expectOneBank, expectProgress, expectServed, LONG, restartAll };
 export function expectLeader(raft: Raft, when: string, ids: readonly NodeId[] = raft.run.up): NodeId {
   const { history } = raft;
   let leader: NodeId | undefined;
-  expectProgress(raft, `${when}, a leader is elected`, () => {
+  expectProgress(raft, `${when}, the nodes follow a leader`, () => {
     const term = Math.max(...ids.map((id) => history.of(id).term));
     leader = raft.leaders.find((id) => ids.includes(id) && history.of(id).term === term);
-    if (leader === undefined) return `none of ${formatNodes(ids)} leads term ${term}`;
+    if (leader === undefined)
+      return term === 0
+        ? `${formatNodes(ids)} started no election`
+        : `${formatNodes(ids)} neither emitted “leader” nor sent append-entries in term ${term}`;
     const strays = ids.filter((id) => history.of(id).followedTerm !== term);
-    return strays.length === 0 || `no heartbeat of node ${leader} has reached ${formatNodes(strays)}`;
+    return (
+      strays.length === 0 ||
+      `node ${leader} leads term ${term}, but its append-entries didn't reach ${formatNodes(strays)}`
+    );
   });
   return leader as NodeId;
 }

@@ -7,7 +7,7 @@ import {
   type Outcome,
   promisesAllowed,
 } from 'harness/runtime';
-import { type ExpectedCheck, type Lab, modeOf } from '../../course/catalogue.ts';
+import type { ExpectedCheck, Lab } from '../../course/catalogue.ts';
 import { reportOutcome } from '../../judging/explain.ts';
 import { canLimit } from '../../judging/points/limit.ts';
 import { score } from '../../judging/points/score.ts';
@@ -188,18 +188,15 @@ async function inspect(
   one: Implementation,
   explained: Judged | undefined,
 ): Promise<Pick<Audited, 'refused' | 'caught'>> {
-  const structure = () =>
-    inspectStructure(one.files, {
+  if (one.kind !== 'mutant') {
+    const { errors } = await inspectStructure(one.files, {
       allowPromises: promisesAllowed(lab.manifest),
       inProcess: inProcess(lab.manifest),
     });
-  if (one.kind !== 'mutant')
-    return {
-      refused: (await structure()).errors.map(({ path, line, message }) => `${path}:${line} ${message}`),
-    };
+    return { refused: errors.map(({ path, line, message }) => `${path}:${line} ${message}`) };
+  }
   const check = explained?.checks[0];
   const outcome = check && explained?.outcomes.get(check.id);
   if (check === undefined || outcome === undefined) return { refused: [] };
-  const map = explained?.bundles.get(modeOf(lab, check.id))?.map ?? '';
-  return { refused: [], caught: describeCatch(one, check, outcome, map, (await structure()).outline) };
+  return { refused: [], caught: describeCatch(check, outcome) };
 }

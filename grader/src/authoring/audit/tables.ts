@@ -58,7 +58,7 @@ export function classSummary(audited: readonly Audited[]): string[] {
   ];
 }
 
-/** One line per mutant: the check that catches it, its cost, the length of the counterexample, and the function it names. */
+/** One line per mutant: the check that catches it, its cost, and the length of the counterexample. */
 export function mutantTable(mutants: readonly Audited[], { colour }: Terminal): string {
   const hasClasses = mutants.some((one) => one.class !== undefined);
   const head = [
@@ -69,24 +69,15 @@ export function mutantTable(mutants: readonly Audited[], { colour }: Terminal): 
     'runs',
     'ms',
     'steps',
-    'named',
   ].map((title) => colour.bold(title));
   const rows = mutants.map((one) => {
     const { name, caught, publicCatch } = one;
     const start = hasClasses ? [name, one.class ?? '', formatPoints(one)] : [name];
     if (caught === undefined) return [...start, colour.red('not caught')];
-    const { check, outcome, steps, places, isRight } = caught;
+    const { check, outcome, steps } = caught;
     const also = publicCatch === undefined ? '' : `, and public (${publicCatch})`;
     const where = check.hidden ? `hidden${also}` : 'public';
-    return [
-      ...start,
-      check.id,
-      where,
-      outcome.runs,
-      outcome.ms,
-      steps,
-      `${isRight ? '✓' : '·'} ${places[0] ?? ''}`,
-    ];
+    return [...start, check.id, where, outcome.runs, outcome.ms, steps];
   });
   return table([head, ...rows]);
 }
@@ -95,11 +86,8 @@ export function mutantSummary(mutants: readonly Audited[]): string {
   const caught = mutants.flatMap((one) => one.caught ?? []);
   const steps = caught.map((one) => one.steps).sort((a, b) => a - b);
   const publicCount = mutants.filter(({ publicCatch }) => publicCatch !== undefined).length;
-  const byRule = caught.filter((one) => one.byRule);
-  const right = (some: typeof caught) => some.filter((one) => one.isRight).length;
   return [
     `${caught.length} of ${counted(mutants.length, 'mutant')} caught, ${publicCount} of them by public checks`,
     `counterexamples: median ${steps[steps.length >> 1] ?? 0} steps, longest ${steps.at(-1) ?? 0}`,
-    `the report names the changed function, or one that calls it, for ${right(caught)} (${right(byRule)} of the ${byRule.length} caught by a rule)`,
   ].join('\n');
 }

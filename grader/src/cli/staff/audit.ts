@@ -11,6 +11,7 @@ import {
   parseSelection,
   type Selection,
 } from '../../authoring/audit/implementations.ts';
+import { firstScreen } from '../../authoring/audit/lines.ts';
 import { reachFaults, reachSummary } from '../../authoring/audit/reach.ts';
 import { remember, rememberedFile } from '../../authoring/audit/remembered.ts';
 import { listRequirements, requirementFaults } from '../../authoring/audit/requirements.ts';
@@ -57,6 +58,8 @@ interface AuditCommand extends Selection, MutateCommand {
   readonly vary?: number | undefined;
   /** Compare the results of an idle and of a busy machine, instead of the audit. */
   readonly busy?: boolean;
+  /** Count the mutants whose changed line is on the first screen, instead of the audit. */
+  readonly lines?: boolean;
   /** Run all checks on each mutant. */
   readonly full?: boolean | undefined;
 }
@@ -65,9 +68,9 @@ interface AuditCommand extends Selection, MutateCommand {
 export async function auditCommand(course: Course, options: AuditCommand): Promise<number> {
   if (options.quick && (options.exact || options.full))
     throw new UsageError('--quick skips checks, and --exact runs them all. Use one of them.');
-  const modes = ['mutate', 'vary', 'hits', 'soak', 'busy', 'requirements', 'quick'] as const;
+  const modes = ['mutate', 'vary', 'lines', 'hits', 'soak', 'busy', 'requirements', 'quick'] as const;
   const [mode, other] = modes.filter((key) => options[key]);
-  if ((mode === 'mutate' || mode === 'vary') && other !== undefined)
+  if ((mode === 'mutate' || mode === 'vary' || mode === 'lines') && other !== undefined)
     throw new UsageError(`Use either --${mode} or --${other}.`);
   if (mode === 'mutate' && options.class !== undefined)
     throw new UsageError('--mutate changes only correct solutions. Select them with --only, not --class.');
@@ -97,7 +100,23 @@ function testLab(lab: Lab, course: Course, options: AuditCommand): Promise<numbe
   if (options.mutate !== undefined) return mutateCommand(lab, course, options);
   if (options.vary !== undefined) return varyCommand(lab, options.vary, options);
   if (options.soak !== undefined) return soakCommand(lab, options.soak, options);
-  return auditLab(lab, course, options);
+  return options.lines ? linesCommand(lab, options) : auditLab(lab, course, options);
+}
+
+async function linesCommand(lab: Lab, selection: Selection): Promise<number> {
+  const mutants = implementations(lab)
+    .filter(parseSelection(selection))
+    .flatMap(({ mutant }) => mutant ?? []);
+  if (mutants.length === 0)
+    throw new UsageError(`No mutant of ${lab.manifest.id} matches. Check --only and --class.`);
+  let shownCount = 0;
+  for (const mutant of mutants) {
+    const { isShown } = await firstScreen(lab, mutant);
+    if (isShown) shownCount++;
+    console.log(`  ${isShown ? 'shown ' : 'missed'}  ${mutant.name}`);
+  }
+  console.log(`${lab.manifest.id}: ${shownCount} of ${mutants.length} first screens show the changed line`);
+  return 0;
 }
 
 async function auditLab(lab: Lab, course: Course, options: AuditCommand): Promise<number> {

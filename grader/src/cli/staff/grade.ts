@@ -121,6 +121,7 @@ function termsOf(
       toolHash: hash,
       ...passTermsOf(course, lab.manifest.id),
       safetyLimit: course.safetyLimit,
+      suggestEdits: course.suggestEdits,
       unofficial: secret === undefined ? ['the private folder is missing, so there are no secret seeds'] : [],
     };
   };
@@ -153,10 +154,9 @@ async function gradeOne(
     const overlay = read.labs.get(lab.manifest.id);
     if (overlay === undefined) continue;
     const at = read.commit === undefined ? '' : ` at ${read.commit.slice(0, 12)}`;
-    const progress = options.json ? undefined : new ProgressLine(process.stdout, terminal);
+    const progress = options.json ? undefined : new ProgressLine(process.stdout, process.stderr, terminal);
     if (!options.json) console.log(terminal.colour.dim(`${plainText(path)}${at}`));
     progress?.take({ type: 'planned', checks: lab.expected.length });
-    const ended = new Set<string>();
     const result = await gradeLab(
       sandbox,
       lab,
@@ -167,9 +167,7 @@ async function gradeOne(
       {
         onOutcome: (outcome) => {
           const check = lab.expected.find(({ id }) => id === outcome.id);
-          if (check === undefined || ended.has(check.id)) return;
-          ended.add(check.id);
-          progress?.take({ type: 'ended', check });
+          if (check !== undefined) progress?.take({ type: 'ended', check, outcome });
         },
       },
     );

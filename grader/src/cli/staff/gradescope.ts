@@ -57,6 +57,7 @@ export function gradescopeCommand(root: string, options: GradescopeOptions): num
   const terms = {
     ...passTermsOf(course, id),
     safetyLimit: course.safetyLimit,
+    suggestEdits: course.suggestEdits,
     toolHash: toolHash(),
     unofficial: [],
   };

@@ -12,7 +12,7 @@ import type { Course } from '../../course/policy/course.ts';
 import { formatResult, FORMATS as RESULT_FORMATS } from '../../feedback/formats/index.ts';
 import { formatPrints, withoutOutput } from '../../feedback/terminal/prints.ts';
 import { ProgressLine } from '../../feedback/terminal/progress.ts';
-import { resultText } from '../../feedback/terminal/result-text.ts';
+import { resultHead, resultText } from '../../feedback/terminal/result-text.ts';
 import { drawFailures } from '../../feedback/viewer/draw-failures.ts';
 import { formatRun, FORMATS as RUN_FORMATS } from '../../feedback/viewer/export/export.ts';
 import { messageLabels, messagesIn } from '../../feedback/viewer/message-labels.ts';
@@ -209,12 +209,21 @@ function formatOf({ json, format }: LabOptions): LabOptions['format'] {
 
 async function checkOnce(check: Check, options: LabOptions): Promise<Result> {
   const terminal = terminalOf(process.stdout);
-  const progress = formatOf(options) === undefined ? new ProgressLine(process.stdout, terminal) : undefined;
+  const progress =
+    formatOf(options) === undefined ? new ProgressLine(process.stdout, process.stderr, terminal) : undefined;
   if (options.debug && progress !== undefined) console.log(WAITING);
-  const { result, view } = await check({}, (step) => progress?.take(step));
+  let printed = '';
+  const { result, view } = await check({}, (step, head) => {
+    if (head !== undefined) {
+      progress?.clear();
+      printed = `${head(terminal)}\n`.trimStart();
+      process.stdout.write(printed);
+    }
+    progress?.take(step);
+  });
   progress?.clear();
   const text = view(terminal);
-  process.stdout.write(text === '' ? '' : `${text}\n`);
+  process.stdout.write(text === '' ? '' : `${text}\n`.replace(printed, ''));
   return result;
 }
 
@@ -240,9 +249,7 @@ function checkOf(lab: Lab, course: Course, folder: string, options: LabOptions):
     const format = formatOf(options);
     const shrinksOnlyNext = format === undefined && memory && !options.verbose && !options.deep;
     const start = performance.now();
-    const result = await judgeSubmission(lab, course, { ...judging, ...round, shrinksOnlyNext }, onProgress);
-    if (format !== undefined)
-      return { result, view: () => formatResult(result, format, formatContextOf(folder)) };
+    let ms: number | undefined;
     const shown = {
       again,
       source: sourceOf(folder, lab),
@@ -250,16 +257,35 @@ function checkOf(lab: Lab, course: Course, folder: string, options: LabOptions):
       example: lab.manifest.example && commandLine(lab.manifest.id, '--example'),
       hasOtherRuns: options.deep === true || (options.seed ?? lab.manifest.seed) !== lab.manifest.seed,
       verbose: options.verbose || options.replay !== undefined,
-      ms: performance.now() - start,
       ...(memory ? { picture: (check: string) => saved.pictureOf(check) } : {}),
     };
+    const result = await judgeSubmission(
+      lab,
+      course,
+      { ...judging, ...round, shrinksOnlyNext },
+      (progress) => {
+        if (progress.type !== 'scored' || format !== undefined) return onProgress(progress);
+        ms = performance.now() - start;
+        // Prints come before the result.
+        onProgress(
+          progress,
+          showsPrints ? undefined : (terminal) => resultHead(progress.result, { ...shown, ms, terminal }),
+        );
+      },
+    );
+    if (format !== undefined)
+      return { result, view: () => formatResult(result, format, formatContextOf(folder)) };
     if (showsPrints)
       return {
         result,
         view: (terminal) =>
-          formatPrints(result.checks, terminal) + resultText(withoutOutput(result), { ...shown, terminal }),
+          formatPrints(result.checks, terminal) +
+          resultText(withoutOutput(result), { ...shown, ms, terminal }),
       };
-    return { result, view: (terminal, maxHeight) => resultText(result, { ...shown, terminal, maxHeight }) };
+    return {
+      result,
+      view: (terminal, maxHeight) => resultText(result, { ...shown, ms, terminal, maxHeight }),
+    };
   };
 }
 

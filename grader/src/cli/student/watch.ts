@@ -18,7 +18,8 @@ import { UsageError } from '../../usage-error.ts';
 
 export type Check = (
   options: Pick<JudgingOptions, 'first' | 'signal' | 'skipsSuspects'>,
-  onProgress: (progress: Progress) => void,
+  /** `head`: with the points, the beginning of the view. */
+  onProgress: (progress: Progress, head?: View) => void,
 ) => Promise<{ readonly result: Result; readonly view: View }>;
 
 export const WAITING_FOR_CHANGE = 'Waiting for a change. Press Ctrl+C to stop.';
@@ -63,7 +64,8 @@ export function watchChecks(
     const first = last;
     const count = new ProgressCount();
     screen.show(() => '');
-    const { result, view } = await check({ first, signal }, (progress) => {
+    const { result, view } = await check({ first, signal }, (progress, head) => {
+      if (head !== undefined) screen.show((terminal, height) => firstLines(head(terminal), height));
       if (progress.type === 'repeated' && first !== undefined)
         screen.show((terminal, height) =>
           firstLines(formatVerdict(first, progress.outcome, terminal), height),

@@ -86,6 +86,8 @@ export const Settings = z.strictObject({
   passAt: passAt.optional(),
   /** Keeps a score from passing if a public check shows that the code is unsafe or stuck. Off if absent. */
   safetyLimit: z.boolean().optional(),
+  /** Reports may say which edit makes a failing run pass. Off if absent. */
+  suggestEdits: z.boolean().optional(),
   labs: z.array(CourseLab).min(1),
   /** No submissions are accepted after this. */
   lastDay: writtenTime,

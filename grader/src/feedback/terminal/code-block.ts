@@ -35,6 +35,7 @@ const MAX_CODE_LINES = 20;
 const MAX_DISTANCE = 5;
 const MAX_SPOTS = 5;
 const UNKNOWN = "We don't know which line causes this.";
+const GUESSES = 'The marked lines are guesses, the most likely first.';
 
 /** Formats the suspected code in at most `height` lines. The most likely line is shown in any case. */
 export function codeBlock(failure: CheckFailure, height: number, options: CodeOptions): string {
@@ -43,13 +44,18 @@ export function codeBlock(failure: CheckFailure, height: number, options: CodeOp
     const isAboutCode = failure.kind !== 'check' && failure.kind !== 'missing-export';
     return isAboutCode ? paragraph(options.terminal, UNKNOWN, INDENT) : '';
   }
+  // Only an endless loop is stopped at its own line.
+  const heading =
+    failure.cause === 'loop'
+      ? []
+      : [paragraph(options.terminal, options.terminal.colour.dim(GUESSES), INDENT)];
   const files = new Map(spots.map(({ path }) => [path, options.source?.(path)?.split(/\r?\n/) ?? []]));
   const rows: Row[] = [];
   const add = (spot: Spot, line: number): void => {
     if (rows.length === MAX_CODE_LINES) return;
     if (rows.some((row) => row.spot.path === spot.path && row.line === line)) return;
     rows.push({ spot, line });
-    if (rows.length > 1 && heightOf(format(rows, files, options)) > height) rows.pop();
+    if (rows.length > 1 && heightOf(format(rows, files, options)) + heading.length > height) rows.pop();
   };
   for (const spot of spots) add(spot, spot.line);
   const wanted = rows.flatMap(({ spot }, rank) =>
@@ -61,7 +67,7 @@ export function codeBlock(failure: CheckFailure, height: number, options: CodeOp
     })),
   );
   for (const { spot, line } of wanted.sort((a, b) => a.cost - b.cost)) add(spot, line);
-  return format(rows, files, options);
+  return [...heading, format(rows, files, options)].join('\n');
 }
 
 function spotsOf(failure: CheckFailure, hints: readonly CodeHint[]): readonly Spot[] {

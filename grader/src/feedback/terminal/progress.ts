@@ -1,39 +1,58 @@
 import type { ExpectedCheck } from '../../course/catalogue.ts';
+import { nextFailure } from '../../judging/points/next-failure.ts';
+import type { Progress as CheckProgress } from '../../judging/progress-gate.ts';
 import type { Terminal } from '../../terminal-text.ts';
 
 type Progress =
-  | { readonly type: 'planned'; readonly checks: number }
-  | { readonly type: 'started' | 'ended' | 'repeated'; readonly check: ExpectedCheck };
+  | CheckProgress
+  | {
+      readonly type: 'ended';
+      readonly check: ExpectedCheck;
+      readonly outcome: { needsSearch?: boolean | undefined };
+    };
+
+/** Without a terminal, there is a line for so many checks. */
+const CHECKS_PER_LINE = 10;
 
 export class ProgressCount {
   #planned = 0;
-  #ended = 0;
+  readonly #ended = new Set<string>();
+
+  get ended(): number {
+    return this.#ended.size;
+  }
 
   /** Returns the progress as a line. */
   take(progress: Progress): string {
+    if (progress.type === 'scored') return nextFailure(progress.result) ? 'Looking for the faulty line' : '';
     if (progress.type === 'planned') this.#planned = progress.checks;
-    if (progress.type === 'ended') this.#ended++;
-    const count = `${String(this.#ended).padStart(String(this.#planned).length)}/${this.#planned}`;
+    if (progress.type === 'ended' && !progress.outcome.needsSearch) this.#ended.add(progress.check.id);
+    const count = `${String(this.ended).padStart(String(this.#planned).length)}/${this.#planned}`;
     const what = progress.type === 'planned' ? 'structure and types' : progress.check.title;
     return `${count}  ${what}`;
   }
 }
 
-/** Shows progress in a single updating line, if the output is a terminal. */
+/** Shows progress in a single updating line if the output is a terminal, and otherwise in a few lines of the log. */
 export class ProgressLine {
   readonly #stream: NodeJS.WriteStream;
+  readonly #log: NodeJS.WriteStream;
   readonly #terminal: Terminal;
   readonly #count = new ProgressCount();
   #shown = false;
 
-  constructor(stream: NodeJS.WriteStream, terminal: Terminal) {
+  constructor(stream: NodeJS.WriteStream, log: NodeJS.WriteStream, terminal: Terminal) {
     this.#stream = stream;
+    this.#log = log;
     this.#terminal = terminal;
   }
 
   take(progress: Progress): void {
+    const before = this.#count.ended;
     const text = this.#count.take(progress);
+    const { ended } = this.#count;
     if (this.#stream.isTTY === true) this.#show(text);
+    else if (ended > before && ended % CHECKS_PER_LINE === 0) this.#log.write(`Checking  ${text}\n`);
   }
 
   /** Clears the updating line. */

@@ -40,8 +40,8 @@ interface ResultOptions extends Pick<FailureOptions, 'terminal' | 'source' | 'la
   readonly example?: string | undefined;
   /** Whether the checks tried other runs than a plain `--check`. */
   readonly hasOtherRuns?: boolean;
-  /** How long the checks took. */
-  readonly ms?: number;
+  /** How long it took until the points were known. */
+  readonly ms?: number | undefined;
   /** Explain several causes, because the reader can't ask for the next one. */
   readonly isReport?: boolean;
   /** Leave out details until the result has at most so many lines. */
@@ -91,10 +91,24 @@ export function resultText(result: Result, options: ResultOptions): string {
   return `${firstLines(blocks.slice(0, -1).join('\n'), maxHeight - heightOf(score))}\n${score}`.trim();
 }
 
-function blocksOf(result: Result, options: ResultOptions, layout: Layout): readonly string[] {
-  const { terminal, ms, verbose, isReport } = options;
+/** The beginning of `resultText`, which the explanation of a failure doesn't change: the points and the stages. */
+export function resultHead(result: Result, options: ResultOptions): string {
+  return wasJudged(result)
+    ? [headerOf(result, options), overviewOf(result, options, FULL)]
+        .filter((block) => block !== '')
+        .join('\n\n')
+    : '';
+}
+
+function headerOf(result: Result, { terminal, ms }: ResultOptions): string {
   const title = terminal.colour.bold(`${labName(result.lab.id)}: ${result.lab.title}`);
-  const header = row(terminal, title, ms === undefined ? '' : `${(ms / 1000).toFixed(1)} s`, '');
+  const points = wasJudged(result) ? `${result.points} of ${result.of} points, ` : '';
+  return row(terminal, title, ms === undefined ? '' : `${points}${(ms / 1000).toFixed(1)} s`, '');
+}
+
+function blocksOf(result: Result, options: ResultOptions, layout: Layout): readonly string[] {
+  const { terminal, verbose, isReport } = options;
+  const header = headerOf(result, options);
   const problems = problemBlocks(result.problems, {
     terminal,
     verbose: verbose || isReport,

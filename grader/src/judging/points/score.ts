@@ -43,7 +43,7 @@ interface ScoringRules extends PassMark {
  * the limit. `chosen`: the checks in scope.
  */
 export function score(
-  lab: Lab,
+  lab: Pick<Lab, 'manifest' | 'expected' | 'requirements' | 'staff' | 'hiddenPoints'>,
   chosen: readonly ExpectedCheck[],
   findings: Findings | undefined,
   { safetyLimit = false, seed = lab.manifest.seed, ...mark }: ScoringRules,
@@ -165,7 +165,7 @@ function withOutcome(
   check: ChargedCheck,
   outcome: ReportedOutcome | undefined,
   times: number,
-  lab: Lab,
+  lab: Pick<Lab, 'requirements'>,
 ): ChargedCheck {
   if (times !== 1 || outcome === undefined) {
     const reason =

@@ -38,5 +38,7 @@ export function placesOf({ place, run }: CheckFailure): readonly Place[] {
 
 /** The place to look at first. Without a better one, it is the function that the check called last. */
 export function placeOf(failure: CheckFailure): Place | undefined {
+  const [suspect] = failure.place === undefined ? (failure.suspects ?? []) : [];
+  if (suspect !== undefined) return { path: suspect.path, line: suspect.line, column: 1, fn: suspect.fn };
   return placesOf(failure)[0] ?? failure.lastCall;
 }

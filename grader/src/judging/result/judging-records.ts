@@ -24,6 +24,9 @@ export const JudgingRequest = z.object({
   /** The command that starts a student's process in a jail of its own, up to `node`. */
   launcher: z.array(z.string()).optional(),
   heapMiB: z.int().optional(),
+  /** As in the course. */
+  safetyLimit: z.boolean().optional(),
+  suggestEdits: z.boolean().optional(),
 });
 export type JudgingRequest = z.infer<typeof JudgingRequest>;
 
@@ -42,7 +45,14 @@ export const JudgingRecord = z.discriminatedUnion('type', [
   z.object({ type: z.literal('unexamined'), why: z.string() }),
   z.object({ type: z.literal('started'), id: z.string() }),
   z.object({ type: z.literal('ended'), outcome: ReportedOutcome }),
-  /** The last record. */
+  /** The code to show for a check's failure, or for its wrong step that broke `requirement`. It may follow `judged`. */
+  z.object({
+    type: z.literal('suspected'),
+    id: z.string(),
+    requirement: z.string().optional(),
+    suspects: CheckFailure.shape.suspects,
+  }),
+  /** All outcomes are final. */
   z.object({
     type: z.literal('judged'),
     declared: z.array(z.string()),

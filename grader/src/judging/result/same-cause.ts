@@ -51,7 +51,13 @@ function isSameError(a: CheckFailure, b: CheckFailure): boolean {
   if (a.kind !== b.kind || a.cause !== b.cause) return false;
   // The limits on processor time and memory can stop a loop at any of its lines.
   if (a.cause !== undefined) return isSameFunction(a.place ?? a.lastCall, b.place ?? b.lastCall);
+  // Nodes that answer each other forever are stopped at no line.
+  if (a.place === undefined && b.place === undefined && a.run && b.run) return wordsOf(a) === wordsOf(b);
   return a.place !== undefined && isDeepStrictEqual(a.place, b.place);
+}
+
+function wordsOf({ message }: CheckFailure): string {
+  return [...new Set(message.match(/\p{L}+/gu))].sort().join();
 }
 
 function isSameFunction(a: CheckFailure['place'], b: CheckFailure['place']): boolean {

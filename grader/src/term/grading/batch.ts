@@ -88,6 +88,7 @@ async function gradeRows(course: Course, chosen: readonly Lab[], options: BatchO
     toolHash: hash,
     ...passTermsOf(course, lab.manifest.id),
     safetyLimit: course.safetyLimit,
+    suggestEdits: course.suggestEdits,
     unofficial: [],
   });
   const cache = new Cache(out);

@@ -35,9 +35,15 @@ export async function gradeLab(
   if (overlay instanceof UnreadableSubmission)
     return officialResult(lab, overlay, undefined, provenance, terms);
   const judge = (checks: readonly ExpectedCheck[], how: { patience: number; workers: number }) => {
-    const { seeds } = terms;
+    const { seeds, safetyLimit, suggestEdits } = terms;
     if (lab.manifest.processes === undefined)
-      return judgeInSandbox(sandbox, lab, overlay.files, { checks, seeds, ...how }, options.onOutcome);
+      return judgeInSandbox(
+        sandbox,
+        lab,
+        overlay.files,
+        { checks, seeds, safetyLimit, suggestEdits, ...how },
+        options.onOutcome,
+      );
     // Processes of a submission can talk to each other, so the first phase gets a sandbox that knows no secrets.
     return publicFirst(checks, seeds, ({ isPublic, ids, seeds, seedsOf }) =>
       judgeInSandbox(

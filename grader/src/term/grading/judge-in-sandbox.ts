@@ -31,6 +31,9 @@ interface JailedChecks {
   readonly patience: number;
   /** The number of parallel judge processes. */
   readonly workers: number;
+  /** As in the course. */
+  readonly safetyLimit?: boolean | undefined;
+  readonly suggestEdits?: boolean | undefined;
 }
 
 /** Timeouts of one sandbox in ms. The slowest reference solution takes less than 10 s and is never silent for 5 s. */
@@ -46,7 +49,7 @@ export async function judgeInSandbox(
   sandbox: Sandbox,
   lab: JudgedLab,
   files: readonly SourceFile[],
-  { checks, seeds, seedsOf, patience, workers }: JailedChecks,
+  { checks, seeds, seedsOf, patience, workers, safetyLimit, suggestEdits }: JailedChecks,
   onOutcome: (outcome: ReportedOutcome) => void = () => {},
 ): Promise<JudgeReport> {
   const ids = checks.map((check) => check.id);
@@ -67,6 +70,8 @@ export async function judgeInSandbox(
     seedsOf,
     patience,
     workers,
+    safetyLimit,
+    suggestEdits,
     launcher: sandbox.launcher,
     heapMiB: sandbox.heapMiB,
   });
@@ -79,6 +84,11 @@ export async function judgeInSandbox(
       maxUsage: MAX_USAGE,
       onRecord: (said) => {
         const record = JudgingRecord.safeParse(said).data;
+        if (record?.type === 'suspected' && complete) {
+          const { failure, wrongSteps = [] } = outcomes.get(record.id) ?? {};
+          const shown = failure ?? wrongSteps.find(({ requirement }) => requirement === record.requirement);
+          if (shown !== undefined) shown.suspects = record.suspects;
+        }
         // Records out of order are ignored.
         if (record === undefined || complete || unexamined !== undefined) return;
         if (record.type === 'examined') {

@@ -32,6 +32,7 @@ export interface Terms extends PassTerms {
   readonly seeds: readonly number[];
   readonly toolHash: string;
   readonly safetyLimit?: boolean | undefined;
+  readonly suggestEdits?: boolean | undefined;
   /** Additional reasons why results are unofficial. */
   readonly unofficial: readonly string[];
 }
@@ -136,7 +137,9 @@ export function failingFiles(
   files: readonly SourceFile[],
   checks: readonly Pick<CheckResult, 'failure'>[],
 ): SourceFile[] {
-  const paths = checks.flatMap(({ failure }) => (failure && placeOf(failure)?.path) ?? []);
+  const paths = checks
+    .flatMap(({ failure }) => (failure ? [placeOf(failure), ...(failure.suspects ?? [])] : []))
+    .map((at) => at?.path);
   return files
     .filter(({ path, text }) => paths.includes(path) && text.length <= MAX_CODE)
     .map(({ path, text }) => ({ path, text }));

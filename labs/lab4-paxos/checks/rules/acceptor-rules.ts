@@ -3,7 +3,7 @@ import type { Origin } from '../../../paxos-common/acceptor-history.ts';
 import type { Duty } from '../../../paxos-common/duties.ts';
 import { PROGRESS, SECOND_VALUE, VALIDITY } from '../../guarantees.ts';
 import { NO_ROUND, NO_VALUE } from '../interface.ts';
-import { contentOf, isDecide, received, roundOf, sentIn } from '../messages.ts';
+import { isDecide, received, roundOf, sentIn } from '../messages.ts';
 import { includes, type Vote, voteIn } from './acceptor-history.ts';
 import { inTime } from './duties.ts';
 import type { History } from './history.ts';
@@ -133,7 +133,7 @@ function withinOneLife(type: 'promise' | 'learn', check: AnswerCheck): Rule<Hist
       const { text, earlier } = check(message, step, history) ?? {};
       if (text === undefined || (earlier !== undefined && earlier.life < history.of(step.node).life))
         continue;
-      return { text, handlers, effect: index, wrong: contentOf(message) };
+      return { text, handlers, effect: index };
     }
     return undefined;
   };
@@ -150,13 +150,11 @@ function forgotten(
   for (const { message, index } of sentIn(step.effects, type)) {
     const { text, earlier } = check(message, step, history) ?? {};
     if (earlier === undefined || earlier.life === life) continue;
-    const { rnd, val, step: cause } = earlier;
+    const { step: cause } = earlier;
     return {
       text: `${text} before its crash`,
       handlers: ['PaxosNode.onStart'],
-      effect: index,
-      wrong: contentOf(message),
-      ...(cause && { cause, forgotten: val === undefined ? [rnd] : [rnd, val] }),
+      ...(cause ? { cause } : { effect: index }),
     };
   }
   return undefined;
@@ -178,7 +176,6 @@ function dutyToAnswer(type: 'prepare' | 'accept', step: ObservedStep, history: H
   return {
     text: `did not answer the ${type} for round ${rnd} with a ${answer}, although it knew no higher round`,
     handlers: [type === 'prepare' ? PREPARE : ACCEPT, 'PaxosNode.onMessage'],
-    ignored: contentOf(message),
     isEndedBy: ({ effects }) =>
       effects.some(isDecide) ||
       sentIn(effects, answer).length > 0 ||

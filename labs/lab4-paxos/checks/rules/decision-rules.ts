@@ -8,7 +8,7 @@ import {
 } from 'harness/author';
 import { lastTimer } from '../../../paxos-common/last-timer.ts';
 import { PROGRESS, SECOND_VALUE, VALIDITY } from '../../guarantees.ts';
-import { contains, contentOf, isDecide, isOfRoles, received } from '../messages.ts';
+import { contains, isDecide, isOfRoles, received } from '../messages.ts';
 import { LIVENESS } from '../node-rules.ts';
 import { inTime } from './duties.ts';
 import type { History } from './history.ts';
@@ -38,7 +38,7 @@ export const DECISION_RULES: readonly Rule<History>[] = [
         const known = counts.filter(({ senders }) => senders.length > 0);
         const votes = known.map(({ rnd, senders }) => `${formatNodes(senders)} in round ${rnd}`).join(', ');
         const text = `decided ${formatValue(value)} after learns from ${votes || 'no node'}; expected at least ${history.quorum} in one round`;
-        return { text, handlers: [LEARN], effect, wrong: value };
+        return { text, handlers: [LEARN], effect };
       }),
   },
   {
@@ -100,7 +100,6 @@ export const LEARNER_RULES: readonly Rule<History>[] = [
       return {
         text,
         handlers: [LEARN],
-        ignored: contentOf(event.message),
         isEndedBy: ({ effects }) => effects.some(isDecide),
       };
     }),
@@ -119,7 +118,7 @@ export const DECISION_STORAGE_RULES: readonly Rule<History>[] = [
       return {
         text: `restarted without emitting ${formatValue(storedDecision)}, which it had decided before its crash`,
         handlers: ['PaxosNode.onStart'],
-        ...(decidedIn && { cause: decidedIn, forgotten: [storedDecision] }),
+        ...(decidedIn && { cause: decidedIn }),
         effect: decidedIn?.effects.findIndex(isDecide) ?? -1,
         isEndedBy: ({ effects }) => effects.some(isDecide),
       };
@@ -158,7 +157,7 @@ export const SPREADING_RULES: readonly Rule<History>[] = [
       const waited = step.time - (history.of(question.from).ignoredSince ?? step.time);
       if (waited <= MAX_WAIT * history.setting.ms) return undefined;
       const text = `has decided, but did not answer node ${question.from}, which has got no answer for ${waited} ms`;
-      return { text, handlers: ['PaxosNode.onMessage'], ignored: contentOf(question.message), ...LIVENESS };
+      return { text, handlers: ['PaxosNode.onMessage'], ...LIVENESS };
     },
   },
 ];

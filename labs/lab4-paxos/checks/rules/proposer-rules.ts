@@ -1,7 +1,7 @@
 import { formatNodes, formatValue, type Mistake, type ObservedStep, type Rule } from 'harness/author';
 import { PROGRESS, SECOND_VALUE, VALIDITY } from '../../guarantees.ts';
 import { NO_ROUND } from '../interface.ts';
-import { contentOf, sentIn } from '../messages.ts';
+import { sentIn } from '../messages.ts';
 import type { Vote } from './acceptor-history.ts';
 import type { History } from './history.ts';
 
@@ -22,7 +22,7 @@ export const PROPOSER_RULES: readonly Rule<History>[] = [
         const text = `prepared round ${round}; its own rounds are ${own}, …`;
         return { text, handlers: ['Proposer.increaseCrnd'], effect: index };
       }
-      return eachAccept({ effects }, 'rnd', (rnd) => {
+      return eachAccept({ effects }, (rnd) => {
         if (rnd % nodeCount === node) return undefined;
         return `sent an accept for round ${rnd}, which is not one of its own`;
       });
@@ -34,7 +34,7 @@ export const PROPOSER_RULES: readonly Rule<History>[] = [
     explains: SECOND_VALUE,
     hint: 'Count the nodes that have promised `crnd`, each once.',
     check: (step, history) =>
-      eachAccept(step, 'rnd', (rnd) => {
+      eachAccept(step, (rnd) => {
         const promises = history.promisesFor(rnd, step);
         const hiddenCount = hiddenReports(rnd, step, history).length > 0 ? 1 : 0;
         // No round is lower than 0, so there is nothing to report.
@@ -55,7 +55,7 @@ export const PROPOSER_RULES: readonly Rule<History>[] = [
     explains: [...SECOND_VALUE, VALIDITY.id],
     hint: 'Compare `vrnd`, not values or the order of the promises. 0 is a valid round.',
     check: (step, history) => {
-      const mistake = eachAccept(step, 'val', (rnd, val) => {
+      const mistake = eachAccept(step, (rnd, val) => {
         const reports = [...history.promisesFor(rnd, step).values()];
         const hidden = hiddenReports(rnd, step, history);
         const views = [reports, ...hidden.map((own) => [...reports, own])].filter(
@@ -90,12 +90,11 @@ export const ROUND_STORAGE_RULES: readonly Rule<History>[] = [
     explains: SECOND_VALUE,
     hint: 'Store and sync `crnd` before you send the prepare, and read it in `onStart`.',
     check: ({ node, effects }, history) => {
-      for (const { message, index } of sentIn(effects, 'prepare')) {
+      for (const { message } of sentIn(effects, 'prepare')) {
         const owner = history.owners.get(Number(message.crnd));
         if (owner?.node !== node || owner.life === history.of(node).life) continue;
         const text = `prepared round ${message.crnd}, which it had prepared before its crash`;
-        const forgotten = [Number(message.crnd)];
-        return { text, effect: index, handlers: ['PaxosNode.onStart'], cause: owner.cause, forgotten };
+        return { text, handlers: ['PaxosNode.onStart'], cause: owner.cause };
       }
       return undefined;
     },
@@ -115,7 +114,7 @@ export const ROUND_STORAGE_RULES: readonly Rule<History>[] = [
 ];
 
 function secondValue(step: ObservedStep, history: History): Mistake | undefined {
-  return eachAccept(step, 'val', (rnd, val) => {
+  return eachAccept(step, (rnd, val) => {
     const other = history.proposed.get(rnd);
     if (other === undefined || other === val) return undefined;
     return `proposed ${formatValue(val)} in round ${rnd}, which already had the value ${formatValue(other)}`;
@@ -126,11 +125,11 @@ function secondValue(step: ObservedStep, history: History): Mistake | undefined 
 function preparedBeforeCrash(
   step: ObservedStep,
   history: History,
-): Pick<Mistake, 'cause' | 'forgotten'> | undefined {
+): Pick<Mistake, 'cause' | 'effect'> | undefined {
   const round = Number(sentIn(step.effects, 'accept')[0]?.message.rnd);
   const owner = history.owners.get(round);
   if (owner === undefined || owner.life >= history.of(step.node).life) return undefined;
-  return { cause: owner.cause, forgotten: [round] };
+  return { cause: owner.cause, effect: -1 };
 }
 
 /** What the node's own acceptor may have reported to it without a message. */
@@ -146,16 +145,14 @@ function hiddenReports(rnd: number, step: ObservedStep, history: History): reado
   return [last, ...later];
 }
 
-/** Calls `check` with the round and the value of each accept. `check` returns the text of a mistake about `field`. */
+/** Calls `check` with the round and the value of each accept. `check` returns the text of a mistake. */
 export function eachAccept(
   { effects }: Pick<ObservedStep, 'effects'>,
-  field: 'rnd' | 'val',
   check: (rnd: number, val: string) => string | undefined,
 ): Mistake | undefined {
   for (const { message, index } of sentIn(effects, 'accept')) {
     const text = check(Number(message.rnd), String(message.val));
-    const wrong = field === 'val' ? String(message.val) : contentOf(message);
-    if (text !== undefined) return { text, handlers: [PROMISE], effect: index, wrong };
+    if (text !== undefined) return { text, handlers: [PROMISE], effect: index };
   }
   return undefined;
 }

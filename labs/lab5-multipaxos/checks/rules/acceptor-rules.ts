@@ -1,5 +1,5 @@
 import { formatValue, type Message, type Mistake, type Rule } from 'harness/author';
-import { contentOf, formatRequest, isSameValue, isValue } from '../../../bank-common/values.ts';
+import { formatRequest, isSameValue, isValue } from '../../../bank-common/values.ts';
 import { NO_PROGRESS, WRONG_LOG } from '../../guarantees.ts';
 import { placeOf, type RunHistory, type Sent, type Step } from '../history.ts';
 import type { Vote } from './node-history.ts';
@@ -12,7 +12,7 @@ function eachSent(
   return (_, history) => {
     for (const sent of history.now.sent) {
       const mistake = sent.message.type === type ? check(sent, history.now, history) : undefined;
-      if (mistake !== undefined) return { effect: sent.effect, wrong: contentOf(sent.message), ...mistake };
+      if (mistake !== undefined) return { effect: sent.effect, ...mistake };
     }
     return undefined;
   };
@@ -142,7 +142,7 @@ export const ACCEPTOR_RULES: readonly Rule<RunHistory>[] = [
               : `accepted slot ${String(message.slot)} in round ${rnd}`;
           const text = `${what}, but had promised or accepted round ${answered.rnd} before its crash`;
           const cause = answered.step;
-          return { text, handlers: ['Replica.onStart'], ...(cause && { cause, forgotten: [answered.rnd] }) };
+          return { text, handlers: ['Replica.onStart'], ...(cause && { cause }) };
         }
         const mistake = type === 'promise' ? wrongReport(message, now, options.nodes.length) : undefined;
         if (mistake !== undefined && mistake.life < node.life) {
@@ -150,7 +150,7 @@ export const ACCEPTOR_RULES: readonly Rule<RunHistory>[] = [
           return {
             text: `${text} before its crash`,
             handlers: ['Replica.onStart'],
-            ...(vote && { cause: vote.step, forgotten: [vote.vrnd, { ...vote.val }] }),
+            ...(vote && { cause: vote.step }),
           };
         }
       }

@@ -1,5 +1,5 @@
 import { type Effect, formatNodes, type Message, type Rule } from 'harness/author';
-import { contentOf, isSameValue, isValue } from '../../../bank-common/values.ts';
+import { isSameValue, isValue } from '../../../bank-common/values.ts';
 import type { Duty } from '../../../paxos-common/duties.ts';
 import { roundOf } from '../../../paxos-common/messages.ts';
 import { NO_PROGRESS } from '../../guarantees.ts';
@@ -45,8 +45,8 @@ export const DUTIES: readonly Rule<RunHistory>[] = [
       const isEndedBy = (): boolean => history.now.leader === id || isServed(history, clientId, clientSeq);
       // It redirects an earlier request, so it has not kept this one.
       return isOtherRedirected && cause?.event.type === 'request'
-        ? { text, isEndedBy, handlers: ['Replica.onRequest'], cause, ignored: contentOf(cause.event.request) }
-        : { text, isEndedBy, handlers: ['Replica.onTrust'], isIncomplete: true };
+        ? { text, isEndedBy, handlers: ['Replica.onRequest'], cause }
+        : { text, isEndedBy, handlers: ['Replica.onTrust'] };
     }),
   },
   {
@@ -67,7 +67,7 @@ export const DUTIES: readonly Rule<RunHistory>[] = [
       if (isEndedBy()) return undefined;
       const text = 'began to trust itself, but sent no prepare after that';
       const handler = event.type === 'start' ? 'Replica.onStart' : 'Replica.onTrust';
-      return { text, isEndedBy, handlers: [handler], isIncomplete: true };
+      return { text, isEndedBy, handlers: [handler] };
     }),
   },
   {
@@ -90,7 +90,7 @@ export const DUTIES: readonly Rule<RunHistory>[] = [
           history,
           () => history.isDecided(slot) || node.proposed.get(slot)?.rnd === node.crnd,
         );
-        return { text, isEndedBy, handlers: [], ignored: contentOf(event.message) };
+        return { text, isEndedBy, handlers: [] };
       }
       return undefined;
     }),
@@ -113,7 +113,7 @@ export const DUTIES: readonly Rule<RunHistory>[] = [
         return undefined;
       const text = `did not execute slot ${slot}, although ${formatNodes([...acceptors])} have accepted it in round ${node.crnd}`;
       const isEndedBy = inRound(history, () => history.now.executed >= slot);
-      return { text, isEndedBy, handlers: [], ignored: contentOf(event.message) };
+      return { text, isEndedBy, handlers: [] };
     }),
   },
   {
@@ -143,8 +143,8 @@ export const DUTIES: readonly Rule<RunHistory>[] = [
       const isEndedBy = inRound(history, () => isServed(history, clientId, clientSeq));
       // The node has forgotten the result since it executed the request.
       return isProposedAgain && session !== undefined && cause !== undefined
-        ? { text, isEndedBy, handlers: [], cause, wrong: { ...session.result } }
-        : { text, isEndedBy, handlers: [], ignored: contentOf(event.request) };
+        ? { text, isEndedBy, handlers: [], cause }
+        : { text, isEndedBy, handlers: [] };
     }),
   },
   {
@@ -188,7 +188,7 @@ export const DUTIES: readonly Rule<RunHistory>[] = [
         lost === undefined
           ? `did not propose request ${clientSeq} of client ${clientId}, although slot ${last + 1} is free`
           : `did not propose request ${clientSeq} of client ${clientId} again, which it had proposed for slot ${lost.slot}`;
-      return { text, isEndedBy, handlers: [], ignored: contentOf(event.request) };
+      return { text, isEndedBy, handlers: [] };
     }),
   },
   {
@@ -244,7 +244,7 @@ export const RETRY_RULES: readonly Rule<RunHistory>[] = [
       const isOwn = event.name !== 'timeout';
       return {
         ...{ text, handlers: [], liveness: true, background: [...history.background] },
-        ...(isOwn ? { isIncomplete: true } : node.timer),
+        ...(isOwn ? {} : node.timer),
       };
     },
   },
@@ -285,7 +285,6 @@ function dutyToAnswer(
     text: `did not answer the ${type} of ${what}; the highest round before was ${node.receivedRound}`,
     isEndedBy: () => isAnswered(history, isPrepare ? 'promise' : 'learn', message),
     handlers: [isPrepare ? 'Acceptor.handlePrepare' : 'Acceptor.handleAccept'],
-    ignored: contentOf(message),
   };
 }
 

@@ -1,8 +1,8 @@
 import { formatValue, type Message, type Mistake, type Rule } from 'harness/author';
 import { formatResult, isSameResult } from '../../../bank-common/bank-model.ts';
-import { contentOf, formatRequest, isSameValue, toResult } from '../../../bank-common/values.ts';
+import { formatRequest, isSameValue, toResult } from '../../../bank-common/values.ts';
 import { LINEARIZABILITY, NO_PROGRESS, WRONG_LOG, WRONG_STATE } from '../../guarantees.ts';
-import { isOfRoles, type RunHistory } from '../history.ts';
+import type { RunHistory } from '../history.ts';
 
 /** Returns the first mistake among the indications of a type. */
 function eachEmitted(
@@ -79,14 +79,10 @@ export const EXECUTION_RULES: readonly Rule<RunHistory>[] = [
           ? `executed ${formatRequest(val)} in slot ${formatValue(slot)} before a quorum of the replicas ${log.replicasOf(log.last + 1).join(', ')} had sent learns of one round for slot ${log.last + 1}`
           : `executed ${formatRequest(val)} in slot ${formatValue(slot)}, where ${formatRequest(decided.val)} was decided`;
       },
-      ({ slot, val }, history) => {
-        const { event } = history.now;
-        const message = event.type === 'deliver' ? event.message : undefined;
-        if (message === undefined) return {};
-        if (message.type === 'learn') return { handlers: ['Learner.handleLearn'], wrong: { slot, val } };
-        // A prepare, promise or accept decides nothing.
-        return isOfRoles(message) ? { ignored: contentOf(message) } : {};
-      },
+      (_, { now: { event } }) =>
+        event.type === 'deliver' && event.message.type === 'learn'
+          ? { handlers: ['Learner.handleLearn'] }
+          : {},
     ),
   },
   {
@@ -95,16 +91,12 @@ export const EXECUTION_RULES: readonly Rule<RunHistory>[] = [
     requirement: '5.18',
     explains: WRONG_STATE,
     hint: 'Compare clientSeq with the client’s last request when you execute a slot, not only when a request arrives.',
-    check: eachEmitted(
-      'apply',
-      ({ slot, val, result }, { log }) => {
-        const decided = log.at(Number(slot));
-        if (decided?.repeats !== 'this' || !isSameValue(decided.val, val)) return undefined;
-        const what = `executed ${formatRequest(val)} again in slot ${formatValue(slot)}`;
-        return wrongResult(decided.result, result, what);
-      },
-      returned,
-    ),
+    check: eachEmitted('apply', ({ slot, val, result }, { log }) => {
+      const decided = log.at(Number(slot));
+      if (decided?.repeats !== 'this' || !isSameValue(decided.val, val)) return undefined;
+      const what = `executed ${formatRequest(val)} again in slot ${formatValue(slot)}`;
+      return wrongResult(decided.result, result, what);
+    }),
   },
   {
     // A request that is older than the client’s last executed one has no result.
@@ -112,13 +104,10 @@ export const EXECUTION_RULES: readonly Rule<RunHistory>[] = [
     requirement: '5.19',
     explains: WRONG_STATE,
     hint: 'Compare clientSeq with the client’s last request when you execute a slot.',
-    check: eachEmitted(
-      'apply',
-      ({ slot, val, result }, { log }) =>
-        log.at(Number(slot))?.repeats === 'later' && toResult(result)?.ok
-          ? `executed ${formatRequest(val)} in slot ${formatValue(slot)} with a result, after a later request of this client`
-          : undefined,
-      returned,
+    check: eachEmitted('apply', ({ slot, val, result }, { log }) =>
+      log.at(Number(slot))?.repeats === 'later' && toResult(result)?.ok
+        ? `executed ${formatRequest(val)} in slot ${formatValue(slot)} with a result, after a later request of this client`
+        : undefined,
     ),
   },
   {
@@ -126,20 +115,16 @@ export const EXECUTION_RULES: readonly Rule<RunHistory>[] = [
     requirement: '5.24',
     explains: WRONG_STATE,
     hint: 'A result follows from the request and the earlier slots alone.',
-    check: eachEmitted(
-      'apply',
-      ({ slot, val, result }, { log }) => {
-        const decided = log.at(Number(slot));
-        if (decided === undefined || decided.repeats !== undefined || !isSameValue(decided.val, val))
-          return undefined;
-        return wrongResult(
-          decided.result,
-          result,
-          `executed ${formatRequest(val)} in slot ${formatValue(slot)}`,
-        );
-      },
-      returned,
-    ),
+    check: eachEmitted('apply', ({ slot, val, result }, { log }) => {
+      const decided = log.at(Number(slot));
+      if (decided === undefined || decided.repeats !== undefined || !isSameValue(decided.val, val))
+        return undefined;
+      return wrongResult(
+        decided.result,
+        result,
+        `executed ${formatRequest(val)} in slot ${formatValue(slot)}`,
+      );
+    }),
   },
   {
     // Replicas keep the log until all of them have executed it.
@@ -186,20 +171,16 @@ export const EXECUTION_RULES: readonly Rule<RunHistory>[] = [
     requirement: '5.17',
     explains: WRONG_STATE,
     hint: 'Answer when you execute the slot, and keep the result for a repeated request.',
-    check: eachEmitted(
-      'reply',
-      ({ clientId, clientSeq, result }, history) => {
-        const { log } = history;
-        // A read needs no slot, and a client ignores the answers to its earlier requests.
-        const isRead = history.requestOf(Number(clientId), Number(clientSeq))?.transaction.type === 'balance';
-        if (isRead || Number(clientSeq) < (history.latest.get(Number(clientId)) ?? 0)) return undefined;
-        const due = log.resultOf(Number(clientId), Number(clientSeq), log.last);
-        const request = `request ${formatValue(clientSeq)} of client ${formatValue(clientId)}`;
-        if (due === undefined) return `answered ${request} before its slot and all earlier ones were decided`;
-        return wrongResult(due, result, `answered ${request}`);
-      },
-      returned,
-    ),
+    check: eachEmitted('reply', ({ clientId, clientSeq, result }, history) => {
+      const { log } = history;
+      // A read needs no slot, and a client ignores the answers to its earlier requests.
+      const isRead = history.requestOf(Number(clientId), Number(clientSeq))?.transaction.type === 'balance';
+      if (isRead || Number(clientSeq) < (history.latest.get(Number(clientId)) ?? 0)) return undefined;
+      const due = log.resultOf(Number(clientId), Number(clientSeq), log.last);
+      const request = `request ${formatValue(clientSeq)} of client ${formatValue(clientId)}`;
+      if (due === undefined) return `answered ${request} before its slot and all earlier ones were decided`;
+      return wrongResult(due, result, `answered ${request}`);
+    }),
   },
   {
     id: 'redirect-form',
@@ -215,11 +196,6 @@ export const EXECUTION_RULES: readonly Rule<RunHistory>[] = [
   },
 ];
 
-/** A wrong result comes from the method that returned it. */
-function returned({ result }: Message): Partial<Mistake> {
-  return result === undefined ? {} : { wrong: result };
-}
-
 /** The receiver may have forgotten a slot that it had executed. Otherwise, the sender forgot or ignored its log. */
 function lostLog(_: Message, history: RunHistory): Partial<Mistake> {
   const { node, event, emitted } = history.now;
@@ -231,7 +207,7 @@ function lostLog(_: Message, history: RunHistory): Partial<Mistake> {
   const cause = own ?? sender.executedIn.get(slot);
   const effect = cause?.effects.findIndex(({ type }) => type === 'emit') ?? -1;
   const handlers = ['CatchUp.sendMissing'];
-  return cause === undefined ? { handlers } : { handlers, cause, effect, forgotten: [{ ...decided.val }] };
+  return cause === undefined ? { handlers } : { handlers, cause, effect };
 }
 
 function wrongResult(

@@ -34,7 +34,7 @@ export const LEADER_RULES: readonly Rule<RunHistory>[] = [
       return {
         text: `sent a message ${sent.message.type}, but does not trust itself`,
         handlers: ['Replica.onTrust'],
-        ...(isLate ? { cause: lostLeadIn, isIncomplete: true } : { effect: sent.effect }),
+        ...(isLate ? { cause: lostLeadIn } : { effect: sent.effect }),
       };
     },
   },
@@ -67,7 +67,7 @@ export const LEADER_RULES: readonly Rule<RunHistory>[] = [
         const owner = owners.get(crnd);
         if (owner !== undefined && owner.life < node.life) {
           const text = `prepared round ${crnd}, which it had already prepared before its crash`;
-          return { text, handlers: ['Replica.onStart'], effect, cause: owner.cause, forgotten: [crnd] };
+          return { text, handlers: ['Replica.onStart'], cause: owner.cause };
         }
       }
       return undefined;
@@ -84,10 +84,7 @@ export const LEADER_RULES: readonly Rule<RunHistory>[] = [
         const replicas = log.replicasOf(Number(message.slot));
         if (replicas.includes(to)) continue;
         const text = `sent a message ${message.type} for slot ${String(message.slot)} to node ${to}; the replicas of this slot are ${replicas.join(', ')}`;
-        const receivers = now.sent
-          .filter((one) => one.message.type === message.type && one.message.slot === message.slot)
-          .map((one) => one.to);
-        return { text, handlers: [], effect, wrong: receivers, expected: replicas };
+        return { text, handlers: [], effect };
       }
       return undefined;
     },

@@ -3,7 +3,7 @@ import { WRONG_LOG } from '../../guarantees.ts';
 import { isCount, toValue } from '../interface.ts';
 import { formatPosition, START } from '../support/entries.ts';
 import { commandName } from './history.ts';
-import { type Act, figure2, type RaftRule } from './rule.ts';
+import { type Act, figure2, type RaftRule, unstored } from './rule.ts';
 
 function appliedIndex({ indication }: Act): number | undefined {
   return indication?.type === 'apply' && isCount(indication.index) ? indication.index : undefined;
@@ -58,7 +58,7 @@ export const COMMIT_RULES: readonly RaftRule[] = [
       if (index === undefined || !act.node.unsynced.has(commandName(toValue(act.indication?.command))))
         return undefined;
       const position = act.history.countedCopy(act.node, index);
-      return position && `counted its own copy of ${formatPosition(position)} before it synced`;
+      return position && `counted its own copy of ${formatPosition(position)} ${unstored(act)}`;
     }),
   },
   {

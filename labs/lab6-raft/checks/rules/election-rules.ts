@@ -4,7 +4,7 @@ import { PROGRESS, TWO_LEADERS, WRONG_LOG } from '../../guarantees.ts';
 import { invalidField, isCount, isFromLeader } from '../interface.ts';
 import { formatPosition, isAhead } from '../support/entries.ts';
 import { voteName } from './history.ts';
-import { type Act, figure2, forgotten, type RaftRule } from './rule.ts';
+import { type Act, figure2, forgotten, type RaftRule, unstored } from './rule.ts';
 
 /** The earlier vote of a node that now votes for another candidate in the same term. */
 function otherVote({ node, message, to }: Act) {
@@ -85,7 +85,7 @@ export const ELECTION_RULES: readonly RaftRule[] = [
     check: figure2('State: votedFor is persistent', (act) => {
       const vote = otherVote(act);
       if (!vote?.hasCrashed) return undefined;
-      return { ...forgotten(`${vote.text} before its crash`), cause: vote.step, forgotten: [vote.candidate] };
+      return { ...forgotten(`${vote.text} before its crash`), cause: vote.step };
     }),
   },
   {
@@ -94,10 +94,10 @@ export const ELECTION_RULES: readonly RaftRule[] = [
     explains: TWO_LEADERS,
     hint: 'Put the vote, sync, and then send.',
     needsDisk: true,
-    check: figure2('State: update stable storage before responding', ({ node, message, to = -1 }) => {
+    check: figure2('State: update stable storage before responding', ({ node, message, step, to = -1 }) => {
       if (message?.type !== 'vote' || !message.voteGranted || !node.unsynced.has(voteName(message.term, to)))
         return undefined;
-      return `sent its vote for node ${to} in term ${message.term} before it synced`;
+      return `sent its vote for node ${to} in term ${message.term} ${unstored({ node, step })}`;
     }),
   },
   {

@@ -43,6 +43,7 @@ export class NodeFacts {
   /** Names of the entries, requests for votes and commands that have reached it, and of those that came after its last sync. */
   readonly received = new Set<number | string>();
   readonly unsynced = new Set<number | string>();
+  hasUnsyncedPut = false;
 
   constructor(readonly id: NodeId) {}
 
@@ -153,6 +154,7 @@ export class History {
   addEffect(step: ObservedStep, effect: Effect, message: RaftMessage | undefined): void {
     const node = this.of(step.node);
     if (effect.type === 'sync') node.unsynced.clear();
+    if (effect.type === 'sync' || effect.type === 'put') node.hasUnsyncedPut = effect.type === 'put';
     if (effect.type === 'send' && message !== undefined) this.addSend(node, effect.to, message, step);
     if (effect.type === 'emit') this.addIndication(node, effect.indication, step);
   }

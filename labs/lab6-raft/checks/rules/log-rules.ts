@@ -3,7 +3,7 @@ import { PROGRESS, WRONG_LOG } from '../../guarantees.ts';
 import type { Position } from '../interface.ts';
 import { toValue } from '../interface.ts';
 import { formatPosition, isAhead, keyOf, positionsIn } from '../support/entries.ts';
-import { type Act, figure2, forgotten, type RaftRule } from './rule.ts';
+import { type Act, figure2, forgotten, type RaftRule, unstored } from './rule.ts';
 
 /** How a node shows that it lacks an entry that it has confirmed. */
 function lostEntry({ node, history, message }: Act): string | undefined {
@@ -72,13 +72,13 @@ export const LOG_RULES: readonly RaftRule[] = [
     id: 'syncs-entries',
     requirement: '6.25',
     explains: WRONG_LOG,
-    hint: 'Put the entries, sync, and then send.',
+    hint: 'Append the entries to the log, put them, sync, and then send.',
     needsDisk: true,
-    check: figure2('State: update stable storage before responding', ({ node, history, message }) => {
+    check: figure2('State: update stable storage before responding', ({ node, history, message, step }) => {
       if (message?.type !== 'append-reply' || !message.success) return undefined;
       const position = history.entries.at(history.inTerm(message.term).end, message.matchIndex);
       return position && node.unsynced.has(keyOf(position))
-        ? `confirmed ${formatPosition(position)} before it synced`
+        ? `confirmed ${formatPosition(position)} ${unstored({ node, step })}`
         : undefined;
     }),
   },

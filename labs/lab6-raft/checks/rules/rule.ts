@@ -42,3 +42,10 @@ export function figure2(place: string, check: (act: Act) => string | Mistake | u
 export function forgotten(text: string): Mistake {
   return { text, handlers: ['Replica.onStart'], effect: -1 };
 }
+
+/** Says why something that a node relies on is not on its disk. */
+export function unstored({ node, step }: Pick<Act, 'node' | 'step'>): string {
+  return node.hasUnsyncedPut || step.effects.some(({ type }) => type === 'put')
+    ? 'before it synced'
+    : 'without putting it into the storage';
+}

@@ -1,0 +1,106 @@
+/** Runs the checks that earn points, so that `--check` and official grading agree, and no search is made that the score doesn't need. */
+import { type Job, type Judgement, type Outcome, runChecks, type SupervisorOptions } from 'harness/runtime';
+import type { ExpectedCheck, JudgedLab } from '../course/catalogue.ts';
+import type { Judging } from './options.ts';
+import { blamedPart, canLimit, isUnsafe } from './points/limit.ts';
+import { positionOf } from './points/next-failure.ts';
+import { hasGuarantees } from './points/score.ts';
+import { merge, publicFirst } from './public-first.ts';
+
+type Run = (changes: Partial<Job>, amend?: (outcome: Outcome) => Outcome) => Promise<Judgement>;
+
+export async function runScored(
+  judging: Judging,
+  job: Job,
+  supervisor: SupervisorOptions,
+): Promise<Judgement> {
+  const { lab, checks, official, safetyLimit, deep } = judging;
+  const hasProcesses = lab.manifest.processes !== undefined;
+  // With processes, each phase of official grading has its own jail.
+  if (!hasGuarantees(lab) || (hasProcesses && official !== undefined)) return runChecks(job, supervisor);
+  const run: Run = (changes, amend = (outcome) => outcome) =>
+    runChecks(
+      { ...job, ...changes },
+      {
+        ...supervisor,
+        ...(changes.stopAt && { workers: 1 }),
+        ...(official === undefined && { needed: (outcomes) => neededForLimit(lab, checks, outcomes) }),
+        onProgress: (one) =>
+          supervisor.onProgress?.(one.type === 'end' ? { ...one, outcome: amend(one.outcome) } : one),
+      },
+    );
+  const isThrifty = safetyLimit === true && deep !== true && !hasProcesses;
+  const search = isThrifty ? searchingWhereNeeded(lab, checks, run) : run;
+  if (official === undefined) return search({});
+  const ordered = job.ids.flatMap((id) => checks.find((check) => check.id === id) ?? []);
+  return publicFirst(ordered, job.seeds, ({ ids, seeds, seedsOf, amend }) =>
+    search({ ids, seeds, seedsOf }, amend),
+  );
+}
+
+/**
+ * Searching on for harm takes most of the time of wrong code. So the checks first run without it. Then they search stage by stage until the
+ * score is limited, and in optional parts only if these can still earn points. The first call must have all public checks, with the public seed.
+ */
+export function searchingWhereNeeded(
+  lab: Pick<JudgedLab, 'manifest'>,
+  checks: readonly ExpectedCheck[],
+  run: Run,
+): Run {
+  let publicOutcomes: readonly Outcome[] | undefined;
+  return async (changes, amend = (outcome) => outcome) => {
+    // If the jail is stopped before the search, such a check must not count as passed.
+    const asOpen = (outcome: Outcome): Outcome =>
+      outcome.needsSearch
+        ? { ...outcome, verdict: 'inconclusive', cause: 'not-run', reason: 'not searched for harm' }
+        : amend(outcome);
+    const first = await run({ ...changes, defersSearch: true }, asOpen);
+    const isPublic = publicOutcomes === undefined;
+    const known = publicOutcomes ?? first.outcomes;
+    const isLimiting = (check: ExpectedCheck): boolean => isPublic && canLimit(lab, check);
+    const lost = checks.filter((check) => !check.hidden && known.some((one) => isGrave(check, one)));
+    const wanted = checks
+      .filter(({ id }) => first.outcomes.some((one) => one.id === id && one.needsSearch))
+      .filter(({ part }) => !lost.some((check) => check.part === part || canLimit(lab, check)))
+      .sort(
+        (a, b) =>
+          Number(isLimiting(b)) - Number(isLimiting(a)) ||
+          positionOf(a, lab.manifest) - positionOf(b, lab.manifest) ||
+          Number(a.id > b.id) - Number(a.id < b.id),
+      );
+    const stopAt = Object.fromEntries(wanted.filter(isLimiting).map(({ id }) => [id, 'unsafe' as const]));
+    const ids = wanted.map(({ id }) => id);
+    let all = first;
+    if (ids.length > 0) {
+      const second = await run({ ...changes, ids, stopAt }, amend);
+      // What follows the check that limits the score may or may not have run.
+      const end = second.outcomes.findIndex((one) => one.id in stopAt && isUnsafe(one) && !blamedPart(one));
+      all = merge(first, { ...second, outcomes: second.outcomes.slice(0, end < 0 ? undefined : end + 1) });
+    }
+    publicOutcomes ??= all.outcomes;
+    return all;
+  };
+}
+
+/** Whether this outcome of the check costs its whole part, or limits the score. */
+function isGrave({ id, isBasic }: ExpectedCheck, outcome: Outcome): boolean {
+  return (
+    outcome.id === id &&
+    outcome.verdict === 'fail' &&
+    blamedPart(outcome) === undefined &&
+    (isBasic === true || isUnsafe(outcome))
+  );
+}
+
+/** `--check` skips checks after several have ended their process. These must still run: those that can limit the score, until one does. */
+export function neededForLimit(
+  lab: Pick<JudgedLab, 'manifest'>,
+  checks: readonly ExpectedCheck[],
+  outcomes: readonly Outcome[],
+): string[] {
+  const deciding = checks.filter((check) => canLimit(lab, check));
+  if (deciding.some((check) => outcomes.some((outcome) => isGrave(check, outcome)))) return [];
+  return deciding
+    .toSorted((a, b) => Number(b.isBasic === true) - Number(a.isBasic === true))
+    .map(({ id }) => id);
+}

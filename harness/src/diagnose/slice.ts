@@ -1,0 +1,169 @@
+/** What the wrong step of a run depends on, and what happened there. */
+import { formatValue } from '../checks/format-value.ts';
+import { isUnsafe } from '../run/failure.ts';
+import { typeOf } from '../sim/causal-past.ts';
+import type { Trace } from '../sim/trace.ts';
+import { quote } from './expression-changes.ts';
+import type { Use } from './flow.ts';
+import type { Followed } from './observe.ts';
+import type { Evidence } from './records.ts';
+import type { Site } from './sites.ts';
+import { isTerm, kindOf } from './vocabulary.ts';
+
+/** A statement that is further away explains nothing. */
+const MAX_DISTANCE = 8;
+const MAX_ORIGINS = 3;
+const MAX_VALUES = 3;
+const MAX_EFFECTS = 20;
+
+export class Slice {
+  /** By site: how many statements are between it and the wrong step. */
+  readonly distances = new Map<Site, number>();
+  /** The nearest first. */
+  readonly #reached = new Map<Use, number>();
+  readonly #uses: readonly Use[];
+  /** The statements of the wrong step, and of the earlier step that a rule blames. */
+  readonly #wrong: readonly Use[];
+  readonly #shown = new Map<number, Trace['steps'][number] | undefined>();
+  readonly #hasThrown: boolean;
+
+  constructor({ uses, failure, reported, isShown }: Followed) {
+    const { run, history, kind, guarantee } = failure;
+    for (const [i, step] of (isShown ? (run?.shownSteps ?? []) : []).entries())
+      this.#shown.set(step, run?.trace?.steps[i]);
+    this.#hasThrown = kind === 'thrown';
+    const violation =
+      run?.firstViolation && reported?.findings.causeOf({ guarantee, hasThrown: this.#hasThrown });
+    const own = uses.filter(({ simulation }) => simulation === reported?.simulation);
+    // A run that stalls, or whose history is wrong as a whole, has no wrong step.
+    const endsWrong = run === undefined || this.#hasThrown || (isUnsafe(failure) && history === undefined);
+    const steps = violation ? [violation.step, violation.causeStep] : endsWrong ? [own.at(-1)?.step] : [];
+    this.#uses = own.filter(({ step }) => step <= (steps[0] ?? step));
+    this.#wrong = own.filter(({ step }) => steps.includes(step));
+    const all = reported?.simulation.trace?.trace().steps ?? [];
+    const sends = own.filter(({ sent }) => sent !== undefined);
+    const sourcesOf = ({ sources, step }: Use): readonly Use[] => {
+      const event = all[step - 1]?.event;
+      // Each statement of a handler depends on its message.
+      return event?.type === 'deliver'
+        ? [
+            ...sources,
+            ...sends.filter((one) => one.step === event.send && one.sent === typeOf(event.message)),
+          ]
+        : [...sources];
+    };
+    const last = this.#wrong.at(-1);
+    let layer = this.#wrong.filter((use) => use === last || (use.hasEffect && !this.#hasThrown));
+    for (let distance = 0; distance <= MAX_DISTANCE; distance++) {
+      layer = [...new Set(layer)].filter((use) => !this.#reached.has(use));
+      for (const use of layer) {
+        this.#reached.set(use, distance);
+        for (const site of [use.site, ...use.values.keys()])
+          if (!this.distances.has(site)) this.distances.set(site, distance);
+      }
+      layer = [...layer.flatMap(sourcesOf), ...(distance === 1 && !this.#hasThrown ? this.#wrong : [])];
+    }
+  }
+
+  /** The earlier assignments whose values reached the wrong step, the most suspect first. */
+  origins(suspicionOf: (site: Site) => number): Evidence[] {
+    const wrong = new Set(this.#wrong);
+    const ranked = [...this.#reached].flatMap(([use, distance]) => {
+      const { write } = use;
+      if (write === undefined || (wrong.has(use) && !this.#hasThrown) || distance === 0) return [];
+      const { site, target, method, value } = write;
+      if (method === undefined && (!isData(value) || isSetting(site))) return [];
+      const name = quote(target, 'a field');
+      const what =
+        method === undefined
+          ? `set ${name}${isShown(value) ? ` to ${formatValue(value)}` : isFrozen(value) ? ' to a frozen value' : ''}`
+          : method === 'put'
+            ? `stored ${isShown(value) ? formatValue(value) : 'a value'}`
+            : `changed ${name} with \`${method}\``;
+      const isInitial = site.fn === undefined;
+      const odds = (this.#hasThrown && isFrozen(value) ? 10 : 1) * (isInitial ? 0.5 : 1);
+      const text = `${what}${this.#when(use)}, and the ${this.#hasThrown ? 'error' : 'wrong step'} depends on that`;
+      return { path: site.path, line: site.line, text, rank: (odds * suspicionOf(site)) / (1 + distance) };
+    });
+    return ranked
+      .sort((a, b) => b.rank - a.rank)
+      .filter(
+        (one, i, all) => all.findIndex(({ path, line }) => path === one.path && line === one.line) === i,
+      )
+      .slice(0, MAX_ORIGINS)
+      .map(({ rank: _, ...origin }) => origin);
+  }
+
+  /** The lines at which the wrong step had an effect or ended. Each text is like one of `valuesAt`. */
+  get effects(): Evidence[] {
+    return this.#wrong
+      .filter((use, i, all) => use.hasEffect || i === all.length - 1)
+      .slice(-MAX_EFFECTS)
+      .map((use) => ({ path: use.site.path, line: use.site.line, text: this.#describe(use, use.site) }));
+  }
+
+  /** The last condition that the wrong step tested, if it did too little. */
+  get lastTest(): Evidence | undefined {
+    const use = this.#wrong.findLast(({ site }) => site.node.type === 'IfStatement');
+    return (
+      use && {
+        path: use.site.path,
+        line: use.site.line,
+        text: `was tested last${this.#describe(use, use.site)}`,
+      }
+    );
+  }
+
+  /** Such as " in step 4 (20 ms), with `rnd` = 3". Empty if nothing is known. */
+  valuesAt(at: Pick<Site, 'path' | 'line'>): string {
+    const isThere = ({ site, values }: Use): boolean =>
+      !site.isEntry &&
+      [site, ...values.keys()].some(({ path, line }) => path === at.path && line === at.line);
+    const use = [...this.#reached.keys()].find(isThere) ?? this.#uses.findLast(isThere);
+    return use === undefined ? '' : this.#describe(use, at);
+  }
+
+  #describe(use: Use, { line }: Pick<Site, 'line'>): string {
+    const named = [...use.values].flatMap(([site, value]) => {
+      const isNamed = site.line === line && (isTerm(site) || site.node.type === 'CallExpression');
+      const name =
+        isNamed && isShown(value) && (value !== undefined || isTerm(site)) ? quote(site.text, '') : '';
+      return name === '' || name === '`undefined`' ? [] : [`${name} = ${formatValue(value)}`];
+    });
+    const values = [...new Set(named)].slice(0, MAX_VALUES).join(', ');
+    return this.#when(use) + (values && ` with ${values}`);
+  }
+
+  #when({ simulation, step }: Use): string {
+    const shown = this.#shown.get(step);
+    if (simulation === undefined || this.#shown.size === 0) return '';
+    return shown === undefined
+      ? ' earlier in the run'
+      : ` in step ${shown.step} (node ${shown.node}, ${shown.time} ms)`;
+  }
+}
+
+/** Objects may have changed since, and long texts take too much room. */
+function isShown(value: unknown): boolean {
+  return Object(value) !== value && String(value).length <= 24;
+}
+
+function isFrozen(value: unknown): boolean {
+  return Object(value) === value && Object.isFrozen(value);
+}
+
+/** Not one of the parts that a node is made of. */
+function isData(value: unknown): boolean {
+  if (kindOf(value) !== 'object') return typeof value !== 'function';
+  return Object.getPrototypeOf(value) === Object.prototype && !Object.hasOwn(Object(value), 'storage');
+}
+
+/** Whether a constructor only keeps one of its parameters here. */
+function isSetting({ node, fn, owner }: Site): boolean {
+  const members = owner?.type === 'ClassBody' ? owner.body : [];
+  return (
+    node.type === 'AssignmentExpression' &&
+    node.right.type === 'Identifier' &&
+    members.some((one) => one.type === 'MethodDefinition' && one.kind === 'constructor' && one.value === fn)
+  );
+}
