@@ -1,11 +1,12 @@
 /** Finds the code that causes a failure by experiment: which small change makes the failing run pass, and breaks no other? */
 import type { Body } from '../checks/lab-test.ts';
 import { SourceMap } from '../load/source-map.ts';
+import type { Subject } from '../run/subject.ts';
 import { type Change, withSwitches } from './change.ts';
 import { expressionChanges } from './expression-changes.ts';
 import { Observer } from './observe.ts';
-import type { Diagnosis, DiagnosisRequest } from './records.ts';
-import { RepairSearch } from './repair-search.ts';
+import type { Diagnosis, DiagnosisRequest, Repair } from './records.ts';
+import { isWorthSearching, RepairSearch } from './repair-search.ts';
 import { type Site, Sites } from './sites.ts';
 import { Slice } from './slice.ts';
 import { statementChanges } from './statement-changes.ts';
@@ -33,18 +34,19 @@ export async function diagnose(
   const slice = followed && new Slice(followed);
   const cleared = clearedSites(sites, seen);
   const weights = weigh(sites, seen, request.focus, cleared, slice?.distances);
-  const changes = likelyChanges(weights, new Vocabulary(sites, seen.values));
-  const counter = { ...trials.counter, change: -1 };
-  const newSubject = load(withSwitches(sites, changes), counter);
-  const subject = newSubject();
-  const repairs = await new RepairSearch(trials, seen, request.focus).find(
-    changes,
-    (change) => {
+  const findRepairs = (): Promise<readonly Repair[]> => {
+    const changes = likelyChanges(weights, new Vocabulary(sites, seen.values));
+    const counter = { ...trials.counter, change: -1 };
+    const newSubject = load(withSwitches(sites, changes), counter);
+    const subject = newSubject();
+    const apply = (change: Change): Subject => {
       counter.change = changes.indexOf(change);
       return isConstant(change.site) ? newSubject() : subject;
-    },
-    () => observer.newRuns([request.target, ...request.alsoFailed], seed),
-  );
+    };
+    const newRuns = () => observer.newRuns([request.target, ...request.alsoFailed], seed);
+    return new RepairSearch(trials, seen, request.focus).find(changes, apply, newRuns);
+  };
+  const repairs = isWorthSearching(seen) ? await findRepairs() : [];
   const isCleared = (lines: DiagnosisRequest['focus'][number]): boolean =>
     [...cleared].some((site) => isIn(site, lines));
   const telltale = telltaleOf(weights, seen);

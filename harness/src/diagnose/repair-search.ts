@@ -8,6 +8,8 @@ import type { Trial, Trials } from './trials.ts';
 /** The work for all changes, and for finding rivals of a change that repairs everything. */
 const MAX_COST = 50_000;
 const MAX_COST_OF_RIVALS = 6000;
+/** If the failing run is so long that fewer changes could be tried, none is. */
+const MIN_CHANGES = 50;
 /** The work for trying one change in runs that passed. */
 const MAX_COST_OF_PASSING = 2000;
 /** The other failing runs in which it is tried: their number, and their cost so far. */
@@ -28,6 +30,10 @@ interface Finding {
   readonly repaired: number;
   /** It breaks no run, and doesn't seem to help by accident. */
   readonly isSound: boolean;
+}
+
+export function isWorthSearching({ shortest }: Observations): boolean {
+  return shortest.cost * MIN_CHANGES <= MAX_COST;
 }
 
 /** Tries changes in the failing run, and those that help in other runs. */

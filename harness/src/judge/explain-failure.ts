@@ -19,19 +19,20 @@ export async function explainFailure(
   if (first.failure.run === undefined || smallest.failure.run === undefined) {
     return { ...smallest.failure, ...replayOf({ values, lost: [], stopAtViolation: false }) };
   }
+  const whole = { values, lost: [], stopAtViolation: false };
+  if (defersShrinking)
+    return { ...first.failure, ...replayOf(whole), run: { ...first.failure.run, isUnshrunk: true } };
   // A loop or a storm of messages is not shrunk: each try could use up the whole budget.
   const { steps, firstViolation } = smallest.failure.run;
   const isEndless = first.failure.loop !== undefined || steps > MAX_SHRUNK_STEPS;
-  if (first.failure.cause === 'loop' || (isEndless && firstViolation === undefined)) {
-    const whole = { values, lost: [], stopAtViolation: false };
-    if (!defersShrinking) return addTrace(run, whole, first.failure);
-    return { ...first.failure, ...replayOf(whole), run: { ...first.failure.run, isUnshrunk: true } };
-  }
+  if (first.failure.cause === 'loop' || (isEndless && firstViolation === undefined))
+    return addTrace(run, whole, first.failure);
   const input = inputOf(values, first.failure);
   const hasViolation = input.stopAtViolation;
   // Smaller runs were stopped at a violation. Without that, the check might pass.
   const drawn = hasViolation ? first.values : values;
-  const traced = await (defersShrinking ? outlineOf : shrinkAndTrace)(run, input, smallest.failure, drawn);
+  const shrunk = await shrink(run, input);
+  const traced = await addTrace(run, shrunk.input, shrunk.failure ?? smallest.failure, drawn);
   if (traced.run === undefined) return traced;
   const { kind, message, property, expected, received, call, guarantee, requirement } = hasViolation
     ? first.failure
@@ -48,32 +49,9 @@ export async function explainFailure(
     run: {
       ...traced.run,
       shrunkFrom: first.failure.run.steps,
-      ...(defersShrinking ? { isUnshrunk: true } : await originalRun(run, first, traced.run)),
+      ...(await originalRun(run, first, traced.run)),
     },
   };
-}
-
-async function shrinkAndTrace(
-  run: Run,
-  input: Input,
-  failure: Failure,
-  drawn: readonly unknown[],
-): Promise<Failure> {
-  const shrunk = await shrink(run, input);
-  return addTrace(run, shrunk.input, shrunk.failure ?? failure, drawn);
-}
-
-/** The run from which shrinking would start, without the details of its steps. */
-async function outlineOf(
-  run: Run,
-  input: Input,
-  failure: Failure,
-  drawn: readonly unknown[],
-): Promise<Failure> {
-  const outline = await findFailure(run, input, { tracing: 'steps' });
-  return outline === undefined
-    ? addTrace(run, input, failure, drawn)
-    : { ...outline, ...replayOf(input, drawn) };
 }
 
 /** Repeats a failed run to record its trace. `drawn`: values with which the check fails, even if no run is stopped early. */

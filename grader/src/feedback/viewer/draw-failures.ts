@@ -1,3 +1,4 @@
+import { rmSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Trace } from 'harness/runtime';
 import type { Lab } from '../../course/catalogue.ts';
@@ -47,8 +48,14 @@ export function drawFailures(
   const { deductions = [] } = result;
   if (failed.size + deductions.length === 0) return;
   const code = { folder: resolve(folder), files: readStudentFiles(folder, lab).files };
+  /** A replay shrinks such a run and draws it. Until then, the page of an earlier failure would mislead. */
+  const isPutOff = (name: string, { run }: CheckFailure): boolean => {
+    if (run?.isUnshrunk) rmSync(memory.pictureOf(name), { force: true });
+    return run?.isUnshrunk === true;
+  };
   for (const [id, failure] of failed) {
     if (failure.kind === 'not-implemented' || failure.kind === 'blocked') continue;
+    if (isPutOff(id, failure)) continue;
     writePicturePage(
       memory.pictureOf(id),
       pageOf(lab, id, failure, { ...originals.get(id), replay: again(id), code }),
@@ -57,6 +64,7 @@ export function drawFailures(
   for (const { requirement, check, failure } of deductions) {
     if (failure === undefined) continue;
     const name = nameOfWrongStep(requirement);
+    if (isPutOff(name, failure)) continue;
     writePicturePage(memory.pictureOf(name), pageOf(lab, check, failure, { replay: again(name), code }));
   }
 }
