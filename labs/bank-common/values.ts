@@ -1,4 +1,4 @@
-import { formatValue, type Message } from 'harness/author';
+import { formatValue } from 'harness/author';
 import type { Result, Transaction, Value } from './types.ts';
 
 type Fields = { readonly [field: string]: unknown };
@@ -40,11 +40,6 @@ function isSameTransaction(a: Transaction, b: Transaction): boolean {
     one.to === other.to &&
     (one.replicas === other.replicas || String(one.replicas) === String(other.replicas))
   );
-}
-
-/** A message as the roles return it. */
-export function contentOf({ type: _type, ...content }: Message): Omit<Message, 'type'> {
-  return content;
 }
 
 /** The result in an indication, if it has the form of one. */

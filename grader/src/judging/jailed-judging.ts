@@ -10,6 +10,7 @@ import { nextFailure } from './points/next-failure.ts';
 import { score } from './points/score.ts';
 import { Gate } from './progress-gate.ts';
 import { JudgingRequest, type ReportedOutcome } from './result/judging-records.ts';
+import type { CheckFailure } from './result/schema.ts';
 import { addSuspects } from './suspects.ts';
 
 void judge();
@@ -44,12 +45,13 @@ async function judge(): Promise<void> {
     writeRecord({ type: 'judged', declared, outcomes: reported, starts });
     // Only a failure that `--check` shows too: the values at its lines would give secret runs away.
     const [seed = 0] = request.seeds;
-    const checks = request.lab.expected.filter(({ id, hidden }) => {
-      const { failure, wrongSteps = [] } = reported.find((one) => one.id === id) ?? {};
-      return !hidden && [failure, ...wrongSteps].every((one) => (one?.seed ?? seed) === seed);
-    });
+    const isPublic = (failure: CheckFailure | undefined): boolean => (failure?.seed ?? seed) === seed;
+    const shown = reported
+      .filter(({ failure }) => isPublic(failure))
+      .map((one) => ({ ...one, wrongSteps: one.wrongSteps?.filter(isPublic) }));
+    const checks = request.lab.expected.filter(({ hidden }) => !hidden);
     const lab = { ...request.lab, expected: checks, requirements: [], staff: true, hiddenPoints: 0 };
-    const result = { ...score(lab, checks, { outcomes: reported, declared }, { passAbove: 0, seed }), seed };
+    const result = { ...score(lab, checks, { outcomes: shown, declared }, { passAbove: 0, seed }), seed };
     await addSuspects(result, lab, examination.code, files, { ...request, folder, official });
     const { check, deduction, failure } = nextFailure(result) ?? {};
     if (failure?.suspects !== undefined)

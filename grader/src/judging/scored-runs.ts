@@ -1,5 +1,12 @@
 /** Runs the checks that earn points, so that `--check` and official grading agree, and no search is made that the score doesn't need. */
-import { type Job, type Judgement, type Outcome, runChecks, type SupervisorOptions } from 'harness/runtime';
+import {
+  hasFinding,
+  type Job,
+  type Judgement,
+  type Outcome,
+  runChecks,
+  type SupervisorOptions,
+} from 'harness/runtime';
 import type { ExpectedCheck, JudgedLab } from '../course/catalogue.ts';
 import type { Judging } from './options.ts';
 import { blamedPart, canLimit, isUnsafe } from './points/limit.ts';
@@ -23,7 +30,7 @@ export async function runScored(
       { ...job, ...changes },
       {
         ...supervisor,
-        ...(changes.stopAt && { workers: 1 }),
+        ...(Object.keys(changes.stopAt ?? {}).length > 0 && { workers: 1 }),
         ...(official === undefined && { needed: (outcomes) => neededForLimit(lab, checks, outcomes) }),
         onProgress: (one) =>
           supervisor.onProgress?.(one.type === 'end' ? { ...one, outcome: amend(one.outcome) } : one),
@@ -74,7 +81,7 @@ export function searchingWhereNeeded(
     if (ids.length > 0) {
       const second = await run({ ...changes, ids, stopAt }, amend);
       // What follows the check that limits the score may or may not have run.
-      const end = second.outcomes.findIndex((one) => one.id in stopAt && isUnsafe(one) && !blamedPart(one));
+      const end = second.outcomes.findIndex((one) => one.id in stopAt && hasFinding(one, 'unsafe'));
       all = merge(first, { ...second, outcomes: second.outcomes.slice(0, end < 0 ? undefined : end + 1) });
     }
     publicOutcomes ??= all.outcomes;

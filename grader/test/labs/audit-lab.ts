@@ -105,7 +105,8 @@ export function auditLab(number: number, mutantNames: readonly string[], minShow
         // From Lab 5 on, some checks run whole replicas with clients. The run of a guarantee goes on to the harm.
         const untilWrongStep = steps.filter((_, i) => failures[i].guarantee === undefined);
         if (number < 5) expect(Math.max(...untilWrongStep)).toBeLessThanOrEqual(25);
-        const places = failures.flatMap(({ run: simulated, place, lastCall }) => [
+        const places = failures.flatMap(({ run: simulated, place, lastCall, suspects = [] }) => [
+          ...suspects,
           ...(simulated?.firstViolation?.places ?? []),
           ...(place === undefined ? [] : [place]),
           ...(lastCall === undefined ? [] : [lastCall]),

@@ -43,7 +43,7 @@ export async function diagnose(
       counter.change = changes.indexOf(change);
       return isConstant(change.site) ? newSubject() : subject;
     };
-    const newRuns = () => observer.newRuns([request.target, ...request.alsoFailed], seed);
+    const newRuns = () => observer.newRuns(request, seed);
     return new RepairSearch(trials, seen, request.focus).find(changes, apply, newRuns);
   };
   const repairs = isWorthSearching(seen) ? await findRepairs() : [];

@@ -156,9 +156,14 @@ export class Observer {
       : undefined;
   }
 
-  /** Runs of the random ones of these checks that no one has made yet. The checks take turns. */
-  *newRuns(checks: readonly FailedCheck[], seed: number): Generator<Pick<Observed, 'check' | 'body'>> {
-    const random = checks.filter(({ id }) => typeof this.#bodies.get(id) === 'object');
+  /** Runs with new seeds, of the random checks that failed, or else of the others. The checks take turns. */
+  *newRuns(
+    { target, alsoFailed, others }: DiagnosisRequest,
+    seed: number,
+  ): Generator<Pick<Observed, 'check' | 'body'>> {
+    const isRandom = ({ id }: FailedCheck): boolean => Object(this.#bodies.get(id)).kind === 'property';
+    const failed = [target, ...alsoFailed].filter(isRandom);
+    const random = failed.length > 0 ? failed : others.map((id) => ({ id })).filter(isRandom);
     for (let i = 1; i <= MAX_NEW_SEEDS; i++)
       for (const { id } of random)
         for (const body of this.#runsOf({ id }, seed + i, 1)) yield { check: id, body };

@@ -96,12 +96,18 @@ export class RepairSearch {
   /** Whether no new run fails like the target. A change may repair the known runs by accident, and keep the bug. */
   async #survives(subject: Subject, runs: Iterable<Pick<Observed, 'check' | 'body'>>): Promise<boolean> {
     const { target } = this.#seen;
+    const hasPassed = (id: string): boolean =>
+      this.#passing.some(({ check }) => check === id) &&
+      !this.#seen.failing.some(({ check }) => check === id);
     const end = this.#trials.spent + NEW_SEEDS.cost;
     for (const { check, body } of runs) {
       if (this.#trials.spent >= end) break;
       const { verdict, rule, failure } = await this.#trials.run(subject, body, end - this.#trials.spent);
       const guarantee = target.failure?.guarantee?.id;
-      const isAlike = guarantee === undefined ? check === target.check : guarantee === failure?.guarantee?.id;
+      const isAlike =
+        guarantee === undefined
+          ? check === target.check || hasPassed(check)
+          : guarantee === failure?.guarantee?.id;
       if (verdict === 'fail' && rule === target.rule && (rule !== undefined || isAlike)) return false;
     }
     return true;

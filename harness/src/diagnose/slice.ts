@@ -78,7 +78,7 @@ export class Slice {
         method === undefined
           ? `set ${name}${isShown(value) ? ` to ${formatValue(value)}` : isFrozen(value) ? ' to a frozen value' : ''}`
           : method === 'put'
-            ? `stored ${isShown(value) ? formatValue(value) : 'a value'}`
+            ? `stored the key${isShown(value) ? ` ${formatValue(value)}` : ''}`
             : `changed ${name} with \`${method}\``;
       const isInitial = site.fn === undefined;
       const odds = (this.#hasThrown && isFrozen(value) ? 10 : 1) * (isInitial ? 0.5 : 1);

@@ -22,7 +22,6 @@ export async function findHarm(
 ): Promise<FailedRun | undefined> {
   let stepsLeft = MAX_EXTRA_STEPS * effort;
   let found: FailedRun | undefined;
-  if (effort === 0) runs.usage.needsSearch = false;
   function* candidates(): Generator<Candidate> {
     for (const [i, sample] of samples.entries()) {
       yield { values: sample, knownSteps: 0 };
@@ -45,10 +44,13 @@ export async function findHarm(
     }
     const isFutile =
       failure.cause !== undefined || !['property', 'expectation', 'thrown'].includes(failure.kind);
-    if (gravityOf(failure) === GRAVITY.unsafe || isFutile) return found;
-    if (stepsLeft <= 0) break;
+    if (gravityOf(failure) === GRAVITY.unsafe || isFutile || stepsLeft <= 0) break;
   }
-  if (effort === 0) runs.usage.needsSearch = found !== undefined || search.next() !== undefined;
+  if (effort === 0) {
+    const isOpen =
+      found === undefined ? search.next() !== undefined : gravityOf(found.failure) !== GRAVITY.unsafe;
+    runs.usage.needsSearch ||= isOpen;
+  }
   return found;
 }
 

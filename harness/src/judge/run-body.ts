@@ -118,7 +118,7 @@ async function runProperty(
   const smallest = await (reigns === undefined
     ? shrinkValues(runs, found, arbitrary, { seed, path: String(samples.indexOf(values)) })
     : shrinkValues(runs, found, onlyShrinking(reigns, arbitraries, values), { examples: [[[...values]]] }));
-  throw new RunFailed(await explainFailure(runs.repeat, found, smallest, options.defersShrinking));
+  throw new RunFailed(await explainFailure(runs.repeat, found, smallest));
 }
 
 function onlyShrinking(

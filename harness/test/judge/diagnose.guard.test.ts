@@ -101,7 +101,7 @@ describe('a diagnosis', () => {
     );
     expect((await diagnosisOf(text, 'word'))?.origins).toMatchObject([
       { line: 16, text: expect.stringMatching(/^set `this.word` to "aa" in step \d \(node 0, 0 ms\)/) },
-      { line: 20, text: expect.stringMatching(/^stored "word" in step 2 /) },
+      { line: 20, text: expect.stringMatching(/^stored the key "word" in step 2 /) },
     ]);
   });
 

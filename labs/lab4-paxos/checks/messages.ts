@@ -38,11 +38,6 @@ function allSentIn(effects: readonly Effect[]): readonly Sent[] {
   return sent;
 }
 
-/** A message as the roles return it. */
-export function contentOf({ type: _type, ...content }: Message): Omit<Message, 'type'> {
-  return content;
-}
-
 /** The message of this type that a step handles. */
 export function received({ event }: ObservedStep, type: string): Message | undefined {
   return event.type === 'deliver' && event.message.type === type ? event.message : undefined;

@@ -23,9 +23,7 @@ export function expectLeader(raft: Raft, when: string, ids: readonly NodeId[] = 
     const term = Math.max(...ids.map((id) => history.of(id).term));
     leader = raft.leaders.find((id) => ids.includes(id) && history.of(id).term === term);
     if (leader === undefined)
-      return term === 0
-        ? `${formatNodes(ids)} started no election`
-        : `${formatNodes(ids)} neither emitted “leader” nor sent append-entries in term ${term}`;
+      return `${ids.length === 1 ? `${formatNodes(ids)} is not the leader` : `there is no leader among ${formatNodes(ids)}`} in term ${term}. A leader emits “leader” or sends append-entries`;
     const strays = ids.filter((id) => history.of(id).followedTerm !== term);
     return (
       strays.length === 0 ||

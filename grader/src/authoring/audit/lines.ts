@@ -33,7 +33,7 @@ export async function firstScreen(
 ): Promise<{ readonly screen: string; readonly isShown: boolean }> {
   const base = readBase(lab, fault);
   const files = mutated(base, fault);
-  const { exitCode, stdout, stderr } = await withScratch('lines', (cwd) => {
+  const { exitCode, stdout, stderr } = await withScratch('lines', async (cwd) => {
     writeTree(
       join(cwd, 'impl'),
       files.map(({ path, text }) => [path, text]),

@@ -16,7 +16,7 @@ export const Mutant = z.strictObject({
   title: z.string(),
   file: z.string(),
   /** The function that contains the change, such as `MonLeaderDetector.suspect`. */
-  handler: z.string(),
+  handler: z.string().optional(),
   /** The requirement of the handout that it breaks. The checks for it run first. */
   breaks: z.string().optional(),
   /** Without `breaks`: the part whose checks run first. */

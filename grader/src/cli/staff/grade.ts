@@ -167,7 +167,7 @@ async function gradeOne(
       {
         onOutcome: (outcome) => {
           const check = lab.expected.find(({ id }) => id === outcome.id);
-          if (check !== undefined) progress?.take({ type: 'ended', check, outcome });
+          if (check !== undefined) progress?.take({ type: 'ended', check });
         },
       },
     );

@@ -65,7 +65,8 @@ export function watchChecks(
     const count = new ProgressCount();
     screen.show(() => '');
     const { result, view } = await check({ first, signal }, (progress, head) => {
-      if (head !== undefined) screen.show((terminal, height) => firstLines(head(terminal), height));
+      if (head !== undefined && process.stdout.isTTY)
+        screen.show((terminal, height) => firstLines(head(terminal), height));
       if (progress.type === 'repeated' && first !== undefined)
         screen.show((terminal, height) =>
           firstLines(formatVerdict(first, progress.outcome, terminal), height),

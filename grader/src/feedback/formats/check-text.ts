@@ -93,13 +93,18 @@ function runLines(failure: CheckFailure | undefined, checkHint: string): string[
   const violation = failure && formatViolation(failure);
   const { requirements = [], hint = checkHint } = failure ?? {};
   const place = failure && placeOf(failure);
+  const guesses = (failure?.suspects ?? []).map(({ path, line, reason }) =>
+    plainText(`Guess: ${path}:${line} ${reason}.`),
+  );
   const counterexample = (failure?.counterexample ?? []).map(plainText);
   const omittedCount = counterexample.length - MAX_COUNTEREXAMPLE_LINES;
   // The harm is at the end of the run.
   const keptCount = MAX_COUNTEREXAMPLE_LINES / (failure?.guarantee === undefined ? 1 : 2);
   return [
     ...(violation === undefined ? [] : [violation]),
-    ...(place === undefined ? [] : [`Where: ${plainText(`${place.path}:${place.line} ${place.fn}`)}`]),
+    ...(place === undefined || guesses.length > 0
+      ? guesses
+      : [`Where: ${plainText(`${place.path}:${place.line} ${place.fn}`)}`]),
     ...(omittedCount > 0
       ? counterexample.toSpliced(keptCount, omittedCount, `… ${omittedCount} more lines`)
       : counterexample),

@@ -3,13 +3,7 @@ import { nextFailure } from '../../judging/points/next-failure.ts';
 import type { Progress as CheckProgress } from '../../judging/progress-gate.ts';
 import type { Terminal } from '../../terminal-text.ts';
 
-type Progress =
-  | CheckProgress
-  | {
-      readonly type: 'ended';
-      readonly check: ExpectedCheck;
-      readonly outcome: { needsSearch?: boolean | undefined };
-    };
+type Progress = CheckProgress | { readonly type: 'ended'; readonly check: ExpectedCheck };
 
 /** Without a terminal, there is a line for so many checks. */
 const CHECKS_PER_LINE = 10;
@@ -26,7 +20,7 @@ export class ProgressCount {
   take(progress: Progress): string {
     if (progress.type === 'scored') return nextFailure(progress.result) ? 'Looking for the faulty line' : '';
     if (progress.type === 'planned') this.#planned = progress.checks;
-    if (progress.type === 'ended' && !progress.outcome.needsSearch) this.#ended.add(progress.check.id);
+    if (progress.type === 'ended') this.#ended.add(progress.check.id);
     const count = `${String(this.ended).padStart(String(this.#planned).length)}/${this.#planned}`;
     const what = progress.type === 'planned' ? 'structure and types' : progress.check.title;
     return `${count}  ${what}`;
@@ -52,6 +46,7 @@ export class ProgressLine {
     const text = this.#count.take(progress);
     const { ended } = this.#count;
     if (this.#stream.isTTY === true) this.#show(text);
+    else if (progress.type === 'scored' && text !== '') this.#log.write(`${text}\n`);
     else if (ended > before && ended % CHECKS_PER_LINE === 0) this.#log.write(`Checking  ${text}\n`);
   }
 

@@ -242,7 +242,7 @@ function findingBlocks(
     Handout: requirementOf(failure),
     // A slip in the code comes with its own fix.
     Hint: hints.length === 0 && hintOf(failure, check.hint),
-    Picture: !isBare && picture?.(name),
+    Picture: !isBare && !failure.run?.isUnshrunk && picture?.(name),
     Again: again?.(check.id, true, name),
   };
   return [

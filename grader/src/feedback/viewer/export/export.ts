@@ -12,6 +12,10 @@ export type Format = (typeof FORMATS)[number];
 /** Formats the run of a saved failure. Throws `UsageError` if the check didn't run any nodes. */
 export function formatRun({ lab, check, failure }: SavedFailure, format: Format): string {
   const { run, message } = failure;
+  if (run?.isUnshrunk && run.trace === undefined)
+    throw new UsageError(
+      `${check} can't be exported: its run wasn't recorded, and your code no longer repeats it. Run --check again.`,
+    );
   if (run?.trace === undefined) {
     throw new UsageError(`${check} can't be exported: the check failed without running any nodes.`);
   }
