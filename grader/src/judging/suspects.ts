@@ -143,7 +143,7 @@ export function chooseSuspects(
   if (confirmed.length > 0) {
     // The wrong step may be the better place for the same repair.
     const other = seen.slice(0, 1).filter(({ fn }) => failure.run && confirmed.every((one) => one.fn !== fn));
-    return distinct([...confirmed, ...assigned.slice(0, 1), ...other]);
+    return distinct([...confirmed, ...assigned.slice(0, MAX_OF_KIND), ...other]);
   }
   const rare = (telltale === undefined ? [] : [telltale]).map(({ passed, compared, ...lines }) =>
     at({ ...lines, text: `runs in the failing runs, but in ${passed} of ${compared} passing ones` }),
@@ -158,6 +158,7 @@ export function chooseSuspects(
     ...tested,
     ...rare,
     ...partial.slice(1, MAX_OF_KIND),
+    ...assigned,
     ...seen.slice(1),
   ]);
 }

@@ -55,7 +55,7 @@ export async function diagnose(
     repairs: repairs
       .filter((repair) => repair.isConfirmed || !isCleared(repair))
       .map((repair) => ({ ...repair, values: slice?.valuesAt(repair) })),
-    origins: slice?.origins((site) => weights.get(site) ?? 0.1) ?? [],
+    origins: slice?.origins((site) => weights.get(site) ?? 0.1, repairs.slice(0, 2)) ?? [],
     effects: slice?.effects,
     lastTest: slice?.lastTest,
     cleared: request.focus.filter(isCleared),

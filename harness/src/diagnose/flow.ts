@@ -16,6 +16,8 @@ export interface Use extends Moment {
   readonly site: Site;
   /** The statements that made the values which it read, that decided to run it, and that called it. */
   readonly sources: Set<Use>;
+  /** The statement that called its function. */
+  readonly caller: Use | undefined;
   /** Its expressions, with the values that they had. */
   readonly values: Map<Site, unknown>;
   /** Its change to a field, a collection or the storage. */
@@ -86,7 +88,7 @@ export class Flow {
   }
 
   #begin(site: Site, frame: Frame): Use {
-    const use: Use = { ...this.#now(), site, sources: new Set(), values: new Map() };
+    const use: Use = { ...this.#now(), site, caller: frame.caller, sources: new Set(), values: new Map() };
     if (frame.caller !== undefined) use.sources.add(frame.caller);
     for (const [{ node, text }, guard] of frame.guards)
       if (node.start < site.node.start && (site.node.end <= node.end || EXIT.test(text)))

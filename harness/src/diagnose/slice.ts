@@ -16,6 +16,8 @@ const MAX_ORIGINS = 3;
 const MAX_VALUES = 3;
 const MAX_EFFECTS = 20;
 
+type Line = Pick<Site, 'path' | 'line'>;
+
 export class Slice {
   /** By site: how many statements are between it and the wrong step. */
   readonly distances = new Map<Site, number>();
@@ -26,6 +28,7 @@ export class Slice {
   readonly #wrong: readonly Use[];
   readonly #shown = new Map<number, Trace['steps'][number] | undefined>();
   readonly #hasThrown: boolean;
+  readonly #sourcesOf: (use: Use) => readonly Use[];
 
   constructor({ uses, failure, reported, isShown }: Followed) {
     const { run, history, kind, guarantee } = failure;
@@ -42,7 +45,7 @@ export class Slice {
     this.#wrong = own.filter(({ step }) => steps.includes(step));
     const all = reported?.simulation.trace?.trace().steps ?? [];
     const sends = own.filter(({ sent }) => sent !== undefined);
-    const sourcesOf = ({ sources, step }: Use): readonly Use[] => {
+    this.#sourcesOf = ({ sources, step }) => {
       const event = all[step - 1]?.event;
       // Each statement of a handler depends on its message.
       return event?.type === 'deliver'
@@ -61,34 +64,40 @@ export class Slice {
         for (const site of [use.site, ...use.values.keys()])
           if (!this.distances.has(site)) this.distances.set(site, distance);
       }
-      layer = [...layer.flatMap(sourcesOf), ...(distance === 1 && !this.#hasThrown ? this.#wrong : [])];
+      layer = [...layer.flatMap(this.#sourcesOf), ...(distance === 1 && !this.#hasThrown ? this.#wrong : [])];
     }
   }
 
-  /** The earlier assignments whose values reached the wrong step, the most suspect first. */
-  origins(suspicionOf: (site: Site) => number): Evidence[] {
+  /** The earlier assignments and messages whose values reached the wrong step, the most suspect first. Those that `near` read come before others. */
+  origins(suspicionOf: (site: Site) => number, near: readonly Line[]): Evidence[] {
     const wrong = new Set(this.#wrong);
+    const read = new Set(
+      near.flatMap((line) => this.#useAt(line) ?? []).flatMap((use) => this.#sourcesOf(use)),
+    );
     const ranked = [...this.#reached].flatMap(([use, distance]) => {
-      const { write } = use;
-      if (write === undefined || (wrong.has(use) && !this.#hasThrown) || distance === 0) return [];
-      const { site, target, method, value } = write;
-      if (method === undefined && (!isData(value) || isSetting(site))) return [];
-      const name = quote(target, 'a field');
-      const what =
-        method === undefined
-          ? `set ${name}${isShown(value) ? ` to ${formatValue(value)}` : isFrozen(value) ? ' to a frozen value' : ''}`
-          : method === 'put'
-            ? `stored the key${isShown(value) ? ` ${formatValue(value)}` : ''}`
-            : `changed ${name} with \`${method}\``;
-      const isInitial = site.fn === undefined;
-      const odds = (this.#hasThrown && isFrozen(value) ? 10 : 1) * (isInitial ? 0.5 : 1);
-      const text = `${what}${this.#when(use)}, and the ${this.#hasThrown ? 'error' : 'wrong step'} depends on that`;
-      return { path: site.path, line: site.line, text, rank: (odds * suspicionOf(site)) / (1 + distance) };
+      const what = distance === 0 || (wrong.has(use) && !this.#hasThrown) ? undefined : deedOf(use);
+      if (what === undefined) return [];
+      // A method that only keeps its parameter didn't choose the value.
+      const by = use.caller !== undefined && keepsParameter(use) ? use.caller : use;
+      const site = by === use ? (use.write?.site ?? use.site) : by.site;
+      const odds =
+        (this.#hasThrown && isFrozen(use.write?.value) ? 10 : 1) *
+        (read.has(use) ? 4 : 1) *
+        (site.fn === undefined || use.sent ? 0.5 : 1);
+      const text = `${by === use ? '' : 'called the code that '}${what}${this.#when(use)}, and the ${this.#hasThrown ? 'error' : 'wrong step'} depends on that`;
+      return {
+        path: site.path,
+        line: site.line,
+        text,
+        rank: (odds * suspicionOf(site)) / (1 + distance) ** 2,
+      };
     });
     return ranked
       .sort((a, b) => b.rank - a.rank)
       .filter(
-        (one, i, all) => all.findIndex(({ path, line }) => path === one.path && line === one.line) === i,
+        (one, i, all) =>
+          all.findIndex((other) => isSameLine(one, other)) === i &&
+          !near.some((line) => isSameLine(one, line)),
       )
       .slice(0, MAX_ORIGINS)
       .map(({ rank: _, ...origin }) => origin);
@@ -115,12 +124,16 @@ export class Slice {
   }
 
   /** Such as " in step 4 (20 ms), with `rnd` = 3". Empty if nothing is known. */
-  valuesAt(at: Pick<Site, 'path' | 'line'>): string {
-    const isThere = ({ site, values }: Use): boolean =>
-      !site.isEntry &&
-      [site, ...values.keys()].some(({ path, line }) => path === at.path && line === at.line);
-    const use = [...this.#reached.keys()].find(isThere) ?? this.#uses.findLast(isThere);
+  valuesAt(at: Line): string {
+    const use = this.#useAt(at);
     return use === undefined ? '' : this.#describe(use, at);
+  }
+
+  /** The execution of a line that is nearest to the wrong step. */
+  #useAt(at: Line): Use | undefined {
+    const isThere = ({ site, values }: Use): boolean =>
+      !site.isEntry && [site, ...values.keys()].some((one) => isSameLine(one, at));
+    return [...this.#reached.keys()].find(isThere) ?? this.#uses.findLast(isThere);
   }
 
   #describe(use: Use, { line }: Pick<Site, 'line'>): string {
@@ -128,7 +141,7 @@ export class Slice {
       const isNamed = site.line === line && (isTerm(site) || site.node.type === 'CallExpression');
       const name =
         isNamed && isShown(value) && (value !== undefined || isTerm(site)) ? quote(site.text, '') : '';
-      return name === '' || name === '`undefined`' ? [] : [`${name} = ${formatValue(value)}`];
+      return name === '' || /^`(undefined|[A-Z_]+)`$/.test(name) ? [] : [`${name} = ${formatValue(value)}`];
     });
     const values = [...new Set(named)].slice(0, MAX_VALUES).join(', ');
     return this.#when(use) + (values && ` with ${values}`);
@@ -141,6 +154,33 @@ export class Slice {
       ? ' earlier in the run'
       : ` in step ${shown.step} (node ${shown.node}, ${shown.time} ms)`;
   }
+}
+
+function isSameLine(a: Line, b: Line): boolean {
+  return a.path === b.path && a.line === b.line;
+}
+
+/** What a statement did that outlasts its step, if it is of interest. */
+function deedOf({ write, sent }: Use): string | undefined {
+  if (sent !== undefined) return `sent the message ${formatValue(sent)}`;
+  if (write === undefined) return undefined;
+  const { site, target, method, value } = write;
+  const shown = isShown(value) ? formatValue(value) : undefined;
+  if (method === 'put') return `stored ${shown === undefined ? 'a value' : `the key ${shown}`}`;
+  const name = quote(target, 'a field');
+  if (method !== undefined) return `changed ${name} with \`${method}\``;
+  if (!isData(value) || isSetting(site)) return undefined;
+  return `set ${name}${shown === undefined ? (isFrozen(value) ? ' to a frozen value' : '') : ` to ${shown}`}`;
+}
+
+/** Whether it assigns a variable that no statement of its function has set. */
+function keepsParameter({ write, sources, caller }: Use): boolean {
+  const node = write?.site.node;
+  return (
+    node?.type === 'AssignmentExpression' &&
+    node.right.type === 'Identifier' &&
+    [...sources].every((one) => one === caller)
+  );
 }
 
 /** Objects may have changed since, and long texts take too much room. */

@@ -100,6 +100,7 @@ describe('a diagnosis', () => {
       "if (word === 'aa') throw new Error('twice');",
     );
     expect((await diagnosisOf(text, 'word'))?.origins).toMatchObject([
+      { line: 24, text: expect.stringContaining('sent the message "word"') },
       { line: 16, text: expect.stringMatching(/^set `this.word` to "aa" in step \d \(node 0, 0 ms\)/) },
       { line: 20, text: expect.stringMatching(/^stored the key "word" in step 2 /) },
     ]);
