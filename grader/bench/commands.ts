@@ -27,8 +27,11 @@ export function benchStart(): number {
   return 0;
 }
 
-/** By lab: the slowest of the seeded bugs that were timed. `--only` times others. */
-const SLOWEST_BUGS: Readonly<Record<string, string>> = {};
+/** By lab: a seeded bug of the slowest kind. Its wrong step is common and does no harm, so every random check searches to the end. */
+const SLOWEST_BUGS: Readonly<Record<string, string>> = {
+  lab5: 'reports-without-window',
+  lab6: 'reply-with-newer-term-ignored',
+};
 
 /**
  * Times `--check` of each reference solution in turns with that of the checkout `against`. Without one, it takes turns with the starter

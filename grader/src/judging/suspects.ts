@@ -24,7 +24,7 @@ export interface JudgedCode {
   readonly outline: Outline;
 }
 
-const MAX_SUSPECTS = 5;
+const MAX_SUSPECTS = 6;
 const MAX_OF_KIND = 2;
 
 /** Sets `suspects` of the next failure. The search has its own process, and if that breaks down, the failure keeps its places. */
@@ -101,7 +101,7 @@ function functionAt(
  */
 export function chooseSuspects(
   failure: CheckFailure,
-  { repairs, origins, effects = [], lastTest, cleared, telltale }: Diagnosis,
+  { repairs, origins, effects = [], tests = [], cleared, telltale }: Diagnosis,
   outline: Outline,
   suggestEdits = false,
 ): Suspect[] {
@@ -148,17 +148,12 @@ export function chooseSuspects(
   const rare = (telltale === undefined ? [] : [telltale]).map(({ passed, compared, ...lines }) =>
     at({ ...lines, text: `runs in the failing runs, but in ${passed} of ${compared} passing ones` }),
   );
-  // Without a wrong effect, the step did too little.
-  const tested =
-    lastTest && seen.every(({ endLine }) => endLine !== undefined) && failure.run ? [at(lastTest)] : [];
+  const tested = tests.map(at);
   return distinct([
     ...seen.slice(0, 1),
     ...partial.slice(0, 1),
-    ...assigned.slice(0, MAX_OF_KIND),
-    ...tested,
+    ...[0, 1].flatMap((i) => [tested[i], assigned[i]].filter((one) => one !== undefined)),
     ...rare,
-    ...partial.slice(1, MAX_OF_KIND),
-    ...assigned,
     ...seen.slice(1),
   ]);
 }

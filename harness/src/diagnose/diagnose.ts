@@ -49,15 +49,16 @@ export async function diagnose(
   const repairs = isWorthSearching(seen) ? await findRepairs() : [];
   const isCleared = (lines: DiagnosisRequest['focus'][number]): boolean =>
     [...cleared].some((site) => isIn(site, lines));
+  const suspicionOf = (site: Site): number => weights.get(site) ?? 0.1;
   const telltale = telltaleOf(weights, seen);
   return {
     ...(telltale && !isCleared(telltale) && { telltale }),
     repairs: repairs
       .filter((repair) => repair.isConfirmed || !isCleared(repair))
       .map((repair) => ({ ...repair, values: slice?.valuesAt(repair) })),
-    origins: slice?.origins((site) => weights.get(site) ?? 0.1, repairs.slice(0, 2)) ?? [],
+    origins: slice?.origins(suspicionOf, repairs.slice(0, 2)) ?? [],
     effects: slice?.effects,
-    lastTest: slice?.lastTest,
+    tests: slice?.tests(suspicionOf),
     cleared: request.focus.filter(isCleared),
   };
 }

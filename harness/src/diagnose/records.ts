@@ -51,8 +51,8 @@ export const Diagnosis = z.object({
   origins: z.array(Evidence),
   /** The values at the lines where the wrong step had an effect. */
   effects: z.array(Evidence).optional(),
-  /** The last condition that the wrong step tested. */
-  lastTest: Evidence.optional(),
+  /** The comparisons that led to the wrong step, the most suspect first. */
+  tests: z.array(Evidence).optional(),
   /** Code that runs in all runs that fail alike, and in few of the `compared` ones that pass. */
   telltale: Lines.extend({ passed: z.int(), compared: z.int() }).optional(),
   /** The functions of `focus` that checks call directly, and whose file is part of no such check that fails. */

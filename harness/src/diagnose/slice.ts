@@ -12,7 +12,7 @@ import { isTerm, kindOf } from './vocabulary.ts';
 
 /** A statement that is further away explains nothing. */
 const MAX_DISTANCE = 8;
-const MAX_ORIGINS = 3;
+const MAX_OF_KIND = 3;
 const MAX_VALUES = 3;
 const MAX_EFFECTS = 20;
 
@@ -58,7 +58,8 @@ export class Slice {
     const last = this.#wrong.at(-1);
     let layer = this.#wrong.filter((use) => use === last || (use.hasEffect && !this.#hasThrown));
     for (let distance = 0; distance <= MAX_DISTANCE; distance++) {
-      layer = [...new Set(layer)].filter((use) => !this.#reached.has(use));
+      // A caller is as near as the helper that it calls.
+      layer = [...new Set(layer.flatMap(withCallers))].filter((use) => !this.#reached.has(use));
       for (const use of layer) {
         this.#reached.set(use, distance);
         for (const site of [use.site, ...use.values.keys()])
@@ -92,15 +93,7 @@ export class Slice {
         rank: (odds * suspicionOf(site)) / (1 + distance) ** 2,
       };
     });
-    return ranked
-      .sort((a, b) => b.rank - a.rank)
-      .filter(
-        (one, i, all) =>
-          all.findIndex((other) => isSameLine(one, other)) === i &&
-          !near.some((line) => isSameLine(one, line)),
-      )
-      .slice(0, MAX_ORIGINS)
-      .map(({ rank: _, ...origin }) => origin);
+    return bestOf(ranked.filter((one) => !near.some((line) => isSameLine(one, line))));
   }
 
   /** The lines at which the wrong step had an effect or ended. Each text is like one of `valuesAt`. */
@@ -111,16 +104,17 @@ export class Slice {
       .map((use) => ({ path: use.site.path, line: use.site.line, text: this.#describe(use, use.site) }));
   }
 
-  /** The last condition that the wrong step tested, if it did too little. */
-  get lastTest(): Evidence | undefined {
-    const use = this.#wrong.findLast(({ site }) => site.node.type === 'IfStatement');
-    return (
-      use && {
-        path: use.site.path,
-        line: use.site.line,
-        text: `was tested last${this.#describe(use, use.site)}`,
-      }
-    );
+  /** The comparisons on which the wrong step depends. Those that are nearer, more suspect and more complex come first. */
+  tests(suspicionOf: (site: Site) => number): Evidence[] {
+    const wrong = new Set(this.#wrong);
+    const ranked = [...this.#reached].flatMap(([use, distance]) => {
+      const sites = wrong.has(use) ? [...use.values.keys()].filter(isComparison) : [];
+      const last = sites.at(-1);
+      if (last === undefined) return [];
+      const rank = (suspicionOf(last) * sites.length) / (2 + distance);
+      return { path: last.path, line: last.line, text: `was tested${this.#describe(use, last)}`, rank };
+    });
+    return bestOf(ranked);
   }
 
   /** Such as " in step 4 (20 ms), with `rnd` = 3". Empty if nothing is known. */
@@ -154,6 +148,22 @@ export class Slice {
       ? ' earlier in the run'
       : ` in step ${shown.step} (node ${shown.node}, ${shown.time} ms)`;
   }
+}
+
+function bestOf(ranked: readonly (Evidence & { readonly rank: number })[]): Evidence[] {
+  return ranked
+    .toSorted((a, b) => b.rank - a.rank)
+    .filter((one, i, all) => all.findIndex((other) => isSameLine(one, other)) === i)
+    .slice(0, MAX_OF_KIND)
+    .map(({ rank: _, ...evidence }) => evidence);
+}
+
+function withCallers(use: Use): Use[] {
+  return use.caller === undefined ? [use] : [use, ...withCallers(use.caller)];
+}
+
+function isComparison({ node }: Site): boolean {
+  return node.type === 'BinaryExpression' && /^([<>]=?|[!=]==?)$/.test(node.operator);
 }
 
 function isSameLine(a: Line, b: Line): boolean {

@@ -33,7 +33,7 @@ interface Row {
 const INDENT = '  ';
 const MAX_CODE_LINES = 20;
 const MAX_DISTANCE = 5;
-const MAX_SPOTS = 5;
+const MAX_SPOTS = 6;
 const UNKNOWN = "We don't know which line causes this.";
 const GUESSES = 'The marked lines are guesses, the most likely first.';
 
