@@ -1,10 +1,14 @@
 /** Control characters, invisible characters, and characters that change the direction of text. */
 const UNPRINTABLE = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu;
+/** Persian, Indic scripts and Mongolian spell words with joiners and separators, which follow one of their letters. */
+const SPELLING = /(?![\0-\u058f])[\p{L}\p{M}][\u061c\u180e\u200c-\u200f]$/u;
 
 /** Makes text from a submission safe to print. Control characters are escaped, except for tabs and newlines. */
 export function plainText(text: string): string {
-  return text.replace(UNPRINTABLE, (character) =>
-    character === '\t' || character === '\n' ? character : `\\u{${character.codePointAt(0)?.toString(16)}}`,
+  return text.replace(UNPRINTABLE, (character, at: number) =>
+    character === '\t' || character === '\n' || SPELLING.test(text.slice(Math.max(0, at - 2), at + 1))
+      ? character
+      : `\\u{${character.codePointAt(0)?.toString(16)}}`,
   );
 }
 

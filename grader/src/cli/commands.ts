@@ -7,7 +7,7 @@ import { parseLabs } from '../course/parse-labs.ts';
 import { UsageError } from '../usage-error.ts';
 import { commitDate, movedToReport, OLD_GRADE_COMMANDS, OLD_OPTIONS } from './deprecated/command-line.ts';
 import { type Command, command, flag, integer, text } from './parsing/command.ts';
-import { BY, COLUMN, LAB, ORGANIZATION, PRIVATE, SANDBOX } from './parsing/options.ts';
+import { BY, COLUMN, DOWNLOAD, LAB, ORGANIZATION, PRIVATE, SANDBOX } from './parsing/options.ts';
 
 async function policyAt(folder: string | undefined) {
   const { privateFolderAt } = await import('../term/gradebook/folder/location.ts');
@@ -124,6 +124,7 @@ export const generalCommands = (
       yes: flag('Release without asking'),
       by: BY,
       ...ORGANIZATION,
+      ...DOWNLOAD,
       sandbox: SANDBOX,
       private: PRIVATE,
     }),
@@ -135,13 +136,13 @@ export const generalCommands = (
   command({
     name: 'collect',
     purpose:
-      'Staff: fetches the student repositories of a lab from GitHub, and adds each submission and its time to submissions.csv in the private folder. Requires a token in $GITHUB_TOKEN.',
+      'Staff: fetches the student repositories of a lab from GitHub, or reads a download of Canvas or Moodle, and adds each submission and its time to submissions.csv in the private folder. GitHub requires a token in $GITHUB_TOKEN.',
     example: '--org my-course --lab 3',
-    options: () => ({ lab: { ...LAB, demandOption: true }, ...ORGANIZATION, private: PRIVATE }),
-    run: async ({ org, lab, names, private: folder }) => {
+    options: () => ({ lab: { ...LAB, demandOption: true }, ...ORGANIZATION, ...DOWNLOAD, private: PRIVATE }),
+    run: async ({ org, lab, names, from, times, private: folder }) => {
       const { collectCommand } = await import('./staff/collect.ts');
       const { course } = await policyAt(folder);
-      return collectCommand(course, { org, labs: parseLabs(lab), names, private: folder });
+      return collectCommand(course, { org, labs: parseLabs(lab), names, from, times, private: folder });
     },
   }),
   command({

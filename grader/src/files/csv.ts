@@ -69,6 +69,8 @@ export interface Table {
   readonly columns: readonly string[];
   readonly rows: readonly Row[];
   readonly style: CsvStyle;
+  /** The columns with contents that nothing has asked for so far. */
+  readonly unreadColumns?: () => string[];
 }
 
 const NO_TABLE: Table = { header: [], columns: [], rows: [], style: PLAIN };
@@ -184,7 +186,22 @@ export function readTable(bytes: Uint8Array, file: string, errors: ValidationErr
   });
   const workbook = isWorkbook(bytes) ? file : undefined;
   const { titles, style } = csv;
-  return { source: headerSource, workbook, titles, header: header.cells, columns, rows, style };
+  const unreadColumns = (): string[] => {
+    const read = new Set(indexes.values());
+    return header.cells.filter(
+      (name, index) => name !== '' && !read.has(index) && rows.some(({ cells }) => cells[index]),
+    );
+  };
+  return {
+    unreadColumns,
+    source: headerSource,
+    workbook,
+    titles,
+    header: header.cells,
+    columns,
+    rows,
+    style,
+  };
 }
 
 export function columnKey(name: string): string {

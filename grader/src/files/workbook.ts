@@ -21,8 +21,11 @@ export function readWorkbook(bytes: Uint8Array, file: string): string[][] {
   const library: typeof SheetJs = load('@e965/xlsx');
   const zip: typeof Zip = load('fflate');
   let book: SheetJs.WorkBook;
+  let asksToCompute: boolean;
   try {
-    book = library.read(decompress(zip, bytes, file), {
+    const unpacked = decompress(zip, bytes, file);
+    asksToCompute = /<calcPr\b[^>]*fullCalcOnLoad="(1|true)"/.test(unpacked.toString('latin1'));
+    book = library.read(unpacked, {
       dense: true,
       cellNF: true,
       cellHTML: false,
@@ -49,10 +52,14 @@ export function readWorkbook(bytes: Uint8Array, file: string): string[][] {
     size += text.length;
     requireSize(size + rows.length * width, 'table', file);
   };
+  // Libraries that can't compute formulas store 0 for each, and ask the spreadsheet to compute them.
+  const isUncomputed =
+    asksToCompute &&
+    cellsOf(sheet).every((cells) => cells.every(({ f, v }) => f === undefined || !v || v === '0'));
   // `forEach` skips the holes of sparse sheets.
   cellsOf(sheet).forEach((cells, r) => {
     cells.forEach((cell, c) => {
-      if (cell.f !== undefined && (cell.t === 'z' || cell.v === undefined))
+      if (cell.f !== undefined && (isUncomputed || cell.t === 'z' || cell.v === undefined))
         throw new UsageError(
           `${file}, cell ${library.utils.encode_cell({ r, c })}: the formula has no value; open the file in a spreadsheet and save it`,
         );

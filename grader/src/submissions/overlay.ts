@@ -35,14 +35,20 @@ export function wantedOf(lab: Lab): Wanting {
   return known;
 }
 
-function readWanted({ manifest: { id, folder, files, given } }: Lab): Wanting {
+function readWanted({ manifest: { id, folder, files, given, exports } }: Lab): Wanting {
   const skeleton = join(courseRoot(), 'skeletons', folder);
   const starterCode = Object.fromEntries(
-    listFiles(skeleton).map((path) => [path, [...blobIds(readFileSync(join(skeleton, path)))]]),
+    listFiles(skeleton).map((path) => {
+      const content = readFileSync(join(skeleton, path));
+      // A checkout on Windows has other line ends.
+      return [path, [content, Buffer.from(content.toString().replace(/\r?\n/g, '\r\n'))].flatMap(blobIds)];
+    }),
   );
-  return { id, folder, files, given, starterCode };
+  return { id, folder, files, given, required: [...new Set(Object.values(exports))], starterCode };
 }
 
+/** The beginning of a flag that the gradebook looks for. */
+export const OTHER_WORK = 'two folders have different work';
 const MAX_OUTSIDE = 200;
 const MAX_NAMED = 5;
 /** Generated files. */
@@ -67,7 +73,7 @@ export function overlay(
   } = {},
 ): Overlay {
   const selection = select(entries, wantedOf(lab), options.whole);
-  const { prefix, other, taken, left } = selection;
+  const { prefix, other, hasOtherWork, taken, left } = selection;
   const students = taken.map((entry) => ({ path: entry.path, content: read(entry) }));
   const hash = createHash('sha256');
   for (const { path, content } of students) hash.update(`${path}\0${content.length}\0`).update(content);
@@ -93,7 +99,11 @@ export function overlay(
     codeHash: hashCode(students, join(courseRoot(), 'skeletons', lab.manifest.folder)),
     outside: [...outside, ...refused].slice(0, MAX_OUTSIDE).map(shownPath),
     flags: [
-      ...(other === undefined ? [] : [`the lab has two folders: graded ${prefix}, ignored ${other}`]),
+      ...(other === undefined
+        ? []
+        : [
+            `${hasOtherWork ? OTHER_WORK : 'the lab has two folders'}: graded ${shownPath(prefix)}, ignored ${shownPath(other) || 'the top folder'}`,
+          ]),
       ...fileFlags(selection, replaced, outside),
       ...(options.truncated === true ? ['too many files: only the folders of the labs were read'] : []),
     ],

@@ -8,10 +8,10 @@ import {
   readdirSync,
   readSync,
 } from 'node:fs';
-import { join } from 'node:path';
+import { join, posix } from 'node:path';
 import type { Lab } from '../course/catalogue.ts';
 import { compareFiles, isSmallFile, listedEntries, manifestEntry } from './assignment-files.ts';
-import { blobIds, overlay } from './overlay.ts';
+import { blobIds, type Overlay, overlay, wantedOf } from './overlay.ts';
 import { attempt, type ReadSubmission } from './read-repository.ts';
 import {
   type Entry,
@@ -113,4 +113,17 @@ function readSmall(path: string): Buffer {
   } finally {
     closeSync(file);
   }
+}
+
+/** Reads one lab from an upload: loose files, a folder with any name, or a repository, at any depth. Throws `UnreadableSubmission`. */
+export function readUpload(folder: string, lab: Lab): Overlay {
+  const { required = [] } = wantedOf(lab);
+  const names = listFolder(folder).map(({ path }) => posix.basename(path));
+  const read = readFolder(folder, [lab]).labs.get(lab.manifest.id);
+  if (read === undefined || !required.some((file) => names.includes(posix.basename(file))))
+    throw new UnreadableSubmission(
+      `The upload has no files of this lab. Upload ${required.join(', ')} with the files that they import, the folder ${lab.manifest.folder}, or your repository.`,
+    );
+  if (read instanceof UnreadableSubmission) throw read;
+  return read;
 }

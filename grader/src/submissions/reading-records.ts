@@ -12,6 +12,7 @@ export const ReadingRequest = z.object({
       folder: z.string(),
       files: z.array(z.string()),
       given: z.array(z.string()),
+      required: z.array(z.string()),
       starterCode: z.record(z.string(), z.array(z.string())),
     }),
   ),

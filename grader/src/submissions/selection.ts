@@ -1,3 +1,4 @@
+import { posix } from 'node:path';
 import picomatch from 'picomatch';
 
 /** A file in the listing of a submission. */
@@ -32,6 +33,8 @@ export interface Wanted {
   readonly files: readonly string[];
   /** Files of the lab that students don't change. They are always taken from this checkout. */
   readonly given: readonly string[];
+  /** The files that checks load. A folder with another name is recognized by them. */
+  readonly required?: readonly string[] | undefined;
   /** Git's ids of the starter code by path. */
   readonly starterCode?: Readonly<Record<string, readonly string[]>> | undefined;
 }
@@ -41,6 +44,8 @@ export interface Selection {
   readonly prefix: string;
   /** A second folder of the lab, which is ignored. */
   readonly other?: string;
+  /** It has work that differs from the one that is graded. */
+  readonly hasOtherWork?: true;
   /** The student's files, with paths relative to `prefix`. */
   readonly taken: readonly Entry[];
   /** The student's copies of given files, with paths relative to `prefix`. They never run. */
@@ -71,9 +76,12 @@ export const MAX_BYTES = 1024 * 1024;
 export const MAX_LISTING_LENGTH = 4_000_000;
 const MAX_PATH_LENGTH = 200;
 /** Never a student's file, even if the globs match. */
-const NEVER = ['**/*.test.ts', '**/*.js', '**/node_modules/**', '**/.*/**'];
+const NEVER = ['**/*.test.ts', '**/*.js', '**/node_modules/**', '**/.*/**', '**/._*', '**/__MACOSX/**'];
+/** Folders of the course and its tools, whose files can be named like those of a lab. */
+export const TOOL_FOLDER: RegExp =
+  /(^|\/)(harness|grader|dist|node_modules|solutions-private|__MACOSX|\.[^/]+)\/|^(labs|docs)\/(?!.*skeletons\/)/;
 
-/** Where the lab's folder may be in a submission. */
+/** Where the lab's folder belongs in a submission. */
 export function prefixesOf({ folder }: Pick<Wanted, 'folder'>): readonly string[] {
   return [`skeletons/${folder}/`, `${folder}/`];
 }
@@ -82,30 +90,88 @@ export function isFile({ mode }: Entry): boolean {
   return mode === '100644' || mode === '100755';
 }
 
+/** Whether the last lab that a path names is another one. Labs have files with the same names. */
+export function isOfOtherLab(path: string, { id }: Pick<Wanted, 'id'>): boolean {
+  const number = [...path.matchAll(/lab[-_ ]?0*(\d+)/gi)].at(-1)?.[1];
+  return number !== undefined && `lab${number}` !== id;
+}
+
+/** The folders that may hold the lab: those with its name at any depth, and then others with at least half of its files. */
+export function foldersOf(entries: readonly Entry[], lab: Wanted): string[] {
+  const paths = new Set(entries.map(({ path }) => path));
+  const { required = [] } = lab;
+  const counts = new Map<string, number>();
+  for (const path of paths) {
+    for (const file of required) {
+      const name = [file, posix.basename(file)].find((one) => `/${path}`.endsWith(`/${one}`));
+      if (name !== undefined)
+        counts.set(path.slice(0, -name.length), 1 + (counts.get(path.slice(0, -name.length)) ?? 0));
+    }
+  }
+  const isOfChecks = (prefix: string): boolean =>
+    paths.has(`${prefix}lab.ts`) && `/${prefix}`.endsWith(`/labs/${lab.folder}/`);
+  const isNamed = (prefix: string): boolean => posix.basename(prefix) === lab.folder;
+  const usual = prefixesOf(lab).filter((prefix) => entries.some(({ path }) => path.startsWith(prefix)));
+  const found = [...counts]
+    .filter(
+      ([prefix, count]) => isNamed(prefix) || (2 * count >= required.length && !TOOL_FOLDER.test(prefix)),
+    )
+    .map(([prefix]) => prefix)
+    .filter(
+      (prefix) =>
+        !isOfChecks(prefix) &&
+        !isOfOtherLab(prefix, lab) &&
+        !/(^|\/)(__MACOSX|node_modules|solutions-private|\.[^/]+)\//.test(prefix),
+    );
+  const all = [...new Set([...usual, ...found.filter(isNamed), ...found])];
+  // A folder within the lab's folder is part of the work.
+  return all.filter(
+    (prefix) => isNamed(prefix) || !all.some((outer) => outer !== prefix && prefix.startsWith(outer)),
+  );
+}
+
 /**
- * Finds the lab's folder. If there are two, takes the one that differs from the starter code. Throws `UnreadableSubmission` if there is none,
- * or if both have different work.
+ * Finds the lab's folder. Work beats starter code, and then the lab's name beats others. Throws `UnreadableSubmission` if there is no
+ * folder, or if that leaves two with different work.
  */
 function placeOf(
   entries: readonly Entry[],
   lab: Wanted,
   whole: boolean,
-): { readonly prefix: string; readonly other?: string } {
-  const [first, second] = prefixesOf(lab).filter((one) => entries.some(({ path }) => path.startsWith(one)));
-  if (first === undefined) {
+): Pick<Selection, 'prefix' | 'other' | 'hasOtherWork'> {
+  const folders = foldersOf(entries, lab).map((prefix) => ({
+    prefix,
+    work: workIn(entries, lab, prefix).join(),
+    isNamed: posix.basename(prefix) === lab.folder,
+  }));
+  const chosen = folders.find(({ work }) => work !== '') ?? folders[0];
+  if (chosen === undefined) {
     if (whole) return { prefix: '' };
     throw new UnreadableSubmission(`The folder ${prefixesOf(lab)[0]} is missing.`);
   }
-  if (second === undefined) return { prefix: first };
-  const [inFirst, inSecond] = [workIn(entries, lab, first), workIn(entries, lab, second)];
-  if (inFirst.length > 0 && inSecond.length > 0 && inFirst.join() !== inSecond.join()) {
+  const { prefix } = chosen;
+  const rival = folders.find(({ work }) => work !== '' && work !== chosen.work);
+  if (rival?.isNamed === chosen.isNamed)
     throw new UnreadableSubmission(
-      `There is different work in ${first} and ${second}. Delete the one that should not count.`,
+      `There is different work in ${prefix || 'the top folder'} and ${rival.prefix || 'the top folder'}. Delete the one that should not count.`,
     );
-  }
-  return inFirst.length === 0 && inSecond.length > 0
-    ? { prefix: second, other: first }
-    : { prefix: first, other: second };
+  const other = rival ?? folders.find((one) => one !== chosen);
+  return { prefix, ...(other && { other: other.prefix }), ...(rival && { hasOtherWork: true }) };
+}
+
+/** Files that were uploaded one by one have lost their subfolders. */
+function withSubfolders(
+  entries: readonly Entry[],
+  { required = [] }: Wanted,
+  prefix: string,
+): readonly Entry[] {
+  const missing = required.filter(
+    (file) => file.includes('/') && !entries.some(({ path }) => path === prefix + file),
+  );
+  return entries.map((entry) => {
+    const file = missing.find((one) => entry.path === prefix + posix.basename(one));
+    return file === undefined ? entry : { ...entry, path: prefix + file };
+  });
 }
 
 /** The student's files below `prefix` that differ from the starter code, as sorted text. */
@@ -131,7 +197,7 @@ function matcherOf({ files, given }: Wanted): (path: string) => boolean {
  */
 export function select(entries: readonly Entry[], lab: Wanted, whole = false): Selection {
   const { prefix, ...place } = placeOf(entries, lab, whole);
-  return { ...place, ...selectIn(entries, lab, prefix, prefix || 'The folder') };
+  return { ...place, ...selectIn(withSubfolders(entries, lab, prefix), lab, prefix, prefix || 'The folder') };
 }
 
 /** The same if the lab's folder is known to be `prefix`. Errors call it `name`. */

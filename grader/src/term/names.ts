@@ -1,5 +1,5 @@
 /** Logins and group names. They are used as folder names. */
-export const OWNER = /^[A-Za-z0-9][A-Za-z0-9_-]{0,63}$/;
+export const OWNER = /^(?!.*\.(\.|$))[A-Za-z0-9][\w.@+-]{0,63}$/;
 
 /** GitHub ignores the case of logins and repository names, and so does the private folder. Outputs keep the spelling. */
 export function sameName(a: string, b: string): boolean {

@@ -41,6 +41,7 @@ export const APPROVAL: ExampleTerm = {
         'adjust --lab 1 --points +0.5',
         'adjust --lab 2 --points +1',
         'adjust --lab 3 --points +5',
+        'confirm --lab 3',
         ...approve(2, 4),
       ],
       refused: approve(1, 3),

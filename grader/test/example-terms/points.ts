@@ -42,7 +42,7 @@ export const POINTS: ExampleTerm = {
     // Points don't lift the limit. (20 × 60 + 70 × 90) / 90 = 83.33.
     dan: {
       work: [100, 100, [{ points: 60, limitedFrom: 91 }], 90, 90],
-      commands: ['adjust --lab 3 --points +5'],
+      commands: ['adjust --lab 3 --points +5', 'confirm --lab 3'],
       refused: ['approve --lab 3'],
       scores: [100, 100, 60, 90, 90],
       failed: [3],

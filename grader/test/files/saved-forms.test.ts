@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { utils, type WorkSheet, write } from '@e965/xlsx';
-import { zipSync } from 'fflate';
+import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
 import { addRows, readTable } from '../../src/files/csv.ts';
 import { readExport } from '../../src/platforms/canvas/export.ts';
@@ -21,6 +21,16 @@ function workbook(Sheets: Record<string, WorkSheet>, date1904 = false): Buffer {
     { SheetNames: Object.keys(Sheets), Sheets, Workbook: { WBProps: { date1904 } } },
     { type: 'buffer' },
   );
+}
+
+/** As XlsxWriter saves formulas. */
+function uncomputed(bytes: Buffer): Uint8Array {
+  const files = unzipSync(bytes);
+  const book = strFromU8(files['xl/workbook.xml']).replace(
+    '</workbook>',
+    '<calcPr fullCalcOnLoad="1"/></workbook>',
+  );
+  return zipSync({ ...files, 'xl/workbook.xml': strToU8(book) });
 }
 
 const extensions = (...days: number[]) =>
@@ -71,6 +81,11 @@ describe('an unreadable table', () => {
     [/damaged/, 'extensions.xlsx', workbook({ a: extensions() }).subarray(0, 500)],
     [/too large/, 'marks.xlsx', bomb],
     [/A2: the formula/, 'marks.xlsx', workbook({ a: sheet(['exam'], [{ t: 'n', f: '1+1' }]) })],
+    [
+      /A2: the formula/,
+      'marks.xlsx',
+      uncomputed(workbook({ a: sheet(['exam'], [{ t: 'n', f: '1+1', v: 0 }]) })),
+    ],
   ])('causes only the message %s', (message, file, content) => {
     expect(
       errorsOf({ ...others, [file]: content })

@@ -143,7 +143,7 @@ describe.each([
   it('is refused with a result of a newer release', async () => {
     const { term } = unpack(version);
     const [path = ''] = resultFilesIn(join(term, 'results'));
-    writeFileSync(path, '{"schema":"lab-scores/4"}');
+    writeFileSync(path, '{"schema":"lab-scores/99"}');
     const { exitCode, stderr } = await runCommand(term, 'report', '--private', term);
     expect([exitCode, stderr]).toEqual([2, expect.stringContaining('update the tool')]);
   });

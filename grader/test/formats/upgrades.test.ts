@@ -143,7 +143,7 @@ it("skips each saved failure that can't be used with a notice", () => {
   const path = (check: string) => join(home, '.lab', `lab4-${check}.json`);
   for (const check of ['usable', 'removed', 'pn-duel']) writeJson(path(check), savedOf('lab4', check));
   writeJson(path('damaged'), []);
-  writeJson(path('newer'), { schema: 'lab-failure/4' });
+  writeJson(path('newer'), { schema: 'lab-failure/99' });
   mkdirSync(path('folder'));
 
   expect(saved.read(['usable', 'pn-duel'])).toMatchObject([{ check: 'usable' }]);

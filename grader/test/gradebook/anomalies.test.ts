@@ -38,7 +38,7 @@ function term(files: FileContents = {}) {
 describe('anomalies', () => {
   it.each([
     [['2019-02-25'], ['idle-extension'], ['ada']],
-    [['2021-02-25'], ['distant-extension'], []],
+    [['2021-02-25'], ['distant-extension'], ['ada']],
     [['2020-02-27', '2020-02-25'], ['idle-extension'], []],
     [['2020-02-25', '2020-02-27'], [], []],
   ])('of extensions until %j are %j', (dates, expected, held) => {
@@ -82,7 +82,7 @@ describe('a student who leaves', () => {
     const { folder, book, released } = term();
     adjust(folder, course2020, [{ ...RECORD, login: 'bob', kind: 'points', value: '5', reason: 'bonus' }]);
     writeInto(folder, { 'roster.csv': ROSTER.replace(/^Bob.*\n/m, '') });
-    expect(book().departures()).toEqual([expect.stringMatching(/^bob .*groups.csv.*adjustments.csv/)]);
+    expect(book().ignored()).toEqual([expect.stringMatching(/^bob .*groups.csv.*adjustments.csv/)]);
     expect(released()).toMatchObject({ held: [], scores: { cleo: { points: '80' } } });
   });
 

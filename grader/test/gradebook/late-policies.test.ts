@@ -153,10 +153,10 @@ describe('a late push that fails a lab', () => {
   const pushes = [push(1, 1, 100), push(2, 0, 10), push(2, 1, 90), push(2, 2, 100)];
 
   it('needs attention if an earlier one passed, until staff choose', () => {
-    expect(afterDeadline(strict, pushes).flags).toMatch(/d{12} fails the lab.*c{12} passed/);
-    expect(afterDeadline(strict, pushes, {}, 'abd').flags).toMatch(/not graded may pass/);
-    expect(afterDeadline(strict, pushes, choose(2, 'c')).flags).toBe('');
-    expect(afterDeadline(strict, pushes.slice(1))).toMatchObject({ graded: 'ac', flags: '' });
+    expect(afterDeadline(strict, pushes).blockers).toMatch(/d{12} fails the lab.*c{12} passed/);
+    expect(afterDeadline(strict, pushes, {}, 'abd').blockers).toMatch(/not graded may pass/);
+    expect(afterDeadline(strict, pushes, choose(2, 'c')).blockers).toBe('');
+    expect(afterDeadline(strict, pushes.slice(1))).toMatchObject({ graded: 'ac', blockers: '' });
   });
 
   it('is explained and predicted by slip', () => {

@@ -16,7 +16,6 @@ import { studentLab } from '../../src/term/gradebook/scores/student-lab.ts';
 import { readPolicy } from '../../src/term/gradebook/tables/policy.ts';
 import { instantOf } from '../../src/term/gradebook/tables/submissions.ts';
 import { termOf } from '../../src/term/gradebook/term.ts';
-import { siteOf } from '../../src/term/pages/site.ts';
 import { personJson } from '../../src/term/report/person.ts';
 import { reportFiles } from '../../src/term/report/report.ts';
 import { type FileContents, folderWith, writeInto } from './folders.ts';
@@ -56,22 +55,16 @@ describe('an open book', () => {
     expect(ofOthers(opened)).toEqual([]);
   });
 
-  it('reads only one lab for a release', () => {
+  it('reads other labs for a release only where late work needs them', () => {
     const { book, opened } = open();
     release(book, RELEASE);
-    expect(opened).toEqual(['lab5/group0', 'lab5/group1']);
+    expect(ofOthers(opened)).toEqual(['lab5/group1']);
   });
 
-  it('reads only the own results of a lab for a confirmation', () => {
+  it('reads only the own results for a confirmation', () => {
     const { book, opened } = open();
     openAnomalies(book, 'student0', 'lab5');
-    expect(opened).toEqual(['lab5/group0']);
-  });
-
-  it('reads only the members and the lab for the page of a submission', () => {
-    const { book, opened, text } = open();
-    siteOf(termOf(book), text).get('submissions/lab5-group0.html')?.();
-    expect(ofOthers(opened)).toEqual(['lab5/group1']);
+    expect(ofOthers(opened)).toEqual([]);
   });
 
   it('has the scores and blockers of the whole term in each lab', () => {

@@ -39,7 +39,7 @@ describe('the roster', () => {
       { login: 'bob', name: 'Bob B', studentId: '245001', email: '' },
       { login: 'cleo', name: 'cleo', studentId: '', email: 'c@x.org' },
     ]);
-    expect(notes()[0]).toMatch(/^roster\.csv, row 5: .*no GitHub login/);
+    expect(notes()[0]).toMatch(/^roster\.csv, row 5: .*no login/);
   });
 
   it('can be the grades file of GitHub Classroom', () => {

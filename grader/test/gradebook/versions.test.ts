@@ -40,7 +40,9 @@ function afterDeadline(
       commit: own?.graded?.key[0],
       days: own?.assessment.daysLate,
       isHeld: own?.blockers.length !== 0,
-      warnings: own?.findings.filter(({ category }) => category === 'late').map(({ text }) => text),
+      warnings: own?.findings
+        .filter(({ kind }) => ['worse-late-version', 'punctual-not-graded'].includes(kind))
+        .map(({ text }) => text),
       best: best().grade.grade?.toFixed2(),
     };
   });
@@ -59,9 +61,16 @@ describe('the version that counts', () => {
     ['a revert after the last day', [good, push('b', -2, 80), push('a', 300, 100)], 'b', 0],
     ['a late comment', [good, push('b', 20, 100, 'a')], 'b', 0],
     ['a comment on late code', [push('a', 1, 100), push('b', 20, 100, 'a')], 'b', 1],
-    ['a late comment that earns points', [push('a', 0, 0), push('b', 2, 100, 'a')], 'b', 2],
   ])('follows %s', (_, pushes, commit, days) => {
     expect(afterDeadline(pushes)).toMatchObject({ commit, days, isHeld: false, warnings: [] });
+  });
+
+  it('is held back if a late comment earns points', () => {
+    expect(afterDeadline([push('a', 0, 0), push('b', 2, 100, 'a')])).toMatchObject({
+      commit: 'b',
+      days: 2,
+      isHeld: true,
+    });
   });
 
   it('is the last push, at the first time of its code and points', () => {
@@ -76,7 +85,7 @@ describe('the version that counts', () => {
           .map(([n, day]) => push(`${n}`, day, n < 4 ? 70 : 90, `code${n % 2}`));
         const [commit, , points, code] = pushes.at(-1) ?? good;
         const [, day] = pushes.find((one) => one[2] === points && one[3] === code) ?? good;
-        expect(afterDeadline(pushes)).toMatchObject({ commit, days: Math.max(0, day), isHeld: false });
+        expect(afterDeadline(pushes)).toMatchObject({ commit, days: Math.max(0, day) });
       }),
       { seed: 1, numRuns: 40 },
     );
@@ -95,8 +104,8 @@ describe('a late version', () => {
     ['fails a pass/fail lab', 'lab1', worse],
     ['costs more than it earns, while the grade is still 0', 'lab1', [push('a', 0, 80), push('b', 20, 100)]],
     ['goes back to a worse punctual one', 'lab3', [push('b', -4, 16), ...worse]],
-  ])('counts with a warning if it %s', (_, lab, pushes) => {
-    expect(afterDeadline(pushes, { lab })).toMatchObject({ commit: 'b', isHeld: false, warnings: WARNING });
+  ])('is held back if it %s', (_, lab, pushes) => {
+    expect(afterDeadline(pushes, { lab })).toMatchObject({ commit: 'b', isHeld: true, warnings: WARNING });
   });
 
   it.each(['a', 'b'])('has no warning after staff choose %s', (commit) => {

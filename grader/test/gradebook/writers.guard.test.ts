@@ -42,7 +42,11 @@ it.each([
 
 it.each([
   ['an archive', { SHA256SUMS: '' }, /archive/],
-  ['a folder of a newer release', { 'format.json': '{"schema":"lab-private-folder/4"}' }, /update the tool/i],
+  [
+    'a folder of a newer release',
+    { 'format.json': '{"schema":"lab-private-folder/99"}' },
+    /update the tool/i,
+  ],
 ])('%s is not changed', async (_, files, message) => {
   const folder = smallTerm();
   writeInto(folder, files);

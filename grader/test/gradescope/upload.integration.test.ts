@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { writeFiles } from '../../src/authoring/handout/repository.ts';
 import { readLab, skeletonFolder } from '../../src/course/catalogue.ts';
-import { readUpload } from '../../src/platforms/gradescope/upload.ts';
+import { readUpload } from '../../src/submissions/read-folder.ts';
 import { runCommand } from '../run-command.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 

@@ -80,7 +80,7 @@ describe('stored results', () => {
   });
 
   it('are not replaced if a newer release wrote them', () => {
-    const folder = folderWith({ [PATH]: '{"schema":"lab-scores/4"}' });
+    const folder = folderWith({ [PATH]: '{"schema":"lab-scores/99"}' });
     expect(() => ResultStore.ofTerm(folder).write(resultOf({}))).toThrow(/update the tool/);
   });
 

@@ -194,3 +194,24 @@ describe('unreadable', () => {
     expect(() => unreadable(new TypeError('bug'))).toThrow(TypeError);
   });
 });
+
+describe('the folder with the work', () => {
+  const lab = { ...LAB, required: ['acceptor.ts'], starterCode: { 'acceptor.ts': ['0'.repeat(40)] } };
+  const work = (path: string, id = '1') => ({ ...file(`${path}/acceptor.ts`), id: id.repeat(40) });
+  const starter = work('skeletons/lab4-paxos', '0');
+
+  it.each([
+    ['has any name', [work('upload/my-lab4')], 'upload/my-lab4/'],
+    ['beats untouched starter code', [starter, work('my-lab4')], 'my-lab4/'],
+    ['is not that of another lab', [starter, work('lab5')], 'skeletons/lab4-paxos/'],
+  ])('%s', (_, entries, prefix) => {
+    expect(select(entries, lab, true).prefix).toBe(prefix);
+  });
+
+  it('is not guessed if two have different work', () => {
+    expect(() => select([work('one'), work('two', '2')], lab, true)).toThrow(
+      'different work in one/ and two/',
+    );
+    expect(select([work('lab4-paxos'), work('two', '2')], lab, true).hasOtherWork).toBe(true);
+  });
+});

@@ -127,8 +127,11 @@ describe('an attempt', () => {
     expect(read().book.adjustments).toHaveLength(rows.length);
     writeInto(folder, typed(...rows, `${login},${lab},approved`));
     const findings = read().students.flatMap(({ labs }) => labs.flatMap((one) => one.findings));
-    expect(findings.filter(({ category }) => category === 'anomaly')).toMatchObject([
-      { text: expect.stringContaining(reason), isBlocking: false },
+    expect(findings.filter(({ category }) => ['anomaly', 'chore'].includes(category))).toMatchObject([
+      {
+        text: expect.stringContaining(reason),
+        isBlocking: !['needs no approval', 'exempt'].includes(reason),
+      },
     ]);
   });
 
@@ -144,7 +147,7 @@ describe('an attempt', () => {
     expect(releaseLab('lab1').warnings).toEqual([]);
     for (const [days, letter] of ['d', 'e'].entries()) {
       writeInto(folder, pushed('lab1', 'ada', letter, 99, days + 1));
-      expect(releaseLab('lab1').warnings[0]).toContain(`${letter.repeat(12)} counts`);
+      expect(releaseLab('lab1').heldBack[0].reasons[0]).toContain(`${letter.repeat(12)} counts`);
       confirm(read().book, ['ada'], { ...SIGNED, lab: 'lab1', reason: 'Seen' });
       expect(releaseLab('lab1').warnings).toEqual([]);
     }
@@ -189,7 +192,8 @@ describe('a released verdict', () => {
   });
 
   it('of one member is not shown to the group', () => {
-    const { read, releaseLab } = setUp(typed('ada,lab3,approved'));
+    const { give, read, releaseLab } = setUp();
+    give('ada', 'lab3', 'approved');
     releaseLab('lab3');
     expect(pageOf(read(), 'lab3', 'g1')).not.toMatch(/passed|approv/i);
   });

@@ -58,11 +58,11 @@ it('shows the same list in the terminal and on the pages', async () => {
   ].map((cells) => cells.slice(1).map((html) => html.replace(/<.*?>| · .*/g, '')));
   const [request, ...others] = printed;
   expect(others.map(([, text]) => text.slice(0, 15))).toEqual([
-    'open misconduct',
+    'the late versio',
     'extensions.csv,',
+    'open misconduct',
     '90% of the code',
     'a note',
-    'the late versio',
   ]);
   // The pages start most texts with a capital, and write a request as a sentence with a link.
   const lowercase = (rows) => rows.map((row) => row.join(': ').toLowerCase());
@@ -86,9 +86,6 @@ it('shortens the list in the terminal, but leaves out nothing that can mean a wr
       },
     ),
   );
-  expect(lines.slice(-3)).toEqual([
-    'ada, lab1: note 8',
-    expect.stringContaining('the late version'),
-    '… and 3 more in the report',
-  ]);
+  expect(lines.slice(-3, -1)).toEqual(['ada, lab1: note 8', '… and 3 more in the report']);
+  expect(lines.join()).toContain('the late version');
 });

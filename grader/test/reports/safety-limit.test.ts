@@ -57,7 +57,7 @@ describe('a limited score', () => {
     const folder = termWith(limited());
     give(folder, kind, value);
     expect(labIn(folder).score.current).toEqual({ points, limitedTo: 60, verdict: 'too-few-points' });
-    expect(labIn(folder).findings.filter(({ category }) => category === 'limit')).toHaveLength(warnings);
+    expect(labIn(folder).findings.filter(({ kind }) => kind === 'ignored-points')).toHaveLength(warnings);
     const [lift] = give(folder, 'lift-limit').rows;
     expect(labIn(folder)).toMatchObject({
       score: { current: { points: lifted } },
@@ -128,7 +128,7 @@ describe('a limited score', () => {
     const folder = termWith(limited());
     give(folder, 'points', '5');
     const { blockers, score, assessment } = labIn(folder, rules);
-    expect([score.current.points, assessment.passed, blockers.length]).toEqual([points, false, 1]);
+    expect([score.current.points, assessment.passed, blockers.length]).toEqual([points, false, 2]);
   });
 });
 
@@ -180,7 +180,7 @@ describe('a violation that students cannot see', () => {
       expect(labIn(folder).blockers).toHaveLength(1);
       expect(
         labIn(termWith({ ...unlimited(), more: { checks: [check] } }), { safetyLimit: false }).findings,
-      ).toMatchObject([{ isBlocking: false }]);
+      ).toMatchObject([{ isBlocking: true }]);
       expect(filesOf(folder).get('index.html')).toContain('lab3-ada.html#unseen');
       expect(filesOf(folder).get('submissions/lab3-ada.html')).toContain('run of unseen');
       expect(personJson(read(folder).book, 'ada')).not.toMatch(/nodes 0 and 2|run of unseen/);
@@ -217,11 +217,11 @@ it('the causes of a result include the points that passed checks lose', () => {
 describe('unsafe code that passes without a limit', () => {
   it('is announced to the student, and listed for staff until they confirm it', () => {
     const folder = termWith(unlimited(unsafe('open', false)));
-    expect(labIn(folder).findings).toMatchObject([{ kind: 'unsafe-pass', check: 'open', isBlocking: false }]);
+    expect(labIn(folder).findings).toMatchObject([{ kind: 'unsafe-pass', check: 'open', isBlocking: true }]);
+    confirm(read(folder).book, ['ada'], { ...SIGNED, reason: 'Read the run' });
     release(read(folder).book, { ...SIGNED, reveal: false });
     const page = feedbackPages(read(folder), ['lab1', 'lab3'], 'ada', '').get('lab3.md');
     expect(page).toMatch(/: passed.*staff will review/s);
-    confirm(read(folder).book, ['ada'], { ...SIGNED, reason: 'Read the run' });
     expect(labIn(folder).findings).toEqual([]);
   });
 });

@@ -110,7 +110,7 @@ export function comparisonOf(world: World, staff: Staff, reach: Reach) {
     const { holdReason, canvas } = run.of(student, lab);
     const who = `${student.login}, ${lab}`;
     reach('held back');
-    ok(hasAnomaly(rules, student, lab), `${who} is held back without an anomaly: ${holdReason}`);
+    ok(hasAnomaly(rules, student, lab, world.now), `${who} is held back without an anomaly: ${holdReason}`);
     same(run.exitCode, 1, `${who} is held back; exit code`);
     same(canvas, undefined, `${who} is held back; Canvas`);
   }
@@ -146,7 +146,10 @@ export function comparisonOf(world: World, staff: Staff, reach: Reach) {
     const submission = submissionOf(rules, student, lab);
     if (submission?.isWorse) {
       reach('worse late version');
-      ok(shown.flags !== '' && run.exitCode === 1, `${who}: staff are not told of a worse late version`);
+      ok(
+        student.confirmed.has(lab) || (before !== undefined && shown.flags !== ''),
+        `${who} is released with a worse late version`,
+      );
     }
     const limit = limitOf(rules, student, lab, submission?.code);
     if (limit) reach(limit);

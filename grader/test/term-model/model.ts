@@ -16,6 +16,7 @@ import {
   LAST_DAY,
   type LabId,
   MARKS,
+  MINUTE,
   POINTS,
   type Rules,
   required,
@@ -148,8 +149,27 @@ export function hasStrayWork(student: Student, lab: LabId): boolean {
   return isLost || hasMoved || (isUntouched && (hasCopy || otherBranch !== undefined));
 }
 
+/** The work was found, but its score may still change. */
+function needsDecision(rules: Rules, student: Student, lab: LabId, now: number): boolean {
+  const submission = submissionOf(rules, student, lab);
+  const { code = 0, daysLate = 0, at = 0 } = submission ?? {};
+  const hasOtherCode = student.repository[lab].collected.some((one) => one.code !== code);
+  const own = ({ lab: other }: { lab: LabId }) => other === lab;
+  return (
+    student.extensions.some((one) => own(one) && one.until + MINUTE > now) ||
+    (at > dueOf(student, lab) && rules.counts !== 'best' && hasOtherCode) ||
+    student.adjustments.some((one) => own(one) && (one.code !== code || UNSAFE[code] !== undefined)) ||
+    (UNSAFE[code] !== undefined && scoreOf(rules, student, lab).isEnough) ||
+    student.attempts.some(own) ||
+    (lab === 'lab4' &&
+      daysLate > 0 &&
+      (student.repository.lab3.collected.length === 0 || hasAnomaly(rules, student, 'lab3', now)))
+  );
+}
+
 /** Only these students may be held back. */
-export function hasAnomaly(rules: Rules, student: Student, lab: LabId): boolean {
+export function hasAnomaly(rules: Rules, student: Student, lab: LabId, now: number): boolean {
+  if (needsDecision(rules, student, lab, now)) return true;
   const { isLost, otherBranch, hasCopy = false } = student.repository[lab];
   const hasOnlyBranch = otherBranch !== undefined && submissionOf(rules, student, lab) === undefined;
   const hasLeftWork = student.formerGroups.some(

@@ -46,6 +46,7 @@ export function play(world: World, staff: Staff, event: TermEvent): boolean {
         lab: to.lab,
         points,
         reason,
+        code: submissionOf(world.rules, one, to.lab)?.code,
         id: required(rows.find((row) => row.login === one.login)).id,
       });
     if (request) request.answers.push(reason);

@@ -38,7 +38,13 @@ export interface Student {
   /** The repositories in which a `deadline` found work while the student was a member. */
   readonly seenWorkingIn: Set<Repository>;
   readonly extensions: { lab: LabId; until: number }[];
-  readonly adjustments: { lab: LabId; points: number; reason: string; id: string }[];
+  readonly adjustments: {
+    lab: LabId;
+    points: number;
+    reason: string;
+    id: string;
+    code: number | undefined;
+  }[];
   readonly attempts: (Attempt & { id: string })[];
   readonly forgivenDays: Record<LabId, number>;
   readonly lifts: { lab: LabId; code: number; repository: Repository }[];

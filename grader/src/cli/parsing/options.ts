@@ -15,6 +15,10 @@ export const ORGANIZATION = {
   org: text('The GitHub organization (default: that of the last command)'),
   names: text('How repositories are named (default: {lab}-{owner})'),
 };
+export const DOWNLOAD = {
+  from: text('Instead of GitHub: the zip or folder with all submissions of a Canvas or Moodle assignment'),
+  times: { ...text("Moodle's grading worksheet, or a table with login and submittedAt"), needs: ['from'] },
+} as const;
 export const BY = text('Who made the decision (default: your name in git)');
 
 /** The ids of the labs in `--lab`, such as `lab3`. */

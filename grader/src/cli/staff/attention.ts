@@ -4,12 +4,12 @@ import { HOW_TO_CONFIRM, type ListedFinding } from '../../term/gradebook/attenti
 import type { Book } from '../../term/gradebook/book/book.ts';
 
 /** These can mean that a wrong grade is released, so none is left out. */
-const ALWAYS_SHOWN: readonly Category[] = ['anomaly', 'late', 'limit', 'changed'];
+const ALWAYS_SHOWN: readonly Category[] = ['anomaly', 'changed'];
 const MAX_OTHERS = 12;
 
 /** Prints the folder's warnings, and one line for each finding. Returns whether there were any. */
 export function printAttention(book: Book, findings: readonly ListedFinding[]): boolean {
-  for (const note of book.departures()) console.log(`Note: ${plainText(note)}`);
+  for (const note of book.ignored()) console.log(`Note: ${plainText(note)}`);
   const warnings = book.warnings();
   if (warnings.length + findings.length === 0) return false;
   const omitted = new Set(

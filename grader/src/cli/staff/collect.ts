@@ -1,8 +1,10 @@
 import { requireListed } from '../../authoring/handout/listed-labs.ts';
 import { readLab } from '../../course/catalogue.ts';
 import type { DatedCourse } from '../../course/policy/course.ts';
+import { collectDownload } from '../../platforms/downloads/collect.ts';
 import { collectLabs } from '../../platforms/github/collect.ts';
 import { connect, findOrganization, type OrganizationOptions } from '../../platforms/github/organization.ts';
+import { canBeSettled } from '../../term/gradebook/attention/finding.ts';
 import { listFindings } from '../../term/gradebook/attention/list.ts';
 import { findingsOf } from '../../term/gradebook/attention/rules.ts';
 import { openBook } from '../../term/gradebook/book/book.ts';
@@ -10,9 +12,13 @@ import { privateFolderAt } from '../../term/gradebook/folder/location.ts';
 import { studentLab } from '../../term/gradebook/scores/student-lab.ts';
 import { printAttention } from './attention.ts';
 
+const AFTER_GRADING: readonly string[] = ['punctual-not-graded', 'undecided-days'];
+
 /** The options of `npm run collect`. */
 interface CollectOptions extends OrganizationOptions {
   readonly labs: readonly number[];
+  readonly from?: string | undefined;
+  readonly times?: string | undefined;
   readonly private?: string | undefined;
 }
 
@@ -24,15 +30,32 @@ export async function collectCommand(
 ): Promise<number> {
   const labs = options.labs.map(readLab);
   requireListed(options.labs, course);
-  const access = connect(variables);
   const folder = privateFolderAt(options.private);
-  const organization = findOrganization(folder, options);
-  const repositories = await access.github.repositories(organization.organization);
-  const needsReview = await collectLabs(access, organization, repositories, folder, course, labs);
+  const { from, times } = options;
+  let needsReview = false;
+  if (from === undefined) {
+    const access = connect(variables);
+    const organization = findOrganization(folder, options);
+    const repositories = await access.github.repositories(organization.organization);
+    needsReview = await collectLabs(access, organization, repositories, folder, course, labs);
+  } else collectDownload(folder, course, options.labs, { from, times });
   const book = openBook(folder, course, { withChoices: false });
   // The other findings depend on results, and the new submissions aren't graded yet.
-  const anomalies = book.students
-    .flatMap(({ login }) => labs.map(({ manifest }) => studentLab(book, login, manifest.id)))
-    .map((one) => ({ ...one, findings: findingsOf(book, one, ['anomaly']) }));
-  return printAttention(book, listFindings(anomalies)) || needsReview ? 1 : 0;
+  const anomalies = listFindings(
+    book.students
+      .flatMap(({ login }) => labs.map(({ manifest }) => studentLab(book, login, manifest.id)))
+      .map((one) => ({
+        ...one,
+        findings: findingsOf(book, one, ['anomaly']).filter(({ kind }) => !AFTER_GRADING.includes(kind)),
+      })),
+  );
+  printAttention(book, anomalies);
+  const undated = labs
+    .flatMap(({ manifest }) => book.work.filter(({ lab }) => lab === manifest.id))
+    .flatMap(({ pushes }) =>
+      pushes.filter(({ submittedAt }) => from !== undefined && submittedAt === undefined),
+    );
+  for (const { owner, source } of undated)
+    console.log(`${owner}: the download has no time; enter it in ${source}, or add --times`);
+  return needsReview || book.warnings().length + undated.length > 0 || anomalies.some(canBeSettled) ? 1 : 0;
 }

@@ -6,17 +6,17 @@ import { withLock } from '../../files/lock.ts';
 import { now } from '../../files/times.ts';
 import type { Sandbox } from '../../jail/sandbox.ts';
 import { counted } from '../../plain-text.ts';
+import { collectDownload } from '../../platforms/downloads/collect.ts';
 import { collectLabs } from '../../platforms/github/collect.ts';
 import {
   type Access,
   connect,
   findOrganization,
-  type Organization,
   type OrganizationOptions,
 } from '../../platforms/github/organization.ts';
 import { publishLabs } from '../../platforms/github/publish.ts';
 import { needsRelease, readiness, release, wasRevealed } from '../../term/gradebook/actions/release.ts';
-import { isAboutCopying } from '../../term/gradebook/attention/finding.ts';
+import { canBeSettled } from '../../term/gradebook/attention/finding.ts';
 import { type ListedFinding, listFindings } from '../../term/gradebook/attention/list.ts';
 import { readBook } from '../../term/gradebook/book/book.ts';
 import { privateFolderAt } from '../../term/gradebook/folder/location.ts';
@@ -32,6 +32,8 @@ import { canvasForDeadline } from './canvas.ts';
 
 interface DeadlineOptions extends OrganizationOptions {
   readonly labs: readonly number[];
+  readonly from?: string | undefined;
+  readonly times?: string | undefined;
   readonly canvas?: string | undefined;
   readonly column?: readonly string[] | undefined;
   readonly yes: boolean;
@@ -51,36 +53,65 @@ export async function deadlineCommand(
   ask: (question: string) => Promise<boolean> = askInTerminal,
 ): Promise<number> {
   requireListed(options.labs, policy.course);
-  const access = connect(variables);
+  const access = options.from === undefined ? connect(variables) : undefined;
   const folder = privateFolderAt(options.private);
-  const organization = findOrganization(folder, options);
+  const platform =
+    access === undefined ? download(folder, policy, options) : gitHub(access, folder, policy, options);
   const by = nameOf(options.by);
   return withLock(join(folder, 'deadline.lock'), () =>
-    run(policy, { ...options, by }, access, folder, organization, ask),
+    run(policy, { ...options, by }, platform, folder, ask),
   );
+}
+
+/** Where work comes from, and where results go. `publish` returns the number of problems. */
+type Platform = () => Promise<{
+  readonly needsReview: boolean;
+  readonly publish: (term: Term, labs: readonly string[]) => Promise<number>;
+}>;
+
+function gitHub(access: Access, folder: string, { course }: Policy, options: DeadlineOptions): Platform {
+  const organization = findOrganization(folder, options);
+  return async () => {
+    const repositories = await access.github.repositories(organization.organization);
+    return {
+      needsReview: await collectLabs(
+        access,
+        organization,
+        repositories,
+        folder,
+        course,
+        options.labs.map(readLab),
+      ),
+      publish: (term, labs) => publishLabs(access, organization, repositories, term, labs),
+    };
+  };
+}
+
+function download(folder: string, { course }: Policy, { labs, from = '', times }: DeadlineOptions): Platform {
+  return async () => {
+    collectDownload(folder, course, labs, { from, times });
+    const publish = async (): Promise<number> => {
+      console.log(
+        'Nothing is published without GitHub. Hand out the scores with `npm run report -- canvas` or `moodle`.',
+      );
+      return 0;
+    };
+    return { needsReview: false, publish };
+  };
 }
 
 async function run(
   { course, text }: Policy,
   options: DeadlineOptions & { readonly by: string },
-  access: Access,
+  collect: Platform,
   folder: string,
-  organization: Organization,
   ask: (question: string) => Promise<boolean>,
 ): Promise<number> {
   const labs = options.labs.map((number) => `lab${number}`);
   const results = rememberResults();
   const canvas = canvasForDeadline(options, course, labs);
   heading('Collecting submissions');
-  const repositories = await access.github.repositories(organization.organization);
-  const needsReview = await collectLabs(
-    access,
-    organization,
-    repositories,
-    folder,
-    course,
-    options.labs.map(readLab),
-  );
+  const { needsReview, publish } = await collect();
 
   heading('Grading');
   const { sandbox } = options;
@@ -126,8 +157,8 @@ async function run(
   const undelivered = canvas?.write(released) ?? 0;
 
   heading('Publishing to students');
-  const problems = await publishLabs(access, organization, repositories, released, labs);
-  const findings = findingsAbout(released, labs).filter((finding) => !isAboutCopying(finding));
+  const problems = await publish(released, labs);
+  const findings = findingsAbout(released, labs).filter(canBeSettled);
   const open = released.book.warnings().length + findings.length;
   return needsReview || open + empty.length + undelivered + problems > 0 ? 1 : 0;
 }

@@ -42,6 +42,7 @@ import { printAttention } from './attention.ts';
 import { openCanvas } from './canvas.ts';
 import { CONFIRM_COMMAND } from './confirm.ts';
 import { MOODLE_COMMAND } from './moodle.ts';
+import { RESIT_COMMAND } from './resit.ts';
 import { RULES_COMMAND } from './rules.ts';
 
 function bookAt(folder: string | undefined, read: typeof readBook = readBook): Book {
@@ -110,6 +111,7 @@ const OTHER_COMMANDS: readonly Command[] = [
   }),
   CONFIRM_COMMAND,
   APPROVE_COMMAND,
+  RESIT_COMMAND,
   command({
     name: 'publish',
     purpose: "Publishes released results on the branch `feedback` of the students' repositories.",

@@ -9,6 +9,8 @@ export const ADJUSTMENT_KINDS = [
   'lift-limit',
   'approved',
   'not-approved',
+  'resit',
+  'carried-over',
   'revoke',
 ] as const;
 export type AdjustmentKind = (typeof ADJUSTMENT_KINDS)[number];
@@ -26,6 +28,8 @@ export interface Adjustment {
    * - `late-registration`: late days that are not charged, because the student registered late.
    * - `lift-limit`: the commit whose safety limit is lifted, or empty for all submissions of the lab.
    * - `approved`, `not-approved`: the commit that was shown in this attempt, or empty.
+   * - `resit`: the local time at which a new attempt ends, and its cap if it has one, such as `2027-05-20T23:59 cap 70`.
+   * - `carried-over`: the lab's score in an earlier term. Submissions don't count then.
    * - `revoke`: the id of the row to revoke.
    * - `oral-not-passed`: empty.
    */
@@ -53,6 +57,8 @@ export interface LabAdjustment {
   readonly points: Rational;
   /** Replaces the score. */
   readonly setTo: Rational | undefined;
+  /** The score is that of an earlier term. */
+  readonly isCarried: boolean;
   /** Late days that are not charged. */
   readonly forgivenDays: number;
   readonly oralNotPassed: boolean;
@@ -66,10 +72,12 @@ export function labAdjustment(rows: readonly Adjustment[], lab: string): LabAdju
   const own = rows.filter((row) => row.lab === lab);
   const valuesOf = (kind: AdjustmentKind) => own.filter((row) => row.kind === kind).map(({ value }) => value);
   const misconduct = valuesOf('misconduct');
-  const [setTo, ...others] = misconduct.filter((value) => value !== '').map(Rational.parse);
+  const carried = valuesOf('carried-over').slice(-1);
+  const [setTo, ...others] = [...misconduct, ...carried].filter((value) => value !== '').map(Rational.parse);
   return {
     points: Rational.sum(valuesOf('points').map(Rational.parse)),
     setTo: setTo === undefined ? undefined : others.reduce(Rational.min, setTo),
+    isCarried: carried.length > 0,
     forgivenDays: valuesOf('late-registration').reduce((sum, value) => sum + Number(value), 0),
     oralNotPassed: valuesOf('oral-not-passed').length > 0,
     held: misconduct.includes(''),

@@ -31,6 +31,7 @@ export function approvalsOf(
   const labs = new Map<string, { attempts: Adjustment[]; ignored: Adjustment[] }>(
     course.labs
       .filter(({ id }) => needsApproval(course, id) && !exemptions.some(({ lab }) => lab === id))
+      .filter(({ id }) => !rows.some(({ lab, kind }) => lab === id && kind === 'carried-over'))
       .map(({ id }) => [id, { attempts: [], ignored: [] }]),
   );
   for (const row of rows) {

@@ -103,6 +103,12 @@ function optionsOf(
   lab: string,
   adjustment: LabAdjustment,
 ): readonly Option[] {
+  // The better attempt counts anyway.
+  const own =
+    adjustment.isCarried || adjustment.rows.some(({ kind }) => kind === 'resit')
+      ? gradesOf(course, record).labs.find((one) => one.lab === lab)
+      : undefined;
+  if (own !== undefined) return [{ submission: own.counted.submission, work: own.line.work }];
   const dueDates = dueDatesOf(course, lab, record.extensions, adjustment.forgivenDays);
   const { submissions = [], choice } = record.work.get(lab) ?? {};
   const counted = countedSubmission(submissions, dueDates.cutoff, choice?.commit);

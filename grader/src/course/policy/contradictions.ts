@@ -118,7 +118,7 @@ function* inFinalGrade({ finalGrade }: Settings): Generator<Contradiction> {
     else if (columns.has(column))
       yield { path, message: 'is already the name of a column; choose another name' };
     columns.add(column);
-    if (typeof part !== 'number' && part.share === 0 && part.passAt > 0)
+    if (typeof part !== 'number' && part.share === 0 && (part.passAt ?? 0) > 0)
       yield {
         path,
         message: 'has a pass mark, but a part without a share does not count; give it a share, or remove it',
@@ -126,7 +126,13 @@ function* inFinalGrade({ finalGrade }: Settings): Generator<Contradiction> {
   }
 }
 
-function* inLetters({ letters, labs, finalGrade }: Settings): Generator<Contradiction> {
+function* inLetters({ letters, failingLetters = [], labs, finalGrade }: Settings): Generator<Contradiction> {
+  const lowest = Object.entries(letters ?? {})
+    .sort(([, a], [, b]) => a - b)
+    .slice(0, -1)
+    .slice(0, failingLetters.length);
+  if (failingLetters.some((letter) => !lowest.some(([other]) => other === letter)))
+    yield at('failingLetters', 'must be the lowest of `letters`, and leave one that passes');
   if (letters === undefined) return;
   const bounds = Object.values(letters);
   if (!bounds.includes(0))

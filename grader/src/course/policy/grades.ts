@@ -1,99 +1,28 @@
 import { Temporal } from 'temporal-polyfill';
-import { type Adjustment, adjustedScore, inForce, type LabAdjustment, labAdjustment } from './adjustments.ts';
-import { type Approval, approvalsOf } from './approval.ts';
+import { adjustedScore, inForce, type LabAdjustment, labAdjustment } from './adjustments.ts';
+import { approvalsOf } from './approval.ts';
+import type { DueDates, Exemption, Extension, Grades, LabAssessment, StudentRecord } from './assessment.ts';
 import { bestInLab } from './best-in-lab.ts';
 import type { DatedCourse } from './course.ts';
-import { type FinalGrade, finalGradeOf } from './final-grade.ts';
-import { chargedDays, gradeLabs, isPractice, type LabGrade, type LabLine, type Work } from './lab-grade.ts';
+import { chargedDays, gradeLabs, isPractice, labLine, type Work } from './lab-grade.ts';
 import { labNumber } from './lab-id.ts';
-import { type Deadline, daysLate, lastInstant } from './lateness.ts';
-import { type AppliedLimit, limitedScore } from './limit.ts';
+import { daysLate, lastInstant } from './lateness.ts';
+import { ledgerLine } from './ledger.ts';
+import { limitedScore } from './limit.ts';
+import { withOutlook } from './outlook.ts';
 import { Rational } from './rational.ts';
-import { type Counted, countedSubmission, type Submission } from './submissions.ts';
+import { isInResit, type Resit, resitsOf } from './resits.ts';
+import { countedSubmission, type Submission } from './submissions.ts';
 
-/** A later deadline for one student and lab. */
-export interface Extension {
-  readonly lab: string;
-  /** Local time in the course's time zone, such as `2020-02-23T23:59`. */
-  readonly until: string;
-  readonly reason: string;
-  readonly source: string;
-}
-
-export interface Exemption {
-  readonly lab: string;
-  readonly reason: string;
-  readonly source: string;
-}
-
-/** A decision by staff about which submission counts. */
-export interface Choice {
-  readonly commit: string;
-  readonly reason: string;
-  readonly source: string;
-}
-
-/** The submissions of a student or group for one lab. */
-export interface LabSubmissions {
-  readonly submissions: readonly Submission[];
-  readonly choice: Choice | undefined;
-}
-
-/** Everything that determines the grades of one student. */
-export interface StudentRecord {
-  readonly login: string;
-  /** By lab. */
-  readonly work: ReadonlyMap<string, LabSubmissions>;
-  readonly extensions: readonly Extension[];
-  readonly exemptions: readonly Exemption[];
-  /** Including revoked ones. */
-  readonly adjustments: readonly Adjustment[];
-  /** Points for the other parts of the final grade that are graded, by name. */
-  readonly marks: ReadonlyMap<string, Rational>;
-}
-
-/** When a lab is due for one student. */
-interface DueDates {
-  readonly deadline: Deadline;
-  /** The extension that set this deadline, if any. */
-  readonly extension: Extension | undefined;
-  /** Later submissions are ignored. This is the course's last day or a later extension, unless `maxLateDays` ends earlier. */
-  readonly cutoff: Temporal.Instant;
-}
-
-/** One student's result in one lab, with everything that it was computed from. */
-export interface LabAssessment {
-  readonly lab: string;
-  readonly line: LabLine;
-  readonly dueDates: DueDates;
-  readonly counted: Counted;
-  readonly submissions: readonly Submission[];
-  readonly choice: Choice | undefined;
-  readonly exemption: Exemption | undefined;
-  readonly adjustment: LabAdjustment;
-  readonly limit: AppliedLimit | undefined;
-  /** Including days that are not charged. */
-  readonly daysLate: number;
-  /** Undefined if the student needs none. */
-  readonly approval: Approval | undefined;
-  /** False if the oral exam was not passed, or an approval is missing. */
-  readonly passed: boolean;
-  /** Only the approval is missing, and an attempt is left. */
-  readonly isWaiting: boolean;
-}
-
-/** The grades of one student. */
-export interface Grades extends FinalGrade {
-  readonly login: string;
-  readonly labs: readonly LabAssessment[];
-  readonly grade: LabGrade;
-  /** Whether the student passed all labs, the lab grade and the oral exam. Undefined if it depends on a missing lab grade or approval. */
-  readonly labPartPassed: boolean | undefined;
-  /** Adjustments in force that apply to all labs. */
-  readonly general: readonly Adjustment[];
-  /** A misconduct case is open. */
-  readonly held: boolean;
-}
+export type {
+  Choice,
+  Exemption,
+  Extension,
+  Grades,
+  LabAssessment,
+  LabSubmissions,
+  StudentRecord,
+} from './assessment.ts';
 
 /** When `lab` is due for a student. The latest extension counts, unless it is earlier than the deadline. */
 export function dueDatesOf(
@@ -137,7 +66,9 @@ export function gradesOf(course: DatedCourse, record: StudentRecord, pick?: Pick
   const prepared = entries.map(({ id }) => {
     const exemption = record.exemptions.find(({ lab }) => lab === id);
     const adjustment = labAdjustment(rows, id);
-    const dueDates = dueDatesOf(course, id, record.extensions, adjustment.forgivenDays);
+    const usual = dueDatesOf(course, id, record.extensions, adjustment.forgivenDays);
+    const resits = resitsOf(course, adjustment.rows, usual.cutoff);
+    const dueDates = { ...usual, cutoff: resits[0]?.from ?? usual.cutoff };
     const outcomeOf = (submission: Submission | undefined): { daysLate: number; work: Work } => {
       const daysLate = submission === undefined ? 0 : daysLateOf(course, dueDates, submission);
       return {
@@ -149,16 +80,47 @@ export function gradesOf(course: DatedCourse, record: StudentRecord, pick?: Pick
       const options = accepted.map((submission) => ({ submission, ...outcomeOf(submission) }));
       return bestInLab(course, id, options, { freeDays, weights: weightsOf(course, record) });
     };
-    const { submissions = [], choice } = record.work.get(id) ?? {};
-    const counted = countedSubmission(
-      submissions,
+    const { submissions = [], choice } = (adjustment.isCarried ? undefined : record.work.get(id)) ?? {};
+    const resitOf = ({ first }: Submission): Resit | undefined =>
+      resits.find((one) => isInResit(one, first.at));
+    const chosen = submissions.find(
+      ({ commits }) => choice && commits.some((commit) => commit.startsWith(choice.commit)),
+    );
+    const first = countedSubmission(
+      submissions.filter((one) => resitOf(one) === undefined),
       dueDates.cutoff,
-      choice?.commit,
+      chosen && resitOf(chosen) ? undefined : choice?.commit,
       course.counts === 'best' ? best : undefined,
     );
-    const submission = pick === undefined ? counted.submission : pick.get(id);
-    const { daysLate, work } = outcomeOf(submission);
-    freeDays = Math.max(0, freeDays - chargedDays(work));
+    let submission = pick === undefined || resits.length > 0 ? first.submission : pick.get(id);
+    let { daysLate, work } = outcomeOf(submission);
+    const days = chargedDays(work);
+    const worthOf = (one: Work): Rational => {
+      const { passed, counted } = labLine(course, id, one, ledgerLine(id, days, freeDays));
+      return (counted ?? (one.kind === 'exempt' ? Rational.ZERO : one.score)).plus(
+        Rational.of(passed ? 1000 : 0),
+      );
+    };
+    let resit: Resit | undefined;
+    // The better attempt counts.
+    for (const attempt of exemption === undefined ? resits : []) {
+      const own = submissions.filter((one) => resitOf(one) === attempt);
+      const last = countedSubmission(own, attempt.end).submission;
+      for (const one of chosen && own.includes(chosen)
+        ? [chosen]
+        : course.counts === 'best'
+          ? own
+          : last
+            ? [last]
+            : []) {
+        const score = Rational.min(limitedScore(one, adjustment).score, Rational.of(attempt.cap ?? 100));
+        const again: Work = { kind: 'handed-in', score, days, isResit: true };
+        if (submission === undefined || worthOf(again).exceeds(worthOf(work)))
+          [submission, work, resit] = [one, again, attempt];
+      }
+    }
+    const counted = resit === undefined ? first : ({ ...first, because: 'resit' } as const);
+    freeDays = Math.max(0, freeDays - days);
     const inputs = {
       lab: id,
       dueDates,
@@ -171,13 +133,15 @@ export function gradesOf(course: DatedCourse, record: StudentRecord, pick?: Pick
         exemption === undefined
           ? submission?.first.limit && limitedScore(submission, adjustment).limit
           : undefined,
+      resits,
+      resit,
       daysLate,
       approval: approvals.get(id),
     };
     return { inputs, work };
   });
   const grade = gradeLabs(course, new Map(prepared.map(({ inputs, work }) => [inputs.lab, work])));
-  const labs = prepared.flatMap(({ inputs }): LabAssessment[] => {
+  const labs = prepared.flatMap(({ inputs }): Omit<LabAssessment, 'isOpen'>[] => {
     const line = grade.labs.find(({ lab }) => lab === inputs.lab);
     if (line === undefined) return [];
     const isEnough = line.passed && !inputs.adjustment.oralNotPassed;
@@ -192,20 +156,9 @@ export function gradesOf(course: DatedCourse, record: StudentRecord, pick?: Pick
     ];
   });
   const general = rows.filter(({ lab }) => lab === undefined);
-  const isFailed =
-    grade.passed === false ||
-    general.some(({ kind }) => kind === 'oral-not-passed') ||
-    labs.some(({ lab, passed, isWaiting }) => !passed && !isWaiting && !isPractice(course, lab));
-  const labPartPassed = isFailed ? false : labs.some(({ isWaiting }) => isWaiting) ? undefined : grade.passed;
-  return {
-    login: record.login,
-    labs,
-    grade,
-    labPartPassed,
-    general,
-    held: labs.some(({ adjustment }) => adjustment.held) || general.some(({ kind }) => kind === 'misconduct'),
-    ...finalGradeOf(course, record.marks, grade.grade, labPartPassed),
-  };
+  const held =
+    labs.some(({ adjustment }) => adjustment.held) || general.some(({ kind }) => kind === 'misconduct');
+  return withOutlook(course, { login: record.login, labs, grade, general, held }, record.marks);
 }
 
 /** How many days late a submission is. 0 if its time is unknown. */

@@ -3,9 +3,9 @@ import { type LedgerLine, slipLedger } from './ledger.ts';
 import { passes, passMarkOf } from './pass-mark.ts';
 import { Rational } from './rational.ts';
 
-/** The outcome of a lab for one student. Reports contain `kind` as it is. `days` are the late days that are charged. */
+/** The outcome of a lab for one student. Reports contain `kind` as it is. `days` are the late days that are charged. In a resit they are those of the first attempt, and take nothing off its score. */
 export type Work =
-  | { readonly kind: 'handed-in'; readonly score: Rational; readonly days: number }
+  | { readonly kind: 'handed-in'; readonly score: Rational; readonly days: number; readonly isResit?: true }
   | { readonly kind: 'nothing'; readonly score: Rational }
   | { readonly kind: 'exempt' };
 
@@ -69,13 +69,14 @@ export function labLine(course: Course, lab: string, work: Work, ledger: LedgerL
   const { passing, passFail } = course.slipDays;
   const weight = course.labs.find(({ id }) => id === lab)?.weight;
   const mark = passMarkOf(course, lab);
-  const counted = afterExtraDays(course, work.score, ledger.extra);
+  const extra = work.kind === 'handed-in' && work.isResit ? 0 : ledger.extra;
+  const counted = afterExtraDays(course, work.score, extra);
   if (weight !== undefined) {
     const passed = passes(passing === 'after-deduction' ? counted : work.score, mark);
     return { ...line, weight: Rational.of(weight), counted, passed };
   }
   if (passFail === 'deduct') return { ...line, counted, passed: passes(counted, mark) };
-  const isOutOfDays = passFail === 'fail' && ledger.extra > 0;
+  const isOutOfDays = passFail === 'fail' && extra > 0;
   return { ...line, isOutOfDays, passed: !isOutOfDays && passes(work.score, mark) };
 }
 

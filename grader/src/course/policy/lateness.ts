@@ -14,14 +14,14 @@ const DAY_MS = 86_400_000;
 
 /**
  * The last instant at which a submission is at most `days` days late: the local time of the deadline that many calendar days
- * later, plus `graceMinutes`. A deadline of 23:59 ends at 23:59:59.999.
+ * later, plus `graceMinutes`. A deadline of 23:59 ends at 23:59:59.999, and one that occurs twice at the second.
  */
 export function lastInstant(deadline: Deadline, graceMinutes: number, days = 0): Temporal.Instant {
   return cached(`${deadline.local} ${deadline.timeZone} ${graceMinutes} ${days}`, () =>
     Temporal.PlainDateTime.from(deadline.local)
       .with({ second: 59, millisecond: 999 })
       .add({ days })
-      .toZonedDateTime(deadline.timeZone)
+      .toZonedDateTime(deadline.timeZone, { disambiguation: 'later' })
       .toInstant()
       .add({ minutes: graceMinutes }),
   );

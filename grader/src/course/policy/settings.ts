@@ -63,10 +63,20 @@ const SlipDays = z.strictObject({
   passFail: z.enum(['ignore', 'deduct', 'fail']).optional(),
 });
 
-const FinalPart = z.union([percentage, z.strictObject({ share: percentage, passAt: percentage })], {
-  error:
-    'must be a share in percent, such as 60, or have its own pass mark, such as { "share": 60, "passAt": 40 }',
-});
+const FinalPart = z.union(
+  [
+    percentage,
+    z.strictObject({
+      share: percentage,
+      passAt: percentage.optional(),
+      outOf: z.number().positive().optional(),
+    }),
+  ],
+  {
+    error:
+      'must be a share in percent, such as 60, or have its own pass mark or maximum, such as { "share": 60, "passAt": 40, "outOf": 80 }',
+  },
+);
 
 /** `labs/course.json` as written. Everything about people is in the private folder. */
 export const Settings = z.strictObject({
@@ -106,6 +116,8 @@ export const Settings = z.strictObject({
       labs: z.array(z.string()).min(1).optional(),
     })
     .optional(),
+  /** Announces resits in the students' rules. `cap` is their highest score, unless a resit has its own. */
+  resits: z.strictObject({ cap: percentage.optional() }).optional(),
   /** Shares of the final grade in percent, by the name of the part. */
   finalGrade: z
     .object({
@@ -116,8 +128,10 @@ export const Settings = z.strictObject({
     })
     .catchall(FinalPart)
     .default({ labs: 100 }),
-  /** The final points that each letter takes. The letter from 0 points fails. */
+  /** The final points that each letter takes. */
   letters: z.record(z.string().regex(/^\S(.*\S)?$/), percentage).optional(),
+  /** By default: the last letter, and those that only points below the pass mark get. */
+  failingLetters: z.array(z.string()).min(1).optional(),
 });
 export type Settings = z.infer<typeof Settings>;
 

@@ -119,7 +119,7 @@ export function lastPushed(
 }
 
 /** Why a submission counts, or why none does. */
-type CountedBecause = 'last' | 'best' | 'only' | 'chosen' | 'nothing' | 'all-too-late' | 'no-time';
+type CountedBecause = 'last' | 'best' | 'only' | 'chosen' | 'resit' | 'nothing' | 'all-too-late' | 'no-time';
 
 /** The submission that counts for one student, and the ignored ones. */
 export interface Counted {

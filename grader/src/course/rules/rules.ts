@@ -26,6 +26,7 @@ export function courseRules(given: Course): RulesSection[] {
     { title: 'The safety limit', rules: limitRules(course) },
     { title: 'Late work', rules: latenessRules(course) },
     { title: 'Which submission counts', rules: countingRules(course) },
+    { title: 'Resits', rules: resitRules(course) },
     { title: 'Approval', rules: approvalRules(course) },
     { title: 'Oral exam', rules: oralRules(course) },
     finalGrade(course),
@@ -104,6 +105,16 @@ function countingRules(course: Course): string[] {
   ];
 }
 
+function resitRules({ resits }: Course): string[] {
+  if (resits === undefined) return [];
+  return [
+    'Staff can give you a new attempt at a lab, with its own deadline. It accepts no late work.',
+    `Only new code counts in it${resits.cap === undefined ? '' : `, for at most ${counted(resits.cap, 'point')}`}. The better of your attempts counts.`,
+    'The late days of your first attempt stay used.',
+    'If you repeat another part of the course, the better mark counts.',
+  ];
+}
+
 function approvalRules(course: Course): string[] {
   const labs = course.labs.filter(({ id }) => needsApproval(course, id));
   if (course.approval === undefined || labs.length === 0) return [];
@@ -159,18 +170,20 @@ function finalGrade(course: Course): RulesSection {
 function letters(course: Course): RulesSection {
   const title = 'Letter grades';
   const steps = lettersOf(course);
-  const failing = steps.at(-1)?.letter;
-  if (failing === undefined) return { title, rules: [] };
+  const failing = steps.filter(({ isFailing }) => isFailing).map(({ letter }) => letter);
+  if (failing.length === 0) return { title, rules: [] };
   const rows = steps.map(({ letter, from }) => [
     letter,
-    letter === failing ? `less than ${steps.at(-2)?.from}` : `at least ${from}`,
+    from === 0 ? `less than ${steps.at(-2)?.from}` : `at least ${from}`,
   ]);
   return {
     title,
     table: { header: ['Grade', 'Final points'], rows },
     rules: [
       'Final points are not rounded.',
-      `${failing} is the failing grade. You also get it if you miss any requirement above, whatever your points.`,
+      failing.length === 1
+        ? `${failing} is the failing grade. You also get it if you miss any requirement above, whatever your points.`
+        : `${failing.join(' and ')} are failing grades. If you miss any requirement above, you get at most ${failing[0]}.`,
     ],
   };
 }

@@ -6,6 +6,7 @@ import { Refused } from './api.ts';
 import type { Repositories, Repository } from './client.ts';
 import { FEEDBACK_BRANCHES, pushPages } from './feedback-branch.ts';
 import { feedbackPages, personalLab } from './feedback-pages.ts';
+import { locate } from './locate.ts';
 import { type Access, type Organization, targetsOf } from './organization.ts';
 import { postAnswers } from './post-answers.ts';
 
@@ -14,15 +15,21 @@ const MAX_NAMED = 10;
 /** Publishes the released results of some labs, answers regrade requests, and prints what happened. Returns the number of problems. */
 export async function publishLabs(
   { github, token }: Access,
-  { organization: org, names }: Organization,
+  organization: Organization,
   repositories: Repositories,
   term: Term,
   labs: readonly string[],
 ): Promise<number> {
+  const { organization: org, names } = organization;
   const wanted = [...labs, personalLab(term)?.id];
   const branches: (string | undefined)[] = [];
   let [answerCount, problemCount] = [0, 0];
-  const found = ownersByRepository(term, names, repositories);
+  // As when collecting, a repository may be found under a new name.
+  const located = new Map<string, Repository | undefined>();
+  for (const lab of labs)
+    for (const { name, repository } of await locate(github, organization, repositories, term.book, lab))
+      located.set(name, repository);
+  const found = ownersByRepository(term, names, (name) => repositories.get(name) ?? located.get(name));
   for (const [repository, all] of found) {
     const report = (problem: string): void => {
       problemCount++;
@@ -96,13 +103,13 @@ function printUnreached(term: Term, reached: ReadonlySet<OwnerEntry>): void {
 function ownersByRepository(
   { book, labs }: Term,
   names: string,
-  repositories: Repositories,
+  find: (name: string) => Repository | undefined,
 ): Map<Repository, OwnerEntry[]> {
   const found = new Map<Repository, OwnerEntry[]>();
   for (const lab of labs) {
     const entries = new Map(lab.owners.map((one) => [one.work.owner, one]));
     for (const target of targetsOf(book, [lab.id], names)) {
-      const repository = repositories.get(target.name);
+      const repository = find(target.name);
       const entry = entries.get(target.owner);
       if (repository !== undefined && entry !== undefined)
         found.set(repository, [...(found.get(repository) ?? []), entry]);

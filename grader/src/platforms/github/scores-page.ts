@@ -47,8 +47,10 @@ export function scoresPage(book: Book, student: StudentEntry, published: string)
 
 function submittedText(
   course: DatedCourse,
-  { counted: { submission, because }, dueDates, daysLate }: LabAssessment,
+  { counted: { submission, because }, dueDates, daysLate, adjustment }: LabAssessment,
 ): string {
+  if (adjustment.isCarried) return 'carried over';
+  if (because === 'resit') return 'in the resit';
   if (because === 'all-too-late') return `only ${tooLateText(course, dueDates)}`;
   if (submission === undefined) return 'no';
   return daysLate === 0 ? 'on time' : `${dayCount(daysLate)} late`;

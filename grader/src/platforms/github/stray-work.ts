@@ -3,15 +3,19 @@ import type { Lab } from '../../course/catalogue.ts';
 import { withScratch } from '../../files/scratch.ts';
 import { GitError } from '../../git.ts';
 import { wantedOf } from '../../submissions/overlay.ts';
-import { type Entry, prefixesOf, workIn } from '../../submissions/selection.ts';
+import {
+  type Entry,
+  foldersOf,
+  isOfOtherLab,
+  prefixesOf,
+  TOOL_FOLDER,
+  workIn,
+} from '../../submissions/selection.ts';
 import type { Observation } from '../../term/gradebook/tables/collected.ts';
 import type { Branch } from './branches.ts';
 import type { Repository } from './client.ts';
 import { Clone } from './clone.ts';
 import type { Inspection } from './pushes.ts';
-
-/** Folders of an assignment repository whose files can be named like those of a lab. */
-const TOOL_FOLDER = /(^|\/)(harness|grader|dist|node_modules|\.[^/]+)\/|^(labs|docs)\/(?!.*skeletons\/)/;
 
 /** Looks for work that was not collected: on other branches, in other folders, and in `others`. `commits` are the submissions. */
 export async function findStrayWork(
@@ -82,9 +86,8 @@ function unfetchable(error: unknown, { name }: Repository): Observation {
 
 /** The paths and ids of the student's files that differ from the starter code. */
 function workAt(clone: Clone, commit: string, lab: Lab): readonly string[] {
-  const prefixes = prefixesOf(lab.manifest);
-  const entries = clone.entries(commit, prefixes);
-  return entries.length === 0 ? [] : prefixes.flatMap((prefix) => workIn(entries, wantedOf(lab), prefix));
+  const entries = clone.entries(commit, []);
+  return foldersOf(entries, wantedOf(lab)).flatMap((prefix) => workIn(entries, wantedOf(lab), prefix));
 }
 
 /** An archive, or a changed copy of one of the lab's files in a place that is not graded. */
@@ -97,12 +100,7 @@ function misplacedFile(entries: readonly Entry[], lab: Lab): string | undefined 
   );
   const unchanged = new Set(Object.values(starterCode).flat());
   return entries.find(({ path, id: blob }) => {
-    const ofLab =
-      path
-        .toLowerCase()
-        .match(/lab\d+/g)
-        ?.at(-1) ?? id;
-    if (ofLab !== id || TOOL_FOLDER.test(path)) return false;
+    if (isOfOtherLab(path, { id }) || TOOL_FOLDER.test(path)) return false;
     if (/\.(zip|tar|tgz|tar\.gz|rar|7z)$/i.test(path)) return true;
     return (
       names.has(posix.basename(path).toLowerCase()) &&

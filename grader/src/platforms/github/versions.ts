@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { courseRoot } from 'harness/runtime';
 import type { Lab } from '../../course/catalogue.ts';
 import { wantedOf } from '../../submissions/overlay.ts';
-import { type Entry, prefixesOf, select, UnreadableSubmission } from '../../submissions/selection.ts';
+import { type Entry, foldersOf, select, UnreadableSubmission } from '../../submissions/selection.ts';
 import { combineHashes, hashSyntax } from '../../term/grading/syntax-hash.ts';
 import type { Clone } from './clone.ts';
 
@@ -19,7 +19,10 @@ export interface Version {
 const syntaxHashes = new Map<string, string>();
 
 export function versionAt(clone: Clone, commit: string, lab: Lab): Version {
-  return versionOf(clone.entries(commit, prefixesOf(lab.manifest)), lab, ({ id }) => clone.text(id));
+  const all = clone.entries(commit, []);
+  const folders = foldersOf(all, wantedOf(lab));
+  const entries = all.filter(({ path }) => folders.some((prefix) => path.startsWith(prefix)));
+  return versionOf(entries, lab, ({ id }) => clone.text(id));
 }
 
 export function starterVersion(lab: Lab): Version {

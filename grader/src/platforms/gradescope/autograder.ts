@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { skeletonFolder } from '../../course/catalogue.ts';
 import { writeJson } from '../../files/json.ts';
 import type { Result } from '../../judging/result/schema.ts';
+import { readUpload } from '../../submissions/read-folder.ts';
 import { attempt } from '../../submissions/read-repository.ts';
 import { UnreadableSubmission } from '../../submissions/selection.ts';
 import { gradeLab } from '../../term/grading/grade.ts';
@@ -11,7 +12,6 @@ import { UsageError } from '../../usage-error.ts';
 import { openInContainer } from './container.ts';
 import { type Results, rejected, resultsOf } from './results.ts';
 import { type Round, SETTINGS_FILE, type Settings } from './settings.ts';
-import { readUpload } from './upload.ts';
 
 main(process.argv[2] ?? process.cwd(), process.argv.includes('--self-test')).catch((error: unknown) => {
   console.error(error instanceof UsageError ? error.message : error);

@@ -1,6 +1,8 @@
 import type { DatedCourse } from '../../course/policy/course.ts';
 import { type Grades, gradesOf } from '../../course/policy/grades.ts';
+import { type Doubt, withOutlook } from '../../course/policy/outlook.ts';
 import { once } from '../lookup.ts';
+import { doubtOf } from './attention/doubts.ts';
 import type { Finding } from './attention/finding.ts';
 import { BLOCKING, findingsOf } from './attention/rules.ts';
 import type { Book, OwnerWork } from './book/book.ts';
@@ -16,7 +18,7 @@ export interface StudentLabEntry extends StudentLab {
   readonly student: Student;
   readonly score: ShownScore;
   readonly findings: readonly Finding[];
-  /** The findings that hold the student back. They are faster to find than all. */
+  /** The findings that hold the student back. */
   readonly blockers: readonly Finding[];
 }
 
@@ -81,11 +83,27 @@ function studentEntry(book: Book, student: Student): StudentEntry {
   const { course } = book;
   const computed = once(() => {
     const record = book.recordOf(student.login);
-    const grades = gradesOf(course, record);
-    const labs = grades.labs.map(({ lab }) => studentLabEntry(book, student, lab, grades));
+    const known = gradesOf(course, record);
+    const entries = known.labs.map(({ lab }) => {
+      const one = studentLab(book, student.login, lab, known);
+      return { one, blockers: findingsOf(book, one, BLOCKING).filter(({ isBlocking }) => isBlocking) };
+    });
+    const doubts = new Map<string, Doubt>();
+    for (const { one, blockers } of entries) {
+      const doubt = doubtOf(book, one, blockers);
+      if (doubt !== undefined) doubts.set(one.work.lab, doubt);
+    }
+    const withDoubts = (grades: Grades): Grades =>
+      doubts.size === 0 ? grades : withOutlook(course, grades, record.marks, doubts);
+    const grades = withDoubts(known);
+    const labs = entries.map(({ one, blockers }) =>
+      studentLabEntry(book, student, studentLab(book, one.login, one.work.lab, grades), blockers),
+    );
     const withoutExemptions =
-      record.exemptions.length === 0 ? undefined : gradesOf(course, { ...record, exemptions: [] });
-    return { grades, labs, withoutExemptions };
+      record.exemptions.length === 0
+        ? undefined
+        : withDoubts(gradesOf(course, { ...record, exemptions: [] }));
+    return { grades, labs, withoutExemptions, withDoubts };
   });
   return {
     student,
@@ -98,14 +116,17 @@ function studentEntry(book: Book, student: Student): StudentEntry {
     get withoutExemptions() {
       return computed().withoutExemptions;
     },
-    best: once(() => bestGrade(book, student.login)),
+    best: once(() => bestGrade(book, student.login, computed().withDoubts)),
   };
 }
 
-function studentLabEntry(book: Book, student: Student, lab: string, grades: Grades): StudentLabEntry {
-  const one = studentLab(book, student.login, lab, grades);
+function studentLabEntry(
+  book: Book,
+  student: Student,
+  one: StudentLab,
+  blockers: readonly Finding[],
+): StudentLabEntry {
   const findings = once(() => findingsOf(book, one));
-  const blockers = once(() => findingsOf(book, one, BLOCKING).filter(({ isBlocking }) => isBlocking));
   return {
     ...one,
     student,
@@ -115,9 +136,7 @@ function studentLabEntry(book: Book, student: Student, lab: string, grades: Grad
     get findings() {
       return findings();
     },
-    get blockers() {
-      return blockers();
-    },
+    blockers,
   };
 }
 

@@ -22,7 +22,7 @@ type Column = (typeof COLUMNS)[number];
 export type SubmissionLine = Omit<SubmissionRow, 'source'>;
 
 /**
- * Appends the lines that `submissions.csv` doesn't have yet, and updates the `codeHash` of the others. All other rows, columns and cells
+ * Appends the lines that `submissions.csv` doesn't have yet, and adds the `codeHash` or a missing time to the others. All other rows, columns and cells
  * stay as they are. Throws `UsageError` if the file can't be read.
  */
 export function addLines(folder: string, lines: readonly SubmissionLine[]): void {
@@ -47,6 +47,13 @@ export function addLines(folder: string, lines: readonly SubmissionLine[]): void
         rows.push({ key, cells });
         known.set(key, cells);
         isChanged = true;
+      } else if (
+        line.commit === '' &&
+        line.submittedAt !== undefined &&
+        old[columns.indexOf('submittedAt')] === ''
+      ) {
+        for (const name of ['submittedAt', 'timeSource'] as const) old[columns.indexOf(name)] = cell(name);
+        isChanged = true;
       } else if (line.codeHash !== undefined && old[hashColumn] !== line.codeHash) {
         old[hashColumn] = line.codeHash;
         isChanged = true;
@@ -59,6 +66,8 @@ export function addLines(folder: string, lines: readonly SubmissionLine[]): void
 
 /** Identifies a push. The repository stands for the owner, whose login can change. */
 function keyOf(cell: (name: Column) => string): string {
+  // A plain folder has one row.
+  if (cell('commit') === '') return `${parseLabId(cell('lab'))}\0${cell('repository')}`.toLowerCase();
   const at = cell('submittedAt');
   return [
     parseLabId(cell('lab')),

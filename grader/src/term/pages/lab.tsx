@@ -97,7 +97,7 @@ function OwnersTable({ view, lab }: { readonly view: View; readonly lab: LabEntr
   const isGroup = lab.work === 'group';
   const daysLate = (owner: OwnerEntry) =>
     Math.max(0, ...owner.labs.map(({ assessment }) => assessment.daysLate));
-  const isPassed = (owner: OwnerEntry) => owner.labs.every(({ assessment }) => assessment.passed);
+  const isPassed = (owner: OwnerEntry) => owner.labs.every(({ assessment }) => hasPassed(assessment));
   const hasSubmitted = ({ work }: OwnerEntry) => work.submissions.length > 0;
   /** Adjustments can give members different points. */
   const distinctScores = (owner: OwnerEntry) => [

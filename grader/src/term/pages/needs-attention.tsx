@@ -8,12 +8,11 @@ const TAGS: Readonly<Record<Category, readonly [string, string]>> = {
   regrade: ['warn', 'regrade request'],
   blocker: ['bad', 'not released'],
   anomaly: ['warn', 'check'],
-  limit: ['warn', 'no effect'],
+  chore: ['warn', 'to do'],
   changed: ['warn', 'changed after release'],
   similar: ['bad', 'similar code'],
   identical: ['bad', 'identical code'],
   note: ['soft', 'note'],
-  late: ['soft', 'late'],
 };
 
 interface ListProps {
@@ -131,6 +130,6 @@ function Description({ view, finding }: { readonly view: View; readonly finding:
       </>
     );
   // These can start with a login or the name of a file.
-  if (category === 'anomaly') return <>{plainText(text)}</>;
+  if (category === 'anomaly' || category === 'chore') return <>{plainText(text)}</>;
   return <>{plainText(text.slice(0, 1).toUpperCase() + text.slice(1))}</>;
 }

@@ -200,7 +200,7 @@ function CurrentScore({ one: { assessment, work } }: { readonly one: StudentLabE
   const score = givenScore(assessment);
   if (score === undefined) return <span class="soft">–</span>;
   return (
-    <a href={workPath(work)} class={assessment.passed || assessment.isWaiting ? 'quiet' : 'quiet bad'}>
+    <a href={workPath(work)} class={assessment.passed || assessment.isOpen ? 'quiet' : 'quiet bad'}>
       {score.denominator === 1n ? String(score) : score.toFixed2()}
     </a>
   );

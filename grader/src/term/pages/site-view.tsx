@@ -7,7 +7,7 @@ import type { LabAssessment } from '../../course/policy/grades.ts';
 import { plainText } from '../../plain-text.ts';
 import type { OwnerWork } from '../gradebook/book/book.ts';
 import { packetPath } from '../gradebook/folder/packet-files.ts';
-import { VERDICT_TEXTS, verdictOf } from '../gradebook/scores/verdict.ts';
+import { currentVerdict, VERDICT_TEXTS } from '../gradebook/scores/verdict.ts';
 import type { Release } from '../gradebook/tables/releases.ts';
 import type { OwnerEntry, StudentEntry, StudentLabEntry, Term } from '../gradebook/term.ts';
 
@@ -102,7 +102,7 @@ export function Passed({ passed }: { readonly passed: boolean | undefined }) {
 
 export function LabVerdict({ assessment }: { readonly assessment: LabAssessment }) {
   const style = assessment.passed ? 'ok verdict' : 'bad verdict';
-  return <span class={assessment.isWaiting ? 'warn' : style}>{VERDICT_TEXTS[verdictOf(assessment)]}</span>;
+  return <span class={assessment.isOpen ? 'warn' : style}>{VERDICT_TEXTS[currentVerdict(assessment)]}</span>;
 }
 
 export function passedSort(passed: boolean | undefined): number {

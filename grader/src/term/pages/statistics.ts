@@ -59,7 +59,7 @@ export function labStatistics(term: Term, lab: string): LabStatistics {
   }
   return {
     submitted: submitted.length,
-    passed: labs.filter(({ assessment }) => assessment.passed).length,
+    passed: labs.filter(({ assessment }) => assessment.passed && !assessment.isOpen).length,
     scores: submitted.flatMap(({ assessment }) => scoreOf(assessment) ?? []),
     late: late.map((count, days) => ({ label: days === LATE_BINS - 1 ? `${days}+` : String(days), count })),
   };

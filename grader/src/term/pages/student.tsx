@@ -278,6 +278,7 @@ function Submitted({ view, assessment }: AssessmentProps) {
         exempt <Because {...exemption} />
       </>
     );
+  if (assessment.adjustment.isCarried) return <>carried over</>;
   return (
     <>
       {counted.submission === undefined ? (
@@ -285,6 +286,7 @@ function Submitted({ view, assessment }: AssessmentProps) {
       ) : (
         <LocalTime view={view} at={counted.submission.first.at} />
       )}
+      {counted.because === 'resit' ? <span class="soft"> (resit)</span> : null}
       {counted.because === 'best' ? <span class="soft"> (best submission)</span> : null}
       {counted.because === 'chosen' && assessment.choice !== undefined ? (
         <>

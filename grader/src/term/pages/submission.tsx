@@ -72,7 +72,7 @@ export function submissionPage(view: View, lab: LabEntry, owner: OwnerEntry): Pa
           <AdjustmentsTable members={members} rows={adjustments} />
         )}
         {findings.map(
-          ({ category, text }) => category === 'limit' && <p class="notice">{plainText(text)}</p>,
+          ({ kind, text }) => kind === 'ignored-points' && <p class="notice">{plainText(text)}</p>,
         )}
         {view.isServed ? (
           <section class="failure">

@@ -2,7 +2,7 @@ import { deductionOf, type Grades, scoreOf } from '../../course/policy/grades.ts
 import type { Rational } from '../../course/policy/rational.ts';
 import { formatJson } from '../../files/json.ts';
 import type { Finding } from '../gradebook/attention/finding.ts';
-import { hasPassed, verdictOf } from '../gradebook/scores/verdict.ts';
+import { currentVerdict, hasPassed } from '../gradebook/scores/verdict.ts';
 import type { Release } from '../gradebook/tables/releases.ts';
 import { forLogin } from '../gradebook/tables/releases.ts';
 import type { StudentEntry, Term } from '../gradebook/term.ts';
@@ -71,7 +71,8 @@ export function studentJson({ student, grades, labs, best, withoutExemptions }: 
       counted: one.line.counted === undefined ? undefined : String(one.line.counted),
       weight: one.line.weight === undefined ? undefined : String(one.line.weight),
       passed: hasPassed(one),
-      verdict: verdictOf(one),
+      verdict: currentVerdict(one),
+      resit: one.resit?.row.id,
       approval: one.approval && {
         state: one.approval.state,
         attemptsLeft: one.approval.attemptsLeft,

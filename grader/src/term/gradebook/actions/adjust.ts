@@ -2,11 +2,15 @@ import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import type { Adjustment } from '../../../course/policy/adjustments.ts';
 import type { DatedCourse } from '../../../course/policy/course.ts';
+import { RESIT_VALUE } from '../../../course/policy/resits.ts';
 import { addRows } from '../../../files/csv.ts';
 import { sha256 } from '../../../files/hash.ts';
+import { parseLocalTime } from '../../../files/times.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { sameName } from '../../names.ts';
+import { formatBasis } from '../book/basis.ts';
 import { type Book, findStudent, openBook, requireWholeGroup } from '../book/book.ts';
+import { studentLab } from '../scores/student-lab.ts';
 import { ADJUSTMENT_COLUMNS, adjustmentErrors, isImported, timeErrors } from '../tables/adjustment-rows.ts';
 import { changeFolder } from '../tables/change.ts';
 
@@ -41,9 +45,7 @@ export function adjust(
     const book = openBook(folder, course);
     const valid = given.map((one) => validate(book, one));
     const rows =
-      origin === 'oral'
-        ? withImportIds(valid, book.adjustments)
-        : withNewIds(valid, book.adjustments, request);
+      origin === 'oral' ? withImportIds(valid, book.adjustments) : withNewIds(valid, book, request);
     if (rows.length > 0) addRows(join(folder, 'adjustments.csv'), ADJUSTMENT_COLUMNS, rows);
     return rows;
   });
@@ -55,12 +57,11 @@ export function isRecorded({ adjustments }: Book, request: string): boolean {
   return adjustments.some(({ id }) => id.endsWith(tag));
 }
 
-/** Ids such as `a7-3f9c2b1d`. The tag keeps the ids of two assistants apart, and identifies a repeated request. */
-function withNewIds(
-  rows: readonly NewAdjustment[],
-  earlier: readonly Adjustment[],
-  request: string,
-): RecordedAdjustment[] {
+/** Ids such as `a7-n1-3f9c2b1d`, with the basis of the decision. The tag keeps the ids of two assistants apart, and identifies a repeated request. */
+function withNewIds(rows: readonly NewAdjustment[], book: Book, request: string): RecordedAdjustment[] {
+  const earlier = book.adjustments;
+  const resultFor = ({ kind, login, lab }: NewAdjustment) =>
+    kind === 'points' && lab !== undefined ? studentLab(book, login, lab).graded : undefined;
   const last = earlier.reduce(
     (max, { id }) => Math.max(max, Number(/^(?:a|oral)(\d+)/.exec(id)?.[1] ?? 0)),
     0,
@@ -70,7 +71,7 @@ function withNewIds(
     .filter((row) => !earlier.some(({ id, login }) => login === row.login && id.endsWith(tag)))
     .map(({ subject, ...row }, i) => ({
       ...row,
-      id: `a${last + 1 + i}${subject ? `-${subject}` : ''}${tag}`,
+      id: `a${last + 1 + i}${subject ? `-${subject}` : ''}${formatBasis(row, earlier, resultFor(row))}${tag}`,
     }));
 }
 
@@ -112,6 +113,16 @@ function validate(book: Book, given: NewAdjustment): NewAdjustment {
   errors.push(...timeErrors(given.at));
   if (given.lab !== undefined && !book.course.labs.some(({ id }) => id === given.lab))
     errors.push(`the course has no ${given.lab}`);
+  const { value: until = '' } = parseLocalTime(
+    RESIT_VALUE.exec(given.value)?.[1] ?? '',
+    book.course.timeZone,
+  );
+  if (
+    given.kind === 'resit' &&
+    errors.length === 0 &&
+    until <= (parseLocalTime(given.at, book.course.timeZone).value ?? '')
+  )
+    errors.push(`the resit would end at ${until}, before it begins`);
   let { value } = given;
   if (given.kind === 'revoke') {
     const ids = book.adjustments.filter(({ login }) => login === student.login).map(({ id }) => id);

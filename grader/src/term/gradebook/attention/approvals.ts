@@ -48,6 +48,7 @@ export function approvalProblems({ assessment }: StudentLab, { course }: Book): 
     ({ id, source }): Found => ({
       kind: 'ignored-attempt',
       subject: id,
+      category: approval === undefined ? 'chore' : undefined,
       text: `${source} doesn't count, because ${whyNoAttempt(course, assessment)}; revoke ${id}${approval ? ' or an earlier attempt' : ''}`,
     }),
   );

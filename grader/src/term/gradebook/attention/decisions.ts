@@ -1,9 +1,12 @@
 /** Rules about what staff have recorded: adjustments, extensions and releases. */
 
 import { Temporal } from 'temporal-polyfill';
+import type { Adjustment } from '../../../course/policy/adjustments.ts';
 import { plainTime } from '../../../course/policy/dates.ts';
 import { lastInstant } from '../../../course/policy/lateness.ts';
 import { isBy } from '../../../course/policy/submissions.ts';
+import { NO_REQUEST, subjectOf } from '../book/answers.ts';
+import { basisOf, isSameMatter, resultName } from '../book/basis.ts';
 import type { Book } from '../book/book.ts';
 import { ignoredPointsNotes } from '../scores/limit-text.ts';
 import { changesSince, releasedScore } from '../scores/score.ts';
@@ -23,7 +26,55 @@ export function openMisconduct({ grades: { labs, general } }: StudentLab): Found
 }
 
 export function ignoredPoints({ login, assessment }: StudentLab): Found[] {
-  return ignoredPointsNotes(login, assessment).map((text) => ({ kind: 'ignored-points', text }));
+  return ignoredPointsNotes(login, assessment).map((text) => ({
+    kind: 'ignored-points',
+    subject: assessment.limit?.ignoredPoints.toDecimal() ?? '',
+    text,
+  }));
+}
+
+/** Points that were given for another result, for example before a wrong check was fixed. */
+export function outdatedPoints({ assessment, graded }: StudentLab): Found[] {
+  const now = graded && resultName(graded);
+  return assessment.adjustment.rows.flatMap((row): Found[] => {
+    const then = basisOf(row)?.result;
+    if (graded === undefined || then === undefined || then === now || Number(row.value) === 0) return [];
+    const text = `the adjustment of ${row.value} points (${row.source}) was made for a result with ${Number.parseInt(then, 10)} points, but another result counts now, with ${graded.result.points}; revoke ${row.id}, or confirm the grade`;
+    return [{ kind: 'outdated-points', subject: `${row.id} ${now}`, text }];
+  });
+}
+
+/** Two assistants decided the same matter, each in their own copy of the folder. */
+export function doubleDecisions({ assessment: { adjustment } }: StudentLab): Found[] {
+  const requestOf = (row: Adjustment): string => subjectOf(row)?.replace(/-personal$/, '') ?? NO_REQUEST;
+  return adjustment.rows.flatMap((row, index): Found[] => {
+    const turn = basisOf(row)?.turn;
+    const other = adjustment.rows.slice(0, index).find((one) => {
+      const requests = new Set([one, row].map(requestOf).filter((request) => request !== NO_REQUEST));
+      // A row that was recorded later has a higher turn than all that its author knew.
+      return (
+        turn !== undefined && turn <= (basisOf(one)?.turn ?? 0) && isSameMatter(one, row) && requests.size < 2
+      );
+    });
+    if (other === undefined) return [];
+    const text = `${other.by} (${other.source}) and ${row.by} (${row.source}) each recorded ${row.kind} without knowing of the other, and both count; revoke ${other.id} or ${row.id}, or confirm the grade`;
+    return [{ kind: 'double-decision', subject: [other.id, row.id].sort().join(' '), text }];
+  });
+}
+
+/** A release would show the hidden checks to a student who can still submit. */
+export function runningAttempts(
+  { assessment: { dueDates, resits } }: StudentLab,
+  { course, now }: Book,
+): Found[] {
+  const { extension, deadline } = dueDates;
+  const isExtended =
+    extension !== undefined && isBy(now, lastInstant(deadline, course.slipDays.graceMinutes));
+  const until =
+    resits.findLast(({ end }) => isBy(now, end))?.until ?? (isExtended ? deadline.local : undefined);
+  if (until === undefined) return [];
+  const text = `the ${until === deadline.local ? 'extension' : 'resit'} runs until ${plainTime(until)}; repeat this afterwards, or confirm the grade if the work is final`;
+  return [{ kind: 'running-attempt', subject: until, text }];
 }
 
 export function changedScores({ login, assessment, release }: StudentLab): Found[] {
@@ -44,7 +95,7 @@ export function vanishedScores({ login, assessment, work, release }: StudentLab)
       : forLogin(release.results, login) !== undefined;
   if (!hadResult) return [];
   const text = `${points} points were released, but no submission counts now; undo the change to groups, extensions or submissions, add a renamed group to renames.csv (old,new), or confirm the grade`;
-  return [{ kind: 'vanished-score', subject: points, isBlocking: true, text }];
+  return [{ kind: 'vanished-score', subject: points, text }];
 }
 
 const plausibleEnd = oncePerLab(({ course }) =>
@@ -71,9 +122,9 @@ export function mistypedExtensions({ login, assessment, work }: StudentLab, book
     const end =
       course.counts === 'best' ? lastInstant(deadline, course.slipDays.graceMinutes) : dueDates.cutoff;
     const hasLaterPush = work.pushes.some(({ submittedAt: at }) => at !== undefined && !isBy(at, end));
-    const isBlocking = used === undefined && (daysLate > 0 || counted.tooLate.length > 0 || hasLaterPush);
+    const isLate = daysLate > 0 || counted.tooLate.length > 0 || hasLaterPush;
     const cause = used === undefined ? 'the deadline is' : `${used.source} lasts until`;
     const text = `${extension} has no effect, because ${cause} ${plainTime(deadline.local)}; correct or delete the row`;
-    return [{ kind: 'idle-extension', subject: until, isBlocking, text }];
+    return [{ kind: 'idle-extension', subject: until, category: isLate ? undefined : 'chore', text }];
   });
 }

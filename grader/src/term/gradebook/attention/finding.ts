@@ -5,19 +5,19 @@ import type { SavedPair } from '../results/saved-pairs.ts';
 import type { RegradeRequest } from '../tables/regrades.ts';
 
 /**
- * The most urgent first. A `blocker` holds the student back until its cause is gone. An `anomaly` may hold the student back, and
- * staff can confirm the grade despite it. The others only inform staff.
+ * The most urgent first. Whatever could change a score holds the student back: a `blocker` until its cause is gone, an `anomaly` also
+ * until staff confirm the grade. A `regrade`, a `chore` and a `changed` score are things to do that leave the score as it was computed.
+ * The others only inform staff.
  */
 export const CATEGORIES = [
   'regrade',
   'blocker',
   'anomaly',
-  'limit',
   'changed',
+  'chore',
   'similar',
   'identical',
   'note',
-  'late',
 ] as const;
 export type Category = (typeof CATEGORIES)[number];
 
@@ -50,13 +50,18 @@ export interface OpenRequest extends RegradeRequest {
 export interface Found extends Omit<Finding, 'category' | 'key' | 'isBlocking'> {
   /** The rest of the key, such as a commit. */
   readonly subject?: string;
-  /** Only for an anomaly. */
-  readonly isBlocking?: boolean;
+  /** Instead of the rule's category, for a case that can't affect a grade. */
+  readonly category?: 'chore' | 'note' | undefined;
 }
 
 /** Such a finding names other students, so it is not part of a student's export. It never changes an exit code. */
 export function isAboutCopying({ category }: Finding): boolean {
   return category === 'identical' || category === 'similar';
+}
+
+/** Whether staff can do something that ends it. Only such findings make an exit code 1. */
+export function canBeSettled(finding: Finding): boolean {
+  return finding.category !== 'note' && !isAboutCopying(finding);
 }
 
 /** For what a rule needs to know about the whole class. */

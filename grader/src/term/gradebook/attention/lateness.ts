@@ -25,7 +25,7 @@ import { formatVersion } from './versions.ts';
 /** The last push has extra days and fails the lab, although an earlier one passed it or may have. */
 export function lateFailures({ assessment: own, work }: StudentLab, { course }: Book): Found[] {
   const { lab, line, counted, dueDates } = own;
-  if (line.passed || line.ledger.extra === 0 || counted.because === 'chosen') return [];
+  if (line.passed || line.ledger.extra === 0 || ['chosen', 'resit'].includes(counted.because)) return [];
   if (course.counts === 'best' || !canFailByDays(course, lab)) return [];
   const commit = counted.submission?.first.commit.slice(0, 12);
   const found = (earlier: string, text: string): Found[] => [
@@ -58,7 +58,7 @@ export function harmfulSubmissions(one: StudentLab, book: Book): Found[] {
   const { course } = book;
   const { login, assessment: own, grades, work } = one;
   const { lab, line, counted, dueDates } = own;
-  if (line.work.kind !== 'handed-in' || counted.submission === undefined) return [];
+  if (line.work.kind !== 'handed-in' || counted.submission === undefined || own.resits.length > 0) return [];
   // That is an anomaly with the same remedy.
   if (lateFailures(one, book).length > 0) return [];
   const subject = counted.submission.first.commit;
@@ -77,7 +77,7 @@ export function harmfulSubmissions(one: StudentLab, book: Book): Found[] {
     }
     const punctual = lastPushed(own.submissions, due)?.submission;
     if (punctual !== undefined && isWorse(grades, instead(punctual), lab)) {
-      const text = `the late version gives a worse grade than the last punctual one: commit ${formatVersion(counted.submission)} and costs ${countOf(line.ledger.days, 'day')}, commit ${formatVersion(punctual)}; choose one of them in choices.csv`;
+      const text = `the late version gives a worse grade than the last punctual one: commit ${formatVersion(counted.submission)} and costs ${countOf(line.ledger.days, 'day')}, commit ${formatVersion(punctual)}; choose one of them in choices.csv, or confirm the grade`;
       return [{ kind: 'worse-late-version', subject, text }];
     }
   }
@@ -88,7 +88,8 @@ export function harmfulSubmissions(one: StudentLab, book: Book): Found[] {
   if (without === undefined || !without.exceeds(grade)) return [];
   const butFailed = line.passed ? ', but the lab would not be passed' : '';
   const text = `the late submission lowers the lab grade: without it, the grade would be ${without.toFixed2()} instead of ${grade.toFixed2()}${butFailed}`;
-  return [{ kind: 'costly-late-submission', subject, text }];
+  // No row makes a submission go away.
+  return [{ kind: 'costly-late-submission', category: 'note', subject, text }];
 }
 
 function isWorse(actual: Grades, other: Grades, lab: string): boolean {

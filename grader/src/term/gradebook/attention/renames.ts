@@ -30,7 +30,7 @@ export function changedGroups({ login, work: { lab, owner } }: StudentLab, book:
       ? 'correct groups.csv'
       : `to count it, add "${other},${owner}" to renames.csv (old,new)`;
     const text = `the group of ${login} has changed, so the work of ${other} no longer counts; ${remedy}, or confirm the grade`;
-    return { kind: 'group-changed', subject: `${other} ${owner}`, isBlocking: true, text };
+    return { kind: 'group-changed', subject: `${other} ${owner}`, text };
   });
 }
 
@@ -61,17 +61,17 @@ export function changedLogins({ login, work: { lab } }: StudentLab, book: Book):
     if (field !== undefined) {
       if (before?.[field] !== student?.[field]) return [];
       const text = `${login} had the login ${old}, whose work and rows no longer count; add "${old},${login}" to renames.csv (old,new), or ${old} to left.csv (login)`;
-      return [{ kind: 'possible-rename', subject: old, isBlocking: true, text }];
+      return [{ kind: 'possible-rename', subject: old, text }];
     }
     if (before?.id !== undefined && account?.id !== undefined) return [];
     const withOld = rosters.filter((roster) => roster.has(old));
     if (withOld.length === 0 || withOld.some((roster) => roster.has(own))) return [];
     // The other login may be another student's, and this text is part of a student's export.
     const text = `${login} is new in the roster, and another login is gone; add "OLD,${login}" to renames.csv (old,new) if it is the same student, or the other login to left.csv (login)`;
-    return [{ kind: 'possible-rename', isBlocking: true, text }];
+    return [{ kind: 'possible-rename', text }];
   });
   const found = [...new Map(possible.map((one) => [one.subject, one])).values()];
   if (account?.renamedTo === undefined) return found;
   const text = `${login} is now ${account.renamedTo} on GitHub; change the login in roster.csv`;
-  return [...found, { kind: 'renamed-login', subject: account.renamedTo, text }];
+  return [...found, { kind: 'renamed-login', category: 'chore', subject: account.renamedTo, text }];
 }

@@ -17,7 +17,7 @@ export function missedWork({ login, assessment, work: { lab, owner } }: StudentL
   if (search === undefined) {
     if (hasWork || !isCollected(book, lab)) return [];
     const text = `added after the lab was collected; run \`npm run collect -- --lab ${labNumber(lab)}\``;
-    return [{ kind: 'not-collected', isBlocking: true, text }];
+    return [{ kind: 'not-collected', text }];
   }
   const assign = (name: string): string =>
     `add "${lab},${owner},${name}" to repositories.csv (lab,owner,repository) and collect again`;
@@ -28,38 +28,44 @@ export function missedWork({ login, assessment, work: { lab, owner } }: StudentL
         // Staff have entered work that was submitted in another way.
         if (hasWork && search.repository === undefined) return [];
         const text = `found no repository ${name}; if it has another name, ${assign('NAME')}; otherwise, confirm the grade`;
-        return [{ kind, subject: name, isBlocking: true, text }];
+        return [{ kind, subject: name, text }];
       }
       case 'unfetchable': {
         const text = `${name} can't be fetched; check the token's access to it, and collect again`;
-        return [{ kind, subject: name, isBlocking: true, text }];
+        return [{ kind, subject: name, text }];
       }
       case 'second-repository': {
         const text = `the repository ${name} has work that was not collected; to count it, ${assign(name)}; otherwise, confirm the grade`;
-        return [{ kind, subject: `${name} ${seen.commit}`, isBlocking: true, text }];
+        return [{ kind, subject: `${name} ${seen.commit}`, text }];
       }
       case 'other-branch': {
         const { commit, clone, pushedAt = 'TIME' } = seen;
         if (rows.some((row) => row.commit === commit)) return [];
         const text = `the branch ${name} has work that is not on the default branch; to count it, add "${lab},${owner},${clone},${commit},${pushedAt},staff,0" to submissions.csv; otherwise, confirm the grade`;
-        return [{ kind, subject: commit, isBlocking: !hasWork, text }];
+        return [{ kind, subject: commit, text }];
       }
       case 'lost-push': {
         if (hasWork && !couldCount(book.course, assessment, rows, seen.pushedAt)) return [];
         const text = `a force push removed commit ${name.slice(0, 12)}, which may have had work; have it pushed again, or confirm the grade`;
-        return [{ kind, subject: name, isBlocking: true, text }];
+        return [{ kind, subject: name, text }];
       }
       case 'wrong-folder': {
         if (hasWork) return [];
         const text = `${name} may be work outside ${seen.expected}; have it moved there, or add a copy to submissions.csv as a plain folder; otherwise, confirm the grade`;
-        return [{ kind, subject: name, isBlocking: true, text }];
+        return [{ kind, subject: name, text }];
       }
       default: {
         if (book.enrollment.byLogin.get(name)?.login !== login) return [];
         const problem = seen.isExpired
           ? `the invitation of ${login} has expired; send a new one with \`npm run repositories -- create --lab ${labNumber(lab)}\``
           : `${login} has not accepted the invitation to the repository; send a reminder`;
-        return [{ kind, isBlocking: !hasWork, text: `${problem} and collect again, or confirm the grade` }];
+        return [
+          {
+            kind,
+            category: hasWork ? 'chore' : undefined,
+            text: `${problem} and collect again, or confirm the grade`,
+          },
+        ];
       }
     }
   });

@@ -6,6 +6,7 @@ import { passMarkOf } from '../../../course/policy/pass-mark.ts';
 import { countedSubmission, type Submission } from '../../../course/policy/submissions.ts';
 import { forStudent } from '../../../judging/result/audience.ts';
 import { wasJudged } from '../../../judging/result/final.ts';
+import { OTHER_WORK } from '../../../submissions/overlay.ts';
 import { groupBy } from '../../lookup.ts';
 import type { Book } from '../book/book.ts';
 import { conditionsOf, differences, hasOtherRules } from '../results/conditions.ts';
@@ -53,8 +54,9 @@ const usualConditions = oncePerLab((book, lab) => {
 
 /** The result that counts for a student. Finding the last one needs no grades, which are slow to compute. */
 function countedResult(book: Book, login: string, lab: string): Graded | undefined {
-  if (book.course.counts === 'best') return studentLab(book, login, lab).graded;
   const record = book.recordOf(login, lab);
+  if (book.course.counts === 'best' || record.adjustments.some(({ kind }) => kind === 'resit'))
+    return studentLab(book, login, lab).graded;
   const { forgivenDays } = labAdjustment(inForce(record.adjustments), lab);
   const { submissions = [], choice } = record.work.get(lab) ?? {};
   const { cutoff } = dueDatesOf(book.course, lab, record.extensions, forgivenDays);
@@ -88,6 +90,23 @@ function couldWin({ course, recordOf }: Book, { login, assessment }: StudentLab,
   const submissions = assessment.submissions.map((one) => (one === other ? perfect : one));
   const work = new Map(record.work).set(assessment.lab, { submissions, choice: undefined });
   return gradesOf(course, { ...record, work }).labs.some(({ counted }) => counted.submission === perfect);
+}
+
+/** Work that may exist, but was not graded. */
+export function overlookedWork({ graded }: StudentLab): Found[] {
+  if (graded === undefined || graded.result.points === graded.result.of) return [];
+  const { result, key } = graded;
+  const remedy = 'add a copy with the right files to submissions.csv as a plain folder, or confirm the grade';
+  const missing = result.problems
+    .filter(({ path, message }) => message === `${path} is missing`)
+    .map(({ path }) => path);
+  const texts = [
+    ...result.flags.filter((flag) => flag.startsWith(OTHER_WORK)),
+    ...(missing.length === 0 ? [] : [`${missing.join(', ')} may have another name or be in an archive`]),
+  ];
+  return texts.length === 0
+    ? []
+    : [{ kind: 'overlooked-work', subject: key, text: `${texts.join('; ')}; ${remedy}` }];
 }
 
 export function resultNotes({ graded }: StudentLab): Found[] {

@@ -1,13 +1,17 @@
+import { canFailByDays } from '../../../course/policy/late-rule.ts';
 import type { Book } from '../book/book.ts';
 import { shownScore } from '../scores/score.ts';
-import type { StudentLab } from '../scores/student-lab.ts';
+import { type StudentLab, studentLab } from '../scores/student-lab.ts';
 import { approvalProblems } from './approvals.ts';
 import { identicalCode, similarCode } from './copying.ts';
 import {
   changedScores,
+  doubleDecisions,
   ignoredPoints,
   mistypedExtensions,
   openMisconduct,
+  outdatedPoints,
+  runningAttempts,
   vanishedScores,
 } from './decisions.ts';
 import { CATEGORIES, type Category, type Finding, type Found } from './finding.ts';
@@ -15,8 +19,9 @@ import { harmfulSubmissions, lateFailures } from './lateness.ts';
 import { changedGroups, changedLogins } from './renames.ts';
 import { missedWork } from './repositories.ts';
 import { openRequests } from './requests.ts';
-import { possiblyBetterResults, resultNotes, unreliableResult } from './results.ts';
+import { overlookedWork, possiblyBetterResults, resultNotes, unreliableResult } from './results.ts';
 import { hiddenViolations, idleLifts, unsafePasses } from './safety.ts';
+import { unreadFiles } from './unread-files.ts';
 import { ignoredSubmissions, unequalPoints, unknownVersion } from './versions.ts';
 
 interface Rule {
@@ -31,9 +36,15 @@ const RULES: readonly Rule[] = [
   { category: 'blocker', find: openMisconduct, evenIfExempt: true },
   { category: 'changed', find: changedScores, evenIfExempt: true },
   { category: 'note', find: ignoredSubmissions },
-  { category: 'note', find: unequalPoints },
+  { category: 'anomaly', find: unequalPoints },
   { category: 'note', find: resultNotes },
-  { category: 'limit', find: ignoredPoints, evenIfExempt: true },
+  { category: 'anomaly', find: ignoredPoints },
+  { category: 'anomaly', find: outdatedPoints },
+  { category: 'anomaly', find: doubleDecisions },
+  { category: 'anomaly', find: runningAttempts },
+  { category: 'anomaly', find: unreadFiles },
+  { category: 'anomaly', find: overlookedWork },
+  { category: 'anomaly', find: undecidedDays },
   { category: 'anomaly', find: changedLogins },
   { category: 'anomaly', find: lateFailures },
   { category: 'anomaly', find: changedGroups },
@@ -49,7 +60,7 @@ const RULES: readonly Rule[] = [
   { category: 'blocker', find: possiblyBetterResults },
   { category: 'identical', find: identicalCode, evenIfExempt: true },
   { category: 'similar', find: similarCode, evenIfExempt: true },
-  { category: 'late', find: harmfulSubmissions, evenIfExempt: true },
+  { category: 'anomaly', find: harmfulSubmissions },
   { category: 'regrade', find: openRequests, evenIfExempt: true },
 ];
 
@@ -62,18 +73,36 @@ export function findingsOf(
   one: StudentLab,
   categories: readonly Category[] = CATEGORIES,
 ): Finding[] {
-  const isExempt = one.assessment.exemption !== undefined;
-  return RULES.flatMap(({ category, find, evenIfExempt }) => {
-    if (!categories.includes(category) || (isExempt && !evenIfExempt)) return [];
-    return find(one, book).flatMap(({ subject = '', isBlocking = false, ...found }): Finding[] => {
+  const isExempt = one.assessment.exemption !== undefined || one.assessment.adjustment.isCarried;
+  return RULES.flatMap((rule) => {
+    if (!categories.includes(rule.category) || (isExempt && !rule.evenIfExempt)) return [];
+    return rule.find(one, book).flatMap(({ subject = '', category = rule.category, ...found }): Finding[] => {
       const finding = { ...found, category, key: `${found.kind} ${subject}`.trim() };
+      if (rule.category === 'anomaly' && isConfirmed(book, one, finding.key)) return [];
       if (category !== 'anomaly') return [{ ...finding, isBlocking: category === 'blocker' }];
-      if (isConfirmed(book, one, finding.key)) return [];
       // A score that is already released stays so.
-      const isReleased = shownScore(one.release, one.login, one.assessment).status === 'released';
-      return [{ ...finding, isBlocking: isBlocking && !isReleased }];
+      return [
+        { ...finding, isBlocking: shownScore(one.release, one.login, one.assessment).status !== 'released' },
+      ];
     });
   });
+}
+
+/** What a late lab costs depends on the free days that the earlier labs leave. */
+function undecidedDays({ login, assessment: { lab, line }, grades }: StudentLab, book: Book): Found[] {
+  const { free, mode, pointsPerExtraDay, percentPerExtraDay } = book.course.slipDays;
+  const costsScore = mode === 'lab-score' && (pointsPerExtraDay > 0 || percentPerExtraDay !== undefined);
+  if (free === 0 || line.ledger.days === 0 || !(costsScore || canFailByDays(book.course, lab))) return [];
+  const earlier = grades.labs.slice(
+    0,
+    grades.labs.findIndex((one) => one.lab === lab),
+  );
+  const held = earlier.find((one) =>
+    findingsOf(book, studentLab(book, login, one.lab), BLOCKING).some(({ isBlocking }) => isBlocking),
+  );
+  if (held === undefined) return [];
+  const text = `the cost of its late days depends on ${held.lab}, which is held back; settle that first, or confirm the grade`;
+  return [{ kind: 'undecided-days', subject: held.lab, text }];
 }
 
 function isConfirmed({ confirmations }: Book, { login, work: { lab } }: StudentLab, key: string): boolean {

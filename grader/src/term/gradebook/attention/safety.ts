@@ -2,7 +2,6 @@ import { hasCommit } from '../../../course/policy/limit.ts';
 import { sha256 } from '../../../files/hash.ts';
 import { isPublicFailure, isUnsafe, secretViolations, unlimitedHarm } from '../../../judging/points/limit.ts';
 import type { CheckResult, Result } from '../../../judging/result/schema.ts';
-import type { Book } from '../book/book.ts';
 import { liftCommand } from '../scores/limit-text.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
 import type { Found } from './finding.ts';
@@ -28,7 +27,7 @@ function isOptional({ parts }: Result, { part }: CheckResult): boolean {
 }
 
 /** A violation that the student couldn't see. Its key and text are part of the student's export, so they say nothing about the run. */
-export function hiddenViolations({ assessment, work, graded }: StudentLab, { course }: Book): Found[] {
+export function hiddenViolations({ assessment, work, graded }: StudentLab): Found[] {
   if (graded === undefined) return [];
   const { result, grading } = graded;
   const checks = unseenViolations(result);
@@ -41,7 +40,7 @@ export function hiddenViolations({ assessment, work, graded }: StudentLab, { cou
     {
       kind: 'hidden-violation',
       subject: sha256(covered).slice(0, 12),
-      isBlocking: course.safetyLimit === true && assessment.line.passed && !isOptional(result, check),
+      category: assessment.line.passed ? undefined : 'note',
       text: `only ${check.hidden ? 'a hidden check' : 'a secret seed'} finds a safety violation in the code of ${work.owner} (“${check.title}”); read the run in the report, adjust the points if needed, and confirm the grade`,
       check: check.id,
     },
@@ -72,5 +71,5 @@ export function idleLifts({ assessment }: StudentLab): Found[] {
   if (lift === undefined || limit?.isCostly !== true) return [];
   const unknown = submissions.some((one) => hasCommit(one, lift.value)) ? '' : ' (not a graded submission)';
   const text = `${lift.source} lifts the limit of commit ${lift.value.slice(0, 12)}${unknown}, but commit ${commit} counts and is limited; run \`${liftCommand(lift.login, lab)}\`, or confirm the grade`;
-  return [{ kind: 'idle-lift', subject: `${commit}`, isBlocking: true, text }];
+  return [{ kind: 'idle-lift', subject: `${commit}`, text }];
 }

@@ -2,6 +2,7 @@
 import type { DatedCourse } from '../../../course/policy/course.ts';
 import type { LabAssessment } from '../../../course/policy/grades.ts';
 import { tooLateText } from '../../../course/policy/late-text.ts';
+import { isInResit } from '../../../course/policy/resits.ts';
 import { comparePushes, isBy, lastPushed, type Submission } from '../../../course/policy/submissions.ts';
 import { counted as countOf } from '../../../plain-text.ts';
 import type { Book, OwnerWork } from '../book/book.ts';
@@ -12,7 +13,7 @@ import type { Found } from './finding.ts';
 /** The ungraded pushes that may count, or that may show that the late code which counts was pushed earlier. */
 function pendingRows(
   course: DatedCourse,
-  { counted: { submission, because }, submissions, dueDates, daysLate }: LabAssessment,
+  { counted: { submission, because }, submissions, dueDates, daysLate, resits }: LabAssessment,
   work: OwnerWork,
 ): readonly SubmissionRow[] {
   if (work.ungraded.length === 0) return [];
@@ -30,6 +31,11 @@ function pendingRows(
       comparePushes({ ...row, at }, submission.first) < 0
     )
       return true;
+    const resit = resits.find((one) => isInResit(one, at));
+    if (resit !== undefined)
+      return (
+        course.counts === 'best' || row === work.pushes.findLast((one) => isInResit(resit, one.submittedAt))
+      );
     if (because === 'chosen') return false;
     if (at === undefined) return true;
     return (
@@ -65,7 +71,12 @@ export function ignoredSubmissions({ assessment, work }: StudentLab, { course }:
   const skipped =
     course.slipDays.maxLateDays === undefined
       ? []
-      : work.ungraded.filter(({ submittedAt: at }) => at !== undefined && !isBy(at, dueDates.cutoff));
+      : work.ungraded.filter(
+          ({ submittedAt: at }) =>
+            at !== undefined &&
+            !isBy(at, dueDates.cutoff) &&
+            !assessment.resits.some((one) => isInResit(one, at)),
+        );
   const count = counted.tooLate.length + skipped.length;
   if (count === 0 || counted.because === 'chosen') return [];
   const text = `${countOf(count, 'submission')} ${tooLateText(course, dueDates)} ignored`;

@@ -25,7 +25,7 @@ export function subjectFor({ course }: Book, { lab, owner, issue, at }: RegradeR
 }
 
 /** Undefined if the row doesn't say whether it answers a request. */
-function subjectOf({ id }: Adjustment): string | undefined {
+export function subjectOf({ id }: Adjustment): string | undefined {
   return /^a\d+-(norequest|request\d+-[0-9a-f]{4}(?:-personal)?)-/.exec(id)?.[1];
 }
 

@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import type { DatedCourse } from '../../../course/policy/course.ts';
 import type { Extension, StudentRecord } from '../../../course/policy/grades.ts';
 import { passMarkOf } from '../../../course/policy/pass-mark.ts';
+import { now } from '../../../files/times.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { byLogin, byOwner, once } from '../../lookup.ts';
 import { sameName } from '../../names.ts';
@@ -22,6 +23,8 @@ export type { OwnerWork };
 
 /** The validated contents of the private folder. */
 export interface Book extends Omit<Facts, 'readSubmissions' | 'listResults'> {
+  /** When it was opened. */
+  readonly now: string;
   /** In the order of the roster. */
   readonly students: readonly Student[];
   /** Ordered by lab and owner. */
@@ -43,9 +46,9 @@ export interface Book extends Omit<Facts, 'readSubmissions' | 'listResults'> {
   readonly repositoryOf: (lab: string, owner: string, names: string) => string | undefined;
   /** Problems of the private folder that need attention. */
   readonly warnings: () => readonly string[];
-  /** Notes about the rows of students who left. */
-  readonly departures: () => readonly string[];
-  /** Remarks about the private folder, including `departures`. */
+  /** Notes about rows of students who left, and about columns that are ignored. */
+  readonly ignored: () => readonly string[];
+  /** Remarks about the private folder, including `ignored`. */
   readonly notes: () => readonly string[];
 }
 
@@ -108,11 +111,13 @@ function bookOf(facts: Facts, withChoices: boolean): Book {
   const membershipsOf = byLogin(work.flatMap((one) => one.members.map((login) => ({ login, one }))));
   const workOf = (login: string): OwnerWork[] => membershipsOf(login).map(({ one }) => one);
   const recordWith = recordsOf(withChoices ? facts : { ...facts, choices: [] });
+  const ignored = (): string[] => [...departuresOf(facts), ...facts.unreadColumns()];
   const searchesOf = byOwner(searches);
   const assignedTo = byOwner(facts.assigned);
   const assignedRepository: Book['assignedRepository'] = (lab, owner) => assignedTo(lab, owner)[0]?.name;
   return {
     ...facts,
+    now: now(),
     students: roster.students,
     work,
     workOf,
@@ -131,8 +136,8 @@ function bookOf(facts: Facts, withChoices: boolean): Book {
       searchesOf(lab, owner).find((one) => one.names === names && one.repository !== undefined)?.repository
         ?.name,
     warnings: once(() => warningsOf(facts)),
-    departures: () => departuresOf(facts),
-    notes: once(() => [...departuresOf(facts), ...notesOf(facts, work, rows(), resultsIn(folders()))]),
+    ignored,
+    notes: once(() => [...ignored(), ...notesOf(facts, work, rows(), resultsIn(folders()))]),
   };
 }
 

@@ -29,6 +29,10 @@ import {
 } from '../tables/rows.ts';
 import { readSubmissions, type SubmissionRow } from '../tables/submissions.ts';
 
+/** Columns that the exports of GitHub Classroom always have. */
+const OF_CLASSROOM =
+  /^(github_id$|assignment_|starter_code_|student_repository_|submission_timestamp$|points_a)/;
+
 /** The files of the private folder, before they are matched with each other. The large ones are read on demand. */
 export interface Facts {
   readonly folder: string;
@@ -54,6 +58,8 @@ export interface Facts {
   readonly searches: readonly Search[];
   readonly confirmations: readonly Confirmation[];
   readonly assigned: readonly AssignedRepository[];
+  /** A note for each table with columns that are ignored. */
+  readonly unreadColumns: () => string[];
   readonly isOwner: (lab: string, name: string) => boolean;
   /** Replaces an earlier name of a student or group. */
   readonly withOwnerNow: <T extends Pick<Owner, 'lab' | 'owner'>>(row: T) => T;
@@ -72,7 +78,14 @@ export function openFacts(
       `${folder} has no roster.csv. Create it as described in docs/for-teachers/private-folder.md.`,
     );
   }
-  const roster = readRoster(readTableFile(join(folder, 'roster.csv'), errors), errors);
+  const tables = new Map<string, Table>();
+  const tableOf = (file: string, found: ValidationErrors): Table => {
+    const table = readTableFile(join(folder, file), found);
+    // Marks have their own note, and `collect` keeps the columns that staff add to submissions.
+    if (file !== 'marks.csv' && file !== 'submissions.csv') tables.set(table.workbook ?? file, table);
+    return table;
+  };
+  const roster = readRoster(tableOf('roster.csv', errors), errors);
   // Other files refer to students and groups, so their errors would only hide the cause.
   requireValid(folder, errors);
   const collected = readCollected(folder);
@@ -82,7 +95,7 @@ export function openFacts(
   const known = { course, students: enrollment.byLogin };
   type Parse<T> = (table: Table, names: KnownNames, errors: ValidationErrors) => T;
   const readRows = <T>(file: string, parse: Parse<T>, found: ValidationErrors = errors): T =>
-    parse(readTableFile(join(folder, file), found), known, found);
+    parse(tableOf(file, found), known, found);
   const formerRows: Facts['formerRows'][number][] = [];
   const readStudentRows = <T>(file: string, parse: Parse<T>): T =>
     readRows(file, (table, ...rest) => {
@@ -131,6 +144,13 @@ export function openFacts(
     formerRows,
     collected,
     searches: [...collected.searches].sort((a, b) => age(a) - age(b)).map(withOwnerNow),
+    unreadColumns: () =>
+      [...tables].flatMap(([file, table]) => {
+        const names = table.rows.every((row) => isFormer(loginIn(row)))
+          ? []
+          : (table.unreadColumns?.() ?? []).filter((name) => !OF_CLASSROOM.test(name));
+        return names.length === 0 ? [] : [`${file}: these columns are not used: ${names.join(', ')}`];
+      }),
     isOwner,
     withOwnerNow,
     readSubmissions: (found) => readRows('submissions.csv', readSubmissions, found).map(withOwnerNow),

@@ -4,6 +4,7 @@ import { gradesOf, type LabAssessment } from '../../../course/policy/grades.ts';
 import { isPractice } from '../../../course/policy/lab-grade.ts';
 import { canFailByDays } from '../../../course/policy/late-rule.ts';
 import { daysLate, lastInstant } from '../../../course/policy/lateness.ts';
+import { isInResit } from '../../../course/policy/resits.ts';
 import { isBy } from '../../../course/policy/submissions.ts';
 import { sameName } from '../../names.ts';
 import { folderKey, type SubmissionRow } from '../tables/submissions.ts';
@@ -32,8 +33,11 @@ export function rowsThatCount(folder: string, course: DatedCourse): ReadonlySet<
           pushes.filter((row) => (row.commit || folderKey(row.repository)).startsWith(commit)),
         );
       const last = [cutoff, due].flatMap((end) => pushes.findLast((row) => isBy(row.submittedAt, end)) ?? []);
+      const again = own.resits.flatMap((resit) =>
+        pushes.filter((row) => isInResit(resit, row.submittedAt)).slice(course.counts === 'best' ? 0 : -1),
+      );
       const needed = new Set(
-        [...last, ...chosen].flatMap((row) => [row, ...possibleOrigins(row, pushes, due)]),
+        [...last, ...chosen, ...again].flatMap((row) => [row, ...possibleOrigins(row, pushes, due)]),
       );
       const maxDays = maxChargedDays(course, own, [...last, ...chosen]);
       maxDaysUsed += maxDays;

@@ -11,8 +11,12 @@ export interface BestGrade extends Grades {
   readonly isOpen: boolean;
 }
 
-export function bestGrade(book: Book, login: string): BestGrade {
-  const { grades } = bestChoice(book.course, book.recordOf(login));
+export function bestGrade(
+  book: Book,
+  login: string,
+  withDoubts = (grades: Grades): Grades => grades,
+): BestGrade {
+  const grades = withDoubts(bestChoice(book.course, book.recordOf(login)).grades);
   const isOpen = grades.labs.some(
     (own) =>
       !isPractice(book.course, own.lab) &&

@@ -61,11 +61,26 @@ function scoreText({ status, released, current }: ShownScore): string {
 
 function labLine(
   course: DatedCourse,
-  { lab, line, counted: { submission, because }, dueDates, exemption, daysLate, adjustment }: LabAssessment,
+  {
+    lab,
+    line,
+    counted: { submission, because },
+    dueDates,
+    exemption,
+    daysLate,
+    adjustment,
+    resit,
+    resits,
+  }: LabAssessment,
 ): string {
   const name = labName(lab);
   if (exemption !== undefined) return `${name}  exempt (${exemption.source}).`;
-  const extended = dueDates.extension === undefined ? '' : ' (extended)';
+  if (adjustment.isCarried) return `${name}  carried over from an earlier term.`;
+  const again = resits.map(
+    ({ until, cap }) =>
+      `, resit until ${plainTime(until)}${cap === undefined ? '' : ` for at most ${counted(cap, 'point')}`}`,
+  );
+  const extended = `${dueDates.extension === undefined ? '' : ' (extended)'}${again.join('')}`;
   const due = `${name}  due ${plainTime(dueDates.deadline.local)}${extended}`;
   const at = submission?.at;
   if (at === undefined) {
@@ -74,6 +89,8 @@ function labLine(
     return `${due}; not submitted.`;
   }
   const submitted = `${due}; ${because === 'best' ? 'best submission' : 'submitted'} ${localTime(at, course.timeZone)}`;
+  if (resit !== undefined)
+    return `${submitted}, in the resit.${line.ledger.days === 0 ? '' : ` The first attempt used ${dayCount(line.ledger.days)}.`}`;
   if (daysLate === 0) return `${submitted}, on time.`;
   if (isPractice(course, lab)) return `${submitted}, ${dayCount(daysLate)} late, at no cost (practice).`;
   const { days, free, extra, freeBefore } = line.ledger;

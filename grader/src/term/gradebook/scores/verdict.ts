@@ -2,7 +2,8 @@ import type { LabAssessment } from '../../../course/policy/grades.ts';
 import { counted } from '../../../plain-text.ts';
 import type { ReleasedApproval, Verdict } from '../tables/releases.ts';
 
-export const VERDICT_TEXTS: Readonly<Record<Verdict, string>> = {
+export const VERDICT_TEXTS: Readonly<Record<Verdict | 'open', string>> = {
+  open: 'open',
   passed: 'passed',
   waiting: 'waiting for approval',
   'too-few-points': 'not passed',
@@ -11,9 +12,14 @@ export const VERDICT_TEXTS: Readonly<Record<Verdict, string>> = {
   'oral-not-passed': 'not passed',
 };
 
-/** Undefined while only the approval is missing. */
-export function hasPassed({ passed, isWaiting }: LabAssessment): boolean | undefined {
-  return isWaiting ? undefined : passed;
+/** Undefined while it is open. */
+export function hasPassed({ passed, isOpen }: LabAssessment): boolean | undefined {
+  return isOpen ? undefined : passed;
+}
+
+/** The verdict for staff. A release never has an open one, unless it waits for an approval. */
+export function currentVerdict(assessment: LabAssessment): Verdict | 'open' {
+  return assessment.isOpen && !assessment.isWaiting ? 'open' : verdictOf(assessment);
 }
 
 export function verdictOf({ passed, isWaiting, line, adjustment }: LabAssessment): Verdict {

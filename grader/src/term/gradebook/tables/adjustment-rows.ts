@@ -3,6 +3,7 @@ import {
   type Adjustment,
   type AdjustmentKind,
 } from '../../../course/policy/adjustments.ts';
+import { RESIT_VALUE } from '../../../course/policy/resits.ts';
 import type { Table, ValidationErrors } from '../../../files/csv.ts';
 import { isOldOralImport } from '../../../files/formats/gradebook.ts';
 import { parseDecimal, parseWholeNumber } from '../../../files/numbers.ts';
@@ -113,6 +114,23 @@ export function adjustmentErrors(kind: AdjustmentKind, lab: string | undefined, 
           ? []
           : [`misconduct must have a score from 0 to 100, or no value while the case is open, not ${given}`]),
       ];
+    case 'carried-over':
+      return [
+        ...labErrors,
+        ...(isNumberFrom(0) ? [] : [`carried-over must have a score from 0 to 100, not ${given}`]),
+      ];
+    case 'resit': {
+      const until = RESIT_VALUE.exec(value)?.[1] ?? '';
+      const isValid = parseDateOrTime(until).value !== undefined;
+      return [
+        ...labErrors,
+        ...(isValid
+          ? []
+          : [
+              `resit must have a local time and may have a cap, such as "2027-05-20T23:59 cap 70", not ${given}`,
+            ]),
+      ];
+    }
     case 'late-registration':
       return [
         ...labErrors,

@@ -8,7 +8,7 @@ import { hasColumns, type KnownNames, parseStudent } from './rows.ts';
 /** A student's row in `marks.csv`. */
 export interface Marks {
   readonly login: string;
-  /** From 0 to 100, for each part of the final grade that is graded so far. */
+  /** In percent, for each part of the final grade that is graded so far. */
   readonly points: ReadonlyMap<string, Rational>;
   /** Columns that seem to have points, but are not parts of the final grade. */
   readonly ignored: readonly string[];
@@ -37,18 +37,20 @@ export function readMarks(table: Table, known: KnownNames, errors: ValidationErr
     .map(({ name }) => name);
   if (!hasColumns(table, ['login', ...required], errors)) return [];
   const names = partNames(known.course);
-  const expected = new Set(['', ...ABOUT_STUDENT, ...names].map(columnKey));
+  const expected = new Set(['', ...ABOUT_STUDENT, ...names.flatMap(columnsOf)].map(columnKey));
   const others = table.header.filter((name) => !expected.has(columnKey(name)));
   const seen = new Map<string, string>();
   return table.rows.flatMap((row): Marks[] => {
     const login = parseStudent(row, known, errors);
     const points = new Map<string, Rational>();
-    for (const name of names) {
-      const text = row.cell(name);
-      const value = parsePoints(text);
-      if (value !== undefined) points.set(name, value);
-      else if (text !== '')
-        errors.push(`${row.source}: ${name} must be a number from 0 to 100, not "${text}"`);
+    for (const { name, outOf } of finalParts(known.course)) {
+      for (const column of columnsOf(name)) {
+        const text = row.cell(column);
+        const value = parsePoints(text, outOf);
+        if (value !== undefined) points.set(name, Rational.max(value, points.get(name) ?? value));
+        else if (text !== '')
+          errors.push(`${row.source}: ${column} must be a number from 0 to ${outOf}, not "${text}"`);
+      }
     }
     if (login === undefined) return [];
     const other = seen.get(login);
@@ -62,9 +64,17 @@ export function readMarks(table: Table, known: KnownNames, errors: ValidationErr
   });
 }
 
-function parsePoints(cell: string): Rational | undefined {
+/** The better of a part's two marks counts. */
+function columnsOf(part: string): string[] {
+  return [part, `${part} resit`];
+}
+
+/** In percent. */
+function parsePoints(cell: string, outOf = 100): Rational | undefined {
   const text = parseDecimal(cell.replace(/%$/, ''));
-  return text !== undefined && Number(text) >= 0 && Number(text) <= 100 ? Rational.parse(text) : undefined;
+  const max = cell.endsWith('%') ? 100 : outOf;
+  if (text === undefined || Number(text) < 0 || Number(text) > max) return undefined;
+  return Rational.parse(text).times(Rational.of(100)).over(Rational.of(max));
 }
 
 /** One note for each column whose points don't count. */

@@ -7,7 +7,7 @@ export interface Student {
   readonly name: string;
   /** "SIS User ID" in Canvas. */
   readonly studentId: string;
-  /** GitHub login, as written in the roster. GitHub ignores case. */
+  /** The login, as written in the roster. GitHub ignores case. */
   readonly login: string;
   readonly email: string;
   readonly section: string;
@@ -58,14 +58,21 @@ const FORMATS: readonly { readonly columns: readonly string[]; readonly read: Re
   {
     columns: ['login'],
     read: (row) => ({
-      name: row.cell('name'),
-      studentId: plainId(row.cell('studentId')),
+      // Also in the words of Moodle's list of participants, and of Canvas.
+      name:
+        firstOf(row, 'name', 'full name', 'student') ||
+        `${firstOf(row, 'first name', 'given name')} ${firstOf(row, 'last name', 'surname', 'family name')}`.trim(),
+      studentId: plainId(firstOf(row, 'studentId', 'ID number', 'SIS User ID')),
       login: row.cell('login'),
-      email: row.cell('email'),
+      email: firstOf(row, 'email', 'email address'),
       section: row.cell('section'),
     }),
   },
 ];
+
+function firstOf(row: Row, ...columns: readonly string[]): string {
+  return row.cell(columns.find((name) => row.cell(name) !== '') ?? columns[0] ?? '');
+}
 
 /** Teachers choose what `identifier` is: a name, an email address or a student id. `name` is from the GitHub profile. */
 function readClassroomRow(row: Row, identifier: string): Person {
@@ -103,11 +110,13 @@ export function readRoster(table: Table, errors: ValidationErrors): Roster {
       continue;
     }
     if (read.login === '') {
-      notes.push(`${row.source}: ignored: ${read.name || read.email || 'student'} has no GitHub login yet`);
+      notes.push(`${row.source}: ignored: ${read.name || read.email || 'student'} has no login yet`);
       continue;
     }
     if (!OWNER.test(read.login)) {
-      errors.push(`${row.source}: "${read.login}" is not a GitHub login`);
+      errors.push(
+        `${row.source}: "${read.login}" is not a login; use up to 64 of the letters a to z, digits, and . _ - + @`,
+      );
       continue;
     }
     const login = read.login.toLowerCase();

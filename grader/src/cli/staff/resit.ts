@@ -1,0 +1,46 @@
+import { plainTime } from '../../course/policy/dates.ts';
+import { now, parseLocalTime } from '../../files/times.ts';
+import { decide } from '../../term/gradebook/actions/decide.ts';
+import { privateFolderAt } from '../../term/gradebook/folder/location.ts';
+import { readPolicy } from '../../term/gradebook/tables/policy.ts';
+import { UsageError } from '../../usage-error.ts';
+import { type Command, command, integer, text } from '../parsing/command.ts';
+import { BY, labId, nameOf, PRIVATE } from '../parsing/options.ts';
+
+export const RESIT_COMMAND: Command = command({
+  name: 'resit',
+  purpose:
+    'Opens a new attempt at a lab for a student or group. Only new code counts in it, and the better attempt stands.',
+  example: '--student ada --lab 3 --until "2027-05-20 23:59" --cap 70 --reason "second attempt"',
+  options: () => ({
+    student: { ...text('Login, student id, or name of a group'), demandOption: true },
+    lab: { ...text('The lab, such as 3'), demandOption: true },
+    until: { ...text("The resit's deadline, in the time zone of the course"), demandOption: true },
+    cap: integer('cap', 0, 'The highest score in it (default: resits.cap in course.json, or none)'),
+    reason: { ...text('The reason'), demandOption: true },
+    by: BY,
+    private: PRIVATE,
+  }),
+  run: ({ student, lab, until: written, cap, reason, by, private: named }) => {
+    const folder = privateFolderAt(named);
+    const { course } = readPolicy(folder);
+    const { value: until, problem } = parseLocalTime(written, course.timeZone);
+    if (until === undefined) throw new UsageError(`--until ${problem}.`);
+    const value = cap === undefined ? until : `${until} cap ${cap}`;
+    const { rows } = decide(folder, course, {
+      name: student,
+      lab: labId(lab),
+      kind: 'resit',
+      value,
+      reason,
+      by: nameOf(by),
+      at: now(),
+    });
+    const max = cap ?? course.resits?.cap;
+    for (const { id, login } of rows)
+      console.log(
+        `Recorded as ${id}: ${login} can resit ${labId(lab)} until ${plainTime(until)}${max === undefined ? '' : `, for at most ${max} points`}.`,
+      );
+    return 0;
+  },
+});

@@ -1,0 +1,59 @@
+/** Passed, failed or open. A result is computed for the worst and the best end of all that is unknown, and is open if they differ. */
+
+import type { Grades, LabAssessment } from './assessment.ts';
+import type { Course } from './course.ts';
+import { type FinalGrade, finalGradeOf } from './final-grade.ts';
+import { gradeLabs, isPractice, type Work } from './lab-grade.ts';
+import { Rational } from './rational.ts';
+
+/** What the work in a lab may still turn out to be. */
+export type Doubt = Readonly<Record<End, Work>>;
+
+type End = 'worst' | 'best';
+type Known = Omit<Grades, keyof FinalGrade | 'labPartPassed' | 'labs'> & {
+  readonly labs: readonly Omit<LabAssessment, 'isOpen'>[];
+};
+
+/** Decides what is passed. `doubts` are by lab. Missing marks and approvals are unknown too. */
+export function withOutlook(
+  course: Course,
+  known: Known,
+  marks: ReadonlyMap<string, Rational>,
+  doubts: ReadonlyMap<string, Doubt> = new Map(),
+): Grades {
+  const outcomeAt = (end: End) => {
+    const isBest = end === 'best';
+    const work = new Map(known.labs.map(({ lab, line }) => [lab, doubts.get(lab)?.[end] ?? line.work]));
+    const grade = doubts.size === 0 ? known.grade : gradeLabs(course, work);
+    const labs = known.labs.map(({ lab, adjustment, approval: { state } = { state: 'approved' } }) => {
+      const isEnough =
+        grade.labs.some((line) => line.lab === lab && line.passed) && !adjustment.oralNotPassed;
+      return isEnough && (state === 'approved' || (state === 'waiting' && isBest));
+    });
+    const isPassed =
+      // Exemptions can leave no lab grade. Staff then have to carry a score over.
+      (grade.passed ?? isBest) &&
+      !known.general.some(({ kind }) => kind === 'oral-not-passed') &&
+      known.labs.every(({ lab }, i) => labs[i] || isPractice(course, lab));
+    return {
+      labs,
+      isPassed,
+      ...finalGradeOf(course, marks, Rational.of(isBest ? 100 : 0), grade.grade, isPassed),
+    };
+  };
+  const [worst, best] = [outcomeAt('worst'), outcomeAt('best')];
+  const labPartPassed = ifEqual(worst.isPassed, best.isPassed);
+  return {
+    ...known,
+    labs: known.labs.map((one, i) => ({ ...one, isOpen: worst.labs[i] !== best.labs[i] })),
+    labPartPassed,
+    final:
+      labPartPassed !== undefined && best.final && worst.final?.equals(best.final) ? best.final : undefined,
+    finalPassed: ifEqual(worst.finalPassed, best.finalPassed),
+    letter: ifEqual(worst.letter, best.letter),
+  };
+}
+
+function ifEqual<T>(a: T, b: T): T | undefined {
+  return a === b ? a : undefined;
+}

@@ -1,0 +1,39 @@
+import { join } from 'node:path';
+import { readExactFile } from '../../../files/csv.ts';
+import { sameName } from '../../names.ts';
+import type { Book } from '../book/book.ts';
+import { misnamedFiles } from '../folder/misnamed-files.ts';
+import type { StudentLab } from '../scores/student-lab.ts';
+import { type Found, oncePerLab } from './finding.ts';
+
+/** The files with the students and groups that they name. Without names, a file may be about anyone. */
+const namesInFiles = oncePerLab(({ folder, enrollment, isOwner }, lab) =>
+  misnamedFiles(folder).map(({ name: file }) => {
+    const errors: string[] = [];
+    const { rows } = readExactFile(join(folder, file), errors);
+    const names = rows.flatMap(({ cell }) => [cell('login'), cell('owner'), cell('group')].filter(Boolean));
+    const isKnown = (name: string): boolean => enrollment.byLogin.has(name) || isOwner(lab, name);
+    return {
+      file,
+      names:
+        errors.length === 0 &&
+        names.length >= rows.length &&
+        names.every(isKnown) &&
+        file.search(/\.json/i) < 0
+          ? names
+          : undefined,
+    };
+  }),
+);
+
+export function unreadFiles({ login, work: { lab, owner } }: StudentLab, book: Book): Found[] {
+  const isOwn = (name: string): boolean =>
+    book.enrollment.byLogin.get(name)?.login === login || sameName(name, owner);
+  return namesInFiles(book, lab)
+    .filter(({ names }) => names?.some(isOwn) ?? true)
+    .map(({ file }) => ({
+      kind: 'unread-file',
+      subject: file,
+      text: `${file} is not read, and may change this grade; rename or move it`,
+    }));
+}
