@@ -8,7 +8,7 @@ export { type ClusterJob, ClusterRecording } from './cluster/records.ts';
 export { LabManifest } from './deprecated/manifest.ts';
 export * from './deprecated/runtime.ts';
 export { scaleDelays } from './diagnose/delays.ts';
-export { type Diagnosis, type DiagnosisRequest, Mutation } from './diagnose/records.ts';
+export { type Diagnosis, type DiagnosisRequest, LineChange, Mutation } from './diagnose/records.ts';
 export { withInsertions } from './diagnose/sites.ts';
 export { Choice } from './explore/choice.ts';
 export { StepAnswer, StepRequest } from './interactive/protocol.ts';

@@ -15,6 +15,7 @@ import { blobIds, type Overlay, overlay, wantedOf } from './overlay.ts';
 import { attempt, type ReadSubmission } from './read-repository.ts';
 import {
   type Entry,
+  isOfOtherLab,
   MAX_BYTES,
   MAX_LISTING_LENGTH,
   UnavailableSubmission,
@@ -118,7 +119,9 @@ function readSmall(path: string): Buffer {
 /** Reads one lab from an upload: loose files, a folder with any name, or a repository, at any depth. Throws `UnreadableSubmission`. */
 export function readUpload(folder: string, lab: Lab): Overlay {
   const { required = [] } = wantedOf(lab);
-  const names = listFolder(folder).map(({ path }) => posix.basename(path));
+  const names = listFolder(folder)
+    .filter(({ path }) => !isOfOtherLab(path, lab.manifest))
+    .map(({ path }) => posix.basename(path));
   const read = readFolder(folder, [lab]).labs.get(lab.manifest.id);
   if (read === undefined || !required.some((file) => names.includes(posix.basename(file))))
     throw new UnreadableSubmission(

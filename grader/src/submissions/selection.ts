@@ -96,7 +96,7 @@ export function isOfOtherLab(path: string, { id }: Pick<Wanted, 'id'>): boolean 
   return number !== undefined && `lab${number}` !== id;
 }
 
-/** The folders that may hold the lab: those with its name at any depth, and then others with at least half of its files. */
+/** The folders that may hold the lab: those with its name at any depth, and then others with half of its files, or the most. */
 export function foldersOf(entries: readonly Entry[], lab: Wanted): string[] {
   const paths = new Set(entries.map(({ path }) => path));
   const { required = [] } = lab;
@@ -112,10 +112,9 @@ export function foldersOf(entries: readonly Entry[], lab: Wanted): string[] {
     paths.has(`${prefix}lab.ts`) && `/${prefix}`.endsWith(`/labs/${lab.folder}/`);
   const isNamed = (prefix: string): boolean => posix.basename(prefix) === lab.folder;
   const usual = prefixesOf(lab).filter((prefix) => entries.some(({ path }) => path.startsWith(prefix)));
+  const enough = Math.min(required.length / 2, Math.max(0, ...counts.values()));
   const found = [...counts]
-    .filter(
-      ([prefix, count]) => isNamed(prefix) || (2 * count >= required.length && !TOOL_FOLDER.test(prefix)),
-    )
+    .filter(([prefix, count]) => isNamed(prefix) || (count >= enough && !TOOL_FOLDER.test(prefix)))
     .map(([prefix]) => prefix)
     .filter(
       (prefix) =>

@@ -42,7 +42,7 @@ describe('a synthetic term of 6 students', () => {
             lab.submissions.some(({ first }) => first.at > submission.first.at)
           )
             cases.add('reverted files');
-          if (findings.some(({ category }) => category === 'late')) cases.add('harmful submission');
+          if (findings.some(({ kind }) => /^(worse|costly)-late/.test(kind))) cases.add('harmful submission');
         }
       }
     }

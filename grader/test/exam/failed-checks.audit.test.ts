@@ -7,7 +7,8 @@ import { replayCommand } from '../../src/cli/staff/oral.ts';
 import { readLab } from '../../src/course/catalogue.ts';
 import { openJail, type Sandbox } from '../../src/jail/sandbox.ts';
 import type { ReportedOutcome } from '../../src/judging/result/judging-records.ts';
-import { type Packet, PacketMaker } from '../../src/term/exam/packet.ts';
+import { drawExams } from '../../src/term/exam/draw.ts';
+import { type Packet, packetOf } from '../../src/term/exam/packet.ts';
 import { readBook } from '../../src/term/gradebook/book/book.ts';
 import { packetPath } from '../../src/term/gradebook/folder/packet-files.ts';
 import { termOf } from '../../src/term/gradebook/term.ts';
@@ -45,16 +46,16 @@ function termWith(id: string, hidden: boolean): string {
   return folder;
 }
 
-/** The packet of the group `copy`. Without an `OralLab`: questions about failed checks don't need one. */
+/** The packet of the group `copy`. */
 async function packetIn(folder: string, reveal: boolean): Promise<Packet> {
   const row = { lab: 'lab4', by: 'Cleo', at: '2020-04-01T10:00:00Z', reveal };
   writeFileSync(join(folder, 'releases.jsonl'), `${JSON.stringify(row)}\n`);
   const term = termOf(readBook(folder, course2020));
   const lab4 = term.labs.find(({ id }) => id === 'lab4');
   const owner = lab4?.owners.find(({ work }) => work.owner === 'copy');
-  const [member] = owner?.members ?? [];
-  assert(owner !== undefined && member !== undefined);
-  return new PacketMaker(sandbox, term, lab, undefined, undefined).packet(owner, member);
+  const drawing = { sandbox, term, lab, folder };
+  const [drawn] = await drawExams(drawing, owner, owner.labs);
+  return packetOf(drawing, owner, drawn);
 }
 
 const failedCheckIn = ({ questions }: Packet) => questions.find(({ kind }) => kind === 'failed-check');
@@ -74,7 +75,9 @@ it.each(['pn-duel', 'pn-agreement'])('asks about the failed check %s and replays
   assert(question?.run !== undefined);
   const { scenario, trace } = question.run;
   expect(scenario).toBe(id);
-  expect(question.good[0]).toMatch(/^Step \d+: node \d accepted round \d+, after it had promised/);
+  expect(question.good[0]).toMatch(
+    /^First wrong step: \d+\. node \d accepted round \d+, after it had promised/,
+  );
   const name = { lab: 'lab4', group: 'copy', login: 'fred' };
   writeInto(folder, { [`${packetPath('oral', name)}.json`]: JSON.stringify(packet) });
   log.mockClear();

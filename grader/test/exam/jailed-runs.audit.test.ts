@@ -3,12 +3,12 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { readLab } from '../../src/course/catalogue.ts';
 import { openJail, openWithoutJail, type Sandbox } from '../../src/jail/sandbox.ts';
-import { Runs } from '../../src/term/exam/runs.ts';
+import { runInSandbox } from '../../src/term/exam/runs.ts';
 import { scratchFolder } from '../scratch-folder.ts';
-import { oneScenario, oralOf, runOf, sequencesOf } from './runs.ts';
 import { reference, submission } from './term.ts';
 
 const lab = readLab(4);
+const RUN = { id: 'oral-one-leader', change: {} };
 let jail: Sandbox;
 let noJail: Sandbox;
 beforeAll(() => {
@@ -22,14 +22,12 @@ afterAll(() => {
 
 /** Runs a function body as code that escaped from the judge's realm, and returns its result. */
 async function runEscaped(sandbox: Sandbox, body: string): Promise<unknown> {
-  const { id, oral } = oneScenario(
-    lab,
-    (id) => `const { labTest } = require('harness/author');
+  const code = `const { labTest } = require('harness/author');
 const builtin = (name) => process.getBuiltinModule(name);
-labTest('${id}', () => { throw new Error(JSON.stringify((() => { ${body} })())); });`,
-  );
-  const message = await (await sequencesOf(sandbox, lab, oral, submission())).run(id);
-  if (typeof message !== 'string') throw new Error('the run threw no error');
+labTest('${RUN.id}', () => { throw new Error(JSON.stringify((() => { ${body} })())); });`;
+  const {
+    runs: [{ reason: message }],
+  } = await runInSandbox(sandbox, lab, submission(), [RUN], undefined, [{ name: 'replaced', code }]);
   return JSON.parse(message.slice(message.indexOf('{'), message.lastIndexOf('}') + 1));
 }
 
@@ -67,10 +65,7 @@ describe("a student's code that runs for an oral exam", () => {
         if (read(`/proc/${pid}/cmdline`).includes('/dist/judge.cjs')) networks.add(networkOf(pid));
     }, 5);
     try {
-      const { id, oral } = oneScenario(lab);
-      await runOf(await sequencesOf(jail, lab, oral, submission()), id, {
-        crash: { node: 2, afterSteps: 8 },
-      });
+      await runInSandbox(jail, lab, submission(), [RUN]);
     } finally {
       clearInterval(timer);
     }
@@ -82,10 +77,8 @@ describe("a student's code that runs for an oral exam", () => {
   it('is rejected by the same structure check as in grading', async () => {
     const text = reference('acceptor.ts');
     const withTimer = `${text}\nexport const later = () => setTimeout(() => {}, 1);\n`;
-    const { runs, outline } = await Runs.of(jail, lab, oralOf(lab), submission({ 'acceptor.ts': withTimer }));
-    expect(runs).toMatch(/^acceptor\.ts:\d+ .*setTimeout/);
-    // Questions about functions are still possible.
-    expect(outline.map(({ name }) => name)).toContain('Acceptor.handlePrepare');
+    const { problem } = await runInSandbox(jail, lab, submission({ 'acceptor.ts': withTimer }), [RUN]);
+    expect(problem).toMatch(/^acceptor\.ts:\d+ .*setTimeout/);
   });
 
   it.each([
@@ -93,7 +86,7 @@ describe("a student's code that runs for an oral exam", () => {
     ['deeply nested expressions', `export const a = ${'('.repeat(60_000)}1${')'.repeat(60_000)};\n`],
   ])('is rejected with %s', async (_, code) => {
     const files = submission({ 'acceptor.ts': code + reference('acceptor.ts') });
-    expect((await Runs.of(jail, lab, oralOf(lab), files)).runs).toMatch(/^acceptor\.ts:/);
+    expect((await runInSandbox(jail, lab, files, [RUN])).problem).toMatch(/^acceptor\.ts:/);
   });
 });
 

@@ -5,6 +5,7 @@ import { gradesOf } from '../../src/course/policy/grades.ts';
 import { importMarks, writeMarkingSheet } from '../../src/term/exam/marking.ts';
 import { adjust } from '../../src/term/gradebook/actions/adjust.ts';
 import { readBook } from '../../src/term/gradebook/book/book.ts';
+import { reasonForStudent } from '../../src/term/gradebook/tables/adjustment-rows.ts';
 import { folderWith, resultFiles } from '../gradebook/folders.ts';
 import { course2020 } from '../gradebook/records.ts';
 
@@ -38,7 +39,7 @@ describe('writing the marking sheet', () => {
   it('adds a row for each packet and escapes formulas', () => {
     writeMarkingSheet(sheet, packets);
     expect(read(sheet)).toBe(
-      `${HEADER}lab4/north/ada,Ada Lovelace,,,,,\nlab4/north/bob,"'=HYPERLINK(""evil"")",,,,,\nlab4/south/fred,"'-Fred, the ""first""",,,,,\n`,
+      `${HEADER.trim()},comment\nlab4/north/ada,Ada Lovelace,,,,,,\nlab4/north/bob,"'=HYPERLINK(""evil"")",,,,,,\nlab4/south/fred,"'-Fred, the ""first""",,,,,,\n`,
     );
   });
 
@@ -70,7 +71,7 @@ describe('importing the marking sheet', () => {
         [id, kind, value]
           .join(' ')
           .trim()
-          .replace(/-[0-9a-f]{12}/g, ''),
+          .replace(/-[0-9a-f]{12}| a{40}/g, ''),
       ),
       skipped,
     };
@@ -85,13 +86,14 @@ describe('importing the marking sheet', () => {
   const record = (login: string, kind: 'oral-not-passed' | 'points' | 'revoke', value = '') =>
     adjust(folder, course2020, [{ login, lab: 'lab4', kind, value, reason: 'by hand', by: 'Dora', at: NOW }]);
 
-  it('records failed exams and points', () => {
+  it('records exams and points', () => {
     importRows(
       'lab4/north/ada,,passed,,,,',
       'lab4/north/bob,,not passed,,could not explain it,Cleo,2020-04-22T10:00:00Z',
       'lab4/south/fred,,,-12.5,copied handlePromise,Cleo,',
     );
     expect(readBook(folder, course2020).adjustments).toMatchObject([
+      { login: 'ada', kind: 'oral-passed', value: 'a'.repeat(40) },
       { login: 'bob', lab: 'lab4', kind: 'oral-not-passed', by: 'Cleo', at: '2020-04-22T10:00:00Z' },
       { login: 'fred', kind: 'points', value: '-12.5', reason: 'copied handlePromise', at: NOW },
     ]);
@@ -103,7 +105,7 @@ describe('importing the marking sheet', () => {
     const passed = 'lab4/north/bob,,passed,,second attempt,Cleo,';
     expect(importRows(failed).added).toEqual(['oral1 oral-not-passed']);
     expect(importRows(failed).added).toEqual([]);
-    expect(importRows(passed).added).toEqual(['oral2 revoke oral1']);
+    expect(importRows(passed).added).toEqual(['oral2 oral-passed']);
     expect(lab4Of('bob').passed).toBe(true);
     expect(importRows(passed).added).toEqual([]);
     expect(importRows(failed).added).toEqual(['oral3 oral-not-passed']);
@@ -116,7 +118,10 @@ describe('importing the marking sheet', () => {
       'oral3 points -10',
     ]);
     expect(importRows('lab4/south/fred,,,-10.0,the same points,Dora,').added).toEqual([]);
-    expect(importRows('lab4/south/fred,,passed,,,,').added).toEqual(['oral4 revoke oral3']);
+    expect(importRows('lab4/south/fred,,passed,,,,').added).toEqual([
+      'oral4 oral-passed',
+      'oral5 revoke oral3',
+    ]);
     expect(lab4Of('fred').points).toBe(0);
     importRows('lab4/south/fred,,passed,-10,after all,Cleo,');
     expect(lab4Of('fred').points).toBe(-10);
@@ -138,12 +143,25 @@ describe('importing the marking sheet', () => {
     expect(lab4Of('fred').points).toBe(1);
   });
 
-  it('does not revoke a failed exam that staff recorded separately', () => {
-    record('bob', 'oral-not-passed');
-    expect(importRows('lab4/north/bob,,passed,,,,')).toEqual({
-      added: [],
-      skipped: [expect.stringMatching(/^lab4\/north\/bob: a1/)],
-    });
+  it('leaves the lab part open until a required exam is passed', () => {
+    const course = {
+      ...course2020,
+      oralExamRequired: true,
+      labs: course2020.labs.filter(({ id }) => id === 'lab4'),
+    };
+    const labPart = () => gradesOf(course, readBook(folder, course2020).recordOf('bob')).labPartPassed;
+    const after = (outcome) => importRows(`lab4/north/bob,,${outcome},,why,Cleo,`) && labPart();
+    expect([labPart(), ...['absent', 'not-passed', 'passed'].map(after)]).toEqual([
+      undefined,
+      undefined,
+      false,
+      true,
+    ]);
+  });
+
+  it("keeps the examiner's remarks from the student", () => {
+    importRows('lab4/north/bob,,not-passed,-5,never read it,Cleo,');
+    expect(readBook(folder, course2020).adjustments.map(reasonForStudent)).toEqual(['', 'oral exam']);
   });
 
   it('removes the apostrophes that protect cells from being read as formulas', () => {

@@ -2,7 +2,7 @@ import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import axe from 'axe-core';
-import { formatMessage, formatStep, formatTrace } from 'harness/trace';
+import { formatStep } from 'harness/trace';
 import { chromium } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import yargs from 'yargs';
@@ -11,14 +11,13 @@ import { oralCommand, replayCommand } from '../../src/cli/staff/oral.ts';
 import { REPORT_COMMANDS } from '../../src/cli/staff/report.ts';
 import type { Packet } from '../../src/term/exam/packet.ts';
 import { requireChromium } from '../../src/term/exam/pdf.ts';
-import type { QuestionKind } from '../../src/term/exam/question.ts';
 import { readBook } from '../../src/term/gradebook/book/book.ts';
 import { personJson } from '../../src/term/report/person.ts';
 import { course2020 } from '../gradebook/records.ts';
 import { scratchFolder } from '../scratch-folder.ts';
-import { HOSTILE, makeTerm, reference } from './term.ts';
+import { HOSTILE, makeTerm, passing } from './term.ts';
 
-const term = makeTerm();
+const term = makeTerm([passing('north')]);
 const prepared = scratchFolder();
 const log = vi.spyOn(console, 'log').mockReturnValue();
 afterAll(() => log.mockRestore());
@@ -27,18 +26,6 @@ const book = () => readBook(term, course2020);
 const pathOf = (file: string) => join(term, 'oral', file);
 const read = (file: string) => readFileSync(pathOf(file), 'utf8');
 const packet = (name: string): Packet => JSON.parse(read(`lab4/${name}.json`));
-const kindsIn = (name: string) => packet(name).questions.map(({ kind }) => kind);
-
-/** A question of this kind, with its number and its run. */
-function questionIn(name: string, kind: QuestionKind) {
-  const { questions } = packet(name);
-  const index = questions.findIndex((one) => one.kind === kind);
-  const question = questions[index];
-  if (question === undefined) throw new Error(`${name} has no question ${kind}`);
-  return { ...question, number: index + 1 };
-}
-
-const trimmed = (line: string) => line.trim().replace(/\s+/g, ' ');
 
 beforeAll(async () => {
   expect(await oralCommand({ book: book(), lab: 'lab4', pdf: true, sandbox: 'bubblewrap' })).toBe(0);
@@ -71,100 +58,20 @@ describe('a packet', () => {
     ]);
   });
 
-  it('has six questions about different topics', () => {
-    const whatIf = expect.stringMatching(/^(lost-message|crash-now|smaller-quorum)$/);
-    expect(kindsIn('north/ada')).toEqual([
-      'own-function',
-      'partner-function',
-      'next-event',
-      whatIf,
-      'rule',
-      'theory',
-    ]);
-    // Eve has no partner.
-    expect(kindsIn('south/eve')).toEqual(['own-function', 'next-event', whatIf, 'rule', 'theory', 'rule']);
+  it("has other questions than the partner's, about several files", () => {
+    const questions = ['ada', 'bob'].flatMap((login) => packet(`north/${login}`).questions);
+    expect(new Set(questions.map(({ subject }) => subject)).size).toBe(12);
+    expect(new Set(questions.flatMap(({ change }) => change?.path ?? [])).size).toBeGreaterThan(2);
   });
 
-  it("asks about the student's own code and the partner's", () => {
-    expect(['acceptor.ts', 'learner.ts']).toContain(questionIn('north/ada', 'own-function').snippet?.path);
-    const partner = questionIn('north/ada', 'partner-function');
-    expect(['paxos-node.ts', 'proposer.ts']).toContain(partner.snippet?.path);
-    expect(partner.question).toContain('Bob Byzantine');
-    const { path = '', line = 0, endLine, text } = questionIn('copy/fred', 'own-function').snippet ?? {};
-    const lines = reference(path).replaceAll('promise', 'vow').split('\n');
-    expect(text).toBe(lines.slice(line - 1, endLine).join('\n'));
-  });
-
-  it.each(['north/ada', 'north/bob', 'south/eve'])(
-    'asks for the next event of a run, and shows only what happened before (%s)',
-    (name) => {
-      const { number, question, underWay, run, good } = questionIn(name, 'next-event');
-      const { trace, until = 0 } = run ?? {};
-      const next = trace?.steps[until];
-      if (trace === undefined || next?.event.type !== 'deliver')
-        throw new Error('the next event is no message');
-      const { message, from } = next.event;
-      expect(good[0]).toContain(formatStep(next));
-      expect(question).not.toContain(formatStep(next));
-      const arrival = `${formatMessage(message)}, ${from} → ${next.node}, ${next.time} ms`;
-      expect(underWay).toContain(arrival);
-      const [, exhibit = ''] = read(`lab4/${name}.html`).split(`id="question-${number}"`);
-      const [shown = ''] = exhibit.split('id="question-');
-      expect(shown).toContain(`>${until}. `);
-      expect(shown).not.toContain(`>${until + 1}. `);
-    },
-  );
-
-  describe('has a what-if question that can be replayed', () => {
-    /** Draws a question of this kind with `seed`, and replays it. */
-    async function replay(kind: QuestionKind, seed: number) {
-      const out = join(term, kind);
-      await oralCommand({
-        book: book(),
-        lab: 'lab4',
-        student: 'eve',
-        pdf: false,
-        sandbox: 'none',
-        seed,
-        out,
-      });
-      const file = join(out, 'lab4', 'south', 'eve.json');
-      const { questions }: Packet = JSON.parse(readFileSync(file, 'utf8'));
-      const question = questions.find((one) => one.kind === kind);
-      if (question?.run === undefined) throw new Error(`the seed ${seed} gives no question ${kind}`);
+  it('has keys that its runs repeat', async () => {
+    for (const [i, { run }] of packet('north/ada').questions.entries()) {
+      if (run === undefined) continue;
       log.mockClear();
-      await replayCommand(book(), file, questions.indexOf(question) + 1, 'none');
-      const lines = log.mock.calls.flatMap(([text]) => String(text).split('\n').map(trimmed));
-      return { ...question, run: question.run, steps: lines.filter((line) => /^\d+\. \d+ ms /.test(line)) };
+      await replayCommand(book(), 'lab4/north/ada', i + 1, 'none');
+      const printed = log.mock.calls.flat().join('\n');
+      for (const step of run.trace.steps) expect(printed).toContain(formatStep(step));
     }
-
-    it('about a lost message', async () => {
-      const { steps, question } = await replay('lost-message', 3);
-      const [, step, from, message = '', to] =
-        /step (\d+), node (\d) sends (.*) to node (\d)\./.exec(question) ?? [];
-      const lost = steps.filter((line) => line.includes('(not delivered)'));
-      expect(lost).toEqual([expect.stringMatching(new RegExp(`^${step}\\. \\d+ ms node ${from} `))]);
-      const effect = lost[0]?.split('; ').find((part) => part.includes('(not delivered)'));
-      expect(effect).toContain(message);
-      expect(effect).toMatch(new RegExp(`\\b${to} \\(not delivered\\)`));
-    });
-
-    it('about a crash', async () => {
-      const { steps, question, run } = await replay('crash-now', 1);
-      const [, node, after] = /node (\d) crashes right after step (\d+)/.exec(question) ?? [];
-      const count = Number(after);
-      expect(run.until).toBe(count);
-      const withoutFates = (line: string) => line.replace(/ \((lost|down|cut off|not delivered)\)/g, '');
-      const original = formatTrace(run.trace).map(trimmed);
-      expect(steps.slice(0, count).map(withoutFates)).toEqual(original.slice(0, count).map(withoutFates));
-      expect(steps[count]).toMatch(new RegExp(`^${count + 1}\\. \\d+ ms node ${node} crashes`));
-    });
-
-    it('about a smaller quorum, with which two learners decide differently', async () => {
-      const { good } = await replay('smaller-quorum', 5);
-      expect(good[0]).toMatch(/node 0: decide\(value: "v2"\).*node 1: decide\(value: "v1"\)/);
-      expect(good[1]).toMatch(/node 1: nothing/);
-    });
   });
 
   it('is listed in the data that a student can request', () => {
@@ -181,7 +88,7 @@ describe('a packet', () => {
 
 describe("the student's copy", () => {
   it.each(['html', 'json'])('contains no questions, answers or data about others (%s)', (extension) => {
-    const copy = read(`lab4/north/ada.student.${extension}`);
+    const copy = ['north/ada', 'copy/fred'].map((name) => read(`lab4/${name}.student.${extension}`)).join();
     for (const secret of [
       'Bob',
       'bob',
@@ -257,12 +164,12 @@ describe('the pages', () => {
     }
   });
 
-  it('are printed on four A4 pages, and the copy of the student on one', () => {
+  it('are printed on A4, and the copy of the student on one page', () => {
     const sizesIn = (name: string) =>
       [...readFileSync(pathOf(name), 'latin1').matchAll(/\/MediaBox ?\[0 0 ([\d.]+) ([\d.]+)\]/g)].map(
         ([, width, height]) => [Math.round(Number(width)), Math.round(Number(height))],
       );
-    expect(sizesIn('lab4/north/ada.pdf')).toEqual(new Array(4).fill([595, 842]));
+    expect(new Set(sizesIn('lab4/north/ada.pdf').map(String))).toEqual(new Set(['595,842']));
     expect(sizesIn('lab4/north/ada.student.pdf')).toEqual([[595, 842]]);
   });
 });

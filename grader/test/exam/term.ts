@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { SourceFile } from 'harness/runtime';
+import { readLab } from '../../src/course/catalogue.ts';
 import { Repository } from '../attacks/repository.ts';
 import { type Given, resultFiles, writeInto } from '../gradebook/folders.ts';
 import { POLICY_2020 } from '../gradebook/records.ts';
@@ -49,6 +50,14 @@ export function repository(folder: string, commits: readonly Commit[]): string {
   }
   repository.git('reset', '-q', '--hard');
   return repository.git('rev-parse', 'HEAD');
+}
+
+/** The result of a group that passes all public checks. */
+export function passing(owner: string): Omit<Given, 'commit'> {
+  const checks = readLab(4)
+    .expected.filter(({ hidden }) => !hidden)
+    .map((check) => ({ ...check, earned: check.points, verdict: 'pass', runs: 1, ms: 0, output: '' }));
+  return { owner, points: 100, more: { checks } };
 }
 
 export const HOSTILE = 'Eve <script>alert(1)</script> "\u202e\' & Co';

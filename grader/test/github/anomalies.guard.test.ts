@@ -117,14 +117,14 @@ describe('what collect finds', () => {
     expect([await collect(), rowCount()]).toEqual([0, 1]);
   });
 
-  it('ignores an abandoned branch, and only shows one that is newer than the submission', async () => {
+  it('ignores an abandoned branch, but not one that is newer than the submission', async () => {
     const push = repository('lab3-ann');
     push('attempt');
     push();
     expect(await collect()).toBe(0);
     push('better');
     await collect();
-    expect(found()).toEqual(['shown other-branch']);
+    expect(found()).toEqual(['held other-branch']);
   });
 
   it('reports an open invitation, and a repository that cannot be fetched', async () => {

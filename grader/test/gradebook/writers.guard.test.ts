@@ -80,6 +80,7 @@ it.each(['--no-rebase', '--rebase'])('the work of two assistants merges with git
     await commit(folder);
   }
   await git(two, 'pull', how, '--no-edit');
+  await succeed(two, ...'report confirm --student ada --lab 3 --reason twice --by ta'.split(' '));
   await succeed(two, ...RELEASE, '--by', 'both');
   // Both adjustments count, and the oral exam counts once.
   expect(read(two).releases.map(({ scores }) => scores.ada.points)).toEqual(['85.25', '85.25', '85.5']);

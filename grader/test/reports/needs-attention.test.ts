@@ -89,3 +89,16 @@ it('shortens the list in the terminal, but leaves out nothing that can mean a wr
   expect(lines.slice(-3, -1)).toEqual(['ada, lab1: note 8', '… and 3 more in the report']);
   expect(lines.join()).toContain('the late version');
 });
+
+it('links a submission of an earlier year to its comparison, and lets staff dismiss the pair', async () => {
+  const pairs = [{ ...pair, right: '2019/x', page: 'pair-001.html' }];
+  const folder = folderWith({
+    ...FILES,
+    'similarity/lab3/report.json': JSON.stringify({ schema: 'similarity/1', threshold: 0.5, pairs }),
+  });
+  const run = (...args) => runCommand(folder, 'report', ...args, '--private', folder);
+  expect((await run()).stdout).toContain('90% of the code');
+  expect(readFileSync(join(folder, 'report/index.html'), 'utf8')).toContain('pair-001.html">2019/x<');
+  await run(...'similarity --lab 3 --dismiss north,2019/x --reason same --by ta'.split(' '));
+  expect((await run()).stdout).not.toContain('90% of the code');
+});

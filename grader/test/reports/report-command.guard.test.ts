@@ -58,7 +58,7 @@ describe('npm run report', () => {
     const change = ['--student', 'north', '--lab', '4', '--points', '+5', '--reason', 'r', '--by', 'ta'];
     const { stdout, stderr } = await run('report', 'adjust', ...change, '--private', folder);
     expect(stderr).toBe('');
-    expect(stdout.replace(/-[0-9a-f]{8}/g, '').split('\n')).toEqual([
+    expect(stdout.replace(/-n1-\S+(?=:)/g, '').split('\n')).toEqual([
       'Recorded as a1: points in lab4 for ada: 80 points → 85 points',
       'Recorded as a2: points in lab4 for bob: 80 points → 85 points',
     ]);

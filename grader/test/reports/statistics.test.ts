@@ -2,7 +2,8 @@ import { describe, expect, it } from 'vitest';
 import type { CheckFailure, CheckResult } from '../../src/judging/result/schema.ts';
 import { readBook } from '../../src/term/gradebook/book/book.ts';
 import { termOf } from '../../src/term/gradebook/term.ts';
-import { hardestChecks, violatedRequirements } from '../../src/term/pages/statistics.ts';
+import { classCauses } from '../../src/term/pages/causes.ts';
+import { hardestChecks } from '../../src/term/pages/statistics.ts';
 import { folderWith, type Given, ROSTER, resultFiles } from '../gradebook/folders.ts';
 import { course2020, oslo } from '../gradebook/records.ts';
 import { failed } from './results.ts';
@@ -59,11 +60,11 @@ describe('statistics of checks', () => {
     ]);
   });
 
-  it('list the requirements that most submissions violate, with a check that shows it', () => {
-    expect(violatedRequirements(labs())).toMatchObject([
-      { lab: 'lab1', text: 'late', owners: [...LOGINS], check: 'x' },
-      { lab: 'lab1', text: 'early', owners: ['bob'], check: 'x' },
-      { lab: 'lab2', text: 'early', owners: ['ada'], check: 'a' },
+  it('have one cause for each push, however many checks it fails', () => {
+    expect(labs().flatMap(classCauses)).toMatchObject([
+      { lab: 'lab1', text: 'late', owners: ['ada', 'Cleo'] },
+      { lab: 'lab1', text: 'early', owners: ['bob'] },
+      { lab: 'lab2', text: 'early', owners: ['ada'] },
     ]);
   });
 });

@@ -11,10 +11,20 @@ describe('the tokens of a program', () => {
     expect(kindsOf("import { a } from './a.ts';\nimport b from 'b';")).toEqual([]);
   });
 
-  it('contain a regular expression or a template as a whole', () => {
-    expect(countOf('const a = /[/"]/g; const b = c / d;')).toBe(4 + 6);
-    // biome-ignore lint/suspicious/noTemplateCurlyInString: it is the text of a template
-    expect(countOf('const a = `x ${`}` + 1} y`;')).toBe(3 + 5);
+  it.each([
+    ['if (a < b.c) f();', 'if (!(b.c <= a)) { f(); }'],
+    [
+      "if (a.t === 'x') f(); else if ('y' === a.t) g(1);",
+      "switch (a.t) { case 'x': f(); break; case 'y': g(1); }",
+    ],
+    ['if (a) { f(b as B); }', 'if (!a) return; f(b);'],
+  ])('are the same for %s and %s', (one, other) => {
+    expect(kindsOf(one)).toEqual(kindsOf(other));
+  });
+
+  it('tell a regular expression from a division', () => {
+    expect(countOf('f(/[/"]/g);')).toBe(countOf('f(1);'));
+    expect(countOf('f(c / d);')).toBeGreaterThan(countOf('f(1);'));
   });
 
   it('are undefined for deeply nested code', () => {

@@ -171,7 +171,6 @@ function needsDecision(rules: Rules, student: Student, lab: LabId, now: number):
 export function hasAnomaly(rules: Rules, student: Student, lab: LabId, now: number): boolean {
   if (needsDecision(rules, student, lab, now)) return true;
   const { isLost, otherBranch, hasCopy = false } = student.repository[lab];
-  const hasOnlyBranch = otherBranch !== undefined && submissionOf(rules, student, lab) === undefined;
   const hasLeftWork = student.formerGroups.some(
     (old) => old.lab === lab && old !== student.repository[lab] && old.pushes.length > 1,
   );
@@ -180,5 +179,5 @@ export function hasAnomaly(rules: Rules, student: Student, lab: LabId, now: numb
     student.lifts.some((one) => one.lab === lab) &&
     limitOf(rules, student, lab, submissionOf(rules, student, lab)?.code) === 'limited';
   if (hasIdleLift || hasHiddenViolation(rules, student, lab)) return true;
-  return isLost || hasCopy || hasOnlyBranch || hasLeftWork || hasIdleExtension;
+  return isLost || hasCopy || otherBranch !== undefined || hasLeftWork || hasIdleExtension;
 }

@@ -169,13 +169,19 @@ export class Observer {
         for (const body of this.#runsOf({ id }, seed + i, 1)) yield { check: id, body };
   }
 
-  /** By site: its first values in a few runs of each check. A site that didn't run has none. */
-  async survey(ids: readonly string[], seed: number): Promise<Values> {
+  /** Makes a few runs of each check. `values` are by site; one that didn't run has none. */
+  async survey(
+    ids: readonly string[],
+    seed: number,
+    effort = SURVEY,
+  ): Promise<{ values: Values; runs: readonly Observed[] }> {
     const values: unknown[][] = [];
+    const runs: Observed[] = [];
     this.#values = values;
     for (const id of ids)
-      for (const body of this.#runsOf({ id }, seed, SURVEY.runs)) await this.#run(id, body, SURVEY.cost);
-    return values;
+      for (const body of this.#runsOf({ id }, seed, effort.runs))
+        runs.push(await this.#run(id, body, effort.cost));
+    return { values, runs };
   }
 
   async #firstFailure(checks: readonly FailedCheck[], seed: number): Promise<Observed | undefined> {

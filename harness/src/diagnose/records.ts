@@ -95,3 +95,31 @@ export const Mutation = z.object({
   insertions: z.array(Insertion),
 });
 export type Mutation = z.infer<typeof Mutation>;
+
+/** Asks a judge process for changes of one line that make a passing run fail. */
+export const PlantRequest = z.object({
+  map: z.string(),
+  /** The files that the student can change, by path. */
+  sources: z.record(z.string(), z.string()),
+  /** Checks that the code passes. */
+  checks: z.array(z.string()).readonly(),
+  seed: z.int(),
+  /** How many lines to change, and how many others to remove. */
+  changes: z.int(),
+  removals: z.int(),
+  /** Lines with these texts are tried last. */
+  avoid: z.array(z.string()).readonly(),
+});
+export type PlantRequest = z.infer<typeof PlantRequest>;
+
+/** `before` and `after` are the line without its indentation. `after` is empty if the line is removed. */
+export const LineChange = z.object({
+  path: z.string(),
+  line: z.int(),
+  before: z.string(),
+  after: z.string(),
+});
+export type LineChange = z.infer<typeof LineChange>;
+
+export const Planted = z.object({ change: LineChange, check: z.string() });
+export type Planted = z.infer<typeof Planted>;

@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import type { Diagnosis, Mutation } from '../diagnose/records.ts';
+import type { Diagnosis, Mutation, Planted } from '../diagnose/records.ts';
 import type { Frame } from '../load/stack.ts';
 import { formatStall, type Stall } from '../load/watchdog.ts';
 import type { Failure, StopCause } from '../run/failure.ts';
@@ -30,6 +30,7 @@ export interface JudgeProcessResult {
   readonly stoppedChecks: readonly StoppedCheck[];
   readonly diagnosis?: Diagnosis;
   readonly mutations?: readonly Mutation[];
+  readonly planted?: readonly Planted[];
   /** Set if the process did not finish its job. */
   readonly breakdown?: Breakdown;
 }
@@ -129,6 +130,7 @@ class RecordReader {
   /** Checks with processes run concurrently. */
   readonly #current = new Set<string>();
   #diagnosis: Diagnosis | undefined;
+  #planted: readonly Planted[] | undefined;
   readonly #mutations: Mutation[] = [];
 
   constructor(onProgress: JudgeProcessOptions['onProgress'], onEnd: () => void, stop: () => void) {
@@ -155,6 +157,7 @@ class RecordReader {
       outcomes: this.#outcomes,
       stoppedChecks: interrupted,
       ...(this.#diagnosis && { diagnosis: this.#diagnosis }),
+      ...(this.#planted && { planted: this.#planted }),
       ...(this.#mutations.length > 0 && { mutations: this.#mutations }),
       ...(breakdown === undefined ? {} : { breakdown }),
     };
@@ -179,6 +182,9 @@ class RecordReader {
         break;
       case 'diagnosed':
         this.#diagnosis = record.diagnosis;
+        break;
+      case 'planted':
+        this.#planted = record.bugs;
         break;
       case 'mutation':
         this.#mutations.push(record.mutation);

@@ -42,6 +42,13 @@ export async function judge(job: Job, author: object, nextId: () => string | und
     await diagnoseFailure(job, job.diagnose, bodies);
   } else if (job.mutate !== undefined) {
     await listMutations(job, job.mutate, bodies);
+  } else if (job.plant !== undefined) {
+    const { plant } = await import('../diagnose/plant.ts');
+    await watch(job);
+    write({
+      type: 'planted',
+      bugs: await plant(job.plant, job.submission, bodies, job.seeds[0] ?? 0, loaderFor(job)),
+    });
   } else {
     if (job.locked) await watch(job);
     if (job.locked) lockRealm(realmOptions(job));

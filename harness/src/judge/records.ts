@@ -1,6 +1,13 @@
 import * as z from 'zod';
 import { Mode } from '../checks/manifest.ts';
-import { Diagnosis, DiagnosisRequest, Mutation, MutationRequest } from '../diagnose/records.ts';
+import {
+  Diagnosis,
+  DiagnosisRequest,
+  Mutation,
+  MutationRequest,
+  Planted,
+  PlantRequest,
+} from '../diagnose/records.ts';
 import { Failure, Replay } from '../run/failure.ts';
 import { Trace } from '../sim/trace.ts';
 import { StallSchema } from '../sockets/reply-schema.ts';
@@ -49,6 +56,8 @@ const Plan = z.object({
   diagnose: DiagnosisRequest.optional(),
   /** List changes to the submission, instead of running `ids`. */
   mutate: MutationRequest.optional(),
+  /** List bugs to put into the submission, instead of running `ids`. */
+  plant: PlantRequest.optional(),
 });
 
 /** How hard it searches, and how much it reports. */
@@ -148,6 +157,7 @@ export const JudgeRecord = z.discriminatedUnion('type', [
   z.object({ type: z.literal('alive') }),
   z.object({ type: z.literal('diagnosed'), diagnosis: Diagnosis }),
   z.object({ type: z.literal('mutation'), mutation: Mutation }),
+  z.object({ type: z.literal('planted'), bugs: z.array(Planted).readonly() }),
   StallSchema,
   z.object({ type: z.literal('finished') }),
 ]);

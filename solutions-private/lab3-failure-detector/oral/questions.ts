@@ -1,9 +1,6 @@
 /** The oral exam questions of Lab 3. They are validated when they are read. */
 const MESSAGES = ['heartbeat-request', 'heartbeat-reply'];
 
-/** When runs end, in ms. By then, the nodes have reacted to all faults. */
-export const ENDS_AT = 1500;
-
 export default {
   scenarios: [
     {
@@ -13,7 +10,6 @@ export default {
       messages: MESSAGES,
       timers: ['timeout'],
       asksUntil: 450,
-      endsAt: ENDS_AT,
     },
     {
       id: 'oral-slow-leader',
@@ -22,45 +18,6 @@ export default {
       messages: MESSAGES,
       timers: ['timeout'],
       asksUntil: 401,
-      endsAt: ENDS_AT,
-    },
-  ],
-  outcome: 'which leader does each node trust?',
-  rules: [
-    {
-      functions: ['EvtFailureDetector.onTimer'],
-      calls: true,
-      line: 'delay\\s*(\\+=|=[^=].*\\+|:.*\\bdelay \\+)|mistakes\\+\\+',
-      otherwise: 'When does the delay of a failure detector grow, and by how much?',
-      good: [
-        'If a suspected node turns out to be alive, the delay was too short. It grows by delta, once.',
-        'Message delays are bounded after some time, so the delay is long enough after a few wrong suspicions: eventual strong accuracy.',
-      ],
-    },
-    {
-      functions: ['EvtFailureDetector.onTimer', 'EvtFailureDetector.updateSuspicion'],
-      // Not the line that looks for wrong suspicions to increase the delay.
-      line: '\\.suspect\\(|\\.restore\\(|suspected\\.(add|delete)\\(|if \\((?!.*(delay|\\.some\\()).*[aA]live.*[sS]uspected',
-      otherwise: 'Which nodes does a failure detector suspect at a timeout, and which does it restore?',
-      good: [
-        'It suspects each node that has not replied since the last timeout, once. It restores suspected nodes that have replied.',
-        'Strong completeness: a crashed node never replies again, so each correct node suspects it forever.',
-      ],
-    },
-    {
-      functions: ['EvtFailureDetector.onTimer'],
-      line: 'setTimer\\(',
-      otherwise: 'What triggers the next timeout of a failure detector, and after how long?',
-      good: ['A timer fires once. Each timeout sets it again, to the delay after it has grown.'],
-    },
-    {
-      functions: ['MonLeaderDetector.highest', 'MonLeaderDetector.update', 'MonLeaderDetector.leader'],
-      line: '\\s[<>]=?\\s(?!\\d)|Math\\.max\\(|\\.(sort|toSorted|reduce|at)\\(',
-      otherwise: 'Which node is the leader, according to the failure detector of one node?',
-      good: [
-        'The leader is the node with the highest id that is not suspected.',
-        'Eventual agreement: when all correct nodes suspect the same nodes, they have the same leader.',
-      ],
     },
   ],
   theory: [

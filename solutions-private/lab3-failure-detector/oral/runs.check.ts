@@ -1,6 +1,8 @@
 import { fc, labTest, type NodeId, property, type Scenario, simulate } from 'harness/author';
 import type { Lab3 } from '../../../labs/lab3-failure-detector/checks/interface.ts';
-import { ENDS_AT } from './questions.ts';
+
+/** When runs end, in ms. By then, the nodes have reacted to all faults. */
+const ENDS_AT = 1500;
 
 /** A change that a question makes to a run: none, or a crash after some steps. */
 interface Change {

@@ -19,7 +19,9 @@ import type {
   Proposer,
 } from '../../../labs/lab4-paxos/checks/interface.ts';
 import { ScriptedElection } from '../../../labs/paxos-common/scripted-elections.ts';
-import { ENDS_AT } from './questions.ts';
+
+/** When runs end, in ms. Retries are over by then. */
+const ENDS_AT = 6000;
 
 /** A change of a run: a node crashes after so many steps. */
 interface Change {

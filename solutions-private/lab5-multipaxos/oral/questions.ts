@@ -1,13 +1,5 @@
 /** Questions for oral exams on Lab 5. */
 const MESSAGES = ['prepare', 'promise', 'accept', 'learn'];
-/** A line that compares rounds. */
-const ROUND_COMPARISON = '\\bc?rnd\\s*[<>]=?\\s|\\s[<>]=?\\s*[\\w.]*rnd\\b';
-/** A line that compares a count with a quorum, or computes one; not a loop over nodes. */
-const QUORUM =
-  '^(?!\\s*for\\b).*(\\s[<>]=?\\s.*(nodeCount|needed|quorum|majority)|(nodeCount|needed|quorum|majority).*\\s[<>]=?\\s|nodeCount (/ 2|>> 1))';
-
-/** When runs end, in ms: late enough for some retries. */
-export const ENDS_AT = 1200;
 
 export default {
   scenarios: [
@@ -18,7 +10,6 @@ export default {
         'Three replicas trust node 2. After 50 ms, client 100 asks node 2 to deposit 5 in account a, and client 101 to withdraw 7 from it.',
       messages: MESSAGES,
       asksUntil: 100,
-      endsAt: ENDS_AT,
     },
     {
       id: 'oral-new-leader',
@@ -27,70 +18,6 @@ export default {
         'Three replicas trust node 2. After 50 ms, client 100 asks it to deposit 5 in account a. It crashes 5 ms later. The others then trust node 1, and client 101 asks that to withdraw 7 from the account.',
       messages: MESSAGES,
       asksUntil: 255,
-      endsAt: ENDS_AT,
-    },
-  ],
-  quorum: {
-    id: 'oral-quorum',
-    setting:
-      'Your Acceptor, Proposer and Learner on three nodes, for slot 1, without timers. Node 1 proposes the request of client 101, but its accepts and learns reach only itself. Then node 1 is cut off, and node 2 proposes the request of client 102.',
-    question:
-      'Suppose your learners needed one acceptor fewer for a quorum. What does each node decide for slot 1, and what would clients of the bank see?',
-    good: [
-      'Two replicas would execute different requests in the same slot. Their balances differ from then on, and answers depend on the replica (not linearizable).',
-      'A value is chosen for a slot when a majority of acceptors accepted it in one round. Two majorities share an acceptor.',
-      'Acceptors and proposers made no mistake: the value of node 1 was never chosen.',
-    ],
-  },
-  outcome: 'which commands has each replica applied?',
-  rules: [
-    {
-      functions: ['Acceptor.handlePrepare'],
-      calls: true,
-      line: ROUND_COMPARISON,
-      otherwise: 'Which prepares does an acceptor answer, and for which slots does a promise hold?',
-      good: [
-        'One promise holds for all slots: no lower round is accepted in any of them.',
-        'A leader needs phase 1 once, and not for each slot.',
-      ],
-    },
-    {
-      functions: ['Acceptor.handleAccept'],
-      calls: true,
-      line: ROUND_COMPARISON,
-      otherwise: 'Which accepts does an acceptor accept, and what does it remember?',
-      good: [
-        'An acceptor accepts a round unless it has promised a higher one. It remembers round and value of each slot.',
-      ],
-    },
-    {
-      functions: ['Proposer.handlePromise'],
-      calls: true,
-      line: 'vrnd\\s*[<>]=?\\s|\\s[<>]=?\\s*[\\w.]*vrnd\\b|\\b(noOp\\(|NO_OP)',
-      otherwise: 'What does a new leader propose for slots that earlier leaders may have used?',
-      good: [
-        'For each reported slot, it proposes the value of the highest round again, because it may be chosen.',
-        'Gaps below the highest such slot get no-ops: otherwise later slots could never be executed.',
-      ],
-    },
-    {
-      functions: ['Learner.handleLearn'],
-      calls: true,
-      line: QUORUM,
-      otherwise: 'When does a learner decide a slot?',
-      good: [
-        'A slot is decided when a majority of acceptors accepted its value in one round. Votes of other rounds or slots don’t count.',
-      ],
-    },
-    {
-      functions: ['Bank.execute'],
-      calls: true,
-      line: '\\bif \\(.*(\\bamount\\s*[<>]|[<>]=?\\s*\\bamount\\b)',
-      otherwise: 'When does the bank refuse a transaction, and on which replicas?',
-      good: [
-        'Execution is deterministic: the same transactions in the same order lead to the same accounts on each replica (state machine replication).',
-        'All replicas refuse the same transactions.',
-      ],
     },
   ],
   theory: [

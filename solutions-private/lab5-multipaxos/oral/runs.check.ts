@@ -21,7 +21,9 @@ import {
   request,
 } from '../../../labs/lab5-multipaxos/checks/interface.ts';
 import { ScriptedElection } from '../../../labs/paxos-common/scripted-elections.ts';
-import { ENDS_AT } from './questions.ts';
+
+/** When runs end, in ms: late enough for some retries. */
+const ENDS_AT = 1200;
 
 /** A variation of a run: a node may crash after so many steps. */
 interface Change {

@@ -1,11 +1,6 @@
 /** Questions for oral exams on Lab 6. */
 const MESSAGES = ['request-vote', 'vote', 'append-entries', 'append-reply'];
-/** Students divide their replica as they like, so the search starts at the one method that all have. */
-const HANDLERS = ['Replica.onMessage'];
 const PAPER = 'Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm, 2014';
-
-/** When runs end, in ms: late enough for another election. */
-export const ENDS_AT = 1500;
 
 export default {
   scenarios: [
@@ -16,7 +11,6 @@ export default {
         'Of three replicas, node 0 times out first. After 80 ms, client 200 asks it to deposit 1 in account a.',
       messages: MESSAGES,
       asksUntil: 140,
-      endsAt: ENDS_AT,
     },
     {
       id: 'oral-new-leader',
@@ -25,49 +19,6 @@ export default {
         'Of three replicas, node 0 times out first. After 80 ms, client 200 asks it to deposit 1 in account a, but its messages no longer reach node 2. It crashes 30 ms later. Then node 2 times out, and after it node 1. At 700 ms, client 201 asks the leader to deposit 2 in account b.',
       messages: MESSAGES,
       asksUntil: 220,
-      endsAt: ENDS_AT,
-    },
-  ],
-  outcome: 'which node leads, and which commands has each replica applied?',
-  rules: [
-    {
-      functions: HANDLERS,
-      calls: true,
-      line: '\\.term > [\\w.]*[tT]erm\\) ',
-      otherwise: 'What does a replica do when it sees a higher term, and why also in a reply?',
-      good: [
-        'It enters that term as a follower, with a free vote. Only a higher term frees the vote.',
-        'A replaced leader may hear nothing but replies. They tell it that it can no longer commit.',
-      ],
-    },
-    {
-      functions: HANDLERS,
-      calls: true,
-      line: '\\bvoteGranted =\\s',
-      otherwise: 'Which candidates get a replica’s vote?',
-      good: [
-        'One for each term, so that two majorities can’t elect different leaders.',
-        'Only one whose last entry has a later term, or the same term and at least the same index. A committed entry is on a majority, so no candidate without it wins.',
-      ],
-    },
-    {
-      functions: HANDLERS,
-      calls: true,
-      line: '\\bif \\(.*\\bprevLogTerm\\b',
-      otherwise: 'When does a follower accept entries, and what may it delete?',
-      good: [
-        'Only if it has the entry before them. By induction, equal index and term then mean equal logs up to there.',
-        'It deletes only from a conflicting entry on. A late message could otherwise remove entries that it has confirmed.',
-      ],
-    },
-    {
-      functions: HANDLERS,
-      calls: true,
-      line: '\\bMath\\.min\\(.*\\bleaderCommit\\b',
-      otherwise: 'How far does a follower commit when it gets entries?',
-      good: [
-        'Up to leaderCommit, but not beyond the last entry of this message: later entries of its log may be from another leader.',
-      ],
     },
   ],
   theory: [

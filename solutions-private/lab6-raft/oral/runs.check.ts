@@ -1,7 +1,9 @@
 import { fc, labTest, type NodeId, property } from 'harness/author';
 import type { Lab6 } from '../../../labs/lab6-raft/checks/interface.ts';
 import { Raft } from '../../../labs/lab6-raft/checks/runs.ts';
-import { ENDS_AT } from './questions.ts';
+
+/** When runs end, in ms: late enough for another election. */
+const ENDS_AT = 1500;
 
 /** A variation of a run: a node may crash after so many steps. */
 interface Change {

@@ -19,11 +19,12 @@ export const APPROVE_COMMAND: Command = command({
     lab: { ...LAB, demandOption: true },
     reject: flag('The attempt was not approved'),
     reason: text('A comment, which the student sees'),
+    note: text('A note, which only staff see'),
     commit: text('The commit that was shown (default: the one that counts)'),
     by: BY,
     private: PRIVATE,
   }),
-  run: ({ student, lab: number, reject, reason = '', commit = '', by, private: named }) => {
+  run: ({ student, lab: number, reject, reason = '', note, commit = '', by, private: named }) => {
     const folder = privateFolderAt(named);
     const { course } = readPolicy(folder);
     const lab = labId(number);
@@ -33,6 +34,7 @@ export const APPROVE_COMMAND: Command = command({
       kind: reject ? 'not-approved' : 'approved',
       value: commit,
       reason,
+      note,
       by: nameOf(by),
       at: now(),
     });

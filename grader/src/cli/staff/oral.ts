@@ -1,32 +1,31 @@
-import { existsSync, rmSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
-import { basename, dirname, join, resolve } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { formatTrace, type Trace } from 'harness/trace';
-import { labNumbers, readLab } from '../../course/catalogue.ts';
+import { readLab } from '../../course/catalogue.ts';
 import { labNumber } from '../../course/policy/lab-id.ts';
-import { writeJson } from '../../files/json.ts';
-import { writeFile } from '../../files/write.ts';
 import { withSandbox } from '../../jail/open.ts';
 import type { Sandbox } from '../../jail/sandbox.ts';
+import { withChange } from '../../judging/planted-bugs.ts';
 import { counted, plainText } from '../../plain-text.ts';
 import { readGradedFiles } from '../../submissions/graded-files.ts';
 import { UnreadableSubmission } from '../../submissions/selection.ts';
-import { examinerPage } from '../../term/exam/examiner-page.tsx';
+import { drawExams } from '../../term/exam/draw.ts';
 import { writeIndex } from '../../term/exam/index-page.tsx';
-import { readOral } from '../../term/exam/lab-questions.ts';
 import { importMarks, writeMarkingSheet } from '../../term/exam/marking.ts';
-import { type Packet, PacketMaker } from '../../term/exam/packet.ts';
-import { openPrinter, type Printer, pdfOf } from '../../term/exam/pdf.ts';
-import { repeatRun } from '../../term/exam/runs.ts';
+import { type Packet, packetOf } from '../../term/exam/packet.ts';
+import { openPrinter, type Printer } from '../../term/exam/pdf.ts';
+import { examinedLabs } from '../../term/exam/room/queue.ts';
+import { runInSandbox } from '../../term/exam/runs.ts';
 import { readPacket, startsAlike } from '../../term/exam/saved-packet.ts';
-import { studentCopy, studentPage } from '../../term/exam/student-copy.tsx';
+import { writePacket } from '../../term/exam/write-packet.ts';
 import { type Book, findStudent, openBook } from '../../term/gradebook/book/book.ts';
 import { sourceOf } from '../../term/gradebook/book/source.ts';
 import { outsideRepository } from '../../term/gradebook/folder/location.ts';
 import { packetPath } from '../../term/gradebook/folder/packet-files.ts';
 import { limitWarnings } from '../../term/gradebook/scores/limit-text.ts';
 import { changeFolder } from '../../term/gradebook/tables/change.ts';
-import { type OwnerEntry, type StudentEntry, type Term, termOf } from '../../term/gradebook/term.ts';
+import { type OwnerEntry, type StudentLabEntry, type Term, termOf } from '../../term/gradebook/term.ts';
 import { Slots } from '../../term/grading/slots.ts';
 import { UsageError } from '../../usage-error.ts';
 
@@ -51,15 +50,14 @@ interface OralOptions {
 export async function oralCommand(options: OralOptions): Promise<number> {
   const { book, student, lab, out } = options;
   const login = student === undefined ? undefined : findStudent(book, student).login;
-  const available = new Set(labNumbers().map((number) => `lab${number}`));
   const term = termOf(book);
-  const labs = term.labs.filter(
-    ({ id, work }) => available.has(id) && (lab === undefined ? work === 'group' : id === lab),
+  const labs = term.labs.filter(({ id }) =>
+    lab === undefined ? examinedLabs(term).includes(id) : id === lab,
   );
   if (labs.length === 0) throw new UsageError(`This course has no ${lab ?? 'group lab'}.`);
   const groups = labs.flatMap(({ id, owners }) =>
     owners.flatMap((owner) => {
-      const members = owner.members.filter((member) =>
+      const members = owner.labs.filter((member) =>
         login === undefined ? owner.work.submissions.length > 0 : member.student.login === login,
       );
       return members.length === 0 ? [] : [{ lab: id, owner, members }];
@@ -92,7 +90,7 @@ function changeOutput<T>(book: Book, out: string | undefined, write: () => T): T
 interface WantedGroup {
   readonly lab: string;
   readonly owner: OwnerEntry;
-  readonly members: readonly StudentEntry[];
+  readonly members: readonly StudentLabEntry[];
 }
 
 /** Writes the packets of several groups at a time, and prints the progress. */
@@ -106,57 +104,25 @@ async function writePackets(
 ): Promise<readonly Packet[]> {
   const start = performance.now();
   const total = groups.reduce((sum, { members }) => sum + members.length, 0);
-  const makers = new Map(
-    groups.map(({ lab }) => {
-      const current = readLab(labNumber(lab));
-      return [lab, new PacketMaker(sandbox, term, current, readOral(current), seed)];
-    }),
-  );
   const slots = new Slots(availableParallelism());
   let done = 0;
-  const write = async ({ lab, owner }: WantedGroup, member: StudentEntry) => {
-    const packet = await makers.get(lab)?.packet(owner, member);
-    if (packet === undefined) return [];
-    const path = packetPath(folder, { lab, group: owner.work.owner, login: member.student.login });
-    const replay = replayCommandOf(book, out === undefined ? packet.id : `${path}.json`);
-    for (const html of changeOutput(book, out, () => writePacket(path, packet, replay)))
-      await printer?.print(html);
-    done++;
-    const left = ((performance.now() - start) / done) * (total - done);
-    const minutes = left < 60_000 ? 'less than a minute' : `about ${Math.ceil(left / 60_000)} min`;
-    console.log(`${done}/${total}  ${packet.id}${done < total ? `  ${minutes} left` : ''}`);
-    for (const line of packet.missing) console.log(`  ${plainText(line)}`);
-    return [packet];
+  const write = async ({ lab, owner, members }: WantedGroup): Promise<Packet[]> => {
+    const drawing = { sandbox, term, lab: readLab(labNumber(lab)), folder, seed };
+    const packets = (await drawExams(drawing, owner, members)).map((drawn) =>
+      packetOf(drawing, owner, drawn),
+    );
+    for (const packet of packets) {
+      for (const html of changeOutput(book, out, () => writePacket(packet, folder, book.folder)))
+        await printer?.print(html);
+      done++;
+      const left = ((performance.now() - start) / done) * (total - done);
+      const minutes = left < 60_000 ? 'less than a minute' : `about ${Math.ceil(left / 60_000)} min`;
+      console.log(`${done}/${total}  ${packet.id}${done < total ? `  ${minutes} left` : ''}`);
+      for (const line of packet.missing) console.log(`  ${plainText(line)}`);
+    }
+    return packets;
   };
-  // The members of a group share starts of the sandbox, so their packets are made at the same time.
-  const packets = groups.map((group) =>
-    slots.run(() => Promise.all(group.members.map((member) => write(group, member)))),
-  );
-  return (await Promise.all(packets)).flat(2);
-}
-
-/** Writes the files of a packet. Returns the paths of its pages. */
-function writePacket(path: string, packet: Packet, replay: (question: number) => string): string[] {
-  const copy = studentCopy(packet);
-  const pages = [`${path}.html`, `${path}.student.html`] as const;
-  writeJson(`${path}.json`, packet);
-  writeFile(pages[0], examinerPage(packet, replay));
-  writeJson(`${path}.student.json`, copy);
-  writeFile(pages[1], studentPage(copy));
-  // Old PDFs would not match the new pages.
-  for (const page of pages) rmSync(pdfOf(page), { force: true });
-  return [...pages];
-}
-
-/** The command that replays a question, from any folder. `packet`: its id or JSON file. */
-function replayCommandOf(book: Book, packet: string): (question: number) => string {
-  return (question) =>
-    `npm run report -- oral replay ${quote(packet)} --question ${question} --private ${quote(resolve(book.folder))}`;
-}
-
-/** Quotes a word for the shell. */
-function quote(word: string): string {
-  return /^[\w./:@-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
+  return (await Promise.all(groups.map((group) => slots.run(() => write(group))))).flat();
 }
 
 /** `npm run report -- oral import FILE`: records the outcomes of oral exams as adjustments. */
@@ -184,11 +150,12 @@ export async function replayCommand(
   number: number,
   sandboxKind: Sandbox['kind'],
 ): Promise<number> {
-  const [, id, group = '', login = ''] = /^(lab[1-9]\d{0,2})\/([\w-]+)\/([\w-]+)$/.exec(packet) ?? [];
+  const [, id, group = '', login = ''] =
+    /^(lab[1-9]\d{0,2})\/([\w.@+-]+)\/([\w.@+-]+)(?<!\.json)$/.exec(packet) ?? [];
   const file =
     id === undefined ? packet : `${packetPath(join(book.folder, 'oral'), { lab: id, group, login })}.json`;
   const saved = readPacket(file);
-  const { question, run } = saved.questions[number - 1] ?? {};
+  const { question, run, change } = saved.questions[number - 1] ?? {};
   if (question === undefined || run === undefined)
     throw new UsageError(`Question ${number} of ${file} has no run. Choose another with --question.`);
   const work = book.work.find((one) => one.lab === saved.lab.id && one.owner === saved.group.name);
@@ -197,11 +164,9 @@ export async function replayCommand(
   const lab = readLab(labNumber(saved.lab.id));
   if (source === undefined)
     throw new UsageError(`submissions.csv has no repository for the commit ${commit.slice(0, 12)}.`);
-  const {
-    failure: failing,
-    isOutdated,
-    hasOtherDelays,
-  } = saved.result?.checks.find((check) => check.id === run.scenario) ?? {};
+  const { failure, isOutdated, hasOtherDelays } =
+    saved.result?.checks.find((check) => check.id === run.scenario) ?? {};
+  const failing = run.failing ?? failure;
   const print = (trace: Trace): void => {
     console.log(`${number}. ${plainText(question)}\n${run.setting}\n`);
     for (const line of formatTrace(trace)) console.log(plainText(line));
@@ -214,14 +179,14 @@ export async function replayCommand(
     print(run.trace);
     return 0;
   }
-  const checks = failing === undefined ? (readOral(lab)?.checks ?? []) : [...lab.checks];
   try {
     const wanted = { id: run.scenario, change: run.change, failing };
     const repeated = await withSandbox(sandboxKind, async (sandbox) => {
       const { judged: files } = await readGradedFiles(sandbox, source, commit, lab);
-      return repeatRun(sandbox, lab, checks, files, wanted);
+      return (await runInSandbox(sandbox, lab, change ? withChange(files, change) : files, [wanted])).runs[0];
     });
-    if (typeof repeated === 'string') throw new UsageError(`The run can't be repeated: ${repeated}`);
+    if (repeated === undefined || 'reason' in repeated)
+      throw new UsageError(`The run can't be repeated: ${repeated?.reason}`);
     print(repeated.trace);
     if (run.trace !== undefined && !startsAlike(run.trace, run.until ?? 0, repeated.trace))
       console.error(

@@ -8,6 +8,7 @@ import { counted, plainText } from '../../plain-text.ts';
 import { repositoryUrls } from '../../platforms/github/organization.ts';
 import { membersOf } from '../../term/gradebook/actions/adjust.ts';
 import { archive } from '../../term/gradebook/actions/archive.ts';
+import { dismissPair } from '../../term/gradebook/actions/confirm.ts';
 import { decide, parseRequestName } from '../../term/gradebook/actions/decide.ts';
 import { planPurge, purge } from '../../term/gradebook/actions/purge.ts';
 import { describeRelease, release } from '../../term/gradebook/actions/release.ts';
@@ -22,7 +23,6 @@ import { readPolicy } from '../../term/gradebook/tables/policy.ts';
 import { termOf } from '../../term/gradebook/term.ts';
 import { personJson } from '../../term/report/person.ts';
 import { writeTermReport } from '../../term/report/report.ts';
-import { serveReport } from '../../term/report/serve.ts';
 import { UsageError } from '../../usage-error.ts';
 import { OLD_OPTIONS } from '../deprecated/command-line.ts';
 import { type Command, command, flag, integer, text } from '../parsing/command.ts';
@@ -210,11 +210,34 @@ const OTHER_COMMANDS: readonly Command[] = [
       lab: { ...LAB, demandOption: true },
       earlier: text('Also compare with earlier years, in this folder as YEAR/PSEUDONYM/files'),
       threshold: { ...text('Highlight pairs with at least this similarity, from 0 to 1'), default: '0.5' },
+      dismiss: { ...text('Instead, stop listing this pair, such as north,south'), needs: ['reason'] },
+      reason: { ...text('why the pair is no concern'), needs: ['dismiss'] },
+      by: BY,
       sandbox: SANDBOX,
       out: text('Write to this folder (default: similarity/ in the private folder)'),
       private: PRIVATE,
     }),
-    run: async ({ lab, earlier, threshold: given, sandbox, out, private: folder }) => {
+    run: async ({
+      lab,
+      earlier,
+      threshold: given,
+      dismiss,
+      reason = '',
+      by,
+      sandbox,
+      out,
+      private: folder,
+    }) => {
+      if (dismiss !== undefined) {
+        const pair = dismiss.split(',').map((name) => name.trim());
+        changeFolder(privateFolderAt(folder), () =>
+          dismissPair(bookAt(folder, openBook), pair, { lab: labId(lab), reason, by: nameOf(by), at: now() }),
+        );
+        console.log(
+          plainText(`Dismissed ${pair.join(' and ')}. To undo this, delete the rows in confirmations.csv.`),
+        );
+        return 0;
+      }
       const { similarityCommand } = await import('./similarity.ts');
       const threshold = Number(given);
       if (!(threshold >= 0 && threshold <= 1))
@@ -310,16 +333,20 @@ export const REPORT_COMMANDS: readonly Command[] = [
     example: '--serve',
     options: () => ({
       out: text('Write to this folder (default: report/ in the private folder)'),
-      serve: flag('Instead, open it on this machine, with forms for points, approvals and releases'),
+      serve: flag(
+        'Instead, open it on this machine, with forms for points, approvals, oral exams and releases',
+      ),
+      sandbox: SANDBOX,
       by: BY,
       private: PRIVATE,
     }),
-    run: async ({ out, serve, by, private: named }) => {
+    run: async ({ out, serve, by, sandbox, private: named }) => {
       const from = privateFolderAt(named);
       const repositoryUrl = repositoryUrls(from);
       if (serve) {
         if (out !== undefined) throw new UsageError('Use either --out or --serve.');
-        const server = await serveReport({ folder: from, by: nameOf(by), repositoryUrl });
+        const { serveReport } = await import('../../term/report/serve.ts');
+        const server = await serveReport({ folder: from, by: nameOf(by), repositoryUrl, sandbox });
         console.log(`Open this in a browser on this machine:\n\n  ${server.address}\n`);
         console.log('Press Ctrl+C to stop.');
         await untilInterrupted();

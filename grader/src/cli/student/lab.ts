@@ -51,7 +51,7 @@ const OPTIONS = {
   verbose: { ...flag('list all checks, and explain all failures'), needs: CHECK_OR_TEST },
   seed: {
     ...integer('seed', 0, 'use this seed for the random checks (unofficial result)'),
-    needs: CHECK_OR_TEST,
+    needs: [...CHECK_OR_TEST, 'quiz'],
   },
   deep: { ...flag('search longer for violations, which can take minutes (unofficial result)'), needs: CHECK },
   debug: { ...flag('wait for a debugger (unofficial result)'), needs: CHECK_OR_REPLAY },
@@ -76,11 +76,12 @@ const OPTIONS = {
   load: { ...flag('measure throughput and latency'), needs: ['cluster'] },
   serve: { type: 'string', array: true, describe: 'Run one of your servers on a port, such as http 8080' },
   test: flag('Run your own tests (*.test.ts)'),
+  quiz: flag('Practice for the oral exam: find a bug that we plant in a copy of your code'),
   impl: text('Use the files in this folder instead of your folder in skeletons/'),
   solution: flag('Staff: use the reference solution'),
 } as const;
 /** Only one of these can be given. */
-const MODES = ['example', 'check', 'replay', 'explore', 'cluster', 'serve', 'test'] as const;
+const MODES = ['example', 'check', 'replay', 'explore', 'cluster', 'serve', 'test', 'quiz'] as const;
 
 type LabOptions = ArgumentsCamelCase<InferredOptionTypes<typeof OPTIONS>> & {
   /** The folder with the group's own version of the lab that this one builds on; '' is its folder in skeletons/. */
@@ -137,6 +138,7 @@ async function labCommand(lab: Lab, course: Course, options: LabOptions): Promis
     const command = commandFor(lab, options, '--test');
     return runOwnTests(lab, course, { ...options, folder, command, source: sourceOf(folder, lab) });
   }
+  if (mode === 'quiz') return (await import('./quiz.ts')).quiz(lab, course, folder, options.seed);
   if (mode === 'cluster') return runAsCluster(lab, folder, options);
   if (mode === 'serve') return serve(lab, folder, options.serve ?? []);
   if (mode === 'explore') return explore(lab, course, folder, options);

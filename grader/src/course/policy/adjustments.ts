@@ -11,6 +11,11 @@ export const ADJUSTMENT_KINDS = [
   'not-approved',
   'resit',
   'carried-over',
+  'oral-passed',
+  'oral-absent',
+  'note',
+  'comment',
+  'marks',
   'revoke',
 ] as const;
 export type AdjustmentKind = (typeof ADJUSTMENT_KINDS)[number];
@@ -31,7 +36,9 @@ export interface Adjustment {
    * - `resit`: the local time at which a new attempt ends, and its cap if it has one, such as `2027-05-20T23:59 cap 70`.
    * - `carried-over`: the lab's score in an earlier term. Submissions don't count then.
    * - `revoke`: the id of the row to revoke.
-   * - `oral-not-passed`: empty.
+   * - `oral-passed`, `oral-not-passed`, `oral-absent`: the commits that were examined, or empty. The reason is private.
+   * - `note`, `comment`: empty. The reason is a private note or a comment for the student, on the attempt before it.
+   * - `marks`: the questions of the attempt before it, as JSON.
    */
   readonly value: string;
   readonly reason: string;
@@ -42,13 +49,22 @@ export interface Adjustment {
 }
 
 /** The rows that are not revoked. A row that revokes another can itself be revoked. Rows must not revoke in a circle. */
-export function inForce(rows: readonly Adjustment[]): readonly Adjustment[] {
+export function notRevoked(rows: readonly Adjustment[]): readonly Adjustment[] {
   const revokers = new Map<string, Adjustment[]>();
   for (const row of rows) {
     if (row.kind === 'revoke') revokers.set(row.value, [...(revokers.get(row.value) ?? []), row]);
   }
   const isInForce = (row: Adjustment): boolean => !(revokers.get(row.id) ?? []).some(isInForce);
   return rows.filter((row) => row.kind !== 'revoke' && isInForce(row));
+}
+
+/** The rows that are neither revoked, nor a failed oral exam that was passed later. */
+export function inForce(rows: readonly Adjustment[]): readonly Adjustment[] {
+  const repeats = (failed: Adjustment, { kind, login, lab }: Adjustment): boolean =>
+    kind === 'oral-passed' && login === failed.login && (lab === undefined || lab === (failed.lab ?? lab));
+  return notRevoked(rows).filter(
+    (row, i, all) => row.kind !== 'oral-not-passed' || !all.slice(i).some((later) => repeats(row, later)),
+  );
 }
 
 /** The combined adjustments to one lab of one student. */

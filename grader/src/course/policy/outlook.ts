@@ -14,13 +14,14 @@ type Known = Omit<Grades, keyof FinalGrade | 'labPartPassed' | 'labs'> & {
   readonly labs: readonly Omit<LabAssessment, 'isOpen'>[];
 };
 
-/** Decides what is passed. `doubts` are by lab. Missing marks and approvals are unknown too. */
+/** Decides what is passed. `doubts` are by lab. Missing marks, approvals and oral exams are unknown too. */
 export function withOutlook(
   course: Course,
   known: Known,
   marks: ReadonlyMap<string, Rational>,
   doubts: ReadonlyMap<string, Doubt> = new Map(),
 ): Grades {
+  const awaitsExam = needsOralExam(course, known);
   const outcomeAt = (end: End) => {
     const isBest = end === 'best';
     const work = new Map(known.labs.map(({ lab, line }) => [lab, doubts.get(lab)?.[end] ?? line.work]));
@@ -33,6 +34,7 @@ export function withOutlook(
     const isPassed =
       // Exemptions can leave no lab grade. Staff then have to carry a score over.
       (grade.passed ?? isBest) &&
+      (isBest || !awaitsExam) &&
       !known.general.some(({ kind }) => kind === 'oral-not-passed') &&
       known.labs.every(({ lab }, i) => labs[i] || isPractice(course, lab));
     return {
@@ -52,6 +54,19 @@ export function withOutlook(
     finalPassed: ifEqual(worst.finalPassed, best.finalPassed),
     letter: ifEqual(worst.letter, best.letter),
   };
+}
+
+/** Whether the course requires an oral exam that the student hasn't passed. Labs that were carried over need none. */
+export function needsOralExam(
+  { oralExamRequired = false }: Course,
+  { general, labs }: Pick<Known, 'general' | 'labs'>,
+): boolean {
+  const rows = [...general, ...labs.flatMap(({ adjustment }) => adjustment.rows)];
+  return (
+    oralExamRequired &&
+    !rows.some(({ kind }) => kind === 'oral-passed') &&
+    labs.some(({ adjustment, exemption }) => !adjustment.isCarried && !exemption)
+  );
 }
 
 function ifEqual<T>(a: T, b: T): T | undefined {

@@ -116,6 +116,8 @@ export const Settings = z.strictObject({
       labs: z.array(z.string()).min(1).optional(),
     })
     .optional(),
+  /** The lab part stays open until a student has passed the oral exam. */
+  oralExamRequired: z.boolean().optional(),
   /** Announces resits in the students' rules. `cap` is their highest score, unless a resit has its own. */
   resits: z.strictObject({ cap: percentage.optional() }).optional(),
   /** Shares of the final grade in percent, by the name of the part. */

@@ -131,10 +131,12 @@ function approvalRules(course: Course): string[] {
 }
 
 function oralRules(course: Course): string[] {
-  if (!hasOralExam(course)) return [];
+  if (!hasOralExam(course) && !course.oralExamRequired) return [];
   return [
-    `Date: ${formatDate(course.oralExam)}.`,
-    'You must pass the oral exam. It can also change your scores.',
+    ...(hasOralExam(course) ? [`Date: ${formatDate(course.oralExam)}.`] : []),
+    course.oralExamRequired
+      ? 'You must pass the oral exam. It can also change your scores.'
+      : "If you are examined and fail, you don't pass. The exam can also change your scores.",
   ];
 }
 

@@ -196,7 +196,7 @@ const Grading = z.object({
     checks: z.string(),
     tool: z.string(),
   }),
-  /** The files that failures point to, so that reports can show them without reading the repository. */
+  /** The student's files, so that reports can show them without reading the repository. */
   code: z.array(z.object({ path: z.string(), text: z.string() })).optional(),
 });
 

@@ -9,6 +9,8 @@ import { counted } from '../../plain-text.ts';
 import type { Book } from '../../term/gradebook/book/book.ts';
 import { describeLimit } from '../../term/gradebook/scores/limit-text.ts';
 import { formatScore, releasedVerdict } from '../../term/gradebook/scores/score.ts';
+import { reasonForStudent } from '../../term/gradebook/tables/adjustment-rows.ts';
+import { attemptsIn } from '../../term/gradebook/tables/attempts.ts';
 import type { StudentEntry } from '../../term/gradebook/term.ts';
 import { changesOf, isCurrent, isHeld, type ReleasedLab, releasedLab } from './released-lab.ts';
 
@@ -31,6 +33,9 @@ export function scoresPage(book: Book, student: StudentEntry, published: string)
       ? []
       : [labName(lab)];
   });
+  const exam = attemptsIn(book.adjustments.filter(({ login }) => login === student.student.login)).findLast(
+    ({ isOral }) => isOral,
+  );
   return `${[
     '# All scores and late days',
     '',
@@ -41,6 +46,7 @@ export function scoresPage(book: Book, student: StudentEntry, published: string)
     '| --- | --- | --- | --- | --- |',
     ...released.map((one) => rowOf(book.course, one, published)),
     ...(failed.length === 0 ? [] : ['', `Not passed: ${failed.join(', ')}.`]),
+    ...(exam === undefined ? [] : ['', `Oral exam: ${exam.outcome}. ${escapeInline(exam.comment)}`.trim()]),
     ...(changes.length === 0 ? [] : ['', '## Changes since the first release', '', ...changes]),
   ].join('\n')}\n`;
 }
@@ -66,7 +72,7 @@ function rowOf(course: DatedCourse, one: ReleasedLab, published: string): string
   const charged = days === 0 ? '' : course.slipDays.free === 0 ? days : `${free} free, ${extra} extra`;
   const reasons = adjustment.rows
     .filter(({ kind }) => kind === 'points')
-    .map(({ value, reason }) => `${Number(value) > 0 ? '+' : ''}${value}: ${escapeInline(reason)}`);
+    .map((row) => `${Number(row.value) > 0 ? '+' : ''}${row.value}: ${escapeInline(reasonForStudent(row))}`);
   const limit = describeLimit(one.lab.assessment);
   if (limit !== undefined) reasons.push(escapeInline(limit));
   for (const [index, { reason }] of (approval?.attempts ?? []).entries())

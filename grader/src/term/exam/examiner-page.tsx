@@ -1,23 +1,19 @@
+import { MARKS } from '../gradebook/tables/attempts.ts';
 import { plainText } from '../../plain-text.ts';
-import { Exhibit, exhibitSheets } from './exhibits.tsx';
+import { Exhibit, Run } from './exhibits.tsx';
 import type { Packet } from './packet.ts';
 import { formatPoints, Header, renderPacket } from './packet-page.tsx';
-import { shorten } from './trace-text.ts';
+import { forStudent } from './question.ts';
 
 const MAX_NOTES = 5;
 const MAX_NOTE_LENGTH = 220;
 
 /**
- * Renders the examiner's packet: questions with room for notes, answers on the back, and a second sheet of paper to show to the
+ * Renders the examiner's packet: questions with room for notes, the answers, and the pages to show to the
  * student. `replay`: the command that repeats the run of a question.
  */
 export function examinerPage(packet: Packet, replay: (question: number) => string): string {
   const { questions } = packet;
-  const sheets = exhibitSheets(questions);
-  const pageOf = (number: number) => {
-    const index = sheets.findIndex((sheet) => sheet.some((one) => one.number === number));
-    return index < 0 ? undefined : index + 3;
-  };
   return renderPacket(
     packet,
     <>
@@ -29,28 +25,23 @@ export function examinerPage(packet: Packet, replay: (question: number) => strin
             <li>
               <b>{i + 1}</b>
               <div>
-                <b>{plainText(question)}</b>{' '}
-                {pageOf(i + 1) === undefined ? null : <a href={`#question-${i + 1}`}>Page {pageOf(i + 1)}</a>}
+                <b>{plainText(question)}</b>
               </div>
-              <Boxes titles={['good', 'partly', 'no']} />
+              <Boxes titles={MARKS} />
             </li>
           ))}
         </ol>
         <div class="outcome">
           <b>Outcome</b>
-          <Boxes titles={['passed', 'not passed']} />
+          <Boxes titles={['passed', 'not passed', 'absent']} />
           <span class="field">Examiner</span>
           <span class="field">Date</span>
         </div>
       </section>
       <Answers packet={packet} replay={replay} />
-      {sheets.map((exhibits) => (
-        <section class="sheet">
-          {exhibits.map((exhibit) => (
-            <Exhibit {...exhibit} />
-          ))}
-        </section>
-      ))}
+      <section class="shown">
+        {questions.map((one, i) => one.kind !== 'theory' && <Exhibit number={i + 1} asked={forStudent(one)} />)}
+      </section>
     </>,
   );
 }
@@ -78,7 +69,7 @@ function Facts({ packet }: { readonly packet: Packet }) {
       {notes.length === 0 ? null : (
         <ul class="notes">
           {notes.slice(0, MAX_NOTES).map((note) => (
-            <li>{plainText(shorten(note, MAX_NOTE_LENGTH))}</li>
+            <li>{plainText(note.slice(0, MAX_NOTE_LENGTH))}</li>
           ))}
         </ul>
       )}
@@ -103,13 +94,13 @@ function Answers({ packet, replay }: { readonly packet: Packet; readonly replay:
   const { id, questions, student } = packet;
   const firstRun = questions.findIndex(({ run }) => run !== undefined) + 1;
   return (
-    <section class="sheet">
+    <section class="shown">
       <header class="top">
         <h2>Answers</h2>
         <span class="soft">{plainText(student.name)}</span>
       </header>
       <div class="answers">
-        {questions.map(({ question, good }, i) => (
+        {questions.map(({ kind, question, good, run }, i) => (
           <div>
             <h3>
               {i + 1}. {plainText(question)}
@@ -119,6 +110,7 @@ function Answers({ packet, replay }: { readonly packet: Packet; readonly replay:
                 <li>{plainText(line)}</li>
               ))}
             </ul>
+            {kind === 'needed-line' && run && <Run trace={run.trace} />}
           </div>
         ))}
         <p class="soft">

@@ -1,36 +1,24 @@
-/** Runs in the jail: inspects one submission as grading does, and runs the scenarios of oral exams with it. */
-import { bundleSubmission, type Outcome, type Replay, runChecks } from 'harness/runtime';
+/** Runs in the jail: inspects one submission as grading does, runs scenarios and checks with it, and plants bugs. */
+import { bundleSubmission, exportsFor, type Outcome, type Replay, runChecks } from 'harness/runtime';
 import { readRequest, writeRecord } from '../../jail/records.ts';
 import { inspect, loadingProblems } from '../../judging/examine.ts';
 import { createJob, supervision } from '../../judging/job.ts';
+import { plantBugs } from '../../judging/planted-bugs.ts';
 import { type MadeRun, OralRequest, type WantedRun } from './run-records.ts';
 
 const NOT_REPORTED: MadeRun = { reason: 'the judge process did not report it' };
 
-const { manifest, files, checks, runs, isNew } = OralRequest.parse(await readRequest());
-const lab = { manifest, checks: [], expected: [] };
-const structure = isNew
-  ? await inspect({ folder: '', files, outside: [] }, lab)
-  : { errors: [], outline: [] };
-const bundle = await bundleSubmission(files, manifest.exports);
+const { manifest, files, checks, runs, plant } = OralRequest.parse(await readRequest());
+const structure = await inspect({ folder: '', files, outside: [] }, { manifest, checks: [], expected: [] });
+const bundle = await bundleSubmission(files, exportsFor(manifest, 'simulated'));
 const problems = loadingProblems(structure, [bundle]);
-writeRecord({ type: 'inspected', problems, outline: structure.outline });
+writeRecord({ type: 'inspected', problems });
 if (problems.length === 0) {
-  const { code } = bundle;
-  // A judge process runs each check only once, so runs of the same scenario need separate processes.
-  for (let left = [...runs.entries()]; left.length > 0; ) {
-    const round = new Map<string, [number, WantedRun]>();
-    for (const one of left) if (!round.has(one[1].id)) round.set(one[1].id, one);
-    const now = [...round.values()];
-    left = left.filter((one) => !now.includes(one));
-    const made = await runScenarios(
-      code,
-      now.map(([, run]) => run),
-    );
-    for (const [run, wanted] of now) {
-      writeRecord({ type: 'made', run, made: made.get(wanted.id) ?? NOT_REPORTED });
-    }
-  }
+  const made = await runScenarios(bundle.code, runs);
+  for (const [run, { id }] of runs.entries())
+    writeRecord({ type: 'made', run, made: made.get(id) ?? NOT_REPORTED });
+  if (plant !== undefined)
+    writeRecord({ type: 'planted', bugs: await plantBugs({ manifest, checks }, files, plant) });
 }
 writeRecord({ type: 'end' });
 process.exit(0);
@@ -41,7 +29,6 @@ async function runScenarios(
   wanted: readonly WantedRun[],
 ): Promise<ReadonlyMap<string, MadeRun>> {
   const job = createJob({ manifest, checks }, 'simulated', code, {
-    exports: manifest.exports,
     ids: wanted.map(({ id }) => id),
     tracesReplays: true,
     replays: Object.fromEntries(
@@ -75,7 +62,8 @@ function replayOf({ lost, crash, smaller }: WantedRun['change']): Replay {
   return { values: [value], lost: lost === undefined ? [] : [lost], stopAtViolation: false };
 }
 
-function toMadeRun({ failure, reason }: Outcome): MadeRun {
+function toMadeRun({ verdict, failure, reason }: Outcome): MadeRun {
+  if (verdict === 'pass') return { reason: 'the check passes', isPassed: true };
   if (failure === undefined) return reason === undefined ? NOT_REPORTED : { reason };
   const first = failure.message.split('\n')[0] ?? '';
   const { trace } = failure.run ?? {};

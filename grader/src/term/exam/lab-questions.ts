@@ -12,47 +12,23 @@ const Scenario = z.strictObject({
   setting: text,
   /** Questions are only about messages of these types. */
   messages: z.array(text).min(1),
-  /** If not empty, questions about the next event are about these timers instead of messages. */
+  /** And about these timers. */
   timers: z.array(text).default([]),
-  /** Questions are about steps up to this time, in ms. Later steps only show how the run ends. */
+  /** Questions are about steps up to this time, in ms. */
   asksUntil: z.int().positive(),
-  /** When the run ends, in simulated ms. */
-  endsAt: z.int().positive(),
-});
-
-/** A rule of the algorithm, and how to find the lines that implement it. */
-const Rule = z.strictObject({
-  /**
-   * Functions that may implement it, such as `Acceptor.handlePrepare`. The first one with a matching line is
-   * used. Don't name a class: similar lines of its other functions may implement other rules.
-   */
-  functions: z.array(text).min(1),
-  /** If none of them has a matching line, also search functions that they call in the same file. */
-  calls: z.boolean().default(false),
-  /** A regular expression for such a line. It should rather miss a line than match one that implements another rule. */
-  line: text,
-  /** The question if no line is found. */
-  otherwise: text,
-  good: z.array(text).min(1),
+  /** Ignored. */
+  endsAt: z.int().positive().optional(),
 });
 
 const Theory = z.strictObject({ question: text, good: z.array(text).min(1), source: text });
 
 /** The questions of oral exams about a lab, written by its authors in `solutions-private/<lab>/oral/questions.ts`. */
 export const OralQuestions = z.strictObject({
-  scenarios: z.array(Scenario),
-  /** A run with quorums that are smaller by one node, for labs with quorums. */
-  quorum: z
-    .strictObject({
-      id: z.string().regex(/^oral-[a-z0-9-]+$/),
-      setting: text,
-      question: text,
-      good: z.array(text).min(1),
-    })
-    .optional(),
-  /** Asks for the end of a changed run. It follows "At 6000 ms,". */
-  outcome: text.default('what has each node reported last?'),
-  rules: z.array(Rule),
+  scenarios: z.array(Scenario).default([]),
+  /** Kinds of questions that earlier releases asked. They are ignored. */
+  quorum: z.unknown().optional(),
+  outcome: z.unknown().optional(),
+  rules: z.unknown().optional(),
   theory: z.array(Theory).min(1),
 });
 export type OralQuestions = z.infer<typeof OralQuestions>;

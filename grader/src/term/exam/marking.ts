@@ -1,5 +1,5 @@
 import { basename } from 'node:path';
-import { type Adjustment, inForce } from '../../course/policy/adjustments.ts';
+import { type Adjustment, notRevoked } from '../../course/policy/adjustments.ts';
 import type { DatedCourse } from '../../course/policy/course.ts';
 import { addRows, type Row, readExactFile, readTable, type ValidationErrors } from '../../files/csv.ts';
 import { readInput } from '../../files/limits.ts';
@@ -8,11 +8,20 @@ import { parseDateOrTime } from '../../files/times.ts';
 import { UsageError } from '../../usage-error.ts';
 import { adjust, type NewAdjustment, type RecordedAdjustment } from '../gradebook/actions/adjust.ts';
 import { type Book, readBook } from '../gradebook/book/book.ts';
+import { studentLab } from '../gradebook/scores/student-lab.ts';
 import { adjustmentErrors, isImported, timeErrors } from '../gradebook/tables/adjustment-rows.ts';
+import { ORAL_KINDS, type Outcome, rowsOfExam } from '../gradebook/tables/attempts.ts';
 import { changeFolder } from '../gradebook/tables/change.ts';
 import type { Packet } from './packet.ts';
 
-const COLUMNS = ['packet', 'name', 'outcome', 'points', 'reason', 'by', 'at'] as const;
+const COLUMNS = ['packet', 'name', 'outcome', 'points', 'reason', 'by', 'at', 'comment'] as const;
+
+const OUTCOMES: ReadonlyMap<string, Outcome> = new Map([
+  ['passed', 'passed'],
+  ['not-passed', 'failed'],
+  ['failed', 'failed'],
+  ['absent', 'absent'],
+]);
 
 type MarkedPacket = Pick<Packet, 'id'> & { readonly student: Pick<Packet['student'], 'name'> };
 
@@ -43,9 +52,9 @@ interface ImportedMarks {
 }
 
 /**
- * Records the marks of a marking sheet as adjustments: `not-passed` as `oral-not-passed`, and points as `points`. `passed`,
- * changed points and deleted points revoke what an earlier import recorded. Adjustments that staff revoked are not recorded
- * again. If any row is invalid, throws a `UsageError` that lists all errors, and records nothing.
+ * Records the outcomes in a marking sheet as attempts, and its points as adjustments. A row that has changed is a new attempt, and its
+ * points replace the earlier ones. What staff revoked is not recorded again. If any row is invalid, throws a `UsageError` that lists
+ * all errors, and records nothing.
  */
 export function importMarks(folder: string, course: DatedCourse, file: string, now: string): ImportedMarks {
   return changeFolder(folder, () => recordMarks(readBook(folder, course), file, now));
@@ -62,7 +71,7 @@ function recordMarks(book: Book, file: string, now: string): ImportedMarks {
   if (errors.length > 0)
     throw new UsageError(`Nothing was recorded. Fix these errors first:\n  ${errors.join('\n  ')}`);
   const skipped: string[] = [];
-  const planned = marks.flatMap((mark) => planAdjustments(mark, book.adjustments, now, skipped));
+  const planned = marks.flatMap((mark) => planAdjustments(mark, book, now, skipped));
   return { rows: adjust(book.folder, book.course, planned, 'oral'), skipped };
 }
 
@@ -73,7 +82,9 @@ interface Mark {
   readonly login: string;
   readonly outcome: string;
   readonly points: string;
+  /** A private note. */
   readonly reason: string;
+  readonly comment: string;
   readonly by: string;
   readonly at: string;
 }
@@ -96,57 +107,65 @@ function readMark(row: Row, book: Book, sources: Map<string, string>, errors: st
   const other = sources.get(packet);
   if (other !== undefined) own.push(`${packet} is already in ${other}`);
   sources.set(packet, row.source);
-  if (!['passed', 'not-passed', ''].includes(outcome))
-    own.push(`outcome must be "passed" or "not-passed", not "${row.cell('outcome')}"`);
+  if (outcome !== '' && !OUTCOMES.has(outcome))
+    own.push(`outcome must be "passed", "not-passed" or "absent", not "${row.cell('outcome')}"`);
   if (points !== '') own.push(...adjustmentErrors('points', lab, points));
   own.push(...timeErrors(at));
-  if (outcome === 'not-passed' || points !== '') {
+  if (OUTCOMES.get(outcome) === 'failed' || points !== '') {
     for (const [column, value] of Object.entries({ reason, by }))
       if (value === '') own.push(`"${column}" is required`);
   }
   errors.push(...own.map((error) => `${row.source}: ${error}`));
-  return own.length > 0 ? [] : [{ packet, lab, login, outcome, points, reason, by, at }];
+  return own.length > 0
+    ? []
+    : [{ packet, lab, login, outcome, points, reason, comment: row.cell('comment'), by, at }];
 }
 
 /** Compares a mark with earlier adjustments and returns the new ones. */
 function planAdjustments(
-  { packet, lab, login, outcome, points, reason, by, at }: Mark,
-  adjustments: readonly Adjustment[],
+  { packet, lab, login, outcome: word, points, reason, comment, by, at }: Mark,
+  book: Book,
   now: string,
   skipped: string[],
 ): NewAdjustment[] {
-  const all = adjustments.filter((one) => one.login === login);
-  const current = inForce(all).filter((one) => one.lab === lab);
+  const all = book.adjustments.filter((one) => one.login === login);
+  const imported = all.filter((one) => one.lab === lab && isImported(one));
   const common = { login, lab, by: by || 'oral exam', at: at || now };
-
-  const record = (kind: 'oral-not-passed' | 'points', value: string): NewAdjustment[] => {
-    const last = all.findLast((one) => one.kind === kind && one.lab === lab && isImported(one));
+  /** Whether the row was imported before. An import that revokes points lets them be recorded again. */
+  const isKnown = (last: Adjustment | undefined): boolean => {
     const revocation = all.findLast((one) => one.kind === 'revoke' && one.value === last?.id);
-    const isSame = last !== undefined && Number(last.value) === Number(value);
-    if (isSame && !current.includes(last) && revocation !== undefined && !isImported(revocation)) {
-      skipped.push(`${packet}: not recorded again, because ${revocation.id} revoked ${last.id} (${kind})`);
-      return [];
-    }
-    return [{ ...common, kind, value, reason }];
-  };
-  const revoke = (rows: readonly Adjustment[], defaultReason: string) =>
-    rows.map(({ id }): NewAdjustment => {
-      return { ...common, kind: 'revoke', value: id, reason: reason || defaultReason };
-    });
-
-  const failures = current.filter(({ kind }) => kind === 'oral-not-passed');
-  if (outcome === 'passed') {
-    for (const { id } of failures.filter((one) => !isImported(one)))
+    if (last === undefined || revocation === undefined || notRevoked(all).includes(last))
+      return last !== undefined;
+    if (!isImported(revocation))
       skipped.push(
-        `${packet}: ${id} (oral-not-passed) still applies, because it was recorded separately. Revoke it with \`report -- adjust\`.`,
+        `${packet}: not recorded again, because ${revocation.id} revoked ${last.id} (${last.kind})`,
       );
+    return !isImported(revocation);
+  };
+
+  const rows: NewAdjustment[] = [];
+  const outcome = OUTCOMES.get(word);
+  const lastExam = imported.findLast(({ kind }) => kind.startsWith('oral-'));
+  const isSameExam =
+    outcome !== undefined && lastExam?.kind === ORAL_KINDS[outcome] && (at === '' || at === lastExam.at);
+  if (outcome !== undefined && !(isSameExam && isKnown(lastExam))) {
+    const { graded } = studentLab(book, login, lab);
+    rows.push(
+      ...rowsOfExam({
+        ...common,
+        outcome,
+        commits: graded?.grading.commit ?? '',
+        marks: [],
+        note: reason,
+        comment,
+      }),
+    );
   }
-  const recorded = current.filter((one) => one.kind === 'points' && isImported(one));
-  const outdated = recorded.filter(({ value }) => points === '' || Number(value) !== Number(points));
-  return [
-    ...(outcome === 'not-passed' && failures.length === 0 ? record('oral-not-passed', '') : []),
-    ...(outcome === 'passed' ? revoke(failures.filter(isImported), 'passed the oral exam') : []),
-    ...revoke(outdated, 'points removed'),
-    ...(points !== '' && recorded.length === outdated.length ? record('points', points) : []),
-  ];
+  const isSame = ({ value }: Adjustment): boolean => points !== '' && Number(value) === Number(points);
+  const given = imported.filter(({ kind }) => kind === 'points');
+  for (const { id } of given.filter((one) => !isSame(one) && notRevoked(all).includes(one)))
+    rows.push({ ...common, kind: 'revoke', value: id, reason: 'points removed' });
+  if (points !== '' && !isKnown(given.slice(-1).find(isSame)))
+    rows.push({ ...common, kind: 'points', value: points, reason });
+  return rows;
 }

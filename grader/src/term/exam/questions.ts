@@ -1,290 +1,137 @@
 import type { SourceFile } from 'harness/runtime';
+import { MAX_STEPS, type PlantedBug, withChange } from '../../judging/planted-bugs.ts';
+import { formatFailure, formatViolation, placeOf } from '../../judging/result/failure-text.ts';
 import type { CheckResult } from '../../judging/result/schema.ts';
-import type { Authorship } from './authorship.ts';
-import { factsOf } from './function-facts.ts';
-import type { OralLab, OralQuestions } from './lab-questions.ts';
+import type { OralQuestions } from './lab-questions.ts';
 import type { Question, Snippet } from './question.ts';
-import { askNextEvent, askWhatIf, runScenarios, type ScenarioRun } from './run-questions.ts';
-import type { FunctionPlace, Runs } from './runs.ts';
-import { SeededRandom } from './seeded-random.ts';
+import type { SeededRandom } from './seeded-random.ts';
 
-/** What questions can be about. */
+/** What the questions of a group are drawn from. */
 export interface Material {
-  readonly login: string;
-  /** The other members of the group. */
-  readonly partners: readonly { readonly login: string; readonly name: string }[];
   readonly files: readonly SourceFile[];
-  /** Files that students don't change. There are no questions about them. */
-  readonly given: readonly SourceFile[];
-  readonly outline: readonly FunctionPlace[];
-  readonly authorship: Authorship | undefined;
-  readonly oral: OralLab | undefined;
-  /** Or why the code can't run. */
-  readonly runs: Runs | string;
   /** Without hidden checks that are still secret. */
   readonly checks: readonly CheckResult[];
+  readonly bugs: readonly PlantedBug[];
+  readonly predictions: readonly Question[];
+  readonly theory: OralQuestions['theory'];
 }
 
-/** An oral exam takes ten minutes. */
-const QUESTIONS = 6;
-/** There are no questions about shorter functions. */
-const MIN_FUNCTION_LINES = 4;
-/** A function belongs to a student who wrote at least this share of its lines. */
-const MIN_SHARE = 0.6;
-/** Longer functions are cut, and chosen only if there are no others. */
-const MAX_SNIPPET_LINES = 26;
-/** Lines before and after the one that a question is about. */
-const CONTEXT_LINES = 5;
+/** Each student gets this many planted bugs and removed lines. */
+export const BUGS = { changes: 2, removals: 1 } as const;
+/** The code around a planted bug, and around a marked line. */
+const LINES = { searched: 24, marked: 11 } as const;
 
-interface DrawnQuestions {
-  readonly questions: readonly Question[];
-  /** Why some questions are missing. */
-  readonly missing: readonly string[];
-}
-
-/** Draws six questions, or fewer if the lab has no questions of its own. The same seed gives the same questions. */
-export async function drawQuestions(material: Material, seed: number): Promise<DrawnQuestions> {
-  const random = new SeededRandom(seed);
-  const { oral, runs } = material;
-  const files = [...material.files, ...material.given];
-  const ofLab = oral?.questions;
-  const functions = functionsOf(material);
-  const own = functions.filter(({ share }) => share >= MIN_SHARE);
-  const partlyOwn = functions.filter(({ share }) => share > 0);
-  const candidates = [own.filter(isShort), own, partlyOwn, functions].find((found) => found.length > 0) ?? [];
-  const ownFunction = random.pick(weightedByLength(candidates));
-  const ofPartners = functions.filter((one) => one !== ownFunction && (one.partner?.share ?? 0) >= MIN_SHARE);
-  const partnerFunction = random.pick(
-    weightedByLength(ofPartners.some(isShort) ? ofPartners.filter(isShort) : ofPartners),
+/** Draws up to six questions, and adds their subjects to `used`. A subject is repeated only if there is no other. */
+export function drawQuestions(material: Material, used: Set<string>, random: SeededRandom): Question[] {
+  const aboutBugs = material.bugs.map((bug) => aboutBug(bug, material, random));
+  const [changes = [], removals = []] = ['planted-bug', 'needed-line'].map((kind) =>
+    aboutBugs.filter((one) => one.kind === kind),
   );
-  const failure = explainFailure(material, random);
-  const missing: string[] = [];
-  let completed: readonly ScenarioRun[] = [];
-  let whatIf: Question | undefined;
-  if (ofLab !== undefined && typeof runs !== 'string') {
-    const scenarios = await runScenarios(ofLab.scenarios, runs, random);
-    ({ completed } = scenarios);
-    missing.push(...scenarios.missing);
-    if (failure === undefined) {
-      // Prefer another run than that of the next event.
-      const others = [...completed.slice(1), ...completed.slice(0, 1)];
-      const drawn = await askWhatIf(others, ofLab.quorum, ofLab.outcome, runs, random);
-      if (typeof drawn === 'string') missing.push(drawn);
-      else whatIf = drawn;
-    }
-  }
-  const facts = ({ place }: Candidate) => factsOf(place, files, completed);
-  const rules = random
-    .shuffle(ofLab?.rules ?? [])
-    .map((rule) => ({ rule, question: explainRule(rule, material, random) }));
-  // Prefer code that no other question shows.
-  const shown = [ownFunction, partnerFunction].map((one) => one?.place.name);
-  const aboutRules = rules
-    .flatMap(({ question }) => question ?? [])
-    .sort((a, b) => Number(shown.includes(a.snippet?.fn)) - Number(shown.includes(b.snippet?.fn)));
-  const theory = random.shuffle(ofLab?.theory ?? []).map(explainTheory);
-  const first = [
-    ownFunction && explainOwn(ownFunction, material.authorship !== undefined, facts(ownFunction)),
-    partnerFunction && explainPartners(partnerFunction, facts(partnerFunction)),
-    askNextEvent(completed, random),
-    failure ?? whatIf,
-    aboutRules[0],
-    theory[0],
-  ].filter((question) => question !== undefined);
-  // These replace missing questions, for example of students without a partner.
-  const others = [
-    ...aboutRules.slice(1),
-    ...theory.slice(1),
-    ...random
-      .shuffle(functions.filter((one) => one !== ownFunction && one !== partnerFunction))
-      .map((one) => explainOwn(one, false, facts(one))),
-    ...rules.flatMap(({ rule, question }) => (question === undefined ? [writeRule(rule)] : [])),
-  ];
-  return { questions: [...first, ...others].slice(0, QUESTIONS), missing };
-}
-
-/** A function that a question can be about. */
-interface Candidate {
-  readonly place: FunctionPlace;
-  readonly snippet: Snippet;
-  /** The student's share of its lines. */
-  readonly share: number;
-  /** The partner who wrote most of it. */
-  readonly partner: { readonly name: string; readonly share: number } | undefined;
-}
-
-function isShort({ place }: Candidate): boolean {
-  return place.endLine - place.line < MAX_SNIPPET_LINES;
-}
-
-/** Repeats each function once per line, because longer functions make better questions. */
-function weightedByLength(candidates: readonly Candidate[]): readonly Candidate[] {
-  return candidates.flatMap((one) =>
-    Array.from({ length: one.place.endLine - one.place.line + 1 }, () => one),
-  );
-}
-
-function functionsOf({ files, outline, authorship, login, partners }: Material): Candidate[] {
-  return outline.flatMap((place): Candidate[] => {
-    const text = files.find(({ path }) => path === place.path)?.text;
-    const isClass = outline.some(
-      (other) =>
-        other !== place &&
-        other.path === place.path &&
-        other.line > place.line &&
-        other.endLine < place.endLine &&
-        other.name.startsWith(`${place.name}.`),
-    );
-    if (text === undefined || isClass || place.endLine - place.line + 1 < MIN_FUNCTION_LINES) return [];
-    const notes = authorship?.lines.get(place.path)?.slice(place.line - 1, place.endLine);
-    const written = notes?.filter(({ isStarterCode }) => !isStarterCode) ?? [];
-    if (notes !== undefined && written.length < 2) return [];
-    const shareOf = (author: string) =>
-      notes === undefined ? 1 : written.filter((note) => note.login === author).length / written.length;
-    const partner = partners
-      .map((one) => ({ name: one.name, share: notes === undefined ? 0 : shareOf(one.login) }))
-      .reduce<Candidate['partner']>((most, one) => (one.share > (most?.share ?? 0) ? one : most), undefined);
-    return [{ place, snippet: snippetOf(place, text), share: shareOf(login), partner }];
-  });
-}
-
-function snippetOf(place: FunctionPlace, text: string, marked?: number): Snippet {
-  const [first, last] =
-    marked === undefined
-      ? [place.line, place.line + MAX_SNIPPET_LINES - 1]
-      : [marked - CONTEXT_LINES, marked + CONTEXT_LINES];
-  const [line, endLine] = [Math.max(place.line, first), Math.min(place.endLine, last)];
-  const lines = linesOf(text).slice(line - 1, endLine);
-  return {
-    path: place.path,
-    line,
-    endLine,
-    fn: place.name,
-    text: lines.join('\n'),
-    marked,
-    isCut: marked === undefined && endLine < place.endLine,
+  const predictions = random.shuffle(material.predictions);
+  const drawn: Question[] = [];
+  const draw = (pool: readonly Question[]): Question | undefined => {
+    const aspectOf = ({ snippet, topic }: Question): string => snippet?.path ?? topic;
+    const rank = (one: Question): number =>
+      2 * Number(used.has(one.subject)) + Number(drawn.some((other) => aspectOf(other) === aspectOf(one)));
+    const [best] = pool
+      .filter(({ subject }) => !drawn.some((one) => one.subject === subject))
+      .sort((a, b) => rank(a) - rank(b));
+    if (best !== undefined) drawn.push(best);
+    return best;
   };
+  for (const pool of [changes, predictions, removals, changes]) draw(pool);
+  if (draw(aboutFailures(material)) === undefined) draw(predictions);
+  draw(random.shuffle(material.theory).map(aboutTheory));
+  for (const { subject } of drawn) used.add(subject);
+  return drawn;
 }
 
-function linesOf(text: string): string[] {
-  return text.replace(/\r\n?/g, '\n').split('\n');
-}
-
-function explainOwn(one: Candidate, isAuthorKnown: boolean, facts: readonly string[]): Question {
-  const author = isAuthorKnown && one.share >= MIN_SHARE ? 'you wrote' : 'your group wrote';
-  return {
-    kind: 'own-function',
-    question: `Explain ${one.place.name}, which ${author}.`,
-    good: [
-      'What it changes and sends, when it does nothing, and what would go wrong without each condition.',
-      ...facts,
-    ],
-    snippet: one.snippet,
-  };
-}
-
-function explainPartners(one: Candidate, facts: readonly string[]): Question {
-  return {
-    kind: 'partner-function',
-    question: `Explain ${one.place.name}, which ${one.partner?.name ?? 'your partner'} wrote.`,
-    good: ['What it does, and how the student’s own code depends on it.', ...facts],
-    snippet: one.snippet,
-  };
-}
-
-/** Finds the lines that implement a rule: in the first of its functions that has any, or else in a function that one calls. */
-export function linesImplementing(
-  { functions, calls, line: pattern }: Pick<OralQuestions['rules'][number], 'functions' | 'calls' | 'line'>,
-  { outline, files, authorship }: Pick<Material, 'outline' | 'files' | 'authorship'>,
-): readonly { readonly place: FunctionPlace; readonly text: string; readonly number: number }[] {
-  const rule = new RegExp(pattern);
-  const textOf = (path: string) => files.find((file) => file.path === path)?.text ?? '';
-  const bodyOf = ({ path, line, endLine }: FunctionPlace) =>
-    linesOf(textOf(path)).slice(line, endLine).map(withoutComment);
-  const matchesIn = (place: FunctionPlace) => {
-    const notes = authorship?.lines.get(place.path);
-    return bodyOf(place).flatMap((code, i) => {
-      const number = place.line + 1 + i;
-      return rule.test(code) && notes?.[number - 1]?.isStarterCode !== true
-        ? [{ place, text: textOf(place.path), number }]
-        : [];
-    });
-  };
-  const places = functions.flatMap((name) => outline.filter((one) => one.name === name));
-  const called = calls
-    ? places.flatMap((place) => {
-        const names = new Set(bodyOf(place).flatMap((code) => code.match(/[\w$]+(?=\()/g) ?? []));
-        return outline.filter(
-          (one) =>
-            one.path === place.path && !places.includes(one) && names.has(one.name.split('.').at(-1) ?? ''),
-        );
-      })
-    : [];
-  for (const place of [...places, ...called]) {
-    const matches = matchesIn(place);
-    if (matches.length > 0) return matches;
-  }
-  return [];
-}
-
-function withoutComment(line: string): string {
-  return /^\s*(\*|\/\*)/.test(line) ? '' : line.replace(/\/\/.*$/, '');
-}
-
-function explainRule(
-  rule: OralQuestions['rules'][number],
-  material: Material,
+function aboutBug(
+  { change, check, why, rule, trace, replay }: PlantedBug,
+  { files, checks }: Material,
   random: SeededRandom,
-): Question | undefined {
-  const match = random.pick(linesImplementing(rule, material));
-  if (match === undefined) return undefined;
-  const { place, text, number } = match;
+): Question {
+  const { path, line, before, after } = change;
+  const title = checks.find(({ id }) => id === check)?.title ?? check;
+  const common = {
+    subject: before,
+    change,
+    run: { scenario: check, setting: title, trace, change: {}, failing: { replay } },
+  };
+  if (after === '')
+    return {
+      ...common,
+      kind: 'needed-line',
+      topic: `Why is this line needed: ${rule}`,
+      question: `Why is line ${line} of ${path} needed? Describe a run that goes wrong without it.`,
+      good: [
+        `Without it, this goes wrong in the run below: ${why}.`,
+        'Any other run that needs the line is right too.',
+      ],
+      snippet: markedIn(files, path, line),
+    };
   return {
-    kind: 'rule',
-    question: `Which rule of the algorithm does line ${number} of ${place.path} implement? What could happen without it?`,
-    good: rule.good,
-    snippet: snippetOf(place, text, number),
+    ...common,
+    kind: 'planted-bug',
+    topic: `Find the bug: ${rule}`,
+    question:
+      'We changed one line of your code. What is wrong at the end of this run? Find the line, and repair it.',
+    good: [`Line ${line} of ${path} is now: ${after}`, `It was: ${before}`, `What goes wrong: ${why}.`],
+    snippet: snippetOf(withChange(files, change), path, line - random.below(LINES.searched), LINES.searched),
   };
 }
 
-/** Asks about a rule if no line was found that implements it. */
-function writeRule({ otherwise, good }: OralQuestions['rules'][number]): Question {
-  return {
-    kind: 'would-write',
-    question: `${otherwise} Show where your code ensures this, or explain what you would write.`,
-    good,
-  };
+/** The failure whose line was searched comes first, and then the shortest. */
+function aboutFailures({ checks, files }: Material): Question[] {
+  const lengthOf = ({ failure }: CheckResult): number =>
+    failure?.suspects ? 0 : (failure?.counterexample.length ?? 0);
+  return checks
+    .toSorted((a, b) => lengthOf(a) - lengthOf(b))
+    .flatMap(({ id, title, verdict, failure }): Question[] => {
+      const place = failure && placeOf(failure);
+      if (
+        verdict !== 'fail' ||
+        !failure ||
+        !place ||
+        !['property', 'expectation', 'thrown'].includes(failure.kind)
+      )
+        return [];
+      const trace = failure.run?.trace;
+      if ((trace?.steps ?? failure.counterexample).length > MAX_STEPS) return [];
+      const evidence = failure.suspects?.map(
+        ({ path, line, reason }) => `A guess at the cause: ${path}:${line}, ${reason}.`,
+      );
+      return [
+        {
+          kind: 'failed-check',
+          subject: id,
+          topic: `Own bug: ${title}`,
+          question: `Your code fails “${title}”. What goes wrong in this run, and what would you change? Start at line ${place.line} of ${place.path}.`,
+          good: [formatViolation(failure) ?? formatFailure(failure), ...(evidence?.slice(0, 2) ?? [])],
+          snippet: markedIn(files, place.path, place.line),
+          ...(trace
+            ? { run: { scenario: id, setting: title, trace, change: {} } }
+            : { given: failure.counterexample }),
+        },
+      ];
+    });
 }
 
-function explainFailure({ checks }: Material, random: SeededRandom): Question | undefined {
-  const failed = random.pick(
-    checks.filter(
-      ({ verdict, failure }) =>
-        verdict === 'fail' && failure?.run?.firstViolation !== undefined && failure.run.trace !== undefined,
-    ),
-  );
-  const { firstViolation, trace } = failed?.failure?.run ?? {};
-  if (failed === undefined || firstViolation === undefined || trace === undefined) return undefined;
-  const { step, node, text, places } = firstViolation;
-  const [place] = places;
-  return {
-    kind: 'failed-check',
-    question: `Your submission fails the check “${failed.title}”. Which step of this run is the first wrong one, and what should have happened?`,
-    good: [
-      `Step ${step}: node ${node} ${text}.`,
-      ...(place === undefined ? [] : [`Where: ${place.fn}, ${place.path}:${place.line}.`]),
-      ...(failed.hint === '' ? [] : [`Hint of the check: ${failed.hint}`]),
-    ],
-    run: {
-      scenario: failed.id,
-      setting: 'The smallest run that fails this check.',
-      until: undefined,
-      trace,
-      change: {},
-    },
-  };
+function aboutTheory({ question, good, source }: OralQuestions['theory'][number]): Question {
+  return { kind: 'theory', subject: question, topic: question, question, good: [...good, `See ${source}.`] };
 }
 
-function explainTheory({ question, good, source }: OralQuestions['theory'][number]): Question {
-  return { kind: 'theory', question, good: [...good, `See ${source}.`] };
+function markedIn(files: readonly SourceFile[], path: string, marked: number): Snippet {
+  return { ...snippetOf(files, path, marked - Math.floor(LINES.marked / 2), LINES.marked), marked };
+}
+
+function snippetOf(files: readonly SourceFile[], path: string, from: number, count: number): Snippet {
+  const all =
+    files
+      .find((file) => file.path === path)
+      ?.text.trimEnd()
+      .split(/\r\n?|\n/) ?? [];
+  const line = Math.max(1, Math.min(from, all.length - count + 1));
+  const lines = all.slice(line - 1, line - 1 + count);
+  return { path, line, endLine: line + lines.length - 1, text: lines.join('\n') };
 }

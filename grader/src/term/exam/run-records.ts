@@ -1,8 +1,9 @@
 import { LabManifest, Replay, Trace } from 'harness/runtime';
 import * as z from 'zod';
+import { PlantedBug, WantedBugs } from '../../judging/planted-bugs.ts';
 import { ResultProblem } from '../../judging/result/schema.ts';
 
-/** A change to a scenario, for a what-if question. */
+/** A fault in a scenario. Only packets of earlier releases have one. */
 export const Change = z.object({
   /** The `count`th message (from 0) between two nodes is lost. Nodes are given by their index in the trace. */
   lost: z.object({ from: z.int(), to: z.int(), count: z.int() }).optional(),
@@ -26,26 +27,17 @@ export const OralRequest = z.object({
   manifest: LabManifest,
   /** The student's files. */
   files: z.array(z.object({ path: z.string(), text: z.string() })),
-  /** Bundled check files that contain the scenarios. */
+  /** Bundled check files with the scenarios and checks. */
   checks: z.array(z.object({ name: z.string(), code: z.string() })),
   runs: z.array(WantedRun),
-  /** Whether to inspect the files first. That takes longer than a run, and once is enough. */
-  isNew: z.boolean(),
+  plant: WantedBugs.optional(),
 });
 export type OralRequest = z.infer<typeof OralRequest>;
 
-export const FunctionPlace = z.object({
-  name: z.string(),
-  path: z.string(),
-  line: z.int(),
-  endLine: z.int(),
-});
-export type FunctionPlace = z.infer<typeof FunctionPlace>;
-
-/** The trace of a run, with the error if the code crashed (`broken`); or the reason why there is no trace. */
+/** The trace of a run, with the error if the code crashed (`broken`); or the reason why there is none. */
 export const MadeRun = z.union([
   z.object({ trace: Trace, broken: z.string().optional() }),
-  z.object({ reason: z.string() }),
+  z.object({ reason: z.string(), isPassed: z.boolean().optional() }),
 ]);
 export type MadeRun = z.infer<typeof MadeRun>;
 
@@ -55,10 +47,10 @@ export const OralRecord = z.discriminatedUnion('type', [
   z.object({
     type: z.literal('inspected'),
     problems: z.array(ResultProblem),
-    outline: z.array(FunctionPlace),
   }),
   /** `run`: its index in the request. */
   z.object({ type: z.literal('made'), run: z.int().nonnegative(), made: MadeRun }),
+  z.object({ type: z.literal('planted'), bugs: z.array(PlantedBug) }),
   /** The last record. */
   z.object({ type: z.literal('end') }),
 ]);

@@ -1,16 +1,49 @@
 import { existsSync } from 'node:fs';
-import { Trace } from 'harness/runtime';
+import { LineChange, Trace } from 'harness/runtime';
 import * as z from 'zod';
 import { LAB_ID } from '../../course/policy/lab-id.ts';
 import { upgradePacket } from '../../files/formats/check-values.ts';
 import { anyVersion } from '../../files/formats/versions.ts';
 import { readJson } from '../../files/json.ts';
 import { UsageError } from '../../usage-error.ts';
+import { Question } from './question.ts';
 import { Change, FailingRun } from './run-records.ts';
+
+export const SCHEMA = 'oral-packet/4';
+
+/** The fields of a packet that an exam requires. Packets of earlier releases lack them. */
+const Exam = z.object({
+  /** 1 until the student fails. */
+  attempt: z.int(),
+  /** The subjects of earlier attempts. */
+  earlier: z.array(z.string()).readonly(),
+  /** All files that run. `authors` has an entry for each line: a login, `starter`, or nothing. */
+  code: z
+    .array(z.object({ path: z.string(), text: z.string(), authors: z.array(z.string()).readonly() }))
+    .readonly(),
+  /** Why questions or data are missing. */
+  missing: z.array(z.string()).readonly(),
+  questions: z.array(Question).readonly(),
+  /** The seed of the questions. */
+  seed: z.int(),
+  /** The code that they are about. */
+  commit: z.string(),
+});
+export type Exam = z.infer<typeof Exam>;
+
+/** Undefined if there is no packet, or one of an earlier release. */
+export function readExam(file: string): Exam | undefined {
+  if (!existsSync(file)) return undefined;
+  const json = readJson(file, anyVersion(SCHEMA, z.looseObject({})), {
+    limit: 'result',
+    advice: 'Delete it, and write the packet again.',
+  });
+  return Exam.safeParse(json).data;
+}
 
 /** The fields of a packet that replaying requires. */
 const SavedPacket = z.object({
-  schema: z.literal('oral-packet/1'),
+  schema: z.literal(SCHEMA),
   lab: z.object({ id: z.string().regex(LAB_ID) }),
   group: z.object({ name: z.string() }),
   result: z
@@ -29,11 +62,13 @@ const SavedPacket = z.object({
   questions: z.array(
     z.object({
       question: z.string(),
+      change: LineChange.optional(),
       run: z
         .object({
           scenario: z.string(),
           setting: z.string(),
           change: Change,
+          failing: FailingRun.optional(),
           until: z.int().optional(),
           trace: Trace.optional(),
         })
@@ -45,7 +80,7 @@ const SavedPacket = z.object({
 /** Reads a packet of any version. Throws `UsageError` if it is missing or invalid. */
 export function readPacket(file: string): z.infer<typeof SavedPacket> {
   if (!existsSync(file)) throw new UsageError(`Packet not found: ${file}`);
-  return readJson(file, anyVersion('oral-packet/1', SavedPacket, upgradePacket), { limit: 'result' });
+  return readJson(file, anyVersion(SCHEMA, SavedPacket, upgradePacket), { limit: 'result' });
 }
 
 /** Whether a repeated run has the steps that the packet shows before the change. */

@@ -90,10 +90,7 @@ export function studentPage(copy: StudentCopy): string {
       <div>
         <h2>The exam</h2>
         <p>
-          You get six questions in ten minutes, about this submission and the algorithm. For example: explain
-          a function that you or your partner wrote; say what happens next in a run of your code, or what
-          happens if a message is lost or a node crashes; explain which rule of the algorithm a line
-          implements; and relate your code to the theory.
+          You get up to six questions about this submission. You find a bug that we have planted in your code, predict what a node does, explain why a line is needed, and answer a question of theory. To practice, run the lab's command with --quiz.
         </p>
       </div>
     </section>,

@@ -10,7 +10,7 @@ h1,h2,h3,p,ul,ol,pre,figure{margin:0}
 h1{font-size:24px}h2{font-size:18px}h3{font-size:14px;line-height:1.35}
 ul{padding-left:5mm}
 .sheet,.copy{display:flex;flex-direction:column;gap:4mm}
-.sheet+.sheet{border-top:1px solid var(--line);margin-top:10mm;padding-top:8mm}
+.shown{border-top:1px solid var(--line);margin-top:10mm;padding-top:8mm}
 .top{display:flex;flex-wrap:wrap;justify-content:space-between;align-items:baseline;gap:0 6mm}
 .notes{font-size:13px;padding:2mm 3mm;border-radius:1mm;background:var(--warn-bg);list-style:none}
 .questions{list-style:none;padding:0;display:flex;flex-direction:column;flex:1}
@@ -27,24 +27,22 @@ pre{margin-top:1.5mm;padding:1.5mm 2mm;border-radius:1mm;background:var(--panel)
 pre i{color:var(--soft);font-style:normal;user-select:none}
 pre mark{display:inline-block;width:100%;background:var(--warn-bg);color:inherit;font-weight:700}
 code{font-size:.93em;overflow-wrap:anywhere}
-.pending{columns:2;column-gap:8mm;font-size:12px}.pending li{break-inside:avoid}
+.exhibit{margin-bottom:6mm;break-inside:avoid}
 figure.picture details{display:none}figcaption{color:var(--soft);font-size:12px}
 figure.picture svg{display:block;min-width:600px;max-width:100%;height:auto}
 table{border-collapse:collapse;width:100%;font-size:13px;font-variant-numeric:tabular-nums}
 th,td{border-bottom:1px solid var(--line);padding:1mm 2mm 1mm 0;text-align:left;vertical-align:top}td.n,th.n{text-align:right;white-space:nowrap;padding-right:4mm}
 thead th{color:var(--soft);font-weight:500}
-@media(max-width:600px){.questions li{grid-template-columns:6mm 1fr}.questions .marks{grid-column:2;padding-left:0}.pending{columns:1}}
+@media(max-width:600px){.questions li{grid-template-columns:6mm 1fr}.questions .marks{grid-column:2;padding-left:0}}
 @media print{
 body{font-size:9.6pt}h1{font-size:17pt}h2{font-size:13pt}h3{font-size:9.6pt}
 main{max-width:none;padding:0}body>footer{display:none}
 /* A sheet fills one page: 270 mm without its margins. */
-.sheet{height:268mm}.sheet+.sheet{break-before:page;border:0;margin:0;padding:0}
-.notes,.answers{font-size:8.6pt}.answers{line-height:1.33}.questions .marks,.pending,figcaption{font-size:8pt}
+.sheet{height:268mm}.shown{break-before:page;border:0;margin:0;padding:0}
+.notes,.answers{font-size:8.6pt}.answers{line-height:1.33}.questions .marks,figcaption{font-size:8pt}
 pre{font-size:7.6pt;line-height:1.33}table{font-size:8.8pt}
 h2,h3{break-after:avoid}tr{break-inside:avoid}
-/* Diagrams shrink if they don't fit on the page. */
-.run,.run figure,.run figure>div{display:flex;flex-direction:column;flex:0 1 auto;min-height:0}
-.run figure>div{overflow:hidden!important}.run figure svg{min-width:0;max-height:100%;width:auto;margin-right:auto}
+figure.picture svg{min-width:0;max-height:155mm;width:auto}.answers figure svg{max-height:110mm}
 }`;
 
 /** The style of a packet for A4 paper and for screens. `name` is printed on each page, with the page number. */

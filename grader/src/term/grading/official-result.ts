@@ -5,9 +5,8 @@ import type { PassTerms } from '../../course/policy/pass-mark.ts';
 import { TOOL } from '../../course/tool.ts';
 import { sha256 } from '../../files/hash.ts';
 import { score } from '../../judging/points/score.ts';
-import { placeOf } from '../../judging/result/failure-text.ts';
 import type { ReportedOutcome } from '../../judging/result/judging-records.ts';
-import { type CheckResult, Result } from '../../judging/result/schema.ts';
+import { Result } from '../../judging/result/schema.ts';
 import type { Overlay } from '../../submissions/overlay.ts';
 import { UnreadableSubmission } from '../../submissions/selection.ts';
 import type { JudgeReport } from './judge-in-sandbox.ts';
@@ -94,7 +93,7 @@ export function officialResult(
         checks: checksHash(lab),
         tool: terms.toolHash,
       },
-      code: isReadable ? failingFiles(overlay.files, [...scored.checks, ...(scored.deductions ?? [])]) : [],
+      code: isReadable ? shownFiles(overlay.files) : [],
     },
     judgeStarts: report?.starts ?? 0,
   } satisfies Result);
@@ -132,17 +131,9 @@ function syntaxOf({ files }: Overlay, { manifest }: Lab): string {
 /** Larger files would bloat the result. */
 const MAX_CODE = 30_000;
 
-/** The files that failures point to, if they have a normal size. */
-export function failingFiles(
-  files: readonly SourceFile[],
-  checks: readonly Pick<CheckResult, 'failure'>[],
-): SourceFile[] {
-  const paths = checks
-    .flatMap(({ failure }) => (failure ? [placeOf(failure), ...(failure.suspects ?? [])] : []))
-    .map((at) => at?.path);
-  return files
-    .filter(({ path, text }) => paths.includes(path) && text.length <= MAX_CODE)
-    .map(({ path, text }) => ({ path, text }));
+/** The files of a normal size. */
+export function shownFiles(files: readonly SourceFile[]): SourceFile[] {
+  return files.filter(({ text }) => text.length <= MAX_CODE).map(({ path, text }) => ({ path, text }));
 }
 
 function unreadable({ message }: UnreadableSubmission): Result['problems'][number] {

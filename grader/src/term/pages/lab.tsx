@@ -13,7 +13,8 @@ import type { Page } from './page.tsx';
 import { PointsHistogram } from './pass-marks.tsx';
 import { Histogram } from './plots.tsx';
 import { ReleaseForm } from './release-form.tsx';
-import { CheckTitle, RequirementsTable } from './result-view.tsx';
+import { CausesTable } from './lecture.tsx';
+import { CheckTitle } from './result-view.tsx';
 import { LimitMark, StillReleased } from './score.tsx';
 import {
   hasOralColumn,
@@ -63,7 +64,7 @@ export function labPage(view: View, lab: LabEntry): Page {
         <WaitingTable view={view} lab={lab} />
         <h2>{lab.work === 'group' ? 'Groups' : 'Students'}</h2>
         <OwnersTable view={view} lab={lab} />
-        <RequirementsTable view={view} labs={[lab]} />
+        <CausesTable view={view} labs={[lab]} />
         <h2>Checks</h2>
         <ChecksTable lab={lab} />
         <h2>

@@ -75,7 +75,8 @@ function FindingList({ view, findings, labs, warnings = [] }: ListProps) {
             <Links
               links={finding.owners.map((owner) => ({
                 text: owner,
-                href: view.up + workPath({ lab: finding.labs[0], owner }),
+                // A submission of an earlier year has only the page that compares it.
+href: owner.includes('/') ? comparisonHref(view, finding) : view.up + workPath({ lab: finding.labs[0], owner }),
               }))}
               max={MAX_LINKS}
             />
@@ -91,6 +92,10 @@ function FindingList({ view, findings, labs, warnings = [] }: ListProps) {
       ))}
     </ul>
   );
+}
+
+function comparisonHref(view: View, { labs: [lab], pair }: ListedFinding): string {
+  return `${view.up}${view.privateFolder}similarity/${lab}/${pair?.page ?? 'index.html'}`;
 }
 
 /** `lab 4`, `labs 1, 2 and 4`, or `all labs`. */
@@ -119,7 +124,7 @@ function Description({ view, finding }: { readonly view: View; readonly finding:
     return (
       <>
         {text} ·{' '}
-        <a href={`${view.up}${view.privateFolder}similarity/${lab}/${pair.page ?? 'index.html'}`}>compare</a>
+        <a href={comparisonHref(view, finding)}>compare</a>
       </>
     );
   if (category === 'identical') return <>Submitted the same code</>;

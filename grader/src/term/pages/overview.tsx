@@ -12,7 +12,7 @@ import { NeedsAttention } from './needs-attention.tsx';
 import type { Page } from './page.tsx';
 import { PointsHistogram } from './pass-marks.tsx';
 import { Histogram } from './plots.tsx';
-import { RequirementsTable } from './result-view.tsx';
+import { CausesTable, ExaminersTable } from './lecture.tsx';
 import { LimitMark, StillReleased } from './score.tsx';
 import { LocalTime, Passed, passedSort, searchText, studentPath, type View, workPath } from './site-view.tsx';
 import { labStatistics, mean, median } from './statistics.ts';
@@ -53,11 +53,12 @@ export function overviewPage(view: View): Page {
           </details>
         )}
         <WaitingCounts view={view} />
+<ExaminersTable view={view} />
         <h2>Students</h2>
         <StudentsTable view={view} />
         <h2>Labs</h2>
         <LabsTable view={view} />
-        <RequirementsTable view={view} labs={labs} />
+        <CausesTable view={view} labs={labs} />
         <h2>{course.slipDays.free === 0 ? 'Grades' : 'Grades and slip days'}</h2>
         <div class="plots">
           <PointsHistogram caption="Lab grades" scores={scores} mark={passMarkOf(course)} />

@@ -1,3 +1,4 @@
+import { DIAGRAM_STYLE } from '../../feedback/viewer/diagram/index.ts';
 import type { ComponentChildren } from 'preact';
 import { labName } from '../../course/policy/lab-id.ts';
 import { renderFile } from '../../feedback/viewer/page/document.tsx';
@@ -7,12 +8,14 @@ import { STYLE } from '../../feedback/viewer/page/style.ts';
 export interface Page {
   readonly title: string;
   readonly body: ComponentChildren;
+  /** It can be shown to the class, and has diagrams. */
+  readonly isAnonymous?: true;
 }
 
 /** Renders a page as a single file without external resources. `path` is relative to the folder of the report. */
 export function pageHtml(
   path: string,
-  { title, body }: Page,
+  { title, body, isAnonymous }: Page,
   course: string,
   labs: readonly string[],
 ): string {
@@ -49,8 +52,8 @@ export function pageHtml(
         </search>
       </header>
       <main id="content">{body}</main>
-      <footer>For staff only: this page contains personal data.</footer>
+      {!isAnonymous && <footer>For staff only: this page contains personal data.</footer>}
     </>
   );
-  return renderFile(`${title} – ${course}`, content, { style: STYLE, script: SCRIPT });
+  return renderFile(`${title} – ${course}`, content, { style: isAnonymous ? STYLE + DIAGRAM_STYLE : STYLE, script: SCRIPT });
 }

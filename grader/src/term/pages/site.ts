@@ -1,6 +1,7 @@
 import { jsonLines } from '../../files/json-lines.ts';
 import type { Term } from '../gradebook/term.ts';
 import { labPage } from './lab.tsx';
+import { lecturePage } from './lecture.tsx';
 import { overviewPage } from './overview.tsx';
 import { type Page, pageHtml } from './page.tsx';
 import { policyPage } from './policy.tsx';
@@ -30,6 +31,7 @@ export function siteOf(
   const below: View = { ...top, up: '../' };
   const pages: (readonly [string, () => Page])[] = [
     ['index.html', () => overviewPage(top)],
+    ['lecture.html', () => lecturePage(top)],
     ['policy.html', () => policyPage(top)],
     ...term.labs.map((lab) => [`labs/${lab.id}.html`, () => labPage(below, lab)] as const),
     ...term.labs.flatMap((lab) =>

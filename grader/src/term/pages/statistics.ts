@@ -105,35 +105,3 @@ export function hardestChecks(lab: LabEntry): readonly (CheckStatistics & { read
 function compare(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
-
-/** A requirement of the handout, and the submissions that may not meet it. */
-interface ViolatedRequirement {
-  readonly lab: string;
-  readonly id: string;
-  readonly text: string;
-  readonly owners: readonly string[];
-  /** The anchor of the failure on the page of the first of the owners. */
-  readonly check: string;
-}
-
-/** The first requirement of each failure, ordered by the number of submissions. Unfinished code is not counted. */
-export function violatedRequirements(labs: readonly LabEntry[]): readonly ViolatedRequirement[] {
-  const found = new Map<string, ViolatedRequirement & { owners: string[] }>();
-  for (const { id: lab, owners } of labs) {
-    for (const { result, owner } of owners.flatMap(({ counted }) => counted)) {
-      const wrongSteps = (result.deductions ?? []).map(({ requirement, failure }) => ({
-        id: `requirement-${requirement}`,
-        failure,
-      }));
-      for (const { id: check, failure } of [...result.checks, ...wrongSteps]) {
-        const [requirement] = failure?.requirements ?? [];
-        if (requirement === undefined || failure?.kind === 'not-implemented') continue;
-        const key = `${lab} ${requirement.id}`;
-        const known = found.get(key);
-        if (known === undefined) found.set(key, { lab, ...requirement, owners: [owner], check });
-        else if (known.owners.at(-1) !== owner) known.owners.push(owner);
-      }
-    }
-  }
-  return [...found.values()].sort((a, b) => b.owners.length - a.owners.length || compare(a.id, b.id));
-}

@@ -134,11 +134,7 @@ interface ResultProps extends LimitProps {
 /** A result: each cause of lost points, then all checks, and everything that is needed to reproduce it. */
 function ResultView({ view, owner, graded, requests, name }: ResultProps) {
   const { result, grading, path, key } = graded;
-  // Only failures need the counterexamples and the code.
-  const hasFailures = [...result.checks, ...(result.deductions ?? [])].some(
-    ({ failure }) => failure !== undefined,
-  );
-  const detailed = hasFailures ? graded.load({ traces: false }) : result;
+  const detailed = graded.load({ traces: false });
   const failures = groupFailures(detailed);
   return (
     <>
@@ -172,6 +168,12 @@ function ResultView({ view, owner, graded, requests, name }: ResultProps) {
       ))}
       <CheckList title="Passed" checks={result.checks.filter(({ verdict }) => verdict === 'pass')} />
       <CheckList title="Not run" checks={result.checks.filter(({ verdict }) => verdict === 'not-run')} />
+      {detailed.grading?.code?.map((file) => (
+        <details>
+          <summary>{plainText(file.path)}</summary>
+          <pre>{plainText(file.text.replace(/\r\n?/g, '\n'))}</pre>
+        </details>
+      ))}
       <details>
         <summary>How it was graded</summary>
         <p>

@@ -3,7 +3,9 @@ import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { extname, join, sep } from 'node:path';
 import { type Answer, type LocalServer, serveLocally } from '../../feedback/viewer/page/local-server.ts';
 import { now } from '../../files/times.ts';
+import type { Sandbox } from '../../jail/sandbox.ts';
 import { UsageError } from '../../usage-error.ts';
+import { openRoom } from '../exam/room/room.ts';
 import { membersOf } from '../gradebook/actions/adjust.ts';
 import { recordAttempt } from '../gradebook/actions/attempts.ts';
 import { decide, parseRequestName } from '../gradebook/actions/decide.ts';
@@ -21,6 +23,8 @@ interface ServeOptions extends Pick<SiteOptions, 'repositoryUrl'> {
   readonly folder: string;
   /** Who makes the decisions. */
   readonly by: string;
+  /** For the code that oral exams run. */
+  readonly sandbox?: Sandbox['kind'];
 }
 
 const TYPES: Readonly<Record<string, string>> = {
@@ -32,16 +36,23 @@ const TYPES: Readonly<Record<string, string>> = {
  * Serves the report on this machine. Each page shows the current contents of the private folder, and its forms change them.
  * The paths are those of the private folder, so that links to packets and comparisons work as in the written report.
  */
-export async function serveReport({ folder, by, repositoryUrl }: ServeOptions): Promise<LocalServer> {
+export async function serveReport({
+  folder,
+  by,
+  repositoryUrl,
+  sandbox = 'bubblewrap',
+}: ServeOptions): Promise<LocalServer> {
   const results = rememberResults();
   const read = () => {
     const { course, text } = readPolicy(folder);
     return { book: openBook(folder, course, { results }), policyText: text };
   };
   const options: SiteOptions = { ...(repositoryUrl && { repositoryUrl }), isServed: true };
+  const room = await openRoom({ read: () => termOf(read().book), by, sandbox });
 
   const answer = async (path: string, form?: URLSearchParams): Promise<Answer | undefined> => {
     if (path === '') return { location: 'report/index.html' };
+    if (path.startsWith('exam/')) return room.answer(path.slice('exam/'.length), form);
     const name = path.startsWith('report/') ? path.slice('report/'.length) : undefined;
     if (name === undefined) return form === undefined ? fileIn(folder, path) : undefined;
     if (form !== undefined) return changeFolder(folder, () => submit(name, form));
@@ -92,7 +103,8 @@ export async function serveReport({ folder, by, repositoryUrl }: ServeOptions): 
     decide(folder, book.course, { ...row, name: owner, request }, key);
     return { location: `report/${workPath({ lab, owner })}#adjustments` };
   };
-  return serveLocally({ answer });
+  const server = await serveLocally({ answer });
+  return { ...server, close: () => room.close().then(server.close) };
 }
 
 /** A page of the oral exams or of the comparison of submissions. */

@@ -1,6 +1,7 @@
 import { File, type FileEntry, FingerprintIndex, TokenizedFile, WinnowFilter } from '@dodona/dolos-core';
 import type { SourceFile } from 'harness/runtime';
 import { type Concatenation, concatenate, type Submission, type Tokenizer } from './submission.ts';
+import { EDGE } from './token-records.ts';
 
 /** Tokens per fingerprint. Shorter fingerprints occur in all submissions, and longer ones change with each small edit. */
 const KGRAM = 15;
@@ -63,6 +64,13 @@ export function compare(
   for (const text of [concatenate(given, tokensOf), ...given.map((file) => concatenate([file], tokensOf))]) {
     index.addIgnoredHashes(allFingerprints.fingerprints([...text.kinds]).map(({ hash }) => hash));
   }
+  // Functions are compared one by one, so their order and their files make no difference.
+  for (const { kinds } of texts.values())
+    index.addIgnoredHashes(
+      allFingerprints
+        .fingerprints([...kinds])
+        .flatMap(({ hash, start, stop }) => (kinds.slice(start, stop + 1).includes(EDGE) ? hash : [])),
+    );
   const entries = new Map(index.entries().map((entry) => [entry.file.path, entry]));
 
   const pairs: SimilarPair[] = [];

@@ -16,3 +16,6 @@ export const TokensRecord = z.object({
   submission: z.int().nonnegative(),
   texts: z.array(Tokens.nullable()),
 });
+
+/** The kind of token at both ends of a function. */
+export const EDGE = '|';

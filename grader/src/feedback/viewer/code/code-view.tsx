@@ -70,7 +70,7 @@ const TOKENS =
   /(?<comment>\/\/.*|\/\*.*?(?:\*\/|$)|^\s*\*.*)|(?<string>'(?:\\.|[^'\\])*'|"(?:\\.|[^"\\])*"|`(?:\\.|[^`\\])*`)|(?<keyword>\b(?:async|await|break|case|class|const|continue|default|else|export|extends|for|function|if|implements|import|in|instanceof|interface|let|new|null|of|private|public|readonly|return|static|switch|this|throw|true|false|type|typeof|undefined|while|yield)\b)/g;
 
 /** A line of TypeScript in colors. Comments and strings across several lines are not recognized. */
-function Highlighted({ text }: { readonly text: string }): JSX.Element {
+export function Highlighted({ text }: { readonly text: string }): JSX.Element {
   const parts: (JSX.Element | string)[] = [];
   let end = 0;
   for (const { index, 0: token, groups = {} } of text.matchAll(TOKENS)) {

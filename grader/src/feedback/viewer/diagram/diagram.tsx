@@ -11,6 +11,8 @@ interface DiagramProps {
   readonly selected?: number | undefined;
   /** Steps that are related to the selected one. Others are dimmed. */
   readonly related?: ReadonlySet<number> | undefined;
+  /** Write each step's number beside it. */
+  readonly isNumbered?: boolean;
   readonly onSelect?: ((step: number) => void) | undefined;
   /** Omit the node names, for pages that keep them visible in a header of their own. */
   readonly bare?: boolean;
@@ -110,6 +112,10 @@ export function Diagram(props: DiagramProps): JSX.Element {
           onSelect={onSelect}
         />
       ))}
+      {props.isNumbered &&
+ events.map(({ step, x, y }) => (
+<text key={`n${step}`} class="number" x={x - 9} y={y + 18} text-anchor="end">{step}</text>
+))}
       {bare === true ? null : (
         <g class="header">
           {layout.lanes.map(({ name, x }) => (

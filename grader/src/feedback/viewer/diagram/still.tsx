@@ -22,16 +22,18 @@ export function diagramSvg(picture: Picture, maxSteps = MAX_STEPS): string {
 export function DiagramFigure({
   picture,
   maxSteps = MAX_STEPS,
+  isNumbered = false,
 }: {
   readonly picture: Picture;
   readonly maxSteps?: number | undefined;
+  readonly isNumbered?: boolean;
 }): JSX.Element {
   const { trace } = lastSteps(picture, maxSteps);
   const left = picture.trace.steps.length - trace.steps.length;
   return (
     <figure class="picture">
       <div style="overflow-x: auto">
-        <Diagram layout={layOut({ ...picture, trace })} name={nameOf(picture)} />
+        <Diagram layout={layOut({ ...picture, trace })} name={nameOf(picture)} isNumbered={isNumbered} />
       </div>
       <figcaption>
         {left > 0 ? <p>{`The first ${left} of ${picture.trace.steps.length} steps are left out.`}</p> : null}

@@ -5,6 +5,7 @@ export const DIAGRAM_STYLE = `
 .diagram .header text{font-weight:650;font-size:14px}
 .diagram .tick text{fill:var(--soft);stroke:none;font-size:11px;font-variant-numeric:tabular-nums}
 .diagram .wrong-row{fill:var(--bad-bg)}
+.diagram .number{font-size:11px;font-weight:700}
 .diagram .selected-row{fill:var(--link);fill-opacity:.08;stroke:var(--link);stroke-opacity:.25}
 .diagram .on-wrong{fill:none;stroke:var(--bad);stroke-opacity:.5}
 .diagram #stripes line{stroke:var(--faint);stroke-width:2}

@@ -5,6 +5,8 @@ import { plainText } from '../../../plain-text.ts';
 interface Resources {
   readonly style: string;
   readonly script?: string;
+  /** The script may ask the page's server. */
+  readonly isServed?: true;
 }
 
 /** Renders a confidential page with a footer that says so. */
@@ -19,7 +21,7 @@ export function renderDocument(title: string, body: ComponentChildren, resources
 }
 
 /** Renders a page as one self-contained file that loads nothing. */
-export function renderFile(title: string, content: ComponentChildren, { style, script }: Resources): string {
+export function renderFile(title: string, content: ComponentChildren, { style, script, isServed }: Resources): string {
   const scripts = script === undefined ? '' : " script-src 'unsafe-inline';";
   const html = render(
     <html lang="en">
@@ -29,7 +31,7 @@ export function renderFile(title: string, content: ComponentChildren, { style, s
         <meta name="referrer" content="same-origin" />
         <meta
           http-equiv="Content-Security-Policy"
-          content={`default-src 'none'; style-src 'unsafe-inline';${scripts} img-src data:`}
+          content={`default-src 'none'; style-src 'unsafe-inline';${scripts}${isServed ? " connect-src 'self';" : ''} img-src data:`}
         />
         <link rel="icon" href="data:," />
         <title>{plainText(title)}</title>

@@ -20,7 +20,7 @@ interface Attendee {
 export function recordAttempt(
   book: Book,
   attendees: readonly Attendee[],
-  given: Omit<NewAdjustment, 'login' | 'value'>,
+  { note = '', ...given }: Omit<NewAdjustment, 'login' | 'value'> & { readonly note?: string | undefined },
   key?: string,
 ): Recorded {
   const { folder, course } = book;
@@ -46,14 +46,12 @@ export function recordAttempt(
     throw new UsageError([`Nothing was recorded for ${lab}:`, ...refusals, ...advice].join('\n'));
   }
   const reason = given.reason.trim() || (kind === 'approved' ? 'Approved' : 'Not approved');
-  const rows = open.map(({ login, commit, assessment }) => ({
-    ...given,
-    reason,
-    login,
-    value: commit || (assessment.counted.submission?.first.commit ?? ''),
-  }));
+  const rows = open.flatMap(({ login, commit, assessment }): NewAdjustment[] => [
+    { ...given, reason, login, value: commit || (assessment.counted.submission?.first.commit ?? '') },
+    ...(note.trim() === '' ? [] : [{ ...given, login, kind: 'note', value: '', reason: note } as const]),
+  ]);
   return {
-    rows: adjust(folder, course, rows, 'a', key),
+    rows: adjust(folder, course, rows, 'a', key).filter((row) => row.kind === kind),
     notes: all
       .filter((one) => !open.includes(one))
       .map(({ login, assessment }) => `Skipped ${login}: ${whyNoAttempt(course, assessment)}.`),

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { addRows } from '../../../files/csv.ts';
 import { UsageError } from '../../../usage-error.ts';
+import { sameName } from '../../names.ts';
 import type { Finding } from '../attention/finding.ts';
 import { findingsOf } from '../attention/rules.ts';
 import type { Book } from '../book/book.ts';
@@ -18,14 +19,35 @@ export function confirm(
   book: Book,
   logins: readonly string[],
   given: Omit<Confirmation, 'login' | 'anomaly'>,
+  findingsFor = (login: string): readonly Finding[] => openAnomalies(book, login, given.lab),
 ): readonly Confirmation[] {
   if (given.reason.trim() === '') throw new UsageError('--reason must not be empty.');
   const rows = logins.flatMap((login) =>
-    openAnomalies(book, login, given.lab).map(({ key }) => ({ ...given, login, anomaly: key })),
+    findingsFor(login).map(({ key }) => ({ ...given, login, anomaly: key })),
   );
   if (rows.length > 0)
     changeFolder(book.folder, () =>
       addRows(join(book.folder, 'confirmations.csv'), CONFIRMATION_COLUMNS, rows),
     );
   return rows;
+}
+
+/** Records that the similar or identical code of these owners is no concern. Throws `UsageError` if they aren't listed. */
+export function dismissPair(
+  book: Book,
+  pair: readonly string[],
+  given: Omit<Confirmation, 'login' | 'anomaly'>,
+): void {
+  const isPair = ({ owners = [] }: Finding): boolean =>
+    owners.length === pair.length && owners.every((owner) => pair.some((name) => sameName(name, owner)));
+  const logins = book.work.flatMap(({ lab, owner, members }) =>
+    lab === given.lab && pair.some((name) => sameName(name, owner)) ? members : [],
+  );
+  const rows = confirm(book, logins, given, (login) =>
+    findingsOf(book, studentLab(book, login, given.lab), ['similar', 'identical']).filter(isPair),
+  );
+  if (rows.length === 0)
+    throw new UsageError(
+      `${given.lab} lists no pair ${pair.join(' and ')}. Write both names as the report has them, with a comma.`,
+    );
 }

@@ -17,6 +17,8 @@ interface NewDecision extends Omit<NewAdjustment, 'login' | 'subject'> {
   /** A student or group. */
   readonly name: string;
   readonly request?: RequestName;
+  /** For an attempt at approval. Only staff see it. */
+  readonly note?: string | undefined;
 }
 
 export function parseRequestName(text: string | undefined): RequestName {
@@ -29,7 +31,7 @@ export function parseRequestName(text: string | undefined): RequestName {
 export function decide(
   folder: string,
   course: DatedCourse,
-  { name, request, ...given }: NewDecision,
+  { name, request, note, ...given }: NewDecision,
   key?: string,
 ): Recorded {
   const isPoints = given.kind === 'points' && given.lab !== undefined;
@@ -41,7 +43,7 @@ export function decide(
     const logins = membersOf(book, name, change.lab);
     if (isAttempt(change.kind)) {
       const attendees = logins.map((login) => ({ login, commit: change.value }));
-      return recordAttempt(book, attendees, change, key);
+      return recordAttempt(book, attendees, { ...change, note }, key);
     }
     if (change.kind === 'lift-limit' && change.lab !== undefined) {
       const lifts = liftsFor(book, logins, change.lab, change.value).map((lift) => ({ ...change, ...lift }));

@@ -78,7 +78,7 @@ export function findingsOf(
     if (!categories.includes(rule.category) || (isExempt && !rule.evenIfExempt)) return [];
     return rule.find(one, book).flatMap(({ subject = '', category = rule.category, ...found }): Finding[] => {
       const finding = { ...found, category, key: `${found.kind} ${subject}`.trim() };
-      if (rule.category === 'anomaly' && isConfirmed(book, one, finding.key)) return [];
+      if (rule.category !== 'blocker' && isConfirmed(book, one, finding.key)) return [];
       if (category !== 'anomaly') return [{ ...finding, isBlocking: category === 'blocker' }];
       // A score that is already released stays so.
       return [

@@ -20,11 +20,17 @@ const CUMULATIVE: readonly AdjustmentKind[] = [
   'carried-over',
   'approved',
   'not-approved',
+  'oral-passed',
+  'oral-not-passed',
 ];
 
 export function isSameMatter(a: Pick<Adjustment, 'login' | 'lab' | 'kind'>, b: Adjustment): boolean {
   return (
-    a.login === b.login && a.lab === b.lab && (a.kind === b.kind || (isAttempt(a.kind) && isAttempt(b.kind)))
+    a.login === b.login &&
+    a.lab === b.lab &&
+    (a.kind === b.kind ||
+      [a, b].every(({ kind }) => isAttempt(kind)) ||
+      [a, b].every(({ kind }) => /^oral-.*passed$/.test(kind)))
   );
 }
 

@@ -8,6 +8,7 @@ import type { Table, ValidationErrors } from '../../../files/csv.ts';
 import { isOldOralImport } from '../../../files/formats/gradebook.ts';
 import { parseDecimal, parseWholeNumber } from '../../../files/numbers.ts';
 import { parseDateOrTime } from '../../../files/times.ts';
+import { parseMarks } from './attempts.ts';
 import { hasColumns, type KnownNames, parseLab, parseStudent } from './rows.ts';
 
 /** The columns of `adjustments.csv`, in the order of a new file. */
@@ -84,7 +85,7 @@ function isoTime(text: string): string {
 export function plainValue(kind: string | undefined, text: string): string {
   if (kind === 'late-registration') return String(parseWholeNumber(text) ?? text);
   if (kind === 'lift-limit' || isAttempt(kind)) return text.toLowerCase();
-  return kind === 'revoke' ? text : (parseDecimal(text) ?? text);
+  return kind === 'revoke' || kind?.startsWith('oral-') ? text : (parseDecimal(text) ?? text);
 }
 
 /** Whether rows of this kind record an attempt to get a lab approved. */
@@ -147,12 +148,27 @@ export function adjustmentErrors(kind: AdjustmentKind, lab: string | undefined, 
       ];
     case 'revoke':
       return value === '' ? ['revoke requires the id of an adjustment as its value'] : [];
+    case 'oral-passed':
     case 'oral-not-passed':
-      return value === '' ? [] : ['oral-not-passed has no value, because it does not change points'];
+    case 'oral-absent':
+      return /^([0-9a-f]{7,64}( |$))*$/.test(value)
+        ? []
+        : [`${kind} has no value but commits, because it does not change points`];
+    case 'note':
+    case 'comment':
+      return value === '' ? [] : [`${kind} has no value; its text is the reason`];
+    case 'marks':
+      return parseMarks(value) === undefined ? [`marks must be written by the exam page, not ${given}`] : [];
   }
 }
 
 /** Whether an adjustment was imported from a marking sheet. */
 export function isImported({ id, reason }: Pick<Adjustment, 'id' | 'reason'>): boolean {
   return /^oral\d+(-\w+)?$/.test(id) || isOldOralImport(reason);
+}
+
+/** Empty for reasons that examiners wrote for themselves, or that may name other students. */
+export function reasonForStudent(row: Adjustment): string {
+  if (row.kind === 'points' && isImported(row)) return 'oral exam';
+  return /^(oral-|note|marks|misconduct)/.test(row.kind) ? '' : row.reason;
 }

@@ -1,0 +1,89 @@
+/** Oral exams and approvals. An attempt is a row of `adjustments.csv`, followed by rows with its texts and marks. */
+import * as z from 'zod';
+import { type Adjustment, type AdjustmentKind, notRevoked } from '../../../course/policy/adjustments.ts';
+import { parseValidJson } from '../../../files/json.ts';
+
+export const MARKS = ['right', 'partly', 'wrong'] as const;
+/** Each question's topic, and how it was answered. */
+const Marks = z.array(z.tuple([z.string(), z.enum(MARKS)])).readonly();
+export type Marks = z.infer<typeof Marks>;
+
+export const ORAL_KINDS = {
+  passed: 'oral-passed',
+  failed: 'oral-not-passed',
+  absent: 'oral-absent',
+} as const;
+export type Outcome = keyof typeof ORAL_KINDS;
+const OUTCOMES: Partial<Record<AdjustmentKind, Outcome>> = {
+  ...{ 'oral-passed': 'passed', 'oral-not-passed': 'failed', 'oral-absent': 'absent' },
+  ...{ approved: 'passed', 'not-approved': 'failed' },
+};
+
+export interface Attempt extends Pick<Adjustment, 'id' | 'login' | 'lab' | 'by' | 'at'> {
+  readonly isOral: boolean;
+  readonly outcome: Outcome;
+  readonly commits: string;
+  readonly marks: Marks;
+  /** Only for staff. */
+  readonly note: string;
+  /** For the student. */
+  readonly comment: string;
+}
+
+type NewRow = Omit<Adjustment, 'id' | 'source'>;
+
+export function parseMarks(text: string): Marks | undefined {
+  return parseValidJson(text, Marks);
+}
+
+/** The attempts that are not revoked, in order. */
+export function attemptsIn(adjustments: readonly Adjustment[]): Attempt[] {
+  return notRevoked(adjustments).flatMap(
+    ({ kind, value, reason, id, login, lab, by, at }, index, rows): Attempt[] => {
+      const outcome = OUTCOMES[kind];
+      if (outcome === undefined) return [];
+      const isOral = kind.startsWith('oral-');
+      const following = rows
+        .slice(index + 1, index + 3)
+        .filter((row) => row.login === login && row.at === at);
+      const attached = (wanted: AdjustmentKind): Adjustment | undefined =>
+        following.find((row) => row.kind === wanted);
+      const [note = '', comment = ''] = isOral
+        ? [reason, attached('comment')?.reason]
+        : [attached('note')?.reason, reason];
+      return [
+        {
+          id,
+          login,
+          lab,
+          by,
+          at,
+          isOral,
+          outcome,
+          commits: value,
+          marks: parseMarks(attached('marks')?.value ?? '') ?? [],
+          note,
+          comment,
+        },
+      ];
+    },
+  );
+}
+
+/** The rows of an oral exam. */
+export function rowsOfExam({
+  outcome,
+  commits,
+  marks,
+  note,
+  comment,
+  ...common
+}: Omit<Attempt, 'id' | 'isOral'>): NewRow[] {
+  return [
+    { ...common, kind: ORAL_KINDS[outcome], value: commits, reason: note || 'No note' },
+    ...(comment === '' ? [] : [{ ...common, kind: 'comment', value: '', reason: comment } as const]),
+    ...(marks.length === 0
+      ? []
+      : [{ ...common, kind: 'marks', value: JSON.stringify(marks), reason: 'Oral exam' } as const]),
+  ];
+}
