@@ -76,7 +76,8 @@ jobs:
       # What is wrong with a row may name a person: that goes to the artifact, not to the log.
       - run: |
           mkdir -p ../results
-          npm run --silent grade -- batch --lab "$LABS" --shard "$SHARD" --pseudonyms --out ../results 2> ../results/errors.log || [ $? -eq 1 ]
+          npm run --silent grade -- batch --lab "$LABS" --shard "$SHARD" --pseudonyms --out ../results 2> ../results/errors.log || [ $? -eq 1 ] ||
+            { echo '::error::Grading failed. See errors.log in the artifact of this shard.'; exit 1; }
         working-directory: staff
       - uses: actions/upload-artifact@v6
         if: always()
@@ -105,7 +106,11 @@ jobs:
           path: shards
       - run: |
           mkdir -p results
-          npm run --silent grade -- merge shards/* --out results 2> results/errors.log
+          # A single artifact is unpacked without a folder of its own.
+          set -- shards/results-*
+          [ -d "$1" ] || set -- shards
+          npm run --silent grade -- merge "$@" --out results 2> results/errors.log ||
+            { echo '::error::The results were not merged. The reason may name students, so it is in errors.log of the artifact "results".'; exit 1; }
       - uses: actions/upload-artifact@v6
         if: always()
         with:

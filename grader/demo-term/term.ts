@@ -51,7 +51,9 @@ export async function demoTerm(
   size: TermSize,
   sandbox: 'bubblewrap' | 'none' = 'bubblewrap',
 ): Promise<number> {
-  const folder = outsideRepository(out ?? join(tmpdir(), 'distributed-systems-labs-term'));
+  const folder = outsideRepository(
+    out ?? join(tmpdir(), `distributed-systems-labs-term-${process.getuid?.() ?? 0}`),
+  );
   const course = termCourse(ownCourse);
   const labs = termLabs(course, size.students);
   const missing = course.labs.filter(({ id }) => !labs.some((lab) => lab.id === id)).map(({ id }) => id);

@@ -1,10 +1,12 @@
 /** All `npm run` commands, called by bin/run.mjs. Exit codes: 0, 1, and 2 for errors that the user can fix. */
 
-import { enterCourse, findCourse, hasCourse } from 'harness/runtime';
+import { courseRoot, enterCourse, findCourse, hasCourse } from 'harness/runtime';
 import yargs from 'yargs';
+import { requireNamedTool } from '../authoring/course/installed-tool.ts';
+import { STAFF_SCRIPTS } from '../course/command-list.ts';
 import { UsageError } from '../usage-error.ts';
 import { generalCommands } from './commands.ts';
-import { aboutTool } from './parsing/about.ts';
+import { aboutTool, requireCommand } from './parsing/about.ts';
 import { addCommands, type Command } from './parsing/command.ts';
 import { recoverOptions } from './parsing/npm-options.ts';
 import { labCommands } from './student/lab.ts';
@@ -12,18 +14,30 @@ import { systemFault } from './system-fault.ts';
 
 /** Parses `args` and runs the command. `change` can replace the commands, for tests. Returns the exit code. */
 export async function execute(
-  args: readonly string[],
+  given: readonly string[],
   change: (one: Command) => Command = (one) => one,
 ): Promise<number> {
   let exitCode = 0;
   const done = (code: number) => {
     exitCode = code;
   };
-  const commands = [...(hasCourse() ? labCommands() : []), ...generalCommands(execute)].map(change);
-  const answer = aboutTool(commands, args);
+  // pnpm passes on the separator that npm removes.
+  const args = given[1] === '--' ? given.toSpliced(1, 1) : given;
+  const answer = aboutTool(args);
   if (answer !== undefined) {
     console.log(answer);
     return 0;
+  }
+  const [name = ''] = args;
+  const commands = [...(hasCourse() ? labCommands() : []), ...generalCommands(execute)];
+  const names = [...new Set([...commands.map(nameOf), ...STAFF_SCRIPTS])];
+  requireCommand(args[0], names);
+  if (STAFF_SCRIPTS.includes(name) && hasCourse() && !args.includes('--help')) requireNamedTool(courseRoot());
+  // Students don't wait for the code of these.
+  if (STAFF_SCRIPTS.includes(name) && !commands.some((one) => nameOf(one) === name)) {
+    const { TERM_COMMANDS } = await import('./staff/report.ts');
+    if (name === 'report') requireCommand(args[1], TERM_COMMANDS.map(nameOf));
+    commands.push(...TERM_COMMANDS);
   }
   const parser = yargs([...recoverOptions(commands, args)])
     .parserConfiguration({
@@ -44,15 +58,16 @@ export async function execute(
       addCommands(group, REPORT_COMMANDS.map(change), done, 'report');
       return group;
     })
-    .demandCommand(
-      1,
-      `Choose a command: ${[...commands.map(({ name }) => name.split(' ')[0]), 'report'].join(', ')}`,
-    );
-  addCommands(parser, commands, done);
+    .demandCommand(1, `Choose a command: ${names.join(', ')}`);
+  addCommands(parser, commands.map(change), done);
   // yargs formats the help of every command that runs. Wrapping its lines would delay each check.
   if (!args.includes('--help')) parser.wrap(null);
   await parser.parseAsync();
   return exitCode;
+}
+
+function nameOf({ name }: Command): string {
+  return name.replace(/ .*/, '');
 }
 
 /** Runs a command and prints any error. Returns the exit code. */

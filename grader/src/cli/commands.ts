@@ -21,7 +21,7 @@ export const generalCommands = (
 ): readonly Command[] => [
   command({
     name: 'init <folder>',
-    purpose: 'Staff: creates a course with all labs. Updating the tool never changes its files.',
+    purpose: 'Staff: creates a course with all labs.',
     example: 'my-course --staff ../distributed-systems-labs',
     options: () => ({
       folder: { ...text('A new or empty folder'), demandOption: true },
@@ -29,11 +29,22 @@ export const generalCommands = (
       policy: {
         type: 'string',
         choices: POLICIES,
-        describe: 'Start from these grading rules; see docs/for-teachers/course-json.md',
+        describe: 'Start from these grading rules',
       },
     }),
     run: async ({ folder, staff, policy }) =>
       (await import('./staff/init.ts')).initCommand(folder, staff, policy),
+  }),
+  command({
+    name: 'update',
+    purpose:
+      'Staff: moves the course to the tool that runs this command. Merges its changes to labs, solutions and workflows, and keeps your own.',
+    example: '--staff ../distributed-systems-labs',
+    options: () => ({
+      staff: text('A staff checkout of the new version, with its solutions and hidden checks'),
+      yes: flag('Write without asking'),
+    }),
+    run: async (options) => (await import('./staff/update.ts')).updateCommand(courseRoot(), options),
   }),
   command({
     name: 'setup',
@@ -99,15 +110,16 @@ export const generalCommands = (
         describe: 'What to do',
       },
       lab: { ...LAB, demandOption: true },
+      message: text('update: tell the students what has changed, in the message of the commit'),
       'dry-run': flag('Only print what would change'),
       ...ORGANIZATION,
       private: PRIVATE,
     }),
-    run: async ({ what, lab, dryRun, org, names, private: folder }) => {
+    run: async ({ what, lab, message, dryRun, org, names, private: folder }) => {
       const { repositoriesCommand } = await import('./staff/repositories.ts');
       const { safeHandoutTree } = await import('../authoring/handout/safe-tree.ts');
       const { course } = await policyAt(folder);
-      const options = { what, labs: parseLabs(lab), dryRun, org, names, private: folder };
+      const options = { what, labs: parseLabs(lab), message, dryRun, org, names, private: folder };
       const treeOf = (labs: readonly Lab[]) => safeHandoutTree(courseRoot(), labs, folder);
       return repositoriesCommand(course, options, treeOf);
     },
@@ -153,6 +165,10 @@ export const generalCommands = (
     options: () => ({
       out: text('Create the repository in this new folder'),
       update: text('Update the repository in this folder; files that belong to students are not changed'),
+      message: {
+        ...text('tell the students what has changed, in the message of the commit'),
+        needs: ['update'],
+      },
       lab: text('Include only these labs, such as 1,2'),
       private: text('The private folder, to make sure that nothing in it is handed out'),
       gradescope: flag('Write the autograder of one lab for Gradescope; --out names the zip file'),
@@ -166,12 +182,13 @@ export const generalCommands = (
       },
       ...OLD_OPTIONS.handout,
     }),
-    run: async ({ out, update, date, lab, private: folder, gradescope, hidden, timeout }) => {
+    run: async ({ out, update, message, date, lab, private: folder, gradescope, hidden, timeout }) => {
       const { handoutCommand } = await import('./staff/handout.ts');
       const { namedPrivateFolder } = await import('../term/gradebook/folder/location.ts');
       return handoutCommand(courseRoot(), {
         out,
         update,
+        message,
         gradescope,
         hidden,
         timeout,
@@ -203,12 +220,13 @@ export const generalCommands = (
     },
   }),
   command({
-    name: 'audit <labs>',
+    name: 'audit [labs]',
     purpose:
       "Staff: tests a lab's checks. Correct solutions must pass, and each seeded bug must be caught and get the points of its class.",
     example: 'lab3 --only restore',
     options: () => ({
-      labs: { ...text('The labs, such as lab3 or 3,4'), demandOption: true },
+      labs: text('The labs, such as lab3 or 3,4'),
+      lab: text('The same as an option'),
       requirements: flag('Instead, list the requirements with their checks and seeded bugs'),
       only: text(
         'Use only submissions whose name contains this text, or one of several, such as a,b; watch: use this one',
@@ -257,7 +275,8 @@ export const generalCommands = (
       busy: flag('Instead, compare the results of an idle machine with those of a busy one'),
       ...OLD_OPTIONS.audit,
     }),
-    run: async ({ labs, from = 1, ...options }) => {
+    run: async ({ lab, labs = lab, from = 1, ...options }) => {
+      if (labs === undefined) throw new UsageError('The argument <labs> is missing. See --help.');
       const { auditCommand } = await import('./staff/audit.ts');
       return auditCommand(readCourseHere(), { ...options, from, labs: parseLabs(labs) });
     },

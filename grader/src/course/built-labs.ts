@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { basename, join } from 'node:path';
-import { builtFile, courseRoot, toolRoot } from 'harness/runtime';
+import { builtFile, courseRoot, type ExpectedCheck, type LabManifest, toolRoot } from 'harness/runtime';
 import { UsageError } from '../usage-error.ts';
 import { areUnchanged } from './builder/inputs.ts';
 import { ANSWER_FD, type Answer, type Built, optionalSource, type Part } from './builder/protocol.ts';
@@ -44,14 +44,21 @@ export function builtPart(folder: string, part: Part): string | undefined {
   return built.text;
 }
 
-/** The public parts of some labs, by their path in dist/ of a student's repository. */
-export function prebuiltFiles(folders: readonly string[]): [path: string, text: string][] {
-  return folders.flatMap((folder) =>
-    (['public', 'labels'] as const).flatMap((part): [string, string][] => {
-      const text = builtPart(folder, part);
-      return text === undefined ? [] : [[prebuiltPath(folder, part), text]];
-    }),
-  );
+/** The public parts of some labs, with the course's points, by their path in dist/ of a student's repository. */
+export function prebuiltFiles(
+  labs: readonly { readonly manifest: LabManifest; readonly expected: readonly ExpectedCheck[] }[],
+): [path: string, text: string][] {
+  return labs.flatMap(({ manifest, expected }): [string, string][] => {
+    const { folder } = manifest;
+    const open = {
+      ...JSON.parse(builtPart(folder, 'public')),
+      manifest,
+      expected: expected.filter(({ hidden }) => !hidden),
+    };
+    const labels = builtPart(folder, 'labels');
+    const lab: [string, string] = [prebuiltPath(folder, 'public'), JSON.stringify(open)];
+    return labels === undefined ? [lab] : [lab, [prebuiltPath(folder, 'labels'), labels]];
+  });
 }
 
 function prebuiltPath(folder: string, part: 'lab' | 'public' | 'labels'): string {
@@ -65,7 +72,7 @@ function readPrebuilt(folder: string, part: Part): string | undefined {
   return readFileSync(builtFile(path), 'utf8');
 }
 
-function canBuild(): boolean {
+export function canBuild(): boolean {
   return existsSync(join(toolRoot(), 'dist', BUILDER));
 }
 

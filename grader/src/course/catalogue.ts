@@ -9,9 +9,11 @@ import {
 } from 'harness/runtime';
 import { sha256 } from '../files/hash.ts';
 import { UsageError } from '../usage-error.ts';
-import { BrokenLab, builtPart, labFolders } from './built-labs.ts';
+import { BrokenLab, builtPart, canBuild, labFolders } from './built-labs.ts';
+import { readCourseHere, textHere } from './course-here.ts';
 import { numberOfFolder } from './lab-folders.ts';
 import type { Course } from './policy/course.ts';
+import { withStages } from './stages.ts';
 
 /** A scored check of a lab. */
 export interface ExpectedCheck extends Expected {
@@ -62,6 +64,13 @@ export function listedLabNumbers(course: Course): number[] {
 
 /** Reads a lab, which is built first if it has changed. Throws `UsageError` if it is missing or broken. */
 export function readLab(number: number): Lab {
+  // Students get labs that already have the course's points.
+  const hasStages = canBuild() && textHere().includes('"stages"');
+  return readLabOf(hasStages ? readCourseHere() : undefined, number);
+}
+
+/** Like `readLab`, with the `stages` of another course. Without one, the lab is as its authors wrote it. */
+export function readLabOf(course: Pick<Course, 'labs'> | undefined, number: number): Lab {
   const [folder, other] = labFolders().filter((name) => numberOfFolder(name) === number);
   if (folder === undefined) {
     throw new UsageError(`Lab ${number} doesn't exist. Available labs: ${labNumbers().join(', ')}`);
@@ -71,8 +80,10 @@ export function readLab(number: number): Lab {
       folder,
       `labs/${folder} and labs/${other} have the same number. Renumber or remove one.`,
     );
+  const stages = course?.labs.find(({ id }) => id === `lab${number}`)?.stages;
   const text = builtPart(folder, 'lab');
-  const built: Pick<Lab, 'manifest' | 'requirements' | 'expected' | 'checks' | 'cluster'> = JSON.parse(text);
+  const whole: Pick<Lab, 'manifest' | 'requirements' | 'expected' | 'checks' | 'cluster'> = JSON.parse(text);
+  const built = stages === undefined ? whole : withStages(whole, stages);
   const isBonus = (part: string) => built.manifest.parts.some(({ id, bonus }) => id === part && bonus);
   const expected = built.expected.map((check) => ({ ...check, ...(isBonus(check.part) && { bonus: true }) }));
   const publicPoints = expected
@@ -82,10 +93,10 @@ export function readLab(number: number): Lab {
     ...built,
     expected,
     staff:
-      expected.some(({ hidden }) => hidden) ||
+      whole.expected.some(({ hidden }) => hidden) ||
       (publicPoints >= FULL_POINTS && existsSync(join(privateFolder(built), 'solution'))),
     hiddenPoints: FULL_POINTS - publicPoints,
-    hash: sha256(text),
+    hash: sha256(stages === undefined ? text : text + JSON.stringify(expected)),
   };
 }
 
@@ -108,4 +119,9 @@ export function exampleFile({ manifest }: Pick<Lab, 'manifest'>): string {
 /** The folder with the staff files of a lab. It exists only in a staff checkout. */
 export function privateFolder(lab: Pick<Lab, 'manifest'>): string {
   return join(courseRoot(), 'solutions-private', lab.manifest.folder);
+}
+
+/** Whether a lab runs processes of students. */
+export function hasSockets({ manifest }: Pick<Lab, 'manifest'>): boolean {
+  return manifest.processes !== undefined;
 }

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { courseRoot, hasCourse, isCourseEntered } from 'harness/runtime';
+import { join, relative } from 'node:path';
+import { courseRoot, hasCourse, isCourseEntered, toolRoot } from 'harness/runtime';
 
 /** What the user types to run a command: the npm script if the course has one, otherwise the tool itself. */
 export function commandLine(name: string, args = '', separator = '--'): string {
@@ -23,4 +23,9 @@ function hasScript(name: string): boolean {
     // npm can't run a script from a missing or invalid file either.
     return false;
   }
+}
+
+/** The path of a page of the manual, such as `for-teachers/grades.md`. An installed tool has them in its own folder. */
+export function manualPage(name: string): string {
+  return relative(process.cwd(), join(toolRoot(), 'docs', name));
 }

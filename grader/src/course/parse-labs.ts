@@ -1,6 +1,6 @@
 import { UsageError } from '../usage-error.ts';
 import { BrokenLab } from './built-labs.ts';
-import { type Lab, labNumbers, listedLabNumbers, readLab } from './catalogue.ts';
+import { type Lab, labNumbers, listedLabNumbers, readLabOf } from './catalogue.ts';
 import { requireValidPoints } from './points.ts';
 import type { Course } from './policy/course.ts';
 
@@ -8,7 +8,7 @@ import type { Course } from './policy/course.ts';
 export function parseLabs(text: string): number[] {
   const available = labNumbers();
   const numbers = text.split(',').map((part) => {
-    const number = Number(/^\s*(?:lab)?([1-9]\d{0,2})\s*$/.exec(part)?.[1]);
+    const number = Number(/^\s*(?:lab ?)?([1-9]\d{0,2})(?:-[a-z][a-z0-9-]*)?\s*$/i.exec(part)?.[1]);
     if (available.includes(number)) return number;
     throw new UsageError(
       `Unknown lab "${part.trim()}". Write one such as 3, or several such as 1,2. Available labs: ${available.join(', ')}`,
@@ -22,12 +22,13 @@ function workingLabs(
   course: Course,
   text: string | undefined,
 ): { readonly labs: Lab[]; readonly problems: string[] } {
-  if (text !== undefined) return { labs: parseLabs(text).map(readGradable), problems: [] };
+  if (text !== undefined)
+    return { labs: parseLabs(text).map((number) => readGradable(course, number)), problems: [] };
   const labs: Lab[] = [];
   const problems: string[] = [];
   for (const number of listedLabNumbers(course)) {
     try {
-      labs.push(readGradable(number));
+      labs.push(readGradable(course, number));
     } catch (error) {
       if (!(error instanceof BrokenLab)) throw error;
       problems.push(error.message);
@@ -36,8 +37,8 @@ function workingLabs(
   return { labs, problems };
 }
 
-function readGradable(number: number): Lab {
-  const lab = readLab(number);
+function readGradable(course: Course, number: number): Lab {
+  const lab = readLabOf(course, number);
   requireValidPoints(lab);
   return lab;
 }

@@ -138,6 +138,10 @@ const RULES: readonly Rule[] = [
 
 /** These depend on the machine, so they run before each grading. */
 export const QUICK_PROBES = ['starts', 'nested', 'network'] as const;
+/** Only labs with sockets start processes of students, each in an inner jail. */
+export const INNER_PROBE: RegExp = /^(nested|inodes|handles)/;
+/** Ubuntu 25.04 and later load it. It denies all capabilities to what bubblewrap starts, and so to an inner jail. */
+const PROFILE = '/etc/apparmor.d/bwrap-userns-restrict';
 
 /** Tries to break out of the jail in many ways. `probes`: run only these. */
 export async function probeJail(
@@ -263,6 +267,10 @@ export function suggestFixes(stderr: string, missing: readonly string[] = []): r
     remedies.push(
       'Install bubblewrap 0.8 or newer (in Debian 12 and Ubuntu 24.04):  sudo apt-get install bubblewrap',
     );
+  if (missing.length === 0 && existsSync(PROFILE) && !existsSync(PROFILE.replace('.d/', '.d/disable/')))
+    remedies.push(
+      `On a machine for grading, turn off AppArmor's profile for bubblewrap:  sudo ln -s ${PROFILE} /etc/apparmor.d/disable/ && sudo apparmor_parser -R ${PROFILE}`,
+    );
   for (const [path, forbidding, allowing] of [
     ['kernel/apparmor_restrict_unprivileged_userns', '1', '0'],
     ['kernel/unprivileged_userns_clone', '0', '1'],
@@ -306,7 +314,7 @@ function checkGit(): ProbeResult {
 }
 
 /** `npm run grade -- doctor`: runs all probes and suggests fixes. Returns the exit code: 0, or 2 if a probe fails. */
-export async function doctor(): Promise<number> {
+export async function doctor(needsInner = true): Promise<number> {
   let sandbox: Sandbox;
   try {
     sandbox = openJail();
@@ -318,7 +326,8 @@ export async function doctor(): Promise<number> {
     return 2;
   }
   try {
-    const results = [checkGit(), ...(await probeJail(sandbox)), await probeKill(sandbox)];
+    const probes = RULES.map(({ probe }) => probe).filter((probe) => needsInner || !INNER_PROBE.test(probe));
+    const results = [checkGit(), ...(await probeJail(sandbox, probes)), await probeKill(sandbox)];
     for (const { what, holds, found, remedies } of results) {
       console.log(`${holds ? '✓' : '✗'} ${what}`);
       if (!holds) console.log(`    found: ${found.slice(0, 500)}`);
@@ -328,7 +337,7 @@ export async function doctor(): Promise<number> {
     console.log(
       failed === 0
         ? '\nThe jail works.'
-        : `\n${failed} of ${results.length} checks failed. Fix them before grading on this machine.`,
+        : `\n${failed} of ${results.length} checks failed. Fix them before grading on this machine. Only labs with sockets need the inner jail.`,
     );
     return failed === 0 ? 0 : 2;
   } finally {

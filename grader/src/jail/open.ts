@@ -1,5 +1,5 @@
 import { UsageError } from '../usage-error.ts';
-import { probeJail, QUICK_PROBES, suggestFixes } from './doctor.ts';
+import { INNER_PROBE, probeJail, QUICK_PROBES, suggestFixes } from './doctor.ts';
 import { findPackages } from './packages.ts';
 import { findUnreadable, permissionAdvice } from './permissions.ts';
 import { NoJail, openJail, openWithoutJail, type Sandbox } from './sandbox.ts';
@@ -8,8 +8,9 @@ import { NoJail, openJail, openWithoutJail, type Sandbox } from './sandbox.ts';
 export async function withSandbox<T>(
   kind: Sandbox['kind'],
   use: (sandbox: Sandbox) => Promise<T>,
+  needsInner = false,
 ): Promise<T> {
-  const sandbox = await openSandbox(kind);
+  const sandbox = await openSandbox(kind, needsInner);
   try {
     return await use(sandbox);
   } finally {
@@ -18,7 +19,7 @@ export async function withSandbox<T>(
 }
 
 /** Like `withSandbox`, but the caller removes it. */
-export async function openSandbox(kind: Sandbox['kind']): Promise<Sandbox> {
+export async function openSandbox(kind: Sandbox['kind'], needsInner = true): Promise<Sandbox> {
   if (kind === 'none') return openWithoutJail();
   const packages = findPackages().modules;
   const unreadable = findUnreadable(packages);
@@ -31,7 +32,10 @@ export async function openSandbox(kind: Sandbox['kind']): Promise<Sandbox> {
     if (!(error instanceof NoJail)) throw error;
     throw new UsageError(`${error.message}\n${suggestFixes('', error.missing).join('\n')}\n${WITHOUT}`);
   }
-  const proof = await probeJail(sandbox, QUICK_PROBES);
+  const proof = await probeJail(
+    sandbox,
+    QUICK_PROBES.filter((probe) => needsInner || !INNER_PROBE.test(probe)),
+  );
   const failed = proof.filter(({ holds }) => !holds);
   if (failed.length === 0) return sandbox;
   sandbox.remove();

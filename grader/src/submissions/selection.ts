@@ -123,9 +123,16 @@ export function foldersOf(entries: readonly Entry[], lab: Wanted): string[] {
         !/(^|\/)(__MACOSX|node_modules|solutions-private|\.[^/]+)\//.test(prefix),
     );
   const all = [...new Set([...usual, ...found.filter(isNamed), ...found])];
-  // A folder within the lab's folder is part of the work.
+  // A folder within the work is part of it.
+  const hasWork = (prefix: string): boolean =>
+    workIn(
+      entries.filter(({ path }) => required.includes(path.slice(prefix.length))),
+      lab,
+      prefix,
+    ).length > 0;
   return all.filter(
-    (prefix) => isNamed(prefix) || !all.some((outer) => outer !== prefix && prefix.startsWith(outer)),
+    (prefix) =>
+      isNamed(prefix) || !all.some((outer) => outer !== prefix && prefix.startsWith(outer) && hasWork(outer)),
   );
 }
 

@@ -74,7 +74,7 @@ describe('a built lab', () => {
     expect(readLab(12).requirements[0].id).toBe('1.2');
     write(HIDDEN, check('secret'));
     expect(ids()).toEqual(['open', 'secret']);
-    expect(prebuiltFiles(['lab12-echo']).join()).not.toContain('secret');
+    expect(prebuiltFiles([readLab(12)]).join()).not.toContain('secret');
     write(`${LAB}/checks/c.check.ts`, check('added'));
     expect(ids()).toEqual(['open', 'added', 'secret']);
     rmSync(join(root, HIDDEN));

@@ -8,6 +8,7 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { courseFiles } from '../../src/authoring/course/course-files.ts';
 import { writeAll } from '../../src/authoring/course/create-course.ts';
 import { builtPart, labFolders, prebuiltFiles } from '../../src/course/built-labs.ts';
+import { labNumbers, readLab } from '../../src/course/catalogue.ts';
 import { solutionOf } from '../cli/submissions.ts';
 import { FakeGitHub } from '../github/server.ts';
 import { folderWith, ROSTER } from '../gradebook/folders.ts';
@@ -25,7 +26,7 @@ function courseWith(ids: readonly string[], deleted?: RegExp): string {
   symlinkSync(join(toolRoot(), 'node_modules'), join(root, 'node_modules'), 'junction');
   // Built labs don't depend on where their course is.
   for (const folder of labFolders()) builtPart(folder, 'lab');
-  prebuiltFiles(labFolders());
+  prebuiltFiles(labNumbers().map(readLab));
   cpSync(join(toolRoot(), '.lab/built'), join(root, '.lab/built'), {
     recursive: true,
     filter: (path) => !path.endsWith('.scratch'),

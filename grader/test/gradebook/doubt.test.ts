@@ -72,6 +72,12 @@ describe('a result', () => {
     expect(outcome(passedLab4({}, {}).upload('lab3', ON_TIME, 10))).toEqual([false, false, 'F']);
   });
 
+  it('is open while a lab is not collected, or marks are not read', () => {
+    expect(outcome(passedLab4())).toEqual([undefined, undefined, undefined]);
+    const term = passedLab4({}, exam(10)).upload('lab3', ON_TIME, 100);
+    expect(outcome(term.write('marks (1).csv', 'login,exam\nada,90\n'))[1]).toBe(undefined);
+  });
+
   it('can have one of several failing letters', () => {
     const letters = { 12: 90, '02': 50, '00': 20, '-3': 0 };
     const graded = (points) =>
@@ -137,6 +143,20 @@ describe('a resit', () => {
     const term = passedLab4().upload('lab3', LATE, 100);
     await resit(term);
     expect(score(term.at('2020-03-22T12:00'))).toBe(70);
+  });
+
+  it('is settled when its last push is graded, unless that result is in doubt', async () => {
+    const term = passedLab4().upload('lab3', ON_TIME, 40);
+    await resit(term);
+    term.at('2020-03-22T12:00').upload('lab3', '2020-03-15T12:00').upload('lab3', '2020-03-16T12:00', 30);
+    expect(outcome(term)).toEqual([false, false, 'F']);
+    const last = term.uploads.at(-1);
+    term.grade(Object.assign(last, { more: { provisional: true } }), 30);
+    expect([term.held('lab3'), outcome(term)[0]]).toEqual([['provisional'], undefined]);
+  });
+
+  it('is refused while the first attempt runs', async () => {
+    expect((await resit(passedLab4().at(ON_TIME))).stderr).toContain('the first attempt runs until');
   });
 
   it('is refused if it has already ended', async () => {

@@ -213,5 +213,6 @@ describe('the folder with the work', () => {
       'different work in one/ and two/',
     );
     expect(select([work('lab4-paxos'), work('two', '2')], lab, true).hasOtherWork).toBe(true);
+    expect(select([starter, work('skeletons/lab4-paxos/mine')], lab, true).hasOtherWork).toBe(true);
   });
 });

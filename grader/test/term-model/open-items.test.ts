@@ -48,7 +48,7 @@ const OPEN_ITEMS = {
   },
   resit: (term, { lab, later, choice, days }) => {
     term.decide('resit', lab, days > 1 ? END : `${END} cap 60`);
-    return () => choice && term.upload(lab, '2020-03-16T12:00', later);
+    return () => choice && term.upload(lab, '2020-03-16T12:00').upload(lab, '2020-03-17T12:00', later);
   },
 };
 

@@ -1,6 +1,8 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { zipSync } from 'fflate';
 import { toolRoot } from 'harness/runtime';
+import { STAFF_SCRIPTS } from '../../course/command-list.ts';
 import { readCourse } from '../../course/policy/course.ts';
 import { byLabNumber } from '../../course/policy/lab-id.ts';
 import { TOOL } from '../../course/tool.ts';
@@ -11,6 +13,8 @@ import type { PolicyName } from './policies.ts';
 export type CourseFiles = Map<string, Buffer | string>;
 
 export const TARBALL = `vendor/${TOOL.name}-${TOOL.version}.tgz`;
+/** The files as the tool gave them, which an update merges from. */
+export const BASE = 'vendor/base.zip';
 const PRIVATE = 'solutions-private';
 const TEMPLATE = 'grader/course-template';
 const WORKFLOWS = ['.github/workflows/grade-all.yml', '.github/workflows/official.yml'];
@@ -21,27 +25,12 @@ const COPIED = [
   'labs/course.schema.json',
   'labs/vitest.config.ts',
 ];
-const SCRIPTS = [
-  'setup',
-  'demo',
-  'new-lab',
-  'skeletons',
-  'audit',
-  'handout',
-  'repositories',
-  'collect',
-  'grade',
-  'deadline',
-  'report',
-  'slip',
-];
 const GENERATED = /^(node_modules|\.git|\.lab|\.DS_Store)$|\.log$/;
 /** They test the tool, and import its sources. */
 const TOOL_TESTS = /^solutions-private\/[^/]+\/test\//;
 
 /** The files of a new course, except the tarball. Throws `UsageError` if `staff` has no private part. */
-export function courseFiles(staff: string | undefined, policy?: PolicyName): CourseFiles {
-  const tool = toolRoot();
+export function courseFiles(staff: string | undefined, policy?: PolicyName, tool = toolRoot()): CourseFiles {
   const textOf = (path: string): string => readFileSync(join(tool, path), 'utf8');
   // Hidden checks import public ones and share 100 points with them, so both must have the same version.
   const source = staff !== undefined && existsSync(join(staff, 'labs', 'course.json')) ? staff : tool;
@@ -62,6 +51,14 @@ export function courseFiles(staff: string | undefined, policy?: PolicyName): Cou
   files.set('tsconfig.json', tsconfigJson(textOf('tsconfig.json')));
   if (policy !== undefined) files.set('labs/course.json', policyText(policy, labs));
   return files;
+}
+
+/** The same files give the same bytes. */
+export function zipOf(files: CourseFiles): Buffer {
+  const entries = [...files]
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .map(([path, content]) => [path, Buffer.from(content)]);
+  return Buffer.from(zipSync(Object.fromEntries(entries), { mtime: new Date(2020, 0) }));
 }
 
 /** Throws `UsageError` if the policy lists a lab that is not in `folders`. */
@@ -96,7 +93,7 @@ function readAll(root: string, path: string): [string, Buffer][] {
 
 function packageJson(ofTool: string, labs: readonly string[]): string {
   const { engines, allowScripts } = JSON.parse(ofTool);
-  const commands = [...labs.map((folder) => folder.replace(/-.*/, '')).sort(byLabNumber), ...SCRIPTS];
+  const commands = [...labs.map((folder) => folder.replace(/-.*/, '')).sort(byLabNumber), ...STAFF_SCRIPTS];
   return formatJson({
     name: 'course',
     private: true,

@@ -12,7 +12,7 @@ import { dirname, join, relative, resolve, sep } from 'node:path';
 import { toolRoot } from 'harness/runtime';
 import { writeTree } from '../../files/write.ts';
 import { UsageError } from '../../usage-error.ts';
-import { type CourseFiles, courseFiles, TARBALL } from './course-files.ts';
+import { BASE, type CourseFiles, courseFiles, TARBALL, zipOf } from './course-files.ts';
 import { packTool } from './pack-tool.ts';
 import type { PolicyName } from './policies.ts';
 
@@ -24,7 +24,8 @@ export async function createCourse(
   policy?: PolicyName,
 ): Promise<void> {
   checkTarget(folder);
-  const files = courseFiles(staff, policy).set(TARBALL, await pack());
+  const files = courseFiles(staff, policy);
+  files.set(BASE, zipOf(files)).set(TARBALL, await pack());
   // Packing takes seconds.
   checkTarget(folder);
   writeAll(resolve(folder), files);

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { toolRoot } from 'harness/runtime';
 import { HandoutManifest, hashesOf, MANIFEST, type Tree } from '../../course/assignment-manifest.ts';
 import { prebuiltFiles } from '../../course/built-labs.ts';
-import type { Lab } from '../../course/catalogue.ts';
+import { type Lab, readLabOf } from '../../course/catalogue.ts';
 import { FILE as COURSE } from '../../course/course-here.ts';
 import { requireValidPoints } from '../../course/points.ts';
 import { labNumber } from '../../course/policy/lab-id.ts';
@@ -17,6 +17,7 @@ import { folderFiles } from './folder-files.ts';
 import { importedPackages } from './imports.ts';
 import { labFiles } from './lab-files.ts';
 import { handoutPackages, nearestLock } from './packages.ts';
+import { stagedText } from './staged-text.ts';
 import { toolFiles } from './tool-files.ts';
 
 const GUIDES = 'docs/for-students';
@@ -32,8 +33,15 @@ export async function handoutTree(root: string, labs: readonly Lab[]): Promise<T
   const set = (path: string, content: string) => tree.set(path, Buffer.from(content));
   tree.set(COURSE, readFileSync(join(root, COURSE)));
   set('RULES.md', rulesPage(readAnnouncedCourse(readText(join(root, COURSE), 'json'), COURSE)));
-  for (const [name, content] of prebuiltFiles(manifests.map(({ folder }) => folder)))
-    set(`dist/${name}`, content);
+  for (const [name, content] of prebuiltFiles(labs)) set(`dist/${name}`, content);
+  for (const lab of labs.filter(({ manifest }) => manifest.stages !== undefined)) {
+    const [path, whole] = [
+      `labs/${lab.manifest.folder}/README.md`,
+      readLabOf(undefined, labNumber(lab.manifest.id)),
+    ];
+    // Without the hidden checks, only the authors know the points of a stage.
+    if (lab.staff || lab.hash !== whole.hash) set(path, stagedText(text(path), whole, lab));
+  }
 
   const commands = [...manifests.map(({ id }) => id), 'feedback'];
   const packages = handoutPackages(

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { originalsPath } from 'harness/runtime';
 import * as z from 'zod';
 import { labFolders } from '../../course/built-labs.ts';
-import { type Lab, readLab } from '../../course/catalogue.ts';
+import { type Lab, readLabOf } from '../../course/catalogue.ts';
 import { numberOfFolder } from '../../course/lab-folders.ts';
 import { parseValidJson } from '../../files/json.ts';
 import { listFiles } from '../../files/list.ts';
@@ -32,7 +32,7 @@ export function scannedLabs(root: string): ScannedLabs {
 
 function readUnlessBroken(folder: string): Lab | undefined {
   try {
-    return readLab(numberOfFolder(folder));
+    return readLabOf(undefined, numberOfFolder(folder));
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     console.error(

@@ -27,7 +27,12 @@ export interface Update {
  * change them. Branch and files only change after the merge commit is complete. Throws `UsageError` if
  * `folder` is not an assignment repository or has uncommitted changes, or if the merge fails.
  */
-export function updateHandout(folder: string, tree: Tree, date = DEFAULT_DATE): Update {
+export function updateHandout(
+  folder: string,
+  tree: Tree,
+  date = DEFAULT_DATE,
+  message = 'Merge an update of the assignment',
+): Update {
   const old = readManifest(folder);
   rejectUncommitted(folder);
   const head = line(git(folder, ['rev-parse', '--verify', 'HEAD^{commit}']));
@@ -59,7 +64,7 @@ export function updateHandout(folder: string, tree: Tree, date = DEFAULT_DATE): 
       const newTree = storeTree(folder, updated, scratch, { commit: base, removed });
       const update = storeCommit(folder, newTree, [base], 'Update the assignment', date);
       const result = mergeTrees(folder, head, update, base);
-      const merged = storeCommit(folder, result, [head, update], 'Merge an update of the assignment', date);
+      const merged = storeCommit(folder, result, [head, update], message, date);
       git(folder, ['merge', '--quiet', '--ff-only', merged]);
       const changedByStudent = changed.filter((path) => {
         const own = atHead.get(path);

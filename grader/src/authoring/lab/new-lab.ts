@@ -1,9 +1,11 @@
 import { existsSync, mkdirSync, readdirSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { ts } from 'ts-morph';
+import * as z from 'zod';
 import { FILE } from '../../course/course-here.ts';
 import { readCourse } from '../../course/policy/course.ts';
 import { byLabNumber, LAB_ID, labNumber } from '../../course/policy/lab-id.ts';
+import { formatJson, parseJson } from '../../files/json.ts';
 import { readText } from '../../files/text.ts';
 import { writeFile } from '../../files/write.ts';
 import { UsageError } from '../../usage-error.ts';
@@ -31,12 +33,23 @@ export function createLab(root: string, folder: string): LabName {
       mkdirSync(dirname(join(root, path)), { recursive: true });
       writeFileSync(join(root, path), text);
     }
+    addScript(join(root, 'package.json'), name.id);
     writeFile(courseFile, course);
   } catch (error) {
     for (const path of created) rmSync(path, { recursive: true, force: true });
     throw error;
   }
   return name;
+}
+
+/** The handout says `npm run labN`. The script is like that of `new-lab`, if the course has one. */
+function addScript(file: string, id: string): void {
+  const written = existsSync(file)
+    ? parseJson(readText(file, 'json'), file, z.record(z.string(), z.unknown()))
+    : {};
+  const scripts: Record<string, string | undefined> = { ...Object(written.scripts) };
+  scripts[id] ??= scripts['new-lab']?.replace('new-lab', id);
+  if (scripts[id] !== undefined) writeFile(file, formatJson({ ...written, scripts }));
 }
 
 function parseName(folder: string): LabName {

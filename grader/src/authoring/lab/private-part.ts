@@ -1,9 +1,11 @@
 /** Reads `solutions-private/<lab>/`. Only `solution/` is required, and stray files such as `.gitkeep` are ignored. */
+
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { courseRoot } from 'harness/runtime';
 import * as z from 'zod';
 import { type Lab, labNumbers, privateFolder } from '../../course/catalogue.ts';
+import { manualPage } from '../../course/command-line.ts';
 import { readJson } from '../../files/json.ts';
 import { UsageError } from '../../usage-error.ts';
 
@@ -24,7 +26,7 @@ export function readEntries<T extends { readonly name: string }>(
   schema: z.ZodType<T>,
 ): (T & { readonly source: string })[] {
   const folder = join(privateFolder(lab), kind);
-  const advice = `docs/for-lab-authors.md describes the format of ${kind}.`;
+  const advice = `${manualPage('for-lab-authors.md')} describes the format of ${kind}.`;
   const entries = namesIn(folder)
     .filter((name) => name.endsWith('.json'))
     .map((name) => join(folder, name))

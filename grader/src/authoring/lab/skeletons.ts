@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type LabManifest, originalsPath } from 'harness/runtime';
-import { type Lab, readLab } from '../../course/catalogue.ts';
+import { type Lab, readLabOf } from '../../course/catalogue.ts';
 import { formatJson } from '../../files/json.ts';
 import { listFiles } from '../../files/list.ts';
 import { generateSkeleton } from './generate-skeleton.ts';
@@ -68,7 +68,7 @@ function textOf(file: string): string | undefined {
 }
 
 function solvedLabs(): Lab[] {
-  return labsWithPrivatePart().map(readLab);
+  return labsWithPrivatePart().map((number) => readLabOf(undefined, number));
 }
 
 /** Sample tests are written for students, not generated. */

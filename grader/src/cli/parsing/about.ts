@@ -1,25 +1,32 @@
-import wrapAnsi from 'wrap-ansi';
+import { closest, distance } from 'fastest-levenshtein';
+import { COMMAND_GROUPS } from '../../course/command-list.ts';
 import { TOOL } from '../../course/tool.ts';
-import type { Command } from './command.ts';
+import { UsageError } from '../../usage-error.ts';
 
-const INDENT = 16;
-const WIDTH = 100;
-/** Labs share a row, and the commands of `report` are only loaded when one of them runs. */
-const LABS = {
-  name: 'labN',
-  purpose: 'Describes a lab of the course, such as lab3, or checks your code with --check.',
-};
-const REPORT = { name: 'report', purpose: 'Staff: shows, adjusts, releases and exports grades.' };
+const INDENT = 14;
 
 /** The answer to `ds-labs --version` or `ds-labs --help`. Undefined for other arguments. */
-export function aboutTool(commands: readonly Command[], args: readonly string[]): string | undefined {
+export function aboutTool(args: readonly string[]): string | undefined {
   if (args[0] === '--version') return TOOL.version;
   if (args.length !== 1 || (args[0] !== '--help' && args[0] !== 'help')) return undefined;
-  const rows = [LABS, ...commands.filter(({ name }) => !/^lab\d/.test(name)), REPORT].map(
-    ({ name, purpose }) => {
-      const lines = wrapAnsi(purpose, WIDTH - INDENT).replaceAll('\n', `\n${' '.repeat(INDENT)}`);
-      return `  ${name.split(' ')[0]}`.padEnd(INDENT) + lines;
-    },
+  const groups = Object.entries(COMMAND_GROUPS).map(([title, commands]) =>
+    [
+      `${title}:`,
+      ...Object.entries(commands).map(([name, purpose]) => `  ${name.padEnd(INDENT)}${purpose}`),
+    ].join('\n'),
   );
-  return `ds-labs <command> [options]\n\nCommands:\n${rows.join('\n')}\n\nEach command has --help. --version prints the version of the tool.`;
+  return [
+    'ds-labs <command> [options]',
+    ...groups,
+    'Each command has --help. --version prints the version of the tool.',
+  ].join('\n\n');
+}
+
+/** Throws `UsageError` with the nearest name, unless `word` is one of `names`, an option, or missing. */
+export function requireCommand(word: string | undefined, names: readonly string[]): void {
+  if (word === undefined || word.startsWith('-') || names.includes(word)) return;
+  const nearest = closest(word, names);
+  const advice =
+    distance(word, nearest) <= Math.max(2, word.length / 2) ? `Did you mean ${nearest}?` : 'See --help.';
+  throw new UsageError(`Unknown command: ${word}. ${advice}`);
 }

@@ -49,3 +49,8 @@ export const COLUMN = {
   array: true,
   describe: 'The column of a lab, such as lab3="Lab 3 (123)"; labs="…" for the lab grade',
 } as const;
+
+/** For options that name a column as `lab3` or `lab3=…`: accepts `3` too. A bare number stays as it is if it may be a value. */
+export function withLabIds(given: readonly string[] | undefined, isValue = false): string[] | undefined {
+  return given?.map((one) => one.replace(isValue ? /^\d+=/ : /^\d+(=|$)/, 'lab$&'));
+}

@@ -24,10 +24,11 @@ import {
   mutantTable,
   pointsTable,
 } from '../../authoring/audit/tables.ts';
+import { typeErrorsOf } from '../../authoring/audit/types.ts';
 import { requireAuditable } from '../../authoring/audit/validate.ts';
 import { luckyCatches } from '../../authoring/audit/vary.ts';
 import { labsWithPrivatePart } from '../../authoring/lab/private-part.ts';
-import { type Lab, readLab } from '../../course/catalogue.ts';
+import { type Lab, readLabOf } from '../../course/catalogue.ts';
 import type { Course } from '../../course/policy/course.ts';
 import { labNumber } from '../../course/policy/lab-id.ts';
 import { passMarkOf } from '../../course/policy/pass-mark.ts';
@@ -76,7 +77,7 @@ export async function auditCommand(course: Course, options: AuditCommand): Promi
     throw new UsageError('--mutate changes only correct solutions. Select them with --only, not --class.');
   if ((options.save ?? options.sample) !== undefined && options.labs.length > 1)
     throw new UsageError('A file has the changes of one lab. Name only one lab with --save or --sample.');
-  const labs = options.labs.map(readLab);
+  const labs = options.labs.map((number) => readLabOf(undefined, number));
   for (const lab of labs) {
     if (!labsWithPrivatePart().includes(labNumber(lab.manifest.id))) {
       throw new UsageError(
@@ -92,7 +93,12 @@ export async function auditCommand(course: Course, options: AuditCommand): Promi
   if (options.busy === true) return busyCommand(labs, course, options);
   if (options.hits !== undefined) return hitsCommand(labs, options.hits, options);
   let exitCode = 0;
-  for (const lab of labs) exitCode = Math.max(exitCode, await testLab(lab, course, options));
+  for (const lab of labs) {
+    const errors = mode === undefined ? typeErrorsOf(lab) : [];
+    if (errors.length > 0)
+      console.log(`✗ The checks of ${lab.manifest.id} have type errors:\n${errors.join('\n')}`);
+    exitCode = Math.max(exitCode, Math.sign(errors.length), await testLab(lab, course, options));
+  }
   return exitCode;
 }
 

@@ -8,6 +8,7 @@ import { fillCanvas } from '../../platforms/canvas/fill.ts';
 import { outsideRepository } from '../../term/gradebook/folder/location.ts';
 import type { Term } from '../../term/gradebook/term.ts';
 import { UsageError } from '../../usage-error.ts';
+import { withLabIds } from '../parsing/options.ts';
 
 interface CanvasOptions {
   readonly file: string;
@@ -25,7 +26,8 @@ interface CanvasFile {
   check(course: Course): void;
 }
 
-export function openCanvas({ file, out: to, column = [], replaceEx, only }: CanvasOptions): CanvasFile {
+export function openCanvas({ file, out: to, replaceEx, ...named }: CanvasOptions): CanvasFile {
+  const [column = [], only] = [withLabIds(named.column), withLabIds(named.only)];
   const columns = new Map(column.map(parseColumn));
   const bytes = readInput(file, 'table');
   const out = outsideRepository(to);

@@ -55,7 +55,5 @@ export async function collectCommand(
     .flatMap(({ pushes }) =>
       pushes.filter(({ submittedAt }) => from !== undefined && submittedAt === undefined),
     );
-  for (const { owner, source } of undated)
-    console.log(`${owner}: the download has no time; enter it in ${source}, or add --times`);
   return needsReview || book.warnings().length + undated.length > 0 || anomalies.some(canBeSettled) ? 1 : 0;
 }

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
-import { createInterface } from 'node:readline/promises';
 import { requireListed } from '../../authoring/handout/listed-labs.ts';
 import { readLab } from '../../course/catalogue.ts';
+import { commandLine } from '../../course/command-line.ts';
 import { withLock } from '../../files/lock.ts';
 import { now } from '../../files/times.ts';
 import type { Sandbox } from '../../jail/sandbox.ts';
@@ -27,6 +27,7 @@ import type { Term } from '../../term/gradebook/term.ts';
 import { batch } from '../../term/grading/batch.ts';
 import { writeTermReport } from '../../term/report/report.ts';
 import { nameOf } from '../parsing/options.ts';
+import { askInTerminal } from './ask.ts';
 import { printAttention } from './attention.ts';
 import { canvasForDeadline } from './canvas.ts';
 
@@ -92,7 +93,7 @@ function download(folder: string, { course }: Policy, { labs, from = '', times }
     collectDownload(folder, course, labs, { from, times });
     const publish = async (): Promise<number> => {
       console.log(
-        'Nothing is published without GitHub. Hand out the scores with `npm run report -- canvas` or `moodle`.',
+        `Nothing is published without GitHub. Hand out the scores with \`${commandLine('canvas')}\` or \`${commandLine('moodle')}\`.`,
       );
       return 0;
     };
@@ -179,17 +180,4 @@ function findingsAbout({ students }: Term, labs: readonly string[]): ListedFindi
 
 function heading(text: string): void {
   console.log(`\n— ${text}`);
-}
-
-async function askInTerminal(question: string): Promise<boolean> {
-  if (!process.stdin.isTTY) {
-    console.log(`${question} Add --yes to release without a terminal.`);
-    return false;
-  }
-  const terminal = createInterface({ input: process.stdin, output: process.stdout });
-  try {
-    return /^y(es)?$/i.test((await terminal.question(`${question} [y/N] `)).trim());
-  } finally {
-    terminal.close();
-  }
 }

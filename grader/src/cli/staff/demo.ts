@@ -2,7 +2,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import * as z from 'zod';
 import { applyMutant, readMutants } from '../../authoring/lab/mutants.ts';
-import { FULL_POINTS, privateFolder, readLab } from '../../course/catalogue.ts';
+import { FULL_POINTS, privateFolder, readLabOf } from '../../course/catalogue.ts';
 import type { Course } from '../../course/policy/course.ts';
 import { failureParagraphs } from '../../feedback/terminal/failure-block.ts';
 import { resultText } from '../../feedback/terminal/result-text.ts';
@@ -26,7 +26,7 @@ const Demo = z.strictObject({ mutant: z.string() });
  * exit code: 0 if a broken guarantee limits the first score, and the reference solution gets all points.
  */
 export async function demo(course: Course): Promise<number> {
-  const lab = readLab(LAB);
+  const lab = readLabOf(undefined, LAB);
   if (!lab.staff) {
     throw new UsageError('The demo needs the reference solutions, which are not in this repository.');
   }
@@ -58,7 +58,8 @@ export async function demo(course: Course): Promise<number> {
     if (shown?.failure === undefined) return 1;
     const options = { terminal, pathOf: (path: string) => path, source: sourceOf(buggy, lab) };
     console.log(`${failureParagraphs(shown.failure, shown.title, options).join('\n\n')}\n`);
-    const page = join(tmpdir(), 'distributed-systems-labs-demo.html');
+    // Users can't replace each other's files there.
+    const page = join(tmpdir(), `distributed-systems-labs-demo-${process.getuid?.() ?? 0}.html`);
     const code = { folder: buggy, files: readStudentFiles(buggy, lab).files };
     writePicturePage(page, pageOf(lab, shown.id, shown.failure, { replay: '', code }));
 

@@ -1,4 +1,4 @@
-import { listedLabNumbers } from '../../course/catalogue.ts';
+import { hasSockets, listedLabNumbers, readLab } from '../../course/catalogue.ts';
 import { parseLabs } from '../../course/parse-labs.ts';
 import { privateFolderAt, privateFolderPath } from '../../term/gradebook/folder/location.ts';
 import { readCourseOf } from '../../term/gradebook/tables/policy.ts';
@@ -31,7 +31,11 @@ export async function gradeWhat(options: WhatOptions): Promise<number> {
       );
     case 'doctor': {
       const { doctor } = await import('../../jail/doctor.ts');
-      return doctor();
+      return doctor(
+        listedLabNumbers(readCourseOf(privateFolderPath(options.private)))
+          .map(readLab)
+          .some(hasSockets),
+      );
     }
     case 'batch': {
       if (rest.length > 0)

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
-import type { Lab } from '../../course/catalogue.ts';
+import { hasSockets, type Lab } from '../../course/catalogue.ts';
 import { gradingLabs } from '../../course/parse-labs.ts';
 import type { Course } from '../../course/policy/course.ts';
 import { passTermsOf } from '../../course/policy/pass-mark.ts';
@@ -61,43 +61,47 @@ async function gradeAll(course: Course, labs: readonly Lab[], options: GradeOpti
   if (options.sandbox !== 'none') checkPermissions(options.submissions);
   const store = options.out === undefined ? undefined : ResultStore.at(options.out);
   const terminal = terminalOf(process.stdout);
-  return withSandbox(options.sandbox, async (sandbox) => {
-    const terms = termsOf(course, options, sandbox);
-    const all: object[] = [];
-    let code = 0;
-    const submitted: Parameters<typeof findIdentical>[0][number][] = [];
-    const take = (path: string, result: Result, isAvailable: boolean) => {
-      submitted.push({ lab: result.lab.id, owner: path, name: plainText(path), result });
-      code = Math.max(code, exitCode(result));
-      all.push(withOldFields(shownTo(options.audience, result)));
-      // Write each result at once, in case a later submission fails.
-      if (options.audience === 'student') {
-        if (isAvailable && options.out !== undefined)
-          writeForStudent(join(options.out, pathOf(result)), result);
-        return;
-      }
-      const reason = isAvailable ? store?.write(result) : undefined;
-      if (reason === undefined) return;
-      console.error(plainText(`Needs attention: ${result.lab.id} ${path}  ${formatKept(reason)}`));
-      code = 2;
-    };
-    for (const path of options.submissions) {
-      try {
-        await gradeOne(sandbox, path, labs, options, terms, terminal, (...graded) => take(path, ...graded));
-      } catch (error) {
-        // Invalid options affect all submissions; other errors affect only this one.
-        if (error instanceof UsageError) throw error;
-        const why = error instanceof Error ? error.message : String(error);
-        console.error(`${plainText(path)} could not be graded: ${plainText(why)}`);
+  return withSandbox(
+    options.sandbox,
+    async (sandbox) => {
+      const terms = termsOf(course, options, sandbox);
+      const all: object[] = [];
+      let code = 0;
+      const submitted: Parameters<typeof findIdentical>[0][number][] = [];
+      const take = (path: string, result: Result, isAvailable: boolean) => {
+        submitted.push({ lab: result.lab.id, owner: path, name: plainText(path), result });
+        code = Math.max(code, exitCode(result));
+        all.push(withOldFields(shownTo(options.audience, result)));
+        // Write each result at once, in case a later submission fails.
+        if (options.audience === 'student') {
+          if (isAvailable && options.out !== undefined)
+            writeForStudent(join(options.out, pathOf(result)), result);
+          return;
+        }
+        const reason = isAvailable ? store?.write(result) : undefined;
+        if (reason === undefined) return;
+        console.error(plainText(`Needs attention: ${result.lab.id} ${path}  ${formatKept(reason)}`));
         code = 2;
+      };
+      for (const path of options.submissions) {
+        try {
+          await gradeOne(sandbox, path, labs, options, terms, terminal, (...graded) => take(path, ...graded));
+        } catch (error) {
+          // Invalid options affect all submissions; other errors affect only this one.
+          if (error instanceof UsageError) throw error;
+          const why = error instanceof Error ? error.message : String(error);
+          console.error(`${plainText(path)} could not be graded: ${plainText(why)}`);
+          code = 2;
+        }
       }
-    }
-    for (const one of findIdentical(submitted))
-      console.error(`Needs attention: ${one.lab}, ${formatIdentical(one)}`);
-    if (store !== undefined) for (const line of describeChanges(store)) console.error(line);
-    if (options.json) process.stdout.write(`${JSON.stringify(all.length === 1 ? all[0] : all, null, 2)}\n`);
-    return code;
-  });
+      for (const one of findIdentical(submitted))
+        console.error(`Needs attention: ${one.lab}, ${formatIdentical(one)}`);
+      if (store !== undefined) for (const line of describeChanges(store)) console.error(line);
+      if (options.json) process.stdout.write(`${JSON.stringify(all.length === 1 ? all[0] : all, null, 2)}\n`);
+      return code;
+    },
+    labs.some(hasSockets),
+  );
 }
 
 function termsOf(

@@ -24,6 +24,7 @@ interface HandoutOptions extends GradescopeOptions {
   readonly out?: string | undefined;
   /** The clone of a student's repository to update. */
   readonly update?: string | undefined;
+  readonly message?: string | undefined;
   /** Lab numbers such as `1,2`. Default: all that the course lists. */
   readonly labs?: string | undefined;
   /** The private folder. The assignment repository must not contain any data from it. */
@@ -71,7 +72,7 @@ async function updateCommand(root: string, folder: string, options: HandoutOptio
   requireListed(numbers.filter((number) => !present.includes(number)));
   const labs = numbers.map(readLab);
   const tree = await safeHandoutTree(root, labs, options.private);
-  const update = updateHandout(folder, tree, options.date);
+  const update = updateHandout(folder, tree, options.date, options.message);
   for (const path of update.skippedStarterCode) {
     console.log(`Not updated, because it belongs to the student: ${path}`);
   }

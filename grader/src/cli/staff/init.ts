@@ -20,7 +20,7 @@ Set your dates and rules in labs/course.json.
 Next:
   cd ${quote(folder)}
   npm install
-  npx ds-labs report rules
+  npx ds-labs rules
   npx ds-labs --help`);
   return 0;
 }

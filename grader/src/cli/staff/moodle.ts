@@ -10,7 +10,7 @@ import { readPolicy } from '../../term/gradebook/tables/policy.ts';
 import { termOf } from '../../term/gradebook/term.ts';
 import { UsageError } from '../../usage-error.ts';
 import { type Command, command, text } from '../parsing/command.ts';
-import { PRIVATE } from '../parsing/options.ts';
+import { PRIVATE, withLabIds } from '../parsing/options.ts';
 
 export const MOODLE_COMMAND: Command = command({
   name: 'moodle',
@@ -36,7 +36,8 @@ export const MOODLE_COMMAND: Command = command({
     without: { type: 'string', array: true, describe: "Leave out this login, which Moodle doesn't know" },
     private: PRIVATE,
   }),
-  run: ({ out: to, id, only, max = [], without, private: named }) => {
+  run: ({ out: to, id, without, private: named, ...given }) => {
+    const [only, max = []] = [withLabIds(given.only), withLabIds(given.max, true)];
     const folder = privateFolderAt(named);
     const out = outsideRepository(to ?? `${folder}-moodle.csv`);
     if (dirname(out) === folder)

@@ -71,7 +71,8 @@ function purgeCommand(folder: string | undefined, before: string, yes: boolean):
   return 0;
 }
 
-const OTHER_COMMANDS: readonly Command[] = [
+/** Each also works after the word `report`. */
+export const TERM_COMMANDS: readonly Command[] = [
   command({
     name: 'student <login>',
     purpose: 'Exports all data about one student as JSON, and nothing about others.',
@@ -327,9 +328,7 @@ const OTHER_COMMANDS: readonly Command[] = [
 export const REPORT_COMMANDS: readonly Command[] = [
   command({
     name: '$0',
-    purpose:
-      'Staff: writes the report of a term: web pages, CSV, JSON, and a summary for each student. The commands below have their own --help.',
-    words: Object.fromEntries(OTHER_COMMANDS.map(({ name, purpose }) => [name.split(' ')[0], purpose])),
+    purpose: 'Staff: writes the report of a term: web pages, CSV, JSON, and a summary for each student.',
     example: '--serve',
     options: () => ({
       out: text('Write to this folder (default: report/ in the private folder)'),
@@ -366,5 +365,5 @@ export const REPORT_COMMANDS: readonly Command[] = [
       return 0;
     },
   }),
-  ...OTHER_COMMANDS,
+  ...TERM_COMMANDS,
 ];

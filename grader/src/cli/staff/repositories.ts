@@ -25,6 +25,7 @@ import { UsageError } from '../../usage-error.ts';
 
 interface RepositoriesOptions extends OrganizationOptions {
   readonly what: 'create' | 'update';
+  readonly message?: string | undefined;
   readonly labs: readonly number[];
   readonly dryRun: boolean;
   readonly private?: string | undefined;
@@ -88,6 +89,7 @@ export async function repositoriesCommand(
     existing,
     treeOf,
     date: toUtc(Date.now()),
+    message: options.message,
     students,
     hasRulesets: checked?.hasRulesets,
     filled: [],

@@ -4,7 +4,7 @@ import { requireValidSolution } from '../../authoring/audit/validate.ts';
 import { outdatedExample } from '../../authoring/lab/examples.ts';
 import { labsWithPrivatePart } from '../../authoring/lab/private-part.ts';
 import { type Outdated, outdatedSkeletons } from '../../authoring/lab/skeletons.ts';
-import { readLab } from '../../course/catalogue.ts';
+import { readLabOf } from '../../course/catalogue.ts';
 import { UsageError } from '../../usage-error.ts';
 
 /** `npm run skeletons`: updates the starter code and the example runs. `check`: only lists outdated files. Returns the exit code. */
@@ -21,7 +21,7 @@ export async function skeletons(
   const errors: string[] = [];
   for (const number of numbers) {
     try {
-      const lab = readLab(number);
+      const lab = readLabOf(undefined, number);
       await requireValidSolution(lab);
       outdated.push(...outdatedSkeletons(root, [lab]), ...(await outdatedExample(root, lab)));
     } catch (error) {

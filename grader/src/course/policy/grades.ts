@@ -92,7 +92,8 @@ export function gradesOf(course: DatedCourse, record: StudentRecord, pick?: Pick
       chosen && resitOf(chosen) ? undefined : choice?.commit,
       course.counts === 'best' ? best : undefined,
     );
-    let submission = pick === undefined || resits.length > 0 ? first.submission : pick.get(id);
+    const picked = pick?.get(id);
+    let submission = pick === undefined || (picked && resitOf(picked)) ? first.submission : picked;
     let { daysLate, work } = outcomeOf(submission);
     const days = chargedDays(work);
     const worthOf = (one: Work): Rational => {

@@ -32,7 +32,7 @@ export function withOutlook(
       return isEnough && (state === 'approved' || (state === 'waiting' && isBest));
     });
     const isPassed =
-      // Exemptions can leave no lab grade. Staff then have to carry a score over.
+      // Exemptions can leave no lab grade, until staff replace one with a score that is carried over.
       (grade.passed ?? isBest) &&
       (isBest || !awaitsExam) &&
       !known.general.some(({ kind }) => kind === 'oral-not-passed') &&

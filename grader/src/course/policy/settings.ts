@@ -36,6 +36,8 @@ const CourseLab = z
     deadline: writtenTime,
     /** Replaces the course's pass mark for this lab. */
     passAt: passAt.optional(),
+    /** The points of stages, before the total is scaled to 100. A stage with 0 is dropped. */
+    stages: z.record(z.string(), z.number().min(0).max(1000)).optional(),
   })
   .refine((lab) => (lab.grading === 'points') === (lab.weight !== undefined), {
     error: 'must be given if the lab is graded with "points", and only then',

@@ -75,12 +75,17 @@ export function collectDownload(
             .sort(),
         ),
       );
-      const repository = `uploads/${lab}/${owner}/${hash.slice(0, 12)}`;
+      const [rows, name] = [book.rowsOf(lab, owner), `uploads/${lab}/${owner}/${hash.slice(0, 12)}`];
+      const last = rows.at(-1)?.repository ?? '';
+      // Going back to earlier files is a new submission.
+      const repository = last.startsWith(name)
+        ? last
+        : rows.some((row) => row.repository === name)
+          ? `${name}-${rows.length}`
+          : name;
       if (!existsSync(join(folder, repository)))
         writeFolder(join(folder, repository), (to) => writeTree(to, upload.files));
-      const sequence =
-        book.rowsOf(lab, owner).length +
-        found.slice(0, index).filter(({ work }) => work.owner === owner).length;
+      const sequence = rows.length + found.slice(0, index).filter(({ work }) => work.owner === owner).length;
       return {
         lab,
         owner,
@@ -92,6 +97,20 @@ export function collectDownload(
       };
     });
     addLines(folder, lines);
+    for (const { owner, repository, submittedAt } of lines) {
+      const old = book.rowsOf(lab, owner).find((row) => row.repository === repository);
+      if ((submittedAt ?? old?.submittedAt) === undefined)
+        console.log(`${owner}: the download has no time; add --times, or enter it in submissions.csv`);
+      else if (
+        times &&
+        old?.submittedAt &&
+        submittedAt &&
+        Date.parse(old.submittedAt) !== Date.parse(submittedAt)
+      )
+        console.log(
+          `${owner}: these files keep their time in ${old.source}; change it there if ${submittedAt} is right`,
+        );
+    }
     console.log(`${lab}: ${counted(lines.length, 'submission')} in the download of ${uploads[0]?.platform}`);
   });
   if (times === undefined && uploads.some(({ platform }) => platform === 'Canvas'))
@@ -146,7 +165,7 @@ function workOf(
 
 /** The times of the files in a download are those of the download. Without a time, the student is held back. */
 function timeOf(
-  { course, now, extensionsOf }: Book,
+  { course, now, extensionsOf, adjustments }: Book,
   { lab, members }: OwnerWork,
   upload: Upload,
   row: Row | undefined,
@@ -158,7 +177,10 @@ function timeOf(
     if (problem !== undefined) errors.push(`${row?.source}: ${problem}`);
     return value;
   }
-  if (upload.platform === 'Moodle' || upload.isLate) return undefined;
+  const mayBeResit = adjustments.some(
+    (one) => one.kind === 'resit' && one.lab === lab && members.includes(one.login),
+  );
+  if (upload.platform === 'Moodle' || upload.isLate || mayBeResit) return undefined;
   const deadlines = members.map((login) => dueDatesOf(course, lab, extensionsOf(login)).deadline.local);
   const due = parseInstant(deadlines.sort()[0] ?? '', course.timeZone).value ?? now;
   return Date.parse(due) < Date.parse(now) ? due : now;

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
+import { manualPage } from '../../course/command-line.ts';
 import { readJson, writeJson } from '../../files/json.ts';
 import type { Book } from '../../term/gradebook/book/book.ts';
 import { changeFolder } from '../../term/gradebook/tables/change.ts';
@@ -97,7 +98,7 @@ export function connect(variables: Readonly<Record<string, string | undefined>> 
   const token = variables.GITHUB_TOKEN || variables.GH_TOKEN;
   if (!token)
     throw new UsageError(
-      "$GITHUB_TOKEN is not set. Set it to a token for the students' repositories: see docs/for-teachers/setting-up.md.",
+      `$GITHUB_TOKEN is not set. Set it to a token for the students' repositories: see ${manualPage('for-teachers/setting-up.md')}.`,
     );
   const url = (variables.GITHUB_API_URL || 'https://api.github.com').replace(/\/$/, '');
   if (!/^https?:\/\//.test(url) || !URL.canParse(url))

@@ -38,6 +38,8 @@ interface Job extends Access {
   readonly treeOf: (labs: readonly string[]) => Promise<Tree>;
   /** The date of commits. */
   readonly date: string;
+  /** Of an update. */
+  readonly message?: string | undefined;
   /** An empty folder. */
   readonly scratch: string;
 }
@@ -152,7 +154,7 @@ export async function updateRepository(job: Job, target: Target): Promise<Outcom
     const folder = mkdtempSync(join(job.scratch, 'clone-'));
     try {
       git(folder, ['clone', '-q', '--template=', '--branch', branch, url, '.'], { env });
-      const { commit, changed, changedByStudent } = updateHandout(folder, tree, job.date);
+      const { commit, changed, changedByStudent } = updateHandout(folder, tree, job.date, job.message);
       if (commit === undefined) return { changes: [], problems: [] };
       const problems = changedByStudent.map((path) => `the student had changed ${path}`);
       const files = counted(changed.length, 'file');

@@ -1,5 +1,5 @@
 import type { DatedCourse } from '../../course/policy/course.ts';
-import { dayCount } from '../../course/policy/dates.ts';
+import { dayCount, plainTime } from '../../course/policy/dates.ts';
 import type { LabAssessment } from '../../course/policy/grades.ts';
 import { isPractice } from '../../course/policy/lab-grade.ts';
 import { labName } from '../../course/policy/lab-id.ts';
@@ -46,6 +46,9 @@ export function scoresPage(book: Book, student: StudentEntry, published: string)
     '| --- | --- | --- | --- | --- |',
     ...released.map((one) => rowOf(book.course, one, published)),
     ...(failed.length === 0 ? [] : ['', `Not passed: ${failed.join(', ')}.`]),
+    ...student.grades.labs.flatMap(({ lab, resits }) =>
+      resits.flatMap(({ until }) => ['', `Resit of ${labName(lab)}: until ${plainTime(until)}.`]),
+    ),
     ...(exam === undefined ? [] : ['', `Oral exam: ${exam.outcome}. ${escapeInline(exam.comment)}`.trim()]),
     ...(changes.length === 0 ? [] : ['', '## Changes since the first release', '', ...changes]),
   ].join('\n')}\n`;

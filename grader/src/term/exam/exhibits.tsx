@@ -1,4 +1,4 @@
-import type { Trace } from 'harness/trace';
+import { formatTrace, type Trace } from 'harness/trace';
 import type { JSX } from 'preact';
 import { DiagramFigure } from '../../feedback/viewer/diagram/index.ts';
 import { plainText } from '../../plain-text.ts';
@@ -16,6 +16,7 @@ export function Exhibit({ number, asked: { question, given, snippet, trace } }: 
       </h3>
       <Given lines={given} />
       {trace && <Run trace={trace} />}
+      <Given lines={trace && formatTrace(trace)} />
       {snippet && <Code snippet={snippet} />}
     </div>
   );

@@ -1,3 +1,4 @@
+import { commandLine } from '../../course/command-line.ts';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { byLabNumber, labName } from '../../course/policy/lab-id.ts';
@@ -65,7 +66,7 @@ function indexPage(rows: readonly IndexRow[]): string {
       <h1>Oral exams</h1>
       <p class="soft">
         Enter outcomes in <code>marking.csv</code>, then run{' '}
-        <code>npm run report -- oral import marking.csv</code>.
+        <code>{commandLine('oral', 'import marking.csv')}</code>.
       </p>
       {labs.map((lab) => {
         const own = rows.filter((row) => row.lab === lab).sort((a, b) => a.name.localeCompare(b.name, 'en'));

@@ -74,8 +74,7 @@ function aboutBug(
     ...common,
     kind: 'planted-bug',
     topic: `Find the bug: ${rule}`,
-    question:
-      'We changed one line of your code. What is wrong at the end of this run? Find the line, and repair it.',
+    question: 'We changed one line of your code. What goes wrong in this run? Find the line, and repair it.',
     good: [`Line ${line} of ${path} is now: ${after}`, `It was: ${before}`, `What goes wrong: ${why}.`],
     snippet: snippetOf(withChange(files, change), path, line - random.below(LINES.searched), LINES.searched),
   };

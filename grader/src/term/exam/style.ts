@@ -27,7 +27,7 @@ pre{margin-top:1.5mm;padding:1.5mm 2mm;border-radius:1mm;background:var(--panel)
 pre i{color:var(--soft);font-style:normal;user-select:none}
 pre mark{display:inline-block;width:100%;background:var(--warn-bg);color:inherit;font-weight:700}
 code{font-size:.93em;overflow-wrap:anywhere}
-.exhibit{margin-bottom:6mm;break-inside:avoid}
+.exhibit{margin-bottom:6mm}.exhibit>*{break-inside:avoid}
 figure.picture details{display:none}figcaption{color:var(--soft);font-size:12px}
 figure.picture svg{display:block;min-width:600px;max-width:100%;height:auto}
 table{border-collapse:collapse;width:100%;font-size:13px;font-variant-numeric:tabular-nums}

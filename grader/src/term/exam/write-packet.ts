@@ -1,5 +1,6 @@
 import { rmSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { commandLine } from '../../course/command-line.ts';
 import { writeJson } from '../../files/json.ts';
 import { writeFile } from '../../files/write.ts';
 import { packetPath } from '../gradebook/folder/packet-files.ts';
@@ -17,7 +18,10 @@ export function writePacket(packet: Packet, folder: string, privateFolder: strin
   });
   const name = resolve(folder) === resolve(privateFolder, 'oral') ? packet.id : `${path}.json`;
   const replay = (question: number): string =>
-    `npm run report -- oral replay ${quote(name)} --question ${question} --private ${quote(resolve(privateFolder))}`;
+    commandLine(
+      'oral',
+      `replay ${quote(name)} --question ${question} --private ${quote(resolve(privateFolder))}`,
+    );
   const copy = studentCopy(packet);
   const pages = [`${path}.html`, `${path}.student.html`] as const;
   writeJson(`${path}.json`, packet);

@@ -86,15 +86,21 @@ function studentEntry(book: Book, student: Student): StudentEntry {
     const known = gradesOf(course, record);
     const entries = known.labs.map(({ lab }) => {
       const one = studentLab(book, student.login, lab, known);
-      return { one, blockers: findingsOf(book, one, BLOCKING).filter(({ isBlocking }) => isBlocking) };
+      const findings = findingsOf(book, one, BLOCKING);
+      return { one, findings, blockers: findings.filter(({ isBlocking }) => isBlocking) };
     });
     const doubts = new Map<string, Doubt>();
-    for (const { one, blockers } of entries) {
-      const doubt = doubtOf(book, one, blockers);
+    const hasOtherMarks = entries.some(({ findings }) =>
+      findings.some(({ key }) => /^unread-file .*mark/i.test(key)),
+    );
+    for (const { one, findings } of entries) {
+      const doubt = doubtOf(book, one, findings);
       if (doubt !== undefined) doubts.set(one.work.lab, doubt);
     }
     const withDoubts = (grades: Grades): Grades =>
-      doubts.size === 0 ? grades : withOutlook(course, grades, record.marks, doubts);
+      doubts.size === 0
+        ? grades
+        : withOutlook(course, grades, hasOtherMarks ? new Map() : record.marks, doubts);
     const grades = withDoubts(known);
     const labs = entries.map(({ one, blockers }) =>
       studentLabEntry(book, student, studentLab(book, one.login, one.work.lab, grades), blockers),

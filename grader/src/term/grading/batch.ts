@@ -1,7 +1,8 @@
 import { existsSync, statSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join, resolve } from 'node:path';
-import { type Lab, labNumbers } from '../../course/catalogue.ts';
+import { hasSockets, type Lab, labNumbers } from '../../course/catalogue.ts';
+import { manualPage } from '../../course/command-line.ts';
 import { gradingLabs } from '../../course/parse-labs.ts';
 import { type Course, hasDates } from '../../course/policy/course.ts';
 import { passTermsOf } from '../../course/policy/pass-mark.ts';
@@ -117,28 +118,31 @@ async function gradeRows(course: Course, chosen: readonly Lab[], options: BatchO
     progress.begins(left.length, jobs);
     const slots = new Slots(jobs);
     const underWay = new Map<string, Promise<unknown>>();
-    await withSandbox(options.sandbox, (sandbox) =>
-      Promise.all(
-        left.map((row) =>
-          slots.run(async () => {
-            const begun = performance.now();
-            const ms = () => performance.now() - begun;
-            const lab = labs.get(row.lab);
-            if (lab === undefined) return;
-            try {
-              progress.ended({
-                row,
-                ...(await gradeRow(sandbox, folder, row, lab, termsOf(lab), cache, slots, underWay, store)),
-                ms: ms(),
-              });
-            } catch (error) {
-              // An error affects only its own row.
-              const text = error instanceof Error ? error.message : String(error);
-              progress.ended({ row, how: 'failed', error: text, ms: ms() });
-            }
-          }),
+    await withSandbox(
+      options.sandbox,
+      (sandbox) =>
+        Promise.all(
+          left.map((row) =>
+            slots.run(async () => {
+              const begun = performance.now();
+              const ms = () => performance.now() - begun;
+              const lab = labs.get(row.lab);
+              if (lab === undefined) return;
+              try {
+                progress.ended({
+                  row,
+                  ...(await gradeRow(sandbox, folder, row, lab, termsOf(lab), cache, slots, underWay, store)),
+                  ms: ms(),
+                });
+              } catch (error) {
+                // An error affects only its own row.
+                const text = error instanceof Error ? error.message : String(error);
+                progress.ended({ row, how: 'failed', error: text, ms: ms() });
+              }
+            }),
+          ),
         ),
-      ),
+      chosen.some((lab) => hasSockets(lab) && left.some((row) => row.lab === lab.manifest.id)),
     );
   }
   const code = progress.close();
@@ -271,7 +275,7 @@ function readRows(folder: string, course: Course): readonly SubmissionRow[] {
   const path = join(folder, 'submissions.csv');
   if (tableFiles(path).length === 0) {
     throw new UsageError(
-      `${path} does not exist. Create it with \`npm run collect\`, or as described in docs/for-teachers/private-folder.md.`,
+      `${path} does not exist. Create it with \`npm run collect\`, or as described in ${manualPage('for-teachers/private-folder.md')}.`,
     );
   }
   const errors: ValidationErrors = [];

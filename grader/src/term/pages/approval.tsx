@@ -89,7 +89,7 @@ export function ApprovalCard({ view, owner }: { readonly view: View; readonly ow
             <Attempts view={view} member={member} />
           ))}
           {isOpen && !view.isServed && (
-            <pre>{commandLine('report', `approve --student ${work.owner} --lab ${labNumber(work.lab)}`)}</pre>
+            <pre>{commandLine('approve', `--student ${work.owner} --lab ${labNumber(work.lab)}`)}</pre>
           )}
         </header>
         {isOpen && view.isServed && <AttemptForm owner={owner} />}

@@ -1,3 +1,4 @@
+import { commandLine } from '../../course/command-line.ts';
 import { labNumber } from '../../course/policy/lab-id.ts';
 import { counted } from '../../plain-text.ts';
 import { needsRelease, readiness } from '../gradebook/actions/release.ts';
@@ -7,7 +8,7 @@ import type { View } from './site-view.tsx';
 /** Releases the results of a lab, or shows the command for it. */
 export function ReleaseForm({ view, lab }: { readonly view: View; readonly lab: LabEntry }) {
   if (!needsRelease(view.term, lab.id)) return null;
-  if (!view.isServed) return <code>npm run report -- release --lab {labNumber(lab.id)}</code>;
+  if (!view.isServed) return <code>{commandLine('release', `--lab ${labNumber(lab.id)}`)}</code>;
   return (
     <form method="post" action={`${view.up}release`}>
       <input type="hidden" name="lab" value={lab.id} />

@@ -94,7 +94,7 @@ export function studentPage(view: View, entry: StudentEntry): Page {
           );
         })}
         {grades.labs
-          .filter(({ line }) => isFailedByDays(course, line))
+          .filter(({ line, isOpen }) => !isOpen && isFailedByDays(course, line))
           .map(({ lab, line }) => (
             <p class="notice">
               {labName(lab)} is not passed because of {counted(line.ledger.extra, extraDayName(course))}.

@@ -1,3 +1,4 @@
+import { commandLine } from '../../course/command-line.ts';
 import { labName, labNumber } from '../../course/policy/lab-id.ts';
 import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
 import { wasJudged } from '../../judging/result/final.ts';
@@ -80,7 +81,7 @@ export function submissionPage(view: View, lab: LabEntry, owner: OwnerEntry): Pa
           </section>
         ) : (
           <pre>
-            npm run report -- adjust --student {work.owner} --lab {labNumber(lab.id)} --points +5 --reason "…"
+            {commandLine('adjust', `--student ${work.owner} --lab ${labNumber(lab.id)} --points +5 --reason "…"`)}
           </pre>
         )}
         <h2>Submissions</h2>

@@ -30,10 +30,10 @@ jobs:
         with:
           fetch-depth: 0
           persist-credentials: false
-      # Classroom 50 checks each push in its own workflow.
+      # Classroom 50 checks each push in its own workflow, if its autograder is turned on.
       - uses: actions/setup-node@v5
         id: node
-        if: github.event_name != 'push' || hashFiles('.classroom50.yaml') == ''
+        if: github.event_name != 'push' || hashFiles('.github/workflows/autograde.yaml') == ''
         with:
           node-version: 22
           cache: npm
@@ -48,10 +48,12 @@ jobs:
         run: npm run --silent feedback -- --lab "$LABS" --total
       - name: Keep results and counterexamples
         if: ${{ !cancelled() && steps.check.outputs.labs != '' }}
+        # The upload fails when the organization's storage is full.
+        continue-on-error: true
         uses: actions/upload-artifact@v6
         with:
           name: labs-${{ github.run_attempt }}
           path: .lab
           include-hidden-files: true
           if-no-files-found: ignore
-          retention-days: 30
+          retention-days: 3

@@ -2,7 +2,9 @@ import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import type { Adjustment } from '../../../course/policy/adjustments.ts';
 import type { DatedCourse } from '../../../course/policy/course.ts';
+import { lastInstant } from '../../../course/policy/lateness.ts';
 import { RESIT_VALUE } from '../../../course/policy/resits.ts';
+import { isBy } from '../../../course/policy/submissions.ts';
 import { addRows } from '../../../files/csv.ts';
 import { sha256 } from '../../../files/hash.ts';
 import { parseLocalTime } from '../../../files/times.ts';
@@ -123,6 +125,15 @@ function validate(book: Book, given: NewAdjustment): NewAdjustment {
     until <= (parseLocalTime(given.at, book.course.timeZone).value ?? '')
   )
     errors.push(`the resit would end at ${until}, before it begins`);
+  if (given.kind === 'resit' && errors.length === 0) {
+    const { dueDates, adjustment } = studentLab(book, student.login, given.lab ?? '').assessment;
+    if (isBy(book.now, lastInstant(dueDates.deadline, 0)))
+      errors.push(`the first attempt runs until ${dueDates.deadline.local}; open the resit after that`);
+    if (adjustment.setTo !== undefined)
+      errors.push(
+        'an adjustment fixes the score of this lab, so a resit could not change it; revoke that first',
+      );
+  }
   let { value } = given;
   if (given.kind === 'revoke') {
     const ids = book.adjustments.filter(({ login }) => login === student.login).map(({ id }) => id);

@@ -45,16 +45,17 @@ export function outdatedPoints({ assessment, graded }: StudentLab): Found[] {
 }
 
 /** Two assistants decided the same matter, each in their own copy of the folder. */
-export function doubleDecisions({ assessment: { adjustment } }: StudentLab): Found[] {
+export function doubleDecisions({ assessment: { adjustment } }: StudentLab, { adjustments }: Book): Found[] {
   const requestOf = (row: Adjustment): string => subjectOf(row)?.replace(/-personal$/, '') ?? NO_REQUEST;
   return adjustment.rows.flatMap((row, index): Found[] => {
-    const turn = basisOf(row)?.turn;
+    const { turn = Number.POSITIVE_INFINITY } = basisOf(row) ?? {};
+    const position =
+      adjustments.filter((one) => isSameMatter(one, row)).findIndex(({ id }) => id === row.id) + 1;
     const other = adjustment.rows.slice(0, index).find((one) => {
       const requests = new Set([one, row].map(requestOf).filter((request) => request !== NO_REQUEST));
-      // A row that was recorded later has a higher turn than all that its author knew.
-      return (
-        turn !== undefined && turn <= (basisOf(one)?.turn ?? 0) && isSameMatter(one, row) && requests.size < 2
-      );
+      // A turn is higher than all that its author knew, and counts them.
+      const isMissed = turn <= (basisOf(one)?.turn ?? 0) || (turn < position && one.by !== row.by);
+      return isMissed && isSameMatter(one, row) && requests.size < 2;
     });
     if (other === undefined) return [];
     const text = `${other.by} (${other.source}) and ${row.by} (${row.source}) each recorded ${row.kind} without knowing of the other, and both count; revoke ${other.id} or ${row.id}, or confirm the grade`;

@@ -7,34 +7,53 @@ import { isInResit } from '../../../course/policy/resits.ts';
 import { isBy } from '../../../course/policy/submissions.ts';
 import type { Book } from '../book/book.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
-import type { Finding } from './finding.ts';
+import { type Finding, oncePerLab } from './finding.ts';
 
-/** What may still become of a lab with these blockers. Undefined if nothing can change it. */
+/** These don't hold back a score that is released and unchanged, but may still change it. */
+const AFTER_RELEASE: readonly string[] = [
+  'unread-file',
+  'outdated-points',
+  'double-decision',
+  'running-attempt',
+];
+
+const isUnderway = oncePerLab(
+  ({ work, searches }, lab) =>
+    searches.some((one) => one.lab === lab) ||
+    work.some((one) => one.lab === lab && one.pushes.length + one.graded.length > 0),
+);
+
+/** What may still become of a lab with these findings. Undefined if nothing can change it. */
 export function doubtOf(
-  { course, now }: Book,
+  book: Book,
   { assessment, work, release }: StudentLab,
-  blockers: readonly Finding[],
+  findings: readonly Finding[],
 ): Doubt | undefined {
+  const { course, now } = book;
+  const blockers = findings.filter(({ isBlocking, kind }) => isBlocking || AFTER_RELEASE.includes(kind));
   const { lab, line, dueDates, resits, adjustment, exemption } = assessment;
   if (exemption !== undefined || (adjustment.isCarried && blockers.length === 0)) return undefined;
   const { graceMinutes } = course.slipDays;
   const isDue = !isBy(now, lastInstant(dueDates.deadline, graceMinutes));
+  const isRunning = blockers.some(({ kind }) => kind === 'running-attempt');
+  const isEmpty = line.work.kind === 'nothing';
   const canSubmit =
-    isBy(now, dueDates.cutoff) &&
-    (dueDates.extension && !isDue ? true : release === undefined && (!isDue || line.work.kind === 'nothing'));
-  const resit = resits.findLast(
-    (one) => isBy(now, one.end) || work.ungraded.some((row) => isInResit(one, row.submittedAt)),
-  );
+    (isRunning && !isDue) ||
+    (release === undefined &&
+      (isBy(now, dueDates.cutoff) ? !isDue || isEmpty : isEmpty && !isUnderway(book, lab)));
   const isAboutResit = ({ kind, key }: Finding): boolean =>
     kind === 'running-attempt' ||
     (kind === 'not-graded' &&
       work.ungraded.every(
         (row) => !key.endsWith(row.commit) || resits.some((one) => isInResit(one, row.submittedAt)),
       ));
-  if (!canSubmit && blockers.every(isAboutResit)) {
-    if (resit === undefined) return undefined;
+  if (!canSubmit && blockers.length === 0) return undefined;
+  if (!canSubmit && resits.length > 0 && blockers.every(isAboutResit)) {
     const days = chargedDays(line.work);
-    const score = Rational.max(Rational.of(resit.cap ?? 100), scoreAfterDays(assessment));
+    const score = Rational.max(
+      Rational.of(Math.max(...resits.map(({ cap = 100 }) => cap))),
+      scoreAfterDays(assessment),
+    );
     return {
       worst: line.work,
       best:

@@ -61,7 +61,7 @@ export function isAboutCopying({ category }: Finding): boolean {
 
 /** Whether staff can do something that ends it. Only such findings make an exit code 1. */
 export function canBeSettled(finding: Finding): boolean {
-  return finding.category !== 'note' && !isAboutCopying(finding);
+  return finding.category !== 'note' && finding.kind !== 'running-attempt' && !isAboutCopying(finding);
 }
 
 /** For what a rule needs to know about the whole class. */

@@ -58,7 +58,8 @@ export function harmfulSubmissions(one: StudentLab, book: Book): Found[] {
   const { course } = book;
   const { login, assessment: own, grades, work } = one;
   const { lab, line, counted, dueDates } = own;
-  if (line.work.kind !== 'handed-in' || counted.submission === undefined || own.resits.length > 0) return [];
+  if (line.work.kind !== 'handed-in' || counted.submission === undefined || own.resit !== undefined)
+    return [];
   // That is an anomaly with the same remedy.
   if (lateFailures(one, book).length > 0) return [];
   const subject = counted.submission.first.commit;

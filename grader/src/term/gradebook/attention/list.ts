@@ -1,10 +1,10 @@
+import { commandLine } from '../../../course/command-line.ts';
 import { byLabNumber } from '../../../course/policy/lab-id.ts';
 import { groupBy } from '../../lookup.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
 import { CATEGORIES, type Category, type Finding } from './finding.ts';
 
-export const HOW_TO_CONFIRM =
-  'To confirm a grade: npm run report -- confirm --student NAME --lab N --reason TEXT';
+export const HOW_TO_CONFIRM = `To confirm a grade: ${commandLine('confirm', '--student NAME --lab N --reason TEXT')}`;
 
 /** A finding, once for all students and labs that have it. */
 export interface ListedFinding extends Finding {

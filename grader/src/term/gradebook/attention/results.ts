@@ -3,6 +3,7 @@ import { FULL_POINTS } from '../../../course/catalogue.ts';
 import { inForce, labAdjustment } from '../../../course/policy/adjustments.ts';
 import { dueDatesOf, gradesOf } from '../../../course/policy/grades.ts';
 import { passMarkOf } from '../../../course/policy/pass-mark.ts';
+import { isInResit } from '../../../course/policy/resits.ts';
 import { countedSubmission, type Submission } from '../../../course/policy/submissions.ts';
 import { forStudent } from '../../../judging/result/audience.ts';
 import { wasJudged } from '../../../judging/result/final.ts';
@@ -22,7 +23,11 @@ export function unreliableResult({ assessment, graded }: StudentLab, book: Book)
   const add = (kind: string, text: string) => found.push({ kind, subject: key, text });
   const unreadable = unreadableReason(graded)?.replace(/\.$/, '');
   // Staff can decide that an unreadable submission counts, with 0 points.
-  if (unreadable !== undefined && assessment.counted.because !== 'chosen')
+  if (
+    unreadable !== undefined &&
+    assessment.counted.because !== 'chosen' &&
+    !(assessment.resit && assessment.choice)
+  )
     add(
       'unreadable',
       `the submission can't be read (${unreadable}); choose it or another one in choices.csv`,
@@ -90,6 +95,19 @@ function couldWin({ course, recordOf }: Book, { login, assessment }: StudentLab,
   const submissions = assessment.submissions.map((one) => (one === other ? perfect : one));
   const work = new Map(record.work).set(assessment.lab, { submissions, choice: undefined });
   return gradesOf(course, { ...record, work }).labs.some(({ counted }) => counted.submission === perfect);
+}
+
+/** A resit doesn't count if its result is worse, but that may be the result's fault. */
+export function doubtfulResits(one: StudentLab, book: Book): Found[] {
+  const { resits, submissions } = one.assessment;
+  return resits.flatMap((resit) => {
+    const graded = one.work.resultOf(submissions.findLast(({ first }) => isInResit(resit, first.at)));
+    const other = { ...one, graded: graded === one.graded ? undefined : graded };
+    return [...unreliableResult(other, book), ...overlookedWork(other)].map((found) => ({
+      ...found,
+      text: `in the resit: ${found.text}`,
+    }));
+  });
 }
 
 /** Work that may exist, but was not graded. */

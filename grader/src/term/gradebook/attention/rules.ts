@@ -19,7 +19,13 @@ import { harmfulSubmissions, lateFailures } from './lateness.ts';
 import { changedGroups, changedLogins } from './renames.ts';
 import { missedWork } from './repositories.ts';
 import { openRequests } from './requests.ts';
-import { overlookedWork, possiblyBetterResults, resultNotes, unreliableResult } from './results.ts';
+import {
+  doubtfulResits,
+  overlookedWork,
+  possiblyBetterResults,
+  resultNotes,
+  unreliableResult,
+} from './results.ts';
 import { hiddenViolations, idleLifts, unsafePasses } from './safety.ts';
 import { unreadFiles } from './unread-files.ts';
 import { ignoredSubmissions, unequalPoints, unknownVersion } from './versions.ts';
@@ -40,7 +46,8 @@ const RULES: readonly Rule[] = [
   { category: 'note', find: resultNotes },
   { category: 'anomaly', find: ignoredPoints },
   { category: 'anomaly', find: outdatedPoints },
-  { category: 'anomaly', find: doubleDecisions },
+  { category: 'anomaly', find: doubleDecisions, evenIfExempt: true },
+  { category: 'anomaly', find: doubtfulResits },
   { category: 'anomaly', find: runningAttempts },
   { category: 'anomaly', find: unreadFiles },
   { category: 'anomaly', find: overlookedWork },

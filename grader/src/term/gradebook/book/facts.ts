@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { manualPage } from '../../../course/command-line.ts';
 import type { Adjustment } from '../../../course/policy/adjustments.ts';
 import type { DatedCourse } from '../../../course/policy/course.ts';
 import { readTableFile, type Table, tableFiles, type ValidationErrors } from '../../../files/csv.ts';
@@ -75,7 +76,7 @@ export function openFacts(
 ): Facts {
   if (tableFiles(join(folder, 'roster.csv')).length === 0) {
     throw new PrivateFolderError(
-      `${folder} has no roster.csv. Create it as described in docs/for-teachers/private-folder.md.`,
+      `${folder} has no roster.csv. Create it as described in ${manualPage('for-teachers/private-folder.md')}.`,
     );
   }
   const tables = new Map<string, Table>();

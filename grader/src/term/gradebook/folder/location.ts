@@ -1,6 +1,7 @@
 import { statSync } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
 import { courseRoot } from 'harness/runtime';
+import { manualPage } from '../../../course/command-line.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { hasCurrentFormat } from './folder-format.ts';
 
@@ -43,6 +44,6 @@ function requireFolder(path: string): string {
     return path;
   }
   throw new UsageError(
-    `The private folder ${path} does not exist.\nCreate it as described in docs/for-teachers/private-folder.md, or choose another one with --private or $LABS_PRIVATE.`,
+    `The private folder ${path} does not exist.\nCreate it as described in ${manualPage('for-teachers/private-folder.md')}, or choose another one with --private or $LABS_PRIVATE.`,
   );
 }

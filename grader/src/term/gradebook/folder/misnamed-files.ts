@@ -33,6 +33,8 @@ export function misnamedFiles(folder: string): { readonly name: string; readonly
 }
 
 function resembles(name: string, input: string): boolean {
+  // Canvas calls its download submissions.zip.
+  if (name.endsWith('.zip')) return false;
   const [stem = '', type] = input.split('.');
   const [own = ''] = name.split('.');
   const isSameType = (type === 'csv' ? /\.([ct]sv|xls[xmb]?|f?ods|numbers|gsheet)\b/ : /\.json/).test(name);

@@ -34,7 +34,7 @@ export function readComparison(folder: string, lab: string): Comparison | undefi
   try {
     return readJson(path, anyVersion('similarity/1', Comparison, upgradeComparison), {
       limit: 'pairs',
-      advice: 'Run `report -- similarity` again.',
+      advice: 'Run `similarity` again.',
     });
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;

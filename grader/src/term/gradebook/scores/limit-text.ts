@@ -1,3 +1,4 @@
+import { commandLine } from '../../../course/command-line.ts';
 import type { Adjustment } from '../../../course/policy/adjustments.ts';
 import type { LabAssessment } from '../../../course/policy/grades.ts';
 import { labNumber } from '../../../course/policy/lab-id.ts';
@@ -25,7 +26,7 @@ export function ignoredPointsNotes(login: string, { lab, limit }: LabAssessment)
 }
 
 export function liftCommand(name: string, lab: string): string {
-  return `npm run report -- adjust --student ${name} --lab ${labNumber(lab)} --kind lift-limit --reason TEXT`;
+  return commandLine('adjust', `--student ${name} --lab ${labNumber(lab)} --kind lift-limit --reason TEXT`);
 }
 
 /** Warnings about adjustments that were just recorded in `book`. */

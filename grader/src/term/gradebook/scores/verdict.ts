@@ -17,7 +17,7 @@ export function hasPassed({ passed, isOpen }: LabAssessment): boolean | undefine
   return isOpen ? undefined : passed;
 }
 
-/** The verdict for staff. A release never has an open one, unless it waits for an approval. */
+/** The verdict for staff. */
 export function currentVerdict(assessment: LabAssessment): Verdict | 'open' {
   return assessment.isOpen && !assessment.isWaiting ? 'open' : verdictOf(assessment);
 }

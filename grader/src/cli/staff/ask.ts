@@ -1,0 +1,15 @@
+import { createInterface } from 'node:readline/promises';
+
+/** Asks yes or no. Without a terminal, the answer is no. */
+export async function askInTerminal(question: string): Promise<boolean> {
+  if (!process.stdin.isTTY) {
+    console.log(`${question} Add --yes to agree without a terminal.`);
+    return false;
+  }
+  const terminal = createInterface({ input: process.stdin, output: process.stdout });
+  try {
+    return /^y(es)?$/i.test((await terminal.question(`${question} [y/N] `)).trim());
+  } finally {
+    terminal.close();
+  }
+}
