@@ -128,17 +128,14 @@ async function shootTerm() {
   await shoot('submission', `${report.address}report/labs/lab4.html`, {}, (page) =>
     page.locator('#owners td:nth-child(4) a').first().click(),
   );
+  await shoot('oral-exam', report.address, {}, async (page) => {
+    await page.getByRole('link', { name: 'Hold an exam' }).click();
+    // Some names in the term test how pages escape them. This group has none of those.
+    await page.locator('tr', { hasText: 'group-05' }).getByRole('link').first().click();
+    await page.getByRole('button', { name: 'Prepare the questions' }).click({ timeout: 300_000 });
+    await page.getByRole('button', { name: 'Record' }).waitFor({ timeout: 300_000 });
+  });
   report.stop();
-  run('report', 'oral', '--lab', '4', '--private', term);
-  const packets = pathToFileURL(join(term, 'oral', 'index.html')).href;
-  await shoot('oral-exam', packets, { width: 900, height: 840 }, (page) =>
-    page
-      // Some names in the term test how pages escape them. This group has none of those.
-      .locator('tr', { hasText: 'group-05' })
-      .getByRole('link', { name: /^Page: packet/ })
-      .first()
-      .click(),
-  );
   run('report', 'release', '--lab', '4', '--by', 'Tove', '--private', term);
   const pages = picturedFeedback(term);
   const html = micromark(pages.get('lab4.md'), {

@@ -11,6 +11,7 @@ import {
 } from 'harness/runtime';
 import * as z from 'zod';
 import type { JudgedLab } from '../course/catalogue.ts';
+import { UsageError } from '../usage-error.ts';
 import { createJob, GUARD_MS, supervision } from './job.ts';
 import { findTypeErrors } from './type-errors.ts';
 
@@ -78,11 +79,12 @@ export async function plantBugs(
     changes: SPARE * wanted.changes,
     removals: SPARE * wanted.removals,
   };
-  const { planted = [] } = await runJudgeProcess(
+  const { planted, breakdown } = await runJudgeProcess(
     createJob(lab, 'simulated', code, { plant }),
     supervision(),
     GUARD_MS,
   );
+  if (planted === undefined) throw new UsageError(`No bug could be planted: the code ${breakdown?.message}.`);
 
   const others: Record<string, string> = {};
   for (const [i, { change }] of planted.entries()) {

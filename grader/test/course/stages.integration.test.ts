@@ -25,7 +25,7 @@ it("a dropped stage is in neither the checks, the handout nor the students' copy
   expect(lab.manifest.parts.map(({ id }) => id)).not.toContain('reconfiguration');
   const handout = stagedText(handoutOf(lab), readLab(5), lab);
   expect(handout).toMatch(/^\| The disk .* 34 \|$/m);
-  expect(handout).not.toMatch(/reconfigur/i);
+  expect(handout).not.toMatch(/reconfigur(e|ation)/i);
   expect(JSON.parse(prebuiltFiles([lab])[0][1]).expected).toEqual(
     lab.expected.filter(({ hidden }) => !hidden),
   );

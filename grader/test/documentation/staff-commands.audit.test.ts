@@ -75,14 +75,15 @@ afterAll(() => github.stop());
 
 const forTeachers = [
   'setting-up',
+  'deadline',
+  'changing-a-lab',
   'course-json',
-  'assignment',
   'grading',
-  'gradescope',
-  'grades',
+  'platforms',
   'needs-attention',
   'oral-exams',
   'private-folder',
+  'end-of-term',
 ].map((name) => `docs/for-teachers/${name}.md`);
 const others = [
   'docs/for-lab-authors.md',

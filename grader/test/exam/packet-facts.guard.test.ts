@@ -66,8 +66,8 @@ describe("the examiner's packet", () => {
       score: '57.50',
       passed: false,
       adjustments: [
-        expect.stringMatching(/^a1-\w+: .*copied/),
-        expect.stringMatching(/^a2-\w+: .*like that of Fred/),
+        expect.stringMatching(/^a1-[\w-]+: .*copied/),
+        expect.stringMatching(/^a2-[\w-]+: .*like that of Fred/),
       ],
       checks: [
         { id: 'right', verdict: 'pass', earned: 70 },

@@ -1,5 +1,7 @@
 import { type ExampleTerm, pushed } from './term.ts';
 
+const ORAL = 'adjust --kind oral-passed';
+
 /** Labs are due on January 23 and 30, February 20, March 19 and April 16. Labs 3 to 5 weigh 20, 30 and 40. */
 export const POINTS: ExampleTerm = {
   policy: 'points',
@@ -17,12 +19,14 @@ export const POINTS: ExampleTerm = {
     // 2 + 3 days, all free. (20 × 90 + 30 × 80 + 40 × 70) / 90 = 77.77; 23.33 + 8 + 42 = 73.33.
     ada: {
       work: [100, 61, [pushed(90, '2020-02-22T00:00+01:00')], [], 70],
+      commands: [ORAL],
       scores: [100, 61, 90, 80, 70],
       grades: { extraDays: '0', labGrade: '77.77', labPart: 'passed', finalGrade: '73.33', all: 'passed' },
     },
     // 3 + 3 days: 77.77 − 5 = 72.77; 21.83 + 6.1 + 36 = 63.93. An exam with exactly 60 is not passed.
     bob: {
       work: [[pushed(100, '2020-01-26T12:00+01:00')], 100, 90, [], 70],
+      commands: [ORAL],
       scores: [100, 100, 90, 80, 70],
       grades: {
         extraDays: '1',
@@ -57,7 +61,7 @@ export const POINTS: ExampleTerm = {
     // (20 × 91 + 40 × 70) / 60 = 77. The project and the exam are missing.
     finn: {
       work: [100, 100, [{ points: 60, limitedFrom: 91 }], [], 70],
-      commands: ['adjust --lab 3 --kind lift-limit'],
+      commands: ['adjust --lab 3 --kind lift-limit', ORAL],
       scores: [100, 100, 91, 'EX', 70],
       grades: { labGrade: '77.00', labPart: 'passed', finalGrade: '', all: 'open' },
     },

@@ -19,7 +19,7 @@ describe('an official result', () => {
         checks: checksHash(lab),
         tool: 'tool',
       },
-      code: [],
+      code: overlay.files,
     });
   });
 

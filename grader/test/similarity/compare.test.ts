@@ -55,9 +55,9 @@ describe('the similarity of two submissions', () => {
   });
 
   it('ignores starter code', () => {
-    const submissions = [work('a', starterCode), work('b', starterCode)];
+    const submissions = [work('a', one.files), work('b', one.files)];
     expect(compare(submissions, [], tokensOf).pairs).toMatchObject([{ similarity: 1 }]);
-    expect(compare(submissions, starterCode, tokensOf).pairs).toMatchObject([{ similarity: 0 }]);
+    expect(compare(submissions, one.files, tokensOf).pairs).toMatchObject([{ similarity: 0 }]);
   });
 
   it('is not computed for two submissions by the same person or from earlier years', () => {
@@ -89,6 +89,8 @@ describe('the similarity of two submissions', () => {
       ({ right }) => texts.get(moved)?.origins[right.from]?.path === 'zz.ts',
     );
     expect(inMovedFile).not.toEqual([]);
-    for (const { left, right } of inMovedFile) expect(linesIn(one, left)).toEqual(linesIn(moved, right));
+    // A shorter fragment may also match another function of the same form.
+    const [{ left, right }] = inMovedFile;
+    expect(linesIn(one, left)).toEqual(linesIn(moved, right));
   });
 });

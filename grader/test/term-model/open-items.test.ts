@@ -1,4 +1,5 @@
 /** Terms with things that are still open. `TERM_COUNT` and `TERM_SEED` choose other terms. */
+
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
@@ -6,6 +7,7 @@ import { afterAll, expect, test, vi } from 'vitest';
 import { confirm } from '../../src/term/gradebook/actions/confirm.ts';
 import { releasedScore } from '../../src/term/gradebook/scores/score.ts';
 import { hasPassed } from '../../src/term/gradebook/scores/verdict.ts';
+import { storeCollected } from '../../src/term/gradebook/tables/collected.ts';
 import { COURSE, DEADLINES, Uploads } from '../gradebook/doubt.ts';
 import { policiesOf } from '../gradebook/policies.ts';
 
@@ -106,6 +108,9 @@ test('what is passed, failed or released stays so, however the open items end', 
 
     for (const end of endings) end?.();
     writeMarks().at(AFTER);
+    // A lab without any work stays open until it is collected.
+    const searches = LABS.map((lab) => ({ lab, owner: 'ada', authors: [], names: '', findings: [] }));
+    storeCollected(term.folder, { searches });
     for (const lab of LABS) confirm(term.book(), ['ada'], { lab, reason: 'r', by: 'ta', at: '2020-03-25' });
     const after = term.ada();
     expect(verdictsOf(after)).toMatchObject(Object.fromEntries(said));

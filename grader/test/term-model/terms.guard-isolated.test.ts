@@ -50,7 +50,8 @@ vi.mock(import('../../src/course/catalogue.ts'), async (original) => {
       .map((check, i) => ({ ...check, hidden: false, isBasic: false, points: i === 0 ? 60 : 20 })),
   });
   const labs = new Map([3, 4].map((number) => [number, shorten(real.readLab(number))]));
-  return { ...real, readLab: (number: number) => labs.get(number) ?? real.readLab(number) };
+  const readLab = (number: number) => labs.get(number) ?? real.readLab(number);
+  return { ...real, readLab, readLabOf: (_, number) => readLab(number) };
 });
 
 vi.mock(import('../../src/term/grading/syntax-hash.ts'), async (original) => {

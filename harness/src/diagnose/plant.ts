@@ -1,6 +1,7 @@
 /** Puts bugs into a student's code that could have been typed, for questions about them. */
 import type { Body } from '../checks/lab-test.ts';
 import { SourceMap } from '../load/source-map.ts';
+import { markIdle } from '../node/progress.ts';
 import { type Change, withSwitches } from './change.ts';
 import { expressionChanges } from './expression-changes.ts';
 import { type Observed, Observer } from './observe.ts';
@@ -43,11 +44,17 @@ export async function plant(
     .sort((a, b) => a.cost - b.cost);
   const runsAt = ({ id }: Site): readonly Observed[] =>
     passing.filter(({ hits }) => hits[id]).slice(0, MAX_RUNS_OF_CHANGE);
+  // No code of the submission runs for a while.
+  markIdle();
   const words = new Vocabulary(sites, values);
   const all = sites.all
     .filter((site) => site.fn !== undefined && runsAt(site).length > 0)
-    .flatMap((site) => (site.isStatement ? removalOf(site) : expressionChanges(site, words)))
-    .flatMap((change) => candidateOf(change, request.sources));
+    .flatMap((site) => {
+      const source = request.sources[site.path] ?? '';
+      const line = source.split(/\r\n?|\n/, site.line)[site.line - 1]?.trim() ?? '';
+      const changes = site.isStatement ? removalOf(site) : expressionChanges(site, words);
+      return changes.flatMap((change) => candidateOf(change, line, source));
+    });
   const candidates = inOrder(all, request);
   const counter = { ...trials.counter, change: -1 };
   const subject = load(withSwitches(sites, candidates), counter)();
@@ -79,19 +86,16 @@ export async function plant(
 
 function removalOf(site: Site): Change[] {
   const isGuard = site.node.type === 'IfStatement';
-  const isRemovable =
+  const isOptional =
     !site.isEntry &&
     statementsOf(site.parent).length > 0 &&
     (isGuard || site.node.type === 'ExpressionStatement');
-  return isRemovable ? [{ site, where: 'instead', code: '', how: '', odds: isGuard ? 3 : 1 }] : [];
+  return isOptional ? [{ site, where: 'instead', code: '', how: '', odds: isGuard ? 3 : 1 }] : [];
 }
 
-function candidateOf(change: Change, sources: PlantRequest['sources']): Candidate[] {
+function candidateOf(change: Change, before: string, source: string): Candidate[] {
   const { path, line, isStatement } = change.site;
-  const source = sources[path] ?? '';
-  const before = source.split(/\r\n?|\n/, line)[line - 1]?.trim() ?? '';
-  const isWhole = /^[^{}]*(\{.*\}.*)?;$/.test(before) && !OBVIOUS.test(before);
-  const after = isStatement ? (isWhole ? '' : undefined) : swapped(before, change);
+  const after = isStatement ? (isRemovable(before) ? '' : undefined) : swapped(before, change);
   // The bundler renames some variables.
   if (
     after === undefined ||
@@ -101,9 +105,13 @@ function candidateOf(change: Change, sources: PlantRequest['sources']): Candidat
   return [{ ...change, name: `${path}:${line} ${after}`, inSource: { path, line, before, after } }];
 }
 
+function isRemovable(line: string): boolean {
+  return /^[^{}]*(\{.*\}.*)?;$/.test(line) && !OBVIOUS.test(line);
+}
+
 /** Undefined unless the line has the word exactly once. */
 function swapped(line: string, { swap }: Change): string | undefined {
-  if (swap === undefined) return undefined;
+  if (swap === undefined || !line.includes(swap[0])) return undefined;
   const [before, after] = swap;
   // Such as `a < a`, which anyone would spot.
   if (/^\D\w/.test(after) && line.includes(after)) return undefined;
