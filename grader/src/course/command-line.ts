@@ -25,7 +25,7 @@ function hasScript(name: string): boolean {
   }
 }
 
-/** The path of a page of the manual, such as `for-teachers/grades.md`. An installed tool has them in its own folder. */
+/** The path of a page of the manual, such as `for-teachers/grading.md`. An installed tool has them in its own folder. */
 export function manualPage(name: string): string {
   return relative(process.cwd(), join(toolRoot(), 'docs', name));
 }

@@ -155,7 +155,7 @@ function replayed(
     throw new UsageError(`This is a failure of the check ${check}, which is not in this repository.`);
   if (hasOtherDelays && !isOutdated)
     console.error(
-      'Note: an earlier release saved this run, so its message delays differ now. If it passes, run --check too.',
+      'Note: an earlier version saved this run, so its message delays differ now. If it passes, run --check too.',
     );
   return chosen;
 }

@@ -55,6 +55,9 @@ describe.each([1, 2])('the JSON of release %i', (release) => {
     const [before, after] = [readJson(term, '../report.json'), readJson(term, 'report/report.json')];
     // It came from the checkout's course.json, and the term's own file has none.
     delete before.course.$schema;
+    // Lab 5 was never collected, so only the archive has final grades.
+    await runCommand(term, 'report', '--private', join(term, 'archive/2020'), '--out', join(term, 'old'));
+    after.students.push(...readJson(term, 'old/report.json').students);
     expect(lostFields(before, after)).toEqual([]);
     for (const [i, { firstWrongSteps }] of before.labs.entries())
       if (release === 1) expect(after.labs[i].firstWrongSteps).toEqual(firstWrongSteps);

@@ -64,7 +64,6 @@ describe("the examiner's packet", () => {
       points: 70,
       of: 100,
       score: '57.50',
-      passed: false,
       adjustments: [
         expect.stringMatching(/^a1-[\w-]+: .*copied/),
         expect.stringMatching(/^a2-[\w-]+: .*like that of Fred/),
@@ -77,7 +76,10 @@ describe("the examiner's packet", () => {
     });
     expect(packet.result?.flags).toHaveLength(3);
     const page = pageText('ada.html');
-    expect(page).toContain('70 of 100 points, 57.50 with adjustments, not passed');
+    expect(page).toContain('70 of 100 points, 57.50 with adjustments');
+    // The case of misconduct leaves the lab open.
+    expect(packet.result).not.toHaveProperty('passed');
+    expect(page).not.toContain('with adjustments, not passed');
     expect(page).toMatch(/a1-\w+: points -12.5: copied .* Failed checks: /);
   });
 

@@ -84,13 +84,20 @@ describe.each([
     ],
   },
 ])('the data of version $version', ({ version, failures }) => {
-  it('gives the grades that its release computed', async () => {
+  it('gives the grades that its release computed, but leaves open what was never collected', async () => {
     const { home, term } = unpack(version);
     await report(term);
-    expect(gradesIn(join(term, 'report'))).toEqual(gradesIn(home));
+    const expected = gradesIn(home);
+    if (version < 3)
+      for (const student of expected) {
+        student.final = undefined;
+        const lab5 = student.labs[4];
+        if (lab5?.passed === false) lab5.passed = undefined;
+      }
+    expect(gradesIn(join(term, 'report'))).toEqual(expected);
   });
 
-  it('gives them from an archive, which stays unchanged', async () => {
+  it('gives all its grades from an archive, which stays unchanged', async () => {
     const { home, term } = unpack(version);
     const archive = join(term, 'archive', '2020');
     const contents = () => listFiles(archive).map((path) => [path, text(archive, path)]);
@@ -112,11 +119,18 @@ describe.each([
       expect(lostValues(before, loadResult(path, readResultFile(path))), path).toEqual([]);
   });
 
-  it('gets no new rows when the same oral marks are imported again', async () => {
+  it('gets only the passes, once, when the same oral marks are imported again', async () => {
     const { term } = unpack(version);
+    const imported = async () => {
+      await report(term, 'oral', 'import', join(term, 'oral', 'marking.csv'));
+      return text(term, 'adjustments.csv');
+    };
     const before = text(term, 'adjustments.csv');
-    await report(term, 'oral', 'import', join(term, 'oral', 'marking.csv'));
-    expect(text(term, 'adjustments.csv')).toBe(before);
+    const after = await imported();
+    expect(after.slice(0, before.length)).toBe(before);
+    const added = after.slice(before.length).trim().split('\n');
+    expect(added.map((row) => row.split(',')[3])).toEqual(Array(version < 3 ? 1 : 2).fill('oral-passed'));
+    expect(await imported()).toBe(after);
   });
 
   it('keeps its seeds, similar pairs and oral packets', () => {

@@ -290,7 +290,7 @@ describe.skipIf(process.platform !== 'linux')('one submission', () => {
     const args = ['begun', 'broken', '--lab', 'lab3', '--sandbox', 'none', '--private', folder];
     const { stderr, exitCode } = await grade(...args, '--out', 'written');
     expect(exitCode).toBe(2);
-    expect(stderr).toMatch(/^begun could not be graded: /);
+    expect(stderr).toMatch(/^begun could not be graded: /m);
     const [name = ''] = readdirSync(join(folder, 'written', 'lab3', 'broken'));
     const written = JSON.parse(readFileSync(join(folder, 'written', 'lab3', 'broken', name), 'utf8'));
     expect(Result.parse(written).problems[0]?.kind).toBe('syntax');

@@ -47,4 +47,7 @@ it("an update merges the tool's changes with those of the course", async () => {
   ).toEqual([false, true]);
   requireNamedTool(course);
   expect(await updateCommand(course, { staff, yes: true }, pack)).toBe(0);
+
+  edit(course, 'package.json', TARBALL, 'vendor/distributed-systems-labs-10.0.0.tgz');
+  await expect(updateCommand(course, { staff, yes: true }, pack)).rejects.toThrow(/10\.0\.0\.tgz$/);
 });

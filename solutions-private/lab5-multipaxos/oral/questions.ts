@@ -39,6 +39,7 @@ export default {
       source: 'Herlihy and Wing, Linearizability, 1990; Ongaro and Ousterhout, Raft, section 8',
     },
     {
+      stage: 'reconfiguration',
       question: 'Why does a new configuration start ALPHA slots later, and what limits ALPHA?',
       good: [
         'Up to ALPHA later slots may be in flight, with quorums of the old configuration.',

@@ -47,6 +47,7 @@ export default {
       source: `${PAPER}, section 8`,
     },
     {
+      stage: 'snapshots',
       question: 'Why does a snapshot need the sessions, and the term of its last entry?',
       good: [
         'Without the sessions, a repeated request would run again on this replica, but not on the others.',

@@ -16,14 +16,28 @@ function read<T>(path: string, schema: z.ZodType<T>): T | undefined {
   return existsSync(path) ? parseValidJson(readFileSync(path, 'utf8'), schema) : undefined;
 }
 
-/** Throws `UsageError` if the course `root` names a tarball of the tool, and another tool is running. */
-export function requireNamedTool(root: string): void {
+/** The tarball of the tool in the `package.json` of the course `root`. */
+export function namedTool(root: string): { readonly path: string; readonly version: string } | undefined {
   const named = read(join(root, 'package.json'), Package)?.dependencies[TOOL.name] ?? '';
   const [, path, version] = /^file:(?:\.\/)?(.*-(\d+\.\d+\.\d+)\.tgz)$/.exec(named) ?? [];
+  return path === undefined || version === undefined ? undefined : { path, version };
+}
+
+export function isNewerThanRunning(version: string): boolean {
+  return version.localeCompare(TOOL.version, 'en', { numeric: true }) > 0;
+}
+
+/** Throws `UsageError` if the course `root` names a tarball of the tool, and another tool is running. */
+export function requireNamedTool(root: string): void {
+  const { path, version = '' } = namedTool(root) ?? {};
   if (path === undefined || (version === TOOL.version && !isReplaced(root, path))) return;
   const running = version === TOOL.version ? 'another build of it' : `version ${TOOL.version}`;
+  const other =
+    version === TOOL.version || isNewerThanRunning(version)
+      ? ''
+      : '\nTo move the course to the running tool instead, run its command `update`.';
   throw new UsageError(
-    `This course uses version ${version} of the tool, but ${running} is running. In the course's folder, run:\n  npm install ./${path}\nTo move the course to the running tool instead, run its command \`update\`.`,
+    `This course uses version ${version} of the tool, but ${running} is running. In the course's folder, run:\n  npm install ./${path}${other}`,
   );
 }
 

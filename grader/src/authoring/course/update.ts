@@ -59,6 +59,7 @@ function isSame(a: Buffer | undefined, b: Buffer | undefined): boolean {
 }
 
 function merged(course: Buffer, base: Buffer, tool: Buffer): Omit<FileUpdate, 'path'> {
+  if (course.includes('\n<<<<<<< course\n')) return { how: 'conflict' };
   return withScratch('merge', (cwd) => {
     for (const [name, content] of Object.entries({ course, base, tool }))
       writeFileSync(join(cwd, name), content);

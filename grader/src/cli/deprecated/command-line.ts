@@ -14,7 +14,7 @@ export const OLD_OPTIONS = {
   feedback: { labs: { ...labs, mayBeEmpty: true } },
   grade: {
     labs,
-    audience: { ...text('students get their results from `report publish`'), choices: ['staff', 'student'] },
+    audience: { ...text('students get their results from `publish`'), choices: ['staff', 'student'] },
     to: text('use `report archive`'),
     before: text('use `report purge`'),
     yes: flag('use `report purge`'),

@@ -1,9 +1,20 @@
+import { BrokenLab } from '../../course/built-labs.ts';
 import { hasSockets, listedLabNumbers, readLab } from '../../course/catalogue.ts';
 import { parseLabs } from '../../course/parse-labs.ts';
 import { privateFolderAt, privateFolderPath } from '../../term/gradebook/folder/location.ts';
 import { readCourseOf } from '../../term/gradebook/tables/policy.ts';
 import { UsageError } from '../../usage-error.ts';
 import { type GradeOptions, gradeCommand } from './grade.ts';
+
+/** A broken lab can't be graded, so it needs nothing of the jail. */
+function usesSockets(number: number): boolean {
+  try {
+    return hasSockets(readLab(number));
+  } catch (error) {
+    if (error instanceof BrokenLab) return false;
+    throw error;
+  }
+}
 
 interface WhatOptions extends GradeOptions {
   readonly shard?: string | undefined;
@@ -31,11 +42,7 @@ export async function gradeWhat(options: WhatOptions): Promise<number> {
       );
     case 'doctor': {
       const { doctor } = await import('../../jail/doctor.ts');
-      return doctor(
-        listedLabNumbers(readCourseOf(privateFolderPath(options.private)))
-          .map(readLab)
-          .some(hasSockets),
-      );
+      return doctor(listedLabNumbers(readCourseOf(privateFolderPath(options.private))).some(usesSockets));
     }
     case 'batch': {
       if (rest.length > 0)

@@ -44,7 +44,7 @@ interface OralOptions {
 }
 
 /**
- * `npm run report -- oral`: writes a packet for the examiner and a copy for the student, each as HTML and JSON, for each
+ * `oral`: writes a packet for the examiner and a copy for the student, each as HTML and JSON, for each
  * student and group lab; `marking.csv`, and an index of all packets. Returns the exit code.
  */
 export async function oralCommand(options: OralOptions): Promise<number> {
@@ -125,7 +125,7 @@ async function writePackets(
   return (await Promise.all(groups.map((group) => slots.run(() => write(group))))).flat();
 }
 
-/** `npm run report -- oral import FILE`: records the outcomes of oral exams as adjustments. */
+/** `oral import FILE`: records the outcomes of oral exams as adjustments. */
 export function importCommand(book: Book, file: string, now: string): number {
   const { rows, skipped } = importMarks(book.folder, book.course, file, now);
   for (const { id, login, lab, kind, value } of rows)
@@ -141,7 +141,7 @@ export function importCommand(book: Book, file: string, now: string): number {
 }
 
 /**
- * `npm run report -- oral replay PACKET --question N`: repeats the run of a question, with the change that it is about, and
+ * `oral replay PACKET --question N`: repeats the run of a question, with the change that it is about, and
  * prints the trace. `packet`: an id such as `lab4/north/ada`, or a JSON file.
  */
 export async function replayCommand(
@@ -188,7 +188,14 @@ export async function replayCommand(
     if (repeated === undefined || 'reason' in repeated)
       throw new UsageError(`The run can't be repeated: ${repeated?.reason}`);
     print(repeated.trace);
-    if (run.trace !== undefined && !startsAlike(run.trace, run.until ?? 0, repeated.trace))
+    if (
+      run.trace !== undefined &&
+      !startsAlike(
+        run.trace,
+        run.until ?? (Object.keys(run.change).length === 0 ? Number.POSITIVE_INFINITY : 0),
+        repeated.trace,
+      )
+    )
       console.error(
         'Warning: this run differs from the one in the packet, because the tool has changed. Write the packet again before an exam.',
       );

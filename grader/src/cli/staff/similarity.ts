@@ -36,7 +36,7 @@ interface SimilarityOptions {
 const HARNESS_FILES = ['node.ts', 'message.ts', 'not-implemented.ts', 'student.ts'];
 
 /**
- * `npm run report -- similarity --lab N`: compares all counted submissions of a lab and writes a report for
+ * `similarity --lab N`: compares all counted submissions of a lab and writes a report for
  * staff. Returns the exit code.
  */
 export function similarityCommand(options: SimilarityOptions): Promise<number> {

@@ -1,7 +1,9 @@
-import { existsSync, realpathSync } from 'node:fs';
+import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { toolRoot } from 'harness/runtime';
 import { courseFiles, TARBALL } from '../../authoring/course/course-files.ts';
+import { isNewerThanRunning, namedTool, requireNamedTool } from '../../authoring/course/installed-tool.ts';
 import { packTool } from '../../authoring/course/pack-tool.ts';
 import { affectedLabs, applyUpdate, planUpdate } from '../../authoring/course/update.ts';
 import { baseOf } from '../../authoring/course/update-base.ts';
@@ -29,6 +31,8 @@ export async function updateCommand(
 ): Promise<number> {
   if (realpathSync(root) === realpathSync(toolRoot()))
     throw new UsageError('This course is a checkout of the tool. Update it with `git pull`.');
+  // An update never goes back.
+  if (isNewerThanRunning(namedTool(root)?.version ?? '')) requireNamedTool(root);
   const hasSolutions = [...courseFiles(undefined).keys()].some(
     (path) =>
       /^labs\/[^/]+\/lab\.ts$/.test(path) &&
@@ -41,7 +45,11 @@ export async function updateCommand(
       'This course has hidden checks, which must match the public ones. Add --staff with a staff checkout of the new version.',
     );
   const next = courseFiles(staff);
-  const updates = planUpdate(root, baseOf(root, staff), next);
+  const about = join(staff ?? toolRoot(), 'package.json');
+  if (existsSync(about) && JSON.parse(readFileSync(about, 'utf8')).version !== TOOL.version)
+    throw new UsageError(`${staff} is not version ${TOOL.version} of the tool. Run \`git pull\` there.`);
+  const base = baseOf(root, staff);
+  const updates = planUpdate(root, base, next);
   for (const [how, same] of groupBy(updates, (one) => one.how)) {
     if (how in REMEDIES || how === 'merged')
       for (const { path } of same)
@@ -59,7 +67,10 @@ export async function updateCommand(
     console.log('Nothing was written.');
     return 1;
   }
-  applyUpdate(root, updates, next, await pack());
+  const tarball = await pack();
+  if (!isDeepStrictEqual(planUpdate(root, base, next), updates))
+    throw new UsageError('Nothing was written, because files changed in the meantime. Run it again.');
+  applyUpdate(root, updates, next, tarball);
   const open = updates.filter(({ how }) => how in REMEDIES).length;
   console.log(
     `Updated.${open === 0 ? '' : ` Settle the ${counted(open, 'file')} above.`} Then run this, and commit the result:\n  npm install ./${TARBALL}`,

@@ -62,9 +62,17 @@ export function notRevoked(rows: readonly Adjustment[]): readonly Adjustment[] {
 export function inForce(rows: readonly Adjustment[]): readonly Adjustment[] {
   const repeats = (failed: Adjustment, { kind, login, lab }: Adjustment): boolean =>
     kind === 'oral-passed' && login === failed.login && (lab === undefined || lab === (failed.lab ?? lab));
-  return notRevoked(rows).filter(
-    (row, i, all) => row.kind !== 'oral-not-passed' || !all.slice(i).some((later) => repeats(row, later)),
-  );
+  const valid = notRevoked(rows);
+  return valid.filter((row) => {
+    if (row.kind !== 'oral-not-passed') return true;
+    const all = valid.toSorted(byDay);
+    return !all.slice(all.indexOf(row)).some((later) => repeats(row, later));
+  });
+}
+
+/** A marking sheet may be imported after a later exam was recorded. */
+export function byDay(a: Pick<Adjustment, 'at'>, b: Pick<Adjustment, 'at'>): number {
+  return a.at.slice(0, 10).localeCompare(b.at.slice(0, 10), 'en');
 }
 
 /** The combined adjustments to one lab of one student. */

@@ -57,7 +57,7 @@ export function withOutlook(
 }
 
 /** Whether the course requires an oral exam that the student hasn't passed. Labs that were carried over need none. */
-export function needsOralExam(
+function needsOralExam(
   { oralExamRequired = false }: Course,
   { general, labs }: Pick<Known, 'general' | 'labs'>,
 ): boolean {

@@ -19,7 +19,7 @@ export function exportTest(lab: Lab, saved: SavedFailure): string {
   const check = lab.expected.find((one) => one.id === saved.check && !one.hidden);
   if (check === undefined) throw refuse('it is not a public check');
   if (saved.isOutdated || saved.hasOtherDelays)
-    throw refuse('an earlier release saved it. Run --check again');
+    throw refuse('an earlier version saved it. Run --check again');
   if (saved.failure.replay?.path !== undefined && saved.fresh)
     throw refuse("the check doesn't find this run by itself. Repeat it with --replay");
   const source = findCheckSource(folder, check.id);

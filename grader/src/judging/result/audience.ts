@@ -53,7 +53,7 @@ export const GRADING = {
   sandbox: 'yes',
   seeds: 'part',
   hashes: 'part',
-  // The choice of files would reveal where hidden checks failed.
+  // Students have their code.
   code: 'no',
 } as const satisfies Shown<NonNullable<Result['grading']>>;
 

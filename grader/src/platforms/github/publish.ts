@@ -60,7 +60,7 @@ export async function publishLabs(
         answerCount += answered.length;
         for (const issue of reopened)
           report(
-            `regrade request #${issue} was reopened; answer it with \`report adjust --request ${issue}\`, or close it`,
+            `regrade request #${issue} was reopened; answer it with \`adjust --request ${issue}\`, or close it`,
           );
       }
     } catch (error) {

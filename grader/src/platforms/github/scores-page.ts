@@ -10,7 +10,7 @@ import type { Book } from '../../term/gradebook/book/book.ts';
 import { describeLimit } from '../../term/gradebook/scores/limit-text.ts';
 import { formatScore, releasedVerdict } from '../../term/gradebook/scores/score.ts';
 import { reasonForStudent } from '../../term/gradebook/tables/adjustment-rows.ts';
-import { attemptsIn } from '../../term/gradebook/tables/attempts.ts';
+import { decisiveExam } from '../../term/gradebook/tables/attempts.ts';
 import type { StudentEntry } from '../../term/gradebook/term.ts';
 import { changesOf, isCurrent, isHeld, type ReleasedLab, releasedLab } from './released-lab.ts';
 
@@ -33,9 +33,7 @@ export function scoresPage(book: Book, student: StudentEntry, published: string)
       ? []
       : [labName(lab)];
   });
-  const exam = attemptsIn(book.adjustments.filter(({ login }) => login === student.student.login)).findLast(
-    ({ isOral }) => isOral,
-  );
+  const exam = decisiveExam(book.adjustments.filter(({ login }) => login === student.student.login));
   return `${[
     '# All scores and late days',
     '',

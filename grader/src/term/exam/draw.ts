@@ -2,6 +2,7 @@
 import { type Lab, modeOf } from '../../course/catalogue.ts';
 import { sha256 } from '../../files/hash.ts';
 import type { Sandbox } from '../../jail/sandbox.ts';
+import { endedPublicly } from '../../judging/result/audience.ts';
 import { type GradedFiles, readGradedFiles } from '../../submissions/graded-files.ts';
 import { UnreadableSubmission } from '../../submissions/selection.ts';
 import { wasRevealed } from '../gradebook/actions/release.ts';
@@ -159,11 +160,15 @@ async function materialOf(
   }: { readonly seed: number; readonly count: number; readonly avoid: readonly string[] },
   missing: string[],
 ): Promise<Material> {
-  const { scenarios = [], theory = [] } = readOral(lab)?.questions ?? {};
+  const { scenarios = [], theory: pool = [] } = readOral(lab)?.questions ?? {};
+  const theory = pool.filter(({ stage }) => !stage || lab.manifest.stages?.some(({ id }) => id === stage));
   if (read === undefined) return { files: [], checks: [], bugs: [], predictions: [], theory };
-  // A question about a hidden check would reveal it to other students.
-  const checks = (graded?.load().checks ?? []).filter(
-    ({ hidden }) => !hidden || wasRevealed(term, lab.manifest.id),
+  const result = graded?.load();
+  // A question would reveal a hidden check or a secret seed to other students.
+  const checks = (result?.checks ?? []).filter(
+    (one) =>
+      wasRevealed(term, lab.manifest.id) ||
+      (!one.hidden && (one.verdict === 'pass' || (result && endedPublicly(one, result)))),
   );
   const passed = checks.filter(
     ({ id, verdict, hidden, points }) =>
@@ -181,7 +186,7 @@ async function materialOf(
     removals: count * BUGS.removals,
   };
   const wanted = scenarios.map(({ id }) => ({ id, change: {} }));
-  const { problem, runs, bugs } = await runInSandbox(
+  const { problem, runs, bugs, unfinished } = await runInSandbox(
     sandbox,
     lab,
     read.judged,
@@ -189,6 +194,7 @@ async function materialOf(
     passed.length === 0 ? undefined : plant,
   );
   if (problem !== undefined) missing.push(`No questions about runs: ${problem}.`);
+  else if (unfinished !== undefined) missing.push(`No bugs were planted: ${unfinished}.`);
   else if (bugs.length < plant.changes + plant.removals)
     missing.push('There are fewer questions, because few changes of this code break a short run.');
   const predicted = scenarios.flatMap((scenario, i) => {

@@ -1,5 +1,5 @@
-import { MARKS } from '../gradebook/tables/attempts.ts';
 import { plainText } from '../../plain-text.ts';
+import { MARKS } from '../gradebook/tables/attempts.ts';
 import { Exhibit, Run } from './exhibits.tsx';
 import type { Packet } from './packet.ts';
 import { formatPoints, Header, renderPacket } from './packet-page.tsx';
@@ -40,7 +40,9 @@ export function examinerPage(packet: Packet, replay: (question: number) => strin
       </section>
       <Answers packet={packet} replay={replay} />
       <section class="shown">
-        {questions.map((one, i) => one.kind !== 'theory' && <Exhibit number={i + 1} asked={forStudent(one)} />)}
+        {questions.map(
+          (one, i) => one.kind !== 'theory' && <Exhibit number={i + 1} asked={forStudent(one)} />,
+        )}
       </section>
     </>,
   );

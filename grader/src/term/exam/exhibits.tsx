@@ -8,7 +8,13 @@ import type { Asked, Snippet } from './question.ts';
 const MAX_LINE_LENGTH = 210;
 
 /** The code, the state or the run that a question is about, on paper. */
-export function Exhibit({ number, asked: { question, given, snippet, trace } }: { readonly number: number; readonly asked: Asked }): JSX.Element {
+export function Exhibit({
+  number,
+  asked: { question, given, snippet, trace },
+}: {
+  readonly number: number;
+  readonly asked: Asked;
+}): JSX.Element {
   return (
     <div id={`question-${number}`} class="exhibit">
       <h3>
@@ -30,7 +36,11 @@ export function Run({ trace }: { readonly trace: Trace }): JSX.Element {
   return <DiagramFigure picture={{ trace }} isNumbered />;
 }
 
-function Code({ snippet: { path, line, endLine, marked, text } }: { readonly snippet: Snippet }): JSX.Element {
+function Code({
+  snippet: { path, line, endLine, marked, text },
+}: {
+  readonly snippet: Snippet;
+}): JSX.Element {
   return (
     <>
       <p class="soft">
@@ -40,7 +50,8 @@ function Code({ snippet: { path, line, endLine, marked, text } }: { readonly sni
         {text.split('\n').map((code, i) => {
           const numbered = (
             <>
-              <i>{String(line + i).padStart(String(endLine).length)}</i> {plainText(code.slice(0, MAX_LINE_LENGTH))}
+              <i>{String(line + i).padStart(String(endLine).length)}</i>{' '}
+              {plainText(code.slice(0, MAX_LINE_LENGTH))}
               {'\n'}
             </>
           );

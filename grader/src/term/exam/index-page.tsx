@@ -1,6 +1,6 @@
-import { commandLine } from '../../course/command-line.ts';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { commandLine } from '../../course/command-line.ts';
 import { byLabNumber, labName } from '../../course/policy/lab-id.ts';
 import { type Column, Table } from '../../feedback/viewer/page/data-table.tsx';
 import { renderDocument } from '../../feedback/viewer/page/document.tsx';

@@ -44,7 +44,7 @@ async function runScenarios(
     ),
   });
   const { outcomes } = await runChecks(job, supervision());
-  // A failed check that passes now has nothing to ask about.
+  // Only a scenario's run is wanted if it passes.
   const isScenario = (id: string) => wanted.some((run) => run.id === id && run.failing === undefined);
   return new Map(
     outcomes.map(({ trace, ...outcome }) => [

@@ -20,7 +20,13 @@ const Scenario = z.strictObject({
   endsAt: z.int().positive().optional(),
 });
 
-const Theory = z.strictObject({ question: text, good: z.array(text).min(1), source: text });
+const Theory = z.strictObject({
+  /** It isn't asked in a course that drops this stage. */
+  stage: text.optional(),
+  question: text,
+  good: z.array(text).min(1),
+  source: text,
+});
 
 /** The questions of oral exams about a lab, written by its authors in `solutions-private/<lab>/oral/questions.ts`. */
 export const OralQuestions = z.strictObject({

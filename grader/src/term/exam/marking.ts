@@ -10,7 +10,7 @@ import { adjust, type NewAdjustment, type RecordedAdjustment } from '../gradeboo
 import { type Book, readBook } from '../gradebook/book/book.ts';
 import { studentLab } from '../gradebook/scores/student-lab.ts';
 import { adjustmentErrors, isImported, timeErrors } from '../gradebook/tables/adjustment-rows.ts';
-import { ORAL_KINDS, type Outcome, rowsOfExam } from '../gradebook/tables/attempts.ts';
+import { attemptsIn, ORAL_KINDS, type Outcome, rowsOfExam } from '../gradebook/tables/attempts.ts';
 import { changeFolder } from '../gradebook/tables/change.ts';
 import type { Packet } from './packet.ts';
 
@@ -52,7 +52,7 @@ interface ImportedMarks {
 }
 
 /**
- * Records the outcomes in a marking sheet as attempts, and its points as adjustments. A row that has changed is a new attempt, and its
+ * Records the outcomes in a marking sheet as attempts, and its points as adjustments. A row with another outcome or date is a new attempt, and its
  * points replace the earlier ones. What staff revoked is not recorded again. If any row is invalid, throws a `UsageError` that lists
  * all errors, and records nothing.
  */
@@ -160,6 +160,12 @@ function planAdjustments(
         comment,
       }),
     );
+  } else if (isSameExam) {
+    const kept = attemptsIn(all).find(({ id }) => id === lastExam.id);
+    if (kept && (kept.comment !== comment || (reason !== '' && kept.note !== reason)))
+      skipped.push(
+        `${packet}: the changed text is not recorded; revoke ${kept.id}, and record the exam again`,
+      );
   }
   const isSame = ({ value }: Adjustment): boolean => points !== '' && Number(value) === Number(points);
   const given = imported.filter(({ kind }) => kind === 'points');

@@ -7,6 +7,7 @@ import { withTraces } from '../gradebook/results/results.ts';
 import { describeLimit } from '../gradebook/scores/limit-text.ts';
 import { hasPassed } from '../gradebook/scores/verdict.ts';
 import { reasonForStudent } from '../gradebook/tables/adjustment-rows.ts';
+import { attemptsIn } from '../gradebook/tables/attempts.ts';
 import type { Student } from '../gradebook/tables/roster.ts';
 import type { OwnerEntry } from '../gradebook/term.ts';
 import { type Share, shareOf } from './authorship.ts';
@@ -81,13 +82,18 @@ export function packetOf(
       problems: graded.result.problems.map(({ path, line, message }) => `${path}:${line} ${message}`),
       flags: graded.result.flags,
       toStudent: {
-        adjustments: rows.filter(({ kind }) => kind !== 'note').map(adjustmentToStudent),
+        adjustments: rows.filter(isForStudent).map(adjustmentToStudent),
         flags: forStudent(graded.result).flags,
       },
     },
     written: authorship && { share: shareOf(authorship, student.login), flags: authorship.flags },
     ...exam,
   };
+}
+
+/** The comment on a revoked attempt is not. */
+function isForStudent({ kind, reason }: Adjustment, _: number, rows: readonly Adjustment[]): boolean {
+  return kind === 'comment' ? attemptsIn(rows).some(({ comment }) => comment === reason) : kind !== 'note';
 }
 
 function adjustmentToStudent(row: Adjustment): string {

@@ -14,7 +14,7 @@ const Snippet = z.object({
 });
 export type Snippet = z.infer<typeof Snippet>;
 
-export const ShownRun = z.object({
+const ShownRun = z.object({
   /** The id of a scenario or check. */
   scenario: z.string(),
   setting: z.string(),

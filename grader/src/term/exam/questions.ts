@@ -96,7 +96,10 @@ function aboutFailures({ checks, files }: Material): Question[] {
       )
         return [];
       const trace = failure.run?.trace;
-      if ((trace?.steps ?? failure.counterexample).length > MAX_STEPS) return [];
+      const isShort = (trace?.steps ?? failure.counterexample).length <= MAX_STEPS;
+      const run = trace
+        ? { run: { scenario: id, setting: title, trace, change: {} } }
+        : { given: failure.counterexample };
       const evidence = failure.suspects?.map(
         ({ path, line, reason }) => `A guess at the cause: ${path}:${line}, ${reason}.`,
       );
@@ -105,12 +108,10 @@ function aboutFailures({ checks, files }: Material): Question[] {
           kind: 'failed-check',
           subject: id,
           topic: `Own bug: ${title}`,
-          question: `Your code fails “${title}”. What goes wrong in this run, and what would you change? Start at line ${place.line} of ${place.path}.`,
+          question: `Your code fails “${title}”. What goes wrong${isShort ? ' in this run' : ''}, and what would you change? Start at line ${place.line} of ${place.path}.`,
           good: [formatViolation(failure) ?? formatFailure(failure), ...(evidence?.slice(0, 2) ?? [])],
           snippet: markedIn(files, place.path, place.line),
-          ...(trace
-            ? { run: { scenario: id, setting: title, trace, change: {} } }
-            : { given: failure.counterexample }),
+          ...(isShort && run),
         },
       ];
     });

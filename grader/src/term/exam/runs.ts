@@ -21,6 +21,8 @@ interface Made {
   /** In the order in which they were wanted. */
   readonly runs: readonly MadeRun[];
   readonly bugs: readonly PlantedBug[];
+  /** Why the sandbox ended early. */
+  readonly unfinished: string | undefined;
 }
 
 /** Inspects `files` as grading does, and runs different scenarios or checks with them. If the sandbox ends early, completed runs are kept. */
@@ -63,6 +65,7 @@ export async function runInSandbox(
         },
     ),
     bugs: valid.flatMap((one) => (one.type === 'planted' ? one.bugs : [])),
+    unfinished: records.at(-1)?.type === 'end' ? undefined : reason,
   };
 }
 

@@ -90,7 +90,9 @@ export function studentPage(copy: StudentCopy): string {
       <div>
         <h2>The exam</h2>
         <p>
-          You get up to six questions about this submission. You find a bug that we have planted in your code, predict what a node does, explain why a line is needed, and answer a question of theory. To practice, run the lab's command with --quiz.
+          You get up to six questions about this submission. You find a bug that we have planted in your code,
+          predict what a node does, explain why a line is needed, and answer a question of theory. To
+          practice, run the lab's command with --quiz.
         </p>
       </div>
     </section>,

@@ -15,7 +15,6 @@ ul{padding-left:5mm}
 .notes{font-size:13px;padding:2mm 3mm;border-radius:1mm;background:var(--warn-bg);list-style:none}
 .questions{list-style:none;padding:0;display:flex;flex-direction:column;flex:1}
 .questions li{flex:1 0 auto;min-height:26mm;border-top:1px solid var(--faint);padding-top:2.5mm;display:grid;grid-template-columns:6mm 1fr auto;align-content:start;gap:0 1mm}
-.questions a{color:var(--soft);white-space:nowrap}
 .questions b,.outcome b{font-weight:600}
 .marks{display:flex;gap:3mm;white-space:nowrap}.questions .marks{color:var(--soft);font-size:12px;padding:.3mm 0 0 4mm}
 .box{display:inline-block;width:3.4mm;height:3.4mm;border:1px solid var(--soft);border-radius:.5mm;vertical-align:-.5mm;margin-right:1mm}
@@ -38,7 +37,7 @@ thead th{color:var(--soft);font-weight:500}
 body{font-size:9.6pt}h1{font-size:17pt}h2{font-size:13pt}h3{font-size:9.6pt}
 main{max-width:none;padding:0}body>footer{display:none}
 /* A sheet fills one page: 270 mm without its margins. */
-.sheet{height:268mm}.shown{break-before:page;border:0;margin:0;padding:0}
+.sheet{height:268mm}.shown .exhibit+.exhibit,.shown{break-before:page;border:0;margin:0;padding:0}
 .notes,.answers{font-size:8.6pt}.answers{line-height:1.33}.questions .marks,figcaption{font-size:8pt}
 pre{font-size:7.6pt;line-height:1.33}table{font-size:8.8pt}
 h2,h3{break-after:avoid}tr{break-inside:avoid}

@@ -1,4 +1,5 @@
 import { failuresInOrder } from '../../judging/points/next-failure.ts';
+import { endedPublicly } from '../../judging/result/audience.ts';
 import type { Graded } from '../gradebook/results/results.ts';
 import type { LabEntry } from '../gradebook/term.ts';
 import { groupBy } from '../lookup.ts';
@@ -30,7 +31,8 @@ export function classCauses({ id: lab, owners }: LabEntry): ClassCause[] {
       const broken = failures.flatMap(({ failure: { guarantee } }) =>
         guarantee?.kind === 'safety' ? guarantee.id : [],
       );
-      return [{ id, text, broken, graded, name, isPublic: !check.hidden, counts: counted.includes(graded) }];
+      const isPublic = !check.hidden && endedPublicly({ ...check, failure }, graded.result);
+      return [{ id, text, broken, graded, name, isPublic, counts: counted.includes(graded) }];
     }),
   );
   return [...groupBy(found, ({ id }) => id).values()]

@@ -8,12 +8,12 @@ import { hasPassed } from '../gradebook/scores/verdict.ts';
 import { type LabEntry, labsOf, type OwnerEntry, type Term } from '../gradebook/term.ts';
 import { WaitingTable } from './approval.tsx';
 import { groupFailures } from './failures.ts';
+import { CausesTable } from './lecture.tsx';
 import { NeedsAttention } from './needs-attention.tsx';
 import type { Page } from './page.tsx';
 import { PointsHistogram } from './pass-marks.tsx';
 import { Histogram } from './plots.tsx';
 import { ReleaseForm } from './release-form.tsx';
-import { CausesTable } from './lecture.tsx';
 import { CheckTitle } from './result-view.tsx';
 import { LimitMark, StillReleased } from './score.tsx';
 import {

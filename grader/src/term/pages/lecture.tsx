@@ -3,8 +3,8 @@ import type { JSX } from 'preact';
 import { labName } from '../../course/policy/lab-id.ts';
 import { DiagramFigure } from '../../feedback/viewer/diagram/index.ts';
 import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
-import { formatFailure, formatViolation } from '../../judging/result/failure-text.ts';
 import { failuresInOrder } from '../../judging/points/next-failure.ts';
+import { formatFailure, formatViolation } from '../../judging/result/failure-text.ts';
 import { counted, plainText } from '../../plain-text.ts';
 import { attemptsIn, ORAL_KINDS } from '../gradebook/tables/attempts.ts';
 import type { LabEntry } from '../gradebook/term.ts';
@@ -17,13 +17,25 @@ import { Links, type View, workPath } from './site-view.tsx';
 const MAX_ROWS = 10;
 const MAX_STEPS = 40;
 
-export function CausesTable({ view, labs }: { readonly view: View; readonly labs: readonly LabEntry[] }): JSX.Element | null {
-  const rows = labs.flatMap(classCauses).sort((a, b) => b.owners.length - a.owners.length).slice(0, MAX_ROWS);
+export function CausesTable({
+  view,
+  labs,
+}: {
+  readonly view: View;
+  readonly labs: readonly LabEntry[];
+}): JSX.Element | null {
+  const rows = labs
+    .flatMap(classCauses)
+    .sort((a, b) => b.owners.length - a.owners.length)
+    .slice(0, MAX_ROWS);
   if (rows.length === 0) return null;
   return (
     <>
       <h2>
-        What the class got wrong<small>one cause for each graded push · <a href={`${view.up}lecture.html`}>runs for a lecture</a></small>
+        What the class got wrong
+        <small>
+          one cause for each graded push · <a href={`${view.up}lecture.html`}>runs for a lecture</a>
+        </small>
       </h2>
       <DataTable
         id="requirements"
@@ -36,7 +48,12 @@ export function CausesTable({ view, labs }: { readonly view: View; readonly labs
           { title: 'In any push', numeric: true, cell: ({ owners }) => owners.length },
           {
             title: 'Still in',
-            cell: ({ lab, remaining }) => <Links max={2} links={remaining.map((owner) => ({ text: owner, href: view.up + workPath({ lab, owner }) }))} />,
+            cell: ({ lab, remaining }) => (
+              <Links
+                max={2}
+                links={remaining.map((owner) => ({ text: owner, href: view.up + workPath({ lab, owner }) }))}
+              />
+            ),
           },
         ]}
       />
@@ -48,10 +65,18 @@ export function CausesTable({ view, labs }: { readonly view: View; readonly labs
 export function lecturePage({ term }: View): Page {
   const marks = attemptsIn(term.book.adjustments).flatMap((attempt) => attempt.marks);
   const missed = [...groupBy(marks, ([topic]) => topic)]
-    .map(([topic, same]) => ({ topic, asked: same.length, missed: same.filter(([, mark]) => mark !== 'right').length }))
+    .map(([topic, same]) => ({
+      topic,
+      asked: same.length,
+      missed: same.filter(([, mark]) => mark !== 'right').length,
+    }))
     .filter((row) => row.missed > 0)
     .sort((a, b) => b.missed - a.missed);
-  const causes = term.labs.flatMap((lab) => classCauses(lab).filter(({ example }) => example.isPublic).slice(0, MAX_ROWS));
+  const causes = term.labs.flatMap((lab) =>
+    classCauses(lab)
+      .filter(({ example }) => example.isPublic)
+      .slice(0, MAX_ROWS),
+  );
   return {
     title: 'For a lecture',
     isAnonymous: true,
@@ -59,7 +84,9 @@ export function lecturePage({ term }: View): Page {
       <>
         <h1>What the class got wrong</h1>
         {causes.length === 0 && <p class="soft">No graded push fails a public check.</p>}
-        {causes.map((cause) => <Example cause={cause} />)}
+        {causes.map((cause) => (
+          <Example cause={cause} />
+        ))}
         {missed.length > 0 && <h2>The questions that were missed most</h2>}
         {missed.length > 0 && (
           <DataTable
@@ -78,17 +105,28 @@ export function lecturePage({ term }: View): Page {
   };
 }
 
-function Example({ cause: { lab, id, text, owners, broken, example } }: { readonly cause: ClassCause }): JSX.Element {
+function Example({
+  cause: { lab, id, text, owners, broken, example },
+}: {
+  readonly cause: ClassCause;
+}): JSX.Element {
   const failure = failuresInOrder(example.graded.load()).find(({ name }) => name === example.name)?.failure;
   const { trace, firstViolation: wrong } = failure?.run ?? {};
   return (
     <section>
       <h2>
         {labName(lab)}, {id}: <HandoutText text={text} />
-        <small>{counted(owners.length, 'submission')}{broken.length > 0 && ` · broke ${broken.join(', ')}`}</small>
+        <small>
+          {counted(owners.length, 'submission')}
+          {broken.length > 0 && ` · broke ${broken.join(', ')}`}
+        </small>
       </h2>
       {failure && <p>{formatViolation(failure) ?? formatFailure(failure)}</p>}
-      {trace ? <DiagramFigure picture={{ trace, wrong }} maxSteps={MAX_STEPS} isNumbered /> : <pre>{plainText(failure?.counterexample.slice(-MAX_STEPS).join('\n') ?? '')}</pre>}
+      {trace ? (
+        <DiagramFigure picture={{ trace, wrong }} maxSteps={MAX_STEPS} isNumbered />
+      ) : (
+        <pre>{plainText(failure?.counterexample.slice(-MAX_STEPS).join('\n') ?? '')}</pre>
+      )}
     </section>
   );
 }
@@ -98,7 +136,16 @@ export function ExaminersTable({ view }: { readonly view: View }): JSX.Element {
   const rows = [...groupBy(attemptsIn(view.term.book.adjustments), ({ by }) => by)];
   return (
     <>
-      {(rows.length > 0 || view.isServed) && <h2>Oral exams and approvals{view.isServed && <small><a href="../exam/index.html">Hold an exam</a></small>}</h2>}
+      {(rows.length > 0 || view.isServed) && (
+        <h2>
+          Oral exams and approvals
+          {view.isServed && (
+            <small>
+              <a href="../exam/index.html">Hold an exam</a>
+            </small>
+          )}
+        </h2>
+      )}
       {rows.length > 0 && (
         <DataTable
           id="examiners"
@@ -108,7 +155,8 @@ export function ExaminersTable({ view }: { readonly view: View }): JSX.Element {
             { title: 'Examiner', cell: ([by]) => plainText(by) },
             ...Object.keys(ORAL_KINDS).map((title) => ({
               ...{ title, numeric: true as const },
-              cell: ([, attempts]: (typeof rows)[number]) => attempts.filter(({ outcome }) => outcome === title).length,
+              cell: ([, attempts]: (typeof rows)[number]) =>
+                attempts.filter(({ outcome }) => outcome === title).length,
             })),
           ]}
         />

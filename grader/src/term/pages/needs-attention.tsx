@@ -76,7 +76,9 @@ function FindingList({ view, findings, labs, warnings = [] }: ListProps) {
               links={finding.owners.map((owner) => ({
                 text: owner,
                 // A submission of an earlier year has only the page that compares it.
-href: owner.includes('/') ? comparisonHref(view, finding) : view.up + workPath({ lab: finding.labs[0], owner }),
+                href: owner.includes('/')
+                  ? comparisonHref(view, finding)
+                  : view.up + workPath({ lab: finding.labs[0], owner }),
               }))}
               max={MAX_LINKS}
             />
@@ -123,8 +125,7 @@ function Description({ view, finding }: { readonly view: View; readonly finding:
   if (pair !== undefined)
     return (
       <>
-        {text} ·{' '}
-        <a href={comparisonHref(view, finding)}>compare</a>
+        {text} · <a href={comparisonHref(view, finding)}>compare</a>
       </>
     );
   if (category === 'identical') return <>Submitted the same code</>;

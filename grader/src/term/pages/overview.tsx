@@ -8,11 +8,11 @@ import { labsOf, type StudentEntry, type StudentLabEntry } from '../gradebook/te
 import { WaitingCounts } from './approval.tsx';
 import { formatFinal } from './final-grade.tsx';
 import { ScoreHistogram } from './lab.tsx';
+import { CausesTable, ExaminersTable } from './lecture.tsx';
 import { NeedsAttention } from './needs-attention.tsx';
 import type { Page } from './page.tsx';
 import { PointsHistogram } from './pass-marks.tsx';
 import { Histogram } from './plots.tsx';
-import { CausesTable, ExaminersTable } from './lecture.tsx';
 import { LimitMark, StillReleased } from './score.tsx';
 import { LocalTime, Passed, passedSort, searchText, studentPath, type View, workPath } from './site-view.tsx';
 import { labStatistics, mean, median } from './statistics.ts';
@@ -53,7 +53,7 @@ export function overviewPage(view: View): Page {
           </details>
         )}
         <WaitingCounts view={view} />
-<ExaminersTable view={view} />
+        <ExaminersTable view={view} />
         <h2>Students</h2>
         <StudentsTable view={view} />
         <h2>Labs</h2>

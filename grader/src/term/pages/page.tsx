@@ -1,6 +1,6 @@
-import { DIAGRAM_STYLE } from '../../feedback/viewer/diagram/index.ts';
 import type { ComponentChildren } from 'preact';
 import { labName } from '../../course/policy/lab-id.ts';
+import { DIAGRAM_STYLE } from '../../feedback/viewer/diagram/index.ts';
 import { renderFile } from '../../feedback/viewer/page/document.tsx';
 import { SCRIPT } from '../../feedback/viewer/page/script.ts';
 import { STYLE } from '../../feedback/viewer/page/style.ts';
@@ -55,5 +55,8 @@ export function pageHtml(
       {!isAnonymous && <footer>For staff only: this page contains personal data.</footer>}
     </>
   );
-  return renderFile(`${title} – ${course}`, content, { style: isAnonymous ? STYLE + DIAGRAM_STYLE : STYLE, script: SCRIPT });
+  return renderFile(`${title} – ${course}`, content, {
+    style: isAnonymous ? STYLE + DIAGRAM_STYLE : STYLE,
+    script: SCRIPT,
+  });
 }

@@ -81,7 +81,10 @@ export function submissionPage(view: View, lab: LabEntry, owner: OwnerEntry): Pa
           </section>
         ) : (
           <pre>
-            {commandLine('adjust', `--student ${work.owner} --lab ${labNumber(lab.id)} --points +5 --reason "…"`)}
+            {commandLine(
+              'adjust',
+              `--student ${work.owner} --lab ${labNumber(lab.id)} --points +5 --reason "…"`,
+            )}
           </pre>
         )}
         <h2>Submissions</h2>

@@ -99,7 +99,7 @@ function leavesOf(text: string): Tokens {
     ts.forEachChild(node, (child) => void parts.push(walk(child)));
     if (TRANSPARENT.has(node.kind)) return parts.flat();
     const isFunction =
-      ts.isFunctionLike(node) && (ts.isClassLike(node.parent) || ts.isSourceFile(node.parent));
+      ts.isFunctionLike(node) && ts.findAncestor(node.parent, ts.isFunctionLike) === undefined;
     if (isFunction || ts.isClassLike(node))
       return [token(EDGE, node), ...parts.flat(), token(EDGE, node.getLastToken(tree) ?? node)];
     return [token(KINDS.get(node.kind) ?? String(node.kind), node), ...parts.flat()];

@@ -73,7 +73,7 @@ export const PROPOSER_RULES: readonly Rule<History>[] = [
         return `proposed ${formatValue(val)} in round ${rnd}; expected ${expected}`;
       });
       if (mistake === undefined) return undefined;
-      const value = String(mistake.wrong);
+      const value = String(sentIn(step.effects, 'accept')[0]?.message.val);
       const reported = [...history.of(step.node).promises.values()].flatMap((all) => [...all.values()]);
       const isKnown = history.clientValues.has(value) || reported.some(({ val }) => val === value);
       // The node changed a client value when it arrived.

@@ -113,9 +113,11 @@ export function Diagram(props: DiagramProps): JSX.Element {
         />
       ))}
       {props.isNumbered &&
- events.map(({ step, x, y }) => (
-<text key={`n${step}`} class="number" x={x - 9} y={y + 18} text-anchor="end">{step}</text>
-))}
+        events.map(({ step, x, y }) => (
+          <text key={`n${step}`} class="number" x={x - 9} y={y + 18} text-anchor="end">
+            {step}
+          </text>
+        ))}
       {bare === true ? null : (
         <g class="header">
           {layout.lanes.map(({ name, x }) => (

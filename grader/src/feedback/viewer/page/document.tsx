@@ -21,7 +21,11 @@ export function renderDocument(title: string, body: ComponentChildren, resources
 }
 
 /** Renders a page as one self-contained file that loads nothing. */
-export function renderFile(title: string, content: ComponentChildren, { style, script, isServed }: Resources): string {
+export function renderFile(
+  title: string,
+  content: ComponentChildren,
+  { style, script, isServed }: Resources,
+): string {
   const scripts = script === undefined ? '' : " script-src 'unsafe-inline';";
   const html = render(
     <html lang="en">

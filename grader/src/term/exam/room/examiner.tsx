@@ -11,16 +11,16 @@ import { Given } from '../exhibits.tsx';
 import type { Question } from '../question.ts';
 import type { Exam } from '../saved-packet.ts';
 import { Files, renderRoom, SteppedRun } from './parts.tsx';
-import { type Examinee, examineeOf, examOf } from './queue.ts';
+import { type Examinee, examineeOf, examOf, needsQuestions } from './queue.ts';
 
 const SCRIPT = `
 const form = document.querySelector('form.exam');
 const questions = all('.question');
 const draft = JSON.parse(sessionStorage.getItem(form.dataset.draft) ?? '{}');
-for (const [name, value] of Object.entries(draft)) if (form.elements[name]) form.elements[name].value = value;
+for (const [name, value] of Object.entries(draft)) if (name !== 'form' && form.elements[name]) form.elements[name].value = value;
 let index = draft.index ?? 0;
 const save = () => sessionStorage.setItem(form.dataset.draft, JSON.stringify({ ...Object.fromEntries(new FormData(form)), index }));
-function open(next) {
+function open(next, isShown = true) {
   index = Math.max(0, Math.min(questions.length - 1, next));
   const question = questions[index];
   if (!question) return;
@@ -29,7 +29,7 @@ function open(next) {
   choose(all('[data-lab]:not([hidden]) .line').find((line) => line.dataset.at === question.dataset.line));
   document.querySelector('.chosen')?.scrollIntoView({ block: 'center' });
   question.scrollIntoView({ block: 'nearest' });
-  ask(form.dataset.show, { question: question.id });
+  if (isShown) ask(form.dataset.show, { question: question.id });
   save();
 }
 for (const [i, question] of questions.entries())
@@ -48,16 +48,17 @@ every(1000, async () => {
   const output = questions[index]?.querySelector('.repaired');
   if (output) output.value = await ask('repair');
 });
-open(index);`;
+open(index, false);`;
 
 const pathOf = ({ entry }: Examinee): string => encodeURIComponent(entry.student.login);
-const isPassed = ({ attempts }: Examinee): boolean => attempts.at(-1)?.outcome === 'passed';
 
 function Links({ window }: { readonly window: string }): JSX.Element {
   return (
     <p>
       <a href="../report/index.html">Report</a> · <a href="index.html">Queue</a> ·{' '}
-      <a href={window} target="student" rel="noreferrer">Open the student’s window</a>
+      <a href={window} target="student" rel="noreferrer">
+        Open the student’s window
+      </a>
     </p>
   );
 }
@@ -67,20 +68,32 @@ export function queuePage(term: Term, window: string): string {
   const groupOf = ({ labs }: Examinee): string => labs.at(-1)?.work.owner ?? '';
   const rows = term.students
     .map((entry) => examineeOf(term, entry))
-    .sort((a, b) => Number(isPassed(a)) - Number(isPassed(b)) || groupOf(a).localeCompare(groupOf(b), 'en'));
+    .sort((a, b) => Number(a.isPassed) - Number(b.isPassed) || groupOf(a).localeCompare(groupOf(b), 'en'));
   return renderRoom(
     'Oral exams',
     <main class="queue">
       <Links window={window} />
       <h1>Oral exams</h1>
-      <p>{rows.filter(isPassed).length} of {rows.length} have passed.</p>
+      <p>
+        {rows.filter(({ isPassed }) => isPassed).length} of {rows.length} have passed.
+      </p>
       <Table
         rows={rows}
         columns={[
-          { title: 'Student', cell: (one) => <a href={`${pathOf(one)}.html`}>{plainText(one.entry.student.name)}</a> },
+          {
+            title: 'Student',
+            cell: (one) => <a href={`${pathOf(one)}.html`}>{plainText(one.entry.student.name)}</a>,
+          },
           { title: 'Group', cell: groupOf },
-          { title: 'Labs', cell: ({ labs }) => labs.map(({ work }) => labName(work.lab)).join(', ') || 'nothing submitted' },
-          { title: 'Attempts', cell: ({ attempts }) => attempts.map(({ outcome, by }) => `${outcome} (${plainText(by)})`).join(', ') || 'waiting' },
+          {
+            title: 'Labs',
+            cell: ({ labs }) => labs.map(({ work }) => labName(work.lab)).join(', ') || 'nothing submitted',
+          },
+          {
+            title: 'Attempts',
+            cell: ({ attempts }) =>
+              attempts.map(({ outcome, by }) => `${outcome} (${plainText(by)})`).join(', ') || 'waiting',
+          },
         ]}
       />
     </main>,
@@ -100,14 +113,26 @@ export function examPage(term: Term, examinee: Examinee, window: string): string
         {attempts.map(({ at, by, outcome, note }) => (
           <p class="soft">{plainText(`${at.slice(0, 10)}, ${by}: ${outcome}. ${note}`)}</p>
         ))}
-        {labs.some(({ exam }) => exam === undefined) && (
+        {labs.some(({ exam }) => needsQuestions(exam)) && (
           <form method="post" action={`${pathOf(examinee)}.prepare`}>
-            <button type="submit" class="primary">Prepare the questions</button> This runs the code, and can take a minute.
+            <button type="submit" class="primary">
+              Prepare the questions
+            </button>{' '}
+            This runs the code, and can take a minute.
           </form>
         )}
-        <form class="exam" method="post" action={`${pathOf(examinee)}.record`} data-show={`${pathOf(examinee)}.show`} data-draft={`${login} ${attempts.length}`}>
+        <form
+          class="exam"
+          method="post"
+          action={`${pathOf(examinee)}.record`}
+          data-show={`${pathOf(examinee)}.show`}
+          data-draft={[login, attempts.length, ...labs.map(({ exam }) => exam?.seed)].join()}
+        >
           <input type="hidden" name="form" value={randomUUID()} />
-          <p class="soft">1, 2 and 3 mark the open question. J and K change it. ← and → step through its run.</p>
+          <p class="soft">
+            Click a question to show it in the student’s window. 1, 2 and 3 mark it. J and K change it. ← and
+            → step through its run.
+          </p>
           {labs.map(({ own, exam }) => exam && <LabQuestions own={own} exam={exam} />)}
           <h2>Outcome</h2>
           <label>
@@ -125,7 +150,9 @@ export function examPage(term: Term, examinee: Examinee, window: string): string
               </label>
             ))}
           </fieldset>
-          <button type="submit" class="primary">Record</button>
+          <button type="submit" class="primary">
+            Record
+          </button>
         </form>
       </div>
       <div>
@@ -140,16 +167,28 @@ export function examPage(term: Term, examinee: Examinee, window: string): string
   );
 }
 
-function LabQuestions({ own: { work, score, findings, login }, exam }: { readonly own: StudentLabEntry; readonly exam: Exam }): JSX.Element {
+function LabQuestions({
+  own: { work, score, findings, login },
+  exam,
+}: {
+  readonly own: StudentLabEntry;
+  readonly exam: Exam;
+}): JSX.Element {
   const authors = exam.code.flatMap((file) => file.authors).filter((author) => author !== 'starter');
-  const share = authors.length === 0 ? '' : ` · git: ${authors.filter((author) => author === login).length} of ${authors.length} lines`;
+  const share =
+    authors.length === 0
+      ? ''
+      : ` · git: ${authors.filter((author) => author === login).length} of ${authors.length} lines`;
   return (
     <>
       <h2>{labName(work.lab)}</h2>
-      <p class="soft">{plainText([`${work.owner} · ${formatScore(score.current)}${share}.`, ...exam.missing].join(' '))}</p>
+      <p class="soft">
+        {plainText([`${work.owner} · ${formatScore(score.current)}${share}.`, ...exam.missing].join(' '))}
+      </p>
       {findings.filter(isAboutCopying).map(({ text, owners = [], pair }) => (
         <p class="warn">
-          {plainText(`${owners.join(' and ')}: ${text}`)} {pair?.page && <a href={`../similarity/${work.lab}/${pair.page}`}>Compare</a>}
+          {plainText(`${owners.join(' and ')}: ${text}`)}{' '}
+          {pair?.page && <a href={`../similarity/${work.lab}/${pair.page}`}>Compare</a>}
         </p>
       ))}
       {exam.questions.map((question, i) => (
@@ -159,7 +198,13 @@ function LabQuestions({ own: { work, score, findings, login }, exam }: { readonl
   );
 }
 
-function QuestionCard({ id, question: { kind, question, given, good, run, change, snippet } }: { readonly id: string; readonly question: Question }): JSX.Element {
+function QuestionCard({
+  id,
+  question: { kind, question, given, good, run, change, snippet },
+}: {
+  readonly id: string;
+  readonly question: Question;
+}): JSX.Element {
   return (
     <details class="question" id={id} data-line={`${change?.line ?? snippet?.marked} ${snippet?.path}`}>
       <summary>{plainText(question)}</summary>

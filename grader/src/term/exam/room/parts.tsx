@@ -57,7 +57,12 @@ export function renderRoom(title: string, content: ComponentChildren, script = '
 export function SteppedRun({ trace }: { readonly trace: Trace }): JSX.Element {
   return (
     <div class="run">
-      <button type="button" data-by="-1">← Back</button> <button type="button" data-by="1">Next step →</button>
+      <button type="button" data-by="-1">
+        ← Back
+      </button>{' '}
+      <button type="button" data-by="1">
+        Next step →
+      </button>
       <output />
       <Run trace={trace} />
     </div>
@@ -71,7 +76,13 @@ interface File {
 }
 
 /** The whole code. An author is named at the first of their lines. */
-export function Files({ files, at }: { readonly files: readonly File[]; readonly at?: { path: string; marked?: number | undefined } | undefined }): JSX.Element {
+export function Files({
+  files,
+  at,
+}: {
+  readonly files: readonly File[];
+  readonly at?: { path: string; marked?: number | undefined } | undefined;
+}): JSX.Element {
   return (
     <>
       {files.map(({ path, text, authors = [] }) => (
@@ -79,13 +90,19 @@ export function Files({ files, at }: { readonly files: readonly File[]; readonly
           <h3>{plainText(path)}</h3>
           <div class="code">
             <pre>
-              {text.trimEnd().split(/\r\n?|\n/).map((line, i) => (
-                <span class={path === at?.path && i + 1 === at.marked ? 'line chosen' : 'line'} data-at={`${i + 1} ${path}`}>
-                  <i>{i + 1}</i>
-                  {authors.length > 0 && <b>{authors[i] === authors[i - 1] ? '' : authors[i] || '?'}</b>}
-                  <Highlighted text={line} />
-                </span>
-              ))}
+              {text
+                .trimEnd()
+                .split(/\r\n?|\n/)
+                .map((line, i) => (
+                  <span
+                    class={path === at?.path && i + 1 === at.marked ? 'line chosen' : 'line'}
+                    data-at={`${i + 1} ${path}`}
+                  >
+                    <i>{i + 1}</i>
+                    {authors.length > 0 && <b>{authors[i] === authors[i - 1] ? '' : authors[i] || '?'}</b>}
+                    <Highlighted text={line} />
+                  </span>
+                ))}
             </pre>
           </div>
         </section>

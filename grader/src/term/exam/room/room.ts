@@ -19,7 +19,7 @@ import { runInSandbox } from '../runs.ts';
 import type { Exam } from '../saved-packet.ts';
 import { writePacket } from '../write-packet.ts';
 import { examPage, queuePage } from './examiner.tsx';
-import { type Examinee, examineeOf, examOf } from './queue.ts';
+import { type Examinee, examineeOf, examOf, needsQuestions } from './queue.ts';
 import { type Shown, studentWindow } from './student.tsx';
 
 interface RoomOptions {
@@ -29,7 +29,7 @@ interface RoomOptions {
   readonly sandbox: Sandbox['kind'];
 }
 
-export interface Room {
+interface Room {
   /** For a path below `exam/`. */
   readonly answer: (path: string, form?: URLSearchParams) => Promise<Answer | undefined>;
   readonly close: () => Promise<void>;
@@ -133,10 +133,11 @@ async function runRepair(
 async function prepare(term: Term, { labs }: Examinee, kind: Sandbox['kind']): Promise<void> {
   const folder = join(term.book.folder, 'oral');
   await withSandbox(kind, async (sandbox) => {
-    for (const own of labs.filter((one) => examOf(term, one) === undefined)) {
+    for (const own of labs.filter((one) => needsQuestions(examOf(term, one)))) {
       const owner = term.labs.flatMap(({ owners }) => owners).find(({ work }) => work === own.work);
       if (owner === undefined) continue;
-      const drawing = { sandbox, term, lab: readLab(labNumber(own.work.lab)), folder };
+      const seed = examOf(term, own)?.seed;
+      const drawing = { sandbox, term, lab: readLab(labNumber(own.work.lab)), folder, seed };
       for (const drawn of await drawExams(drawing, owner, [own]))
         changeFolder(term.book.folder, () =>
           writePacket(packetOf(drawing, owner, drawn), folder, term.book.folder),

@@ -50,7 +50,9 @@ export function studentWindow(shown: Shown | undefined, version: number): string
               Click a line, and repair it here
               <input class="wide" name="text" autocomplete="off" spellcheck={false} />
             </label>
-            <button type="submit" class="primary">Run the check</button>
+            <button type="submit" class="primary">
+              Run the check
+            </button>
             <output name="result" />
           </form>
         )}

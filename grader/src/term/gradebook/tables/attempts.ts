@@ -1,6 +1,12 @@
 /** Oral exams and approvals. An attempt is a row of `adjustments.csv`, followed by rows with its texts and marks. */
 import * as z from 'zod';
-import { type Adjustment, type AdjustmentKind, notRevoked } from '../../../course/policy/adjustments.ts';
+import {
+  type Adjustment,
+  type AdjustmentKind,
+  byDay,
+  inForce,
+  notRevoked,
+} from '../../../course/policy/adjustments.ts';
 import { parseValidJson } from '../../../files/json.ts';
 
 export const MARKS = ['right', 'partly', 'wrong'] as const;
@@ -43,9 +49,11 @@ export function attemptsIn(adjustments: readonly Adjustment[]): Attempt[] {
       const outcome = OUTCOMES[kind];
       if (outcome === undefined) return [];
       const isOral = kind.startsWith('oral-');
-      const following = rows
-        .slice(index + 1, index + 3)
-        .filter((row) => row.login === login && row.at === at);
+      const next = rows.slice(index + 1, index + 3);
+      const end = next.findIndex((row) => row.kind in OUTCOMES);
+      const following = next
+        .slice(0, end < 0 ? undefined : end)
+        .filter((row) => row.login === login && row.lab === lab && row.at === at);
       const attached = (wanted: AdjustmentKind): Adjustment | undefined =>
         following.find((row) => row.kind === wanted);
       const [note = '', comment = ''] = isOral
@@ -68,6 +76,16 @@ export function attemptsIn(adjustments: readonly Adjustment[]): Attempt[] {
       ];
     },
   );
+}
+
+/** The oral exam that decides, among the rows of one student: a failure that stands, a pass, or else an absence. */
+export function decisiveExam(rows: readonly Adjustment[]): Attempt | undefined {
+  const standing = new Set(inForce(rows).map(({ id }) => id));
+  const exams = attemptsIn(rows)
+    .filter(({ id, isOral }) => isOral && standing.has(id))
+    .sort(byDay);
+  const last = (wanted: Outcome): Attempt | undefined => exams.findLast(({ outcome }) => outcome === wanted);
+  return last('failed') ?? last('passed') ?? last('absent');
 }
 
 /** The rows of an oral exam. */
