@@ -150,6 +150,7 @@ export function chooseSuspects(
   );
   const tested = tests.map(at);
   return distinct([
+    ...(telltale?.passed === 0 ? rare : []),
     ...seen.slice(0, 1),
     ...partial.slice(0, 1),
     ...[0, 1].flatMap((i) => [tested[i], assigned[i]].filter((one) => one !== undefined)),

@@ -80,7 +80,7 @@ describe("the examiner's packet", () => {
     // The case of misconduct leaves the lab open.
     expect(packet.result).not.toHaveProperty('passed');
     expect(page).not.toContain('with adjustments, not passed');
-    expect(page).toMatch(/a1-\w+: points -12.5: copied .* Failed checks: /);
+    expect(page).toMatch(/a1-[\w-]+: points -12.5: copied .* Failed checks: /);
   });
 
   it('warns that the code ran without a jail', () => {

@@ -33,7 +33,7 @@ it('an exam goes from the queue to its outcome, and the student sees no answer',
   );
 
   expect(await (await fetch(address)).text()).not.toContain(questions[0].change.path);
-  await page.locator('.question[open] summary').click();
+  await page.locator('.question[open] > summary').click();
   const { page: student } = await open(browser, address);
   const { path, line, before, after } = questions[0].change;
   await student.locator(`[data-at="${line} ${path}"]`).click();

@@ -125,7 +125,9 @@ export function comparisonOf(world: World, staff: Staff, reach: Reach) {
     if (hasStrayWork(student, lab) && !student.confirmed.has(lab))
       ok(before !== undefined && shown.flags !== '', `${who} has work elsewhere, but is released`);
     same(shown.status, 'released', `${who}, status`);
-    same(shown.isPassed, score.isPassed, `${who}, passed`);
+    // A released score stays, but is open until staff decide about points for another result.
+    if (shown.hasOutdatedPoints) ok(before !== undefined && shown.isOpen, `${who} has outdated points`);
+    else same(shown.isPassed, score.isPassed, `${who}, passed`);
     same(shown.daysLate, score.daysLate, `${who}, days late`);
     for (const [name, points] of Object.entries(shown.current)) same(points, score.points, `${who}, ${name}`);
     const isAllOrNothing = isPassFail(rules, lab) && score.points !== undefined;
@@ -179,7 +181,9 @@ export function comparisonOf(world: World, staff: Staff, reach: Reach) {
     const { labGrade, canvasLabGrade, labPart, final, letter } = run.of(student, 'lab3');
     const expected = gradesOf(rules, student);
     if (
-      LABS.map((lab) => run.of(student, lab)).every((one) => one.status === 'released' && !one.holdReason)
+      LABS.map((lab) => run.of(student, lab)).every(
+        (one) => one.status === 'released' && !one.holdReason && !one.hasOutdatedPoints,
+      )
     ) {
       same(labGrade, expected.labGrade, `${student.login}, lab grade`);
       same(labPart, expected.labPart, `${student.login}, lab part`);

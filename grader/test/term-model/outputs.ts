@@ -41,6 +41,8 @@ export function readOutputs(folder: string) {
         limit: required(row.limit),
         status: row.status,
         isPassed: row.passed === 'passed',
+        isOpen: row.passed === 'open',
+        hasOutdatedPoints: row.flags.includes('was made for a result'),
         daysLate: Number(row.daysLate),
       },
       current: {
