@@ -33,8 +33,6 @@ export const PlantedBug = z.object({
   check: z.string(),
   /** What goes wrong in the run. */
   why: z.string(),
-  /** The same in a few words, for any code. */
-  rule: z.string(),
   trace: Trace,
   replay: Replay.optional(),
 });
@@ -105,16 +103,15 @@ export async function plantBugs(
       wrong === undefined
         ? failure.message + values
         : `in step ${wrong.step}, node ${wrong.node} ${wrong.text}`;
-    return [
-      { ...one, why, rule: wrong?.rule ?? failure.property ?? one.check, trace, replay: failure.replay },
-    ];
+    return [{ ...one, why, trace, replay: failure.replay }];
   });
 
   const kept: PlantedBug[] = [];
-  const rank = ({ change, trace: { steps } }: PlantedBug): number =>
+  const rank = ({ change, why, trace: { steps } }: PlantedBug): number =>
     100 * Number(wanted.avoid.includes(change.before)) +
     10 * Number(steps.length > STEPS.max) +
     3 * Number(steps.length < STEPS.min) +
+    2 * kept.filter((one) => one.why === why).length +
     kept.filter((one) => one.change.path === change.path).length;
   const only = new Set([...loads.values()].flatMap((paths) => [...paths]));
   const left = { changes: wanted.changes, removals: wanted.removals };

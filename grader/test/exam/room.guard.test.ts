@@ -70,6 +70,9 @@ it('an exam goes from the queue to its outcome, and the student sees no answer',
     for (const secret of [...good, 'never read', ...(kind === 'planted-bug' ? [change.before] : [])])
       expect(shown).not.toContain(secret);
     await page.keyboard.press(kind === 'theory' ? '3' : '1');
+    // The next question waits for the examiner.
+    expect(await (await fetch(address)).text()).toBe(source);
+    await page.keyboard.press('s');
   }
   await page.reload();
   await page.getByLabel('failed').check();

@@ -88,13 +88,17 @@ function gitHub(access: Access, folder: string, { course }: Policy, options: Dea
   };
 }
 
-function download(folder: string, { course }: Policy, { labs, from = '', times }: DeadlineOptions): Platform {
+function download(
+  folder: string,
+  { course }: Policy,
+  { labs, from = '', times, canvas }: DeadlineOptions,
+): Platform {
   return async () => {
     collectDownload(folder, course, labs, { from, times });
     const publish = async (): Promise<number> => {
-      console.log(
-        `Nothing is published without GitHub. Hand out the scores with \`${commandLine('canvas')}\` or \`${commandLine('moodle')}\`.`,
-      );
+      console.log('Nothing is published without GitHub.');
+      if (canvas === undefined)
+        console.log(`Hand out the scores with \`${commandLine('canvas')}\` or \`${commandLine('moodle')}\`.`);
       return 0;
     };
     return { needsReview: false, publish };

@@ -46,8 +46,11 @@ export async function updateCommand(
     );
   const next = courseFiles(staff);
   const about = join(staff ?? toolRoot(), 'package.json');
-  if (existsSync(about) && JSON.parse(readFileSync(about, 'utf8')).version !== TOOL.version)
-    throw new UsageError(`${staff} is not version ${TOOL.version} of the tool. Run \`git pull\` there.`);
+  const { version } = existsSync(about) ? JSON.parse(readFileSync(about, 'utf8')) : TOOL;
+  if (version !== TOOL.version)
+    throw new UsageError(
+      `${staff} has version ${version} of the tool, but version ${TOOL.version} is running. Install the tarball of the newer one, or run \`git pull\` in the checkout.`,
+    );
   const base = baseOf(root, staff);
   const updates = planUpdate(root, base, next);
   for (const [how, same] of groupBy(updates, (one) => one.how)) {

@@ -33,7 +33,7 @@ export function examinerPage(packet: Packet, replay: (question: number) => strin
         </ol>
         <div class="outcome">
           <b>Outcome</b>
-          <Boxes titles={['passed', 'not passed', 'absent']} />
+          <Boxes titles={['passed', 'failed', 'absent']} />
           <span class="field">Examiner</span>
           <span class="field">Date</span>
         </div>
@@ -71,7 +71,10 @@ function Facts({ packet }: { readonly packet: Packet }) {
       {notes.length === 0 ? null : (
         <ul class="notes">
           {notes.slice(0, MAX_NOTES).map((note) => (
-            <li>{plainText(note.slice(0, MAX_NOTE_LENGTH))}</li>
+            <li>
+              {plainText(note.slice(0, MAX_NOTE_LENGTH))}
+              {note.length > MAX_NOTE_LENGTH && '…'}
+            </li>
           ))}
         </ul>
       )}

@@ -108,7 +108,7 @@ function readMark(row: Row, book: Book, sources: Map<string, string>, errors: st
   if (other !== undefined) own.push(`${packet} is already in ${other}`);
   sources.set(packet, row.source);
   if (outcome !== '' && !OUTCOMES.has(outcome))
-    own.push(`outcome must be "passed", "not-passed" or "absent", not "${row.cell('outcome')}"`);
+    own.push(`outcome must be "passed", "failed" or "absent", not "${row.cell('outcome')}"`);
   if (points !== '') own.push(...adjustmentErrors('points', lab, points));
   own.push(...timeErrors(at));
   if (OUTCOMES.get(outcome) === 'failed' || points !== '') {

@@ -43,11 +43,22 @@ export function drawQuestions(material: Material, used: Set<string>, random: See
   if (draw(aboutFailures(material)) === undefined) draw(predictions);
   draw(random.shuffle(material.theory).map(aboutTheory));
   for (const { subject } of drawn) used.add(subject);
-  return drawn;
+  return drawn.map((one) => drawn.reduce(withoutAnswerTo, one));
+}
+
+/** Cuts a question's code short where it would show the original line of another's planted bug. */
+function withoutAnswerTo(question: Question, { kind, change }: Question): Question {
+  const { snippet } = question;
+  if (kind !== 'planted-bug' || snippet === undefined || change?.path !== snippet.path) return question;
+  const own = question.change?.line ?? snippet.marked ?? snippet.line;
+  const line = change.line < own ? Math.max(snippet.line, change.line + 1) : snippet.line;
+  const endLine = change.line > own ? Math.min(snippet.endLine, change.line - 1) : snippet.endLine;
+  const lines = snippet.text.split('\n').slice(line - snippet.line, endLine - snippet.line + 1);
+  return { ...question, snippet: { ...snippet, line, endLine, text: lines.join('\n') } };
 }
 
 function aboutBug(
-  { change, check, why, rule, trace, replay }: PlantedBug,
+  { change, check, why, trace, replay }: PlantedBug,
   { files, checks }: Material,
   random: SeededRandom,
 ): Question {
@@ -62,7 +73,7 @@ function aboutBug(
     return {
       ...common,
       kind: 'needed-line',
-      topic: `Why is this line needed: ${rule}`,
+      topic: `Why is this line needed: ${title}`,
       question: `Why is line ${line} of ${path} needed? Describe a run that goes wrong without it.`,
       good: [
         `Without it, this goes wrong in the run below: ${why}.`,
@@ -73,7 +84,7 @@ function aboutBug(
   return {
     ...common,
     kind: 'planted-bug',
-    topic: `Find the bug: ${rule}`,
+    topic: `Find the bug: ${title}`,
     question: 'We changed one line of your code. What goes wrong in this run? Find the line, and repair it.',
     good: [`Line ${line} of ${path} is now: ${after}`, `It was: ${before}`, `What goes wrong: ${why}.`],
     snippet: snippetOf(withChange(files, change), path, line - random.below(LINES.searched), LINES.searched),

@@ -95,7 +95,7 @@ export function lecturePage({ term }: View): Page {
             rows={missed.slice(0, MAX_ROWS)}
             columns={[
               { title: 'Question', cell: ({ topic }) => plainText(topic) },
-              { title: 'Missed', numeric: true, cell: (row) => row.missed },
+              { title: 'Wrong or partly right', numeric: true, cell: (row) => row.missed },
               { title: 'Asked', numeric: true, cell: ({ asked }) => asked },
             ]}
           />
@@ -113,7 +113,7 @@ function Example({
   const failure = failuresInOrder(example.graded.load()).find(({ name }) => name === example.name)?.failure;
   const { trace, firstViolation: wrong } = failure?.run ?? {};
   return (
-    <section>
+    <section class="lecture">
       <h2>
         {labName(lab)}, {id}: <HandoutText text={text} />
         <small>

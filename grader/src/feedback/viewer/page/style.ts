@@ -30,7 +30,7 @@ tbody tr:hover{background:var(--panel)}
 .meter{display:inline-block;width:110px;height:8px;margin-right:10px;border-radius:4px;background:linear-gradient(90deg,var(--bar) calc(var(--part)*1%),var(--line) 0)}
 .plots{display:grid;grid-template-columns:repeat(auto-fit,minmax(min(19rem,100%),1fr));gap:20px 32px;align-items:start}
 figure{margin:0;min-width:0}figcaption{font-weight:600;font-size:14px;margin-bottom:4px}
-svg{display:block;width:100%;height:auto;max-width:36rem}svg text{font:11px var(--sans);fill:var(--soft)}svg .value{fill:var(--ink)}svg .bar{fill:var(--bar)}svg .rest{fill:var(--line)}svg .axis{stroke:var(--line)}svg .limit{stroke:var(--bad);stroke-dasharray:4 3}
+svg{display:block;width:100%;height:auto;max-width:36rem}.lecture svg{max-width:64rem}svg text{font:11px var(--sans);fill:var(--soft)}svg .value{fill:var(--ink)}svg .bar{fill:var(--bar)}svg .rest{fill:var(--line)}svg .axis{stroke:var(--line)}svg .limit{stroke:var(--bad);stroke-dasharray:4 3}
 details{margin:6px 0}summary{cursor:pointer;color:var(--soft);font-size:13.5px}
 ul.plain{padding-left:18px;margin:6px 0}code{overflow-wrap:anywhere}
 pre{margin:6px 0;padding:10px 12px;background:var(--panel);border:1px solid var(--line);border-radius:8px;white-space:pre-wrap;overflow-wrap:anywhere}

@@ -11,7 +11,7 @@ import { Given } from '../exhibits.tsx';
 import type { Question } from '../question.ts';
 import type { Exam } from '../saved-packet.ts';
 import { Files, renderRoom, SteppedRun } from './parts.tsx';
-import { type Examinee, examineeOf, examOf, needsQuestions } from './queue.ts';
+import { type Examinee, examinedLabs, examineeOf, examOf, needsQuestions } from './queue.ts';
 
 const SCRIPT = `
 const form = document.querySelector('form.exam');
@@ -20,7 +20,8 @@ const draft = JSON.parse(sessionStorage.getItem(form.dataset.draft) ?? '{}');
 for (const [name, value] of Object.entries(draft)) if (name !== 'form' && form.elements[name]) form.elements[name].value = value;
 let index = draft.index ?? 0;
 const save = () => sessionStorage.setItem(form.dataset.draft, JSON.stringify({ ...Object.fromEntries(new FormData(form)), index }));
-function open(next, isShown = true) {
+let shown;
+function open(next, isShown) {
   index = Math.max(0, Math.min(questions.length - 1, next));
   const question = questions[index];
   if (!question) return;
@@ -29,13 +30,16 @@ function open(next, isShown = true) {
   choose(all('[data-lab]:not([hidden]) .line').find((line) => line.dataset.at === question.dataset.line));
   document.querySelector('.chosen')?.scrollIntoView({ block: 'center' });
   question.scrollIntoView({ block: 'nearest' });
-  if (isShown) ask(form.dataset.show, { question: question.id });
+  if (isShown) {
+    shown = question;
+    ask(form.dataset.show, { question: question.id });
+  }
   save();
 }
 for (const [i, question] of questions.entries())
   question.querySelector('summary').onclick = (event) => {
     event.preventDefault();
-    open(i);
+    open(i, true);
   };
 form.oninput = save;
 addEventListener('keydown', (event) => {
@@ -43,14 +47,17 @@ addEventListener('keydown', (event) => {
   const mark = all('input', questions[index])[Number(event.key) - 1];
   if (mark) mark.checked = true;
   if (mark || event.key === 'j' || event.key === 'k') open(index + (event.key === 'k' ? -1 : 1));
+  if (event.key === 's') open(index, true);
 });
 every(1000, async () => {
-  const output = questions[index]?.querySelector('.repaired');
+  const output = (shown ?? questions[index])?.querySelector('.repaired');
   if (output) output.value = await ask('repair');
 });
-open(index, false);`;
+open(index);`;
 
 const pathOf = ({ entry }: Examinee): string => encodeURIComponent(entry.student.login);
+
+const coveredLabs = (term: Term): string => examinedLabs(term).map(labName).join(', ');
 
 function Links({ window }: { readonly window: string }): JSX.Element {
   return (
@@ -75,7 +82,8 @@ export function queuePage(term: Term, window: string): string {
       <Links window={window} />
       <h1>Oral exams</h1>
       <p>
-        {rows.filter(({ isPassed }) => isPassed).length} of {rows.length} have passed.
+        {rows.filter(({ isPassed }) => isPassed).length} of {rows.length} have passed. The exam covers{' '}
+        {coveredLabs(term)}.
       </p>
       <Table
         rows={rows}
@@ -87,7 +95,7 @@ export function queuePage(term: Term, window: string): string {
           { title: 'Group', cell: groupOf },
           {
             title: 'Labs',
-            cell: ({ labs }) => labs.map(({ work }) => labName(work.lab)).join(', ') || 'nothing submitted',
+            cell: ({ labs }) => labs.map(({ work }) => labName(work.lab)).join(', ') || 'none is graded',
           },
           {
             title: 'Attempts',
@@ -113,6 +121,9 @@ export function examPage(term: Term, examinee: Examinee, window: string): string
         {attempts.map(({ at, by, outcome, note }) => (
           <p class="soft">{plainText(`${at.slice(0, 10)}, ${by}: ${outcome}. ${note}`)}</p>
         ))}
+        {labs.length === 0 && (
+          <p class="warn">There are no questions: nothing is graded in {coveredLabs(term)}.</p>
+        )}
         {labs.some(({ exam }) => needsQuestions(exam)) && (
           <form method="post" action={`${pathOf(examinee)}.prepare`}>
             <button type="submit" class="primary">
@@ -130,8 +141,8 @@ export function examPage(term: Term, examinee: Examinee, window: string): string
         >
           <input type="hidden" name="form" value={randomUUID()} />
           <p class="soft">
-            Click a question to show it in the student’s window. 1, 2 and 3 mark it. J and K change it. ← and
-            → step through its run.
+            A click or S shows a question in the student’s window. 1, 2 and 3 mark it. J and K go to another
+            one. ← and → step through its run.
           </p>
           {labs.map(({ own, exam }) => exam && <LabQuestions own={own} exam={exam} />)}
           <h2>Outcome</h2>

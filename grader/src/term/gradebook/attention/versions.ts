@@ -51,8 +51,12 @@ function pendingRows(
 export function unknownVersion({ assessment, work }: StudentLab, { course }: Book): Found[] {
   const { undated, submission } = assessment.counted;
   const found: Found[] = [];
-  for (const { commit, source } of pendingRows(course, assessment, work))
-    found.push({ kind: 'not-graded', subject: commit, text: `not graded yet: ${source}` });
+  for (const { commit, source, submittedAt } of pendingRows(course, assessment, work))
+    found.push({
+      kind: 'not-graded',
+      subject: commit,
+      text: `not graded yet: ${source}${submittedAt === undefined ? ', which has no time' : ''}`,
+    });
   for (const { commit } of undated.map(({ first }) => first)) {
     const text = `commit ${commit.slice(0, 12)} has no submission time; add it to submissions.csv`;
     found.push({ kind: 'no-time', subject: commit, text });
