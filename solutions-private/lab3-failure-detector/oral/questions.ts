@@ -1,5 +1,5 @@
 /** The oral exam questions of Lab 3. They are validated when they are read. */
-const MESSAGES = ['heartbeat-request', 'heartbeat-reply'];
+const MESSAGES = ['heartbeat-reply'];
 
 export default {
   scenarios: [

@@ -57,9 +57,9 @@ export function predictions(
   });
 }
 
-/** Fractions come from random numbers. */
+/** Fractions come from random numbers, and a flag that changes can be guessed. */
 function isPredictable(value: string | undefined): boolean {
-  return value !== undefined && value.length <= MAX_VALUE_LENGTH && !/\d\.\d|^→/.test(value);
+  return value !== undefined && value.length <= MAX_VALUE_LENGTH && !/\d\.\d|^→|^(true|false)$/.test(value);
 }
 
 function sentIn({ effects }: TraceStep): string[] {
