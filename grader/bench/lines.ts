@@ -3,15 +3,11 @@ import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { firstScreen } from '../src/authoring/audit/lines.ts';
-import { listedLabNumbers, readLab } from '../src/course/catalogue.ts';
-import { readCourseHere } from '../src/course/course-here.ts';
+import { labNumbers, readLab } from '../src/course/catalogue.ts';
 import { UsageError } from '../src/usage-error.ts';
 import { readMistakes } from './lines/mistakes.ts';
 
-export async function benchLines(
-  labs: readonly number[] = listedLabNumbers(readCourseHere()),
-  only = '',
-): Promise<number> {
+export async function benchLines(labs: readonly number[] = labNumbers(), only = ''): Promise<number> {
   const names = only.split(',').flatMap((word) => word.trim() || []);
   const isSelected = (name: string): boolean => names.length === 0 || names.some((one) => name.includes(one));
   const selection = labs

@@ -104,6 +104,12 @@ describe('a new lab, next to one without a private part', { timeout: 180_000 }, 
     expect(await run('audit lab12')).toContain('5 of 5 mutants caught, 5 of them by public');
   });
 
+  it('fails its audit with a type error in a check', async () => {
+    put(`labs/${NAME}/checks/wrong.ts`, "export const count: number = 'one';");
+    expect(await execute(['audit', 'lab12'])).toBe(1);
+    expect(printed.at(-1)).toContain('checks/wrong.ts(1,14): error TS2322');
+  });
+
   it('remembers the check for each bug in a quick audit, and tries it first', async () => {
     const file = `${STAFF}/shown-by.json`;
     put(file, '{ "mutant/deleted": "gone" }');

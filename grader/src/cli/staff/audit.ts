@@ -97,7 +97,7 @@ export async function auditCommand(course: Course, options: AuditCommand): Promi
     const errors = mode === undefined ? typeErrorsOf(lab) : [];
     if (errors.length > 0)
       console.log(`✗ The checks of ${lab.manifest.id} have type errors:\n${errors.join('\n')}`);
-    exitCode = Math.max(exitCode, Math.sign(errors.length), await testLab(lab, course, options));
+    exitCode = Math.max(exitCode, errors.length > 0 ? 1 : await testLab(lab, course, options));
   }
   return exitCode;
 }
