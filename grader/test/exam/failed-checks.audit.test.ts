@@ -42,8 +42,7 @@ function termWith(id: string, hidden: boolean): string {
   assert(outcome?.verdict === 'fail' && expected !== undefined);
   const { output, runs, ms, verdict, failure } = outcome;
   const check = { ...expected, hidden, earned: 0, verdict, output, runs, ms, failure };
-  const folder = makeTerm([{ owner: 'copy', points: 0, more: { checks: [check] } }], textOf);
-  return folder;
+  return makeTerm([{ owner: 'copy', points: 0, more: { checks: [check], seed: lab.manifest.seed } }], textOf);
 }
 
 /** The packet of the group `copy`. */
@@ -61,14 +60,20 @@ async function packetIn(folder: string, reveal: boolean): Promise<Packet> {
 const failedCheckIn = ({ questions }: Packet) => questions.find(({ kind }) => kind === 'failed-check');
 
 it('asks about a failed hidden check only after hidden checks are revealed', async () => {
-  const folder = termWith('pn-agreement', true);
+  const folder = termWith('pn-duel', true);
   const packet = await packetIn(folder, false);
   expect(failedCheckIn(packet)).toBeUndefined();
-  expect(JSON.stringify(packet.questions)).not.toContain('pn-agreement');
-  expect(failedCheckIn(await packetIn(folder, true))?.run?.scenario).toBe('pn-agreement');
+  expect(JSON.stringify(packet.questions)).not.toContain('pn-duel');
+  expect(failedCheckIn(await packetIn(folder, true))?.run?.scenario).toBe('pn-duel');
 });
 
-it.each(['pn-duel', 'pn-agreement'])('asks about the failed check %s and replays its run', async (id) => {
+it('asks about a long run without showing it', async () => {
+  const question = failedCheckIn(await packetIn(termWith('pn-agreement', false), false));
+  expect([question?.subject, question?.run]).toEqual(['pn-agreement', undefined]);
+});
+
+it('asks about a failed check and replays its run', async () => {
+  const id = 'pn-duel';
   const folder = termWith(id, false);
   const packet = await packetIn(folder, false);
   const question = failedCheckIn(packet);

@@ -196,10 +196,10 @@ describe('creating packets again', () => {
     // The printed command works as it is.
     const page = readFileSync(join(out, 'lab4', 'north', 'bob.html'), 'utf8');
     const [, command = ''] =
-      /<code>npm run report -- (oral replay [^<]*--question \d[^<]*)<\/code>/.exec(page) ?? [];
+      /<code>npm run oral -- (replay [^<]*--question \d[^<]*)<\/code>/.exec(page) ?? [];
     const words = command.replaceAll('&#39;', "'").match(/'[^']*'|\S+/g) ?? [];
     const onExit = vi.fn();
-    const parser = yargs(words.map((word) => word.replaceAll("'", '')));
+    const parser = yargs(['oral', ...words.map((word) => word.replaceAll("'", ''))]);
     addCommands(parser, REPORT_COMMANDS, onExit, 'report');
     log.mockClear();
     await parser.parseAsync();
@@ -216,7 +216,7 @@ describe('creating packets again', () => {
     const pdfs = () => ['bob', 'bob.student'].filter((name) => existsSync(pathOf(`lab4/north/${name}.pdf`)));
     expect(pdfs()).toHaveLength(2);
     await oralCommand({ book: book(), lab: 'lab4', student: '1002', pdf: false, sandbox: 'bubblewrap' });
-    expect(read('lab4/north/bob.json')).toBe(original);
+    expect(packet('north/bob')).toEqual(JSON.parse(original));
     expect(pdfs()).toEqual([]);
     expect(idsInSheet()).toEqual(['lab4/north/ada', 'lab4/north/bob']);
     expect(read('marking.csv')).toContain(marks);

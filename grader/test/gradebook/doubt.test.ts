@@ -155,6 +155,13 @@ describe('a resit', () => {
     expect([term.held('lab3'), outcome(term)[0]]).toEqual([['provisional'], undefined]);
   });
 
+  it('stays open while a later push can replace a passing one', async () => {
+    const term = passedLab4().upload('lab3', ON_TIME, 40);
+    await resit(term);
+    term.at('2020-03-16T12:00').upload('lab3', '2020-03-15T12:00', 95);
+    expect([score(term), outcome(term)[0]]).toEqual([95, undefined]);
+  });
+
   it('is refused while the first attempt runs', async () => {
     expect((await resit(passedLab4().at(ON_TIME))).stderr).toContain('the first attempt runs until');
   });

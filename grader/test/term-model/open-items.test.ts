@@ -50,7 +50,10 @@ const OPEN_ITEMS = {
   },
   resit: (term, { lab, later, choice, days }) => {
     term.decide('resit', lab, days > 1 ? END : `${END} cap 60`);
-    return () => choice && term.upload(lab, '2020-03-16T12:00').upload(lab, '2020-03-17T12:00', later);
+    // Only the last push is graded, unless the best counts.
+    const earlier = term.book().course.counts === 'best' ? 0 : undefined;
+    return () =>
+      choice && term.upload(lab, '2020-03-16T12:00', earlier).upload(lab, '2020-03-17T12:00', later);
   },
 };
 
@@ -97,7 +100,11 @@ test('what is passed, failed or released stays so, however the open items end', 
       term.write('marks.csv', `${['login', ...parts]}\n${['ada', ...parts.map(() => mark)]}\n`);
     if (isMarked) writeMarks();
     for (const { lab, days, now } of uploads) term.upload(lab, daysAfter(lab, days), now);
-    const endings = items.map(([kind, one]) => OPEN_ITEMS[kind](term, one));
+    // A resit is refused while the first attempt runs.
+    const extended = items.find(([kind]) => kind === 'running extension')?.[1].lab;
+    const endings = items
+      .filter(([kind, { lab }]) => kind !== 'resit' || lab !== extended)
+      .map(([kind, one]) => OPEN_ITEMS[kind](term, one));
 
     const before = term.ada();
     const said = Object.entries(verdictsOf(before)).filter(([, value]) => value !== undefined);

@@ -15,7 +15,7 @@ const SURVEY = { runs: 3, cost: 300 };
 const MAX_RUNS_OF_CHANGE = 10;
 const MAX_CHANGES_OF_LINE = 4;
 /** The most work for each bug that is wanted. */
-const MAX_COST = 8000;
+const MAX_COST = 20_000;
 /** It is obvious why these are needed. */
 const OBVIOUS =
   /\b(send|broadcast|emit|super|subscribe|on[A-Z]\w*|handle\w*)\(|^this\.#?\w+\(|^this\.#?(?<field>\w+) = \k<field>;$/;

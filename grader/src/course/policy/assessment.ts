@@ -3,7 +3,7 @@ import type { Temporal } from 'temporal-polyfill';
 import type { Adjustment, LabAdjustment } from './adjustments.ts';
 import type { Approval } from './approval.ts';
 import type { FinalGrade } from './final-grade.ts';
-import type { LabGrade, LabLine } from './lab-grade.ts';
+import type { LabGrade, LabLine, Work } from './lab-grade.ts';
 import type { Deadline } from './lateness.ts';
 import type { AppliedLimit } from './limit.ts';
 import type { Rational } from './rational.ts';
@@ -74,6 +74,8 @@ export interface LabAssessment {
   readonly resits: readonly Resit[];
   /** The one whose submission counts. */
   readonly resit: Resit | undefined;
+  /** What counts without the last resit. */
+  readonly beforeResit: Work;
   /** Including days that are not charged. */
   readonly daysLate: number;
   /** Undefined if the student needs none. */

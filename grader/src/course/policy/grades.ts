@@ -103,8 +103,10 @@ export function gradesOf(course: DatedCourse, record: StudentRecord, pick?: Pick
       );
     };
     let resit: Resit | undefined;
+    let beforeResit = work;
     // The better attempt counts.
     for (const attempt of exemption === undefined ? resits : []) {
+      beforeResit = work;
       const own = submissions.filter((one) => resitOf(one) === attempt);
       const last = countedSubmission(own, attempt.end).submission;
       for (const one of chosen && own.includes(chosen)
@@ -136,6 +138,7 @@ export function gradesOf(course: DatedCourse, record: StudentRecord, pick?: Pick
           : undefined,
       resits,
       resit,
+      beforeResit,
       daysLate,
       approval: approvals.get(id),
     };

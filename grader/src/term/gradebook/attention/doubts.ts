@@ -58,7 +58,8 @@ export function doubtOf(
       scoreAfterDays(assessment),
     );
     return {
-      worst: line.work,
+      // A later push replaces an earlier one of the same resit.
+      worst: course.counts === 'best' ? line.work : assessment.beforeResit,
       best:
         line.passed && score.equals(scoreAfterDays(assessment))
           ? line.work
