@@ -118,6 +118,13 @@ describe('a decision', () => {
   });
 });
 
+it('leaves a lab that nobody collected open, unless it is marked by hand', () => {
+  const term = passedLab4();
+  expect(outcome(term)[0]).toBe(undefined);
+  term.decide('points', 'lab3', '20');
+  expect(outcome(term)[0]).toBe(false);
+});
+
 describe('a resit', () => {
   const resit = async (term, ...more) =>
     report(

@@ -42,6 +42,13 @@ describe('the roster', () => {
     expect(notes()[0]).toMatch(/^roster\.csv, row 5: .*no login/);
   });
 
+  it('prefers columns that were added to the roster of GitHub Classroom', () => {
+    const { students } = bookOf({
+      'roster.csv': 'identifier,github_username,name,studentId,email,section\naa1,ada,,1001,a@x.org,B\n',
+    });
+    expect(students).toMatchObject([{ studentId: '1001', email: 'a@x.org', section: 'B' }]);
+  });
+
   it('can be the grades file of GitHub Classroom', () => {
     const grades = `assignment_name,assignment_url,starter_code_url,github_username,roster_identifier,student_repository_name,student_repository_url,submission_timestamp,points_awarded,points_available
 lab1,u,s,ada,Ada,r,r,2020-01-20T10:00:00Z,9,10

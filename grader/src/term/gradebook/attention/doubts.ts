@@ -40,10 +40,13 @@ export function doubtOf(
   const isDue = !isBy(now, lastInstant(dueDates.deadline, graceMinutes));
   const isRunning = blockers.some(({ kind }) => kind === 'running-attempt');
   const isEmpty = line.work.kind === 'nothing';
+  const isMarkedByHand = adjustment.rows.some(({ kind }) => kind === 'points');
   const canSubmit =
     (isRunning && !isDue) ||
     (release === undefined &&
-      (isBy(now, dueDates.cutoff) ? !isDue || isEmpty : isEmpty && !isUnderway(book, lab)));
+      (isBy(now, dueDates.cutoff)
+        ? !isDue || isEmpty
+        : isEmpty && !isMarkedByHand && !isUnderway(book, lab)));
   const isAboutResit = ({ kind, key }: Finding): boolean =>
     kind === 'running-attempt' ||
     (kind === 'not-graded' &&

@@ -24,7 +24,7 @@ export interface Roster {
   readonly notes: readonly string[];
 }
 
-/** The columns for Canvas can be added to a roster of any format. */
+/** The columns for Canvas, and those for the student id, the address and the section, can be added to a roster of any format. */
 type Person = Omit<Student, 'canvasId' | 'sisLogin' | 'source'>;
 type Reader = (row: Row) => Person | { readonly ignored: string };
 
@@ -62,10 +62,10 @@ const FORMATS: readonly { readonly columns: readonly string[]; readonly read: Re
       name:
         firstOf(row, 'name', 'full name', 'student') ||
         `${firstOf(row, 'first name', 'given name')} ${firstOf(row, 'last name', 'surname', 'family name')}`.trim(),
-      studentId: plainId(firstOf(row, 'studentId', 'ID number', 'SIS User ID')),
+      studentId: '',
       login: row.cell('login'),
-      email: firstOf(row, 'email', 'email address'),
-      section: row.cell('section'),
+      email: row.cell('email'),
+      section: '',
     }),
   },
 ];
@@ -121,16 +121,19 @@ export function readRoster(table: Table, errors: ValidationErrors): Roster {
     }
     const login = read.login.toLowerCase();
     if (hasRowPerAssignment && seen.has(`login ${login}`)) continue;
-    if (/^\d([.,]\d+)?E\+\d+$/i.test(read.studentId))
+    const studentId = plainId(firstOf(row, 'studentId', 'ID number', 'SIS User ID')) || read.studentId;
+    const email = firstOf(row, 'email', 'email address') || read.email;
+    const section = row.cell('section') || read.section;
+    if (/^\d([.,]\d+)?E\+\d+$/i.test(studentId))
       notes.push(
-        `${row.source}: a spreadsheet has rounded the student id to ${read.studentId}; format the column as text and enter it again`,
+        `${row.source}: a spreadsheet has rounded the student id to ${studentId}; format the column as text and enter it again`,
       );
     const canvasId = plainId(row.cell('canvasId'));
     const sisLogin = row.cell('sisLogin') || row.cell('sisLoginId');
     for (const [what, value] of [
       ['login', login],
-      ['student id', read.studentId],
-      ['email address', read.email.toLowerCase()],
+      ['student id', studentId],
+      ['email address', email.toLowerCase()],
       ['Canvas id', canvasId],
       ['SIS login', sisLogin.toLowerCase()],
     ] as const) {
@@ -139,9 +142,8 @@ export function readRoster(table: Table, errors: ValidationErrors): Roster {
       if (other === undefined) seen.set(`${what} ${value}`, row.source);
       else errors.push(`${row.source}: ${what} ${value} is already in ${other}`);
     }
-    const { name, studentId, email, section } = read;
     students.push({
-      name: name || read.login,
+      name: read.name || read.login,
       studentId,
       login: read.login,
       email,
