@@ -85,7 +85,7 @@ function run(...words) {
 
 /** The bundle must be inside the project, to find the labs. */
 async function loadPicturedTerm() {
-  const outfile = join(root, 'node_modules', '.cache', 'pictured-term.cjs');
+  const outfile = join(root, '.lab', 'pictured-term.cjs');
   await build({
     entryPoints: [join(root, 'grader', 'demo-term', 'pictured-term.ts')],
     outfile,

@@ -198,7 +198,7 @@ function LabQuestions({
       </p>
       {findings.filter(isAboutCopying).map(({ text, owners = [], pair }) => (
         <p class="warn">
-          {plainText(`${owners.join(' and ')}: ${text}`)}{' '}
+          {plainText(pair ? `${owners.join(' and ')}: ${text}` : text)}{' '}
           {pair?.page && <a href={`../similarity/${work.lab}/${pair.page}`}>Compare</a>}
         </p>
       ))}
