@@ -94,10 +94,11 @@ export async function auditCommand(course: Course, options: AuditCommand): Promi
   if (options.hits !== undefined) return hitsCommand(labs, options.hits, options);
   let exitCode = 0;
   for (const lab of labs) {
+    exitCode = Math.max(exitCode, await testLab(lab, course, options));
     const errors = mode === undefined ? typeErrorsOf(lab) : [];
-    if (errors.length > 0)
-      console.log(`✗ The checks of ${lab.manifest.id} have type errors:\n${errors.join('\n')}`);
-    exitCode = Math.max(exitCode, errors.length > 0 ? 1 : await testLab(lab, course, options));
+    if (errors.length === 0) continue;
+    console.log(`✗ The checks of ${lab.manifest.id} have type errors:\n${errors.join('\n')}`);
+    exitCode = Math.max(exitCode, 1);
   }
   return exitCode;
 }
