@@ -16,6 +16,8 @@ export function nodeOptions(heapMiB: number): string[] {
     // Simulations allocate much and keep little: with room for more short-lived objects, garbage collection takes half the time.
     '--min-semi-space-size=32',
     '--max-semi-space-size=32',
+    // Once a few long runs have survived a collection, V8 would allocate all later ones as old objects, which keep the rest alive.
+    '--no-allocation-site-pretenuring',
     '--no-warnings',
     ...SHORT_RUN,
   ];

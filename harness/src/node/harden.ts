@@ -23,33 +23,43 @@ export function facade<T extends object, M extends keyof T & string>(
   behind: T,
   methods: readonly M[],
 ): Pick<T, M> {
-  let Facade = facades.get(methods);
-  if (Facade === undefined) {
-    Facade = makeFacade(methods);
-    facades.set(methods, Facade);
+  let wrap = wrappers.get(methods);
+  if (wrap === undefined) {
+    wrap = wrapperFor(methods);
+    wrappers.set(methods, wrap);
   }
-  const made = freeze(new Facade());
-  targets.set(made, behind);
-  return made as Pick<T, M>;
+  return wrap(behind) as Pick<T, M>;
 }
 
-/** The object behind each facade. */
-const targets = new WeakMap<object, object>();
-/** By list of methods: the engine optimizes code for few classes better than for one per object. */
-const facades = new WeakMap<readonly string[], new () => object>();
+type Wrapper = (behind: object) => object;
+type Methods = Record<string, (...args: readonly unknown[]) => unknown>;
 
-function makeFacade(methods: readonly string[]): new () => object {
-  class Facade {}
-  for (const method of methods) {
-    // Unlike a function, a method has no `prototype` that a submission could change.
-    const { value } = {
-      value(this: object, ...args: readonly unknown[]): unknown {
-        const target = targets.get(this) as Record<string, (...args: readonly unknown[]) => unknown>;
-        return target[method]?.(...args);
-      },
-    };
-    Object.defineProperty(Facade.prototype, method, { value });
+/** By list of methods: the engine optimizes code for few classes better than for one per object. */
+const wrappers = new WeakMap<readonly string[], Wrapper>();
+
+function wrapperFor(methods: readonly string[]): Wrapper {
+  let wrap!: Wrapper;
+  class Facade {
+    /** A submission can reach the constructor, so that doesn't set it. A WeakMap would keep whole runs alive until a full collection. */
+    #behind: Methods | undefined;
+
+    static {
+      wrap = (behind) => {
+        const made = new Facade();
+        made.#behind = behind as Methods;
+        return freeze(made);
+      };
+      for (const method of methods) {
+        // Unlike a function, a method has no `prototype` that a submission could change.
+        const { value } = {
+          value(this: Facade, ...args: readonly unknown[]): unknown {
+            return (this.#behind as Methods)[method]?.(...args);
+          },
+        };
+        Object.defineProperty(Facade.prototype, method, { value });
+      }
+    }
   }
   hardenClass(Facade);
-  return Facade;
+  return wrap;
 }

@@ -85,7 +85,7 @@ export class Clients<Input, Output> {
       tries: 0,
     }));
     simulation.onEmit((indication) => this.#receive(indication));
-    simulation.waitingClients = () => this.#waiting.map(({ id }) => id);
+    simulation.clients = this;
     for (const client of this.#clients) this.#next(client);
   }
 
@@ -108,6 +108,11 @@ export class Clients<Input, Output> {
     const describe = ({ id, seq, call }: Client<Input, Output>) =>
       `client ${id} sent request ${Math.max(1, seq)} at ${call} ms and got no answer`;
     return waiting.length === 0 || waiting.map(describe).join(', ');
+  }
+
+  /** The clients that got no answer. */
+  get waitingIds(): readonly number[] {
+    return this.#waiting.map(({ id }) => id);
   }
 
   get #waiting(): readonly Client<Input, Output>[] {

@@ -110,7 +110,7 @@ export function reportRun(simulation: Simulation, focus: Focus, isWhole: boolean
   const shown = relevantTrace(simulation, focus);
   const isShort = shown !== undefined && shown.steps.length <= MAX_REPORTED_STEPS;
   const waitingClients =
-    firstViolation === undefined && !isUnsafe ? simulation.waitingClients?.() : undefined;
+    firstViolation === undefined && !isUnsafe ? simulation.clients?.waitingIds : undefined;
   return {
     steps,
     ...(waitingClients !== undefined && waitingClients.length > 0 && { waitingClients }),
@@ -151,7 +151,7 @@ function relevantTrace(simulation: Simulation, focus: Focus): Trace | undefined 
   if (isUnsafe) return withoutIdle(whole, firstViolation?.step);
   if (firstViolation === undefined) {
     if (focus.isLoop === true) return lastStepsAndFaults(whole, MAX_PLAIN_STEPS);
-    const request = stalledRequest(whole, simulation.waitingClients?.() ?? []);
+    const request = stalledRequest(whole, simulation.clients?.waitingIds ?? []);
     if (request.length > 0) return explainStall(whole, request, Math.min(maxSteps, MAX_LIVENESS_STEPS));
     const isLong = whole.steps.length > Math.min(maxSteps, MAX_LIVENESS_STEPS);
     return lastStepsAndFaults(isLong ? withoutRepeats(whole) : whole, maxSteps);

@@ -6,6 +6,7 @@ import { Clients, type ClientsOptions } from './clients.ts';
 import { PropertyViolation } from './errors.ts';
 import type { Findings } from './findings.ts';
 import { hurry, settle } from './local-time.ts';
+import type { NetworkChange } from './network-change.ts';
 import { stream } from './random.ts';
 import { plan, type Schedule, stabilize } from './schedule.ts';
 import type { Simulation } from './simulation.ts';
@@ -56,7 +57,7 @@ export class Scenario {
     this.#schedule = schedule;
     this.#end = end;
     this.#seed = seed;
-    simulation.afterStep = () => this.#checkStep();
+    simulation.afterEachStep(() => this.#checkStep());
     if (schedule !== undefined) plan(schedule, simulation);
   }
 
@@ -200,19 +201,16 @@ export class Scenario {
    * as `every prepare`.
    */
   drop(messages: string, matches: (from: NodeId, to: NodeId, message: Message) => boolean): void {
-    this.#simulation.router = (from, to, message) => (matches(from, to, message) ? [] : undefined);
-    this.#simulation.recordNetworkChange({ type: 'drop', messages });
+    this.#route((from, to, message) => (matches(from, to, message) ? [] : undefined), { type: 'drop', messages });
   }
 
   /** Like `drop`, but `router` can also delay and duplicate messages. `text` says so in the trace: `promises of node 1 arrive late`. */
   route(text: string, router: Router): void {
-    this.#simulation.router = router;
-    this.#simulation.recordNetworkChange({ type: 'other', text });
+    this.#route(router, { type: 'other', text });
   }
 
   dropNothing(): void {
-    this.#simulation.router = undefined;
-    this.#simulation.recordNetworkChange({ type: 'deliverAll' });
+    this.#route(undefined, { type: 'deliverAll' });
   }
 
   /** Delivers a message now, as if `from` had sent it. No guarantee counts as broken in such a run. */
@@ -313,6 +311,11 @@ export class Scenario {
   expectNow(property: Claim, holds: Holds): void {
     const mistake = holds();
     if (mistake !== true) throw new PropertyViolation(property, mistake);
+  }
+
+  #route(router: Router | undefined, change: NetworkChange): void {
+    this.#simulation.router = router;
+    this.#simulation.recordNetworkChange(change);
   }
 
   #checkStep(): void {

@@ -45,10 +45,7 @@ export class Simulation {
   delivered = 0;
   /** How many messages are on their way. */
   inFlight = 0;
-  /** The clients that got no answer. */
-  waitingClients: (() => readonly number[]) | undefined;
-  /** Called after each step of a node. */
-  afterStep: (() => void) | undefined;
+  clients: { readonly waitingIds: readonly number[] } | undefined;
   router: Router | undefined;
   interceptor: Interceptor | undefined;
   /** Whether a node got a message that no node sent. Such a run may be impossible. */
@@ -62,6 +59,7 @@ export class Simulation {
   readonly #sentByType = new Map<string, number>();
   /** Lines of the current constructor or handler: one that throws has no effects, but its output helps. */
   readonly #printed: string[] = [];
+  #afterStep: (() => void) | undefined;
   #sequence = 0;
   #time = 0;
   #steps = 0;
@@ -192,6 +190,11 @@ export class Simulation {
     this.#fault(undefined, { type: 'network', change, ...(isOver && { isOver }) });
   }
 
+  /** Calls `action` after each step of a node. */
+  afterEachStep(action: () => void): void {
+    this.#afterStep = action;
+  }
+
   onEmit(listener: (indication: Message, node: NodeId) => void): void {
     this.#listeners.push(listener);
   }
@@ -287,7 +290,7 @@ export class Simulation {
     if (step !== undefined && done < effects.length) step.undone = effects.length - done;
     this.#recordDetails(host, call, stacks);
     if (crashAfter !== undefined) this.crash(host.id);
-    this.afterStep?.();
+    this.#afterStep?.();
   }
 
   #apply(host: Host, effect: Exclude<Effect, { type: 'send' }>, step: RecordedStep | undefined): void {
