@@ -1,3 +1,4 @@
+import type { DurableStore } from '../node/durable-store.ts';
 import type { NodeId } from '../node/node.ts';
 import { copyState } from '../node/state/copy.ts';
 import { encodeState } from '../node/state/encode.ts';
@@ -32,6 +33,8 @@ export class NodeStates {
   readonly #order: StateOrder;
   /** By encoding with `kept` order. */
   readonly #known = new Map<string, Classified>();
+  /** A step that stores nothing keeps its store. */
+  readonly #storeKeys = new WeakMap<DurableStore, string>();
   readonly #classes = new Interner<StateClass>();
 
   /** `constants` are objects that stand for themselves in a state, such as each node's `Env`. */
@@ -84,10 +87,18 @@ export class NodeStates {
       instance === undefined
         ? `${node} down`
         : `${node} ${encodeState(instance, this.#constants, { order, frozen: 'values' })}`;
-    // Encoded separately: it makes no difference whether the node holds the stored object itself or an equal one.
-    if (store.durable.size > 0) key += ` durable ${keyOf(store.durable)}`;
-    if (store.unsynced.size > 0) key += ` unsynced ${keyOf(store.unsynced)}`;
+    key += this.#keyOfStore(store);
     for (const { name, ms } of timers) key += ` timer ${ms} ${name.length}:${name}`;
+    return key;
+  }
+
+  /** Encoded separately: it makes no difference whether the node holds the stored object itself or an equal one. */
+  #keyOfStore(store: DurableStore): string {
+    let key = this.#storeKeys.get(store);
+    if (key !== undefined) return key;
+    key = store.durable.size > 0 ? ` durable ${keyOf(store.durable)}` : '';
+    if (store.unsynced.size > 0) key += ` unsynced ${keyOf(store.unsynced)}`;
+    this.#storeKeys.set(store, key);
     return key;
   }
 }

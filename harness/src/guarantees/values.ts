@@ -60,7 +60,8 @@ export function withProposals<D>(
   return {
     name: `${decisions.name} and ${proposals.name}`,
     itemsOf: (step) => {
-      const [decided, proposed] = [decisions.itemsOf(step), proposals.itemsOf(step)];
+      const decided = decisions.itemsOf(step);
+      const proposed = proposals.itemsOf(step);
       return proposed.length === 0 ? decided : [...proposed.map((proposal) => ({ proposal })), ...decided];
     },
   };
@@ -69,8 +70,11 @@ export function withProposals<D>(
 export function split<D extends NodeValue>(
   facts: readonly DecisionOrProposal<D>[],
 ): { readonly decided: readonly D[]; readonly proposed: readonly NodeValue[] } {
-  return {
-    decided: facts.filter((fact): fact is D => !('proposal' in fact)),
-    proposed: facts.flatMap((fact) => ('proposal' in fact ? fact.proposal : [])),
-  };
+  const decided: D[] = [];
+  const proposed: NodeValue[] = [];
+  for (const fact of facts) {
+    if ('proposal' in fact) proposed.push(fact.proposal);
+    else decided.push(fact);
+  }
+  return { decided, proposed };
 }

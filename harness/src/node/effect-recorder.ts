@@ -28,7 +28,7 @@ export interface World {
   /** The limit of effects in one handler, and of lines that it may print. Default 10,000. */
   readonly maxEffects?: number;
   /** Called from within the handler at each effect except prints, to record the stack. */
-  readonly onEffect?: () => void;
+  readonly onEffect?: (() => void) | undefined;
 }
 
 /**
@@ -111,10 +111,10 @@ export class EffectRecorder {
   }
 
   /** Wraps a function of the `Env` to keep the first error that it throws in a handler. */
-  #remembering<A extends readonly unknown[], R>(call: (...args: A) => R): (...args: A) => R {
-    return (...args) => {
+  #remembering<A, B, R>(call: (a: A, b: B) => R): (a?: A, b?: B) => R {
+    return (a, b) => {
       try {
-        return call(...args);
+        return call(a as A, b as B);
       } catch (error) {
         if (this.#open) this.#refusal ??= { error };
         throw error;

@@ -77,8 +77,6 @@ function described(value: Value): string {
 }
 
 const { defineProperty, freeze, keys } = Object;
-/** An assignment to these names would not create a field. */
-const INHERITED: ReadonlySet<string> = new Set(Object.getOwnPropertyNames(Object.prototype));
 
 class Reader {
   readonly #where: string;
@@ -163,13 +161,21 @@ class Reader {
       const name = names[i] as string;
       this.#counted(undefined, name.length + 2);
       const value = this.#readField(name, object[name]);
-      if (INHERITED.has(name)) defineProperty(copy, name, { value, enumerable: true });
+      // An assignment would set the prototype.
+      if (name === '__proto__') defineProperty(copy, name, { value, enumerable: true });
       else copy[name] = value;
     }
     return freeze(copy);
   }
 
   #readField(name: string | number, field: unknown): Value {
+    // Most fields are numbers or strings that fit, and only an error needs the path.
+    const bytes =
+      typeof field === 'number' ? 8 : typeof field === 'string' ? field.length + 2 : this.#maxBytes;
+    if (this.#bytes + bytes < this.#maxBytes) {
+      this.#bytes += bytes;
+      return field as Value;
+    }
     this.#steps.push(name);
     const value = this.read(field);
     this.#steps.pop();

@@ -1,3 +1,5 @@
+import { performance } from 'node:perf_hooks';
+
 /** What the main thread shares with the thread of `load/watchdog.ts`. Each array has one number. */
 export interface SharedProgress {
   /** Changes whenever the process makes progress. 0 while it waits for work, and -1 once the thread has decided to end it. */

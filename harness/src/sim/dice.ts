@@ -24,7 +24,7 @@ export class Dice {
 
   shuffle<T>(items: readonly T[]): readonly T[] {
     const left = [...items];
-    return items.flatMap(() => left.splice(this.below(left.length), 1));
+    return items.map(() => left.splice(this.below(left.length), 1)[0] as T);
   }
 }
 

@@ -20,7 +20,7 @@ export interface HostOptions {
   readonly now: () => number;
   readonly onPrint: (host: Host, line: string) => Origin;
   /** Called from within the handler at each effect. */
-  readonly onEffect?: () => void;
+  readonly onEffect: (() => void) | undefined;
 }
 
 /** A simulated machine that holds a node. It outlives the node's crashes. */
@@ -66,7 +66,7 @@ export class Host {
       },
       random: () => this.#nextRandom(),
       stored: (key) => this.store.get(key),
-      ...(onEffect === undefined ? {} : { onEffect }),
+      onEffect,
     });
   }
 

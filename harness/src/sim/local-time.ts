@@ -31,8 +31,10 @@ export function settle(
   isDone: () => boolean,
 ): void {
   const deadline = simulation.time + MAX_DELAYS * maxDelay;
-  const hasShortTimer = (id: NodeId): boolean =>
-    [...simulation.host(id).timers.values()].some(({ ms }) => ms <= maxDelay);
+  const hasShortTimer = (id: NodeId): boolean => {
+    for (const { ms } of simulation.host(id).timers.values()) if (ms <= maxDelay) return true;
+    return false;
+  };
   for (let quietSince = simulation.time; simulation.time < deadline && !isDone(); ) {
     const wasBusy = simulation.inFlight > 0;
     const sent = simulation.sent();

@@ -31,12 +31,10 @@ export type Fate = 'sent' | 'duplicated' | 'lost' | 'cut' | 'withheld';
 
 const DELAYS = 64;
 
-/** A table of integer delays, because floating-point distributions differ between engines. */
-function delayTable({ min, max, shape }: Delay): Int32Array {
-  return Int32Array.from({ length: DELAYS }, (_, i) => {
-    if (shape === 'even') return min + Math.trunc(((max - min + 1) * i) / DELAYS);
-    return min + Math.trunc(((max - min) * i * i * i) / (DELAYS - 1) ** 3);
-  });
+/** Number `i` of the `DELAYS` possible delays. They are integers, because floating-point distributions differ between engines. */
+function delayAt({ min, max, shape }: Delay, i: number): number {
+  if (shape === 'even') return Math.trunc(min + Math.trunc(((max - min + 1) * i) / DELAYS));
+  return Math.trunc(min + Math.trunc(((max - min) * i * i * i) / (DELAYS - 1) ** 3));
 }
 
 /**
@@ -47,15 +45,14 @@ function delayTable({ min, max, shape }: Delay): Int32Array {
 export class Network {
   readonly #count: number;
   readonly #seed: number;
-  readonly #streams: (Stream | undefined)[] = [];
+  readonly #streams: (Stream | undefined)[];
   readonly #cuts: Uint8Array;
   readonly #extraDelays: Int32Array;
   readonly #sent: Uint32Array;
-  #conditions: Conditions;
-  #delays: Int32Array;
   /** `link * 2^20 + count` of each withheld message. */
   readonly #withheld = new Set<number>();
 
+  conditions: Conditions;
   /** The delay in ms of the last routed message, and of its duplicate. */
   delay = 0;
   secondDelay = 0;
@@ -66,17 +63,8 @@ export class Network {
     this.#cuts = new Uint8Array(count * count);
     this.#extraDelays = new Int32Array(count * count);
     this.#sent = new Uint32Array(count * count);
-    this.#conditions = conditions;
-    this.#delays = delayTable(conditions.delay);
-  }
-
-  get conditions(): Conditions {
-    return this.#conditions;
-  }
-
-  set conditions(conditions: Conditions) {
-    this.#conditions = conditions;
-    this.#delays = delayTable(conditions.delay);
+    this.#streams = new Array(count * count).fill(undefined);
+    this.conditions = conditions;
   }
 
   /** Does not deliver a message, to make a run shorter. */
@@ -113,20 +101,20 @@ export class Network {
     const number = this.#sent[link] ?? 0;
     this.#sent[link] = number + 1;
     if (from === to) {
-      this.delay = this.#delays[0] ?? 0;
+      this.delay = delayAt(this.conditions.delay, 0);
       return this.#isWithheld(link, number) ? 'withheld' : 'sent';
     }
     this.#streams[link] ??= stream(this.#seed, 'link', from, to);
     // 10 bits for loss, 10 for duplication, 6 for each delay.
     const bits = this.#streams[link].next();
     if ((this.#cuts[link] ?? 0) > 0) return 'cut';
-    const { loss, duplication } = this.#conditions;
+    const { delay, loss, duplication } = this.conditions;
     if ((bits & 1023) * 1000 < loss * 1024) return 'lost';
     if (this.#isWithheld(link, number)) return 'withheld';
     const extraDelay = this.#extraDelays[link] ?? 0;
-    this.delay = (this.#delays[(bits >>> 20) & 63] ?? 0) + extraDelay;
+    this.delay = delayAt(delay, (bits >>> 20) & 63) + extraDelay;
     if (((bits >>> 10) & 1023) * 1000 >= duplication * 1024) return 'sent';
-    this.secondDelay = (this.#delays[bits >>> 26] ?? 0) + extraDelay;
+    this.secondDelay = delayAt(delay, bits >>> 26) + extraDelay;
     return 'duplicated';
   }
 

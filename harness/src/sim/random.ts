@@ -12,7 +12,29 @@ export interface Stream {
  * part of a run keeps the others. The hash prevents a node from computing the seed from its own numbers.
  */
 export function stream(seed: number, purpose: string, ...ids: readonly number[]): Stream {
-  const digest = Buffer.from(hash('sha256', `${seed} ${purpose} ${ids.join(' ')}`, 'hex'), 'hex');
-  const generator = xoroshiro128plusFromState([0, 4, 8, 12].map((offset) => digest.readInt32LE(offset)));
-  return { next: () => generator.next() >>> 0 };
+  return new HashedStream(`${seed} ${purpose} ${ids.join(' ')}`);
+}
+
+class HashedStream implements Stream {
+  readonly #name: string;
+  /** Created at the first number, because many streams are never used. */
+  #generator: { next(): number } | undefined;
+
+  constructor(name: string) {
+    this.#name = name;
+  }
+
+  next(): number {
+    this.#generator ??= generatorOf(this.#name);
+    return this.#generator.next() >>> 0;
+  }
+}
+
+function generatorOf(name: string): { next(): number } {
+  // One character for each byte: a Buffer takes longer to create than the hash.
+  const digest = hash('sha256', name, 'binary');
+  const byte = (at: number): number => digest.charCodeAt(at);
+  const word = (at: number): number =>
+    byte(at) | (byte(at + 1) << 8) | (byte(at + 2) << 16) | (byte(at + 3) << 24);
+  return xoroshiro128plusFromState([word(0), word(4), word(8), word(12)]);
 }

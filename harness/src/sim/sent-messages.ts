@@ -11,8 +11,10 @@ export interface SentMessage {
 export function recordSent(sent: SentMessage[]): Monitor {
   return {
     step: ({ node: from, effects, done }) => {
-      for (const effect of effects.slice(0, done))
-        if (effect.type === 'send') sent.push({ from, to: effect.to, message: effect.message });
+      for (let i = 0; i < done; i++) {
+        const effect = effects[i];
+        if (effect?.type === 'send') sent.push({ from, to: effect.to, message: effect.message });
+      }
       return undefined;
     },
   };
@@ -20,7 +22,9 @@ export function recordSent(sent: SentMessage[]): Monitor {
 
 /** Picks a message with a random integer. Each type has the same chance, however rare it is. */
 export function pickMessage(sent: readonly SentMessage[], choice: number): SentMessage | undefined {
-  const types = [...new Set(sent.map(({ message }) => message.type))];
-  const ofType = sent.filter(({ message }) => message.type === types[choice % types.length]);
+  const types: string[] = [];
+  for (const { message } of sent) if (!types.includes(message.type)) types.push(message.type);
+  const type = types[choice % types.length];
+  const ofType = sent.filter(({ message }) => message.type === type);
   return ofType[Math.floor(choice / types.length) % ofType.length];
 }

@@ -21,6 +21,7 @@ import { type RecordedStep, type SentMessage, TraceRecorder } from './trace-reco
 const MAX_STEPS = 50_000;
 /** The most lines that are kept of a constructor: as many as of a handler. */
 const MAX_LINES = 10_000;
+const NO_LINES: readonly string[] = [];
 /** The fate of a message, by the number of its copies. */
 const FATES = ['lost', 'sent'] as const;
 
@@ -60,6 +61,7 @@ export class Simulation {
   /** Lines of the current constructor or handler: one that throws has no effects, but its output helps. */
   readonly #printed: string[] = [];
   #afterStep: (() => void) | undefined;
+  #sentCount = 0;
   #sequence = 0;
   #time = 0;
   #steps = 0;
@@ -103,8 +105,7 @@ export class Simulation {
 
   /** How many messages of a type, or in total, were sent so far. */
   sent(type?: string): number {
-    if (type !== undefined) return this.#sentByType.get(type) ?? 0;
-    return [...this.#sentByType.values()].reduce((sum, count) => sum + count, 0);
+    return type === undefined ? this.#sentCount : (this.#sentByType.get(type) ?? 0);
   }
 
   isUp(id: NodeId): boolean {
@@ -264,7 +265,7 @@ export class Simulation {
     const call = `${host.className}.${HANDLERS[event.type]}`;
     this.#options.onCall?.(call);
     this.#stepLimit.check(this.#steps, this.#time, host.id, call, hop);
-    const printedByConstructor = event.type === 'start' ? [...this.#printed] : [];
+    const printedByConstructor = event.type === 'start' ? [...this.#printed] : NO_LINES;
     if (this.#printed.length > 0) this.#printed.length = 0;
     let all: readonly Effect[];
     try {
@@ -325,6 +326,7 @@ export class Simulation {
   ): void {
     const { to, message } = effect;
     const target = this.host(to);
+    this.#sentCount++;
     this.#sentByType.set(message.type, (this.#sentByType.get(message.type) ?? 0) + 1);
     const routed = this.network.route(host.index, target.index);
     const isInFlight = routed === 'sent' || routed === 'duplicated';
@@ -401,6 +403,7 @@ export class Simulation {
 
   #makeHost(id: NodeId): Host {
     const { nodes, seed, clockRates } = this.#options;
+    const { details } = this;
     return new Host({
       id,
       nodes,
@@ -408,7 +411,7 @@ export class Simulation {
       clockRate: clockRates?.[id] ?? 1000,
       now: () => this.#time,
       onPrint: (host, line) => this.#print(host, line),
-      onEffect: () => this.details?.addStack(this.#steps, this.#stepLimit.isNearLoop),
+      onEffect: details && (() => details.addStack(this.#steps, this.#stepLimit.isNearLoop)),
     });
   }
 }

@@ -137,7 +137,7 @@ export class Tactic {
 
   /** Loses the messages of a step to one or two of their receivers. */
   #thinning(effects: readonly Effect[]): readonly Action[] {
-    const receivers = effects.flatMap((effect) => (effect.type === 'send' ? [effect.to] : []));
+    const receivers = effects.filter((effect) => effect.type === 'send').map(({ to }) => to);
     if (receivers.every((to) => to === receivers[0])) return [];
     const deaf = [this.#pick(receivers), ...(this.#chance(0.4) ? [this.#pick(receivers)] : [])];
     return [

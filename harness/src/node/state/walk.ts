@@ -31,7 +31,6 @@ export interface DataProperty {
 export class Walk {
   readonly #where: string;
   readonly #steps: Step[] = [];
-  #depth = 0;
 
   /** `where` names the root in errors. */
   constructor(where: string) {
@@ -40,12 +39,11 @@ export class Walk {
 
   /** Moves to a part of the current object. */
   down(step: Step): void {
-    this.#steps[this.#depth++] = step;
-    if (this.#depth > MAX_DEPTH) this.refuse(TOO_DEEP);
+    if (this.#steps.push(step) > MAX_DEPTH) this.refuse(TOO_DEEP);
   }
 
   up(): void {
-    this.#depth--;
+    this.#steps.pop();
   }
 
   shapeOf(object: object): Exclude<Shape, Refused> {
@@ -86,7 +84,7 @@ export class Walk {
 
   /** Throws a `StateError` for the current position. */
   refuse({ what, instead }: Pick<Refused, 'what' | 'instead'>): never {
-    throw new StateError(renderPath(this.#where, this.#steps.slice(0, this.#depth)), what, instead);
+    throw new StateError(renderPath(this.#where, this.#steps), what, instead);
   }
 }
 
