@@ -28,7 +28,9 @@ export class Ledger {
   protected crashCount = 0;
   protected readonly positions = new Map<NodeId, number>();
   private broken: { readonly guarantee: Guarantee; readonly text: string } | undefined;
-  private readonly requests = new Map<string, Request>();
+  private readonly requests: Request[] = [];
+  /** By client and number. */
+  private readonly byClient = new Map<number, Map<number, Request>>();
   private readonly latest = new Map<number, number>();
   /** The first execution of each slot. */
   private readonly slots = new Map<number, { readonly node: NodeId; readonly val: Value }>();
@@ -64,18 +66,19 @@ export class Ledger {
   }
 
   get requestCount(): number {
-    return this.requests.size;
+    return this.requests.length;
   }
 
-  answerTo({ clientId, clientSeq }: Value): Result | undefined {
-    return this.requests.get(`${clientId}/${clientSeq}`)?.answers[0]?.result;
+  answerTo(val: Value): Result | undefined {
+    return this.requestOf(val)?.answers[0]?.result;
   }
 
   /** The transactions of the bank, each from its first arrival at a replica to its answer. */
   get history(): History<Order, Result> {
-    return [...this.requests].flatMap(([id, { val, call, answers }]): Operation<Order, Result>[] => {
+    return this.requests.flatMap(({ val, call, answers }): Operation<Order, Result>[] => {
       if (val.transaction.type === 'reconfigure') return [];
       const client = val.clientId;
+      const id = `${client}/${val.clientSeq}`;
       if (answers.length === 0) return [{ id, client, input: val, call }];
       return answers.map(({ result, time }, i) => ({
         id: i === 0 ? id : `${id} (answer ${i + 1})`,
@@ -95,7 +98,12 @@ export class Ledger {
   ): Value | undefined {
     const val = { clientId, clientSeq, noop: false, account, transaction };
     if (!isValue(val) || this.requestOf(val) !== undefined) return undefined;
-    this.requests.set(`${val.clientId}/${val.clientSeq}`, { val, call, answers: [] });
+    const request = { val, call, answers: [] };
+    this.requests.push(request);
+    this.byClient.set(
+      val.clientId,
+      (this.byClient.get(val.clientId) ?? new Map()).set(val.clientSeq, request),
+    );
     this.latest.set(val.clientId, Math.max(val.clientSeq, this.latest.get(val.clientId) ?? 0));
     return val;
   }
@@ -168,7 +176,7 @@ export class Ledger {
   }
 
   private requestOf({ clientId, clientSeq }: Pick<Value, 'clientId' | 'clientSeq'>): Request | undefined {
-    return this.requests.get(`${clientId}/${clientSeq}`);
+    return this.byClient.get(clientId)?.get(clientSeq);
   }
 
   protected report(guarantee: Guarantee, text: string): void {

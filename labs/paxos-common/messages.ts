@@ -1,11 +1,17 @@
 import type { Message } from 'harness/author';
 
-const ROLES = new Set(['prepare', 'promise', 'accept', 'learn']);
-
 export function isOfRoles({ type }: Message): boolean {
-  return ROLES.has(type);
+  return type === 'prepare' || type === 'promise' || type === 'accept' || type === 'learn';
 }
 
-export function roundOf({ type, crnd, rnd }: Message): number {
-  return Number(type === 'prepare' ? crnd : rnd);
+export function roundOf(message: Message): number {
+  return Number(message.type === 'prepare' ? message.crnd : message.rnd);
+}
+
+/** No run has so many slots. */
+const MAX_SLOTS = 2 ** 20;
+
+/** One number for a slot in a round, as a key. */
+export function placeIn(slot: unknown, rnd: unknown): number {
+  return Number(rnd) * MAX_SLOTS + Number(slot);
 }

@@ -32,8 +32,9 @@ export function sentIn(effects: readonly Effect[], ...types: readonly string[]):
 
 function allSentIn(effects: readonly Effect[]): readonly Sent[] {
   const sent: Sent[] = [];
-  for (const [index, effect] of effects.entries()) {
-    if (effect.type === 'send') sent.push({ to: effect.to, message: effect.message, index });
+  for (let index = 0; index < effects.length; index++) {
+    const effect = effects[index];
+    if (effect?.type === 'send') sent.push({ to: effect.to, message: effect.message, index });
   }
   return sent;
 }

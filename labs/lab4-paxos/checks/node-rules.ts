@@ -8,7 +8,7 @@ import {
 } from 'harness/author';
 import { lastTimer } from '../../paxos-common/last-timer.ts';
 import { PROGRESS, SECOND_VALUE, VALIDITY } from '../guarantees.ts';
-import { isDecide, keyOf, received, sentIn } from './messages.ts';
+import { isDecide, isOfRoles, keyOf, received, sentIn } from './messages.ts';
 import { inTime } from './rules/duties.ts';
 import type { History } from './rules/history.ts';
 import {
@@ -22,12 +22,15 @@ import {
 } from './rules/progress.ts';
 import { eachAccept } from './rules/proposer-rules.ts';
 
-const FIELDS: Readonly<Record<string, Readonly<Record<string, 'number' | 'string'>>>> = {
-  prepare: { from: 'number', crnd: 'number' },
-  promise: { to: 'number', from: 'number', rnd: 'number', vrnd: 'number', vval: 'string' },
-  accept: { from: 'number', rnd: 'number', val: 'string' },
-  learn: { from: 'number', rnd: 'number', val: 'string' },
-};
+const FIELDS: ReadonlyMap<string, readonly (readonly [field: string, type: string])[]> = new Map([
+  ['prepare', Object.entries({ from: 'number', crnd: 'number' })],
+  [
+    'promise',
+    Object.entries({ to: 'number', from: 'number', rnd: 'number', vrnd: 'number', vval: 'string' }),
+  ],
+  ['accept', Object.entries({ from: 'number', rnd: 'number', val: 'string' })],
+  ['learn', Object.entries({ from: 'number', rnd: 'number', val: 'string' })],
+]);
 
 /** How a node exchanges messages with others. */
 export const MESSAGE_RULES: readonly Rule<History>[] = [
@@ -37,8 +40,8 @@ export const MESSAGE_RULES: readonly Rule<History>[] = [
     explains: [...SECOND_VALUE, PROGRESS.id, VALIDITY.id],
     hint: "Send `{ type: 'prepare', ...prepare }`, and likewise for the others.",
     check: ({ node, effects }) => {
-      for (const { to, message, index } of sentIn(effects, ...Object.keys(FIELDS))) {
-        const problem = problemIn(message, node, to);
+      for (const { to, message, index } of sentIn(effects)) {
+        const problem = isOfRoles(message) ? problemIn(message, node, to) : undefined;
         if (problem !== undefined)
           return { text: `sent a ${message.type} ${problem}`, effect: index, handlers: [] };
       }
@@ -48,7 +51,7 @@ export const MESSAGE_RULES: readonly Rule<History>[] = [
 ];
 
 function problemIn(message: Message, node: NodeId, to: NodeId): string | undefined {
-  for (const [field, type] of Object.entries(FIELDS[message.type] ?? {})) {
+  for (const [field, type] of FIELDS.get(message.type) ?? []) {
     if (typeof message[field] !== type)
       return `with ${field} ${formatValue(message[field])}; expected a ${type}`;
   }

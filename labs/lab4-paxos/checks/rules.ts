@@ -1,4 +1,5 @@
-import { type Monitor, type NodeId, type ObservedStep, type Rule, ruleMonitor } from 'harness/author';
+import { type Effect, type Monitor, type NodeId, type Rule, ruleChecker } from 'harness/author';
+import { isDecide, isOfRoles } from './messages.ts';
 import { ELECTION_RULES, MESSAGE_RULES, RETRY_RULES, ROUND_RULES } from './node-rules.ts';
 import { ACCEPTOR_RULES, ANSWER_RULES, STORAGE_RULES } from './rules/acceptor-rules.ts';
 import {
@@ -51,9 +52,21 @@ export function safetyRules(nodes: readonly NodeId[], rules: Rules = SAFETY): Mo
 
 /** Compares each step with the requirements. It sees only events and effects: how a node works inside is up to the student. */
 export function paxosRules(setting: Setting, rules: Rules = RULES_OF.restarts): Monitor {
-  const advance = (history: History, step: ObservedStep) => {
-    advanceWaits(history, step);
-    history.add(step);
+  const history = new History(setting);
+  const timed = rules.filter((rule) => !SAFETY.includes(rule));
+  const checkAll = ruleChecker(rules);
+  const checkTimed = ruleChecker(timed);
+  return {
+    step(step) {
+      const violation = (step.effects.some(isOfPaxos) ? checkAll : checkTimed)(step, history);
+      if (timed.length > 0) advanceWaits(history, step);
+      history.add(step);
+      return violation;
+    },
   };
-  return ruleMonitor(new History(setting), advance, rules);
+}
+
+/** Only a step with such an effect can break a rule of `SAFETY`. */
+function isOfPaxos(effect: Effect): boolean {
+  return effect.type === 'send' ? isOfRoles(effect.message) : isDecide(effect);
 }

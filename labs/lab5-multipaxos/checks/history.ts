@@ -1,7 +1,7 @@
-import type { Message, NodeEvent, NodeId, ObservedStep } from 'harness/author';
+import type { Effect, Message, NodeEvent, NodeId, ObservedStep } from 'harness/author';
 import { isSameValue, isValue } from '../../bank-common/values.ts';
 import { lastTimer } from '../../paxos-common/last-timer.ts';
-import { isOfRoles } from '../../paxos-common/messages.ts';
+import { isOfRoles, placeIn } from '../../paxos-common/messages.ts';
 import { NO_ROUND, type Value } from './interface.ts';
 import { NodeHistory, type Reports } from './rules/node-history.ts';
 import { Votes } from './rules/votes.ts';
@@ -75,8 +75,8 @@ export class RunHistory {
     number,
     { readonly node: NodeId; readonly life: number; readonly cause: ObservedStep }
   >();
-  /** The first proposed value of each `slot round`. */
-  readonly proposed = new Map<string, unknown>();
+  /** The first proposed value of each place. */
+  readonly proposed = new Map<number, unknown>();
   /** The last request of each client. When it sends one, it has given up the earlier ones. */
   readonly latest = new Map<number, number>();
   /** Timers, and types of messages that don't belong to the roles. */
@@ -90,12 +90,14 @@ export class RunHistory {
   isBlind = false;
   private readonly byNode = new Map<NodeId, NodeHistory>();
   private readonly requests = new Map<string, Value>();
-  private readonly origins = new Map<Message, Origin>();
+  private readonly origins: Map<Message, Origin> | undefined;
   private lastAnswered = 0;
   private current: Step | undefined;
 
-  constructor(options: RunOptions) {
+  /** Only the rule `keeps-log` needs the origin of each message. */
+  constructor(options: RunOptions, keepsOrigins = true) {
     this.options = options;
+    this.origins = keepsOrigins ? new Map() : undefined;
     this.log = new DecidedLog(options.nodes, options.replicas);
     this.votes = new Votes(this.log, (rnd) => {
       const owner = this.owners.get(rnd)?.node;
@@ -122,7 +124,7 @@ export class RunHistory {
   }
 
   originOf(message: Message): Origin | undefined {
-    return this.origins.get(message);
+    return this.origins?.get(message);
   }
 
   /** Whether the slot may be decided. */
@@ -178,16 +180,13 @@ export class RunHistory {
     const { time, effects, done } = step;
     const { node, event, sent, proposals, emitted, leader, id } = this.now;
     if (event.type === 'deliver' && isOfRoles(event.message)) this.addReceived(node, event.message);
-    for (const effect of effects.slice(0, done)) node.acceptor.store(effect);
+    for (const effect of done < effects.length ? effects.slice(0, done) : effects)
+      node.acceptor.store(effect);
     for (const { message, effect } of sent) if (effect < done) this.addSent(step, node, message);
     for (const { message, effect } of proposals) if (effect < done) this.addProposal(node, message, time);
     for (const { indication, effect } of emitted)
       if (effect < done) this.addIndication(node, step, indication);
-    for (const effect of effects) {
-      if (effect.type !== 'send') continue;
-      const receiver = node.heardExecuted.get(effect.to) ?? 0;
-      this.origins.set(effect.message, { executed: node.executed, receiver });
-    }
+    this.addOrigins(node, effects);
     if (event.type === 'request')
       node.requestedIn.set(`${event.request.clientId}/${event.request.clientSeq}`, step);
     if (node.leader === id && leader !== id) node.lostLeadIn = step;
@@ -221,6 +220,15 @@ export class RunHistory {
     return node.idleMs + (event.type === 'start' ? 0 : Math.min(time - node.lastStepTime, MAX_GAP * ms));
   }
 
+  private addOrigins(node: NodeHistory, effects: readonly Effect[]): void {
+    if (this.origins === undefined) return;
+    for (const effect of effects) {
+      if (effect.type !== 'send') continue;
+      const receiver = node.heardExecuted.get(effect.to) ?? 0;
+      this.origins.set(effect.message, { executed: node.executed, receiver });
+    }
+  }
+
   private updateWaiting(): void {
     const { id, node, event, leader, emitted } = this.now;
     if (leader !== id) {
@@ -252,7 +260,7 @@ export class RunHistory {
     }
     if (event.type !== 'deliver') return;
     const { from, message } = event;
-    const origin = this.origins.get(message);
+    const origin = this.origins?.get(message);
     if (origin !== undefined) node.heardExecuted.set(from, origin.executed);
     if (message.type === 'promise') this.addPromise(node, from, message);
     if (message.type !== 'learn') return;
@@ -345,15 +353,16 @@ export class RunHistory {
   }
 }
 
-/** `slot round` of an accept or learn. */
-export function placeOf({ slot, rnd }: Message): string {
-  return `${String(slot)} ${String(rnd)}`;
+/** The slot and round of an accept or learn, as a key. */
+export function placeOf({ slot, rnd }: Message): number {
+  return placeIn(slot, rnd);
 }
 
 /** Whether an indication ends the wait of a client for this request. */
-function serves({ type, val, ...fields }: Message, clientId: number, clientSeq: number): boolean {
+function serves(indication: Message, clientId: number, clientSeq: number): boolean {
+  const { type, val } = indication;
   if (type === 'state') return true;
-  const served = type === 'apply' && isValue(val) ? val : fields;
+  const served = type === 'apply' && isValue(val) ? val : indication;
   return served.clientId === clientId && Number(served.clientSeq) >= clientSeq;
 }
 

@@ -1,7 +1,7 @@
 import { formatValue, type Monitor, type NodeId, type Rule, ruleChecker } from 'harness/author';
 import { isValue } from '../../bank-common/values.ts';
 import { WRONG_LOG } from '../guarantees.ts';
-import { RunHistory, type RunOptions } from './history.ts';
+import { RunHistory, type RunOptions, type Sent } from './history.ts';
 import { ACCEPTOR_RULES } from './rules/acceptor-rules.ts';
 import { handlerOf } from './rules/duty.ts';
 import { DUTIES, RETRY_RULES } from './rules/duty-rules.ts';
@@ -39,7 +39,8 @@ const MESSAGE_FORM: Rule<RunHistory> = {
   },
 };
 
-const SAFETY_RULES = [MESSAGE_FORM, ...ACCEPTOR_RULES, ...LEADER_RULES, ...EXECUTION_RULES];
+const isAnswer = ({ message: { type } }: Sent): boolean => type === 'promise' || type === 'learn';
+const isProposal = (sent: Sent): boolean => !isAnswer(sent);
 
 /** The names of the rules that need the storage. */
 export const DISK: readonly string[] = ['sync-before-send', 'remembers'];
@@ -58,20 +59,25 @@ export function multiPaxosRules(
   options: RunOptions,
   except: readonly string[] = [],
 ): Monitor & { readonly facts: Facts } {
-  const history = new RunHistory(options);
+  const history = new RunHistory(options, !except.includes('keeps-log'));
   const checkerOf = (rules: readonly Rule<RunHistory>[]) =>
     ruleChecker(rules.filter(({ id }) => !except.includes(id)));
-  const timed = options.ms === undefined ? [] : [...DUTIES, ...RETRY_RULES];
-  // Duties come first, because they must see every step.
-  const all = checkerOf([...timed, ...SAFETY_RULES]);
-  // Most steps only exchange heartbeats and the like. Such a step can't break a safety rule.
-  const duties = checkerOf(timed);
+  const duties = checkerOf(options.ms === undefined ? [] : [...DUTIES, ...RETRY_RULES]);
+  const form = checkerOf([MESSAGE_FORM]);
+  const acceptor = checkerOf(ACCEPTOR_RULES);
+  const leader = checkerOf(LEADER_RULES);
+  const execution = checkerOf(EXECUTION_RULES);
   return {
     step(observed) {
       if (observed.event.type === 'crash') return undefined;
       history.begin(observed);
       const { sent, emitted } = history.now;
-      const violation = (sent.length + emitted.length > 0 ? all : duties)(observed, history);
+      // Duties come first, because they must see every step. The other rules are about what their role sends or emits.
+      let violation = duties(observed, history);
+      if (sent.length > 0) violation ??= form(observed, history);
+      if (sent.some(isAnswer)) violation ??= acceptor(observed, history);
+      if (sent.some(isProposal)) violation ??= leader(observed, history);
+      if (emitted.length > 0) violation ??= execution(observed, history);
       history.end(observed);
       if (violation === undefined || history.isBlind) return undefined;
       return { ...violation, handlers: [...violation.handlers, handlerOf(observed)] };

@@ -1,6 +1,6 @@
 import type { Value as Data, Env, Message } from 'harness/author';
 import type { Value } from '../../bank-common/types.ts';
-import { fieldsOf, isValue } from '../../bank-common/values.ts';
+import { isValue } from '../../bank-common/values.ts';
 import type { Bank } from './support/bank.ts';
 
 /** Lab 6's submission, as its checks use it. */
@@ -50,37 +50,55 @@ export type RaftMessage =
     };
 
 export const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && Number(value) >= 0;
-const isBoolean = (value: unknown): boolean => typeof value === 'boolean';
-const isEntries = (value: unknown): boolean =>
-  Array.isArray(value) && value.every((entry) => isCount(entry?.term));
 
-const FIELDS = new Map(
-  Object.entries({
-    'request-vote': { lastLogIndex: isCount, lastLogTerm: isCount },
-    vote: { voteGranted: isBoolean },
-    'append-entries': {
-      prevLogIndex: isCount,
-      prevLogTerm: isCount,
-      entries: isEntries,
-      leaderCommit: isCount,
-    },
-    'install-snapshot': { lastIncludedIndex: isCount, lastIncludedTerm: isCount },
-    'append-reply': { success: isBoolean },
-  }).map(([type, tests]) => [type, Object.entries({ term: isCount, ...tests })]),
-);
+/** The types of the messages in the handout. */
+export const RAFT_TYPES: readonly string[] = [
+  'append-entries',
+  'append-reply',
+  'request-vote',
+  'vote',
+  'install-snapshot',
+];
+
+function areEntries(value: unknown): boolean {
+  if (!Array.isArray(value)) return false;
+  for (const entry of value) if (!isCount(entry?.term)) return false;
+  return true;
+}
 
 /** The first field that a message of the handout lacks. */
 export function invalidField(message: Message): string | undefined {
-  if (message.type === 'append-reply' && message.success === true && !isCount(message.matchIndex))
+  const { type } = message;
+  if (type === 'append-reply' && message.success === true && !isCount(message.matchIndex))
     return 'matchIndex';
-  return FIELDS.get(message.type)?.find(([name, isValid]) => !isValid(message[name]))?.[0];
+  if (!isCount(message.term)) return RAFT_TYPES.includes(type) ? 'term' : undefined;
+  switch (type) {
+    case 'append-entries':
+      if (!isCount(message.prevLogIndex)) return 'prevLogIndex';
+      if (!isCount(message.prevLogTerm)) return 'prevLogTerm';
+      if (!areEntries(message.entries)) return 'entries';
+      return isCount(message.leaderCommit) ? undefined : 'leaderCommit';
+    case 'append-reply':
+      return typeof message.success === 'boolean' ? undefined : 'success';
+    case 'request-vote':
+      if (!isCount(message.lastLogIndex)) return 'lastLogIndex';
+      return isCount(message.lastLogTerm) ? undefined : 'lastLogTerm';
+    case 'vote':
+      return typeof message.voteGranted === 'boolean' ? undefined : 'voteGranted';
+    case 'install-snapshot':
+      if (!isCount(message.lastIncludedIndex)) return 'lastIncludedIndex';
+      return isCount(message.lastIncludedTerm) ? undefined : 'lastIncludedTerm';
+    default:
+      return undefined;
+  }
 }
 
 /** Undefined for a message that the submission has added, including a pre-vote that reuses the type of a vote. */
 export function toRaftMessage(message: Message): RaftMessage | undefined {
-  if (!FIELDS.has(message.type) || invalidField(message) !== undefined) return undefined;
-  const isVote = message.type === 'request-vote' || message.type === 'vote';
-  if (isVote && Object.keys(message).some((name) => /^(is)?pre/i.test(name) && message[name] === true))
+  const { type } = message;
+  if (!RAFT_TYPES.includes(type) || invalidField(message) !== undefined) return undefined;
+  const isVote = type === 'request-vote' || type === 'vote';
+  if (isVote && Object.keys(message).some((name) => message[name] === true && /^(is)?pre/i.test(name)))
     return undefined;
   return message as RaftMessage;
 }
@@ -93,7 +111,8 @@ const NO_OP: Value = { clientId: -1, clientSeq: 0, noop: true, account: '', tran
 
 /** A command as the bank's ledger knows it. Whatever is not a request is a no-op. */
 export function toValue(command: unknown): Value {
-  const value = { ...fieldsOf(command), noop: false };
+  const { clientId, clientSeq, account, transaction } = Object(command) as Message;
+  const value = { clientId, clientSeq, noop: false, account, transaction };
   return isValue(value) ? value : NO_OP;
 }
 

@@ -81,8 +81,12 @@ export function reigns({
       // Bare majorities hide less than full ones.
       const bare = Math.floor(ids.length / 2);
       const some = (): readonly NodeId[] => dice.shuffle(ids).slice(dice.below(ids.length));
+      const { burst, hasOneClient, reads, repeats } = drawWorkload(dice, hasSessions, bursts);
       return {
-        ...drawWorkload(dice, hasSessions, bursts),
+        burst,
+        hasOneClient,
+        reads,
+        repeats,
         stays: dice.fault('stays', 0.3),
         contenders: dice.fault('contests', maxRequests === 0 ? 0.7 : hasRestarts ? 0.25 : 0.1)
           ? 2 + dice.below(ids.length - 1)

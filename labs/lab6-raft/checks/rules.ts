@@ -9,30 +9,55 @@ import { RAFT_VIEW } from './support/view.ts';
 
 const RULES: readonly RaftRule[] = [...ELECTION_RULES, ...LOG_RULES, ...COMMIT_RULES];
 
+type Checker = (step: ObservedStep, act: Act) => Violation | undefined;
+
 /** Watches each message and indication for a broken rule of Figure 2. */
 export class RaftRules implements Monitor {
   readonly view = RAFT_VIEW;
   readonly history: History;
-  private readonly check: (step: ObservedStep, act: Act) => Violation | undefined;
+  private readonly rules: readonly RaftRule[];
+  private readonly checkers = new Map<string, Checker>();
 
   constructor(nodes: readonly NodeId[], watches: (rule: RaftRule) => boolean = () => true) {
     this.history = new History(nodes);
-    this.check = ruleChecker(RULES.filter(watches));
+    this.rules = RULES.filter(watches);
   }
 
   step(step: ObservedStep): Violation | undefined {
-    const { history, check } = this;
+    const { history } = this;
     const node = history.of(step.node);
     let violation: Violation | undefined;
     history.addEvent(step);
-    for (const [effect, one] of step.effects.slice(0, step.done).entries()) {
-      const message = one.type === 'send' ? toRaftMessage(one.message) : undefined;
-      if (one.type === 'send')
-        violation ??= check(step, { step, effect, node, history, sent: one.message, message, to: one.to });
-      if (one.type === 'emit')
-        violation ??= check(step, { step, effect, node, history, indication: one.indication });
+    for (let effect = 0; effect < step.done; effect++) {
+      const one = step.effects[effect];
+      if (one === undefined) break;
+      const sent = one.type === 'send' ? one.message : undefined;
+      const to = one.type === 'send' ? one.to : undefined;
+      const indication = one.type === 'emit' ? one.indication : undefined;
+      const message = sent && toRaftMessage(sent);
+      const type = (sent ?? indication)?.type;
+      if (type !== undefined)
+        violation ??= this.checkerOf(type)(step, {
+          step,
+          effect,
+          node,
+          history,
+          sent,
+          message,
+          to,
+          indication,
+        });
       history.addEffect(step, one, message);
     }
     return violation;
+  }
+
+  private checkerOf(type: string): Checker {
+    let checker = this.checkers.get(type);
+    if (checker === undefined) {
+      checker = ruleChecker(this.rules.filter(({ on }) => on?.includes(type) ?? true));
+      this.checkers.set(type, checker);
+    }
+    return checker;
   }
 }

@@ -55,12 +55,8 @@ export class Director {
     if (leader === undefined) return;
     const cast = castOf(reign, leader, ranked);
     const earlier = [...sent];
-    const rounds = earlier
-      .filter(isProposal)
-      .map(({ message }) => roundOf(message))
-      .filter(Number.isFinite);
     const isHighest = returning === undefined && reign.start !== 'next-round';
-    const minRound = isHighest ? rounds.reduce((a, b) => Math.max(a, b), -1) + 1 : 0;
+    const minRound = isHighest ? highestRound(earlier) + 1 : 0;
     const rival = this.pastLeaders.findLast((id) => id !== leader);
     this.pastLeaders.push(leader);
     connect(run, reign, cast, minRound);
@@ -117,7 +113,10 @@ export class Director {
 
   /** Whether a node has sent a message of this type, after the first `since` messages of the run. */
   hasSent(since: number, id: NodeId, type: string): boolean {
-    return this.stage.sent.slice(since).some(({ from, message }) => from === id && message.type === type);
+    const { sent } = this.stage;
+    for (let i = sent.length - 1; i >= since; i--)
+      if (sent[i]?.from === id && sent[i]?.message.type === type) return true;
+    return false;
   }
 
   private returningLeader({ start, seed }: PaxosReign): NodeId | undefined {
@@ -255,6 +254,15 @@ export class Director {
 
 function isProposal({ message }: SentMessage): boolean {
   return message.type === 'prepare' || message.type === 'accept';
+}
+
+function highestRound(sent: readonly SentMessage[]): number {
+  let highest = -1;
+  for (const one of sent) {
+    const round = isProposal(one) ? roundOf(one.message) : -1;
+    if (Number.isFinite(round)) highest = Math.max(highest, round);
+  }
+  return highest;
 }
 
 /** The last `count` messages of a type from `sender` to each of `receivers`. */

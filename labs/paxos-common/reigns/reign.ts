@@ -57,7 +57,10 @@ export function drawReign(
   const isShort = promisers === 'too-few' || choices.voters === 'too-few';
   const oldAccepts = dice.fault('old accepts', 0.7) ? dice.pick('before', 'after') : 'none';
   return {
-    ...choices,
+    start: choices.start,
+    voters: choices.voters,
+    learners: choices.learners,
+    news: choices.news,
     promisers,
     picksOldest: dice.chance(isTidy(dice) ? 0.8 : 0.5),
     lags: false,

@@ -33,12 +33,14 @@ export class SingleSlotAcceptor extends AcceptorHistory {
       // The promise says that there is no vote between the two rounds.
       this.possible = this.possible.filter((one) => one.rnd <= vote.rnd || one.rnd >= rnd);
     }
-    if (vote.rnd > NO_ROUND && !includes(this.announced, vote)) this.announced.push({ ...vote, ...origin });
+    if (vote.rnd > NO_ROUND && !includes(this.announced, vote))
+      this.announced.push({ rnd: vote.rnd, val: vote.val, ...origin });
   }
 
   /** The highest announced vote below a round. */
   lastVoteBelow(rnd: number): Vote & Origin {
-    const nothing: Vote & Origin = { ...this.answered, rnd: NO_ROUND, val: NO_VALUE };
+    const { life, step } = this.answered;
+    const nothing: Vote & Origin = { rnd: NO_ROUND, val: NO_VALUE, life, step };
     return this.announced.reduce((last, one) => (one.rnd < rnd && one.rnd >= last.rnd ? one : last), nothing);
   }
 }

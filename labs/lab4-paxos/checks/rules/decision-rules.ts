@@ -166,8 +166,9 @@ function eachDecision(
   { effects }: ObservedStep,
   check: (value: Value, effect: number) => Mistake | undefined,
 ): Mistake | undefined {
-  for (const [index, effect] of effects.entries()) {
-    if (effect.type !== 'emit' || effect.indication.type !== 'decide') continue;
+  for (let index = 0; index < effects.length; index++) {
+    const effect = effects[index];
+    if (effect?.type !== 'emit' || effect.indication.type !== 'decide') continue;
     const mistake = check(effect.indication.value, index);
     if (mistake !== undefined) return mistake;
   }

@@ -1,5 +1,6 @@
 import { formatValue, type Message, type Mistake, type Rule } from 'harness/author';
 import { formatRequest, isSameValue, isValue } from '../../../bank-common/values.ts';
+import { placeIn } from '../../../paxos-common/messages.ts';
 import { NO_PROGRESS, WRONG_LOG } from '../../guarantees.ts';
 import { placeOf, type RunHistory, type Sent, type Step } from '../history.ts';
 import type { Vote } from './node-history.ts';
@@ -241,8 +242,8 @@ function wrongReport(
       vote.vrnd >= Number(rnd) ||
       vrnd > vote.vrnd ||
       (vrnd === vote.vrnd && isSameValue(vval, vote.val));
-    const isOwn = vrnd % nodeCount === step.id && !node.accepts.has(`${slot} ${vrnd}`);
-    if (isLast && (isOwn || isSameValue(node.accepts.get(`${slot} ${vrnd}`), vval))) continue;
+    const isOwn = vrnd % nodeCount === step.id && !node.accepts.has(placeIn(slot, vrnd));
+    if (isLast && (isOwn || isSameValue(node.accepts.get(placeIn(slot, vrnd)), vval))) continue;
     const known = isLast
       ? 'it had received no such accept'
       : `its last vote there was for ${formatRequest(vote.val)} in round ${vote.vrnd}`;

@@ -1,7 +1,7 @@
 import { type Effect, formatNodes, type Message, type Rule } from 'harness/author';
 import { isSameValue, isValue } from '../../../bank-common/values.ts';
 import type { Duty } from '../../../paxos-common/duties.ts';
-import { roundOf } from '../../../paxos-common/messages.ts';
+import { placeIn, roundOf } from '../../../paxos-common/messages.ts';
 import { NO_PROGRESS } from '../../guarantees.ts';
 import type { RunHistory } from '../history.ts';
 import { ALPHA, quorumOf } from '../interface.ts';
@@ -107,7 +107,7 @@ export const DUTIES: readonly Rule<RunHistory>[] = [
       const slot = node.executed + 1;
       if (event.message.slot !== slot || event.message.rnd !== node.crnd || !log.isReplicaFrom(1, id))
         return undefined;
-      const acceptors = node.learns.get(`${slot} ${node.crnd}`) ?? new Set();
+      const acceptors = node.learns.get(placeIn(slot, node.crnd)) ?? new Set();
       if (acceptors.size < quorumOf(log.replicasOf(slot).length)) return undefined;
       if (emitted.some(({ indication }) => indication.type === 'apply' || indication.type === 'state'))
         return undefined;

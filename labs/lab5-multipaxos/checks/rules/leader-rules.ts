@@ -10,8 +10,9 @@ function eachProposal(
 ): Rule<RunHistory>['check'] {
   return (_, history) => {
     const { proposals } = history.now;
-    for (const [i, { message, effect }] of proposals.entries()) {
-      const mistake = check(message, history, proposals.slice(0, i));
+    let i = 0;
+    for (const { message, effect } of proposals) {
+      const mistake = check(message, history, proposals.slice(0, i++));
       if (mistake !== undefined) return { effect, ...mistake };
     }
     return undefined;
@@ -193,10 +194,7 @@ function reportsFor(accept: Message, { now, log, proposed }: RunHistory) {
   const replicas = log.replicasOf(slot);
   const quorum = quorumOf(replicas.length);
   const promises = now.node.promises.get(Number(accept.rnd));
-  const reports = replicas.flatMap((id) => {
-    const promise = promises?.get(id);
-    return promise === undefined ? [] : [promise.get(slot)];
-  });
+  const reports = replicas.filter((id) => promises?.has(id)).map((id) => promises?.get(id)?.get(slot));
   // The leader may have used its own promise without a message.
   const isOwnHidden = !now.node.showsOwnPromises && !promises?.has(now.id);
   if (reports.length < quorum || isOwnHidden) return undefined;

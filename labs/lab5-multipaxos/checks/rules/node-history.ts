@@ -37,8 +37,8 @@ export class NodeHistory {
   readonly votes = new Map<number, Vote>();
   /** The last prepare of each round that it received. */
   readonly prepares = new Map<number, Message>();
-  /** The accepts that it received, by `slot round`. */
-  readonly accepts = new Map<string, unknown>();
+  /** The accepts that it received, by place. */
+  readonly accepts = new Map<number, unknown>();
   /** It has sent itself a promise, or a learn. Until then, it may be passing them to its own roles directly. */
   showsOwnPromises = false;
   showsOwnVotes = false;
@@ -46,8 +46,8 @@ export class NodeHistory {
   crnd = NO_ROUND;
   /** The promises that it received, by round and sender. */
   promises = new Map<number, Map<NodeId, Reports>>();
-  /** The senders of the learns that it received, by `slot round`. */
-  learns = new Map<string, Set<NodeId>>();
+  /** The senders of the learns that it received, by place. */
+  learns = new Map<number, Set<NodeId>>();
   /** The last proposal of each slot, and all proposals in order. */
   proposed = new Map<number, Proposal>();
   proposals: Proposal[] = [];

@@ -24,6 +24,7 @@ function earlyCommit(
 export const COMMIT_RULES: readonly RaftRule[] = [
   {
     id: 'commits-on-majority',
+    on: ['append-entries', 'apply'],
     requirement: '6.15',
     explains: WRONG_LOG,
     hint: 'matchIndex starts at 0 in each term. Only a successful reply of this term raises it, to the index in that reply.',
@@ -35,6 +36,7 @@ export const COMMIT_RULES: readonly RaftRule[] = [
   },
   {
     id: 'commits-own-term',
+    on: ['append-entries', 'apply'],
     requirement: '6.16',
     explains: WRONG_LOG,
     hint: 'Count replicas only for an entry of the current term. Earlier entries are committed with it.',
@@ -49,6 +51,7 @@ export const COMMIT_RULES: readonly RaftRule[] = [
   },
   {
     id: 'leader-syncs',
+    on: ['apply'],
     requirement: '6.25',
     explains: WRONG_LOG,
     hint: 'The leader counts toward a majority only with entries that it has synced.',
@@ -63,6 +66,7 @@ export const COMMIT_RULES: readonly RaftRule[] = [
   },
   {
     id: 'applies-in-order',
+    on: ['apply', 'restore'],
     requirement: '6.18',
     explains: WRONG_LOG,
     hint: 'Apply the entry after lastApplied, until lastApplied reaches commitIndex. Neither ever decreases.',
@@ -90,6 +94,7 @@ export const COMMIT_RULES: readonly RaftRule[] = [
   },
   {
     id: 'applies-committed',
+    on: ['apply'],
     requirement: '6.17',
     explains: WRONG_LOG,
     hint: 'A follower commits up to leaderCommit, but not beyond the last entry that this message has confirmed.',
@@ -109,6 +114,7 @@ export const COMMIT_RULES: readonly RaftRule[] = [
   },
   {
     id: 'replies-after-applying',
+    on: ['reply'],
     requirement: '6.9',
     explains: WRONG_LOG,
     hint: 'Answer when the client’s own command is applied. Another leader may have put a different one at its index.',

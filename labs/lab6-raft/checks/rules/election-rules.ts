@@ -1,7 +1,7 @@
 import { formatValue } from 'harness/author';
 import { MS } from '../../../bank-common/clients.ts';
 import { PROGRESS, TWO_LEADERS, WRONG_LOG } from '../../guarantees.ts';
-import { invalidField, isCount, isFromLeader } from '../interface.ts';
+import { invalidField, isCount, isFromLeader, RAFT_TYPES } from '../interface.ts';
 import { formatPosition, isAhead } from '../support/entries.ts';
 import { voteName } from './history.ts';
 import { type Act, figure2, forgotten, type RaftRule, unstored } from './rule.ts';
@@ -20,6 +20,7 @@ function otherVote({ node, message, to }: Act) {
 export const ELECTION_RULES: readonly RaftRule[] = [
   {
     id: 'message-fields',
+    on: RAFT_TYPES,
     requirement: '6.1',
     explains: [PROGRESS.id],
     hint: 'Give your messages the types of messages.ts, and the compiler finds such mistakes.',
@@ -30,6 +31,7 @@ export const ELECTION_RULES: readonly RaftRule[] = [
   },
   {
     id: 'keeps-term',
+    on: RAFT_TYPES,
     requirement: '6.26',
     explains: TWO_LEADERS,
     hint: 'Store each new term, and load it in onStart.',
@@ -42,6 +44,7 @@ export const ELECTION_RULES: readonly RaftRule[] = [
   },
   {
     id: 'rejects-old-term',
+    on: ['vote', 'append-reply'],
     requirement: '6.7',
     explains: TWO_LEADERS,
     hint: 'Compare the terms before anything else.',
@@ -57,6 +60,7 @@ export const ELECTION_RULES: readonly RaftRule[] = [
   },
   {
     id: 'adopts-term',
+    on: RAFT_TYPES,
     requirement: '6.6',
     explains: TWO_LEADERS,
     hint: 'Requests and replies both tell of a newer term. Enter it as a follower.',
@@ -69,6 +73,7 @@ export const ELECTION_RULES: readonly RaftRule[] = [
   },
   {
     id: 'one-vote',
+    on: ['request-vote', 'vote'],
     requirement: '6.3',
     explains: TWO_LEADERS,
     hint: 'Only a higher term frees the vote. A candidate has voted for itself.',
@@ -79,6 +84,7 @@ export const ELECTION_RULES: readonly RaftRule[] = [
   },
   {
     id: 'keeps-vote',
+    on: ['request-vote', 'vote'],
     requirement: '6.26',
     explains: TWO_LEADERS,
     hint: 'Store each vote, also that of a candidate for itself, and load it in onStart.',
@@ -90,6 +96,7 @@ export const ELECTION_RULES: readonly RaftRule[] = [
   },
   {
     id: 'syncs-vote',
+    on: ['vote'],
     requirement: '6.24',
     explains: TWO_LEADERS,
     hint: 'Put the vote, sync, and then send.',
@@ -102,6 +109,7 @@ export const ELECTION_RULES: readonly RaftRule[] = [
   },
   {
     id: 'up-to-date',
+    on: ['vote'],
     requirement: '6.19',
     explains: WRONG_LOG,
     hint: 'Compare the terms of the last entries first. The lengths decide only if these are equal.',
@@ -118,6 +126,7 @@ export const ELECTION_RULES: readonly RaftRule[] = [
   },
   {
     id: 'majority-elects',
+    on: ['leader', 'append-entries', 'install-snapshot'],
     requirement: '6.4',
     explains: TWO_LEADERS,
     hint: 'Count each voter once, and only votes that were granted in this term. A newer term ends the lead.',

@@ -26,21 +26,23 @@ function lostEntry({ node, history, message }: Act): string | undefined {
 export const LOG_RULES: readonly RaftRule[] = [
   {
     id: 'log-matching',
+    on: ['append-entries'],
     requirement: '6.11',
     explains: WRONG_LOG,
     hint: 'An entry keeps its term and index forever. prevLogIndex and prevLogTerm describe the entry just before the first one that is sent.',
     check: figure2('AppendEntries, arguments', ({ node, history, message }) => {
       if (message?.type !== 'append-entries') return undefined;
       const positions = positionsIn(message);
-      for (const [offset, position] of positions.entries()) {
+      for (let offset = 0; offset < positions.length; offset++) {
+        const position = positions[offset] as Position;
         const known = history.entries.get(position);
-        const [previous, entry] = [positions[offset - 1], message.entries[offset - 1]];
         if (known === undefined && position.term < message.term && !history.mayHave(node, position))
           return `sent entries with ${formatPosition(position)}, which no leader has made`;
-        if (known === undefined || previous === undefined || entry === undefined) continue;
+        if (known === undefined || offset === 0) continue;
+        const previous = positions[offset - 1] as Position;
         if (known.previous.term !== previous.term)
           return `sent ${formatPosition(position)} after an entry of term ${previous.term}, but it follows one of term ${known.previous.term}`;
-        const val = toValue(entry.command);
+        const val = toValue(message.entries[offset - 1]?.command);
         if (!isSameValue(known.val, val))
           return `sent ${formatRequest(val)} as ${formatPosition(position)}, which is ${formatRequest(known.val)}`;
       }
@@ -49,6 +51,7 @@ export const LOG_RULES: readonly RaftRule[] = [
   },
   {
     id: 'consistency-check',
+    on: ['append-reply'],
     requirement: '6.12',
     explains: WRONG_LOG,
     hint: 'Check prevLogIndex and prevLogTerm, also in a heartbeat. Confirm only up to the last entry of the message: later ones may be from another leader.',
@@ -70,6 +73,7 @@ export const LOG_RULES: readonly RaftRule[] = [
   },
   {
     id: 'syncs-entries',
+    on: ['append-reply'],
     requirement: '6.25',
     explains: WRONG_LOG,
     hint: 'Append the entries to the log, put them, sync, and then send.',
@@ -84,6 +88,7 @@ export const LOG_RULES: readonly RaftRule[] = [
   },
   {
     id: 'keeps-entries',
+    on: ['request-vote', 'append-reply'],
     requirement: '6.13',
     explains: WRONG_LOG,
     hint: 'Delete entries only from one that has another term than the leader’s. A late or repeated message must not shorten the log.',
@@ -93,6 +98,7 @@ export const LOG_RULES: readonly RaftRule[] = [
   },
   {
     id: 'keeps-log',
+    on: ['request-vote', 'append-reply'],
     requirement: '6.27',
     explains: WRONG_LOG,
     hint: 'Store each change of the log, also on the leader, and load it in onStart.',
@@ -103,6 +109,7 @@ export const LOG_RULES: readonly RaftRule[] = [
   },
   {
     id: 'last-entry',
+    on: ['request-vote'],
     requirement: '6.20',
     explains: [...WRONG_LOG, PROGRESS.id],
     hint: 'lastLogTerm is the term of the last entry, not the current term.',

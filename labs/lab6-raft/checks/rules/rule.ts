@@ -10,14 +10,16 @@ export interface Act {
   readonly node: NodeFacts;
   readonly history: History;
   /** Anything that was sent. */
-  readonly sent?: Message;
-  readonly message?: RaftMessage | undefined;
-  readonly to?: NodeId;
-  readonly indication?: Message;
+  readonly sent: Message | undefined;
+  readonly message: RaftMessage | undefined;
+  readonly to: NodeId | undefined;
+  readonly indication: Message | undefined;
 }
 
 /** A rule of Figure 2, for single effects: one step can confirm entries, apply them and answer a client. */
 export interface RaftRule extends Rule<Act> {
+  /** The types of the messages and indications that can break it. By default, it sees all. */
+  readonly on?: readonly string[];
   /** Only checks from the stage of persistence on watch it. */
   readonly needsDisk?: true;
 }

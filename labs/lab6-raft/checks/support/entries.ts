@@ -25,8 +25,10 @@ export function isAhead(a: Position, b: Position): boolean {
 export function positionsIn(message: AppendEntries | InstallSnapshot): readonly Position[] {
   if (message.type === 'install-snapshot')
     return [{ index: message.lastIncludedIndex, term: message.lastIncludedTerm }];
-  const terms = [message.prevLogTerm, ...message.entries.map(({ term }) => term)];
-  return terms.map((term, offset) => ({ index: message.prevLogIndex + offset, term }));
+  let index = message.prevLogIndex;
+  const positions = [{ index, term: message.prevLogTerm }];
+  for (const { term } of message.entries) positions.push({ index: ++index, term });
+  return positions;
 }
 
 /** All entries that leaders have sent. Each names the one before it, so they form a tree, and a log is a path in it. */
@@ -38,12 +40,13 @@ export class Entries {
   }
 
   add(message: AppendEntries): void {
-    const positions = positionsIn(message);
-    for (const [offset, { term, command }] of message.entries.entries()) {
-      const previous = positions[offset] ?? START;
-      const position = { index: previous.index + 1, term };
+    let previous = { index: message.prevLogIndex, term: message.prevLogTerm };
+    for (const { term, command } of message.entries) {
+      const index = previous.index + 1;
+      const position = { index, term };
       if (this.get(position) === undefined)
-        this.known.set(keyOf(position), { ...position, previous, val: toValue(command) });
+        this.known.set(keyOf(position), { index, term, previous, val: toValue(command) });
+      previous = position;
     }
   }
 

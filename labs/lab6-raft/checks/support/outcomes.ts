@@ -15,8 +15,9 @@ interface Applied {
 /** Judges the safety guarantees by the leaders, the applied commands, and the clients' answers. It knows no step rule, so it holds for every design. */
 export class Outcomes extends Ledger implements Monitor {
   private highestTerm = 0;
-  /** By the type of the message or indication that shows the leader, and the term. */
-  private readonly leaders = new Map<string, NodeId>();
+  /** By term: the leader that messages show, and the one that indications show. */
+  private readonly senders = new Map<number, NodeId>();
+  private readonly announced = new Map<number, NodeId>();
   private readonly applied = new Map<number, Applied>();
   private readonly appends: AppendEntries[] = [];
 
@@ -31,12 +32,12 @@ export class Outcomes extends Ledger implements Monitor {
       this.positions.delete(node);
     }
     let previous: unknown;
-    for (const effect of effects.slice(0, done)) {
+    for (const effect of done < effects.length ? effects.slice(0, done) : effects) {
       if (effect.type === 'send') this.addMessage(node, effect.message);
       if (effect.type !== 'emit') continue;
       const { type, term, index, command, result } = effect.indication;
       if (type === 'reply') this.addReply(effect.indication, time);
-      if (type === 'leader' && isCount(term)) this.addLeader(node, term, type);
+      if (type === 'leader' && isCount(term)) this.addLeader(node, term, this.announced);
       if ((type !== 'apply' && type !== 'restore') || !isCount(index)) continue;
       this.moveTo(node, index);
       if (type === 'restore') continue;
@@ -54,12 +55,12 @@ export class Outcomes extends Ledger implements Monitor {
     const message = toRaftMessage(sent);
     if (message === undefined) return;
     this.highestTerm = Math.max(this.highestTerm, message.term);
-    if (isFromLeader(message)) this.addLeader(node, message.term, 'message');
+    if (isFromLeader(message)) this.addLeader(node, message.term, this.senders);
     if (message.type !== 'append-entries' || message.entries.length === 0) return;
     this.appends.push(message);
-    for (const [offset, { command }] of message.entries.entries()) {
-      const index = message.prevLogIndex + 1 + offset;
-      const first = this.applied.get(index);
+    let index = message.prevLogIndex;
+    for (const { command } of message.entries) {
+      const first = this.applied.get(++index);
       // The leader of an earlier term may not know the entry.
       if (first === undefined || message.term <= first.term) continue;
       const val = toValue(command);
@@ -80,9 +81,9 @@ export class Outcomes extends Ledger implements Monitor {
     });
   }
 
-  private addLeader(node: NodeId, term: number, evidence: string): void {
-    const first = this.leaders.get(`${evidence} ${term}`);
-    if (first === undefined) this.leaders.set(`${evidence} ${term}`, node);
+  private addLeader(node: NodeId, term: number, leaders: Map<number, NodeId>): void {
+    const first = leaders.get(term);
+    if (first === undefined) leaders.set(term, node);
     else if (first !== node)
       this.report(ELECTION_SAFETY, `nodes ${first} and ${node} both lead term ${term}`);
   }
