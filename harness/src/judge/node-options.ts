@@ -6,7 +6,7 @@ export const JUDGE_HEAP_MIB = 512;
  * start with an option that it doesn't know, so later versions keep their defaults.
  */
 const SHORT_RUN = process.version.startsWith('v20.')
-  ? ['--max-inlined-bytecode-size-cumulative=200', '--interrupt-budget=250000']
+  ? ['--max-inlined-bytecode-size-cumulative=200', '--no-turbo-loop-peeling', '--always-sparkplug']
   : [];
 
 /** The options that Node starts a judge process with. */
