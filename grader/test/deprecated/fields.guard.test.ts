@@ -5,6 +5,8 @@ import { describe, expect, it } from 'vitest';
 import { formatResult } from '../../src/feedback/formats/index.ts';
 import { listFiles } from '../../src/files/list.ts';
 import { Result, StoredResult } from '../../src/judging/result/schema.ts';
+import { readOriginal } from '../../src/term/gradebook/results/originals.ts';
+import { readResultFile } from '../../src/term/gradebook/results/result-file.ts';
 import { root } from '../documentation/pages.ts';
 import { runCommand } from '../run-command.ts';
 import { scratchFolder } from '../scratch-folder.ts';
@@ -23,7 +25,7 @@ function lostFields(before, after) {
   return [...pathsIn(before)].filter((path) => !kept.has(path));
 }
 
-describe.each([1, 2])('the JSON of release %i', (release) => {
+describe.each([1, 2, 4])('the JSON of release %i', (release) => {
   function unpack() {
     const home = scratchFolder();
     execFileSync('tar', [
@@ -40,7 +42,9 @@ describe.each([1, 2])('the JSON of release %i', (release) => {
     const files = listFiles(folder).filter((path) => path.endsWith('.json'));
     expect(files).not.toEqual([]);
     for (const path of files) {
-      const before = readJson(folder, path);
+      const file = join(folder, path);
+      const { isComplete, digest } = readResultFile(file);
+      const before = isComplete ? readJson(file) : JSON.parse(readOriginal(file, digest).toString());
       const result = StoredResult.parse(before);
       const printed = JSON.parse(formatResult(result, 'json', {}));
       expect(lostFields(before, printed), path).toEqual([]);

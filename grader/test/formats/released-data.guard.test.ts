@@ -72,18 +72,17 @@ const EARLY_FAILURES = [
   [3, 'ln-agreement'],
   [4, 'ex-two-proposers'],
 ];
+const LATER_FAILURES = [
+  [4, 'pn-races'],
+  [6, 'el-reigns'],
+];
 
 describe.each([
-  { version: 1, failures: EARLY_FAILURES },
-  { version: 2, failures: EARLY_FAILURES },
-  {
-    version: 3,
-    failures: [
-      [4, 'pn-races'],
-      [6, 'el-reigns'],
-    ],
-  },
-])('the data of version $version', ({ version, failures }) => {
+  { version: 1, failures: EARLY_FAILURES, newPassCount: 1 },
+  { version: 2, failures: EARLY_FAILURES, newPassCount: 1 },
+  { version: 3, failures: LATER_FAILURES, newPassCount: 2 },
+  { version: 4, failures: LATER_FAILURES, newPassCount: 0 },
+])('the data of version $version', ({ version, failures, newPassCount }) => {
   it('gives the grades that its release computed, but leaves open what was never collected', async () => {
     const { home, term } = unpack(version);
     await report(term);
@@ -103,7 +102,8 @@ describe.each([
     const contents = () => listFiles(archive).map((path) => [path, text(archive, path)]);
     const before = contents();
     await report(archive, '--out', join(home, 'out'));
-    expect(gradesIn(join(home, 'out'))).toEqual(gradesIn(home));
+    // The term of version 4 went on after it was archived.
+    expect(gradesIn(join(home, 'out'))).toEqual(gradesIn(version < 4 ? home : join(home, 'archive-report')));
     expect(contents()).toEqual(before);
   });
 
@@ -128,8 +128,8 @@ describe.each([
     const before = text(term, 'adjustments.csv');
     const after = await imported();
     expect(after.slice(0, before.length)).toBe(before);
-    const added = after.slice(before.length).trim().split('\n');
-    expect(added.map((row) => row.split(',')[3])).toEqual(Array(version < 3 ? 1 : 2).fill('oral-passed'));
+    const added = after.slice(before.length).split('\n').filter(Boolean);
+    expect(added.map((row) => row.split(',')[3])).toEqual(Array(newPassCount).fill('oral-passed'));
     expect(await imported()).toBe(after);
   });
 
