@@ -57,6 +57,13 @@ export interface Transport {
   close(): Promise<void>;
 }
 
+export interface WrittenSocket {
+  readonly connecting: boolean;
+  readonly destroyed: boolean;
+  /** The bytes that the operating system has not taken yet. */
+  readonly writableLength: number;
+}
+
 /** The values that checks keep in a student's process. */
 export interface ProcessState {
   /** Set by `recordAddresses`. */
@@ -69,6 +76,7 @@ export interface ProcessState {
   /** Calls or sends that may not have settled. */
   pending: Promise<unknown>[];
   resolvedCount: number;
+  written: Set<WrittenSocket>;
   /** Makes the method `wait` return. */
   release: () => void;
 }

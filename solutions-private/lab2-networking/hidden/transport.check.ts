@@ -1,6 +1,10 @@
 import { checksOf, expect, RELIABLE } from 'harness/author';
 import { frame, nextFrame } from '../../../labs/lab2-networking/checks/frames.ts';
-import type { Lab2Check, Lab2Process } from '../../../labs/lab2-networking/checks/interface.ts';
+import type {
+  Lab2Check,
+  Lab2Process,
+  WrittenSocket,
+} from '../../../labs/lab2-networking/checks/interface.ts';
 import {
   type Group,
   interrupt,
@@ -99,8 +103,8 @@ check(
 const MAX_MESSAGES = 600;
 
 /**
- * Sends messages of 50 kB over a link that stalls, until some of them have to wait. Returns the number of messages, or undefined if
- * none had to wait.
+ * Sends messages of 50 kB over a link that stalls, until some of them wait for a full socket. Returns the number of messages, or
+ * undefined if none had to wait.
  */
 async function fillLink(
   student: Lab2Check,
@@ -113,9 +117,10 @@ async function fillLink(
   };
   await send(student, sender, 1, ['hi']);
   await receive(receiver, 1);
+  await watchSockets(sender);
   student.tell('node 0 sends messages of 50 kB to node 1, which stops reading after 100 kB');
   for (let count = 100; count <= MAX_MESSAGES; count += 100) {
-    const isWaiting = await sender.run(async ({ state }, total) => {
+    await sender.run(({ state }, total) => {
       const text = 'x'.repeat(50_000);
       while (state.pending.length < total) {
         const sent = state.transport.send(1, { number: state.pending.length, text }).then(() => {
@@ -123,17 +128,53 @@ async function fillLink(
         });
         state.pending.push(sent);
       }
-      for (let unchanged = 0, last = 0; unchanged < 10; ) {
-        await new Promise((resolve) => setTimeout(resolve, 10));
-        if (state.resolvedCount === total) return false;
-        unchanged = state.resolvedCount === last ? unchanged + 1 : 0;
-        last = state.resolvedCount;
-      }
-      return true;
     }, count);
-    if (isWaiting) return count;
+    let progress: Progress;
+    do progress = await nextProgress(sender);
+    while (progress === 'some-accepted');
+    if (progress === 'blocked') return count;
   }
   return undefined;
+}
+
+/** Collects the sockets that a node writes to in `state.written`. */
+function watchSockets(node: Lab2Process): Promise<void> {
+  return node.run(({ state, require }) => {
+    const { Socket } = require('node:net') as { readonly Socket: { readonly prototype: object } };
+    state.written = new Set();
+    // Unlike `write`, the submission can't have bound these earlier.
+    for (const name of ['_write', '_writev']) {
+      const write = Reflect.get(Socket.prototype, name) as (...args: unknown[]) => unknown;
+      Reflect.set(Socket.prototype, name, function (this: WrittenSocket, ...args: unknown[]) {
+        state.written.add(this);
+        return Reflect.apply(write, this, args);
+      });
+    }
+  });
+}
+
+type Progress = 'all-accepted' | 'some-accepted' | 'blocked';
+
+/** Waits until a send resolves, or until sends wait while a socket stays full. A pause alone may have any other cause. */
+function nextProgress(sender: Lab2Process): Promise<Progress> {
+  return sender.run(
+    async ({ state }): Promise<Progress> => {
+      const before = state.resolvedCount;
+      // Code that ignores a full socket may need a few timers to show it.
+      for (let fullCount = 0; fullCount < 10; ) {
+        await new Promise((resolve) => setTimeout(resolve, 10));
+        if (state.resolvedCount === state.pending.length) return 'all-accepted';
+        if (state.resolvedCount > before) return 'some-accepted';
+        const isFull = [...state.written].some(
+          (socket) => !socket.connecting && !socket.destroyed && socket.writableLength > 0,
+        );
+        fullCount = isFull ? fullCount + 1 : 0;
+      }
+      return 'blocked';
+    },
+    undefined,
+    'its socket has room, but no further send resolved',
+  );
 }
 
 /** Returns the numbers of the messages from `fillLink` that arrive, up to the last one. */
