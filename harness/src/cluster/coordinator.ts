@@ -7,6 +7,7 @@ import type { NodeId } from '../node/node.ts';
 import { typeOf } from '../sim/causal-past.ts';
 import { formatMessage, formatPrint } from '../sim/format-trace.ts';
 import type { JsonValue } from '../sim/trace.ts';
+import { waitOnce } from '../system/machine-load.ts';
 import { COMMANDS, type Command, CommandError, parseCommand } from './command.ts';
 import { loadDefinition } from './definition.ts';
 import { MergedRun, type ReportedStep } from './merged-run.ts';
@@ -143,16 +144,16 @@ export class Coordinator {
       }, ms);
     };
     repeatAfter(FIRST_RETRY_MS);
-    let limit: NodeJS.Timeout | undefined;
+    let cancelLimit = (): void => {};
     const hasHappened = await new Promise<boolean>((done) => {
       this.#waiting = () => {
         if (holds()) done(true);
       };
-      limit = setTimeout(() => done(false), MAX_WAIT_MS);
+      cancelLimit = waitOnce(MAX_WAIT_MS, () => done(false));
     });
     this.#waiting = undefined;
     clearTimeout(retry);
-    clearTimeout(limit);
+    cancelLimit();
     if (hasHappened) return;
     const lines = nodes.map((id) => {
       const known = last(id);

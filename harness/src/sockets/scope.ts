@@ -1,3 +1,4 @@
+import { waitOnce } from '../system/machine-load.ts';
 import { ConnectionClosed, WaitTimeout } from './errors.ts';
 
 /** A connection may close this long before the death of its process is reported, in ms. */
@@ -86,28 +87,28 @@ export class Scope {
 
   /** Returns undefined at the timeout. */
   async #wait<T>(promise: Promise<T>, timeoutMs: number): Promise<{ readonly value: T } | undefined> {
-    let timer: NodeJS.Timeout | undefined;
+    let cancel = (): void => {};
     const timeout = new Promise<undefined>((resolve) => {
-      timer = setTimeout(() => resolve(undefined), timeoutMs);
+      cancel = waitOnce(timeoutMs, () => resolve(undefined));
     });
     try {
       return await Promise.race([promise.then((value) => ({ value })), this.#failure, timeout]);
     } catch (error) {
       throw await this.findCause(error);
     } finally {
-      clearTimeout(timer);
+      cancel();
     }
   }
 
   /** If a connection closed because a process died, returns the death of the process. Returns any other error unchanged. */
   async findCause(error: unknown): Promise<unknown> {
     if (!(error instanceof ConnectionClosed)) return error;
-    let timer: NodeJS.Timeout | undefined;
+    let cancel = (): void => {};
     const timeout = new Promise<unknown>((resolve) => {
-      timer = setTimeout(() => resolve(error), DEATH_REPORT_MS);
+      cancel = waitOnce(DEATH_REPORT_MS, () => resolve(error));
     });
     const cause = await Promise.race([this.#failure.catch((failure: unknown) => failure), timeout]);
-    clearTimeout(timer);
+    cancel();
     return cause;
   }
 

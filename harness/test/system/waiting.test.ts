@@ -1,7 +1,8 @@
 import fc from 'fast-check';
 import { afterEach, expect, it, vi } from 'vitest';
+import { Scope } from '../../src/sockets/scope.ts';
 import { lineSplitter } from '../../src/system/json-lines.ts';
-import { waitPatiently } from '../../src/system/machine-load.ts';
+import { waitOnce, waitPatiently } from '../../src/system/machine-load.ts';
 
 afterEach(() => vi.useRealTimers());
 
@@ -19,8 +20,29 @@ it.each([
     () => askedCount++ < busyCount,
   );
   vi.advanceTimersByTime(1000);
-  expect(times).toEqual([ms]);
+  // The last turn of the event loop takes 1 ms on the fake clock.
+  expect(times).toEqual([ms + 1]);
 });
+
+it('does not count a pause of this process as a whole wait', async () => {
+  const onTimeout = vi.fn();
+  const cancel = waitOnce(20, onTimeout);
+  await blockPast(20);
+  cancel();
+  expect(onTimeout).not.toHaveBeenCalled();
+});
+
+it("does not end a check's wait because the judge paused", async () => {
+  const reply = blockPast(20).then(() => 'reply');
+  expect(await new Scope(20).withTimeout('no reply', reply)).toBe('reply');
+});
+
+/** Blocks this process until timers of `ms` are overdue, and resolves after they have run. */
+async function blockPast(ms: number): Promise<void> {
+  await Promise.resolve();
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 2 * ms);
+  for (let turn = 0; turn < 3; turn++) await new Promise((resolve) => setImmediate(resolve));
+}
 
 it('finds the same lines however the text is cut', () => {
   const piece = fc.string({ unit: fc.constantFrom('a', '\n', '\r', '\u2028') });
