@@ -27,6 +27,8 @@ const REASONS: Readonly<Record<string, string>> = {
   EROFS: 'the file system is read-only',
   ENOSPC: 'the disk is full',
   EDQUOT: 'your disk quota is used up',
+  EMFILE: 'this machine allows no more open files',
+  ENFILE: 'this machine has too many open files',
   EFBIG: 'the file is too large',
   EIO: 'the disk reported an error',
   ELOOP: 'the links form a loop',

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { Child, type ChildEnd, killGroup, waitPatiently } from 'harness/runtime';
+import { UsageError } from '../usage-error.ts';
 import { processTree, type Usage, usageOf } from './process-usage.ts';
 import { type JailPlan, jailCommand, type Programs } from './recipe.ts';
 
@@ -104,7 +105,7 @@ async function runCommand(
   cancelLimit();
   clearInterval(watch);
   // No submission is to blame for this.
-  if (child.pid === undefined) throw new Error(`${command[0]} ${end.exit}`);
+  if (!end.hasStarted) throw new UsageError(`${command[0]} ${end.exit}`);
   return end;
 }
 

@@ -82,7 +82,10 @@ export async function plantBugs(
     supervision(),
     GUARD_MS,
   );
-  if (planted === undefined) throw new UsageError(`No bug could be planted: the code ${breakdown?.message}.`);
+  if (planted === undefined) {
+    const subject = breakdown?.cause === 'silence' ? '' : 'the code ';
+    throw new UsageError(`No bug could be planted: ${subject}${breakdown?.message}.`);
+  }
 
   const others: Record<string, string> = {};
   for (const [i, { change }] of planted.entries()) {

@@ -6,6 +6,7 @@ import { innerJailPrefix, jailCommand, type Programs } from '../../src/jail/reci
 import { findPrograms, isRoot, type JailOptions, runInJail, runWithoutJail } from '../../src/jail/run.ts';
 import type { JailedRun, Sandbox } from '../../src/jail/sandbox.ts';
 import { makeStage, type Stage } from '../../src/jail/stage.ts';
+import { UsageError } from '../../src/usage-error.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 
 type Command = readonly string[];
@@ -171,7 +172,9 @@ describe.skipIf(process.platform !== 'linux')('the jail', () => {
 
     it("throws if the program can't be started", async () => {
       const options = { onRecord: () => {}, silenceMs: 30_000, wallMs: 30_000 };
-      await expect(runWithoutJail(['/no/such/program'], '/', options)).rejects.toThrow('ENOENT');
+      const run = runWithoutJail(['/no/such/program'], '/', options);
+      await expect(run).rejects.toThrow('ENOENT');
+      await expect(run).rejects.toThrow(UsageError);
     });
 
     it('returns the exit code and all JSON lines', async () => {

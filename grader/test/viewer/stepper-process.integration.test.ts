@@ -19,6 +19,13 @@ it('blames the machine if the stepper stays silent', async () => {
   expect(await answer).toMatchObject({ ended: true, error: expect.stringContaining('the machine is busy') });
 });
 
+it('says why the stepper could not be started', async () => {
+  vi.stubGlobal('process', Object.create(process, { execPath: { value: '/no/such/node' } }));
+  const answer = ask('');
+  vi.unstubAllGlobals();
+  expect((await answer).error).toMatch(/^the stepper could not be started: .*ENOENT/);
+});
+
 it.each([
   ['process.exit(3)', 'the stepper process ended (exit code 3)'],
   [`console.error('FATAL ERROR: JavaScript heap out of memory' + '.'.repeat(5000))`, 'ran out of memory'],

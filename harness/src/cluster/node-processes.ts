@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import type { NodeId } from '../node/node.ts';
 import { Child } from '../system/child.ts';
 import { formatSilence } from '../system/machine-load.ts';
+import { CommandError } from './command.ts';
 import { type ClusterJob, type NodeCommand, type NodeJob, NodeRecord, type NodeStep } from './records.ts';
 
 const START_GUARD_MS = 100_000;
@@ -61,15 +62,19 @@ export class NodeProcesses {
     return this.#members[id]?.process !== undefined;
   }
 
-  /** Starts the nodes that are down. Each one knows the ports of all others before it takes a step. */
+  /**
+   * Starts the nodes that are down. Each one knows the ports of all others before it takes a step. Throws `CommandError` if the machine
+   * can't start a process.
+   */
   async start(ids: readonly NodeId[]): Promise<void> {
     const members = this.#members.filter(({ id, process }) => ids.includes(id) && process === undefined);
-    await Promise.all(members.map((member) => this.#spawn(member)));
+    const spawned = await Promise.allSettled(members.map((member) => this.#spawn(member)));
     const ports = this.#members
       .filter(({ port }) => port !== 0)
       .map(({ id, port }): [NodeId, number] => [id, port]);
     for (const id of this.ids) this.send(id, { type: 'peers', ports });
     await Promise.all(members.map(({ started }) => started));
+    for (const one of spawned) if (one.status === 'rejected') throw one.reason;
   }
 
   /** `kill -9`. Returns whether the node was up. */
@@ -99,6 +104,8 @@ export class NodeProcesses {
       group: 'detached',
       sharesOutput: true,
     });
+    if (child.pid === undefined)
+      throw new CommandError(`The process of node ${id} ${(await child.ended).exit}`);
     member.process = child;
     const again = member.startCount++ > 0;
     const job: NodeJob = {

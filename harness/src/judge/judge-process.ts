@@ -37,6 +37,7 @@ export interface JudgeProcessResult {
 
 /** Why a judge process did not finish. */
 export interface Breakdown {
+  /** `silence` says nothing about the submission: the process did not start, or did not respond. */
   readonly cause: 'silence' | StopCause;
   readonly message: string;
   /** Where the submission was, if that is known. */
@@ -203,7 +204,8 @@ class RecordReader {
   }
 }
 
-function explainExit({ exit, stderr, isOutOfMemory }: ChildEnd, heapMiB: number): Breakdown {
+function explainExit({ hasStarted, exit, stderr, isOutOfMemory }: ChildEnd, heapMiB: number): Breakdown {
+  if (!hasStarted) return { cause: 'silence', message: `the judge process ${exit}` };
   // The submission can't write to standard error, so it can't fake this.
   if (isOutOfMemory) return { cause: 'memory', message: formatOutOfMemory(heapMiB) };
   const lastLine = stderr.trim().split('\n').at(-1) ?? '';

@@ -6,7 +6,7 @@ import { Students } from '../checks/students.ts';
 import { type Output, truncated } from '../run/captured-console.ts';
 import { describeFailure } from '../run/describe-error.ts';
 import type { Failure } from '../run/failure.ts';
-import { OwnSocketError, WaitTimeout } from '../sockets/errors.ts';
+import { MachineError, WaitTimeout } from '../sockets/errors.ts';
 import type { RunnerProcess } from '../sockets/runner-process.ts';
 import { Scope } from '../sockets/scope.ts';
 import type { Program } from '../sockets/student-process.ts';
@@ -152,7 +152,7 @@ export async function judgeTask(
   };
   const { hasUsedProcess } = runner;
   if (error === undefined) return { outcome: { ...used, verdict: 'pass' }, timedOut: false, hasUsedProcess };
-  if (error instanceof OwnSocketError) {
+  if (error instanceof MachineError) {
     const outcome: Outcome = { ...used, verdict: 'inconclusive', cause: 'not-run', reason: error.message };
     return { outcome, timedOut: false, hasUsedProcess };
   }
@@ -223,7 +223,7 @@ class ProcessRunner {
     try {
       await whole.withTimeout('the check did not end', Promise.resolve(body(students)));
     } catch (error) {
-      if (error instanceof OwnSocketError) {
+      if (error instanceof MachineError) {
         await scope.close();
         throw error;
       }

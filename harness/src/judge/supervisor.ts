@@ -119,9 +119,13 @@ class Supervisor {
       );
       this.#stopped.add(outcome.id);
     }
+    const blamed = `earlier checks stopped the judge ${MAX_BREAKDOWNS} times`;
     for (const id of job.ids) {
       if (this.#declared?.includes(id) && (queue.isSkipped(id) || !this.#outcomes.has(id)))
-        this.#outcomes.set(id, notRun(id, `earlier checks stopped the judge ${MAX_BREAKDOWNS} times`));
+        this.#outcomes.set(
+          id,
+          notRun(id, queue.isSkipped(id) || failedStarts < MAX_BREAKDOWNS ? blamed : problem),
+        );
     }
   }
 

@@ -1,5 +1,6 @@
 /** A cluster of real processes: the coordinator or, with the argument `node`, one of its nodes. */
 
+import { CommandError } from '../cluster/command.ts';
 import { runCluster } from '../cluster/coordinator.ts';
 import { measureLoad } from '../cluster/load.ts';
 import { runNode } from '../cluster/node-process.ts';
@@ -10,7 +11,13 @@ import * as author from './author.ts';
 async function coordinate(): Promise<void> {
   // Windows can't close half of a pipe, and may report its end as an error, so the job ends with a line break.
   const job = ClusterJob.parse(JSON.parse(lineReader(RECORD_FD)() ?? ''));
-  process.exit(await (job.load ? measureLoad : runCluster)(job, author));
+  try {
+    process.exit(await (job.load ? measureLoad : runCluster)(job, author));
+  } catch (error) {
+    if (!(error instanceof CommandError)) throw error;
+    console.error(error.message);
+    process.exit(2);
+  }
 }
 
 // Not awaited, because students get this file in a CommonJS bundle.

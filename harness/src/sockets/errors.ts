@@ -41,8 +41,13 @@ export class ConnectionClosed extends Error {
   override readonly name = 'ConnectionClosed';
 }
 
-/** A socket of the check itself failed, so the check has no verdict. */
-export class OwnSocketError extends Error {
+/** The machine could not do what the check needs, so the check has no verdict. */
+export class MachineError extends Error {
+  override readonly name: string = 'MachineError';
+}
+
+/** A socket of the check itself failed. */
+export class OwnSocketError extends MachineError {
   override readonly name = 'OwnSocketError';
   constructor(cause: Error) {
     super(

@@ -1,6 +1,6 @@
 import { CPU_LIMIT_MS, formatStall } from '../load/watchdog.ts';
 import { waitPatiently } from '../system/machine-load.ts';
-import { ProcessDied, ProcessStalled, StudentError } from './errors.ts';
+import { MachineError, ProcessDied, ProcessStalled, StudentError } from './errors.ts';
 import { Notifier } from './notifier.ts';
 import type { RemoteError, Reply, Request } from './protocol.ts';
 import { type ProcessListener, RunnerProcess } from './runner-process.ts';
@@ -248,15 +248,19 @@ export class StudentProcess<S, State = Record<string, unknown>> implements Proce
   }
 
   #handleExit(reason: string): void {
-    const crash = this.#crash;
-    const cause = crash === undefined ? reason : `crashed: ${crash.name}: ${crash.message}`;
-    const { stall } = this.#process;
-    const error =
-      stall === undefined
-        ? new ProcessDied(`${this.name} ${cause}`, crash)
-        : new ProcessStalled(`${this.name} ${formatStall(CPU_LIMIT_MS)}`, stall.frames);
+    const error = this.#explainExit(reason);
     if (!this.#isStopped) this.#scope.fail(error);
     for (const { reject } of this.#pending.values()) reject(error);
     this.#pending.clear();
+  }
+
+  #explainExit(reason: string): Error {
+    const { pid, stall } = this.#process;
+    if (pid === undefined) return new MachineError(`${this.name} ${reason}. This is not caused by your code`);
+    if (stall !== undefined)
+      return new ProcessStalled(`${this.name} ${formatStall(CPU_LIMIT_MS)}`, stall.frames);
+    const crash = this.#crash;
+    const cause = crash === undefined ? reason : `crashed: ${crash.name}: ${crash.message}`;
+    return new ProcessDied(`${this.name} ${cause}`, crash);
   }
 }

@@ -1,6 +1,6 @@
+import { type ChildProcess, type SpawnOptions, spawn } from 'node:child_process';
 import { parse as parsePath } from 'node:path';
 import type { Readable } from 'node:stream';
-import { execa, type Options, type ResultPromise } from 'execa';
 import { cleanUpAtExit } from './interrupts.ts';
 import { lineSplitter, RECORD_FD } from './json-lines.ts';
 import { waitPatiently } from './machine-load.ts';
@@ -12,6 +12,13 @@ export const BARE_ENV = { TZ: 'UTC', SystemRoot: process.env.SystemRoot };
 const MAX_STDERR = 4000;
 /** V8 reports this only on standard error, before a long stack. */
 const OUT_OF_MEMORY = /heap out of memory|Allocation failed|Array buffer allocation failed/;
+/** Why a process can't be started, by error code. */
+const SHORTAGES: Readonly<Record<string, string>> = {
+  EMFILE: 'this machine allows no more open files (EMFILE); raise the limit with `ulimit -n`',
+  ENFILE: 'this machine has too many open files (ENFILE); close other programs',
+  EAGAIN: 'this machine allows no more processes (EAGAIN); close other programs',
+  ENOMEM: 'this machine is out of memory (ENOMEM); close other programs',
+};
 
 export interface ChildOptions {
   readonly env: Readonly<Record<string, string | undefined>>;
@@ -38,6 +45,8 @@ export interface ChildOptions {
 export interface ChildEnd<Cause extends string = never> {
   /** `silent` says nothing about the submission: the machine may be the cause. */
   readonly ending: 'itself' | 'silent' | 'flood' | 'stopped' | Cause;
+  /** If not, the machine is the cause, and never the submission. */
+  readonly hasStarted: boolean;
   /** The exit code, the signal, or why it didn't start. For messages only. */
   readonly exit: string;
   readonly exitCode: number | undefined;
@@ -53,7 +62,8 @@ export class Child<Cause extends string = never> {
   onRecord: (record: unknown) => void = () => {};
   /** Resolves after the last record. */
   readonly ended: Promise<ChildEnd<Cause>>;
-  readonly #process: ResultPromise;
+  /** Undefined if it could not be started. */
+  readonly #process: ChildProcess | undefined;
   readonly #options: ChildOptions;
   #ending: ChildEnd<Cause>['ending'] = 'itself';
   #hasExited = false;
@@ -66,58 +76,58 @@ export class Child<Cause extends string = never> {
     const { env, usesStdout, group = 'own', sharesOutput } = options;
     this.#options = options;
     const stderr = sharesOutput ? 'inherit' : 'pipe';
-    const execaOptions: Options = {
+    const spawnOptions: SpawnOptions = {
       stdio: usesStdout
         ? ['pipe', 'pipe', stderr]
         : ['pipe', sharesOutput ? 'inherit' : 'ignore', stderr, 'pipe'],
       env,
-      extendEnv: false,
       // The working directory of this process may be deleted, or closed to this user.
       cwd: parsePath(process.execPath).root,
       // Windows has no process groups, and ends the children of a process with it unless they are detached.
       detached: group === 'detached' || (group === 'own' && process.platform !== 'win32'),
-      cleanup: false,
-      buffer: false,
-      reject: false,
+      windowsHide: true,
     };
-    this.#process = execa(program, args, execaOptions);
-    this.#readRecords(this.#process.stdio.at(usesStdout ? 1 : RECORD_FD) as Readable);
-    this.#process.stdin?.on('error', () => {});
-    this.#process.stderr?.setEncoding('utf8').on('data', (text: string) => {
+    const child = trySpawn(program, args, spawnOptions);
+    if (child instanceof Promise) {
+      this.#hasExited = true;
+      this.ended = child.then(({ code = '', message }) =>
+        this.#describeEnd(`could not be started: ${SHORTAGES[code] ?? message}`),
+      );
+      return;
+    }
+    this.#process = child;
+    // A broken pipe or a failed kill means that the process has ended, which `close` reports.
+    for (const emitter of [child, ...child.stdio]) emitter?.on('error', () => {});
+    this.#readRecords(child.stdio.at(usesStdout ? 1 : RECORD_FD) as Readable);
+    child.stderr?.setEncoding('utf8').on('data', (text: string) => {
       this.#isOutOfMemory ||= OUT_OF_MEMORY.test(this.#stderr + text);
       this.#stderr = (this.#stderr + text).slice(-MAX_STDERR);
       options.onStderr?.(text);
     });
     const cancelCleanup = group === 'own' ? cleanUpAtExit(() => this.stop()) : undefined;
-    this.#process.once('exit', () => {
+    child.once('exit', () => {
       // A descendant that is still alive would keep the pipes open.
-      this.#kill();
+      this.#kill(child);
       this.#hasExited = true;
     });
-    this.ended = this.#process.then(({ signal, exitCode, originalMessage }) => {
-      this.#hasExited = true;
-      this.guard(undefined);
-      cancelCleanup?.();
-      const exit =
-        exitCode === undefined ? `could not be started: ${originalMessage}` : `exit code ${exitCode}`;
-      return {
-        ending: this.#ending,
-        exit: signal ?? exit,
-        exitCode,
-        signal,
-        stderr: this.#stderr,
-        isOutOfMemory: this.#isOutOfMemory,
-      };
+    this.ended = new Promise((resolve) => {
+      child.once('close', (exitCode, signal) => {
+        this.guard(undefined);
+        cancelCleanup?.();
+        resolve(
+          this.#describeEnd(signal ?? `exit code ${exitCode}`, exitCode ?? undefined, signal ?? undefined),
+        );
+      });
     });
   }
 
   get pid(): number | undefined {
-    return this.#process.pid;
+    return this.#process?.pid;
   }
 
   /** Whether it can still be sent input. */
   get isListening(): boolean {
-    return this.#process.stdin?.writable === true;
+    return this.#process?.stdin?.writable === true;
   }
 
   send(record: unknown): void {
@@ -125,11 +135,11 @@ export class Child<Cause extends string = never> {
   }
 
   write(text: string): void {
-    if (this.isListening) this.#process.stdin?.write(text);
+    if (this.isListening) this.#process?.stdin?.write(text);
   }
 
   endInput(): void {
-    this.#process.stdin?.end();
+    this.#process?.stdin?.end();
   }
 
   /** From now on, stops it as `silent` if it writes nothing for `ms`, or for longer on a busy machine. `undefined` ends the guard. */
@@ -153,14 +163,26 @@ export class Child<Cause extends string = never> {
     if (this.#ending !== 'itself') return;
     this.#ending = cause;
     // The id of a process that has exited may be another's by now.
-    if (this.#hasExited || this.pid === undefined) return;
-    this.#options.beforeStop?.(this.pid);
-    this.#kill();
+    if (this.#hasExited || this.#process?.pid === undefined) return;
+    this.#options.beforeStop?.(this.#process.pid);
+    this.#kill(this.#process);
   }
 
-  #kill(): void {
-    if (this.#options.group === 'shared') this.#process.kill('SIGKILL');
-    else killTree(this.#process);
+  #kill(child: ChildProcess): void {
+    if (this.#options.group === 'shared') child.kill('SIGKILL');
+    else killTree(child);
+  }
+
+  #describeEnd(exit: string, exitCode?: number, signal?: string): ChildEnd<Cause> {
+    return {
+      ending: this.#ending,
+      hasStarted: this.#process !== undefined,
+      exit,
+      exitCode,
+      signal,
+      stderr: this.#stderr,
+      isOutOfMemory: this.#isOutOfMemory,
+    };
   }
 
   #readRecords(records: Readable): void {
@@ -172,6 +194,20 @@ export class Child<Cause extends string = never> {
       length += text.length;
       if (length > maxOutput || split(text) > maxLine) this.stop('flood');
     });
+  }
+}
+
+/** Returns a running process, or the error that prevented it. Node throws some of these errors, and emits others later. */
+function trySpawn(
+  program: string,
+  args: readonly string[],
+  options: SpawnOptions,
+): ChildProcess | Promise<NodeJS.ErrnoException> {
+  try {
+    const child = spawn(program, args, options);
+    return child.pid === undefined ? new Promise((resolve) => child.once('error', resolve)) : child;
+  } catch (error) {
+    return Promise.resolve(error as NodeJS.ErrnoException);
   }
 }
 

@@ -1,4 +1,7 @@
-import { afterEach, expect, it, vi } from 'vitest';
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
 import { BARE_ENV, Child } from '../../src/system/child.ts';
 
 afterEach(() => vi.useRealTimers());
@@ -28,6 +31,10 @@ it('reports a program that is missing', async () => {
   expect(exit).toMatch(/^could not be started: .*ENOENT/);
 });
 
+it('reports an error that Node throws at the start', async () => {
+  expect(await new Child(['no\0program'], { env: BARE_ENV }).ended).toMatchObject({ hasStarted: false });
+});
+
 it('passes on only the given environment', async () => {
   vi.stubEnv('SECRET', '1');
   const { child, records } = start(`write(JSON.stringify([process.env.SECRET, process.env.TZ]) + '\\n')`);
@@ -52,6 +59,27 @@ it('keeps the first cause of a stop', async () => {
   child.stopOn(AbortSignal.abort());
   child.stop('flood');
   expect((await child.ended).ending).toBe('stopped');
+});
+
+it('reads a record that arrived while this process was blocked, before it reports silence', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'child-test-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const written = join(folder, 'written');
+  const { child, records } = start(
+    `write('1\\n'); require('fs').writeFileSync(${JSON.stringify(written)}, ''); process.stdin.resume()`,
+  );
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+  child.guard(1000);
+  // After an immediate, as after a timer, the event loop reads input before it runs new immediates.
+  await new Promise<void>((resolve) =>
+    setImmediate(() => {
+      while (!existsSync(written));
+      vi.runAllTimers();
+      setImmediate(resolve);
+    }),
+  );
+  child.endInput();
+  expect([(await child.ended).ending, records]).toEqual(['itself', [1]]);
 });
 
 it('counts silence from the last record', async () => {

@@ -63,6 +63,7 @@ export class StepperProcess {
 }
 
 function formatEnd(end: ChildEnd): string {
+  if (!end.hasStarted) return `the stepper ${end.exit}`;
   if (end.ending === 'silent') return `the stepper ${formatSilence(GUARD_MS)}`;
   if (end.ending === 'stopped') return 'the stepper was stopped';
   if (end.isOutOfMemory) return `ran out of memory (the limit is ${HEAP_MIB} MiB)`;
