@@ -7,10 +7,10 @@ on:
 permissions:
   contents: read
 jobs:
-  guard:
-    name: Quick tests and the guard, Node ${{ matrix.node }}
+  quick:
+    name: Quick tests, Node ${{ matrix.node }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 30
     strategy:
       fail-fast: false
       matrix:
@@ -26,9 +26,35 @@ jobs:
       - name: Allow jails
         run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - name: Test
-        run: bash .ci/run
-  full:
-    name: All tests, ${{ matrix.lab || 'the tool' }}
+        run: |
+          npm ci
+          npm test
+  guard:
+    name: The guard, shard ${{ matrix.shard }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1/4, 2/4, 3/4, 4/4]
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 22
+          cache: npm
+      - name: Allow jails
+        run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
+      - name: Test
+        env:
+          SHARD: ${{ matrix.shard }}
+        run: |
+          npm ci
+          npm run test:guard -- --shard="$SHARD"
+  audits:
+    name: Complete audits, ${{ matrix.lab || 'the tool' }}
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     strategy:
@@ -50,7 +76,7 @@ jobs:
           LAB: ${{ matrix.lab }}
         run: |
           npm ci
-          npm run test:full -- "${LAB:---without-labs}"
+          npm run test:full -- --project='audit*' "${LAB:---without-labs}"
   students:
     name: Students' commands, ${{ matrix.os }}, Node ${{ matrix.node }}
     runs-on: ${{ matrix.os }}

@@ -11,7 +11,8 @@ const bin = (name) => join(root, 'node_modules', name);
 
 const FORMAT = ['Format and lint', bin('@biomejs/biome/bin/biome'), 'ci', '--error-on-warnings', '.'];
 const TYPES = ['Types', bin('typescript/bin/tsc'), '-p', 'tsconfig.json'];
-const staticChecks = args.some((word) => !word.startsWith('-')) ? [] : [FORMAT, TYPES];
+const isSelection = args.some((word) => !word.startsWith('-') || word.startsWith('--project='));
+const staticChecks = isSelection ? [] : [FORMAT, TYPES];
 const tests = (projects, ...options) => [
   'Tests',
   bin('vitest/vitest.mjs'),

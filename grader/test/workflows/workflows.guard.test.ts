@@ -32,13 +32,12 @@ beforeAll(() => writeAssignment(handout, [3, 4]));
 /** Stand-ins for programs that change the machine or take long. They log their arguments. All other programs really run. */
 const STAND_INS: Readonly<Record<string, string>> = {
   npm: `case "$*" in
-  ci|test|"run test:full "*|"run lab"*|"exec -- vitest "*|"run setup"|"run grade -- doctor"|"run --silent bench -- "*)
+  ci|test|"run test:"*|"run lab"*|"exec -- vitest "*|"run setup"|"run grade -- doctor"|"run --silent bench -- "*)
     echo "npm $*" >> "$STAND_IN_LOG"; echo "stand-in for npm $*" ;;
   "run --silent feedback -- "*) shift 4; exec node grader/bin/run.mjs feedback "$@" ;;
   *) echo "no stand-in for npm $*" >&2; exit 99 ;;
 esac`,
   sudo: 'echo "sudo $*" >> "$STAND_IN_LOG"',
-  bash: 'case "$*" in ".ci/run") echo "bash $*" >> "$STAND_IN_LOG" ;; *) exec /bin/bash "$@" ;; esac',
 };
 
 /** Runs a step with the files and variables of a GitHub runner, and without this machine's environment. */
@@ -127,7 +126,7 @@ describe('the workflows', () => {
     expect(readdirSync(join(root, '.github', 'workflows'))).toEqual(
       expect.arrayContaining(['ci.yml', 'official.yml']),
     );
-    expect(WORKFLOWS.map((path) => scripts(path).length)).toEqual([10, 8, 2]);
+    expect(WORKFLOWS.map((path) => scripts(path).length)).toEqual([12, 8, 2]);
   });
 });
 
@@ -137,16 +136,20 @@ describe('ci.yml', () => {
   it('runs all steps successfully', async () => {
     const log: string[] = [];
     for (const script of scripts(path)) {
-      const done = await runStep(script, root);
+      const done = await runStep(script, root, { SHARD: '1/4' });
       expect([script.name, done.exitCode, done.stderr]).toEqual([script.name, 0, '']);
       log.push(...done.log);
     }
     expect(log).toEqual([
       'sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0',
-      'bash .ci/run',
+      'npm ci',
+      'npm test',
       'sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0',
       'npm ci',
-      'npm run test:full -- --without-labs',
+      'npm run test:guard -- --shard=1/4',
+      'sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0',
+      'npm ci',
+      'npm run test:full -- --project=audit* --without-labs',
       'npm ci',
       'npm run lab2 -- --check --solution',
       'npm run lab5 -- --cluster --load --solution',
@@ -156,15 +159,23 @@ describe('ci.yml', () => {
     ]);
   });
 
-  it('runs all tests of each lab in a job of its own', async () => {
+  it('runs the quick tests on two versions of Node, and each shard of the guard once', () => {
     const { jobs } = parse(readFileSync(join(root, path), 'utf8'));
-    expect(jobs.full.strategy.matrix.lab).toEqual(['', ...labNumbers().map((number) => `lab${number}`)]);
+    expect(jobs.quick.strategy.matrix).toEqual({ node: [20, 24] });
+    const { matrix } = jobs.guard.strategy;
+    expect(matrix).toEqual({ shard: matrix.shard.map((_, i, all) => `${i + 1}/${all.length}`) });
+    expect(jobs.guard.steps.at(-1).env.SHARD).toContain('matrix.shard');
+  });
+
+  it('runs the complete audit of each lab in a job of its own', async () => {
+    const { jobs } = parse(readFileSync(join(root, path), 'utf8'));
+    expect(jobs.audits.strategy.matrix.lab).toEqual(['', ...labNumbers().map((number) => `lab${number}`)]);
     const { log } = await runStep(
-      scripts(path).findLast(({ job }) => job === 'full'),
+      scripts(path).findLast(({ job }) => job === 'audits'),
       root,
       { LAB: 'lab5' },
     );
-    expect(log).toContain('npm run test:full -- lab5');
+    expect(log).toContain('npm run test:full -- --project=audit* lab5');
   });
 
   it('reports benchmarks in the step summary', async () => {
@@ -172,13 +183,12 @@ describe('ci.yml', () => {
     expect(summary).toContain('### explore\n```text\nstand-in for npm run --silent bench -- explore\n```\n');
   });
 
-  it('uses only scripts and files that exist', () => {
+  it('uses only scripts that exist', () => {
     const { scripts: own } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
     const named = WORKFLOWS.flatMap(scripts).flatMap(({ run }) =>
       [...run.matchAll(/npm run (?:--silent )?([\w:]+)/g)].map(([, name]) => name),
     );
     expect(named.filter((name) => own[name ?? ''] === undefined)).toEqual([]);
-    expect(existsSync(join(root, '.ci', 'run'))).toBe(true);
   });
 });
 
