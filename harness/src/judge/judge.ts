@@ -35,7 +35,6 @@ export async function judge(job: Job, author: object, nextId: () => string | und
   const { bodies, declared } = loadChecks(job.checks, author);
   write({ type: 'declared', checks: declared });
   if (job.mode === 'processes') {
-    // Only here: loading execa makes standard input non-blocking, and other checks wait there for their next id.
     const { judgeProcesses } = await import('./judge-processes.ts');
     await judgeProcesses(job, bodies, fileURLToPath(new URL('./runner.cjs', import.meta.url)), write);
   } else if (job.diagnose !== undefined) {
