@@ -1,3 +1,4 @@
+import { availableParallelism } from 'node:os';
 import {
   type Bundles,
   type Job,
@@ -40,6 +41,8 @@ const DEEP_HEAP_MIB = 8192;
 const MAX_WORKERS = 2;
 /** For fewer checks, a second judge process costs more than it saves. */
 const MIN_CHECKS_PER_WORKER = 3;
+/** During a check of a few seconds, V8 keeps a second core busy with compiling. */
+const CORES_PER_WORKER = 2;
 
 /**
  * Runs the checks of a bundled submission: the chosen checks in two judge processes, then saved failures, then new seeds. Each mode has its
@@ -76,10 +79,23 @@ function byMode(lab: JudgedLab, chosen: readonly ExpectedCheck[], options: Judgi
   return modes.map((mode) => {
     const checks = chosen.filter(({ id }) => modeOf(lab, id) === mode);
     const max = Math.floor((options.workers ?? MAX_WORKERS) / modes.length);
-    const isShared = mode !== 'processes' && options.inspect === undefined;
+    const isShared =
+      mode !== 'processes' && options.inspect === undefined && sharedIds(checks, options)?.length !== 0;
     const workers = isShared ? Math.min(max, Math.floor(checks.length / MIN_CHECKS_PER_WORKER)) : 1;
     return { mode, checks, workers: Math.max(1, workers) };
   });
+}
+
+/**
+ * The checks that a second judge process may take, if not all. It has to compile the simulator and the lab's rules again, which costs more
+ * than it saves on a small machine. Explorations use other code.
+ */
+function sharedIds(
+  checks: readonly ExpectedCheck[],
+  { deep, runs = 0 }: JudgingOptions,
+): readonly string[] | undefined {
+  if (deep === true || runs > 0 || availableParallelism() >= MAX_WORKERS * CORES_PER_WORKER) return undefined;
+  return checks.filter(({ kind }) => kind === 'exploration').map(({ id }) => id);
 }
 
 /** Only one judge process at a time can wait for the debugger. */
@@ -149,7 +165,7 @@ async function judgeMode(judging: Judging, mode: Mode, bundles: Bundles, stop: A
   const { checks: chosen, saved, gate, ...options } = judging;
   const job = jobFor(judging, mode, bundles.get(mode)?.code ?? '');
   const signal = AbortSignal.any([stop, options.signal ?? stop]);
-  const supervisor = supervisionFor({ ...options, signal });
+  const supervisor = { ...supervisionFor({ ...options, signal }), sharedIds: sharedIds(chosen, options) };
   const byId = new Map(chosen.map((check) => [check.id, check]));
   const onProgress: NonNullable<SupervisorOptions['onProgress']> = (progress) => {
     const check = byId.get(progress.type === 'start' ? progress.id : progress.outcome.id);

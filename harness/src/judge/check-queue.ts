@@ -16,13 +16,16 @@ export class CheckQueue {
     this.#waiting = [...ids];
   }
 
-  get isEmpty(): boolean {
-    return this.#waiting.length === 0;
+  /** Whether any check is waiting, or any of `ids`. */
+  has(ids?: readonly string[]): boolean {
+    return this.#waiting.some((id) => ids?.includes(id) ?? true);
   }
 
-  /** The first check, or the last one. */
-  take(from: 'start' | 'end'): string | undefined {
-    return from === 'start' ? this.#waiting.shift() : this.#waiting.pop();
+  /** The first check, or the last one. With `ids`, one of these. */
+  take(from: 'start' | 'end', ids?: readonly string[]): string | undefined {
+    const id = this.#waiting.filter((one) => ids?.includes(one) ?? true).at(from === 'start' ? 0 : -1);
+    this.#waiting = this.#waiting.filter((one) => one !== id);
+    return id;
   }
 
   putBack(ids: readonly string[]): void {

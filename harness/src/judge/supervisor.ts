@@ -26,6 +26,8 @@ export interface SupervisorOptions extends JudgeProcessOptions {
   readonly isSeparate?: boolean;
   /** The number of judge processes at a time. Checks with real processes always share one. */
   readonly workers?: number;
+  /** The checks that other processes than the first may take. By default, all. */
+  readonly sharedIds?: readonly string[] | undefined;
 }
 
 /** With `some`, only this many checks are repeated that are stopped again. */
@@ -86,11 +88,13 @@ class Supervisor {
     // Breakdowns outside of checks, for which no check is to blame.
     let failedStarts = 0;
     // Two processes take checks from opposite ends. Neighbors use the same code, which each process has to compile.
-    const work = async (from: 'start' | 'end') => {
-      while (!queue.isEmpty && failedStarts < MAX_BREAKDOWNS) {
+    const work = async (worker: number) => {
+      const from = worker % 2 === 0 ? 'start' : 'end';
+      const allowed = worker === 0 ? undefined : this.#options.sharedIds;
+      while (queue.has(allowed) && failedStarts < MAX_BREAKDOWNS) {
         const taken: string[] = [];
         const take = () => {
-          const id = queue.take(from);
+          const id = queue.take(from, allowed);
           if (id !== undefined) taken.push(id);
           return id;
         };
@@ -106,7 +110,7 @@ class Supervisor {
         queue.putBack(taken.filter((id) => !this.#outcomes.has(id) && !interrupted.includes(id)));
       }
     };
-    await Promise.all(Array.from({ length: workers }, (_, i) => work(i % 2 === 0 ? 'start' : 'end')));
+    await Promise.all(Array.from({ length: workers }, (_, worker) => work(worker)));
     if (this.#declared === undefined && job.ids.length > 0)
       throw new NotExamined(`The judge did not start: ${problem}.`);
 

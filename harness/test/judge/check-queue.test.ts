@@ -38,6 +38,14 @@ describe('a queue of checks', () => {
     );
   });
 
+  it('gives a restricted process only its own checks, and leaves the others', () => {
+    const queue = new CheckQueue(ids);
+    const own = [ids[3], ids[7]];
+    expect([queue.take('end', own), queue.has(own), queue.take('end', own)]).toEqual([ids[7], true, ids[3]]);
+    expect([queue.has(own), queue.take('end', own)]).toEqual([false, undefined]);
+    expect([queue.has(), queue.take('end')]).toEqual([true, ids[11]]);
+  });
+
   it('returns checks that did not start in their old order', () => {
     const queue = new CheckQueue(ids);
     const takeThree = () => [queue.take('start'), queue.take('end'), queue.take('start')];
