@@ -1,7 +1,7 @@
-/** Wall-clock times of whole commands. */
+/** The elapsed time and the processor time of whole commands. */
 
 import { spawnSync } from 'node:child_process';
-import { existsSync, rmSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { toolRoot } from 'harness/runtime';
 import {
@@ -86,30 +86,53 @@ export function benchGrade(): number {
 
 /** Prints the median time of each command, and its ratio to the first. They take turns, so that load affects all alike. */
 function compare(runCount: number, commands: Readonly<Record<string, readonly string[]>>): void {
-  const rows = Object.entries(commands).map(([name, args]) => ({ name, args, times: [] as number[] }));
+  const rows = Object.entries(commands).map(([name, args]) => ({
+    name,
+    args,
+    times: [] as number[],
+    cpuTimes: [] as number[],
+  }));
   withScratch('bench', (cwd) => {
     for (let run = 0; run < runCount; run++) {
-      for (const { name, args, times } of rows) {
+      for (const { name, args, times, cpuTimes } of rows) {
         // Saved failures would add runs.
         rmSync(join(cwd, '.lab'), { recursive: true, force: true });
         const begun = performance.now();
+        const usedBefore = childrenCpuMs();
         const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd, encoding: 'utf8' });
         if (status !== 0 && !(status === 1 && args.includes('--impl')))
           throw new UsageError(`Can't measure "${name}", because it failed:\n${stdout}${stderr}`);
         times.push(performance.now() - begun);
+        if (usedBefore !== undefined) cpuTimes.push((childrenCpuMs() ?? 0) - usedBefore);
       }
     }
   });
   printMedians(rows);
 }
 
-export function printMedians(rows: readonly { readonly name: string; readonly times: number[] }[]): void {
-  let first: number | undefined;
-  for (const { name, times } of rows) {
-    const ms = times.sort((a, b) => a - b)[times.length >> 1] ?? 0;
-    first ??= ms;
-    console.log(
-      `${name.padEnd(36)}${ms.toFixed(0).padStart(7)} ms  ${(ms / first).toFixed(2)} ×  (median of ${times.length})`,
-    );
+/** The processor time of all processes that this one has waited for, and of theirs. Only Linux tells it. */
+function childrenCpuMs(): number | undefined {
+  if (process.platform !== 'linux') return undefined;
+  // The fields `cutime` and `cstime` of proc_pid_stat(5), in hundredths of a second.
+  const [user, system] = readFileSync('/proc/self/stat', 'utf8')
+    .replace(/^.*\) /s, '')
+    .split(' ')
+    .slice(13);
+  return 10 * (Number(user) + Number(system));
+}
+
+interface Row {
+  readonly name: string;
+  readonly times: readonly number[];
+  readonly cpuTimes?: readonly number[];
+}
+
+export function printMedians(rows: readonly Row[]): void {
+  const median = (all: readonly number[] = []): number => all.toSorted((a, b) => a - b)[all.length >> 1] ?? 0;
+  const format = (all: readonly number[], first: readonly number[] | undefined): string =>
+    `${median(all).toFixed(0).padStart(7)} ms  ${(median(all) / median(first)).toFixed(2)} ×`;
+  for (const { name, times, cpuTimes = [] } of rows) {
+    const cpu = cpuTimes.length === 0 ? '' : `, processor${format(cpuTimes, rows[0]?.cpuTimes)}`;
+    console.log(`${name.padEnd(36)}${format(times, rows[0]?.times)}${cpu}  (median of ${times.length})`);
   }
 }

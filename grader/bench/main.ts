@@ -12,7 +12,7 @@ export async function runBench(what: string, options: BenchOptions): Promise<num
     lines: async () => (await import('./lines.ts')).benchLines(labs, only),
     start: async () => (await import('./commands.ts')).benchStart(),
     grade: async () => (await import('./commands.ts')).benchGrade(),
-    sim: async () => (await import('./sim.ts')).benchSim(),
+    sim: async () => (await import('./sim.ts')).benchSim(labs),
     explore: async () => (await import('./explore.ts')).benchExplore(),
     linearizability: async () => (await import('./linearizability.ts')).benchLinearizability(),
     loops: async () => (await import('./loops.ts')).benchLoops(),
