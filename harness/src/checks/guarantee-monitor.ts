@@ -21,7 +21,8 @@ class Facts {
     }
     for (const item of this.observer.itemsOf(step)) {
       const key = keyOf(item);
-      if (!this.#keys.has(key)) this.all = [...this.all, item];
+      if (this.#keys.has(key)) continue;
+      this.all = this.all.concat([item]);
       this.#keys.add(key);
     }
   }

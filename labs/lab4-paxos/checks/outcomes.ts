@@ -59,13 +59,15 @@ export const outcomes: Collection<Outcome> = {
 
 /** The decisions, and the votes that complete a quorum. After any of them, the value must never change. */
 export function finalOutcomes(outcomes: readonly Outcome[], nodeCount: number): readonly Outcome[] {
-  const voters = new Map<string, Set<NodeId>>();
+  const votes: { readonly rnd: number; readonly value: Value; readonly nodes: Set<NodeId> }[] = [];
   return outcomes.filter(({ node, rnd, value }) => {
     if (rnd === undefined) return true;
-    const key = `${rnd} ${value}`;
-    const nodes = (voters.get(key) ?? new Set<NodeId>()).add(node);
-    voters.set(key, nodes);
-    return nodes.size === quorumOf(nodeCount);
+    let vote = votes.find((one) => one.rnd === rnd && one.value === value);
+    if (vote === undefined) {
+      vote = { rnd, value, nodes: new Set() };
+      votes.push(vote);
+    }
+    return vote.nodes.add(node).size === quorumOf(nodeCount);
   });
 }
 
@@ -120,16 +122,14 @@ function durabilityOf(nodeCount: number): SafetyGuarantee<Entry> {
       const isKnown = all.some(
         (one) => 'node' in one && one.node === node && one.rnd === outcome.rnd && one.value === outcome.value,
       );
-      if (!isKnown) all = [...all, outcome];
+      if (!isKnown) all = all.concat(outcome);
     }
     return all;
   };
   const holds = (entries: readonly Entry[]): true | string => {
-    const beforeLast = entries.slice(
-      0,
-      entries.findLastIndex((one) => 'node' in one),
-    );
-    const crashed = new Set(beforeLast.flatMap((one) => ('crashed' in one ? one.crashed : [])));
+    const last = entries.findLastIndex((one) => 'node' in one);
+    const crashed = new Set<NodeId>();
+    for (const one of entries.slice(0, last)) if ('crashed' in one) crashed.add(one.crashed);
     const verdict = crashed.size < nodeCount || haveOneValue(finalsIn(entries));
     return verdict === true || `${verdict}; all nodes crashed in between`;
   };

@@ -239,7 +239,7 @@ export class History {
 }
 
 function addMessage(node: NodeHistory, from: NodeId, message: Message): void {
-  if (['prepare', 'accept', 'learn'].includes(message.type)) node.messagesInThisLife++;
+  if (isOfRoles(message) && message.type !== 'promise') node.messagesInThisLife++;
   switch (message.type) {
     case 'prepare':
     case 'accept':
