@@ -83,6 +83,8 @@ describe('a submission', () => {
           walk(this.election, 'election');
           if (Reflect.ownKeys(Object.getPrototypeOf(this.election)).join() !== 'constructor,leader,subscribe') open.push('facade');
           if (Reflect.ownKeys(this.election).length > 0 || this.election.leader() !== 1) open.push('facade');
+          const own = new (this.election.constructor as any)({ leader: () => 1 });
+          try { open.push('own facade ' + own.leader()); } catch {}
         }
         walk(console, 'console');
         walk(globalThis, 'globalThis');

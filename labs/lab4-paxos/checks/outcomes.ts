@@ -79,7 +79,7 @@ const ONE_VALUE = agreement({
   ...AGREEMENT,
   decisions: outcomes,
   // Decisions come first, because they are easier to understand than votes.
-  select: (finals) => [...finals.filter(isDecision), ...finals.filter((one) => !isDecision(one))],
+  select: (finals) => finals.filter(isDecision).concat(finals.filter((one) => !isDecision(one))),
   format: formatConflict,
 });
 export const haveOneValue: (finals: readonly Outcome[]) => true | string = ONE_VALUE.holds;

@@ -25,7 +25,7 @@ export const SAFETY_WITHOUT_CRASHES: Rules = [
   ...DECISION_RULES,
 ];
 
-/** These rules don't depend on times or leaders. */
+/** These rules don't depend on times or leaders. They see only steps that decide, or that send a message of the roles. */
 export const SAFETY: Rules = [...SAFETY_WITHOUT_CRASHES, ...STORAGE_RULES, ...ROUND_STORAGE_RULES];
 
 const ONE_LEADER: Rules = [...ELECTION_RULES, ...ANSWER_RULES, ...LEARNER_RULES, ...ROUND_RULES];
@@ -66,7 +66,6 @@ export function paxosRules(setting: Setting, rules: Rules = RULES_OF.restarts): 
   };
 }
 
-/** Only a step with such an effect can break a rule of `SAFETY`. */
 function isOfPaxos(effect: Effect): boolean {
   return effect.type === 'send' ? isOfRoles(effect.message) : isDecide(effect);
 }
