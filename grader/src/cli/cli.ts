@@ -10,7 +10,7 @@ import { aboutTool, requireCommand } from './parsing/about.ts';
 import { addCommands, type Command } from './parsing/command.ts';
 import { recoverOptions } from './parsing/npm-options.ts';
 import { labCommands } from './student/lab.ts';
-import { systemFault } from './system-fault.ts';
+import { exitIfOutOfDescriptors, systemFault } from './system-fault.ts';
 
 /** Parses `args` and runs the command. `change` can replace the commands, for tests. Returns the exit code. */
 export async function execute(
@@ -73,9 +73,14 @@ function nameOf({ name }: Command): string {
 /** Runs a command and prints any error. Returns the exit code. */
 export async function runCli(args: readonly string[]): Promise<number> {
   process.stdout.off('error', ignoreClosedPipe).on('error', ignoreClosedPipe);
+  process
+    .off('uncaughtExceptionMonitor', exitIfOutOfDescriptors)
+    .on('uncaughtExceptionMonitor', exitIfOutOfDescriptors);
   try {
     return await execute(args);
   } catch (error) {
+    // If a program could not be started, this error is only a consequence, and the cause follows in the next turn.
+    await new Promise((resolve) => process.nextTick(resolve));
     const fault = systemFault(error);
     if (error instanceof UsageError) console.error(error.message);
     else if (fault !== undefined) console.error(fault);

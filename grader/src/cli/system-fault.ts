@@ -15,6 +15,8 @@ const CALLS: Readonly<Record<string, string>> = {
   unlink: 'delete',
   rmdir: 'delete',
   rm: 'delete',
+  spawn: 'start',
+  spawnSync: 'start',
 };
 
 const REASONS: Readonly<Record<string, string>> = {
@@ -27,7 +29,7 @@ const REASONS: Readonly<Record<string, string>> = {
   EROFS: 'the file system is read-only',
   ENOSPC: 'the disk is full',
   EDQUOT: 'your disk quota is used up',
-  EMFILE: 'this machine allows no more open files',
+  EMFILE: 'this machine allows no more open files; raise the limit with `ulimit -n`',
   ENFILE: 'this machine has too many open files',
   EFBIG: 'the file is too large',
   EIO: 'the disk reported an error',
@@ -44,6 +46,14 @@ export function systemFault(error: unknown): string | undefined {
   const [code, call, path] = ['code', 'syscall', 'path'].map((name) => Reflect.get(error, name) as unknown);
   if (typeof code !== 'string' || typeof call !== 'string') return undefined;
   if (typeof path !== 'string' && REASONS[code] === undefined) return undefined;
-  const what = CALLS[call] ?? call;
+  // The call that starts a program is followed by its path.
+  const what = CALLS[call.replace(/ .*/s, '')] ?? call;
   return `Can't ${what} ${typeof path === 'string' ? plainText(path) : 'a file'}: ${REASONS[code] ?? 'unknown system error'} (${code}).`;
+}
+
+/** Without free file descriptors, esbuild and execa leave the error of a new process unhandled. */
+export function exitIfOutOfDescriptors(error: NodeJS.ErrnoException): void {
+  if (error?.code !== 'EMFILE' && error?.code !== 'ENFILE') return;
+  console.error(systemFault(error));
+  process.exit(2);
 }
