@@ -5,7 +5,6 @@ import { readMistakes } from '../../bench/lines/mistakes.ts';
 import { audit } from '../../src/authoring/audit/audit.ts';
 import { classFaults } from '../../src/authoring/audit/classes.ts';
 import { auditFaults } from '../../src/authoring/audit/faults.ts';
-import { implementations } from '../../src/authoring/audit/implementations.ts';
 import { firstScreen } from '../../src/authoring/audit/lines.ts';
 import { requirementFaults } from '../../src/authoring/audit/requirements.ts';
 import { soak } from '../../src/authoring/audit/soak.ts';
@@ -17,25 +16,7 @@ import { exampleFile, readLab } from '../../src/course/catalogue.ts';
 import { Result } from '../../src/judging/result/schema.ts';
 import { runCommand } from '../run-command.ts';
 import { scratchFolder } from '../scratch-folder.ts';
-
-/** Beside other audits, a whole one can take a quarter of an hour. */
-const HANG_MS = 3_600_000;
-
-/** Tests that the checks of a lab catch every bug, and give correct solutions and safe designs their points. */
-export function guardLab(number: number): void {
-  it(`the checks of Lab ${number} catch every bug and pass all safe work`, { timeout: HANG_MS }, async () => {
-    const lab = readLab(number);
-    await requireAuditable(lab);
-    const audited = await audit(lab, 60, { isQuick: true });
-    expect(audited).toHaveLength(implementations(lab).length);
-    expect([
-      ...auditFaults(audited, 60),
-      ...classFaults(lab, audited, 60),
-      ...stageFaults(lab, audited),
-      ...untestedStages(lab, audited),
-    ]).toEqual([]);
-  });
-}
+import { HANG_MS } from './guard-lab.ts';
 
 /**
  * Tests the checks of a lab. `mutantNames` are also checked with the command that students use. The first screen must show the faulty

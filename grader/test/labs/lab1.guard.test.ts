@@ -1,3 +1,3 @@
-import { guardLab } from './audit-lab.ts';
+import { guardLab } from './guard-lab.ts';
 
 guardLab(1);

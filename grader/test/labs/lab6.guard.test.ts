@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { implementations } from '../../src/authoring/audit/implementations.ts';
 import { luckyCatches } from '../../src/authoring/audit/vary.ts';
 import { readLab } from '../../src/course/catalogue.ts';
-import { guardLab } from './audit-lab.ts';
+import { guardLab } from './guard-lab.ts';
 
 guardLab(6);
 

@@ -1,0 +1,30 @@
+import { expect, it } from 'vitest';
+import { audit } from '../../src/authoring/audit/audit.ts';
+import { classFaults } from '../../src/authoring/audit/classes.ts';
+import { auditFaults } from '../../src/authoring/audit/faults.ts';
+import { implementations } from '../../src/authoring/audit/implementations.ts';
+import { stageFaults, untestedStages } from '../../src/authoring/audit/stages.ts';
+import { requireAuditable } from '../../src/authoring/audit/validate.ts';
+import { readLab } from '../../src/course/catalogue.ts';
+import { unlessPassed } from './passed-audits.ts';
+
+/** Beside other audits, a whole one can take a quarter of an hour. */
+export const HANG_MS = 3_600_000;
+
+/** Tests that the checks of a lab catch every bug, and give correct solutions, safe designs and harmless bugs their points. */
+export function guardLab(number: number): void {
+  it(`the checks of Lab ${number} catch every bug and pass all safe work`, { timeout: HANG_MS }, async () => {
+    const lab = readLab(number);
+    await unlessPassed(lab, async () => {
+      await requireAuditable(lab);
+      const audited = await audit(lab, 60, { isQuick: true });
+      expect(audited).toHaveLength(implementations(lab).length);
+      expect([
+        ...auditFaults(audited, 60),
+        ...classFaults(lab, audited, 60),
+        ...stageFaults(lab, audited),
+        ...untestedStages(lab, audited),
+      ]).toEqual([]);
+    });
+  });
+}
