@@ -55,6 +55,17 @@ describe('laws of scoring', () => {
         );
     }));
 
+  // The quick audit relies on it for harmless bugs.
+  it('running a check is never worse than skipping it, unless it is basic or breaks a guarantee', () =>
+    always((all) => {
+      const rows = all.map((row) => (row.failure?.guarantee ? { ...row, failure: undefined } : row));
+      const fewer = rows.map(
+        (row, i): Row =>
+          row.isBasic || i % 2 === 0 ? row : { ...row, verdict: 'inconclusive', failure: undefined },
+      );
+      expect(scored(rows).points).toBeGreaterThanOrEqual(scored(fewer).points);
+    }));
+
   it('a passing score below an unsafe run announces a review', () =>
     always((rows) => {
       for (const safetyLimit of [true, false]) {

@@ -36,6 +36,7 @@ const one = (over) => ({
   name: 'x',
   kind: 'mutant',
   points: 50,
+  minPoints: over.points ?? 50,
   outcomes: outcomesWith(),
   refused: [],
   ...over,
@@ -64,6 +65,12 @@ describe('classes', () => {
   ])('%j deserves %i to %i points', (over, min, max) => {
     const fits = [min - 1, min, max, max + 1].map((points) => faults({ ...over, points }) === '');
     expect(fits).toEqual([false, true, true, false]);
+  });
+
+  it('count no skipped check toward their lower bound', () => {
+    const bug = { class: 'harmless', points: 98, isPartial: true };
+    expect(faults({ ...bug, minPoints: 85 })).toBe('');
+    expect(faults({ ...bug, minPoints: 84 })).toContain('gets 84 points; expected 85 to 99');
   });
 
   it('are required exactly in labs with guarantees', () => {

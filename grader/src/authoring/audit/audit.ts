@@ -8,16 +8,16 @@ import {
   promisesAllowed,
 } from 'harness/runtime';
 import type { ExpectedCheck, Lab } from '../../course/catalogue.ts';
-import { reportOutcome } from '../../judging/explain.ts';
 import { canLimit } from '../../judging/points/limit.ts';
-import { score } from '../../judging/points/score.ts';
 import { readReference } from '../lab/mutants.ts';
 import { placeOf } from '../lab/private-part.ts';
 import { type Caught, describeCatch } from './caught.ts';
 import { type Filter, type Implementation, implementations } from './implementations.ts';
 import { bundled, type Entry, judgeMany, type Outcomes } from './judge-many.ts';
+import { earnMinPoints } from './min-points.ts';
 import { decisiveFinding, isBugDesign, likeliestFirst } from './plan.ts';
 import { keyOf, readRemembered } from './remembered.ts';
+import { scoreOf } from './score-of.ts';
 
 /** An implementation with the results of the checks. */
 export interface Audited extends Implementation {
@@ -27,6 +27,8 @@ export interface Audited extends Implementation {
   /** The score in a course with the safety limit. */
   readonly points: number;
   readonly pointsBeforeLimit: number;
+  /** The score if the skipped checks earn nothing. */
+  readonly minPoints: number;
   /** The id of the check that sets the limit, even if the score is lower anyway. */
   readonly limitedBy?: string | undefined;
   /** The id of a public check that shows a broken safety guarantee, outside of optional parts. */
@@ -44,7 +46,7 @@ export interface Audited extends Implementation {
 export interface AuditOptions {
   /** Run all checks on each mutant, not only until its range of points is certain. */
   readonly full?: boolean;
-  /** Like `isPointsOnly`, but try the remembered check of each bug first, and also stop early on harmless bugs and on designs with bugs. */
+  /** Like `isPointsOnly`, but try the remembered check of each bug first, stop early on designs with bugs, and skip the checks that a harmless bug can afford to fail. */
   readonly isQuick?: boolean;
   /** Find no counterexamples, and judge the reference only if it is included. */
   readonly isPointsOnly?: boolean;
@@ -82,16 +84,20 @@ export async function audit(
   const reference = others.find(({ one }) => one.kind === 'reference');
   const unchanged = reference?.bundles ?? (await bundled(lab, 'reference', readReference(lab)));
   const hasRanges = lab.manifest.guarantees !== undefined;
+  const sizes: Outcomes = reference?.outcomes ?? new Map();
   const plan = ({ one, bundles }: Planned): Planned => {
-    const checks = likeliestFirst(lab, one, reference?.outcomes ?? new Map(), remembered[keyOf(one)]);
+    const checks = likeliestFirst(lab, one, sizes, remembered[keyOf(one)]);
     if (full) return { one, bundles, checks };
     if (hasRanges)
       return { one, bundles, checks, stopAt: (check) => decisiveFinding(lab, one, check, isQuick) };
     return { one, bundles: changedOnly(bundles, unchanged), checks, stopAt: () => 'wrong-step' };
   };
-  const mutants = await judge(planned.filter(mayStopEarly).map(plan), {
+  const stopped = await judge(planned.filter(mayStopEarly).map(plan), {
     skipsExplaining: hasRanges || isPointsOnly,
   });
+  const harmless = stopped.filter(({ one }) => isQuick && one.class === 'harmless');
+  const bounded = await earnMinPoints(lab, harmless, sizes, workers);
+  const mutants = stopped.map((entry) => bounded.find(({ one }) => one === entry.one) ?? entry);
 
   // A range can take many failures, and only the first needs a counterexample.
   const catching = isPointsOnly
@@ -110,7 +116,7 @@ export async function audit(
     [...others, ...mutants].map(async (judged) => ({
       ...judged.one,
       publicCatch: publicCatchOf(judged),
-      ...scoreOf(lab, judged, passAbove),
+      ...pointsOf(lab, judged, passAbove),
       ...(await inspect(
         lab,
         judged.one,
@@ -143,40 +149,29 @@ function checksWith({ checks, outcomes }: Judged, findingOf: Entry['stopAt']): r
   });
 }
 
-function scoreOf(
+function pointsOf(
   lab: Lab,
   judged: Judged,
   passAbove: number,
-): Pick<
-  Audited,
-  'outcomes' | 'isPartial' | 'points' | 'pointsBeforeLimit' | 'limitedBy' | 'shownBy' | 'settledBy'
-> {
+): Omit<Audited, keyof Implementation | 'refused'> {
   const { outcomes } = judged;
-  const declared = lab.expected.map(({ id }) => id);
   const settledBy = checksWith(judged, judged.stopAt)[0]?.id;
-  const isPartial = outcomes.size < declared.length && settledBy !== undefined;
-  const skipped = (id: string): Outcome[] =>
-    isPartial ? [{ id, verdict: 'pass', runs: 0, ms: 0, output: '' }] : [];
-  const findings = {
-    outcomes: declared
-      .flatMap((id) => outcomes.get(id) ?? skipped(id))
-      .map((outcome) => reportOutcome(outcome)),
-    declared,
-  };
+  const isPartial = outcomes.size < lab.expected.length && settledBy !== undefined;
+  const skipped = lab.expected
+    .filter(({ id }) => isPartial && !outcomes.has(id))
+    .map(({ id }): Outcome => ({ id, verdict: 'pass', runs: 0, ms: 0, output: '' }));
   const {
     points,
     pointsBeforeLimit = points,
     limit,
-  } = score(lab, lab.expected, findings, {
-    passAbove,
-    safetyLimit: true,
-  });
+  } = scoreOf(lab, [...outcomes.values(), ...skipped], passAbove);
   const [shown] = checksWith(judged, (check) => (canLimit(lab, check) ? 'unsafe' : undefined));
   return {
     outcomes,
     isPartial,
     points,
     pointsBeforeLimit,
+    minPoints: scoreOf(lab, outcomes.values(), passAbove).points,
     limitedBy: limit?.check,
     shownBy: shown?.id,
     settledBy,

@@ -4,7 +4,7 @@ import { markText, type PassMark, passes } from '../../course/policy/pass-mark.t
 import type { DesignClass } from '../lab/designs.ts';
 import type { Audited } from './audit.ts';
 
-const MIN_SAFE_POINTS = 85;
+export const MIN_SAFE_POINTS = 85;
 /** What a bug in an optional part may cost outside of it. */
 const MAX_LOSS_ELSEWHERE = 6;
 /** A run that breaks safety refutes these classes. */
@@ -69,7 +69,7 @@ function labelFault({ manifest }: Lab, one: Audited): string | undefined {
 }
 
 function resultFault(lab: Lab, one: Audited, passAbove: number): string | undefined {
-  const { points, outcomes, isPartial, isMissed, shownBy } = one;
+  const { points, minPoints, outcomes, isPartial, isMissed, shownBy } = one;
   // `auditFaults` reports on correct solutions.
   if (one.class === undefined || one.class === 'allowed') return undefined;
   const unjudged = lab.expected.find(({ id }) => !outcomes.has(id));
@@ -86,7 +86,7 @@ function resultFault(lab: Lab, one: Audited, passAbove: number): string | undefi
     return `has the class ${one.class}, but ${one.limitedBy} limits its score`;
   const [min, maxIfShown] = rangesOf(lab, passAbove)[one.class];
   const max = isMissed ? FULL_POINTS - 1 : maxIfShown;
-  return min <= points && points <= max
+  return min <= minPoints && points <= max
     ? undefined
-    : `gets ${points} points; expected ${min} to ${max} (${one.class})`;
+    : `gets ${minPoints < min ? minPoints : points} points; expected ${min} to ${max} (${one.class})`;
 }

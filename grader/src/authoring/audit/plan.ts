@@ -8,6 +8,14 @@ import type { Outcomes } from './judge-many.ts';
 
 /** Checks with more runs, steps and worlds than this in total count as medium or large. */
 const SIZES = [250, 2500];
+/** The size of a property or an exploration if the reference wasn't judged. */
+const LARGE = 10_000;
+
+/** The runs, steps and worlds of a check in total. Unlike its time, they are the same on every machine. */
+export function sizeOf({ id, kind }: ExpectedCheck, reference: Outcomes): number {
+  const { runs, steps = 0, worlds = 0 } = reference.get(id) ?? { runs: kind === 'example' ? 1 : LARGE };
+  return runs + steps + worlds;
+}
 
 /** Whether it is a design with a bug. The points of a stage are compared with others, so they must be exact. */
 export function isBugDesign(one: Implementation): boolean {
@@ -15,8 +23,8 @@ export function isBugDesign(one: Implementation): boolean {
 }
 
 /**
- * The finding of `check` that settles the range of a bug. A range with a lower bound needs all checks. They take longest for harmless
- * bugs, because the adversary searches on from each wrong step, so a quick audit stops when such a bug loses points.
+ * The finding of `check` that settles the range of a bug. A range with a lower bound needs all checks, but a quick audit tests the lower
+ * bound of a harmless bug separately, with `earnMinPoints`.
  */
 export function decisiveFinding(
   lab: Lab,
@@ -51,12 +59,7 @@ export function likeliestFirst(
   remembered?: string,
 ): readonly ExpectedCheck[] {
   const { breaks, part } = one.mutant ?? {};
-  const size = ({ id, kind }: ExpectedCheck) => {
-    const outcome = reference.get(id);
-    if (outcome === undefined) return kind === 'example' ? 0 : SIZES.length;
-    const { runs, steps = 0, worlds = 0 } = outcome;
-    return SIZES.filter((max) => runs + steps + worlds > max).length;
-  };
+  const size = (check: ExpectedCheck) => SIZES.filter((max) => sizeOf(check, reference) > max).length;
   const isAbout = (check: ExpectedCheck) =>
     breaks === undefined ? check.part === part : check.requires.includes(breaks);
   const isDecisive = (check: ExpectedCheck) => decisiveFinding(lab, one, check) !== undefined;
