@@ -23,6 +23,7 @@ export {
   problemsIn,
   promisesAllowed,
 } from './judge/bundles.ts';
+export { changedFunctions } from './judge/changed-functions.ts';
 export { hasFinding } from './judge/findings.ts';
 export {
   type JudgeProcessOptions,

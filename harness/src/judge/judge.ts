@@ -7,6 +7,7 @@ import type { Load } from '../diagnose/trials.ts';
 import { LinearizabilityUnknown } from '../linearizability/history-report.ts';
 import { loadFactory, lockRealm, type RealmOptions } from '../load/realm.ts';
 import { startWatchdog } from '../load/watchdog.ts';
+import { type Counter, counter } from '../node/counter.ts';
 import { markIdle, onProgress } from '../node/progress.ts';
 import { describeFailure } from '../run/describe-error.ts';
 import type { Failure } from '../run/failure.ts';
@@ -112,8 +113,10 @@ async function judgeChecks(
     const { check, name, code } = task;
     const body = bodies.get(check);
     if (body === undefined || stopped.has(name)) continue;
-    const subject = subjects.get(name) ?? loadSubmission(code, job);
-    subjects.set(name, subject);
+    const calls = job.listsCalls === true ? new Set<number>() : undefined;
+    // The top level of a file may run only once for all checks, so a list of calls needs its own submission.
+    const subject = subjects.get(name) ?? loadSubmission(code, job, calls && listingCounter(calls));
+    if (calls === undefined) subjects.set(name, subject);
     write({ type: 'start', id });
     const outcome: Outcome =
       subject instanceof Subject
@@ -123,8 +126,18 @@ async function judgeChecks(
     // Callbacks that the body left behind run now, before its verdict is written.
     await new Promise((resolve) => setImmediate(resolve));
     markIdle();
-    write({ type: 'end', outcome });
+    write({ type: 'end', outcome: { ...outcome, ...(calls && { calls: [...calls] }) } });
   }
+}
+
+function listingCounter(calls: Set<number>): Counter {
+  return Object.freeze({
+    ...counter,
+    call(site: number): void {
+      calls.add(site);
+      counter.call(site);
+    },
+  });
 }
 
 function write(record: JudgeRecord): void {
@@ -132,9 +145,9 @@ function write(record: JudgeRecord): void {
 }
 
 /** Loads a submission, or returns why that fails. Its files run later. */
-function loadSubmission(code: string, job: Job): Subject | Failure {
+function loadSubmission(code: string, job: Job, counter?: Counter): Subject | Failure {
   try {
-    return new Subject(loadFactory(code, job.exports, realmOptions(job)), job.exports, job.mode);
+    return new Subject(loadFactory(code, job.exports, realmOptions(job), counter), job.exports, job.mode);
   } catch (error) {
     return { ...describeFailure(error, new CallLog()), kind: 'thrown' };
   }

@@ -80,6 +80,8 @@ const Effort = z.object({
   prints: z.enum(['failures', 'all']).optional(),
   /** Also report the trace of a run in `replays` that passes. */
   tracesReplays: z.boolean().optional(),
+  /** Also report the functions of the submission that each check calls. */
+  listsCalls: z.boolean().optional(),
 });
 export type Effort = z.infer<typeof Effort>;
 
@@ -142,6 +144,8 @@ export const Outcome = z.object({
   isOutdated: z.literal(true).optional(),
   /** With `defersSearch`: whether a search for harm can change this outcome. */
   needsSearch: z.boolean().optional(),
+  /** With `listsCalls`: the sites of the functions that ran, unless they ran in other processes. */
+  calls: z.array(z.int()).readonly().optional(),
   /** What an exploration searched. */
   note: z.string().optional(),
 });
