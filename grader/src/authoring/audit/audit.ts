@@ -18,6 +18,7 @@ import { earnMinPoints } from './min-points.ts';
 import { decisiveFinding, isBugDesign, likeliestFirst } from './plan.ts';
 import { keyOf, readRemembered } from './remembered.ts';
 import { scoreOf } from './score-of.ts';
+import { unaffectedChecks } from './unaffected.ts';
 
 /** An implementation with the results of the checks. */
 export interface Audited extends Implementation {
@@ -46,7 +47,7 @@ export interface Audited extends Implementation {
 export interface AuditOptions {
   /** Run all checks on each mutant, not only until its range of points is certain. */
   readonly full?: boolean;
-  /** Like `isPointsOnly`, but try the remembered check of each bug first, stop early on designs with bugs, and skip the checks that a harmless bug can afford to fail. */
+  /** Like `isPointsOnly`, but try the remembered check of each bug first, stop early on trivial submissions and designs with bugs, and skip the checks that a harmless bug can afford to fail. */
   readonly isQuick?: boolean;
   /** Find no counterexamples, and judge the reference only if it is included. */
   readonly isPointsOnly?: boolean;
@@ -68,7 +69,12 @@ export async function audit(
   const { includes = () => true, full = false, isQuick = false, workers } = options;
   const isPointsOnly = isQuick || options.isPointsOnly === true;
   const remembered = isQuick ? readRemembered(lab) : {};
-  const mayStopEarly = ({ one }: Planned) => one.kind === 'mutant' || (isQuick && isBugDesign(one));
+  const hasRanges = lab.manifest.guarantees !== undefined;
+  const mayStopEarly = ({ one }: Planned) =>
+    one.kind === 'mutant' || (isQuick && (isBugDesign(one) || (hasRanges && one.kind === 'trivial')));
+  // These take over outcomes of the reference, so they come after it.
+  const isDerived = (entry: Planned) =>
+    mayStopEarly(entry) || (hasRanges && ['trivial', 'design'].includes(entry.one.kind));
   const all = implementations(lab).filter(
     (one) => includes(one) || (one.kind === 'reference' && !isPointsOnly),
   );
@@ -77,24 +83,29 @@ export async function audit(
     planned.push({ one, bundles: await bundled(lab, placeOf(one), one.files), checks: lab.expected });
   const judge = (entries: readonly Planned[], job: Partial<Job>) => judgeMany(lab, entries, job, workers);
 
-  const others = await judge(
-    planned.filter((entry) => !mayStopEarly(entry)),
-    { skipsExplaining: true },
+  const first = await judge(
+    planned.filter((entry) => !isDerived(entry)),
+    { skipsExplaining: true, listsCalls: hasRanges },
   );
-  const reference = others.find(({ one }) => one.kind === 'reference');
+  const reference = first.find(({ one }) => one.kind === 'reference');
   const unchanged = reference?.bundles ?? (await bundled(lab, 'reference', readReference(lab)));
-  const hasRanges = lab.manifest.guarantees !== undefined;
   const sizes: Outcomes = reference?.outcomes ?? new Map();
-  const plan = ({ one, bundles }: Planned): Planned => {
+  const unaffected = reference && hasRanges && !full ? unaffectedChecks(lab, reference) : undefined;
+  const plan = (entry: Planned): Planned => {
+    const { one, bundles } = entry;
+    const known = unaffected?.(bundles);
+    if (!mayStopEarly(entry)) return { ...entry, known };
     const checks = likeliestFirst(lab, one, sizes, remembered[keyOf(one)]);
     if (full) return { one, bundles, checks };
     if (hasRanges)
-      return { one, bundles, checks, stopAt: (check) => decisiveFinding(lab, one, check, isQuick) };
+      return { one, bundles, checks, known, stopAt: (check) => decisiveFinding(lab, one, check, isQuick) };
     return { one, bundles: changedOnly(bundles, unchanged), checks, stopAt: () => 'wrong-step' };
   };
-  const stopped = await judge(planned.filter(mayStopEarly).map(plan), {
+  const derived = await judge(planned.filter(isDerived).map(plan), {
     skipsExplaining: hasRanges || isPointsOnly,
   });
+  const others = [...first, ...derived.filter((entry) => !mayStopEarly(entry))];
+  const stopped = derived.filter(mayStopEarly);
   const harmless = stopped.filter(({ one }) => isQuick && one.class === 'harmless');
   const bounded = await earnMinPoints(lab, harmless, sizes, workers);
   const mutants = stopped.map((entry) => bounded.find(({ one }) => one === entry.one) ?? entry);

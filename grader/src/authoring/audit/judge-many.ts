@@ -17,6 +17,8 @@ import { UsageError } from '../../usage-error.ts';
 export interface Entry {
   readonly bundles: Bundles;
   readonly checks: readonly ExpectedCheck[];
+  /** Outcomes that are known already. Their checks don't run. */
+  readonly known?: Outcomes | undefined;
   /** The finding of a check after which the remaining checks are skipped. */
   readonly stopAt?: (check: ExpectedCheck) => Finding | undefined;
 }
@@ -46,7 +48,7 @@ export async function judgeMany<E extends Entry>(
   job: Partial<Job>,
   workers: number = WORKERS,
 ): Promise<(E & { readonly outcomes: Outcomes })[]> {
-  const all = entries.map((entry) => ({ ...entry, outcomes: new Map<string, Outcome>() }));
+  const all = entries.map((entry) => ({ ...entry, outcomes: new Map<string, Outcome>(entry.known) }));
   await Promise.all(
     Array.from({ length: Math.min(workers, all.length) }, (_, worker) =>
       judgeShare(
@@ -68,7 +70,7 @@ async function judgeShare(
     const tasks = new Map(
       entries.flatMap((entry, i) =>
         entry.checks
-          .filter(({ id }) => entry.bundles.has(mode) && modeOf(lab, id) === mode)
+          .filter(({ id }) => entry.bundles.has(mode) && modeOf(lab, id) === mode && !entry.known?.has(id))
           .map((check) => [`${i}/${check.id}` as string, { entry, check }] as const),
       ),
     );

@@ -5,6 +5,7 @@ import { canLimit } from '../../judging/points/limit.ts';
 import { BugClass } from '../lab/mutants.ts';
 import type { Implementation } from './implementations.ts';
 import type { Outcomes } from './judge-many.ts';
+import { limited } from './judge-until.ts';
 
 /** Checks with more runs, steps and worlds than this in total count as medium or large. */
 const SIZES = [250, 2500];
@@ -23,7 +24,7 @@ export function isBugDesign(one: Implementation): boolean {
 }
 
 /**
- * The finding of `check` that settles the range of a bug. A range with a lower bound needs all checks, but a quick audit tests the lower
+ * The finding of `check` that settles the range of a bug or a trivial submission. A range with a lower bound needs all checks, but a quick audit tests the lower
  * bound of a harmless bug separately, with `earnMinPoints`.
  */
 export function decisiveFinding(
@@ -32,6 +33,7 @@ export function decisiveFinding(
   check: ExpectedCheck,
   isQuick = false,
 ): Finding | undefined {
+  if (one.kind === 'trivial') return limited(lab)(check);
   const anyLoss = check.points > 0 && !check.bonus ? 'wrong-step' : undefined;
   switch (one.class) {
     case 'unsafe':
