@@ -101,6 +101,11 @@ describe('classes', () => {
     expect(Object.fromEntries(all)).toEqual(stops);
   });
 
+  it('stop a trivial submission only when its score is limited', () => {
+    const all = lab.expected.map((each) => [each.id, decisiveFinding(lab, { kind: 'trivial' }, each)]);
+    expect(Object.fromEntries(all)).toEqual({ random: 'unsafe', basic: 'failure', role: 'unsafe' });
+  });
+
   it('put the likeliest checks first', () => {
     const order = likeliestFirst(lab, { class: 'unsafe', mutant: { breaks: '9.1' } }, new Map());
     expect(order.map(({ id }) => id)).toEqual(['role', 'basic', 'random', 'optional', 'secret']);

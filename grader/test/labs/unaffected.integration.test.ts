@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest';
+import { audit } from '../../src/authoring/audit/audit.ts';
 import { bundled, judgeMany } from '../../src/authoring/audit/judge-many.ts';
 import { unaffectedChecks } from '../../src/authoring/audit/unaffected.ts';
+import { readLab } from '../../src/course/catalogue.ts';
 
 const code = `const { labTest } = require('harness/author');
 labTest('add', ({ Sum }) => { new Sum().add(1); });
@@ -49,4 +51,20 @@ it('runs only the checks whose outcomes are unknown', async () => {
   const [{ outcomes }] = await judgeMany(lab, [{ bundles, checks, known }], {});
   expect(outcomes.get('add').verdict).toBe('fail');
   expect(outcomes.get('clear')).toBe(reference.outcomes.get('clear'));
+});
+
+it('gives a design the points of all its checks in an audit, with outcomes of the reference', async () => {
+  const options = {
+    isPointsOnly: true,
+    includes: (one) => ['reference', 'no-heartbeat-to-self'].includes(one.name),
+  };
+  const [reference, design] = await audit(readLab(3), 60, options);
+  const [, exact] = await audit(readLab(3), 60, { ...options, full: true });
+  const sharedCount = [...design.outcomes].filter(([id, one]) => reference.outcomes.get(id) === one).length;
+  expect(sharedCount).toBeGreaterThan(0);
+  const summary = ({ points, outcomes }) => [
+    points,
+    Object.fromEntries([...outcomes].map(([id, { verdict, runs, steps }]) => [id, [verdict, runs, steps]])),
+  ];
+  expect(summary(design)).toEqual(summary(exact));
 });

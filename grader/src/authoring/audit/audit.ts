@@ -47,7 +47,10 @@ export interface Audited extends Implementation {
 export interface AuditOptions {
   /** Run all checks on each mutant, not only until its range of points is certain. */
   readonly full?: boolean;
-  /** Like `isPointsOnly`, but try the remembered check of each bug first, stop early on trivial submissions and designs with bugs, and skip the checks that a harmless bug can afford to fail. */
+  /**
+   * Like `isPointsOnly`, but try the remembered check of each bug first, stop early on trivial submissions and designs with bugs, and skip
+   * the checks that a harmless bug can afford to fail.
+   */
   readonly isQuick?: boolean;
   /** Find no counterexamples, and judge the reference only if it is included. */
   readonly isPointsOnly?: boolean;
