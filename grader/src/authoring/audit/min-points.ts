@@ -3,10 +3,12 @@
  * skipped while there are points to spare. This assumes that the bug breaks no guarantee in them: the complete audit tests that.
  */
 import type { ExpectedCheck, Lab } from '../../course/catalogue.ts';
-import { MIN_SAFE_POINTS } from './classes.ts';
 import { type Entry, judgeMany, type Outcomes } from './judge-many.ts';
 import { sizeOf } from './plan.ts';
 import { scoreOf } from './score-of.ts';
+
+/** What safe designs and harmless bugs deserve at least. */
+export const MIN_SAFE_POINTS = 85;
 
 type Judged = Entry & { readonly outcomes: Outcomes };
 
