@@ -61,7 +61,8 @@ export class Repository {
     ]);
     const id = createHash('sha1').update(object).digest('hex');
     const path = `.git/objects/${id.slice(0, 2)}/${id.slice(2)}`;
-    if (!existsSync(join(this.folder, path))) this.write(path, deflateSync(object), 0o444);
+    // Compressing takes seconds for the largest objects, and git reads them either way.
+    if (!existsSync(join(this.folder, path))) this.write(path, deflateSync(object, { level: 0 }), 0o444);
     return id;
   }
 
