@@ -1,0 +1,3 @@
+import { testAttacks } from '../attack-tests.ts';
+
+await testAttacks(import.meta.filename);
