@@ -2,18 +2,8 @@ import { rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
-import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { Progress } from './grader/test/progress.ts';
-
-/** Vitest starts with the largest files. These are small files that take longest. */
-class LongestFirst extends BaseSequencer {
-  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const isLong = ({ moduleId }: TestSpecification) =>
-      /\/(attacks|install|lab\d+)\.(guard|audit)\./.test(moduleId);
-    const sorted = await super.sort(files);
-    return [...sorted.filter(isLong), ...sorted.filter((file) => !isLong(file))];
-  }
-}
+import { LongestFirst } from './grader/test/sequencer.ts';
 
 /** The options of `npm run test:full`, if that is the command. */
 const full: string[] | null = JSON.parse(process.env.LAB_FULL_TEST ?? 'null');
