@@ -45,10 +45,10 @@ async function run(cwd, [program, ...args], exitCode = 0) {
   return result;
 }
 
+const packed = scratchFolder();
 async function tarball() {
-  const folder = scratchFolder();
-  await run(root, ['npm', 'pack', '--pack-destination', folder]);
-  return join(folder, readdirSync(folder)[0]);
+  if (readdirSync(packed).length === 0) await run(root, ['npm', 'pack', '--pack-destination', packed]);
+  return join(packed, readdirSync(packed)[0]);
 }
 
 /** A repository of the working tree, including changes that aren't committed. */
@@ -81,8 +81,11 @@ describe.each([
   const home = scratchFolder();
   const tool = join(home, 'node_modules', TOOL.name);
   const course = join(home, 'my course');
-  const dsLabs = (words, exitCode = 0, cwd = course) =>
+  const npx = (words, exitCode = 0, cwd = course) =>
     run(cwd, ['npx', 'ds-labs', ...words.split(' ')], exitCode);
+  /** Starts the link that npx finds, because npx itself takes as long as most commands. */
+  const dsLabs = (words, exitCode = 0, cwd = course) =>
+    run(cwd, [join(home, 'node_modules/.bin/ds-labs'), ...words.split(' ')], exitCode);
   let installed: string[];
 
   beforeAll(async () => {
@@ -91,7 +94,7 @@ describe.each([
     await run(home, ['chmod', '-R', 'a-w', tool]);
     installed = snapshot(tool);
     await run(home, ['npx', 'ds-labs', 'init', 'my course', ...(isStaff ? ['--staff', root] : [])]);
-    await dsLabs('new-lab lab12-broadcast');
+    await npx('new-lab lab12-broadcast');
   });
   afterAll(() => run(home, ['chmod', '-R', 'u+w', '.']));
 
@@ -118,7 +121,7 @@ describe.each([
   it('gives the editor the types of all labs', () => run(course, ['npm', 'run', 'check:types']));
 
   it('checks the starter code, also from a subfolder', async () => {
-    const { stdout } = await dsLabs('lab3 --check --json', 1, join(course, 'skeletons'));
+    const { stdout } = await npx('lab3 --check --json', 1, join(course, 'skeletons'));
     expect(JSON.parse(stdout)).toMatchObject({ points: 0, scope: isStaff ? 'all' : 'public' });
   });
 
