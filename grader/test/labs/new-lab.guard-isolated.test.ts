@@ -106,7 +106,7 @@ describe('a new lab, next to one without a private part', { timeout: 180_000 }, 
 
   it('fails its audit with a type error in a check', async () => {
     put(`labs/${NAME}/checks/wrong.ts`, "export const count: number = 'one';");
-    expect(await execute(['audit', 'lab12'])).toBe(1);
+    expect(await execute('audit lab12 --only reference'.split(' '))).toBe(1);
     expect(printed.at(-1)).toContain('checks/wrong.ts(1,14): error TS2322');
   });
 
