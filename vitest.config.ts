@@ -31,6 +31,11 @@ const alone = (kind: string, groupOrder: number) => ({
   test: { name: `${kind}-alone`, include: realTime(kind), sequence: { groupOrder } },
 });
 
+/** Most code of a test runs rarely, so V8 should optimize less of it. Node refuses unknown options, so later versions keep their defaults. */
+const V8_OPTIONS = process.version.startsWith('v20.')
+  ? ['--max-inlined-bytecode-size-cumulative=200', '--interrupt-budget=250000']
+  : [];
+
 // The folders that `grader/test/scratch-folder.ts` created.
 process.once('exit', () =>
   rmSync(join(tmpdir(), `lab-tests-${process.pid}`), { recursive: true, force: true }),
@@ -41,12 +46,15 @@ export default defineConfig({
   test: {
     setupFiles: ['grader/test/fixed-seed.ts', 'grader/test/undo-stubs.ts'],
     ...(progress && { reporters: ['default', progress], exclude: [...progress.passed, ...audits] }),
+    // Otherwise each project transforms the same sources again. Some are private, and the jail can read the default folder in node_modules.
+    experimental: { fsModuleCache: true, fsModuleCachePath: join(import.meta.dirname, '.lab', 'vitest') },
     unstubEnvs: true,
     unstubGlobals: true,
     // It imports JSON files in a way that Node rejects.
     server: { deps: { inline: [/@actions\//] } },
     // More workers than cores, because many tests wait for processes.
     maxWorkers: 4,
+    execArgv: V8_OPTIONS,
     sequence: { sequencer: LongestFirst },
     // These stop a test that hangs. No test depends on how fast the machine is.
     testTimeout: 900_000,
