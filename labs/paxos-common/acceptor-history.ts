@@ -1,5 +1,5 @@
 import type { Effect, Message, ObservedStep } from 'harness/author';
-import { placeIn, roundOf } from './messages.ts';
+import { MAX_SLOT, type Place, placeIn, roundOf } from './messages.ts';
 
 /** Where a node sent an answer, and in which of its lives. A crash ends a life. */
 export interface Origin {
@@ -14,9 +14,9 @@ export interface Origin {
 export class AcceptorHistory {
   /** The highest round of a promise or a learn that has left the node. */
   answered: { readonly rnd: number } & Origin = { rnd: -1, life: 0 };
-  private readonly timely = new Set<number>();
+  private readonly timely = new Set<Place>();
   /** For each prepare and accept: how many puts the node had made when it first arrived. */
-  private readonly putsAtArrival = new Map<number, number>();
+  private readonly putsAtArrival = new Map<Place, number>();
   private putCount = 0;
   /** The number of the last put that is synced, and of the last one that no crash has dropped. */
   private lastSyncedPut = 0;
@@ -76,11 +76,8 @@ export class AcceptorHistory {
   }
 }
 
-/** Stands for the slot of a prepare and its promise. */
-const PHASE_ONE = -1000;
-
-/** The same key for a prepare and its promise, and for an accept and its learn. */
-function answerOf(message: Message): number {
+/** The same key for a prepare and its promise, and for an accept and its learn. Phase 1 gets a slot that no accept has. */
+function answerOf(message: Message): Place {
   const isPhaseOne = message.type === 'prepare' || message.type === 'promise';
-  return placeIn(isPhaseOne ? PHASE_ONE : (message.slot ?? 0), roundOf(message));
+  return placeIn(isPhaseOne ? MAX_SLOT : (message.slot ?? 0), roundOf(message));
 }

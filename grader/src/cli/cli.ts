@@ -79,7 +79,7 @@ export async function runCli(args: readonly string[]): Promise<number> {
   try {
     return await execute(args);
   } catch (error) {
-    // If a program could not be started, this error is only a consequence, and the cause follows in the next turn.
+    // If a program could not be started, this error is only a consequence, and the cause follows in the next tick.
     await new Promise((resolve) => process.nextTick(resolve));
     const fault = systemFault(error);
     if (error instanceof UsageError) console.error(error.message);

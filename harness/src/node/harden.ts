@@ -52,8 +52,11 @@ function wrapperFor(methods: readonly string[]): Wrapper {
       for (const method of methods) {
         // Unlike a function, a method has no `prototype` that a submission could change.
         const { value } = {
-          value(this: Facade, ...args: readonly unknown[]): unknown {
-            return (this.#behind as Methods)[method]?.(...args);
+          value(this: unknown, ...args: readonly unknown[]): unknown {
+            // If the method was detached from its object, the error should name it, and not the private field.
+            const behind =
+              typeof this === 'object' && this !== null && #behind in this ? this.#behind : undefined;
+            return (behind as Methods)[method]?.(...args);
           },
         };
         Object.defineProperty(Facade.prototype, method, { value });

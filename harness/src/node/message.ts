@@ -161,7 +161,7 @@ class Reader {
       const name = names[i] as string;
       this.#counted(undefined, name.length + 2);
       const value = this.#readField(name, object[name]);
-      // An assignment would set the prototype.
+      // An assignment would set the prototype. Other inherited names can be assigned, thanks to `load/ses-freeze.ts`.
       if (name === '__proto__') defineProperty(copy, name, { value, enumerable: true });
       else copy[name] = value;
     }

@@ -85,6 +85,8 @@ describe('a submission', () => {
           if (Reflect.ownKeys(this.election).length > 0 || this.election.leader() !== 1) open.push('facade');
           const own = new (this.election.constructor as any)({ leader: () => 1 });
           try { open.push('own facade ' + own.leader()); } catch {}
+          const { leader } = this.election;
+          try { open.push('detached ' + leader()); } catch (error) { if (!/'leader'/.test(String(error))) open.push(String(error)); }
         }
         walk(console, 'console');
         walk(globalThis, 'globalThis');

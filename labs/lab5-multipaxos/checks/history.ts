@@ -1,7 +1,7 @@
 import type { Effect, Message, NodeEvent, NodeId, ObservedStep } from 'harness/author';
 import { isSameValue, isValue } from '../../bank-common/values.ts';
 import { lastTimer } from '../../paxos-common/last-timer.ts';
-import { isOfRoles, placeIn } from '../../paxos-common/messages.ts';
+import { isOfRoles, type Place, placeIn } from '../../paxos-common/messages.ts';
 import { NO_ROUND, type Value } from './interface.ts';
 import { NodeHistory, type Reports } from './rules/node-history.ts';
 import { Votes } from './rules/votes.ts';
@@ -76,7 +76,7 @@ export class RunHistory {
     { readonly node: NodeId; readonly life: number; readonly cause: ObservedStep }
   >();
   /** The first proposed value of each place. */
-  readonly proposed = new Map<number, unknown>();
+  readonly proposed = new Map<Place, unknown>();
   /** The last request of each client. When it sends one, it has given up the earlier ones. */
   readonly latest = new Map<number, number>();
   /** Timers, and types of messages that don't belong to the roles. */
@@ -354,7 +354,7 @@ export class RunHistory {
 }
 
 /** The slot and round of an accept or learn, as a key. */
-export function placeOf({ slot, rnd }: Message): number {
+export function placeOf({ slot, rnd }: Message): Place {
   return placeIn(slot, rnd);
 }
 

@@ -40,7 +40,7 @@ const MESSAGE_FORM: Rule<RunHistory> = {
 };
 
 const isAnswer = ({ message: { type } }: Sent): boolean => type === 'promise' || type === 'learn';
-const isProposal = (sent: Sent): boolean => !isAnswer(sent);
+const isFromLeader = (sent: Sent): boolean => !isAnswer(sent);
 
 /** The names of the rules that need the storage. */
 export const DISK: readonly string[] = ['sync-before-send', 'remembers'];
@@ -76,7 +76,7 @@ export function multiPaxosRules(
       let violation = duties(observed, history);
       if (sent.length > 0) violation ??= form(observed, history);
       if (sent.some(isAnswer)) violation ??= acceptor(observed, history);
-      if (sent.some(isProposal)) violation ??= leader(observed, history);
+      if (sent.some(isFromLeader)) violation ??= leader(observed, history);
       if (emitted.length > 0) violation ??= execution(observed, history);
       history.end(observed);
       if (violation === undefined || history.isBlind) return undefined;

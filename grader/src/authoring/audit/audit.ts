@@ -75,9 +75,10 @@ export async function audit(
   const hasRanges = lab.manifest.guarantees !== undefined;
   const mayStopEarly = ({ one }: Planned) =>
     one.kind === 'mutant' || (isQuick && (isBugDesign(one) || (hasRanges && one.kind === 'trivial')));
-  // These take over outcomes of the reference, so they come after it.
+  const reusesOutcomes = hasRanges && !full;
+  // These need the outcomes of the reference, so they come after it.
   const isDerived = (entry: Planned) =>
-    mayStopEarly(entry) || (hasRanges && ['trivial', 'design'].includes(entry.one.kind));
+    mayStopEarly(entry) || (reusesOutcomes && entry.one.kind !== 'reference');
   const all = implementations(lab).filter(
     (one) => includes(one) || (one.kind === 'reference' && !isPointsOnly),
   );
@@ -88,12 +89,12 @@ export async function audit(
 
   const first = await judge(
     planned.filter((entry) => !isDerived(entry)),
-    { skipsExplaining: true, listsCalls: hasRanges },
+    { skipsExplaining: true, listsCalls: reusesOutcomes },
   );
   const reference = first.find(({ one }) => one.kind === 'reference');
   const unchanged = reference?.bundles ?? (await bundled(lab, 'reference', readReference(lab)));
   const sizes: Outcomes = reference?.outcomes ?? new Map();
-  const unaffected = reference && hasRanges && !full ? unaffectedChecks(lab, reference) : undefined;
+  const unaffected = reference && reusesOutcomes ? unaffectedChecks(lab, reference) : undefined;
   const plan = (entry: Planned): Planned => {
     const { one, bundles } = entry;
     const known = unaffected?.(bundles);

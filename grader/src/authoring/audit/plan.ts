@@ -24,8 +24,8 @@ export function isBugDesign(one: Implementation): boolean {
 }
 
 /**
- * The finding of `check` that settles the range of a bug or a trivial submission. A range with a lower bound needs all checks, but a quick audit tests the lower
- * bound of a harmless bug separately, with `earnMinPoints`.
+ * The finding of `check` that settles the range of a bug or a trivial submission. A range with a lower bound needs all checks, but a quick
+ * audit tests the lower bound of a harmless bug separately, with `earnMinPoints`.
  */
 export function decisiveFinding(
   lab: Lab,

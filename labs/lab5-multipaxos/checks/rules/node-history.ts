@@ -2,6 +2,7 @@ import type { Message, NodeId, ObservedStep } from 'harness/author';
 import { AcceptorHistory } from '../../../paxos-common/acceptor-history.ts';
 import type { OpenDuties } from '../../../paxos-common/duties.ts';
 import type { LastTimer } from '../../../paxos-common/last-timer.ts';
+import type { Place } from '../../../paxos-common/messages.ts';
 import { type Decision, NO_ROUND, type Value } from '../interface.ts';
 
 /** A vote of an acceptor. */
@@ -38,7 +39,7 @@ export class NodeHistory {
   /** The last prepare of each round that it received. */
   readonly prepares = new Map<number, Message>();
   /** The accepts that it received, by place. */
-  readonly accepts = new Map<number, unknown>();
+  readonly accepts = new Map<Place, unknown>();
   /** It has sent itself a promise, or a learn. Until then, it may be passing them to its own roles directly. */
   showsOwnPromises = false;
   showsOwnVotes = false;
@@ -47,7 +48,7 @@ export class NodeHistory {
   /** The promises that it received, by round and sender. */
   promises = new Map<number, Map<NodeId, Reports>>();
   /** The senders of the learns that it received, by place. */
-  learns = new Map<number, Set<NodeId>>();
+  learns = new Map<Place, Set<NodeId>>();
   /** The last proposal of each slot, and all proposals in order. */
   proposed = new Map<number, Proposal>();
   proposals: Proposal[] = [];
