@@ -201,7 +201,10 @@ export class Scenario {
    * as `every prepare`.
    */
   drop(messages: string, matches: (from: NodeId, to: NodeId, message: Message) => boolean): void {
-    this.#route((from, to, message) => (matches(from, to, message) ? [] : undefined), { type: 'drop', messages });
+    this.#route((from, to, message) => (matches(from, to, message) ? [] : undefined), {
+      type: 'drop',
+      messages,
+    });
   }
 
   /** Like `drop`, but `router` can also delay and duplicate messages. `text` says so in the trace: `promises of node 1 arrive late`. */
