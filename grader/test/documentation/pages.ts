@@ -47,6 +47,7 @@ const NOT_RUN: readonly (readonly [RegExp, string])[] = [
   [/^sudo /, 'changes the settings of the machine'],
   [/--cluster --load$/, 'takes a minute, and load.audit.test.ts runs it'],
   [/ bench -- loops$/, 'takes minutes, and endless-loops.guard.test.ts runs its loops'],
+  [/ bench -- check --against /, 'needs a second checkout'],
   [/ bench -- linearizability$/, 'measures recorded histories that are not in this repository'],
 ];
 
