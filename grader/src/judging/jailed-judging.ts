@@ -51,7 +51,9 @@ async function judge(): Promise<void> {
       .map((one) => ({ ...one, wrongSteps: one.wrongSteps?.filter(isPublic) }));
     const checks = request.lab.expected.filter(({ hidden }) => !hidden);
     const lab = { ...request.lab, expected: checks, requirements: [], staff: true, hiddenPoints: 0 };
-    const result = { ...score(lab, checks, { outcomes: shown, declared }, { passAbove: 0, seed }), seed };
+    // Staff look at a run that can limit the score first, however low the score is.
+    const rules = { passAbove: 0, seed, safetyLimit: request.safetyLimit };
+    const result = { ...score(lab, checks, { outcomes: shown, declared }, rules), seed };
     await addSuspects(result, lab, examination.code, files, { ...request, folder, official });
     const { check, deduction, failure } = nextFailure(result) ?? {};
     if (failure?.suspects !== undefined)

@@ -161,7 +161,7 @@ const LogChange = z.union([
 ]);
 export type LogChange = z.infer<typeof LogChange>;
 
-const TraceStep = z.strictObject({
+export const TraceStep = z.strictObject({
   /** From 1, in the order of the run. A shortened trace has new numbers. */
   step: z.int().positive(),
   /** Virtual time in ms. */

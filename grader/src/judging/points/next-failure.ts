@@ -1,5 +1,6 @@
 /** Which failure a student should fix next. */
 
+import { mayCause } from '../result/same-cause.ts';
 import { nameOfWrongStep } from '../result/saved-failures.ts';
 import type { CheckFailure, CheckResult, Deduction, Result } from '../result/schema.ts';
 import { isUnwritten } from './limit.ts';
@@ -13,14 +14,15 @@ export interface NextFailure {
   readonly deduction?: Deduction;
 }
 
-type Scored = Pick<Result, 'checks' | 'parts' | 'stages' | 'deductions'>;
+type Scored = Pick<Result, 'checks' | 'parts' | 'stages' | 'deductions' | 'limit' | 'pointsBeforeLimit'>;
 
 /**
- * The simplest failure of the first unfinished stage, or of the first part in a lab without stages. There is none if the next
- * step is to write code or to make it compile. Shrinking a failure doesn't change the choice.
+ * The failure that keeps the score below the pass mark, or else the simplest one of the first unfinished stage or part. There is none if
+ * the next step is to write code or to make it compile. Shrinking a failure doesn't change the choice.
  */
 export function nextFailure(result: Scored): NextFailure | undefined {
-  const [next] = failuresInOrder(result);
+  const failures = failuresInOrder(result);
+  const next = limitingCause(result, failures) ?? failures[0];
   if (next === undefined || result.checks.some(({ failure }) => failure?.kind === 'blocked'))
     return undefined;
   // Stages build on each other, but parts can be solved in any order.
@@ -28,6 +30,19 @@ export function nextFailure(result: Scored): NextFailure | undefined {
     result.stages !== undefined &&
     result.checks.some((one) => isUnwritten(one) && positionOf(one, result) < positionOf(next.check, result));
   return isTooEarly ? undefined : next;
+}
+
+/** The run that cuts the score, or an earlier and simpler failure with the same cause. */
+function limitingCause(
+  { limit, pointsBeforeLimit = 0 }: Scored,
+  failures: readonly NextFailure[],
+): NextFailure | undefined {
+  const limiting = failures.find(({ name }) => name === limit?.check);
+  if (limiting === undefined || pointsBeforeLimit <= (limit?.points ?? 0)) return undefined;
+  const { check, failure } = limiting;
+  return failures.find(
+    (one) => one === limiting || (one.check.stage !== check.stage && mayCause(one.failure, failure)),
+  );
 }
 
 /** All failures of written code and all wrong steps that cost points, in the order in which to fix them. */

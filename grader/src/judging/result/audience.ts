@@ -118,6 +118,7 @@ export const SECRET_FAILURE = {
   place: 'no',
   lastCall: 'no',
   suspects: 'no',
+  ignored: 'no',
   counterexample: 'no',
   requirements: 'no',
   hint: 'no',

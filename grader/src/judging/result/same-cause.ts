@@ -33,6 +33,17 @@ function isSameCharge(a: CheckResult, b: CheckResult): boolean {
   );
 }
 
+/** Whether the mistake that `earlier` shows can also be the one behind the run `later`. */
+export function mayCause(earlier: CheckFailure, later: CheckFailure): boolean {
+  const wrong = later.run?.firstViolation;
+  if (earlier.requirement !== undefined && earlier.requirement === later.requirement) return true;
+  if (earlier.run !== undefined)
+    return wrong === undefined ? isSameCause(earlier, later) : wrong.rule === earlier.run.firstViolation?.rule;
+  // Runs use the classes that earlier checks call directly.
+  const { path } = earlier.place ?? earlier.lastCall ?? {};
+  return wrong === undefined || wrong.places.some((place) => place.path === path);
+}
+
 function isSameCause(earlier: CheckFailure, later: CheckFailure): boolean {
   // A violation of safety is never filed under a milder failure.
   if (later.guarantee?.kind === 'safety' && earlier.guarantee?.kind !== 'safety') return false;

@@ -7,6 +7,7 @@ import {
   Requirement,
   StopCause,
   Trace,
+  TraceStep,
 } from 'harness/runtime';
 import * as z from 'zod';
 import { LAB_ID } from '../../course/policy/lab-id.ts';
@@ -65,6 +66,8 @@ export const CheckFailure = z.object({
   lastCall: Place.optional(),
   /** The code to show instead of the places, most likely first. Empty: unknown. Absent: not searched for. */
   suspects: z.array(Suspect).optional(),
+  /** In a stall: the last handler that got what was awaited and did nothing. `text` names the condition that stopped it. */
+  ignored: z.object({ step: TraceStep, text: z.string() }).optional(),
   /** The smallest failing run, with a line for each call. */
   counterexample: z.array(z.string()),
   /** The requirements of the handout that may not be met. */
