@@ -45,13 +45,13 @@ export type { OwnMoves } from './sim/adversary.ts';
 export type { AdversaryFault } from './sim/adversary-plan.ts';
 export type { Answer, Clients, ClientsOptions } from './sim/clients.ts';
 export { type Dice, diceOf } from './sim/dice.ts';
-export type { Monitor, ObservedStep, Violation } from './sim/monitor.ts';
+export type { Monitor, ObservedStep, Violation, Witness } from './sim/monitor.ts';
 export { type AdversaryOptions, adversaries } from './sim/random-adversaries.ts';
 export type { FaultKind } from './sim/random-schedules.ts';
 export { nodeCountOf, type Reign, type ReignDice, type ReignsOptions, reigns } from './sim/reigns.ts';
 export { type Mistake, type Rule, ruleChecker, ruleMonitor } from './sim/rules.ts';
 export type { RunView, ShownLog } from './sim/run-view.ts';
-export type { Holds, Scenario, TimeLimit } from './sim/scenario.ts';
+export type { Holds, Scenario, SentCount, TimeLimit } from './sim/scenario.ts';
 export type { Fault, Schedule } from './sim/schedule.ts';
 export { pickMessage, recordSent, type SentMessage } from './sim/sent-messages.ts';
 export {

@@ -7,9 +7,12 @@ export type { SessionView } from './interactive/session.ts';
 export type { SearchReport } from './interactive/violation-search.ts';
 export type { HistoryReport } from './linearizability/history-report.ts';
 export { happenedBefore } from './sim/causal-past.ts';
+export type { Evidence, KeyStep } from './sim/evidence/evidence.ts';
+export { groupBy, nameOf } from './sim/evidence/steps.ts';
 export {
   FATES,
   formatEffect,
+  formatEffects,
   formatMessage,
   formatNetworkChange,
   formatStep,

@@ -1,4 +1,4 @@
-import type { Guarantee, History, Holds, Message, NodeId, Operation } from 'harness/author';
+import type { Guarantee, History, Holds, Message, NodeId, Operation, Witness } from 'harness/author';
 import { formatResult, isSameResult, type Order } from './bank-model.ts';
 import { DURABILITY, EXACTLY_ONCE, VALIDITY } from './guarantees.ts';
 import type { Result, Value } from './types.ts';
@@ -9,9 +9,14 @@ interface Request {
   readonly val: Value;
   readonly call: number;
   /** Its different answers. Only a read can have several. */
-  readonly answers: { readonly result: Result; readonly time: number; readonly crashCount: number }[];
+  readonly answers: {
+    readonly result: Result;
+    readonly time: number;
+    readonly crashCount: number;
+    readonly at: Witness;
+  }[];
   /** Its first execution with a result. */
-  first?: { readonly node: NodeId; readonly slot: number; readonly result: Result };
+  first?: { readonly node: NodeId; readonly slot: number; readonly result: Result; readonly at: Witness };
 }
 
 /** What a lab calls the positions of its log, and what replicas have done with them. */
@@ -27,13 +32,18 @@ export class Ledger {
   last = 0;
   protected crashCount = 0;
   protected readonly positions = new Map<NodeId, number>();
-  private broken: { readonly guarantee: Guarantee; readonly text: string } | undefined;
+  private broken:
+    | { readonly guarantee: Guarantee; readonly text: string; readonly events: readonly Witness[] }
+    | undefined;
   private readonly requests: Request[] = [];
   /** By client and number. */
   private readonly byClient = new Map<number, Map<number, Request>>();
   private readonly latest = new Map<number, number>();
   /** The first execution of each slot. */
-  private readonly slots = new Map<number, { readonly node: NodeId; readonly val: Value }>();
+  private readonly slots = new Map<
+    number,
+    { readonly node: NodeId; readonly val: Value; readonly at: Witness }
+  >();
 
   /** `agreement` is the guarantee that replicas execute the same log. */
   constructor(
@@ -45,6 +55,10 @@ export class Ledger {
   holds(guarantee?: Guarantee): true | string {
     if (this.broken === undefined) return true;
     return guarantee === undefined || this.broken.guarantee === guarantee ? this.broken.text : true;
+  }
+
+  witnesses(): readonly Witness[] {
+    return this.broken?.events ?? [];
   }
 
   /** The slot that the node executed last, or that its last snapshot ends at. */
@@ -108,7 +122,7 @@ export class Ledger {
     return val;
   }
 
-  protected addReply({ clientId, clientSeq, result: given }: Message, time: number): void {
+  protected addReply({ clientId, clientSeq, result: given }: Message, at: Witness): void {
     if (typeof clientId !== 'number' || typeof clientSeq !== 'number') return;
     const request = this.requestOf({ clientId, clientSeq });
     const result = toResult(given);
@@ -118,11 +132,11 @@ export class Ledger {
     if (answers.some((answer) => isSameResult(answer.result, result))) return;
     const [first] = answers;
     if (first === undefined || val.transaction.type === 'balance') {
-      answers.push({ result, time, crashCount: this.crashCount });
+      answers.push({ result, time: at.step.time, crashCount: this.crashCount, at });
       return;
     }
     const both = `${formatResult(first.result)}, and then ${formatResult(result)}`;
-    this.report(EXACTLY_ONCE, `${formatRequest(val)} got two different answers: ${both}`);
+    this.report(EXACTLY_ONCE, `${formatRequest(val)} got two different answers: ${both}`, first.at, at);
   }
 
   protected moveTo(node: NodeId, slot: number): void {
@@ -130,24 +144,28 @@ export class Ledger {
     this.last = Math.max(this.last, slot);
   }
 
-  protected addSlot(node: NodeId, slot: number, val: Value): void {
+  protected addSlot(at: Witness, slot: number, val: Value): void {
+    const { node } = at.step;
     const first = this.slots.get(slot);
-    if (first === undefined) this.slots.set(slot, { node, val });
+    if (first === undefined) this.slots.set(slot, { node, val, at });
     if (first === undefined || isSameValue(first.val, val)) return;
     const [one, other] = [formatRequest(first.val), formatRequest(val)];
     const answer = this.requestOf(first.val)?.answers[0];
     if (first.node === node && answer !== undefined && answer.crashCount < this.crashCount) {
       const text = `${one} was executed in ${this.nouns.one} ${slot} and answered, but after a crash node ${node} executed ${other} there`;
-      this.report(DURABILITY, text);
+      this.report(DURABILITY, text, first.at, at);
     } else {
       this.report(
         this.agreement,
         `node ${first.node} executed ${one} in ${this.nouns.one} ${slot}, and then node ${node} executed ${other} there`,
+        first.at,
+        at,
       );
     }
   }
 
-  protected addExecution(node: NodeId, slot: number, val: Value, result: Result | undefined): void {
+  protected addExecution(at: Witness, slot: number, val: Value, result: Result | undefined): void {
+    const { node } = at.step;
     const request = this.requestOf(val);
     if (request === undefined || !isSameValue(request.val, val)) {
       // A replica may put entries of its own into the log, if they move no money.
@@ -155,11 +173,12 @@ export class Ledger {
         this.report(
           VALIDITY,
           `node ${node} executed ${formatRequest(val)} in ${this.nouns.one} ${slot}, but no client sent this transaction`,
+          at,
         );
       return;
     }
     if (result === undefined || val.transaction.type === 'balance') return;
-    request.first ??= { node, slot, result };
+    request.first ??= { node, slot, result, at };
     const { first } = request;
     if (isSameResult(first.result, result)) return;
     const both = `${formatResult(first.result)}, and then ${formatResult(result)}`;
@@ -168,10 +187,12 @@ export class Ledger {
       this.report(
         this.agreement,
         `${nodes} got different results for ${formatRequest(val)} in ${this.nouns.one} ${slot}: ${both}`,
+        first.at,
+        at,
       );
     } else if (first.result.ok && result.ok && this.latest.get(val.clientId) === val.clientSeq) {
       const text = `${formatRequest(val)} was executed twice, in ${this.nouns.many} ${first.slot} and ${slot}: its balance was ${both}`;
-      this.report(EXACTLY_ONCE, text);
+      this.report(EXACTLY_ONCE, text, first.at, at);
     }
   }
 
@@ -179,7 +200,7 @@ export class Ledger {
     return this.byClient.get(clientId)?.get(clientSeq);
   }
 
-  protected report(guarantee: Guarantee, text: string): void {
-    this.broken ??= { guarantee, text };
+  protected report(guarantee: Guarantee, text: string, ...events: readonly Witness[]): void {
+    this.broken ??= { guarantee, text, events };
   }
 }

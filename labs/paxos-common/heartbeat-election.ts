@@ -4,6 +4,8 @@ import { type LeaderObserver, type RestrictedElection, TrustedLeader } from './l
 const REQUEST = 'heartbeat-request';
 const REPLY = 'heartbeat-reply';
 const TIMEOUT = 'timeout';
+/** The messages and the timer of all elections. */
+export const ELECTION_EVENTS: readonly string[] = [REQUEST, REPLY, TIMEOUT];
 const NO_LEADER = -1;
 
 interface Peer {

@@ -44,3 +44,9 @@ export class TrustedLeader {
 }
 // Explored nodes contain one.
 hardenClass(TrustedLeader);
+
+/** What a node is, by the leader that it trusts. */
+export function formatRole(id: NodeId, leader: NodeId = -1): string {
+  if (leader === id) return 'leader';
+  return leader < 0 ? 'trusts no leader' : `trusts ${leader}`;
+}

@@ -1,20 +1,40 @@
-import type { CheckedGuarantee, FactObserver } from '../explore/checked-guarantee.ts';
+import type { CheckedGuarantee, FactObserver, SafetyGuarantee } from '../explore/checked-guarantee.ts';
 import { keyOf } from '../explore/interner.ts';
 import type { Step } from '../explore/step.ts';
 import type { Guarantee } from '../node/guarantee.ts';
 import type { NodeId } from '../node/node.ts';
-import type { Monitor, ObservedStep } from '../sim/monitor.ts';
+import type { Monitor, ObservedStep, Witness } from '../sim/monitor.ts';
 
 /** The facts of one observer. `all` is replaced when it changes. */
 class Facts {
   all: readonly unknown[];
   readonly #keys = new Set<string>();
+  /** The steps that changed the facts, with the facts after each. */
+  readonly #changes: { readonly step: ObservedStep; readonly all: readonly unknown[] }[] = [];
 
   constructor(readonly observer: FactObserver<unknown>) {
     this.all = 'start' in observer ? observer.start : [];
   }
 
-  add(step: Step): void {
+  add(step: Step, observed: ObservedStep): void {
+    const before = this.all;
+    this.#add(step);
+    if (this.all !== before) this.#changes.push({ step: observed, all: this.all });
+  }
+
+  /** The steps that added the fewest facts with which a guarantee is still broken in the same way. */
+  witnesses(guarantee: SafetyGuarantee): readonly Witness[] {
+    const verdict = guarantee.holds(this.all);
+    if (verdict === true) return [];
+    let needed = this.all;
+    for (const fact of this.all) {
+      const others = needed.filter((one) => one !== fact);
+      if (guarantee.holds(others) === verdict) needed = others;
+    }
+    return needed.flatMap((fact) => this.#changes.find(({ all }) => all.includes(fact)) ?? []);
+  }
+
+  #add(step: Step): void {
     if ('start' in this.observer) {
       this.all = this.observer.next(this.all, step);
       return;
@@ -36,8 +56,10 @@ type Verdict = (up: readonly NodeId[], all: readonly NodeId[]) => true | string;
 export class GuaranteeMonitor implements Monitor {
   readonly #facts: Facts[] = [];
   readonly #verdicts = new Map<string, readonly Verdict[]>();
+  readonly #guarantees: readonly CheckedGuarantee[];
 
   constructor(guarantees: readonly CheckedGuarantee[]) {
+    this.#guarantees = guarantees;
     for (const guarantee of guarantees) {
       let facts = this.#facts.find(({ observer }) => observer.name === guarantee.observer.name);
       if (facts === undefined) {
@@ -49,10 +71,18 @@ export class GuaranteeMonitor implements Monitor {
     }
   }
 
-  step({ node, event, effects, done }: ObservedStep): undefined {
+  step(observed: ObservedStep): undefined {
+    const { node, event, effects, done } = observed;
     const step = { node, event, effects: done < effects.length ? effects.slice(0, done) : effects };
-    for (const facts of this.#facts) facts.add(step);
+    for (const facts of this.#facts) facts.add(step, observed);
     return undefined;
+  }
+
+  witnesses(id: string): readonly Witness[] {
+    return this.#guarantees.flatMap((guarantee) => {
+      const facts = this.#facts.find(({ observer }) => observer.name === guarantee.observer.name);
+      return guarantee.id === id && guarantee.kind === 'safety' ? (facts?.witnesses(guarantee) ?? []) : [];
+    });
   }
 
   /** Returns `true`, or what is wrong. Only a guarantee of progress needs the nodes. */

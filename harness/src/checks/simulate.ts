@@ -26,7 +26,7 @@ export interface ScenarioOptions<S> {
   readonly seed?: number;
   /** A run with more steps fails. */
   readonly maxSteps?: number;
-  /** If no step broke a rule, show only this many steps, the last ones. Useful for long runs without progress. */
+  /** If no step broke a rule, pictures of a longer run than this have only the steps that show its failure. */
   readonly shownSteps?: number;
   /** Don't remove messages to shrink a failure. For a preparatory run before the one that the check is about. */
   readonly isLossless?: boolean;
@@ -78,6 +78,7 @@ export function simulate<S>(options: ScenarioOptions<S>): Scenario {
     firstViolation: findings.causeOf(ending),
     isUnsafe: ending.guarantee?.kind === 'safety',
     isLoop: ending.isLoop,
+    topic: ending.topic,
     maxSteps: options.shownSteps ?? Number.POSITIVE_INFINITY,
   });
   run.log.attach({

@@ -79,12 +79,8 @@ function newState(
   return state;
 }
 
-/** The first step of a path that breaks a rule of `monitors`, with its number in the path's trace. With `guarantee`, only rules that can explain its loss count. */
-export function firstViolationOf(
-  steps: readonly (Step | NetworkStep)[],
-  monitors: readonly Monitor[],
-  guarantee?: string,
-): FirstViolation | undefined {
+/** Passes the steps of a path to monitors, with their numbers in the path's trace. */
+export function watchPath(steps: readonly (Step | NetworkStep)[], monitors: readonly Monitor[]): MonitorSet {
   const all = new MonitorSet(monitors);
   let number = 0;
   for (const step of steps) {
@@ -93,10 +89,20 @@ export function firstViolationOf(
     const { node, event, effects, undone } = step;
     const asked = [...effects, ...(undone ?? [])];
     if (event.type !== 'drop')
-      all.observe(number, { node, time: 0, event, effects: asked, done: effects.length });
-    if (undone !== undefined) all.observe(++number, { node, time: 0, event: CRASH, effects: [], done: 0 });
-    const first = all.violations.find((one) => guarantee === undefined || canBreak(one, guarantee));
-    if (first !== undefined) return first;
+      all.observe(number, { node, time: 0, event, effects: asked, done: effects.length }, []);
+    if (undone !== undefined)
+      all.observe(++number, { node, time: 0, event: CRASH, effects: [], done: 0 }, []);
   }
-  return undefined;
+  return all;
+}
+
+/** The first step of a path that breaks a rule of `monitors`. With `guarantee`, only rules that can explain its loss count. */
+export function firstViolationOf(
+  steps: readonly (Step | NetworkStep)[],
+  monitors: readonly Monitor[],
+  guarantee?: string,
+): FirstViolation | undefined {
+  return watchPath(steps, monitors).violations.find(
+    (one) => guarantee === undefined || canBreak(one, guarantee),
+  );
 }

@@ -1,15 +1,19 @@
 import { CallLog } from '../checks/call-log.ts';
 import type { Exploration } from '../checks/exploration.ts';
 import { formatValue } from '../checks/format-value.ts';
+import { GuaranteeMonitor } from '../checks/guarantee-monitor.ts';
+import type { CheckedGuarantee } from '../explore/checked-guarantee.ts';
 import { formatCount } from '../explore/format-summary.ts';
 import type { Result, StartState } from '../explore/result.ts';
-import { firstViolationOf, traceOf } from '../explore/trace-of.ts';
-import { broken } from '../node/guarantee.ts';
+import { firstViolationOf, traceOf, watchPath } from '../explore/trace-of.ts';
+import { broken, type Guarantee } from '../node/guarantee.ts';
 import { describeFailure } from '../run/describe-error.ts';
 import type { Failure } from '../run/failure.ts';
 import { RunFailed, type Subject } from '../run/subject.ts';
+import { chooseSteps, type Topic } from '../sim/evidence/choose.ts';
 import { formatMessage, formatTrace } from '../sim/format-trace.ts';
 import { type RunReport, reportViolation } from '../sim/run-report.ts';
+import { viewOf } from '../sim/run-view.ts';
 import { toJson } from '../sim/trace.ts';
 
 /** Thrown when a search reached its limits without a verdict. */
@@ -45,7 +49,8 @@ function describeResult(
   const trace = traceOf(failure.steps, nodeCount, body.monitors());
   const guarantee = failure.type === 'invariant' ? failure.guarantee : undefined;
   const wrong = firstViolationOf(failure.steps, body.monitors(), guarantee?.id);
-  const run: RunReport = { steps: trace.steps.length, trace };
+  const evidence = { steps: chooseSteps(trace, topicOf(failure), wrong, viewOf(body.monitors())) };
+  const run: RunReport = { steps: trace.steps.length, trace, evidence };
   if (wrong !== undefined) {
     run.firstViolation = reportViolation(wrong);
   }
@@ -81,6 +86,20 @@ function describeResult(
     case 'non-determinism':
       return { kind: 'thrown', ...common, message: result.summary };
   }
+}
+
+function topicOf(failure: NonNullable<Result['failure']>): Topic {
+  if (failure.type !== 'invariant') return { type: failure.type === 'error' ? 'thrown' : 'other' };
+  const { guarantee, steps } = failure;
+  if (guarantee === undefined || !isChecked(guarantee)) return { type: 'conflict', events: [] };
+  return {
+    type: 'conflict',
+    events: watchPath(steps, [new GuaranteeMonitor([guarantee])]).witnesses(guarantee.id),
+  };
+}
+
+function isChecked(guarantee: Guarantee): guarantee is CheckedGuarantee {
+  return 'observer' in guarantee;
 }
 
 /** Formats the state in which the last stage of a search started. */

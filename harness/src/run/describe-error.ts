@@ -12,7 +12,8 @@ import { EnvError, TooManyEffects } from '../node/env-error.ts';
 import { broken } from '../node/guarantee.ts';
 import { MessageError } from '../node/message.ts';
 import { StateError } from '../node/state/state-error.ts';
-import { HandlerError, PropertyViolation, TooManySteps } from '../sim/errors.ts';
+import { HandlerError, PropertyViolation, TooManySteps, WrongCount } from '../sim/errors.ts';
+import type { Topic } from '../sim/evidence/choose.ts';
 import {
   ConnectionClosed,
   ProcessDied,
@@ -41,7 +42,8 @@ export function describeFailure(error: unknown, log: CallLog): Failure {
     guarantee?.kind === 'safety' || (error instanceof PropertyViolation && error.mistake === '');
   const requirement = isInterrupted ? undefined : requirementOf(error);
   const isLoop = description.loop !== undefined;
-  const ending = { guarantee, isLoop, hasThrown: isLoop || description.frames.length > 0 };
+  const hasThrown = isLoop || description.frames.length > 0;
+  const ending = { guarantee, isLoop, hasThrown, topic: topicOf(error, description, log) };
   const run = log.report(ending);
   return {
     ...description,
@@ -54,6 +56,26 @@ export function describeFailure(error: unknown, log: CallLog): Failure {
 }
 
 type Description = Omit<Failure, 'counterexample' | 'call' | 'run'>;
+
+/** What a failure is about, so that its report can choose the steps that show it. */
+function topicOf(error: unknown, { history, liveness, kind }: Description, log: CallLog): Topic {
+  const simulation = log.reported?.simulation;
+  if (history !== undefined) {
+    const ids = [history.blocked, history.order.at(-1)?.id];
+    return {
+      type: 'history',
+      operations: ids.flatMap((id) => history.operations.filter((one) => one.id === id)),
+    };
+  }
+  if (kind === 'thrown' || kind === 'not-implemented') return { type: 'thrown' };
+  if (error instanceof WrongCount) return { type: 'count', counted: error.counted };
+  const claim = error instanceof PropertyViolation ? error.claim : '';
+  if (typeof claim === 'object' && claim.kind === 'safety')
+    return { type: 'conflict', events: simulation?.trace ? simulation.monitors.witnesses(claim.id) : [] };
+  return liveness || typeof claim === 'object'
+    ? { type: 'stall', waitingClients: simulation?.clients?.waitingIds.slice(0, 1) ?? [] }
+    : { type: 'other' };
+}
 
 function describeSafely(error: unknown, log: CallLog): Description {
   try {
@@ -75,6 +97,17 @@ function describe(error: unknown): Description {
       frames: [],
       ...(liveness ? { liveness } : {}),
       ...broken(claim, outcome),
+    };
+  }
+  if (error instanceof WrongCount) {
+    const { message, expected, received } = error;
+    return {
+      kind: 'expectation',
+      message,
+      property: message,
+      expected,
+      received: String(received),
+      frames: [],
     };
   }
   if (error instanceof NotLinearizable) {

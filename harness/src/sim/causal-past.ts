@@ -1,5 +1,5 @@
 import { withoutPrints } from '../node/effect.ts';
-import type { JsonValue, Trace, TraceEffect, TraceStep } from './trace.ts';
+import type { JsonValue, Trace, TraceStep } from './trace.ts';
 
 /**
  * The steps that could have influenced step `last` (happened-before, Lamport 1978), and all faults before it: a crash sends no
@@ -13,28 +13,13 @@ export function causalPast(trace: Trace, last: number): Trace {
   return { ...trace, steps };
 }
 
-/**
- * The trace without steps that only handle `background`: message types and timers, such as heartbeats. Keeps the first of equal
- * requests with equal effects, and the last step.
- */
-export function withoutBackground(trace: Trace, background: readonly string[]): Trace {
-  const isBackground = (part: TraceStep['event'] | TraceEffect) =>
-    'message' in part
-      ? background.includes(typeOf(part.message))
-      : 'name' in part && background.includes(part.name);
-  const requests = new Set<string>();
-  const isRepeated = ({ node, event, effects }: TraceStep) => {
-    if (event.type !== 'request') return false;
-    const key = JSON.stringify([node, event, withoutPrints(effects)]);
-    return requests.size === requests.add(key).size;
-  };
-  const last = trace.steps.at(-1);
-  const steps = trace.steps.filter(
-    (step) =>
-      step === last ||
-      !([step.event, ...withoutPrints(step.effects)].every(isBackground) || isRepeated(step)),
-  );
-  return { ...trace, steps };
+/** The last `count` steps. Up to a third of them make room for earlier faults and restarts. */
+export function lastStepsAndFaults(trace: Trace, count: number): Trace {
+  if (trace.steps.length <= count) return trace;
+  const latestFirst = trace.steps.toReversed();
+  const faults = latestFirst.filter(isDisturbance).slice(0, Math.floor(count / 3));
+  const steps = [...new Set([...faults, ...latestFirst])].slice(0, count);
+  return { ...trace, steps: steps.sort((a, b) => a.step - b.step) };
 }
 
 /** Whether a timer fired, and the node only set it again. */
@@ -82,6 +67,16 @@ function withNumber(step: TraceStep, number: number, numbers: ReadonlyMap<number
 /** Whether a step is a fault or its end, and ran no handler. */
 export function isFault({ event }: TraceStep): boolean {
   return !['start', 'deliver', 'timer', 'request', 'scenario'].includes(event.type);
+}
+
+/** Faults, restarts, and messages that the check made up. */
+export function isDisturbance(step: TraceStep): boolean {
+  const { event } = step;
+  return (
+    isFault(step) ||
+    (event.type === 'start' && event.again) ||
+    (event.type === 'deliver' && event.send === undefined)
+  );
 }
 
 /** Whether `a` is `b` or could have influenced it, by their vector clocks. */

@@ -104,10 +104,13 @@ export class Clients<Input, Output> {
 
   /** Whether all operations are finished; if not, the requests that are not answered. */
   get finished(): true | string {
-    const waiting = this.#waiting;
-    const describe = ({ id, seq, call }: Client<Input, Output>) =>
-      `client ${id} sent request ${Math.max(1, seq)} at ${call} ms and got no answer`;
-    return waiting.length === 0 || waiting.map(describe).join(', ');
+    const [first, ...others] = this.#waiting;
+    if (first === undefined) return true;
+    const more =
+      others.length === 0
+        ? ''
+        : `, nor did ${others.length === 1 ? 'another client' : `${others.length} other clients`}`;
+    return `client ${first.id} sent request ${Math.max(1, first.seq)} at ${first.call} ms and got no answer${more}`;
   }
 
   /** The clients that got no answer. */

@@ -1,5 +1,6 @@
 import { type Claim, titleOf } from '../node/guarantee.ts';
 import type { NodeId } from '../node/node.ts';
+import type { Counted } from './evidence/counted.ts';
 
 /** Thrown when a property of a run is violated. */
 export class PropertyViolation extends Error {
@@ -19,6 +20,20 @@ export class PropertyViolation extends Error {
 
   get property(): string {
     return titleOf(this.claim);
+  }
+}
+
+/** Thrown when nodes sent another number of messages than a check expects. */
+export class WrongCount extends Error {
+  constructor(
+    /** Such as `the number of prepares`. */
+    what: string,
+    readonly expected: string,
+    readonly received: number,
+    readonly counted: Counted,
+  ) {
+    super(what);
+    this.name = 'WrongCount';
   }
 }
 

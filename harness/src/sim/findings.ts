@@ -1,5 +1,6 @@
 import type { BrokenGuarantee } from '../node/guarantee.ts';
 import type { Adversary } from './adversary.ts';
+import type { Topic } from './evidence/choose.ts';
 import { canBreak, type FirstViolation } from './monitor-set.ts';
 import type { Simulation } from './simulation.ts';
 
@@ -10,6 +11,8 @@ export interface Ending {
   readonly hasThrown?: boolean;
   /** Its messages went back and forth without progress. */
   readonly isLoop?: boolean;
+  /** What the failure is about, if the error tells. Absent if the run passed. */
+  readonly topic?: Topic | undefined;
 }
 
 /** A wrong step after which an adversary, or further reigns, may be able to break a safety guarantee. */

@@ -1,5 +1,6 @@
 import type { NodeId } from '../node/node.ts';
 import type { Monitor, ObservedStep, Violation } from './monitor.ts';
+import { type RunView, viewOf } from './run-view.ts';
 
 /** The first step of a run that broke a rule. */
 export interface FirstViolation {
@@ -26,6 +27,10 @@ export class MonitorSet {
     this.#monitors = monitors;
   }
 
+  get view(): RunView | undefined {
+    return viewOf(this.#monitors);
+  }
+
   get first(): FirstViolation | undefined {
     return this.violations[0];
   }
@@ -42,6 +47,17 @@ export class MonitorSet {
       const stack = cause?.stacks[violation.effect ?? -1];
       this.violations.push({ step: number, time, node, violation, stack, causeStep: cause?.number });
     }
+  }
+
+  /** The events that broke a guarantee, by the numbers of their steps. Empty unless a trace is recorded. */
+  witnesses(guarantee: string): readonly { readonly step: number; readonly effect?: number }[] {
+    return this.#monitors
+      .flatMap((monitor) => monitor.witnesses?.(guarantee) ?? [])
+      .flatMap(({ step, effect }) => {
+        const number = this.#recorded.get(step)?.number;
+        if (number === undefined) return [];
+        return { step: number, ...(effect && { effect: step.effects.indexOf(effect) }) };
+      });
   }
 }
 

@@ -51,6 +51,13 @@ export interface Violation {
   readonly background?: readonly string[];
 }
 
+/** One of the events that break a guarantee together. */
+export interface Witness {
+  readonly step: ObservedStep;
+  /** One of the step's effects, if the others don't matter. */
+  readonly effect?: Effect | undefined;
+}
+
 /**
  * Watches the steps of all nodes and names the first one that breaks a rule (runtime verification; cf. Havelund and Rosu 2001).
  * Each run needs a new monitor. A silent monitor proves nothing: it only knows its own rules.
@@ -58,6 +65,8 @@ export interface Violation {
 export interface Monitor {
   /** Takes the next step of the run and returns the rule that it broke, if any. Steps after a violation are passed too. */
   step(observed: ObservedStep): Violation | undefined;
+  /** The events that broke the guarantee with this id, if this monitor judges it. Reports show their steps. */
+  witnesses?(guarantee: string): readonly Witness[];
   /** Adds clients and logs to the pictures of the runs that it watches. */
   readonly view?: RunView;
 }

@@ -1,12 +1,13 @@
 import * as z from 'zod';
 import { submissionFrames } from '../load/stack.ts';
 import { Move } from './adversary-plan.ts';
-import { causalPast, isIdle, renumber, withoutBackground, withoutRepeats } from './causal-past.ts';
+import { causalPast, isIdle, lastStepsAndFaults, renumber, withoutRepeats } from './causal-past.ts';
+import { chooseSteps, type Topic } from './evidence/choose.ts';
+import { Evidence, type KeyStep, type NodeStatus } from './evidence/evidence.ts';
 import { formatTrace } from './format-trace.ts';
 import type { FirstViolation } from './monitor-set.ts';
 import type { Simulation } from './simulation.ts';
-import { explainStall, lastStepsAndFaults, stalledRequest } from './stalled-request.ts';
-import { Trace } from './trace.ts';
+import { Trace, toJson } from './trace.ts';
 
 export const Frame = z.object({
   fn: z.string(),
@@ -26,6 +27,8 @@ export const RunReport = z.object({
   waitingClients: z.array(z.int()).readonly().optional(),
   /** The steps that led to the failure. */
   trace: Trace.optional(),
+  /** The steps of `trace` that show the failure. */
+  evidence: Evidence.optional(),
   /** The numbers that the steps of `trace` have in the whole run. Only for recording their details in a second run. */
   shownSteps: z.array(z.int()).readonly().optional(),
   /** All steps of the run before shrinking, or the last ones, for a diagram. */
@@ -66,7 +69,9 @@ export interface Focus {
   readonly isUnsafe: boolean;
   /** Messages went back and forth: show the last ones. */
   readonly isLoop?: boolean | undefined;
-  /** Otherwise, without a wrong step: show only so many steps, the last ones. */
+  /** Absent if the run passed. */
+  readonly topic?: Topic | undefined;
+  /** Otherwise, without a wrong step: a longer run is not shown whole. */
   readonly maxSteps: number;
 }
 
@@ -74,7 +79,7 @@ export interface Focus {
 const MAX_REPORTED_STEPS = 2000;
 /** A longer trace leaves out timers that change nothing. */
 const MAX_PLAIN_STEPS = 20;
-/** A liveness rule is broken by something that never happens. The last steps explain it best. */
+/** The most steps of a run in which something never happens. */
 const MAX_LIVENESS_STEPS = 25;
 /** A run before shrinking is reported with its last steps. */
 const MAX_ORIGINAL_STEPS = 3000;
@@ -115,6 +120,10 @@ export function reportRun(simulation: Simulation, focus: Focus, isWhole: boolean
     steps,
     ...(waitingClients !== undefined && waitingClients.length > 0 && { waitingClients }),
     ...(isShort && { trace: renumber(details === undefined ? shown : details.addTo(shown)) }),
+    // Shrinking records no details, and needs no evidence.
+    ...(isShort &&
+      details !== undefined &&
+      focus.topic && { evidence: evidenceOf(simulation, shown, focus) }),
     ...(isShort && details === undefined && { shownSteps: shown.steps.map(({ step }) => step) }),
     ...(firstViolation && {
       firstViolation: reportViolation({
@@ -138,28 +147,67 @@ export function reportViolation(first: FirstViolation): NonNullable<RunReport['f
   };
 }
 
-/**
- * The steps that could have led to the harm or to the first violation. If there is none, the steps of a request without an answer,
- * otherwise the last `maxSteps`.
- */
+/** The steps that could have led to the harm or to the first violation. Of a long run that has neither, only those that show its failure. */
 function relevantTrace(simulation: Simulation, focus: Focus): Trace | undefined {
-  const { trace: recorder } = simulation;
-  const { firstViolation, isUnsafe, maxSteps } = focus;
-  if (recorder === undefined) return undefined;
-  const whole = recorder.trace();
+  const { firstViolation, isUnsafe, topic, maxSteps } = focus;
+  const whole = simulation.trace?.trace();
+  if (whole === undefined) return undefined;
+  const onlyKeySteps = (): Trace => {
+    const keys = keyStepsOf(simulation, whole, focus).slice(0, MAX_LIVENESS_STEPS - 1);
+    const numbers = new Set([firstViolation?.step, ...keys.map(({ step }) => step)]);
+    return { ...whole, steps: whole.steps.filter(({ step }) => numbers.has(step)) };
+  };
+  const unlessLong = (trace: Trace, max: number): Trace =>
+    trace.steps.length > max ? onlyKeySteps() : trace;
   // Nodes that contradict each other may never have heard of each other, so the causal past isn't enough.
   if (isUnsafe) return withoutIdle(whole, firstViolation?.step);
   if (firstViolation === undefined) {
     if (focus.isLoop === true) return lastStepsAndFaults(whole, MAX_PLAIN_STEPS);
-    const request = stalledRequest(whole, simulation.clients?.waitingIds ?? []);
-    if (request.length > 0) return explainStall(whole, request, Math.min(maxSteps, MAX_LIVENESS_STEPS));
+    if (topic !== undefined) return unlessLong(whole, Math.min(maxSteps, MAX_REPORTED_STEPS));
     const isLong = whole.steps.length > Math.min(maxSteps, MAX_LIVENESS_STEPS);
     return lastStepsAndFaults(isLong ? withoutRepeats(whole) : whole, maxSteps);
   }
+  if (firstViolation.violation.liveness || topic?.type === 'count') return onlyKeySteps();
   const past = causalPast(whole, firstViolation.step);
-  const { liveness, background = [] } = firstViolation.violation;
-  if (liveness) return lastStepsAndFaults(withoutBackground(past, background), MAX_LIVENESS_STEPS);
   return past.steps.length > MAX_PLAIN_STEPS ? withoutRepeats(withoutIdle(past, firstViolation.step)) : past;
+}
+
+function keyStepsOf(
+  simulation: Simulation,
+  trace: Trace,
+  { topic, firstViolation }: Focus,
+): readonly KeyStep[] {
+  return chooseSteps(trace, topic ?? { type: 'other' }, firstViolation, simulation.monitors.view);
+}
+
+/** The evidence in the numbers of `shown`. Only a stall and a count need the steps that it leaves out. */
+function evidenceOf(simulation: Simulation, shown: Trace, focus: Focus): Evidence {
+  const { topic, firstViolation, isLoop } = focus;
+  const isStall = firstViolation === undefined ? topic?.type === 'stall' : firstViolation.violation.liveness;
+  const needsAll = !isLoop && (firstViolation === undefined || isStall || topic?.type === 'count');
+  const numbers = new Map(shown.steps.map(({ step }, i) => [step, i + 1]));
+  const steps = keyStepsOf(simulation, (needsAll && simulation.trace?.trace()) || shown, focus).flatMap(
+    (key) => {
+      const step = numbers.get(key.step);
+      return step === undefined ? [] : { ...key, step };
+    },
+  );
+  const nodes = simulation.ids.map((id) => statusOf(simulation, id));
+  const { background } = simulation.monitors.view ?? {};
+  return { steps, ...(background && { background }), ...(isStall && !focus.isUnsafe && { nodes }) };
+}
+
+function statusOf(simulation: Simulation, node: number): NodeStatus {
+  if (!simulation.isUp(node)) return { node, isUp: false, timers: [] };
+  const { statusOf, background = [] } = simulation.monitors.view ?? {};
+  const { timers, indications } = simulation.host(node);
+  const last = indications.at(-1);
+  return {
+    node,
+    isUp: true,
+    ...(statusOf === undefined ? last && { last: toJson(last) } : { text: statusOf(node) }),
+    timers: [...timers.keys()].filter((name) => !background.includes(name)),
+  };
 }
 
 function withoutIdle(trace: Trace, wrongStep: number | undefined): Trace {

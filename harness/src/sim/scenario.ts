@@ -3,7 +3,7 @@ import type { Message, NodeId, Value } from '../node/node.ts';
 import { encodeState } from '../node/state/encode.ts';
 import { Adversary, type OwnMoves } from './adversary.ts';
 import { Clients, type ClientsOptions } from './clients.ts';
-import { PropertyViolation } from './errors.ts';
+import { PropertyViolation, WrongCount } from './errors.ts';
 import type { Findings } from './findings.ts';
 import { hurry, settle } from './local-time.ts';
 import type { NetworkChange } from './network-change.ts';
@@ -22,6 +22,14 @@ export interface TimeLimit {
   readonly stays?: number;
   readonly every?: number;
 }
+
+/** How many messages a check expects. */
+export type SentCount = ({ readonly atMost: number } | { readonly exactly: number }) & {
+  /** By default, all types count. */
+  readonly type?: string;
+  /** An earlier result of `sent(type)`. Only later messages count. */
+  readonly since?: number;
+};
 
 /** When a scenario ends early, besides at a failure. */
 interface ScenarioEnd {
@@ -314,6 +322,15 @@ export class Scenario {
   expectNow(property: Claim, holds: Holds): void {
     const mistake = holds();
     if (mistake !== true) throw new PropertyViolation(property, mistake);
+  }
+
+  /** Checks a number of messages now. `what` names it, such as `the number of prepares`. Reports show the counted messages. */
+  expectSent(what: string, count: SentCount): void {
+    const { type, since = 0 } = count;
+    const received = this.sent(type) - since;
+    const [max, relation] = 'atMost' in count ? [count.atMost, 'at most '] : [count.exactly, ''];
+    if (received > max || ('exactly' in count && received < max))
+      throw new WrongCount(what, `${relation}${max}`, received, { type, since, max });
   }
 
   #route(router: Router | undefined, change: NetworkChange): void {

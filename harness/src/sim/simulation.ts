@@ -10,7 +10,6 @@ import { Host } from './host.ts';
 import { type FirstViolation, MonitorSet } from './monitor-set.ts';
 import { Network } from './network.ts';
 import type { NetworkChange } from './network-change.ts';
-import { viewOf } from './run-view.ts';
 import type { Interceptor, Router, SimulationOptions } from './simulation-options.ts';
 import { StepDetailsRecorder, stateOf } from './step-details.ts';
 import { type Hop, StepLimit } from './step-limit.ts';
@@ -42,6 +41,7 @@ export class Simulation {
   readonly network: Network;
   readonly trace: TraceRecorder | undefined;
   readonly details: StepDetailsRecorder | undefined;
+  readonly monitors: MonitorSet;
   /** How many messages were delivered so far. */
   delivered = 0;
   /** How many messages are on their way. */
@@ -54,7 +54,6 @@ export class Simulation {
   readonly #options: SimulationOptions;
   readonly #hosts: ReadonlyMap<NodeId, Host>;
   readonly #queue = new EventQueue<QueuedEvent>();
-  readonly #monitors: MonitorSet;
   readonly #stepLimit: StepLimit;
   readonly #listeners: ((indication: Message, node: NodeId) => void)[] = [];
   readonly #sentByType = new Map<string, number>();
@@ -71,9 +70,9 @@ export class Simulation {
     this.#options = options;
     this.ids = nodes;
     this.network = new Network(nodes.length, seed, conditions);
-    this.trace = tracing === 'off' ? undefined : new TraceRecorder(nodes, viewOf(monitors));
+    this.monitors = new MonitorSet(monitors);
+    this.trace = tracing === 'off' ? undefined : new TraceRecorder(nodes, this.monitors.view);
     this.details = tracing === 'places' ? new StepDetailsRecorder() : undefined;
-    this.#monitors = new MonitorSet(monitors);
     this.#stepLimit = new StepLimit(maxSteps);
     this.#hosts = new Map(nodes.map((id) => [id, this.#makeHost(id)]));
   }
@@ -90,12 +89,12 @@ export class Simulation {
 
   /** The first step that broke a rule of a monitor. */
   get firstViolation(): FirstViolation | undefined {
-    return this.#monitors.first;
+    return this.monitors.first;
   }
 
   /** For each rule that was broken so far: the first step that broke it, in the order of the run. */
   get violations(): readonly FirstViolation[] {
-    return this.#monitors.violations;
+    return this.monitors.violations;
   }
 
   /** All indications that a node emitted so far, in order. */
@@ -167,7 +166,8 @@ export class Simulation {
     this.#fault(host, { type: 'crash', lost });
     this.#recordDetails(host);
     const event = { type: 'crash' } as const;
-    this.#monitors.observe(this.#steps, { node: id, time: this.#time, event, effects: [], done: 0, state });
+    const observed = { node: id, time: this.#time, event, effects: [], done: 0, state };
+    this.monitors.observe(this.#steps, observed, this.trace && []);
   }
 
   /** Stops a node until `resume`. Events wait meanwhile. */
@@ -281,7 +281,7 @@ export class Simulation {
     const done = Math.min(crashAfter ?? effects.length, effects.length);
     const observed = { node: host.id, time: this.#time, event, effects, done, state: node };
     const stacks = this.details?.takeStacks();
-    this.#monitors.observe(this.#steps, observed, stacks ?? (this.trace && []));
+    this.monitors.observe(this.#steps, observed, stacks ?? (this.trace && []));
     const step = this.#recordStep(host, event, received, printedByConstructor);
     const carriedOut = done === effects.length ? all : all.slice(0, all.indexOf(effects[done] as Effect));
     for (const effect of carriedOut) {

@@ -65,9 +65,9 @@ check(
       requestSend(run, text);
       run.runFor(RETRANSMIT_MS / 2);
     }
-    expect(run.sent(PING), 'the number of pings after one period of the timer').toBe(4);
+    run.expectSent('the number of pings after one period of the timer', { type: PING, exactly: 4 });
     run.runFor(2 * RETRANSMIT_MS);
-    expect(run.sent(PING), 'the number of pings after three periods').toBe(8);
+    run.expectSent('the number of pings after three periods', { type: PING, exactly: 8 });
     run.runFor(12 * RETRANSMIT_MS);
     run.dropNothing();
     run.runFor(2 * RETRANSMIT_MS);
@@ -99,7 +99,7 @@ check(
     // Late pongs are harmless, even for a ping that was never sent.
     for (const number of [1, 99]) run.deliver(1, 0, { type: PONG, number });
     run.runFor(2 * RETRANSMIT_MS);
-    expect(run.sent() - before, 'the number of messages for a text, if none is lost').toBe(2);
+    run.expectSent('the number of messages for a text, if none is lost', { since: before, exactly: 2 });
   },
 );
 
@@ -158,6 +158,6 @@ check(
     expect(run.emitted(0, 'deliver').length, 'the number of texts delivered, for five different pings').toBe(
       5,
     );
-    expect(run.sent(PONG), 'the number of pongs, for seven pings').toBe(7);
+    run.expectSent('the number of pongs, for seven pings', { type: PONG, exactly: 7 });
   },
 );

@@ -43,7 +43,7 @@ check(
     const run = startNode0({ delta: 250 });
     run.expectRules('The initial state', 'initial-state', 'only-timeouts-request');
     run.runFor(249);
-    expect(run.sent(), 'messages before the first timeout').toBe(0);
+    run.expectSent('messages before the first timeout', { exactly: 0 });
   },
 );
 
@@ -59,7 +59,7 @@ check(
     const run = startNode0();
     run.expectRules('A request is answered with one reply to its sender', 'answer-requests');
     for (const from of [9, 4, 9, 0]) run.deliver(from, 0, request);
-    expect(run.sent(REPLY), 'replies to four requests').toBe(4);
+    run.expectSent('replies to four requests', { type: REPLY, exactly: 4 });
     run.runFor(2 * DELTA);
     // Node 9 is suspected now, and still gets a reply.
     run.deliver(9, 0, request);
@@ -191,7 +191,11 @@ check(
       if (timeout === 4) run.deliver(4, 0, reply);
       const before = run.sent(REQUEST);
       runTimeouts(run);
-      expect(run.sent(REQUEST) - before, `requests to 4 nodes for timeout ${timeout}`).toBe(4);
+      run.expectSent(`requests to 4 nodes for timeout ${timeout}`, {
+        type: REQUEST,
+        since: before,
+        exactly: 4,
+      });
     }
   },
 );

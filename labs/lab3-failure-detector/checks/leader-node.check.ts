@@ -79,9 +79,9 @@ check(
     run.start();
     run.runFor(10.5 * 250);
     // 10 timeouts of 5 nodes, each with 5 requests.
-    expect(run.sent('heartbeat-request'), 'requests in 10 timeouts of 5 nodes').toBe(250);
-    expect(run.sent('heartbeat-reply'), 'replies in 10 timeouts of 5 nodes').toBe(250);
-    expect(run.sent(), 'messages in 10 timeouts of 5 nodes').toBe(500);
+    run.expectSent('requests in 10 timeouts of 5 nodes', { type: 'heartbeat-request', exactly: 250 });
+    run.expectSent('replies in 10 timeouts of 5 nodes', { type: 'heartbeat-reply', exactly: 250 });
+    run.expectSent('messages in 10 timeouts of 5 nodes', { exactly: 500 });
   },
 );
 

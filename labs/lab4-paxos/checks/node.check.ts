@@ -199,12 +199,13 @@ check(
           },
         });
         run.start();
-        run.expectAlways(
-          'Without faults, one round is enough',
-          () =>
-            run.sent('prepare') <= nodes ||
-            `the leader sent ${run.sent('prepare')} prepares to ${nodes} nodes`,
-        );
+        run.expectAlways('Without faults, one round is enough', () => {
+          run.expectSent(`the number of prepares to ${nodes} nodes without faults`, {
+            type: 'prepare',
+            atMost: nodes,
+          });
+          return true;
+        });
         // The client value arrives just before a timer of the leader fires.
         run.runFor(Math.max(0, nextTimer - 5));
         propose(run, draw);

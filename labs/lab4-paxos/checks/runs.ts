@@ -9,8 +9,8 @@ import {
   type Schedule,
   simulate,
 } from 'harness/author';
-import { HeartbeatElection } from '../../paxos-common/heartbeat-election.ts';
-import type { LeaderElection } from '../../paxos-common/leader-election.ts';
+import { ELECTION_EVENTS, HeartbeatElection } from '../../paxos-common/heartbeat-election.ts';
+import { formatRole, type LeaderElection } from '../../paxos-common/leader-election.ts';
 import { RestlessElection, ScriptedElection } from '../../paxos-common/scripted-elections.ts';
 import type { Lab4 } from './interface.ts';
 import { safetyOf } from './outcomes.ts';
@@ -127,6 +127,11 @@ export function runPaxos(
         rules,
       ),
       {
+        view: {
+          background: ELECTION_EVENTS,
+          statusOf: (id): string =>
+            `${formatRole(id, elected.get(id)?.leader())}, ${decisions(run, id).length > 0 ? 'has' : 'has not'} decided`,
+        },
         step: (step) => {
           onStep(step);
           return undefined;

@@ -64,10 +64,10 @@ check(
       const ticks = Math.ceil((run.time - start) / MS) + 1;
       run.runFor(DELAY);
       requirement('5.47', () =>
-        expect(
-          run.sent() - before,
+        run.expectSent(
           `the number of messages of ${nodes} replicas for 50 requests in ${run.time - start} ms`,
-        ).toBeLessThanOrEqual(3 * nodes * 50 + 4 * nodes * ticks),
+          { since: before, atMost: 3 * nodes * 50 + 4 * nodes * ticks },
+        ),
       );
     }
   },
@@ -91,10 +91,10 @@ check(
       expectServed(bank, `While node ${next} leads`, clients, 100 * MS);
       run.runFor(20 * MS);
       requirement('5.48', () =>
-        expect(
-          run.sent('prepare'),
-          `the number of prepares to 3 replicas after ${i + 1} leaders`,
-        ).toBeLessThanOrEqual(3 * (i + 1)),
+        run.expectSent(`the number of prepares to 3 replicas after ${i + 1} leaders`, {
+          type: 'prepare',
+          atMost: 3 * (i + 1),
+        }),
       );
     }
   },

@@ -15,6 +15,7 @@ import type { BankRun } from '../../bank-common/expectations.ts';
 import { hasNoStorm } from '../../bank-common/storm.ts';
 import { toResult } from '../../bank-common/values.ts';
 import { HeartbeatElection } from '../../paxos-common/heartbeat-election.ts';
+import { formatRole } from '../../paxos-common/leader-election.ts';
 import { FixedElection, RestlessElection, ScriptedElection } from '../../paxos-common/scripted-elections.ts';
 import { AGREEMENT, DURABILITY, EXACTLY_ONCE, PROGRESS, VALIDITY } from '../guarantees.ts';
 import type { Lab5, LeaderElection, Result, Transaction, Value } from './interface.ts';
@@ -103,7 +104,10 @@ export function runBank(setting: Setting, elections: Elections = heartbeats): Ba
   const isExcused = (): boolean => excusesTransfer === true && outcomes.hasTransferredState;
   // The checks of reconfiguration charge for wrong steps in a transfer.
   const untilExcused: Monitor = {
-    view: BANK_VIEW,
+    view: {
+      statusOf: (id) => `${formatRole(id, leaders.get(id)?.now)}, executed ${outcomes.executed(id)}`,
+      ...BANK_VIEW,
+    },
     step: (observed) => {
       const violation = rules.step(observed);
       return isExcused() ? undefined : violation;

@@ -43,7 +43,7 @@ check(
       act();
       const sent = raft.sent.slice(since);
       const max = 2 * (4 * requestCount + 6 * Math.ceil((run.time - start) / MS));
-      expect(sent.length, `the number of messages ${when}`).toBeLessThanOrEqual(max);
+      run.expectSent(`the number of messages ${when}`, { since, atMost: max });
       const copies = sent.flatMap(({ message: { entries } }) => (Array.isArray(entries) ? entries : []));
       expect(copies.length, `the number of entries sent to both followers ${when}`).toBeLessThanOrEqual(
         4 * (requestCount + 1),

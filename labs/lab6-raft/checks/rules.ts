@@ -1,4 +1,11 @@
-import { type Monitor, type NodeId, type ObservedStep, ruleChecker, type Violation } from 'harness/author';
+import {
+  type Monitor,
+  type NodeId,
+  type ObservedStep,
+  type RunView,
+  ruleChecker,
+  type Violation,
+} from 'harness/author';
 import { toRaftMessage } from './interface.ts';
 import { COMMIT_RULES } from './rules/commit-rules.ts';
 import { ELECTION_RULES } from './rules/election-rules.ts';
@@ -13,7 +20,13 @@ type Checker = (step: ObservedStep, act: Act) => Violation | undefined;
 
 /** Watches each message and indication for a broken rule of Figure 2. */
 export class RaftRules implements Monitor {
-  readonly view = RAFT_VIEW;
+  readonly view: RunView = {
+    statusOf: (id) => {
+      const { isLeader, term, applied } = this.history.of(id);
+      return `${isLeader ? 'leader of' : 'in'} term ${term}, applied ${applied}`;
+    },
+    ...RAFT_VIEW,
+  };
   readonly history: History;
   private readonly rules: readonly RaftRule[];
   private readonly checkers = new Map<string, Checker>();

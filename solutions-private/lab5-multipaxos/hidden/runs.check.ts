@@ -1,7 +1,6 @@
 import {
   adversaries,
   checksOf,
-  expect,
   fc,
   type Message,
   property,
@@ -357,14 +356,12 @@ efficiency(
     expectServed(bank, 'With five of seven replicas', clients, 60 * MS);
     const ticks = Math.ceil((run.time - start) / MS) + 1;
     requirement('5.47', () =>
-      expect(
-        run.sent() - before,
+      run.expectSent(
         `the number of messages of 7 replicas, two of them dead, for 60 requests in ${run.time - start} ms`,
-      ).toBeLessThanOrEqual(3 * nodes * 60 + 4 * nodes * ticks),
+        { since: before, atMost: 3 * nodes * 60 + 4 * nodes * ticks },
+      ),
     );
     run.runFor(20 * MS);
-    requirement('5.48', () =>
-      expect(run.sent('prepare'), 'the number of prepares').toBeLessThanOrEqual(nodes),
-    );
+    requirement('5.48', () => run.expectSent('the number of prepares', { type: 'prepare', atMost: nodes }));
   },
 );

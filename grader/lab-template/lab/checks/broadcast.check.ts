@@ -56,7 +56,7 @@ check(
     run.expectProgress();
     const sentCount = run.sent();
     run.runFor(RETRY_MS);
-    expect(run.sent() - sentCount, 'the number of further messages').toBe(0);
+    run.expectSent('the number of further messages', { since: sentCount, exactly: 0 });
   },
 );
 

@@ -4,7 +4,6 @@ import * as z from 'zod';
 import { applyMutant, readMutants } from '../../authoring/lab/mutants.ts';
 import { FULL_POINTS, privateFolder, readLabOf } from '../../course/catalogue.ts';
 import type { Course } from '../../course/policy/course.ts';
-import { failureParagraphs } from '../../feedback/terminal/failure-block.ts';
 import { resultText } from '../../feedback/terminal/result-text.ts';
 import { pageOf } from '../../feedback/viewer/draw-failures.ts';
 import { writePicturePage } from '../../feedback/viewer/failure-page/write.ts';
@@ -49,15 +48,9 @@ export async function demo(course: Course): Promise<number> {
       console.log(`${resultText(result, { terminal, source: sourceOf(folder, lab) })}\n`);
       return result;
     };
-    const { limit } = await check(`A submission with a bug: ${mutant.title}`, buggy);
-    if (limit?.guarantee === undefined) return 1;
-
-    heading('The run that limits its score');
-    const { checks } = await judgeSubmission(lab, course, { folder: buggy, ids: [limit.check] });
-    const shown = checks.find(({ id }) => id === limit.check);
-    if (shown?.failure === undefined) return 1;
-    const options = { terminal, pathOf: (path: string) => path, source: sourceOf(buggy, lab) };
-    console.log(`${failureParagraphs(shown.failure, shown.title, options).join('\n\n')}\n`);
+    const { limit, checks } = await check(`A submission with a bug: ${mutant.title}`, buggy);
+    const shown = checks.find(({ id }) => id === limit?.check);
+    if (limit?.guarantee === undefined || shown?.failure === undefined) return 1;
     // Users can't replace each other's files there.
     const page = join(tmpdir(), `distributed-systems-labs-demo-${process.getuid?.() ?? 0}.html`);
     const code = { folder: buggy, files: readStudentFiles(buggy, lab).files };

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join, resolve } from 'node:path';
-import { readOriginals, type Trace } from 'harness/runtime';
+import { readOriginals } from 'harness/runtime';
 import type { ArgumentsCamelCase, InferredOptionTypes } from 'yargs';
 import * as z from 'zod';
 import { builtPart } from '../../course/built-labs.ts';
@@ -15,7 +15,6 @@ import { ProgressLine } from '../../feedback/terminal/progress.ts';
 import { resultHead, resultText } from '../../feedback/terminal/result-text.ts';
 import { drawFailures } from '../../feedback/viewer/draw-failures.ts';
 import { formatRun, FORMATS as RUN_FORMATS } from '../../feedback/viewer/export/export.ts';
-import { messageLabels, messagesIn } from '../../feedback/viewer/message-labels.ts';
 import { type CheckOptions, judgeSubmission } from '../../judging/judging.ts';
 import { readOwnLab } from '../../judging/own-lab.ts';
 import { wasJudged } from '../../judging/result/final.ts';
@@ -255,10 +254,10 @@ function checkOf(lab: Lab, course: Course, folder: string, options: LabOptions):
     const shown = {
       again,
       source: sourceOf(folder, lab),
-      labels: (trace: Trace) => messageLabels(lab.manifest, messagesIn(trace)),
       example: lab.manifest.example && commandLine(lab.manifest.id, '--example'),
       hasOtherRuns: options.deep === true || (options.seed ?? lab.manifest.seed) !== lab.manifest.seed,
       verbose: options.verbose || options.replay !== undefined,
+      showsRun: options.replay !== undefined,
       ...(memory ? { picture: (check: string) => saved.pictureOf(check) } : {}),
     };
     const result = await judgeSubmission(

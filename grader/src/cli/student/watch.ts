@@ -2,6 +2,7 @@ import { statSync, watch } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
 import type { Outcome } from 'harness/runtime';
 import type { Lab } from '../../course/catalogue.ts';
+import { sentenceOf } from '../../feedback/explanation/explanation.ts';
 import { ProgressCount } from '../../feedback/terminal/progress.ts';
 import { type View, WatchScreen } from '../../feedback/terminal/watch-screen.ts';
 import { reportOutcome } from '../../judging/explain.ts';
@@ -9,7 +10,6 @@ import { prepareJudges } from '../../judging/judges.ts';
 import type { JudgingOptions } from '../../judging/options.ts';
 import { nextFailure, positionOf, simplestFirst } from '../../judging/points/next-failure.ts';
 import type { Progress } from '../../judging/progress-gate.ts';
-import { formatFailure } from '../../judging/result/failure-text.ts';
 import { nameOfWrongStep, type SavedFailure, SavedFailures } from '../../judging/result/saved-failures.ts';
 import type { Result } from '../../judging/result/schema.ts';
 import { plainText } from '../../plain-text.ts';
@@ -108,7 +108,5 @@ export function formatVerdict(saved: SavedFailure, outcome: Outcome, terminal: T
   if (verdict === 'inconclusive' || failure?.kind === 'missing-export')
     return line(colour.yellow('?'), "The last failure couldn't be repeated.");
   if (failure === undefined) return line(colour.green('✓'), 'The run that failed passes now.');
-  const wrong = failure.guarantee === undefined ? failure.run?.firstViolation : undefined;
-  const text = wrong === undefined ? formatFailure(failure) : plainText(`Node ${wrong.node} ${wrong.text}.`);
-  return `${line(colour.red('✗'), 'still fails')}\n${paragraph(terminal, text, '  ')}`;
+  return `${line(colour.red('✗'), 'still fails')}\n${paragraph(terminal, plainText(sentenceOf(failure)), '  ')}`;
 }

@@ -1,10 +1,13 @@
-import { formatFailure, formatViolation, placeOf } from '../../judging/result/failure-text.ts';
+import { Chalk } from 'chalk';
+import { placeOf } from '../../judging/result/failure-text.ts';
 import { wasJudged } from '../../judging/result/final.ts';
 import type { CheckFailure, CheckResult, Result } from '../../judging/result/schema.ts';
 import { plainText } from '../../plain-text.ts';
+import { explain, sentenceOf } from '../explanation/explanation.ts';
+import { explanationText } from '../terminal/explanation-text.ts';
 import { formatDeduction, formatForfeit, formatLimit, sentence } from '../terminal/score-text.ts';
 
-const MAX_COUNTEREXAMPLE_LINES = 60;
+const PLAIN = { width: 100, colour: new Chalk({ level: 0 }) };
 
 /** The checks in scope, even if the submission could not be judged. */
 export function checksInScope(result: Result): readonly CheckResult[] {
@@ -42,7 +45,8 @@ interface WrongStep {
   readonly place: CheckFailure['place'];
 }
 
-export function wrongStepsOf({ deductions = [], checks }: Result): WrongStep[] {
+export function wrongStepsOf(result: Result): WrongStep[] {
+  const { deductions = [], checks } = result;
   return deductions.flatMap(({ requirement, points, check, failure }) => {
     const { verdict, hidden } = checks.find(({ id }) => id === check) ?? {};
     if (verdict !== 'pass') return [];
@@ -50,7 +54,7 @@ export function wrongStepsOf({ deductions = [], checks }: Result): WrongStep[] {
     const details =
       shown === undefined
         ? 'A hidden check or a run with a secret seed found a step that breaks it.'
-        : runLines(shown, '').join('\n');
+        : formatExplanation(shown, undefined, result);
     return [
       {
         check,
@@ -73,44 +77,33 @@ export function formatMessage(check: CheckResult, result: Result): string {
   }
   const { failure } = check;
   if (failure === undefined) return `Inconclusive: ${plainText(check.reason ?? 'not run')}`;
-  return formatFailure(failure);
+  return plainText(sentenceOf(failure, check.title));
 }
 
-/** Describes a failure with its first wrong step, place, counterexample and hint. */
+/** Explains a failure as the terminal does, with what it costs. */
 export function formatDetails(check: CheckResult, result: Result): string {
-  const message = formatMessage(check, result);
-  if (check.hidden) return message;
+  const { hidden, verdict, failure, id } = check;
+  if (hidden) return formatMessage(check, result);
   const lines =
-    check.verdict === 'pass'
-      ? wrongStepsOf(result)
-          .filter((step) => step.check === check.id)
-          .map(({ details }) => details)
-      : [...runLines(check.failure, check.hint), ...formatCosts(check, result)];
-  return [message, ...lines].join('\n');
+    verdict === 'pass'
+      ? [
+          formatMessage(check, result),
+          ...wrongStepsOf(result).flatMap((step) => (step.check === id ? step.details : [])),
+        ]
+      : [
+          failure ? formatExplanation(failure, check, result) : formatMessage(check, result),
+          ...formatCosts(check, result),
+        ];
+  return lines.filter((line) => line !== '').join('\n\n');
 }
 
-function runLines(failure: CheckFailure | undefined, checkHint: string): string[] {
-  const violation = failure && formatViolation(failure);
-  const { requirements = [], hint = checkHint } = failure ?? {};
-  const place = failure && placeOf(failure);
-  const guesses = (failure?.suspects ?? []).map(({ path, line, reason }) =>
-    plainText(`Guess: ${path}:${line} ${reason}.`),
-  );
-  const counterexample = (failure?.counterexample ?? []).map(plainText);
-  const omittedCount = counterexample.length - MAX_COUNTEREXAMPLE_LINES;
-  // The harm is at the end of the run.
-  const keptCount = MAX_COUNTEREXAMPLE_LINES / (failure?.guarantee === undefined ? 1 : 2);
-  return [
-    ...(violation === undefined ? [] : [violation]),
-    ...(place === undefined || guesses.length > 0
-      ? guesses
-      : [`Where: ${plainText(`${place.path}:${place.line} ${place.fn}`)}`]),
-    ...(omittedCount > 0
-      ? counterexample.toSpliced(keptCount, omittedCount, `… ${omittedCount} more lines`)
-      : counterexample),
-    ...requirements.map(({ id, text }) => `Handout: ${id} ${text}`),
-    ...(hint === '' ? [] : [`Hint: ${hint}`]),
-  ];
+function formatExplanation(failure: CheckFailure, check: CheckResult | undefined, result: Result): string {
+  const source = (path: string): string | undefined =>
+    result.grading?.code?.find((one) => one.path === path)?.text;
+  return explanationText(explain(failure, check, result), { terminal: PLAIN, source })
+    .filter((text) => text !== '')
+    .join('\n\n')
+    .replace(/^ {2}/gm, '');
 }
 
 /** Formats the problems that prevented judging, one per line. */

@@ -8,14 +8,15 @@ import type { CheckResult } from '../../judging/result/schema.ts';
 import { plainText } from '../../plain-text.ts';
 import { labelled, paragraph, terminalOf } from '../../terminal-text.ts';
 import { UsageError } from '../../usage-error.ts';
-import { type FailureOptions, failureParagraphs } from '../terminal/failure-block.ts';
+import { explain } from '../explanation/explanation.ts';
+import { explanationText, type TextOptions } from '../terminal/explanation-text.ts';
 import { formatPrints } from '../terminal/prints.ts';
 import { problemBlocks } from '../terminal/problem-block.ts';
 import { drawFailures } from '../viewer/draw-failures.ts';
-import { messageLabels, messagesIn } from '../viewer/message-labels.ts';
 import type { ScenarioFile } from './scenario-file.ts';
 
-export interface TestOptions extends Pick<FailureOptions, 'source' | 'verbose'> {
+export interface TestOptions extends Pick<TextOptions, 'source'> {
+  readonly verbose?: boolean | undefined;
   readonly folder: string;
   readonly only?: string | undefined;
   readonly seed?: number | undefined;
@@ -49,24 +50,25 @@ export async function runScenarios(
   drawFailures(extended, result, { outcomes }, memory, again, folder);
 
   const terminal = terminalOf(process.stdout);
-  const view: FailureOptions = {
+  const view = {
     ...options,
     terminal,
-    pathOf: (path) => plainText(relative(process.cwd(), join(folder, path))),
-    labels: (trace) => messageLabels(lab.manifest, messagesIn(trace)),
+    pathOf: (path: string): string => plainText(relative(process.cwd(), join(folder, path))),
   };
-  const explain = ({ id, title, failure, reason }: CheckResult): readonly string[] => {
+  const detailsOf = (check: CheckResult): readonly string[] => {
+    const { id, failure, reason } = check;
     const brief = (text: string): readonly string[] => [paragraph(terminal, plainText(text), '  ')];
     if (failure === undefined) return brief(`No verdict: ${reason}.`);
     if (failure.kind === 'blocked' || failure.kind === 'not-implemented') return brief(failure.message);
     const file = files.find(({ scenarios }) => scenarios.some((one) => one.id === id));
     if (failure.kind === 'check' && file !== undefined) return brief(file.formatError(failure.message));
     const labels = [
-      ...(failure.requirements ?? []).map((one) => labelled(terminal, 'Handout', `${one.id} ${one.text}`)),
       labelled(terminal, 'Picture', memory.pictureOf(id)),
       labelled(terminal, 'Again', again(id)),
     ];
-    return [...failureParagraphs(failure, title, view), labels.join('\n')];
+    const run =
+      options.verbose && failure.run ? failure.counterexample.map((line) => `  ${plainText(line)}`) : [];
+    return [...explanationText(explain(failure, check, result), view), run.join('\n'), labels.join('\n')];
   };
   const checks = result.checks.filter(({ id }) => ids.includes(id));
   const passed = checks.filter(({ verdict }) => verdict === 'pass');
@@ -76,7 +78,7 @@ export async function runScenarios(
     passed.map(({ title }) => `${terminal.colour.green('✓')} ${plainText(title)}`).join('\n'),
     ...failed.flatMap((check) => [
       `${terminal.colour.red('✗')} ${terminal.colour.bold(plainText(check.title))}`,
-      ...explain(check),
+      ...detailsOf(check),
     ]),
     `Scenarios: ${passed.length} passed, ${failed.length} failed.`,
   ];

@@ -1,31 +1,33 @@
-import { gravestChecks } from '../../judging/points/limit.ts';
+import { gravestChecks, isUnfinished } from '../../judging/points/limit.ts';
 import { failuresInOrder } from '../../judging/points/next-failure.ts';
 import { causesOf } from '../../judging/result/same-cause.ts';
 import { nameOfWrongStep } from '../../judging/result/saved-failures.ts';
 import type { CheckFailure, CheckResult, Result } from '../../judging/result/schema.ts';
-import type { Terminal } from '../../terminal-text.ts';
-import { colouredMark } from './overview.ts';
 
 /** A cause of failures, a deduction, or a failure in a run without points. */
 export interface Finding {
   readonly name: string;
   readonly check: Pick<CheckResult, 'id' | 'title' | 'hint' | 'output'>;
   readonly failure: CheckFailure | undefined;
-  readonly head: string;
+  /** The check passed, but a step in it costs points. */
+  readonly isWrongStep?: boolean;
+  /** Of all its checks. */
   readonly cost: string;
   /** The checks with this cause. The first one explains it. */
   readonly checks: readonly CheckResult[];
 }
 
 /** The next failure comes first, then those that limit the score, then the others by stage. */
-export function findingsOf(result: Result, next: string | undefined, terminal: Terminal): readonly Finding[] {
-  const { bold, dim, yellow } = terminal.colour;
+export function findingsOf(result: Result, next: string | undefined): readonly Finding[] {
   const failed = failuresInOrder(result).flatMap(({ check, deduction }) => (deduction ? [] : [check]));
   const verdicts = new Map(result.checks.map(({ id, verdict }) => [id, verdict]));
-  const causes = causesOf(failed, [next ?? [], gravestChecks(result)].flat()).map(
+  const grave = gravestChecks(result).filter((id) =>
+    failed.some((one) => one.id === id && !isUnfinished(one.part, result)),
+  );
+  const causes = causesOf(failed, [next ?? [], grave].flat()).map(
     ({ check, others }): Finding => ({
-      ...{ name: check.id, check, failure: check.failure, cost: lost([check]), checks: [check, ...others] },
-      head: `${colouredMark(terminal, check.verdict)} ${bold(check.id)}  ${check.title}${check.hidden ? dim(' (hidden)') : ''}`,
+      ...{ name: check.id, check, failure: check.failure },
+      ...{ cost: lost([check, ...others]), checks: [check, ...others] },
     }),
   );
   const wrongSteps = (result.deductions ?? [])
@@ -34,14 +36,13 @@ export function findingsOf(result: Result, next: string | undefined, terminal: T
       ({ requirement, points, check: id, failure }): Finding => ({
         ...{ name: nameOfWrongStep(requirement), failure, cost: `−${points}`, checks: [] },
         check: { id, title: '', hint: '', output: '' },
-        head: `${yellow('!')} ${bold(`Requirement ${requirement}`)}  a wrong step in ${id}`,
+        isWrongStep: true,
       }),
     );
   const unscored = newFailures(result).map(
     ({ id, title, failure }): Finding => ({
       ...{ name: id, failure, cost: 'not scored', checks: [] },
       check: { id, title, hint: '', output: '' },
-      head: `${colouredMark(terminal, 'fail')} ${bold(id)}  ${title}`,
     }),
   );
   return [...causes, ...wrongSteps, ...unscored].sort(

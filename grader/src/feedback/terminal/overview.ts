@@ -1,6 +1,7 @@
 /** The top of a result: how far a student is. */
+import { isUnfinished } from '../../judging/points/limit.ts';
+import { nextFailure } from '../../judging/points/next-failure.ts';
 import type { CheckResult, Result } from '../../judging/result/schema.ts';
-import { counted } from '../../plain-text.ts';
 import { paragraph, row, type Terminal, table, truncated } from '../../terminal-text.ts';
 
 const MARKS = { pass: '✓', fail: '✗', inconclusive: '?', 'not-run': '·' } as const;
@@ -64,25 +65,29 @@ export function stageLine(result: Result, terminal: Terminal): string {
 }
 
 export function stageList(result: Result, terminal: Terminal): string {
-  const forfeited = new Set(result.parts.filter((part) => part.forfeited).map(({ id }) => id));
+  const forfeits = new Map(result.parts.map(({ id, forfeited }) => [id, forfeited]));
+  const next = nextFailure(result)?.check;
   const rows = stagesOf(result).map(({ checks, ...stage }) => {
-    const passedCount = checks.filter(({ verdict }) => verdict === 'pass').length;
     const verdict = verdictOf(checks);
-    const note = {
-      pass: stage.points < stage.of ? 'deduction' : '',
-      'not-run': 'to do',
-      fail: `${passedCount} of ${counted(checks.length, 'check')}`,
-      inconclusive: `${passedCount} of ${counted(checks.length, 'check')}`,
-    }[verdict];
+    const [forfeit] = checks.every(({ part }) => forfeits.get(part))
+      ? checks.map(({ part }) => forfeits.get(part))
+      : [];
+    const isToDo = checks.length > 0 && checks.every(({ part }) => isUnfinished(part, result));
+    const notes = [
+      verdict === 'not-run' ? 'to do' : '',
+      isToDo ? 'not working yet' : '',
+      forfeit !== undefined && !isToDo ? `no points until ${forfeit.check} passes` : '',
+      checks.some(({ id }) => id === next?.id) ? '← fix this first' : '',
+      verdict === 'pass' && stage.points < stage.of ? 'deduction' : '',
+    ];
     const points = `${String(stage.points).padStart(2)} of ${String(stage.of).padStart(2)}`;
-    const isForfeited = checks.length > 0 && checks.every(({ part }) => forfeited.has(part));
     return [
-      `  ${colouredMark(terminal, verdict)} ${stage.title}`,
+      `  ${colouredMark(terminal, isToDo ? 'not-run' : verdict)} ${stage.title}`,
       points,
-      terminal.colour.dim(isForfeited ? 'unsafe' : note),
+      terminal.colour.dim(notes.find((note) => note !== '') ?? ''),
     ];
   });
-  // Narrow terminals have no room for the number of checks.
+  // Narrow terminals have no room for the notes.
   const texts = [table(rows), table(rows.map((cells) => cells.slice(0, 2)))];
   const fitting = texts.find((text) => text.split('\n').every((line) => truncated(terminal, line) === line));
   return fitting ?? rows.map(([title, points]) => `${title}\n    ${points}`).join('\n');

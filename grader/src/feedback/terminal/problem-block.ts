@@ -1,12 +1,14 @@
 import type { ResultProblem } from '../../judging/result/schema.ts';
 import { counted, plainText } from '../../plain-text.ts';
 import { paragraph, type Terminal, truncated } from '../../terminal-text.ts';
-import { frameLines } from './code-block.ts';
+import { frameLines } from './explanation-text.ts';
 
 interface ProblemOptions {
   readonly terminal: Terminal;
   readonly pathOf: (path: string) => string;
   readonly verbose?: boolean | undefined;
+  /** Explain only the first one. */
+  readonly isBrief?: boolean | undefined;
 }
 
 const MAX_EXPLAINED = 2;
@@ -23,12 +25,12 @@ const KINDS: Readonly<Record<ResultProblem['kind'], string>> = {
 
 /** The errors that block checks: the first ones with their code and fix, and a line for each of the next. */
 export function problemBlocks(problems: readonly ResultProblem[], options: ProblemOptions): string[] {
-  const { terminal, verbose } = options;
-  const explained = verbose === true ? problems : problems.slice(0, MAX_EXPLAINED);
+  const { terminal, verbose, isBrief } = options;
+  const explained = verbose === true ? problems : problems.slice(0, isBrief ? 1 : MAX_EXPLAINED);
   const rest = problems.slice(explained.length);
   const blocks = explained.map((problem) => problemBlock(problem, options));
   if (rest.length === 0) return blocks;
-  const lines = rest.slice(0, MAX_LISTED).map(({ path, line, message }) => {
+  const lines = rest.slice(0, isBrief ? 1 : MAX_LISTED).map(({ path, line, message }) => {
     const place = line > 0 ? `${path}:${line}` : path;
     return truncated(
       terminal,

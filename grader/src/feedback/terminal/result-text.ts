@@ -1,6 +1,6 @@
 import { join, relative } from 'node:path';
 import { labName } from '../../course/policy/lab-id.ts';
-import { isUnwritten } from '../../judging/points/limit.ts';
+import { isUnfinished, isUnwritten } from '../../judging/points/limit.ts';
 import { failuresInOrder, nextFailure } from '../../judging/points/next-failure.ts';
 import { wasJudged } from '../../judging/result/final.ts';
 import type { CheckResult, Result } from '../../judging/result/schema.ts';
@@ -15,9 +15,10 @@ import {
   table,
   truncated,
 } from '../../terminal-text.ts';
-import { codeHintsOf, hintOf, requirementOf } from './advice.ts';
-import { type FailureOptions, failureParagraphs } from './failure-block.ts';
+import { explain } from '../explanation/explanation.ts';
+import { explanationText, type TextOptions } from './explanation-text.ts';
 import { type Finding, findingsOf, lost, newFailures } from './findings.ts';
+import { type Layout, layoutsFor, MAX_HEIGHT, ROOMIEST } from './layouts.ts';
 import { checkList, checkRow, colouredMark, isInScope, stageLine, stageList, verdictOf } from './overview.ts';
 import { problemBlocks } from './problem-block.ts';
 import {
@@ -31,7 +32,13 @@ import {
 } from './score-text.ts';
 
 /** Options that depend on where a result is shown. */
-interface ResultOptions extends Pick<FailureOptions, 'terminal' | 'source' | 'labels' | 'verbose'> {
+interface ResultOptions extends Pick<TextOptions, 'terminal' | 'source'> {
+  /** List all checks, and explain all failures. */
+  readonly verbose?: boolean | undefined;
+  /** List the steps of a run below its explanation. */
+  readonly showsRun?: boolean | undefined;
+  /** The checks that fail now, and passed before the last edit. */
+  readonly passedBefore?: readonly string[] | undefined;
   /** Returns the command that repeats a check. `isSaved`: its failure was saved, by default with its id as `name`. */
   readonly again?: (check: string, isSaved: boolean, name?: string) => string;
   /** Returns the path of the page for a check's failure. */
@@ -44,47 +51,25 @@ interface ResultOptions extends Pick<FailureOptions, 'terminal' | 'source' | 'la
   readonly ms?: number | undefined;
   /** Explain several causes, because the reader can't ask for the next one. */
   readonly isReport?: boolean;
-  /** Leave out details until the result has at most so many lines. */
+  /** Leave out details until the result has at most so many lines; by default, one screen. */
   readonly maxHeight?: number | undefined;
 }
 
-/** How much room a result takes. */
-interface Layout {
-  /** The code of the explained failure ends within so many lines, empty ones included. */
-  readonly height: number;
-  readonly maxSteps: number;
-  /** No empty lines, one line for the stages, and one for all other causes. */
-  readonly isCompact?: boolean;
-  /** Without notes, prints and the picture. */
-  readonly isBare?: boolean;
-}
-
-const FULL: Layout = { height: 40, maxSteps: 8 };
-/** What a low terminal gives up, in this order. */
-const SHORTER: readonly Layout[] = [
-  ...[8, 4, 2, 0].map((maxSteps) => ({ ...FULL, maxSteps, isCompact: true })),
-  ...Array.from({ length: FULL.height / 2 }, (_, i) => ({
-    height: FULL.height - 2 * i,
-    maxSteps: 0,
-    isCompact: true,
-    isBare: true,
-  })),
-];
 const MAX_IN_REPORT = 6;
-const MAX_NAMED = 3;
+const MAX_NAMED = 4;
 const MAX_TO_DO = 4;
-const MIN_OUTPUT_LINES = 2;
 
 /**
- * Formats a result for students: a line for each stage, the failure to fix next with the student's code, a line for each other
- * cause, and the score. Lists all checks with `verbose`, and if only some were chosen.
+ * Formats a result for students: a line for each stage, the failure to fix next, the names of the other causes, and the score. Lists all
+ * checks with `verbose`, and if only some were chosen.
  */
 export function resultText(result: Result, options: ResultOptions): string {
-  const { maxHeight = Number.POSITIVE_INFINITY } = options;
+  const { verbose, isReport, maxHeight: rows = Number.POSITIVE_INFINITY } = options;
+  const maxHeight = verbose || isReport ? rows : Math.min(rows, MAX_HEIGHT);
   let blocks: readonly string[] = [];
-  for (const layout of [FULL, ...SHORTER]) {
+  for (const layout of layoutsFor(options.maxHeight !== undefined)) {
     blocks = blocksOf(result, options, layout).filter((block) => block !== '');
-    const text = blocks.join(layout.isCompact ? '\n' : '\n\n');
+    const text = blocks.join(layout.isDense ? '\n' : '\n\n');
     if (heightOf(text) <= maxHeight) return text;
   }
   const score = firstLines(blocks.at(-1) ?? '', Math.ceil(maxHeight / 2));
@@ -93,11 +78,13 @@ export function resultText(result: Result, options: ResultOptions): string {
 
 /** The beginning of `resultText`, which the explanation of a failure doesn't change: the points and the stages. */
 export function resultHead(result: Result, options: ResultOptions): string {
-  return wasJudged(result)
-    ? [headerOf(result, options), overviewOf(result, options, FULL)]
-        .filter((block) => block !== '')
-        .join('\n\n')
-    : '';
+  return wasJudged(result) ? headOf(result, options, ROOMIEST) : '';
+}
+
+function headOf(result: Result, options: ResultOptions, layout: Layout): string {
+  return [headerOf(result, options), overviewOf(result, options, layout)]
+    .filter((block) => block !== '')
+    .join(layout.hasStageLine ? '\n' : '\n\n');
 }
 
 function headerOf(result: Result, { terminal, ms }: ResultOptions): string {
@@ -108,49 +95,62 @@ function headerOf(result: Result, { terminal, ms }: ResultOptions): string {
 
 function blocksOf(result: Result, options: ResultOptions, layout: Layout): readonly string[] {
   const { terminal, verbose, isReport } = options;
-  const header = headerOf(result, options);
   const problems = problemBlocks(result.problems, {
     terminal,
     verbose: verbose || isReport,
+    isBrief: layout.isDense,
     pathOf: (path) => pathOf(result, path),
   });
   if (!wasJudged(result)) {
     const advice = `Not checked yet: fix ${result.problems.length === 1 ? 'this problem' : 'these problems'} first.`;
-    return [header, ...problems, [advice, ...notices(result), ...unofficial(result)].join('\n')];
+    return [
+      headerOf(result, options),
+      ...problems,
+      [advice, ...notices(result), ...unofficial(result)].join('\n'),
+    ];
   }
   const blocked = result.checks.filter(({ failure }) => failure?.kind === 'blocked');
-  const top = [
-    header,
-    overviewOf(result, options, layout),
-    ...problems,
-    groupLine(terminal, blocked, 'blocked by the errors above'),
-  ].filter((block) => block !== '');
-  const findings = findingsOf(result, nextFailure(result)?.name, terminal);
+  const findings = findingsOf(result, nextFailure(result)?.name);
   const explained = findings.slice(0, explainedCount(result, options));
-  const height = verbose || isReport ? layout.height : layout.height - heightOf(top.join('\n\n')) - 1;
   const open = result.checks.filter(
     ({ verdict, failure }) => !failure && (verdict === 'fail' || verdict === 'inconclusive'),
   );
   const isBrief = !verbose && !isReport && explained.length > 0;
+  const blocks = explained.flatMap((finding) => findingBlocks(finding, result, options, layout));
+  const undecided = isBrief ? open.filter(({ verdict }) => verdict !== 'fail') : [];
+  const names = [
+    ...namesLine(
+      explained.length > 0 ? 'Also' : 'Failed',
+      findings.slice(explained.length).map(nameWithCost),
+      options,
+      verbose || isReport ? '' : '· details: --verbose',
+    ),
+    ...namesLine(
+      'No verdict',
+      undecided.map(({ id }) => id),
+      options,
+    ),
+    ...namesLine('New', options.passedBefore ?? [], options, 'passed before your last edit'),
+  ].join('\n');
   return [
-    ...top,
-    ...explained.flatMap((finding) => findingBlocks(finding, result, options, { ...layout, height })),
-    layout.isBare && explained.length > 0 ? '' : toDo(result, options),
-    findingList(findings.slice(explained.length), options, layout),
-    ...(isBrief
-      ? [groupLine(terminal, open, 'without details')]
-      : open.map((check) => unexplained(check, options))),
+    headOf(result, options, layout),
+    ...problems,
+    groupLine(terminal, blocked, `${counted(blocked.length, 'check')} blocked by the errors above`),
+    ...(isBrief ? [...blocks.slice(0, -1), [blocks.at(-1), names].filter(Boolean).join('\n')] : blocks),
+    layout.isDense && explained.length > 0 ? '' : toDo(result, options),
+    ...(isBrief ? [] : open.map((check) => unexplained(check, options))),
+    isBrief ? '' : names,
     formatNewSeeds(result),
     closing(result, options, layout, explained),
   ];
 }
 
-function overviewOf(result: Result, { terminal, verbose }: ResultOptions, { isCompact }: Layout): string {
-  if (isCompact) return stageLine(result, terminal);
+function overviewOf(result: Result, { terminal, verbose }: ResultOptions, { hasStageLine }: Layout): string {
+  if (hasStageLine) return stageLine(result, terminal);
   if (!verbose && result.only === undefined) return stageList(result, terminal);
   const list = checkList(result, terminal);
-  const hidesCode = !verbose && nextFailure(result) !== undefined && heightOf(list) > FULL.height / 3;
-  return hidesCode ? stageLine(result, terminal) : list;
+  const isLong = heightOf(list) > (nextFailure(result) === undefined ? MAX_HEIGHT * 0.75 : MAX_HEIGHT / 3);
+  return !verbose && isLong ? stageLine(result, terminal) : list;
 }
 
 /** The functions that have no body yet, in the order of the checks. */
@@ -184,78 +184,66 @@ function explainedCount(result: Result, { verbose, isReport }: ResultOptions): n
   return nextFailure(result) !== undefined || hasOnlyUnscored ? 1 : 0;
 }
 
-/** The other findings, with a line each. */
-function findingList(
-  findings: readonly Finding[],
-  { terminal, again, picture }: ResultOptions,
-  { isCompact }: Layout,
-): string {
-  const [first] = findings;
-  if (first === undefined) return '';
-  if (isCompact)
-    return truncated(
-      terminal,
-      `${colouredMark(terminal, 'fail')} ${counted(findings.length, 'other cause')}: ${findings.map(({ name }) => name).join(', ')}`,
-    );
-  const lines = findings.map(({ head, cost, checks }) => {
-    const right = checks.length > 1 ? `${counted(checks.length, 'check')}  ${lost(checks)}`.trimEnd() : cost;
-    return row(
-      terminal,
-      truncated({ ...terminal, width: terminal.width - right.length - 2 }, head),
-      right,
-      '  ',
-    );
-  });
-  // Only saved failures have a picture.
-  const one = again && picture ? `, or --replay ${first.name} for one of them` : '';
-  return [
-    ...lines,
-    terminal.colour.dim(paragraph(terminal, `Use --verbose for the details${one}.`, '  ')),
-  ].join('\n');
+function nameWithCost({ name, cost }: Finding): string {
+  return cost === '' ? name : `${name} (${cost})`;
 }
 
-function groupLine(terminal: Terminal, checks: readonly CheckResult[], why: string): string {
-  if (checks.length === 0) return '';
-  const ids =
-    checks.length > MAX_NAMED ? counted(checks.length, 'check') : checks.map(({ id }) => id).join(', ');
-  return row(
-    terminal,
-    `${colouredMark(terminal, verdictOf(checks))} ${terminal.colour.bold(ids)}  ${why}`,
-    lost(checks),
-    '  ',
-  );
+/** One line with as many names as fit. */
+function namesLine(
+  label: string,
+  names: readonly string[],
+  { terminal }: ResultOptions,
+  end = '',
+): readonly string[] {
+  const line = (count: number): string => {
+    const more = count < names.length ? ` and ${names.length - count} more` : '';
+    return labelled(terminal, label, `${names.slice(0, count).join(', ')}${more} ${end}`.trim());
+  };
+  let count = Math.min(names.length, MAX_NAMED);
+  while (count > 1 && heightOf(line(count)) > 1) count--;
+  return count === 0 ? [] : [line(count)];
 }
 
-/** Explains a finding. Its code ends within `height` lines. */
+function groupLine(terminal: Terminal, checks: readonly CheckResult[], text: string): string {
+  return checks.length === 0
+    ? ''
+    : row(terminal, `${colouredMark(terminal, verdictOf(checks))} ${text}`, lost(checks), '  ');
+}
+
 function findingBlocks(
-  { name, check, failure, head, cost, checks }: Finding,
+  finding: Finding,
   result: Result,
   options: ResultOptions,
-  { maxSteps, height, isBare }: Layout,
+  layout: Layout,
 ): readonly string[] {
-  const { terminal, picture, again, source } = options;
-  const title = row(terminal, head, cost, '  ');
+  const { name, check, failure, checks, cost, isWrongStep } = finding;
+  const { terminal, picture, again, source, verbose, isReport, showsRun } = options;
+  const { bold, dim, yellow } = terminal.colour;
+  const mark = isWrongStep ? yellow('!') : colouredMark(terminal, checks[0]?.verdict ?? 'fail');
+  const head = `${mark} ${bold(name)}  ${isWrongStep ? `A wrong step in ${check.id}` : check.title}`;
+  const right = checks.length > 1 ? `${counted(checks.length, 'check')}  ${cost}`.trimEnd() : cost;
+  const title = row(terminal, `${head}${checks[0]?.hidden ? dim(' (hidden)') : ''}`, right, '  ');
   if (failure === undefined) return [title];
-  const hints = codeHintsOf(failure, result.hints ?? [], source);
+  const [first = '', ...paragraphs] = explanationText(
+    explain(failure, check, result),
+    { terminal, source, pathOf: (path) => pathOf(result, path) },
+    layout,
+  );
+  const others = verbose || isReport ? checks.slice(1).map(({ id }) => id) : [];
   const labels: Readonly<Record<string, string | false | undefined>> = {
-    Printed: !isBare && shortened(check.output, MIN_OUTPUT_LINES + maxSteps),
-    Handout: requirementOf(failure),
-    // A slip in the code comes with its own fix.
-    Hint: hints.length === 0 && hintOf(failure, check.hint),
-    Picture: !isBare && !failure.run?.isUnshrunk && picture?.(name),
+    Printed: layout.prints > 0 && shortened(check.output, layout.prints),
+    'Same cause': others.join(', '),
+    Picture: !layout.hasStageLine && !failure.run?.isUnshrunk && picture?.(name),
     Again: again?.(check.id, true, name),
   };
+  const run = showsRun && failure.run?.trace ? failure.counterexample : [];
   return [
-    title,
-    ...failureParagraphs(failure, check.title, {
-      ...{ ...options, hints, maxSteps },
-      height: height - heightOf(title) - 1,
-      pathOf: (path) => pathOf(result, path),
-    }),
+    `${title}\n${first}`,
+    ...paragraphs,
+    run.length > layout.rows ? run.map((line) => truncated(terminal, `  ${plainText(line)}`)).join('\n') : '',
     Object.entries(labels)
       .flatMap(([label, text]) => (text ? [labelled(terminal, label, text)] : []))
       .join('\n'),
-    isBare ? '' : groupLine(terminal, checks.slice(1), 'same cause'),
   ];
 }
 
@@ -298,22 +286,30 @@ function unofficial({ unofficial }: Result): readonly string[] {
 
 function closing(
   result: Result,
-  { terminal, hasOtherRuns, again }: ResultOptions,
-  { isBare }: Layout,
+  { terminal, hasOtherRuns, again, verbose, isReport }: ResultOptions,
+  { hasNotes }: Layout,
   explained: readonly Finding[],
 ): string {
   const { colour } = terminal;
+  const isExplained = (id: string | undefined): boolean => explained.some(({ name }) => name === id);
   const isPartial = result.only !== undefined;
-  const limit = formatLimit(result);
+  const limiting = result.checks.find((check) => check.id === result.limit?.check && !isUnwritten(check));
+  // The run that is shown may be a smaller one, with other nodes and values.
+  const named = result.limit && limiting && isExplained(limiting.id);
+  const scored =
+    named && result.limit ? { ...result, limit: { ...result.limit, text: limiting.id } } : result;
+  const limit = formatLimit(scored);
   const partial = limit === '' ? `${result.points} of ${result.of} points of these checks.` : sentence(limit);
-  const score = isPartial ? partial : formatScore(result);
   const isShared = (id: string): boolean =>
     result.checks.some(
       ({ verdict, chargedFor, earned }) => verdict === 'fail' && earned > 0 && chargedFor?.includes(id),
     );
-  const notes = [
+  const details = [
     ...(result.deductions ?? []).filter(({ requirement }) => isShared(requirement)).map(formatDeduction),
-    ...result.parts.map(formatForfeit).filter((text) => text !== ''),
+    ...result.parts.filter(({ id, forfeited }) => forfeited && !isUnfinished(id, result)).map(formatForfeit),
+  ];
+  const notes = [
+    ...(verbose || isReport ? details : []),
     ...formatSearches(result),
     ...(limit !== '' && hasOtherRuns === true
       ? ['In grading, only the runs of a plain --check can limit the score.']
@@ -322,13 +318,11 @@ function closing(
     ...unofficial(result),
     ...(result.provisional ? ['Provisional: a check was inconclusive and needs attention.'] : []),
   ];
-  const limiting = result.checks.find((check) => check.id === result.limit?.check && !isUnwritten(check));
-  const run =
-    limiting && !explained.some(({ name }) => name === limiting.id) ? again?.(limiting.id, true) : undefined;
-  const deadline = isPartial || isBare ? '' : formatDeadline(result);
+  const run = limiting && limit !== '' && !isExplained(limiting.id) ? again?.(limiting.id, true) : undefined;
+  const deadline = isPartial || !hasNotes ? '' : formatDeadline(result);
   return [
-    ...(isBare ? [] : notes).map((note) => colour.yellow(paragraph(terminal, note, ''))),
-    colour.bold(paragraph(terminal, score, '')),
+    ...(hasNotes ? notes : []).map((note) => colour.yellow(paragraph(terminal, note, ''))),
+    colour.bold(paragraph(terminal, isPartial ? partial : formatScore(scored), '')),
     ...(run === undefined ? [] : [paragraph(terminal, `See that run: ${run}`, '')]),
     ...(deadline === '' ? [] : [paragraph(terminal, deadline, '')]),
   ].join('\n');

@@ -8,18 +8,27 @@ import type { MessageLabels } from './diagram/index.ts';
 /** What `labels.ts` of a lab exports. */
 type LabelOf = (message: Value) => string | undefined;
 
-/** The labels of messages, requests and indications, from the lab's `labels.ts`. */
+/** By lab. */
+const loaded = new Map<string, LabelOf | undefined>();
+
+/** The label of a message, request or indication, from the lab's `labels.ts`. */
+export function labelIn(lab: string, message: JsonValue): string | undefined {
+  if (!loaded.has(lab)) {
+    const folder = labFolders().find((name) => name.startsWith(`${lab}-`));
+    const code = folder === undefined ? undefined : builtPart(folder, 'labels');
+    loaded.set(lab, code === undefined ? undefined : loadLabels(code));
+  }
+  const labelOf = loaded.get(lab);
+  return labelOf && tryLabel(labelOf, message);
+}
+
 export function messageLabels(
   { id }: Pick<LabManifest, 'id'>,
   messages: readonly JsonValue[],
 ): MessageLabels {
-  const folder = labFolders().find((name) => name.startsWith(`${id}-`));
-  const code = folder === undefined ? undefined : builtPart(folder, 'labels');
-  if (code === undefined) return {};
-  const labelOf = loadLabels(code);
   const labels: Record<string, string> = {};
   for (const message of messages) {
-    const text = tryLabel(labelOf, message);
+    const text = labelIn(id, message);
     if (text !== undefined) labels[JSON.stringify(message)] = text;
   }
   return labels;

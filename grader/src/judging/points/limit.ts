@@ -81,6 +81,14 @@ function harmfulForfeits({ parts, checks }: Pick<Result, 'parts' | 'checks'>): s
     .filter((id) => !checks.some((check) => check.id === id && isStuck(check)));
 }
 
+/** Whether an optional part earns nothing, and fails its basic scenario. What else it breaks then says nothing about its safety. */
+export function isUnfinished(part: string, { parts, checks }: Pick<Result, 'parts' | 'checks'>): boolean {
+  return (
+    parts.some(({ id, forfeited }) => id === part && forfeited !== undefined) &&
+    checks.some((check) => check.part === part && check.isBasic === true && check.verdict === 'fail')
+  );
+}
+
 /** The checks that limit the score, or whose harm costs a whole part. */
 export function gravestChecks(result: Pick<Result, 'limit' | 'parts' | 'checks'>): string[] {
   return [...(result.limit ? [result.limit.check] : []), ...harmfulForfeits(result)];

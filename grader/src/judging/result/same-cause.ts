@@ -38,7 +38,9 @@ export function mayCause(earlier: CheckFailure, later: CheckFailure): boolean {
   const wrong = later.run?.firstViolation;
   if (earlier.requirement !== undefined && earlier.requirement === later.requirement) return true;
   if (earlier.run !== undefined)
-    return wrong === undefined ? isSameCause(earlier, later) : wrong.rule === earlier.run.firstViolation?.rule;
+    return wrong === undefined
+      ? isSameCause(earlier, later)
+      : wrong.rule === earlier.run.firstViolation?.rule;
   // Runs use the classes that earlier checks call directly.
   const { path } = earlier.place ?? earlier.lastCall ?? {};
   return wrong === undefined || wrong.places.some((place) => place.path === path);

@@ -1,6 +1,7 @@
 import {
   BrokenGuarantee,
   Budgets,
+  Evidence,
   HistoryReport,
   InconclusiveCause,
   Replay,
@@ -91,6 +92,8 @@ export const CheckFailure = z.object({
       waitingClients: z.array(z.int()).readonly().optional(),
       /** The steps that led to the violation. */
       trace: Trace.optional(),
+      /** The steps of `trace` that show the failure. */
+      evidence: Evidence.optional(),
       /** The first step that broke a rule of the algorithm. */
       firstViolation: z
         .object({

@@ -1,11 +1,11 @@
-import type { Effect, NodeId } from 'harness/author';
+import type { Effect, NodeId, ObservedStep, Witness } from 'harness/author';
 import { formatRequest, isSameValue, isValue } from '../../../bank-common/values.ts';
 import { quorumOf, type Value } from '../interface.ts';
 
 interface Tally {
   readonly rnd: number;
   readonly val: Value;
-  readonly voters: Set<NodeId>;
+  readonly voters: Map<NodeId, Witness>;
 }
 
 /** Counts the learns that a fixed set of replicas send, to find a slot with two chosen values. */
@@ -19,7 +19,11 @@ export class ChosenValues {
   }
 
   /** Describes the two values, if this effect chooses a second one. */
-  add(node: NodeId, effect: Effect): string | undefined {
+  add(
+    step: ObservedStep,
+    effect: Effect,
+  ): { readonly text: string; readonly votes: readonly Witness[] } | undefined {
+    const { node } = step;
     if (effect.type === 'put') this.unsynced.add(node);
     else if (effect.type === 'sync') this.unsynced.delete(node);
     if (effect.type !== 'send' || effect.message.type !== 'learn') return undefined;
@@ -32,13 +36,15 @@ export class ChosenValues {
     this.tallies.set(slot, tallies);
     let tally = tallies.find((one) => one.rnd === rnd && isSameValue(one.val, val));
     if (tally === undefined) {
-      tally = { rnd, val, voters: new Set() };
+      tally = { rnd, val, voters: new Map() };
       tallies.push(tally);
     }
     const quorum = quorumOf(this.replicas.length);
-    if (tally.voters.add(node).size !== quorum) return undefined;
+    if (!tally.voters.has(node)) tally.voters.set(node, { step, effect });
+    if (tally.voters.size !== quorum) return undefined;
     const other = tallies.find((one) => one.voters.size >= quorum && !isSameValue(one.val, val));
     if (other === undefined) return undefined;
-    return `two values are chosen for slot ${slot}: ${formatRequest(other.val)} in round ${other.rnd}, and ${formatRequest(val)} in round ${rnd}`;
+    const text = `two values are chosen for slot ${slot}: ${formatRequest(other.val)} in round ${other.rnd}, and ${formatRequest(val)} in round ${rnd}`;
+    return { text, votes: [...[...other.voters.values()].slice(0, quorum), ...tally.voters.values()] };
   }
 }

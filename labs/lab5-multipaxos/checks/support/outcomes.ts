@@ -24,7 +24,8 @@ export class Outcomes extends Ledger implements Monitor {
     return this.position(node);
   }
 
-  step({ node, time, event, effects, done }: ObservedStep): undefined {
+  step(step: ObservedStep): undefined {
+    const { node, time, event, effects, done } = step;
     if (event.type === 'crash') this.crashCount++;
     else if (
       event.type === 'request' &&
@@ -36,20 +37,21 @@ export class Outcomes extends Ledger implements Monitor {
       const effect = effects[i];
       if (effect === undefined) break;
       if (effect.type !== 'emit') {
-        const conflict = this.chosen?.add(node, effect);
-        if (conflict !== undefined) this.report(AGREEMENT, conflict);
+        const conflict = this.chosen?.add(step, effect);
+        if (conflict !== undefined) this.report(AGREEMENT, conflict.text, ...conflict.votes);
         continue;
       }
       const { type, slot, val, result } = effect.indication;
-      if (type === 'reply') this.addReply(effect.indication, time);
+      const at = { step, effect };
+      if (type === 'reply') this.addReply(effect.indication, at);
       if ((type !== 'apply' && type !== 'state') || typeof slot !== 'number') continue;
       if (type === 'state' && event.type === 'deliver') this.hasTransferredState = true;
       this.moveTo(node, slot);
       if (type !== 'apply' || !isValue(val)) continue;
       // A slot may hold a batch of requests. The first one stands for it.
-      if (slot !== previousSlot) this.addSlot(node, slot, val);
+      if (slot !== previousSlot) this.addSlot(at, slot, val);
       previousSlot = slot;
-      if (!val.noop) this.addExecution(node, slot, val, toResult(result));
+      if (!val.noop) this.addExecution(at, slot, val, toResult(result));
     }
     return undefined;
   }

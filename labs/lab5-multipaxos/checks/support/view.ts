@@ -2,10 +2,13 @@ import type { RunView, ShownLog } from 'harness/author';
 import { clientOf } from '../../../bank-common/clients.ts';
 import { formatEntry } from '../../../bank-common/format-order.ts';
 import { fieldsOf } from '../../../bank-common/values.ts';
+import { ELECTION_EVENTS } from '../../../paxos-common/heartbeat-election.ts';
 
 /** Clients and logs in pictures. A log shows what its replica has sent and emitted, so it fits every design. */
 export const BANK_VIEW: RunView = {
   clientOf,
+  background: ELECTION_EVENTS,
+  isProgress: (indication) => fieldsOf(indication).type === 'apply',
 
   updateLog({ node, event, effects }, log) {
     if (event.type === 'crash') markStale(log);

@@ -1,4 +1,4 @@
-import type { Message, Monitor, NodeId, ObservedStep } from 'harness/author';
+import type { Message, Monitor, ObservedStep, Witness } from 'harness/author';
 import { Ledger } from '../../../bank-common/ledger.ts';
 import type { Value } from '../../../bank-common/types.ts';
 import { formatRequest, isSameValue, toResult } from '../../../bank-common/values.ts';
@@ -7,7 +7,7 @@ import { type AppendEntries, isCount, isFromLeader, toRaftMessage, toValue } fro
 
 /** The first time that a node applied an index. `term` is the highest term that existed then. */
 interface Applied {
-  readonly node: NodeId;
+  readonly at: Witness;
   readonly val: Value;
   readonly term: number;
 }
@@ -16,8 +16,8 @@ interface Applied {
 export class Outcomes extends Ledger implements Monitor {
   private highestTerm = 0;
   /** By term: the leader that messages show, and the one that indications show. */
-  private readonly senders = new Map<number, NodeId>();
-  private readonly announced = new Map<number, NodeId>();
+  private readonly senders = new Map<number, Witness>();
+  private readonly announced = new Map<number, Witness>();
   private readonly applied = new Map<number, Applied>();
   private readonly appends: AppendEntries[] = [];
 
@@ -25,7 +25,8 @@ export class Outcomes extends Ledger implements Monitor {
     super(STATE_MACHINE_SAFETY, { one: 'entry', many: 'entries', done: 'applied' });
   }
 
-  step({ node, time, event, effects, done }: ObservedStep): undefined {
+  step(step: ObservedStep): undefined {
+    const { node, time, event, effects, done } = step;
     if (event.type === 'request') this.addRequest(event.request, time);
     if (event.type === 'crash') {
       this.crashCount++;
@@ -33,29 +34,30 @@ export class Outcomes extends Ledger implements Monitor {
     }
     let previous: unknown;
     for (const effect of done < effects.length ? effects.slice(0, done) : effects) {
-      if (effect.type === 'send') this.addMessage(node, effect.message);
+      if (effect.type === 'send') this.addMessage({ step, effect }, effect.message);
       if (effect.type !== 'emit') continue;
       const { type, term, index, command, result } = effect.indication;
-      if (type === 'reply') this.addReply(effect.indication, time);
-      if (type === 'leader' && isCount(term)) this.addLeader(node, term, this.announced);
+      const at = { step, effect };
+      if (type === 'reply') this.addReply(effect.indication, at);
+      if (type === 'leader' && isCount(term)) this.addLeader(at, term, this.announced);
       if ((type !== 'apply' && type !== 'restore') || !isCount(index)) continue;
       this.moveTo(node, index);
       if (type === 'restore') continue;
       const val = toValue(command);
       // An entry may hold a batch of requests. The first one stands for it.
-      if (index !== previous) this.addSlot(node, index, val);
+      if (index !== previous) this.addSlot(at, index, val);
       previous = index;
-      if (!this.applied.has(index)) this.applied.set(index, { node, val, term: this.highestTerm });
-      if (!val.noop) this.addExecution(node, index, val, toResult(result));
+      if (!this.applied.has(index)) this.applied.set(index, { at, val, term: this.highestTerm });
+      if (!val.noop) this.addExecution(at, index, val, toResult(result));
     }
     return undefined;
   }
 
-  private addMessage(node: NodeId, sent: Message): void {
+  private addMessage(at: Witness, sent: Message): void {
     const message = toRaftMessage(sent);
     if (message === undefined) return;
     this.highestTerm = Math.max(this.highestTerm, message.term);
-    if (isFromLeader(message)) this.addLeader(node, message.term, this.senders);
+    if (isFromLeader(message)) this.addLeader(at, message.term, this.senders);
     if (message.type !== 'append-entries' || message.entries.length === 0) return;
     this.appends.push(message);
     let index = message.prevLogIndex;
@@ -65,10 +67,12 @@ export class Outcomes extends Ledger implements Monitor {
       if (first === undefined || message.term <= first.term) continue;
       const val = toValue(command);
       if (isSameValue(first.val, val) || !this.wasSent(index, first.val)) continue;
-      const loss = `but node ${node} leads the later term ${message.term} with ${formatRequest(val)} there`;
+      const loss = `but node ${at.step.node} leads the later term ${message.term} with ${formatRequest(val)} there`;
       this.report(
         LEADER_COMPLETENESS,
-        `node ${first.node} applied ${formatRequest(first.val)} in entry ${index}, ${loss}`,
+        `node ${first.at.step.node} applied ${formatRequest(first.val)} in entry ${index}, ${loss}`,
+        first.at,
+        at,
       );
     }
   }
@@ -81,10 +85,15 @@ export class Outcomes extends Ledger implements Monitor {
     });
   }
 
-  private addLeader(node: NodeId, term: number, leaders: Map<number, NodeId>): void {
+  private addLeader(at: Witness, term: number, leaders: Map<number, Witness>): void {
     const first = leaders.get(term);
-    if (first === undefined) leaders.set(term, node);
-    else if (first !== node)
-      this.report(ELECTION_SAFETY, `nodes ${first} and ${node} both lead term ${term}`);
+    if (first === undefined) leaders.set(term, at);
+    else if (first.step.node !== at.step.node)
+      this.report(
+        ELECTION_SAFETY,
+        `nodes ${first.step.node} and ${at.step.node} both lead term ${term}`,
+        first,
+        at,
+      );
   }
 }

@@ -7,6 +7,7 @@ import { type AppendEntries, isCount, type RaftMessage, toRaftMessage, toValue }
 /** Clients and logs in pictures. A log shows what its replica has sent, accepted and applied, so it fits every design. */
 export const RAFT_VIEW: RunView = {
   clientOf,
+  isProgress: (indication) => fieldsOf(indication).type === 'apply',
 
   updateLog({ event, effects }, log) {
     if (event.type === 'crash' && event.lost.length > 0)

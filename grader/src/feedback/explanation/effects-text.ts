@@ -1,0 +1,88 @@
+import {
+  formatEffects,
+  formatValue,
+  groupBy,
+  type JsonValue,
+  nameOf,
+  type TraceEffect,
+  type TraceStep,
+} from 'harness/trace';
+
+/** Formats a message, request or indication. */
+export type Format = (message: JsonValue) => string;
+
+interface Choice {
+  /** The index of the effect that matters, without counting prints. */
+  readonly effect: number | undefined;
+  /** Also show timers and storage. */
+  readonly isInFull: boolean;
+  readonly background: readonly string[];
+}
+
+/** A step shows so many different messages or indications of a type. */
+const MAX_OF_TYPE = 2;
+/** Longer stored values are left out, unless they are what matters. */
+const MAX_STORED = 30;
+
+/** The effects of a step that a reader needs, in their order. */
+export function effectsText(
+  step: TraceStep,
+  { effect, isInFull, background }: Choice,
+  format: Format,
+): string {
+  const chosen = step.effects.filter(({ type }) => type !== 'log')[effect ?? -1];
+  const all = step.effects.filter((one) => one === chosen || !background.includes(nameOf(one)));
+  const showsAll = isInFull || !all.some(isOutput);
+  const outputs = all.filter(
+    (one) =>
+      isOutput(one) && (chosen === undefined || !isOutput(chosen) || contentOf(one) === contentOf(chosen)),
+  );
+  const kept = groupBy(outputs, (one) => `${one.type} ${nameOf(one)}`).flatMap((ofType) =>
+    groupBy(ofType, contentOf).slice(0, MAX_OF_TYPE).flat(),
+  );
+  const shown = all.filter((one) => (isOutput(one) ? kept.includes(one) : showsAll || one.type === 'log'));
+  const omittedCount = new Set(outputs.filter((one) => !kept.includes(one)).map(contentOf)).size;
+  return [
+    ...runsOf(shown).map((run) =>
+      run[0]?.type === 'put'
+        ? putsText(run, chosen)
+        : formatEffects({ ...step, undone: undefined, effects: run.map(asSent) }, format),
+    ),
+    ...(omittedCount > 0 ? [`and ${omittedCount} more like these`] : []),
+    ...(step.undone === undefined ? [] : [formatEffects({ ...step, effects: [] }, format)]),
+  ].join('; ');
+}
+
+function isOutput({ type }: TraceEffect): boolean {
+  return type === 'send' || type === 'emit';
+}
+
+/** Equal for the copies of a broadcast. */
+function contentOf(effect: TraceEffect): string {
+  return JSON.stringify('message' in effect ? effect.message : effect);
+}
+
+/** Shrinking withholds messages that don't matter. */
+function asSent(effect: TraceEffect): TraceEffect {
+  return effect.type === 'send' && effect.fate === 'withheld' ? { ...effect, fate: 'sent' } : effect;
+}
+
+/** Splits effects where puts begin and end. */
+function runsOf(effects: readonly TraceEffect[]): readonly (readonly TraceEffect[])[] {
+  const runs: TraceEffect[][] = [];
+  for (const effect of effects) {
+    const run = runs.at(-1);
+    if (run !== undefined && (run[0]?.type === 'put') === (effect.type === 'put')) run.push(effect);
+    else runs.push([effect]);
+  }
+  return runs;
+}
+
+function putsText(effects: readonly TraceEffect[], chosen: TraceEffect | undefined): string {
+  const puts = effects.flatMap((effect) => {
+    if (effect.type !== 'put') return [];
+    const value = formatValue(effect.value);
+    return value.length <= MAX_STORED || effect === chosen ? `${effect.key} = ${value}` : effect.key;
+  });
+  return `put ${[...new Set(puts)].join(', ')}`;
+}

@@ -1,0 +1,201 @@
+/** Puts the evidence of a run into words. */
+import { type Evidence, formatStep, groupBy, type KeyStep, type Trace, type TraceStep } from 'harness/trace';
+import type { CheckFailure } from '../../judging/result/schema.ts';
+import { counted, plainText } from '../../plain-text.ts';
+import { effectsText, type Format } from './effects-text.ts';
+
+/** One step, or equal steps of several nodes. */
+export interface StepRow {
+  /** Its numbers in the trace. Empty if the trace doesn't have it. */
+  readonly steps: readonly number[];
+  /** Such as `410 ms`, or `7.` in a run without a clock. */
+  readonly at: string;
+  readonly text: string;
+  /** Why it is shown. */
+  readonly note: string;
+  /** The failure consists of these rows. The others lead to them. */
+  readonly isKey: boolean;
+  /** From 0. A short report leaves out the rows with the highest ranks. */
+  readonly rank: number;
+}
+
+interface Item extends Omit<KeyStep, 'step' | 'role'> {
+  readonly role: KeyStep['role'] | 'ignored';
+  readonly step: TraceStep;
+}
+
+/** Results of earlier versions have no evidence. */
+const LAST_STEPS = 6;
+/** Steps with these roles show their timers and storage too. */
+const IN_FULL: readonly Item['role'][] = ['wrong', 'cause', 'threw'];
+
+export function stepRows(failure: CheckFailure, format: Format): readonly StepRow[] {
+  const { trace, evidence } = failure.run ?? {};
+  if (trace === undefined) return [];
+  const items = itemsOf(failure, trace, evidence);
+  const effectsOf = (item: Item): string =>
+    effectsText(
+      item.step,
+      { effect: item.effect, isInFull: IN_FULL.includes(item.role), background: evidence?.background ?? [] },
+      format,
+    );
+  return fold(
+    items,
+    (item) => `${eventOf([{ ...item.step, node: 0 }], format)} → ${effectsOf(item)}`,
+    effectsOf,
+    format,
+  )
+    .map((group, rank) => {
+      const [first] = group;
+      const steps = group.map(({ step }) => step).sort((a, b) => a.time - b.time || a.step - b.step);
+      const effects = effectsOf(first);
+      const row: StepRow = {
+        steps: first.role === 'ignored' ? [] : steps.map(({ step }) => step),
+        at: timeOf(steps, trace),
+        text: plainText(`${eventOf(steps, format)}${effects === '' ? '' : ` → ${effects}`}`),
+        note: plainText(noteOf(first, failure)),
+        isKey: first.role !== 'context',
+        rank,
+      };
+      return { row, step: (first.role === 'harm' ? steps.at(-1) : steps[0]) ?? first.step };
+    })
+    .sort((a, b) => a.step.time - b.step.time || a.step.step - b.step.step)
+    .map(({ row }) => row);
+}
+
+export function nodeRows(
+  { run }: CheckFailure,
+  format: Format,
+): readonly (readonly [string, string, string])[] {
+  return (run?.evidence?.nodes ?? []).map(({ node, isUp, text, last, timers }) => {
+    const emitted = last === undefined ? 'emitted nothing' : `last emitted ${format(last)}`;
+    return [
+      `node ${node}`,
+      plainText(isUp ? (text ?? emitted) : 'down'),
+      isUp ? plainText(timers.join(', ') || 'none') : '',
+    ];
+  });
+}
+
+function itemsOf(
+  { run, ignored }: CheckFailure,
+  { steps }: Trace,
+  evidence: Evidence | undefined,
+): readonly Item[] {
+  const wrong = run?.firstViolation?.step;
+  const keys =
+    evidence?.steps ??
+    steps
+      .filter(({ step }) => step <= (wrong ?? step))
+      .slice(-LAST_STEPS)
+      .reverse()
+      .map(({ step }): KeyStep => ({ step, role: step === wrong ? 'wrong' : 'context' }));
+  const items = keys.flatMap((key): Item[] => {
+    const step = steps.find((one) => one.step === key.step);
+    return step === undefined ? [] : [{ ...key, step }];
+  });
+  if (ignored === undefined) return items;
+  const isOther = ({ step, role }: Item): boolean =>
+    role !== 'context' || step.node !== ignored.step.node || step.time !== ignored.step.time;
+  return items.filter(isOther).toSpliced(1, 0, { step: ignored.step, role: 'ignored' });
+}
+
+/** Groups equal steps of several nodes, and then equal messages from several nodes to one. */
+function fold(
+  items: readonly Item[],
+  textWithoutNode: (item: Item) => string,
+  effectsOf: (item: Item) => string,
+  format: Format,
+): readonly (readonly [Item, ...Item[]])[] {
+  const roleOf = ({ role, count }: Item): string => `${role === 'harm' ? 'conflict' : role} ${count}`;
+  const byNode = groupBy(items, (item) => {
+    const { event, step, time } = item.step;
+    // Only steps with a common cause are folded.
+    const cause =
+      event.type === 'deliver' ? (event.send ?? `step ${step}`) : item.role === 'last-timer' || time;
+    const twins = items.filter(
+      (one) => one.step.node === item.step.node && textWithoutNode(one) === textWithoutNode(item),
+    );
+    return `${roleOf(item)} ${cause} ${twins.indexOf(item)} ${event.type === 'request' ? step : textWithoutNode(item)}`;
+  });
+  return groupBy(byNode, ([item, other]) => {
+    const { node, event, step } = item.step;
+    if (other !== undefined || event.type !== 'deliver' || item.role !== 'context')
+      return `${item.role} ${step}`;
+    return `${node} ${format(event.message)} → ${effectsOf(item)}`;
+  }).map(([[first, ...same], ...others]) => [first, ...same, ...others.flat()]);
+}
+
+/** Such as `nodes 0 and 1 get prepare 4 from 2`, or `node 2 gets nack from 0 and 1`. */
+function eventOf(steps: readonly TraceStep[], format: Format): string {
+  const [first] = steps;
+  if (first === undefined) return '';
+  const { event } = first;
+  const nodes = [...new Set(steps.map(({ node }) => node))];
+  const senders = [...new Set(steps.map(({ event }) => ('from' in event ? event.from : undefined)))];
+  const many = `nodes ${listOf(nodes)}`;
+  if (event.type === 'deliver')
+    return `${nodes.length > 1 ? `${many} get` : `node ${first.node} gets`} ${format(event.message)} from ${listOf(senders)}`;
+  if (event.type === 'request')
+    return `node ${first.node} gets “${format(event.request)}” from client ${event.client}`;
+  if (nodes.length === 1) return formatStep(first, format);
+  if (event.type === 'timer') return `the timer "${event.name}" of ${many} fires`;
+  if (event.type === 'start') return `${many} ${event.again ? 'restart' : 'start'}`;
+  if (event.type !== 'crash') return steps.map((step) => formatStep(step, format)).join(', ');
+  return `${many} crash${event.lost.length === 0 ? '' : ` and lose unsynced ${event.lost.join(', ')}`}`;
+}
+
+function listOf(numbers: readonly (number | undefined)[]): string {
+  const sorted = numbers.toSorted((a = 0, b = 0) => a - b);
+  return sorted.length > 1 ? `${sorted.slice(0, -1).join(', ')} and ${sorted.at(-1)}` : String(sorted[0]);
+}
+
+function timeOf(steps: readonly TraceStep[], { untimed }: Trace): string {
+  const [first, last] = [steps[0], steps.at(-1)].map((one) => (untimed ? one?.step : one?.time));
+  return `${first}${first === last ? '' : `–${last}`}${untimed ? '.' : ' ms'}`;
+}
+
+/** A helper that only sends says little without its caller. */
+function placesText([place, caller]: readonly { readonly path: string; readonly line: number }[]): string {
+  if (place === undefined) return '';
+  const from =
+    caller && `, called from ${caller.path === place.path ? 'line ' : `${caller.path}:`}${caller.line}`;
+  return ` (${place.path}:${place.line}${from ?? ''})`;
+}
+
+function noteOf({ role, count = 1, step }: Item, failure: CheckFailure): string {
+  const { run, guarantee, place, ignored } = failure;
+  const lineOf = (at: { path?: string | undefined; line: number } | null | undefined): string =>
+    at?.path === undefined ? '' : ` (${at.path}:${at.line})`;
+  switch (role) {
+    case 'wrong': {
+      const { text, places } = run?.firstViolation ?? {};
+      const isInSentence = guarantee?.kind !== 'safety' && failure.kind !== 'thrown';
+      return `${isInSentence ? 'wrong step' : `first wrong step: it ${text}`}${placesText(places ?? [])}`;
+    }
+    case 'cause':
+      return 'leads to the wrong step';
+    case 'conflict':
+      return 'in conflict';
+    case 'harm':
+      return guarantee === undefined ? 'the check fails' : 'breaks the guarantee';
+    case 'progress':
+      return 'last progress';
+    case 'unanswered':
+      return count > 1 ? `never answered; this happens ${count} times` : 'never answered';
+    case 'repeated':
+      return `repeats ${count} times`;
+    case 'last-timer':
+      return 'this timer is never set again';
+    case 'ignored':
+      return ignored?.text ?? '';
+    case 'counted':
+      return count > 1 ? `counted: ${counted(count, 'message')} like this` : 'counted';
+    case 'excess':
+      return `too many from here on${lineOf(step.details?.asked?.[step.effects.findIndex(({ type }) => type === 'send')])}`;
+    case 'threw':
+      return `stops here${lineOf(place)}`;
+    case 'context':
+      return '';
+  }
+}

@@ -1,0 +1,132 @@
+/** Renders the explanation of a failure as text. */
+import { excerpt } from '../../judging/result/code-frame.ts';
+import type { Mark } from '../../judging/result/marks.ts';
+import { counted, plainText } from '../../plain-text.ts';
+import {
+  firstLines,
+  labelled,
+  paragraph,
+  row,
+  type Terminal,
+  table,
+  truncated,
+} from '../../terminal-text.ts';
+import type { Explanation } from '../explanation/explanation.ts';
+import type { StepRow } from '../explanation/step-rows.ts';
+
+export interface TextOptions {
+  readonly terminal: Terminal;
+  /** Returns a path that students can open, for a path in the submission. */
+  readonly pathOf?: ((path: string) => string) | undefined;
+  /** Returns the text of a student's file, if its code should be shown. */
+  readonly source?: ((path: string) => string | undefined) | undefined;
+}
+
+/** How much of an explanation is shown. */
+export interface Room {
+  /** Steps or calls. */
+  readonly rows: number;
+  /** Lines for each text. */
+  readonly lines: number;
+  /** Lines of code on each side of a mark. */
+  readonly context: number;
+  readonly hasNodes: boolean;
+}
+
+export const ROOMY: Room = { rows: 12, lines: 12, context: 1, hasNodes: true };
+
+const INDENT = '  ';
+
+/** Returns the paragraphs: the sentence, the steps, the nodes, the code, and the handout. Some may be empty. */
+export function explanationText(
+  explanation: Explanation,
+  options: TextOptions,
+  room: Room = ROOMY,
+): string[] {
+  const { terminal } = options;
+  const { sentence, values, steps, calls, nodes, marks, where, requirement, hint } = explanation;
+  const text = (line: string): string => firstLines(paragraph(terminal, line, INDENT), room.lines);
+  const label = (name: string, value: string | undefined): string[] =>
+    value === undefined ? [] : [firstLines(labelled(terminal, name, value), room.lines)];
+  return [
+    [text(sentence), ...label('expected', values?.expected), ...label('was', values?.received)],
+    [...stepLines(steps, terminal, room), ...callLines(calls, terminal, room)],
+    room.hasNodes ? nodeLines(nodes, terminal) : [],
+    [
+      ...marks.flatMap((mark) => markLines(mark, options, room)),
+      ...(where === undefined ? [] : [text(where)]),
+    ],
+    [
+      ...(requirement ? [text(`${terminal.colour.dim(requirement.id)} ${requirement.text}`)] : []),
+      ...label('Hint', hint),
+    ],
+  ].map((lines) => lines.join('\n'));
+}
+
+function stepLines(all: readonly StepRow[], terminal: Terminal, room: Room): string[] {
+  const steps = all.filter(({ rank }) => rank < room.rows);
+  const width = Math.max(0, ...steps.map(({ at }) => at.length));
+  const indent = ' '.repeat(width + 2 * INDENT.length);
+  const maxLines = Math.min(3, room.lines);
+  return steps.map(({ at, text, note, isKey }) => {
+    const lines = paragraph(terminal, text, indent, `${INDENT}${at.padStart(width)}${INDENT}`).split('\n');
+    const shown = lines.slice(0, maxLines).join('\n') + (lines.length > maxLines ? '…' : '');
+    const step = shown.split('\n').map((line) => truncated(terminal, line));
+    const styled = step.map((line) => (isKey ? terminal.colour.bold(line) : line));
+    if (note === '') return styled.join('\n');
+    const beside = row(terminal, styled.at(-1) ?? '', terminal.colour.yellow(`← ${note}`), indent);
+    const fits = !beside.includes('\n') && truncated(terminal, beside) === beside;
+    const below = terminal.colour.yellow(paragraph(terminal, note, `${indent}  `, `${indent}↑ `));
+    return (fits ? [...styled.slice(0, -1), beside] : [...styled, firstLines(below, room.lines)]).join('\n');
+  });
+}
+
+/** The first calls make the objects, and the last ones fail. */
+function callLines(calls: readonly string[], terminal: Terminal, { rows, lines }: Room): string[] {
+  if (rows === 0) return [];
+  const first = Math.floor(rows / 3);
+  const omittedCount = calls.length - rows;
+  const shown =
+    omittedCount > 1
+      ? calls.toSpliced(first, omittedCount, `… ${counted(omittedCount, 'more line')} …`)
+      : calls;
+  const indent = INDENT + INDENT;
+  // The last call has the wrong value.
+  return shown.map((line, i) =>
+    i < shown.length - 1
+      ? truncated(terminal, indent + line.replaceAll('\n', ' '))
+      : firstLines(paragraph(terminal, line, indent + INDENT, indent), lines),
+  );
+}
+
+function nodeLines(nodes: Explanation['nodes'], terminal: Terminal): string[] {
+  if (nodes.length === 0) return [];
+  return table([['At the end', '', 'timers'], ...nodes])
+    .split('\n')
+    .map((line, i) => truncated(terminal, INDENT + (i === 0 ? terminal.colour.dim(line) : line)));
+}
+
+function markLines(mark: Mark, { terminal, pathOf = plainText, source }: TextOptions, room: Room): string[] {
+  const { path, line, fn, note, isChanged } = mark;
+  const lines = source?.(path)?.split(/\r?\n/) ?? [];
+  const numbers = Array.from({ length: 2 * room.context + 1 }, (_, i) => line - room.context + i);
+  const code = excerpt(
+    lines,
+    numbers.filter((number) => lines[number - 1]?.trim()),
+    [line],
+  );
+  const title = `${INDENT}${pathOf(path)}:${line}  ${terminal.colour.dim(fn)}`;
+  return [
+    row(terminal, title, isChanged ? terminal.colour.yellow('changed since the last check') : '', INDENT),
+    ...(code === '' ? [] : frameLines(terminal, code)),
+    firstLines(terminal.colour.yellow(paragraph(terminal, note, INDENT + INDENT)), room.lines),
+  ];
+}
+
+/** Indents a code frame and cuts lines that are too long. */
+export function frameLines(terminal: Terminal, frame: string): readonly string[] {
+  return plainText(frame)
+    .split('\n')
+    .map((line) => truncated(terminal, INDENT + line))
+    .map((line) => (line.startsWith(`${INDENT}▸`) ? terminal.colour.bold(line) : line));
+}

@@ -1,0 +1,59 @@
+import * as z from 'zod';
+import { JsonValue } from '../trace.ts';
+
+/**
+ * Why a step is shown.
+ * - `wrong`: it broke a rule first. `cause`: the earlier step that the rule blames.
+ * - `conflict`: an event that a broken guarantee is about. `harm`: the last of these.
+ * - `progress`: the last one before a stall. `unanswered`: a request. `repeated`: it begins a turn that repeats. `last-timer`: a timer
+ *   that was never set again.
+ * - `counted`: it sent messages that a check counted. `excess`: the first that was too many.
+ */
+const Role = z.enum([
+  'wrong',
+  'cause',
+  'conflict',
+  'harm',
+  'progress',
+  'unanswered',
+  'repeated',
+  'last-timer',
+  'counted',
+  'excess',
+  'threw',
+  'context',
+]);
+
+const KeyStep = z.object({
+  /** Its number in the trace. */
+  step: z.int(),
+  role: Role,
+  /** The index of the effect that matters, without counting prints. */
+  effect: z.int().optional(),
+  /** How many turns or messages it stands for. */
+  count: z.int().optional(),
+});
+export type KeyStep = z.infer<typeof KeyStep>;
+
+const NodeStatus = z.object({
+  node: z.int(),
+  isUp: z.boolean(),
+  /** Its role and position, in the words of the lab. */
+  text: z.string().optional(),
+  /** Its last indication, if the lab has no such words. */
+  last: JsonValue.optional(),
+  /** The names of its pending timers. */
+  timers: z.array(z.string()).readonly(),
+});
+export type NodeStatus = z.infer<typeof NodeStatus>;
+
+/** The few steps of a run that show its failure. */
+export const Evidence = z.object({
+  /** The most important first, so that a short report can leave out the rest. */
+  steps: z.array(KeyStep).readonly(),
+  /** The messages and timers that reports leave out of these steps. */
+  background: z.array(z.string()).readonly().optional(),
+  /** After a stall: the nodes at the end. */
+  nodes: z.array(NodeStatus).readonly().optional(),
+});
+export type Evidence = z.infer<typeof Evidence>;

@@ -1,0 +1,71 @@
+/** Questions about steps that all kinds of evidence ask. */
+import { withoutPrints } from '../../node/effect.ts';
+import { typeOf } from '../causal-past.ts';
+import type { TraceEffect, TraceEvent, TraceStep } from '../trace.ts';
+import type { KeyStep } from './evidence.ts';
+
+/** The type of a message, or the name of a timer. */
+export function nameOf(part: TraceEvent | TraceEffect): string {
+  if ('message' in part) return typeOf(part.message);
+  if ('request' in part) return typeOf(part.request);
+  if ('indication' in part) return typeOf(part.indication);
+  return 'name' in part ? part.name : '';
+}
+
+/** Leaves out the messages and timers with these names, and the steps that handle nothing else. */
+export function foreground(steps: readonly TraceStep[], background: readonly string[]): readonly TraceStep[] {
+  const isBackground = (part: TraceEvent | TraceEffect): boolean => background.includes(nameOf(part));
+  return steps.filter(
+    ({ event, effects }) => !isBackground(event) || !withoutPrints(effects).every(isBackground),
+  );
+}
+
+/** What other nodes or clients can see of a step. */
+export function outputsOf({ effects }: TraceStep): readonly TraceEffect[] {
+  return effects.filter(({ type }) => type === 'send' || type === 'emit');
+}
+
+/** Equal for steps that get and send the same types of messages, whatever their nodes and values. */
+export function kindOf(step: TraceStep): string {
+  const { event } = step;
+  return `${event.type} ${nameOf(event)} → ${[...new Set(outputsOf(step).map(nameOf))]}`;
+}
+
+/** The steps of other nodes that got a message of the same broadcast, and did the same with it. */
+export function siblingsOf(one: TraceStep, steps: readonly TraceStep[]): readonly TraceStep[] {
+  const { event } = one;
+  if (event.type !== 'deliver' || event.send === undefined) return [];
+  const text = JSON.stringify(event);
+  const alike = steps.filter(
+    (other) =>
+      other.event.type === 'deliver' &&
+      other.event.send === event.send &&
+      other.node !== one.node &&
+      JSON.stringify(other.event) === text &&
+      kindOf(other) === kindOf(one),
+  );
+  return alike.filter((other) => alike.find(({ node }) => node === other.node) === other);
+}
+
+export function groupBy<T>(
+  items: readonly T[],
+  keyOf: (item: T) => string,
+): readonly (readonly [T, ...T[]])[] {
+  const groups = new Map<string, [T, ...T[]]>();
+  for (const item of items) {
+    const key = keyOf(item);
+    const group = groups.get(key);
+    if (group === undefined) groups.set(key, [item]);
+    else group.push(item);
+  }
+  return [...groups.values()];
+}
+
+export function asContext({ step }: TraceStep): KeyStep {
+  return { step, role: 'context' };
+}
+
+/** Keeps the first role of each step. */
+export function distinct(keys: readonly KeyStep[]): readonly KeyStep[] {
+  return groupBy(keys, ({ step }) => String(step)).map(([first]) => first);
+}
