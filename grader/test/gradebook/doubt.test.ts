@@ -125,6 +125,16 @@ it('leaves a lab that nobody collected open, unless it is marked by hand', () =>
   expect(outcome(term)[0]).toBe(false);
 });
 
+it.each([
+  [3, false],
+  [4, undefined],
+  [5, undefined],
+])('keeps what an archive of version %i says about a lab that nobody collected', (version, isPassed) => {
+  const term = passedLab4();
+  writeInto(term.folder, { SHA256SUMS: '', 'format.json': `{"schema":"lab-private-folder/${version}"}` });
+  expect(outcome(term)[0]).toBe(isPassed);
+});
+
 describe('a resit', () => {
   const resit = async (term, ...more) =>
     report(

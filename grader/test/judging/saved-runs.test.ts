@@ -3,7 +3,7 @@ import { asDrawn } from '../../src/judging/extra-runs.ts';
 import type { SavedFailure } from '../../src/judging/result/saved-failures.ts';
 
 const saved = (failure: Partial<SavedFailure['failure']>): SavedFailure => ({
-  schema: 'lab-failure/3',
+  schema: 'lab-failure/5',
   lab: 'lab4',
   check: 'pn-termination',
   fresh: false,

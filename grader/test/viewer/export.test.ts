@@ -86,7 +86,7 @@ describe('a Mermaid diagram', () => {
 
 describe('formatRun', () => {
   const saved = (trace?: typeof PINGED): SavedFailure => ({
-    schema: 'lab-failure/3',
+    schema: 'lab-failure/5',
     lab: 'lab9',
     check: 'pings',
     fresh: false,

@@ -6,7 +6,7 @@ import { Rational } from '../../../course/policy/rational.ts';
 import { isInResit } from '../../../course/policy/resits.ts';
 import { isBy } from '../../../course/policy/submissions.ts';
 import type { Book } from '../book/book.ts';
-import { hasCurrentFormat, isArchive } from '../folder/folder-format.ts';
+import { formatVersionOf, isArchive } from '../folder/folder-format.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
 import { type Finding, oncePerLab } from './finding.ts';
 
@@ -18,10 +18,10 @@ const AFTER_RELEASE: readonly string[] = [
   'running-attempt',
 ];
 
-/** Earlier versions counted a lab that nobody collected as not handed in, and their archives keep these grades. */
+/** Versions 1 to 3 counted a lab that nobody collected as not handed in, and their archives keep these grades. */
 const isUnderway = oncePerLab(
   ({ folder, work, searches }, lab) =>
-    (isArchive(folder) && !hasCurrentFormat(folder)) ||
+    (isArchive(folder) && formatVersionOf(folder) < 4) ||
     searches.some((one) => one.lab === lab) ||
     work.some((one) => one.lab === lab && one.pushes.length + one.graded.length > 0),
 );

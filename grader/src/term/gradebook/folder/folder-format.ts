@@ -10,13 +10,18 @@ export const FORMAT = { schema: `lab-private-folder/${FORMAT_VERSION}` } as cons
 
 const Format = z.object({ schema: z.string().regex(/^lab-private-folder\/\d+$/) });
 
-/** Whether a folder has today's format. Throws `UsageError` if it has a later one. */
-export function hasCurrentFormat(folder: string): boolean {
+/** The version of a folder's format, or 1 if it names none. Throws `UsageError` if it is a later one. */
+export function formatVersionOf(folder: string): number {
   const path = join(folder, FORMAT_FILE);
-  if (!existsSync(path)) return false;
+  if (!existsSync(path)) return 1;
   const { schema } = readJson(path, Format);
   requireKnownVersion(schema, path);
-  return schema === FORMAT.schema;
+  return Number(schema.split('/')[1]);
+}
+
+/** Whether a folder has today's format. Throws `UsageError` if it has a later one. */
+export function hasCurrentFormat(folder: string): boolean {
+  return formatVersionOf(folder) === FORMAT_VERSION;
 }
 
 export function isArchive(folder: string): boolean {

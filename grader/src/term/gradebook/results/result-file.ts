@@ -9,10 +9,12 @@ import { readInput } from '../../../files/limits.ts';
 import { CheckFailure, type CheckResult, Result, StoredResult } from '../../../judging/result/schema.ts';
 import { readOriginal } from './originals.ts';
 
-const SCORES = 'lab-scores/3';
+const SCORES = 'lab-scores/5';
+/** Version 3 only lacks the evidence for marked lines. */
+const KNOWN_SCORES = z.literal(['lab-scores/3', SCORES]);
 
-const UntracedFailure = CheckFailure.omit({ replay: true, history: true }).extend({
-  run: CheckFailure.shape.run.unwrap().omit({ trace: true }).optional(),
+const UntracedFailure = CheckFailure.omit({ replay: true, history: true, ignored: true }).extend({
+  run: CheckFailure.shape.run.unwrap().omit({ trace: true, evidence: true }).optional(),
 });
 
 /** Skips the steps of failing runs, which take most of the time to validate. Official results have no `extra` runs. */
@@ -30,12 +32,14 @@ const StoredUntraced: z.ZodType<Result> = anyVersion(
 
 /** A result without its traces. They are in the original that `digest` names. */
 const Scores = z.compile(
-  Untraced.extend({ schema: z.literal(SCORES), digest: z.string().regex(/^[0-9a-f]{64}$/) }),
+  Untraced.extend({ schema: KNOWN_SCORES, digest: z.string().regex(/^[0-9a-f]{64}$/) }),
 );
 
 /** Unlike a union, this reports the field that is wrong. */
 const Content = z.looseObject({}).transform((json, context) => {
-  const { data, error } = (json.schema === SCORES ? Scores : StoredUntraced).safeParse(json);
+  const { data, error } = (KNOWN_SCORES.safeParse(json.schema).success ? Scores : StoredUntraced).safeParse(
+    json,
+  );
   for (const { path, message } of error?.issues ?? []) context.addIssue({ code: 'custom', path, message });
   return data ?? z.NEVER;
 });
@@ -121,9 +125,14 @@ export function withoutTraces(result: Result): Result {
   return { ...untraced, grading };
 }
 
-function withoutTrace({ replay: _replay, history: _history, ...failure }: CheckFailure): CheckFailure {
+function withoutTrace({
+  replay: _replay,
+  history: _history,
+  ignored: _ignored,
+  ...failure
+}: CheckFailure): CheckFailure {
   if (failure.run === undefined) return { ...failure, counterexample: [] };
-  const { trace: _, ...run } = failure.run;
+  const { trace: _trace, evidence: _evidence, ...run } = failure.run;
   return { ...failure, counterexample: [], run };
 }
 
