@@ -12,6 +12,7 @@ import { reportOutcome } from './explain.ts';
 import type { Extra } from './extra-runs.ts';
 import { withHints } from './hints/with-hints.ts';
 import type { Judged } from './judges.ts';
+import type { LastChecks } from './last-checks.ts';
 import { latenessNow } from './lateness-now.ts';
 import type { JudgingOptions } from './options.ts';
 import { nextFailure } from './points/next-failure.ts';
@@ -25,6 +26,8 @@ import { addSuspects } from './suspects.ts';
 export interface CheckOptions extends JudgingOptions {
   /** Run exactly these checks. */
   readonly ids?: readonly string[];
+  /** The files of earlier checks, to prefer the lines that changed since. */
+  readonly last?: LastChecks | undefined;
   /** Called with the result before shrunk traces are forgotten, to draw its saved failures. */
   readonly draw?: ((result: Result, judged: Judged, memory: SavedFailures) => void) | undefined;
 }

@@ -16,10 +16,12 @@ import { resultHead, resultText } from '../../feedback/terminal/result-text.ts';
 import { drawFailures } from '../../feedback/viewer/draw-failures.ts';
 import { formatRun, FORMATS as RUN_FORMATS } from '../../feedback/viewer/export/export.ts';
 import { type CheckOptions, judgeSubmission } from '../../judging/judging.ts';
+import { LastChecks } from '../../judging/last-checks.ts';
 import { readOwnLab } from '../../judging/own-lab.ts';
 import { wasJudged } from '../../judging/result/final.ts';
 import { type SavedFailure, SavedFailures } from '../../judging/result/saved-failures.ts';
 import type { Result } from '../../judging/result/schema.ts';
+import { readStudentFiles } from '../../submissions/student-files.ts';
 import { terminalOf } from '../../terminal-text.ts';
 import { UsageError } from '../../usage-error.ts';
 import { type Command, command, flag, integer, text } from '../parsing/command.ts';
@@ -246,7 +248,13 @@ function checkOf(lab: Lab, course: Course, folder: string, options: LabOptions):
       drawFailures(lab, result, judged, memory, again, folder);
     const replay = options.replay === undefined ? undefined : saved.find(options.replay);
     const showsPrints = (replay ?? options.only) !== undefined && !options.watch;
-    const judging = { ...options, showsPrints, draw, ...inspect, replay, folder, memory, own };
+    // With other runs than last time, a new failure need not come from the edit.
+    const isPlain =
+      memory && [replay, own, options.seed, options.deep].every((option) => !option && option !== 0);
+    const last = isPlain
+      ? new LastChecks('.lab', lab.manifest.id, folder, readStudentFiles(folder, lab).files)
+      : undefined;
+    const judging = { ...options, last, showsPrints, draw, ...inspect, replay, folder, memory, own };
     const format = formatOf(options);
     const shrinksOnlyNext = format === undefined && memory && !options.verbose && !options.deep;
     const start = performance.now();
@@ -274,6 +282,8 @@ function checkOf(lab: Lab, course: Course, folder: string, options: LabOptions):
         );
       },
     );
+    if (last !== undefined && wasJudged(result)) last.save(result.checks);
+    const passedBefore = last?.brokenByEdit(result.checks);
     if (format !== undefined)
       return { result, view: () => formatResult(result, format, formatContextOf(folder)) };
     if (showsPrints)
@@ -281,11 +291,11 @@ function checkOf(lab: Lab, course: Course, folder: string, options: LabOptions):
         result,
         view: (terminal) =>
           formatPrints(result.checks, terminal) +
-          resultText(withoutOutput(result), { ...shown, ms, terminal }),
+          resultText(withoutOutput(result), { ...shown, passedBefore, ms, terminal }),
       };
     return {
       result,
-      view: (terminal, maxHeight) => resultText(result, { ...shown, ms, terminal, maxHeight }),
+      view: (terminal, maxHeight) => resultText(result, { ...shown, passedBefore, ms, terminal, maxHeight }),
     };
   };
 }
