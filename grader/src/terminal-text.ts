@@ -59,7 +59,7 @@ export function labelled(terminal: Terminal, label: string, text: string): strin
   return paragraph(terminal, text, ' '.repeat(column.length), terminal.colour.dim(column));
 }
 
-const LABEL = 11;
+const LABEL = 10;
 
 /** Shortens a line to the width of the terminal. */
 export function truncated(terminal: Terminal, line: string): string {

@@ -1,18 +1,17 @@
 /** Types and formatting of traces. Pages import this in the browser, so it must not load Node modules or Zod. */
 
 export * from './deprecated/trace.ts';
+export type { Evidence, KeyStep } from './evidence/evidence.ts';
+export { groupBy, nameOf } from './evidence/steps.ts';
 export type { Choice } from './explore/choice.ts';
 export type { PositionView } from './interactive/interactive-run.ts';
 export type { SessionView } from './interactive/session.ts';
 export type { SearchReport } from './interactive/violation-search.ts';
 export type { HistoryReport } from './linearizability/history-report.ts';
 export { happenedBefore } from './sim/causal-past.ts';
-export type { Evidence, KeyStep } from './sim/evidence/evidence.ts';
-export { groupBy, nameOf } from './sim/evidence/steps.ts';
 export {
   FATES,
   formatEffect,
-  formatEffects,
   formatMessage,
   formatNetworkChange,
   formatStep,

@@ -226,7 +226,7 @@ const LAYERS = {
   'grader/src/term': 'report pages exam similarity grading gradebook',
   'grader/src/term/gradebook': 'actions attention scores book tables results folder',
   'harness/src':
-    'programs deprecated judge diagnose cluster interactive run guarantees checks explore sim sockets linearizability load node system',
+    'programs deprecated judge diagnose cluster interactive run guarantees checks explore evidence sim sockets linearizability load node system',
 };
 
 it.each(Object.entries(LAYERS))('the folders of %s import only downwards', (folder, layers) => {

@@ -236,7 +236,7 @@ describe("the runners of GitHub Classroom's reporter", () => {
       ['Check 1 (2 of 2)', 'pass', 1],
     ]);
     expect(runner?.tests[0]).toMatchObject({
-      message: 'wrong 0',
+      message: 'Wrong 0.',
       filename: 'a.ts',
       line_no: 1,
       test_code: 'npm run lab3 -- --check --only check-0',
@@ -269,7 +269,7 @@ describe('annotations', () => {
     const lines = of([one, other]);
     expect(lines.filter((line) => line.startsWith('::error '))).toHaveLength(10);
     expect(lines[0]).toMatch(
-      /^::error file=skeletons\/lab3-x\/a\.ts,line=21,col=2,title=Check 20 .*::wrong 20%0A/,
+      /^::error file=skeletons\/lab3-x\/a\.ts,line=21,col=2,title=Check 20 .*::Wrong 20\.%0A/,
     );
     expect(lines[1]).toContain('Check 11 ');
     expect(lines.at(-1)).toMatch(/^::warning title=Check 21 /);
@@ -307,7 +307,7 @@ describe('the step summary', () => {
     expect(text).toContain('| Part first-part | 2 | 5 |');
     expect(text).toContain('Submitting now would be 2 days late');
     expect(text).toContain(
-      '### ✗ Check 0 (0 of 3)\n\n```text\nwrong 0\nWhere: a.ts:1 A.b\na\nb\nHint: Look again.\n```',
+      '### ✗ Check 0 (0 of 3)\n\n```text\nWrong 0.\n\n  a\n  b\n\nIt stopped in A.b (a.ts:1).\n\nHint      Look again.\n```',
     );
   });
 
@@ -331,10 +331,10 @@ describe('the step summary', () => {
   it('keeps the most valuable failures if it would exceed the size limit', () => {
     const counterexample = Array.from({ length: 60 }, () => 'ø'.repeat(1000));
     const failure = { kind: 'property' as const, message: 'long', counterexample };
-    const text = markdown([resultOf(Array.from({ length: 20 }, (_, i) => failed(i, i, { failure })))]);
+    const text = markdown([resultOf(Array.from({ length: 300 }, (_, i) => failed(i, i, { failure })))]);
     expect(Buffer.byteLength(text)).toBeLessThan(MAX_BYTES);
     expect(Buffer.byteLength(text)).toBeGreaterThan(MAX_BYTES * 0.8);
-    expect(text).toContain('### ✗ Check 19 ');
+    expect(text).toContain('### ✗ Check 299 ');
     expect(text).not.toContain('### ✗ Check 0 ');
     expect(text).toMatch(/… and \d+ more .*\n$/);
   });

@@ -49,7 +49,7 @@ describe('a limited result', () => {
     (format) => {
       const text = print(format);
       expect(text).toContain(`82 points, limited to 60 until this is fixed: ${HARM}`);
-      expect(text).toContain('Requirement 3.1');
+      expect(text).toMatch(/Requirement 3\.1|requirement-3-1/);
       expect(text).toContain('earns no points until');
     },
   );
@@ -68,7 +68,9 @@ describe('a limited result', () => {
   });
 
   it('shows the first wrong step and the harm', () => {
-    expect(print('sheet')).toMatch(/different values.*ignored a vote.*▸ 10 ms.*12 more steps.*✗ 30 ms/s);
+    expect(print('sheet')).toMatch(
+      /different values.*10 ms.*first wrong step: it ignored a vote.*30 ms.*breaks the guarantee/s,
+    );
     const { events } = layOut({ trace, wrong: unsafe.run.firstViolation, harm: harmOf(unsafe) });
     expect(events.filter(({ isWrong }) => isWrong).map(({ step }) => step)).toEqual([10, 30]);
   });

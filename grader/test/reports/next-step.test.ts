@@ -3,7 +3,7 @@ import { stripVTControlCharacters } from 'node:util';
 import { Chalk } from 'chalk';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { resultText } from '../../src/feedback/terminal/result-text.ts';
+import { resultHead, resultText } from '../../src/feedback/terminal/result-text.ts';
 import { WatchScreen } from '../../src/feedback/terminal/watch-screen.ts';
 import { nextFailure } from '../../src/judging/points/next-failure.ts';
 import { broken, STUCK, scored, UNSAFE, UNWRITTEN } from '../judging/scored-lab.ts';
@@ -12,27 +12,54 @@ const code = Array.from({ length: 99 }, (_, i) => `code(${i + 1});`).join('\n');
 const print = (result, more = {}) =>
   resultText(result, {
     terminal: { width: 80, colour: new Chalk({ level: 0 }) },
-    source: (path) => (path === 'a.ts' ? `${code}\nimport { b } from './b.ts';` : code),
+    source: () => code,
     again: (id) => `--replay ${id}`,
     ...more,
   });
-const suspect = (line, more = {}) => ({ path: 'a.ts', line, fn: `f${line}`, reason: 'is odd', ...more });
-const staged = (suspects = [suspect(7)]) =>
+const suspect = (line) => ({ path: 'a.ts', line, fn: `f${line}`, reason: 'is odd', evidence: 'repair' });
+/** With 70 other points, the unsafe run cuts the score. */
+const staged = (suspects = [suspect(7)], points = 30) =>
   scored([
-    { points: 70 },
+    { points },
     { points: 10, stage: 'second', failure: UNSAFE },
-    { points: 10, failure: { ...STUCK, message: 'long run', run: { steps: 2, shrunkFrom: 90 } } },
-    { points: 10, failure: { ...STUCK, message: 'short run', run: { steps: 9 }, suspects } },
+    { points: 10, failure: { ...stuck('long run'), run: { steps: 2, shrunkFrom: 90 } } },
+    { points: 10, failure: { ...stuck('short run'), run: { steps: 9 }, suspects } },
   ]);
+const stuck = (text) => ({ ...STUCK, guarantee: { ...STUCK.guarantee, text } });
+const wrongStep = (rule, places = []) => ({
+  steps: 9,
+  firstViolation: { step: 1, node: 0, rule, text: rule, places },
+});
 
 describe('the sheet', () => {
   it('explains only the simplest failure of the first stage, and keeps the limit visible', () => {
     const text = print(staged());
     expect(text).toMatch(
-      /1\. first.*2\. second.*short run.*▸ +7 │ code\(7\).*is odd.*✗ c1.*✗ c2.*limited to 60.*--replay c1/s,
+      /1\. first.*2\. second.*Short run.*▸ +7 │ code\(7\).*is odd.*c1 \(−10\), c2.*limited to 60.*--replay c1/s,
     );
-    expect(text).not.toContain('long run');
-    expect(print(staged(), { verbose: true })).toContain('long run');
+    expect(text).not.toContain('Long run');
+    expect(print(staged(), { verbose: true })).toContain('Long run');
+  });
+
+  it('explains the run that cuts the score before an earlier failure', () => {
+    expect(print(staged([], 70))).toMatch(
+      /2\. second.*fix this first.*different values.*until this is fixed: c1\./s,
+    );
+  });
+
+  it.each([
+    ['breaks the same rule', { run: wrongStep('a') }, 'c1'],
+    ['breaks another rule', { run: wrongStep('b') }, 'c2'],
+    ['calls the file of the wrong step', { lastCall: { path: 'a.ts', line: 1, column: 1, fn: '' } }, 'c1'],
+    ['calls another file', { lastCall: { path: 'b.ts', line: 1, column: 1, fn: '' } }, 'c2'],
+  ])('chooses between that run and an earlier check that %s', (_what, earlier, name) => {
+    const run = wrongStep('a', [{ path: 'a.ts', line: 9, column: 1, fn: '' }]);
+    const result = scored([
+      { points: 80 },
+      { points: 1, failure: broken(undefined, earlier) },
+      { points: 1, stage: 'second', failure: { ...UNSAFE, run } },
+    ]);
+    expect(nextFailure(result)?.name).toBe(name);
   });
 
   it('waits with later stages until the code of an earlier one is written', () => {
@@ -44,17 +71,29 @@ describe('the sheet', () => {
     expect(nextFailure({ ...result, stages: undefined })?.name).toBe('c1');
   });
 
-  it('shows at most 20 lines of code, all in the first 40 lines', () => {
-    const spans = fc.array(fc.tuple(fc.integer({ min: 1, max: 99 }), fc.nat(40)), { minLength: 1 });
+  it('has at most 40 lines and two marks, and keeps its head, its first mark and the score', () => {
+    const text = fc.string({ unit: fc.constantFrom('word ', '\n'), maxLength: 200, size: 'max' });
+    const lines = fc.uniqueArray(fc.integer({ min: 1, max: 99 }), { minLength: 1 });
+    const terminal = { width: 100, colour: new Chalk({ level: 0 }) };
     fc.assert(
-      fc.property(spans, (all) => {
-        const lines = print(
-          staged(all.map(([line, length]) => suspect(line, { endLine: line + length }))),
-        ).split('\n');
-        expect(lines.filter((line) => line.includes('│')).length).toBeLessThanOrEqual(20);
-        expect(lines.slice(40).join()).not.toContain('│');
-        expect(lines.join()).toContain(`code(${all[0][0]})`);
-      }),
+      fc.property(
+        text,
+        fc.array(text, { maxLength: 30 }),
+        text,
+        lines,
+        (message, counterexample, output, marked) => {
+          const failure = broken('3.1', { message, counterexample, suspects: marked.map(suspect) });
+          const others = Array.from({ length: 30 }, () => ({ points: 1, stage: 'second', failure: STUCK }));
+          const result = scored([{ points: 1, failure, output }, ...others]);
+          const sheet = print(result, { terminal, passedBefore: ['c0'] });
+          expect(sheet.split('\n').length).toBeLessThanOrEqual(40);
+          expect(sheet.match(/▸ +\d+ │/g).length).toBeLessThanOrEqual(2);
+          expect(sheet.startsWith(`${resultHead(result, { terminal })}\n`)).toBe(true);
+          expect(sheet).toMatch(
+            new RegExp(`▸ +${marked[0]} │.*c0 passed before your last edit.* of 31 points`, 's'),
+          );
+        },
+      ),
       { seed: 1, numRuns: 20 },
     );
   });
@@ -68,25 +107,28 @@ describe('the sheet', () => {
     expect(result.limit?.check).toBe('c2');
   });
 
-  it('names what a check needs if its run stalls without a wrong step', () => {
-    const result = staged();
-    nextFailure(result).failure.requirements = [
-      { id: '3.1', text: 'a' },
-      { id: '3.2', text: 'b' },
-    ];
-    expect(print(result)).toContain('This check needs 3.1, 3.2.');
+  it("doesn't call an optional part unsafe while its basic scenario fails", () => {
+    const extra = { part: 'extra', stage: 'second', points: 1 };
+    const sheet = (failure) =>
+      print(scored([{ points: 1 }, { ...extra, isBasic: true, failure }, { ...extra, failure: UNSAFE }]));
+    expect(sheet(STUCK)).toMatch(/· 2\. second .* not working yet/);
+    expect(sheet(undefined)).toMatch(/✗ 2\. second .* no points until c2 passes/);
   });
 
-  it('says when the line is unknown', () => expect(print(staged([]))).toContain("don't know which line"));
+  it('quotes no requirement unless it is known which one is broken', () => {
+    const failure = { ...STUCK, run: { steps: 9 } };
+    expect(print(scored([{ points: 1, requires: ['3.1'], hint: 'Count.', failure }]))).not.toMatch(
+      /3\.1|Count/,
+    );
+  });
 
-  it('shows only slips in files that the failure uses, before the suspects', () => {
-    const hints = ['c.ts', 'b.ts'].map((path) => ({ path, line: 3, message: `slip in ${path}` }));
-    const text = print({
-      ...scored([{ points: 1, failure: broken('3.1', { suspects: [suspect(7)] }) }]),
-      hints,
-    });
-    expect(text).toMatch(/slip in b\.ts.*is odd/s);
-    expect(text).not.toContain('c.ts');
+  it('marks nothing without evidence', () => expect(print(staged([]))).not.toContain('▸'));
+
+  it('gives a hint only if no line is marked', () => {
+    const text = (suspects) =>
+      print(scored([{ points: 1, hint: 'Count.', failure: broken('3.1', { suspects }) }]));
+    expect(text([])).toContain('Count.');
+    expect(text([suspect(7)])).not.toContain('Count.');
   });
 
   it("doesn't explain an exception with the hint and requirement of its check", () => {
@@ -103,7 +145,7 @@ it('fits the screen of --watch to the terminal after each resize', () => {
     text = stripVTControlCharacters(written);
   };
   const stream = Object.assign(new EventEmitter(), { isTTY: true, columns: 100, rows: 60, write });
-  const result = staged([suspect(7, { endLine: 40 })]);
+  const result = staged();
   new WatchScreen(stream).show((terminal, maxHeight) => print(result, { terminal, maxHeight }), 'Waiting');
   for (const [columns, rows] of [
     [80, 24],

@@ -59,27 +59,23 @@ const failing = check({
 });
 
 describe('the output of --check', () => {
-  it('shows a line for each part, the failure with its code, and the score last', () => {
+  it('shows a line for each part, the failure with its calls, and the score last', () => {
     expect(print({ checks: [failing] })).toBe(
       [
         'Lab 3: T                                                    0 of 7 points, 4.1 s',
         '',
-        '  ✗ Part   0 of  7  0 of 1 check',
+        '  ✗ Part   0 of  7  ← fix this first',
         '',
         '✗ notified-once  Subscribers are notified once for each change                −7',
+        '  Subscriber A after suspect(2): expected [1], was [].',
         '',
-        '  subscriber A after suspect(2): expected [1], was []',
+        '    const detector = new MonLeaderDetector([0, 1, 2])',
+        '    detector.suspect(2)',
         '',
-        '  The marked lines are guesses, the most likely first.',
-        '  sub/a.ts:2  MonLeaderDetector.suspect',
-        '  ▸ 2 │ suspect(id: NodeId): void {',
-        '    3 │   this.all.add(id);',
-        '    4 │ }',
-        '',
-        '  const detector = new MonLeaderDetector([0, 1, 2])',
-        '  detector.suspect(2)',
+        '  The check last called MonLeaderDetector.suspect (a.ts:2).',
         '',
         '  Hint      Compare before and after.',
+        '',
         '  Again     --replay notified-once',
         '',
         '0 of 7 points. You need more than 60 of 100 to pass.',
@@ -98,7 +94,7 @@ describe('the output of --check', () => {
     expect(print({ checks }, 80, true)).toContain('✓ notified-once  Subscribers');
   });
 
-  it('shows the steps up to the first wrong one', () => {
+  it('shows the steps up to the first wrong one, if an earlier version stored the run', () => {
     const step = (number: number) => ({
       step: number,
       time: 10 * number,
@@ -119,10 +115,10 @@ describe('the output of --check', () => {
       checks: [check({ failure: { kind: 'property', message: 'm', counterexample: [], run } })],
     });
     expect(text).toContain('  Node 0 set a timer.\n');
-    expect(text).toContain(
-      'the last 8 of 12 steps, shrunk from 500\n     40 ms  node 0\'s timer "t4" fires\n',
+    expect(text).toMatch(
+      /\n\n {3}60 ms .*110 ms {2}node 0's timer "t11" fires → timer "next" in 5 ms +← wrong step\n\n/s,
     );
-    expect(text).toContain('  ▸ 110 ms  node 0\'s timer "t11" fires → timer "next" in 5 ms\n\n');
+    expect(text).not.toContain('shrunk');
   });
 
   it('shortens a long list of calls', () => {
@@ -130,7 +126,7 @@ describe('the output of --check', () => {
     const text = print({
       checks: [check({ failure: { kind: 'expectation', message: 'm', counterexample } })],
     });
-    expect(text).toContain('  step(3)\n  … 92 more lines …\n  step(96)');
+    expect(text).toContain('    step(3)\n    … 88 more lines …\n    step(92)');
   });
 
   it('lists functions without a body once', () => {
@@ -187,9 +183,10 @@ describe('the output of --check', () => {
       expect(count({ ...loop, place: undefined, lastCall }, { ...loop, place: undefined, lastCall })).toBe(1);
     });
 
-    it('and lists the other checks in one line', () => {
+    it('and counts the other checks', () => {
       const checks = ['a', 'b', 'c'].map((id) => check({ id, failure: thrown }));
-      expect(print({ checks })).toMatch(/\n✗ b, c {2}same cause +−14\n/);
+      expect(print({ checks })).toMatch(/\n✗ a .* 3 checks {2}−21\n/);
+      expect(print({ checks }, 80, true)).toContain('Same bug  b, c\n');
     });
   });
 
@@ -208,7 +205,7 @@ describe('the output of --check', () => {
     const output = 'line\n'.repeat(20);
     const text = print({ checks: [{ ...failing, output: `${output}\u001b[31mred\u001b[0m\u202e\n` }] });
     expect(text).toContain('\\u{1b}[31mred\\u{1b}[0m\\u{202e}');
-    expect(text).toContain('Printed   … 11 earlier lines');
+    expect(text).toContain('Printed   … 13 earlier lines');
     expect(text).not.toContain('\u001b');
   });
 

@@ -92,7 +92,7 @@ describe('a limited score', () => {
         feedback.get('lab3.md'),
         feedback.get('scores.md'),
       ];
-      expect(pages.join()).not.toContain(' <b>different');
+      expect(pages.join().replace(/```text\n.*?\n```/gs, '')).not.toContain(' <b>different');
       return [
         ...pages,
         files.get('ledgers/ada.txt'),

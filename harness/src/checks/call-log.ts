@@ -1,8 +1,8 @@
 import { types } from 'node:util';
+import type { RunReport } from '../evidence/run-report.ts';
 import { withBudget } from '../node/counter.ts';
 import type { Ending, Findings, Lead } from '../sim/findings.ts';
 import type { FirstViolation } from '../sim/monitor-set.ts';
-import type { RunReport } from '../sim/run-report.ts';
 import type { Simulation } from '../sim/simulation.ts';
 import { formatValue, truncate } from './format-value.ts';
 

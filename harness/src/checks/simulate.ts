@@ -1,10 +1,10 @@
+import { type Focus, formatRun, type RunReport, reportRun } from '../evidence/run-report.ts';
 import type { CheckedGuarantee } from '../explore/checked-guarantee.ts';
 import type { NodeHandlers } from '../node/handlers.ts';
 import type { Env, NodeId } from '../node/node.ts';
 import { type Ending, Findings } from '../sim/findings.ts';
 import type { Monitor } from '../sim/monitor.ts';
 import type { Conditions } from '../sim/network.ts';
-import { type Focus, formatRun, type RunReport, reportRun } from '../sim/run-report.ts';
 import { Scenario } from '../sim/scenario.ts';
 import { type Schedule, STABLE } from '../sim/schedule.ts';
 import { withRecentSlots } from '../sim/shown-logs.ts';

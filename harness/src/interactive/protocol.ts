@@ -1,6 +1,6 @@
 import * as z from 'zod';
+import { Frame } from '../evidence/run-report.ts';
 import { Choice } from '../explore/choice.ts';
-import { Frame } from '../sim/run-report.ts';
 import type { SessionView } from './session.ts';
 import type { SearchReport } from './violation-search.ts';
 

@@ -1,5 +1,6 @@
 import { CallLog } from '../checks/call-log.ts';
 import { captureSearch, type Exploration } from '../checks/exploration.ts';
+import { type RunReport, reportViolation } from '../evidence/run-report.ts';
 import type { Choice } from '../explore/choice.ts';
 import { HandlerFailure } from '../explore/errors.ts';
 import { firstViolationOf, traceOf } from '../explore/trace-of.ts';
@@ -8,7 +9,6 @@ import type { Failure } from '../run/failure.ts';
 import { RunFailed, type Subject } from '../run/subject.ts';
 import { formatTrace } from '../sim/format-trace.ts';
 import type { Monitor } from '../sim/monitor.ts';
-import { type RunReport, reportViolation } from '../sim/run-report.ts';
 import { ImpossibleChoice, InteractiveRun, type Position, type PositionView } from './interactive-run.ts';
 import type { SearchReport } from './violation-search.ts';
 

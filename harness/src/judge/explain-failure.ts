@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
+import type { RunReport } from '../evidence/run-report.ts';
 import type { Failure, Replay } from '../run/failure.ts';
-import type { RunReport } from '../sim/run-report.ts';
 import { type FailedRun, findFailure, type Input, inputOf, type Run, shrink } from './shrink-failure.ts';
 
 const MAX_SHRUNK_STEPS = 30_000;

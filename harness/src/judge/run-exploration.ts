@@ -2,6 +2,8 @@ import { CallLog } from '../checks/call-log.ts';
 import type { Exploration } from '../checks/exploration.ts';
 import { formatValue } from '../checks/format-value.ts';
 import { GuaranteeMonitor } from '../checks/guarantee-monitor.ts';
+import { chooseSteps } from '../evidence/choose.ts';
+import { type RunReport, reportViolation } from '../evidence/run-report.ts';
 import type { CheckedGuarantee } from '../explore/checked-guarantee.ts';
 import { formatCount } from '../explore/format-summary.ts';
 import type { Result, StartState } from '../explore/result.ts';
@@ -10,10 +12,9 @@ import { broken, type Guarantee } from '../node/guarantee.ts';
 import { describeFailure } from '../run/describe-error.ts';
 import type { Failure } from '../run/failure.ts';
 import { RunFailed, type Subject } from '../run/subject.ts';
-import { chooseSteps, type Topic } from '../sim/evidence/choose.ts';
 import { formatMessage, formatTrace } from '../sim/format-trace.ts';
-import { type RunReport, reportViolation } from '../sim/run-report.ts';
 import { viewOf } from '../sim/run-view.ts';
+import type { Topic } from '../sim/topic.ts';
 import { toJson } from '../sim/trace.ts';
 
 /** Thrown when a search reached its limits without a verdict. */

@@ -13,7 +13,7 @@ import { broken } from '../node/guarantee.ts';
 import { MessageError } from '../node/message.ts';
 import { StateError } from '../node/state/state-error.ts';
 import { HandlerError, PropertyViolation, TooManySteps, WrongCount } from '../sim/errors.ts';
-import type { Topic } from '../sim/evidence/choose.ts';
+import type { Topic } from '../sim/topic.ts';
 import {
   ConnectionClosed,
   ProcessDied,

@@ -1,8 +1,8 @@
 import * as z from 'zod';
+import { Frame, RunReport } from '../evidence/run-report.ts';
 import { Choice } from '../explore/choice.ts';
 import { HistoryReport } from '../linearizability/history-report.ts';
 import { BrokenGuarantee } from '../node/guarantee.ts';
-import { Frame, RunReport } from '../sim/run-report.ts';
 
 /** Repeats one run of a check. */
 export const Replay = z.object({

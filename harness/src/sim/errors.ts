@@ -1,6 +1,6 @@
 import { type Claim, titleOf } from '../node/guarantee.ts';
 import type { NodeId } from '../node/node.ts';
-import type { Counted } from './evidence/counted.ts';
+import type { Counted } from './topic.ts';
 
 /** Thrown when a property of a run is violated. */
 export class PropertyViolation extends Error {

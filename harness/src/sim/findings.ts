@@ -1,8 +1,8 @@
 import type { BrokenGuarantee } from '../node/guarantee.ts';
 import type { Adversary } from './adversary.ts';
-import type { Topic } from './evidence/choose.ts';
 import { canBreak, type FirstViolation } from './monitor-set.ts';
 import type { Simulation } from './simulation.ts';
+import type { Topic } from './topic.ts';
 
 /** How a run failed. */
 export interface Ending {

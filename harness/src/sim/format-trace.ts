@@ -101,7 +101,7 @@ export const FATES = {
 } as const;
 
 /** Groups equal messages of one handler: `heartbeat-request to 0, 1 (lost), 2`. */
-export function formatEffects({ effects, undone }: TraceStep, format: MessageFormat): string {
+function formatEffects({ effects, undone }: TraceStep, format: MessageFormat): string {
   const groups: { readonly text: string; readonly receivers: string[] }[] = [];
   for (const effect of effects) {
     if (effect.type !== 'send') {

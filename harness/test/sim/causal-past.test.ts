@@ -1,12 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import {
-  causalPast,
-  isFault,
-  renumber,
-  withoutBackground,
-  withoutRepeats,
-} from '../../src/sim/causal-past.ts';
+import { causalPast, isFault, renumber, withoutRepeats } from '../../src/sim/causal-past.ts';
 import { formatTrace } from '../../src/sim/format-trace.ts';
 import type { Trace, TraceStep } from '../../src/sim/trace.ts';
 import { FEW_RUNS, randomTraces } from './random-traces.ts';
@@ -128,52 +122,6 @@ describe('the causal past of a random step', () => {
       }),
       FEW_RUNS,
     );
-  });
-});
-
-describe('withoutBackground()', () => {
-  it('omits steps that only handle background messages and timers, except the last', () => {
-    const run = simulate(2, (env) => ({
-      onStart: () => env.setTimer('tick', 10),
-      onTimer() {
-        env.setTimer('tick', 10);
-        env.send(1 - env.id, { type: 'ping' });
-        if (env.id === 0 && env.now() === 20) env.send(1, { type: 'work' });
-      },
-    }));
-    const trace = traceOf(startAndRun(run, 40));
-    const shown = renumber(withoutBackground(trace, ['tick', 'ping']));
-    const last = trace.steps.at(-1);
-    expect(shown.steps.map(({ step, node, event }) => [step, node, event.type])).toEqual([
-      [1, 0, 'start'],
-      [2, 1, 'start'],
-      [3, 0, 'timer'],
-      [4, 1, 'deliver'],
-      [5, last?.node, last?.event.type],
-    ]);
-  });
-
-  it('omits repeated requests with equal effects', () => {
-    const run = simulate(1, (env) => {
-      let count = 0;
-      return {
-        onStart: () => env.setTimer('tick', 10),
-        onRequest() {
-          if (++count === 3) env.emit({ type: 'reply' });
-        },
-      };
-    });
-    run.start(0);
-    for (const type of ['a', 'a', 'a', 'b', 'b']) run.request(9, 0, { type });
-    run.runUntil(20);
-    const requests = withoutBackground(traceOf(run), []).steps.flatMap(({ event, effects }) =>
-      event.type === 'request' ? [[event.request, effects.length]] : [],
-    );
-    expect(requests).toEqual([
-      [{ type: 'a' }, 0],
-      [{ type: 'a' }, 1],
-      [{ type: 'b' }, 0],
-    ]);
   });
 });
 

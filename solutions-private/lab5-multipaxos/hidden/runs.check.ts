@@ -1,12 +1,4 @@
-import {
-  adversaries,
-  checksOf,
-  fc,
-  type Message,
-  property,
-  requirement,
-  schedules,
-} from 'harness/author';
+import { adversaries, checksOf, fc, type Message, property, requirement, schedules } from 'harness/author';
 import { deposit, deposits, orders, reconfigurations } from '../../../labs/bank-common/transactions.ts';
 import {
   expectCaughtUp,

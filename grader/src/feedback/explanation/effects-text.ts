@@ -1,5 +1,6 @@
 import {
-  formatEffects,
+  FATES,
+  formatEffect,
   formatValue,
   groupBy,
   type JsonValue,
@@ -23,6 +24,7 @@ interface Choice {
 const MAX_OF_TYPE = 2;
 /** Longer stored values are left out, unless they are what matters. */
 const MAX_STORED = 30;
+const LOST: readonly string[] = ['lost', 'cut', 'down'];
 
 /** The effects of a step that a reader needs, in their order. */
 export function effectsText(
@@ -43,13 +45,9 @@ export function effectsText(
   const shown = all.filter((one) => (isOutput(one) ? kept.includes(one) : showsAll || one.type === 'log'));
   const omittedCount = new Set(outputs.filter((one) => !kept.includes(one)).map(contentOf)).size;
   return [
-    ...runsOf(shown).map((run) =>
-      run[0]?.type === 'put'
-        ? putsText(run, chosen)
-        : formatEffects({ ...step, undone: undefined, effects: run.map(asSent) }, format),
-    ),
+    ...runsOf(shown).map((run) => (run[0]?.type === 'put' ? putsText(run, chosen) : othersText(run, format))),
     ...(omittedCount > 0 ? [`and ${omittedCount} more like these`] : []),
-    ...(step.undone === undefined ? [] : [formatEffects({ ...step, effects: [] }, format)]),
+    ...(step.undone === undefined ? [] : [`crash before ${step.undone} more`]),
   ].join('; ');
 }
 
@@ -62,9 +60,23 @@ function contentOf(effect: TraceEffect): string {
   return JSON.stringify('message' in effect ? effect.message : effect);
 }
 
-/** Shrinking withholds messages that don't matter. */
-function asSent(effect: TraceEffect): TraceEffect {
-  return effect.type === 'send' && effect.fate === 'withheld' ? { ...effect, fate: 'sent' } : effect;
+/** Equal messages share their text: `prepare 4 to 0, 1, 2 (lost to 0, 1)`. */
+function othersText(effects: readonly TraceEffect[], format: Format): string {
+  const texts = groupBy(effects, (one) =>
+    one.type === 'send' ? format(one.message) : `#${effects.indexOf(one)}`,
+  ).map((group) => {
+    const [first] = group;
+    if (first.type !== 'send') return formatEffect(first, format);
+    const sends = group.filter((one) => one.type === 'send');
+    const lost = sends.filter(({ fate }) => LOST.includes(fate)).map(({ to }) => to);
+    // Shrinking withholds messages that don't matter.
+    const receivers = sends.map(
+      ({ to, fate }) => `${to}${lost.length > 1 || fate === 'withheld' ? '' : FATES[fate]}`,
+    );
+    const losses = lost.length === sends.length ? ' (all lost)' : ` (lost to ${lost.join(', ')})`;
+    return `${format(first.message)} to ${receivers.join(', ')}${lost.length > 1 ? losses : ''}`;
+  });
+  return texts.join('; ');
 }
 
 /** Splits effects where puts begin and end. */

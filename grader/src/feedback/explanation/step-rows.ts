@@ -1,5 +1,6 @@
 /** Puts the evidence of a run into words. */
 import { type Evidence, formatStep, groupBy, type KeyStep, type Trace, type TraceStep } from 'harness/trace';
+import { harmOf } from '../../judging/result/failure-text.ts';
 import type { CheckFailure } from '../../judging/result/schema.ts';
 import { counted, plainText } from '../../plain-text.ts';
 import { effectsText, type Format } from './effects-text.ts';
@@ -24,7 +25,8 @@ interface Item extends Omit<KeyStep, 'step' | 'role'> {
   readonly step: TraceStep;
 }
 
-/** Results of earlier versions have no evidence. */
+type Group = readonly [Item, ...Item[]];
+
 const LAST_STEPS = 6;
 /** Steps with these roles show their timers and storage too. */
 const IN_FULL: readonly Item['role'][] = ['wrong', 'cause', 'threw'];
@@ -39,12 +41,7 @@ export function stepRows(failure: CheckFailure, format: Format): readonly StepRo
       { effect: item.effect, isInFull: IN_FULL.includes(item.role), background: evidence?.background ?? [] },
       format,
     );
-  return fold(
-    items,
-    (item) => `${eventOf([{ ...item.step, node: 0 }], format)} → ${effectsOf(item)}`,
-    effectsOf,
-    format,
-  )
+  return fold(items, effectsOf, format)
     .map((group, rank) => {
       const [first] = group;
       const steps = group.map(({ step }) => step).sort((a, b) => a.time - b.time || a.step - b.step);
@@ -77,19 +74,9 @@ export function nodeRows(
   });
 }
 
-function itemsOf(
-  { run, ignored }: CheckFailure,
-  { steps }: Trace,
-  evidence: Evidence | undefined,
-): readonly Item[] {
-  const wrong = run?.firstViolation?.step;
-  const keys =
-    evidence?.steps ??
-    steps
-      .filter(({ step }) => step <= (wrong ?? step))
-      .slice(-LAST_STEPS)
-      .reverse()
-      .map(({ step }): KeyStep => ({ step, role: step === wrong ? 'wrong' : 'context' }));
+function itemsOf(failure: CheckFailure, { steps }: Trace, evidence: Evidence | undefined): readonly Item[] {
+  const { ignored } = failure;
+  const keys = evidence?.steps ?? lastSteps(failure, steps);
   const items = keys.flatMap((key): Item[] => {
     const step = steps.find((one) => one.step === key.step);
     return step === undefined ? [] : [{ ...key, step }];
@@ -100,29 +87,53 @@ function itemsOf(
   return items.filter(isOther).toSpliced(1, 0, { step: ignored.step, role: 'ignored' });
 }
 
-/** Groups equal steps of several nodes, and then equal messages from several nodes to one. */
-function fold(
-  items: readonly Item[],
-  textWithoutNode: (item: Item) => string,
-  effectsOf: (item: Item) => string,
-  format: Format,
-): readonly (readonly [Item, ...Item[]])[] {
-  const roleOf = ({ role, count }: Item): string => `${role === 'harm' ? 'conflict' : role} ${count}`;
-  const byNode = groupBy(items, (item) => {
-    const { event, step, time } = item.step;
-    // Only steps with a common cause are folded.
-    const cause =
-      event.type === 'deliver' ? (event.send ?? `step ${step}`) : item.role === 'last-timer' || time;
-    const twins = items.filter(
-      (one) => one.step.node === item.step.node && textWithoutNode(one) === textWithoutNode(item),
+/** Results of earlier versions have no evidence. */
+function lastSteps(failure: CheckFailure, steps: readonly TraceStep[]): readonly KeyStep[] {
+  const [wrong, harm] = [failure.run?.firstViolation?.step, harmOf(failure)?.step];
+  const keys = steps
+    .filter(({ step }) => step <= (wrong ?? step))
+    .slice(-LAST_STEPS)
+    .reverse()
+    .map(
+      ({ step }): KeyStep => ({ step, role: step === wrong ? 'wrong' : step === harm ? 'harm' : 'context' }),
     );
-    return `${roleOf(item)} ${cause} ${twins.indexOf(item)} ${event.type === 'request' ? step : textWithoutNode(item)}`;
+  return harm === undefined || keys[0]?.step === harm
+    ? keys
+    : keys.toSpliced(1, 0, { step: harm, role: 'harm' });
+}
+
+/** Groups equal steps of several nodes, and then equal messages from several nodes to one. */
+function fold(items: readonly Item[], effectsOf: (item: Item) => string, format: Format): readonly Group[] {
+  const byNode = groupOnce(
+    items.map((item): Group => [item]),
+    ([item]) => {
+      const { role, count, step } = item;
+      const { event, time } = step;
+      // Only steps with a common cause are folded.
+      const cause = event.type === 'deliver' ? event.send : role === 'last-timer' || time;
+      if (cause === undefined || event.type === 'request' || step.node === undefined) return undefined;
+      const text = `${eventOf([{ ...step, node: 0 }], format)} → ${effectsOf(item)}`;
+      return { key: `${role === 'harm' ? 'conflict' : role} ${count} ${cause} ${text}`, who: step.node };
+    },
+  );
+  return groupOnce(byNode, ([item, other]) => {
+    const { node, event } = item.step;
+    if (other !== undefined || event.type !== 'deliver' || item.role !== 'context') return undefined;
+    return { key: `${node} ${format(event.message)} → ${effectsOf(item)}`, who: event.from };
   });
-  return groupBy(byNode, ([item, other]) => {
-    const { node, event, step } = item.step;
-    if (other !== undefined || event.type !== 'deliver' || item.role !== 'context')
-      return `${item.role} ${step}`;
-    return `${node} ${format(event.message)} → ${effectsOf(item)}`;
+}
+
+/** Joins the groups with the same `key`, but never two of the same node. */
+function groupOnce(
+  groups: readonly Group[],
+  describe: (group: Group) => { readonly key: string; readonly who: number } | undefined,
+): readonly Group[] {
+  const counts = new Map<string, number>();
+  return groupBy(groups, (group) => {
+    const { key, who } = describe(group) ?? { key: `alone ${groups.indexOf(group)}` };
+    const count = counts.get(`${who} ${key}`) ?? 0;
+    counts.set(`${who} ${key}`, count + 1);
+    return `${count} ${key}`;
   }).map(([[first, ...same], ...others]) => [first, ...same, ...others.flat()]);
 }
 

@@ -117,7 +117,7 @@ function markLines(mark: Mark, { terminal, pathOf = plainText, source }: TextOpt
   );
   const title = `${INDENT}${pathOf(path)}:${line}  ${terminal.colour.dim(fn)}`;
   return [
-    row(terminal, title, isChanged ? terminal.colour.yellow('changed since the last check') : '', INDENT),
+    row(terminal, title, isChanged ? terminal.colour.yellow('you changed this recently') : '', INDENT),
     ...(code === '' ? [] : frameLines(terminal, code)),
     firstLines(terminal.colour.yellow(paragraph(terminal, note, INDENT + INDENT)), room.lines),
   ];

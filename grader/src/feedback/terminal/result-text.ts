@@ -126,7 +126,7 @@ function blocksOf(result: Result, options: ResultOptions, layout: Layout): reado
       verbose || isReport ? '' : '· details: --verbose',
     ),
     ...namesLine(
-      'No verdict',
+      'Undecided',
       undecided.map(({ id }) => id),
       options,
     ),
@@ -232,7 +232,7 @@ function findingBlocks(
   const others = verbose || isReport ? checks.slice(1).map(({ id }) => id) : [];
   const labels: Readonly<Record<string, string | false | undefined>> = {
     Printed: layout.prints > 0 && shortened(check.output, layout.prints),
-    'Same cause': others.join(', '),
+    'Same bug': others.join(', '),
     Picture: !layout.hasStageLine && !failure.run?.isUnshrunk && picture?.(name),
     Again: again?.(check.id, true, name),
   };
@@ -295,7 +295,7 @@ function closing(
   const isPartial = result.only !== undefined;
   const limiting = result.checks.find((check) => check.id === result.limit?.check && !isUnwritten(check));
   // The run that is shown may be a smaller one, with other nodes and values.
-  const named = result.limit && limiting && isExplained(limiting.id);
+  const named = result.limit && limiting && isExplained(limiting.id) && !isReport;
   const scored =
     named && result.limit ? { ...result, limit: { ...result.limit, text: limiting.id } } : result;
   const limit = formatLimit(scored);

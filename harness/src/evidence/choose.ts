@@ -1,30 +1,14 @@
 /** Chooses the evidence of a failure by what the failed expectation is about. */
-import type { FirstViolation } from '../monitor-set.ts';
-import type { RunView } from '../run-view.ts';
-import type { Trace, TraceStep } from '../trace.ts';
-import { type Counted, countedSteps } from './counted.ts';
+import { isFault } from '../sim/causal-past.ts';
+import type { FirstViolation } from '../sim/monitor-set.ts';
+import type { RunView } from '../sim/run-view.ts';
+import type { ClientOperation, Topic } from '../sim/topic.ts';
+import type { Trace, TraceStep } from '../sim/trace.ts';
+import { countedSteps } from './counted.ts';
 import type { KeyStep } from './evidence.ts';
 import { withRelated } from './related.ts';
 import { stallSteps } from './stall.ts';
 import { asContext, distinct, foreground, outputsOf } from './steps.ts';
-
-/** What a failure is about. */
-export type Topic =
-  /** A safety guarantee is broken by these events, together with the last step. */
-  | { readonly type: 'conflict'; readonly events: readonly Pick<KeyStep, 'step' | 'effect'>[] }
-  /** No order of a history explains the first of these operations. */
-  | { readonly type: 'history'; readonly operations: readonly ClientOperation[] }
-  | { readonly type: 'stall'; readonly waitingClients: readonly number[] }
-  | { readonly type: 'count'; readonly counted: Counted }
-  | { readonly type: 'thrown' }
-  /** The check didn't say. */
-  | { readonly type: 'other' };
-
-export interface ClientOperation {
-  readonly client: string;
-  readonly call: number;
-  readonly return?: number | undefined;
-}
 
 /** The steps of `trace` that show a failure, the most important first. */
 export function chooseSteps(
@@ -40,18 +24,20 @@ export function chooseSteps(
   const stall = (until: number, waitingClients: readonly number[] = []): readonly KeyStep[] =>
     stallSteps(
       steps.filter(({ step }) => step <= until),
-      { waitingClients, isProgress: view.isProgress ?? (() => true) },
+      {
+        waitingClients:
+          waitingClients.length > 0 || !trace.hasClients ? waitingClients : unansweredClient(steps),
+        isProgress: view.isProgress ?? (() => true),
+      },
     );
-  if (topic.type === 'count') return distinct([...keys, ...countedSteps(trace.steps, topic.counted)]);
+  if (topic.type === 'count') return distinct([...keys, ...countedSteps(trace.steps, steps, topic.counted)]);
   if (wrong?.violation.liveness && topic.type !== 'conflict') {
-    // Such a rule is broken by the time that passes. Its step may only be the next heartbeat.
-    const own = keys.filter(
-      (key) => key.role !== 'wrong' || [...front].some(({ step }) => step === key.step),
+    // The time that passes breaks such a rule, so its step is only the next one. Its cause is where the wait began.
+    const cause = steps.filter(
+      (one) => one.step === wrong.causeStep && one.step !== wrong.step && front.has(one),
     );
-    return distinct([
-      ...own.map((key) => (key.role === 'cause' ? { step: key.step, role: 'context' as const } : key)),
-      ...stall(wrong.step),
-    ]);
+    const last = steps.filter((one) => one.step === wrong.step && front.has(one));
+    return distinct([...stall(wrong.step), ...cause.map(asContext), ...last.map(asContext)]);
   }
   if (keys.length > 0) return withRelated(keys, steps);
   if (topic.type === 'stall') return stall(Number.POSITIVE_INFINITY, topic.waitingClients);
@@ -67,9 +53,14 @@ function keysOf(steps: readonly TraceStep[], topic: Topic, wrong: FirstViolation
   if (wrong !== undefined) keys.push({ step: wrong.step, role: 'wrong', ...(cause === undefined && about) });
   if (topic.type === 'thrown') keys.push({ step: last, role: 'threw' });
   if (topic.type === 'conflict') {
+    const crashes = new Set(steps.filter(isFault).map(({ step }) => step));
     const harm = topic.events.find(({ step }) => step === last);
     keys.push({ step: last, ...harm, role: 'harm' });
-    keys.push(...topic.events.map((event): KeyStep => ({ ...event, role: 'conflict' })));
+    keys.push(
+      ...topic.events.map(
+        (event): KeyStep => ({ ...event, role: crashes.has(event.step) ? 'context' : 'conflict' }),
+      ),
+    );
   }
   if (topic.type === 'history') keys.push(...answersTo(topic.operations, steps));
   if (wrong?.causeStep !== undefined) keys.push({ step: wrong.causeStep, role: 'cause', ...about });
@@ -94,4 +85,20 @@ function answersTo(operations: readonly ClientOperation[], steps: readonly Trace
       ...(request && (i === 0 || answer === undefined) ? [asContext(request)] : []),
     ];
   });
+}
+
+/** The client of the first request after the last indication, or else of the last request that got none. */
+function unansweredClient(steps: readonly TraceStep[]): readonly number[] {
+  const waiting = new Set<number>();
+  let first: number | undefined;
+  for (const { event, effects } of steps) {
+    if (event.type === 'request') waiting.add(event.client);
+    if (event.type === 'request') first ??= event.client;
+    for (const effect of effects) {
+      if (effect.type !== 'emit') continue;
+      waiting.delete(effect.client ?? -1);
+      first = undefined;
+    }
+  }
+  return first === undefined ? [...waiting].slice(-1) : [first];
 }

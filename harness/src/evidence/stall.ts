@@ -1,6 +1,6 @@
 /** The evidence of a run in which something never happens. */
-import { isDisturbance, isIdle } from '../causal-past.ts';
-import type { JsonValue, TraceStep } from '../trace.ts';
+import { isDisturbance, isIdle } from '../sim/causal-past.ts';
+import type { JsonValue, TraceEffect, TraceStep } from '../sim/trace.ts';
 import type { KeyStep } from './evidence.ts';
 import { asContext, distinct, groupBy, kindOf, nameOf, outputsOf, siblingsOf } from './steps.ts';
 
@@ -37,10 +37,10 @@ export function stallSteps(
     ...waiting.slice(1),
   ];
   const shown = chosen.slice(0, MAX_TURNS);
-  // What the nodes did last while there were faults, and have not tried again.
+  // The last messages that were lost, and never sent again.
   const tried = new Set(turns.filter(([root]) => root.step >= since).map(([root]) => kindOf(root)));
   const lastTry = turns.findLast(
-    ([root]) => root.step > (progress?.step ?? 0) && outputsOf(root).length > 0 && !tried.has(kindOf(root)),
+    ([root]) => root.step > (progress?.step ?? 0) && root.effects.some(isLost) && !tried.has(kindOf(root)),
   );
   return distinct([
     ...(progress === undefined
@@ -53,6 +53,10 @@ export function stallSteps(
     ...(lastTry === undefined ? [] : rowsOf(lastTry, { role: 'context' }).flat()),
     ...shown.flat(2),
   ]);
+}
+
+function isLost(effect: TraceEffect): boolean {
+  return effect.type === 'send' && (effect.fate === 'lost' || effect.fate === 'cut');
 }
 
 function turnsOf(steps: readonly TraceStep[]): readonly Turn[] {
@@ -99,7 +103,12 @@ function laterTurns(turns: readonly Turn[], since: number, progress: number): re
     .filter(({ turn: [root] }) => root.event.type !== 'start' || outputsOf(root).length > 0)
     .sort((a, b) => b.score - a.score || b.count - a.count)
     .filter(({ turn }, i, all) => all.findIndex((other) => shapeOf(other.turn) === shapeOf(turn)) === i)
-    .map(({ turn, count }) => rowsOf(turn, count > 1 ? { role: 'repeated', count } : { role: 'context' }));
+    .map(({ turn, count }) =>
+      rowsOf(
+        turn,
+        count > 1 && turn[0].event.type === 'timer' ? { role: 'repeated', count } : { role: 'context' },
+      ),
+    );
 }
 
 /** The first step of each kind in a turn, with the equal steps of other nodes and the equal answers to the same node. */

@@ -1,13 +1,15 @@
 import * as z from 'zod';
 import { submissionFrames } from '../load/stack.ts';
-import { Move } from './adversary-plan.ts';
-import { causalPast, isIdle, lastStepsAndFaults, renumber, withoutRepeats } from './causal-past.ts';
-import { chooseSteps, type Topic } from './evidence/choose.ts';
-import { Evidence, type KeyStep, type NodeStatus } from './evidence/evidence.ts';
-import { formatTrace } from './format-trace.ts';
-import type { FirstViolation } from './monitor-set.ts';
-import type { Simulation } from './simulation.ts';
-import { Trace, toJson } from './trace.ts';
+import { Move } from '../sim/adversary-plan.ts';
+import { causalPast, isIdle, lastStepsAndFaults, renumber, withoutRepeats } from '../sim/causal-past.ts';
+import { formatTrace } from '../sim/format-trace.ts';
+import type { FirstViolation } from '../sim/monitor-set.ts';
+import type { Simulation } from '../sim/simulation.ts';
+import type { Topic } from '../sim/topic.ts';
+import { Trace, toJson } from '../sim/trace.ts';
+import { chooseSteps } from './choose.ts';
+import { Evidence, type KeyStep, type NodeStatus } from './evidence.ts';
+import { foreground } from './steps.ts';
 
 export const Frame = z.object({
   fn: z.string(),
@@ -77,7 +79,7 @@ export interface Focus {
 
 /** A longer trace is not reported. */
 const MAX_REPORTED_STEPS = 2000;
-/** A longer trace leaves out timers that change nothing. */
+/** A longer trace leaves out heartbeats, and timers that change nothing. */
 const MAX_PLAIN_STEPS = 20;
 /** The most steps of a run in which something never happens. */
 const MAX_LIVENESS_STEPS = 25;
@@ -169,7 +171,10 @@ function relevantTrace(simulation: Simulation, focus: Focus): Trace | undefined 
   }
   if (firstViolation.violation.liveness || topic?.type === 'count') return onlyKeySteps();
   const past = causalPast(whole, firstViolation.step);
-  return past.steps.length > MAX_PLAIN_STEPS ? withoutRepeats(withoutIdle(past, firstViolation.step)) : past;
+  if (past.steps.length <= MAX_PLAIN_STEPS) return past;
+  const front = new Set(foreground(past.steps, simulation.monitors.view?.background ?? []));
+  const steps = past.steps.filter((one) => front.has(one) || one.step === firstViolation.step);
+  return withoutRepeats(withoutIdle({ ...past, steps }, firstViolation.step));
 }
 
 function keyStepsOf(

@@ -1,0 +1,29 @@
+/** What a failure is about. */
+export type Topic =
+  /** A safety guarantee is broken by these events, together with the last step. */
+  | {
+      readonly type: 'conflict';
+      readonly events: readonly { readonly step: number; readonly effect?: number }[];
+    }
+  /** No order of a history explains the first of these operations. */
+  | { readonly type: 'history'; readonly operations: readonly ClientOperation[] }
+  | { readonly type: 'stall'; readonly waitingClients: readonly number[] }
+  | { readonly type: 'count'; readonly counted: Counted }
+  | { readonly type: 'thrown' }
+  /** The check didn't say. */
+  | { readonly type: 'other' };
+
+export interface ClientOperation {
+  readonly client: string;
+  readonly call: number;
+  readonly return?: number | undefined;
+}
+
+/** The messages that a check counts. */
+export interface Counted {
+  /** By default, all types. */
+  readonly type?: string | undefined;
+  /** So many of them were sent before the count began. */
+  readonly since: number;
+  readonly max: number;
+}

@@ -1,0 +1,142 @@
+import { beforeAll, expect, it } from 'vitest';
+import { formatStepWithEffects } from '../src/sim/format-trace.ts';
+import { judgeTexts } from './judge/judge-texts.ts';
+
+/** A node that gets a request asks all nodes, and decides its value when two have answered. Heartbeats run all the time. */
+const submission = `
+import { Node } from 'harness/student';
+
+export class Subject extends Node {
+  value = '';
+  votes = 0;
+  constructor(env, private readonly bug: string) {
+    super(env);
+  }
+  override onStart() {
+    this.env.setTimer('beat', 7);
+  }
+  override onRequest(_client, { value }) {
+    this.value = value;
+    this.votes = 0;
+    this.ask();
+  }
+  ask() {
+    this.env.broadcast({ type: 'ask', value: this.value });
+    this.env.setTimer('retry', 100);
+  }
+  override onTimer(name) {
+    if (name === 'beat') {
+      this.env.broadcast({ type: 'beat' });
+      this.env.setTimer('beat', 7);
+    } else if (this.bug === 'retries-once') this.env.broadcast({ type: 'ask', value: this.value });
+    else this.ask();
+  }
+  override onMessage(from, { type, value }) {
+    if (type === 'ask' && value === 'boom') throw new Error('boom');
+    if (type === 'ask') this.env.send(from, { type: value === 'unwanted' ? 'no' : 'yes' });
+    if (type !== 'yes' || ++this.votes !== 2) return;
+    if (this.bug !== 'keeps-asking') this.env.cancelTimer('retry');
+    this.env.emit({ type: 'decide', value: this.value });
+  }
+}
+`;
+
+const checks = `
+  import { agreement, emittedValues, labTest, simulate } from 'harness/author';
+  function start(bug, guarantees = []) {
+    const monitors = [{ step: () => undefined, view: { background: ['beat'] } }];
+    const run = simulate({ nodes: 3, node: (student, env) => new student.Subject(env, bug), guarantees, monitors, shownSteps: 24 });
+    run.start();
+    return Object.assign(run, { propose(to, value) { run.request(9, to, { type: 'propose', value }); run.runFor(50); } });
+  }
+  const never = (run) => run.expectEventually('Termination', () => 'undecided', { within: 2000 });
+
+  labTest('conflict', () => {
+    const run = start('', [agreement({ decisions: emittedValues('decide', 'value') })]);
+    run.propose(0, 'a');
+    run.runFor(500);
+    run.propose(1, 'b');
+  });
+  labTest('stall', () => {
+    const run = start('');
+    run.propose(0, 'a');
+    run.propose(1, 'unwanted');
+    never(run);
+  });
+  labTest('lost-timer', () => {
+    const run = start('retries-once');
+    run.propose(0, 'unwanted');
+    never(run);
+  });
+  labTest('count', () => {
+    const run = start('keeps-asking');
+    run.propose(0, 'a');
+    run.runFor(200);
+    run.drop('everything', () => true);
+    run.runFor(40);
+    run.expectSent('the number of asks', { type: 'ask', atMost: 6 });
+  });
+  labTest('exception', () => {
+    const run = start('');
+    run.runFor(500);
+    run.propose(0, 'boom');
+  });
+`;
+
+let judged: Awaited<ReturnType<typeof judgeTexts>>;
+beforeAll(async () => {
+  judged = await judgeTexts(submission, checks);
+});
+
+function stepsOf(id: string, role?: string): string[] {
+  const { trace, evidence } = judged.outcome(id).failure.run;
+  return evidence.steps
+    .filter((key) => (role ?? key.role) === key.role)
+    .map(({ step }) => trace.steps[step - 1])
+    .map((step) => `${step.time} ${formatStepWithEffects(step)}`);
+}
+
+it('shows both events that break a guarantee, without step rules', () => {
+  expect(stepsOf('conflict', 'conflict')).toEqual([expect.stringMatching(/node 0 .*decide\(value: "a"\)/)]);
+  expect(stepsOf('conflict', 'harm')).toEqual([expect.stringMatching(/node 1 .*decide\(value: "b"\)/)]);
+});
+
+it('shows the last progress of a stall, one turn of what repeats, and the nodes at the end', () => {
+  const { steps, nodes } = judged.outcome('stall').failure.run.evidence;
+  expect(stepsOf('stall', 'progress')).toEqual([expect.stringContaining('decide(value: "a")')]);
+  expect(stepsOf('stall', 'repeated')).toEqual([expect.stringMatching(/^150 node 1's timer "retry" fires/)]);
+  expect(steps.find(({ role }) => role === 'repeated').count).toBe(20);
+  expect(stepsOf('stall').join()).toContain('node 1 gets no from');
+  expect(nodes.map(({ timers, last }) => [timers, last])).toEqual([
+    [[], { type: 'decide', value: 'a' }],
+    [['retry'], undefined],
+    [[], undefined],
+  ]);
+});
+
+it('shows a timer that was never set again, but none that is pending or cancelled', () => {
+  expect(stepsOf('lost-timer', 'last-timer')).toEqual([expect.stringMatching(/^100 node 0's timer "retry"/)]);
+  expect(stepsOf('stall', 'last-timer')).toEqual([]);
+});
+
+it('shows the counted messages, and the first that is too many', () => {
+  expect(judged.outcome('count').failure).toMatchObject({
+    kind: 'expectation',
+    expected: 'at most 6',
+    received: '9',
+  });
+  expect(stepsOf('count', 'counted').map((text) => Number.parseInt(text, 10))).toEqual([0, 100]);
+  expect(stepsOf('count', 'excess')).toEqual([expect.stringMatching(/^200 .* → ask/)]);
+});
+
+it('shows the step that threw, and the one that sent its message', () => {
+  expect(stepsOf('exception', 'threw')).toEqual([expect.stringContaining('gets ask(value: "boom")')]);
+  expect(stepsOf('exception', 'context')).toEqual([expect.stringContaining('gets the request')]);
+});
+
+it.each(['conflict', 'stall', 'lost-timer', 'count', 'exception'])(
+  'leaves the heartbeats out of %s',
+  (id) => {
+    expect(stepsOf(id).join()).not.toContain('beat');
+  },
+);
