@@ -6,7 +6,7 @@ import { formatTrace } from '../sim/format-trace.ts';
 import type { FirstViolation } from '../sim/monitor-set.ts';
 import type { Simulation } from '../sim/simulation.ts';
 import type { Topic } from '../sim/topic.ts';
-import { Trace, toJson } from '../sim/trace.ts';
+import { Trace, type TraceStep, toJson } from '../sim/trace.ts';
 import { chooseSteps } from './choose.ts';
 import { Evidence, type KeyStep, type NodeStatus } from './evidence.ts';
 import { foreground } from './steps.ts';
@@ -79,7 +79,7 @@ export interface Focus {
 
 /** A longer trace is not reported. */
 const MAX_REPORTED_STEPS = 2000;
-/** A longer trace leaves out heartbeats, and timers that change nothing. */
+/** A longer trace leaves out heartbeats, and steps that only set timers. */
 const MAX_PLAIN_STEPS = 20;
 /** The most steps of a run in which something never happens. */
 const MAX_LIVENESS_STEPS = 25;
@@ -173,7 +173,11 @@ function relevantTrace(simulation: Simulation, focus: Focus): Trace | undefined 
   const past = causalPast(whole, firstViolation.step);
   if (past.steps.length <= MAX_PLAIN_STEPS) return past;
   const front = new Set(foreground(past.steps, simulation.monitors.view?.background ?? []));
-  const steps = past.steps.filter((one) => front.has(one) || one.step === firstViolation.step);
+  const isQuietStart = (one: TraceStep): boolean =>
+    one.event.type === 'start' && one.time === 0 && one.effects.every(({ type }) => type === 'setTimer');
+  const steps = past.steps.filter(
+    (one) => (front.has(one) && !isQuietStart(one)) || one.step === firstViolation.step,
+  );
   return withoutRepeats(withoutIdle({ ...past, steps }, firstViolation.step));
 }
 
