@@ -12,6 +12,8 @@ export interface Extra {
   readonly replayed: number;
   /** The checks that searched again for a saved violation. */
   readonly searched?: readonly string[];
+  /** The checks whose search is left to the next `--check`. */
+  readonly postponed?: readonly string[];
   readonly outcomes: readonly { readonly outcome: Outcome; readonly saved: boolean }[];
 }
 
@@ -22,6 +24,7 @@ export function together(extras: readonly Extra[]): Extra {
     seeds: Math.max(...extras.map(({ seeds }) => seeds)),
     replayed: extras.reduce((count, { replayed }) => count + replayed, 0),
     searched: extras.flatMap(({ searched }) => searched ?? []),
+    postponed: extras.flatMap(({ postponed }) => postponed ?? []),
     outcomes: extras.flatMap(({ outcomes }) => outcomes),
   };
 }
@@ -106,7 +109,7 @@ export async function trySaved(
     return replay === undefined ? seed !== undefined : replay.values.length > 0;
   });
   if (tried.length === 0) return NOTHING;
-  const { outcomes } = await repeat(job, supervisor, tried);
+  const { outcomes } = await repeat(job, { ...supervisor, workers: 1 }, tried);
   return {
     seeds: 0,
     replayed: tried.length,
@@ -114,40 +117,75 @@ export async function trySaved(
   };
 }
 
-/** The checks that search again share these seeds, so that fixing a bug that failed many of them doesn't take minutes. */
+/** The checks that search again share so many other seeds. */
 const SEARCH_SEEDS = 12;
-const MIN_SEARCH_SEEDS = 3;
+/** They may use this share of the steps of the scored checks, so that fixing a bug that failed many of them doesn't take minutes. */
+const SEARCH_SHARE = 0.4;
+/** The budget if only a few checks were scored. */
+const MIN_SEARCH_STEPS = 50_000;
+/** A run counts as at least so many steps, because starting it takes time too. */
+const MIN_RUN_STEPS = 20;
 /** A large prime, so that the seeds are far apart. */
 const SEED_STRIDE = 179_424_673;
 
 /**
- * Searches again for saved violations of guarantees whose checks passed in all of `outcomes`. Any edit can change the schedule
- * of a saved run, which then passes although the bug is still there. Random checks get the saved seed and several others.
+ * The seeds with which the checks of `gone` search again: the saved seed first, unless `scored` has just used it. They take turns within
+ * the budget, and a seed is expected to cost as much as in `scored`. Some may get none, but the first one always does.
+ */
+export function planSearch(
+  gone: readonly SavedFailure[],
+  scored: readonly Outcome[],
+  scoredSeed: number,
+): Record<string, number[]> {
+  const costOf = ({ steps = 0, runs }: Outcome): number => Math.max(steps, runs * MIN_RUN_STEPS);
+  const allSteps = scored.reduce((sum, { steps = 0 }) => sum + steps, 0);
+  let stepsLeft = Math.max(MIN_SEARCH_STEPS, allSteps * SEARCH_SHARE);
+  const seedsOf: Record<string, number[]> = {};
+  for (let turn = 0; turn <= Math.ceil(SEARCH_SEEDS / gone.length); turn++) {
+    for (const { check, failure } of gone) {
+      const outcome = scored.find(({ id }) => id === check);
+      const seed = ((failure.seed ?? scoredSeed) + turn * SEED_STRIDE) % 2 ** 31;
+      if (outcome !== undefined && seed === scoredSeed) continue;
+      const cost = outcome === undefined ? 0 : costOf(outcome);
+      if (cost > stepsLeft && Object.keys(seedsOf).length > 0) continue;
+      stepsLeft -= cost;
+      seedsOf[check] = [...(seedsOf[check] ?? []), seed];
+    }
+  }
+  return seedsOf;
+}
+
+/**
+ * Searches again for saved violations of guarantees whose checks passed in all of `scored` and `others`, until it finds a failure. Any edit
+ * can change the schedule of a saved run, which then passes although the bug is still there.
  */
 export async function searchAgain(
   job: Job,
   supervisor: SupervisorOptions,
   saved: readonly SavedFailure[],
   checks: readonly ExpectedCheck[],
-  outcomes: readonly Outcome[],
+  { scored, others }: Readonly<Record<'scored' | 'others', readonly Outcome[]>>,
 ): Promise<Extra> {
   const gone = saved.filter(
     (one) =>
       isViolation(one) &&
       checks.some(({ id }) => id === one.check) &&
-      outcomes.every(({ id, verdict }) => id !== one.check || verdict === 'pass'),
+      [...scored, ...others].every(({ id, verdict }) => id !== one.check || verdict === 'pass'),
   );
   if (gone.length === 0) return NOTHING;
-  const length = 1 + Math.max(MIN_SEARCH_SEEDS, Math.floor(SEARCH_SEEDS / gone.length));
-  const seedsOf = Object.fromEntries(
-    gone.map(({ check, failure: { seed = job.seeds[0] ?? 0 } }) => [
-      check,
-      Array.from({ length }, (_, i) => (seed + i * SEED_STRIDE) % 2 ** 31),
-    ]),
-  );
-  const searched = Object.keys(seedsOf);
-  const found = await runChecks({ ...job, ids: searched, seedsOf, deep: false }, supervisor);
-  return { ...NOTHING, searched, outcomes: found.outcomes.map((outcome) => ({ outcome, saved: true })) };
+  const seedsOf = planSearch(gone, scored, job.seeds[0] ?? 0);
+  const ids = Object.keys(seedsOf);
+  const stopAt = Object.fromEntries(ids.map((id) => [id, 'failure' as const]));
+  const found = await runChecks({ ...job, ids, seedsOf, stopAt, deep: false }, { ...supervisor, workers: 1 });
+  const end = found.outcomes.findIndex(({ verdict }) => verdict === 'fail');
+  const outcomes = found.outcomes.slice(0, end < 0 ? undefined : end + 1);
+  const searched = outcomes.map(({ id }) => id);
+  return {
+    ...NOTHING,
+    searched,
+    postponed: gone.map(({ check }) => check).filter((id) => !searched.includes(id)),
+    outcomes: outcomes.map((outcome) => ({ outcome, saved: true })),
+  };
 }
 
 /** Runs the random checks of `job` with `seeds` new seeds. Each check stops at its first failure. */

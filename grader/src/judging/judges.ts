@@ -179,7 +179,10 @@ async function judgeMode(judging: Judging, mode: Mode, bundles: Bundles, stop: A
     const repeated = await repeat(job, { ...supervisor, onProgress }, [options.replay]);
     // A scripted check has only one run, and a debugger should stop only in the saved one.
     const searching = chosen.filter(({ kind }) => kind !== 'example' && options.inspect === undefined);
-    const search = await searchAgain(job, supervisor, [options.replay], searching, repeated.outcomes);
+    const search = await searchAgain(job, supervisor, [options.replay], searching, {
+      scored: [],
+      others: repeated.outcomes,
+    });
     if (search === NOTHING) return { ...repeated, rerun };
     // Unless the search found another run, the prints of the saved one are of interest.
     const output = repeated.outcomes[0]?.output ?? '';
@@ -208,10 +211,8 @@ async function judgeMode(judging: Judging, mode: Mode, bundles: Bundles, stop: A
     supervisor,
     options.runs ?? 0,
   );
-  const soFar = [
-    ...judged.outcomes,
-    ...[...replayed.outcomes, ...fresh.outcomes].map(({ outcome }) => outcome),
-  ];
+  const others = [...replayed.outcomes, ...fresh.outcomes].map(({ outcome }) => outcome);
+  const soFar = { scored: judged.outcomes, others };
   const extras = [replayed, fresh, await searchAgain(job, supervisor, saved, random, soFar)];
   return extras.every((extra) => extra === NOTHING) ? judged : { ...judged, extra: together(extras) };
 }

@@ -26,7 +26,7 @@ export function remember(
     if (verdict === 'fail' && failure !== undefined) {
       if (!isUnwritten(check)) memory.save(id, false, failure, wasViolation);
     } else if (other !== undefined) memory.save(id, true, other.failure, wasViolation);
-    else if (verdict === 'pass' && isFixed) memory.forget(id);
+    else if (verdict === 'pass' && isFixed && extra?.postponed?.includes(id) !== true) memory.forget(id);
   }
   for (const { check, wrongStep } of saved) {
     const hasPassed = result.checks.some(({ id, verdict }) => id === check && verdict === 'pass');

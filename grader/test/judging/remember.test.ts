@@ -32,6 +32,13 @@ it('keeps a violation until a new search has passed', () => {
   expect(check({}, 'pass', 'pass')).toEqual([]);
 });
 
+it('keeps a violation whose search is postponed', () => {
+  check({ failure: UNSAFE });
+  const extra = { seeds: 0, replayed: 1, outcomes: [], postponed: ['c0'] };
+  remember(memory, scored([{ points: 9 }]), extra, memory.read(['c0']));
+  expect(memory.read(['c0'])).toHaveLength(1);
+});
+
 it('remembers a violation that another failure hides', () => {
   expect(check({ failure: broken() }).map(isViolation)).toEqual([false]);
   check({ failure: UNSAFE });

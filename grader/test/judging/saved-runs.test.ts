@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { asDrawn } from '../../src/judging/extra-runs.ts';
+import { formatSearches } from '../../src/feedback/terminal/score-text.ts';
+import { asDrawn, planSearch } from '../../src/judging/extra-runs.ts';
 import type { SavedFailure } from '../../src/judging/result/saved-failures.ts';
 
 const saved = (failure: Partial<SavedFailure['failure']>): SavedFailure => ({
@@ -28,5 +29,37 @@ describe('a saved failure is repeated', () => {
 
   it('with its seed if the values were not saved', () => {
     expect(asDrawn(saved({ seed: 4 }))).toEqual(saved({ seed: 4 }));
+  });
+});
+
+describe('the search for saved violations', () => {
+  const ids = [...'abcdefghij'];
+  const gone = (seed: number) => ids.map((check) => ({ ...saved({ seed }), check }));
+  const scored = (steps: number) =>
+    ids.map((id) => ({ id, verdict: 'pass' as const, runs: 1, ms: 0, output: '', steps }));
+
+  it('uses at most 40% of the scored steps, and not the scored seed', () => {
+    const seeds = Object.values(planSearch(gone(1), scored(30_000), 1)).flat();
+    expect(seeds).toHaveLength(4);
+    expect(seeds).not.toContain(1);
+  });
+
+  it('tries the seed that found a violation first', () => {
+    expect(planSearch(gone(7), scored(30_000), 1)).toEqual({ a: [7], b: [7], c: [7], d: [7] });
+  });
+
+  it('searches with one seed even if that exceeds the budget', () => {
+    expect(planSearch(gone(1).slice(0, 1), scored(900_000).slice(0, 1), 1).a).toHaveLength(1);
+  });
+
+  it('uses the saved seed and 12 others in a replay', () => {
+    expect(new Set(planSearch(gone(1).slice(0, 1), [], 1).a).size).toBe(13);
+  });
+
+  it('is reported in one line', () => {
+    const extra = { seeds: 0, replayed: 10, searched: ids, unfinished: 0, failures: [] };
+    expect(formatSearches({ extra, checks: [] })).toEqual([
+      'Probably fixed: the saved runs of 10 checks pass, and a longer search found nothing.',
+    ]);
   });
 });

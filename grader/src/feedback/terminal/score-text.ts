@@ -65,13 +65,18 @@ export function formatSearches({ extra, checks }: Pick<Result, 'extra' | 'checks
   const { searched = [], failures = [], unfinished = 0 } = extra ?? {};
   const isPassed = (id: string): boolean =>
     checks.some((check) => check.id === id && check.verdict === 'pass');
-  const notes = searched.map((id) => {
-    if (failures.some((one) => one.id === id))
-      return `Not fixed: the saved run of ${id} passes, but another run fails.`;
-    return unfinished > 0
-      ? `The saved run of ${id} passes, but a longer search may be unfinished.`
-      : `Probably fixed: the saved run of ${id} passes, and a longer search found nothing.`;
-  });
+  const again = searched.find((id) => failures.some((one) => one.id === id));
+  const passes =
+    searched.length === 1
+      ? `saved run of ${searched[0]} passes`
+      : `saved runs of ${searched.length} checks pass`;
+  const note =
+    again !== undefined
+      ? `Not fixed: the saved run of ${again} passes, but another run fails.`
+      : unfinished > 0
+        ? `The ${passes}, but a longer search may be unfinished.`
+        : `Probably fixed: the ${passes}, and a longer search found nothing.`;
+  const notes = searched.length === 0 ? [] : [note];
   const isBroken = failures.some(({ id, failure }) => failure.guarantee !== undefined && isPassed(id));
   return isBroken
     ? [
