@@ -1,8 +1,8 @@
-/** How often the first screen of `--check` shows the faulty line of a student's mistake. */
+/** How many of the lines that `--check` marks are near a student's mistake. */
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { firstScreen } from '../src/authoring/audit/lines.ts';
+import { measureMarks } from '../src/authoring/audit/lines.ts';
 import { labNumbers, readLab } from '../src/course/catalogue.ts';
 import { UsageError } from '../src/usage-error.ts';
 import { readMistakes } from './lines/mistakes.ts';
@@ -21,16 +21,9 @@ export async function benchLines(labs: readonly number[] = labNumbers(), only = 
   const screens = mkdtempSync(join(tmpdir(), 'lab-screens-'));
   console.log(`The screens are saved in ${screens}`);
   for (const { lab, mistakes } of selection) {
-    const { id } = lab.manifest;
-    let shownCount = 0;
-    for (const mistake of mistakes) {
-      const { name, kind, file, lines } = mistake;
-      const { screen, isShown } = await firstScreen(lab, mistake);
-      writeFileSync(join(screens, `${id}-${name}.txt`), `${screen}\n`);
-      if (isShown) shownCount++;
-      console.log(`  ${isShown ? 'shown ' : 'missed'}  ${name} (${kind}, ${file}:${lines.join(',')})`);
-    }
-    console.log(`${id}: ${shownCount} of ${mistakes.length} first screens show the faulty line`);
+    await measureMarks(lab, mistakes, ({ name, text }) =>
+      writeFileSync(join(screens, `${lab.manifest.id}-${name}.txt`), `${text}\n`),
+    );
   }
   return 0;
 }

@@ -245,7 +245,7 @@ export const generalCommands = (
         1,
         'Instead, count for how many of so many seeds random runs show each unsafe bug',
       ),
-      lines: flag('Instead, count the mutants whose changed line is on the first screen of --check'),
+      lines: flag('Instead, count how many of the lines that --check marks are near the change of a mutant'),
       vary: integer(
         'vary',
         1,

@@ -5,7 +5,7 @@ import { readMistakes } from '../../bench/lines/mistakes.ts';
 import { audit } from '../../src/authoring/audit/audit.ts';
 import { classFaults } from '../../src/authoring/audit/classes.ts';
 import { auditFaults } from '../../src/authoring/audit/faults.ts';
-import { firstScreen } from '../../src/authoring/audit/lines.ts';
+import { measureMarks } from '../../src/authoring/audit/lines.ts';
 import { requirementFaults } from '../../src/authoring/audit/requirements.ts';
 import { soak } from '../../src/authoring/audit/soak.ts';
 import { stageFaults, untestedStages } from '../../src/authoring/audit/stages.ts';
@@ -18,11 +18,8 @@ import { runCommand } from '../run-command.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 import { HANG_MS } from './guard-lab.ts';
 
-/**
- * Tests the checks of a lab. `mutantNames` are also checked with the command that students use. The first screen must show the faulty
- * line of `minShown` of the lab's mistakes.
- */
-export function auditLab(number: number, mutantNames: readonly string[], minShown = 0): void {
+/** Tests the checks of a lab. `mutantNames` are also checked with the command that students use. */
+export function auditLab(number: number, mutantNames: readonly string[]): void {
   const scratch = scratchFolder();
   const lab = readLab(number);
   describe(`the checks of Lab ${number}`, () => {
@@ -53,13 +50,15 @@ export function auditLab(number: number, mutantNames: readonly string[], minShow
       expect(runs).toBeGreaterThanOrEqual(implementations * checks.length);
     });
 
-    if (minShown > 0)
-      it('show the faulty line on the first screen', { timeout: HANG_MS }, async () => {
-        const missed = [];
-        const mistakes = readMistakes(lab);
-        for (const mistake of mistakes)
-          if (!(await firstScreen(lab, mistake)).isShown) missed.push(mistake.name);
-        expect(mistakes.length - missed.length, `missed: ${missed}`).toBeGreaterThanOrEqual(minShown);
+    const mistakes = readMistakes(lab);
+    if (mistakes.length > 0)
+      it('mark the faulty lines of mistakes, in short reports', { timeout: HANG_MS }, async () => {
+        const counts = await measureMarks(lab, mistakes);
+        expect.soft(counts.rightMarkCount / counts.markCount, 'right marks').toBeGreaterThanOrEqual(0.7);
+        expect
+          .soft(counts.rightFirstCount / counts.reportCount, 'right first marks')
+          .toBeGreaterThanOrEqual(0.6);
+        expect(counts.tooLong).toEqual([]);
       });
 
     for (const name of mutantNames) {

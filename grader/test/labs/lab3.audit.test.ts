@@ -1,3 +1,3 @@
 import { auditLab } from './audit-lab.ts';
 
-auditLab(3, ['delay-not-increased', 'ids-as-strings', 'trusts-itself-for-ever'], 10);
+auditLab(3, ['delay-not-increased', 'ids-as-strings', 'trusts-itself-for-ever']);

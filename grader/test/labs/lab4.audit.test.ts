@@ -1,3 +1,3 @@
 import { auditLab } from './audit-lab.ts';
 
-auditLab(4, ['accepts-every-round', 'each-later-learn-decides'], 8);
+auditLab(4, ['accepts-every-round', 'each-later-learn-decides']);

@@ -1,3 +1,3 @@
 import { auditLab } from './audit-lab.ts';
 
-auditLab(5, ['reuses-round'], 6);
+auditLab(5, ['reuses-round']);

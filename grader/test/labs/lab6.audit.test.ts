@@ -6,7 +6,7 @@ import { readMutants } from '../../src/authoring/lab/mutants.ts';
 import { readLab } from '../../src/course/catalogue.ts';
 import { auditLab } from './audit-lab.ts';
 
-auditLab(6, ['half-is-a-majority'], 5);
+auditLab(6, ['half-is-a-majority']);
 
 const lab = readLab(6);
 

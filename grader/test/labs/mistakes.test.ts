@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { readMistakes } from '../../bench/lines/mistakes.ts';
-import { changedLines, showsFault } from '../../src/authoring/audit/lines.ts';
+import { changedLines, countMarks, judgeMarks } from '../../src/authoring/audit/lines.ts';
 import { readBase } from '../../src/authoring/lab/designs.ts';
 import { mutated } from '../../src/authoring/lab/mutants.ts';
 import { readLab } from '../../src/course/catalogue.ts';
@@ -9,6 +9,7 @@ test.each([3, 4, 5, 6])('the mistakes of Lab %i apply, at the lines that they na
   const lab = readLab(number);
   const mistakes = readMistakes(lab);
   expect(mistakes).not.toEqual([]);
+  expect(new Set(mistakes.map(({ name }) => name)).size).toBe(mistakes.length);
   for (const mistake of mistakes) {
     const [before = [], after = []] = [readBase(lab, mistake), mutated(readBase(lab, mistake), mistake)].map(
       (files) => files.find(({ path }) => path === mistake.file)?.text.split('\n'),
@@ -21,15 +22,23 @@ test.each([3, 4, 5, 6])('the mistakes of Lab %i apply, at the lines that they na
 });
 
 test.each([
-  ['the faulty line', 'a.ts\n> 2 │ wrong();', true],
-  ['another file', 'b.ts\n> 2 │ wrong();', false],
-  ['another number', 'a.ts\n> 12 │ wrong();', false],
-  ['other code', 'a.ts\n> 2 │ right();', false],
-  ['the faulty line as line 41', `a.ts${'\n'.repeat(40)}> 2 │ wrong();`, false],
-  ['21 lines of code', `a.ts\n${'1 │ right();\n'.repeat(20)}> 2 │ wrong();`, false],
-])('judges a report with %s', (_, report, isShown) => {
-  const files = [{ path: 'a.ts', text: 'right();\n  wrong();' }];
-  expect(showsFault(report, { file: 'a.ts', lines: [2] }, files)).toBe(isShown);
+  ['the faulty line', '▸ 2 │ line(2);', [true]],
+  ['lines 4 and 5 from the fault', '▸  6 │   line(6);\n▸  7 │   line(7);', [true, false]],
+  ['a line of another file', '▸ 2 │ other();', [false]],
+  ['a line without a mark', '  2 │ line(2);', []],
+])('judges a report with %s', (_, report, marks) => {
+  const source = Array.from({ length: 9 }, (_, i) => `  line(${i + 1});`).join('\n');
+  expect(judgeMarks(report, source, [2])).toEqual(marks);
+});
+
+test('counts right marks, right first marks and long reports', () => {
+  expect(
+    countMarks([
+      { name: 'a', text: '\n'.repeat(39), marks: [true, false] },
+      { name: 'b', text: '\n'.repeat(40), marks: [false, true] },
+      { name: 'c', text: '', marks: [] },
+    ]),
+  ).toEqual({ reportCount: 3, rightFirstCount: 1, markCount: 4, rightMarkCount: 2, tooLong: ['b'] });
 });
 
 test.each([

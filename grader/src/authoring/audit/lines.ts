@@ -1,8 +1,8 @@
-/** The one measure of how well a report finds a mistake: its changed line is on the first screen of `--check`. */
+/** The one measure of how well a report finds a mistake: the lines that `--check` marks are near the fault. */
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { execa } from 'execa';
-import { type SourceFile, toolRoot } from 'harness/runtime';
+import { toolRoot } from 'harness/runtime';
 import type { Lab } from '../../course/catalogue.ts';
 import { withScratch } from '../../files/scratch.ts';
 import { writeTree } from '../../files/write.ts';
@@ -10,11 +10,11 @@ import { UsageError } from '../../usage-error.ts';
 import { readBase } from '../lab/designs.ts';
 import { type Mutant, mutated } from '../lab/mutants.ts';
 
-const SCREEN_LINES = 40;
-/** A screen with more code than this could show the faulty line by chance. */
-const MAX_CODE_LINES = 20;
+const MAX_REPORT_LINES = 40;
+/** A mark is right if it is at most so many lines from the fault. */
+const MAX_DISTANCE = 4;
 /** Reports shorten long lines, so only their start is compared. */
-const COMPARED_CHARACTERS = 25;
+const COMPARED_CHARACTERS = 20;
 /** Unlike the programs in grader/bin, this keeps the course of the environment in another working directory. */
 const RUN_CLI =
   'const [, start, ...args] = process.argv; const cli = await (await import(start)).loadCli(); process.exitCode = await cli.runCli(args);';
@@ -26,11 +26,64 @@ export interface Fault extends Pick<Mutant, 'name' | 'file' | 'edits' | 'source'
   readonly lines?: readonly number[];
 }
 
-/** Runs the students' command in a fresh folder, so that it sees no saved failures. */
-export async function firstScreen(
+/** How well the reports of some faults find them. */
+export interface MarkCounts {
+  readonly reportCount: number;
+  /** The reports whose first mark is right. */
+  readonly rightFirstCount: number;
+  readonly markCount: number;
+  readonly rightMarkCount: number;
+  /** The names of the faults whose reports are too long. */
+  readonly tooLong: readonly string[];
+}
+
+/** A report of `--check`. */
+export interface MarkedReport {
+  readonly name: string;
+  readonly text: string;
+  /** For each marked line, in order: whether it is right. */
+  readonly marks: readonly boolean[];
+}
+
+/** Checks each fault, and prints a line for it and then the rates. */
+export async function measureMarks(
   lab: Lab,
-  fault: Fault,
-): Promise<{ readonly screen: string; readonly isShown: boolean }> {
+  faults: readonly Fault[],
+  onReport: (report: MarkedReport) => void = () => {},
+): Promise<MarkCounts> {
+  const reports: MarkedReport[] = [];
+  for (const fault of faults) {
+    const report = await reportOf(lab, fault);
+    const marks = report.marks.map((isRight) => (isRight ? 'right' : 'wrong')).join(' ') || 'none';
+    console.log(`  ${report.name}: ${lineCountOf(report)} lines, marks: ${marks}`);
+    onReport(report);
+    reports.push(report);
+  }
+  const counts = countMarks(reports);
+  const { reportCount, rightFirstCount, markCount, rightMarkCount, tooLong } = counts;
+  console.log(
+    `${lab.manifest.id}: ${rightMarkCount} of ${markCount} marks are right; ${rightFirstCount} of ${reportCount} reports begin with a right one; ${tooLong.length} are over ${MAX_REPORT_LINES} lines`,
+  );
+  return counts;
+}
+
+export function countMarks(reports: readonly MarkedReport[]): MarkCounts {
+  const marks = reports.flatMap((report) => report.marks);
+  return {
+    reportCount: reports.length,
+    rightFirstCount: reports.filter((report) => report.marks[0] === true).length,
+    markCount: marks.length,
+    rightMarkCount: marks.filter(Boolean).length,
+    tooLong: reports.filter((report) => lineCountOf(report) > MAX_REPORT_LINES).map(({ name }) => name),
+  };
+}
+
+function lineCountOf({ text }: MarkedReport): number {
+  return text.split('\n').length;
+}
+
+/** Runs the students' command in a fresh folder, so that it sees no saved failures. */
+async function reportOf(lab: Lab, fault: Fault): Promise<MarkedReport> {
   const base = readBase(lab, fault);
   const files = mutated(base, fault);
   const { exitCode, stdout, stderr } = await withScratch('lines', async (cwd) => {
@@ -54,18 +107,11 @@ export async function firstScreen(
   });
   if (stdout === '' || (exitCode !== 0 && exitCode !== 1))
     throw new UsageError(`Can't measure ${fault.name}, because --check gave no verdict:\n${stdout}${stderr}`);
-  const screen = stdout.split('\n').slice(0, SCREEN_LINES).join('\n');
   const [before = '', after = ''] = [base, files].map(
     (all) => all.find(({ path }) => path === fault.file)?.text,
   );
-  return {
-    screen,
-    isShown: showsFault(
-      screen,
-      { file: fault.file, lines: fault.lines ?? changedLines(before, after) },
-      files,
-    ),
-  };
+  const marks = judgeMarks(stdout, after, fault.lines ?? changedLines(before, after));
+  return { name: fault.name, text: stdout, marks };
 }
 
 /** The lines from the first difference to the last. For a removed statement: the two next to the gap. */
@@ -79,19 +125,14 @@ export function changedLines(before: string, after: string): number[] {
     : Array.from({ length: last + 1 - first }, (_, i) => first + 1 + i);
 }
 
-/** Whether the first screen names the file, and quotes a faulty line with its number. */
-export function showsFault(
-  report: string,
-  { file, lines }: { readonly file: string; readonly lines: readonly number[] },
-  files: readonly SourceFile[],
-): boolean {
-  const screen = report.split('\n').slice(0, SCREEN_LINES).join('\n');
-  const quotes = [...screen.matchAll(/\b(\d+) │ *(.*)/g)];
-  if (!screen.includes(file) || quotes.length > MAX_CODE_LINES) return false;
-  const source = files.find(({ path }) => path === file)?.text.split('\n');
-  return lines.some((line) => {
-    const start = source?.[line - 1]?.trim().slice(0, COMPARED_CHARACTERS);
-    if (start === undefined) return false;
-    return quotes.some(([, number, code]) => Number(number) === line && code?.startsWith(start));
-  });
+/** For each mark of a report, such as `▸ 48 │ code`: whether it quotes a line of `source` near one of `faultyLines`. */
+export function judgeMarks(report: string, source: string, faultyLines: readonly number[]): boolean[] {
+  const lines = source.split('\n');
+  const startOf = (code: string | undefined): string | undefined =>
+    code?.trim().slice(0, COMPARED_CHARACTERS);
+  return [...report.matchAll(/▸ *(\d+) │ *(.*)/g)].map(
+    ([, number, code]) =>
+      faultyLines.some((line) => Math.abs(line - Number(number)) <= MAX_DISTANCE) &&
+      startOf(lines[Number(number) - 1]) === startOf(code),
+  );
 }

@@ -11,7 +11,7 @@ import {
   parseSelection,
   type Selection,
 } from '../../authoring/audit/implementations.ts';
-import { firstScreen } from '../../authoring/audit/lines.ts';
+import { measureMarks } from '../../authoring/audit/lines.ts';
 import { reachFaults, reachSummary } from '../../authoring/audit/reach.ts';
 import { remember, rememberedFile } from '../../authoring/audit/remembered.ts';
 import { listRequirements, requirementFaults } from '../../authoring/audit/requirements.ts';
@@ -116,13 +116,7 @@ async function linesCommand(lab: Lab, selection: Selection): Promise<number> {
     .flatMap(({ mutant }) => mutant ?? []);
   if (mutants.length === 0)
     throw new UsageError(`No mutant of ${lab.manifest.id} matches. Check --only and --class.`);
-  let shownCount = 0;
-  for (const mutant of mutants) {
-    const { isShown } = await firstScreen(lab, mutant);
-    if (isShown) shownCount++;
-    console.log(`  ${isShown ? 'shown ' : 'missed'}  ${mutant.name}`);
-  }
-  console.log(`${lab.manifest.id}: ${shownCount} of ${mutants.length} first screens show the changed line`);
+  await measureMarks(lab, mutants);
   return 0;
 }
 
