@@ -94,6 +94,13 @@ export const generalCommands = (
     },
   }),
   command({
+    name: 'test',
+    purpose: 'Runs your own tests (*.test.ts) of all labs that differ from the starter code.',
+    example: '',
+    options: () => ({}),
+    run: async () => (await import('./student/own-tests.ts')).testChangedLabs(courseRoot(), readCourseHere()),
+  }),
+  command({
     name: 'repositories <what>',
     purpose:
       'Staff: creates the GitHub repositories of all students or groups, or brings the current version of the assignment to them. Requires a token in $GITHUB_TOKEN.',

@@ -3,6 +3,7 @@ export const COMMAND_GROUPS: Readonly<Record<string, Readonly<Record<string, str
   Students: {
     labN: 'Describe a lab, such as lab3, or check your code with --check',
     feedback: 'Check the labs that a push changed',
+    test: 'Run your own tests of the labs that you changed',
   },
   'Setting up a course': {
     init: 'Create a course',
@@ -52,5 +53,5 @@ export const COMMAND_NAMES: readonly string[] = Object.values(COMMAND_GROUPS).fl
 
 /** The commands that need the tool that the course names. */
 export const STAFF_SCRIPTS: readonly string[] = COMMAND_NAMES.filter(
-  (name) => !['labN', 'feedback', 'init', 'update', 'bench'].includes(name),
+  (name) => !['labN', 'feedback', 'test', 'init', 'update', 'bench'].includes(name),
 );

@@ -155,13 +155,18 @@ describe('a clone of the assignment repository', () => {
   });
 
   it("runs a student's own tests", async () => {
+    const npmTest = () => execa('npm', ['test'], { cwd: clone, reject: false });
+    expect(await npmTest()).toMatchObject({
+      exitCode: 0,
+      stdout: expect.stringContaining('No tests to run'),
+    });
     writeFileSync(
       join(clone, 'skeletons', 'lab3-failure-detector', 'own.test.ts'),
       `import { NotImplemented } from 'harness/student';
 import { expect, it } from 'vitest';
 it('finds the harness', () => expect(NotImplemented.name).toBe('NotImplemented'));`,
     );
-    const { stdout, exitCode } = await command(clone, 'lab3', '--test');
+    const { stdout, exitCode } = await npmTest();
     // The sample scenarios fail with the starter code.
     expect([exitCode, stdout]).toEqual([
       1,

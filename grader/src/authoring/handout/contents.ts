@@ -43,7 +43,7 @@ export async function handoutTree(root: string, labs: readonly Lab[]): Promise<T
     if (lab.staff || lab.hash !== whole.hash) set(path, stagedText(text(path), whole, lab));
   }
 
-  const commands = [...manifests.map(({ id }) => id), 'feedback'];
+  const commands = [...manifests.map(({ id }) => id), 'feedback', 'test'];
   const packages = handoutPackages(
     tool.versions,
     [...tool.packages, ...importedPackages(ofLabs)],

@@ -21,9 +21,7 @@ export async function runOwnTests(
   const folder = options.solution ? skeletonFolder(lab) : options.folder;
   if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() !== true)
     throw new UsageError(`Folder not found: ${folder}`);
-  const tests = listFiles(folder).filter(
-    (path) => path.endsWith('.test.ts') && !/(^|\/)(node_modules\/|\.)/.test(path),
-  );
+  const tests = listOwnTests(folder);
   if (tests.length === 0) {
     console.log(`${folder} has no *.test.ts. See docs/for-students/own-tests.md.`);
     return 1;
@@ -41,6 +39,12 @@ export async function runOwnTests(
   const haveOthersPassed = !hasOthers || (await runVitest(folder, simulated));
   const havePassed = ids.length === 0 || (await runScenarios(lab, course, files, ids, options));
   return havePassed && haveOthersPassed ? 0 : 1;
+}
+
+export function listOwnTests(folder: string): readonly string[] {
+  return listFiles(folder).filter(
+    (path) => path.endsWith('.test.ts') && !/(^|\/)(node_modules\/|\.)/.test(path),
+  );
 }
 
 function runVitest(folder: string, except: readonly string[]): Promise<boolean> {

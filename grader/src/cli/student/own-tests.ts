@@ -1,0 +1,27 @@
+import { listedLabNumbers, readLab, skeletonFolder } from '../../course/catalogue.ts';
+import { commandLine } from '../../course/command-line.ts';
+import type { Course } from '../../course/policy/course.ts';
+import { listOwnTests, runOwnTests } from '../../feedback/own-tests/run-tests.ts';
+import { changedLabs } from './changed-labs.ts';
+import { sourceOf } from './lab.ts';
+
+/** `npm test` in an assignment repository. It skips untouched labs, whose sample scenarios all fail. Returns the exit code. */
+export async function testChangedLabs(root: string, course: Course): Promise<number> {
+  const { labs } = changedLabs(root, listedLabNumbers(course).map(readLab), undefined);
+  const tested = labs.filter((lab) => listOwnTests(skeletonFolder(lab)).length > 0);
+  if (tested.length === 0)
+    console.log(
+      'No tests to run: no lab that you have changed has a *.test.ts. See docs/for-students/own-tests.md.',
+    );
+  let exitCode = 0;
+  for (const lab of tested) {
+    const { id, title } = lab.manifest;
+    const folder = skeletonFolder(lab);
+    console.log(`Your tests of ${id}: ${title}\n`);
+    const options = { folder, command: commandLine(id, '--test'), source: sourceOf(folder, lab) };
+    exitCode = Math.max(exitCode, await runOwnTests(lab, course, options));
+    console.log('');
+  }
+  console.log(`For your points, run:  ${commandLine(labs.at(-1)?.manifest.id ?? 'labN', '--check')}`);
+  return exitCode;
+}
