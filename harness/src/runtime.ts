@@ -11,7 +11,7 @@ export { scaleDelays } from './diagnose/delays.ts';
 export { type Diagnosis, type DiagnosisRequest, LineChange, Mutation } from './diagnose/records.ts';
 export { withInsertions } from './diagnose/sites.ts';
 export { Evidence } from './evidence/evidence.ts';
-export { Choice } from './explore/choice.ts';
+export { Choice, choicesAlong } from './explore/choice.ts';
 export { StepAnswer, StepRequest } from './interactive/protocol.ts';
 export type { SessionView } from './interactive/session.ts';
 export type { SearchReport } from './interactive/violation-search.ts';

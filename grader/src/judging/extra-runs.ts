@@ -1,5 +1,13 @@
 import { randomInt } from 'node:crypto';
-import { type Job, type Judgement, type Outcome, runChecks, type SupervisorOptions } from 'harness/runtime';
+import {
+  choicesAlong,
+  type Job,
+  type Judgement,
+  type Outcome,
+  type Replay,
+  runChecks,
+  type SupervisorOptions,
+} from 'harness/runtime';
 import type { ExpectedCheck } from '../course/catalogue.ts';
 import { isUnsafe } from './points/limit.ts';
 import { isViolation, type SavedFailure } from './result/saved-failures.ts';
@@ -51,6 +59,41 @@ export async function repeat(
     return shrunk === undefined || hidesHarm ? whole : shrunk;
   });
   return { ...judged, outcomes };
+}
+
+/** Makes only the run that the report showed, once, for a debugger. */
+export async function repeatOnce(
+  job: Job,
+  supervisor: SupervisorOptions,
+  saved: SavedFailure,
+  { kind }: ExpectedCheck,
+): Promise<Judgement> {
+  const replay = shownReplay(saved, kind);
+  if (replay === undefined)
+    console.error(`Note: this failure has no single run to repeat, so all of ${saved.check} runs.`);
+  const once = replay === undefined ? saved : { ...saved, failure: { ...saved.failure, replay } };
+  const judged = await runChecks({ ...replayJob(job, [once]), runsOnce: true }, supervisor);
+  if (saved.wrongStep === undefined || replay?.stopAtViolation !== true) return judged;
+  // The run was ended at a wrong step that doesn't fail its check.
+  const outcomes = judged.outcomes.map(
+    ({ failure, ...rest }): Outcome =>
+      failure?.kind === 'property' && failure.guarantee === undefined
+        ? { ...rest, verdict: 'pass', wrongSteps: [failure] }
+        : { ...rest, ...(failure && { failure }) },
+  );
+  return { ...judged, outcomes };
+}
+
+/** The run that the report of a saved failure showed, if it can be repeated on its own. */
+export function shownReplay({ failure }: SavedFailure, kind: ExpectedCheck['kind']): Replay | undefined {
+  const { replay, run, guarantee } = failure;
+  const whole = { values: [], lost: [], stopAtViolation: false };
+  if (replay !== undefined || kind === 'property') return replay;
+  if (kind !== 'exploration') return whole;
+  // Other failures of a search don't show in their trace. It lacks a step that threw.
+  const isShown =
+    failure.kind === 'property' && (guarantee?.kind === 'safety' || run?.firstViolation !== undefined);
+  return isShown && run?.trace !== undefined ? { ...whole, path: choicesAlong(run.trace) } : undefined;
 }
 
 /** Repeats the original run of a saved failure, only for its verdict. */

@@ -14,6 +14,7 @@ import {
   type Extra,
   NOTHING,
   repeat,
+  repeatOnce,
   searchAgain,
   together,
   tryFresh,
@@ -121,7 +122,8 @@ export function supervisionFor(options: JudgingOptions): SupervisorOptions {
     workers,
     guardMs: GUARD_MS * patience,
     isSeparate: official === 'retry',
-    ...(official !== undefined && { confirm: 'none' }),
+    // A second process would wait for another debugger.
+    ...((official ?? inspect) !== undefined && { confirm: 'none' }),
     ...(heapMiB !== undefined && { heapMiB }),
     ...(inspect !== undefined && { inspect }),
     ...(signal !== undefined && { signal }),
@@ -175,10 +177,12 @@ async function judgeMode(judging: Judging, mode: Mode, bundles: Bundles, stop: A
   };
   const rerun: Judged['rerun'] = async (id, changes) =>
     (await runChecks({ ...job, ids: [id], ...changes }, supervisor)).outcomes[0];
+  if (options.replay !== undefined && options.inspect !== undefined && chosen[0] !== undefined)
+    return repeatOnce(job, { ...supervisor, onProgress }, options.replay, chosen[0]);
   if (options.replay !== undefined) {
     const repeated = await repeat(job, { ...supervisor, onProgress }, [options.replay]);
-    // A scripted check has only one run, and a debugger should stop only in the saved one.
-    const searching = chosen.filter(({ kind }) => kind !== 'example' && options.inspect === undefined);
+    // A scripted check has only one run.
+    const searching = chosen.filter(({ kind }) => kind !== 'example');
     const search = await searchAgain(job, supervisor, [options.replay], searching, {
       scored: [],
       others: repeated.outcomes,

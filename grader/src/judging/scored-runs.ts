@@ -21,10 +21,12 @@ export async function runScored(
   job: Job,
   supervisor: SupervisorOptions,
 ): Promise<Judgement> {
-  const { lab, checks, official, safetyLimit, deep } = judging;
+  const { lab, checks, official, safetyLimit, deep, inspect } = judging;
   const hasProcesses = lab.manifest.processes !== undefined;
   // With processes, each phase of official grading has its own jail.
   if (!hasGuarantees(lab) || (hasProcesses && official !== undefined)) return runChecks(job, supervisor);
+  // A second process would wait for another debugger.
+  if (inspect !== undefined) return runChecks(job, supervisor);
   const run: Run = (changes, amend = (outcome) => outcome) =>
     runChecks(
       { ...job, ...changes },

@@ -3,6 +3,9 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, it } from 'vitest';
 import { WebSocket } from 'ws';
+import { readFailure } from '../../src/judging/result/saved-failures.ts';
+import { scratchFolder } from '../scratch-folder.ts';
+import { copySolution, replaceIn } from './submissions.ts';
 
 const root = join(import.meta.dirname, '..', '..', '..');
 const reference = join('solutions-private', 'lab3-failure-detector', 'solution', 'mon-leader-detector.ts');
@@ -61,4 +64,49 @@ it('stops at a breakpoint in the TypeScript with --debug', async () => {
   expect(stdout).toContain('Waiting for a debugger');
   expect(exitCode).toBe(0);
   expect(pausedIn).not.toEqual([]);
+});
+
+it('makes the failing run once, in one process, with --replay --debug', async () => {
+  const home = scratchFolder();
+  const broken = copySolution(home, 3);
+  replaceIn(broken, 'evt-failure-detector.ts', 'this.delay += this.delta', 'this.delay += 0');
+  replaceIn(
+    broken,
+    'leader-node.ts',
+    'onTimer(name: string): void {',
+    'onTimer(name: string): void { debugger;',
+  );
+  const run = join(root, 'grader', 'bin', 'run.mjs');
+  const args = [run, 'lab3', '--impl', broken, '--replay', 'ln-agreement', '--debug', '--json'];
+  const child = execa(process.execPath, args, { cwd: home, reject: false });
+  const addresses = new Set<string>();
+  let stopCount = 0;
+  const attach = (address: string) => {
+    const socket = new WebSocket(address);
+    let id = 0;
+    const post = (method: string) => socket.send(JSON.stringify({ id: ++id, method }));
+    socket.on('open', () => ['Debugger.enable', 'Runtime.runIfWaitingForDebugger'].forEach(post));
+    socket.on('message', (data) => {
+      const { method, params } = JSON.parse(String(data));
+      if (method !== 'Debugger.paused') return;
+      if (params.callFrames[0].functionName === 'onTimer') stopCount++;
+      post('Debugger.resume');
+    });
+    // The process is stopped as soon as it has a result.
+    socket.on('error', () => {});
+  };
+  for await (const line of child.iterable({ from: 'stderr' })) {
+    const address = /^Debugger listening on (ws:\S+)/.exec(line)?.[1];
+    if (address === undefined || addresses.has(address)) continue;
+    addresses.add(address);
+    attach(address);
+  }
+  const { stdout, exitCode } = await child;
+  const { run: reported } = JSON.parse(stdout).checks.find(({ id }) => id === 'ln-agreement').failure;
+  const saved = readFailure(join(home, '.lab', 'lab3-ln-agreement.json')).failure.run;
+  expect([addresses.size, exitCode, reported.steps]).toEqual([1, 1, saved?.steps]);
+  // Other steps start a node or deliver a message.
+  const timerCount = reported.trace.steps.filter(({ event }) => event.type === 'timer').length;
+  expect(stopCount).toBeGreaterThanOrEqual(timerCount);
+  expect(stopCount).toBeLessThan(2 * timerCount);
 });

@@ -1,4 +1,12 @@
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { readFailure, type SavedFailure } from '../../src/judging/result/saved-failures.ts';
@@ -60,6 +68,30 @@ describe('a failed check', () => {
     expect(exitCode).toBe(1);
   });
 
+  it('is listed for an unknown name', async () => {
+    const { stderr, exitCode } = await lab3('--impl', broken, '--replay', 'nothing');
+    expect(stderr).toMatch(
+      /^Unknown check or requirement: nothing\nSaved failures: ln-agreement\nChecks: .*highest-leads/,
+    );
+    expect(exitCode).toBe(2);
+  });
+
+  it('is found by --export if it is not saved', async () => {
+    rmSync(join(home, file));
+    const { stdout } = await lab3('--impl', broken, '--replay', 'ln-agreement', '--export', 'mermaid');
+    expect(stdout).toContain('sequenceDiagram');
+  });
+
+  it.each(['3.4', 'requirement-3-4'])('is repeated as the wrong step %s', async (name) => {
+    rmSync(join(home, file));
+    writeFileSync(
+      join(home, '.lab/lab3-requirement-3-4.json'),
+      JSON.stringify({ ...saved, wrongStep: '3.4' }),
+    );
+    const { stdout } = await lab3('--impl', broken, '--replay', name, '--export', 'mermaid');
+    expect(stdout).toContain('sequenceDiagram');
+  });
+
   it('passes in --replay with correct code, and stays saved', async () => {
     const { result, checks, exitCode } = await runForResult(home, 'lab3', '--solution', '--replay', file);
     expect(checks).toMatchObject([{ id: 'ln-agreement', verdict: 'pass' }]);
@@ -97,6 +129,12 @@ it('shrinks a failure that the sheet only lists when it is replayed', async () =
   const replayed = read();
   await check('--impl', broken, '--only', 'ln-agreement');
   expect(replayed.run).toEqual(read().run);
+});
+
+it('runs a check that has no saved failure with --replay', async () => {
+  const { stdout, stderr, exitCode } = await lab3('--solution', '--replay', 'ln-agreement', '--json');
+  expect(stderr).toContain('no failure is saved for ln-agreement');
+  expect([JSON.parse(stdout).only, exitCode]).toEqual(['ln-agreement', 0]);
 });
 
 it('saves no failure of starter code', async () => {

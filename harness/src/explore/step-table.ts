@@ -25,6 +25,8 @@ export interface StepTableOptions {
   readonly constants?: Iterable<object>;
   /** Whether the order in which a handler sends matters: to an observer, in a crash, or on an ordered network. */
   readonly ordersSends: boolean;
+  /** For a debugger: don't repeat handlers to find non-determinism or the places of effects. */
+  readonly runsOnce?: boolean;
 }
 
 /** One step, except for what `PackedSteps` has. */
@@ -179,7 +181,8 @@ export class StepTable {
     const handler = known.type === 'drop' ? undefined : handlerFor(node, known);
     const prints: string[] = [];
     const repeat = (): readonly string[] => this.runner.effectStacks(this.#call(state, 0, event));
-    const stacks = known.type === 'crash' ? [] : withOutput((line) => void prints.push(line), repeat);
+    const isRepeated = known.type !== 'crash' && this.#options.runsOnce !== true;
+    const stacks = isRepeated ? withOutput((line) => void prints.push(line), repeat) : [];
     return {
       ...(handler === undefined ? {} : { handler }),
       stacks,
@@ -237,7 +240,8 @@ export class StepTable {
 
   #compute(state: number, event: number): number {
     const outcome = this.#run(state, 0, event);
-    if (this.runner.handlerRuns <= ALWAYS_TWICE || this.runner.handlerRuns % 10 === 0) {
+    const isSampled = this.runner.handlerRuns <= ALWAYS_TWICE || this.runner.handlerRuns % 10 === 0;
+    if (isSampled && this.#options.runsOnce !== true) {
       this.#expectSame(state, event, outcome, this.#run(state, 0, event));
     }
     const newVariants: Variant[] = [];

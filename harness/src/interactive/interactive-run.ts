@@ -55,12 +55,18 @@ export class InteractiveRun {
   readonly #system: NodeSystem;
   readonly #properties: readonly { readonly name: string; readonly property: Property }[];
 
-  constructor(setup: Setup, stages: readonly Stage[]) {
+  constructor(setup: Setup, stages: readonly Stage[], runsOnce = false) {
     this.#setup = setup;
     this.#stages = stages;
     // Losing and duplicating messages are choices.
     const network = setup.network.kind === 'ordered' ? ORDERED : UNORDERED;
-    const options = { ...systemOptionsOf(setup, stages), network, order: 'kept', crashes: true } as const;
+    const options = {
+      ...systemOptionsOf(setup, stages),
+      network,
+      order: 'kept',
+      crashes: true,
+      runsOnce,
+    } as const;
     this.#system = new NodeSystem(options, boundsOf(setup, FREE));
     const invariants = new Map(stages.flatMap(invariantsOf).map((one) => [one.name, one]));
     this.#properties = [...invariants.values()].map(({ name, holds }) => ({

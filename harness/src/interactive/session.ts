@@ -59,12 +59,12 @@ export class StepSession {
   }
 
   /** Starts the nodes. Throws `RunFailed`. */
-  static async open(body: Exploration<unknown>, subject: Subject): Promise<StepSession> {
+  static async open(body: Exploration<unknown>, subject: Subject, runsOnce = false): Promise<StepSession> {
     const depth = { within: (steps: number) => ({ bound: { depth: steps } }) };
     const { setup, stages } = await subject.explore((student) =>
       captureSearch(() => body.search(student, depth)),
     );
-    const session = new StepSession(new InteractiveRun(setup, stages), body.monitors);
+    const session = new StepSession(new InteractiveRun(setup, stages, runsOnce), body.monitors);
     try {
       const position = session.#run.start();
       session.#add(undefined, undefined, position);
@@ -234,10 +234,11 @@ export async function replayChoices(
   body: Exploration<unknown>,
   subject: Subject,
   paths: readonly (readonly Choice[])[],
+  runsOnce = false,
 ): Promise<string> {
   const notes: string[] = [];
   for (const path of paths) {
-    const session = await StepSession.open(body, subject);
+    const session = await StepSession.open(body, subject, runsOnce);
     const { at, stopped } = session.walk(path);
     const { isViolated, report } = session.view(at);
     if (isViolated) throw new RunFailed(report);

@@ -72,6 +72,8 @@ const Effort = z.object({
   remembersLoops: z.boolean().optional(),
   /** Report failures as they were found, without shrinking or a trace. */
   skipsExplaining: z.boolean().optional(),
+  /** Make each run of `replays` only once, for a debugger. */
+  runsOnce: z.boolean().optional(),
   /** Don't search on for harm after a wrong step or a failure. The outcome says whether that is still to do. */
   defersSearch: z.boolean().optional(),
   /** Don't shrink simulated runs. Unlike `skipsExplaining`, this keeps all that points depend on. */

@@ -3,7 +3,7 @@ import type { Body } from '../checks/lab-test.ts';
 import type { Property } from '../checks/property.ts';
 import { replayChoices } from '../interactive/session.ts';
 import { forgetLoops } from '../node/counter.ts';
-import type { Failure, Replay } from '../run/failure.ts';
+import { type Failure, mayLackMessages, type Replay } from '../run/failure.ts';
 import { RunFailed, type Subject } from '../run/subject.ts';
 import { withoutAdversary } from '../sim/random-adversaries.ts';
 import { Reigns } from '../sim/reigns.ts';
@@ -12,7 +12,7 @@ import { addTrace, explainFailure } from './explain-failure.ts';
 import { findHarm } from './find-harm.ts';
 import { branchAdversary, branchReigns, HarmSearch } from './harm-search.ts';
 import type { Effort } from './records.ts';
-import { runExploration } from './run-exploration.ts';
+import { Inconclusive, runExploration } from './run-exploration.ts';
 import { Runs, type Usage } from './runs.ts';
 import { type FailedRun, findFailure } from './shrink-failure.ts';
 import { shrinkValues } from './shrink-values.ts';
@@ -44,14 +44,15 @@ export async function runBody(
     const paths = replays?.flatMap(({ path }) => (path === undefined ? [] : [path])) ?? [];
     usage.note =
       paths.length > 0
-        ? await replayChoices(body, subject, paths)
+        ? await replayChoices(body, subject, paths, options.runsOnce)
         : await runExploration(body, subject, options.deep === true, usage);
     return [];
   }
   const runs = new Runs(body, subject, usage);
   if (typeof body === 'object' && replays?.some(({ values }) => !fits(body, values))) usage.isOutdated = true;
   if (replays !== undefined && usage.isOutdated !== true) {
-    for (const replay of replays) await runReplay(runs, replay, options);
+    for (const replay of replays)
+      await (options.runsOnce === true ? runOnce(runs, replay) : runReplay(runs, replay, options));
   } else if (typeof body === 'object') {
     for (const seed of body.seed === undefined ? options.seeds : [body.seed])
       await runProperty(body, runs, options, seed);
@@ -77,6 +78,18 @@ async function runReplay(runs: Runs, replay: Replay, options: BodyOptions): Prom
     : await findFailure(runs.repeat, replay);
   if (failure !== undefined && options.skipsExplaining === true) throw new RunFailed(failure);
   if (failure !== undefined) throw new RunFailed(await addTrace(runs.repeat, replay, failure, replay.drawn));
+}
+
+/** Records the details of all steps, because no earlier run tells which ones are reported. */
+async function runOnce(runs: Runs, replay: Replay): Promise<void> {
+  runs.usage.runs++;
+  const failure = await findFailure(runs.repeat, replay, { tracing: 'places' });
+  if (failure === undefined) return;
+  if (mayLackMessages(replay, failure))
+    throw new Inconclusive(
+      'the saved failure is gone, but its shrunk run lacks messages. Replay it without --debug',
+    );
+  throw new RunFailed({ ...failure, replay });
 }
 
 async function runProperty(

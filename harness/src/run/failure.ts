@@ -75,3 +75,9 @@ export type Failure = z.infer<typeof Failure>;
 export function isUnsafe({ guarantee }: Pick<Failure, 'guarantee'>): boolean {
   return guarantee?.kind === 'safety';
 }
+
+/** Whether a shrunk run may have failed only because it lacks messages, as it can once its bug is fixed. */
+export function mayLackMessages({ lost, stopAtViolation }: Replay, failure: Failure): boolean {
+  if (lost.length === 0 || failure.kind === 'thrown' || isUnsafe(failure)) return false;
+  return failure.run?.firstViolation === undefined && (stopAtViolation || failure.liveness === true);
+}

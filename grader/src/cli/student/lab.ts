@@ -29,6 +29,7 @@ import { quote, separator } from '../parsing/shell-text.ts';
 import { runAsCluster } from './cluster.ts';
 import { describeLab } from './describe.ts';
 import { showExample } from './example.ts';
+import { findNamed } from './failure-names.ts';
 import { serve } from './serve.ts';
 import { formatContextOf } from './surroundings.ts';
 import { atEachChange, type Check, watchChecks } from './watch.ts';
@@ -63,7 +64,7 @@ const OPTIONS = {
     describe: 'print the result in one of these formats',
     needs: CHECK_OR_REPLAY,
   },
-  replay: text('Repeat the saved failure of this check'),
+  replay: text('Repeat the failure of this check, or the wrong step of a requirement such as 5.4'),
   export: {
     type: 'string',
     choices: [...RUN_FORMATS, 'test'],
@@ -71,7 +72,7 @@ const OPTIONS = {
     needs: ['replay'],
   },
   explore: flag('Step through a run in the browser'),
-  from: { ...text('start at the end of the saved failure of this check'), needs: ['explore'] },
+  from: { ...text('start at the end of a failure, named as for --replay'), needs: ['explore'] },
   cluster: flag('Run your nodes as real processes, which you can kill and restart'),
   nodes: { ...integer('nodes', 1, 'the number of nodes'), needs: ['cluster'] },
   load: { ...flag('measure throughput and latency'), needs: ['cluster'] },
@@ -144,7 +145,7 @@ async function labCommand(lab: Lab, course: Course, options: LabOptions): Promis
   if (mode === 'serve') return serve(lab, folder, options.serve ?? []);
   if (mode === 'explore') return explore(lab, course, folder, options);
   if (options.replay !== undefined && options.export !== undefined) {
-    const saved = await findShrunk(lab, course, folder, { ...options, replay: options.replay });
+    const saved = await requireShrunk(lab, course, folder, options, options.replay);
     process.stdout.write(
       options.export === 'test'
         ? (await import('../../feedback/own-tests/export-test.ts')).exportTest(lab, saved)
@@ -157,6 +158,7 @@ async function labCommand(lab: Lab, course: Course, options: LabOptions): Promis
     console.log(describeLab(lab, course, terminalOf(process.stdout)));
     return 0;
   }
+  if (options.replay !== undefined) await prepareReplay(lab, course, folder, options, options.replay);
   const check = checkOf(lab, course, folder, options);
   if (!options.watch) return exitCode(await checkOnce(check, options));
   if (formatOf(options) !== undefined || options.debug)
@@ -169,8 +171,7 @@ async function explore(lab: Lab, course: Course, folder: string, options: LabOpt
   const { serveStepper } = await import('../../feedback/viewer/stepper/command.ts');
   return serveStepper(lab, {
     ...{ folder, only, watch },
-    from:
-      from === undefined ? undefined : await findShrunk(lab, course, folder, { ...options, replay: from }),
+    from: from === undefined ? undefined : await requireShrunk(lab, course, folder, options, from),
     again: (file) => `${commandFor(lab, options, '--explore')} --from ${quote(file)}`,
   });
 }
@@ -193,17 +194,35 @@ export function exitCode(result: Result): number {
     : 1;
 }
 
-/** Reads a saved failure. If `--check` only listed it, a replay shrinks it first, as long as the code still fails. */
+/** Reads a failure by its name. If none is saved, the checks look for it first. If `--check` only listed it, a replay shrinks it. */
 async function findShrunk(
   lab: Lab,
   course: Course,
   folder: string,
-  options: LabOptions & { readonly replay: string },
-): Promise<SavedFailure> {
-  const memory = new SavedFailures(lab.manifest.id);
-  if (memory.find(options.replay).failure.run?.isUnshrunk)
-    await checkOf(lab, course, folder, options)({ skipsSuspects: true }, () => {});
-  return memory.find(options.replay);
+  options: LabOptions,
+  name: string,
+): Promise<SavedFailure | undefined> {
+  const check = checkOf(lab, course, folder, { ...options, replay: name, only: undefined, debug: false });
+  if (findNamed(lab, name).saved === undefined) await check({ skipsSuspects: true }, () => {});
+  if (findNamed(lab, name).saved?.failure.run?.isUnshrunk) await check({ skipsSuspects: true }, () => {});
+  return findNamed(lab, name).saved;
+}
+
+async function requireShrunk(...args: Parameters<typeof findShrunk>): Promise<SavedFailure> {
+  const saved = await findShrunk(...args);
+  if (saved !== undefined) return saved;
+  const [lab, , , options, name] = args;
+  throw new UsageError(
+    `Found no failing run for ${name}. See the result with:  ${commandFor(lab, options, '--check')}`,
+  );
+}
+
+/** A check without a saved failure simply runs. A wrong step and a debugger need a run to repeat. */
+async function prepareReplay(...args: Parameters<typeof findShrunk>): Promise<void> {
+  const [lab, , , options, name] = args;
+  const { saved, check } = findNamed(lab, name);
+  if (saved === undefined && check === undefined) await requireShrunk(...args);
+  else if (options.debug) await findShrunk(...args);
 }
 
 function formatOf({ json, format }: LabOptions): LabOptions['format'] {
@@ -246,15 +265,31 @@ function checkOf(lab: Lab, course: Course, folder: string, options: LabOptions):
         : `${commandFor(lab, options, '--check')} --only ${check}${seed}`;
     const draw: CheckOptions['draw'] = (result, judged, memory) =>
       drawFailures(lab, result, judged, memory, again, folder);
-    const replay = options.replay === undefined ? undefined : saved.find(options.replay);
-    const showsPrints = (replay ?? options.only) !== undefined && !options.watch;
+    const named = options.replay === undefined ? undefined : findNamed(lab, options.replay);
+    if (named !== undefined && named.saved === undefined)
+      console.error(
+        `Note: no failure is saved for ${options.replay}, so ${named.check ? 'its' : 'each'} check runs.`,
+      );
+    const chosen =
+      named?.check === undefined ? { replay: named?.saved } : { ids: [named.check], only: named.check };
+    const showsPrints = (named?.saved ?? named?.check ?? options.only) !== undefined && !options.watch;
     // With other runs than last time, a new failure need not come from the edit.
-    const isPlain =
-      memory && [replay, own, options.seed, options.deep].every((option) => !option && option !== 0);
+    const isPlain = memory && !options.deep && (named ?? own ?? options.seed) === undefined;
     const last = isPlain
       ? new LastChecks('.lab', lab.manifest.id, folder, readStudentFiles(folder, lab).files)
       : undefined;
-    const judging = { ...options, last, showsPrints, draw, ...inspect, replay, folder, memory, own };
+    const judging = {
+      ...options,
+      last,
+      showsPrints,
+      draw,
+      ...inspect,
+      replay: undefined,
+      ...chosen,
+      folder,
+      memory,
+      own,
+    };
     const format = formatOf(options);
     const shrinksOnlyNext = format === undefined && memory && !options.verbose && !options.deep;
     const start = performance.now();

@@ -66,6 +66,10 @@ export class SavedFailures {
     return relative(process.cwd(), this.#path(check));
   }
 
+  has(check: string): boolean {
+    return existsSync(this.#path(check));
+  }
+
   /** Reads the failure of a check, by its id or by its file. Throws `UsageError` if there is none. */
   find(check: string): SavedFailure {
     return readFailure(/^[\w-]+$/.test(check) ? this.#path(check) : check);

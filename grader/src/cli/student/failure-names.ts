@@ -1,0 +1,37 @@
+import type { Lab } from '../../course/catalogue.ts';
+import { nameOfWrongStep, type SavedFailure, SavedFailures } from '../../judging/result/saved-failures.ts';
+import { plainText } from '../../plain-text.ts';
+import { UsageError } from '../../usage-error.ts';
+
+/** What a name after `--replay` or `--from` stands for. */
+export interface NamedFailure {
+  readonly saved: SavedFailure | undefined;
+  /** The check that can find it, if none is saved. Any check can find a wrong step. */
+  readonly check?: string;
+}
+
+/** Looks up the id of a check, a requirement (`5.4` or `requirement-5-4`), or a file. Throws `UsageError` for any other name. */
+export function findNamed(lab: Lab, name: string): NamedFailure {
+  const memory = new SavedFailures(lab.manifest.id);
+  const ids = lab.expected.map(({ id }) => id);
+  if (/[\\/]|\.json$/.test(name) || memory.has(name)) return { saved: memory.find(name) };
+  if (ids.includes(name)) return { saved: undefined, check: name };
+  const requirement = lab.requirements.find(({ id }) => name === id || name === nameOfWrongStep(id))?.id;
+  const saved = memory.read(ids);
+  if (requirement !== undefined)
+    return {
+      saved:
+        saved.find(({ wrongStep }) => wrongStep === requirement) ??
+        saved.find(({ failure }) => failure.requirement === requirement),
+    };
+  const savedNames = saved.map(({ check, wrongStep }) => wrongStep ?? check);
+  const range = [lab.requirements[0], lab.requirements.at(-1)].flatMap((one) => one?.id ?? []);
+  throw new UsageError(
+    [
+      `Unknown check or requirement: ${plainText(name)}`,
+      `Saved failures: ${savedNames.join(', ') || 'none'}`,
+      `Checks: ${ids.join(', ')}`,
+      ...(range.length === 0 ? [] : [`Requirements: ${range.join(' to ')}`]),
+    ].join('\n'),
+  );
+}
