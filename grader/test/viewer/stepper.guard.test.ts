@@ -240,3 +240,19 @@ describe('the stepper of Lab 5', () => {
     expect([...complaints, ...(await violationsOf(page))]).toEqual([]);
   });
 });
+
+it('steps through a timed run, and goes on from an earlier step', async () => {
+  const { page, complaints } = await open(
+    browser,
+    await explore('lab4', '--impl', impl, '--from', 'pn-durable'),
+  );
+  await poll(() => title(page)).toMatch(/^Node \d sent a promise/);
+  await button(page, 'Start').click();
+  await poll(() => steps(page)).toBe(1);
+  await button(page, 'Next step').click();
+  await poll(() => steps(page)).toBe(2);
+  await button(page, 'crash node 0').click();
+  await poll(() => page.locator('.event.crash').count()).toBe(1);
+  expect(complaints).toEqual([]);
+  await page.close();
+});

@@ -1,5 +1,6 @@
 import { resetOutput } from '../node/output.ts';
 import type { Loss } from '../sim/network.ts';
+import type { Simulation } from '../sim/simulation.ts';
 import type { CallLog } from './call-log.ts';
 
 /**
@@ -22,6 +23,8 @@ export interface RunOptions {
   readonly isTrial?: boolean;
   /** End a simulation after this step. A longer run is of no interest. */
   readonly lastStep?: number | undefined;
+  /** Called with each simulation before its first step. */
+  readonly onSimulation?: (simulation: Simulation) => void;
 }
 
 export const PLAIN: RunOptions = { tracing: 'off', lost: [], stopAtViolation: false };

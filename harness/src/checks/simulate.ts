@@ -95,6 +95,7 @@ export function simulate<S>(options: ScenarioOptions<S>): Scenario {
   );
   for (const guarantee of guarantees)
     if (guarantee.kind === 'safety') scenario.expectAlways(guarantee, () => watcher.holds(guarantee));
+  run.onSimulation?.(simulation);
   return scenario;
 }
 

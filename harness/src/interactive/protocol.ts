@@ -1,6 +1,7 @@
 import * as z from 'zod';
 import { Frame } from '../evidence/run-report.ts';
 import { Choice } from '../explore/choice.ts';
+import { Replay } from '../run/failure.ts';
 import type { SessionView } from './session.ts';
 import type { SearchReport } from './violation-search.ts';
 
@@ -23,6 +24,8 @@ const StepBegin = z.object({
   /** Choices to make first, or a trace that contains them. */
   path: z.array(Choice).optional(),
   trace: z.unknown().optional(),
+  /** Instead of an exploration: a simulated run of `check`, and how many of its steps come before `path`. By default, all. */
+  timed: z.object({ replay: Replay, after: z.int().optional() }).optional(),
 });
 export type StepBegin = z.infer<typeof StepBegin>;
 

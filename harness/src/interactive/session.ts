@@ -40,6 +40,8 @@ export interface SessionView {
   readonly isViolated: boolean;
   /** Whether a handler threw, so that the run can't continue. */
   readonly hasThrown: boolean;
+  /** In a timed run: how many of its steps are those of the saved run. */
+  readonly after?: number;
   /** The run so far in the form of a failure, even if nothing is violated. */
   readonly report: Failure;
 }

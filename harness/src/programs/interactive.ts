@@ -10,11 +10,12 @@ import { type Choice, choicesAlong } from '../explore/choice.ts';
 import { ImpossibleChoice } from '../interactive/interactive-run.ts';
 import { type StepAnswer, type StepBegin, StepRequest } from '../interactive/protocol.ts';
 import { StepSession } from '../interactive/session.ts';
+import { TimedSession } from '../interactive/timed-session.ts';
 import { loadFactory, lockRealm } from '../load/realm.ts';
 import { startWatchdog } from '../load/watchdog.ts';
 import { forgetLoops } from '../node/counter.ts';
 import { markIdle, markProgress, onProgress } from '../node/progress.ts';
-import { RunFailed, Subject } from '../run/subject.ts';
+import { RunFailed, Subject, type SubjectBody } from '../run/subject.ts';
 import { Trace } from '../sim/trace.ts';
 import { RECORD_FD, readLines, writeRecord } from '../system/json-lines.ts';
 import * as author from './author.ts';
@@ -22,7 +23,7 @@ import * as author from './author.ts';
 /** As in the judge. */
 const STACK_FRAMES = 50;
 
-let session: StepSession | undefined;
+let session: StepSession | TimedSession | undefined;
 let lastAnswer: Promise<void> = Promise.resolve();
 
 Error.stackTraceLimit = STACK_FRAMES;
@@ -51,18 +52,31 @@ async function handle(request: StepRequest): Promise<Omit<StepAnswer, 'id'>> {
   if (session === undefined) throw new ImpossibleChoice('the first request must be `begin`');
   switch (request.type) {
     case 'choose':
-      return { view: session.view(session.choose(request.at, request.choice)) };
+      return { view: await session.view(await session.choose(request.at, request.choice)) };
     case 'view':
-      return { view: session.view(request.at) };
+      return { view: await session.view(request.at) };
     case 'search': {
+      if (session instanceof TimedSession) throw new ImpossibleChoice("a timed run can't be searched");
       const { at, report } = session.search(request.at);
       return { search: report, ...(report.ended === 'found' ? { view: session.view(at) } : {}) };
     }
   }
 }
 
-async function begin({ job, check, path, trace }: StepBegin): Promise<Omit<StepAnswer, 'id'>> {
+async function begin({ job, check, path, trace, timed }: StepBegin): Promise<Omit<StepAnswer, 'id'>> {
   const { bodies } = loadChecks(job.checks, author);
+  if (timed !== undefined) {
+    const body = bodies.get(check ?? '');
+    if (body === undefined || isExploration(body))
+      throw new ImpossibleChoice(`${check} is not a check with a timed run`);
+    await startWatchdog({ fd: RECORD_FD, maxCpuMs: job.limitMs });
+    const { replay, after } = timed;
+    const run: SubjectBody =
+      typeof body === 'object' ? (student) => body.run(student, ...replay.values) : body;
+    session = await TimedSession.open(run, loadSubject(job), replay);
+    const { at, stopped } = await session.walk(path ?? [], after);
+    return { view: await session.view(at), stopped, check };
+  }
   const explorations = new Map(
     [...bodies].flatMap(([id, body]) => (isExploration(body) ? [[id, body]] : [])),
   );

@@ -72,6 +72,10 @@ export class Network {
     this.#withheld.add((from * this.#count + to) * 2 ** 20 + count);
   }
 
+  withholdNothing(): void {
+    this.#withheld.clear();
+  }
+
   /** Cuts a link, one way. Cuts by several faults add up: the link works again after as many calls of `restore`. */
   cut(from: number, to: number): void {
     const link = from * this.#count + to;

@@ -24,6 +24,14 @@ const NO_LINES: readonly string[] = [];
 /** The fate of a message, by the number of its copies. */
 const FATES = ['lost', 'sent'] as const;
 
+/** A copy of a message that is on its way. */
+export interface Flight {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly message: Message;
+  readonly arrive: () => void;
+}
+
 interface QueuedEvent {
   readonly time: number;
   readonly sequence: number;
@@ -46,6 +54,8 @@ export class Simulation {
   delivered = 0;
   /** How many messages are on their way. */
   inFlight = 0;
+  /** These messages, if it is set before the first step. */
+  flights: Flight[] | undefined;
   clients: { readonly waitingIds: readonly number[] } | undefined;
   router: Router | undefined;
   interceptor: Interceptor | undefined;
@@ -163,7 +173,7 @@ export class Simulation {
     host.timers.clear();
     // Messages that waited for the node arrive now, and are lost.
     for (const arrive of host.waiting.splice(0)) arrive();
-    this.#fault(host, { type: 'crash', lost });
+    this.recordFault(host, { type: 'crash', lost });
     this.#recordDetails(host);
     const event = { type: 'crash' } as const;
     const observed = { node: id, time: this.#time, event, effects: [], done: 0, state };
@@ -175,25 +185,38 @@ export class Simulation {
     const host = this.host(id);
     if (host.node === undefined || host.isPaused) return;
     host.isPaused = true;
-    this.#fault(host, { type: 'pause' });
+    this.recordFault(host, { type: 'pause' });
   }
 
   resume(id: NodeId): void {
     const host = this.host(id);
     if (!host.isPaused) return;
     host.isPaused = false;
-    this.#fault(host, { type: 'resume' });
+    this.recordFault(host, { type: 'resume' });
     for (const event of host.waiting.splice(0)) this.#schedule(this.#time, host, event);
   }
 
   /** Records a network change, or with `isOver` the end of a fault. */
   recordNetworkChange(change: NetworkChange, isOver?: true): void {
-    this.#fault(undefined, { type: 'network', change, ...(isOver && { isOver }) });
+    this.recordFault(undefined, { type: 'network', change, ...(isOver && { isOver }) });
   }
 
-  /** Calls `action` after each step of a node. */
+  /** Records a step in which no handler runs. */
+  recordFault(host: Host | undefined, event: TraceEvent): void {
+    this.#steps++;
+    this.trace?.addFault(this.#time, host?.id, event);
+  }
+
+  /** Calls `action` after each step of a node, and after earlier actions. */
   afterEachStep(action: () => void): void {
-    this.#afterStep = action;
+    const earlier = this.#afterStep;
+    this.#afterStep =
+      earlier === undefined
+        ? action
+        : (): void => {
+            earlier();
+            action();
+          };
   }
 
   onEmit(listener: (indication: Message, node: NodeId) => void): void {
@@ -338,6 +361,10 @@ export class Simulation {
     const sent = step === undefined ? undefined : this.trace?.addSend(step, effect, fate);
     const arrive = (): void => {
       this.inFlight--;
+      this.flights?.splice(
+        this.flights.findIndex((one) => one.arrive === arrive),
+        1,
+      );
       this.#receive(
         { from: host.id, to, message, cause, depth: (cause?.depth ?? 0) + 1, stack },
         target,
@@ -345,7 +372,10 @@ export class Simulation {
       );
     };
     this.inFlight += delays.length;
-    for (const ms of delays) this.#schedule(this.#time + ms, target, arrive);
+    for (const ms of delays) {
+      this.flights?.push({ from: host.id, to, message, arrive });
+      this.#schedule(this.#time + ms, target, arrive);
+    }
   }
 
   #receive(hop: Hop, host: Host, sent: SentMessage | undefined): void {
@@ -364,11 +394,6 @@ export class Simulation {
     this.#schedule(this.#time + host.toVirtualMs(ms), host, () => {
       if (host.timers.get(name) === setting) this.fireTimer(host.id, name);
     });
-  }
-
-  #fault(host: Host | undefined, event: TraceEvent): void {
-    this.#steps++;
-    this.trace?.addFault(this.#time, host?.id, event);
   }
 
   #recordStep(

@@ -2,6 +2,7 @@ import { readFileSync, watch } from 'node:fs';
 import { builtFile } from 'harness/runtime';
 import type { Lab } from '../../../course/catalogue.ts';
 import { commandLine } from '../../../course/command-line.ts';
+import { shownReplay } from '../../../judging/extra-runs.ts';
 import type { SavedFailure } from '../../../judging/result/saved-failures.ts';
 import { plainText } from '../../../plain-text.ts';
 import { UsageError } from '../../../usage-error.ts';
@@ -88,14 +89,17 @@ function beginningOf(lab: Lab, { from, only }: StepperOptions): Beginning {
       `This is a run of ${from.lab}. Open it with:  ${commandLine(from.lab, '--explore')} --from …`,
     );
   const { replay, run } = from.failure;
-  if (replay?.path === undefined && run?.trace?.untimed !== true) {
+  const { check } = from;
+  if (replay?.path !== undefined) return { check, path: replay.path };
+  if (run?.trace?.untimed === true) return { check, trace: run.trace };
+  const kind = lab.expected.find(({ id }) => id === check)?.kind;
+  const shown =
+    run === undefined || kind === undefined || from.isOutdated ? undefined : shownReplay(from, kind);
+  if (shown === undefined)
     throw new UsageError(
-      `The run of ${from.check} depends on times, so you can't step through it. Open its picture instead.`,
+      `The failure of ${check} has no run of nodes to step through. See it with:  ${commandLine(from.lab, `--replay ${check}`)}`,
     );
-  }
-  return replay?.path === undefined
-    ? { check: from.check, trace: run?.trace }
-    : { check: from.check, path: replay.path };
+  return { check, timed: { replay: shown } };
 }
 
 function atEachChange(folder: string, changed: () => Promise<void>) {

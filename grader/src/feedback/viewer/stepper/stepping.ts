@@ -1,4 +1,4 @@
-import type { Choice, StepAnswer, Trace } from 'harness/runtime';
+import type { Choice, Replay, StepAnswer, Trace } from 'harness/runtime';
 import type { Lab } from '../../../course/catalogue.ts';
 import { SavedFailures } from '../../../judging/result/saved-failures.ts';
 import type { CheckFailure } from '../../../judging/result/schema.ts';
@@ -14,6 +14,8 @@ export interface Beginning {
   readonly check?: string | undefined;
   readonly path?: readonly Choice[] | undefined;
   readonly trace?: Trace | undefined;
+  /** A simulated run, and how many of its steps come before `path`. */
+  readonly timed?: { readonly replay: Replay; readonly after?: number } | undefined;
 }
 
 /** An interactive run that survives its process: after a hang or a code change, a new process repeats it. */
@@ -38,7 +40,7 @@ export class Stepping {
   }
 
   /** Starts a process and follows a path or a trace as far as possible. */
-  async begin({ check = this.#current?.check, path, trace }: Beginning): Promise<PageNews> {
+  async begin({ check = this.#current?.check, path, trace, timed }: Beginning): Promise<PageNews> {
     this.#process.stop();
     this.#process = new StepperProcess();
     const { job } = this.#loaded;
@@ -48,6 +50,7 @@ export class Stepping {
       ...(check === undefined ? {} : { check }),
       ...(path === undefined ? {} : { path: [...path] }),
       ...(trace === undefined ? {} : { trace }),
+      ...(timed === undefined ? {} : { timed }),
     });
     this.#explorations = (answer.explorations ?? []).map((id) => ({
       id,
@@ -77,7 +80,10 @@ export class Stepping {
   }
 
   #repeat(): Promise<PageNews> {
-    return this.begin({ path: this.#current?.failure.replay?.path ?? [] });
+    const replay = this.#current?.failure.replay;
+    const after = this.run?.view.after;
+    const timed = replay === undefined || after === undefined ? undefined : { replay, after };
+    return this.begin({ path: replay?.path ?? [], timed });
   }
 
   #errorOf({ error, frames = [] }: StepAnswer): string | undefined {
@@ -107,7 +113,8 @@ export class Stepping {
 
   #save(): PageNews {
     if (this.#current === undefined) return { error: 'there is nothing to save' };
-    const { check, failure } = this.#current;
+    const { check, failure, run } = this.#current;
+    if (run.view.after !== undefined) return { error: "a timed run can't be saved" };
     const saved = new SavedFailures(this.#lab.manifest.id);
     const command = this.#again(saved.fileOf(check));
     saved.save(check, true, failure);

@@ -32,7 +32,7 @@ export function NextEvents({ position, layout, labels, onChoose }: NextProps): J
         <Flight
           key={`${flight.from}.${flight.to}.${JSON.stringify(flight.message)}`}
           flight={flight}
-          isUp={position.nodes[flight.to]?.isUp === true}
+          isUp={position.nodes.some(({ id, isUp }) => id === flight.to && isUp)}
           layout={layout}
           text={textOf(flight.message, labels)}
           onChoose={onChoose}

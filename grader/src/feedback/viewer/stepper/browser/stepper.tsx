@@ -73,6 +73,7 @@ function Header({
   act,
 }: PartProps & { readonly isSearching: boolean; readonly onStop: () => void }): JSX.Element {
   const { at, next, positions, isViolated, hasThrown } = view;
+  const isTimed = view.after !== undefined;
   const goTo = (target: number | undefined, text: string) => (
     <button
       type="button"
@@ -87,12 +88,15 @@ function Header({
   return (
     <header>
       <nav aria-label="Run">
-        {goTo(positions.at(-2)?.at, '← Undo')}
-        {goTo(next, 'Redo →')}
-        <button type="button" onClick={() => act({ type: 'save' })}>
-          Save
-        </button>
-        {isSearching ? (
+        {isTimed ? goTo(positions.length > 1 ? positions[0]?.at : undefined, 'Start') : null}
+        {goTo(positions.at(-2)?.at, isTimed ? '← Back' : '← Undo')}
+        {goTo(next, isTimed ? 'Next step →' : 'Redo →')}
+        {isTimed ? null : (
+          <button type="button" onClick={() => act({ type: 'save' })}>
+            Save
+          </button>
+        )}
+        {isTimed ? null : isSearching ? (
           <button type="button" class="primary" onClick={onStop}>
             Stop searching
           </button>
@@ -130,7 +134,7 @@ function Header({
       )}
       <p class="why">
         {hasThrown
-          ? 'The run ends here. Undo this step to try another one.'
+          ? `The run ends here. ${isTimed ? 'Go back' : 'Undo this step'} to try another one.`
           : 'Click a message to deliver it (✕ loses it, + duplicates it), or an event of a node.'}
       </p>
     </header>
