@@ -80,16 +80,23 @@ it('makes the failing run once, in one process, with --replay --debug', async ()
   const args = [run, 'lab3', '--impl', broken, '--replay', 'ln-agreement', '--debug', '--json'];
   const child = execa(process.execPath, args, { cwd: home, reject: false });
   const addresses = new Set<string>();
-  let stopCount = 0;
+  /** The node and the time of each stop. */
+  const stops: string[] = [];
   const attach = (address: string) => {
     const socket = new WebSocket(address);
     let id = 0;
-    const post = (method: string) => socket.send(JSON.stringify({ id: ++id, method }));
-    socket.on('open', () => ['Debugger.enable', 'Runtime.runIfWaitingForDebugger'].forEach(post));
+    const post = (method: string, params = {}) => socket.send(JSON.stringify({ id: ++id, method, params }));
+    socket.on('open', () => {
+      post('Debugger.enable');
+      post('Runtime.runIfWaitingForDebugger');
+    });
     socket.on('message', (data) => {
-      const { method, params } = JSON.parse(String(data));
+      const { method, params, result } = JSON.parse(String(data));
+      if (result?.result !== undefined) stops.push(result.result.value);
       if (method !== 'Debugger.paused') return;
-      if (params.callFrames[0].functionName === 'onTimer') stopCount++;
+      const [{ functionName, callFrameId }] = params.callFrames;
+      const expression = "this.env.id + ' at ' + this.env.now()";
+      if (functionName === 'onTimer') post('Debugger.evaluateOnCallFrame', { callFrameId, expression });
       post('Debugger.resume');
     });
     // The process is stopped as soon as it has a result.
@@ -105,8 +112,8 @@ it('makes the failing run once, in one process, with --replay --debug', async ()
   const { run: reported } = JSON.parse(stdout).checks.find(({ id }) => id === 'ln-agreement').failure;
   const saved = readFailure(join(home, '.lab', 'lab3-ln-agreement.json')).failure.run;
   expect([addresses.size, exitCode, reported.steps]).toEqual([1, 1, saved?.steps]);
-  // Other steps start a node or deliver a message.
-  const timerCount = reported.trace.steps.filter(({ event }) => event.type === 'timer').length;
-  expect(stopCount).toBeGreaterThanOrEqual(timerCount);
-  expect(stopCount).toBeLessThan(2 * timerCount);
+  const timers = reported.trace.steps.filter(({ event }) => event.type === 'timer');
+  expect(timers).not.toEqual([]);
+  expect(stops).toEqual(expect.arrayContaining(timers.map(({ node, time }) => `${node} at ${time}`)));
+  expect(stops).toEqual([...new Set(stops)]);
 });

@@ -66,6 +66,7 @@ const REPLACEMENTS: readonly (readonly [string | RegExp, string])[] = [
   [/ bench -- check$/, '$& --lab 1'],
   [/ bench -- lines$/, '$& --lab 3 --only ids-sorted'],
   [/lab4 -- --quiz$/, '$& --impl solutions-private/lab4-paxos/solution'],
+  [/ lab4 --lines$/, '$& --only ignores-reported-values'],
   ['--hits 20', '--hits 1'],
   ['--vary 5', '--vary 1 --only ignores-reported-values'],
   [/--mutate 300( --effort 1)?/, '--mutate 2 --effort 0 --only reference'],

@@ -248,9 +248,9 @@ it('steps through a timed run, and goes on from an earlier step', async () => {
   );
   await poll(() => title(page)).toMatch(/^Node \d sent a promise/);
   await button(page, 'Start').click();
-  await poll(() => steps(page)).toBe(1);
-  await button(page, 'Next step').click();
   await poll(() => steps(page)).toBe(2);
+  await button(page, 'Next step').click();
+  await poll(() => steps(page)).toBe(3);
   await button(page, 'crash node 0').click();
   await poll(() => page.locator('.event.crash').count()).toBe(1);
   expect(complaints).toEqual([]);
