@@ -22,5 +22,4 @@ export {
 } from './sim/format-trace.ts';
 export type { LinkFault, NetworkChange } from './sim/network-change.ts';
 export { logsAt, type NodeLog } from './sim/shown-logs.ts';
-export { stalledRequest } from './sim/stalled-request.ts';
 export type { JsonValue, StepDetails, Trace, TraceEffect, TraceEvent, TraceStep } from './sim/trace.ts';

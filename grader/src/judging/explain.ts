@@ -57,8 +57,15 @@ export function explainer(
     map: SourceMap | undefined,
   ): CheckFailure['run'] => {
     if (run === undefined) return undefined;
-    // The original run is only used in the picture, not in results.
-    const { firstViolation: wrong, trace, original: _, originalViolation: __, ...others } = run;
+    // The whole run is only for pages, and would make results large.
+    const {
+      firstViolation: wrong,
+      trace,
+      original: _,
+      originalViolation: __,
+      shownSteps: ___,
+      ...others
+    } = run;
     const rest = { ...others, ...(trace === undefined ? {} : { trace: placedTrace(trace, map) }) };
     if (wrong === undefined) return rest;
     const { frames, handlers, hint: _hint, requirement: _requirement, ...told } = wrong;

@@ -27,6 +27,8 @@ export interface CheckOptions extends JudgingOptions {
   readonly ids?: readonly string[];
   /** Called with the result before shrunk traces are forgotten, to draw its saved failures. */
   readonly draw?: ((result: Result, judged: Judged, memory: SavedFailures) => void) | undefined;
+  /** Called with the outcomes of the judge, which have the whole runs. */
+  readonly onJudged?: ((judged: Judged) => void) | undefined;
 }
 
 /** Runs the checks of a lab on a submission. Throws `UsageError` for an invalid folder or pattern. */
@@ -117,20 +119,19 @@ export async function judgeSubmission(
   const result = judged === found ? early : resultOf(judged);
   if (options.skipsSuspects !== true)
     await addSuspects(result, lab, code, submission.files, { ...options, suggestEdits: course.suggestEdits });
-  if (memory !== undefined && options.replay === undefined) {
-    remember(memory, result, judged.extra, saved);
-    options.draw?.(result, judged, memory);
-  } else if (memory !== undefined) {
+  if (memory !== undefined && options.replay === undefined) remember(memory, result, judged.extra, saved);
+  else if (memory !== undefined) {
     // A replay keeps its saved run, but it can find new ones.
     const found = result.extra?.failures ?? [];
     for (const { id, failure } of found) memory.save(id, true, failure, true);
     rememberWrongSteps(memory, result);
     const shrunk = result.checks.find(({ verdict }) => verdict === 'fail');
-    const isShrunkNow = options.replay !== undefined && rememberShrunk(memory, options.replay, shrunk);
-    if (isShrunkNow || found.length > 0 || result.deductions?.some(({ failure }) => failure !== undefined))
-      options.draw?.(result, judged, memory);
+    if (options.replay !== undefined) rememberShrunk(memory, options.replay, shrunk);
   }
-  return withHints(result, submission.files, lab);
+  const hinted = await withHints(result, submission.files, lab);
+  if (memory !== undefined) options.draw?.(hinted, judged, memory);
+  options.onJudged?.(judged);
+  return hinted;
 }
 
 /** Shrinks the failure that the report explains, if that was put off. The points stay. */

@@ -35,16 +35,15 @@ export function remember(
   rememberWrongSteps(memory, result);
 }
 
-/** Replaces a failure that was saved unshrunk by that of its replay. Returns whether it did. */
+/** Replaces a failure that was saved unshrunk by that of its replay. */
 export function rememberShrunk(
   memory: SavedFailures,
   saved: SavedFailure,
   check: CheckResult | undefined,
-): boolean {
+): void {
   if (saved.failure.run?.isUnshrunk !== true || check?.failure?.run === undefined || isUnwritten(check))
-    return false;
+    return;
   memory.save(check.id, saved.fresh, { seed: saved.failure.seed, ...check.failure }, isViolation(saved));
-  return true;
 }
 
 export function rememberWrongSteps(memory: SavedFailures, result: Result): void {

@@ -2,11 +2,8 @@ import { resetOutput } from '../node/output.ts';
 import type { Loss } from '../sim/network.ts';
 import type { CallLog } from './call-log.ts';
 
-/**
- * What a simulation records. `steps`: the steps. `places`: also node states, and the source line of each effect. `whole`: all steps, not
- * only those that led to the failure.
- */
-export type Tracing = 'off' | 'steps' | 'places' | 'whole';
+/** What a simulation records. `steps`: the steps. `places`: also node states, and the source line of each effect. */
+export type Tracing = 'off' | 'steps' | 'places';
 
 export interface RunOptions {
   readonly tracing: Tracing;

@@ -64,7 +64,7 @@ export function simulate<S>(options: ScenarioOptions<S>): Scenario {
     seed,
     conditions: schedule?.conditions ?? { ...STABLE, ...options.conditions },
     clockRates: schedule?.clockRates ?? {},
-    tracing: options.traced === true || run.tracing === 'whole' ? 'steps' : run.tracing,
+    tracing: options.traced === true ? 'steps' : run.tracing,
     detailedSteps: run.detailedSteps,
     onCall: (call) => {
       run.log.lastCall = call;
@@ -86,7 +86,7 @@ export function simulate<S>(options: ScenarioOptions<S>): Scenario {
     findings,
     lines: (ending) => formatRun(simulation, focusOf(ending)),
     report: (ending) => ({
-      ...withShortLogs(reportRun(simulation, focusOf(ending), run.tracing === 'whole')),
+      ...withShortLogs(reportRun(simulation, focusOf(ending))),
       ...(findings.adversary && run.tracing === 'steps' && { moves: findings.adversary.moves }),
     }),
   });

@@ -22,3 +22,18 @@ export const tellValue = formatValue;
 export type Inside = StepDetails;
 /** @deprecated Use `PositionView`. */
 export type PlaceView = PositionView;
+
+/** @deprecated Use `run.evidence` of a failure. */
+export function stalledRequest({ steps }: Trace, waitingClients: readonly number[]): readonly TraceStep[] {
+  const keyOf = ({ event }: TraceStep) =>
+    event.type === 'request' && waitingClients.includes(event.client) ? JSON.stringify(event) : undefined;
+  const key = steps.map(keyOf).findLast((one) => one !== undefined);
+  const handled = new Set<number>();
+  return steps.filter((one) => {
+    const { step, event } = one;
+    const isCaused = event.type === 'deliver' && event.send !== undefined && handled.has(event.send);
+    const isHandled = isCaused || (key !== undefined && keyOf(one) === key);
+    if (isHandled) handled.add(step);
+    return isHandled;
+  });
+}

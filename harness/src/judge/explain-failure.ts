@@ -1,6 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Failure, Replay } from '../run/failure.ts';
-import type { RunReport } from '../sim/run-report.ts';
 import { type FailedRun, findFailure, type Input, inputOf, type Run, shrink } from './shrink-failure.ts';
 
 const MAX_SHRUNK_STEPS = 30_000;
@@ -46,11 +45,7 @@ export async function explainFailure(
     ...(guarantee === undefined ? {} : { guarantee }),
     ...(requirement === undefined ? {} : { requirement }),
     ...(call === undefined ? {} : { call }),
-    run: {
-      ...traced.run,
-      shrunkFrom: first.failure.run.steps,
-      ...(await originalRun(run, first, traced.run)),
-    },
+    run: { ...traced.run, shrunkFrom: first.failure.run.steps },
   };
 }
 
@@ -72,21 +67,6 @@ export async function addTrace(
   }
   const message = `${failure.message} — but the same run passed when it was repeated: the check is not deterministic`;
   return { ...failure, kind: 'check', message };
-}
-
-/** The whole trace of the first failure, if it is longer than the shrunk one. */
-async function originalRun(
-  run: Run,
-  { values, failure }: FailedRun,
-  shrunk: RunReport,
-): Promise<Pick<RunReport, 'original' | 'originalViolation'>> {
-  const recorded = await findFailure(run, inputOf(values, failure), { tracing: 'whole' });
-  if (recorded === undefined) return {};
-  const { trace: original, firstViolation } = recorded.run ?? {};
-  if (original === undefined || original.length <= (shrunk.trace?.steps.length ?? 0)) return {};
-  if (firstViolation === undefined) return { original };
-  const { step, node, text } = firstViolation;
-  return { original, originalViolation: { step, node, text } };
 }
 
 /** The replay of a run, if its values are plain JSON. */

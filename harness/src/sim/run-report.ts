@@ -8,6 +8,7 @@ import { formatTrace } from './format-trace.ts';
 import type { FirstViolation } from './monitor-set.ts';
 import type { Simulation } from './simulation.ts';
 import { Trace, toJson } from './trace.ts';
+import { wholeRun } from './whole-run.ts';
 
 export const Frame = z.object({
   fn: z.string(),
@@ -29,10 +30,10 @@ export const RunReport = z.object({
   trace: Trace.optional(),
   /** The steps of `trace` that show the failure. */
   evidence: Evidence.optional(),
-  /** The numbers that the steps of `trace` have in the whole run. Only for recording their details in a second run. */
+  /** The numbers that the steps of `trace` have in the whole run. */
   shownSteps: z.array(z.int()).readonly().optional(),
-  /** All steps of the run before shrinking, or the last ones, for a diagram. */
-  original: Trace.optional(),
+  /** The whole run that `trace` is a part of, without details. Only pages show it, and validating it would take longer than the run. */
+  original: z.custom<Trace>().optional(),
   /** The moves of the adversary. Only for shrinking them. */
   moves: z.array(Move).readonly().optional(),
   /** The first violation in `original`. */
@@ -81,8 +82,6 @@ const MAX_REPORTED_STEPS = 2000;
 const MAX_PLAIN_STEPS = 20;
 /** The most steps of a run in which something never happens. */
 const MAX_LIVENESS_STEPS = 25;
-/** A run before shrinking is reported with its last steps. */
-const MAX_ORIGINAL_STEPS = 3000;
 /** A trace that is too long is formatted with its first and last steps. */
 const MAX_LINES = 200;
 
@@ -100,31 +99,34 @@ export function formatRun(simulation: Simulation, focus: Focus): readonly string
   return [...lines.slice(0, half), `… ${steps.length - 2 * half} more steps …`, ...lines.slice(half)];
 }
 
-/** Reports a run: the steps that led to the failure or, with `isWhole`, all steps. */
-export function reportRun(simulation: Simulation, focus: Focus, isWhole: boolean): RunReport {
-  const { steps, trace: recorder, details } = simulation;
+/** Reports the steps that led to the failure. */
+export function reportRun(simulation: Simulation, focus: Focus): RunReport {
+  const { steps, details } = simulation;
   const { firstViolation, isUnsafe } = focus;
-  if (isWhole && recorder !== undefined) {
-    const whole = recorder.trace();
-    return {
-      steps,
-      trace: { ...whole, steps: whole.steps.slice(-MAX_ORIGINAL_STEPS) },
-      ...(firstViolation && { firstViolation: reportViolation(firstViolation) }),
-    };
-  }
   const shown = relevantTrace(simulation, focus);
   const isShort = shown !== undefined && shown.steps.length <= MAX_REPORTED_STEPS;
   const waitingClients =
     firstViolation === undefined && !isUnsafe ? simulation.clients?.waitingIds : undefined;
+  // Shrinking records no details, and needs neither of these.
+  const whole = details && focus.topic && simulation.trace?.trace();
+  const evidence = whole && isShort ? evidenceOf(simulation, shown, focus) : undefined;
+  const shownSteps = isShort ? shown.steps.map(({ step }) => step) : undefined;
+  const moment = shownSteps?.[(evidence?.steps[0]?.step ?? 0) - 1];
   return {
     steps,
     ...(waitingClients !== undefined && waitingClients.length > 0 && { waitingClients }),
     ...(isShort && { trace: renumber(details === undefined ? shown : details.addTo(shown)) }),
-    // Shrinking records no details, and needs no evidence.
-    ...(isShort &&
-      details !== undefined &&
-      focus.topic && { evidence: evidenceOf(simulation, shown, focus) }),
-    ...(isShort && details === undefined && { shownSteps: shown.steps.map(({ step }) => step) }),
+    ...(evidence && { evidence }),
+    ...(shownSteps && { shownSteps }),
+    ...(whole && { original: wholeRun(whole, shownSteps ?? [], moment ?? firstViolation?.step ?? steps) }),
+    ...(whole &&
+      firstViolation && {
+        originalViolation: {
+          step: firstViolation.step,
+          node: firstViolation.node,
+          text: firstViolation.violation.text,
+        },
+      }),
     ...(firstViolation && {
       firstViolation: reportViolation({
         ...firstViolation,

@@ -9,6 +9,7 @@ import { pageOf } from '../../feedback/viewer/draw-failures.ts';
 import { writePicturePage } from '../../feedback/viewer/failure-page/write.ts';
 import { readJson } from '../../files/json.ts';
 import { withScratch } from '../../files/scratch.ts';
+import type { Judged } from '../../judging/judges.ts';
 import { judgeSubmission } from '../../judging/judging.ts';
 import type { Result } from '../../judging/result/schema.ts';
 import { readStudentFiles } from '../../submissions/student-files.ts';
@@ -38,23 +39,30 @@ export async function demo(course: Course): Promise<number> {
     applyMutant(lab, mutant, buggy);
     const heading = (title: string): void =>
       console.log(`${'─'.repeat(terminal.width)}\n${terminal.colour.bold(title)}\n`);
+    let judged: Judged | undefined;
     const check = async (title: string, folder: string): Promise<Result> => {
       heading(title);
       const result = await judgeSubmission(
         lab,
         { ...course, safetyLimit: true },
-        { folder, shrinksOnlyNext: true },
+        {
+          folder,
+          shrinksOnlyNext: true,
+          onJudged: (last) => {
+            judged = last;
+          },
+        },
       );
       console.log(`${resultText(result, { terminal, source: sourceOf(folder, lab) })}\n`);
       return result;
     };
-    const { limit, checks } = await check(`A submission with a bug: ${mutant.title}`, buggy);
+    const { limit, checks, hints } = await check(`A submission with a bug: ${mutant.title}`, buggy);
     const shown = checks.find(({ id }) => id === limit?.check);
     if (limit?.guarantee === undefined || shown?.failure === undefined) return 1;
     // Users can't replace each other's files there.
     const page = join(tmpdir(), `distributed-systems-labs-demo-${process.getuid?.() ?? 0}.html`);
     const code = { folder: buggy, files: readStudentFiles(buggy, lab).files };
-    writePicturePage(page, pageOf(lab, shown.id, shown.failure, { replay: '', code }));
+    writePicturePage(page, pageOf(lab, shown.id, shown.failure, { replay: '', code, judged, hints }));
 
     const reference = await check('The reference solution', join(privateFolder(lab), 'solution'));
     console.log(`See the bug in your browser:  ${page}`);

@@ -23,11 +23,8 @@ export function showExample(lab: Lab): number {
     lab: `${labName(id)}: ${title}`,
     check: 'example',
     title: example.title,
-    hint: example.text,
+    description: example.text,
     message: '',
-    places: [],
-    replay: '',
-    counterexample: [],
     trace,
     labels: messageLabels(lab.manifest, messagesIn(trace)),
   });

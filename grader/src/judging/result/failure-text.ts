@@ -24,13 +24,6 @@ export function harmOf({
     : undefined;
 }
 
-/** The first step that broke a rule, if there is one. */
-export function formatViolation({ run }: CheckFailure): string | undefined {
-  if (run?.firstViolation === undefined) return undefined;
-  const { step, node, text } = run.firstViolation;
-  return `First wrong step: ${step}. node ${node} ${plainText(text)}`;
-}
-
 /** Where the code threw, or requested the wrong effect, with its callers. */
 export function placesOf({ place, run }: CheckFailure): readonly Place[] {
   return place === undefined ? (run?.firstViolation?.places ?? []) : [place];

@@ -4,12 +4,13 @@ import { dayCount, localTime, plainTime } from '../../course/policy/dates.ts';
 import { labName } from '../../course/policy/lab-id.ts';
 import { tooLateText } from '../../course/policy/late-text.ts';
 import { markText, passes, passMarkOf } from '../../course/policy/pass-mark.ts';
+import { explain } from '../../feedback/explanation/explanation.ts';
 import { markdown } from '../../feedback/formats/markdown.ts';
 import { escapeInline } from '../../feedback/formats/markdown-text.ts';
 import { rulesPage } from '../../feedback/formats/rules-page.ts';
 import { formatReview } from '../../feedback/terminal/score-text.ts';
 import { diagramSvg } from '../../feedback/viewer/diagram/index.ts';
-import { messageLabels, messagesIn } from '../../feedback/viewer/message-labels.ts';
+import { failurePicture } from '../../feedback/viewer/explanation/failure-picture.ts';
 import { forStudent, revealed } from '../../judging/result/audience.ts';
 import type { CheckResult, Result } from '../../judging/result/schema.ts';
 import { counted } from '../../plain-text.ts';
@@ -109,10 +110,14 @@ function labPages(
   if (result !== undefined) {
     const after = (check: CheckResult, others: readonly CheckResult[]) => {
       const drawn = [check, ...others].find(({ failure }) => failure?.run?.trace !== undefined) ?? check;
-      const picture = pictureOf(lab, drawn);
+      const explanation = drawn.failure && explain(drawn.failure, drawn, result);
+      const picture = drawn.failure && explanation && failurePicture(lab, drawn.failure, explanation);
       const path = `pictures/${lab.id}/${drawn.id}.svg`;
-      if (picture !== undefined) pages.set(path, picture);
-      const caption = drawn === check ? '' : `\n\nA run of “${escapeInline(drawn.title)}”:`;
+      if (picture !== undefined) pages.set(path, diagramSvg(picture));
+      const caption =
+        drawn === check
+          ? ''
+          : `\n\nA run of “${escapeInline(drawn.title)}”: ${escapeInline(explanation?.sentence ?? '')}`;
       const shown = picture === undefined ? '' : `${caption}\n\n![The run in which it failed](${path})`;
       const query = new URLSearchParams({ template: 'regrade.yml', lab: lab.id, check: check.id });
       const link = `[Ask for a regrade](${repositoryUrl}/issues/new?${query})`;
@@ -197,12 +202,6 @@ function approvalText({ score: { approval } }: ReleasedLab): string {
 
 function common(texts: readonly string[]): string | undefined {
   return new Set(texts).size === 1 ? texts[0] : undefined;
-}
-
-function pictureOf(lab: LabEntry, { failure }: CheckResult): string | undefined {
-  const { trace, firstViolation: wrong } = failure?.run ?? {};
-  if (trace === undefined) return undefined;
-  return diagramSvg({ trace, wrong, labels: messageLabels(lab, messagesIn(trace)) });
 }
 
 function timeOf({ at }: ReleasedWork): number {

@@ -162,7 +162,8 @@ async function materialOf(
 ): Promise<Material> {
   const { scenarios = [], theory: pool = [] } = readOral(lab)?.questions ?? {};
   const theory = pool.filter(({ stage }) => !stage || lab.manifest.stages?.some(({ id }) => id === stage));
-  if (read === undefined) return { files: [], checks: [], bugs: [], predictions: [], theory };
+  if (read === undefined)
+    return { lab: lab.manifest, files: [], checks: [], bugs: [], predictions: [], theory };
   const result = graded?.load();
   // A question would reveal a hidden check or a secret seed to other students.
   const checks = (result?.checks ?? []).filter(
@@ -203,5 +204,13 @@ async function materialOf(
     if (problem === undefined) missing.push(`No run of “${scenario.title}”: ${run?.reason}.`);
     return [];
   });
-  return { files: read.judged, checks, bugs, predictions: predicted, theory };
+  return {
+    lab: lab.manifest,
+    hints: result?.hints,
+    files: read.judged,
+    checks,
+    bugs,
+    predictions: predicted,
+    theory,
+  };
 }

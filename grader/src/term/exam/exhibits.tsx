@@ -1,5 +1,7 @@
 import { formatTrace, type Trace } from 'harness/trace';
 import type { JSX } from 'preact';
+import { CodeView } from '../../feedback/viewer/code/code-view.tsx';
+import { type Excerpt, linesOf } from '../../feedback/viewer/code/excerpts.ts';
 import { DiagramFigure } from '../../feedback/viewer/diagram/index.ts';
 import { plainText } from '../../plain-text.ts';
 import type { Asked, Snippet } from './question.ts';
@@ -23,7 +25,7 @@ export function Exhibit({
       <Given lines={given} />
       {trace && <Run trace={trace} />}
       <Given lines={trace && formatTrace(trace)} />
-      {snippet && <Code snippet={snippet} />}
+      {snippet && <CodeView excerpts={[excerptOf(snippet)]} />}
     </div>
   );
 }
@@ -36,28 +38,10 @@ export function Run({ trace }: { readonly trace: Trace }): JSX.Element {
   return <DiagramFigure picture={{ trace }} isNumbered />;
 }
 
-function Code({
-  snippet: { path, line, endLine, marked, text },
-}: {
-  readonly snippet: Snippet;
-}): JSX.Element {
-  return (
-    <>
-      <p class="soft">
-        {plainText(path)}, lines {line} to {endLine}
-      </p>
-      <pre>
-        {text.split('\n').map((code, i) => {
-          const numbered = (
-            <>
-              <i>{String(line + i).padStart(String(endLine).length)}</i>{' '}
-              {plainText(code.slice(0, MAX_LINE_LENGTH))}
-              {'\n'}
-            </>
-          );
-          return line + i === marked ? <mark>{numbered}</mark> : numbered;
-        })}
-      </pre>
-    </>
-  );
+function excerptOf({ path, line, endLine, marked, text }: Snippet): Excerpt {
+  const lines = linesOf(text, marked, line).map((one) => ({
+    ...one,
+    text: one.text.slice(0, MAX_LINE_LENGTH),
+  }));
+  return { path, title: `${path}, lines ${line} to ${endLine}`, parts: [lines] };
 }

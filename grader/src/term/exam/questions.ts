@@ -1,13 +1,14 @@
 import type { SourceFile } from 'harness/runtime';
+import { type Circumstances, explain } from '../../feedback/explanation/explanation.ts';
 import { MAX_STEPS, type PlantedBug, withChange } from '../../judging/planted-bugs.ts';
-import { formatFailure, formatViolation, placeOf } from '../../judging/result/failure-text.ts';
+import { placesOf } from '../../judging/result/failure-text.ts';
 import type { CheckResult } from '../../judging/result/schema.ts';
 import type { OralQuestions } from './lab-questions.ts';
 import type { Question, Snippet } from './question.ts';
 import type { SeededRandom } from './seeded-random.ts';
 
 /** What the questions of a group are drawn from. */
-export interface Material {
+export interface Material extends Circumstances {
   readonly files: readonly SourceFile[];
   /** Without hidden checks that are still secret. */
   readonly checks: readonly CheckResult[];
@@ -92,35 +93,37 @@ function aboutBug(
 }
 
 /** The failure whose line was searched comes first, and then the shortest. */
-function aboutFailures({ checks, files }: Material): Question[] {
+function aboutFailures(material: Material): Question[] {
+  const { checks, files } = material;
   const lengthOf = ({ failure }: CheckResult): number =>
     failure?.suspects ? 0 : (failure?.counterexample.length ?? 0);
   return checks
     .toSorted((a, b) => lengthOf(a) - lengthOf(b))
-    .flatMap(({ id, title, verdict, failure }): Question[] => {
-      const place = failure && placeOf(failure);
-      if (
-        verdict !== 'fail' ||
-        !failure ||
-        !place ||
-        !['property', 'expectation', 'thrown'].includes(failure.kind)
-      )
+    .flatMap((check): Question[] => {
+      const { id, title, verdict, failure } = check;
+      if (verdict !== 'fail' || !failure || !['property', 'expectation', 'thrown'].includes(failure.kind))
         return [];
+      const { sentence, values, steps, marks } = explain(failure, check, material);
+      const place = marks[0] ?? placesOf(failure)[0] ?? failure.lastCall;
+      if (place === undefined) return [];
       const trace = failure.run?.trace;
       const isShort = (trace?.steps ?? failure.counterexample).length <= MAX_STEPS;
       const run = trace
         ? { run: { scenario: id, setting: title, trace, change: {} } }
         : { given: failure.counterexample };
-      const evidence = failure.suspects?.map(
-        ({ path, line, reason }) => `A guess at the cause: ${path}:${line}, ${reason}.`,
-      );
       return [
         {
           kind: 'failed-check',
           subject: id,
           topic: `Own bug: ${title}`,
           question: `Your code fails “${title}”. What goes wrong${isShort ? ' in this run' : ''}, and what would you change? Start at line ${place.line} of ${place.path}.`,
-          good: [formatViolation(failure) ?? formatFailure(failure), ...(evidence?.slice(0, 2) ?? [])],
+          good: [
+            values ? `${sentence} expected ${values.expected}, was ${values.received}` : sentence,
+            ...steps
+              .filter(({ rank, isKey }) => rank === 0 && isKey)
+              .map(({ at, text, note }) => `${at} ${text} ← ${note}`),
+            ...marks.map(({ path, line, note }) => `${path}:${line}: ${note}`),
+          ],
           snippet: markedIn(files, place.path, place.line),
           ...(isShort && run),
         },

@@ -1,3 +1,4 @@
+import { CODE_STYLE } from '../../feedback/viewer/code/style.ts';
 import { DIAGRAM_STYLE } from '../../feedback/viewer/diagram/index.ts';
 import { THEME } from '../../feedback/viewer/page/theme.ts';
 import { plainText } from '../../plain-text.ts';
@@ -23,8 +24,6 @@ ul{padding-left:5mm}
 .answers{display:flex;flex-direction:column;gap:3.5mm;font-size:13px;line-height:1.4}
 .answers li{margin-top:.6mm;overflow-wrap:anywhere}
 pre{margin-top:1.5mm;padding:1.5mm 2mm;border-radius:1mm;background:var(--panel);font-size:12px;line-height:1.4;white-space:pre-wrap;overflow-wrap:anywhere;tab-size:2}
-pre i{color:var(--soft);font-style:normal;user-select:none}
-pre mark{display:inline-block;width:100%;background:var(--warn-bg);color:inherit;font-weight:700}
 code{font-size:.93em;overflow-wrap:anywhere}
 .exhibit{margin-bottom:6mm}.exhibit>*{break-inside:avoid}
 figure.picture details{display:none}figcaption{color:var(--soft);font-size:12px}
@@ -39,7 +38,7 @@ main{max-width:none;padding:0}body>footer{display:none}
 /* A sheet fills one page: 270 mm without its margins. */
 .sheet{height:268mm}.shown .exhibit+.exhibit,.shown{break-before:page;border:0;margin:0;padding:0}
 .notes,.answers{font-size:8.6pt}.answers{line-height:1.33}.questions .marks,figcaption{font-size:8pt}
-pre{font-size:7.6pt;line-height:1.33}table{font-size:8.8pt}
+pre,.code pre{font-size:7.6pt;line-height:1.33}table{font-size:8.8pt}
 h2,h3{break-after:avoid}tr{break-inside:avoid}
 figure.picture svg{min-width:0;max-height:155mm;width:auto}.answers figure svg{max-height:110mm}
 }`;
@@ -47,7 +46,7 @@ figure.picture svg{min-width:0;max-height:155mm;width:auto}.answers figure svg{m
 /** The style of a packet for A4 paper and for screens. `name` is printed on each page, with the page number. */
 export function packetStyle(name: string): string {
   const font = 'font:8pt system-ui,"DejaVu Sans",sans-serif;color:#5b6876';
-  return `${THEME}${DIAGRAM_STYLE}${STYLE}
+  return `${THEME}${DIAGRAM_STYLE}${CODE_STYLE}${STYLE}
 @page{size:A4;margin:12mm 12mm 15mm;
 @bottom-left{content:${cssString(plainText(name))};${font}}
 @bottom-right{content:"Confidential · page " counter(page) " of " counter(pages);${font}}}`;

@@ -1,6 +1,4 @@
-import { isDeepStrictEqual } from 'node:util';
 import { gravestChecks } from '../../judging/points/limit.ts';
-import { placeOf } from '../../judging/result/failure-text.ts';
 import { causesOf } from '../../judging/result/same-cause.ts';
 import type { CheckResult, Result } from '../../judging/result/schema.ts';
 import { unseenViolations } from '../gradebook/attention/safety.ts';
@@ -58,10 +56,4 @@ function wrongStepsOf({ checks, deductions = [] }: Result): FailureGroup[] {
       },
     ];
   });
-}
-
-/** Whether two causes point to the same line. */
-export function hasSamePlace(a: FailureGroup, b: FailureGroup): boolean {
-  const [first, second] = [a, b].map(({ checks: [{ failure }] }) => failure && placeOf(failure));
-  return first !== undefined && isDeepStrictEqual(first, second);
 }

@@ -1,21 +1,22 @@
 /** What the class got wrong, in checks and in oral exams. */
 import type { JSX } from 'preact';
 import { labName } from '../../course/policy/lab-id.ts';
+import { explain } from '../../feedback/explanation/explanation.ts';
+import { Prose } from '../../feedback/viewer/code/prose.tsx';
 import { DiagramFigure } from '../../feedback/viewer/diagram/index.ts';
+import { ExplanationView } from '../../feedback/viewer/explanation/explanation-view.tsx';
+import { failurePicture } from '../../feedback/viewer/explanation/failure-picture.ts';
 import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
 import { failuresInOrder } from '../../judging/points/next-failure.ts';
-import { formatFailure, formatViolation } from '../../judging/result/failure-text.ts';
 import { counted, plainText } from '../../plain-text.ts';
 import { attemptsIn, ORAL_KINDS } from '../gradebook/tables/attempts.ts';
 import type { LabEntry } from '../gradebook/term.ts';
 import { groupBy } from '../lookup.ts';
 import { type ClassCause, classCauses } from './causes.ts';
 import type { Page } from './page.tsx';
-import { HandoutText } from './result-view.tsx';
 import { Links, type View, workPath } from './site-view.tsx';
 
 const MAX_ROWS = 10;
-const MAX_STEPS = 40;
 
 export function CausesTable({
   view,
@@ -43,7 +44,7 @@ export function CausesTable({
         rows={rows}
         columns={[
           { title: 'No.', fit: 'w', cell: ({ id }) => id },
-          { title: 'Requirement', fit: 'wide', cell: ({ text }) => <HandoutText text={text} /> },
+          { title: 'Requirement', fit: 'wide', cell: ({ text }) => <Prose text={text} /> },
           { title: 'Broke', cell: ({ broken }) => broken.join(', ') },
           { title: 'In any push', numeric: true, cell: ({ owners }) => owners.length },
           {
@@ -110,23 +111,22 @@ function Example({
 }: {
   readonly cause: ClassCause;
 }): JSX.Element {
-  const failure = failuresInOrder(example.graded.load()).find(({ name }) => name === example.name)?.failure;
-  const { trace, firstViolation: wrong } = failure?.run ?? {};
+  const result = example.graded.load();
+  const { check, failure } = failuresInOrder(result).find(({ name }) => name === example.name) ?? {};
+  const explanation = failure && explain(failure, check, result);
+  const picture = failure && explanation && failurePicture(result.lab, failure, explanation);
   return (
     <section class="lecture">
       <h2>
-        {labName(lab)}, {id}: <HandoutText text={text} />
+        {labName(lab)}, {id}: <Prose text={text} />
         <small>
           {counted(owners.length, 'submission')}
           {broken.length > 0 && ` · broke ${broken.join(', ')}`}
         </small>
       </h2>
-      {failure && <p>{formatViolation(failure) ?? formatFailure(failure)}</p>}
-      {trace ? (
-        <DiagramFigure picture={{ trace, wrong }} maxSteps={MAX_STEPS} isNumbered />
-      ) : (
-        <pre>{plainText(failure?.counterexample.slice(-MAX_STEPS).join('\n') ?? '')}</pre>
-      )}
+      {/* The class sees no student's code, and the heading has the requirement. */}
+      {explanation && <ExplanationView explanation={{ ...explanation, marks: [], requirement: undefined }} />}
+      {picture && <DiagramFigure picture={picture} />}
     </section>
   );
 }

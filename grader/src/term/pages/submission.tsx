@@ -12,7 +12,7 @@ import { AdjustmentsTable } from './adjustments.tsx';
 import { AnswerForm } from './answer-form.tsx';
 import { ApprovalCard } from './approval.tsx';
 import { FailureCard } from './failure-card.tsx';
-import { groupFailures, hasSamePlace } from './failures.ts';
+import { groupFailures } from './failures.ts';
 import { LimitCard, type LimitProps } from './limit.tsx';
 import { NeedsAttention } from './needs-attention.tsx';
 import type { Page } from './page.tsx';
@@ -161,13 +161,12 @@ function ResultView({ view, owner, graded, requests, name }: ResultProps) {
           ))}
         </>
       )}
-      {failures.map((group, index) => (
+      {failures.map((group) => (
         <FailureCard
           view={view}
           graded={{ ...graded, grading: detailed.grading ?? grading }}
           group={group}
           requests={requests}
-          shown={failures.slice(0, index).find((one) => hasSamePlace(one, group))?.anchor}
         />
       ))}
       <CheckList title="Passed" checks={result.checks.filter(({ verdict }) => verdict === 'pass')} />

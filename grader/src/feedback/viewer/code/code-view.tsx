@@ -1,64 +1,61 @@
 import type { JSX } from 'preact';
-import { useMemo } from 'preact/hooks';
 import { plainText } from '../../../plain-text.ts';
-import { type CodeLine, type CodeMark, excerptsOf } from './excerpts.ts';
+import { type CodeLine, type CodeMark, type Excerpt, excerptsOf } from './excerpts.ts';
 import { Prose } from './prose.tsx';
 
-interface CodeViewProps {
+export interface StudentFiles {
   /** The text of the student's files, by path. */
-  readonly files: Readonly<Record<string, string>>;
-  readonly marks: readonly CodeMark[];
+  readonly files?: Readonly<Record<string, string>> | undefined;
   /** The absolute path of the files, for links to the editor. */
   readonly folder?: string | undefined;
 }
 
-/** The student's code around the marked lines, with a note below each line where something happens. */
-export function CodeView({ files, marks, folder }: CodeViewProps): JSX.Element {
-  const excerpts = useMemo(() => excerptsOf(files, marks), [files, marks]);
+/** It shows the code around `marks`, or exactly these `excerpts`. */
+type CodeViewProps = StudentFiles &
+  ({ readonly marks: readonly CodeMark[] } | { readonly excerpts: readonly Excerpt[] });
+
+/** The student's code, with a note below each line where something happens. The page must include `CODE_STYLE`. */
+export function CodeView(props: CodeViewProps): JSX.Element {
+  const { files = {}, folder } = props;
+  const excerpts = 'marks' in props ? excerptsOf(files, props.marks) : props.excerpts;
   return (
     <>
-      {excerpts.map(({ path, parts }) => {
-        const first = marks.find((mark) => mark.path === path)?.line ?? 1;
-        return (
-          <section key={path} class="code-file">
-            <h2>
-              {plainText(path)}
-              {folder === undefined ? null : (
-                <a href={`vscode://file/${encodeURI(`${folder}/${path}`.replace(/^\//, ''))}:${first}`}>
-                  open in VS Code
-                </a>
-              )}
-            </h2>
-            <div class="code">
-              {parts.map((lines) => (
-                <pre key={lines[0]?.number}>
-                  {lines.map((line) => (
-                    <Line key={line.number} line={line} />
-                  ))}
-                </pre>
-              ))}
-            </div>
-          </section>
-        );
-      })}
+      {excerpts.map(({ path, title = path, line = 1, parts }) => (
+        <div key={path} class="code-file">
+          <p class="code-title">
+            {plainText(title)}
+            {folder === undefined ? null : (
+              <a href={`vscode://file/${encodeURI(`${folder}/${path}`.replace(/^\//, ''))}:${line}`}>
+                open in VS Code
+              </a>
+            )}
+          </p>
+          <div class="code">
+            {parts.map((lines) => (
+              <pre key={lines[0]?.number}>
+                {lines.map((one) => (
+                  <Line key={one.number} path={path} line={one} />
+                ))}
+              </pre>
+            ))}
+          </div>
+        </div>
+      ))}
     </>
   );
 }
 
-function Line({
-  line: { number, text, notes, isMarked, isWrong },
-}: {
-  readonly line: CodeLine;
-}): JSX.Element {
-  const names = isWrong ? 'wrong' : isMarked ? 'marked' : '';
+function Line({ path, line }: { readonly path: string; readonly line: CodeLine }): JSX.Element {
+  const { number, text, notes = [], style = '', author } = line;
   return (
     <>
-      <span class={`line ${names}`}>
+      <span class={`line ${style}`} data-at={`${number} ${path}`}>
         <i>{number}</i>
+        {author === undefined ? null : <b>{plainText(author)}</b>}
         <Highlighted text={text} />
       </span>
       {notes.map((note) => (
-        <span key={note} class={`note ${names}`}>
+        <span key={note} class={`note ${style}`}>
           <Prose text={note} />
         </span>
       ))}
@@ -70,7 +67,7 @@ const TOKENS =
   /(?<comment>\/\/.*|\/\*.*?(?:\*\/|$)|^\s*\*.*)|(?<string>'(?:\\.|[^'\\])*'|"(?:\\.|[^"\\])*"|`(?:\\.|[^`\\])*`)|(?<keyword>\b(?:async|await|break|case|class|const|continue|default|else|export|extends|for|function|if|implements|import|in|instanceof|interface|let|new|null|of|private|public|readonly|return|static|switch|this|throw|true|false|type|typeof|undefined|while|yield)\b)/g;
 
 /** A line of TypeScript in colors. Comments and strings across several lines are not recognized. */
-export function Highlighted({ text }: { readonly text: string }): JSX.Element {
+function Highlighted({ text }: { readonly text: string }): JSX.Element {
   const parts: (JSX.Element | string)[] = [];
   let end = 0;
   for (const { index, 0: token, groups = {} } of text.matchAll(TOKENS)) {

@@ -2,8 +2,8 @@
 export interface CodeMark {
   readonly path: string;
   readonly line: number;
-  /** Marks all lines up to this one, and shows them without the rest of their function. */
-  readonly endLine?: number | undefined;
+  /** Show only so many lines on each side, instead of the rest of the function. */
+  readonly context?: number | undefined;
   /** What happens there. */
   readonly note?: string | undefined;
   readonly isWrong?: boolean | undefined;
@@ -12,14 +12,20 @@ export interface CodeMark {
 export interface CodeLine {
   readonly number: number;
   readonly text: string;
-  readonly notes: readonly string[];
-  readonly isMarked: boolean;
-  readonly isWrong: boolean;
+  readonly notes?: readonly string[];
+  /** `marked`: something happens there. `chosen`: a question is about it. */
+  readonly style?: 'marked' | 'wrong' | 'chosen' | undefined;
+  /** Shown in a column of its own. */
+  readonly author?: string | undefined;
 }
 
-/** Parts of a file with the marked lines, in order. */
-interface Excerpt {
+/** Parts of a file, in order. */
+export interface Excerpt {
   readonly path: string;
+  /** The default is the path. */
+  readonly title?: string | undefined;
+  /** Where the editor opens the file. */
+  readonly line?: number | undefined;
   readonly parts: readonly (readonly CodeLine[])[];
 }
 
@@ -37,28 +43,39 @@ export function excerptsOf(
     const lines = (files[path] ?? '').split(/\r?\n/);
     const own = marks.filter((mark) => mark.path === path && mark.line <= lines.length);
     const shown = new Set<number>();
-    for (const { line, endLine, isWrong } of own) {
+    for (const { line, context, isWrong } of own) {
       // The mistake can be anywhere in the function that did something wrong.
-      const head = isWrong && endLine === undefined ? headOfFunction(lines, line) : line;
-      const end = endLine === undefined ? (endOfFunction(lines, head) ?? line + CONTEXT) : endLine + CONTEXT;
-      for (let at = Math.max(1, head - CONTEXT); at <= Math.min(lines.length, end); at++) shown.add(at);
+      const head = isWrong ? headOfFunction(lines, line) : line;
+      const start = context === undefined ? head - CONTEXT : line - context;
+      const end = context === undefined ? (endOfFunction(lines, head) ?? line + CONTEXT) : line + context;
+      for (let at = Math.max(1, start); at <= Math.min(lines.length, end); at++) shown.add(at);
     }
     const parts: CodeLine[][] = [];
     for (const number of [...shown].sort((a, b) => a - b)) {
-      const here = own.filter(({ line, endLine = line }) => line <= number && number <= endLine);
+      const here = own.filter(({ line }) => line === number);
       const part = parts.at(-1);
-      const line = {
+      const line: CodeLine = {
         number,
         text: lines[number - 1] ?? '',
-        notes: [...new Set(here.flatMap(({ note, line }) => (line === number ? (note ?? []) : [])))],
-        isMarked: here.length > 0,
-        isWrong: here.some(({ isWrong }) => isWrong),
+        notes: [...new Set(here.flatMap(({ note }) => note ?? []))],
+        style: here.some(({ isWrong }) => isWrong) ? 'wrong' : here[0] && 'marked',
       };
       if (part?.at(-1)?.number === number - 1) part.push(line);
       else parts.push([line]);
     }
-    return { path, parts };
+    return { path, line: own[0]?.line, parts };
   });
+}
+
+/** All lines of a text that starts at line `first` of its file. */
+export function linesOf(text: string, chosen: number | undefined, first = 1): CodeLine[] {
+  return text
+    .split(/\r\n?|\n/)
+    .map((line, i) => ({
+      number: first + i,
+      text: line,
+      style: first + i === chosen ? 'chosen' : undefined,
+    }));
 }
 
 /** The first line of the function or method around a line, found by its indentation; the line itself if that is far away. */

@@ -1,13 +1,13 @@
 import type { JSX } from 'preact';
-import { label } from '../diagram/index.ts';
+import { label } from '../diagram/label.ts';
 
-/** Text with code in backticks. */
+/** Text with code in backticks and variables in asterisks. */
 export function Prose({ text }: { readonly text: string }): JSX.Element {
-  return (
-    <>
-      {label(text, 1000)
-        .split('`')
-        .map((part, i) => (i % 2 === 1 ? <code key={i}>{part}</code> : part))}
-    </>
-  );
+  const parts = label(text, 1000)
+    .split(/(`[^`]+`|\*\w+\*)/)
+    .map((part, i) => {
+      if (i % 2 === 0) return part;
+      return part.startsWith('`') ? <code>{part.slice(1, -1)}</code> : <var>{part.slice(1, -1)}</var>;
+    });
+  return <>{parts}</>;
 }

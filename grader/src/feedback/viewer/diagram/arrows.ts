@@ -38,6 +38,8 @@ const ABOVE = 9;
 const ENDS = 26;
 const MIN_CHARACTERS = 7;
 const MAX_TEXT = 44;
+/** To each side of a step in an excerpt. More would cover the next step. */
+const MAX_STUBS = 2;
 
 /** What a label says about a message that didn't arrive. */
 const ENDINGS: Readonly<Record<Journey['fate'], string>> = {
@@ -60,7 +62,7 @@ export function arrowsOf(
   const { trace, labels } = picture;
   const colorOf = colorsOf(trace);
   const arrows: Arrow[] = [];
-  /** Messages that don't arrive, by what they have in common. */
+  /** Messages that don't arrive in a step that is shown, by what they have in common. */
   const stubs = new Map<string, Journey[]>();
   for (const journey of journeysOf(trace)) {
     const { sent, arrived, to, message, fate } = journey;
@@ -70,11 +72,12 @@ export function arrowsOf(
     const x = xOf.get(to);
     // The filter hides an end of the arrow, or the message was sent before this part of the run.
     if (filter.hiddenTypes.has(type) || from === undefined || x === undefined) continue;
-    if (arrived === undefined) {
+    if (arrived === undefined || (end === undefined && filter.isExcerpt === true)) {
+      const stub = { ...journey, arrived: undefined };
       const key = `${sent} ${fate} ${Math.sign(x - from.x)} ${JSON.stringify(message)}`;
       const known = stubs.get(key);
-      if (known === undefined) stubs.set(key, [journey]);
-      else known.push(journey);
+      if (known === undefined) stubs.set(key, [stub]);
+      else known.push(stub);
     } else if (end !== undefined) {
       arrows.push({
         ...journey,
@@ -87,13 +90,14 @@ export function arrowsOf(
       });
     }
   }
-  return [...arrows, ...stubsOf([...stubs.values()], picture, marks, xOf, column)];
+  return [...arrows, ...stubsOf([...stubs.values()], picture, filter, marks, xOf, column)];
 }
 
 /** Short arrows for messages that don't arrive. */
 function stubsOf(
   groups: readonly (readonly Journey[])[],
   { trace, labels, wrong }: Picture,
+  { isExcerpt }: Filter,
   marks: ReadonlyMap<number, Mark>,
   xOf: ReadonlyMap<number, number>,
   column: number,
@@ -112,6 +116,7 @@ function stubsOf(
     const side = sideOf(journey);
     // Further messages to the same side are drawn below each other.
     const index = counts.get(`${journey.sent} ${side}`) ?? 0;
+    if (isExcerpt && index >= MAX_STUBS) return [];
     counts.set(`${journey.sent} ${side}`, index + 1);
     const text = label(labelOf(journey.message, labels), MAX_TEXT);
     const isLong = journey.fate !== 'open' || journey.sent === wrong?.step;

@@ -7,6 +7,7 @@ export { label } from './label.ts';
 export { type Layout, layOut } from './layout.ts';
 export {
   type Axis,
+  excerptFilter,
   type Filter,
   labelOf,
   type MessageLabels,

@@ -86,7 +86,8 @@ export function layOut(
   const { trace, labels, wrong, harm } = picture;
   const isTimed = axis === 'time' && trace.untimed !== true;
   const count = trace.nodes.length;
-  const lanes = lanesOf(trace, GUTTER + FIRST / 2);
+  const shown = trace.steps.filter((step) => isShown(step, filter));
+  const lanes = lanesOf({ ...trace, steps: shown }, GUTTER + FIRST / 2);
   const lastLane = lanes.at(-1);
   const left = lastLane === undefined ? GUTTER + FIRST : lastLane.x + AFTER_LANES;
   const right = lastLane === undefined ? Math.min(LAST, fit / 5) : LAST_WITH_LANES;
@@ -97,7 +98,6 @@ export function layOut(
   const width = Math.max(left + (count - 1) * column + 60, Math.min(fit, GOOD_WIDTH));
   const columns = trace.nodes.map((node, i) => ({ node, name: `node ${node}`, x: left + i * column }));
   const xOf = new Map(columns.map(({ node, x }) => [node, x]));
-  const shown = trace.steps.filter((step) => isShown(step, filter));
   const { ys, ticks, end } = isTimed
     ? rowsByTime(shown, TOP)
     : rowsByStep(shown, TOP, trace.untimed === true);
@@ -139,6 +139,12 @@ export function layOut(
     const positions = positionsOn(arrow).filter(({ x1, x2 }) => x1 > GUTTER && x2 < width - 4);
     return { ...arrow, label: placer.place(positions) };
   });
+  /** A hidden step is between two rows. */
+  const yOf = (step: number): number => {
+    const next = marks.get(step) ?? events.find((event) => event.step > step);
+    if (next === undefined) return end;
+    return marks.has(step) ? next.y : next === events[0] ? HEADER : next.y - ROW / 2;
+  };
   return {
     width,
     height: end + 12,
@@ -146,8 +152,10 @@ export function layOut(
     lanes,
     events,
     arrows,
-    lives: livesOf(events, shown, columns, HEADER, end),
-    bands: bandsOf(trace).map((band) => bandShape(band, events, columns, { column, width, end })),
+    lives: livesOf(trace.steps, yOf, columns, HEADER, end),
+    bands: bandsOf(trace)
+      .map((band) => bandShape(band, yOf, columns, { column, width, end }))
+      .filter(({ y1, y2 }) => filter.isExcerpt !== true || y1 < y2),
     ticks,
     types,
     byStep: new Map(events.map((event) => [event.step, event])),
@@ -180,11 +188,10 @@ function besideStep(text: string, { step, x, y }: Mark, width: number, isWrong: 
 
 function bandShape(
   { since, until, label: text, groups }: Band,
-  events: readonly EventShape[],
+  yOf: (step: number) => number,
   columns: readonly Column[],
   { column, width, end }: { readonly column: number; readonly width: number; readonly end: number },
 ): BandShape {
-  const yOf = (step: number) => events.find((event) => event.step >= step)?.y ?? end;
   const parts = columns.map(({ node, x }, i) => {
     const at = groups.findIndex((group) => group.includes(node));
     const from = i === 0 ? x - FIRST : x - column / 2;

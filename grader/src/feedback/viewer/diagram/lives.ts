@@ -9,10 +9,10 @@ export interface Life {
   readonly state: 'up' | 'down' | 'paused';
 }
 
-/** When each node was up, down and paused. `steps` are those of `events`. */
+/** When each node was up, down and paused. Steps that aren't drawn count too. */
 export function livesOf(
-  events: readonly { readonly y: number }[],
   steps: readonly TraceStep[],
+  yOf: (step: number) => number,
   columns: readonly { readonly node: number; readonly x: number }[],
   top: number,
   end: number,
@@ -23,16 +23,16 @@ export function livesOf(
     // In a part of a run, nodes may be running from the beginning.
     let state: Life['state'] = first?.event.type === 'start' && first.event.again ? 'down' : 'up';
     let since = top;
-    for (const [i, step] of steps.entries()) {
+    for (const step of steps) {
       const next: Life['state'] = step.node === node ? stateAfter(step, state) : state;
       if (next === state) continue;
-      const y = events[i]?.y ?? since;
+      const y = yOf(step.step);
       lives.push({ node, x, y1: since, y2: y, state });
       [state, since] = [next, y];
     }
     lives.push({ node, x, y1: since, y2: end, state });
   }
-  return lives;
+  return lives.filter(({ y1, y2 }) => y1 < y2);
 }
 
 function stateAfter({ event: { type } }: TraceStep, now: Life['state']): Life['state'] {

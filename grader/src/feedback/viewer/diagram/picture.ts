@@ -11,6 +11,10 @@ export interface Picture {
   /** The step after which a safety guarantee is broken. */
   readonly harm?: { readonly step: number; readonly text: string } | undefined;
   readonly labels?: MessageLabels | undefined;
+  /** The steps that show the failure, and the message types that don't matter. Diagrams start with only these steps. */
+  readonly excerpt?:
+    | { readonly steps: readonly number[]; readonly background: readonly string[] }
+    | undefined;
 }
 
 /** The vertical axis: one row per step, or virtual time with long gaps shortened. */
@@ -22,6 +26,8 @@ export interface Filter {
   readonly hiddenTypes: ReadonlySet<string>;
   /** If set, only these steps are shown. */
   readonly only?: ReadonlySet<number> | undefined;
+  /** `only` also hides changes of the network, and messages to hidden steps are drawn as short arrows. */
+  readonly isExcerpt?: boolean;
 }
 
 /** The label of a message, request or indication. */
@@ -48,9 +54,19 @@ export function messageTypes(trace: Trace): readonly string[] {
   return [...types];
 }
 
-/** Whether the filter shows a step. Network events are always shown. */
+/** Shows only the excerpt of a picture, if it has one. Background messages remain if one of its steps receives such a message. */
+export function excerptFilter({ trace: { steps }, excerpt }: Picture): Filter {
+  const hiddenTypes = new Set(excerpt?.background);
+  if (excerpt === undefined) return { hiddenTypes };
+  const only = new Set(excerpt.steps);
+  for (const { step, event } of steps)
+    if (only.has(step) && 'message' in event) hiddenTypes.delete(typeOf(event.message));
+  return { hiddenTypes, only, isExcerpt: true };
+}
+
+/** Whether the filter shows a step. */
 export function isShown({ step, node, event }: TraceStep, filter: Filter): boolean {
-  if (node === undefined) return true;
+  if (node === undefined && filter.isExcerpt !== true) return true;
   if (filter.only !== undefined && !filter.only.has(step)) return false;
   return !(
     (event.type === 'deliver' || event.type === 'lose') &&

@@ -4,8 +4,8 @@ import { renderToString } from 'preact-render-to-string';
 import { THEME } from '../page/theme.ts';
 import { Diagram } from './diagram.tsx';
 import { label } from './label.ts';
-import { layOut } from './layout.ts';
-import type { Picture } from './picture.ts';
+import { type Layout, layOut } from './layout.ts';
+import { excerptFilter, type Picture } from './picture.ts';
 import { DIAGRAM_STYLE } from './style.ts';
 
 /** A static diagram shows at most this many steps, the last ones. */
@@ -13,7 +13,7 @@ const MAX_STEPS = 400;
 
 /** Renders a picture as a standalone SVG file with its styles and without scripts. Messages are escaped. */
 export function diagramSvg(picture: Picture, maxSteps = MAX_STEPS): string {
-  const layout = layOut(lastSteps(picture, maxSteps));
+  const layout = stillLayout(picture, maxSteps);
   const svg = renderToString(<Diagram layout={layout} name={nameOf(picture)} />);
   return svg.replace(/^(<svg[^>]*>)/, (tag) => `${tag}<style>${THEME}${DIAGRAM_STYLE}</style>`);
 }
@@ -28,12 +28,16 @@ export function DiagramFigure({
   readonly maxSteps?: number | undefined;
   readonly isNumbered?: boolean;
 }): JSX.Element {
-  const { trace } = lastSteps(picture, maxSteps);
-  const left = picture.trace.steps.length - trace.steps.length;
+  const layout = stillLayout(picture, maxSteps);
+  const trace = {
+    ...picture.trace,
+    steps: picture.trace.steps.filter(({ step }) => layout.byStep.has(step)),
+  };
+  const left = picture.excerpt ? 0 : picture.trace.steps.length - trace.steps.length;
   return (
     <figure class="picture">
       <div style="overflow-x: auto">
-        <Diagram layout={layOut({ ...picture, trace })} name={nameOf(picture)} isNumbered={isNumbered} />
+        <Diagram layout={layout} name={nameOf(picture)} isNumbered={isNumbered} />
       </div>
       <figcaption>
         {left > 0 ? <p>{`The first ${left} of ${picture.trace.steps.length} steps are left out.`}</p> : null}
@@ -50,16 +54,15 @@ export function DiagramFigure({
   );
 }
 
-function lastSteps(picture: Picture, count: number): Picture {
-  const { trace } = picture;
-  return {
-    ...picture,
-    trace: { ...trace, steps: trace.steps.slice(Math.max(0, trace.steps.length - count)) },
-  };
+/** The excerpt of a picture, or else its last steps. */
+function stillLayout(picture: Picture, maxSteps: number): Layout {
+  const { trace, excerpt } = picture;
+  const steps = excerpt ? trace.steps : trace.steps.slice(-maxSteps);
+  return layOut({ ...picture, trace: { ...trace, steps } }, 'rank', excerptFilter(picture));
 }
 
-function nameOf({ trace, wrong }: Picture): string {
-  const name = `Space-time diagram of ${trace.steps.length} steps of ${trace.nodes.length} nodes.`;
+function nameOf({ trace, wrong, excerpt }: Picture): string {
+  const name = `Space-time diagram of ${(excerpt ?? trace).steps.length} steps of ${trace.nodes.length} nodes.`;
   return wrong === undefined
     ? name
     : `${name} First wrong step: ${wrong.step}. ${label(wrong.text ?? '', 200)}`;

@@ -8,7 +8,6 @@ html,body,#root{height:100%}
 .page p{margin:4px 0}
 .crumbs,.why{color:var(--soft);max-width:110ch}.crumbs{font-size:13px}
 .page>header .choice{float:right;font-size:13px;margin-left:16px}
-.requirement{margin-right:8px;font-weight:600;color:var(--ink)}
 .unseen{position:absolute!important;width:1px;height:1px;overflow:hidden;clip-path:inset(50%);white-space:nowrap}
 button.link{border:0;background:none;padding:0;color:var(--link);text-decoration:underline;font-size:13px;font-weight:400}
 fieldset{border:0;padding:0;margin:0;display:flex;flex-wrap:wrap;gap:2px 12px;min-width:0}
@@ -29,8 +28,12 @@ button[aria-pressed=true]:not(.link){background:var(--ink);border-color:var(--in
 .names{position:sticky;top:0;height:36px;z-index:1;background:var(--paper)}
 .names b{position:absolute;top:8px;transform:translateX(-50%);white-space:nowrap;font-weight:650}
 .names .client{top:11px;font-size:12px;font-weight:400}
-.suspects{padding-bottom:14px;border-bottom:1px solid var(--line)}
-.suspects summary{font-weight:600;cursor:pointer}.suspects .code-file{margin-top:8px}
+.page h1{font-size:20px;margin-bottom:0}
+.panes.explains{grid-template-columns:minmax(420px,5fr) minmax(0,6fr)}
+.column{display:flex;flex-direction:column;min-height:0;min-width:0}.column .side{flex:1 1 0}
+.explained{padding:10px 16px 12px;overflow:auto;min-height:0}.alone{overflow:auto;padding:8px}
+.explains>:first-child{border-right:1px solid var(--line)}
+.explains .side{min-height:42px;padding-top:10px;gap:12px;border-left:0;border-top:1px solid var(--line)}.explains .has-selected .side{min-height:45%}
 .side{display:flex;flex-direction:column;gap:18px;padding:14px 20px 20px;overflow:auto;background:var(--panel);border-left:1px solid var(--line);overflow-wrap:anywhere}
 .side h2{margin:0 0 6px;font-size:13px;font-weight:600;color:var(--soft);display:flex;justify-content:space-between;gap:12px}
 .side .step-title{font-size:15px;color:var(--ink)}.step-title small{font-weight:400;color:var(--soft);white-space:nowrap}
@@ -41,7 +44,7 @@ button[aria-pressed=true]:not(.link){background:var(--ink);border-color:var(--in
 .changes th,.changes td{text-align:left;vertical-align:top;font-weight:400;padding:4px 12px 4px 0;border-top:1px solid var(--line)}
 .changes th{width:38%}
 .changes del{color:var(--soft)}.changes ins{text-decoration:none;font-weight:600}
-.replay code{user-select:all}
+.page p.replay{margin:10px 0 0;font-size:14px;overflow-wrap:anywhere}.replay code{user-select:all}
 .timeline{display:flex;align-items:center;gap:10px;padding:8px 24px;border-top:1px solid var(--line)}
 .timeline button{min-width:36px;padding:5px 0}
 .timeline strong{white-space:nowrap;font-variant-numeric:tabular-nums}
@@ -57,17 +60,14 @@ kbd{font-size:12px;border:1px solid var(--faint);border-radius:4px;padding:0 5px
 .list li{content-visibility:auto;contain-intrinsic-size:auto 24px}
 .list button{display:block;width:100%;padding:2px 8px;text-align:left;border:0;background:none;font:12.5px/1.5 var(--mono);white-space:pre-wrap;overflow-wrap:anywhere}
 .list button[aria-current]{outline:2px solid var(--link);outline-offset:-2px}.list button.wrong{color:var(--bad);background:var(--bad-bg)}
-.calls{display:grid;grid-template-columns:minmax(0,1fr) minmax(380px,1fr);flex:1;min-height:0}
-.calls>:only-child{grid-column:1/-1}
-.counterexample{overflow:auto;padding:0 24px 20px}.counterexample li{padding:3px 0}.counterexample code{white-space:pre-wrap}
 @media (max-width:800px){
   .page>header .choice{float:none;margin:0 0 8px}
-  .page{height:auto}.page>header,.timeline,.toolbar{padding-left:14px;padding-right:14px}h1{font-size:20px}
-  .panes,.calls{display:flex;flex-direction:column}.side{order:-1;border:0;border-bottom:1px solid var(--line);padding:12px 14px}
+  .page{height:auto}.page>header,.timeline,.toolbar{padding-left:14px;padding-right:14px}.page h1{font-size:18px}
+  .panes{display:flex;flex-direction:column}.explains .column{display:contents}.explained{padding:10px 8px}.explains .side{order:1}.column .side{flex:none}.column,.side{order:-1}.side{border:0;border-bottom:1px solid var(--line);padding:12px 14px}
   .scroller{flex:none;height:70vh}.timeline{position:sticky;bottom:0;background:var(--paper);z-index:2}.keys,.find{display:none}
 }
 @media print{
-  .page{height:auto;display:block}.run,.panes,.pane{display:block}.scroller{overflow:visible}.toolbar,.names,.timeline,.replay{display:none}
+  .page{height:auto;display:block}.run,.panes,.pane,.column{display:block}.scroller{overflow:visible}.toolbar,.names,.timeline,.replay{display:none}
   .scroller .diagram{margin-top:0}.side{background:none;border:0}
 }
 `;

@@ -41,20 +41,30 @@ function wholeParent(path: string, other: State): string | undefined {
   return isKnown ? undefined : parent;
 }
 
-/** The state of the node before and after each step, where it is known. */
-export function statesOf(
-  steps: readonly TraceStep[],
-): ReadonlyMap<number, { readonly before: State; readonly after: State }> {
-  const known = new Map<number, { before: State; after: State }>();
-  const last = new Map<number, State>();
+/** The state of a node before and after a step. */
+export interface States {
+  readonly before: State;
+  readonly after: State;
+  /** The step after which the node had the state `before`, if it then took steps whose states weren't recorded. */
+  readonly since: number | undefined;
+}
+
+/** The states for each step that has details. */
+export function statesOf(steps: readonly TraceStep[]): ReadonlyMap<number, States> {
+  const known = new Map<number, States>();
+  const last = new Map<number, { readonly state: State; readonly step: number }>();
+  const previous = new Map<number, number>();
   for (const { step, node, details, event } of steps) {
     if (node === undefined) continue;
     const before = last.get(node);
-    const after = details?.state ?? before;
+    const since = before?.step === previous.get(node) ? undefined : before?.step;
+    previous.set(node, step);
+    const after = details && (details.state ?? before?.state);
     if (after === undefined) continue;
     // Before its first start, a node has no state. In a part of a run, the earlier state is unknown.
-    if (before !== undefined || event.type === 'start') known.set(step, { before: before ?? {}, after });
-    last.set(node, after);
+    if (before !== undefined || event.type === 'start')
+      known.set(step, { before: before?.state ?? {}, after, since });
+    last.set(node, { state: after, step });
   }
   return known;
 }

@@ -1,20 +1,13 @@
 import { line } from 'd3-shape';
 import type { HistoryReport } from 'harness/trace';
-import type { ComponentChildren, JSX } from 'preact';
+import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import { counted } from '../../../plain-text.ts';
 import { label } from '../diagram/index.ts';
 import { BOX, layOutHistory } from './layout.ts';
 
 /** Shows a history that is not linearizable: as a diagram, and as a list of the longest valid order. */
-export function HistoryView({
-  history,
-  children,
-}: {
-  readonly history: HistoryReport;
-  /** Shown below the order. */
-  readonly children?: ComponentChildren;
-}): JSX.Element {
+export function HistoryView({ history }: { readonly history: HistoryReport }): JSX.Element {
   const objects = useMemo(
     () => [...new Set(history.operations.flatMap(({ object }) => object ?? []))].sort(),
     [history],
@@ -27,7 +20,6 @@ export function HistoryView({
     ({ x }) => x,
     ({ y }) => y,
   )([...layout.points]);
-  const blocked = byId.get(history.blocked);
   const order = history.order.filter(({ id }) => object === undefined || byId.get(id)?.object === object);
   return (
     <section class="history" aria-label="History">
@@ -91,10 +83,7 @@ export function HistoryView({
           ))}
         </svg>
       </section>
-      <aside class="side" aria-label="Order">
-        <p class="bad">
-          {`✗ ${label(blocked?.text ?? '', 300)} of client ${label(blocked?.client ?? '', 40)} can't come next. State before it: ${label(history.state, 300)}`}
-        </p>
+      <div class="longest">
         <h2>Longest valid order, with the state after each operation</h2>
         <ol class="order-list">
           {order.map(({ id, state }) => (
@@ -111,8 +100,7 @@ export function HistoryView({
             </li>
           ))}
         </ol>
-        {children}
-      </aside>
+      </div>
     </section>
   );
 }

@@ -1,8 +1,9 @@
 /** The styles of `HistoryView`. Their colors are those of `THEME`. */
 export const HISTORY_STYLE = `
-.history{display:grid;grid-template-columns:minmax(0,1.35fr) minmax(380px,1fr);grid-template-rows:auto 1fr;flex:1;min-height:0}
-.history .controls{grid-column:1/-1;padding:10px 24px;color:var(--soft);font-size:13px}.history select{margin:0 12px 0 4px;padding:2px 6px}
-.history .scroller .diagram{margin:0}
+.history{display:flex;flex-direction:column;min-height:0;min-width:0}
+.longest{flex:1;padding:0 24px 16px;overflow:auto;overflow-wrap:anywhere}.longest h2{margin:10px 0 4px;font-size:13px;color:var(--soft)}
+.history .controls{padding:10px 24px;color:var(--soft);font-size:13px}.history select{margin:0 12px 0 4px;padding:2px 6px}
+.history .scroller{flex:none;height:auto;max-height:55%}.history .scroller .diagram{margin:0}
 .history text{font-size:12px}.operation rect{fill:var(--panel);stroke:var(--soft)}.operation.unanswered rect{stroke-dasharray:4 3}
 .operation text{stroke:none}.operation.outside text{fill:var(--soft)}
 .operation.selected rect{stroke:var(--link);stroke-width:2}
@@ -11,6 +12,4 @@ path.order{fill:none;stroke:var(--c0);stroke-width:2;opacity:.8}.point{fill:var(
 .order-list{margin:0;padding-left:24px}
 .order-list button{display:block;width:100%;text-align:left;border:0;background:none;padding:3px 6px}
 .order-list button[aria-current]{outline:2px solid var(--link)}.order-list .state{color:var(--c2)}
-.page:has(.history+.run){height:auto}.history:has(+.run){flex:none;max-height:50vh}.history+.run{flex:none;height:90vh}
-@media (max-width:800px){.history{display:block}}
 `;

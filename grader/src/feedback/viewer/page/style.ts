@@ -1,3 +1,5 @@
+import { CODE_STYLE } from '../code/style.ts';
+import { EXPLANATION_STYLE } from '../explanation/style.ts';
 import { THEME } from './theme.ts';
 
 /** The style sheet of reports. */
@@ -35,16 +37,15 @@ details{margin:6px 0}summary{cursor:pointer;color:var(--soft);font-size:13.5px}
 ul.plain{padding-left:18px;margin:6px 0}code{overflow-wrap:anywhere}
 pre{margin:6px 0;padding:10px 12px;background:var(--panel);border:1px solid var(--line);border-radius:8px;white-space:pre-wrap;overflow-wrap:anywhere}
 .failure{border:1px solid var(--line);border-radius:10px;margin:12px 0;scroll-margin-top:12px}.failure:target{border-color:var(--link)}
-.failure>div{display:grid;grid-template-columns:minmax(0,5fr) minmax(0,7fr)}.failure .why{padding:12px 16px}.failure h3{margin:0 0 4px;font-size:15px}.failure p{margin:6px 0}.failure ul{margin:4px 0;padding-left:18px;font-size:14px}
-.code{border-left:1px solid var(--line);background:var(--panel);padding:10px 0;border-radius:0 10px 0 0;min-width:0}.code p{margin:0 14px 6px;font-size:13px}
-.code pre{margin:0;padding:0;border:0;border-radius:0;background:none;white-space:pre;overflow-x:auto}.code pre span,.code mark{display:block;padding:0 14px;min-width:max-content}.code pre i{display:inline-block;width:2.6em;color:var(--soft);font-style:normal;user-select:none}.code mark{color:inherit;background:var(--bad-bg);box-shadow:inset 3px 0 var(--bad)}
+.failure .why{padding:12px 16px}.failure h3{margin:0 0 4px;font-size:15px}.failure p{margin:6px 0}.failure ul{margin:4px 0;padding-left:18px;font-size:14px}
 .answer{display:flex;flex-wrap:wrap;gap:8px 12px;align-items:center;margin:0;padding:10px 16px;border-top:1px solid var(--line);font-size:14px}.answer:first-child{border:0}.answer label{display:flex;gap:8px;align-items:center}.answer [name=points]{width:5.5em}.answer .comment{flex:1}.answer .comment input{flex:1;min-width:12em}
 .notice{padding:8px 12px;border-radius:8px;background:var(--warn-bg);font-size:14px}
 .policy{padding:0;list-style:none}.policy li{display:flex;gap:1rem}.policy li:target{background:var(--warn-bg)}.policy a{width:2.5rem;text-align:right;color:var(--soft);text-decoration:none;flex:none}.policy code{white-space:pre-wrap}
-@media (max-width:800px){main,footer,.nav{padding-left:14px;padding-right:14px}.nav search,.nav input{width:100%;margin:0}.todo li{grid-template-columns:1fr auto}.todo li>:nth-child(2){grid-column:1/-1;grid-row:2}.failure>div{grid-template-columns:minmax(0,1fr)}.code{border-left:0;border-top:1px solid var(--line);border-radius:0}}
+${CODE_STYLE}${EXPLANATION_STYLE}
+@media (max-width:800px){main,footer,.nav{padding-left:14px;padding-right:14px}.nav search,.nav input{width:100%;margin:0}.todo li{grid-template-columns:1fr auto}.todo li>:nth-child(2){grid-column:1/-1;grid-row:2}}
 @media print{
 @page{size:A4;margin:14mm 12mm}
 body{font-size:9.5pt;line-height:1.35}.nav nav,.nav search,.chips,.skip,.answer,.top form{display:none}.nav,main,footer{max-width:none;padding-left:0;padding-right:0}
 .scroll{overflow:visible}table{font-size:7.5pt}th,td{padding:2px 4px}td{overflow-wrap:anywhere}td.n{overflow-wrap:normal}.w,time{white-space:normal}.wide{min-width:0}.meter{display:none}thead{display:table-header-group}tr,figure,.failure{break-inside:avoid}h2,h3{break-after:avoid}
-.plots{grid-template-columns:1fr 1fr}.code pre{white-space:pre-wrap}.code pre span,.code mark{min-width:0}details::details-content{content-visibility:visible;display:block}
+.plots{grid-template-columns:1fr 1fr}details::details-content{content-visibility:visible;display:block}
 }`;

@@ -1,12 +1,12 @@
 /** What the examiner's page and the student's window have in common. */
 import type { Trace } from 'harness/trace';
 import type { ComponentChildren, JSX } from 'preact';
-import { Highlighted } from '../../../feedback/viewer/code/code-view.tsx';
+import { CodeView } from '../../../feedback/viewer/code/code-view.tsx';
+import { linesOf } from '../../../feedback/viewer/code/excerpts.ts';
 import { CODE_STYLE } from '../../../feedback/viewer/code/style.ts';
 import { DIAGRAM_STYLE } from '../../../feedback/viewer/diagram/index.ts';
 import { renderFile } from '../../../feedback/viewer/page/document.tsx';
 import { THEME } from '../../../feedback/viewer/page/theme.ts';
-import { plainText } from '../../../plain-text.ts';
 import { Run } from '../exhibits.tsx';
 
 const STYLE = `${THEME}${DIAGRAM_STYLE}${CODE_STYLE}
@@ -18,7 +18,6 @@ p,ul,figure{margin:6px 0}pre{white-space:pre-wrap;overflow-wrap:anywhere}
 .question:has(input:checked):not([open]){color:var(--soft)}.key{background:var(--warn-bg);border-radius:6px;padding:6px 10px 6px 26px;overflow-wrap:anywhere}
 fieldset{border:0;padding:0;margin:8px 0;display:flex;flex-wrap:wrap;gap:16px}textarea,.wide{display:block;width:100%;margin:2px 0 8px}.wide{font-family:var(--mono)}
 figure svg{max-width:100%;height:auto}figure details{display:none}.event.later{opacity:.25}output{display:block;white-space:pre-wrap;overflow-wrap:anywhere;font:13px/1.5 var(--mono)}
-.code span.line.chosen{background:var(--warn-bg)}.code b{flex:none;width:80px;font-weight:400;color:var(--soft);overflow:hidden}
 .repair{position:sticky;top:-16px;background:var(--panel);padding:8px 0;z-index:1}`;
 
 const SCRIPT = `
@@ -83,30 +82,13 @@ export function Files({
   readonly files: readonly File[];
   readonly at?: { path: string; marked?: number | undefined } | undefined;
 }): JSX.Element {
-  return (
-    <>
-      {files.map(({ path, text, authors = [] }) => (
-        <section>
-          <h3>{plainText(path)}</h3>
-          <div class="code">
-            <pre>
-              {text
-                .trimEnd()
-                .split(/\r\n?|\n/)
-                .map((line, i) => (
-                  <span
-                    class={path === at?.path && i + 1 === at.marked ? 'line chosen' : 'line'}
-                    data-at={`${i + 1} ${path}`}
-                  >
-                    <i>{i + 1}</i>
-                    {authors.length > 0 && <b>{authors[i] === authors[i - 1] ? '' : authors[i] || '?'}</b>}
-                    <Highlighted text={line} />
-                  </span>
-                ))}
-            </pre>
-          </div>
-        </section>
-      ))}
-    </>
-  );
+  const excerpts = files.map(({ path, text, authors = [] }) => {
+    const lines = linesOf(text.trimEnd(), path === at?.path ? at.marked : undefined);
+    const authorOf = (i: number): string => (authors[i] === authors[i - 1] ? '' : authors[i] || '?');
+    return {
+      path,
+      parts: [authors.length > 0 ? lines.map((line, i) => ({ ...line, author: authorOf(i) })) : lines],
+    };
+  });
+  return <CodeView excerpts={excerpts} />;
 }

@@ -1,46 +1,40 @@
 import { formatStep, formatTrace } from 'harness/trace';
 import type { ComponentChildren, JSX } from 'preact';
-import { useCallback, useMemo, useState } from 'preact/hooks';
-import { label, layOut, messageTypes, type Picture } from '../../diagram/index.ts';
+import { useMemo, useState } from 'preact/hooks';
+import type { StudentFiles } from '../../code/code-view.tsx';
+import { excerptFilter, label, layOut, messageTypes, type Picture } from '../../diagram/index.ts';
 import { LogTable } from '../../logs/log-table.tsx';
-import type { PageData } from '../page-data.ts';
 import { causesOf } from '../related-steps.ts';
 import { statesOf } from '../state-changes.ts';
 import { DiagramPane } from './diagram-pane.tsx';
 import { EventList } from './event-list.tsx';
-import { type RunContext, StepDetailsView } from './step-details.tsx';
+import { StepDetailsView } from './step-details.tsx';
 import { useStepKeys } from './step-keys.ts';
-import { Suspects } from './suspects.tsx';
 import { Timeline } from './timeline.tsx';
 import { Toolbar, type View } from './toolbar.tsx';
 
-interface RunViewProps extends RunContext {
+interface RunViewProps extends StudentFiles {
   readonly picture: Picture;
-  readonly suspects?: PageData['suspects'];
-  /** The step to select first. The default is the first wrong step, or the last step. */
-  readonly first?: number | undefined;
-  readonly onSelect?: ((step: number) => void) | undefined;
-  /** Shown below the details of the selected step. */
+  /** Show only the excerpt of the picture. */
+  readonly isExcerpt: boolean;
+  readonly selected: number | undefined;
+  /** The reader chose this step, so its details get more room. */
+  readonly hasSelected: boolean;
+  readonly onSelect: (step: number) => void;
+  /** The explanation of a failure. It comes before the details of the selected step. */
+  readonly explained: ComponentChildren;
+  /** Shown instead of the diagram. */
   readonly children?: ComponentChildren;
 }
 
 /** A run as a diagram or a list, with the code and the changes of the selected step beside it. */
 export function RunView(props: RunViewProps): JSX.Element {
-  const { picture, onSelect, suspects, first, children, ...context } = props;
+  const { picture, isExcerpt, selected, onSelect: select, explained, files, folder } = props;
   const { trace, wrong } = picture;
-  const last = trace.steps.at(-1)?.step;
   const [hiddenTypes, setHiddenTypes] = useState<ReadonlySet<string>>(new Set());
-  const [selected, setSelected] = useState(first ?? wrong?.step ?? last);
   const [width, setWidth] = useState(820);
   /** Set while only this step and its causes are shown. */
   const [anchor, setAnchor] = useState<number | undefined>(undefined);
-  const select = useCallback(
-    (step: number) => {
-      setSelected(step);
-      onSelect?.(step);
-    },
-    [onSelect],
-  );
 
   const byStep = useMemo(() => new Map(trace.steps.map((step) => [step.step, step])), [trace]);
   const chosen = byStep.get(selected ?? -1);
@@ -50,18 +44,19 @@ export function RunView(props: RunViewProps): JSX.Element {
   const hasDiagram = types.length > 0 || trace.steps.some(({ node }) => node !== trace.steps[0]?.node);
   const states = useMemo(() => statesOf(trace.steps), [trace]);
   const related = useMemo(() => {
-    const causes = chosen === undefined ? undefined : causesOf(chosen, trace);
+    const causes = chosen === undefined || isExcerpt ? undefined : causesOf(chosen, trace);
     // At the start of a run, nothing is dimmed.
     return causes?.size === 0 ? undefined : causes;
-  }, [chosen, trace]);
+  }, [chosen, trace, isExcerpt]);
   const filter = useMemo(() => {
+    if (isExcerpt) return excerptFilter(picture);
     const step = byStep.get(anchor ?? -1);
     return {
       hiddenTypes,
       only: step === undefined ? undefined : new Set([...causesOf(step, trace), step.step]),
     };
-  }, [hiddenTypes, anchor, byStep, trace]);
-  const axis = view === 'time' ? 'time' : 'rank';
+  }, [hiddenTypes, anchor, byStep, picture, isExcerpt]);
+  const axis = view === 'time' && !isExcerpt ? 'time' : 'rank';
   const layout = useMemo(() => layOut(picture, axis, filter, width), [picture, axis, filter, width]);
   const steps = useMemo(() => trace.steps.filter(({ step }) => layout.byStep.has(step)), [trace, layout]);
 
@@ -74,59 +69,66 @@ export function RunView(props: RunViewProps): JSX.Element {
     const found = order.find((i) => lines[i]?.toLowerCase().includes(text.toLowerCase()));
     if (found !== undefined) select(steps[found]?.step ?? 0);
   };
+  const side = (
+    <div class={props.hasSelected ? 'column has-selected' : 'column'}>
+      {explained}
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users must be able to scroll it */}
+      <aside class="side" aria-label="Selected step" tabIndex={0}>
+        {chosen === undefined ? null : (
+          <StepDetailsView
+            key={chosen.step}
+            {...{ picture, files, folder }}
+            step={chosen}
+            states={states.get(chosen.step)}
+            onSelect={select}
+          />
+        )}
+      </aside>
+    </div>
+  );
   return (
     <div class="run">
-      <div class={trace.hasClients ? 'panes wide' : 'panes'}>
-        <section class="pane" aria-label="Run">
-          {hasDiagram ? (
-            <Toolbar
-              view={view}
-              isUntimed={trace.untimed === true}
-              onView={setView}
-              types={types}
-              hiddenTypes={hiddenTypes}
-              onType={(type) => {
-                const next = new Set(hiddenTypes);
-                if (!next.delete(type)) next.add(type);
-                setHiddenTypes(next);
-              }}
-              hasOnlyCauses={anchor !== undefined}
-              onOnlyCauses={() => setAnchor(anchor === undefined ? selected : undefined)}
-            />
-          ) : null}
-          {view === 'list' || !hasDiagram ? (
-            <EventList
-              trace={trace}
-              steps={steps}
-              wrong={wrong?.step}
-              selected={selected}
-              onSelect={select}
-            />
-          ) : (
-            <DiagramPane
-              layout={layout}
-              selected={selected}
-              related={related}
-              onSelect={select}
-              onWidth={setWidth}
-            />
-          )}
-          <LogTable trace={trace} step={chosen} />
-        </section>
-        <aside class="side" aria-label="Selected step">
-          <Suspects suspects={suspects} {...context} isOpen={selected === (wrong?.step ?? last)} />
-          {chosen === undefined ? null : (
-            <StepDetailsView
-              key={chosen.step}
-              picture={picture}
-              step={chosen}
-              states={states.get(chosen.step)}
-              onSelect={select}
-              {...context}
-            />
-          )}
-          {children}
-        </aside>
+      <div class={explained ? 'panes explains' : trace.hasClients ? 'panes wide' : 'panes'}>
+        {explained && side}
+        {props.children ?? (
+          <section class="pane" aria-label="Run">
+            {hasDiagram && !isExcerpt ? (
+              <Toolbar
+                view={view}
+                isUntimed={trace.untimed === true}
+                onView={setView}
+                types={types}
+                hiddenTypes={hiddenTypes}
+                onType={(type) => {
+                  const next = new Set(hiddenTypes);
+                  if (!next.delete(type)) next.add(type);
+                  setHiddenTypes(next);
+                }}
+                hasOnlyCauses={anchor !== undefined}
+                onOnlyCauses={() => setAnchor(anchor === undefined ? selected : undefined)}
+              />
+            ) : null}
+            {(view === 'list' && !isExcerpt) || !hasDiagram ? (
+              <EventList
+                trace={trace}
+                steps={steps}
+                wrong={wrong?.step}
+                selected={selected}
+                onSelect={select}
+              />
+            ) : (
+              <DiagramPane
+                layout={layout}
+                selected={selected}
+                related={related}
+                onSelect={select}
+                onWidth={setWidth}
+              />
+            )}
+            <LogTable trace={trace} step={chosen} />
+          </section>
+        )}
+        {explained ? null : side}
       </div>
       <Timeline
         steps={steps}

@@ -2,31 +2,23 @@ import { FATES, formatEffect, formatMessage, formatStep, type TraceStep } from '
 import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import { plainText } from '../../../../plain-text.ts';
-import { CodeView } from '../../code/code-view.tsx';
+import { CodeView, type StudentFiles } from '../../code/code-view.tsx';
 import type { CodeMark } from '../../code/excerpts.ts';
 import { label, labelOf, type Picture, sentBy } from '../../diagram/index.ts';
 import type { PageData } from '../page-data.ts';
-import { changesBetween, type State } from '../state-changes.ts';
+import { changesBetween, type State, type States } from '../state-changes.ts';
 
-/** What a page knows besides the run. */
-export interface RunContext {
-  readonly files?: Readonly<Record<string, string>> | undefined;
-  readonly folder?: string | undefined;
+/** The line where the code threw, or requested the wrong effect. */
+export function bugOf({ place }: PageData): CodeMark | undefined {
+  return place && { ...place, isWrong: true };
+}
+
+interface DetailsProps extends StudentFiles {
   /** The line to mark in the first wrong step. */
   readonly bug?: CodeMark | undefined;
-}
-
-/** The line with the bug, with the hint. */
-export function bugOf({ places, hint }: Pick<PageData, 'places' | 'hint'>): CodeMark | undefined {
-  const [place] = places;
-  return place && { ...place, isWrong: true, note: hint === '' ? undefined : hint };
-}
-
-interface DetailsProps extends RunContext {
   readonly picture: Picture;
   readonly step: TraceStep;
-  /** The state of the node before and after the step. */
-  readonly states: { readonly before: State; readonly after: State } | undefined;
+  readonly states: States | undefined;
   readonly onSelect: (step: number) => void;
 }
 
@@ -78,7 +70,11 @@ export function StepDetailsView(props: DetailsProps): JSX.Element {
         <p class="bad">{`The node crashed before ${step.undone} more of its effects.`}</p>
       )}
       {states === undefined ? null : (
-        <StateChanges title={`Changes at node ${node}`} before={states.before} after={states.after} />
+        <StateChanges
+          title={`Changes at node ${node}${states.since === undefined ? '' : ` since step ${states.since}`}`}
+          before={states.before}
+          after={states.after}
+        />
       )}
     </>
   );

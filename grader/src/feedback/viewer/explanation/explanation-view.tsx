@@ -1,0 +1,148 @@
+import type { JSX } from 'preact';
+import { counted } from '../../../plain-text.ts';
+import type { Explanation } from '../../explanation/explanation.ts';
+import type { StepRow } from '../../explanation/step-rows.ts';
+import { CodeView, type StudentFiles } from '../code/code-view.tsx';
+import { excerptsOf } from '../code/excerpts.ts';
+import { Prose } from '../code/prose.tsx';
+import { label } from '../diagram/label.ts';
+
+interface Selection {
+  readonly selected?: number | undefined;
+  /** With it, the rows are buttons. */
+  readonly onSelect?: ((step: number) => void) | undefined;
+}
+
+interface ExplanationProps extends StudentFiles, Selection {
+  readonly explanation: Explanation;
+  /** The page has the sentence as its heading. */
+  readonly omitsSentence?: boolean;
+  /** Lines of code on each side of a mark. The default is its whole function. */
+  readonly context?: number | undefined;
+}
+
+/** In characters. A submission can send and throw texts of any length. */
+export const MAX_SENTENCE = 800;
+const MAX_ROW = 300;
+/** The last call has the wrong value, so earlier ones are folded. */
+const MAX_CALLS = 20;
+
+/** Renders the explanation of a failure. The page must include `CODE_STYLE` and `EXPLANATION_STYLE`. */
+export function ExplanationView(props: ExplanationProps): JSX.Element {
+  const { sentence, values, steps, calls, nodes, marks, where, requirement, hint } = props.explanation;
+  const { files = {}, folder, context, selected, onSelect } = props;
+  const foldedCount = Math.max(0, calls.length - MAX_CALLS);
+  return (
+    <div class="explanation">
+      <div>
+        {props.omitsSentence ? null : <p class="sentence">{label(sentence, MAX_SENTENCE)}</p>}
+        {values && (
+          <dl class="values">
+            <dt>expected</dt>
+            <dd>{values.expected}</dd>
+            <dt>was</dt>
+            <dd>{values.received}</dd>
+          </dl>
+        )}
+        {steps.length > 0 && (
+          <ol class="rows" aria-label="Steps that show the failure">
+            {steps.map((row) => (
+              <Row key={row.rank} row={row} selected={selected} onSelect={onSelect} />
+            ))}
+          </ol>
+        )}
+        {foldedCount > 0 && (
+          <details>
+            <summary>{counted(foldedCount, 'earlier line')}</summary>
+            <pre class="calls">{calls.slice(0, foldedCount).join('\n')}</pre>
+          </details>
+        )}
+        {calls.length > 0 && <pre class="calls">{calls.slice(foldedCount).join('\n')}</pre>}
+        {nodes.length > 0 && <Nodes nodes={nodes} />}
+      </div>
+      <div>
+        {marks.map(({ path, line, fn, note, isChanged }) => {
+          const title = `${path}:${line}  ${fn}${isChanged ? ' · changed since the last check' : ''}`;
+          const [excerpt] = excerptsOf(files, [{ path, line, note, context, isWrong: true }]);
+          return excerpt?.parts[0] === undefined ? (
+            <p key={title}>
+              <code>{label(title, MAX_ROW)}</code> <Prose text={note} />
+            </p>
+          ) : (
+            <CodeView key={title} excerpts={[{ ...excerpt, title }]} folder={folder} />
+          );
+        })}
+        {where && <p>{where}</p>}
+        {requirement && (
+          <p>
+            <b>{requirement.id}</b> <Prose text={requirement.text} />
+          </p>
+        )}
+        {hint && (
+          <p>
+            <b>Hint</b> <Prose text={hint} />
+          </p>
+        )}
+      </div>
+    </div>
+  );
+}
+
+function Row({ row, selected, onSelect }: Selection & { readonly row: StepRow }): JSX.Element {
+  const { steps, at, text, note, isKey } = row;
+  const [first] = steps;
+  const cells = (
+    <>
+      <span class="at">{at}</span>{' '}
+      <span>
+        {label(text, MAX_ROW)}{' '}
+        {note !== '' && (
+          <em>
+            <Prose text={note} />
+          </em>
+        )}
+      </span>
+    </>
+  );
+  const index = steps.indexOf(selected ?? -1);
+  return (
+    <li class={isKey ? 'key-row' : undefined}>
+      {onSelect === undefined || first === undefined ? (
+        <div>{cells}</div>
+      ) : (
+        // Further clicks select the other steps of the row.
+        <button
+          type="button"
+          aria-current={index < 0 ? undefined : 'step'}
+          onClick={() => onSelect(steps[index + 1] ?? first)}
+        >
+          {cells}
+        </button>
+      )}
+    </li>
+  );
+}
+
+function Nodes({ nodes }: Pick<Explanation, 'nodes'>): JSX.Element {
+  return (
+    <table class="nodes">
+      <thead>
+        <tr>
+          <th scope="col" colSpan={2}>
+            At the end
+          </th>
+          <th scope="col">timers</th>
+        </tr>
+      </thead>
+      <tbody>
+        {nodes.map(([node, status, timers]) => (
+          <tr key={node}>
+            <td>{node}</td>
+            <td>{label(status, MAX_ROW)}</td>
+            <td>{label(timers, MAX_ROW)}</td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}

@@ -1,0 +1,30 @@
+import type { Outcome } from 'harness/runtime';
+import type { PageData } from './page-data.ts';
+
+export type RecordedRun = NonNullable<NonNullable<Outcome['failure']>['run']>;
+
+/** Replaces the shortened trace of a page by the whole run. Its steps keep their details, and get the numbers of that run. */
+export function withWholeRun(
+  page: PageData,
+  { original, originalViolation, shownSteps = [] }: RecordedRun,
+): PageData {
+  if (original === undefined) return page;
+  const { trace, harm, excerpt, explanation } = page;
+  const numberOf = (step: number): number => shownSteps[step - 1] ?? step;
+  const details = new Map(trace?.steps.map(({ step, details }) => [numberOf(step), details]));
+  const steps = original.steps.map((step) => {
+    const known = details.get(step.step);
+    return known === undefined ? step : { ...step, details: known };
+  });
+  return {
+    ...page,
+    trace: { ...original, steps },
+    wrong: originalViolation,
+    harm: harm && { ...harm, step: numberOf(harm.step) },
+    excerpt: excerpt && { ...excerpt, steps: excerpt.steps.map(numberOf) },
+    explanation: explanation && {
+      ...explanation,
+      steps: explanation.steps.map((row) => ({ ...row, steps: row.steps.map(numberOf) })),
+    },
+  };
+}
