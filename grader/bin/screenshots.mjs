@@ -100,7 +100,7 @@ async function loadPicturedTerm() {
 
 async function shootRuns() {
   const ignored = failure('lab4-paxos', MUTANT, 'pn-agreement');
-  await shoot('wrong-step', ignored, {});
+  await shoot('wrong-step', ignored, { width: 1366, height: 768 });
   run('lab4', '--example');
   const example = pathToFileURL(join(home, '.lab', 'lab4-example.html')).href;
   // The step in which the new leader starts a round.

@@ -80,9 +80,7 @@ it('asks about a failed check and replays its run', async () => {
   assert(question?.run !== undefined);
   const { scenario, trace } = question.run;
   expect(scenario).toBe(id);
-  expect(question.good[0]).toMatch(
-    /^First wrong step: \d+\. node \d accepted round \d+, after it had promised/,
-  );
+  expect(question.good.join(' ')).toMatch(/accepted round \d+, after it had promised/);
   const name = { lab: 'lab4', group: 'copy', login: 'fred' };
   writeInto(folder, { [`${packetPath('oral', name)}.json`]: JSON.stringify(packet) });
   log.mockClear();

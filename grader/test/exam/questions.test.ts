@@ -28,3 +28,20 @@ it('shows the line of each question, but never the original of a planted bug', (
     { seed: 1 },
   );
 });
+
+it('takes the key to a failed check from its explanation', () => {
+  const place = { path, line: 7, column: 1, fn: 'Node.onStart' };
+  const failure = {
+    kind: 'expectation',
+    message: 'the leader',
+    expected: '2',
+    received: '1',
+    lastCall: place,
+    counterexample: [],
+  };
+  const checks = [{ id: 'a', title: 'Elects', verdict: 'fail', failure }];
+  const material = { lab: { id: 'lab9' }, files, bugs: [], checks, predictions: [], theory: [] };
+  expect(drawQuestions(material, new Set(), new SeededRandom(0))).toMatchObject([
+    { good: ['The leader: expected 2, was 1.'], snippet: { marked: 7 } },
+  ]);
+});

@@ -24,6 +24,7 @@ const failureIn = (path: string) =>
       kind: 'thrown',
       message: 'no promise',
       place: { path, line: 1, column: 1, fn: 'promise' },
+      suspects: [{ path, line: 1, fn: 'promise', reason: 'throws the error' }],
       counterexample: [],
     },
   });
@@ -154,7 +155,8 @@ it('report --serve records points and a comment, and shows them at once', async 
     await page.goto(`${server.address}report/submissions/lab4-group-01.html`);
     expect(await violationsOf(page)).toEqual([]);
     const card = page.locator('#store');
-    expect(Object.keys(POINTS)).toContain((await card.locator('mark').textContent())?.slice(1).trim());
+    expect(Object.keys(POINTS)).toContain(await card.locator('.line.wrong code').textContent());
+    expect(await card.locator('.sentence').textContent()).toBe('No promise.');
     await card.getByLabel('Points').fill('2.5');
     await card.getByLabel('Comment').fill('It is stored later');
     await card.getByRole('button', { name: 'Record' }).click();

@@ -1,10 +1,11 @@
-import { readFileSync, statSync } from 'node:fs';
+import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { applyMutant, readMutants } from '../../src/authoring/lab/mutants.ts';
 import { readLab } from '../../src/course/catalogue.ts';
+import type { Explanation } from '../../src/feedback/explanation/explanation.ts';
 import type { PageData } from '../../src/feedback/viewer/failure-page/page-data.ts';
 import { writePicturePage } from '../../src/feedback/viewer/failure-page/write.ts';
 import { runCommand } from '../run-command.ts';
@@ -33,16 +34,8 @@ async function openPage(url: string, size?: Parameters<typeof open>[2]): Promise
   return one.page;
 }
 
-const data: PageData = {
-  lab: 'Lab 9: Test',
-  check: 'pings',
-  title: 'A ping is answered',
-  hint: 'Answer it.',
-  message: 'Agreement: two values',
-  places: [],
-  replay: 'npm run lab9 -- --replay x.json',
-  counterexample: [],
-};
+const data: PageData = { lab: 'Lab 9: Test', check: 'pings', title: 'A ping is answered', message: '' };
+const explanation: Explanation = { sentence: 'Two values.', steps: [], calls: [], nodes: [], marks: [] };
 
 function written(name: string, more: Partial<PageData>): string {
   const path = join(home, `${name}.html`);
@@ -62,35 +55,93 @@ describe('the picture of a failed check', () => {
     file = join(home, '.lab', 'lab4-pn-agreement.html');
   });
 
-  it('is a small file next to the saved failure', () => {
+  const spaced = (text: string | null) => (text ?? '').replace(/\s+/g, ' ').trim();
+
+  it('opens at the explanation of the terminal, which fits on a small screen', async () => {
     expect(sheet).toContain('lab4-pn-agreement.html');
-    const trace = JSON.stringify(JSON.parse(readFileSync(file.replace('.html', '.json'), 'utf8')).failure);
-    expect(readFileSync(file, 'utf8')).toContain('"original":');
-    expect(statSync(file).size).toBeLessThan(180_000 + trace.length);
+    const page = await openPage(pathToFileURL(file).href, { width: 1366, height: 768 });
+    expect(spaced(sheet)).toContain(await page.getByRole('heading', { level: 1 }).textContent());
+    const rows = await page.locator('.rows .key-row').allTextContents();
+    expect(rows.length).toBeGreaterThan(1);
+    for (const row of rows) expect(spaced(sheet.replace(/[←↑]/g, ''))).toContain(spaced(row));
+    expect(await page.locator('.rows [aria-current]').textContent()).toContain('first wrong step');
+    expect(await page.locator('.explained').evaluate((one) => one.scrollHeight - one.clientHeight)).toBe(0);
+    expect(await violationsOf(page)).toEqual([]);
   });
 
-  it('opens at the first wrong step, with the code, its effects and the changes', async () => {
+  it('shows the code, the effects and the changes of a step that is clicked', async () => {
     const page = await openPage(pathToFileURL(file).href);
-    expect(await page.getByRole('heading', { level: 1 }).textContent()).toMatch(/^Agreement: /);
-    expect(await page.locator('.why').first().textContent()).toMatch(
-      /^First wrong step: node \d proposed "v\d-\d+" in round \d+/,
-    );
+    await page.getByRole('button', { name: /first wrong step/ }).click();
     const side = page.getByRole('complementary', { name: 'Selected step' });
-    expect(await side.locator('.suspects .code').first().textContent()).toContain('vrnd');
     expect(await side.locator('.note').allTextContents()).toContainEqual(
       expect.stringMatching(/^sends accept \d+ "v\d-[\d.]+" to 0\b.*, 1\b.*, 2\b/),
     );
     expect(await side.locator('tr.changed th').allTextContents()).toContainEqual(
       expect.stringMatching(/^proposer\.promises\(\d\)$/),
     );
-    expect(await page.locator('.event.wrong').allTextContents()).toEqual([
-      '✗ first wrong step',
-      expect.stringMatching(/^✗ /),
-    ]);
-    expect(await page.locator('.arrow', { hasText: /^promise \d+ · accepted/ }).count()).toBeGreaterThan(0);
+  });
+
+  it('has the whole run at the same step, also after a replay', async () => {
+    rmSync(file);
+    await runCommand(home, 'lab4', '--replay', 'pn-agreement', '--impl', 'impl');
+    const page = await openPage(pathToFileURL(file).href);
+    const selected = () => page.locator('.event.selected.wrong').getAttribute('data-step');
+    const step = await selected();
+    const button = page.getByRole('button', { name: /^Whole run/ });
+    await button.click();
+    expect(await selected()).toBe(step);
+    const count = /\d+/.exec((await button.textContent()) ?? '')?.[0];
+    expect(await page.locator('.timeline strong').textContent()).toBe(`${step} of ${count}`);
+  });
+});
+
+describe('an explanation', () => {
+  const row = { at: '20 ms', note: '', isKey: true };
+  const stall: Partial<PageData> = {
+    trace: PINGED,
+    excerpt: { steps: [{ step: 3 }, { step: 4 }, { step: 10 }], background: [] },
+    explanation: {
+      ...explanation,
+      steps: [
+        { ...row, steps: [3], text: 'gets ping', rank: 0 },
+        { ...row, steps: [4, 10], text: 'gets heartbeats', rank: 1 },
+      ],
+      nodes: [['node 0', 'leader', 'beat']],
+    },
+  };
+
+  it('selects the steps of a row, and opens the whole run for a step that it leaves out', async () => {
+    const url = written('rows', stall);
+    const page = await openPage(url);
+    const selected = () => page.locator('.event.selected').getAttribute('data-step');
+    expect([await page.locator('.event').count(), await selected()]).toEqual([3, '3']);
+    expect(await page.locator('.nodes td').allTextContents()).toEqual(['node 0', 'leader', 'beat']);
+    for (const step of ['4', '10']) {
+      await page.getByRole('button', { name: /gets heartbeats/ }).click();
+      expect(await selected()).toBe(step);
+    }
+    await page.keyboard.press('c');
+    expect([await page.locator('.event').count(), await selected()]).toEqual([11, '1']);
+    await poll(() => page.url()).toBe(`${url}#whole-1`);
+    await page.getByRole('button', { name: 'Key steps' }).click();
+    expect([await page.locator('.event').count(), await selected()]).toEqual([3, '3']);
+  });
+
+  it('fits the screen of a phone', async () => {
+    const page = await openPage(written('narrow', stall), { width: 390, height: 700 });
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+    await page.emulateMedia({ colorScheme: 'dark' });
     expect(await violationsOf(page)).toEqual([]);
-    await page.getByRole('button', { name: /Original run/ }).click();
-    expect(await page.locator('.event.wrong').count()).toBe(1);
+  });
+
+  it.each([PINGED, undefined])('has its marks, even without their files (%#)', async (trace) => {
+    const mark = { path: 'a.ts', line: 2, fn: 'f', note: 'sets <b> to 1.5' };
+    const marks = [mark, { ...mark, path: 'gone.ts' }];
+    const files = { 'a.ts': 'one();\ntwo();\nthree();' };
+    const page = await openPage(written('marks', { trace, files, explanation: { ...explanation, marks } }));
+    expect(await page.locator('.explained .note').innerText()).toBe('sets <b> to 1.5');
+    expect(await page.locator('.explained .line.wrong code').allInnerTexts()).toEqual(['two();']);
+    expect(await page.locator('.explained').innerText()).toContain('gone.ts:2');
   });
 });
 
@@ -122,7 +173,7 @@ describe('a page', () => {
   });
 
   it('hides message types and steps that are no causes', async () => {
-    const page = await openPage(written('filters', { trace: PINGED }));
+    const page = await openPage(written('filters', { trace: PINGED, explanation }));
     expect(await page.locator('.event').count()).toBe(11);
     await page.getByLabel('heartbeat').uncheck();
     expect(await page.locator('.event').count()).toBe(9);
@@ -160,8 +211,12 @@ describe('a page', () => {
       written('hostile', {
         trace,
         title: text,
-        message: text,
-        hint: text,
+        explanation: {
+          ...explanation,
+          sentence: text,
+          hint: text,
+          steps: [{ steps: [2], at: '10 ms', text, note: text, isKey: true, rank: 0 }],
+        },
         wrong: { step: 2, node: 1, text },
       }),
     );
@@ -224,7 +279,6 @@ describe('a page', () => {
       'put(x, 1) → ok client a "1"',
       'get(x) → 1 client b "1"',
     ]);
-    expect(await page.locator('.history .bad').textContent()).toContain('get(x) → <b>""');
     await page.getByLabel('Object').selectOption('y');
     expect(await page.locator('.operation').count()).toBe(1);
     await page.getByLabel('Object').selectOption('');
@@ -237,19 +291,9 @@ describe('a page', () => {
   });
 
   it('lists the calls of a check without a run', async () => {
-    const page = await openPage(written('counterexample', { counterexample: ['acceptor.handle(<1>)'] }));
-    expect(await page.locator('.counterexample li').allTextContents()).toEqual(['acceptor.handle(<1>)']);
-  });
-});
-
-describe('suspects', () => {
-  const files = { 'a.ts': 'one();\ntwo();\nthree();' };
-
-  it.each([PINGED, undefined])('come first, with their lines and their reason (%#)', async (trace) => {
-    const suspects = [{ path: 'a.ts', line: 2, endLine: 3, fn: 'f', reason: 'sets <b> to 1.5' }];
-    const page = await openPage(written('suspects', { trace, files, suspects }));
-    const first = page.locator('.side > :first-child');
-    expect(await first.locator('.note').innerText()).toBe('sets <b> to 1.5');
-    expect(await first.locator('.line.wrong code').allInnerTexts()).toEqual(['two();', 'three();']);
+    const page = await openPage(
+      written('counterexample', { explanation: { ...explanation, calls: ['acceptor.handle(<1>)'] } }),
+    );
+    expect(await page.locator('.calls span').allTextContents()).toEqual(['acceptor.handle(<1>)']);
   });
 });

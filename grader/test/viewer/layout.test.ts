@@ -1,8 +1,47 @@
 import { renderToString } from 'preact-render-to-string';
 import { describe, expect, it } from 'vitest';
-import { DiagramFigure, diagramSvg, label, layOut } from '../../src/feedback/viewer/diagram/index.ts';
+import {
+  DiagramFigure,
+  diagramSvg,
+  excerptFilter,
+  label,
+  layOut,
+} from '../../src/feedback/viewer/diagram/index.ts';
 import { areClose } from '../../src/feedback/viewer/diagram/placer.ts';
 import { type Draft, PINGED, run, send } from './runs.ts';
+
+describe('an excerpt', () => {
+  const layoutOf = (steps: number[]) => {
+    const picture = {
+      trace: PINGED,
+      excerpt: { steps: steps.map((step) => ({ step })), background: ['heartbeat'] },
+    };
+    return layOut(picture, 'rank', excerptFilter(picture));
+  };
+
+  it('names the messages whose senders or receivers are left out', () => {
+    const { events, arrows } = layoutOf([3]);
+    expect(events.map(({ label }) => label?.text)).toEqual([
+      expect.stringMatching(/^ping\(round: 1\) from 0/),
+    ]);
+    expect(arrows.map(({ label }) => label?.text)).toEqual(['pong']);
+  });
+
+  it('leaves out background messages, unless one of its steps receives one', () => {
+    expect(layoutOf([1]).arrows.map(({ type }) => type)).toEqual(['ping']);
+    expect(layoutOf([1, 4]).arrows.map(({ type }) => type)).toContain('heartbeat');
+  });
+
+  it('shows a crash and a partition at the steps that they affect', () => {
+    const { lives, bands, byStep } = layoutOf([3, 7, 11]);
+    const spans = [...lives.filter(({ state }) => state === 'down'), ...bands];
+    const covered = spans.map(({ y1, y2 }) =>
+      [...byStep.values()].filter(({ y }) => y1 < y && y < y2).map(({ step }) => step),
+    );
+    expect(covered).toEqual([[7], [7]]);
+    expect(layoutOf([3, 11]).bands).toEqual([]);
+  });
+});
 
 describe('layOut', () => {
   const layout = layOut({ trace: PINGED, wrong: { step: 11, text: 'trusts node 0' } });

@@ -2,7 +2,7 @@ import { stalledRequest } from 'harness/trace';
 import { describe, expect, it } from 'vitest';
 import { excerptsOf } from '../../src/feedback/viewer/code/excerpts.ts';
 import { causesOf } from '../../src/feedback/viewer/failure-page/related-steps.ts';
-import { changesBetween } from '../../src/feedback/viewer/failure-page/state-changes.ts';
+import { changesBetween, statesOf } from '../../src/feedback/viewer/failure-page/state-changes.ts';
 import { type Draft, PINGED, run, send } from './runs.ts';
 
 describe('excerptsOf', () => {
@@ -53,7 +53,7 @@ describe('excerptsOf', () => {
     ];
     const [excerpt, ...others] = excerptsOf(files, marks);
     expect(others).toEqual([]);
-    expect(excerpt?.parts[0]?.filter(({ isWrong }) => isWrong)).toMatchObject([
+    expect(excerpt?.parts[0]?.filter(({ style }) => style === 'wrong')).toMatchObject([
       { number: 4, notes: ['sends x'] },
     ]);
   });
@@ -79,6 +79,20 @@ describe('changesBetween', () => {
 describe('causesOf', () => {
   it('returns the steps that happened before, and faults', () => {
     expect([...causesOf(PINGED.steps[10]!, PINGED)]).toEqual([1, 2, 3, 5, 6, 7, 8]);
+  });
+});
+
+describe('statesOf', () => {
+  it('does not attribute the changes of steps without details to a later step', () => {
+    const tick = { node: 0, event: { type: 'timer', name: 'tick' } };
+    const { steps } = run([{ node: 0, event: { type: 'start', again: false } }, tick, tick, tick]);
+    const details = [{ state: { n: '0' } }, undefined, { state: { n: '2' } }, {}];
+    const states = statesOf(steps.map((step, i) => ({ ...step, details: details[i] })));
+    expect([...states].map(([step, { since }]) => [step, since])).toEqual([
+      [1, undefined],
+      [3, 1],
+      [4, undefined],
+    ]);
   });
 });
 

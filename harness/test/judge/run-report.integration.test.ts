@@ -105,7 +105,7 @@ describe('the report of a simulated run', () => {
 
   it('has the handler, the place of each effect, and changed states', async () => {
     const { outcomes } = await judgeTexts(submission, checks(`run.expectRules('No messages');`));
-    const { trace, original } = outcomes[0]?.failure?.run ?? {};
+    const { trace, original, shownSteps } = outcomes[0]?.failure?.run ?? {};
     expect(trace?.steps.map(({ node, event }) => [node, event.type])).toEqual([
       [0, 'start'],
       [1, 'start'],
@@ -119,7 +119,10 @@ describe('the report of a simulated run', () => {
     });
     expect(start?.asked?.map((frame) => frame?.fn)).toEqual(Array(4).fill('Subject.onStart'));
     expect(delivery?.state).toEqual({ received: '1', 'storage.epoch': '1' });
-    // The original trace also has steps that are irrelevant for the failure.
+    // The whole run also has steps that are irrelevant for the failure.
+    expect(shownSteps?.map((step) => original?.steps[step - 1]?.clock)).toEqual(
+      trace?.steps.map(({ clock }) => clock),
+    );
     expect(original?.steps.map(({ node }) => node)).toContain(2);
     expect(original?.steps.every(({ details }) => details === undefined)).toBe(true);
   });

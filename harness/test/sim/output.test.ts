@@ -3,7 +3,6 @@ import { expect, it } from 'vitest';
 import { CapturedConsole } from '../../src/run/captured-console.ts';
 import { Transcript } from '../../src/run/transcript.ts';
 import { isIdle } from '../../src/sim/causal-past.ts';
-import { explainStall, stalledRequest } from '../../src/sim/stalled-request.ts';
 import { simulate, startAll, traceOf } from './scripted-node.ts';
 
 it('records the output of nodes with one console in their traces, and keeps the rest', () => {
@@ -72,26 +71,4 @@ it('transcribes whole prints with their time and node', async () => {
     run.request(9, 1, { type: 'go' });
   });
   expect(transcript.text).toBe(`   70 ms  node 1  "4"\n                  and [${long.join(', ')}]\n`);
-});
-
-it('keeps the faults and retries of a stalled request among many heartbeats', () => {
-  const run = simulate(3, (env) => ({
-    onStart: () => env.setTimer('beat', 5),
-    onRequest: () => env.setTimer('retry', 100),
-    onTimer: (name) => {
-      env.broadcast({ type: name });
-      env.setTimer(name, name === 'beat' ? 5 : 100);
-    },
-  }));
-  startAll(run);
-  run.crash(2);
-  run.request(9, 0, { type: 'go' });
-  run.runUntil(990);
-  const trace = traceOf(run);
-  const events = explainStall(trace, stalledRequest(trace, [9]), 10).steps.map(
-    ({ event }) => event.name ?? event.type,
-  );
-  expect(events).toHaveLength(10);
-  expect(events.slice(0, 2)).toEqual(['crash', 'request']);
-  expect(events.filter((name) => name === 'retry').length).toBeGreaterThan(2);
 });

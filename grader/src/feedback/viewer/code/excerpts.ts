@@ -50,13 +50,15 @@ export function excerptsOf(
       const end = context === undefined ? (endOfFunction(lines, head) ?? line + CONTEXT) : line + context;
       for (let at = Math.max(1, start); at <= Math.min(lines.length, end); at++) shown.add(at);
     }
+    const indents = [...shown].map((number) => lines[number - 1]?.search(/\S/) ?? -1);
+    const indent = Math.min(...indents.filter((width) => width >= 0));
     const parts: CodeLine[][] = [];
     for (const number of [...shown].sort((a, b) => a - b)) {
       const here = own.filter(({ line }) => line === number);
       const part = parts.at(-1);
       const line: CodeLine = {
         number,
-        text: lines[number - 1] ?? '',
+        text: lines[number - 1]?.slice(indent) ?? '',
         notes: [...new Set(here.flatMap(({ note }) => note ?? []))],
         style: here.some(({ isWrong }) => isWrong) ? 'wrong' : here[0] && 'marked',
       };
@@ -69,13 +71,11 @@ export function excerptsOf(
 
 /** All lines of a text that starts at line `first` of its file. */
 export function linesOf(text: string, chosen: number | undefined, first = 1): CodeLine[] {
-  return text
-    .split(/\r\n?|\n/)
-    .map((line, i) => ({
-      number: first + i,
-      text: line,
-      style: first + i === chosen ? 'chosen' : undefined,
-    }));
+  return text.split(/\r\n?|\n/).map((line, i) => ({
+    number: first + i,
+    text: line,
+    style: first + i === chosen ? 'chosen' : undefined,
+  }));
 }
 
 /** The first line of the function or method around a line, found by its indentation; the line itself if that is far away. */

@@ -9,7 +9,7 @@ import { type Axis, type Filter, isShown, messageTypes, type Picture } from './p
 import { Placer } from './placer.ts';
 import { ROW, rowsByStep, rowsByTime, type Tick } from './rows.ts';
 import { Spans } from './spans.ts';
-import { textOf } from './texts.ts';
+import { textOf, withKeyIndication } from './texts.ts';
 
 /** A step with its position. Lengths are in px. */
 export interface EventShape {
@@ -87,7 +87,7 @@ export function layOut(
   const isTimed = axis === 'time' && trace.untimed !== true;
   const count = trace.nodes.length;
   const shown = trace.steps.filter((step) => isShown(step, filter));
-  const lanes = lanesOf({ ...trace, steps: shown }, GUTTER + FIRST / 2);
+  const lanes = filter.isExcerpt ? [] : lanesOf(trace, GUTTER + FIRST / 2);
   const lastLane = lanes.at(-1);
   const left = lastLane === undefined ? GUTTER + FIRST : lastLane.x + AFTER_LANES;
   const right = lastLane === undefined ? Math.min(LAST, fit / 5) : LAST_WITH_LANES;
@@ -123,7 +123,12 @@ export function layOut(
     const { event } = step;
     const hasArrow =
       event.type === 'deliver' ? marks.has(event.send ?? -1) : event.type === 'request' && lanes.length > 0;
-    const own = textOf(step, labels, hasArrow);
+    const own = textOf(
+      filter.isExcerpt ? withKeyIndication(step, picture) : step,
+      labels,
+      hasArrow,
+      lanes.length > 0,
+    );
     const text = isWrong ? `✗ ${marked.text ?? (own === '' ? 'first wrong step' : own)}` : own;
     return {
       step: step.step,
@@ -154,6 +159,8 @@ export function layOut(
     arrows,
     lives: livesOf(trace.steps, yOf, columns, HEADER, end),
     bands: bandsOf(trace)
+      // Without the step that names it, only a partition explains itself.
+      .filter(({ since, groups }) => marks.has(since) || groups.length > 0)
       .map((band) => bandShape(band, yOf, columns, { column, width, end }))
       .filter(({ y1, y2 }) => filter.isExcerpt !== true || y1 < y2),
     ticks,

@@ -1,4 +1,4 @@
-import { formatMessage, type JsonValue, type Trace, type TraceStep } from 'harness/trace';
+import { formatMessage, type JsonValue, type KeyStep, type Trace, type TraceStep } from 'harness/trace';
 
 /** Short labels of messages, requests and indications, by their JSON. A lab supplies them. */
 export type MessageLabels = Readonly<Record<string, string>>;
@@ -13,9 +13,11 @@ export interface Picture {
   readonly labels?: MessageLabels | undefined;
   /** The steps that show the failure, and the message types that don't matter. Diagrams start with only these steps. */
   readonly excerpt?:
-    | { readonly steps: readonly number[]; readonly background: readonly string[] }
+    | { readonly steps: readonly ExcerptStep[]; readonly background: readonly string[] }
     | undefined;
 }
+
+type ExcerptStep = Pick<KeyStep, 'step' | 'effect'>;
 
 /** The vertical axis: one row per step, or virtual time with long gaps shortened. */
 export type Axis = 'rank' | 'time';
@@ -26,7 +28,7 @@ export interface Filter {
   readonly hiddenTypes: ReadonlySet<string>;
   /** If set, only these steps are shown. */
   readonly only?: ReadonlySet<number> | undefined;
-  /** `only` also hides changes of the network, and messages to hidden steps are drawn as short arrows. */
+  /** `only` also hides changes of the network. Messages to hidden steps are drawn as short arrows, and clients get no lanes. */
   readonly isExcerpt?: boolean;
 }
 
@@ -58,7 +60,7 @@ export function messageTypes(trace: Trace): readonly string[] {
 export function excerptFilter({ trace: { steps }, excerpt }: Picture): Filter {
   const hiddenTypes = new Set(excerpt?.background);
   if (excerpt === undefined) return { hiddenTypes };
-  const only = new Set(excerpt.steps);
+  const only = new Set(excerpt.steps.map(({ step }) => step));
   for (const { step, event } of steps)
     if (only.has(step) && 'message' in event) hiddenTypes.delete(typeOf(event.message));
   return { hiddenTypes, only, isExcerpt: true };

@@ -1,14 +1,28 @@
 import { FATES, formatStep, type TraceStep } from 'harness/trace';
-import { labelOf, type MessageLabels } from './picture.ts';
+import { labelOf, type MessageLabels, type Picture } from './picture.ts';
 
 /** The text beside a step. It leaves out messages, requests and answers that have an arrow. */
-export function textOf(step: TraceStep, labels: MessageLabels | undefined, hasArrow: boolean): string {
+export function textOf(
+  step: TraceStep,
+  labels: MessageLabels | undefined,
+  hasArrow: boolean,
+  hasLanes: boolean,
+): string {
   const indications = step.effects.flatMap((effect) =>
-    effect.type === 'emit' && effect.client === undefined ? labelOf(effect.indication, labels) : [],
+    effect.type === 'emit' && (effect.client === undefined || !hasLanes)
+      ? labelOf(effect.indication, labels)
+      : [],
   );
   const stopped = step.undone === undefined ? [] : [`crashes before ${step.undone} more effects`];
   const event = hasArrow ? [] : eventOf(step, labels);
   return [...event, ...indications, ...stopped].join(' → ');
+}
+
+/** A step can emit many indications. If the failure is about one of them, the others are left out. */
+export function withKeyIndication(step: TraceStep, { excerpt }: Picture): TraceStep {
+  const index = excerpt?.steps.find((one) => one.step === step.step)?.effect;
+  const effect = step.effects.filter(({ type }) => type !== 'log')[index ?? -1];
+  return effect?.type === 'emit' ? { ...step, effects: [effect] } : step;
 }
 
 function eventOf(step: TraceStep, labels: MessageLabels | undefined): string[] {

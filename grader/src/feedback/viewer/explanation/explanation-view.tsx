@@ -54,10 +54,10 @@ export function ExplanationView(props: ExplanationProps): JSX.Element {
         {foldedCount > 0 && (
           <details>
             <summary>{counted(foldedCount, 'earlier line')}</summary>
-            <pre class="calls">{calls.slice(0, foldedCount).join('\n')}</pre>
+            <Calls calls={calls.slice(0, foldedCount)} />
           </details>
         )}
-        {calls.length > 0 && <pre class="calls">{calls.slice(foldedCount).join('\n')}</pre>}
+        {calls.length > 0 && <Calls calls={calls.slice(foldedCount)} />}
         {nodes.length > 0 && <Nodes nodes={nodes} />}
       </div>
       <div>
@@ -120,6 +120,16 @@ function Row({ row, selected, onSelect }: Selection & { readonly row: StepRow })
         </button>
       )}
     </li>
+  );
+}
+
+function Calls({ calls }: Pick<Explanation, 'calls'>): JSX.Element {
+  return (
+    <pre class="calls">
+      {calls.map((call, i) => (
+        <span key={i}>{call}</span>
+      ))}
+    </pre>
   );
 }
 

@@ -12,7 +12,9 @@ export function failurePicture(
 ): Picture | undefined {
   const { trace, firstViolation, evidence } = failure.run ?? {};
   if (trace === undefined) return undefined;
-  const steps = rows.flatMap((row) => row.steps);
+  const steps = rows
+    .flatMap((row) => row.steps)
+    .map((step) => ({ step, effect: evidence?.steps.find((key) => key.step === step)?.effect }));
   const harm = harmOf(failure);
   const harmRow = rows.find((row) => row.isKey && row.steps.includes(harm?.step ?? -1));
   return {

@@ -13,6 +13,7 @@ export const EXPLANATION_STYLE = `
 .rows .key-row{font-weight:600}
 .rows em{display:inline-block;color:var(--bad);font-style:normal;font-weight:400}.rows em::before{content:'← '}
 pre.calls{padding:10px 12px;background:var(--panel);border:1px solid var(--line);border-radius:8px;white-space:pre-wrap}
+.calls span{display:block;padding:2px 0 2px 3ch;text-indent:-3ch}
 .nodes{align-self:start;border-collapse:collapse;font-size:13.5px}
 .nodes th,.nodes td{padding:1px 16px 1px 8px;border:0;text-align:left;vertical-align:top}.nodes th{color:var(--soft);font-size:13px;font-weight:400}.nodes td:first-child{white-space:nowrap}
 `;

@@ -28,12 +28,18 @@ button[aria-pressed=true]:not(.link){background:var(--ink);border-color:var(--in
 .names{position:sticky;top:0;height:36px;z-index:1;background:var(--paper)}
 .names b{position:absolute;top:8px;transform:translateX(-50%);white-space:nowrap;font-weight:650}
 .names .client{top:11px;font-size:12px;font-weight:400}
-.page h1{font-size:20px;margin-bottom:0}
-.panes.explains{grid-template-columns:minmax(420px,5fr) minmax(0,6fr)}
+.page h1{font-size:19px;margin-bottom:0}
+.panes.explains{grid-template-columns:1fr 1fr}.explains>*{min-width:0}
 .column{display:flex;flex-direction:column;min-height:0;min-width:0}.column .side{flex:1 1 0}
 .explained{padding:10px 16px 12px;overflow:auto;min-height:0}.alone{overflow:auto;padding:8px}
 .explains>:first-child{border-right:1px solid var(--line)}
-.explains .side{min-height:42px;padding-top:10px;gap:12px;border-left:0;border-top:1px solid var(--line)}.explains .has-selected .side{min-height:45%}
+.explains .side{gap:12px;border-left:0;border-top:1px solid var(--line)}.explains .has-selected .side{min-height:45%}
+/* The explanation gets its room first. The details take the rest, unless that is too little to read. */
+@media screen and (min-width:801px){
+  .explains .side{container-type:size;padding:0 16px;border:0;background:none}.explains .side>:first-child{padding-top:12px;border-top:1px solid var(--faint)}.explains .side>:last-child{margin-bottom:16px}
+  @container (max-height:110px){.side>*{display:none}}
+}
+@media (max-width:1600px){.explains .keys{display:none}}
 .side{display:flex;flex-direction:column;gap:18px;padding:14px 20px 20px;overflow:auto;background:var(--panel);border-left:1px solid var(--line);overflow-wrap:anywhere}
 .side h2{margin:0 0 6px;font-size:13px;font-weight:600;color:var(--soft);display:flex;justify-content:space-between;gap:12px}
 .side .step-title{font-size:15px;color:var(--ink)}.step-title small{font-weight:400;color:var(--soft);white-space:nowrap}
@@ -64,7 +70,7 @@ kbd{font-size:12px;border:1px solid var(--faint);border-radius:4px;padding:0 5px
   .page>header .choice{float:none;margin:0 0 8px}
   .page{height:auto}.page>header,.timeline,.toolbar{padding-left:14px;padding-right:14px}.page h1{font-size:18px}
   .panes{display:flex;flex-direction:column}.explains .column{display:contents}.explained{padding:10px 8px}.explains .side{order:1}.column .side{flex:none}.column,.side{order:-1}.side{border:0;border-bottom:1px solid var(--line);padding:12px 14px}
-  .scroller{flex:none;height:70vh}.timeline{position:sticky;bottom:0;background:var(--paper);z-index:2}.keys,.find{display:none}
+  .scroller{flex:none;height:70vh}.timeline{position:sticky;bottom:0;background:var(--paper);z-index:2}.explains .timeline{position:static}.keys,.find{display:none}
 }
 @media print{
   .page{height:auto;display:block}.run,.panes,.pane,.column{display:block}.scroller{overflow:visible}.toolbar,.names,.timeline,.replay{display:none}

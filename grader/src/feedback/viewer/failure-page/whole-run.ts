@@ -21,7 +21,10 @@ export function withWholeRun(
     trace: { ...original, steps },
     wrong: originalViolation,
     harm: harm && { ...harm, step: numberOf(harm.step) },
-    excerpt: excerpt && { ...excerpt, steps: excerpt.steps.map(numberOf) },
+    excerpt: excerpt && {
+      ...excerpt,
+      steps: excerpt.steps.map((one) => ({ ...one, step: numberOf(one.step) })),
+    },
     explanation: explanation && {
       ...explanation,
       steps: explanation.steps.map((row) => ({ ...row, steps: row.steps.map(numberOf) })),

@@ -44,7 +44,8 @@ export function App({ data }: { readonly data: PageData }): JSX.Element {
     : undefined;
   const selected =
     position.step ?? first ?? wrong?.step ?? picture?.trace.steps.at(explanation ? -1 : 0)?.step;
-  const isInExcerpt = (step: number | undefined): boolean => excerpt?.steps.includes(step ?? -1) === true;
+  const isInExcerpt = (step: number | undefined): boolean =>
+    excerpt?.steps.some((one) => one.step === step) === true;
   const part = position.part === 'excerpt' && !isInExcerpt(selected) ? 'whole' : position.part;
   const select = (step: number): void => setPosition({ part: part === 'history' ? 'excerpt' : part, step });
   const address =
@@ -67,7 +68,7 @@ export function App({ data }: { readonly data: PageData }): JSX.Element {
       <ExplanationView
         {...{ explanation, files, folder, selected }}
         omitsSentence
-        context={picture && 1}
+        context={picture ? 0 : undefined}
         onSelect={picture && select}
       />
       {data.replay && (

@@ -69,6 +69,16 @@ export function RunView(props: RunViewProps): JSX.Element {
     const found = order.find((i) => lines[i]?.toLowerCase().includes(text.toLowerCase()));
     if (found !== undefined) select(steps[found]?.step ?? 0);
   };
+  const timeline = (
+    <Timeline
+      steps={steps}
+      selected={chosen}
+      wrong={wrong?.step}
+      related={related}
+      onSelect={select}
+      onFind={find}
+    />
+  );
   const side = (
     <div class={props.hasSelected ? 'column has-selected' : 'column'}>
       {explained}
@@ -126,18 +136,12 @@ export function RunView(props: RunViewProps): JSX.Element {
               />
             )}
             <LogTable trace={trace} step={chosen} />
+            {explained && timeline}
           </section>
         )}
         {explained ? null : side}
       </div>
-      <Timeline
-        steps={steps}
-        selected={chosen}
-        wrong={wrong?.step}
-        related={related}
-        onSelect={select}
-        onFind={find}
-      />
+      {explained ? null : timeline}
       <p class="unseen" role="status">
         {chosen === undefined ? '' : `Step ${chosen.step}: ${label(formatStep(chosen), 200)}`}
       </p>
