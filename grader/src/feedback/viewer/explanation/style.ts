@@ -3,7 +3,7 @@ export const EXPLANATION_STYLE = `
 .explanation{display:grid;grid-template-columns:repeat(auto-fit,minmax(min(520px,100%),1fr));gap:10px 28px;font-size:14px;line-height:1.35;overflow-wrap:anywhere}
 .explanation>div{display:flex;flex-direction:column;gap:10px;min-width:0}.explanation>div:empty{display:none}
 .explanation.explanation>div>*{margin:0;max-width:none}
-.explanation .sentence{font-size:15px;font-weight:600}
+.explanation .sentence{font-size:15px}
 .values{display:grid;grid-template-columns:auto 1fr;gap:4px 14px;align-items:baseline}.values dt{color:var(--soft);white-space:nowrap}.values dd{margin:0;font:13px/1.5 var(--mono);white-space:pre-wrap}
 .rows{display:grid;grid-template-columns:max-content 1fr;padding:0;list-style:none;font-size:13.5px}
 .rows li,.rows li>*{display:grid;grid-template-columns:subgrid;grid-column:1/-1}
