@@ -66,6 +66,13 @@ const PAGES = [
 ];
 
 describe('the pages of a report, in a browser', () => {
+  it("explain a failure to the class without a student's code", async () => {
+    const page = await open('lecture.html');
+    expect(await page.locator('.sentence').allTextContents()).toContain('No promise.');
+    expect(await page.locator('main').innerText()).not.toContain('a.ts');
+    await page.close();
+  });
+
   it.each(PAGES)('are accessible, load offline, and fit phones and A4 paper: %s', async (path) => {
     const page = await open(path, { viewport: { width: 380, height: 800 } });
     expect(await page.evaluate('document.documentElement.scrollWidth')).toBeLessThanOrEqual(380);
