@@ -39,26 +39,30 @@ export async function demo(course: Course): Promise<number> {
     applyMutant(lab, mutant, buggy);
     const heading = (title: string): void =>
       console.log(`${'─'.repeat(terminal.width)}\n${terminal.colour.bold(title)}\n`);
-    let judged: Judged | undefined;
     const check = async (title: string, folder: string): Promise<Result> => {
       heading(title);
       const result = await judgeSubmission(
         lab,
         { ...course, safetyLimit: true },
-        {
-          folder,
-          shrinksOnlyNext: true,
-          onJudged: (last) => {
-            judged = last;
-          },
-        },
+        { folder, shrinksOnlyNext: true },
       );
       console.log(`${resultText(result, { terminal, source: sourceOf(folder, lab) })}\n`);
       return result;
     };
-    const { limit, checks, hints } = await check(`A submission with a bug: ${mutant.title}`, buggy);
-    const shown = checks.find(({ id }) => id === limit?.check);
-    if (limit?.guarantee === undefined || shown?.failure === undefined) return 1;
+    const { limit } = await check(`A submission with a bug: ${mutant.title}`, buggy);
+    if (limit?.guarantee === undefined) return 1;
+    // The report may explain a check of an earlier stage. The page shows the run that breaks the guarantee.
+    let judged: Judged | undefined;
+    const onJudged = (found: Judged): void => {
+      judged = found;
+    };
+    const { checks, hints } = await judgeSubmission(lab, course, {
+      folder: buggy,
+      ids: [limit.check],
+      onJudged,
+    });
+    const shown = checks.find(({ id }) => id === limit.check);
+    if (shown?.failure === undefined) return 1;
     // Users can't replace each other's files there.
     const page = join(tmpdir(), `distributed-systems-labs-demo-${process.getuid?.() ?? 0}.html`);
     const code = { folder: buggy, files: readStudentFiles(buggy, lab).files };
