@@ -24,6 +24,7 @@ const failureIn = (path: string) =>
       kind: 'thrown',
       message: 'no promise',
       place: { path, line: 1, column: 1, fn: 'promise' },
+      suspects: [{ path, line: 1, fn: 'promise', reason: 'throws the error' }],
       counterexample: [],
     },
   });
@@ -65,6 +66,13 @@ const PAGES = [
 ];
 
 describe('the pages of a report, in a browser', () => {
+  it("explain a failure to the class without a student's code", async () => {
+    const page = await open('lecture.html');
+    expect(await page.locator('.sentence').allTextContents()).toContain('No promise.');
+    expect(await page.locator('main').innerText()).not.toContain('a.ts');
+    await page.close();
+  });
+
   it.each(PAGES)('are accessible, load offline, and fit phones and A4 paper: %s', async (path) => {
     const page = await open(path, { viewport: { width: 380, height: 800 } });
     expect(await page.evaluate('document.documentElement.scrollWidth')).toBeLessThanOrEqual(380);
@@ -154,7 +162,8 @@ it('report --serve records points and a comment, and shows them at once', async 
     await page.goto(`${server.address}report/submissions/lab4-group-01.html`);
     expect(await violationsOf(page)).toEqual([]);
     const card = page.locator('#store');
-    expect(Object.keys(POINTS)).toContain((await card.locator('mark').textContent())?.slice(1).trim());
+    expect(Object.keys(POINTS)).toContain(await card.locator('.line.wrong code').textContent());
+    expect(await card.locator('.sentence').textContent()).toBe('No promise.');
     await card.getByLabel('Points').fill('2.5');
     await card.getByLabel('Comment').fill('It is stored later');
     await card.getByRole('button', { name: 'Record' }).click();

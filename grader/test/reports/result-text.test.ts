@@ -83,6 +83,12 @@ describe('the output of --check', () => {
     );
   });
 
+  it('shows long values from their first difference', () => {
+    const [expected, received] = ['2, 10]', '10, 2]'].map((end) => `[${'1, '.repeat(200)}${end}`);
+    const text = print({ checks: [check({ failure: { ...failing.failure, expected, received } })] });
+    expect(text).toMatch(/expected {2}…( 1,)+ 2, 10\]\n +was +…( 1,)+ 10, 2\]\n/);
+  });
+
   it('fits a narrow terminal', () => {
     const lines = print({ checks: [failing] }, 40).split('\n');
     expect(lines.filter((line) => stringWidth(line) > 40)).toEqual([]);

@@ -15,9 +15,9 @@ import * as z from 'zod';
 import type { Lab } from '../../course/catalogue.ts';
 import { commandLine } from '../../course/command-line.ts';
 import { labName } from '../../course/policy/lab-id.ts';
+import { messageLabels, messagesIn } from '../../feedback/explanation/message-labels.ts';
 import { writePicturePage } from '../../feedback/viewer/failure-page/write.ts';
 import { renderLoadPage } from '../../feedback/viewer/load/load-page.tsx';
-import { messageLabels, messagesIn } from '../../feedback/viewer/message-labels.ts';
 import { readJson } from '../../files/json.ts';
 import { writeFile } from '../../files/write.ts';
 import { counted, plainText } from '../../plain-text.ts';
@@ -74,10 +74,7 @@ function writeRunPage({ manifest }: Lab, file: string): void {
     check: '--cluster',
     title: `${counted(trace.length, 'step')} of ${counted(trace.nodes.length, 'process', 'processes')}`,
     message: '',
-    hint: '',
-    places: [],
-    replay: '',
-    counterexample: [],
+    description: firstViolation && `First wrong step: node ${firstViolation.node} ${firstViolation.text}.`,
     wrong: firstViolation,
     trace,
     labels: messageLabels(manifest, messagesIn(trace)),

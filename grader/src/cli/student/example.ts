@@ -3,8 +3,8 @@ import { pathToFileURL } from 'node:url';
 import { Trace } from 'harness/runtime';
 import { exampleFile, type Lab } from '../../course/catalogue.ts';
 import { labName } from '../../course/policy/lab-id.ts';
+import { messageLabels, messagesIn } from '../../feedback/explanation/message-labels.ts';
 import { writePicturePage } from '../../feedback/viewer/failure-page/write.ts';
-import { messageLabels, messagesIn } from '../../feedback/viewer/message-labels.ts';
 import { openBrowser } from '../../feedback/viewer/page/open-browser.ts';
 import { readJson } from '../../files/json.ts';
 import { SavedFailures } from '../../judging/result/saved-failures.ts';
@@ -23,11 +23,8 @@ export function showExample(lab: Lab): number {
     lab: `${labName(id)}: ${title}`,
     check: 'example',
     title: example.title,
-    hint: example.text,
+    description: example.text,
     message: '',
-    places: [],
-    replay: '',
-    counterexample: [],
     trace,
     labels: messageLabels(lab.manifest, messagesIn(trace)),
   });

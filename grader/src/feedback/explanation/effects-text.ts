@@ -24,7 +24,8 @@ interface Choice {
 const MAX_OF_TYPE = 2;
 /** Longer stored values are left out, unless they are what matters. */
 const MAX_STORED = 30;
-const LOST: readonly string[] = ['lost', 'cut', 'down'];
+/** Shrinking withholds messages that don't matter. To the nodes, that is a loss. */
+const LOST: readonly string[] = ['lost', 'cut', 'down', 'withheld'];
 
 /** The effects of a step that a reader needs, in their order. */
 export function effectsText(
@@ -69,9 +70,8 @@ function othersText(effects: readonly TraceEffect[], format: Format): string {
     if (first.type !== 'send') return formatEffect(first, format);
     const sends = group.filter((one) => one.type === 'send');
     const lost = sends.filter(({ fate }) => LOST.includes(fate)).map(({ to }) => to);
-    // Shrinking withholds messages that don't matter.
     const receivers = sends.map(
-      ({ to, fate }) => `${to}${lost.length > 1 || fate === 'withheld' ? '' : FATES[fate]}`,
+      ({ to, fate }) => `${to}${lost.length > 1 ? '' : FATES[fate === 'withheld' ? 'lost' : fate]}`,
     );
     const losses = lost.length === sends.length ? ' (all lost)' : ` (lost to ${lost.join(', ')})`;
     return `${format(first.message)} to ${receivers.join(', ')}${lost.length > 1 ? losses : ''}`;

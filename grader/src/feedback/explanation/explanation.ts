@@ -4,7 +4,7 @@ import { formatFailure } from '../../judging/result/failure-text.ts';
 import { type Mark, marksOf } from '../../judging/result/marks.ts';
 import type { CheckFailure, CheckResult, Result } from '../../judging/result/schema.ts';
 import { counted, plainText } from '../../plain-text.ts';
-import { labelIn } from '../viewer/message-labels.ts';
+import { labelIn } from './message-labels.ts';
 import { nodeRows, type StepRow, stepRows } from './step-rows.ts';
 
 /** All texts are safe to print. */
@@ -54,7 +54,7 @@ export function explain(
   const hint = failure.hint ?? (isWhatCheckTests(failure) ? check?.hint : undefined);
   return {
     sentence: plainText(isLong ? `${capitalized(failure.message)}:` : sentenceOf(failure, check?.title)),
-    ...(isLong && { values: { expected: plainText(expected ?? ''), received: plainText(received) } }),
+    ...(isLong && { values: fromDifference(plainText(expected ?? ''), plainText(received)) }),
     steps: stepRows(failure, format),
     calls: run?.trace === undefined ? counterexample.map(plainText) : [],
     nodes: nodeRows(failure, format),
@@ -95,6 +95,15 @@ function formatBriefly(message: JsonValue): string {
       : `${name}: ${typeof value === 'object' && whole.length > MAX_NESTED ? short : whole}`;
   });
   return 'type' in message ? `${message.type}(${fields.join(', ')})` : text;
+}
+
+/** Leaves out most of a long beginning that both values share, so that their first difference is in sight. */
+function fromDifference(expected: string, received: string): NonNullable<Explanation['values']> {
+  let same = 0;
+  while (same < expected.length && expected[same] === received[same]) same++;
+  const start = same <= MAX_INLINE_VALUES ? -1 : expected.lastIndexOf(' ', same - MAX_NESTED);
+  const cut = (text: string): string => (start < 0 ? text : `…${text.slice(start)}`);
+  return { expected: cut(expected), received: cut(received) };
 }
 
 function isComparison({ kind, expected, run }: CheckFailure): boolean {

@@ -1,8 +1,8 @@
 import { harmOf } from '../../../judging/result/failure-text.ts';
 import type { SavedFailure } from '../../../judging/result/saved-failures.ts';
 import { UsageError } from '../../../usage-error.ts';
+import { messageLabels, messagesIn } from '../../explanation/message-labels.ts';
 import { diagramSvg } from '../diagram/index.ts';
-import { messageLabels, messagesIn } from '../message-labels.ts';
 import { mermaidDiagram } from './mermaid.ts';
 import { shivizLog } from './shiviz.ts';
 

@@ -3,7 +3,6 @@ import { compileFunction } from 'node:vm';
 import { builtFile, fromJson, type LabManifest, type Trace, type Value } from 'harness/runtime';
 import type { JsonValue, TraceEffect, TraceEvent } from 'harness/trace';
 import { builtPart, labFolders } from '../../course/built-labs.ts';
-import type { MessageLabels } from './diagram/index.ts';
 
 /** What `labels.ts` of a lab exports. */
 type LabelOf = (message: Value) => string | undefined;
@@ -22,10 +21,11 @@ export function labelIn(lab: string, message: JsonValue): string | undefined {
   return labelOf && tryLabel(labelOf, message);
 }
 
+/** The labels of messages, by their JSON. */
 export function messageLabels(
   { id }: Pick<LabManifest, 'id'>,
   messages: readonly JsonValue[],
-): MessageLabels {
+): Readonly<Record<string, string>> {
   const labels: Record<string, string> = {};
   for (const message of messages) {
     const text = labelIn(id, message);
