@@ -110,7 +110,13 @@ export function explainer(
     const suspects = (failure.loop ?? []).flatMap(({ text, frames }) =>
       placesOf(frames, map)
         .slice(0, 1)
-        .map(({ path, line, fn }) => ({ path, line, fn, reason: `is where ${text}` })),
+        .map(({ path, line, fn }) => ({
+          path,
+          line,
+          fn,
+          reason: `this is where ${text}`,
+          evidence: 'loop' as const,
+        })),
     );
     return {
       kind: failure.kind,

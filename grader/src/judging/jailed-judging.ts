@@ -62,6 +62,7 @@ async function judge(): Promise<void> {
         id: check?.id,
         requirement: deduction?.requirement,
         suspects: failure.suspects,
+        ignored: failure.ignored,
       });
   }
   // The bundler's process may still run. It ends with the jail, but without a jail it would keep this process

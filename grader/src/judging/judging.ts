@@ -115,8 +115,10 @@ export async function judgeSubmission(
   onProgress({ type: 'scored', result: early });
   const judged = await withNextShrunk(found, early);
   const result = judged === found ? early : resultOf(judged);
-  if (options.skipsSuspects !== true)
-    await addSuspects(result, lab, code, submission.files, { ...options, suggestEdits: course.suggestEdits });
+  const search = { ...options, suggestEdits: course.suggestEdits };
+  const ran = options.skipsSuspects
+    ? undefined
+    : await addSuspects(result, lab, code, submission.files, search);
   if (memory !== undefined && options.replay === undefined) {
     remember(memory, result, judged.extra, saved);
     options.draw?.(result, judged, memory);
@@ -130,7 +132,7 @@ export async function judgeSubmission(
     if (isShrunkNow || found.length > 0 || result.deductions?.some(({ failure }) => failure !== undefined))
       options.draw?.(result, judged, memory);
   }
-  return withHints(result, submission.files, lab);
+  return withHints(result, submission.files, lab, { outline: code.outline, ran, changed: options.changed });
 }
 
 /** Shrinks the failure that the report explains, if that was put off. The points stay. */

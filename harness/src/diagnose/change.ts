@@ -15,6 +15,8 @@ export interface Change extends Edit {
   /** How likely it undoes a mistake, relative to 1 for removing a statement. */
   readonly odds: number;
   readonly also?: Edit;
+  /** The code itself suggests it, as a variable that is never read does. */
+  readonly isSuggested?: boolean;
   /** The same change as a person would make it in the source, if it replaces one word. */
   readonly swap?: Swap | undefined;
 }

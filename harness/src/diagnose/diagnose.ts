@@ -1,21 +1,20 @@
 /** Finds the code that causes a failure by experiment: which small change makes the failing run pass, and breaks no other? */
 import type { Body } from '../checks/lab-test.ts';
 import { SourceMap } from '../load/source-map.ts';
-import type { Subject } from '../run/subject.ts';
+import { likelyChanges } from './candidates.ts';
 import { type Change, withSwitches } from './change.ts';
-import { expressionChanges } from './expression-changes.ts';
-import { Observer } from './observe.ts';
-import type { Diagnosis, DiagnosisRequest, Repair } from './records.ts';
-import { isWorthSearching, RepairSearch } from './repair-search.ts';
-import { type Site, Sites } from './sites.ts';
+import { formatMoment, formatValues } from './describe-use.ts';
+import { type Followed, type Observed, Observer } from './observe.ts';
+import { frozenOrigin, removalOrigin } from './origins.ts';
+import { placesFor } from './placement.ts';
+import type { Clue, Diagnosis, DiagnosisRequest } from './records.ts';
+import { countAffordable, RepairSearch, type Switchboard } from './repair-search.ts';
+import { Sites } from './sites.ts';
 import { Slice } from './slice.ts';
-import { statementChanges } from './statement-changes.ts';
-import { clearedSites, isConstant, isIn, telltaleOf, weigh } from './suspicion.ts';
-import { type Load, Trials } from './trials.ts';
+import { checkpointOf, describeExit, findExit, isStall } from './stall.ts';
+import { isConstant, ranIn, weigh } from './suspicion.ts';
+import { hasThrown, type Load, Trials } from './trials.ts';
 import { Vocabulary } from './vocabulary.ts';
-
-const MAX_SITES = 1200;
-const MAX_CHANGES = 2000;
 
 /** `code` is the bundle that was judged. Returns `undefined` if the failure can't be repeated in a short run. */
 export async function diagnose(
@@ -28,49 +27,66 @@ export async function diagnose(
   const sites = new Sites(code, new SourceMap(request.map), request.paths);
   const trials = new Trials();
   const observer = new Observer(sites, trials, load, bodies);
-  const seen = await observer.observe(request, seed);
-  if (seen === undefined) return undefined;
-  const followed = await observer.follow(request.target, seen.target);
-  const slice = followed && new Slice(followed);
-  const cleared = clearedSites(sites, seen);
-  const weights = weigh(sites, seen, request.focus, cleared, slice?.distances);
-  const findRepairs = (): Promise<readonly Repair[]> => {
-    const changes = likelyChanges(weights, new Vocabulary(sites, seen.values));
-    const counter = { ...trials.counter, change: -1 };
-    const newSubject = load(withSwitches(sites, changes), counter);
-    const subject = newSubject();
-    const apply = (change: Change): Subject => {
-      counter.change = changes.indexOf(change);
-      return isConstant(change.site) ? newSubject() : subject;
-    };
-    const newRuns = () => observer.newRuns(request, seed);
-    return new RepairSearch(trials, seen, request.focus).find(changes, apply, newRuns);
+  const target = await observer.repeat(request, seed);
+  if (target === undefined) return undefined;
+  const ran = linesOf(target, sites);
+  const isStalled = isStall(target);
+  // Only a broken rule shows which shorter runs fail for the same reason.
+  const canSearch = isStalled || target.rule !== undefined || countAffordable(target.cost) > 0;
+  const followed = canSearch || hasThrown(target) ? await observer.follow(request.target, target) : undefined;
+  const frozen = followed && frozenOrigin(followed);
+  if (frozen !== undefined || !canSearch) return { clues: frozen ? [frozen] : [], ran };
+  const seen = await observer.compare(request, seed, target);
+  const stalled = isStalled ? await observer.trace(seen.shortest) : undefined;
+  const checkpoint = stalled && checkpointOf(seen.shortest, stalled);
+  const exit = followed && isStall(followed) ? findExit(followed, seen.passing) : undefined;
+  const slice = followed && new Slice(followed, exit?.use);
+  const count = countAffordable((checkpoint ?? seen.shortest).cost);
+  const findRepair = async (): Promise<Change | undefined> => {
+    const weights = weigh(sites, seen, request, slice?.distances);
+    const changes = likelyChanges(weights, new Vocabulary(sites, seen.values), count);
+    const search = new RepairSearch(trials, seen, request, switchboard(sites, trials, load), checkpoint);
+    const change = await search.find(changes, () => observer.newRuns(request, seed));
+    return change && search.firstWorking(placesFor(change, sites));
   };
-  const repairs = isWorthSearching(seen) ? await findRepairs() : [];
-  const isCleared = (lines: DiagnosisRequest['focus'][number]): boolean =>
-    [...cleared].some((site) => isIn(site, lines));
-  const suspicionOf = (site: Site): number => weights.get(site) ?? 0.1;
-  const telltale = telltaleOf(weights, seen);
+  const repair = count > 0 ? await findRepair() : undefined;
+  const clue = repair
+    ? repairClue(repair, slice, followed)
+    : followed && exit && removalOrigin(exit.guard, followed);
   return {
-    ...(telltale && !isCleared(telltale) && { telltale }),
-    repairs: repairs
-      .filter((repair) => repair.isConfirmed || !isCleared(repair))
-      .map((repair) => ({ ...repair, values: slice?.valuesAt(repair) })),
-    origins: slice?.origins(suspicionOf, repairs.slice(0, 2)) ?? [],
-    effects: slice?.effects,
-    tests: slice?.tests(suspicionOf),
-    cleared: request.focus.filter(isCleared),
+    clues: clue ? [clue] : [],
+    ran,
+    ignored: followed && exit && describeExit(exit, followed),
   };
 }
 
-function likelyChanges(weights: ReadonlyMap<Site, number>, words: Vocabulary): readonly Change[] {
-  return [...weights]
-    .sort(([, a], [, b]) => b - a)
-    .slice(0, MAX_SITES)
-    .flatMap(([site, weight]) => {
-      const changes = site.isStatement ? [...statementChanges(site, words)] : expressionChanges(site, words);
-      return changes.map((change) => ({ ...change, odds: change.odds * weight }));
-    })
-    .sort((a, b) => b.odds - a.odds)
-    .slice(0, MAX_CHANGES);
+function switchboard(sites: Sites, trials: Trials, load: Load): Switchboard {
+  return (changes) => {
+    const counter = { ...trials.counter, change: -1 };
+    const newSubject = load(withSwitches(sites, changes), counter);
+    const subject = newSubject();
+    return (change) => {
+      counter.change = changes.indexOf(change);
+      return isConstant(change.site) ? newSubject() : subject;
+    };
+  };
+}
+
+function repairClue({ site, where, how }: Change, slice?: Slice, followed?: Followed): Clue {
+  const { path, line } = site;
+  if (where !== 'instead')
+    return { path, line, evidence: 'omission', text: 'the run passes with one more statement here', how };
+  const use = slice?.useAt(site);
+  const values = use === undefined ? '' : formatValues(use, (one) => one.line === line);
+  const details = (use && followed ? formatMoment(use, followed) : '') + (values && ` with ${values}`);
+  const text = `the run passes after a change to this line${details && `, which ran${details}`}`;
+  return { path, line, evidence: 'repair', text, how };
+}
+
+function linesOf(run: Observed, sites: Sites): Diagnosis['ran'] {
+  const ran = sites.all.filter((site) => ranIn(run, site));
+  const paths = [...new Set(ran.map(({ path }) => path))];
+  return Object.fromEntries(
+    paths.map((path) => [path, [...new Set(ran.filter((one) => one.path === path).map(({ line }) => line))]]),
+  );
 }

@@ -23,6 +23,8 @@ export interface Use extends Moment {
   /** Its change to a field, a collection or the storage. */
   write?: { readonly site: Site; readonly target: string; readonly method?: string; readonly value: unknown };
   hasEffect?: true;
+  /** The statement that removed an entry which this one looked for. */
+  missed?: Use;
   /** The type of the message that it sent. */
   sent?: unknown;
 }
@@ -54,6 +56,8 @@ export class Flow {
   readonly #writers = new WeakMap<object, Map<unknown, Use>>();
   /** By the name of the field. Its object is not visible there. */
   readonly #initializers = new Map<unknown, Use>();
+  /** By collection and key: the statement that removed an entry. */
+  readonly #removers = new WeakMap<object, Map<unknown, Use>>();
   #frames: Frame[] = [];
   #call = 0;
 
@@ -139,11 +143,26 @@ export class Flow {
       if (isOurs && /^(send|broadcast)$/.test(method)) use.sent = ownValue(args.at(-1), 'type');
       if (!isOurs && !isCollection(object)) return;
       if (KEYED_READ.test(method)) dependOn(this.#writerOf(object, args[0]) ?? this.#writerOf(object, ANY));
+      const isMissing = KEYED_READ.test(method) && value === (method === 'has' ? false : undefined);
+      const remover = isMissing ? this.#removers.get(Object(object))?.get(args[0]) : undefined;
+      if (remover !== undefined) use.missed = remover;
       if (!WRITE.test(method)) return;
+      this.#noteRemovals(object, method, args, value, use);
       use.write = { site, target: this.#sites.textOf(node.callee.object), method, value: args[0] };
       if (method === 'clear') this.#writers.delete(Object(object));
       this.#write(object, KEYED_WRITE.test(method) ? args[0] : ANY, use);
     }
+  }
+
+  #noteRemovals(object: unknown, method: string, [key, held]: unknown[], result: unknown, use: Use): void {
+    const removers = this.#removers.get(Object(object)) ?? new Map<unknown, Use>();
+    this.#removers.set(Object(object), removers);
+    const isRemoval =
+      method === 'delete'
+        ? result === true
+        : method === 'put' && held === undefined && this.#writerOf(object, key) !== undefined;
+    if (isRemoval) removers.set(key, removers.get(key) ?? use);
+    else if (method !== 'delete') removers.delete(key);
   }
 
   #keyOf({ computed, property }: Extract<AnyNode, { type: 'MemberExpression' }>): unknown {

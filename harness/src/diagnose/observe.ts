@@ -1,10 +1,12 @@
 import fc from 'fast-check';
-import type { RunReporter } from '../checks/call-log.ts';
+import type { CallLog, RunReporter } from '../checks/call-log.ts';
 import { currentRun } from '../checks/current-run.ts';
 import type { Body } from '../checks/lab-test.ts';
 import { callNumber } from '../node/counter.ts';
 import type { Failure } from '../run/failure.ts';
 import type { Subject, SubjectBody } from '../run/subject.ts';
+import type { Simulation } from '../sim/simulation.ts';
+import type { TraceStep } from '../sim/trace.ts';
 import { Flow, type Use } from './flow.ts';
 import type { DiagnosisRequest, FailedCheck } from './records.ts';
 import type { Sites } from './sites.ts';
@@ -33,7 +35,9 @@ export interface Observations {
 
 /** A failing run with the origin of each value. */
 export interface Followed {
+  /** Those of the simulation that failed, and all its steps. */
   readonly uses: readonly Use[];
+  readonly steps: readonly TraceStep[];
   readonly failure: Failure;
   readonly reported: RunReporter | undefined;
   /** It is the run that the report shows. */
@@ -93,19 +97,21 @@ export class Observer {
   };
 
   /** Returns `undefined` if the failure can't be repeated within the budget. */
-  async observe(request: DiagnosisRequest, seed: number): Promise<Observations | undefined> {
+  async repeat(request: DiagnosisRequest, seed: number): Promise<Observed | undefined> {
     const { rule } = request.target;
-    const alike = request.alsoFailed.filter((one) => rule !== undefined && one.rule === rule);
     // An exploration has no single run, but another check may see the same wrong step.
-    const repeat = () => this.#firstFailure([request.target, ...alike], seed);
-    let target = await repeat();
-    if (target !== undefined && target.rule !== rule) {
-      // That wrong step is another mistake.
-      this.#trials.strictness = { stopAtViolation: rule !== undefined, rule };
-      target = await repeat();
-    }
-    if (target === undefined) return undefined;
-    const failed = [...new Set([request.target, ...alike, ...request.alsoFailed])];
+    const checks = [request.target, ...failingAlike(request)];
+    const target = await this.#firstFailure(checks, seed);
+    if (target === undefined || target.rule === rule) return target;
+    // That wrong step is another mistake.
+    this.#trials.strictness = { stopAtViolation: rule !== undefined, rule };
+    return this.#firstFailure(checks, seed);
+  }
+
+  /** Makes other runs that fail, and runs that pass. */
+  async compare(request: DiagnosisRequest, seed: number, target: Observed): Promise<Observations> {
+    const { rule } = request.target;
+    const failed = [...new Set([request.target, ...failingAlike(request), ...request.alsoFailed])];
     const runs = [
       ...(await this.#sample(failed, seed, FAILING)),
       ...(await this.#sample(
@@ -123,7 +129,13 @@ export class Observer {
     const values: unknown[][] = [];
     this.#values = values;
     await this.#run(shortest.check, shortest.body, TARGET.run);
-    return { target, shortest, values, failing, passing: runs.filter(({ verdict }) => verdict !== 'fail') };
+    this.#values = undefined;
+    // A run that was cut may be about to fail like the others of its check.
+    const passing = runs.filter(
+      (run) =>
+        run.verdict === 'pass' || (run.verdict === 'cut' && !failed.some(({ id }) => id === run.check)),
+    );
+    return { target, shortest, values, failing, passing };
   }
 
   /** Repeats the run that the report shows. If that is a path of an exploration, it takes `alike`, without numbers for its steps. */
@@ -137,7 +149,7 @@ export class Observer {
           ? (student) => check.run(student, ...replay.values)
           : undefined;
     const { lost = [], stopAtViolation = false, rule } = replay ?? {};
-    let log: ReturnType<typeof currentRun>['log'] | undefined;
+    let log: CallLog | undefined;
     const flow = new Flow(this.#sites, () => {
       const simulation = log?.reported?.simulation;
       return { simulation, step: simulation?.steps ?? callNumber() };
@@ -146,14 +158,30 @@ export class Observer {
       ({ log } = currentRun());
       return (shown ?? alike.body)(student);
     };
-    this.#values = undefined;
     this.#flow = flow;
     const options = { tracing: 'steps', ...(shown && { lost, stopAtViolation, rule }) } as const;
     const { verdict, failure } = await this.#trials.run(this.#subject, body, TARGET.run, options);
     this.#flow = undefined;
-    return verdict === 'fail' && failure
-      ? { uses: flow.uses, failure, reported: log?.reported, isShown: shown !== undefined }
-      : undefined;
+    if (verdict !== 'fail' || failure === undefined) return undefined;
+    const reported = log?.reported;
+    return {
+      uses: flow.uses.filter(({ simulation }) => simulation === reported?.simulation),
+      steps: reported?.simulation.trace?.trace().steps ?? [],
+      failure,
+      reported,
+      isShown: shown !== undefined,
+    };
+  }
+
+  /** Repeats a run with a trace, and returns its simulation. */
+  async trace({ body }: Observed): Promise<Simulation | undefined> {
+    let log: CallLog | undefined;
+    const logged: SubjectBody = (student) => {
+      ({ log } = currentRun());
+      return body(student);
+    };
+    await this.#trials.run(this.#subject, logged, TARGET.run, { tracing: 'steps' });
+    return log?.reported?.simulation;
   }
 
   /** Runs with new seeds, of the random checks that failed, or else of the others. The checks take turns. */
@@ -228,4 +256,8 @@ export class Observer {
     const trial = await this.#trials.run(this.#subject, body, maxCost);
     return { ...trial, check, body, hits: this.#hits.slice(), lastCalls: this.#lastCalls.slice() };
   }
+}
+
+function failingAlike({ target: { rule }, alsoFailed }: DiagnosisRequest): readonly FailedCheck[] {
+  return alsoFailed.filter((one) => rule !== undefined && one.rule === rule);
 }

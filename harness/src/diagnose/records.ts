@@ -1,8 +1,12 @@
 import * as z from 'zod';
 import { Replay } from '../run/failure.ts';
+import { TraceStep } from '../sim/trace.ts';
 
 const Lines = z.object({ path: z.string(), line: z.int(), endLine: z.int() });
 export type Lines = z.infer<typeof Lines>;
+
+/** Line numbers by path. */
+const LineSet = z.record(z.string(), z.array(z.int()).readonly()).readonly();
 
 /** A check that failed or saw a wrong step. */
 const FailedCheck = z.object({
@@ -26,37 +30,34 @@ export const DiagnosisRequest = z.object({
   paths: z.array(z.string()),
   /** The functions that the failure names. */
   focus: z.array(Lines),
+  /** The lines that were edited since the student's last check. They are tried first. */
+  changed: LineSet.optional(),
 });
 export type DiagnosisRequest = z.infer<typeof DiagnosisRequest>;
 
-/** What happened at a line. `text` continues "Line 7". */
-const Evidence = z.object({ path: z.string(), line: z.int(), text: z.string() });
-export type Evidence = z.infer<typeof Evidence>;
-
-/** A small change of the code with which the failing run passes. */
-const Repair = Lines.extend({
-  /** Continues "the run passes". */
-  how: z.string(),
-  /** It also repairs most similar failures, breaks none of the runs that were tried, and survives a search with new seeds. */
-  isConfirmed: z.boolean(),
-  /** When the line ran, and its values. Continues "it ran". */
-  values: z.string().optional(),
+/** A line, with the evidence against it. */
+const Clue = z.object({
+  path: z.string(),
+  line: z.int(),
+  /**
+   * `repair`: changing it repairs the failure. `omission`: so does a new statement next to it. `removal`: it removed what a stalled
+   * handler looks for. `frozen`: it kept the frozen value that the run tried to change.
+   */
+  evidence: z.enum(['repair', 'omission', 'removal', 'frozen']),
+  /** The evidence as a clause, without the fix. */
+  text: z.string(),
+  /** The fix. Continues "the run passes". */
+  how: z.string().optional(),
 });
-export type Repair = z.infer<typeof Repair>;
+export type Clue = z.infer<typeof Clue>;
 
 export const Diagnosis = z.object({
   /** The best first. */
-  repairs: z.array(Repair),
-  /** The assignments whose values reached the wrong step, the most suspect first. */
-  origins: z.array(Evidence),
-  /** The values at the lines where the wrong step had an effect. */
-  effects: z.array(Evidence).optional(),
-  /** The comparisons that led to the wrong step, the most suspect first. */
-  tests: z.array(Evidence).optional(),
-  /** Code that runs in all runs that fail alike, and in few of the `compared` ones that pass. */
-  telltale: Lines.extend({ passed: z.int(), compared: z.int() }).optional(),
-  /** The functions of `focus` that checks call directly, and whose file is part of no such check that fails. */
-  cleared: z.array(Lines),
+  clues: z.array(Clue),
+  /** The lines that ran in the failing run. */
+  ran: LineSet,
+  /** In a stall: a handler that got a message and did nothing, and the condition that stopped it. */
+  ignored: z.object({ step: TraceStep, text: z.string() }).optional(),
 });
 export type Diagnosis = z.infer<typeof Diagnosis>;
 

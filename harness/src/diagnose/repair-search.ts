@@ -1,15 +1,16 @@
 import type { Subject } from '../run/subject.ts';
 import type { Change } from './change.ts';
 import type { Observations, Observed } from './observe.ts';
-import type { Lines, Repair } from './records.ts';
-import { isIn, ranIn } from './suspicion.ts';
-import type { Trial, Trials } from './trials.ts';
+import type { DiagnosisRequest } from './records.ts';
+import { isEdited, isIn, ranIn } from './suspicion.ts';
+import type { Checkpoint, Trial, Trials } from './trials.ts';
 
-/** The work for all changes, and for finding rivals of a change that repairs everything. */
-const MAX_COST = 50_000;
-const MAX_COST_OF_RIVALS = 6000;
+/** The work for all changes, and for finding a better one than a change that repairs some runs, or all. */
+const MAX_COST = 60_000;
+const MAX_COST_OF_RIVALS = { some: 20_000, all: 3000 };
 /** If the failing run is so long that fewer changes could be tried, none is. */
-const MIN_CHANGES = 50;
+const MIN_CHANGES = 40;
+const MAX_CHANGES = 1500;
 /** The work for trying one change in runs that passed. */
 const MAX_COST_OF_PASSING = 2000;
 /** The other failing runs in which it is tried: their number, and their cost so far. */
@@ -18,35 +19,49 @@ const MAX_FAILING = { runs: 8, cost: 1200 };
 const EXTRA_COST = 300;
 /** A change may only steer a run around the mistake. That is unlikely if it repairs so many runs, or alters so few of those that passed. */
 const CONVINCING = { repairedRuns: 5, alteredShare: 0.15 };
-/** A repair is no rival of one that is so many times more likely. */
-const MAX_ODDS_RATIO = 4;
-const MAX_REPAIRS = 8;
-/** The search with new seeds: for so many changes, and its work for each. */
-const NEW_SEEDS = { changes: 3, cost: 4000 };
+/** The work for searching with new seeds, for each change. */
+const MAX_COST_OF_NEW_SEEDS = 3000;
+
+type Request = Pick<DiagnosisRequest, 'focus' | 'changed'>;
+type NewRuns = () => Iterable<Pick<Observed, 'check' | 'body'>>;
+
+/** Loads the submission with changes, and returns a function that puts one of them in effect. */
+export type Switchboard = (changes: readonly Change[]) => (change: Change) => Subject;
 
 interface Finding {
   readonly change: Change;
-  /** The share of the failing runs that pass with it. */
+  /** The share of the failing runs that pass with it, and the others. */
   readonly repaired: number;
-  /** It breaks no run, and doesn't seem to help by accident. */
-  readonly isSound: boolean;
+  readonly unrepaired: readonly Observed[];
 }
 
-export function isWorthSearching({ shortest }: Observations): boolean {
-  return shortest.cost * MIN_CHANGES <= MAX_COST;
+/** How many changes are worth preparing, if trying one has this cost. Some end their run early. */
+export function countAffordable(costOfTrial: number): number {
+  const count = Math.floor(MAX_COST / costOfTrial);
+  return count < MIN_CHANGES ? 0 : Math.min(MAX_CHANGES, 2 * count);
 }
 
 /** Tries changes in the failing run, and those that help in other runs. */
 export class RepairSearch {
   readonly #trials: Trials;
   readonly #seen: Observations;
-  readonly #focus: readonly Lines[];
+  readonly #request: Request;
+  readonly #checkpoint: Checkpoint | undefined;
+  readonly #load: Switchboard;
   readonly #failing: readonly Observed[];
   /** Runs that have exposed a change come first. */
   #passing: readonly Observed[];
 
-  constructor(trials: Trials, seen: Observations, focus: readonly Lines[]) {
-    this.#focus = focus;
+  constructor(
+    trials: Trials,
+    seen: Observations,
+    request: Request,
+    load: Switchboard,
+    checkpoint?: Checkpoint,
+  ) {
+    this.#request = request;
+    this.#checkpoint = checkpoint;
+    this.#load = load;
     this.#trials = trials;
     this.#seen = seen;
     const isAlike = ({ isSimulated }: Observed): boolean => isSimulated === seen.target.isSimulated;
@@ -60,46 +75,38 @@ export class RepairSearch {
     });
   }
 
-  /** `changes`: the most likely first. `apply` returns the submission with a change. `newRuns` have new seeds. */
-  async find(
-    changes: readonly Change[],
-    apply: (change: Change) => Subject,
-    newRuns: () => Iterable<Pick<Observed, 'check' | 'body'>>,
-  ): Promise<readonly Repair[]> {
-    const findings: Finding[] = [];
+  /** The change that repairs the most runs. `changes`: the most likely first. `newRuns` have new seeds. */
+  async find(changes: readonly Change[], newRuns: NewRuns): Promise<Change | undefined> {
+    const apply = this.#load(changes);
+    let best: Finding | undefined;
     let end = this.#trials.spent + MAX_COST;
     for (const change of changes) {
       if (this.#trials.spent > end) break;
-      if (findings.some((known) => isPerfect(known) && known.change.odds > MAX_ODDS_RATIO * change.odds))
-        break;
-      if (findings.some((known) => isPerfect(known) && isSamePlace(known.change, change))) continue;
-      const finding = await this.#try(change, apply(change));
-      if (finding === undefined) continue;
-      findings.push(finding);
-      if (isPerfect(finding)) end = Math.min(end, this.#trials.spent + MAX_COST_OF_RIVALS);
+      const subject = apply(change);
+      const finding = await this.#try(change, subject, best);
+      if (finding === undefined || !(await this.#survives(subject, newRuns()))) continue;
+      if (finding.repaired > (best?.repaired ?? 0)) best = finding;
+      const more = finding.unrepaired.length === 0 ? MAX_COST_OF_RIVALS.all : MAX_COST_OF_RIVALS.some;
+      end = Math.min(end, this.#trials.spent + more);
     }
-    findings.sort((a, b) => Number(b.isSound) - Number(a.isSound) || b.repaired - a.repaired);
-    const best = findings[0]?.repaired ?? 0;
-    const distinct = findings
-      .filter(({ change }, i) => findings.findIndex((other) => isSamePlace(other.change, change)) === i)
-      .slice(0, MAX_REPAIRS);
-    const repairs: Repair[] = [];
-    for (const [i, { change, isSound, repaired }] of distinct.entries()) {
-      const { site, how } = change;
-      const isCandidate = isSound && repaired === best && i < NEW_SEEDS.changes;
-      const isConfirmed = isCandidate && (await this.#survives(apply(change), newRuns()));
-      repairs.push({ path: site.path, line: site.line, endLine: site.line, how, isConfirmed });
-    }
-    return repairs;
+    return best?.change;
+  }
+
+  /** The first of several forms of a repair with which the failing run passes too. */
+  async firstWorking(changes: readonly Change[]): Promise<Change | undefined> {
+    if (changes.length === 1) return changes[0];
+    const apply = this.#load(changes);
+    for (const change of changes) if (await this.#passes(apply(change), this.#seen.target)) return change;
+    return undefined;
   }
 
   /** Whether no new run fails like the target. A change may repair the known runs by accident, and keep the bug. */
-  async #survives(subject: Subject, runs: Iterable<Pick<Observed, 'check' | 'body'>>): Promise<boolean> {
+  async #survives(subject: Subject, runs: ReturnType<NewRuns>): Promise<boolean> {
     const { target } = this.#seen;
     const hasPassed = (id: string): boolean =>
       this.#passing.some(({ check }) => check === id) &&
       !this.#seen.failing.some(({ check }) => check === id);
-    const end = this.#trials.spent + NEW_SEEDS.cost;
+    const end = this.#trials.spent + MAX_COST_OF_NEW_SEEDS;
     for (const { check, body } of runs) {
       if (this.#trials.spent >= end) break;
       const { verdict, rule, failure } = await this.#trials.run(subject, body, end - this.#trials.spent);
@@ -113,36 +120,62 @@ export class RepairSearch {
     return true;
   }
 
-  async #try(change: Change, subject: Subject): Promise<Finding | undefined> {
-    const repeat = ({ body, cost, verdict }: Observed): Promise<Trial> =>
-      this.#trials.run(subject, body, verdict === 'cut' ? cost - 1 : 2 * cost + EXTRA_COST);
-    const passes = async (run: Observed): Promise<boolean> => (await repeat(run)).verdict !== 'fail';
+  #repeat(subject: Subject, { body, cost, verdict }: Observed, checkpoint?: Checkpoint): Promise<Trial> {
+    const maxCost = verdict === 'cut' ? cost - 1 : 2 * cost + EXTRA_COST;
+    return this.#trials.run(subject, body, maxCost, {}, checkpoint);
+  }
+
+  async #passes(subject: Subject, run: Observed): Promise<boolean> {
+    return (await this.#repeat(subject, run)).verdict !== 'fail';
+  }
+
+  /** Returns a finding if the change repairs the failure, breaks no run, and doesn't seem to help by accident. */
+  async #try(change: Change, subject: Subject, best: Finding | undefined): Promise<Finding | undefined> {
+    const passes = (run: Observed): Promise<boolean> => this.#passes(subject, run);
     const { shortest, target } = this.#seen;
-    const first = await repeat(shortest);
+    const first = await this.#repeat(subject, shortest, this.#checkpoint);
     if (first.verdict === 'fail') return undefined;
+    // Many changes switch a faulty feature off. A better one must repair a run that needs the feature.
+    if (best !== undefined && best.unrepaired.length > 0) {
+      let isBetter = false;
+      for (const run of best.unrepaired) isBetter ||= await passes(run);
+      if (!isBetter) return undefined;
+    }
     // Runs that never reach the code fail because of another mistake.
     const failing = this.#failing
       .filter((run) => ranIn(run, change.site) || (run.rule && run.rule === target.rule))
       .slice(0, MAX_FAILING.runs);
-    let [passed, failed] = [1, 0];
     // In unfinished work, most other runs fail for other reasons.
-    const isRelated = ({ rule, check }: Observed): boolean =>
-      check === target.check || (rule !== undefined && rule === target.rule);
-    const unrepaired = new Set(failing.filter(isRelated));
-    for (const run of new Set([...unrepaired, ...failing])) {
+    const related = failing.filter(
+      ({ rule, check }) => check === target.check || (rule !== undefined && rule === target.rule),
+    );
+    const unrepaired = new Set([...related, ...failing]);
+    let [passed, failed] = [1, 0];
+    for (const run of [...unrepaired]) {
       if (await passes(run)) {
         passed++;
         unrepaired.delete(run);
       } else if (++failed > passed + 1) break;
     }
     const repaired = passed / (1 + failing.length);
+    const repairsRelated = target.isSimulated && passed > 1 && !related.some((run) => unrepaired.has(run));
+    if (repaired <= 0.5 && !repairsRelated) return undefined;
+    const altered = await this.#alteredShare(change, subject);
+    if (altered === undefined || !this.#isConvincing(change, passed, altered)) return undefined;
     if (target !== shortest && !(await passes(target))) return undefined;
-    const doubtful = first.verdict === 'pass' ? { change, repaired, isSound: false } : undefined;
+    // So far, the run may only not have failed yet.
+    const isOver =
+      first.verdict === 'pass' || (await passes({ ...shortest, cost: shortest.cost + MAX_COST_OF_PASSING }));
+    return isOver ? { change, repaired, unrepaired: [...unrepaired] } : undefined;
+  }
+
+  /** The share of the passing runs that take other steps with the change, or `undefined` if it breaks one. */
+  async #alteredShare({ site }: Change, subject: Subject): Promise<number | undefined> {
     let [compared, altered] = [0, 0];
-    const end = this.#trials.spent + MAX_COST_OF_PASSING * repaired;
-    for (const run of this.#passing.filter((one) => ranIn(one, change.site))) {
+    const end = this.#trials.spent + MAX_COST_OF_PASSING;
+    for (const run of this.#passing.filter((one) => ranIn(one, site))) {
       if (this.#trials.spent > end) break;
-      const { verdict, steps } = await repeat(run);
+      const { verdict, steps } = await this.#repeat(subject, run);
       if (run.verdict === 'pass' && run.isSimulated) {
         compared++;
         if (steps !== run.steps) altered++;
@@ -150,34 +183,24 @@ export class RepairSearch {
       // A storm of messages keeps a run from failing, and from ending.
       if (verdict === 'pass' || verdict === run.verdict) continue;
       this.#passing = [...new Set([run, ...this.#passing])];
-      return doubtful;
+      return undefined;
     }
+    return altered / Math.max(1, compared);
+  }
+
+  #isConvincing({ site, isSuggested }: Change, repairedCount: number, alteredShare: number): boolean {
     // One run is too little to blame everyday code instead of the wrong step.
     const simulated = this.#passing.filter(({ isSimulated }) => isSimulated);
-    const isEveryday = 2 * simulated.filter((run) => ranIn(run, change.site)).length > simulated.length;
-    const isThin = passed === 1 && target.rule !== undefined && isEveryday;
-    const isConvincing =
-      passed >= CONVINCING.repairedRuns ||
-      (!isThin && altered <= CONVINCING.alteredShare * compared) ||
-      this.#focus.some((lines) => isIn(change.site, lines));
-    // So far, the run may only not have failed yet.
-    const isSound =
-      isConvincing &&
-      (repaired > 0.5 || (target.isSimulated && unrepaired.size === 0 && passed > 1)) &&
-      (first.verdict === 'pass' ||
-        (await passes({ ...shortest, cost: shortest.cost + MAX_COST_OF_PASSING })));
-    return isSound ? { change, repaired, isSound } : doubtful;
+    const isEveryday = 2 * simulated.filter((run) => ranIn(run, site)).length > simulated.length;
+    const isThin = repairedCount === 1 && this.#seen.target.rule !== undefined && isEveryday;
+    return (
+      repairedCount >= CONVINCING.repairedRuns ||
+      (!isThin && alteredShare <= CONVINCING.alteredShare) ||
+      isSuggested === true ||
+      isEdited(site, this.#request) ||
+      this.#request.focus.some((lines) => isIn(site, lines))
+    );
   }
-}
-
-function isPerfect({ repaired, isSound }: Finding): boolean {
-  return isSound && repaired === 1;
-}
-
-/** The same statement often helps anywhere in a function. */
-function isSamePlace(a: Change, b: Change): boolean {
-  if (a.where !== 'instead' && b.where !== 'instead') return a.site.fn === b.site.fn;
-  return a.site.path === b.site.path && a.site.line === b.site.line;
 }
 
 function oneOfEachFirst(runs: readonly Observed[]): readonly Observed[] {

@@ -2,7 +2,7 @@ import { ownValue } from '../sim/own-value.ts';
 import type { Change } from './change.ts';
 import { quote } from './expression-changes.ts';
 import { type Site, statementsOf } from './sites.ts';
-import { likeness, type Term, type Vocabulary } from './vocabulary.ts';
+import { likeness, perScope, type Term, type Vocabulary } from './vocabulary.ts';
 
 type Options = Generator<readonly [code: string, odds: number, how: string]>;
 
@@ -10,8 +10,8 @@ type Options = Generator<readonly [code: string, odds: number, how: string]>;
 const IMMOVABLE = /\b(super|await|yield|arguments|break|continue)\b|#/;
 const MAX_COPY_LENGTH = 160;
 
-/** Removes or moves a statement, or adds one next to it. */
-export function* statementChanges(site: Site, words: Vocabulary): Generator<Change> {
+/** Removes or moves a statement, or adds one next to it. Additions below `minOdds` are left out. */
+export function* statementChanges(site: Site, words: Vocabulary, minOdds = 0): Generator<Change> {
   const { node, parent, text, isInLoop } = site;
   const siblings = statementsOf(parent);
   const index = siblings.indexOf(node);
@@ -48,10 +48,10 @@ export function* statementChanges(site: Site, words: Vocabulary): Generator<Chan
     yield { site, where: 'after', code: 'break', odds: 3, how: 'with a `break` after this' };
   if (isLast && isAction && parent.end !== site.fn?.end)
     yield { site, where: 'after', code: 'return', odds: 0.3, how: 'with a `return` after this' };
-  const additions = [...missingActions(site, words)];
+  const additions = actionsAt(site, words);
   const share = node.type === 'VariableDeclaration' || node.type === 'IfStatement' ? 0.5 : 1;
   for (const [code, odds, how] of additions) {
-    if (code === text || code === previous?.text) continue;
+    if (odds < minOdds || code === text || code === previous?.text) continue;
     yield { site, where: 'before', code, odds: odds * share, how: `${how} before this` };
     if (isLast && !isExit) yield { site, where: 'after', code, odds, how: `${how} after this` };
   }
@@ -60,6 +60,8 @@ export function* statementChanges(site: Site, words: Vocabulary): Generator<Chan
   for (const [test, odds, how] of missingGuards(site, words))
     yield { site, where: 'before', code: `if(${test})${isInLoop ? 'continue' : 'return'}`, odds, how };
 }
+
+const actionsAt = perScope(missingActions);
 
 function* missingActions(site: Site, words: Vocabulary): Options {
   const copies = new Set<string>();

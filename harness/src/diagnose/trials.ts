@@ -22,12 +22,23 @@ export interface Trial {
   readonly cost: number;
 }
 
+/** A run that has not made more progress by this cost counts as failed. */
+export interface Checkpoint {
+  readonly cost: number;
+  readonly hasProgress: () => boolean;
+}
+
 /** Changed code often loops forever, so a call gets much less than its usual budget. */
 const MAX_COUNT_IN_CALL = 20_000;
 /** So many iterations and function calls take as long as a simulated step. */
 const COUNTS_PER_STEP = 300;
 const COST_OF_START = 8;
 const STOP = Object.freeze(new Error('the trial is over'));
+
+/** Without its stack, an error of the submission counts as one of the check. */
+export function hasThrown({ failure }: Pick<Trial, 'failure'>): boolean {
+  return failure?.kind === 'thrown' || failure?.kind === 'check';
+}
 
 /** Makes runs whose only result is whether they pass, and counts their work. */
 export class Trials {
@@ -36,6 +47,7 @@ export class Trials {
   #call = 0;
   #countInCall = 0;
   #limit = Number.POSITIVE_INFINITY;
+  #checkpoint: Checkpoint | undefined;
   #stopped: 'fail' | 'cut' | undefined;
 
   readonly #count = (): void => {
@@ -43,6 +55,10 @@ export class Trials {
       this.#call = callNumber();
       this.#countInCall = 0;
       if (++this.spent > this.#limit) this.#stopped ??= 'cut';
+      if (this.#checkpoint !== undefined && this.spent > this.#checkpoint.cost) {
+        if (!this.#checkpoint.hasProgress()) this.#stopped ??= 'fail';
+        this.#checkpoint = undefined;
+      }
     }
     if (++this.#countInCall % COUNTS_PER_STEP === 0) this.spent++;
     if (this.#countInCall > MAX_COUNT_IN_CALL) this.#stopped ??= 'fail';
@@ -61,10 +77,12 @@ export class Trials {
     body: SubjectBody,
     maxCost: number,
     options?: Partial<RunOptions>,
+    checkpoint?: Checkpoint,
   ): Promise<Trial> {
     const before = this.spent;
     this.spent += COST_OF_START;
     this.#limit = before + maxCost;
+    this.#checkpoint = checkpoint && { ...checkpoint, cost: before + checkpoint.cost };
     const end = (verdict: Trial['verdict'], steps: number, rule?: string): Trial => ({
       verdict: this.#stopped ?? verdict,
       rule,

@@ -36,6 +36,20 @@ export function likeness(a: string, b: string): number {
   return shared / Math.max(x.length, y.length);
 }
 
+/** Remembers options that depend only on the function and the variables at a site. Most statements share these with their neighbors. */
+export function perScope<T>(
+  list: (site: Site, words: Vocabulary) => Iterable<T>,
+): (site: Site, words: Vocabulary) => readonly T[] {
+  const known = new WeakMap<Vocabulary, Map<string, readonly T[]>>();
+  return (site, words) => {
+    const lists = known.get(words) ?? new Map<string, readonly T[]>();
+    const key = `${site.fn?.start} ${site.locals}`;
+    const options = lists.get(key) ?? [...list(site, words)];
+    known.set(words, lists.set(key, options));
+    return options;
+  };
+}
+
 /** What the student could have written at a site: changes are made of the submission's own names. */
 export class Vocabulary {
   readonly sites: Sites;

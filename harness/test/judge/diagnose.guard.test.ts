@@ -1,10 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Body } from '../../src/checks/lab-test.ts';
 import { simulate } from '../../src/checks/simulate.ts';
-import { diagnose } from '../../src/diagnose/diagnose.ts';
-import { bundleSubmission } from '../../src/load/bundle.ts';
-import { loadFactory } from '../../src/load/realm.ts';
-import { Subject } from '../../src/run/subject.ts';
+import { diagnoseText } from './diagnose-text.ts';
 
 const CORRECT = `export class Tally {
   voters = new Set();
@@ -70,14 +67,11 @@ const BODIES = new Map<string, Body<unknown>>([
 ]);
 const VOTE = { path: 'a.ts', line: 6, endLine: 9 };
 
-async function diagnosisOf(text: string, id: string) {
-  const exports = { Tally: 'a.ts', Keeper: 'a.ts' };
-  const { code, map } = await bundleSubmission([{ path: 'a.ts', text }], exports);
-  const others = ['three', 'four', 'empty', 'word'].filter((other) => other !== id);
-  const request = { target: { id }, alsoFailed: [], others, map, paths: ['a.ts'], focus: [VOTE] };
-  return diagnose(request, code, BODIES, 1, (changed, counter) => {
-    const factory = loadFactory(changed, exports, { locked: false, promises: false }, counter);
-    return () => new Subject(factory, exports, 'simulated');
+function diagnosisOf(text: string, id: string, fields = {}) {
+  return diagnoseText(text, ['Tally', 'Keeper'], BODIES, id, {
+    others: ['three', 'four', 'empty', 'word'].filter((other) => other !== id),
+    focus: [VOTE],
+    ...fields,
   });
 }
 
@@ -91,19 +85,30 @@ describe('a diagnosis', () => {
     ['the condition behind a stall', "=== 'tell'", "=== 'Tell'", 'word', 24],
   ])('finds %s', async (_what, right, wrong, check, line) => {
     const diagnosis = await diagnosisOf(CORRECT.replace(right, wrong), check);
-    expect(diagnosis?.repairs[0]).toMatchObject({ line, isConfirmed: true });
+    expect(diagnosis?.clues).toMatchObject([{ line }]);
   });
 
-  it('follows a value from the wrong step through a message and a restart, without any rule', async () => {
-    const text = CORRECT.replace("put('word', word)", "put('word', word + word)").replace(
-      "this.env.emit({ type: 'heard', word });",
-      "if (word === 'aa') throw new Error('twice');",
-    );
-    expect((await diagnosisOf(text, 'word'))?.origins).toMatchObject([
-      { line: 24, text: expect.stringContaining('sent the message "word"') },
-      { line: 16, text: expect.stringMatching(/^set `this.word` to "aa" in step \d \(node 0, 0 ms\)/) },
-      { line: 20, text: expect.stringMatching(/^stored the key "word" in step 2 /) },
-    ]);
+  it('gives the moment and the values of a line, and keeps the fix apart', async () => {
+    const diagnosis = await diagnosisOf(CORRECT.replace("=== 'tell'", "=== 'Tell'"), 'word');
+    expect(diagnosis?.clues[0]).toMatchObject({
+      evidence: 'repair',
+      text: 'the run passes after a change to this line, which ran at 10 ms on node 0 with `name` = "tell"',
+      how: expect.stringContaining('tell'),
+    });
+  });
+
+  it('lists the lines that ran in the failing run', async () => {
+    const { ran } = await diagnosisOf(CORRECT.replace('=== this.needed', '>= this.needed'), 'three');
+    expect(ran['a.ts']).toContain(8);
+    expect(ran['a.ts']).not.toContain(16);
+  });
+
+  it('prefers an edited line among those that repair the failure', async () => {
+    const text = CORRECT.replace('Math.floor(count / 2) + 1', 'Math.floor(count / 2)');
+    for (const line of [4, 8])
+      expect((await diagnosisOf(text, 'three', { changed: { 'a.ts': [line] } }))?.clues).toMatchObject([
+        { line },
+      ]);
   });
 
   it('shows the assignment of a frozen value that a later handler changes', async () => {
@@ -113,14 +118,17 @@ describe('a diagnosis', () => {
     )
       .replace("put('word', word)", "put('log', [word])")
       .replace("if (name === 'tell')", 'this.log.push(this.count);');
-    expect((await diagnosisOf(text, 'word'))?.origins[0]).toMatchObject({
-      line: 18,
-      text: expect.stringContaining('set `this.log` to a frozen value'),
-    });
+    expect((await diagnosisOf(text, 'word'))?.clues).toMatchObject([
+      {
+        line: 18,
+        evidence: 'frozen',
+        text: 'this line set `this.log` to the frozen value at 0 ms on node 0',
+      },
+    ]);
   });
 
-  it('blames nothing if no change helps, and clears a method that passes its own checks', async () => {
-    expect(await diagnosisOf(CORRECT, 'impossible')).toMatchObject({ repairs: [], cleared: [VOTE] });
+  it('blames nothing if no change helps', async () => {
+    expect((await diagnosisOf(CORRECT, 'impossible'))?.clues).toEqual([]);
   });
 
   it('keeps the meaning of unusual syntax, and can change it', async () => {
@@ -137,6 +145,6 @@ describe('a diagnosis', () => {
       try { throw new B(); } catch ({ p }) { if (p === 2) this.voters.add(id); } finally { [1].map((v) => ({ v })); }`,
     );
     expect(await diagnosisOf(text, 'three')).toBeUndefined();
-    expect((await diagnosisOf(text, 'impossible'))?.repairs).toEqual([]);
+    expect((await diagnosisOf(text, 'impossible'))?.clues).toEqual([]);
   });
 });

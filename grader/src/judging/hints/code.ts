@@ -24,6 +24,8 @@ export interface Code {
 export interface Slip {
   readonly at: ts.Node;
   readonly message: string;
+  /** It waits for a name that nothing writes, so it matters even if its line never runs. */
+  readonly isUnwritten?: boolean;
   /** Whether it causes a type error outside of `at`. */
   readonly causes?: (error: ts.Node) => boolean;
 }

@@ -13,6 +13,7 @@ export interface Hint {
   readonly line: number;
   readonly column: number;
   readonly message: string;
+  readonly isUnwritten?: true;
 }
 
 export interface CompilerError extends Hint {
@@ -40,14 +41,15 @@ export function findHints(
     ...RULES.flatMap((rule) => code.nodes.flatMap((node) => apply(rule, node, code))),
     ...unmatchedNames(code, lab),
   ];
-  const toHint = ({ at, message }: Slip): Hint => ({
+  const toHint = ({ at, message, isUnwritten }: Slip): Hint => ({
     path: code.own.get(at.getSourceFile()) ?? '',
     ...positionOf(at),
     message,
+    ...(isUnwritten && { isUnwritten }),
   });
   const causes = errors.map((error) => causeOf(error, slips, code));
   const explained = distinct(causes.filter((cause) => cause !== undefined)).map((cause): CompilerError => {
-    const hint = toHint(cause);
+    const { isUnwritten: _, ...hint } = toHint(cause);
     const effects = errors.filter((_, i) => isSame(cause, causes[i]));
     const lines = [...new Set(effects.map(({ line }) => line))].filter((line) => line !== hint.line);
     const instead = `The compiler reports this mistake in ${lines.length === 1 ? 'line' : 'lines'} ${lines.join(', ')}.`;

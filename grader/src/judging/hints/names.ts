@@ -80,7 +80,13 @@ function unmatchedIn(channel: Channel, known: readonly string[], code: Code): Sl
       if (name === undefined || isIn(others, name)) return [];
       const causes = (error: ts.Node): boolean => startsWith(at.parent, error);
       const slip = (advice: string, rank: number) => [
-        { at, causes, rank, message: `The ${channel.noun} '${name}' is ${problem}. ${advice}` },
+        {
+          at,
+          causes,
+          rank,
+          isUnwritten: side === 'reads',
+          message: `The ${channel.noun} '${name}' is ${problem}. ${advice}`,
+        },
       ];
       const lonely = named.filter((one) => !isIn(uses[side], one.name));
       const isCertain = needsMatch && isComplete;

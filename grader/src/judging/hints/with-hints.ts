@@ -1,8 +1,19 @@
-import type { SourceFile } from 'harness/runtime';
+import type { Diagnosis, SourceFile } from 'harness/runtime';
 import type { Lab } from '../../course/catalogue.ts';
+import type { JudgingOptions } from '../options.ts';
+import { functionAt, type Outline } from '../outline.ts';
 import { codeFrame } from '../result/code-frame.ts';
 import type { Result, ResultProblem } from '../result/schema.ts';
 import type { LabOutline } from './code.ts';
+import type { Hint } from './find-hints.ts';
+
+/** What else is known about a submission. Lines are listed by path. */
+interface Facts {
+  readonly outline?: Outline;
+  /** The lines that ran in the failure that was searched. */
+  readonly ran?: Diagnosis['ran'] | undefined;
+  readonly changed?: JudgingOptions['changed'];
+}
 
 const MAX_HINTS = 20;
 
@@ -15,7 +26,12 @@ export function outlineOf({ manifest, requirements }: Lab): LabOutline {
 }
 
 /** Adds hints to a result with a failure, and moves its type errors to their causes. Verdicts and points stay. */
-export async function withHints(result: Result, files: readonly SourceFile[], lab: Lab): Promise<Result> {
+export async function withHints(
+  result: Result,
+  files: readonly SourceFile[],
+  lab: Lab,
+  facts: Facts = {},
+): Promise<Result> {
   // The types of a rejected file mean little, and finding them can take minutes.
   if (!hasFailure(result) || result.problems.some(({ kind }) => kind !== 'types')) return result;
   // The compiler takes a second to load.
@@ -26,14 +42,29 @@ export async function withHints(result: Result, files: readonly SourceFile[], la
       const text = files.find(({ path }) => path === error.path)?.text ?? '';
       return { ...error, kind: 'types', frame: codeFrame(text, error.line, error.column) };
     });
-    const all = [...errors, ...hints]
-      .slice(0, MAX_HINTS)
-      .map(({ path, line, message }) => ({ path, line, message }));
+    const all = [
+      ...errors.map(({ path, line, message }) => ({ path, line, message })),
+      ...hints.map((hint) => withEvidence(hint, facts)),
+    ].slice(0, MAX_HINTS);
     return all.length === 0 ? result : { ...result, problems, hints: all };
   } catch (error) {
     // Deeply nested code overflows the compiler's stack. The student still needs the verdicts.
     return { ...result, flags: [...result.flags, `The search for hints failed: ${String(error)}`] };
   }
+}
+
+function withEvidence(
+  { path, line, message, isUnwritten }: Hint,
+  { outline = [], ran, changed }: Facts,
+): NonNullable<Result['hints']>[number] {
+  const fn = functionAt({ path, line }, outline)?.name;
+  const evidence = ran?.[path]?.includes(line) ? 'ran' : isUnwritten && 'unmatched';
+  return {
+    ...{ path, line, message },
+    ...(fn !== undefined && { fn }),
+    ...(evidence && { evidence }),
+    ...(changed?.[path]?.includes(line) && { isChanged: true }),
+  };
 }
 
 function hasFailure({ problems, checks, deductions = [], extra }: Result): boolean {

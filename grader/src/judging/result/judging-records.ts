@@ -51,6 +51,7 @@ export const JudgingRecord = z.discriminatedUnion('type', [
     id: z.string(),
     requirement: z.string().optional(),
     suspects: CheckFailure.shape.suspects,
+    ignored: CheckFailure.shape.ignored,
   }),
   /** All outcomes are final. */
   z.object({

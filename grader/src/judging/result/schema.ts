@@ -35,10 +35,30 @@ const Suspect = z.object({
   line: z.int(),
   endLine: z.int().optional(),
   fn: z.string(),
-  /** The evidence, as a short phrase. */
+  /** The evidence, as a clause. Without `evidence`, it is a phrase that continues "Line 7". */
   reason: z.string(),
+  /**
+   * `repair`: changing the line repairs the failure. `omission`: so does a new statement next to it. `removal`: it removed what a stalled
+   * handler looks for. `frozen`: it kept the frozen value that the run tried to change. `loop`: it sends messages that go back and forth.
+   * Only a suspect with evidence is marked; those of earlier versions have none.
+   */
+  evidence: z.enum(['repair', 'omission', 'removal', 'frozen', 'loop']).optional(),
+  /** The line was edited since the student's last check. */
+  isChanged: z.literal(true).optional(),
 });
 export type Suspect = z.infer<typeof Suspect>;
+
+/** A likely slip that was found by reading the code. */
+const Hint = z.object({
+  path: z.string(),
+  line: z.int(),
+  message: z.string(),
+  /** The function or method around it. */
+  fn: z.string().optional(),
+  /** `unmatched`: it waits for a name that nothing writes. `ran`: its line ran in the failure that has `suspects`. */
+  evidence: z.enum(['unmatched', 'ran']).optional(),
+  isChanged: z.literal(true).optional(),
+});
 
 export const CheckFailure = z.object({
   /** `blocked`: a file that the check loads has one of the result's `problems`. */
@@ -235,7 +255,7 @@ export const Result = z.object({
   /** Errors in files that checks load, which block these checks; or why the submission can't be read. */
   problems: z.array(ResultProblem),
   /** Likely slips that were found by reading the code, each with its fix. Only beside a failure; they never cost points. */
-  hints: z.array(z.object({ path: z.string(), line: z.int(), message: z.string() })).optional(),
+  hints: z.array(Hint).optional(),
   /** The score that counts. */
   points: z.int(),
   /** The sum of the checks, of the parts, and of the stages. Only for labs with guarantees. */

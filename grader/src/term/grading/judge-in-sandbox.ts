@@ -88,6 +88,7 @@ export async function judgeInSandbox(
           const { failure, wrongSteps = [] } = outcomes.get(record.id) ?? {};
           const shown = failure ?? wrongSteps.find(({ requirement }) => requirement === record.requirement);
           if (shown !== undefined) shown.suspects = record.suspects;
+          if (shown !== undefined && record.ignored !== undefined) shown.ignored = record.ignored;
         }
         // Records out of order are ignored.
         if (record === undefined || complete || unexamined !== undefined) return;

@@ -1,0 +1,105 @@
+/** Statements that students often forget. Only the search for a repair tries them: adding one to correct code is no typical bug. */
+import type { AnyNode } from 'acorn';
+import type { Change } from './change.ts';
+import { quote } from './expression-changes.ts';
+import { type Site, statementsOf } from './sites.ts';
+import { perScope, type Term, type Vocabulary } from './vocabulary.ts';
+
+type Options = Generator<readonly [code: string, odds: number, how: string]>;
+
+/** The odds of a statement that the code has a visible gap for. */
+const SUGGESTED = 3;
+
+const updatesAt = perScope((site, words) => [...copiedValues(site, words), ...resets(site, words)]);
+
+/** Additions before a statement, and after the last one of a block. */
+export function* omissions(site: Site, words: Vocabulary): Generator<Change> {
+  if (site.isEntry) return;
+  const isLast = statementsOf(site.parent).at(-1) === site.node && !isExit(site.node);
+  const options = [...updatesAt(site, words), ...timers(site, words)];
+  for (const [code, odds, how] of options) {
+    if (site.text.startsWith(code)) continue;
+    const isSuggested = odds === SUGGESTED;
+    yield { site, where: 'before', code, odds, isSuggested, how: `${how} before this` };
+    if (isLast) yield { site, where: 'after', code, odds, isSuggested, how: `${how} after this` };
+  }
+}
+
+function isExit({ type }: AnyNode): boolean {
+  return /^(Return|Break|Continue|Throw)/.test(type);
+}
+
+/** Two variables with the same name should often have the same value, above all if one of them is never updated or never read. */
+function* copiedValues(site: Site, words: Vocabulary): Options {
+  const { fn } = site;
+  const body = fn === undefined ? '' : words.sites.textOf(fn);
+  const countOf = (pattern: string): number => body.match(new RegExp(pattern, 'g'))?.length ?? 0;
+  const word = ({ text }: Term): string => `(?<![\\w$.])${text.replace(/[$.]/g, '\\$&')}(?![\\w$])`;
+  const [locals, fields] = [words.localsAt(site), words.fieldsAt(site)];
+  const variables = locals.filter((one) => !one.text.includes('.') && countOf(`let ${word(one)}`) > 0);
+  const byName = new Map<string, Term[]>();
+  for (const one of [...locals, ...fields])
+    byName.set(nameOf(one), [...(byName.get(nameOf(one)) ?? []), one]);
+  for (const target of [...variables, ...fields]) {
+    for (const source of byName.get(nameOf(target)) ?? []) {
+      if (source === target) continue;
+      const isCopied = source.kind === 'array' && ['set', 'map'].includes(target.kind);
+      if (source.kind !== target.kind && !isCopied) continue;
+      const isLocal = locals.includes(source);
+      const isUnread = isLocal && !source.text.includes('.') && countOf(word(source)) === 1;
+      const isConstant = variables.includes(target) && countOf(`${word(target)} *[-+]?=[^=]`) <= 1;
+      const isUpdated = !isLocal && countOf(`${word(source)}( *[-+]?=[^=]|\\+\\+)`) > 0;
+      if (!isUnread && !isConstant && !isUpdated) continue;
+      const value = isCopied ? `new ${target.text}.constructor(${source.text})` : source.text;
+      yield [
+        `${target.text}=${value}`,
+        isUpdated ? 1 : SUGGESTED,
+        `if ${quote(target.text, 'a field')} is updated`,
+      ];
+    }
+  }
+}
+
+function nameOf({ text }: Term): string {
+  return text.slice(text.lastIndexOf('.') + 1);
+}
+
+/** A field that only ever grows, or is only ever set one way, may have to start over. */
+function* resets(site: Site, words: Vocabulary): Options {
+  const actions = words.actions.filter(({ owner }) => owner === site.owner);
+  for (const { text, kind } of words.fieldsAt(site)) {
+    if (text.split('.').length !== 2 || kind === 'number') continue;
+    const uses = actions.filter((one) => one.text.startsWith(text));
+    const has = (pattern: RegExp): boolean => uses.some((one) => pattern.test(one.text.slice(text.length)));
+    const how = `if ${quote(text, 'a field')} is reset`;
+    if (kind === 'boolean' && has(/^ = true/) && !has(/^ = (?!true)/)) yield [`${text}=false`, 0.6, how];
+    if (
+      kind !== 'object' &&
+      has(/^\.(add|set|push)\(/) &&
+      !has(/^( = |\.(clear|delete|shift|pop|splice|length)\b)/)
+    )
+      yield [kind === 'array' ? `${text}=[]` : `${text}.clear()`, 0.4, how];
+  }
+}
+
+/** A timer fires once, so its handler may have to set it again. */
+function* timers(site: Site, words: Vocabulary): Options {
+  const name = timerOf(site, words);
+  if (name === undefined) return;
+  for (const { text, owner, needs } of words.actions) {
+    const isSame = owner === site.owner && text.includes(`.setTimer(${name},`);
+    if (isSame && needs.length === 0) yield [text, SUGGESTED, 'if the timer is set again'];
+  }
+}
+
+/** The name that the `if` or `case` directly around a statement compares with. */
+function timerOf({ parent, owner, fn }: Site, { sites }: Vocabulary): string | undefined {
+  if (!/Timer/.test(owner === undefined ? '' : sites.textOf(owner)) || parent.end === fn?.end)
+    return undefined;
+  const around = sites.all.find(
+    ({ node }) => node.type === 'IfStatement' && node.consequent === parent,
+  )?.node;
+  const test = parent.type === 'SwitchCase' ? parent.test : around?.type === 'IfStatement' && around.test;
+  if (!test || sites.textOf(parent).includes('setTimer(')) return undefined;
+  return /(?:^|== *)("[^"]*"|[A-Z_]+\b)/.exec(sites.textOf(test))?.[1];
+}
