@@ -120,8 +120,11 @@ export async function judgeSubmission(
   onProgress({ type: 'scored', result: early });
   const judged = await withNextShrunk(found, early);
   const result = judged === found ? early : resultOf(judged);
-  if (options.skipsSuspects !== true)
-    await addSuspects(result, lab, code, submission.files, { ...options, suggestEdits: course.suggestEdits });
+  const changed = options.last?.changedFor(nextFailure(result)?.check.id ?? '');
+  const search = { ...options, changed, suggestEdits: course.suggestEdits };
+  const ran = options.skipsSuspects
+    ? undefined
+    : await addSuspects(result, lab, code, submission.files, search);
   if (memory !== undefined && options.replay === undefined) remember(memory, result, judged.extra, saved);
   else if (memory !== undefined) {
     // A replay keeps its saved run, but it can find new ones.
@@ -131,7 +134,7 @@ export async function judgeSubmission(
     const shrunk = result.checks.find(({ verdict }) => verdict === 'fail');
     if (options.replay !== undefined) rememberShrunk(memory, options.replay, shrunk);
   }
-  const hinted = await withHints(result, submission.files, lab);
+  const hinted = await withHints(result, submission.files, lab, { outline: code.outline, ran, changed });
   if (memory !== undefined) options.draw?.(hinted, judged, memory);
   options.onJudged?.(judged);
   return hinted;
