@@ -35,7 +35,7 @@ describe('the sheet', () => {
   it('explains only the simplest failure of the first stage, and keeps the limit visible', () => {
     const text = print(staged());
     expect(text).toMatch(
-      /1\. first.*2\. second.*Short run.*▸ +7 │ code\(7\).*is odd.*c1 \(−10\), c2.*limited to 60.*--replay c1/s,
+      /1\. first.*2\. second.*Short run.*▸ +7 │ code\(7\).*Is odd.*c1 \(−10\), c2.*limited to 60.*--replay c1/s,
     );
     expect(text).not.toContain('Long run');
     expect(print(staged(), { verbose: true })).toContain('Long run');
