@@ -76,6 +76,29 @@ const checks = `
     run.runFor(40);
     run.expectSent('the number of asks', { type: 'ask', atMost: 6 });
   });
+  labTest('too-few', () => {
+    const run = start('');
+    run.propose(0, 'unwanted');
+    run.expectSent('the number of votes', { type: 'yes', exactly: 3 });
+  });
+  labTest('late-copy', () => {
+    const view = { background: ['beat'], clientOf: ({ type }) => (type === 'decide' ? 9 : undefined) };
+    const run = simulate({ nodes: 3, node: (student, env) => new student.Subject(env, ''), monitors: [{ step: () => undefined, view }] });
+    run.start();
+    run.request(9, 0, { type: 'propose', value: 'a' });
+    run.runFor(50);
+    run.isolate(1);
+    run.request(9, 1, { type: 'propose', value: 'a' });
+    run.expectEventually('Termination', () => 'undecided', { within: 20 });
+  });
+  labTest('crash-after-harm', () => {
+    const run = start('', [agreement({ decisions: emittedValues('decide', 'value') })]);
+    run.propose(0, 'a');
+    run.request(9, 1, { type: 'propose', value: 'b' });
+    run.deliver(0, 1, { type: 'yes' });
+    run.crash(1, { afterEffects: 2 });
+    run.deliver(2, 1, { type: 'yes' });
+  });
   labTest('exception', () => {
     const run = start('');
     run.runFor(500);
@@ -127,6 +150,18 @@ it('shows the counted messages, and the first that is too many', () => {
   });
   expect(stepsOf('count', 'counted').map((text) => Number.parseInt(text, 10))).toEqual([0, 100]);
   expect(stepsOf('count', 'excess')).toEqual([expect.stringMatching(/^200 .* → ask/)]);
+});
+
+it('shows what the nodes did instead, if they sent too few messages', () => {
+  expect(stepsOf('too-few').join()).toContain('→ no to 0');
+});
+
+it("doesn't call a request unanswered because a late copy of it is", () => {
+  expect(stepsOf('late-copy', 'unanswered')).toEqual([]);
+});
+
+it('finds the harm in a handler, and not in the crash that follows it', () => {
+  expect(stepsOf('crash-after-harm', 'harm')).toEqual([expect.stringContaining('decide(value: "b")')]);
 });
 
 it('shows the step that threw, and the one that sent its message', () => {

@@ -17,21 +17,32 @@ const Version = z.object({ files: z.record(z.string(), z.string()), passed: z.ar
 type Version = z.infer<typeof Version>;
 
 /** The newest version comes first. */
-const Stored = z.object({ schema: z.literal(SCHEMA), folder: z.string(), versions: z.array(Version) });
+const Stored = z.object({
+  schema: z.literal(SCHEMA),
+  lab: z.string(),
+  folder: z.string(),
+  versions: z.array(Version),
+});
 
 /** After more changes than this in a file, the changed lines say nothing. */
 const MAX_EDITS = 400;
 
 export class LastChecks {
   readonly #path: string;
-  readonly #folder: string;
+  /** The hash of the checks, and the student's folder. */
+  readonly #about: { readonly lab: string; readonly folder: string };
   readonly #now: Version;
   readonly #earlier: readonly Version[];
 
-  /** `memory` is the folder `.lab`, and `files` are those that are checked now. Versions of another folder don't count. */
-  constructor(memory: string, lab: string, folder: string, files: readonly SourceFile[]) {
-    this.#path = join(memory, 'last-checks', `${lab}.json`);
-    this.#folder = relative('', folder);
+  /** `memory` is the folder `.lab`, and `files` are those that are checked now. Versions of another folder, or of other checks, don't count. */
+  constructor(
+    memory: string,
+    lab: { readonly id: string; readonly hash: string },
+    folder: string,
+    files: readonly SourceFile[],
+  ) {
+    this.#path = join(memory, 'last-checks', `${lab.id}.json`);
+    this.#about = { lab: lab.hash, folder: relative('', folder) };
     const texts = Object.fromEntries(files.map(({ path, text }) => [path, text]));
     const versions = this.#read();
     const [newest] = versions;
@@ -75,14 +86,14 @@ export class LastChecks {
       for (const id of version.passed) seen.add(id);
       return i < 2 || seen.size > before;
     });
-    writeJson(this.#path, { schema: SCHEMA, folder: this.#folder, versions });
+    writeJson(this.#path, { schema: SCHEMA, ...this.#about, versions });
   }
 
   #read(): readonly Version[] {
     if (!existsSync(this.#path)) return [];
     try {
-      const { folder, versions } = readJson(this.#path, anyVersion(SCHEMA, Stored), { limit: 'result' });
-      return folder === this.#folder ? versions : [];
+      const { lab, folder, versions } = readJson(this.#path, anyVersion(SCHEMA, Stored), { limit: 'result' });
+      return isDeepStrictEqual({ lab, folder }, this.#about) ? versions : [];
     } catch (error) {
       if (!(error instanceof UsageError)) throw error;
       console.error(`Note: can't compare with your last check. ${plainText(error.message)}`);

@@ -10,8 +10,8 @@ beforeEach(() => {
   root = scratchFolder();
 });
 
-const open = (text: string, folder = 'impl') =>
-  new LastChecks(root, 'lab3', folder, [{ path: 'a.ts', text }]);
+const open = (text: string, folder = 'impl', hash = 'h') =>
+  new LastChecks(root, { id: 'lab3', hash }, folder, [{ path: 'a.ts', text }]);
 const checksOf = (...passing: boolean[]) =>
   passing.map((passes, i) => failed(i, 1, passes ? { verdict: 'pass', earned: 1, failure: undefined } : {}));
 
@@ -43,6 +43,11 @@ it('keeps only the versions that it needs', () => {
 it('ignores the checks of another folder', () => {
   open('a', 'other').save(checksOf(true));
   expect(open('b').changedFor('check-0')).toEqual({});
+});
+
+it("doesn't blame an edit after the checks have changed", () => {
+  open('a', 'impl', 'old').save(checksOf(true));
+  expect(open('b').brokenByEdit(checksOf(false))).toEqual([]);
 });
 
 it('says so if its file is damaged, and replaces it', () => {

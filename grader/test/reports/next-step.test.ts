@@ -26,10 +26,6 @@ const staged = (suspects = [suspect(7)], points = 30) =>
     { points: 10, failure: { ...stuck('short run'), run: { steps: 9 }, suspects } },
   ]);
 const stuck = (text) => ({ ...STUCK, guarantee: { ...STUCK.guarantee, text } });
-const wrongStep = (rule, places = []) => ({
-  steps: 9,
-  firstViolation: { step: 1, node: 0, rule, text: rule, places },
-});
 
 describe('the sheet', () => {
   it('explains only the simplest failure of the first stage, and keeps the limit visible', () => {
@@ -48,18 +44,28 @@ describe('the sheet', () => {
   });
 
   it.each([
-    ['breaks the same rule', { run: wrongStep('a') }, 'c1'],
-    ['breaks another rule', { run: wrongStep('b') }, 'c2'],
-    ['calls the file of the wrong step', { lastCall: { path: 'a.ts', line: 1, column: 1, fn: '' } }, 'c1'],
-    ['calls another file', { lastCall: { path: 'b.ts', line: 1, column: 1, fn: '' } }, 'c2'],
-  ])('chooses between that run and an earlier check that %s', (_what, earlier, name) => {
-    const run = wrongStep('a', [{ path: 'a.ts', line: 9, column: 1, fn: '' }]);
+    ['breaks the same requirement', broken('3.1', { run: { steps: 1 } }), UNSAFE, 'c1'],
+    ['breaks another requirement', broken('3.2'), UNSAFE, 'c2'],
+    ['calls a class that the stalled run uses', broken('3.2'), STUCK, 'c1'],
+    ['throws elsewhere', broken('3.2', { kind: 'thrown' }), STUCK, 'c2'],
+  ])('chooses between that run and an earlier check that %s', (_what, earlier, later, name) => {
+    const failure = { ...later, requirement: '3.1', run: { steps: 9 } };
     const result = scored([
       { points: 80 },
-      { points: 1, failure: broken(undefined, earlier) },
-      { points: 1, stage: 'second', failure: { ...UNSAFE, run } },
+      { points: 1, failure: earlier },
+      { points: 1, stage: 'second', isBasic: true, failure },
     ]);
     expect(nextFailure(result)?.name).toBe(name);
+  });
+
+  it('explains the first failure if unwritten code comes before the run that cuts the score', () => {
+    const result = scored([
+      { points: 80 },
+      { points: 1, failure: broken('3.2', { run: { steps: 1 } }) },
+      { points: 1, failure: UNWRITTEN },
+      { points: 1, stage: 'second', failure: UNSAFE },
+    ]);
+    expect(nextFailure(result)?.name).toBe('c1');
   });
 
   it('waits with later stages until the code of an earlier one is written', () => {

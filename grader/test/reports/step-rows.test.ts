@@ -1,5 +1,6 @@
 import { formatMessage } from 'harness/trace';
 import { expect, it } from 'vitest';
+import { sentenceOf } from '../../src/feedback/explanation/explanation.ts';
 import { stepRows } from '../../src/feedback/explanation/step-rows.ts';
 import { STUCK, UNSAFE } from '../judging/scored-lab.ts';
 
@@ -95,4 +96,10 @@ it('names several lost copies of a message together', () => {
 
 it("doesn't fold two messages of the same sender", () => {
   expect(rowsOf(STUCK, [1, 0, deliver(1, NO, 8), []], [2, 0, deliver(1, NO, 9), []])).toHaveLength(2);
+});
+
+it('keeps the whole text of an exception, also without the title of its check', () => {
+  expect(sentenceOf({ kind: 'thrown', message: 'threw TypeError: x', counterexample: [] })).toBe(
+    'Threw TypeError: x.',
+  );
 });

@@ -9,34 +9,19 @@ import type { Monitor, ObservedStep, Witness } from '../sim/monitor.ts';
 class Facts {
   all: readonly unknown[];
   readonly #keys = new Set<string>();
-  /** The steps that changed the facts, with the facts after each. */
-  readonly #changes: { readonly step: ObservedStep; readonly all: readonly unknown[] }[] = [];
+  /** The step that added each fact. */
+  readonly #origins = new Map<unknown, ObservedStep>();
 
   constructor(readonly observer: FactObserver<unknown>) {
     this.all = 'start' in observer ? observer.start : [];
   }
 
   add(step: Step, observed: ObservedStep): void {
-    const before = this.all;
-    this.#add(step);
-    if (this.all !== before) this.#changes.push({ step: observed, all: this.all });
-  }
-
-  /** The steps that added the fewest facts with which a guarantee is still broken in the same way. */
-  witnesses(guarantee: SafetyGuarantee): readonly Witness[] {
-    const verdict = guarantee.holds(this.all);
-    if (verdict === true) return [];
-    let needed = this.all;
-    for (const fact of this.all) {
-      const others = needed.filter((one) => one !== fact);
-      if (guarantee.holds(others) === verdict) needed = others;
-    }
-    return needed.flatMap((fact) => this.#changes.find(({ all }) => all.includes(fact)) ?? []);
-  }
-
-  #add(step: Step): void {
     if ('start' in this.observer) {
-      this.all = this.observer.next(this.all, step);
+      const before = this.all;
+      this.all = this.observer.next(before, step);
+      if (this.all === before) return;
+      for (const fact of this.all) if (!this.#origins.has(fact)) this.#origins.set(fact, observed);
       return;
     }
     for (const item of this.observer.itemsOf(step)) {
@@ -44,7 +29,23 @@ class Facts {
       if (this.#keys.has(key)) continue;
       this.all = this.all.concat([item]);
       this.#keys.add(key);
+      this.#origins.set(item, observed);
     }
+  }
+
+  /** The steps that added the fewest facts with which a guarantee is still broken in the same way. */
+  witnesses(guarantee: SafetyGuarantee): readonly Witness[] {
+    const verdict = guarantee.holds(this.all);
+    if (verdict === true) return [];
+    let needed = this.all;
+    for (let size = needed.length >> 1 || 1; size > 0; size >>= 1) {
+      for (let start = 0; start < needed.length; ) {
+        const others = needed.toSpliced(start, size);
+        if (guarantee.holds(others) === verdict) needed = others;
+        else start += size;
+      }
+    }
+    return needed.flatMap((fact) => this.#origins.get(fact) ?? []).map((step) => ({ step }));
   }
 }
 

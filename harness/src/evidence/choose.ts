@@ -2,7 +2,7 @@
 import { isFault } from '../sim/causal-past.ts';
 import type { FirstViolation } from '../sim/monitor-set.ts';
 import type { RunView } from '../sim/run-view.ts';
-import type { ClientOperation, Topic } from '../sim/topic.ts';
+import type { ClientOperation, Topic, Waiting } from '../sim/topic.ts';
 import type { Trace, TraceStep } from '../sim/trace.ts';
 import { countedSteps } from './counted.ts';
 import type { KeyStep } from './evidence.ts';
@@ -17,20 +17,27 @@ export function chooseSteps(
   wrong: FirstViolation | undefined,
   view: RunView = {},
 ): readonly KeyStep[] {
-  const background = [...(view.background ?? []), ...(wrong?.violation.background ?? [])];
+  const background = view.background ?? wrong?.violation.background ?? [];
   const keys = keysOf(trace.steps, topic, wrong);
   const front = new Set(foreground(trace.steps, background));
   const steps = trace.steps.filter((one) => front.has(one) || keys.some(({ step }) => step === one.step));
-  const stall = (until: number, waitingClients: readonly number[] = []): readonly KeyStep[] =>
+  const stall = (until: number, waiting?: Waiting): readonly KeyStep[] =>
     stallSteps(
       steps.filter(({ step }) => step <= until),
       {
-        waitingClients:
-          waitingClients.length > 0 || !trace.hasClients ? waitingClients : unansweredClient(steps),
+        waiting: waiting ?? (trace.hasClients ? neverAnswered(steps) : undefined),
         isProgress: view.isProgress ?? (() => true),
       },
     );
-  if (topic.type === 'count') return distinct([...keys, ...countedSteps(trace.steps, steps, topic.counted)]);
+  const end = (): readonly KeyStep[] => {
+    const last = steps.findLast((step) => outputsOf(step).length > 0);
+    return withRelated([...steps.slice(-1), ...(last ? [last] : [])].map(asContext), steps);
+  };
+  if (topic.type === 'count') {
+    const counted = countedSteps(trace.steps, steps, topic.counted);
+    // Missing messages have no step.
+    return distinct([...keys, ...counted, ...(counted.some(({ role }) => role === 'excess') ? [] : end())]);
+  }
   if (wrong?.violation.liveness && topic.type !== 'conflict') {
     // The time that passes breaks such a rule, so its step is only the next one. Its cause is where the wait began.
     const cause = steps.filter(
@@ -40,9 +47,7 @@ export function chooseSteps(
     return distinct([...stall(wrong.step), ...cause.map(asContext), ...last.map(asContext)]);
   }
   if (keys.length > 0) return withRelated(keys, steps);
-  if (topic.type === 'stall') return stall(Number.POSITIVE_INFINITY, topic.waitingClients);
-  const last = steps.findLast((step) => outputsOf(step).length > 0);
-  return withRelated([...steps.slice(-1), ...(last ? [last] : [])].map(asContext), steps);
+  return topic.type === 'stall' ? stall(Number.POSITIVE_INFINITY, topic.waiting) : end();
 }
 
 function keysOf(steps: readonly TraceStep[], topic: Topic, wrong: FirstViolation | undefined): KeyStep[] {
@@ -54,8 +59,9 @@ function keysOf(steps: readonly TraceStep[], topic: Topic, wrong: FirstViolation
   if (topic.type === 'thrown') keys.push({ step: last, role: 'threw' });
   if (topic.type === 'conflict') {
     const crashes = new Set(steps.filter(isFault).map(({ step }) => step));
-    const harm = topic.events.find(({ step }) => step === last);
-    keys.push({ step: last, ...harm, role: 'harm' });
+    // A crash within the harmful handler is a later step.
+    const step = steps.findLast((one) => !isFault(one))?.step ?? last;
+    keys.push({ step, ...topic.events.find((event) => event.step === step), role: 'harm' });
     keys.push(
       ...topic.events.map(
         (event): KeyStep => ({ ...event, role: crashes.has(event.step) ? 'context' : 'conflict' }),
@@ -87,18 +93,16 @@ function answersTo(operations: readonly ClientOperation[], steps: readonly Trace
   });
 }
 
-/** The client of the first request after the last indication, or else of the last request that got none. */
-function unansweredClient(steps: readonly TraceStep[]): readonly number[] {
-  const waiting = new Set<number>();
-  let first: number | undefined;
-  for (const { event, effects } of steps) {
-    if (event.type === 'request') waiting.add(event.client);
-    if (event.type === 'request') first ??= event.client;
-    for (const effect of effects) {
-      if (effect.type !== 'emit') continue;
-      waiting.delete(effect.client ?? -1);
-      first = undefined;
-    }
-  }
-  return first === undefined ? [...waiting].slice(-1) : [first];
+/** A client that no node has ever reacted to with an indication: the first one since the last indication, or else the last one. */
+function neverAnswered(steps: readonly TraceStep[]): Waiting | undefined {
+  const answered = new Set(
+    steps.flatMap(outputsOf).map((effect) => ('client' in effect ? effect.client : undefined)),
+  );
+  const lastIndication = steps.findLastIndex(({ effects }) => effects.some(({ type }) => type === 'emit'));
+  const clientsIn = (part: readonly TraceStep[]): number[] =>
+    part.flatMap(({ event }) =>
+      event.type === 'request' && !answered.has(event.client) ? event.client : [],
+    );
+  const client = clientsIn(steps.slice(lastIndication + 1))[0] ?? clientsIn(steps).at(-1);
+  return client === undefined ? undefined : { client, since: 0 };
 }

@@ -1,5 +1,5 @@
 /** The evidence of a wrong number of messages. */
-import { typeOf } from '../sim/causal-past.ts';
+import { withoutPrints } from '../node/effect.ts';
 import type { Counted } from '../sim/topic.ts';
 import type { TraceStep } from '../sim/trace.ts';
 import type { KeyStep } from './evidence.ts';
@@ -16,23 +16,25 @@ export function countedSteps(
   { type, since, max }: Counted,
 ): readonly KeyStep[] {
   const sends = steps
-    .flatMap((step) =>
-      step.effects.flatMap((effect) =>
-        effect.type === 'send' && (type ?? typeOf(effect.message)) === typeOf(effect.message) ? [step] : [],
+    .flatMap(({ step, event, effects }) =>
+      withoutPrints(effects).flatMap((one, effect) =>
+        one.type === 'send' && (type ?? nameOf(one)) === nameOf(one)
+          ? { key: { step, effect }, kind: `${event.type} ${nameOf(event)} ${nameOf(one)}` }
+          : [],
       ),
     )
     .slice(since);
-  const senders = [...new Set(sends)];
+  const senders = groupBy(sends, ({ key }) => String(key.step));
   const counted =
     senders.length <= MAX_LISTED
-      ? senders.map(({ step }): KeyStep => ({ step, role: 'counted' }))
-      : groupBy(sends, ({ event }) => `${event.type} ${nameOf(event)}`)
+      ? senders.map(([{ key }]): KeyStep => ({ step: key.step, role: 'counted' }))
+      : groupBy(sends, ({ kind }) => kind)
           .toSorted((a, b) => b.length - a.length)
           .slice(0, MAX_LISTED)
-          .map((group): KeyStep => ({ step: group[0].step, role: 'counted', count: group.length }));
+          .map((group): KeyStep => ({ ...group[0].key, role: 'counted', count: group.length }));
   const excess = sends[max];
   if (excess === undefined) return counted;
-  const first: KeyStep = { step: excess.step, role: 'excess' };
+  const first: KeyStep = { ...excess.key, role: 'excess' };
   // Among hundreds of messages, the one that crosses the limit has no special cause.
   return distinct([
     first,

@@ -5,7 +5,7 @@ import { JsonValue } from '../sim/trace.ts';
  * Why a step is shown.
  * - `wrong`: it broke a rule first. `cause`: the earlier step that the rule blames.
  * - `conflict`: an event that a broken guarantee is about. `harm`: the last of these.
- * - `progress`: the last one before a stall. `unanswered`: a request. `repeated`: it begins a turn that repeats. `last-timer`: a timer
+ * - `progress`: the last one before a stall. `unanswered`: a request that waits. `repeated`: it begins a turn that repeats. `last-timer`: a timer
  *   that was never set again.
  * - `counted`: it sent messages that a check counted. `excess`: the first that was too many.
  */

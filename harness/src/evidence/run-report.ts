@@ -163,8 +163,11 @@ function relevantTrace(simulation: Simulation, focus: Focus): Trace | undefined 
   };
   const unlessLong = (trace: Trace, max: number): Trace =>
     trace.steps.length > max ? onlyKeySteps() : trace;
+  // Shrinking compares the lengths, so only the final report may cut.
+  const reportable = (trace: Trace): Trace =>
+    simulation.details ? unlessLong(trace, MAX_REPORTED_STEPS) : trace;
   // Nodes that contradict each other may never have heard of each other, so the causal past isn't enough.
-  if (isUnsafe) return withoutIdle(whole, firstViolation?.step);
+  if (isUnsafe) return reportable(withoutIdle(whole, firstViolation?.step));
   if (firstViolation === undefined) {
     if (focus.isLoop === true) return lastStepsAndFaults(whole, MAX_PLAIN_STEPS);
     if (topic !== undefined) return unlessLong(whole, Math.min(maxSteps, MAX_REPORTED_STEPS));
@@ -180,7 +183,7 @@ function relevantTrace(simulation: Simulation, focus: Focus): Trace | undefined 
   const steps = past.steps.filter(
     (one) => (front.has(one) && !isQuietStart(one)) || one.step === firstViolation.step,
   );
-  return withoutRepeats(withoutIdle({ ...past, steps }, firstViolation.step));
+  return reportable(withoutRepeats(withoutIdle({ ...past, steps }, firstViolation.step)));
 }
 
 function keyStepsOf(

@@ -1,5 +1,6 @@
 /** The evidence of a run in which something never happens. */
 import { isDisturbance, isIdle } from '../sim/causal-past.ts';
+import type { Waiting } from '../sim/topic.ts';
 import type { JsonValue, TraceEffect, TraceStep } from '../sim/trace.ts';
 import type { KeyStep } from './evidence.ts';
 import { asContext, distinct, groupBy, kindOf, nameOf, outputsOf, siblingsOf } from './steps.ts';
@@ -8,8 +9,7 @@ import { asContext, distinct, groupBy, kindOf, nameOf, outputsOf, siblingsOf } f
 type Turn = readonly [TraceStep, ...TraceStep[]];
 
 export interface Stall {
-  /** The clients that wait for an answer. */
-  readonly waitingClients: readonly number[];
+  readonly waiting: Waiting | undefined;
   readonly isProgress: (indication: JsonValue) => boolean;
 }
 
@@ -20,7 +20,7 @@ const MAX_LOST_TIMERS = 2;
 /** The last progress, timers that stopped, the request that waits, one turn of what repeats, and the last faults. */
 export function stallSteps(
   steps: readonly TraceStep[],
-  { waitingClients, isProgress }: Stall,
+  { waiting: client, isProgress }: Stall,
 ): readonly KeyStep[] {
   const effectOf = ({ effects }: TraceStep): number =>
     effects
@@ -30,7 +30,7 @@ export function stallSteps(
   const turns = turnsOf(steps);
   const lastFault = steps.findLast(isDisturbance)?.step ?? 0;
   const since = Math.max(progress?.step ?? 0, lastFault);
-  const waiting = unanswered(turns, waitingClients);
+  const waiting = client === undefined ? [] : unanswered(turns, client);
   const chosen = [
     ...waiting.slice(0, 1),
     ...laterTurns(turns, since, progress?.step ?? 0),
@@ -70,9 +70,9 @@ function turnsOf(steps: readonly TraceStep[]): readonly Turn[] {
 }
 
 /** The first arrival of a waiting request that its node didn't turn away, and then its retries, if they go another way. */
-function unanswered(turns: readonly Turn[], clients: readonly number[]): readonly KeyStep[][][] {
-  const keyOf = ([{ event }]: Turn): string | undefined =>
-    event.type === 'request' && clients.includes(event.client) ? JSON.stringify(event) : undefined;
+function unanswered(turns: readonly Turn[], { client, since }: Waiting): readonly KeyStep[][][] {
+  const keyOf = ([{ event, time }]: Turn): string | undefined =>
+    event.type === 'request' && event.client === client && time >= since ? JSON.stringify(event) : undefined;
   const key = turns.map(keyOf).findLast((one) => one !== undefined);
   const arrivals = turns.filter((turn) => key !== undefined && keyOf(turn) === key);
   const kept = arrivals.filter(([root]) => root.effects.every(({ type }) => type !== 'emit'));

@@ -90,7 +90,8 @@ function describeResult(
 }
 
 function topicOf(failure: NonNullable<Result['failure']>): Topic {
-  if (failure.type !== 'invariant') return { type: failure.type === 'error' ? 'thrown' : 'other' };
+  // The step that threw is not part of the path.
+  if (failure.type !== 'invariant') return { type: 'other' };
   const { guarantee, steps } = failure;
   if (guarantee === undefined || !isChecked(guarantee)) return { type: 'conflict', events: [] };
   return {

@@ -73,7 +73,7 @@ function topicOf(error: unknown, { history, liveness, kind }: Description, log: 
   if (typeof claim === 'object' && claim.kind === 'safety')
     return { type: 'conflict', events: simulation?.trace ? simulation.monitors.witnesses(claim.id) : [] };
   return liveness || typeof claim === 'object'
-    ? { type: 'stall', waitingClients: simulation?.clients?.waitingIds.slice(0, 1) ?? [] }
+    ? { type: 'stall', waiting: simulation?.clients?.firstWaiting }
     : { type: 'other' };
 }
 

@@ -2,6 +2,7 @@ import type { History, Operation } from '../linearizability/operation.ts';
 import type { Message, NodeId } from '../node/node.ts';
 import { type Stream, stream } from './random.ts';
 import type { Simulation } from './simulation.ts';
+import type { Waiting } from './topic.ts';
 
 /** A node's answer to a client. */
 export type Answer<Output> = {
@@ -116,6 +117,11 @@ export class Clients<Input, Output> {
   /** The clients that got no answer. */
   get waitingIds(): readonly number[] {
     return this.#waiting.map(({ id }) => id);
+  }
+
+  get firstWaiting(): Waiting | undefined {
+    const client = this.#clients.find(({ isOpen }) => isOpen);
+    return client && { client: client.id, since: client.call };
   }
 
   get #waiting(): readonly Client<Input, Output>[] {

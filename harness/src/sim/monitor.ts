@@ -47,7 +47,7 @@ export interface Violation {
   readonly forgotten?: readonly Value[];
   /** The rule requires progress: it only holds while the network delivers messages. */
   readonly liveness?: true;
-  /** For a liveness rule: message types and timers, such as heartbeats, whose steps the counterexample omits. */
+  /** For a liveness rule: message types and timers, such as heartbeats, whose steps the counterexample omits. The `background` of a view replaces it. */
   readonly background?: readonly string[];
 }
 

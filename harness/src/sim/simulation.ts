@@ -13,6 +13,7 @@ import type { NetworkChange } from './network-change.ts';
 import type { Interceptor, Router, SimulationOptions } from './simulation-options.ts';
 import { StepDetailsRecorder, stateOf } from './step-details.ts';
 import { type Hop, StepLimit } from './step-limit.ts';
+import type { Waiting } from './topic.ts';
 import type { TraceEvent } from './trace.ts';
 import { type RecordedStep, type SentMessage, TraceRecorder } from './trace-recorder.ts';
 
@@ -56,7 +57,7 @@ export class Simulation {
   inFlight = 0;
   /** These messages, if it is set before the first step. */
   flights: Flight[] | undefined;
-  clients: { readonly waitingIds: readonly number[] } | undefined;
+  clients: { readonly waitingIds: readonly number[]; readonly firstWaiting: Waiting | undefined } | undefined;
   router: Router | undefined;
   interceptor: Interceptor | undefined;
   /** Whether a node got a message that no node sent. Such a run may be impossible. */

@@ -1,17 +1,23 @@
 /** What a failure is about. */
 export type Topic =
-  /** A safety guarantee is broken by these events, together with the last step. */
+  /** A safety guarantee is broken by these events, or else by the last step. */
   | {
       readonly type: 'conflict';
       readonly events: readonly { readonly step: number; readonly effect?: number }[];
     }
   /** No order of a history explains the first of these operations. */
   | { readonly type: 'history'; readonly operations: readonly ClientOperation[] }
-  | { readonly type: 'stall'; readonly waitingClients: readonly number[] }
+  | { readonly type: 'stall'; readonly waiting?: Waiting | undefined }
   | { readonly type: 'count'; readonly counted: Counted }
   | { readonly type: 'thrown' }
   /** The check didn't say. */
   | { readonly type: 'other' };
+
+/** A client has had no answer since this time. */
+export interface Waiting {
+  readonly client: number;
+  readonly since: number;
+}
 
 export interface ClientOperation {
   readonly client: string;

@@ -7,7 +7,7 @@ import { Outputs } from './support/outputs.ts';
 /** The default `delta`, in virtual ms. */
 export const DELTA = 100;
 
-/** A run without progress is long, and its end shows the state that it is stuck in. */
+/** A run without progress is long, so its picture has only the steps that show the failure. */
 const SHOWN_STEPS = 20;
 
 export type Run = Scenario & { readonly outputs: Outputs };

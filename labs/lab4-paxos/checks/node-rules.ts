@@ -235,7 +235,6 @@ export const RETRY_RULES: readonly Rule<History>[] = [
 
 export const LIVENESS = {
   liveness: true,
-  background: ['heartbeat-request', 'heartbeat-reply', 'timeout'],
 } as const;
 
 /** A node passes its messages and its timer to the election. */

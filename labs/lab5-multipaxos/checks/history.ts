@@ -79,8 +79,6 @@ export class RunHistory {
   readonly proposed = new Map<Place, unknown>();
   /** The last request of each client. When it sends one, it has given up the earlier ones. */
   readonly latest = new Map<number, number>();
-  /** Timers, and types of messages that don't belong to the roles. */
-  readonly background = new Set<string>();
   /** For each request, `id/seq`: the highest slot whose request was answered before it first arrived. */
   readonly answeredBefore = new Map<string, number>();
   readonly votes: Votes;
@@ -147,10 +145,7 @@ export class RunHistory {
       effect++;
       if (one.type === 'send') {
         const { to, message } = one;
-        if (!isOfRoles(message)) {
-          this.background.add(message.type);
-          continue;
-        }
+        if (!isOfRoles(message)) continue;
         const entry = { to, message, effect };
         sent.push(entry);
         if (to === id && message.type === 'promise') node.showsOwnPromises = true;
@@ -164,7 +159,7 @@ export class RunHistory {
         if ((type !== 'apply' && type !== 'state') || typeof slot !== 'number') continue;
         executed = slot;
         if (slot > this.log.last) this.addHiddenVotes(slot, effect < done ? indication.val : undefined);
-      } else if (one.type === 'setTimer') this.background.add(one.name);
+      }
     }
     const leaders = this.options.leadersOf(id);
     const leader = leaders?.now ?? -1;

@@ -268,7 +268,7 @@ function checkOf(lab: Lab, course: Course, folder: string, options: LabOptions):
     const named = options.replay === undefined ? undefined : findNamed(lab, options.replay);
     if (named !== undefined && named.saved === undefined)
       console.error(
-        `Note: no failure is saved for ${options.replay}, so ${named.check ? 'its' : 'each'} check runs.`,
+        `Note: no failure is saved for ${options.replay}. Running ${named.check ? 'the check' : 'all checks'}.`,
       );
     const chosen =
       named?.check === undefined ? { replay: named?.saved } : { ids: [named.check], only: named.check };
@@ -276,7 +276,12 @@ function checkOf(lab: Lab, course: Course, folder: string, options: LabOptions):
     // With other runs than last time, a new failure need not come from the edit.
     const isPlain = memory && !options.deep && (named ?? own ?? options.seed) === undefined;
     const last = isPlain
-      ? new LastChecks('.lab', lab.manifest.id, folder, readStudentFiles(folder, lab).files)
+      ? new LastChecks(
+          '.lab',
+          { id: lab.manifest.id, hash: lab.hash },
+          folder,
+          readStudentFiles(folder, lab).files,
+        )
       : undefined;
     const judging = {
       ...options,

@@ -34,7 +34,9 @@ export function effectsText(
   format: Format,
 ): string {
   const chosen = step.effects.filter(({ type }) => type !== 'log')[effect ?? -1];
-  const all = step.effects.filter((one) => one === chosen || !background.includes(nameOf(one)));
+  const all = step.effects.filter(
+    (one) => (chosen && nameOf(one) === nameOf(chosen)) || !background.includes(nameOf(one)),
+  );
   const showsAll = isInFull || !all.some(isOutput);
   const outputs = all.filter(
     (one) =>
@@ -71,7 +73,8 @@ function othersText(effects: readonly TraceEffect[], format: Format): string {
     const sends = group.filter((one) => one.type === 'send');
     const lost = sends.filter(({ fate }) => LOST.includes(fate)).map(({ to }) => to);
     const receivers = sends.map(
-      ({ to, fate }) => `${to}${lost.length > 1 ? '' : FATES[fate === 'withheld' ? 'lost' : fate]}`,
+      ({ to, fate }) =>
+        `${to}${lost.length > 1 && LOST.includes(fate) ? '' : FATES[fate === 'withheld' ? 'lost' : fate]}`,
     );
     const losses = lost.length === sends.length ? ' (all lost)' : ` (lost to ${lost.join(', ')})`;
     return `${format(first.message)} to ${receivers.join(', ')}${lost.length > 1 ? losses : ''}`;

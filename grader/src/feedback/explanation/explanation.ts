@@ -48,6 +48,10 @@ export function explain(
   const marks = marksOf(failure, hints);
   const { run, counterexample, expected, received = '' } = failure;
   const requirement = requirementOf(failure);
+  const steps = stepRows(failure, format);
+  const namesPlace =
+    run !== undefined &&
+    (failure.place === undefined || run.evidence?.steps.some(({ role }) => role === 'threw'));
   const isLong = isComparison(failure) && `${expected}${received}`.length > MAX_INLINE_VALUES;
   // A run can fail for many reasons, so there a hint is only a guess. It is for checks that give nothing better.
   const needsHint = marks.length === 0 && (run === undefined || requirement === undefined);
@@ -55,11 +59,11 @@ export function explain(
   return {
     sentence: plainText(isLong ? `${capitalized(failure.message)}:` : sentenceOf(failure, check?.title)),
     ...(isLong && { values: fromDifference(plainText(expected ?? ''), plainText(received)) }),
-    steps: stepRows(failure, format),
+    steps,
     calls: run?.trace === undefined ? counterexample.map(plainText) : [],
     nodes: nodeRows(failure, format),
     marks: marks.map((mark) => ({ ...mark, fn: plainText(mark.fn), note: plainText(mark.note) })),
-    ...(marks.length === 0 && run === undefined && whereOf(failure)),
+    ...(marks.length === 0 && !namesPlace && whereOf(failure)),
     ...(requirement && { requirement }),
     ...(needsHint && hint && { hint }),
   };
@@ -79,7 +83,8 @@ export function sentenceOf(failure: CheckFailure, title?: string): string {
   }
   if (guarantee !== undefined && guarantee.text !== '') return sentence(guarantee.text) + breaks;
   // The message starts with the property, which is often the title of the check.
-  const own = property === title ? message.slice(`${title}: `.length) || message : message;
+  const own =
+    title !== undefined && message.startsWith(`${title}: `) ? message.slice(title.length + 2) : message;
   return sentence(formatFailure({ ...failure, message: own }));
 }
 

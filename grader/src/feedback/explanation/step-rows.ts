@@ -28,6 +28,8 @@ interface Item extends Omit<KeyStep, 'step' | 'role'> {
 type Group = readonly [Item, ...Item[]];
 
 const LAST_STEPS = 6;
+/** A message can have thousands. */
+const MAX_CHARACTERS = 500;
 /** Steps with these roles show their timers and storage too. */
 const IN_FULL: readonly Item['role'][] = ['wrong', 'cause', 'threw'];
 
@@ -38,10 +40,14 @@ export function stepRows(failure: CheckFailure, format: Format): readonly StepRo
   const effectsOf = (item: Item): string =>
     effectsText(
       item.step,
-      { effect: item.effect, isInFull: IN_FULL.includes(item.role), background: evidence?.background ?? [] },
+      {
+        effect: item.effect,
+        isInFull: IN_FULL.includes(item.role),
+        background: item.role === 'counted' ? [] : (evidence?.background ?? []),
+      },
       format,
     );
-  return fold(items, effectsOf, format)
+  return fold(items, effectsOf, format, trace)
     .map((group, rank) => {
       const [first] = group;
       const steps = group.map(({ step }) => step).sort((a, b) => a.time - b.time || a.step - b.step);
@@ -49,8 +55,8 @@ export function stepRows(failure: CheckFailure, format: Format): readonly StepRo
       const row: StepRow = {
         steps: first.role === 'ignored' ? [] : steps.map(({ step }) => step),
         at: timeOf(steps, trace),
-        text: plainText(`${eventOf(steps, format)}${effects === '' ? '' : ` → ${effects}`}`),
-        note: plainText(noteOf(first, failure)),
+        text: shortened(`${eventOf(steps, format)}${effects === '' ? '' : ` → ${effects}`}`),
+        note: shortened(noteOf(first, failure)),
         isKey: first.role !== 'context',
         rank,
       };
@@ -58,6 +64,10 @@ export function stepRows(failure: CheckFailure, format: Format): readonly StepRo
     })
     .sort((a, b) => a.step.time - b.step.time || a.step.step - b.step.step)
     .map(({ row }) => row);
+}
+
+function shortened(text: string): string {
+  return plainText(text.length > MAX_CHARACTERS ? `${text.slice(0, MAX_CHARACTERS)}…` : text);
 }
 
 export function nodeRows(
@@ -68,8 +78,8 @@ export function nodeRows(
     const emitted = last === undefined ? 'emitted nothing' : `last emitted ${format(last)}`;
     return [
       `node ${node}`,
-      plainText(isUp ? (text ?? emitted) : 'down'),
-      isUp ? plainText(timers.join(', ') || 'none') : '',
+      shortened(isUp ? (text ?? emitted) : 'down'),
+      isUp ? shortened(timers.join(', ') || 'none') : '',
     ];
   });
 }
@@ -103,14 +113,20 @@ function lastSteps(failure: CheckFailure, steps: readonly TraceStep[]): readonly
 }
 
 /** Groups equal steps of several nodes, and then equal messages from several nodes to one. */
-function fold(items: readonly Item[], effectsOf: (item: Item) => string, format: Format): readonly Group[] {
+function fold(
+  items: readonly Item[],
+  effectsOf: (item: Item) => string,
+  format: Format,
+  { untimed }: Trace,
+): readonly Group[] {
   const byNode = groupOnce(
     items.map((item): Group => [item]),
     ([item]) => {
       const { role, count, step } = item;
       const { event, time } = step;
       // Only steps with a common cause are folded.
-      const cause = event.type === 'deliver' ? event.send : role === 'last-timer' || time;
+      const cause =
+        event.type === 'deliver' ? event.send : untimed ? undefined : role === 'last-timer' || time;
       if (cause === undefined || event.type === 'request' || step.node === undefined) return undefined;
       const text = `${eventOf([{ ...step, node: 0 }], format)} → ${effectsOf(item)}`;
       return { key: `${role === 'harm' ? 'conflict' : role} ${count} ${cause} ${text}`, who: step.node };
@@ -174,7 +190,7 @@ function placesText([place, caller]: readonly { readonly path: string; readonly 
   return ` (${place.path}:${place.line}${from ?? ''})`;
 }
 
-function noteOf({ role, count = 1, step }: Item, failure: CheckFailure): string {
+function noteOf({ role, count = 1, step, effect = 0 }: Item, failure: CheckFailure): string {
   const { run, guarantee, place, ignored } = failure;
   const lineOf = (at: { path?: string | undefined; line: number } | null | undefined): string =>
     at?.path === undefined ? '' : ` (${at.path}:${at.line})`;
@@ -202,8 +218,10 @@ function noteOf({ role, count = 1, step }: Item, failure: CheckFailure): string 
       return ignored?.text ?? '';
     case 'counted':
       return count > 1 ? `counted: ${counted(count, 'message')} like this` : 'counted';
-    case 'excess':
-      return `too many from here on${lineOf(step.details?.asked?.[step.effects.findIndex(({ type }) => type === 'send')])}`;
+    case 'excess': {
+      const places = step.details?.asked?.filter((_, i) => step.effects[i]?.type !== 'log');
+      return `too many from here on${lineOf(places?.[effect])}`;
+    }
     case 'threw':
       return `stops here${lineOf(place)}`;
     case 'context':

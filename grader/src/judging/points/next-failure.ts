@@ -21,15 +21,13 @@ type Scored = Pick<Result, 'checks' | 'parts' | 'stages' | 'deductions' | 'limit
  * the next step is to write code or to make it compile. Shrinking a failure doesn't change the choice.
  */
 export function nextFailure(result: Scored): NextFailure | undefined {
+  if (result.checks.some(({ failure }) => failure?.kind === 'blocked')) return undefined;
   const failures = failuresInOrder(result);
-  const next = limitingCause(result, failures) ?? failures[0];
-  if (next === undefined || result.checks.some(({ failure }) => failure?.kind === 'blocked'))
-    return undefined;
   // Stages build on each other, but parts can be solved in any order.
-  const isTooEarly =
+  const isTooEarly = ({ check }: NextFailure): boolean =>
     result.stages !== undefined &&
-    result.checks.some((one) => isUnwritten(one) && positionOf(one, result) < positionOf(next.check, result));
-  return isTooEarly ? undefined : next;
+    result.checks.some((one) => isUnwritten(one) && positionOf(one, result) < positionOf(check, result));
+  return [limitingCause(result, failures), failures[0]].find((one) => one !== undefined && !isTooEarly(one));
 }
 
 /** The run that cuts the score, or an earlier and simpler failure with the same cause. */

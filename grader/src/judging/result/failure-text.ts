@@ -17,7 +17,7 @@ export function harmOf({
   run,
   history,
 }: CheckFailure): { readonly step: number; readonly text: string } | undefined {
-  const step = run?.trace?.steps.at(-1)?.step;
+  const step = (run?.evidence?.steps.find(({ role }) => role === 'harm') ?? run?.trace?.steps.at(-1))?.step;
   // A history is wrong as a whole.
   return guarantee?.kind === 'safety' && history === undefined && step !== undefined
     ? { step, text: guarantee.text }

@@ -33,17 +33,15 @@ function isSameCharge(a: CheckResult, b: CheckResult): boolean {
   );
 }
 
-/** Whether the mistake that `earlier` shows can also be the one behind the run `later`. */
+/** Whether the mistake that `earlier` shows can also be the one behind the run `later`. Shrinking changes nothing that this reads. */
 export function mayCause(earlier: CheckFailure, later: CheckFailure): boolean {
-  const wrong = later.run?.firstViolation;
-  if (earlier.requirement !== undefined && earlier.requirement === later.requirement) return true;
-  if (earlier.run !== undefined)
-    return wrong === undefined
-      ? isSameCause(earlier, later)
-      : wrong.rule === earlier.run.firstViolation?.rule;
-  // Runs use the classes that earlier checks call directly.
-  const { path } = earlier.place ?? earlier.lastCall ?? {};
-  return wrong === undefined || wrong.places.some((place) => place.path === path);
+  const { requirement } = later;
+  if (earlier.kind === 'thrown' || later.kind === 'thrown') return isSameError(earlier, later);
+  if (earlier.requirements?.some(({ id }) => id === requirement)) return true;
+  if (requirement === undefined && earlier.guarantee && earlier.guarantee.id === later.guarantee?.id)
+    return true;
+  // Runs use the classes that earlier checks call directly, and a stall doesn't tell which of them is wrong.
+  return earlier.run === undefined && (requirement === undefined || later.guarantee?.kind === 'progress');
 }
 
 function isSameCause(earlier: CheckFailure, later: CheckFailure): boolean {

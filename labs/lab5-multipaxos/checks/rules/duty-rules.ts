@@ -243,7 +243,7 @@ export const RETRY_RULES: readonly Rule<RunHistory>[] = [
       const { event, node } = history.now;
       const isOwn = event.name !== 'timeout';
       return {
-        ...{ text, handlers: [], liveness: true, background: [...history.background] },
+        ...{ text, handlers: [], liveness: true },
         ...(isOwn ? {} : node.timer),
       };
     },

@@ -8,7 +8,7 @@ const MAX_DELAY = 3;
 /** Gives a replica `MAX_DELAY` times `ms` to act. A step that fulfills the duty is never too late. */
 export const inTime = withDeadline<RunHistory>(
   (_, { now }) => now.node.duties,
-  (open, step, { now, background, options: { ms = 0 } }) => {
+  (open, step, { now, options: { ms = 0 } }) => {
     if (open.isEndedBy(step)) return undefined;
     // A longer gap between two steps may be a pause.
     open.waited += Math.min(step.time - now.node.lastStepTime, ms);
@@ -17,7 +17,6 @@ export const inTime = withDeadline<RunHistory>(
     return {
       cause,
       liveness: true,
-      background: [...background],
       ...mistake,
       handlers: [...mistake.handlers, handlerOf(cause)],
       text: `${mistake.text} (due since ${cause.time} ms)`,

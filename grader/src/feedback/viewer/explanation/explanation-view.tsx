@@ -62,7 +62,7 @@ export function ExplanationView(props: ExplanationProps): JSX.Element {
       </div>
       <div>
         {marks.map(({ path, line, fn, note, isChanged }) => {
-          const title = `${path}:${line}  ${fn}${isChanged ? ' · changed since the last check' : ''}`;
+          const title = `${path}:${line}  ${fn}${isChanged ? ' · you changed this recently' : ''}`;
           const [excerpt] = excerptsOf(files, [{ path, line, note, context, isWrong: true }]);
           return excerpt?.parts[0] === undefined ? (
             <p key={title}>
