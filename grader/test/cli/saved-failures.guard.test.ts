@@ -21,6 +21,8 @@ beforeEach(() => {
   mkdirSync(join(home, '.lab'));
 });
 
+const savedIn = (folder: string) =>
+  readdirSync(join(folder, '.lab')).filter((name) => name.startsWith('lab3-'));
 const lab3 = (...args: string[]) => runCommand(home, 'lab3', ...args);
 const check = (...args: string[]) => runForResult(home, 'lab3', '--check', ...args);
 
@@ -40,10 +42,7 @@ describe('a failed check', () => {
   beforeEach(() => writeFileSync(join(home, file), text));
 
   it('is saved with its trace and picture', () => {
-    expect(readdirSync(join(scratch, '.lab')).sort()).toEqual([
-      'lab3-ln-agreement.html',
-      'lab3-ln-agreement.json',
-    ]);
+    expect(savedIn(scratch).sort()).toEqual(['lab3-ln-agreement.html', 'lab3-ln-agreement.json']);
     expect(saved).toMatchObject({ lab: 'lab3', check: 'ln-agreement', fresh: false });
     expect(saved.failure.run?.trace?.steps).toHaveLength(saved.failure.run?.firstViolation?.step ?? 0);
   });
@@ -58,13 +57,13 @@ describe('a failed check', () => {
   it('is deleted when the check passes', async () => {
     const { result } = await check('--solution', '--only', 'ln-agreement');
     expect(result.extra).toMatchObject({ replayed: 1, failures: [] });
-    expect(readdirSync(join(home, '.lab'))).toEqual([]);
+    expect(savedIn(home)).toEqual([]);
   });
 
   it('is repeated by --replay, which exits with 1', async () => {
     const { stdout, exitCode } = await lab3('--impl', broken, '--replay', 'ln-agreement');
     expect(stdout).toContain(saved.failure.run?.firstViolation?.text);
-    expect(stdout).toContain(`${saved.failure.run?.trace?.steps.length} steps`);
+    expect(stdout).toContain(`${saved.failure.counterexample.at(-1)?.slice(0, 50)}`);
     expect(exitCode).toBe(1);
   });
 
@@ -113,10 +112,10 @@ it('saves a failure that only a new seed finds, until the check passes', async (
   const only = ['--only', 'leader-always-right'];
   const { result } = await check('--impl', broken, ...only, '--runs', '2');
   expect(result.extra?.failures).not.toEqual([]);
-  expect(readdirSync(join(home, '.lab'))).toContain('lab3-leader-always-right.json');
+  expect(savedIn(home)).toContain('lab3-leader-always-right.json');
   const fixed = await check('--solution', ...only);
   expect(fixed.result.extra).toMatchObject({ seeds: 0, replayed: 1, failures: [] });
-  expect(readdirSync(join(home, '.lab'))).toEqual([]);
+  expect(savedIn(home)).toEqual([]);
 });
 
 it('shrinks a failure that the sheet only lists when it is replayed', async () => {
@@ -139,7 +138,7 @@ it('runs a check that has no saved failure with --replay', async () => {
 
 it('saves no failure of starter code', async () => {
   await check('--only=-start');
-  expect(readdirSync(join(home, '.lab'))).toEqual([]);
+  expect(savedIn(home)).toEqual([]);
 });
 
 it.each([

@@ -24,7 +24,7 @@ const failureIn = (path: string) =>
       kind: 'thrown',
       message: 'no promise',
       place: { path, line: 1, column: 1, fn: 'promise' },
-      suspects: [{ path, line: 1, fn: 'promise', reason: 'throws the error' }],
+      suspects: [{ path, line: 1, fn: 'promise', reason: 'a change here repairs it', evidence: 'repair' }],
       counterexample: [],
     },
   });

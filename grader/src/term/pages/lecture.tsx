@@ -125,7 +125,11 @@ function Example({
         </small>
       </h2>
       {/* The class sees no student's code, and the heading has the requirement. */}
-      {explanation && <ExplanationView explanation={{ ...explanation, marks: [], requirement: undefined }} />}
+      {explanation && (
+        <ExplanationView
+          explanation={{ ...explanation, marks: [], where: undefined, requirement: undefined }}
+        />
+      )}
       {picture && <DiagramFigure picture={picture} />}
     </section>
   );
