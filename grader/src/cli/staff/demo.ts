@@ -39,28 +39,19 @@ export async function demo(course: Course): Promise<number> {
     applyMutant(lab, mutant, buggy);
     const heading = (title: string): void =>
       console.log(`${'─'.repeat(terminal.width)}\n${terminal.colour.bold(title)}\n`);
-    const check = async (title: string, folder: string): Promise<Result> => {
-      heading(title);
-      const result = await judgeSubmission(
-        lab,
-        { ...course, safetyLimit: true },
-        { folder, shrinksOnlyNext: true },
-      );
-      console.log(`${resultText(result, { terminal, source: sourceOf(folder, lab) })}\n`);
-      return result;
-    };
-    const { limit } = await check(`A submission with a bug: ${mutant.title}`, buggy);
-    if (limit?.guarantee === undefined) return 1;
-    // The report may explain a check of an earlier stage. The page shows the run that breaks the guarantee.
     let judged: Judged | undefined;
     const onJudged = (found: Judged): void => {
       judged = found;
     };
-    const { checks, hints } = await judgeSubmission(lab, course, {
-      folder: buggy,
-      ids: [limit.check],
-      onJudged,
-    });
+    const check = async (title: string, folder: string): Promise<Result> => {
+      heading(title);
+      const options = { folder, shrinksOnlyNext: true, onJudged };
+      const result = await judgeSubmission(lab, { ...course, safetyLimit: true }, options);
+      console.log(`${resultText(result, { terminal, source: sourceOf(folder, lab) })}\n`);
+      return result;
+    };
+    const { limit, checks, hints } = await check(`A submission with a bug: ${mutant.title}`, buggy);
+    if (limit?.guarantee === undefined) return 1;
     const shown = checks.find(({ id }) => id === limit.check);
     if (shown?.failure === undefined) return 1;
     // Users can't replace each other's files there.
