@@ -26,6 +26,13 @@ export function likelyChanges(
     placeCounts.set(parent, inBlock.set(code, earlier + 1));
     return ODDS_OF_PLACES[earlier] ?? ODDS_OF_FURTHER_PLACE;
   };
+  const called = new Set(
+    words.sites.all.flatMap(({ node }) =>
+      node.type === 'CallExpression' && node.callee.type === 'MemberExpression'
+        ? words.sites.textOf(node.callee.property)
+        : [],
+    ),
+  );
   let best: { change: Change; odds: number }[] = [];
   // Large submissions have several 100,000 changes, and keeping them all takes seconds.
   let minOdds = 0;
@@ -39,7 +46,7 @@ export function likelyChanges(
       : [expressionChanges(site, words)];
     for (const group of groups) {
       for (const change of group) {
-        const odds = change.odds * weight * oddsOfRole(change);
+        const odds = change.odds * weight * oddsOfRole(change, called, words);
         if (odds <= minOdds) continue;
         best.push({ change, odds: odds * oddsOfPlace(change) });
       }
@@ -51,8 +58,15 @@ export function likelyChanges(
 }
 
 /** A change that makes a likely bug is not always a likely fix. That depends on what the expression is used for. */
-function oddsOfRole({ site: { isStatement, node, parent, text }, code, swap }: Change): number {
-  if (isStatement) return 1;
+function oddsOfRole(change: Change, called: ReadonlySet<string>, words: Vocabulary): number {
+  const { site, where, code, swap } = change;
+  const { isStatement, node, parent, text } = site;
+  if (isStatement) {
+    // The vocabulary misses calls in the head of a loop, and takes such a method for a forgotten one.
+    const [, method = ''] = /\.([\w$]+)\([^(]*$/.exec(code) ?? [];
+    return where !== 'instead' && called.has(method) && !words.isUsed(method) ? 0.04 : 1;
+  }
+  if (swap?.[0] === 'min' || swap?.[0] === 'max') return 3;
   // This only switches the loop off.
   if (parent.type === 'ForStatement' && swap?.[1] === '===') return 0;
   if (code === `(${text})!==undefined`)
@@ -61,6 +75,6 @@ function oddsOfRole({ site: { isStatement, node, parent, text }, code, swap }: C
       : 1;
   if (code !== `(${text})+1` && code !== `(${text})-1`) return 1;
   // Positions in messages are often off by one. In a comparison, another operator does the same.
-  if (parent.type === 'Property' && node.type !== 'Literal') return 3;
+  if (parent.type === 'Property' && !parent.shorthand && node.type !== 'Literal') return 3;
   return parent.type === 'BinaryExpression' && /^[<>]/.test(parent.operator) ? 0.4 : 1;
 }

@@ -6,14 +6,14 @@ import { type Change, withSwitches } from './change.ts';
 import { formatMoment, formatValues } from './describe-use.ts';
 import { type Followed, type Observed, Observer } from './observe.ts';
 import { frozenOrigin, removalOrigin } from './origins.ts';
-import { placesFor } from './placement.ts';
+import { lineOf, placesFor } from './placement.ts';
 import type { Clue, Diagnosis, DiagnosisRequest } from './records.ts';
 import { countAffordable, RepairSearch, type Switchboard } from './repair-search.ts';
 import { Sites } from './sites.ts';
 import { Slice } from './slice.ts';
 import { checkpointOf, describeExit, findExit, isStall } from './stall.ts';
 import { isConstant, ranIn, weigh } from './suspicion.ts';
-import { hasThrown, type Load, Trials } from './trials.ts';
+import { type Load, Trials } from './trials.ts';
 import { Vocabulary } from './vocabulary.ts';
 
 /** `code` is the bundle that was judged. Returns `undefined` if the failure can't be repeated in a short run. */
@@ -30,28 +30,37 @@ export async function diagnose(
   const target = await observer.repeat(request, seed);
   if (target === undefined) return undefined;
   const ran = linesOf(target, sites);
+  const follow = () => observer.follow(request.target, target);
+  // Here, only the errors of the language have this kind.
+  const thrown = target.failure?.kind === 'check' ? await follow() : undefined;
+  const frozen = thrown && frozenOrigin(thrown);
+  if (frozen !== undefined) return { clues: [frozen], ran };
   const isStalled = isStall(target);
   // Only a broken rule shows which shorter runs fail for the same reason.
-  const canSearch = isStalled || target.rule !== undefined || countAffordable(target.cost) > 0;
-  const followed = canSearch || hasThrown(target) ? await observer.follow(request.target, target) : undefined;
-  const frozen = followed && frozenOrigin(followed);
-  if (frozen !== undefined || !canSearch) return { clues: frozen ? [frozen] : [], ran };
+  if (!isStalled && target.rule === undefined && countAffordable(target.cost) === 0)
+    return { clues: [], ran };
   const seen = await observer.compare(request, seed, target);
   const stalled = isStalled ? await observer.trace(seen.shortest) : undefined;
   const checkpoint = stalled && checkpointOf(seen.shortest, stalled);
+  const count = countAffordable((checkpoint ?? seen.shortest).cost);
+  if (count === 0 && !isStalled) return { clues: [], ran };
+  const followed = thrown ?? (await follow());
   const exit = followed && isStall(followed) ? findExit(followed, seen.passing) : undefined;
   const slice = followed && new Slice(followed, exit?.use);
-  const count = countAffordable((checkpoint ?? seen.shortest).cost);
   const findRepair = async (): Promise<Change | undefined> => {
     const weights = weigh(sites, seen, request, slice?.distances);
-    const changes = likelyChanges(weights, new Vocabulary(sites, seen.values), count);
+    const changes = likelyChanges(
+      weights,
+      new Vocabulary(sites, await observer.valuesIn(seen.shortest)),
+      count,
+    );
     const search = new RepairSearch(trials, seen, request, switchboard(sites, trials, load), checkpoint);
     const change = await search.find(changes, () => observer.newRuns(request, seed));
     return change && search.firstWorking(placesFor(change, sites));
   };
   const repair = count > 0 ? await findRepair() : undefined;
   const clue = repair
-    ? repairClue(repair, slice, followed)
+    ? { ...repairClue(repair, slice, followed), line: lineOf(repair, sites) }
     : followed && exit && removalOrigin(exit.guard, followed);
   return {
     clues: clue ? [clue] : [],

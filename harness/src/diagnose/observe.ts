@@ -27,8 +27,6 @@ export interface Observations {
   readonly target: Observed;
   /** The cheapest run that fails in the same way. */
   readonly shortest: Observed;
-  /** By site: its first values in that run. */
-  readonly values: Values;
   readonly failing: readonly Observed[];
   readonly passing: readonly Observed[];
 }
@@ -126,16 +124,21 @@ export class Observer {
     );
     const shortest =
       failing.find((run) => rule !== undefined && run.rule === rule && 2 * run.cost < cost) ?? target;
-    const values: unknown[][] = [];
-    this.#values = values;
-    await this.#run(shortest.check, shortest.body, TARGET.run);
-    this.#values = undefined;
     // A run that was cut may be about to fail like the others of its check.
     const passing = runs.filter(
       (run) =>
         run.verdict === 'pass' || (run.verdict === 'cut' && !failed.some(({ id }) => id === run.check)),
     );
-    return { target, shortest, values, failing, passing };
+    return { target, shortest, failing, passing };
+  }
+
+  /** By site: its first values in a run. */
+  async valuesIn({ check, body }: Observed): Promise<Values> {
+    const values: unknown[][] = [];
+    this.#values = values;
+    await this.#run(check, body, TARGET.run);
+    this.#values = undefined;
+    return values;
   }
 
   /** Repeats the run that the report shows. If that is a path of an exploration, it takes `alike`, without numbers for its steps. */

@@ -3,7 +3,7 @@ import type { AnyNode } from 'acorn';
 import type { Change } from './change.ts';
 import { quote } from './expression-changes.ts';
 import { type Site, statementsOf } from './sites.ts';
-import { perScope, type Term, type Vocabulary } from './vocabulary.ts';
+import { kindOf, perScope, type Term, type Vocabulary } from './vocabulary.ts';
 
 type Options = Generator<readonly [code: string, odds: number, how: string]>;
 
@@ -15,6 +15,7 @@ const updatesAt = perScope((site, words) => [...copiedValues(site, words), ...re
 /** Additions before a statement, and after the last one of a block. */
 export function* omissions(site: Site, words: Vocabulary): Generator<Change> {
   if (site.isEntry) return;
+  yield* droppedResult(site, words);
   const isLast = statementsOf(site.parent).at(-1) === site.node && !isExit(site.node);
   const options = [...updatesAt(site, words), ...timers(site, words)];
   for (const [code, odds, how] of options) {
@@ -22,6 +23,21 @@ export function* omissions(site: Site, words: Vocabulary): Generator<Change> {
     const isSuggested = odds === SUGGESTED;
     yield { site, where: 'before', code, odds, isSuggested, how: `${how} before this` };
     if (isLast) yield { site, where: 'after', code, odds, isSuggested, how: `${how} after this` };
+  }
+}
+
+/** A function that returns a new version of its argument has no effect unless the result is kept. */
+function* droppedResult(site: Site, words: Vocabulary): Generator<Change> {
+  const call = site.node.type === 'ExpressionStatement' ? site.node.expression : undefined;
+  if (call?.type !== 'CallExpression') return;
+  const [result] = words.valuesOf(call);
+  if (Object(result) !== result) return;
+  for (const argument of call.arguments) {
+    const name = words.sites.textOf(argument);
+    const [value] = words.valuesOf(argument);
+    if (!/^this\.[\w$.]+$/.test(name) || kindOf(value) !== kindOf(result)) continue;
+    const how = `if the result is assigned to ${quote(name, 'the field')}`;
+    yield { site, where: 'instead', code: `${name}=${site.text}`, odds: SUGGESTED, how };
   }
 }
 
@@ -34,9 +50,17 @@ function* copiedValues(site: Site, words: Vocabulary): Options {
   const { fn } = site;
   const body = fn === undefined ? '' : words.sites.textOf(fn);
   const countOf = (pattern: string): number => body.match(new RegExp(pattern, 'g'))?.length ?? 0;
-  const word = ({ text }: Term): string => `(?<![\\w$.])${text.replace(/[$.]/g, '\\$&')}(?![\\w$])`;
+  const word = ({ text }: Pick<Term, 'text'>): string =>
+    `(?<![\\w$.])${text.replace(/[$.]/g, '\\$&')}(?![\\w$])`;
   const [locals, fields] = [words.localsAt(site), words.fieldsAt(site)];
   const variables = locals.filter((one) => !one.text.includes('.') && countOf(`let ${word(one)}`) > 0);
+  // A variable of a pattern that nothing reads has no known value.
+  for (const name of site.locals.filter((one) => !locals.some(({ text }) => text === one))) {
+    const field = fields.find(({ text }) => text === `this.${name}`);
+    if (field === undefined || countOf(word({ text: name })) !== 1) continue;
+    const value = ['set', 'map'].includes(field.kind) ? `new ${field.text}.constructor(${name})` : name;
+    yield [`${field.text}=${value}`, SUGGESTED, `if ${quote(field.text, 'a field')} is updated`];
+  }
   const byName = new Map<string, Term[]>();
   for (const one of [...locals, ...fields])
     byName.set(nameOf(one), [...(byName.get(nameOf(one)) ?? []), one]);

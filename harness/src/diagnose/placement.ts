@@ -15,7 +15,8 @@ export function placesFor(change: Change, sites: Sites): readonly Change[] {
   const places = statements.map((one, i) => {
     const shared = new Set(one.text.match(/[\w$]+/g)?.filter((name) => names.has(name))).size;
     const isSimple = one.node.type === 'ExpressionStatement' || one.node.type === 'VariableDeclaration';
-    const side = isSimple ? 'after' : 'before';
+    const side =
+      isSimple || (one.node.type === 'IfStatement' && i === statements.length - 1) ? 'after' : 'before';
     return {
       change: { ...change, site: one, where: side, how: how.replace(/\w+ this$/, `${side} this`) } as const,
       rank: Math.abs(i - middle) - (isSimple ? shared * statements.length : 0),
@@ -23,4 +24,11 @@ export function placesFor(change: Change, sites: Sites): readonly Change[] {
   });
   const ranked = places.sort((a, b) => a.rank - b.rank).slice(0, MAX_PLACES);
   return [...ranked.map((one) => one.change), change];
+}
+
+/** The line of a change. That of an addition behind a long statement is the statement's last one. */
+export function lineOf({ site, where }: Change, sites: Sites): number {
+  if (where !== 'after') return site.line;
+  const inside = sites.all.filter(({ node }) => site.node.start <= node.start && node.end <= site.node.end);
+  return Math.max(...inside.map(({ line }) => line));
 }

@@ -2,17 +2,19 @@ import type { Subject } from '../run/subject.ts';
 import type { Change } from './change.ts';
 import type { Observations, Observed } from './observe.ts';
 import type { DiagnosisRequest } from './records.ts';
+import { isStall } from './stall.ts';
 import { isEdited, isIn, ranIn } from './suspicion.ts';
 import type { Checkpoint, Trial, Trials } from './trials.ts';
 
-/** The work for all changes, and for finding a better one than a change that repairs some runs, or all. */
+/** The work for all changes, and for finding a better one than a change that leaves some runs failing. */
 const MAX_COST = 60_000;
-const MAX_COST_OF_RIVALS = { some: 20_000, all: 3000 };
+const MAX_COST_OF_RIVALS = 15_000;
 /** If the failing run is so long that fewer changes could be tried, none is. */
 const MIN_CHANGES = 40;
 const MAX_CHANGES = 1500;
 /** The work for trying one change in runs that passed. */
 const MAX_COST_OF_PASSING = 2000;
+const MAX_BROKEN = 3;
 /** The other failing runs in which it is tried: their number, and their cost so far. */
 const MAX_FAILING = { runs: 8, cost: 1200 };
 /** A repaired run is longer than the failing one. It has passed if it is this much longer. */
@@ -49,8 +51,9 @@ export class RepairSearch {
   readonly #checkpoint: Checkpoint | undefined;
   readonly #load: Switchboard;
   readonly #failing: readonly Observed[];
-  /** Runs that have exposed a change come first. */
-  #passing: readonly Observed[];
+  readonly #passing: readonly Observed[];
+  /** The passing runs that changes broke most recently. Most harmful changes break the same few. */
+  #broken: readonly Observed[] = [];
 
   constructor(
     trials: Trials,
@@ -86,8 +89,8 @@ export class RepairSearch {
       const finding = await this.#try(change, subject, best);
       if (finding === undefined || !(await this.#survives(subject, newRuns()))) continue;
       if (finding.repaired > (best?.repaired ?? 0)) best = finding;
-      const more = finding.unrepaired.length === 0 ? MAX_COST_OF_RIVALS.all : MAX_COST_OF_RIVALS.some;
-      end = Math.min(end, this.#trials.spent + more);
+      if (finding.unrepaired.length === 0) break;
+      end = Math.min(end, this.#trials.spent + MAX_COST_OF_RIVALS);
     }
     return best?.change;
   }
@@ -135,6 +138,8 @@ export class RepairSearch {
     const { shortest, target } = this.#seen;
     const first = await this.#repeat(subject, shortest, this.#checkpoint);
     if (first.verdict === 'fail') return undefined;
+    for (const run of this.#broken)
+      if (ranIn(run, change.site) && (await this.#retry(subject, run)) === undefined) return undefined;
     // Many changes switch a faulty feature off. A better one must repair a run that needs the feature.
     if (best !== undefined && best.unrepaired.length > 0) {
       let isBetter = false;
@@ -158,15 +163,27 @@ export class RepairSearch {
       } else if (++failed > passed + 1) break;
     }
     const repaired = passed / (1 + failing.length);
-    const repairsRelated = target.isSimulated && passed > 1 && !related.some((run) => unrepaired.has(run));
-    if (repaired <= 0.5 && !repairsRelated) return undefined;
+    const repairsRelated = !related.some((run) => unrepaired.has(run));
+    const isEnough = repairsRelated
+      ? repaired > 0.5 || (target.isSimulated && passed > 1)
+      : passed > CONVINCING.repairedRuns;
+    if (!isEnough) return undefined;
     const altered = await this.#alteredShare(change, subject);
-    if (altered === undefined || !this.#isConvincing(change, passed, altered)) return undefined;
+    if (altered === undefined || !this.#isConvincing(change, passed, repaired, altered)) return undefined;
     if (target !== shortest && !(await passes(target))) return undefined;
     // So far, the run may only not have failed yet.
     const isOver =
       first.verdict === 'pass' || (await passes({ ...shortest, cost: shortest.cost + MAX_COST_OF_PASSING }));
     return isOver ? { change, repaired, unrepaired: [...unrepaired] } : undefined;
+  }
+
+  /** Repeats a run that passed. Returns `undefined` if the change breaks it. */
+  async #retry(subject: Subject, run: Observed): Promise<Trial | undefined> {
+    const trial = await this.#repeat(subject, run);
+    // A storm of messages keeps a run from failing, and from ending.
+    if (trial.verdict === 'pass' || trial.verdict === run.verdict) return trial;
+    this.#broken = [...new Set([run, ...this.#broken])].slice(0, MAX_BROKEN);
+    return undefined;
   }
 
   /** The share of the passing runs that take other steps with the change, or `undefined` if it breaks one. */
@@ -175,20 +192,21 @@ export class RepairSearch {
     const end = this.#trials.spent + MAX_COST_OF_PASSING;
     for (const run of this.#passing.filter((one) => ranIn(one, site))) {
       if (this.#trials.spent > end) break;
-      const { verdict, steps } = await this.#repeat(subject, run);
-      if (run.verdict === 'pass' && run.isSimulated) {
-        compared++;
-        if (steps !== run.steps) altered++;
-      }
-      // A storm of messages keeps a run from failing, and from ending.
-      if (verdict === 'pass' || verdict === run.verdict) continue;
-      this.#passing = [...new Set([run, ...this.#passing])];
-      return undefined;
+      const trial = await this.#retry(subject, run);
+      if (trial === undefined) return undefined;
+      if (run.verdict !== 'pass' || !run.isSimulated) continue;
+      compared++;
+      if (trial.steps !== run.steps) altered++;
     }
     return altered / Math.max(1, compared);
   }
 
-  #isConvincing({ site, isSuggested }: Change, repairedCount: number, alteredShare: number): boolean {
+  #isConvincing(
+    { site, isSuggested }: Change,
+    repairedCount: number,
+    repairedShare: number,
+    alteredShare: number,
+  ): boolean {
     // One run is too little to blame everyday code instead of the wrong step.
     const simulated = this.#passing.filter(({ isSimulated }) => isSimulated);
     const isEveryday = 2 * simulated.filter((run) => ranIn(run, site)).length > simulated.length;
@@ -198,7 +216,9 @@ export class RepairSearch {
       (!isThin && alteredShare <= CONVINCING.alteredShare) ||
       isSuggested === true ||
       isEdited(site, this.#request) ||
-      this.#request.focus.some((lines) => isIn(site, lines))
+      // It is easy to steer a run around a wrong step, but not out of a stall.
+      (repairedCount > 1 && repairedShare === 1 && isStall(this.#seen.target)) ||
+      ((repairedCount > 1 || alteredShare < 1) && this.#request.focus.some((lines) => isIn(site, lines)))
     );
   }
 }

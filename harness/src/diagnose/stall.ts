@@ -51,12 +51,14 @@ function lastProgress(steps: readonly TraceStep[]): number {
 }
 
 /** Most of a stalled run is waiting. A change that brings no news in the first part of that time is given up. */
-export function checkpointOf({ cost }: Trial, simulation: Simulation): Checkpoint {
+export function checkpointOf({ cost }: Trial, simulation: Simulation): Checkpoint | undefined {
   const idleCount = simulation.steps - lastProgress(simulation.trace?.trace().steps ?? []);
   const patience = Math.max(PATIENCE.minSteps, PATIENCE.share * idleCount);
+  // A repair may need more steps than nodes that fell silent.
+  if (idleCount <= patience) return undefined;
   const known = countNews(simulation);
   return {
-    cost: cost - idleCount + Math.min(idleCount, patience),
+    cost: cost - idleCount + patience,
     hasProgress: () => countNews(currentRun().log.reported?.simulation) > known,
   };
 }

@@ -1,5 +1,5 @@
 import type { SourceFile } from 'harness/runtime';
-import type { ts } from 'ts-morph';
+import { ts } from 'ts-morph';
 import { CLASS_RULES } from './classes.ts';
 import { type Code, type LabOutline, type Rule, readCode, type Slip } from './code.ts';
 import { COLLECTION_RULES } from './collections.ts';
@@ -14,6 +14,8 @@ export interface Hint {
   readonly column: number;
   readonly message: string;
   readonly isUnwritten?: true;
+  /** Where its statement begins, if that is an earlier line. */
+  readonly firstLine?: number;
 }
 
 export interface CompilerError extends Hint {
@@ -63,7 +65,11 @@ export function findHints(
     });
   return {
     errors: [...explained, ...others],
-    hints: distinct(slips.filter((slip) => !causes.includes(slip))).map(toHint),
+    hints: distinct(slips.filter((slip) => !causes.includes(slip))).map((slip) => {
+      const [hint, statement] = [toHint(slip), ts.findAncestor(slip.at, ts.isStatement)];
+      const firstLine = statement === undefined ? hint.line : positionOf(statement).line;
+      return { ...hint, ...(firstLine < hint.line && { firstLine }) };
+    }),
   };
 }
 

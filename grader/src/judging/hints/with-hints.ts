@@ -54,11 +54,13 @@ export async function withHints(
 }
 
 function withEvidence(
-  { path, line, message, isUnwritten }: Hint,
+  { path, line, message, isUnwritten, firstLine }: Hint,
   { outline = [], ran, changed }: Facts,
 ): NonNullable<Result['hints']>[number] {
   const fn = functionAt({ path, line }, outline)?.name;
-  const evidence = ran?.[path]?.includes(line) ? 'ran' : isUnwritten && 'unmatched';
+  const evidence = ran?.[path]?.some((one) => one === line || one === firstLine)
+    ? 'ran'
+    : isUnwritten && 'unmatched';
   return {
     ...{ path, line, message },
     ...(fn !== undefined && { fn }),
