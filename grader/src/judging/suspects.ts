@@ -10,9 +10,9 @@ import { type JudgedLab, modeOf } from '../course/catalogue.ts';
 import { createJob, GUARD_MS } from './job.ts';
 import { supervisionFor } from './judges.ts';
 import type { JudgingOptions } from './options.ts';
-import { functionAt, type Outline } from './outline.ts';
 import { exporting } from './own-lab.ts';
 import { failuresInOrder, type NextFailure, nextFailure } from './points/next-failure.ts';
+import { functionAt, type Outline } from './result/outline.ts';
 import type { CheckFailure, Result, Suspect } from './result/schema.ts';
 
 type Place = NonNullable<CheckFailure['place']>;

@@ -141,6 +141,23 @@ it('adds hints only beside a failure, and changes nothing else', async () => {
   });
 });
 
+it('notes the evidence for each slip, and whether its line was edited', async () => {
+  const lab = { manifest: { exports: { A: 'a.ts' }, given: [] }, requirements: [] };
+  const members = `ran() { return this.list
+    .toSorted(); }
+  idle(k: number) { return k in this.set; }
+  override onStart() { this.env.storage.get('word'); }`;
+  const failed = { problems: [], checks: [{ verdict: 'fail', failure: { kind: 'expectation' } }] };
+  const facts = { ran: { 'a.ts': [LINE] }, changed: { 'a.ts': [LINE + 2] } };
+  const { hints } = await withHints(failed, [{ path: 'a.ts', text: node(members) }, GIVEN], lab, facts);
+  const rows = hints.map(({ line, evidence, isChanged }) => [line - LINE, evidence, isChanged]);
+  expect(rows.sort()).toEqual([
+    [1, 'ran', undefined],
+    [2, undefined, true],
+    [3, 'unmatched', undefined],
+  ]);
+});
+
 it.each([4, 5])('compiles the switch that messages.ts of Lab %i recommends', async (number) => {
   const [given] = readOriginals(readLab(number).manifest);
   const [type, ...handler] = [...given.text.matchAll(/^ \* {5}(.*)/gm)].map(([, line]) => line);

@@ -27,6 +27,10 @@ describe('suspects', () => {
     expect(marksOf(failure({ suspects }))).toEqual([]);
   });
 
+  it('with weaker evidence than the first are left out', () => {
+    expect(linesOf(failure({ suspects: [repair(7), { ...repair(20), evidence: 'loop' }] }))).toEqual([7]);
+  });
+
   it('give at most two marks, an edited line first', () => {
     const suspects = [repair(7), repair(20), { ...repair(40), isChanged: true as const }];
     expect(marksOf(failure({ suspects }))).toMatchObject([{ line: 40, isChanged: true }, { line: 7 }]);

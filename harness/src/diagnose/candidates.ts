@@ -41,8 +41,9 @@ export function likelyChanges(
     minOdds = best[count - 1]?.odds ?? 0;
   };
   for (const [site, weight] of [...weights].sort(([, a], [, b]) => b - a).slice(0, MAX_SITES)) {
+    // Both may add the same statement, and the first one gets the best place.
     const groups = site.isStatement
-      ? [statementChanges(site, words, minOdds / weight), omissions(site, words)]
+      ? [omissions(site, words), statementChanges(site, words, minOdds / weight)]
       : [expressionChanges(site, words)];
     for (const group of groups) {
       for (const change of group) {

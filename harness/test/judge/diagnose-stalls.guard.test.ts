@@ -100,6 +100,26 @@ describe('a stall', () => {
   });
 });
 
+it('finds a result that is thrown away', async () => {
+  const text = `const next = ({ count, unit }) => ({ count: count + 2 ** count, unit });
+  export class Meter {
+    display = { count: 0, unit: 's' };
+    tick() {
+      next(this.display);
+    }
+  }`;
+  const ticks = (student: unknown) => {
+    const meter = new (student as Student).Meter();
+    for (const count of [1, 3, 11]) {
+      meter.tick();
+      if (meter.display.count !== count) throw new Error('wrong');
+    }
+  };
+  expect((await diagnoseText(text, ['Meter'], new Map([['ticks', ticks]]), 'ticks'))?.clues).toMatchObject([
+    { line: 5, how: 'if the result is assigned to `this.display`' },
+  ]);
+});
+
 it('marks a forgotten update behind the statement that it belongs to', async () => {
   const text = `export class Meter {
     count = 0;
@@ -110,7 +130,7 @@ it('marks a forgotten update behind the statement that it belongs to', async () 
       this.c = 'c';
       this.d = 'd';
       this.count++;
-      this.e = 'e';
+      this.e = this.display.unit;
     }
   }`;
   const shows = (count: number) => (student: unknown) => {

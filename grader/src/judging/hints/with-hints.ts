@@ -1,8 +1,7 @@
 import type { Diagnosis, SourceFile } from 'harness/runtime';
 import type { Lab } from '../../course/catalogue.ts';
-import type { JudgingOptions } from '../options.ts';
-import { functionAt, type Outline } from '../outline.ts';
 import { codeFrame } from '../result/code-frame.ts';
+import { functionAt, type Outline } from '../result/outline.ts';
 import type { Result, ResultProblem } from '../result/schema.ts';
 import type { LabOutline } from './code.ts';
 import type { Hint } from './find-hints.ts';
@@ -12,7 +11,7 @@ interface Facts {
   readonly outline?: Outline;
   /** The lines that ran in the failure that was searched. */
   readonly ran?: Diagnosis['ran'] | undefined;
-  readonly changed?: JudgingOptions['changed'];
+  readonly changed?: Diagnosis['ran'] | undefined;
 }
 
 const MAX_HINTS = 20;

@@ -19,7 +19,9 @@ const MAX_DISTANCE = 2;
 
 /** The most likely line comes first. `hints` are the slips that reading the code found. */
 export function marksOf(failure: CheckFailure, hints: Result['hints'] = []): readonly Mark[] {
-  const suspects = (failure.suspects ?? []).filter(({ evidence }) => evidence !== undefined);
+  const proven = (failure.suspects ?? []).filter(({ evidence }) => evidence !== undefined);
+  // A second mark with weaker evidence is mostly noise.
+  const suspects = proven.filter(({ evidence }) => evidence === proven[0]?.evidence);
   const slips = hints.filter((hint) => isInvolved(hint, failure));
   // A slip says more about its line than a repair does.
   const confirmed = slips.filter((slip) => suspects.some((one) => isNear(slip, one)));
