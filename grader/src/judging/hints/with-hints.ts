@@ -1,8 +1,7 @@
 import type { Diagnosis, SourceFile } from 'harness/runtime';
 import type { Lab } from '../../course/catalogue.ts';
-import type { JudgingOptions } from '../options.ts';
-import { functionAt, type Outline } from '../outline.ts';
 import { codeFrame } from '../result/code-frame.ts';
+import { functionAt, type Outline } from '../result/outline.ts';
 import type { Result, ResultProblem } from '../result/schema.ts';
 import type { LabOutline } from './code.ts';
 import type { Hint } from './find-hints.ts';
@@ -12,7 +11,7 @@ interface Facts {
   readonly outline?: Outline;
   /** The lines that ran in the failure that was searched. */
   readonly ran?: Diagnosis['ran'] | undefined;
-  readonly changed?: JudgingOptions['changed'];
+  readonly changed?: Diagnosis['ran'] | undefined;
 }
 
 const MAX_HINTS = 20;
@@ -54,11 +53,13 @@ export async function withHints(
 }
 
 function withEvidence(
-  { path, line, message, isUnwritten }: Hint,
+  { path, line, message, isUnwritten, firstLine }: Hint,
   { outline = [], ran, changed }: Facts,
 ): NonNullable<Result['hints']>[number] {
   const fn = functionAt({ path, line }, outline)?.name;
-  const evidence = ran?.[path]?.includes(line) ? 'ran' : isUnwritten && 'unmatched';
+  const evidence = ran?.[path]?.some((one) => one === line || one === firstLine)
+    ? 'ran'
+    : isUnwritten && 'unmatched';
   return {
     ...{ path, line, message },
     ...(fn !== undefined && { fn }),
