@@ -5,7 +5,7 @@ import { Mutant } from '../../src/authoring/lab/mutants.ts';
 import { type Lab, privateFolder } from '../../src/course/catalogue.ts';
 import { readJson } from '../../src/files/json.ts';
 
-/** A student's mistake in one place of the variant `base`. */
+/** A student's mistake in one place of the variant or alternative `base`. */
 const Mistake = Mutant.pick({ name: true, file: true, edits: true }).extend({
   base: z.string(),
   /** A slip is a habit from another language. */

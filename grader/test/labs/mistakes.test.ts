@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { readMistakes } from '../../bench/lines/mistakes.ts';
-import { changedLines, countMarks, judgeMarks } from '../../src/authoring/audit/lines.ts';
-import { readBase } from '../../src/authoring/lab/designs.ts';
+import { baseOf, changedLines, countMarks, judgeMarks } from '../../src/authoring/audit/lines.ts';
 import { mutated } from '../../src/authoring/lab/mutants.ts';
 import { readLab } from '../../src/course/catalogue.ts';
 
@@ -11,7 +10,7 @@ test.each([3, 4, 5, 6])('the mistakes of Lab %i apply, at the lines that they na
   expect(mistakes).not.toEqual([]);
   expect(new Set(mistakes.map(({ name }) => name)).size).toBe(mistakes.length);
   for (const mistake of mistakes) {
-    const [before = [], after = []] = [readBase(lab, mistake), mutated(readBase(lab, mistake), mistake)].map(
+    const [before = [], after = []] = [baseOf(lab, mistake), mutated(baseOf(lab, mistake), mistake)].map(
       (files) => files.find(({ path }) => path === mistake.file)?.text.split('\n'),
     );
     expect(

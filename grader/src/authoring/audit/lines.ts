@@ -1,14 +1,16 @@
 /** The one measure of how well a report finds a mistake: the lines that `--check` marks are near the fault. */
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { execa } from 'execa';
-import { toolRoot } from 'harness/runtime';
-import type { Lab } from '../../course/catalogue.ts';
+import { type SourceFile, toolRoot, withOriginals } from 'harness/runtime';
+import { type Lab, privateFolder } from '../../course/catalogue.ts';
 import { withScratch } from '../../files/scratch.ts';
 import { writeTree } from '../../files/write.ts';
 import { UsageError } from '../../usage-error.ts';
 import { readBase } from '../lab/designs.ts';
 import { type Mutant, mutated } from '../lab/mutants.ts';
+import { readPrivateCode } from '../lab/sources.ts';
 
 const MAX_REPORT_LINES = 40;
 /** A mark is right if it is at most so many lines from the fault. */
@@ -19,7 +21,7 @@ const COMPARED_CHARACTERS = 20;
 const RUN_CLI =
   'const [, start, ...args] = process.argv; const cli = await (await import(start)).loadCli(); process.exitCode = await cli.runCli(args);';
 
-/** A mistake in one file of the reference solution, or of the variant `base`. */
+/** A mistake in one file of the reference solution, or of the variant or alternative `base`. */
 export interface Fault extends Pick<Mutant, 'name' | 'file' | 'edits' | 'source'> {
   readonly base?: string | undefined;
   /** The faulty lines after the edits. By default, those that differ. */
@@ -82,9 +84,17 @@ function lineCountOf({ text }: MarkedReport): number {
   return text.split('\n').length;
 }
 
+/** An alternative, unlike a variant, need not solve the optional parts. */
+export function baseOf(lab: Lab, fault: Fault): readonly SourceFile[] {
+  const { base = '' } = fault;
+  return base !== '' && existsSync(join(privateFolder(lab), 'alternatives', base))
+    ? withOriginals(readPrivateCode(lab, 'alternatives', base), lab.manifest)
+    : readBase(lab, fault);
+}
+
 /** Runs the students' command in a fresh folder, so that it sees no saved failures. */
 async function reportOf(lab: Lab, fault: Fault): Promise<MarkedReport> {
-  const base = readBase(lab, fault);
+  const base = baseOf(lab, fault);
   const files = mutated(base, fault);
   const { exitCode, stdout, stderr } = await withScratch('lines', async (cwd) => {
     writeTree(
