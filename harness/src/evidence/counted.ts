@@ -8,6 +8,8 @@ import { distinct, groupBy, nameOf } from './steps.ts';
 
 /** If more steps sent the messages, one of each kind stands for the others. */
 const MAX_LISTED = 5;
+/** Rarer kinds of messages don't explain a count. */
+const MIN_SHARE = 0.05;
 
 /** The first message that was too many, and the steps that sent the others. */
 export function countedSteps(
@@ -29,6 +31,7 @@ export function countedSteps(
     senders.length <= MAX_LISTED
       ? senders.map(([{ key }]): KeyStep => ({ step: key.step, role: 'counted' }))
       : groupBy(sends, ({ kind }) => kind)
+          .filter((group) => group.length >= MIN_SHARE * sends.length)
           .toSorted((a, b) => b.length - a.length)
           .slice(0, MAX_LISTED)
           .map((group): KeyStep => ({ ...group[0].key, role: 'counted', count: group.length }));

@@ -156,13 +156,12 @@ function relevantTrace(simulation: Simulation, focus: Focus): Trace | undefined 
   const { firstViolation, isUnsafe, topic, maxSteps } = focus;
   const whole = simulation.trace?.trace();
   if (whole === undefined) return undefined;
-  const onlyKeySteps = (): Trace => {
+  const keyStepsAnd = (others: readonly TraceStep[] = []): Trace => {
     const keys = keyStepsOf(simulation, whole, focus).slice(0, MAX_LIVENESS_STEPS - 1);
-    const numbers = new Set([firstViolation?.step, ...keys.map(({ step }) => step)]);
+    const numbers = new Set([firstViolation?.step, ...[...keys, ...others].map(({ step }) => step)]);
     return { ...whole, steps: whole.steps.filter(({ step }) => numbers.has(step)) };
   };
-  const unlessLong = (trace: Trace, max: number): Trace =>
-    trace.steps.length > max ? onlyKeySteps() : trace;
+  const unlessLong = (trace: Trace, max: number): Trace => (trace.steps.length > max ? keyStepsAnd() : trace);
   // Shrinking compares the lengths, so only the final report may cut.
   const reportable = (trace: Trace): Trace =>
     simulation.details ? unlessLong(trace, MAX_REPORTED_STEPS) : trace;
@@ -170,11 +169,13 @@ function relevantTrace(simulation: Simulation, focus: Focus): Trace | undefined 
   if (isUnsafe) return reportable(withoutIdle(whole, firstViolation?.step));
   if (firstViolation === undefined) {
     if (focus.isLoop === true) return lastStepsAndFaults(whole, MAX_PLAIN_STEPS);
-    if (topic !== undefined) return unlessLong(whole, Math.min(maxSteps, MAX_REPORTED_STEPS));
-    const isLong = whole.steps.length > Math.min(maxSteps, MAX_LIVENESS_STEPS);
-    return lastStepsAndFaults(isLong ? withoutRepeats(whole) : whole, maxSteps);
+    if (whole.steps.length <= Math.min(maxSteps, MAX_LIVENESS_STEPS)) return whole;
+    const rest = withoutRepeats(whole);
+    if (topic === undefined) return lastStepsAndFaults(rest, maxSteps);
+    const fits = rest.steps.length <= Math.min(maxSteps, MAX_REPORTED_STEPS - MAX_LIVENESS_STEPS);
+    return keyStepsAnd(fits && maxSteps > MAX_LIVENESS_STEPS ? rest.steps : []);
   }
-  if (firstViolation.violation.liveness || topic?.type === 'count') return onlyKeySteps();
+  if (firstViolation.violation.liveness || topic?.type === 'count') return keyStepsAnd();
   const past = causalPast(whole, firstViolation.step);
   if (past.steps.length <= MAX_PLAIN_STEPS) return past;
   const front = new Set(foreground(past.steps, simulation.monitors.view?.background ?? []));

@@ -30,7 +30,7 @@ export function stallSteps(
   const turns = turnsOf(steps);
   const lastFault = steps.findLast(isDisturbance)?.step ?? 0;
   const since = Math.max(progress?.step ?? 0, lastFault);
-  const waiting = client === undefined ? [] : unanswered(turns, client);
+  const waiting = client === undefined ? lastRequest(turns, steps) : unanswered(turns, client);
   const chosen = [
     ...waiting.slice(0, 1),
     ...laterTurns(turns, since, progress?.step ?? 0),
@@ -79,6 +79,16 @@ function unanswered(turns: readonly Turn[], { client, since }: Waiting): readonl
   return groupBy(kept.length > 0 ? kept : arrivals, ([root]) => kindOf(root))
     .slice(0, 2)
     .map((group) => rowsOf(group[0], { role: 'unanswered', count: group.length }));
+}
+
+/** The last request, unless an indication for its client follows it. The client may have had an answer before, so this claims nothing. */
+function lastRequest(turns: readonly Turn[], steps: readonly TraceStep[]): readonly KeyStep[][][] {
+  const turn = turns.findLast(([{ event }]) => event.type === 'request');
+  const { step: start = 0, event } = turn?.[0] ?? {};
+  if (turn === undefined || event?.type !== 'request') return [];
+  const isAnswer = (effect: TraceEffect): boolean => effect.type === 'emit' && effect.client === event.client;
+  const isAnswered = steps.some(({ step, effects }) => step >= start && effects.some(isAnswer));
+  return isAnswered ? [] : [rowsOf(turn, { role: 'context' })];
 }
 
 /** One turn of each kind after the step `since`. Kinds that also occurred while there was progress say little, and come last. */

@@ -102,12 +102,14 @@ function formatBriefly(message: JsonValue): string {
   return 'type' in message ? `${message.type}(${fields.join(', ')})` : text;
 }
 
-/** Leaves out most of a long beginning that both values share, so that their first difference is in sight. */
+/** Long values around their first difference. */
 function fromDifference(expected: string, received: string): NonNullable<Explanation['values']> {
   let same = 0;
   while (same < expected.length && expected[same] === received[same]) same++;
   const start = same <= MAX_INLINE_VALUES ? -1 : expected.lastIndexOf(' ', same - MAX_NESTED);
-  const cut = (text: string): string => (start < 0 ? text : `…${text.slice(start)}`);
+  const end = same + 2 * MAX_INLINE_VALUES;
+  const cut = (text: string): string =>
+    `${start < 0 ? '' : '…'}${text.slice(Math.max(0, start), end)}${text.length > end ? ' …' : ''}`;
   return { expected: cut(expected), received: cut(received) };
 }
 

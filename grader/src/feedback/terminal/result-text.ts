@@ -58,6 +58,8 @@ interface ResultOptions extends Pick<TextOptions, 'terminal' | 'source'> {
 const MAX_IN_REPORT = 6;
 const MAX_NAMED = 4;
 const MAX_TO_DO = 4;
+/** In characters. A longer reason for a limit gives way to the name of its check. */
+const MAX_REASON = 90;
 
 /**
  * Formats a result for students: a line for each stage, the failure to fix next, the names of the other causes, and the score. Lists all
@@ -295,7 +297,11 @@ function closing(
   const isPartial = result.only !== undefined;
   const limiting = result.checks.find((check) => check.id === result.limit?.check && !isUnwritten(check));
   // The run that is shown may be a smaller one, with other nodes and values.
-  const named = result.limit && limiting && isExplained(limiting.id) && !isReport;
+  const named =
+    result.limit &&
+    limiting &&
+    (isExplained(limiting.id) || result.limit.text.length > MAX_REASON) &&
+    !isReport;
   const scored =
     named && result.limit ? { ...result, limit: { ...result.limit, text: limiting.id } } : result;
   const limit = formatLimit(scored);
