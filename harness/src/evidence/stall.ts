@@ -45,7 +45,13 @@ export function stallSteps(
   return distinct([
     ...(progress === undefined
       ? []
-      : [{ step: progress.step, role: 'progress', effect: effectOf(progress) } as const]),
+      : [
+          {
+            step: progress.step,
+            role: 'progress',
+            ...(!progress.effects.some(isLost) && { effect: effectOf(progress) }),
+          } as const,
+        ]),
     ...lostTimers(steps),
     ...shown.slice(0, 2).flatMap(([root = []]) => root),
     ...shown.slice(0, 2).flat(2),
