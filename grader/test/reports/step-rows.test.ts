@@ -103,3 +103,8 @@ it('keeps the whole text of an exception, also without the title of its check', 
     'Threw TypeError: x.',
   );
 });
+
+it("doesn't fold answers across a key step", () => {
+  const key = [5, 1, { type: 'timer', name: 'retry' }, [], { role: 'repeated', count: 2 }];
+  expect(rowsOf(STUCK, [1, 0, deliver(1, NO, 8), []], key, [9, 0, deliver(2, NO, 9), []])).toHaveLength(3);
+});

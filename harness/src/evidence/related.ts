@@ -2,14 +2,15 @@
 import { isDisturbance, isIdle } from '../sim/causal-past.ts';
 import type { JsonValue, TraceStep } from '../sim/trace.ts';
 import type { KeyStep } from './evidence.ts';
-import { asContext, distinct, kindOf, outputsOf, siblingsOf } from './steps.ts';
+import { asContext, distinct, groupBy, kindOf, nameOf, outputsOf, siblingsOf } from './steps.ts';
 
 const MAX_RELATED = 6;
 /** Only so many steps before each key step are looked at. */
 const MAX_DISTANCE = 400;
 /** For the step that sent the message of a key step, the step that sent the message of that one, and so on. */
 const CHAIN_SCORES = [3, 2, 1.5];
-const SCORES = { restart: 4, crash: 4.5, sameNode: 1.5, sameValues: 3, disturbance: 1 };
+const SCORES = { restart: 4, crash: 4.5, sameNode: 1.5, sameValues: 3, rareIndication: 2, disturbance: 1 };
+const MAX_RARE = 3;
 const MIN_SCORE = 1.5;
 /** These fields say who talks, not what about. */
 const ENVELOPE = ['type', 'from', 'to'];
@@ -64,6 +65,13 @@ function scoresFor(
   const kinds = new Set<string>();
   for (const step of own.filter(matters).reverse())
     if (kinds.size < kinds.add(kindOf(step)).size) add(step, SCORES.sameNode / Math.sqrt(kinds.size));
+  // Such as a new leader, or a snapshot that replaced the state.
+  const emits = before.flatMap((step) =>
+    step.effects.flatMap((one) => (one.type === 'emit' ? { step, name: nameOf(one) } : [])),
+  );
+  for (const group of groupBy(emits, ({ name }) => name))
+    if (group.length <= MAX_RARE)
+      add(group.findLast(({ step }) => step.node === key.node)?.step, SCORES.rareIndication);
   add(before.findLast(isDisturbance), SCORES.disturbance);
   for (const [step, share] of sharedValues(key, before.filter(matters))) add(step, SCORES.sameValues * share);
   return scores;

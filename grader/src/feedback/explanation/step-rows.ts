@@ -135,7 +135,11 @@ function fold(
   return groupOnce(byNode, ([item, other]) => {
     const { node, event } = item.step;
     if (other !== undefined || event.type !== 'deliver' || item.role !== 'context') return undefined;
-    return { key: `${node} ${format(event.message)} → ${effectsOf(item)}`, who: event.from };
+    // A row must not span a key step.
+    const keysBefore = items.filter(
+      ({ role, step }) => role !== 'context' && step.step < item.step.step,
+    ).length;
+    return { key: `${keysBefore} ${node} ${format(event.message)} → ${effectsOf(item)}`, who: event.from };
   });
 }
 
