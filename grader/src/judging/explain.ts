@@ -114,17 +114,6 @@ export function explainer(
     const lastCall = isPlaced ? undefined : declared(failure.call);
     const hint = failure.run?.firstViolation?.hint;
     const requirement = failure.requirement ?? failure.run?.firstViolation?.requirement;
-    const suspects = (failure.loop ?? []).flatMap(({ text, frames }) =>
-      placesOf(frames, map)
-        .slice(0, 1)
-        .map(({ path, line, fn }) => ({
-          path,
-          line,
-          fn,
-          reason: `this is where ${text}`,
-          evidence: 'loop' as const,
-        })),
-    );
     return {
       kind: failure.kind,
       message: failure.message,
@@ -140,7 +129,6 @@ export function explainer(
       ...(failure.replay === undefined ? {} : { replay: failure.replay }),
       ...(place === undefined ? {} : { place }),
       ...(lastCall === undefined ? {} : { lastCall }),
-      ...(suspects.length > 0 && { suspects }),
       ...(run === undefined ? {} : { run }),
       ...(failure.history === undefined ? {} : { history: failure.history }),
     };

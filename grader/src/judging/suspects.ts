@@ -42,13 +42,7 @@ export async function addSuspects(
   const isRepeatable =
     ['expectation', 'property', 'thrown'].includes(failure.kind) && failure.cause === undefined;
   if (bundle === undefined || mode === 'processes' || !isRepeatable) return undefined;
-  // With public checks only, staff see the same lines as students.
-  const ids = lab.expected
-    .filter(({ id, hidden }) => id !== check.id && !hidden && modeOf(lab, id) === mode)
-    // Direct calls are compared only with each other.
-    .filter(({ part }) => failure.run !== undefined || part === check.part)
-    .sort((a, b) => Number(b.part === check.part) - Number(a.part === check.part))
-    .map(({ id }) => id);
+  const ids = checksToCompare(next, result, lab);
   const alsoFailed = failuresInOrder(result)
     .map(failedCheck)
     .filter(({ id }) => ids.includes(id));
@@ -74,10 +68,34 @@ export async function addSuspects(
   });
   const { diagnosis } = await runJudgeProcess(job, supervisionFor(options), GUARD_MS);
   if (diagnosis === undefined) return undefined;
-  const found = diagnosis.clues.map((clue) => toSuspect(clue, outline, options));
-  failure.suspects = [...found, ...(failure.suspects ?? [])];
+  failure.suspects = diagnosis.clues.map((clue) => toSuspect(clue, outline, options));
   if (diagnosis.ignored !== undefined) failure.ignored = diagnosis.ignored;
   return diagnosis.ran;
+}
+
+/** The other checks whose runs say something about a failure, those of its part first. */
+export function checksToCompare(
+  { check, failure }: NextFailure,
+  { checks }: Pick<Result, 'checks'>,
+  lab: JudgedLab,
+): readonly string[] {
+  const mode = modeOf(lab, check.id);
+  const passedShare = (part: string): number => {
+    const all = checks.filter((one) => one.part === part);
+    return all.filter(({ verdict }) => verdict === 'pass').length / all.length;
+  };
+  // If the failure is rare, a part that fails throughout is not written yet. Its runs would count against each repair.
+  const isUnwritten = (part: string): boolean => passedShare(part) === 0 && passedShare(check.part) > 0.5;
+  return (
+    lab.expected
+      // With public checks only, staff see the same lines as students.
+      .filter(({ id, hidden }) => id !== check.id && !hidden && modeOf(lab, id) === mode)
+      .filter(({ part }) => !isUnwritten(part))
+      // Direct calls are compared only with each other.
+      .filter(({ part }) => failure.run !== undefined || part === check.part)
+      .sort((a, b) => Number(b.part === check.part) - Number(a.part === check.part))
+      .map(({ id }) => id)
+  );
 }
 
 function failedCheck({ check, failure: { seed, replay, run } }: NextFailure): DiagnosisRequest['target'] {

@@ -28,7 +28,7 @@ describe('suspects', () => {
   });
 
   it('with weaker evidence than the first are left out', () => {
-    expect(linesOf(failure({ suspects: [repair(7), { ...repair(20), evidence: 'loop' }] }))).toEqual([7]);
+    expect(linesOf(failure({ suspects: [repair(7), { ...repair(20), evidence: 'missing' }] }))).toEqual([7]);
   });
 
   it('give at most two marks, an edited line first', () => {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { toSuspect } from '../../src/judging/suspects.ts';
+import { checksToCompare, toSuspect } from '../../src/judging/suspects.ts';
 
 const outline = [{ name: 'Disk.save', path: 'disk.ts', line: 3, column: 1, endLine: 9 }];
 const clue = {
@@ -26,4 +26,16 @@ it('suggests the edit if the course wants that', () => {
 it('says whether the line was edited since the last check', () => {
   expect(toSuspect(clue, outline, { changed: { 'disk.ts': [7] } }).isChanged).toBe(true);
   expect(toSuspect(clue, outline, { changed: { 'disk.ts': [8], 'log.ts': [7] } }).isChanged).toBeUndefined();
+});
+
+it('does not compare a failure with a part that fails throughout', () => {
+  const checks = [
+    { id: 'failed', part: 'a', failure: { kind: 'property', run: {} } },
+    { id: 'passed', part: 'a', verdict: 'pass' },
+    { id: 'also', part: 'a', verdict: 'pass' },
+    { id: 'unwritten', part: 'b', failure: { kind: 'property' } },
+  ];
+  const next = { check: checks[0], failure: checks[0]?.failure };
+  const lab = { expected: checks, manifest: { mode: 'simulated', parts: [] } };
+  expect(checksToCompare(next as never, { checks } as never, lab as never)).toEqual(['passed', 'also']);
 });

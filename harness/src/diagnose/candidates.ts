@@ -2,6 +2,7 @@
 import type { AnyNode } from 'acorn';
 import type { Change } from './change.ts';
 import { expressionChanges } from './expression-changes.ts';
+import { type Leads, ODDS_OF_LEAD } from './leads.ts';
 import { omissions } from './omissions.ts';
 import type { Site } from './sites.ts';
 import { statementChanges } from './statement-changes.ts';
@@ -17,6 +18,7 @@ export function likelyChanges(
   weights: ReadonlyMap<Site, number>,
   words: Vocabulary,
   count: number,
+  leads: Leads,
 ): readonly Change[] {
   const placeCounts = new Map<AnyNode, Map<string, number>>();
   const oddsOfPlace = ({ where, site: { parent }, code }: Change): number => {
@@ -43,12 +45,16 @@ export function likelyChanges(
   for (const [site, weight] of [...weights].sort(([, a], [, b]) => b - a).slice(0, MAX_SITES)) {
     // Both may add the same statement, and the first one gets the best place.
     const groups = site.isStatement
-      ? [omissions(site, words), statementChanges(site, words, minOdds / weight)]
+      ? [omissions(site, words), statementChanges(site, words, minOdds / weight / ODDS_OF_LEAD)]
       : [expressionChanges(site, words)];
     for (const group of groups) {
       for (const change of group) {
-        const odds = change.odds * weight * oddsOfRole(change, called, words);
-        if (odds <= minOdds) continue;
+        const odds =
+          change.odds *
+          weight *
+          oddsOfRole(change, called, words) *
+          (leads.supports(change) ? ODDS_OF_LEAD : 1);
+        if (odds <= minOdds || !leads.allows(change)) continue;
         best.push({ change, odds: odds * oddsOfPlace(change) });
       }
     }
@@ -67,6 +73,8 @@ function oddsOfRole(change: Change, called: ReadonlySet<string>, words: Vocabula
     const [, method = ''] = /\.([\w$]+)\([^(]*$/.exec(code) ?? [];
     return where !== 'instead' && called.has(method) && !words.isUsed(method) ? 0.04 : 1;
   }
+  // A running maximum is no slip, and as a minimum it only stays where it began.
+  if (swap?.[0] === 'max' && isRunningMaximum(site, words)) return 0;
   if (swap?.[0] === 'min' || swap?.[0] === 'max') return 3;
   // This only switches the loop off.
   if (parent.type === 'ForStatement' && swap?.[1] === '===') return 0;
@@ -78,4 +86,11 @@ function oddsOfRole(change: Change, called: ReadonlySet<string>, words: Vocabula
   // Positions in messages are often off by one. In a comparison, another operator does the same.
   if (parent.type === 'Property' && !parent.shorthand && node.type !== 'Literal') return 3;
   return parent.type === 'BinaryExpression' && /^[<>]/.test(parent.operator) ? 0.4 : 1;
+}
+
+/** Whether a call such as `Math.max(a, b)` has the place that gets its result among its arguments. */
+function isRunningMaximum({ parent, text }: Site, { sites }: Vocabulary): boolean {
+  if (parent.type === 'AssignmentExpression') return text.includes(sites.textOf(parent.left));
+  const callee = parent.type === 'CallExpression' ? sites.textOf(parent.callee) : '';
+  return callee.endsWith('.set') && text.includes(callee.replace(/set$/, 'get('));
 }

@@ -4,17 +4,23 @@ import { SourceMap } from '../load/source-map.ts';
 import { likelyChanges } from './candidates.ts';
 import { type Change, withSwitches } from './change.ts';
 import { formatMoment, formatValues } from './describe-use.ts';
+import { Leads } from './leads.ts';
+import { missingOrigin } from './missing-value.ts';
 import { type Followed, type Observed, Observer } from './observe.ts';
 import { frozenOrigin, removalOrigin } from './origins.ts';
 import { lineOf, placesFor } from './placement.ts';
 import type { Clue, Diagnosis, DiagnosisRequest } from './records.ts';
-import { countAffordable, RepairSearch, type Switchboard } from './repair-search.ts';
+import { countAffordable, type Doubts, RepairSearch, type Switchboard } from './repair-search.ts';
 import { Sites } from './sites.ts';
 import { Slice } from './slice.ts';
 import { checkpointOf, describeExit, findExit, isStall } from './stall.ts';
+import { isSteering } from './steering.ts';
 import { isConstant, ranIn, weigh } from './suspicion.ts';
 import { type Load, Trials } from './trials.ts';
 import { Vocabulary } from './vocabulary.ts';
+
+/** If the origin of an exception is known, only a likely repair is worth looking for. */
+const MAX_CHANGES_IF_EXPLAINED = 100;
 
 /** `code` is the bundle that was judged. Returns `undefined` if the failure can't be repeated in a short run. */
 export async function diagnose(
@@ -35,33 +41,48 @@ export async function diagnose(
   const thrown = target.failure?.kind === 'check' ? await follow() : undefined;
   const frozen = thrown && frozenOrigin(thrown);
   if (frozen !== undefined) return { clues: [frozen], ran };
+  const missing = thrown && missingOrigin(thrown, sites);
+  const unrepaired = { clues: missing ? [missing] : [], ran };
   const isStalled = isStall(target);
   // Only a broken rule shows which shorter runs fail for the same reason.
-  if (!isStalled && target.rule === undefined && countAffordable(target.cost) === 0)
-    return { clues: [], ran };
+  if (!isStalled && target.rule === undefined && countAffordable(target.cost) === 0) return unrepaired;
   const seen = await observer.compare(request, seed, target);
   const stalled = isStalled ? await observer.trace(seen.shortest) : undefined;
   const checkpoint = stalled && checkpointOf(seen.shortest, stalled);
   const count = countAffordable((checkpoint ?? seen.shortest).cost);
-  if (count === 0 && !isStalled) return { clues: [], ran };
+  if (count === 0 && !isStalled) return unrepaired;
   const followed = thrown ?? (await follow());
   const exit = followed && isStall(followed) ? findExit(followed, seen.passing) : undefined;
   const slice = followed && new Slice(followed, exit?.use);
   const findRepair = async (): Promise<Change | undefined> => {
     const weights = weigh(sites, seen, request, slice?.distances);
+    const leads = new Leads(sites, followed, slice);
     const changes = likelyChanges(
       weights,
       new Vocabulary(sites, await observer.valuesIn(seen.shortest)),
-      count,
+      missing ? Math.min(count, MAX_CHANGES_IF_EXPLAINED) : count,
+      leads,
     );
-    const search = new RepairSearch(trials, seen, request, switchboard(sites, trials, load), checkpoint);
+    const doubts: Doubts = {
+      isSteering: (change) => isSteering(change, sites),
+      leads,
+      hasOtherEvidence: missing !== undefined,
+    };
+    const search = new RepairSearch(
+      trials,
+      seen,
+      request,
+      switchboard(sites, trials, load),
+      doubts,
+      checkpoint,
+    );
     const change = await search.find(changes, () => observer.newRuns(request, seed));
     return change && search.firstWorking(placesFor(change, sites));
   };
   const repair = count > 0 ? await findRepair() : undefined;
   const clue = repair
     ? { ...repairClue(repair, slice, followed), line: lineOf(repair, sites) }
-    : followed && exit && removalOrigin(exit.guard, followed);
+    : (missing ?? (followed && exit && removalOrigin(exit.guard, followed)));
   return {
     clues: clue ? [clue] : [],
     ran,

@@ -23,10 +23,18 @@ export interface Use extends Moment {
   /** Its change to a field, a collection or the storage. */
   write?: { readonly site: Site; readonly target: string; readonly method?: string; readonly value: unknown };
   hasEffect?: true;
+  /** Its assignment made a number smaller. */
+  hasLowered?: true;
   /** The statement that removed an entry which this one looked for. */
   missed?: Use;
   /** The type of the message that it sent. */
   sent?: unknown;
+}
+
+/** An expression in one execution of its statement. */
+export interface Evaluation {
+  readonly use: Use;
+  readonly site: Site;
 }
 
 /** One call of a function. */
@@ -50,6 +58,8 @@ const ANY = Symbol('any');
 export class Flow {
   /** In the order in which they began. */
   readonly uses: Use[] = [];
+  /** The expression that got its value last. */
+  last: Evaluation | undefined;
   readonly #sites: Sites;
   readonly #now: () => Moment;
   readonly #latest = new Map<AnyNode, unknown>();
@@ -110,6 +120,7 @@ export class Flow {
     const { node, parent } = site;
     this.#latest.set(node, value);
     use.values.set(site, value);
+    this.last = { use, site };
     const dependOn = (source: Use | undefined): void => void (source && use.sources.add(source));
     if (parent.type === 'PropertyDefinition') {
       use.write = { site, target: `this.${this.#sites.textOf(parent.key)}`, value };
@@ -178,6 +189,8 @@ export class Flow {
     const [old, now] = [writers.get(key)?.write, use.write];
     // An assignment that changes nothing is not where the value came from.
     if (old !== undefined && now?.method === undefined && Object.is(old.value, now?.value)) return;
+    const [from, to] = [old?.value, now?.method === undefined && now?.value];
+    if (typeof from === 'number' && typeof to === 'number' && to < from) use.hasLowered = true;
     this.#writers.set(Object(object), writers.set(key, use).set(ANY, use));
   }
 }

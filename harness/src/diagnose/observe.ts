@@ -7,7 +7,7 @@ import type { Failure } from '../run/failure.ts';
 import type { Subject, SubjectBody } from '../run/subject.ts';
 import type { Simulation } from '../sim/simulation.ts';
 import type { TraceStep } from '../sim/trace.ts';
-import { Flow, type Use } from './flow.ts';
+import { type Evaluation, Flow, type Use } from './flow.ts';
 import type { DiagnosisRequest, FailedCheck } from './records.ts';
 import type { Sites } from './sites.ts';
 import type { Load, Trial, Trials } from './trials.ts';
@@ -36,6 +36,7 @@ export interface Followed {
   /** Those of the simulation that failed, and all its steps. */
   readonly uses: readonly Use[];
   readonly steps: readonly TraceStep[];
+  readonly last: Evaluation | undefined;
   readonly failure: Failure;
   readonly reported: RunReporter | undefined;
   /** It is the run that the report shows. */
@@ -170,6 +171,7 @@ export class Observer {
     return {
       uses: flow.uses.filter(({ simulation }) => simulation === reported?.simulation),
       steps: reported?.simulation.trace?.trace().steps ?? [],
+      last: flow.last,
       failure,
       reported,
       isShown: shown !== undefined,

@@ -2,6 +2,7 @@
 import type { AnyNode } from 'acorn';
 import type { Change } from './change.ts';
 import { quote } from './expression-changes.ts';
+import { gapsAfter } from './gaps.ts';
 import { type Site, statementsOf } from './sites.ts';
 import { kindOf, perScope, type Term, type Vocabulary } from './vocabulary.ts';
 
@@ -16,6 +17,9 @@ const updatesAt = perScope((site, words) => [...copiedValues(site, words), ...re
 export function* omissions(site: Site, words: Vocabulary): Generator<Change> {
   if (site.isEntry) return;
   yield* droppedResult(site, words);
+  yield* withheldResult(site, words);
+  for (const [code, how] of isExit(site.node) ? [] : gapsAfter(site, words))
+    yield { site, where: 'after', code, odds: SUGGESTED, isSuggested: true, how: `${how} after this` };
   const isLast = statementsOf(site.parent).at(-1) === site.node && !isExit(site.node);
   const options = [...updatesAt(site, words), ...timers(site, words)];
   for (const [code, odds, how] of options) {
@@ -38,6 +42,17 @@ function* droppedResult(site: Site, words: Vocabulary): Generator<Change> {
     if (!/^this\.[\w$.]+$/.test(name) || kindOf(value) !== kindOf(result)) continue;
     const how = `if the result is assigned to ${quote(name, 'the field')}`;
     yield { site, where: 'instead', code: `${name}=${site.text}`, odds: SUGGESTED, how };
+  }
+}
+
+/** An early `return` gives nothing, although it has a value with the name of the function's usual result. */
+function* withheldResult(site: Site, words: Vocabulary): Generator<Change> {
+  if (site.fn === undefined || !/^return( void 0| null)?;$/.test(site.text)) return;
+  const returned = [...words.sites.textOf(site.fn).matchAll(/\breturn ([\w$]+);/g)].map(([, name]) => name);
+  for (const term of words.localsAt(site)) {
+    if (!term.text.includes('.') || !returned.includes(nameOf(term))) continue;
+    const how = `if this returns ${quote(term.text, 'a value')}`;
+    yield { site, where: 'instead', code: `return ${term.text}`, odds: SUGGESTED, how };
   }
 }
 
@@ -120,10 +135,18 @@ function* timers(site: Site, words: Vocabulary): Options {
 function timerOf({ parent, owner, fn }: Site, { sites }: Vocabulary): string | undefined {
   if (!/Timer/.test(owner === undefined ? '' : sites.textOf(owner)) || parent.end === fn?.end)
     return undefined;
+  // A message may have the same name as a timer.
+  const isByType = sites.all.some(
+    ({ node }) =>
+      node.type === 'SwitchStatement' &&
+      node.cases.some((one) => one === parent) &&
+      /\btype$/.test(sites.textOf(node.discriminant)),
+  );
   const around = sites.all.find(
     ({ node }) => node.type === 'IfStatement' && node.consequent === parent,
   )?.node;
   const test = parent.type === 'SwitchCase' ? parent.test : around?.type === 'IfStatement' && around.test;
-  if (!test || sites.textOf(parent).includes('setTimer(')) return undefined;
+  if (!test || isByType || /\btype ==/.test(sites.textOf(test))) return undefined;
+  if (sites.textOf(parent).includes('setTimer(')) return undefined;
   return /(?:^|== *)("[^"]*"|[A-Z_]+\b)/.exec(sites.textOf(test))?.[1];
 }

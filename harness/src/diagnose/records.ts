@@ -41,9 +41,10 @@ const Clue = z.object({
   line: z.int(),
   /**
    * `repair`: changing it repairs the failure. `omission`: so does a new statement next to it. `removal`: it removed what a stalled
-   * handler looks for. `frozen`: it kept the frozen value that the run tried to change.
+   * handler looks for. `frozen`: it kept the frozen value that the run tried to change. `missing`: it looked up an entry that
+   * isn't there, and the run threw because of that.
    */
-  evidence: z.enum(['repair', 'omission', 'removal', 'frozen']),
+  evidence: z.enum(['repair', 'omission', 'removal', 'frozen', 'missing']),
   /** The evidence as a clause, without the fix. */
   text: z.string(),
   /** The fix. Continues "the run passes". */

@@ -1,14 +1,17 @@
 import type { Subject } from '../run/subject.ts';
 import type { Change } from './change.ts';
+import type { Leads } from './leads.ts';
 import type { Observations, Observed } from './observe.ts';
 import type { DiagnosisRequest } from './records.ts';
 import { isStall } from './stall.ts';
+import { isSwitch } from './steering.ts';
 import { isEdited, isIn, ranIn } from './suspicion.ts';
 import type { Checkpoint, Trial, Trials } from './trials.ts';
 
 /** The work for all changes, and for finding a better one than a change that leaves some runs failing. */
 const MAX_COST = 60_000;
 const MAX_COST_OF_RIVALS = 15_000;
+const MAX_COST_AFTER_WORKAROUND = 20_000;
 /** If the failing run is so long that fewer changes could be tried, none is. */
 const MIN_CHANGES = 40;
 const MAX_CHANGES = 1500;
@@ -30,11 +33,21 @@ type NewRuns = () => Iterable<Pick<Observed, 'check' | 'body'>>;
 /** Loads the submission with changes, and returns a function that puts one of them in effect. */
 export type Switchboard = (changes: readonly Change[]) => (change: Change) => Subject;
 
+/** Reasons to distrust a change that makes the failing run pass. */
+export interface Doubts {
+  readonly isSteering: (change: Change) => boolean;
+  readonly leads: Leads;
+  /** A line is known already, so a partial repair, or one that only switches code off, is of no use. */
+  readonly hasOtherEvidence: boolean;
+}
+
 interface Finding {
   readonly change: Change;
   /** The share of the failing runs that pass with it, and the others. */
   readonly repaired: number;
   readonly unrepaired: readonly Observed[];
+  /** It may only work around the mistake. */
+  readonly isDoubtful: boolean;
 }
 
 /** How many changes are worth preparing, if trying one has this cost. Some end their run early. */
@@ -49,6 +62,7 @@ export class RepairSearch {
   readonly #seen: Observations;
   readonly #request: Request;
   readonly #checkpoint: Checkpoint | undefined;
+  readonly #doubts: Doubts;
   readonly #load: Switchboard;
   readonly #failing: readonly Observed[];
   readonly #passing: readonly Observed[];
@@ -60,8 +74,10 @@ export class RepairSearch {
     seen: Observations,
     request: Request,
     load: Switchboard,
+    doubts: Doubts,
     checkpoint?: Checkpoint,
   ) {
+    this.#doubts = doubts;
     this.#request = request;
     this.#checkpoint = checkpoint;
     this.#load = load;
@@ -82,11 +98,20 @@ export class RepairSearch {
   async find(changes: readonly Change[], newRuns: NewRuns): Promise<Change | undefined> {
     const apply = this.#load(changes);
     let best: Finding | undefined;
+    let hasWorkaround = false;
     let end = this.#trials.spent + MAX_COST;
     for (const change of changes) {
       if (this.#trials.spent > end) break;
+      if (this.#doubts.hasOtherEvidence && isSwitch(change)) continue;
+      // Where one change steers around the mistake, many others do too.
+      if (hasWorkaround && (this.#doubts.isSteering(change) || isSwitch(change))) continue;
       const subject = apply(change);
       const finding = await this.#try(change, subject, best);
+      if (finding?.isDoubtful) {
+        hasWorkaround = true;
+        end = Math.min(end, this.#trials.spent + MAX_COST_AFTER_WORKAROUND);
+        continue;
+      }
       if (finding === undefined || !(await this.#survives(subject, newRuns()))) continue;
       if (finding.repaired > (best?.repaired ?? 0)) best = finding;
       if (finding.unrepaired.length === 0) break;
@@ -165,16 +190,37 @@ export class RepairSearch {
     const repaired = passed / (1 + failing.length);
     const repairsRelated = !related.some((run) => unrepaired.has(run));
     const isEnough = repairsRelated
-      ? repaired > 0.5 || (target.isSimulated && passed > 1)
+      ? repaired > 0.5 || (target.isSimulated && (passed > 1 || this.#hasLead(change)))
       : passed > CONVINCING.repairedRuns;
     if (!isEnough) return undefined;
+    if (this.#doubts.hasOtherEvidence && unrepaired.size > 0) return undefined;
     const altered = await this.#alteredShare(change, subject);
     if (altered === undefined || !this.#isConvincing(change, passed, repaired, altered)) return undefined;
     if (target !== shortest && !(await passes(target))) return undefined;
     // So far, the run may only not have failed yet.
     const isOver =
       first.verdict === 'pass' || (await passes({ ...shortest, cost: shortest.cost + MAX_COST_OF_PASSING }));
-    return isOver ? { change, repaired, unrepaired: [...unrepaired] } : undefined;
+    const isDoubtful = this.#isDoubtful(change, passed, repaired, altered);
+    return isOver ? { change, repaired, unrepaired: [...unrepaired], isDoubtful } : undefined;
+  }
+
+  #isDoubtful(change: Change, repairedCount: number, repairedShare: number, alteredShare: number): boolean {
+    const { site } = change;
+    if (isEdited(site, this.#request) || this.#request.focus.some((lines) => isIn(site, lines))) return false;
+    const { leads } = this.#doubts;
+    if (this.#hasLead(change)) return false;
+    const isSteering = this.#doubts.isSteering(change);
+    const isRemoteAddition = change.where !== 'instead' && leads.isRemote(change);
+    // Such a change alters the schedule of most runs, and the mistake may just not show in the new one.
+    if ((isSteering || isRemoteAddition) && alteredShare > CONVINCING.alteredShare) return true;
+    // Switching a feature off helps only the runs that can do without it.
+    if (isSwitch(change) && repairedShare <= 0.5) return true;
+    const isLuck = repairedCount === 1 && this.#seen.target.isSimulated && leads.isRemote(change);
+    return isLuck && (isSteering || isRemoteAddition || isSwitch(change));
+  }
+
+  #hasLead(change: Change): boolean {
+    return change.isSuggested === true || this.#doubts.leads.supports(change);
   }
 
   /** Repeats a run that passed. Returns `undefined` if the change breaks it. */
@@ -201,12 +247,9 @@ export class RepairSearch {
     return altered / Math.max(1, compared);
   }
 
-  #isConvincing(
-    { site, isSuggested }: Change,
-    repairedCount: number,
-    repairedShare: number,
-    alteredShare: number,
-  ): boolean {
+  #isConvincing(change: Change, repairedCount: number, repairedShare: number, alteredShare: number): boolean {
+    const { site, isSuggested } = change;
+    if (repairedCount === 1 && repairedShare <= 0.5) return alteredShare <= CONVINCING.alteredShare;
     // One run is too little to blame everyday code instead of the wrong step.
     const simulated = this.#passing.filter(({ isSimulated }) => isSimulated);
     const isEveryday = 2 * simulated.filter((run) => ranIn(run, site)).length > simulated.length;
@@ -215,6 +258,7 @@ export class RepairSearch {
       repairedCount >= CONVINCING.repairedRuns ||
       (!isThin && alteredShare <= CONVINCING.alteredShare) ||
       isSuggested === true ||
+      (this.#hasLead(change) && (repairedCount > 1 || alteredShare <= CONVINCING.alteredShare)) ||
       isEdited(site, this.#request) ||
       // It is easy to steer a run around a wrong step, but not out of a stall.
       (repairedCount > 1 && repairedShare === 1 && isStall(this.#seen.target)) ||

@@ -63,6 +63,6 @@ export class Slice {
   }
 }
 
-function withCallers(use: Use): Use[] {
+export function withCallers(use: Use): Use[] {
   return use.caller === undefined ? [use] : [use, ...withCallers(use.caller)];
 }

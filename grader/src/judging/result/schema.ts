@@ -40,10 +40,10 @@ const Suspect = z.object({
   reason: z.string(),
   /**
    * `repair`: changing the line repairs the failure. `omission`: so does a new statement next to it. `removal`: it removed what a stalled
-   * handler looks for. `frozen`: it kept the frozen value that the run tried to change. `loop`: it sends messages that go back and forth.
+   * handler looks for. `frozen`: it kept the frozen value that the run tried to change. `missing`: it looked up an absent entry.
    * Only a suspect with evidence is marked; those of earlier versions have none.
    */
-  evidence: z.enum(['repair', 'omission', 'removal', 'frozen', 'loop']).optional(),
+  evidence: z.enum(['repair', 'omission', 'removal', 'frozen', 'missing']).optional(),
   /** The line was edited since the student's last check. */
   isChanged: z.literal(true).optional(),
 });
