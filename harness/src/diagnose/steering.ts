@@ -4,12 +4,17 @@ import type { Site, Sites } from './sites.ts';
 
 const COMPARISON = /^([<>]=?|[!=]==?)$/;
 
-/** Whether a change forces a condition, loosens or tightens one, or alters the delay of a timer. */
-export function isSteering({ site, where, code }: Change, sites: Sites): boolean {
+/** Whether a change forces a condition, loosens or tightens a condition or a bound, or alters the delay of a timer. */
+export function isSteering({ site, where, code, swap }: Change, sites: Sites): boolean {
   if (where !== 'instead') return code.startsWith('if(');
-  const { node, text } = site;
-  const isComparison = node.type === 'BinaryExpression' && COMPARISON.test(node.operator);
-  return isComparison || isForced(code, text) || isInDelay(site, sites);
+  const { node, parent, text } = site;
+  // Another text corrects a misspelled name.
+  if (node.type === 'Literal' && typeof node.value === 'string') return false;
+  const isComparison = [node, parent].some(
+    (one) => one.type === 'BinaryExpression' && COMPARISON.test(one.operator),
+  );
+  const isBound = swap?.[0] === 'min' || swap?.[0] === 'max';
+  return isComparison || isBound || isForced(code, text) || isInDelay(site, sites);
 }
 
 function isInDelay({ node, parent }: Site, sites: Sites): boolean {

@@ -97,6 +97,11 @@ describe('a change with which the failing run passes', () => {
 
   it.each([
     ['loosens a condition', change('from < this.leader', 'from <= this.leader')],
+    [
+      'swaps a bound',
+      { ...change('Math.max(this.top, from)', ''), code: 'from', swap: ['max', 'min'] as const },
+    ],
+    ['replaces an operand of a comparison', change('this.leader', 'this.top')],
     ['lengthens a delay', change('10', '100')],
     ['adds a statement far from the wrong step', change('this.last = from;', 'this.wait();', 'after')],
   ])('is rejected if it %s and alters the passing runs', async (_, one) => {
