@@ -109,6 +109,7 @@ export type { PropertyViolation } from './sim/errors.ts';
 export type { Conditions, Delay } from './sim/network.ts';
 export type { LinkFault } from './sim/network-change.ts';
 export type { Router } from './sim/simulation-options.ts';
+export type { Waiting } from './sim/topic.ts';
 export type { JsonValue, LogEntry, TraceStep } from './sim/trace.ts';
 export type { Break, Corruption, Direction, Fate, OldFate } from './sockets/conditions.ts';
 export type { HttpResponse } from './sockets/http-request.ts';

@@ -33,7 +33,7 @@ export class Leads {
         hasLowered && write && slice?.distances.has(write.site) && !isReset(write.site) ? write.site : [],
       ),
     );
-    const isLoop = followed?.failure.loop !== undefined;
+    const isLoop = followed?.failure.isLoop === true;
     this.#answering = isLoop ? sendersAtEnd(uses) : undefined;
     const hasCrashed = followed?.failure.run !== undefined && hasThrown(followed) && !isLoop;
     this.#thrower = hasCrashed ? followed.last?.site : undefined;

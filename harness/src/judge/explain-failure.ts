@@ -23,7 +23,7 @@ export async function explainFailure(
     return { ...first.failure, ...replayOf(whole), run: { ...first.failure.run, isUnshrunk: true } };
   // A loop or a storm of messages is not shrunk: each try could use up the whole budget.
   const { steps, firstViolation } = smallest.failure.run;
-  const isEndless = first.failure.loop !== undefined || steps > MAX_SHRUNK_STEPS;
+  const isEndless = first.failure.isLoop === true || steps > MAX_SHRUNK_STEPS;
   if (first.failure.cause === 'loop' || (isEndless && firstViolation === undefined))
     return addTrace(run, whole, first.failure);
   const input = inputOf(values, first.failure);

@@ -26,7 +26,7 @@ export async function shrinkValues(
   origin: Origin,
 ): Promise<FailedRun> {
   // Each try could use up the whole budget of a handler.
-  if (first.failure.cause === 'loop' || first.failure.loop !== undefined) return first;
+  if (first.failure.cause === 'loop' || first.failure.isLoop === true) return first;
   const budget = new Budget(MAX_WORK);
   const paidRun: Run = (...args) => budget.pay(() => runs.repeat(...args));
   let smallest = first;

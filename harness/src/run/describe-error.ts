@@ -41,7 +41,7 @@ export function describeFailure(error: unknown, log: CallLog): Failure {
   const isInterrupted =
     guarantee?.kind === 'safety' || (error instanceof PropertyViolation && error.mistake === '');
   const requirement = isInterrupted ? undefined : requirementOf(error);
-  const isLoop = description.loop !== undefined;
+  const isLoop = description.isLoop === true;
   const hasThrown = isLoop || description.frames.length > 0;
   const ending = { guarantee, isLoop, hasThrown, topic: topicOf(error, description, log) };
   const run = log.report(ending);
@@ -125,11 +125,7 @@ function describe(error: unknown): Description {
     return { kind: 'property', message: error.message, frames: [], undecided: true };
   }
   if (error instanceof TooManySteps) {
-    const loop = error.loop?.map(({ text, stack }) => ({
-      text,
-      frames: submissionFrames(stack?.stack ?? ''),
-    }));
-    return { kind: 'thrown', message: error.message, frames: [], ...(loop && { loop }) };
+    return { kind: 'thrown', message: error.message, frames: [], ...(error.isLoop && { isLoop: true }) };
   }
   if (error instanceof HandlerError) {
     const cause = describe(error.cause);

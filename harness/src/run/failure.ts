@@ -50,8 +50,8 @@ export const Failure = z.object({
   received: z.string().optional(),
   /** Stack frames in the bundled submission, innermost first. */
   frames: z.array(Frame).readonly(),
-  /** The messages that went back and forth, and where they were sent. */
-  loop: z.array(z.object({ text: z.string(), frames: z.array(Frame).readonly() })).optional(),
+  /** Messages went back and forth without progress. */
+  isLoop: z.literal(true).optional(),
   /** The last call into the submission, such as `MonLeaderDetector.suspect`. */
   call: z.string().optional(),
   /** The run, one line for each call or step. */

@@ -50,13 +50,13 @@ export class HandlerError extends Error {
   }
 }
 
-/** Thrown when a run exceeds its limit of steps, or its messages go back and forth in a `loop`. */
+/** Thrown when a run exceeds its limit of steps, or its messages go back and forth in a loop. */
 export class TooManySteps extends Error {
   constructor(
     readonly node: NodeId,
     readonly call: string,
     message: string,
-    readonly loop?: readonly { readonly text: string; readonly stack: Error | undefined }[],
+    readonly isLoop = false,
   ) {
     super(message);
     this.name = 'TooManySteps';

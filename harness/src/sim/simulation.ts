@@ -309,7 +309,7 @@ export class Simulation {
     const step = this.#recordStep(host, event, received, printedByConstructor);
     const carriedOut = done === effects.length ? all : all.slice(0, all.indexOf(effects[done] as Effect));
     for (const effect of carriedOut) {
-      if (effect.type === 'send') this.#send(host, effect, step, hop, stacks?.[effects.indexOf(effect)]);
+      if (effect.type === 'send') this.#send(host, effect, step, hop);
       else this.#apply(host, effect, step);
     }
     if (step !== undefined && done < effects.length) step.undone = effects.length - done;
@@ -346,7 +346,6 @@ export class Simulation {
     effect: Extract<Effect, { type: 'send' }>,
     step: RecordedStep | undefined,
     cause: Hop | undefined,
-    stack: Error | undefined,
   ): void {
     const { to, message } = effect;
     const target = this.host(to);
@@ -366,11 +365,7 @@ export class Simulation {
         this.flights.findIndex((one) => one.arrive === arrive),
         1,
       );
-      this.#receive(
-        { from: host.id, to, message, cause, depth: (cause?.depth ?? 0) + 1, stack },
-        target,
-        sent,
-      );
+      this.#receive({ from: host.id, to, message, cause, depth: (cause?.depth ?? 0) + 1 }, target, sent);
     };
     this.inFlight += delays.length;
     for (const ms of delays) {
@@ -437,7 +432,7 @@ export class Simulation {
       clockRate: clockRates?.[id] ?? 1000,
       now: () => this.#time,
       onPrint: (host, line) => this.#print(host, line),
-      onEffect: details && (() => details.addStack(this.#steps, this.#stepLimit.isNearLoop)),
+      onEffect: details && (() => details.addStack(this.#steps)),
     });
   }
 }

@@ -54,11 +54,10 @@ export class StepDetailsRecorder {
   #characters = 0;
   readonly #stacks: Error[] = [];
 
-  /** Notes the stack at an effect of step number `step`. Late steps get none, unless they are `isWanted`. */
-  addStack(step: number, isWanted: boolean): void {
+  /** Notes the stack at an effect of step number `step`. Late steps get none. */
+  addStack(step: number): void {
     // V8 formats the stack of an error only when it is read.
-    if (step <= MAX_STEPS || isWanted)
-      this.#stacks.push(this.#stacks.length < MAX_STACKS ? new Error() : NO_STACK);
+    if (step <= MAX_STEPS) this.#stacks.push(this.#stacks.length < MAX_STACKS ? new Error() : NO_STACK);
   }
 
   /** Returns the stacks since the last time. */

@@ -10,8 +10,6 @@ export interface Hop {
   readonly cause?: Hop | undefined;
   /** The number of messages since a timer, a request or a start began the exchange. */
   readonly depth: number;
-  /** Where it was sent, if stacks are recorded. */
-  readonly stack?: Error | undefined;
 }
 
 /** So many of the last steps are counted to find the handler that ran most often. */
@@ -36,11 +34,6 @@ export class StepLimit {
 
   constructor(maxSteps: number) {
     this.#maxSteps = maxSteps;
-  }
-
-  /** Whether the next messages may be reported as a loop. */
-  get isNearLoop(): boolean {
-    return this.#messageCount > MAX_MESSAGES / 2 || this.#repeatCount > MAX_REPEATS / 2;
   }
 
   noteProgress(): void {
@@ -72,12 +65,15 @@ export class StepLimit {
     const period = earlier.findIndex((one) => kindOf(one) === kind);
     if (isDeepStrictEqual(earlier[period]?.message, hop.message)) this.#repeatCount++;
     if (++this.#messageCount <= MAX_MESSAGES && this.#repeatCount <= MAX_REPEATS) return;
-    const loop = [hop, ...earlier.slice(0, period < 0 ? 1 : period)].reverse().map((one) => ({
-      text: `${kindOf(one)} ${this.#looping.get(kindOf(one)) ?? 1} times`,
-      stack: one.stack,
-    }));
-    const texts = loop.map(({ text }) => text).join(', and ');
-    throw new TooManySteps(hop.to, call, `messages go back and forth without progress: ${texts}`, loop);
+    const texts = [hop, ...earlier.slice(0, period < 0 ? 1 : period)]
+      .reverse()
+      .map((one) => `${kindOf(one)} ${this.#looping.get(kindOf(one)) ?? 1} times`);
+    throw new TooManySteps(
+      hop.to,
+      call,
+      `messages go back and forth without progress: ${texts.join(', and ')}`,
+      true,
+    );
   }
 }
 

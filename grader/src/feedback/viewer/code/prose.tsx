@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { label } from '../diagram/label.ts';
+import { label } from '../../../plain-text.ts';
 
 /** Text with code in backticks and variables in asterisks. */
 export function Prose({ text }: { readonly text: string }): JSX.Element {

@@ -1,5 +1,5 @@
 import type { TraceStep } from 'harness/trace';
-import { label } from './label.ts';
+import { label } from '../../../plain-text.ts';
 import { type Journey, journeysOf } from './messages.ts';
 import { type Filter, labelOf, messageTypes, type Picture, typeOf } from './picture.ts';
 import type { Line } from './placer.ts';

@@ -1,6 +1,6 @@
+import { label } from '../../../plain-text.ts';
 import type { Arrow, Mark } from './arrows.ts';
 import { exchangesOf, type Lane } from './clients.ts';
-import { label } from './label.ts';
 import { labelOf, type Picture, typeOf } from './picture.ts';
 
 /** A trace has no steps of clients, so an arrow stays in the row of its node's step. */

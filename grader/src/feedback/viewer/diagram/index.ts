@@ -2,8 +2,9 @@
  * Space-time diagrams of runs: interactive in pages, and static in reports and files. `layOut` is pure and computes all positions.
  * `Diagram` renders them with Preact.
  */
+
+export { label } from '../../../plain-text.ts';
 export { COLORS, Diagram } from './diagram.tsx';
-export { label } from './label.ts';
 export { type Layout, layOut } from './layout.ts';
 export {
   type Axis,

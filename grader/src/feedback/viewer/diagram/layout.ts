@@ -1,9 +1,9 @@
 import type { TraceStep } from 'harness/trace';
+import { label } from '../../../plain-text.ts';
 import { type Arrow, arrowsOf, CHARACTER, type Label, type Mark, positionsOn } from './arrows.ts';
 import { type Band, bandsOf } from './bands.ts';
 import { clientArrowsOf } from './client-arrows.ts';
 import { type Lane, lanesOf } from './clients.ts';
-import { label } from './label.ts';
 import { type Life, livesOf } from './lives.ts';
 import { type Axis, type Filter, isShown, messageTypes, type Picture } from './picture.ts';
 import { Placer } from './placer.ts';

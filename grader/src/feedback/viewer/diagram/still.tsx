@@ -1,9 +1,9 @@
 import { formatTrace } from 'harness/trace';
 import type { JSX } from 'preact';
 import { renderToString } from 'preact-render-to-string';
+import { label } from '../../../plain-text.ts';
 import { THEME } from '../page/theme.ts';
 import { Diagram } from './diagram.tsx';
-import { label } from './label.ts';
 import { type Layout, layOut } from './layout.ts';
 import { excerptFilter, type Picture } from './picture.ts';
 import { DIAGRAM_STYLE } from './style.ts';

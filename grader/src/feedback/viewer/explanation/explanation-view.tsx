@@ -1,11 +1,10 @@
 import type { JSX } from 'preact';
-import { counted } from '../../../plain-text.ts';
+import { counted, label } from '../../../plain-text.ts';
 import type { Explanation } from '../../explanation/explanation.ts';
 import type { StepRow } from '../../explanation/step-rows.ts';
 import { CodeView, type StudentFiles } from '../code/code-view.tsx';
 import { excerptsOf } from '../code/excerpts.ts';
 import { Prose } from '../code/prose.tsx';
-import { label } from '../diagram/label.ts';
 
 interface Selection {
   readonly selected?: number | undefined;
