@@ -43,7 +43,9 @@ function mutant(lab, name) {
 
 /** The page of a check that a mutant fails. */
 function failure(lab, name, check) {
-  const impl = mutant(lab, name);
+  // The page shows this path.
+  const impl = 'mine';
+  cpSync(mutant(lab, name), join(home, impl), { recursive: true });
   const number = lab.slice(0, 4);
   spawnSync(process.execPath, [PROGRAM, number, '--check', '--impl', impl, '--only', check], { cwd: home });
   return pathToFileURL(join(home, '.lab', `${number}-${check}.html`)).href;
@@ -99,7 +101,7 @@ async function loadPicturedTerm() {
 }
 
 async function shootRuns() {
-  const ignored = failure('lab4-paxos', MUTANT, 'pn-agreement');
+  const ignored = failure('lab4-paxos', 'accept-with-own-value', 'pn-races');
   await shoot('wrong-step', ignored, { width: 1366, height: 768 });
   run('lab4', '--example');
   const example = pathToFileURL(join(home, '.lab', 'lab4-example.html')).href;

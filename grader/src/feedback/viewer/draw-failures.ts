@@ -10,7 +10,7 @@ import type { CheckFailure, Result } from '../../judging/result/schema.ts';
 import { readStudentFiles } from '../../submissions/student-files.ts';
 import { explain } from '../explanation/explanation.ts';
 import { messageLabels, messagesIn } from '../explanation/message-labels.ts';
-import { failurePicture } from './explanation/failure-picture.ts';
+import { failurePicture } from './diagram/failure-picture.ts';
 import type { PageData } from './failure-page/page-data.ts';
 import { type RecordedRun, withWholeRun } from './failure-page/whole-run.ts';
 import { writePicturePage } from './failure-page/write.ts';

@@ -2,7 +2,7 @@ import { harmOf } from '../../../judging/result/failure-text.ts';
 import type { CheckFailure } from '../../../judging/result/schema.ts';
 import type { Explanation } from '../../explanation/explanation.ts';
 import { messageLabels, messagesIn } from '../../explanation/message-labels.ts';
-import type { Picture } from '../diagram/index.ts';
+import type { Picture } from './picture.ts';
 
 /** The run of a failure, with the steps of its explanation as the excerpt. */
 export function failurePicture(
