@@ -1,4 +1,4 @@
-import { rmSync } from 'node:fs';
+import { readFileSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Browser, Page } from 'playwright-core';
@@ -59,12 +59,15 @@ describe('the picture of a failed check', () => {
 
   it('opens at the explanation of the terminal, which fits on a small screen', async () => {
     expect(sheet).toContain('lab4-pn-agreement.html');
+    const trace = JSON.stringify(JSON.parse(readFileSync(file.replace('.html', '.json'), 'utf8')).failure);
+    expect(statSync(file).size).toBeLessThan(180_000 + trace.length);
     const page = await openPage(pathToFileURL(file).href, { width: 1366, height: 768 });
     expect(spaced(sheet)).toContain(await page.getByRole('heading', { level: 1 }).textContent());
     const rows = await page.locator('.rows .key-row').allTextContents();
     expect(rows.length).toBeGreaterThan(1);
     for (const row of rows) expect(spaced(sheet.replace(/[←↑]/g, ''))).toContain(spaced(row));
     expect(await page.locator('.rows [aria-current]').textContent()).toContain('first wrong step');
+    expect(await page.locator('.arrow', { hasText: /^promise \d+ · accepted/ }).count()).toBeGreaterThan(0);
     expect(await page.locator('.explained').evaluate((one) => one.scrollHeight - one.clientHeight)).toBe(0);
     expect(await violationsOf(page)).toEqual([]);
   });
