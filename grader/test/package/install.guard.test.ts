@@ -201,7 +201,7 @@ describe.each([
     it('a saved failure', async () => {
       const from = '../failures/lab4-pn-races';
       const { stdout } = await dsLabs(`lab4 --replay ${from}/failure.json --impl ${from}/submission`, 1);
-      expect(stdout).toContain('two values are chosen');
+      expect(stdout).toContain('Two values are chosen');
     });
   });
 
