@@ -113,6 +113,8 @@ it.each([
   [`${call('setTimer(String(1), 1)')} ${onTimer('1')}`, undefined],
   [`${call("broadcast({ type: 'helo' })")}\n${onMessage}`, "has 'hello'"],
   [onMessage, 'never sent'],
+  [`f(m: { type: string }) { m.type = 'hello'; this.env.send(0, m); }\n${onMessage}`, undefined],
+  [`${call("setTimer('tick', 1)")} onTimer = (name: string) => name === 'tick' && this.add(1);`, undefined],
   [call("emit({ type: 'Finished' })"), "'finished'"],
   [call("storage.put('count', 1); this.env.storage.get('cuont')"), "has 'cuont'"],
   [call("storage.put('k' + 1, 1); this.env.storage.get('k1')"), 'sync'],

@@ -4,7 +4,7 @@ import { formatValue } from '../checks/format-value.ts';
 import { quote } from './expression-changes.ts';
 import type { Use } from './flow.ts';
 import type { Followed } from './observe.ts';
-import type { Site } from './sites.ts';
+import { isInside, type Site } from './sites.ts';
 import { isTerm } from './vocabulary.ts';
 
 const MAX_VALUES = 2;
@@ -26,35 +26,37 @@ export function formatValues({ values }: Use, isWanted: (site: Site) => boolean)
   return [...new Set(named)].slice(0, MAX_VALUES).join(', ');
 }
 
+/** The part of the test of an `if` that settled it. */
+export function decidingPart(guard: Use, node: AnyNode): AnyNode {
+  const known = new Map([...guard.values].map(([site, value]) => [site.node, value]));
+  if (node.type === 'UnaryExpression' && node.operator === '!') return decidingPart(guard, node.argument);
+  // The last operand that was evaluated settles it.
+  if (node.type === 'LogicalExpression')
+    return decidingPart(guard, known.has(node.right) ? node.right : node.left);
+  const isMissing =
+    node.type === 'BinaryExpression' &&
+    /^[!=]=/.test(node.operator) &&
+    [node.left, node.right].every((side) => known.has(side) && known.get(side) === undefined);
+  return isMissing ? node.left : node;
+}
+
 /** Why the test of an `if` had its outcome, such as "`val` is undefined (`s` = 1)". */
 export function formatCondition(guard: Use, test: AnyNode): string {
-  const known = new Map([...guard.values].map(([site, value]) => [site.node, { site, value }]));
-  const deciding = (node: AnyNode): AnyNode => {
-    if (node.type === 'UnaryExpression' && node.operator === '!') return deciding(node.argument);
-    // The last operand that was evaluated settles it.
-    if (node.type === 'LogicalExpression') return deciding(known.has(node.right) ? node.right : node.left);
-    const isMissing =
-      node.type === 'BinaryExpression' &&
-      /^[!=]=/.test(node.operator) &&
-      [node.left, node.right].every((side) => known.has(side) && known.get(side)?.value === undefined);
-    return isMissing ? node.left : node;
-  };
-  const node = deciding(test);
-  const { site, value } = known.get(node) ?? {};
+  const node = decidingPart(guard, test);
+  const [site, value] = [...guard.values].find(([one]) => one.node === node) ?? [];
   const name = quote(site?.text ?? '$', '', MAX_CONDITION_LENGTH);
-  const isInside = (one: Site): boolean => node.start <= one.node.start && one.node.end <= node.end;
   // A variable says little without the key that was looked up.
-  const definition = [...guard.sources].find((one) => site !== undefined && declares(one, site.text));
+  const definition = [...guard.sources].find((one) => site !== undefined && declares(one.site, site.text));
   const values =
     definition === undefined
-      ? formatValues(guard, (one) => one !== site && isInside(one))
+      ? formatValues(guard, (one) => one !== site && isInside(one.node, node))
       : formatValues(definition, () => true);
   const cause =
     name === '' ? 'of its condition' : `${name} is ${isShown(value) ? formatValue(value) : 'set'}`;
   return values === '' ? cause : `${cause} (${values})`;
 }
 
-function declares({ site: { node } }: Use, name: string): boolean {
+export function declares({ node }: Site, name: string): boolean {
   return (
     node.type === 'VariableDeclaration' &&
     node.declarations.some(({ id }) => id.type === 'Identifier' && id.name === name)

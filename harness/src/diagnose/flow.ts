@@ -6,7 +6,7 @@ import { type Site, type Sites, variablesIn } from './sites.ts';
 import { kindOf } from './vocabulary.ts';
 
 /** A step of a simulation or, without one, a call of the check. */
-export interface Moment {
+interface Moment {
   readonly simulation: object | undefined;
   readonly step: number;
 }

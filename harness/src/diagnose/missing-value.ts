@@ -5,9 +5,9 @@ import { formatMoment, isShown } from './describe-use.ts';
 import { quote } from './expression-changes.ts';
 import type { Evaluation, Use } from './flow.ts';
 import type { Followed } from './observe.ts';
-import { removalOrigin } from './origins.ts';
+import { callerThatChose, removalOrigin } from './origins.ts';
 import type { Clue } from './records.ts';
-import { type Site, type Sites, variablesIn } from './sites.ts';
+import { parametersOf, type Site, type Sites } from './sites.ts';
 import { hasThrown } from './trials.ts';
 
 const MAX_HOPS = 12;
@@ -51,7 +51,15 @@ function sourceOf({ use, site }: Evaluation, { uses }: Followed, sites: Sites): 
     return found && missingIn(found, isWanted);
   };
   if (node.type === 'Identifier') {
-    if (parametersOf(site).includes(node.name)) return use.caller && missingIn(use.caller, isArgument);
+    if (parametersOf(site).includes(node.name)) {
+      const index =
+        site.fn && 'params' in site.fn
+          ? site.fn.params.findIndex((one) => sites.textOf(one) === node.name)
+          : -1;
+      const isPassed = (one: Site): boolean =>
+        one.parent.type === 'CallExpression' && one.parent.arguments[index] === one.node;
+      return use.caller && missingIn(use.caller, isPassed);
+    }
     return latest([...use.sources], (one) => nameGivenTo(one, sites) === node.name);
   }
   if (node.type === 'CallExpression') {
@@ -59,16 +67,13 @@ function sourceOf({ use, site }: Evaluation, { uses }: Followed, sites: Sites): 
     return latest(results, ({ parent }) => parent.type === 'ReturnStatement');
   }
   if (node.type !== 'MemberExpression' || node.computed) return undefined;
-  // Messages are copied, so only its name connects a property with the code that set it.
   const name = sites.textOf(node.property);
-  return latest(
-    uses.slice(0, uses.indexOf(use)),
-    (one) => one.parent.type !== 'VariableDeclarator' && nameGivenTo(one, sites) === name,
-  );
-}
-
-function isArgument({ node, parent }: Site): boolean {
-  return parent.type === 'CallExpression' && parent.arguments.some((one) => one === node);
+  const gives = (one: Site): boolean =>
+    one.parent.type !== 'VariableDeclarator' && nameGivenTo(one, sites) === name;
+  const written = latest([...use.sources], gives);
+  if (written !== undefined || node.object.type === 'ThisExpression') return written;
+  // Messages are copied, so only its name connects a property with the code that set it.
+  return latest(uses.slice(0, uses.indexOf(use)), (one) => one.parent.type === 'Property' && gives(one));
 }
 
 /** The variable or property that gets the value of an expression. */
@@ -76,10 +81,6 @@ function nameGivenTo({ parent }: Site, sites: Sites): string | undefined {
   if (parent.type === 'VariableDeclarator') return sites.textOf(parent.id);
   if (parent.type === 'Property') return sites.textOf(parent.key);
   return parent.type === 'AssignmentExpression' ? sites.textOf(parent.left).split('.').at(-1) : undefined;
-}
-
-function parametersOf({ fn }: Site): readonly string[] {
-  return fn !== undefined && 'params' in fn ? fn.params.flatMap(variablesIn) : [];
 }
 
 function asLookup(at: Evaluation, sites: Sites): Lookup | undefined {
@@ -92,12 +93,20 @@ function asLookup(at: Evaluation, sites: Sites): Lookup | undefined {
   return isKeyed ? { ...at, collection: node.callee.object, key } : undefined;
 }
 
-function clueOf({ use, site, collection, key }: Lookup, followed: Followed, sites: Sites): Clue {
+function clueOf({ use, site, collection, key }: Lookup, followed: Followed, sites: Sites): Clue | undefined {
   const keySite = sites.at(key);
   const value = keySite && use.values.get(keySite);
+  // The entry exists, and holds `undefined`.
+  if (
+    [...use.sources].some(
+      ({ write }) =>
+        write?.method === 'set' && write.value === value && write.target === sites.textOf(collection),
+    )
+  )
+    return undefined;
   const entry = keySite && isShown(value) ? `entry ${formatValue(value)}` : 'such entry';
   const name = quote(sites.textOf(collection), 'the collection');
-  const call = callerThatChose(use, [key]);
+  const call = use.site.node.type === 'ReturnStatement' ? callerThatChose(use, [key]) : use;
   // Entries of a map are removed on purpose, and the lookup must expect that. Stored ones are there to be read again.
   const removal = use.missed?.write?.method === 'put' ? removalOrigin(use, followed) : undefined;
   if (removal !== undefined) return removal;
@@ -105,19 +114,4 @@ function clueOf({ use, site, collection, key }: Lookup, followed: Followed, site
   const subject = call === use ? 'this line got `undefined`' : 'a call in this line led to `undefined`';
   const text = `${subject}${formatMoment(use, followed)}, because ${name} has no ${entry}`;
   return { path, line, evidence: 'missing', text };
-}
-
-/** An accessor only looks up what its caller asks for. */
-function callerThatChose(use: Use, keys: readonly AnyNode[]): Use {
-  const { site, caller, values } = use;
-  if (caller === undefined || site.node.type !== 'ReturnStatement') return use;
-  const isPassedOn = [...values].some(
-    ([one, value]) =>
-      Object(value) !== value &&
-      parametersOf(site).includes(one.text) &&
-      keys.some(({ start, end }) => start <= one.node.start && one.node.end <= end),
-  );
-  if (!isPassedOn) return use;
-  const passed = [...caller.values.keys()].filter(isArgument).map(({ node }) => node);
-  return callerThatChose(caller, passed);
 }

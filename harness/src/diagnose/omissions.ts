@@ -1,9 +1,8 @@
 /** Statements that students often forget. Only the search for a repair tries them: adding one to correct code is no typical bug. */
-import type { AnyNode } from 'acorn';
 import type { Change } from './change.ts';
 import { quote } from './expression-changes.ts';
 import { gapsAfter } from './gaps.ts';
-import { type Site, statementsOf } from './sites.ts';
+import { isExit, type Site, statementsOf } from './sites.ts';
 import { kindOf, perScope, type Term, type Vocabulary } from './vocabulary.ts';
 
 type Options = Generator<readonly [code: string, odds: number, how: string]>;
@@ -54,10 +53,6 @@ function* withheldResult(site: Site, words: Vocabulary): Generator<Change> {
     const how = `if this returns ${quote(term.text, 'a value')}`;
     yield { site, where: 'instead', code: `return ${term.text}`, odds: SUGGESTED, how };
   }
-}
-
-function isExit({ type }: AnyNode): boolean {
-  return /^(Return|Break|Continue|Throw)/.test(type);
 }
 
 /** Two variables with the same name should often have the same value, above all if one of them is never updated or never read. */

@@ -1,11 +1,12 @@
 /** Finds the statement behind a value that is frozen or gone. */
+import type { AnyNode } from 'acorn';
 import { formatValue } from '../checks/format-value.ts';
-import { formatMoment, isShown } from './describe-use.ts';
+import { decidingPart, declares, formatMoment, isShown } from './describe-use.ts';
 import { quote } from './expression-changes.ts';
 import type { Use } from './flow.ts';
 import type { Followed } from './observe.ts';
 import type { Clue } from './records.ts';
-import type { Site } from './sites.ts';
+import { isInside, parametersOf, type Site, variablesIn } from './sites.ts';
 import { hasThrown } from './trials.ts';
 
 /** What follows an object that is being changed. */
@@ -16,6 +17,12 @@ const CHANGE =
 export function frozenOrigin(followed: Followed): Clue | undefined {
   const last = followed.uses.at(-1);
   if (!hasThrown(followed) || last === undefined) return undefined;
+  // It threw before the change, at a property of `undefined`.
+  if (
+    followed.last?.site.parent.type === 'MemberExpression' &&
+    last.values.get(followed.last.site) === undefined
+  )
+    return undefined;
   const isChanged = ({ node }: Site): boolean =>
     CHANGE.test(last.site.text.slice(node.end - last.site.node.start));
   const frozen = [...last.values].findLast(
@@ -36,23 +43,49 @@ export function frozenOrigin(followed: Followed): Clue | undefined {
 
 /** If a condition looked for an entry that was there before: the statement that removed it, or the call that chose the entry. */
 export function removalOrigin(guard: Use, followed: Followed): Clue | undefined {
-  const reads = [guard, ...[...guard.sources].filter(({ step }) => step === guard.step)];
+  const { node } = guard.site;
+  const cause = node.type === 'IfStatement' ? decidingPart(guard, node.test) : node;
+  const names = variablesIn(cause);
+  const definitions = [...guard.sources].filter(
+    ({ step, site }) =>
+      step === guard.step &&
+      (site.node.type === 'ReturnStatement' || names.some((name) => declares(site, name))),
+  );
+  const hasCall = [...guard.values.keys()].some(
+    (one) => one.node.type === 'CallExpression' && isInside(one.node, cause),
+  );
+  const reads = [
+    ...(hasCall ? [guard] : []),
+    ...definitions.filter(({ site }) => hasCall || site.node.type !== 'ReturnStatement'),
+  ];
   const removal = reads.flatMap(({ missed }) => missed ?? [])[0];
   if (removal?.write === undefined) return undefined;
   const { target, method, value } = removal.write;
-  const by = chooser(removal);
+  const { node: call } = removal.write.site;
+  const by = callerThatChose(removal, call.type === 'CallExpression' ? call.arguments.slice(0, 1) : []);
   const entry = isShown(value) ? `the key ${formatValue(value)}` : 'the entry';
   const from = method === 'put' ? 'the storage' : quote(target, 'its collection');
   const text = `this ${by === removal ? 'line' : 'call'} removed ${entry} from ${from}${formatMoment(removal, followed)}`;
   return { path: by.site.path, line: by.site.line, evidence: 'removal', text };
 }
 
-/** A helper only removes what its caller tells it to. */
-function chooser(use: Use): Use {
-  const { site, caller } = use;
-  const hasParameters = site.fn !== undefined && 'params' in site.fn && site.fn.params.length > 0;
-  if (caller === undefined || !hasParameters) return use;
-  const call = caller.site.node.type === 'ExpressionStatement' ? caller.site.node.expression : undefined;
-  if (call?.type !== 'CallExpression') return use;
-  return call.arguments.every(({ type }) => type === 'Identifier') ? chooser(caller) : caller;
+/** A helper only looks up or removes the key that its caller gives it. */
+export function callerThatChose(use: Use, keys: readonly AnyNode[]): Use {
+  const { site, caller, values } = use;
+  const isPassedOn = [...values].some(
+    ([one, value]) =>
+      Object(value) !== value &&
+      parametersOf(site).includes(one.text) &&
+      keys.some((key) => isInside(one.node, key)),
+  );
+  if (caller === undefined || !isPassedOn) return use;
+  const passed = [...caller.values.keys()]
+    .filter(
+      ({ node, parent }) => parent.type === 'CallExpression' && parent.arguments.some((one) => one === node),
+    )
+    .map(({ node }) => node);
+  // A statement that computes the key has chosen it, unless it only returns the result.
+  const isPlain =
+    caller.site.node.type === 'ReturnStatement' || passed.every(({ type }) => type === 'Identifier');
+  return isPlain && caller.site.node.type === site.node.type ? callerThatChose(caller, passed) : caller;
 }

@@ -7,7 +7,7 @@ const MAX_PLACES = 12;
 /** The same addition at all places of its block, the most natural first: behind related statements, and then in the middle. */
 export function placesFor(change: Change, sites: Sites): readonly Change[] {
   const { site, code, where, how } = change;
-  if (where === 'instead' || site.isEntry || code.startsWith('if(')) return [change];
+  if (where === 'instead' || site.isEntry || /^(if\(|(break|return)\b)/.test(code)) return [change];
   const block = statementsOf(site.parent).flatMap((node) => sites.at(node) ?? []);
   const statements = block.filter(({ isEntry }) => !isEntry);
   const names = new Set(code.match(/[\w$]+/g)?.filter((name) => name !== 'this' && name !== 'env'));

@@ -5,7 +5,7 @@ import type { Observations, Observed } from './observe.ts';
 import type { DiagnosisRequest } from './records.ts';
 import { isStall } from './stall.ts';
 import { isSwitch } from './steering.ts';
-import { isEdited, isIn, ranIn } from './suspicion.ts';
+import { isIn, isInSmallEdit, ranIn } from './suspicion.ts';
 import type { Checkpoint, Trial, Trials } from './trials.ts';
 
 /** The work for all changes, and for finding a better one than a change that leaves some runs failing. */
@@ -22,6 +22,8 @@ const MAX_BROKEN = 3;
 const MAX_FAILING = { runs: 8, cost: 1200 };
 /** A repaired run is longer than the failing one. It has passed if it is this much longer. */
 const EXTRA_COST = 300;
+/** The work for running it to its end. A change may only make it endless. */
+const MAX_COST_OF_END = 20_000;
 /** A change may only steer a run around the mistake. That is unlikely if it repairs so many runs, or alters so few of those that passed. */
 const CONVINCING = { repairedRuns: 5, alteredShare: 0.15 };
 /** The work for searching with new seeds, for each change. */
@@ -199,14 +201,16 @@ export class RepairSearch {
     if (target !== shortest && !(await passes(target))) return undefined;
     // So far, the run may only not have failed yet.
     const isOver =
-      first.verdict === 'pass' || (await passes({ ...shortest, cost: shortest.cost + MAX_COST_OF_PASSING }));
+      first.verdict === 'pass' ||
+      (await this.#trials.run(subject, shortest.body, shortest.cost + MAX_COST_OF_END)).verdict === 'pass';
     const isDoubtful = this.#isDoubtful(change, passed, repaired, altered);
     return isOver ? { change, repaired, unrepaired: [...unrepaired], isDoubtful } : undefined;
   }
 
   #isDoubtful(change: Change, repairedCount: number, repairedShare: number, alteredShare: number): boolean {
     const { site } = change;
-    if (isEdited(site, this.#request) || this.#request.focus.some((lines) => isIn(site, lines))) return false;
+    if (isInSmallEdit(site, this.#request) || this.#request.focus.some((lines) => isIn(site, lines)))
+      return false;
     const { leads } = this.#doubts;
     if (this.#hasLead(change)) return false;
     const isSteering = this.#doubts.isSteering(change);
@@ -259,7 +263,7 @@ export class RepairSearch {
       (!isThin && alteredShare <= CONVINCING.alteredShare) ||
       isSuggested === true ||
       (this.#hasLead(change) && (repairedCount > 1 || alteredShare <= CONVINCING.alteredShare)) ||
-      isEdited(site, this.#request) ||
+      isInSmallEdit(site, this.#request) ||
       // It is easy to steer a run around a wrong step, but not out of a stall.
       (repairedCount > 1 && repairedShare === 1 && isStall(this.#seen.target)) ||
       ((repairedCount > 1 || alteredShare < 1) && this.#request.focus.some((lines) => isIn(site, lines)))

@@ -185,6 +185,18 @@ export function variablesIn(node: AnyNode): readonly string[] {
   return childrenOf(node).flatMap(variablesIn);
 }
 
+export function isInside(node: AnyNode, outer: AnyNode): boolean {
+  return outer.start <= node.start && node.end <= outer.end;
+}
+
+export function isExit({ type }: AnyNode): boolean {
+  return /^(Return|Break|Continue|Throw)/.test(type);
+}
+
+export function parametersOf({ fn }: Site): readonly string[] {
+  return fn !== undefined && 'params' in fn ? fn.params.flatMap(variablesIn) : [];
+}
+
 /** The statements of a block or a `case`. */
 export function statementsOf(node: AnyNode): readonly AnyNode[] {
   if (node.type === 'SwitchCase') return node.consequent;

@@ -1,7 +1,7 @@
 import { ownValue } from '../sim/own-value.ts';
 import type { Change } from './change.ts';
 import { quote } from './expression-changes.ts';
-import { type Site, statementsOf } from './sites.ts';
+import { isExit, type Site, statementsOf } from './sites.ts';
 import { likeness, perScope, type Term, type Vocabulary } from './vocabulary.ts';
 
 type Options = Generator<readonly [code: string, odds: number, how: string]>;
@@ -17,7 +17,6 @@ export function* statementChanges(site: Site, words: Vocabulary, minOdds = 0): G
   const index = siblings.indexOf(node);
   const [previous, next] = [words.sites.at(siblings[index - 1]), words.sites.at(siblings[index + 1])];
   const isAction = node.type === 'ExpressionStatement';
-  const isExit = /^(Return|Break|Continue|Throw)/.test(node.type);
   const isLast = index === siblings.length - 1;
   if (site.isEntry) {
     if (!isLast) return;
@@ -26,9 +25,9 @@ export function* statementChanges(site: Site, words: Vocabulary, minOdds = 0): G
     return;
   }
   const removal = { site, where: 'instead', code: '' } as const;
-  if (isAction || (isExit && parent.type !== 'IfStatement' && node.type !== 'ReturnStatement'))
+  if (isAction || (isExit(node) && parent.type !== 'IfStatement' && node.type !== 'ReturnStatement'))
     yield { ...removal, odds: 1, how: 'without this statement' };
-  if (isExit && isInLoop) {
+  if (isExit(node) && isInLoop) {
     for (const code of ['continue', 'break'])
       if (!text.startsWith(code)) yield { ...removal, code, odds: 0.8, how: `with \`${code}\` here` };
   }
@@ -44,7 +43,7 @@ export function* statementChanges(site: Site, words: Vocabulary, minOdds = 0): G
     if (storage !== undefined && !next?.text.startsWith(`${storage}.`))
       yield { site, where: 'after', code: `${storage}.sync()`, odds: 2, how: 'with a `sync()` after this' };
   }
-  if (isLast && !isExit && parent.type === 'SwitchCase')
+  if (isLast && !isExit(node) && parent.type === 'SwitchCase')
     yield { site, where: 'after', code: 'break', odds: 3, how: 'with a `break` after this' };
   if (isLast && isAction && parent.end !== site.fn?.end)
     yield { site, where: 'after', code: 'return', odds: 0.3, how: 'with a `return` after this' };
@@ -53,7 +52,7 @@ export function* statementChanges(site: Site, words: Vocabulary, minOdds = 0): G
   for (const [code, odds, how] of additions) {
     if (odds < minOdds || code === text || code === previous?.text) continue;
     yield { site, where: 'before', code, odds: odds * share, how: `${how} before this` };
-    if (isLast && !isExit) yield { site, where: 'after', code, odds, how: `${how} after this` };
+    if (isLast && !isExit(node)) yield { site, where: 'after', code, odds, how: `${how} after this` };
   }
   // Guards come before a block's first action.
   if (previous?.node.type === 'ExpressionStatement' && !previous.isEntry) return;

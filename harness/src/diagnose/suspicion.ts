@@ -4,10 +4,18 @@ import type { Site, Sites } from './sites.ts';
 
 /** Most mistakes are in the latest edit. */
 const WEIGHT_OF_EDIT = 6;
+const MAX_LINES_OF_SMALL_EDIT = 10;
 
 /** Whether a site is in or next to an edited line. A removed statement has only neighbors. */
-export function isEdited({ path, line }: Site, { changed }: Pick<DiagnosisRequest, 'changed'>): boolean {
+function isEdited({ path, line }: Site, { changed }: Pick<DiagnosisRequest, 'changed'>): boolean {
   return changed?.[path]?.some((one) => Math.abs(one - line) <= 1) === true;
+}
+
+/** Among many new lines, being new is no evidence. */
+export function isInSmallEdit(site: Site, request: Pick<DiagnosisRequest, 'changed'>): boolean {
+  return (
+    isEdited(site, request) && Object.values(request.changed ?? {}).flat().length <= MAX_LINES_OF_SMALL_EDIT
+  );
 }
 
 export function isIn({ path, line }: Site, lines: Lines): boolean {

@@ -56,6 +56,33 @@ describe('an exception', () => {
     ]);
   });
 
+  it.each([
+    [
+      'the argument that threw',
+      'const x = this.pages.get(n);\nconst y = this.pages.get(n + 5);\nthis.pair(x, y);',
+      [7],
+    ],
+    [
+      'no other object with the same field',
+      'this.old = {};\nthis.old.page = this.pages.get(n);\nthis.page.text;',
+      [],
+    ],
+    ['no lookup of an entry that exists', 'this.pages.set(n, this.none);\nthis.pages.get(n).text;', []],
+    [
+      'no frozen value that was not changed',
+      'this.log = Object.freeze([]);\nthis.log.push(this.none.text);',
+      [],
+    ],
+  ])('follows %s', async (_, body, lines) => {
+    const text = nodeWith(`${pages}
+      show(n) {
+        ${body}
+      }
+      pair(x, y) { return x.text + y; }`);
+    const clues = await cluesOf(text, answers([7], 'none'));
+    expect(clues.filter(({ evidence }) => evidence !== 'repair').map(({ line }) => line)).toEqual(lines);
+  });
+
   it('marks the call that gave an accessor the key', async () => {
     const text = nodeWith(`${pages}
       show(n) { this.env.emit({ type: 'is', value: this.textOf(n) }); }

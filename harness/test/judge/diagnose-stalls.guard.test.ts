@@ -76,6 +76,22 @@ describe('a stall', () => {
     ]);
   });
 
+  it('marks the removal itself if its caller did not choose the key', async () => {
+    const text = LIBRARY.replace('this.pages.delete(page);', 'if (page > 0) this.pages.delete(2);');
+    expect((await diagnosisOf(text, lost))?.clues).toMatchObject([{ line: 14, evidence: 'removal' }]);
+  });
+
+  it('marks no removal if another part of the condition decided', async () => {
+    const text = LIBRARY.replace('(found === undefined)', '((found && page < 0) || this.isClosed)').replace(
+      'this.pages.delete(page);',
+      'this.isClosed = this.pages.delete(page);',
+    );
+    expect(await diagnosisOf(text, lost)).toMatchObject({
+      clues: [],
+      ignored: { text: 'a.ts:25 returned, because `this.isClosed` is true' },
+    });
+  });
+
   it('does not blame an exit that passing runs take too', async () => {
     const asksInVain = () => {
       const run = simulate<Student>({ nodes: 2, node: (student, env) => new student.Library(env) });
@@ -98,6 +114,21 @@ describe('a stall', () => {
     const diagnosis = await diagnosisOf(text, reads(2, { after: 55 }));
     expect(diagnosis?.clues).toMatchObject([{ line: 18, evidence: 'omission' }]);
   });
+});
+
+it('takes a change that makes the run endless for no repair', async () => {
+  const text = `export class Library {
+    constructor(env) { this.env = env; }
+    onStart() { this.env.send(0, { type: 'ping', n: 3 }); }
+    onMessage(from, { n }) { if (n > 0) this.env.send(0, { type: 'ping', n: n - 1 }); }
+  }`;
+  const fails = () => {
+    const run = simulate<Student>({ nodes: 1, node: (student, env) => new student.Library(env) });
+    run.start();
+    run.runFor(100_000);
+    throw new Error('wrong');
+  };
+  expect((await diagnosisOf(text, fails, []))?.clues).toEqual([]);
 });
 
 it('finds a result that is thrown away', async () => {

@@ -22,6 +22,8 @@ export function messageUses(code: Code): Uses {
   const handlers = handlersOf('onMessage', code);
   const isClosed = handlers.length > 0 && handlers.every((one) => handlesOnlyNamed(one, isType, code));
   const writes = code.nodes.flatMap((node) => {
+    const assignment = binary(node, '=');
+    if (assignment !== undefined) return isType(assignment.left) ? usesAt(assignment.right, false, code) : [];
     if (
       !(ts.isPropertyAssignment(node) || ts.isShorthandPropertyAssignment(node)) ||
       text(node.name) !== 'type'
@@ -37,7 +39,8 @@ export function timerUses(code: Code): Uses {
   const handlers = handlersOf('onTimer', code);
   const isName = (node: ts.Node): boolean =>
     ts.isIdentifier(node) && handlers.some((handler) => declarationOf(node, code)?.parent === handler);
-  const isClosed = handlers.every((one) => handlesOnlyNamed(one, isName, code));
+  const isField = code.nodes.some((node) => ts.isPropertyDeclaration(node) && text(node.name) === 'onTimer');
+  const isClosed = !isField && handlers.every((one) => handlesOnlyNamed(one, isName, code));
   const writes = firstArguments('setTimer', isClosed, code);
   // Canceling a timer doesn't handle it.
   const strays = firstArguments('cancelTimer', false, code).filter(
