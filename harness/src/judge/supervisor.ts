@@ -114,12 +114,17 @@ class Supervisor {
     if (this.#declared === undefined && job.ids.length > 0)
       throw new NotExamined(`The judge did not start: ${problem}.`);
 
+    // A virtual machine that stands still charges that time to the running process. So stalls count once one of them has repeated.
+    let hasRepeated = job.mode === 'processes';
     for (const { outcome, cause } of queue.inOrder(stoppedChecks, ({ outcome }) => outcome.id)) {
       const reason = `${outcome.failure.message}; it was not run again`;
-      // Processor time doesn't depend on other checks or programs.
+      const again: Outcome | undefined =
+        cause === 'loop' && !hasRepeated ? await this.#runAlone(outcome.id) : undefined;
+      hasRepeated ||= again?.failure?.cause !== undefined;
+      const stalled = hasRepeated ? outcome : (again ?? outcome);
       this.#outcomes.set(
         outcome.id,
-        cause === 'loop' ? outcome : inconclusive(outcome, 'unconfirmed', reason),
+        cause === 'loop' ? stalled : inconclusive(outcome, 'unconfirmed', reason),
       );
       this.#stopped.add(outcome.id);
     }

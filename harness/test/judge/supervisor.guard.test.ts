@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { superviseAlone } from '../../src/deprecated/runtime.ts';
 import { bundleProblems } from '../../src/load/esbuild.ts';
 import { NotExamined } from '../../src/load/problem.ts';
@@ -62,6 +62,18 @@ describe('an endless loop', () => {
     });
     expect(judged.verdicts).toEqual({ copies: 'fail', matches: 'fail', fine: 'pass' });
     expect([judged.place('copies')?.line, judged.place('matches')?.line]).toEqual([7, 10]);
+  });
+
+  it('fails no check that uses up its processor time only once', async () => {
+    const folder = mkdtempSync(join(tmpdir(), 'stall-'));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const once = `if (process.getBuiltinModule('fs').mkdirSync(${JSON.stringify(join(folder, 'ran'))}, { recursive: true }))
+      new student.Subject().matches();`;
+    const { verdicts, starts } = await judgeTexts(SUBJECT, checks(check('once', once)), {
+      job: { limitMs: 300 },
+      supervisor: { confirm: 'none' },
+    });
+    expect([verdicts, starts]).toEqual([{ once: 'pass' }, 2]);
   });
 });
 
