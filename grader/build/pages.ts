@@ -4,18 +4,23 @@ export async function buildPages(): Promise<BuiltFile[]> {
   return [
     ['picture.html', await buildPage('grader/src/feedback/viewer/failure-page/browser/main.tsx')],
     ['stepper.html', await buildPage('grader/src/feedback/viewer/stepper/browser/main.tsx')],
+    ['exam.js', await buildScript('grader/src/term/exam/room/browser/main.ts')],
   ];
 }
 
-/** A self-contained page. Its data is inserted when it is written. */
-async function buildPage(entry: string): Promise<string> {
+async function buildScript(entry: string): Promise<string> {
   const files = await bundle('page.js', entry, {
     format: 'iife',
     platform: 'browser',
     target: 'es2022',
     minify: true,
   });
-  const script = contentsOf(files, 'page.js').replaceAll('</script', '<\\/script');
+  return contentsOf(files, 'page.js').replaceAll('</script', '<\\/script');
+}
+
+/** A self-contained page. Its data is inserted when it is written. */
+async function buildPage(entry: string): Promise<string> {
+  const script = await buildScript(entry);
   const policy =
     "default-src 'none'; script-src 'unsafe-inline'; style-src 'unsafe-inline'; connect-src 'self'";
   return [

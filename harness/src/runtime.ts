@@ -8,7 +8,16 @@ export { type ClusterJob, ClusterRecording } from './cluster/records.ts';
 export { LabManifest } from './deprecated/manifest.ts';
 export * from './deprecated/runtime.ts';
 export { scaleDelays } from './diagnose/delays.ts';
-export { type Diagnosis, type DiagnosisRequest, LineChange, Mutation } from './diagnose/records.ts';
+export {
+  type Diagnosis,
+  type DiagnosisRequest,
+  LineChange,
+  Lines,
+  Mutation,
+  Planted,
+  PlantRequest,
+  Prediction,
+} from './diagnose/records.ts';
 export { withInsertions } from './diagnose/sites.ts';
 export { Evidence } from './evidence/evidence.ts';
 export { Choice, choicesAlong } from './explore/choice.ts';

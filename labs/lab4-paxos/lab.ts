@@ -20,6 +20,18 @@ export default defineLab({
     state: ['proposer.crnd', 'proposer.clientValue'],
   },
   seed: 4,
+  topics: {
+    'when to promise': ['4.1'],
+    'what a promise reports': ['4.2'],
+    'when to accept': ['4.3'],
+    'round numbers': ['4.4', '4.16'],
+    'a quorum of promises': ['4.5', '4.6'],
+    'the value to propose': ['4.7', '4.13'],
+    'when a value is chosen': ['4.8', '4.9', '4.10', '4.20', '4.21'],
+    'leading and retrying': ['4.14', '4.15', '4.17', '4.18'],
+    'missed decisions': ['4.22'],
+    'what survives a crash': ['4.23', '4.24', '4.25', '4.26'],
+  },
   guarantees: [AGREEMENT, VALIDITY, DURABILITY, PROGRESS],
   stages: [
     { id: 'roles', title: 'The roles' },

@@ -1,4 +1,4 @@
-import { formatOrder } from '../bank-common/format-order.ts';
+import { formatEntry, formatOrder } from '../bank-common/format-order.ts';
 import type { Accept, Decision, Prepare, PromiseReport, Result, Value } from './checks/interface.ts';
 
 type Labeled =
@@ -10,22 +10,25 @@ type Labeled =
   | { readonly type: 'reply'; readonly clientId: number; readonly clientSeq: number; readonly result: Result }
   | { readonly type: 'redirect'; readonly clientId: number; readonly leader: number };
 
-/** Labels of messages, requests and indications in diagrams. */
-export default function labelOf(message: Labeled): string | undefined {
+/** Labels of messages, requests and indications in diagrams. A question about a run needs the details. */
+export default function labelOf(message: Labeled, isDetailed = false): string | undefined {
+  const orderOf = isDetailed ? formatEntry : formatOrder;
   switch (message.type) {
     case 'prepare':
       return `prepare ${message.crnd} · from slot ${message.slot}`;
     case 'promise': {
-      const votes = message.slots.map(({ slot, vrnd }) => `slot ${slot} in ${vrnd}`);
+      const votes = message.slots.map(
+        ({ slot, vrnd, vval }) => `slot ${slot} in ${vrnd}${isDetailed ? `: ${orderOf(vval)}` : ''}`,
+      );
       return `promise ${message.rnd} · ${votes.length === 0 ? 'nothing accepted' : `accepted ${votes.join(', ')}`}`;
     }
     case 'accept':
     case 'learn':
-      return `${message.type} ${message.rnd} · slot ${message.slot}: ${formatOrder(message.val)}`;
+      return `${message.type} ${message.rnd} · slot ${message.slot}: ${orderOf(message.val)}`;
     case 'apply':
-      return `apply slot ${message.slot}: ${formatOrder(message.val)}`;
+      return `apply slot ${message.slot}: ${orderOf(message.val)}`;
     case 'request':
-      return formatOrder(message);
+      return orderOf(message);
     case 'reply':
       return `reply to ${message.clientId}: ${message.result.ok ? message.result.balance : message.result.reason}`;
     case 'redirect':

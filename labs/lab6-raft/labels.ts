@@ -1,5 +1,5 @@
 import type { Message } from 'harness/author';
-import { formatOrder } from '../bank-common/format-order.ts';
+import { formatEntry, formatOrder } from '../bank-common/format-order.ts';
 import { toResult } from '../bank-common/values.ts';
 import { type RaftMessage, toRaftMessage, toValue } from './checks/interface.ts';
 
@@ -12,18 +12,19 @@ const NAMES = {
   'install-snapshot': 'snapshot',
 };
 
-/** Labels of messages, requests and indications in diagrams. */
-export default function labelOf(message: Message): string | undefined {
+/** Labels of messages, requests and indications in diagrams. A question about a run needs the details. */
+export default function labelOf(message: Message, isDetailed = false): string | undefined {
   const known = toRaftMessage(message);
-  if (known !== undefined) return `${NAMES[known.type]} t${known.term} (${contentOf(known)})`;
+  if (known !== undefined) return `${NAMES[known.type]} t${known.term} (${contentOf(known, isDetailed)})`;
+  const orderOf = isDetailed ? formatEntry : formatOrder;
   const result = toResult(message.result);
   switch (message.type) {
     case 'leader':
       return `leader of term ${message.term}`;
     case 'request':
-      return formatOrder(toValue(message));
+      return orderOf(toValue(message));
     case 'apply':
-      return `apply entry ${message.index}: ${formatOrder(toValue(message.command))}`;
+      return `apply entry ${message.index}: ${orderOf(toValue(message.command))}`;
     case 'restore':
       return `restore up to entry ${message.index}`;
     case 'reply':
@@ -35,7 +36,7 @@ export default function labelOf(message: Message): string | undefined {
   }
 }
 
-function contentOf(message: RaftMessage): string {
+function contentOf(message: RaftMessage, isDetailed: boolean): string {
   switch (message.type) {
     case 'request-vote':
       return message.lastLogIndex === 0
@@ -45,11 +46,14 @@ function contentOf(message: RaftMessage): string {
       return message.voteGranted ? 'granted' : 'refused';
     case 'append-entries': {
       const { prevLogIndex, entries, leaderCommit } = message;
+      const terms = entries.map(({ term }, i) => `${prevLogIndex + 1 + i} t${term}`).join(', ');
+      if (isDetailed)
+        return `[${terms}] after ${prevLogIndex} t${message.prevLogTerm}, commit ${leaderCommit}`;
       const several = `entries ${prevLogIndex + 1}–${prevLogIndex + entries.length}`;
       return `${[`none after ${prevLogIndex}`, `entry ${prevLogIndex + 1}`][entries.length] ?? several}, commit ${leaderCommit}`;
     }
     case 'install-snapshot':
-      return `up to entry ${message.lastIncludedIndex}`;
+      return `up to entry ${message.lastIncludedIndex}${isDetailed ? ` t${message.lastIncludedTerm}` : ''}`;
     case 'append-reply':
       return message.success ? `match ${message.matchIndex}` : 'rejected';
   }

@@ -1,50 +1,42 @@
-/** Changes one line of working code so that a short public run goes wrong. This runs the code. */
+/** Changes one line of working code so that a short public run breaks a rule of the algorithm. This runs the code. */
 import {
   bundleSubmission,
   exportsFor,
-  LineChange,
-  Replay,
+  type LineChange,
+  type Outcome,
+  Planted,
+  PlantRequest,
+  Prediction,
   runChecks,
   runJudgeProcess,
   type SourceFile,
-  Trace,
 } from 'harness/runtime';
 import * as z from 'zod';
-import type { JudgedLab } from '../course/catalogue.ts';
+import { type JudgedLab, type Lab, modeOf } from '../course/catalogue.ts';
 import { UsageError } from '../usage-error.ts';
+import { reportOutcome } from './explain.ts';
 import { createJob, GUARD_MS, supervision } from './job.ts';
+import { CheckFailure } from './result/schema.ts';
 import { findTypeErrors } from './type-errors.ts';
 
-export const WantedBugs = z.object({
-  /** Public checks in the simulator that the code passes. */
-  checks: z.array(z.string()).readonly(),
-  seed: z.int(),
-  /** How many lines to change, and how many others to remove. */
-  changes: z.int(),
-  removals: z.int(),
-  /** Lines with these texts are used last. */
-  avoid: z.array(z.string()).readonly(),
-});
+export const WantedBugs = PlantRequest.omit({ map: true, sources: true, runCount: true });
 export type WantedBugs = z.infer<typeof WantedBugs>;
 
-export const PlantedBug = z.object({
-  change: LineChange,
-  /** It fails with the public seed. */
-  check: z.string(),
-  /** What goes wrong in the run. */
-  why: z.string(),
-  trace: Trace,
-  replay: Replay.optional(),
-});
+/** Its failure occurs with the public seed, and not without the change. */
+export const PlantedBug = Planted.extend({ failure: CheckFailure });
 export type PlantedBug = z.infer<typeof PlantedBug>;
 
-/** A shorter run gives the line away. A longer one is used only if need be, up to `MAX_STEPS`. */
-const STEPS = { min: 4, max: 15 };
-export const MAX_STEPS = 30;
+export const Plants = z.object({
+  bugs: z.array(PlantedBug).readonly(),
+  predictions: z.array(Prediction).readonly(),
+});
+export type Plants = z.infer<typeof Plants>;
+
+type CheckedLab = Pick<JudgedLab, 'manifest' | 'checks'>;
+
 /** So many are tried for each that is wanted: some don't compile, or have only long runs. */
-const SPARE = 3;
-/** The failure was seen in one of the first runs. */
-const MAX_RUNS = 10;
+const SPARE = 2;
+const RUN_COUNT = 3;
 
 export function withChange(
   files: readonly SourceFile[],
@@ -60,22 +52,47 @@ export function withChange(
   });
 }
 
-/** Returns fewer bugs than wanted if the code has no more. Each has been compiled and run as source. */
+/** What bugs may be about. `isPassed` tells whether the code passes a check. */
+export function scopeOf(
+  lab: Lab,
+  isPassed: (check: string) => boolean,
+): Pick<WantedBugs, 'checks' | 'unrelated' | 'topics'> {
+  const { topics: declared, guarantees = [] } = lab.manifest;
+  const topics: Record<string, string> = Object.fromEntries(
+    declared === undefined
+      ? lab.requirements.map(({ id }) => [id, `requirement ${id}`])
+      : Object.entries(declared).flatMap(([topic, ids]) => ids.map((id) => [id, topic])),
+  );
+  const open = lab.expected.filter(({ id, hidden }) => !hidden && modeOf(lab, id) === 'simulated');
+  const unrelated = open.filter(
+    ({ requires }) => requires.length > 0 && requires.every((id) => !(id in topics)),
+  );
+  const related = open.filter(
+    (check) => !unrelated.includes(check) && check.points > 0 && isPassed(check.id),
+  );
+  for (const { id, requires } of related) {
+    const topic = requires.length === 1 ? topics[requires[0] ?? ''] : undefined;
+    if (topic !== undefined) topics[id] = topic;
+  }
+  for (const { id, title } of guarantees) topics[id] = title.toLowerCase();
+  return { topics, checks: related.map(({ id }) => id), unrelated: unrelated.map(({ id }) => id) };
+}
+
+/** Returns some more bugs than wanted, or fewer if the code has no more. Each has been compiled and run as source. */
 export async function plantBugs(
-  lab: Pick<JudgedLab, 'manifest' | 'checks'>,
+  lab: CheckedLab,
   files: readonly SourceFile[],
   wanted: WantedBugs,
-): Promise<readonly PlantedBug[]> {
-  const exports = exportsFor(lab.manifest, 'simulated');
-  const { code, map, loads } = await bundleSubmission(files, exports);
+): Promise<Plants> {
+  const { code, map, loads } = await bundleSubmission(files, exportsFor(lab.manifest, 'simulated'));
   const own = files.filter(({ path }) => !lab.manifest.given.includes(path));
-  const sources = Object.fromEntries(own.map(({ path, text }) => [path, text]));
   const plant = {
     ...wanted,
     map,
-    sources,
-    changes: SPARE * wanted.changes,
-    removals: SPARE * wanted.removals,
+    sources: Object.fromEntries(own.map(({ path, text }) => [path, text])),
+    runCount: RUN_COUNT,
+    changes: SPARE * wanted.changes + Math.min(1, wanted.changes),
+    removals: SPARE * wanted.removals + Math.min(1, wanted.removals),
   };
   const { planted, breakdown } = await runJudgeProcess(
     createJob(lab, 'simulated', code, { plant }),
@@ -86,45 +103,67 @@ export async function plantBugs(
     const subject = breakdown?.cause === 'silence' ? '' : 'the code ';
     throw new UsageError(`No bug could be planted: ${subject}${breakdown?.message}.`);
   }
+  const loaded = [...loads.values()].flatMap((paths) => [...paths]);
+  const bugs = await withFailures(lab, files, code, await compiling(planted.bugs, files, loaded));
+  return { bugs, predictions: planted.predictions };
+}
 
-  const others: Record<string, string> = {};
-  for (const [i, { change }] of planted.entries()) {
-    const bundle = await bundleSubmission(withChange(files, change), exports);
+/** One run of the compiler checks a copy of the code for each change. Code without a line is only talked about. */
+async function compiling(
+  bugs: readonly Planted[],
+  files: readonly SourceFile[],
+  loaded: readonly string[],
+): Promise<readonly Planted[]> {
+  const copies = bugs.flatMap(({ change }, i) =>
+    change.after === ''
+      ? []
+      : withChange(files, change).map(({ path, text }) => ({
+          path: `${i}/${path}`,
+          text,
+          isLoaded: loaded.includes(path),
+        })),
+  );
+  const only = new Set(copies.flatMap(({ path, isLoaded }) => (isLoaded ? path : [])));
+  const errors = only.size === 0 ? [] : await findTypeErrors(copies, { only });
+  return bugs.filter((_, i) => !errors.some(({ path }) => path.startsWith(`${i}/`)));
+}
+
+/** Makes the same runs with each change and with the unchanged `code`, and keeps what only the change does. */
+async function withFailures(
+  lab: CheckedLab,
+  files: readonly SourceFile[],
+  code: string,
+  bugs: readonly Planted[],
+): Promise<readonly PlantedBug[]> {
+  if (bugs.length === 0) return [];
+  const others: Record<string, string> = { own: code };
+  for (const [i, { change }] of bugs.entries()) {
+    const bundle = await bundleSubmission(withChange(files, change), exportsFor(lab.manifest, 'simulated'));
     if (bundle.problems.length === 0) others[i] = bundle.code;
   }
-  const ids = planted.flatMap(({ check }, i) => (i in others ? `${i}/${check}` : []));
-  const job = createJob(lab, 'simulated', '', { others, ids, maxRuns: MAX_RUNS, defersSearch: true });
+  const ids = [
+    ...new Set(bugs.flatMap(({ check }, i) => (i in others ? [`own/${check}`, `${i}/${check}`] : []))),
+  ];
+  const job = createJob(lab, 'simulated', '', { others, ids, maxRuns: RUN_COUNT, defersSearch: true });
   const { outcomes } = await runChecks(job, supervision({ confirm: 'none' }));
-  const bugs = planted.flatMap((one, i): PlantedBug[] => {
-    const { verdict, failure } = outcomes.find(({ id }) => id === `${i}/${one.check}`) ?? {};
-    const { trace, firstViolation: wrong } = failure?.run ?? {};
-    if (verdict !== 'fail' || trace === undefined || trace.steps.length > MAX_STEPS) return [];
-    if (failure?.kind !== 'property' && failure?.kind !== 'expectation') return [];
-    const values =
-      failure.expected === undefined ? '' : `: expected ${failure.expected}, was ${failure.received}`;
-    const why =
-      wrong === undefined
-        ? failure.message + values
-        : `in step ${wrong.step}, node ${wrong.node} ${wrong.text}`;
-    return [{ ...one, why, trace, replay: failure.replay }];
+  return bugs.flatMap((bug, i): PlantedBug[] => {
+    const [own, changed] = ['own', i].map((name) => outcomes.find(({ id }) => id === `${name}/${bug.check}`));
+    if (own?.verdict !== 'pass' || changed === undefined) return [];
+    const slips = failuresOf(own, lab).map(({ requirement }) => requirement);
+    const failure = failuresOf(changed, lab).find(
+      ({ kind, requirement, run }) =>
+        (kind === 'property' || kind === 'expectation') &&
+        requirement === bug.requirement &&
+        !slips.includes(requirement) &&
+        run?.trace !== undefined,
+    );
+    return failure === undefined ? [] : [{ ...bug, failure }];
   });
+}
 
-  const kept: PlantedBug[] = [];
-  const rank = ({ change, why, trace: { steps } }: PlantedBug): number =>
-    100 * Number(wanted.avoid.includes(change.before)) +
-    10 * Number(steps.length > STEPS.max) +
-    3 * Number(steps.length < STEPS.min) +
-    2 * kept.filter((one) => one.why === why).length +
-    kept.filter((one) => one.change.path === change.path).length;
-  const only = new Set([...loads.values()].flatMap((paths) => [...paths]));
-  const left = { changes: wanted.changes, removals: wanted.removals };
-  const next = (): PlantedBug | undefined => bugs.sort((a, b) => rank(a) - rank(b)).shift();
-  for (let bug = next(); bug !== undefined; bug = next()) {
-    const kind = bug.change.after === '' ? 'removals' : 'changes';
-    if (left[kind] === 0 || (await findTypeErrors(withChange(files, bug.change), { only })).length > 0)
-      continue;
-    left[kind]--;
-    kept.push(bug);
-  }
-  return kept;
+/** A wrong step without harm costs points only in a lab with guarantees. */
+function failuresOf(outcome: Outcome, { manifest }: CheckedLab): readonly CheckFailure[] {
+  const { verdict, failure, wrongSteps = [] } = reportOutcome(outcome);
+  if (verdict === 'fail' && failure !== undefined) return [failure];
+  return manifest.guarantees === undefined ? [] : wrongSteps;
 }

@@ -63,6 +63,8 @@ export const LabManifest = z.strictObject({
   parts: z.array(PartEntry).min(1),
   /** With guarantees, outcomes decide the points. Without, each check earns its points or none. The code of a guarantee is left out. */
   guarantees: z.array(DeclaredGuarantee).min(1).optional(),
+  /** What oral exams and `--quiz` ask about: each topic with its requirements. By default, each requirement is a topic. */
+  topics: z.record(z.string().min(1), z.array(z.string()).min(1)).optional(),
   /** The steps of the work, in the recommended order. */
   stages: z
     .array(z.strictObject({ id, title: z.string().min(1) }))

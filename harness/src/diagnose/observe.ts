@@ -9,7 +9,7 @@ import type { Simulation } from '../sim/simulation.ts';
 import type { TraceStep } from '../sim/trace.ts';
 import { type Evaluation, Flow, type Use } from './flow.ts';
 import type { DiagnosisRequest, FailedCheck } from './records.ts';
-import type { Sites } from './sites.ts';
+import type { Site, Sites } from './sites.ts';
 import type { Load, Trial, Trials } from './trials.ts';
 import type { Values } from './vocabulary.ts';
 
@@ -43,6 +43,13 @@ export interface Followed {
   readonly isShown: boolean;
 }
 
+interface Tracing {
+  /** Other code than the unchanged submission. */
+  readonly subject?: Subject;
+  /** Gets each site that runs, with its value. */
+  readonly see?: (site: Site, value: unknown, simulation: Simulation | undefined) => void;
+}
+
 export const MAX_VALUES = 400;
 /** The most work for one run, and for all runs of a kind. */
 const TARGET = { run: 12_000, all: 15_000 };
@@ -64,7 +71,7 @@ export class Observer {
   readonly #lastCalls: Int32Array;
   readonly #sites: Sites;
   #values: unknown[][] | undefined;
-  #flow: Flow | undefined;
+  #listener: ((site: Site, value: unknown) => void) | undefined;
 
   constructor(sites: Sites, trials: Trials, load: Load, bodies: ReadonlyMap<string, Body<unknown>>) {
     this.#sites = sites;
@@ -90,8 +97,8 @@ export class Observer {
       this.#values[id] ??= [];
       if (this.#values[id].length < MAX_VALUES) this.#values[id].push(value);
     }
-    const site = this.#flow && this.#sites.all[id];
-    if (site !== undefined) this.#flow?.see(site, value);
+    const site = this.#listener && this.#sites.all[id];
+    if (site !== undefined) this.#listener?.(site, value);
     return value;
   };
 
@@ -162,10 +169,10 @@ export class Observer {
       ({ log } = currentRun());
       return (shown ?? alike.body)(student);
     };
-    this.#flow = flow;
+    this.#listener = (site, value) => flow.see(site, value);
     const options = { tracing: 'steps', ...(shown && { lost, stopAtViolation, rule }) } as const;
     const { verdict, failure } = await this.#trials.run(this.#subject, body, TARGET.run, options);
-    this.#flow = undefined;
+    this.#listener = undefined;
     if (verdict !== 'fail' || failure === undefined) return undefined;
     const reported = log?.reported;
     return {
@@ -179,13 +186,18 @@ export class Observer {
   }
 
   /** Repeats a run with a trace, and returns its simulation. */
-  async trace({ body }: Observed): Promise<Simulation | undefined> {
+  async trace(
+    { body, verdict, cost }: Observed,
+    { subject = this.#subject, see }: Tracing = {},
+  ): Promise<Simulation | undefined> {
     let log: CallLog | undefined;
     const logged: SubjectBody = (student) => {
       ({ log } = currentRun());
       return body(student);
     };
-    await this.#trials.run(this.#subject, logged, TARGET.run, { tracing: 'steps' });
+    this.#listener = see && ((site, value) => see(site, value, log?.reported?.simulation));
+    await this.#trials.run(subject, logged, verdict === 'cut' ? cost : TARGET.run, { tracing: 'steps' });
+    this.#listener = undefined;
     return log?.reported?.simulation;
   }
 

@@ -2,7 +2,7 @@ import * as z from 'zod';
 import { Replay } from '../run/failure.ts';
 import { TraceStep } from '../sim/trace.ts';
 
-const Lines = z.object({ path: z.string(), line: z.int(), endLine: z.int() });
+export const Lines = z.object({ path: z.string(), line: z.int(), endLine: z.int() });
 export type Lines = z.infer<typeof Lines>;
 
 /** Line numbers by path. */
@@ -103,12 +103,18 @@ export const PlantRequest = z.object({
   map: z.string(),
   /** The files that the student can change, by path. */
   sources: z.record(z.string(), z.string()),
-  /** Checks that the code passes. */
+  /** Checks about the algorithm that the code passes, and those about other requirements. */
   checks: z.array(z.string()).readonly(),
+  unrelated: z.array(z.string()).readonly(),
+  /** By the id of a requirement, a guarantee or a check: its topic. A mistake that breaks none of them is of no use. */
+  topics: z.record(z.string(), z.string()),
+  /** How many of the first runs of each check are used. */
+  runCount: z.int(),
   seed: z.int(),
-  /** How many lines to change, and how many others to remove. */
+  /** How many lines to change, how many others to remove, and how many steps to predict. */
   changes: z.int(),
   removals: z.int(),
+  predictions: z.int(),
   /** Lines with these texts are tried last. */
   avoid: z.array(z.string()).readonly(),
 });
@@ -123,5 +129,26 @@ export const LineChange = z.object({
 });
 export type LineChange = z.infer<typeof LineChange>;
 
-export const Planted = z.object({ change: LineChange, check: z.string() });
+/** A mistake, with the check in which it shows, and the function around it. */
+export const Planted = z.object({
+  change: LineChange,
+  check: z.string(),
+  topic: z.string(),
+  requirement: z.string().optional(),
+  fn: Lines,
+});
 export type Planted = z.infer<typeof Planted>;
+
+/** A step of the unchanged code in which a mistake would make the node send or emit something else. `fields` are what the step reads. */
+export const Prediction = Planted.extend({
+  nodes: z.array(z.int()).readonly(),
+  step: TraceStep,
+  fields: z.array(z.object({ path: z.string(), name: z.string(), value: z.string() })).readonly(),
+});
+export type Prediction = z.infer<typeof Prediction>;
+
+export const Planting = z.object({
+  bugs: z.array(Planted).readonly(),
+  predictions: z.array(Prediction).readonly(),
+});
+export type Planting = z.infer<typeof Planting>;

@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import type { Diagnosis, Mutation, Planted } from '../diagnose/records.ts';
+import type { Diagnosis, Mutation, Planting } from '../diagnose/records.ts';
 import type { Frame } from '../load/stack.ts';
 import { formatStall, type Stall } from '../load/watchdog.ts';
 import type { Failure, StopCause } from '../run/failure.ts';
@@ -30,7 +30,7 @@ export interface JudgeProcessResult {
   readonly stoppedChecks: readonly StoppedCheck[];
   readonly diagnosis?: Diagnosis;
   readonly mutations?: readonly Mutation[];
-  readonly planted?: readonly Planted[];
+  readonly planted?: Planting;
   /** Set if the process did not finish its job. */
   readonly breakdown?: Breakdown;
 }
@@ -131,7 +131,7 @@ class RecordReader {
   /** Checks with processes run concurrently. */
   readonly #current = new Set<string>();
   #diagnosis: Diagnosis | undefined;
-  #planted: readonly Planted[] | undefined;
+  #planted: Planting | undefined;
   readonly #mutations: Mutation[] = [];
 
   constructor(onProgress: JudgeProcessOptions['onProgress'], onEnd: () => void, stop: () => void) {
@@ -185,7 +185,7 @@ class RecordReader {
         this.#diagnosis = record.diagnosis;
         break;
       case 'planted':
-        this.#planted = record.bugs;
+        this.#planted = record.planting;
         break;
       case 'mutation':
         this.#mutations.push(record.mutation);

@@ -43,11 +43,12 @@ export async function judge(job: Job, author: object, nextId: () => string | und
   } else if (job.mutate !== undefined) {
     await listMutations(job, job.mutate, bodies);
   } else if (job.plant !== undefined) {
-    const { plant } = await import('../diagnose/plant.ts');
+    const { plant } = await import('../diagnose/questions/plant.ts');
+    Error.stackTraceLimit = 0;
     await watch(job);
     write({
       type: 'planted',
-      bugs: await plant(job.plant, job.submission, bodies, job.seeds[0] ?? 0, loaderFor(job)),
+      planting: await plant(job.plant, job.submission, bodies, job.seeds[0] ?? 0, loaderFor(job)),
     });
   } else {
     if (job.locked) await watch(job);

@@ -5,7 +5,7 @@ import {
   DiagnosisRequest,
   Mutation,
   MutationRequest,
-  Planted,
+  Planting,
   PlantRequest,
 } from '../diagnose/records.ts';
 import { Failure, Replay } from '../run/failure.ts';
@@ -163,7 +163,7 @@ export const JudgeRecord = z.discriminatedUnion('type', [
   z.object({ type: z.literal('alive') }),
   z.object({ type: z.literal('diagnosed'), diagnosis: Diagnosis }),
   z.object({ type: z.literal('mutation'), mutation: Mutation }),
-  z.object({ type: z.literal('planted'), bugs: z.array(Planted).readonly() }),
+  z.object({ type: z.literal('planted'), planting: Planting }),
   StallSchema,
   z.object({ type: z.literal('finished') }),
 ]);

@@ -1,27 +1,9 @@
 /** The oral exam questions of Lab 3. They are validated when they are read. */
-const MESSAGES = ['heartbeat-reply'];
 
 export default {
-  scenarios: [
-    {
-      id: 'oral-crash',
-      title: 'the leader crashes',
-      setting: 'Three nodes with delta 100 ms. Node 2 crashes after 150 ms and stays down.',
-      messages: MESSAGES,
-      timers: ['timeout'],
-      asksUntil: 450,
-    },
-    {
-      id: 'oral-slow-leader',
-      title: 'the leader is slow',
-      setting: 'Three nodes with delta 100 ms. Node 2 is paused from 101 ms to 301 ms.',
-      messages: MESSAGES,
-      timers: ['timeout'],
-      asksUntil: 401,
-    },
-  ],
   theory: [
     {
+      topic: 'perfect failure detectors',
       question:
         'Is your failure detector perfect (P) if the first delay is long enough? Under which assumption?',
       good: [
@@ -31,6 +13,7 @@ export default {
       source: 'Cachin, Guerraoui and Rodrigues, sections 2.5 and 2.6.2 to 2.6.4',
     },
     {
+      topic: 'partitions',
       question:
         'The two sides of a partition have different leaders. Does this violate a property of Ω? When do they agree again?',
       good: [

@@ -1,27 +1,9 @@
 /** Questions for oral exams on Lab 5. */
-const MESSAGES = ['prepare', 'promise', 'accept', 'learn'];
 
 export default {
-  scenarios: [
-    {
-      id: 'oral-two-clients',
-      title: 'two clients',
-      setting:
-        'Three replicas trust node 2. After 50 ms, client 100 asks node 2 to deposit 5 in account a, and client 101 to withdraw 7 from it.',
-      messages: MESSAGES,
-      asksUntil: 100,
-    },
-    {
-      id: 'oral-new-leader',
-      title: 'a new leader',
-      setting:
-        'Three replicas trust node 2. After 50 ms, client 100 asks it to deposit 5 in account a. It crashes 5 ms later. The others then trust node 1, and client 101 asks that to withdraw 7 from the account.',
-      messages: MESSAGES,
-      asksUntil: 255,
-    },
-  ],
   theory: [
     {
+      topic: 'repeated requests',
       question:
         'A client gets no answer and asks again. How does your code make sure that its money is moved only once?',
       good: [
@@ -31,6 +13,7 @@ export default {
       source: 'Schneider, Implementing Fault-Tolerant Services Using the State Machine Approach, 1990',
     },
     {
+      topic: 'stale reads',
       question: 'Why can’t a leader answer a balance request from its own accounts?',
       good: [
         'Another leader may have replaced it without its knowledge, and decided later slots. The answer would be stale, which is not linearizable.',
@@ -40,7 +23,8 @@ export default {
     },
     {
       stage: 'reconfiguration',
-      question: 'Why does a new configuration start ALPHA slots later, and what limits ALPHA?',
+      topic: 'the window',
+      question: 'Why does a new configuration start ALPHA slots later, and what does ALPHA limit?',
       good: [
         'Up to ALPHA later slots may be in flight, with quorums of the old configuration.',
         'So a slot is proposed only when the one ALPHA before it is decided: ALPHA limits how many slots are in flight at once.',

@@ -1,29 +1,12 @@
 /** Questions for oral exams on Lab 6. */
-const MESSAGES = ['request-vote', 'vote', 'append-entries', 'append-reply'];
 const PAPER = 'Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm, 2014';
 
 export default {
-  scenarios: [
-    {
-      id: 'oral-election',
-      title: 'an election and a request',
-      setting:
-        'Of three replicas, node 0 times out first. After 80 ms, client 200 asks it to deposit 1 in account a.',
-      messages: MESSAGES,
-      asksUntil: 140,
-    },
-    {
-      id: 'oral-new-leader',
-      title: 'a new leader',
-      setting:
-        'Of three replicas, node 0 times out first. After 80 ms, client 200 asks it to deposit 1 in account a, but its messages no longer reach node 2. It crashes 30 ms later. Then node 2 times out, and after it node 1. At 700 ms, client 201 asks the leader to deposit 2 in account b.',
-      messages: MESSAGES,
-      asksUntil: 220,
-    },
-  ],
   theory: [
     {
-      question: 'An entry of an earlier term is on a majority. Why can’t the leader commit it? Show the run.',
+      topic: 'entries of earlier terms',
+      question:
+        'An entry of an earlier term is on a majority. Why can’t the leader commit it, and what makes it committed?',
       good: [
         'A node with an entry of a later term at that index can still win, because its log is more up-to-date. It then replaces the entry.',
         'Once an entry of the leader’s own term is on a majority, no such node can win. That commits all entries before it.',
@@ -31,6 +14,7 @@ export default {
       source: `${PAPER}, section 5.4.2 and Figure 8`,
     },
     {
+      topic: 'what is stored',
       question: 'Which fields does your replica store, and why not commitIndex?',
       good: [
         'The term and the vote, or it could vote twice in a term. The log, because leaders have counted its confirmations.',
@@ -39,6 +23,7 @@ export default {
       source: `${PAPER}, Figure 2`,
     },
     {
+      topic: 'reads without the log',
       question: 'What must a leader do before it answers a balance without an entry in the log?',
       good: [
         'Commit an entry of its own term, so that it knows all that is committed.',
@@ -48,6 +33,7 @@ export default {
     },
     {
       stage: 'snapshots',
+      topic: 'snapshots',
       question: 'Why does a snapshot need the sessions, and the term of its last entry?',
       good: [
         'Without the sessions, a repeated request would run again on this replica, but not on the others.',

@@ -1,9 +1,9 @@
-import { existsSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
-import { basename, dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { formatTrace, type Trace } from 'harness/trace';
 import { readLab } from '../../course/catalogue.ts';
 import { labNumber } from '../../course/policy/lab-id.ts';
+import { writeFile } from '../../files/write.ts';
 import { withSandbox } from '../../jail/open.ts';
 import type { Sandbox } from '../../jail/sandbox.ts';
 import { withChange } from '../../judging/planted-bugs.ts';
@@ -11,10 +11,10 @@ import { counted, plainText } from '../../plain-text.ts';
 import { readGradedFiles } from '../../submissions/graded-files.ts';
 import { UnreadableSubmission } from '../../submissions/selection.ts';
 import { drawExams } from '../../term/exam/draw.ts';
-import { writeIndex } from '../../term/exam/index-page.tsx';
 import { importMarks, writeMarkingSheet } from '../../term/exam/marking.ts';
 import { type Packet, packetOf } from '../../term/exam/packet.ts';
 import { openPrinter, type Printer } from '../../term/exam/pdf.ts';
+import { indexPage } from '../../term/exam/print.tsx';
 import { examinedLabs } from '../../term/exam/room/queue.ts';
 import { runInSandbox } from '../../term/exam/runs.ts';
 import { readPacket, startsAlike } from '../../term/exam/saved-packet.ts';
@@ -33,7 +33,7 @@ interface OralOptions {
   readonly book: Book;
   /** Login or student id. Default: all students. */
   readonly student?: string | undefined;
-  /** Such as `lab4`. Default: all group labs. */
+  /** Such as `lab4`. Default: all examined labs. */
   readonly lab?: string | undefined;
   readonly pdf: boolean;
   /** Default: a different seed for each packet. */
@@ -45,7 +45,7 @@ interface OralOptions {
 
 /**
  * `oral`: writes a packet for the examiner and a copy for the student, each as HTML and JSON, for each
- * student and group lab; `marking.csv`, and an index of all packets. Returns the exit code.
+ * student and examined lab; `marking.csv`, and an index of all packets. Returns the exit code.
  */
 export async function oralCommand(options: OralOptions): Promise<number> {
   const { book, student, lab, out } = options;
@@ -54,7 +54,7 @@ export async function oralCommand(options: OralOptions): Promise<number> {
   const labs = term.labs.filter(({ id }) =>
     lab === undefined ? examinedLabs(term).includes(id) : id === lab,
   );
-  if (labs.length === 0) throw new UsageError(`This course has no ${lab ?? 'group lab'}.`);
+  if (labs.length === 0) throw new UsageError(`This course has no ${lab ?? 'lab to examine'}.`);
   const groups = labs.flatMap(({ id, owners }) =>
     owners.flatMap((owner) => {
       const members = owner.labs.filter((member) =>
@@ -73,7 +73,7 @@ export async function oralCommand(options: OralOptions): Promise<number> {
     );
     changeOutput(book, out, () => {
       writeMarkingSheet(join(folder, 'marking.csv'), packets);
-      writeIndex(folder);
+      writeFile(join(folder, 'index.html'), indexPage(folder));
     });
   } finally {
     await printer?.close();
@@ -132,8 +132,6 @@ export function importCommand(book: Book, file: string, now: string): number {
     console.log(`${id}: ${kind}${value === '' ? '' : ` ${value}`} for ${login} in ${lab}`);
   for (const line of [...skipped, ...limitWarnings(openBook(book.folder, book.course), rows)])
     console.log(line);
-  if (basename(file) === 'marking.csv' && existsSync(join(dirname(file), 'index.html')))
-    writeIndex(dirname(file));
   console.log(
     rows.length === 0 ? 'No new marks.' : `Added ${counted(rows.length, 'row')} to adjustments.csv.`,
   );

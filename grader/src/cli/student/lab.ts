@@ -78,7 +78,7 @@ const OPTIONS = {
   load: { ...flag('measure throughput and latency'), needs: ['cluster'] },
   serve: { type: 'string', array: true, describe: 'Run one of your servers on a port, such as http 8080' },
   test: flag('Run your own tests (*.test.ts)'),
-  quiz: flag('Practice: find a bug that we plant in a copy of your code'),
+  quiz: flag('Practice: a question of the oral exam about your code'),
   impl: text('Use the files in this folder instead of your folder in skeletons/'),
   solution: flag('Staff: use the reference solution'),
 } as const;
@@ -140,7 +140,7 @@ async function labCommand(lab: Lab, course: Course, options: LabOptions): Promis
     const command = commandFor(lab, options, '--test');
     return runOwnTests(lab, course, { ...options, folder, command, source: sourceOf(folder, lab) });
   }
-  if (mode === 'quiz') return (await import('./quiz.ts')).quiz(lab, course, folder, options.seed);
+  if (mode === 'quiz') return (await import('./quiz.ts')).quiz(lab, folder, options.seed);
   if (mode === 'cluster') return runAsCluster(lab, folder, options);
   if (mode === 'serve') return serve(lab, folder, options.serve ?? []);
   if (mode === 'explore') return explore(lab, course, folder, options);

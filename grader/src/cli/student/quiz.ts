@@ -1,71 +1,94 @@
 import { randomInt } from 'node:crypto';
-import { rmSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { readOriginals, readSubmission } from 'harness/runtime';
-import { formatTrace } from 'harness/trace';
-import { type Lab, modeOf } from '../../course/catalogue.ts';
+import type { Lab } from '../../course/catalogue.ts';
 import { commandLine } from '../../course/command-line.ts';
-import type { Course } from '../../course/policy/course.ts';
+import type { Explanation } from '../../feedback/explanation/explanation.ts';
+import { aboutPlants } from '../../feedback/questions/about-code.ts';
+import { forStudent, type Question } from '../../feedback/questions/question.ts';
+import { explanationText, ROOMY } from '../../feedback/terminal/explanation-text.ts';
 import { writeFile, writeTree } from '../../files/write.ts';
-import { judgeSubmission } from '../../judging/judging.ts';
-import { plantBugs, withChange } from '../../judging/planted-bugs.ts';
+import { plantBugs, scopeOf, withChange } from '../../judging/planted-bugs.ts';
+import { excerpt } from '../../judging/result/code-frame.ts';
 import { plainText } from '../../plain-text.ts';
+import { paragraph, type Terminal, terminalOf, truncated } from '../../terminal-text.ts';
 import { UsageError } from '../../usage-error.ts';
 import { separator } from '../parsing/shell-text.ts';
 
-/** `--quiz`: plants a bug in a copy of the student's code, and prints a run that it breaks. */
-export async function quiz(
-  lab: Lab,
-  course: Course,
-  folder: string,
-  seed = randomInt(2 ** 31),
-): Promise<number> {
+/** The kinds take turns. */
+const ORDER = ['planted-bug', 'predict', 'needed-line'] as const;
+
+/** `--quiz`: asks one question of an oral exam about the student's code. */
+export async function quiz(lab: Lab, folder: string, seed = randomInt(2 ** 31)): Promise<number> {
   const { id, files: patterns, given } = lab.manifest;
-  console.error('Checking your code, and looking for a bug to plant…');
-  const result = await judgeSubmission(lab, course, {
-    folder,
-    memory: false,
-    skipsSuspects: true,
-    shrinksOnlyNext: true,
-  });
-  const checks = result.checks.filter(
-    (one) => one.verdict === 'pass' && !one.hidden && one.steps && modeOf(lab, one.id) === 'simulated',
-  );
+  const copy = `.lab/${id}-quiz`;
+  const [answerFile, askedFile] = [
+    join('.lab', `${id}-quiz-answer.txt`),
+    join('.lab', `${id}-quiz-asked.txt`),
+  ];
+  const asked = existsSync(askedFile) ? readFileSync(askedFile, 'utf8').split(/\r?\n/).filter(Boolean) : [];
   const files = [
     ...readSubmission(folder, patterns).files.filter(({ path }) => !given.includes(path)),
     ...readOriginals(lab.manifest),
   ];
-  const [bug] =
-    checks.length === 0
-      ? []
-      : await plantBugs(lab, files, {
-          checks: checks.map((one) => one.id),
-          seed,
-          changes: 1,
-          removals: 0,
-          avoid: [],
-        });
-  if (bug === undefined)
+  console.error('Looking for a question…');
+  let question: Question | undefined;
+  for (let turn = asked.length; question === undefined && turn < asked.length + ORDER.length; turn++) {
+    const kind = ORDER[turn % ORDER.length];
+    const plants = await plantBugs(lab, files, {
+      // Only runs that the code passes are used.
+      ...scopeOf(lab, () => true),
+      seed,
+      avoid: asked,
+      changes: Number(kind === 'planted-bug'),
+      removals: Number(kind === 'needed-line'),
+      predictions: Number(kind === 'predict'),
+    });
+    question = aboutPlants(plants, { lab, files }).find(({ subject }) => !asked.includes(subject));
+  }
+  if (question === undefined)
     throw new UsageError(
-      'There is no bug to plant. A quiz needs code that passes some checks with simulated nodes.',
+      asked.length === 0
+        ? 'There is no question yet. A quiz needs code that passes some checks with simulated nodes.'
+        : `There is no new question. To start over, delete ${askedFile}.`,
     );
-  const { change, check, why, trace } = bug;
-  const [copy, answer] = [`.lab/${id}-quiz`, join('.lab', `${id}-quiz-answer.txt`)];
-  rmSync(copy, { recursive: true, force: true });
-  writeTree(copy, new Map(withChange(files, change).map(({ path, text }) => [path, text])));
-  writeFile(
-    answer,
-    `${change.path}:${change.line}\nyours:   ${change.before}\nplanted: ${change.after}\nIn the run, ${why}.\n`,
-  );
-  const lines = [
-    `${copy}/ has a copy of your code with one changed line. This run of it ends in a mistake:`,
-    '',
-    ...formatTrace(trace),
-    '',
-    'What goes wrong? Find the line, and repair it in the copy. Then check it:',
-    `  ${commandLine(id, `--check --impl ${copy} --only ${check}`, separator())}`,
-    `The answer is in ${answer}.`,
-  ];
-  console.log(plainText(lines.join('\n')));
+  const terminal = terminalOf(process.stdout);
+  const lines = [formatQuestion(question, terminal), ''];
+  if (question.kind === 'planted-bug' && question.change !== undefined) {
+    rmSync(copy, { recursive: true, force: true });
+    writeTree(copy, new Map(withChange(files, question.change).map(({ path, text }) => [path, text])));
+    lines.push(`The changed code is in ${copy}/. After your repair, it must get the points of your own:`);
+    lines.push(`  ${commandLine(id, `--check --impl ${copy}`, separator())}`);
+  }
+  const { story } = forStudent(question, ['run', 'step']);
+  const run = story && formatStory({ ...story, sentence: '' }, terminalOf({}));
+  writeFile(answerFile, `${plainText([...question.good, ...(run ? ['', run] : [])].join('\n'))}\n`);
+  writeFile(askedFile, `${[...asked, question.subject].join('\n')}\n`);
+  console.log([...lines, `The answer is in ${answerFile}.`].join('\n'));
   return 0;
+}
+
+function formatQuestion(all: Question, terminal: Terminal): string {
+  const { question, given = [], story, snippet } = forStudent(all);
+  const text = (line: string, indent: string): string => paragraph(terminal, plainText(line), indent);
+  const code =
+    snippet?.marked === undefined
+      ? []
+      : [...Array<string>(snippet.line - 1).fill(''), ...snippet.text.split('\n')];
+  const numbers = code.map((_, i) => i + 1).slice((snippet?.line ?? 1) - 1);
+  const frame = numbers.length === 0 ? [] : excerpt(code, numbers, [snippet?.marked ?? 0]).split('\n');
+  return [
+    terminal.colour.bold(text(question, '')),
+    given.map((line) => text(line, '  ')).join('\n'),
+    story && formatStory(story, terminal),
+    frame.map((line) => truncated(terminal, plainText(`  ${line}`))).join('\n'),
+  ]
+    .filter(Boolean)
+    .join('\n\n');
+}
+
+function formatStory(story: Explanation, terminal: Terminal): string {
+  const parts = explanationText(story, { terminal }, { ...ROOMY, rows: Number.POSITIVE_INFINITY });
+  return parts.filter((part) => part.trim() !== '').join('\n\n');
 }

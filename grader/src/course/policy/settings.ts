@@ -120,6 +120,8 @@ export const Settings = z.strictObject({
     .optional(),
   /** The lab part stays open until a student has passed the oral exam. */
   oralExamRequired: z.boolean().optional(),
+  /** The length of an oral exam, which decides how many questions it has. */
+  oralExamMinutes: z.int().min(5).max(60).optional(),
   /** Announces resits in the students' rules. `cap` is their highest score, unless a resit has its own. */
   resits: z.strictObject({ cap: percentage.optional() }).optional(),
   /** Shares of the final grade in percent, by the name of the part. */

@@ -32,6 +32,8 @@ export interface Circumstances {
   readonly lab: { readonly id: string };
   /** The slips that reading the code found. */
   readonly hints?: Result['hints'];
+  /** Messages are shown with all values that may matter. */
+  readonly isDetailed?: boolean;
 }
 
 /** In characters. */
@@ -42,9 +44,10 @@ const MAX_NESTED = 24;
 export function explain(
   failure: CheckFailure,
   check: Pick<CheckResult, 'title' | 'hint'> | undefined,
-  { lab, hints }: Circumstances,
+  { lab, hints, isDetailed = false }: Circumstances,
 ): Explanation {
-  const format = (message: JsonValue): string => labelIn(lab.id, message) ?? formatBriefly(message);
+  const format = (message: JsonValue): string =>
+    labelIn(lab.id, message, isDetailed) ?? (isDetailed ? formatMessage(message) : formatBriefly(message));
   const marks = marksOf(failure, hints);
   const { run, counterexample, expected, received = '' } = failure;
   const requirement = requirementOf(failure);

@@ -5,20 +5,20 @@ import type { JsonValue, TraceEffect, TraceEvent } from 'harness/trace';
 import { builtPart, labFolders } from '../../course/built-labs.ts';
 
 /** What `labels.ts` of a lab exports. */
-type LabelOf = (message: Value) => string | undefined;
+type LabelOf = (message: Value, isDetailed: boolean) => string | undefined;
 
 /** By lab. */
 const loaded = new Map<string, LabelOf | undefined>();
 
 /** The label of a message, request or indication, from the lab's `labels.ts`. */
-export function labelIn(lab: string, message: JsonValue): string | undefined {
+export function labelIn(lab: string, message: JsonValue, isDetailed = false): string | undefined {
   if (!loaded.has(lab)) {
     const folder = labFolders().find((name) => name.startsWith(`${lab}-`));
     const code = folder === undefined ? undefined : builtPart(folder, 'labels');
     loaded.set(lab, code === undefined ? undefined : loadLabels(code));
   }
   const labelOf = loaded.get(lab);
-  return labelOf && tryLabel(labelOf, message);
+  return labelOf && tryLabel(labelOf, message, isDetailed);
 }
 
 /** The labels of messages, by their JSON. */
@@ -56,9 +56,9 @@ function messageOf(part: TraceEvent | TraceEffect): JsonValue | undefined {
 }
 
 /** A submission can send anything, so fields that a label needs may be missing. */
-function tryLabel(labelOf: LabelOf, message: JsonValue): string | undefined {
+function tryLabel(labelOf: LabelOf, message: JsonValue, isDetailed: boolean): string | undefined {
   try {
-    return labelOf(fromJson(message));
+    return labelOf(fromJson(message), isDetailed);
   } catch {
     return undefined;
   }

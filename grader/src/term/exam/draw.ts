@@ -1,7 +1,10 @@
 /** Prepares the exams of a group, so that partners and attempts get different questions. */
-import { type Lab, modeOf } from '../../course/catalogue.ts';
+import type { Lab } from '../../course/catalogue.ts';
+import { aboutFailures, aboutPlants } from '../../feedback/questions/about-code.ts';
+import type { Question } from '../../feedback/questions/question.ts';
 import { sha256 } from '../../files/hash.ts';
 import type { Sandbox } from '../../jail/sandbox.ts';
+import { scopeOf } from '../../judging/planted-bugs.ts';
 import { endedPublicly } from '../../judging/result/audience.ts';
 import { type GradedFiles, readGradedFiles } from '../../submissions/graded-files.ts';
 import { UnreadableSubmission } from '../../submissions/selection.ts';
@@ -14,8 +17,7 @@ import type { OwnerEntry, StudentLabEntry, Term } from '../gradebook/term.ts';
 import { groupBy } from '../lookup.ts';
 import { type Authorship, authorshipOf } from './authorship.ts';
 import { readOral } from './lab-questions.ts';
-import { predictions } from './predict.ts';
-import { BUGS, drawQuestions, type Material } from './questions.ts';
+import { aboutTheory, drawQuestions, WANTED } from './questions.ts';
 import { runInSandbox } from './runs.ts';
 import { type Exam, readExam } from './saved-packet.ts';
 import { SeededRandom } from './seeded-random.ts';
@@ -37,8 +39,12 @@ export interface Drawn {
   readonly authorship: Authorship | undefined;
 }
 
-export function savedExam(folder: string, { work, login }: StudentLabEntry): Exam | undefined {
-  return readExam(`${packetPath(folder, { lab: work.lab, group: work.owner, login })}.json`);
+export function packetFile(folder: string, { work, login }: StudentLabEntry): string {
+  return `${packetPath(folder, { lab: work.lab, group: work.owner, login })}.json`;
+}
+
+export function savedExam(folder: string, own: StudentLabEntry): Exam | undefined {
+  return readExam(packetFile(folder, own));
 }
 
 /** Questions stay until the student fails, or other code counts. */
@@ -90,11 +96,10 @@ export async function drawExams(
       fresh.map((one) => [one.login, attemptOf(term.book, one)]),
     ];
     const seed = given ?? Number.parseInt(sha256(JSON.stringify(secret)).slice(0, 7), 16);
-    const material =
+    const pool =
       fresh.length === 0
         ? undefined
-        : await materialOf(drawing, same[0], read, { seed, count: fresh.length, avoid: [...used] }, missing);
-    const random = new SeededRandom(seed);
+        : await poolOf(drawing, same[0], read, { seed, count: fresh.length, avoid: [...used] }, missing);
     const code = (read?.judged ?? []).map(({ path, text }) => {
       const authors = authorship?.lines
         .get(path)
@@ -103,7 +108,7 @@ export async function drawExams(
     });
     for (const own of same) {
       const exam =
-        material && isNew(own)
+        pool && isNew(own)
           ? {
               attempt: attemptOf(term.book, own),
               earlier: earlierOf(own),
@@ -111,7 +116,7 @@ export async function drawExams(
               seed,
               code,
               missing,
-              questions: drawQuestions(material, used, random),
+              questions: drawQuestions(pool, used),
             }
           : saved.get(own.login);
       if (exam !== undefined) drawn.push({ own, exam, authorship });
@@ -148,8 +153,8 @@ async function readCode(
   }
 }
 
-/** Runs the code, and adds to `missing`. `count` is the number of students. */
-async function materialOf(
+/** All questions to draw from. Runs the code, and adds to `missing`. `count` is the number of students. */
+async function poolOf(
   { sandbox, term, lab }: Drawing,
   { graded }: StudentLabEntry,
   read: GradedFiles | undefined,
@@ -159,11 +164,12 @@ async function materialOf(
     avoid,
   }: { readonly seed: number; readonly count: number; readonly avoid: readonly string[] },
   missing: string[],
-): Promise<Material> {
-  const { scenarios = [], theory: pool = [] } = readOral(lab)?.questions ?? {};
-  const theory = pool.filter(({ stage }) => !stage || lab.manifest.stages?.some(({ id }) => id === stage));
-  if (read === undefined)
-    return { lab: lab.manifest, files: [], checks: [], bugs: [], predictions: [], theory };
+): Promise<readonly Question[]> {
+  const theory = new SeededRandom(seed)
+    .shuffle(readOral(lab)?.questions.theory ?? [])
+    .filter(({ stage }) => !stage || lab.manifest.stages?.some(({ id }) => id === stage))
+    .map(aboutTheory);
+  if (read === undefined) return theory;
   const result = graded?.load();
   // A question would reveal a hidden check or a secret seed to other students.
   const checks = (result?.checks ?? []).filter(
@@ -171,46 +177,32 @@ async function materialOf(
       wasRevealed(term, lab.manifest.id) ||
       (!one.hidden && (one.verdict === 'pass' || (result && endedPublicly(one, result)))),
   );
-  const passed = checks.filter(
-    ({ id, verdict, hidden, points }) =>
-      verdict === 'pass' &&
-      !hidden &&
-      points > 0 &&
-      lab.expected.some((one) => one.id === id) &&
-      modeOf(lab, id) === 'simulated',
+  const scope = scopeOf(lab, (id) => checks.some((one) => one.id === id && one.verdict === 'pass'));
+  // A bug that breaks the same requirement as a slip of their own would be hard to tell from it.
+  const slips = [...(result?.deductions ?? []), ...checks.flatMap(({ failure }) => failure ?? [])].map(
+    ({ requirement }) => requirement,
   );
   const plant = {
-    checks: passed.map(({ id }) => id),
+    ...scope,
+    topics: Object.fromEntries(Object.entries(scope.topics).filter(([id]) => !slips.includes(id))),
     seed,
     avoid,
-    changes: count * BUGS.changes,
-    removals: count * BUGS.removals,
+    changes: count * WANTED.changes,
+    removals: count * WANTED.removals,
+    predictions: count * WANTED.predictions,
   };
-  const wanted = scenarios.map(({ id }) => ({ id, change: {} }));
-  const { problem, runs, bugs, unfinished } = await runInSandbox(
+  const { problem, plants, unfinished } = await runInSandbox(
     sandbox,
     lab,
     read.judged,
-    wanted,
-    passed.length === 0 ? undefined : plant,
+    [],
+    scope.checks.length === 0 ? undefined : plant,
   );
-  if (problem !== undefined) missing.push(`No questions about runs: ${problem}.`);
+  const code = { lab, files: read.judged };
+  const planted = plants === undefined ? [] : aboutPlants(plants, code);
+  if (problem !== undefined) missing.push(`No questions about runs: ${problem.text}.`);
   else if (unfinished !== undefined) missing.push(`No bugs were planted: ${unfinished}.`);
-  else if (bugs.length < plant.changes + plant.removals)
-    missing.push('There are fewer questions, because few changes of this code break a short run.');
-  const predicted = scenarios.flatMap((scenario, i) => {
-    const run = runs[i];
-    if (run !== undefined && 'trace' in run) return predictions(scenario, run);
-    if (problem === undefined) missing.push(`No run of “${scenario.title}”: ${run?.reason}.`);
-    return [];
-  });
-  return {
-    lab: lab.manifest,
-    hints: result?.hints,
-    files: read.judged,
-    checks,
-    bugs,
-    predictions: predicted,
-    theory,
-  };
+  else if (!planted.some(({ kind }) => kind === 'planted-bug'))
+    missing.push('No bug was planted: no change of this code breaks a short run that it passes.');
+  return [...planted, ...aboutFailures(checks, result?.hints, code), ...theory];
 }

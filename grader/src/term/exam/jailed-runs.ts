@@ -14,11 +14,11 @@ const bundle = await bundleSubmission(files, exportsFor(manifest, 'simulated'));
 const problems = loadingProblems(structure, [bundle]);
 writeRecord({ type: 'inspected', problems });
 if (problems.length === 0) {
-  const made = await runScenarios(bundle.code, runs);
+  const made = runs.length === 0 ? undefined : await runScenarios(bundle.code, runs);
   for (const [run, { id }] of runs.entries())
-    writeRecord({ type: 'made', run, made: made.get(id) ?? NOT_REPORTED });
+    writeRecord({ type: 'made', run, made: made?.get(id) ?? NOT_REPORTED });
   if (plant !== undefined)
-    writeRecord({ type: 'planted', bugs: await plantBugs({ manifest, checks }, files, plant) });
+    writeRecord({ type: 'planted', plants: await plantBugs({ manifest, checks }, files, plant) });
 }
 writeRecord({ type: 'end' });
 process.exit(0);
@@ -49,7 +49,7 @@ async function runScenarios(
   return new Map(
     outcomes.map(({ trace, ...outcome }) => [
       outcome.id,
-      trace && isScenario(outcome.id) ? { trace } : toMadeRun(outcome),
+      trace && isScenario(outcome.id) ? { trace, verdict: outcome.verdict } : toMadeRun(outcome),
     ]),
   );
 }
@@ -63,10 +63,10 @@ function replayOf({ lost, crash, smaller }: WantedRun['change']): Replay {
 }
 
 function toMadeRun({ verdict, failure, reason }: Outcome): MadeRun {
-  if (verdict === 'pass') return { reason: 'the check passes', isPassed: true };
+  if (verdict === 'pass') return { reason: 'the check passes', verdict };
   if (failure === undefined) return reason === undefined ? NOT_REPORTED : { reason };
   const first = failure.message.split('\n')[0] ?? '';
   const { trace } = failure.run ?? {};
-  if (trace === undefined) return { reason: first };
-  return { trace, ...(failure.kind === 'property' ? {} : { broken: first }) };
+  if (trace === undefined) return { reason: first, verdict };
+  return { trace, verdict, ...(failure.kind === 'property' ? {} : { broken: first }) };
 }

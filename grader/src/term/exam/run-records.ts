@@ -1,22 +1,8 @@
-import { LabManifest, Replay, Trace } from 'harness/runtime';
+import { LabManifest, Outcome, Trace } from 'harness/runtime';
 import * as z from 'zod';
-import { PlantedBug, WantedBugs } from '../../judging/planted-bugs.ts';
+import { Change, FailingRun } from '../../feedback/questions/question.ts';
+import { Plants, WantedBugs } from '../../judging/planted-bugs.ts';
 import { ResultProblem } from '../../judging/result/schema.ts';
-
-/** A fault in a scenario. Only packets of earlier releases have one. */
-export const Change = z.object({
-  /** The `count`th message (from 0) between two nodes is lost. Nodes are given by their index in the trace. */
-  lost: z.object({ from: z.int(), to: z.int(), count: z.int() }).optional(),
-  /** A node crashes after this number of steps of all nodes. */
-  crash: z.object({ node: z.int(), afterSteps: z.int() }).optional(),
-  /** Quorums are smaller by one node. */
-  smaller: z.literal(true).optional(),
-});
-export type Change = z.infer<typeof Change>;
-
-/** Reproduces a failing run: by its values, or else by its seed. */
-export const FailingRun = z.object({ replay: Replay.optional(), seed: z.int().optional() });
-export type FailingRun = z.infer<typeof FailingRun>;
 
 /** A run to make: the scenario `id` with a change, or the failing run of the check `id`. */
 export const WantedRun = z.object({ id: z.string(), change: Change, failing: FailingRun.optional() });
@@ -36,8 +22,8 @@ export type OralRequest = z.infer<typeof OralRequest>;
 
 /** The trace of a run, with the error if the code crashed (`broken`); or the reason why there is none. */
 export const MadeRun = z.union([
-  z.object({ trace: Trace, broken: z.string().optional() }),
-  z.object({ reason: z.string(), isPassed: z.boolean().optional() }),
+  z.object({ trace: Trace, broken: z.string().optional(), verdict: Outcome.shape.verdict }),
+  z.object({ reason: z.string(), verdict: Outcome.shape.verdict.optional() }),
 ]);
 export type MadeRun = z.infer<typeof MadeRun>;
 
@@ -50,7 +36,7 @@ export const OralRecord = z.discriminatedUnion('type', [
   }),
   /** `run`: its index in the request. */
   z.object({ type: z.literal('made'), run: z.int().nonnegative(), made: MadeRun }),
-  z.object({ type: z.literal('planted'), bugs: z.array(PlantedBug) }),
+  z.object({ type: z.literal('planted'), plants: Plants }),
   /** The last record. */
   z.object({ type: z.literal('end') }),
 ]);

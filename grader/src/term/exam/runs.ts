@@ -3,7 +3,7 @@ import type { Lab } from '../../course/catalogue.ts';
 import { JUDGING_LIMITS } from '../../jail/recipe.ts';
 import { formatEnding } from '../../jail/run.ts';
 import type { Sandbox } from '../../jail/sandbox.ts';
-import type { PlantedBug, WantedBugs } from '../../judging/planted-bugs.ts';
+import type { Plants, WantedBugs } from '../../judging/planted-bugs.ts';
 import { plainText } from '../../plain-text.ts';
 import { readOral } from './lab-questions.ts';
 import { type MadeRun, OralRecord, type WantedRun } from './run-records.ts';
@@ -13,14 +13,12 @@ const WALL_MS = 1_200_000;
 const SILENCE_MS = 600_000;
 const MAX_REASON_LENGTH = 200;
 
-export type OralRun = Extract<MadeRun, { trace: unknown }>;
-
 interface Made {
-  /** Why the code can't run at all. */
-  readonly problem: string | undefined;
+  /** Why nothing ran: an error in the code, or a sandbox that broke down. */
+  readonly problem: { readonly text: string; readonly isOfCode: boolean } | undefined;
   /** In the order in which they were wanted. */
   readonly runs: readonly MadeRun[];
-  readonly bugs: readonly PlantedBug[];
+  readonly plants: Plants | undefined;
   /** Why the sandbox ended early. */
   readonly unfinished: string | undefined;
 }
@@ -51,20 +49,20 @@ export async function runInSandbox(
   const [first] = records;
   const [found] = first?.type === 'inspected' ? first.problems : [];
   const problem = found
-    ? `${found.path}:${found.line} ${plainText(found.message)}`
+    ? { text: `${found.path}:${found.line} ${plainText(found.message)}`, isOfCode: true }
     : first?.type === 'inspected'
       ? undefined
-      : reason;
+      : { text: reason, isOfCode: false };
   const valid = problem === undefined ? records : [];
   return {
     problem,
     runs: runs.map(
       (_, i) =>
         valid.flatMap((one) => (one.type === 'made' && one.run === i ? one.made : []))[0] ?? {
-          reason: problem ?? reason,
+          reason: problem?.text ?? reason,
         },
     ),
-    bugs: valid.flatMap((one) => (one.type === 'planted' ? one.bugs : [])),
+    plants: valid.find((one) => one.type === 'planted')?.plants,
     unfinished: records.at(-1)?.type === 'end' ? undefined : reason,
   };
 }

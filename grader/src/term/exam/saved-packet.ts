@@ -2,16 +2,15 @@ import { existsSync } from 'node:fs';
 import { LineChange, Trace } from 'harness/runtime';
 import * as z from 'zod';
 import { LAB_ID } from '../../course/policy/lab-id.ts';
+import { Change, FailingRun, Question } from '../../feedback/questions/question.ts';
 import { upgradePacket } from '../../files/formats/check-values.ts';
-import { anyVersion } from '../../files/formats/versions.ts';
+import { anyVersion, requireKnownVersion } from '../../files/formats/versions.ts';
 import { readJson } from '../../files/json.ts';
 import { UsageError } from '../../usage-error.ts';
-import { Question } from './question.ts';
-import { Change, FailingRun } from './run-records.ts';
 
-export const SCHEMA = 'oral-packet/4';
+export const SCHEMA = 'oral-packet/5';
 
-/** The fields of a packet that an exam requires. Packets of earlier releases lack them. */
+/** The fields of a packet that an exam requires. */
 const Exam = z.object({
   /** 1 until the student fails. */
   attempt: z.int(),
@@ -34,11 +33,12 @@ export type Exam = z.infer<typeof Exam>;
 /** Undefined if there is no packet, or one of an earlier release. */
 export function readExam(file: string): Exam | undefined {
   if (!existsSync(file)) return undefined;
-  const json = readJson(file, anyVersion(SCHEMA, z.looseObject({})), {
+  const json = readJson(file, z.looseObject({}), {
     limit: 'result',
     advice: 'Delete it, and write the packet again.',
   });
-  return Exam.safeParse(json).data;
+  requireKnownVersion(json.schema, file);
+  return json.schema === SCHEMA ? Exam.safeParse(json).data : undefined;
 }
 
 /** The fields of a packet that replaying requires. */

@@ -1,13 +1,14 @@
 import { rmSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { commandLine } from '../../course/command-line.ts';
+import { labName } from '../../course/policy/lab-id.ts';
 import { writeJson } from '../../files/json.ts';
 import { writeFile } from '../../files/write.ts';
 import { packetPath } from '../gradebook/folder/packet-files.ts';
-import { examinerPage } from './examiner-page.tsx';
 import type { Packet } from './packet.ts';
 import { pdfOf } from './pdf.ts';
-import { studentCopy, studentPage } from './student-copy.tsx';
+import { formatPoints, printedExam, studentPage } from './print.tsx';
+import { studentCopy } from './student-copy.ts';
 
 /** Writes the files of a packet into `folder`. Returns the paths of its pages. */
 export function writePacket(packet: Packet, folder: string, privateFolder: string): readonly string[] {
@@ -17,15 +18,28 @@ export function writePacket(packet: Packet, folder: string, privateFolder: strin
     login: packet.student.login,
   });
   const name = resolve(folder) === resolve(privateFolder, 'oral') ? packet.id : `${path}.json`;
-  const replay = (question: number): string =>
-    commandLine(
-      'oral',
-      `replay ${quote(name)} --question ${question} --private ${quote(resolve(privateFolder))}`,
-    );
+  const { lab, group, result, written, missing, questions } = packet;
+  const firstRun = questions.findIndex(({ run }) => run !== undefined) + 1;
+  const replay = `replay ${quote(name)} --question ${firstRun} --private ${quote(resolve(privateFolder))}`;
+  const { own = 0, ofGroup = 0 } = written?.share ?? {};
+  const share = ofGroup === 0 ? '' : ` · wrote ${Math.round((100 * own) / ofGroup)} % of the lines`;
+  const facts = [
+    `${group.name} · ${labName(lab.id)}: ${formatPoints(result)}${share}`,
+    ...[missing, result?.adjustments ?? [], written?.flags ?? []].flat(),
+    `Enter the outcome in marking.csv, row ${packet.id}.`,
+    ...(firstRun === 0 ? [] : [`To repeat a run: ${commandLine('oral', replay)}`]),
+  ];
   const copy = studentCopy(packet);
   const pages = [`${path}.html`, `${path}.student.html`] as const;
   writeJson(`${path}.json`, packet);
-  writeFile(pages[0], examinerPage(packet, replay));
+  writeFile(
+    pages[0],
+    printedExam(
+      packet.student.name,
+      facts,
+      questions.map((question) => ({ lab: lab.id, question })),
+    ),
+  );
   writeJson(`${path}.student.json`, copy);
   writeFile(pages[1], studentPage(copy));
   // Old PDFs would not match the new pages.

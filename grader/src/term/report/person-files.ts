@@ -6,6 +6,7 @@ import { readExactFile, tableFiles } from '../../files/csv.ts';
 import { requireKnownVersion } from '../../files/formats/versions.ts';
 import { parseValidJson } from '../../files/json.ts';
 import { readInput } from '../../files/limits.ts';
+import { draftsOf } from '../exam/room/drafts.ts';
 import { childrenOf } from '../gradebook/actions/archive.ts';
 import { comparisonOf } from '../gradebook/attention/copying.ts';
 import type { Book, OwnerWork } from '../gradebook/book/book.ts';
@@ -21,7 +22,7 @@ const Packet = z.object({
   written: z.object({ share: z.unknown() }).optional(),
 });
 
-/** The data about the oral exams of one student: rows of the marking sheet, and packets without data about others. */
+/** The data about the oral exams of one student: rows of the marking sheet, packets without data about others, and drafts. */
 export function oralOf({ folder }: Book, login: string): readonly object[] {
   const marking = tableFiles(join(folder, 'oral', 'marking.csv')).flatMap(
     (path) => readExactFile(path, []).rows,
@@ -48,7 +49,7 @@ export function oralOf({ folder }: Book, login: string): readonly object[] {
       return [{ packet: id, file, seed, questions: questions.length, written: written?.share }];
     }),
   );
-  return [...rows, ...packets];
+  return [...rows, ...packets, ...draftsOf(folder, login)];
 }
 
 /** The similarity of a student's submissions to others, without their names. */

@@ -103,7 +103,7 @@ export async function serveReport({
     decide(folder, book.course, { ...row, name: owner, request }, key);
     return { location: `report/${workPath({ lab, owner })}#adjustments` };
   };
-  const server = await serveLocally({ answer });
+  const server = await serveLocally({ answer, connect: room.connect });
   return { ...server, close: () => room.close().then(server.close) };
 }
 

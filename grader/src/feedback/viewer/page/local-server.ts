@@ -12,7 +12,7 @@ export type Answer =
   | { readonly type: string; readonly body: string | Buffer }
   | { readonly location: string };
 
-interface Handlers {
+export interface Handlers {
   /** Answers a request for a path below the token. `form`: the fields of a submitted form. Undefined if there is no such page. */
   readonly answer: (path: string, form?: URLSearchParams) => Promise<Answer | undefined>;
   /** Accepts a WebSocket of a page of this server. */

@@ -1,239 +1,279 @@
+/** The examiner's page: the questions on the left, the student's view in the middle, and the key on the right. */
 import { randomUUID } from 'node:crypto';
 import type { JSX } from 'preact';
+import { render } from 'preact-render-to-string';
 import { labName } from '../../../course/policy/lab-id.ts';
-import { Table } from '../../../feedback/viewer/page/data-table.tsx';
-import { plainText } from '../../../plain-text.ts';
+import { hintsOf, KINDS } from '../../../feedback/questions/question.ts';
+import { counted, label, plainText } from '../../../plain-text.ts';
 import { isAboutCopying } from '../../gradebook/attention/finding.ts';
-import { formatScore } from '../../gradebook/scores/score.ts';
 import { MARKS, ORAL_KINDS } from '../../gradebook/tables/attempts.ts';
-import type { StudentLabEntry, Term } from '../../gradebook/term.ts';
-import { Given } from '../exhibits.tsx';
-import type { Question } from '../question.ts';
-import type { Exam } from '../saved-packet.ts';
-import { Files, renderRoom, SteppedRun } from './parts.tsx';
-import { type Examinee, examinedLabs, examineeOf, examOf, needsQuestions } from './queue.ts';
+import { formatTopic, Key } from '../question-view.tsx';
+import { readDraft, type Sitting } from './drafts.ts';
+import type { Action } from './messages.ts';
+import { renderRoom } from './page.tsx';
+import { type Agenda, type Entry, needsQuestions } from './queue.ts';
+import { AttemptView, pathOf, SERVER_GONE, WindowLink } from './queue-page.tsx';
+import type { Session } from './session.ts';
+import { Stage } from './stage.tsx';
 
-const SCRIPT = `
-const form = document.querySelector('form.exam');
-const questions = all('.question');
-const draft = JSON.parse(sessionStorage.getItem(form.dataset.draft) ?? '{}');
-for (const [name, value] of Object.entries(draft)) if (name !== 'form' && form.elements[name]) form.elements[name].value = value;
-let index = draft.index ?? 0;
-const save = () => sessionStorage.setItem(form.dataset.draft, JSON.stringify({ ...Object.fromEntries(new FormData(form)), index }));
-let shown;
-function open(next, isShown) {
-  index = Math.max(0, Math.min(questions.length - 1, next));
-  const question = questions[index];
-  if (!question) return;
-  for (const other of questions) other.open = other === question;
-  for (const code of all('[data-lab]')) code.hidden = !question.id.startsWith(code.dataset.lab + '-');
-  choose(all('[data-lab]:not([hidden]) .line').find((line) => line.dataset.at === question.dataset.line));
-  document.querySelector('.chosen')?.scrollIntoView({ block: 'center' });
-  question.scrollIntoView({ block: 'nearest' });
-  if (isShown) {
-    shown = question;
-    ask(form.dataset.show, { question: question.id });
-  }
-  save();
-}
-for (const [i, question] of questions.entries())
-  question.querySelector('summary').onclick = (event) => {
-    event.preventDefault();
-    open(i, true);
-  };
-form.oninput = save;
-addEventListener('keydown', (event) => {
-  if (isTyping(event)) return;
-  const mark = all('input', questions[index])[Number(event.key) - 1];
-  if (mark) mark.checked = true;
-  if (mark || event.key === 'j' || event.key === 'k') open(index + (event.key === 'k' ? -1 : 1));
-  if (event.key === 's') open(index, true);
-});
-every(1000, async () => {
-  const output = (shown ?? questions[index])?.querySelector('.repaired');
-  if (output) output.value = await ask('repair');
-});
-open(index);`;
+const MARK_COLORS = { right: 'ok', partly: 'warn', wrong: 'bad' };
+const MAX_NOTE = 200;
 
-const pathOf = ({ entry }: Examinee): string => encodeURIComponent(entry.student.login);
+const doing = (action: Action): { 'data-action': string } => ({ 'data-action': JSON.stringify(action) });
+const capitalized = (word: string): string => word.charAt(0).toUpperCase() + word.slice(1);
 
-const coveredLabs = (term: Term): string => examinedLabs(term).map(labName).join(', ');
-
-function Links({ window }: { readonly window: string }): JSX.Element {
-  return (
-    <p>
-      <a href="../report/index.html">Report</a> · <a href="index.html">Queue</a> ·{' '}
-      <a href={window} target="student" rel="noreferrer">
-        Open the student’s window
-      </a>
-    </p>
-  );
+/** Such as `north · Lab 3: 100, Lab 4: 96 points · attempt 1 · wrote 61 % of the lines`. */
+export function factsOf({ examinee: { entry, attempts } }: Sitting, { labs }: Agenda): string {
+  const authors = labs
+    .flatMap(({ exam }) => exam?.code ?? [])
+    .flatMap((file) => file.authors)
+    .filter((author) => author !== 'starter');
+  const share = authors.filter((author) => author === entry.student.login).length / authors.length;
+  const scores = labs.map(({ own }) => `${labName(own.work.lab)}: ${own.score.current.points ?? 'no'}`);
+  return [
+    labs.at(-1)?.own.work.owner,
+    scores.length > 0 && `${scores.join(', ')} points`,
+    `attempt ${1 + attempts.filter(({ outcome }) => outcome === 'failed').length}`,
+    authors.length > 0 && `wrote ${Math.round(100 * share)} % of the lines`,
+  ]
+    .filter(Boolean)
+    .join(' · ');
 }
 
-/** Those who have yet to pass come first, and partners stay together. */
-export function queuePage(term: Term, window: string): string {
-  const groupOf = ({ labs }: Examinee): string => labs.at(-1)?.work.owner ?? '';
-  const rows = term.students
-    .map((entry) => examineeOf(term, entry))
-    .sort((a, b) => Number(a.isPassed) - Number(b.isPassed) || groupOf(a).localeCompare(groupOf(b), 'en'));
-  return renderRoom(
-    'Oral exams',
-    <main class="queue">
-      <Links window={window} />
-      <h1>Oral exams</h1>
-      <p>
-        {rows.filter(({ isPassed }) => isPassed).length} of {rows.length} have passed. The exam covers{' '}
-        {coveredLabs(term)}.
-      </p>
-      <Table
-        rows={rows}
-        columns={[
-          {
-            title: 'Student',
-            cell: (one) => <a href={`${pathOf(one)}.html`}>{plainText(one.entry.student.name)}</a>,
-          },
-          { title: 'Group', cell: groupOf },
-          {
-            title: 'Labs',
-            cell: ({ labs }) => labs.map(({ work }) => labName(work.lab)).join(', ') || 'none is graded',
-          },
-          {
-            title: 'Attempts',
-            cell: ({ attempts }) =>
-              attempts.map(({ outcome, by }) => `${outcome} (${plainText(by)})`).join(', ') || 'waiting',
-          },
-        ]}
-      />
-    </main>,
-  );
-}
-
-export function examPage(term: Term, examinee: Examinee, window: string): string {
-  const { entry, attempts } = examinee;
+export function examPage(sitting: Sitting, agenda: Agenda, window: string): string {
+  const { entry, attempts } = sitting.examinee;
   const { name, login } = entry.student;
-  const labs = examinee.labs.map((own) => ({ own, exam: examOf(term, own) }));
+  const draft = readDraft(sitting);
+  const meanwhile = attempts.filter(({ id }) => !draft.known.includes(id));
   return renderRoom(
     `Oral exam of ${name}`,
-    <main class="room">
-      <div>
-        <Links window={window} />
+    <div class="room" data-role="examiner" data-login={login} data-window={window}>
+      <header>
+        <a href="index.html">← Queue</a>
         <h1>{plainText(name)}</h1>
-        {attempts.map(({ at, by, outcome, note }) => (
-          <p class="soft">{plainText(`${at.slice(0, 10)}, ${by}: ${outcome}. ${note}`)}</p>
-        ))}
-        {labs.length === 0 && (
-          <p class="warn">There are no questions: nothing is graded in {coveredLabs(term)}.</p>
-        )}
-        {labs.some(({ exam }) => needsQuestions(exam)) && (
-          <form method="post" action={`${pathOf(examinee)}.prepare`}>
-            <button type="submit" class="primary">
-              Prepare the questions
-            </button>{' '}
-            This runs the code, and can take a minute.
-          </form>
-        )}
-        <form
-          class="exam"
-          method="post"
-          action={`${pathOf(examinee)}.record`}
-          data-show={`${pathOf(examinee)}.show`}
-          data-draft={[login, attempts.length, ...labs.map(({ exam }) => exam?.seed)].join()}
-        >
+        <span class="soft">{plainText(factsOf(sitting, agenda))}</span>
+        <a href={pathOf(login, 'print')} target="_blank" rel="noreferrer">
+          Print
+        </a>
+        <WindowLink window={window} />
+        <time>
+          <span id="clock" data-minutes={agenda.minutes}>
+            00:00
+          </span>{' '}
+          of {agenda.minutes}:00
+        </time>
+      </header>
+      <nav>
+        <div id="list" />
+        <button type="button" class="question more" popovertarget="others">
+          Other questions, code and authors…
+        </button>
+        <div id="others" popover="auto" />
+        <form class="end outcome" method="post" action={pathOf(login, 'record')}>
           <input type="hidden" name="form" value={randomUUID()} />
-          <p class="soft">
-            A click or S shows a question in the student’s window. 1, 2 and 3 mark it. J and K go to another
-            one. ← and → step through its run.
-          </p>
-          {labs.map(({ own, exam }) => exam && <LabQuestions own={own} exam={exam} />)}
-          <h2>Outcome</h2>
-          <label>
-            Private note
-            <textarea name="note" maxLength={2000} />
-          </label>
-          <label>
-            Comment for the student
-            <textarea name="comment" maxLength={2000} />
-          </label>
-          <fieldset>
+          <input type="hidden" name="shown" value={attempts.map(({ id }) => id).join(' ')} />
+          {meanwhile.map(({ by, outcome }) => (
+            <b class="bad" role="alert">
+              {plainText(`${by} has recorded “${outcome}” meanwhile. Yours is not recorded yet.`)}
+            </b>
+          ))}
+          <textarea
+            name="note"
+            rows={2}
+            maxLength={2000}
+            placeholder="Private note"
+            aria-label="Private note"
+            value={draft.note}
+          />
+          <textarea
+            name="comment"
+            rows={2}
+            maxLength={2000}
+            placeholder="Comment for the student"
+            aria-label="Comment for the student"
+            value={draft.comment}
+          />
+          <div class="row">
             {Object.keys(ORAL_KINDS).map((outcome) => (
               <label>
-                <input type="radio" name="outcome" value={outcome} required /> {outcome}
+                <input
+                  type="radio"
+                  name="outcome"
+                  value={outcome}
+                  checked={outcome === draft.outcome}
+                  required
+                />
+                {capitalized(outcome)}
               </label>
             ))}
-          </fieldset>
-          <button type="submit" class="primary">
-            Record
-          </button>
-        </form>
-      </div>
-      <div>
-        {labs.map(({ own, exam }) => (
-          <div data-lab={own.work.lab}>
-            <Files files={exam?.code ?? []} />
           </div>
-        ))}
-      </div>
-    </main>,
-    SCRIPT,
+          <button type="submit" class="primary">
+            {meanwhile.length === 0 ? 'Record' : 'Record as a further attempt'}
+          </button>
+          <div id="saved" />
+        </form>
+      </nav>
+      <main class="stage">
+        <div id="live" />
+        <Stage />
+      </main>
+      <aside id="key" />
+    </div>,
+    SERVER_GONE,
   );
 }
 
-function LabQuestions({
-  own: { work, score, findings, login },
-  exam,
+/** The HTML of the elements that only the examiner has. */
+export function examinerParts(
+  session: Session,
+  hasWindow: boolean,
+  error: string | undefined,
+): Readonly<Record<string, string>> {
+  const { agenda, draft, entry } = session;
+  const listed = [
+    ...agenda.plan,
+    ...agenda.entries.filter(
+      (one) => !agenda.plan.includes(one) && (one === entry || one.id in draft.answers),
+    ),
+  ];
+  const button = (one: Entry, number = ''): JSX.Element => {
+    const { mark } = draft.answers[one.id] ?? {};
+    return (
+      <button
+        type="button"
+        class="question"
+        aria-current={one === entry}
+        {...doing({ type: 'show', id: one.id })}
+      >
+        {mark && <i class={MARK_COLORS[mark]}>{mark}</i>}
+        {number + KINDS[one.question.kind].title}
+        <small>{formatTopic(one.lab, one.question)}</small>
+      </button>
+    );
+  };
+  const others = agenda.labs.map(({ own: { work }, exam }) => (
+    <section>
+      {agenda.entries
+        .filter((one) => one.lab === work.lab && !listed.includes(one))
+        .map((one) => button(one))}
+      {exam && (
+        <button type="button" class="question" {...doing({ type: 'show', id: work.lab })}>
+          Code and authors<small>{labName(work.lab)} · git’s authors are a hint, not proof</small>
+        </button>
+      )}
+    </section>
+  ));
+  const hasDraft = session.seconds !== undefined || `${draft.note}${draft.comment}${draft.outcome}` !== '';
+  return {
+    list: listed.map((one, i) => render(button(one, `${i + 1}. `))).join(''),
+    others: render(<div>{others}</div>),
+    key: render(
+      entry === undefined ? <Overview session={session} /> : <Marking entry={entry} session={session} />,
+    ),
+    live: render(
+      hasWindow ? (
+        <span class="ok">● The student sees this column, and nothing else</span>
+      ) : (
+        <span class="warn">○ The student’s window is not open</span>
+      ),
+    ),
+    saved: render(
+      error === undefined ? (
+        <small>{hasDraft && 'Draft saved'}</small>
+      ) : (
+        <b class="bad">{plainText(error)}</b>
+      ),
+    ),
+  };
+}
+
+function Marking({
+  entry: { id, question },
+  session,
 }: {
-  readonly own: StudentLabEntry;
-  readonly exam: Exam;
+  readonly entry: Entry;
+  readonly session: Session;
 }): JSX.Element {
-  const authors = exam.code.flatMap((file) => file.authors).filter((author) => author !== 'starter');
-  const share =
-    authors.length === 0
-      ? ''
-      : ` · git: ${authors.filter((author) => author === login).length} of ${authors.length} lines`;
+  const { hints: given = [] } = session.draft.answers[id] ?? {};
+  const hints = hintsOf(question);
+  const repair = session.shown?.repair;
   return (
     <>
-      <h2>{labName(work.lab)}</h2>
-      <p class="soft">
-        {plainText([`${work.owner} · ${formatScore(score.current)}${share}.`, ...exam.missing].join(' '))}
-      </p>
-      {findings.filter(isAboutCopying).map(({ text, owners = [], pair }) => (
-        <p class="warn">
-          {plainText(pair ? `${owners.join(' and ')}: ${text}` : text)}{' '}
-          {pair?.page && <a href={`../similarity/${work.lab}/${pair.page}`}>Compare</a>}
-        </p>
-      ))}
-      {exam.questions.map((question, i) => (
-        <QuestionCard id={`${work.lab}-${i}`} question={question} />
-      ))}
+      <h3>Key</h3>
+      <Key question={question} />
+      {hints.length > 0 && <h3>If they are stuck</h3>}
+      <div class="row">
+        {hints.map((hint) => (
+          <button type="button" disabled={given.includes(hint)} {...doing({ type: 'hint', id, hint })}>
+            Show the {hint}
+          </button>
+        ))}
+      </div>
+      {repair && <h3>Their repair</h3>}
+      {repair && <code>{label(repair.line, MAX_NOTE)}</code>}
+      <div class="end row marks">
+        {MARKS.map((mark, i) => (
+          <button type="button" {...doing({ type: 'mark', id, mark })}>
+            {capitalized(mark)} <kbd class="soft">{i + 1}</kbd>
+          </button>
+        ))}
+      </div>
     </>
   );
 }
 
-function QuestionCard({
-  id,
-  question: { kind, question, given, good, run, change, snippet },
-}: {
-  readonly id: string;
-  readonly question: Question;
-}): JSX.Element {
+/** Before the first question, and after the last. */
+function Overview({ session: { sitting, agenda, draft } }: { readonly session: Session }): JSX.Element {
+  const { entry, attempts } = sitting.examinee;
+  const next = agenda.plan.find(({ id }) => draft.answers[id]?.mark === undefined);
+  const missing = new Set(
+    agenda.labs.flatMap(
+      ({ own, exam }) => exam?.missing.map((text) => `${labName(own.work.lab)}: ${text}`) ?? [],
+    ),
+  );
   return (
-    <details class="question" id={id} data-line={`${change?.line ?? snippet?.marked} ${snippet?.path}`}>
-      <summary>{plainText(question)}</summary>
-      <ul class="key">
-        {good.map((line) => (
-          <li>{plainText(line)}</li>
-        ))}
-      </ul>
-      {kind === 'planted-bug' && <output class="repaired" />}
-      <fieldset>
-        {MARKS.map((mark, i) => (
-          <label>
-            <input type="radio" name={id} value={mark} /> {mark} <kbd class="soft">{i + 1}</kbd>
-          </label>
-        ))}
-      </fieldset>
-      <Given lines={given} />
-      {run && kind !== 'predict' && <SteppedRun trace={run.trace} />}
-    </details>
+    <>
+      {agenda.labs.length === 0 && <p class="warn">There are no questions: no examined lab is graded.</p>}
+      {next && (
+        <button type="button" class="primary" {...doing({ type: 'show', id: next.id })}>
+          {draft.shown === undefined ? `Start: ${counted(agenda.plan.length, 'question')}` : 'Next question'}
+        </button>
+      )}
+      {agenda.plan.length > 0 && next === undefined && (
+        <p>All questions are marked. Record the outcome, or ask another.</p>
+      )}
+      {agenda.labs.some(({ exam }) => needsQuestions(exam)) && (
+        <form class="prepare row" method="post" action={pathOf(entry.student.login, 'prepare')}>
+          <button type="submit" class={agenda.plan.length === 0 ? 'primary' : undefined}>
+            {agenda.labs.every(({ exam }) => exam) ? 'Prepare the questions again' : 'Prepare the questions'}
+          </button>
+        </form>
+      )}
+      {[...missing].map((text) => (
+        <p class="soft">{label(text, MAX_NOTE)}</p>
+      ))}
+      {agenda.labs.flatMap(({ own: { work, findings } }) =>
+        findings.filter(isAboutCopying).map(({ text, owners = [], pair }) => (
+          <p class="warn">
+            {plainText(`${labName(work.lab)}: ${pair ? `${owners.join(' and ')}: ` : ''}${text}`)}{' '}
+            {pair?.page && (
+              <a href={`../similarity/${work.lab}/${pair.page}`} target="_blank" rel="noreferrer">
+                Compare
+              </a>
+            )}
+          </p>
+        )),
+      )}
+      {attempts.length > 0 && <h3>Recorded</h3>}
+      {attempts.map((attempt) => (
+        <div>
+          <AttemptView attempt={attempt} />
+          <small>{plainText(attempt.note)}</small>
+          {attempt.marks.map(([topic, mark, hints]) => (
+            <small>{plainText(`${topic}: ${mark}${hints ? `; shown: ${hints.join(', ')}` : ''}`)}</small>
+          ))}
+        </div>
+      ))}
+    </>
   );
 }

@@ -1,8 +1,12 @@
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { labNumbers } from '../../../course/catalogue.ts';
+import type { Question } from '../../../feedback/questions/question.ts';
+import { sha256 } from '../../../files/hash.ts';
 import { type Attempt, attemptsIn, decisiveExam } from '../../gradebook/tables/attempts.ts';
 import type { StudentEntry, StudentLabEntry, Term } from '../../gradebook/term.ts';
-import { isCurrent, savedExam } from '../draw.ts';
+import { isCurrent, packetFile, savedExam } from '../draw.ts';
+import { DEFAULT_MINUTES, planExam } from '../plan.ts';
 import type { Exam } from '../saved-packet.ts';
 
 export interface Examinee {
@@ -12,30 +16,58 @@ export interface Examinee {
   readonly labs: readonly StudentLabEntry[];
 }
 
-/** The labs that an exam is about: the group labs or, in a course without any, all that have points. */
-export function examinedLabs({ book: { course } }: Term): string[] {
-  const labs = course.labs.filter(({ id }) => labNumbers().some((number) => id === `lab${number}`));
-  const choices = [
-    labs.filter(({ work }) => work === 'group'),
-    labs.filter(({ grading }) => grading === 'points'),
-    labs,
-  ];
-  return choices.find(({ length }) => length > 0)?.map(({ id }) => id) ?? [];
+export interface Entry {
+  /** The same for the same question, also after the questions are prepared again. */
+  readonly id: string;
+  readonly lab: string;
+  readonly question: Question;
+  readonly exam: Exam;
+  readonly own: StudentLabEntry;
 }
 
+/** What a student can be asked. */
+export interface Agenda {
+  /** A lab has no exam until the questions for this attempt are prepared. */
+  readonly labs: readonly { readonly own: StudentLabEntry; readonly exam: Exam | undefined }[];
+  readonly entries: readonly Entry[];
+  /** The entries of the ready exam. */
+  readonly plan: readonly Entry[];
+  readonly minutes: number;
+}
+
+/** The labs that an exam is about: those that have groups or points or, without any, all. */
+export function examinedLabs({ book: { course } }: Term): string[] {
+  const labs = course.labs.filter(({ id }) => labNumbers().some((number) => id === `lab${number}`));
+  const major = labs.filter(({ work, grading }) => work === 'group' || grading === 'points');
+  return (major.length > 0 ? major : labs).map(({ id }) => id);
+}
+
+/** Another lab is examined too once `oral --lab` has written a packet for it. */
 export function examineeOf(term: Term, entry: StudentEntry): Examinee {
   const rows = term.book.adjustments.filter(({ login }) => login === entry.student.login);
+  const examined = examinedLabs(term);
   const labs = entry.labs.filter(
-    ({ work, graded }) => graded !== undefined && examinedLabs(term).includes(work.lab),
+    (own) =>
+      own.graded !== undefined &&
+      (examined.includes(own.work.lab) || existsSync(packetFile(join(term.book.folder, 'oral'), own))),
   );
   const attempts = attemptsIn(rows).filter(({ isOral }) => isOral);
   return { entry, labs, attempts, isPassed: decisiveExam(rows)?.outcome === 'passed' };
 }
 
-/** Undefined until the questions for this attempt are prepared. */
-export function examOf({ book }: Term, own: StudentLabEntry): Exam | undefined {
-  const exam = savedExam(join(book.folder, 'oral'), own);
-  return isCurrent(exam, book, own) ? exam : undefined;
+export function agendaOf({ book }: Term, examinee: Examinee): Agenda {
+  const labs = examinee.labs.map((own) => {
+    const exam = savedExam(join(book.folder, 'oral'), own);
+    return { own, exam: isCurrent(exam, book, own) ? exam : undefined };
+  });
+  const entries = labs.flatMap(({ own, exam }) => {
+    const { lab } = own.work;
+    const idOf = ({ question, given, change }: Question): string =>
+      sha256(JSON.stringify([lab, question, given, change])).slice(0, 12);
+    return exam?.questions.map((question) => ({ id: idOf(question), lab, question, exam, own })) ?? [];
+  });
+  const minutes = book.course.oralExamMinutes ?? DEFAULT_MINUTES;
+  return { labs, entries, plan: planExam(entries, minutes), minutes };
 }
 
 /** Also if no bug was planted: the jail may have been too slow, or the repository out of reach. */

@@ -1,0 +1,109 @@
+import { LineChange, Lines, Replay, Trace } from 'harness/runtime';
+import * as z from 'zod';
+import type { Explanation } from '../explanation/explanation.ts';
+import { Story, shownStory } from './story.ts';
+
+/** An excerpt of the group's code, for paper. */
+const Snippet = z.object({
+  path: z.string(),
+  /** 1-based. */
+  line: z.int(),
+  endLine: z.int(),
+  text: z.string(),
+  /** The line that the question is about. */
+  marked: z.int().optional(),
+});
+export type Snippet = z.infer<typeof Snippet>;
+
+/** A fault in a scenario. Only packets of earlier releases have one. */
+export const Change = z.object({
+  /** The `count`th message (from 0) between two nodes is lost. Nodes are given by their index in the trace. */
+  lost: z.object({ from: z.int(), to: z.int(), count: z.int() }).optional(),
+  /** A node crashes after this number of steps of all nodes. */
+  crash: z.object({ node: z.int(), afterSteps: z.int() }).optional(),
+  /** Quorums are smaller by one node. */
+  smaller: z.literal(true).optional(),
+});
+export type Change = z.infer<typeof Change>;
+
+/** Reproduces a failing run: by its values, or else by its seed. */
+export const FailingRun = z.object({ replay: Replay.optional(), seed: z.int().optional() });
+export type FailingRun = z.infer<typeof FailingRun>;
+
+const ShownRun = z.object({
+  /** The id of a check. */
+  scenario: z.string(),
+  setting: z.string(),
+  trace: Trace,
+  change: Change,
+  failing: FailingRun.optional(),
+});
+
+/** Each kind of question, with the minutes for answering it. */
+export const KINDS = {
+  'planted-bug': { title: 'Find the bug', minutes: 5 },
+  'needed-line': { title: 'Why is this line needed?', minutes: 4 },
+  predict: { title: 'Predict', minutes: 2 },
+  'failed-check': { title: 'Own bug', minutes: 4 },
+  theory: { title: 'Theory', minutes: 3 },
+} as const;
+
+export const HINTS = ['step', 'function', 'run'] as const;
+export type Hint = (typeof HINTS)[number];
+
+/** The student sees only what `forStudent` returns. Texts have code in backticks. */
+export const Question = z.object({
+  kind: z.enum(['planted-bug', 'needed-line', 'predict', 'failed-check', 'theory']),
+  /** Equal for questions that the same student or a partner should not get again. */
+  subject: z.string(),
+  /** A few words, such as `the value to propose`. */
+  topic: z.string(),
+  question: z.string(),
+  /** Lines that belong to the question, such as the state of a node. */
+  given: z.array(z.string()).readonly().optional(),
+  /** The key. */
+  good: z.array(z.string()).readonly(),
+  story: Story.optional(),
+  snippet: Snippet.optional(),
+  /** Where the code opens. */
+  start: z.object({ path: z.string(), line: z.int() }).optional(),
+  /** The code that has the mistake, for a hint. */
+  fn: Lines.optional(),
+  /** With this change of the code, the run goes wrong. */
+  change: LineChange.optional(),
+  run: ShownRun.optional(),
+});
+export type Question = z.infer<typeof Question>;
+
+export interface Asked extends Pick<Question, 'kind' | 'question' | 'given' | 'snippet' | 'start'> {
+  readonly story?: Explanation | undefined;
+  /** The lines to highlight. */
+  readonly marked?: z.infer<typeof Lines> | undefined;
+}
+
+/** In the order in which they narrow the search. */
+export function hintsOf({ kind, story, fn }: Question): readonly Hint[] {
+  if (story === undefined) return [];
+  if (kind === 'needed-line') return ['run'];
+  return [
+    ...(story.steps.some(({ isKey }) => isKey) ? ['step' as const] : []),
+    ...(fn ? ['function' as const] : []),
+  ];
+}
+
+export function forStudent(all: Question, hints: readonly Hint[] = []): Asked {
+  const { kind, question, given, snippet, story, fn, start } = all;
+  const line = snippet?.marked;
+  const marked = hints.includes('function')
+    ? fn
+    : snippet && line !== undefined
+      ? { path: snippet.path, line, endLine: line }
+      : undefined;
+  // There, the run is the answer.
+  const isHidden = kind === 'needed-line' && !hints.includes('run');
+  return {
+    ...{ kind, question, given, snippet, marked },
+    start: marked ?? start,
+    story: story && !isHidden ? shownStory(story, hints.includes('step')) : undefined,
+  };
+}

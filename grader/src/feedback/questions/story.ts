@@ -1,0 +1,60 @@
+/** The explanation of a failure as a question tells it: without a line of code, and at first without its wrong step. */
+import * as z from 'zod';
+import type { CheckFailure } from '../../judging/result/schema.ts';
+import { type Explanation, explain, sentenceOf } from '../explanation/explanation.ts';
+
+export const Story = z.object({
+  /** What goes wrong first. */
+  sentence: z.string(),
+  steps: z
+    .array(
+      z.object({
+        steps: z.array(z.int()).readonly(),
+        at: z.string(),
+        text: z.string(),
+        note: z.string(),
+        isKey: z.boolean(),
+        rank: z.int(),
+      }),
+    )
+    .readonly(),
+});
+export type Story = z.infer<typeof Story>;
+
+/** What fits above the code on a small screen, and into one screen of a terminal. */
+const ROOM = { lines: 13, characters: 90 };
+
+/** Undefined if the failure has no run, or one that is too long to tell. */
+export function storyOf(failure: CheckFailure, lab: { readonly id: string }): Story | undefined {
+  const { run, guarantee } = failure;
+  if (run?.trace === undefined) return undefined;
+  const { trace, firstViolation: wrong, evidence } = run;
+  const { place: _, ignored: __, ...rest } = failure;
+  const unplaced = {
+    ...rest,
+    run: { ...run, trace: { ...trace, steps: trace.steps.map(({ details: _details, ...step }) => step) } },
+  };
+  const blamed = [
+    wrong?.step,
+    ...(evidence?.steps ?? []).flatMap(({ role, step }) => (role === 'cause' ? step : [])),
+  ];
+  const steps = explain(unplaced, undefined, { lab, isDetailed: true }).steps.map((row) => {
+    const isBlamed = row.steps.some((step) => blamed.includes(step));
+    // Other notes are facts of the run, such as how often a step repeats.
+    return { ...row, note: isBlamed ? '' : row.note, isKey: wrong === undefined ? row.isKey : isBlamed };
+  });
+  const lineCount = steps.reduce(
+    (sum, { text, note }) => sum + Math.ceil((text + note).length / ROOM.characters),
+    0,
+  );
+  if (steps.length === 0 || lineCount > ROOM.lines) return undefined;
+  return { sentence: sentenceOf({ ...failure, guarantee: wrong ? undefined : guarantee }), steps };
+}
+
+export function shownStory({ sentence, steps }: Story, showsWrongStep: boolean): Explanation {
+  return {
+    sentence: showsWrongStep ? sentence : '',
+    steps: steps.map((row) => ({ ...row, isKey: row.isKey && showsWrongStep })),
+    ...{ calls: [], nodes: [], marks: [] },
+  };
+}

@@ -1,0 +1,118 @@
+/** The print view of an exam, and the two lists that `oral` writes beside it. */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import type { ComponentChildren, JSX } from 'preact';
+import { labName } from '../../course/policy/lab-id.ts';
+import { forStudent, KINDS, type Question, type Snippet } from '../../feedback/questions/question.ts';
+import { CodeView } from '../../feedback/viewer/code/code-view.tsx';
+import { linesOf } from '../../feedback/viewer/code/excerpts.ts';
+import { Prose } from '../../feedback/viewer/code/prose.tsx';
+import { renderDocument } from '../../feedback/viewer/page/document.tsx';
+import { readExactFile } from '../../files/csv.ts';
+import { label, plainText } from '../../plain-text.ts';
+import { MARKS } from '../gradebook/tables/attempts.ts';
+import { AskedView, formatTopic, Key, QUESTION_STYLE } from './question-view.tsx';
+import type { StudentCopy } from './student-copy.ts';
+
+const STYLE = `${QUESTION_STYLE}
+main,body>footer{max-width:190mm;margin:0 auto;padding:4mm;font-size:14px;overflow-wrap:anywhere}body>footer{color:var(--soft)}
+h3{margin:0}section{margin-top:4mm;break-inside:avoid}section>p{margin:1mm 0}.boxes{float:right;font-weight:400}.code-file{margin-top:3mm}.shown{margin-top:10mm}
+@page{size:A4;margin:12mm}@media print{main{padding:0}body>footer{display:none}.shown{break-before:page;margin:0}}`;
+
+/** Few lines are longer, but some files are generated. */
+const MAX_LINE_LENGTH = 210;
+
+/** The examiner keeps the questions with their keys. Each page after them is for the student. */
+export function printedExam(
+  name: string,
+  facts: readonly string[],
+  questions: readonly { readonly lab: string; readonly question: Question }[],
+): string {
+  const boxes = (titles: readonly string[]): string => titles.map((title) => `☐ ${title}`).join(' ');
+  return page(name, facts, [
+    questions.map(({ lab, question }, i) => (
+      <section>
+        <p>
+          <span class="boxes">{boxes(MARKS)}</span>
+          <b>{`${i + 1}. ${KINDS[question.kind].title}`}</b>{' '}
+          <span class="soft">{formatTopic(lab, question)}</span>
+        </p>
+        <p>
+          <Prose text={question.question} />
+        </p>
+        <Key question={question} />
+      </section>
+    )),
+    <section>{boxes(['passed', 'failed', 'absent'])}</section>,
+    questions.map(({ question }, i) => {
+      const asked = forStudent(question);
+      return question.kind === 'theory' ? null : (
+        <section class="shown">
+          <AskedView asked={{ ...asked, question: `${i + 1}. ${asked.question}` }} />
+          {asked.snippet && <Excerpt snippet={asked.snippet} />}
+        </section>
+      );
+    }),
+  ]);
+}
+
+function Excerpt({ snippet: { path, line, marked, text } }: { readonly snippet: Snippet }): JSX.Element {
+  const lines = linesOf(text, marked, line).map((one) => ({
+    ...one,
+    text: one.text.slice(0, MAX_LINE_LENGTH),
+  }));
+  return <CodeView excerpts={[{ path, parts: [lines] }]} />;
+}
+
+/** Points with adjustments, and whether the student passed. */
+export function formatPoints(result: Omit<NonNullable<StudentCopy['result']>, 'checks'> | undefined): string {
+  if (result === undefined) return 'No result';
+  const { points, of, score, passed, adjustments, limit } = result;
+  return `${points} of ${of} points${adjustments.length > 0 ? `, ${score} with adjustments` : ''}${passed === false ? ', not passed' : ''}${limit === undefined ? '' : ` (${limit})`}`;
+}
+
+export function studentPage({ student, lab, result, written }: StudentCopy): string {
+  const failed = result?.checks.filter(({ verdict }) => verdict !== 'pass') ?? [];
+  return page(student.name, [
+    `${labName(lab.id)}: ${formatPoints(result)}`,
+    ...(result
+      ? [...result.problems, ...result.flags, ...result.adjustments.map((line) => `Adjustment: ${line}`)]
+      : []),
+    ...failed.map(({ title, hint }) => `Failed: ${title}. ${hint}`),
+    ...(written
+      ? [`Git has ${written.lines} lines by you. If you committed under another name, tell the examiner.`]
+      : []),
+  ]);
+}
+
+/** Lists the packets in the marking sheet of `folder`. */
+export function indexPage(folder: string): string {
+  const links = readExactFile(join(folder, 'marking.csv'), [])
+    .rows.map((row) => ({
+      path: `${row.cell('packet')}.html`,
+      text: `${row.cell('name')} (${row.cell('packet')})`,
+    }))
+    .filter(({ path }) => /^lab\d+\//.test(path) && existsSync(join(folder, path)));
+  return page(
+    'Oral exams',
+    [],
+    links.map(({ path, text }) => (
+      <p>
+        <a href={encodeURI(path)}>{plainText(text)}</a>
+      </p>
+    )),
+  );
+}
+
+function page(title: string, facts: readonly string[], content?: ComponentChildren): string {
+  const body = (
+    <>
+      <h1>{plainText(title)}</h1>
+      {facts.map((fact) => (
+        <div>{label(fact, 400)}</div>
+      ))}
+      {content}
+    </>
+  );
+  return renderDocument(title, body, { style: STYLE });
+}

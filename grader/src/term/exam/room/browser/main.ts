@@ -1,0 +1,143 @@
+/** The script of the queue, the examiner's page and the student's window. The server renders all HTML. */
+import type { Action, News, View } from '../messages.ts';
+
+const one = <T extends HTMLElement = HTMLElement>(selector: string): T | null =>
+  document.querySelector<T>(selector);
+const all = <T extends HTMLElement = HTMLElement>(selector: string): T[] => [
+  ...document.querySelectorAll<T>(selector),
+];
+
+const { role, login = '', window: windowAddress } = one('[data-role]')?.dataset ?? {};
+const desk = role === 'student' ? (new URLSearchParams(location.search).get('desk') ?? '') : ownDesk();
+let socket: WebSocket | undefined;
+let view: View = { path: '', top: 1, chosen: '', text: '' };
+/** A scroll that follows the other window must not be sent back. */
+let followedTo: number | undefined;
+let startedAt: number | undefined;
+
+/** Each tab of an examiner has its own student window. */
+function ownDesk(): string {
+  const id = sessionStorage.getItem('desk') ?? crypto.randomUUID();
+  sessionStorage.setItem('desk', id);
+  return id;
+}
+
+function send(action: Action): void {
+  socket?.send(JSON.stringify(action));
+}
+
+function showView(next: View, scrolls: boolean): void {
+  view = next;
+  for (const file of all('[data-file]')) file.hidden = file.dataset.file !== view.path;
+  for (const tab of all('[data-tab]'))
+    tab.setAttribute('aria-pressed', String(tab.dataset.tab === view.path));
+  for (const line of all('.line')) line.classList.toggle('picked', line.dataset.at === view.chosen);
+  const input = one<HTMLInputElement>('[name=text]');
+  if (input !== null) input.disabled = view.chosen === '';
+  if (input !== null && input.value !== view.text) input.value = view.text;
+  const files = one('.files');
+  if (files === null || !scrolls) return;
+  files.scrollTop = visibleLines()[view.top - 1]?.offsetTop ?? 0;
+  followedTo = files.scrollTop;
+}
+
+function changeView(change: Partial<View>): void {
+  showView({ ...view, ...change }, change.path !== undefined);
+  send({ type: 'view', view });
+}
+
+function visibleLines(): HTMLElement[] {
+  return all('[data-file]:not([hidden]) .line');
+}
+
+function take({ parts = {}, view: next, seconds }: News): void {
+  for (const [id, html] of Object.entries(parts)) {
+    const element = document.getElementById(id);
+    if (element !== null) element.innerHTML = html;
+  }
+  if (next !== undefined) showView(next, true);
+  if (seconds !== undefined) startedAt = Date.now() - 1000 * seconds;
+  showTime();
+}
+
+function showTime(): void {
+  const clock = one('#clock');
+  if (clock === null || startedAt === undefined) return;
+  const seconds = Math.floor((Date.now() - startedAt) / 1000);
+  clock.textContent = [Math.floor(seconds / 60), seconds % 60]
+    .map((part) => String(part).padStart(2, '0'))
+    .join(':');
+  clock.classList.toggle('bad', seconds > 60 * Number(clock.dataset.minutes));
+}
+
+function onClick({ target }: MouseEvent): void {
+  if (!(target instanceof Element)) return;
+  const { action, tab, at } =
+    target.closest<HTMLElement>('[data-action], [data-tab], [data-at]')?.dataset ?? {};
+  if (action !== undefined) send(JSON.parse(action));
+  if (action !== undefined) one('#others:popover-open')?.hidePopover();
+  if (tab !== undefined) changeView({ path: tab, top: 1 });
+  if (at === undefined || one('[name=text]') === null) return;
+  changeView({ chosen: at, text: target.closest('.line')?.querySelector('code')?.textContent?.trim() ?? '' });
+  one('[name=text]')?.focus();
+}
+
+function onInput({ target }: Event): void {
+  if (target instanceof HTMLInputElement && target.name === 'text') {
+    changeView({ text: target.value });
+    return;
+  }
+  const field = (name: string): string =>
+    String(new FormData(one<HTMLFormElement>('form.outcome') ?? undefined).get(name) ?? '');
+  send({ type: 'texts', note: field('note'), comment: field('comment'), outcome: field('outcome') });
+}
+
+function onScroll({ target }: Event): void {
+  if (!(target instanceof HTMLElement) || !target.matches('.files') || target.scrollTop === followedTo)
+    return;
+  followedTo = undefined;
+  const top = 1 + visibleLines().findIndex(({ offsetTop }) => offsetTop >= target.scrollTop);
+  if (top !== view.top) changeView({ top });
+}
+
+function onSubmit(event: SubmitEvent): void {
+  if (!(event.target instanceof Element)) return;
+  if (event.target.matches('.prepare') && event.submitter !== null)
+    event.submitter.textContent = 'Preparing…';
+  if (!event.target.matches('.repair')) return;
+  event.preventDefault();
+  send({ type: 'repair', at: view.chosen, text: view.text });
+}
+
+function onKey({ target, key, ctrlKey, metaKey, altKey, repeat }: KeyboardEvent): void {
+  const isTyping = target instanceof Element && target.matches('textarea, [name=text]');
+  if (!isTyping && !ctrlKey && !metaKey && !altKey && !repeat) all('.marks button')[Number(key) - 1]?.click();
+}
+
+function onGone(): void {
+  startedAt = undefined;
+  one('#gone')?.removeAttribute('hidden');
+  for (const control of all<HTMLInputElement>('button, input, textarea')) control.disabled = true;
+}
+
+for (const link of all<HTMLAnchorElement>('a.window')) link.href = `${windowAddress}?desk=${desk}`;
+const address = new URL(role === 'student' ? 'ws' : '../ws', location.href);
+address.protocol = 'ws:';
+address.search = new URLSearchParams({ desk, login }).toString();
+socket = new WebSocket(address);
+socket.onmessage = ({ data }) => take(JSON.parse(data));
+socket.onclose = onGone;
+socket.onopen = () => {
+  addEventListener('click', onClick);
+  addEventListener('input', onInput);
+  addEventListener('scroll', onScroll, true);
+  addEventListener('submit', onSubmit);
+  addEventListener('keydown', onKey);
+  // Typing may have begun before the connection was open.
+  for (const text of all<HTMLTextAreaElement>('textarea'))
+    if (text.value !== text.defaultValue) text.dispatchEvent(new Event('input', { bubbles: true }));
+};
+// A page that the browser keeps for its back button must not keep the student's window.
+addEventListener('pagehide', () => socket?.close());
+addEventListener('pageshow', ({ persisted }) => persisted && location.reload());
+setInterval(showTime, 1000);

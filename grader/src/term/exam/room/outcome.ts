@@ -1,0 +1,44 @@
+/** Records and undoes the outcome of an exam. */
+import { now } from '../../../files/times.ts';
+import { UsageError } from '../../../usage-error.ts';
+import { adjust, isRecorded } from '../../gradebook/actions/adjust.ts';
+import type { Book } from '../../gradebook/book/book.ts';
+import { type Marks, ORAL_KINDS, type Outcome, rowsOfExam } from '../../gradebook/tables/attempts.ts';
+import { changeDraft, type Sitting } from './drafts.ts';
+
+/** Returns false, and saves only the draft, if the page didn't show all recorded attempts. A form that is sent again changes nothing. */
+export function recordOutcome(book: Book, sitting: Sitting, form: URLSearchParams): boolean {
+  const { by, examinee } = sitting;
+  const { login } = examinee.entry.student;
+  const field = (name: string): string => form.get(name)?.trim() ?? '';
+  const outcome = (Object.keys(ORAL_KINDS) as Outcome[]).find((one) => one === field('outcome'));
+  if (outcome === undefined) throw new UsageError('Nothing was recorded: go back, and choose an outcome.');
+  const request = JSON.stringify([field('form'), login, outcome]);
+  if (isRecorded(book, request)) return true;
+  const texts = { note: field('note'), comment: field('comment'), outcome };
+  const shown = field('shown').split(' ');
+  const { answers } = changeDraft(sitting, ({ known }) => ({
+    ...texts,
+    known: known.filter((id) => shown.includes(id)),
+  }));
+  if (examinee.attempts.some(({ id }) => !shown.includes(id))) return false;
+  const marks: Marks = Object.values(answers).flatMap(({ topic, mark, hints }): Marks => {
+    if (mark === undefined) return [];
+    return [hints.length === 0 ? [topic, mark] : [topic, mark, hints]];
+  });
+  const commits = examinee.labs.flatMap(({ graded }) => graded?.grading.commit ?? []).join(' ');
+  const rows = rowsOfExam({ ...texts, login, lab: undefined, by, at: now(), commits, marks });
+  const [attempt] = adjust(book.folder, book.course, rows, 'a', request);
+  changeDraft(sitting, () => ({ recordedAs: attempt?.id, known: shown }));
+  return true;
+}
+
+export function undoOutcome(book: Book, { by, examinee }: Sitting, id: string): void {
+  const attempt = examinee.attempts.find((one) => one.id === id);
+  // It may have been undone already.
+  if (attempt === undefined) return;
+  const { login, lab } = attempt;
+  adjust(book.folder, book.course, [
+    { login, lab, kind: 'revoke', value: id, reason: 'Undone on the exam page', by, at: now() },
+  ]);
+}

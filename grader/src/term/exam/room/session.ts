@@ -1,0 +1,138 @@
+/** An exam in progress: what is shown, and what each action changes. */
+import { readLab } from '../../../course/catalogue.ts';
+import { labName, labNumber } from '../../../course/policy/lab-id.ts';
+import { forStudent, hintsOf, KINDS } from '../../../feedback/questions/question.ts';
+import { withSandbox } from '../../../jail/open.ts';
+import type { Sandbox } from '../../../jail/sandbox.ts';
+import { withChange } from '../../../judging/planted-bugs.ts';
+import { type Answer, changeDraft, type Draft, readDraft, type Sitting } from './drafts.ts';
+import type { Action, View } from './messages.ts';
+import type { Agenda, Entry } from './queue.ts';
+import { judgeRepair, type Verdict } from './repair.ts';
+import type { Shown } from './stage.tsx';
+
+/** So many lines are visible above the one that the code opens at. */
+const MARGIN = 2;
+
+export class Session {
+  draft: Draft;
+  view: View;
+  /** When the clock was at zero, once it runs. */
+  #startedAt: number | undefined;
+  /** By question: the repair that is being judged. Only its verdict is saved. */
+  readonly #running = new Map<string, NonNullable<Answer['repair']>>();
+
+  constructor(
+    readonly sitting: Sitting,
+    readonly agenda: Agenda,
+    readonly sandbox: Sandbox['kind'],
+  ) {
+    this.draft = readDraft(sitting);
+    if (this.draft.shown !== undefined) this.#startedAt = Date.now() - 1000 * this.draft.seconds;
+    this.view = this.#firstView();
+  }
+
+  get seconds(): number | undefined {
+    return this.#startedAt === undefined ? undefined : Math.round((Date.now() - this.#startedAt) / 1000);
+  }
+
+  get entry(): Entry | undefined {
+    return this.agenda.entries.find(({ id }) => id === this.draft.shown);
+  }
+
+  get shown(): Shown | undefined {
+    const { entry, draft } = this;
+    if (entry === undefined) {
+      const code = this.agenda.labs.find(({ own }) => own.work.lab === draft.shown)?.exam?.code;
+      return code && { asked: { question: `Your code of ${labName(draft.shown ?? '')}` }, files: code };
+    }
+    const { id, question, exam } = entry;
+    const { hints, repair } = draft.answers[id] ?? {};
+    const files = question.kind === 'theory' ? [] : exam.code.map(({ path, text }) => ({ path, text }));
+    const change = question.kind === 'planted-bug' ? question.change : undefined;
+    return {
+      asked: forStudent(question, hints),
+      files: change ? withChange(files, change) : files,
+      repair: this.#running.get(id) ?? repair,
+    };
+  }
+
+  /** `onChange` is called whenever there is something new to show. */
+  async take(action: Action, onChange: () => void): Promise<void> {
+    const entry = this.agenda.entries.find(({ id }) => 'id' in action && id === action.id);
+    if (action.type === 'repair') return this.#repair(action.at, action.text, onChange);
+    if (action.type === 'view') this.view = action.view;
+    if (action.type === 'show') this.#show(action.id);
+    if (action.type === 'texts')
+      this.save(() => ({ note: action.note, comment: action.comment, outcome: action.outcome }));
+    if (action.type === 'mark' && entry !== undefined) {
+      this.#answer(entry, () => ({ mark: action.mark }));
+      this.#show(this.agenda.plan.find(({ id }) => this.draft.answers[id]?.mark === undefined)?.id ?? '');
+    }
+    if (action.type === 'hint' && entry !== undefined) {
+      this.#answer(entry, ({ hints }) => ({
+        hints: hintsOf(entry.question).filter((one) => one === action.hint || hints.includes(one)),
+      }));
+      const { path, top } = this.#firstView();
+      if (action.hint === 'function') this.view = { ...this.view, path, top };
+    }
+    onChange();
+  }
+
+  save(change: (draft: Draft) => Partial<Draft> = () => ({})): void {
+    this.draft = changeDraft(this.sitting, (draft) => ({
+      seconds: this.seconds ?? draft.seconds,
+      ...change(draft),
+    }));
+  }
+
+  #show(id: string): void {
+    this.#startedAt ??= Date.now() - 1000 * this.draft.seconds;
+    this.save(() => ({ shown: id }));
+    this.view = this.#firstView();
+  }
+
+  #firstView(): View {
+    const { asked, files = [] } = this.shown ?? {};
+    const [largest] = files.toSorted((a, b) => b.text.length - a.text.length);
+    const { path = largest?.path ?? '', line = 1 } = asked?.start ?? {};
+    return { path, top: Math.max(1, line - MARGIN), chosen: '', text: '' };
+  }
+
+  #answer({ id, lab, question }: Entry, change: (answer: Answer) => Partial<Answer>): void {
+    this.save(({ answers }) => {
+      const topic = `${labName(lab)}, ${KINDS[question.kind].title.replace('?', '')}: ${question.topic}`;
+      const old = answers[id] ?? { topic, hints: [] };
+      return { answers: { ...answers, [id]: { ...old, ...change(old) } } };
+    });
+  }
+
+  async #repair(at: string, after: string, onChange: () => void): Promise<void> {
+    const { entry, shown } = this;
+    const [, number, path = ''] = /^(\d+) (.*)/.exec(at) ?? [];
+    const line = Number(number);
+    const before = shown?.files.find((file) => file.path === path)?.text.split(/\r\n?|\n/)[line - 1];
+    const [run, original] = [entry?.question.run, entry?.own.graded?.load()];
+    if (entry?.question.kind !== 'planted-bug' || !shown || !run || !original || before === undefined) return;
+    if (this.#running.has(entry.id)) return;
+    const repaired = `${path}:${line}  ${after.trim()}`;
+    const report = (verdict: Verdict): void => {
+      this.#running.set(entry.id, { line: repaired, ...verdict });
+      onChange();
+    };
+    report({ verdict: 'Running…' });
+    try {
+      const repair = {
+        lab: readLab(labNumber(entry.lab)),
+        files: withChange(shown.files, { path, line, before, after }),
+        run,
+        original,
+      };
+      const verdict = await withSandbox(this.sandbox, (sandbox) => judgeRepair(sandbox, repair, report));
+      this.#answer(entry, () => ({ repair: { line: repaired, ...verdict } }));
+    } finally {
+      this.#running.delete(entry.id);
+      onChange();
+    }
+  }
+}
