@@ -28,7 +28,7 @@ export default function labelOf(message: Labeled, isDetailed = false): string | 
     case 'apply':
       return `apply slot ${message.slot}: ${orderOf(message.val)}`;
     case 'request':
-      return orderOf(message);
+      return orderOf({ ...message, noop: false });
     case 'reply':
       return `reply to ${message.clientId}: ${message.result.ok ? message.result.balance : message.result.reason}`;
     case 'redirect':

@@ -9,7 +9,7 @@ import { marksOf } from '../../judging/result/marks.ts';
 import type { CheckFailure, CheckResult, Result } from '../../judging/result/schema.ts';
 import { sentenceOf } from '../explanation/explanation.ts';
 import type { Question, Snippet } from './question.ts';
-import { type Story, storyOf } from './story.ts';
+import { isShort, type Story, storyOf } from './story.ts';
 
 export interface Code {
   readonly lab: Pick<Lab, 'manifest' | 'requirements' | 'expected'>;
@@ -18,8 +18,6 @@ export interface Code {
 
 /** The code around a planted bug, and around a marked line. */
 const LINES = { searched: 24, marked: 11 } as const;
-/** A shorter story gives the line away. */
-const MIN_ROWS = 3;
 const HANDLERS: Readonly<Record<string, string>> = {
   deliver: 'onMessage',
   timer: 'onTimer',
@@ -28,9 +26,9 @@ const HANDLERS: Readonly<Record<string, string>> = {
 };
 
 export function aboutPlants({ bugs, predictions }: Plants, code: Code): readonly Question[] {
-  const isShort = ({ story }: Question): number => Number((story?.steps.length ?? 0) < MIN_ROWS);
+  const rank = ({ story }: Question): number => Number(isShort(story));
   return [
-    ...bugs.flatMap((bug) => aboutBug(bug, code) ?? []).sort((a, b) => isShort(a) - isShort(b)),
+    ...bugs.flatMap((bug) => aboutBug(bug, code) ?? []).sort((a, b) => rank(a) - rank(b)),
     ...predictions.map((one) => aboutPrediction(one, code)),
   ];
 }
@@ -60,7 +58,7 @@ function aboutBug(
   const symptom =
     firstViolation === undefined || harm
       ? sentenceOf(failure)
-      : 'Now a node does something wrong in this run.';
+      : `Now one of the ${trace.nodes.length} nodes does something wrong.`;
   const step = trace.steps.find((one) => one.step === firstViolation?.step) ?? trace.steps.at(-1);
   return {
     ...common,
@@ -118,7 +116,7 @@ function aboutPrediction(
   };
 }
 
-/** The student's own failures that have a short run. Those with a marked line come first. */
+/** The student's own failures that have a short run with a wrong step. Those with a marked line come first. */
 export function aboutFailures(
   checks: readonly CheckResult[],
   hints: Result['hints'],
@@ -126,7 +124,7 @@ export function aboutFailures(
 ): readonly Question[] {
   return checks
     .flatMap(({ verdict, failure, ...check }) => {
-      const story = verdict === 'fail' && failure && storyOf(failure, code.lab.manifest);
+      const story = verdict === 'fail' && failure?.run?.firstViolation && storyOf(failure, code.lab.manifest);
       return story && ['property', 'expectation', 'thrown'].includes(failure.kind)
         ? (aboutFailure(check, failure, story, hints, code) ?? [])
         : [];

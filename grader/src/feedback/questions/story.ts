@@ -23,22 +23,31 @@ export type Story = z.infer<typeof Story>;
 
 /** What fits above the code on a small screen, and into one screen of a terminal. */
 const ROOM = { lines: 13, characters: 90 };
+const MIN_ROWS = 3;
+
+/** So many of the wrong node's earlier steps show the state that it is in. */
+const STEPS_OF_STATE = 2;
 
 /** Undefined if the failure has no run, or one that is too long to tell. */
 export function storyOf(failure: CheckFailure, lab: { readonly id: string }): Story | undefined {
   const { run, guarantee } = failure;
-  if (run?.trace === undefined) return undefined;
-  const { trace, firstViolation: wrong, evidence } = run;
-  const { place: _, ignored: __, ...rest } = failure;
-  const unplaced = {
-    ...rest,
-    run: { ...run, trace: { ...trace, steps: trace.steps.map(({ details: _details, ...step }) => step) } },
+  const { trace, firstViolation: wrong, evidence } = run ?? {};
+  if (run === undefined || trace === undefined || evidence === undefined) return undefined;
+  const { place: _, ignored: __, ...unplaced } = failure;
+  const blamed = [wrong?.step, ...evidence.steps.flatMap(({ role, step }) => (role === 'cause' ? step : []))];
+  const state = trace.steps
+    .filter(({ node, step }) => node === wrong?.node && step < (wrong?.step ?? 0))
+    .filter(({ effects }) => effects.some(({ type }) => type === 'put'))
+    .slice(-STEPS_OF_STATE)
+    .filter(({ step }) => !evidence.steps.some((key) => key.step === step))
+    .map(({ step }) => ({ step, role: 'context' }) as const);
+  const plainSteps = trace.steps.map(({ details: _details, ...step }) => step);
+  const told = {
+    ...run,
+    trace: { ...trace, steps: plainSteps },
+    evidence: { ...evidence, steps: [...evidence.steps, ...state] },
   };
-  const blamed = [
-    wrong?.step,
-    ...(evidence?.steps ?? []).flatMap(({ role, step }) => (role === 'cause' ? step : [])),
-  ];
-  const steps = explain(unplaced, undefined, { lab, isDetailed: true }).steps.map((row) => {
+  const steps = explain({ ...unplaced, run: told }, undefined, { lab, isDetailed: true }).steps.map((row) => {
     const isBlamed = row.steps.some((step) => blamed.includes(step));
     // Other notes are facts of the run, such as how often a step repeats.
     return { ...row, note: isBlamed ? '' : row.note, isKey: wrong === undefined ? row.isKey : isBlamed };
@@ -49,6 +58,11 @@ export function storyOf(failure: CheckFailure, lab: { readonly id: string }): St
   );
   if (steps.length === 0 || lineCount > ROOM.lines) return undefined;
   return { sentence: sentenceOf({ ...failure, guarantee: wrong ? undefined : guarantee }), steps };
+}
+
+/** A shorter story gives the line away. */
+export function isShort(story: Story | undefined): boolean {
+  return (story?.steps.length ?? 0) < MIN_ROWS;
 }
 
 export function shownStory({ sentence, steps }: Story, showsWrongStep: boolean): Explanation {

@@ -1,4 +1,5 @@
 import type { Question } from '../../feedback/questions/question.ts';
+import { isShort } from '../../feedback/questions/story.ts';
 import type { OralQuestions } from './lab-questions.ts';
 
 /** What each student needs of a lab. */
@@ -12,14 +13,18 @@ export function drawQuestions(pool: readonly Question[], used: Set<string>): Que
   const drawn: Question[] = [];
   const rank = ({ subject, topic }: Question): number =>
     2 * Number(used.has(subject)) + Number(drawn.some((other) => other.topic === topic));
-  const draw = (kind: Question['kind']): Question | undefined => {
-    const [best] = pool
+  const draw = (kind: Question['kind'], among = pool): Question | undefined => {
+    const [best] = among
       .filter((one) => one.kind === kind && !drawn.some(({ subject }) => subject === one.subject))
       .sort((a, b) => rank(a) - rank(b));
     if (best !== undefined) drawn.push(best);
     return best;
   };
-  for (const kind of ['planted-bug', 'needed-line', 'predict', 'theory', 'planted-bug'] as const) draw(kind);
+  for (const kind of ['planted-bug', 'needed-line', 'predict', 'theory'] as const) draw(kind);
+  draw(
+    'planted-bug',
+    pool.filter(({ story }) => !isShort(story)),
+  );
   if (draw('failed-check') === undefined) draw('predict');
   for (const { subject } of drawn) used.add(subject);
   return drawn.map((one) => drawn.reduce(withoutAnswerTo, one));

@@ -14,6 +14,8 @@ type Field = Prediction['fields'][number];
 /** More than this can't be taken in within the minutes of a question. */
 const MAX_FIELDS = { count: 10, characters: 400 };
 const MAX_OUTPUTS = 3;
+/** With one field, the answer can be read off. */
+const MIN_FIELDS = 2;
 
 /** `changed` has the mistake at `site`. */
 export async function decisiveStep(
@@ -60,6 +62,7 @@ function isReadable(fields: readonly Field[]): boolean {
   const text = fields.map(({ name, value }) => name + value).join();
   const isAmbiguous = new Set(fields.map(({ path, name }) => `${path} ${name}`)).size < fields.length;
   return (
+    fields.length >= MIN_FIELDS &&
     fields.length <= MAX_FIELDS.count &&
     text.length <= MAX_FIELDS.characters &&
     !text.includes('…') &&
@@ -93,7 +96,8 @@ class Reads {
     if (node.type === 'CallExpression' && node.callee.type === 'MemberExpression') {
       const receiver = this.#latest.get(node.callee.object);
       const isForeign = !isData(receiver) && !this.#own.has(receiver) && this.#isNew(receiver, text);
-      if (isForeign && value !== undefined && isData(value))
+      // Random numbers only go into timers.
+      if (isForeign && value !== undefined && isData(value) && !text.endsWith('.random()'))
         this.fields.push({ path, name: text, value: inOneLine(value) });
     }
     if (parent.type !== 'MemberExpression' || parent.object !== node || parent.computed) return;

@@ -5,17 +5,19 @@ import { markIdle } from '../../node/progress.ts';
 import { withSwitches } from '../change.ts';
 import { type Observed, Observer } from '../observe.ts';
 import type { Planted, Planting, PlantRequest, Prediction } from '../records.ts';
+import { sample } from '../sample.ts';
 import { type Site, Sites } from '../sites.ts';
+import { isStall } from '../stall.ts';
 import { hasThrown, type Load, Trials } from '../trials.ts';
 import { Vocabulary } from '../vocabulary.ts';
 import { decisiveStep } from './decisive-step.ts';
 import { type Candidate, typedChanges } from './typed-changes.ts';
 
 const MAX_COST_OF_RUN = 300;
-const MAX_RUNS_OF_CHANGE = 12;
+const MAX_RUNS_OF_CHANGE = 10;
 /** The most work for changed lines, and again for removed ones. */
-const MAX_COST = { base: 15_000, each: 3000 };
-const MAX_TRIES_OF_PREDICTION = 6;
+const MAX_COST = { base: 8000, each: 6000 };
+const MAX_TRIES_OF_PREDICTION = 10;
 
 interface Mistake {
   readonly candidate: Candidate;
@@ -24,7 +26,7 @@ interface Mistake {
   readonly requirement: string | undefined;
   /** It does no harm in the simplest run, so it takes thought to see. */
   readonly isSubtle: boolean;
-  /** A rule names its wrong step. */
+  /** A rule names its wrong step, and that isn't only the end of a wait. The cause of a stall can be anywhere. */
   readonly hasWrongStep: boolean;
 }
 
@@ -71,7 +73,14 @@ export async function plant(
       const requirement = failure.requirement ?? failure.run?.firstViolation?.requirement;
       const topic = request.topics[requirement ?? failure.guarantee?.id ?? run.check];
       if (topic === undefined) return undefined;
-      return { candidate, run, topic, requirement, isSubtle: i > 0, hasWrongStep: rule !== undefined };
+      return {
+        candidate,
+        run,
+        topic,
+        requirement,
+        isSubtle: i > 0,
+        hasWrongStep: rule !== undefined && !isStall(trial),
+      };
     }
     return undefined;
   };
@@ -92,14 +101,30 @@ export async function plant(
 
   const predictions: Prediction[] = [];
   const tries = request.predictions * MAX_TRIES_OF_PREDICTION;
-  for (const mistake of best([...removals, ...changes], tries, request)) {
+  for (const mistake of best([...removals, ...changes].filter(isWorthPredicting), tries, request)) {
     if (predictions.length === request.predictions) break;
     counter.change = candidates.indexOf(mistake.candidate);
     const step = await decisiveStep(mistake.run, mistake.candidate.site, subject, observer, sites);
     if (step !== undefined) predictions.push({ ...plantedOf(mistake, sites), ...step });
   }
-  const bugs = [...best(changes, request.changes, request), ...best(removals, request.removals, request)];
+  const bugs = [
+    ...best(changes, request.changes, request),
+    ...best(
+      removals.filter(({ isSubtle }) => isSubtle),
+      request.removals,
+      request,
+    ),
+  ];
   return { bugs: bugs.map((one) => plantedOf(one, sites)), predictions };
+}
+
+/** Its line makes a decision that the simplest run doesn't test. */
+function isWorthPredicting({ isSubtle, candidate: { inSource } }: Mistake): boolean {
+  return (
+    isSubtle &&
+    / ([<>]=?|[!=]==?) |\.has\(/.test(inSource.before) &&
+    !/\b(name|type) [!=]==? /.test(inSource.before)
+  );
 }
 
 /** The simplest run, and a sample of the others. */
@@ -114,15 +139,18 @@ function isUnrelated({ id }: Site, runs: readonly Observed[], { unrelated }: Pla
   return direct.length > 0 && direct.every(({ check }) => unrelated.includes(check));
 }
 
-/** Topics take turns. */
-function best(all: readonly Mistake[], count: number, { avoid }: PlantRequest): readonly Mistake[] {
+/** Topics take turns, in an order that differs among students. */
+function best(all: readonly Mistake[], count: number, { avoid, seed }: PlantRequest): readonly Mistake[] {
   const chosen: Mistake[] = [];
   const rank = ({ candidate, topic, isSubtle, hasWrongStep }: Mistake): number =>
     100 * Number(avoid.includes(candidate.inSource.before)) +
     4 * Number(!hasWrongStep) +
     3 * Number(!isSubtle) +
     2 * chosen.filter((one) => one.topic === topic).length;
-  const rest = [...all];
+  const rest = sample(
+    all.map((one) => ({ ...one, name: one.topic, odds: 1, site: one.candidate.site })),
+    seed,
+  );
   while (chosen.length < count && rest.length > 0)
     chosen.push(...rest.sort((a, b) => rank(a) - rank(b)).splice(0, 1));
   return chosen;

@@ -8,8 +8,13 @@ import type { Vocabulary } from '../vocabulary.ts';
 
 const MAX_CHANGES_OF_LINE = 4;
 /** It is obvious why these are needed. */
-const OBVIOUS =
-  /\b(send|broadcast|emit|super|subscribe|on[A-Z]\w*|handle\w*)\(|^this\.#?\w+\(|^this\.#?(?<field>\w+) = \k<field>;$/;
+const OBVIOUS = [
+  /\b(send|broadcast|emit|setTimer|super|subscribe|on[A-Z]\w*|handle\w*)\(/,
+  /^this\.#?\w+\(/,
+  /^this\.#?(?<field>\w+) = \k<field>;$/,
+  // It passes an event on.
+  /\b(name|type) ===? /,
+];
 
 export type Candidate = Change & { readonly name: string; readonly inSource: LineChange };
 
@@ -50,7 +55,7 @@ function candidateOf(change: Change, before: string, source: string): Candidate[
 }
 
 function isRemovable(line: string): boolean {
-  return /^[^{}]*(\{.*\}.*)?;$/.test(line) && !OBVIOUS.test(line);
+  return /^[^{}]*(\{.*\}.*)?;$/.test(line) && !OBVIOUS.some((pattern) => pattern.test(line));
 }
 
 /** Undefined unless the line has the word exactly once. */

@@ -7,6 +7,7 @@ import { hintsOf, KINDS } from '../../../feedback/questions/question.ts';
 import { counted, label, plainText } from '../../../plain-text.ts';
 import { isAboutCopying } from '../../gradebook/attention/finding.ts';
 import { MARKS, ORAL_KINDS } from '../../gradebook/tables/attempts.ts';
+import { groupBy } from '../../lookup.ts';
 import { formatTopic, Key } from '../question-view.tsx';
 import { readDraft, type Sitting } from './drafts.ts';
 import type { Action } from './messages.ts';
@@ -226,10 +227,11 @@ function Marking({
 function Overview({ session: { sitting, agenda, draft } }: { readonly session: Session }): JSX.Element {
   const { entry, attempts } = sitting.examinee;
   const next = agenda.plan.find(({ id }) => draft.answers[id]?.mark === undefined);
-  const missing = new Set(
+  const missing = groupBy(
     agenda.labs.flatMap(
-      ({ own, exam }) => exam?.missing.map((text) => `${labName(own.work.lab)}: ${text}`) ?? [],
+      ({ own, exam }) => exam?.missing.map((text) => ({ lab: labName(own.work.lab), text })) ?? [],
     ),
+    ({ text }) => text,
   );
   return (
     <>
@@ -249,8 +251,8 @@ function Overview({ session: { sitting, agenda, draft } }: { readonly session: S
           </button>
         </form>
       )}
-      {[...missing].map((text) => (
-        <p class="soft">{label(text, MAX_NOTE)}</p>
+      {[...missing].map(([text, same]) => (
+        <p class="soft">{label(`${same.map(({ lab }) => lab).join(', ')}: ${text}`, MAX_NOTE)}</p>
       ))}
       {agenda.labs.flatMap(({ own: { work, findings } }) =>
         findings.filter(isAboutCopying).map(({ text, owners = [], pair }) => (
