@@ -130,12 +130,17 @@ async function shootTerm() {
   await shoot('submission', `${report.address}report/labs/lab4.html`, {}, (page) =>
     page.locator('#owners td:nth-child(4) a').first().click(),
   );
-  await shoot('oral-exam', report.address, {}, async (page) => {
+  await shoot('oral-exam', report.address, { width: 1366, height: 768 }, async (page) => {
     await page.getByRole('link', { name: 'Hold an exam' }).click();
     // Some names in the term test how pages escape them. This group has none of those.
     await page.locator('tr', { hasText: 'group-05' }).getByRole('link').first().click();
     await page.getByRole('button', { name: 'Prepare the questions' }).click({ timeout: 300_000 });
-    await page.getByRole('button', { name: 'Record' }).waitFor({ timeout: 300_000 });
+    await page.getByRole('button', { name: /^Start/ }).click({ timeout: 300_000 });
+    const student = await browser.newPage();
+    await student.goto(await page.getByText('Open the student’s window').getAttribute('href'));
+    await page.getByRole('button', { name: /^Right/ }).click();
+    await page.getByRole('button', { name: 'Show the step' }).click();
+    await page.locator('.key-row').first().waitFor();
   });
   report.stop();
   run('report', 'release', '--lab', '4', '--by', 'Tove', '--private', term);

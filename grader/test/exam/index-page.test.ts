@@ -1,31 +1,13 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { writeIndex } from '../../src/term/exam/index-page.tsx';
+import { indexPage } from '../../src/term/exam/print.tsx';
 import { folderWith } from '../gradebook/folders.ts';
 
-it('the index links to all packets and shows their outcomes', () => {
+it('the index links to the packets that exist', () => {
   const folder = folderWith({
-    'marking.csv': `packet,name,outcome,points,reason,by,at
-lab4/north/ada,Ada <b>,passed,,,Cleo,
-lab4/north/bob,Bob,not-passed,-5,copied,Cleo,
-lab4/south/fred,Fred,,,,,
-lab5/north/ada,Ada <b>,,,,,
-`,
+    'marking.csv': 'packet,name\nlab4/north/ada,Ada <b>\nlab4/north/bob,Bob\n',
     'lab4/north/ada.html': '',
-    'lab4/north/ada.pdf': '',
-    'lab4/north/ada.student.html': '',
   });
-  writeIndex(folder);
-  const page = readFileSync(join(folder, 'index.html'), 'utf8');
-  expect([...page.matchAll(/ href="(lab[^"]*)"/g)].map(([, href]) => href)).toEqual([
-    'lab4/north/ada.html',
-    'lab4/north/ada.pdf',
-    'lab4/north/ada.student.html',
+  expect(indexPage(folder).match(/<a .*?<\/a>/g)).toEqual([
+    '<a href="lab4/north/ada.html">Ada &lt;b> (lab4/north/ada)</a>',
   ]);
-  const text = page.replace(/<style>.*<\/style>/s, '').replace(/<[^>]*>/g, ' ');
-  expect(text).toMatch(
-    /Lab 4\s+2 of 3 marked.*Ada &lt;b.* passed .*Bob.* not passed, -5 points .*Fred.* open /s,
-  );
-  expect(text).toMatch(/Lab 5\s+0 of 1 marked/);
 });

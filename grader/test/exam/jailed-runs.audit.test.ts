@@ -78,7 +78,7 @@ describe("a student's code that runs for an oral exam", () => {
     const text = reference('acceptor.ts');
     const withTimer = `${text}\nexport const later = () => setTimeout(() => {}, 1);\n`;
     const { problem } = await runInSandbox(jail, lab, submission({ 'acceptor.ts': withTimer }), [RUN]);
-    expect(problem).toMatch(/^acceptor\.ts:\d+ .*setTimeout/);
+    expect(problem.text).toMatch(/^acceptor\.ts:\d+ .*setTimeout/);
   });
 
   it.each([
@@ -86,7 +86,7 @@ describe("a student's code that runs for an oral exam", () => {
     ['deeply nested expressions', `export const a = ${'('.repeat(60_000)}1${')'.repeat(60_000)};\n`],
   ])('is rejected with %s', async (_, code) => {
     const files = submission({ 'acceptor.ts': code + reference('acceptor.ts') });
-    expect((await runInSandbox(jail, lab, files, [RUN])).problem).toMatch(/^acceptor\.ts:/);
+    expect((await runInSandbox(jail, lab, files, [RUN])).problem.text).toMatch(/^acceptor\.ts:/);
   });
 });
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { oralCommand } from '../../src/cli/staff/oral.ts';
 import type { Packet } from '../../src/term/exam/packet.ts';
-import type { StudentCopy } from '../../src/term/exam/student-copy.tsx';
+import type { StudentCopy } from '../../src/term/exam/student-copy.ts';
 import { adjust } from '../../src/term/gradebook/actions/adjust.ts';
 import { readBook } from '../../src/term/gradebook/book/book.ts';
 import { course2020 } from '../gradebook/records.ts';

@@ -60,7 +60,10 @@ describe('a packet', () => {
 
   it("has other questions than the partner's, about several files", () => {
     const questions = ['ada', 'bob'].flatMap((login) => packet(`north/${login}`).questions);
-    expect(new Set(questions.map(({ subject }) => subject)).size).toBe(12);
+    expect(new Set(questions.map(({ subject }) => subject)).size).toBe(questions.length);
+    for (const kind of ['planted-bug', 'needed-line', 'predict', 'theory'])
+      for (const login of ['ada', 'bob'])
+        expect(packet(`north/${login}`).questions.map((one) => one.kind)).toContain(kind);
     expect(new Set(questions.flatMap(({ change }) => change?.path ?? [])).size).toBeGreaterThan(2);
   });
 
@@ -149,7 +152,7 @@ describe('the pages', () => {
         await page.goto(pathToFileURL(pathOf(`lab4/${name}.html`)).href);
         expect(await page.locator('script, img, iframe, b:has-text("suspected")').count()).toBe(0);
         const tooLarge = await page.evaluate(
-          '[document.documentElement, ...document.querySelectorAll(".sheet")].filter((one) => one.scrollWidth > 703 || (one.className === "sheet" && one.scrollHeight > one.clientHeight)).length',
+          '[document.documentElement, ...document.querySelectorAll(".shown")].filter((one) => one.scrollWidth > 703 || (one.className === "shown" && one.scrollHeight > 1020)).length',
         );
         expect(tooLarge, name).toBe(0);
         await page.evaluate(axe.source);
@@ -188,15 +191,14 @@ describe('creating packets again', () => {
       out,
     });
     const other: Packet = JSON.parse(readFileSync(join(out, 'lab4', 'north', 'bob.json'), 'utf8'));
-    const questionsIn = ({ questions }: Packet) => questions.map(({ question }) => question);
+    const questionsIn = ({ questions }: Packet) => questions.map(({ subject }) => subject);
     expect(other.seed).toBe(5);
     expect(questionsIn(other)).not.toEqual(questionsIn(packet('north/bob')));
     expect(read('lab4/north/bob.json')).toBe(original);
 
     // The printed command works as it is.
     const page = readFileSync(join(out, 'lab4', 'north', 'bob.html'), 'utf8');
-    const [, command = ''] =
-      /<code>npm run oral -- (replay [^<]*--question \d[^<]*)<\/code>/.exec(page) ?? [];
+    const [, command = ''] = /npm run oral -- (replay [^<]*--question \d[^<]*)</.exec(page) ?? [];
     const words = command.replaceAll('&#39;', "'").match(/'[^']*'|\S+/g) ?? [];
     const onExit = vi.fn();
     const parser = yargs(['oral', ...words.map((word) => word.replaceAll("'", ''))]);

@@ -3,27 +3,35 @@ import { describe, expect, it } from 'vitest';
 import { implementations } from '../../src/authoring/audit/implementations.ts';
 import { readLab } from '../../src/course/catalogue.ts';
 import { createJob, supervision } from '../../src/judging/job.ts';
-import { plantBugs, withChange } from '../../src/judging/planted-bugs.ts';
+import { plantBugs, scopeOf, withChange } from '../../src/judging/planted-bugs.ts';
 
 describe.each([3, 4, 5, 6])('in Lab %d', (number) => {
   const lab = readLab(number);
-  const checks = lab.expected.filter(({ hidden, points }) => !hidden && points > 0).map(({ id }) => id);
 
-  async function verdictOf(files, id) {
+  async function losesPoints(files, id) {
     const { code } = await bundleSubmission(files, lab.manifest.exports);
     const job = createJob(lab, 'simulated', code, { ids: [id], skipsExplaining: true });
-    return (await runChecks(job, supervision())).outcomes[0].verdict;
+    const [{ verdict, wrongSteps = [] }] = (await runChecks(job, supervision())).outcomes;
+    return verdict === 'fail' || wrongSteps.length > 0;
   }
 
   it.each(implementations(lab).filter(({ kind }) => kind === 'variant'))(
-    '8 bugs can be planted in $name, and each fails its check',
+    '8 bugs can be planted in $name, each costs points, and none is in the bank',
     async ({ files }) => {
-      const bugs = await plantBugs(lab, files, { checks, seed: 1, changes: 8, removals: 2, avoid: [] });
-      expect(
-        new Set(bugs.filter(({ change }) => change.after !== '').map(({ change }) => change.before)).size,
-      ).toBe(8);
+      const wanted = {
+        ...scopeOf(lab, () => true),
+        seed: 1,
+        changes: 8,
+        removals: 2,
+        predictions: 0,
+        avoid: [],
+      };
+      const { bugs } = await plantBugs(lab, files, wanted);
+      const lines = bugs.filter(({ change }) => change.after !== '').map(({ change }) => change.before);
+      expect(new Set(lines).size).toBeGreaterThanOrEqual(8);
+      expect(bugs.map(({ change }) => change.path)).not.toContain('bank.ts');
       for (const { change, check } of bugs)
-        expect(await verdictOf(withChange(files, change), check), change.after).toBe('fail');
+        expect(await losesPoints(withChange(files, change), check), change.after).toBe(true);
     },
   );
 });

@@ -1,47 +1,163 @@
 import fc from 'fast-check';
+import { h } from 'preact';
+import { render } from 'preact-render-to-string';
 import { expect, it } from 'vitest';
+import { aboutFailures, aboutPlants } from '../../src/feedback/questions/about-code.ts';
+import { forStudent, hintsOf, KINDS } from '../../src/feedback/questions/question.ts';
+import { planExam } from '../../src/term/exam/plan.ts';
+import { Key } from '../../src/term/exam/question-view.tsx';
 import { drawQuestions } from '../../src/term/exam/questions.ts';
-import { SeededRandom } from '../../src/term/exam/seeded-random.ts';
+import { readExam } from '../../src/term/exam/saved-packet.ts';
+import { folderWith } from '../gradebook/folders.ts';
 
 const path = 'node.ts';
-const files = [{ path, text: Array.from({ length: 40 }, (_, i) => `right(${i + 1});`).join('\n') }];
-const bugAt = (line, after) => ({
-  change: { path, line, before: `right(${line});`, after },
-  check: 'a',
-  why: 'it is wrong',
-  trace: { steps: [] },
+const code = {
+  lab: { manifest: { id: 'lab9' }, requirements: [{ id: '9.1', text: 'Answer once.' }], expected: [] },
+  files: [{ path, text: Array.from({ length: 90 }, (_, i) => `right(${i + 1});`).join('\n') }],
+};
+const stepOf = (step, effects = []) => ({
+  step,
+  time: step,
+  node: 0,
+  clock: [step],
+  effects,
+  event: { type: 'timer', name: `t${step}` },
 });
+const trace = {
+  ...{ schema: 'trace/1', nodes: [0], length: 3 },
+  steps: [stepOf(1, [{ type: 'put', key: 'rnd', value: 7 }]), stepOf(2), stepOf(3)],
+};
+const failure = {
+  ...{ kind: 'property', message: '', requirement: '9.1', counterexample: [] },
+  run: {
+    trace,
+    evidence: {
+      steps: [
+        { step: 3, role: 'wrong' },
+        { step: 2, role: 'context' },
+      ],
+    },
+    firstViolation: {
+      step: 3,
+      node: 0,
+      rule: 'once',
+      text: 'answered twice',
+      places: [{ path, line: 77, fn: '' }],
+    },
+  },
+};
+const bugAt = (line, after, before = `right(${line});`) => ({
+  ...{ check: 'a', topic: 'answers', failure, fn: { path, line, endLine: line + 1 } },
+  change: { path, line, before, after },
+});
+const about = (...bugs) => aboutPlants({ bugs, predictions: [] }, code);
 
 it('shows the line of each question, but never the original of a planted bug', () => {
-  const lines = fc.uniqueArray(fc.integer({ min: 1, max: 40 }), { minLength: 3, maxLength: 3 });
+  const lines = fc.uniqueArray(fc.integer({ min: 1, max: 90 }), { minLength: 3, maxLength: 3 });
   fc.assert(
-    fc.property(lines, fc.nat(), ([a, b, c], seed) => {
-      const bugs = [bugAt(a, 'first();'), bugAt(b, 'second();'), bugAt(c, '')];
-      const material = { files, bugs, checks: [], predictions: [], theory: [] };
-      const questions = drawQuestions(material, new Set(), new SeededRandom(seed));
-      expect(questions).toHaveLength(3);
+    fc.property(lines, ([a, b, c]) => {
+      const questions = drawQuestions(
+        about(bugAt(a, 'first();'), bugAt(b, 'second();'), bugAt(c, '')),
+        new Set(),
+      );
+      const planted = questions.filter(({ kind }) => kind === 'planted-bug');
+      if (Math.min(Math.abs(a - b), Math.abs(a - c), Math.abs(b - c)) > 24) expect(questions).toHaveLength(3);
       for (const { snippet, change } of questions) {
         expect(snippet.text.split('\n')[change.line - snippet.line]).toBe(change.after || change.before);
-        for (const line of [a, b]) expect(snippet.text).not.toContain(`right(${line});`);
+        for (const other of planted) expect(snippet.text).not.toContain(other.change.before);
       }
     }),
     { seed: 1 },
   );
 });
 
-it('takes the key to a failed check from its explanation', () => {
-  const place = { path, line: 7, column: 1, fn: 'Node.onStart' };
-  const failure = {
-    kind: 'expectation',
-    message: 'the leader',
-    expected: '2',
-    received: '1',
-    lastCall: place,
-    counterexample: [],
-  };
-  const checks = [{ id: 'a', title: 'Elects', verdict: 'fail', failure }];
-  const material = { lab: { id: 'lab9' }, files, bugs: [], checks, predictions: [], theory: [] };
-  expect(drawQuestions(material, new Set(), new SeededRandom(0))).toMatchObject([
-    { good: ['The leader: expected 2, was 1.'], snippet: { marked: 7 } },
+it('narrows the search to the step and then to the function, and names no line before', () => {
+  const [question] = about(bugAt(40, 'wrong();'));
+  expect(hintsOf(question)).toEqual(['step', 'function']);
+  const plain = forStudent(question);
+  expect(JSON.stringify({ ...plain, snippet: undefined })).not.toMatch(/twice|wrong step|77|40|"isKey":true/);
+  expect(plain.story.steps[0].text).toContain('put rnd = 7');
+  const { story, marked } = forStudent(question, ['step']);
+  expect([story.sentence, story.steps.map(({ isKey }) => isKey), marked]).toEqual([
+    'Node 0 answered twice.',
+    [false, false, true],
+    undefined,
   ]);
+  expect(forStudent(question, ['function']).marked).toEqual({ path, line: 40, endLine: 41 });
+});
+
+it('shows the run of a removed line only as a hint', () => {
+  const [question] = about(bugAt(40, ''));
+  expect(question.good).toContain('9.1: Answer once.');
+  expect([forStudent(question).story, forStudent(question, ['run']).story?.steps.length]).toEqual([
+    undefined,
+    3,
+  ]);
+});
+
+it('keeps the backticks of a line in its key', () => {
+  const [question] = about(bugAt(40, 'wrong();', 'put(`slot`, 1);'));
+  expect(render(h(Key, { question }))).toContain('<code>put(`slot`, 1);</code>');
+});
+
+it('asks for the line of a failed check only if the key has it', () => {
+  const suspects = [{ path, line: 7, fn: '', reason: 'it helps', evidence: 'repair' }];
+  const checks = [failure, { ...failure, suspects }].map((one) => ({
+    id: 'a',
+    title: 'Elects',
+    verdict: 'fail',
+    failure: one,
+  }));
+  expect(
+    aboutFailures(checks, [], code).map(({ question, good }) => [question.includes('which line'), good[1]]),
+  ).toEqual([
+    [true, 'Line 7 of node.ts: It helps.'],
+    [false, '9.1: Answer once.'],
+  ]);
+});
+
+it('opens a packet of version 4, with the steps of its run', () => {
+  const run = { scenario: 'a', setting: '', trace, change: {} };
+  const questions = [
+    { kind: 'planted-bug', subject: 's', topic: 't', question: 'Find it.', good: ['here'], run },
+  ];
+  const packet = {
+    schema: 'oral-packet/4',
+    attempt: 1,
+    earlier: [],
+    code: [],
+    missing: [],
+    seed: 1,
+    commit: '',
+    questions,
+  };
+  const [question] = readExam(`${folderWith({ 'a.json': JSON.stringify(packet) })}/a.json`).questions;
+  expect(forStudent(question).given).toHaveLength(3);
+});
+
+const questionsOf = (labs) =>
+  labs.flatMap((lab) => Object.keys(KINDS).map((kind) => ({ lab, question: { kind, topic: kind } })));
+
+it('plans four questions across the labs for 15 minutes', () => {
+  expect(
+    planExam(questionsOf(['lab3', 'lab4', 'lab5']), 15).map(({ lab, question }) => `${lab} ${question.kind}`),
+  ).toEqual(['lab3 predict', 'lab4 planted-bug', 'lab5 needed-line', 'lab5 theory']);
+});
+
+it('plans no exam that is too long or repeats a question, whichever questions are missing', () => {
+  fc.assert(
+    fc.property(
+      fc.subarray(questionsOf(['lab3', 'lab4', 'lab5'])),
+      fc.integer({ min: 5, max: 60 }),
+      (all, minutes) => {
+        const plan = planExam(all, minutes);
+        expect(plan.reduce((sum, { question }) => sum + KINDS[question.kind].minutes, 0)).toBeLessThanOrEqual(
+          minutes,
+        );
+        expect(new Set(plan).size).toBe(plan.length);
+        expect(plan.length > 0).toBe(all.length > 0);
+      },
+    ),
+    { seed: 1 },
+  );
 });

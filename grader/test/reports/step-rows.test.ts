@@ -27,7 +27,9 @@ function rowsOf(failure, ...all) {
     trace: { schema: 'trace/1', nodes: [0, 1, 2], length: steps.length, steps },
     evidence,
   };
-  return stepRows({ ...failure, run }, formatMessage).map(({ at, text, note }) => `${at}|${text}|${note}`);
+  return stepRows({ ...failure, run }, formatMessage, false).map(
+    ({ at, text, note }) => `${at}|${text}|${note}`,
+  );
 }
 
 it('folds a broadcast and its answers into one row each', () => {

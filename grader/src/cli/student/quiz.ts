@@ -8,6 +8,7 @@ import type { Explanation } from '../../feedback/explanation/explanation.ts';
 import { aboutPlants } from '../../feedback/questions/about-code.ts';
 import { forStudent, type Question } from '../../feedback/questions/question.ts';
 import { explanationText, ROOMY } from '../../feedback/terminal/explanation-text.ts';
+import { sha256 } from '../../files/hash.ts';
 import { writeFile, writeTree } from '../../files/write.ts';
 import { plantBugs, scopeOf, withChange } from '../../judging/planted-bugs.ts';
 import { excerpt } from '../../judging/result/code-frame.ts';
@@ -34,7 +35,8 @@ export async function quiz(lab: Lab, folder: string, seed = randomInt(2 ** 31)):
   ];
   console.error('Looking for a question…');
   let question: Question | undefined;
-  for (let turn = asked.length; question === undefined && turn < asked.length + ORDER.length; turn++) {
+  const first = Math.floor(asked.length / 2);
+  for (let turn = first; question === undefined && turn < first + ORDER.length; turn++) {
     const kind = ORDER[turn % ORDER.length];
     const plants = await plantBugs(lab, files, {
       // Only runs that the code passes are used.
@@ -45,7 +47,9 @@ export async function quiz(lab: Lab, folder: string, seed = randomInt(2 ** 31)):
       removals: Number(kind === 'needed-line'),
       predictions: Number(kind === 'predict'),
     });
-    question = aboutPlants(plants, { lab, files }).find(({ subject }) => !asked.includes(subject));
+    question = aboutPlants(plants, { lab, files }).find((one) =>
+      namesOf(one).every((name) => !asked.includes(name)),
+    );
   }
   if (question === undefined)
     throw new UsageError(
@@ -58,15 +62,20 @@ export async function quiz(lab: Lab, folder: string, seed = randomInt(2 ** 31)):
   if (question.kind === 'planted-bug' && question.change !== undefined) {
     rmSync(copy, { recursive: true, force: true });
     writeTree(copy, new Map(withChange(files, question.change).map(({ path, text }) => [path, text])));
-    lines.push(`The changed code is in ${copy}/. After your repair, it must get the points of your own:`);
+    lines.push(`The changed code is in ${copy}/. Repair it there, until it scores the same as your code:`);
     lines.push(`  ${commandLine(id, `--check --impl ${copy}`, separator())}`);
   }
   const { story } = forStudent(question, ['run', 'step']);
   const run = story && formatStory({ ...story, sentence: '' }, terminalOf({}));
   writeFile(answerFile, `${plainText([...question.good, ...(run ? ['', run] : [])].join('\n'))}\n`);
-  writeFile(askedFile, `${[...asked, question.subject].join('\n')}\n`);
+  writeFile(askedFile, `${[...asked, ...namesOf(question)].join('\n')}\n`);
   console.log([...lines, `The answer is in ${answerFile}.`].join('\n'));
   return 0;
+}
+
+/** Its line, and what the student reads: changes of two lines can have the same run. */
+function namesOf({ subject, question, given, story }: Question): readonly [string, string] {
+  return [subject, sha256(JSON.stringify([question, given, story?.steps]))];
 }
 
 function formatQuestion(all: Question, terminal: Terminal): string {

@@ -18,6 +18,8 @@ interface Choice {
   /** Also show timers and storage. */
   readonly isInFull: boolean;
   readonly background: readonly string[];
+  /** Show all messages and indications of a type. */
+  readonly isDetailed: boolean;
 }
 
 /** A step shows so many different messages or indications of a type. */
@@ -30,7 +32,7 @@ const LOST: readonly string[] = ['lost', 'cut', 'down', 'withheld'];
 /** The effects of a step that a reader needs, in their order. */
 export function effectsText(
   step: TraceStep,
-  { effect, isInFull, background }: Choice,
+  { effect, isInFull, background, isDetailed }: Choice,
   format: Format,
 ): string {
   const chosen = step.effects.filter(({ type }) => type !== 'log')[effect ?? -1];
@@ -43,7 +45,9 @@ export function effectsText(
       isOutput(one) && (chosen === undefined || !isOutput(chosen) || contentOf(one) === contentOf(chosen)),
   );
   const kept = groupBy(outputs, (one) => `${one.type} ${nameOf(one)}`).flatMap((ofType) =>
-    groupBy(ofType, contentOf).slice(0, MAX_OF_TYPE).flat(),
+    groupBy(ofType, contentOf)
+      .slice(0, isDetailed ? undefined : MAX_OF_TYPE)
+      .flat(),
   );
   const shown = all.filter((one) => (isOutput(one) ? kept.includes(one) : showsAll || one.type === 'log'));
   const omittedCount = new Set(outputs.filter((one) => !kept.includes(one)).map(contentOf)).size;

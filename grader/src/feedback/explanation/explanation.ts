@@ -51,7 +51,7 @@ export function explain(
   const marks = marksOf(failure, hints);
   const { run, counterexample, expected, received = '' } = failure;
   const requirement = requirementOf(failure);
-  const steps = stepRows(failure, format);
+  const steps = stepRows(failure, format, isDetailed);
   const namesPlace =
     run !== undefined &&
     (failure.place === undefined || run.evidence?.steps.some(({ role }) => role === 'threw'));

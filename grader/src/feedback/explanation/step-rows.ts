@@ -33,7 +33,7 @@ const MAX_CHARACTERS = 500;
 /** Steps with these roles show their timers and storage too. */
 const IN_FULL: readonly Item['role'][] = ['wrong', 'cause', 'threw'];
 
-export function stepRows(failure: CheckFailure, format: Format): readonly StepRow[] {
+export function stepRows(failure: CheckFailure, format: Format, isDetailed: boolean): readonly StepRow[] {
   const { trace, evidence } = failure.run ?? {};
   if (trace === undefined) return [];
   const items = itemsOf(failure, trace, evidence);
@@ -42,6 +42,7 @@ export function stepRows(failure: CheckFailure, format: Format): readonly StepRo
       item.step,
       {
         effect: item.effect,
+        isDetailed,
         isInFull: IN_FULL.includes(item.role),
         background: item.role === 'counted' ? [] : (evidence?.background ?? []),
       },

@@ -5,9 +5,10 @@ import type { Lab } from '../../course/catalogue.ts';
 import { sha256 } from '../../files/hash.ts';
 import { type PlantedBug, type Plants, withChange } from '../../judging/planted-bugs.ts';
 import { placesOf } from '../../judging/result/failure-text.ts';
-import { marksOf } from '../../judging/result/marks.ts';
+import { type Mark, marksOf } from '../../judging/result/marks.ts';
 import type { CheckFailure, CheckResult, Result } from '../../judging/result/schema.ts';
 import { sentenceOf } from '../explanation/explanation.ts';
+import { excerptsOf } from '../viewer/code/excerpts.ts';
 import type { Question, Snippet } from './question.ts';
 import { isShort, type Story, storyOf } from './story.ts';
 
@@ -52,7 +53,7 @@ function aboutBug(
       ...common,
       kind: 'needed-line',
       question: `Why is line ${line} of \`${path}\` needed? What goes wrong without it?`,
-      good: [`One run without it: ${outcome}`, ...rule, 'Any other run that needs the line is right too.'],
+      good: [`One run without it: ${outcome}`, ...rule, 'Accept any other run that fails without it.'],
       snippet: markedIn(files, path, line),
     };
   const symptom =
@@ -64,7 +65,12 @@ function aboutBug(
     ...common,
     kind: 'planted-bug',
     question: `We changed one line of your code. ${symptom} Find the line, and repair it.`,
-    good: [`Line ${line} of ${path} is now \`${after}\``, `It was \`${before}\``, story.sentence, ...rule],
+    good: [
+      `Line ${line} of ${path} is now ${asCode(after)}`,
+      `It was ${asCode(before)}`,
+      story.sentence,
+      ...rule,
+    ],
     snippet: snippetOf(withChange(files, change), path, line - offsetOf(change), LINES.searched),
     start: handlerOf(step, files),
     fn,
@@ -78,9 +84,9 @@ function aboutPrediction(
   const { node, event, effects } = step;
   const what =
     event.type === 'deliver'
-      ? `It gets \`${formatMessage(event.message)}\` from node ${event.from}.`
+      ? `It gets ${asCode(formatMessage(event.message))} from node ${event.from}.`
       : event.type === 'request'
-        ? `It gets \`${formatMessage(event.request)}\` from client ${event.client}.`
+        ? `It gets ${asCode(formatMessage(event.request))} from client ${event.client}.`
         : `Its timer \`${'name' in event ? event.name : ''}\` fires.`;
   const sends = groupBy(
     effects.filter((one) => one.type === 'send'),
@@ -88,10 +94,11 @@ function aboutPrediction(
   );
   const outputs = [
     ...sends.map(
-      (same) => `It sends \`${formatMessage(same[0].message)}\` to ${same.map(({ to }) => to).join(', ')}.`,
+      (same) =>
+        `It sends ${asCode(formatMessage(same[0].message))} to ${same.map(({ to }) => to).join(', ')}.`,
     ),
     ...effects.flatMap((one) =>
-      one.type === 'emit' ? `It emits \`${formatMessage(one.indication)}\`.` : [],
+      one.type === 'emit' ? `It emits ${asCode(formatMessage(one.indication))}.` : [],
     ),
   ];
   return {
@@ -102,16 +109,17 @@ function aboutPrediction(
     given: [
       `The nodes are ${nodes.join(', ')}. Node ${node} has this state:`,
       ...groupBy(fields, ({ path }) => path).map(
-        (same) => `${same[0].path}: ${same.map(({ name, value }) => `\`${name} = ${value}\``).join(' ')}`,
+        (same) =>
+          `${same[0].path}: ${same.map(({ name, value }) => `${asCode(`${name} = ${value}`)}`).join(' ')}`,
       ),
       what,
     ],
     good: [
       ...(outputs.length === 0 ? ['Nothing.'] : outputs),
-      `Line ${change.line} of ${change.path} matters: \`${change.before}\``,
+      `Line ${change.line} of ${change.path} matters: ${asCode(change.before)}`,
       ...requirementText(requirement, lab),
     ],
-    snippet: snippetOf(files, fn.path, Math.max(fn.line, change.line - LINES.searched + 4), LINES.searched),
+    snippet: snippetOf(files, fn.path, fn.line, fn.endLine - fn.line + 2),
     start: { path: fn.path, line: fn.line },
   };
 }
@@ -157,9 +165,21 @@ function aboutFailure(
     story,
     snippet,
     start: handlerOf(trace.steps.at(-1), files),
-    fn: mark && { path: mark.path, line: Math.max(1, mark.line - 4), endLine: mark.line + 4 },
+    fn: mark && functionAround(mark, files),
     run: { scenario: id, setting: title, trace, change: {} },
   };
+}
+
+function functionAround({ path, line }: Mark, files: readonly SourceFile[]): Question['fn'] {
+  const [excerpt] = excerptsOf(Object.fromEntries(files.map((file) => [file.path, file.text])), [
+    { path, line, isWrong: true },
+  ]);
+  const numbers = [line, ...(excerpt?.parts.flat().map(({ number }) => number) ?? [])];
+  return { path, line: Math.min(...numbers), endLine: Math.max(...numbers) };
+}
+
+function asCode(text: string): string {
+  return text.includes('`') ? `\`\` ${text} \`\`` : `\`${text}\``;
 }
 
 function requirementText(id: string | undefined, { requirements }: Code['lab']): readonly string[] {

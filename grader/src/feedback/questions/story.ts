@@ -22,7 +22,7 @@ export const Story = z.object({
 export type Story = z.infer<typeof Story>;
 
 /** What fits above the code on a small screen, and into one screen of a terminal. */
-const ROOM = { lines: 13, characters: 90 };
+const ROOM = { lines: 14, characters: 84, linesOfRow: 3 };
 const MIN_ROWS = 3;
 
 /** So many of the wrong node's earlier steps show the state that it is in. */
@@ -52,11 +52,10 @@ export function storyOf(failure: CheckFailure, lab: { readonly id: string }): St
     // Other notes are facts of the run, such as how often a step repeats.
     return { ...row, note: isBlamed ? '' : row.note, isKey: wrong === undefined ? row.isKey : isBlamed };
   });
-  const lineCount = steps.reduce(
-    (sum, { text, note }) => sum + Math.ceil((text + note).length / ROOM.characters),
-    0,
-  );
-  if (steps.length === 0 || lineCount > ROOM.lines) return undefined;
+  const heights = steps.map(({ text, note }) => Math.ceil((text + note).length / ROOM.characters));
+  const fits =
+    heights.reduce((sum, one) => sum + one, 0) <= ROOM.lines && Math.max(...heights) <= ROOM.linesOfRow;
+  if (steps.length === 0 || !fits) return undefined;
   return { sentence: sentenceOf({ ...failure, guarantee: wrong ? undefined : guarantee }), steps };
 }
 

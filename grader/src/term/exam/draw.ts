@@ -203,6 +203,6 @@ async function poolOf(
   if (problem !== undefined) missing.push(`No questions about runs: ${problem.text}.`);
   else if (unfinished !== undefined) missing.push(`No bugs were planted: ${unfinished}.`);
   else if (!planted.some(({ kind }) => kind === 'planted-bug'))
-    missing.push('No bug was planted: no change of this code breaks a short run that it passes.');
+    missing.push('No bug was planted: no change was found that breaks a short run.');
   return [...planted, ...aboutFailures(checks, result?.hints, code), ...theory];
 }

@@ -14,13 +14,13 @@ export function planExam<T extends InLab>(all: readonly T[], minutes: number): r
   const plan: T[] = [];
   const labs = [...new Set(all.map(({ lab }) => lab))];
   const minutesOf = ({ question }: T): number => KINDS[question.kind].minutes;
-  const countOf = (isSame: (one: T) => boolean): number => plan.filter(isSame).length;
-  // Each lab gets a question, and then the later ones get more.
-  const turnOf = ({ lab }: T): number => {
-    const count = countOf((one) => one.lab === lab);
-    return count * labs.length + (count === 0 ? labs.indexOf(lab) : labs.length - 1 - labs.indexOf(lab));
+  // Each lab gets a question, and then the turn goes back.
+  const offTurn = ({ lab }: T): number => {
+    const turn = plan.length % (2 * labs.length);
+    return Math.abs(labs.indexOf(lab) - Math.min(turn, 2 * labs.length - 1 - turn));
   };
-  const repeats = ({ question }: T): number => countOf((one) => one.question.topic === question.topic);
+  const repeats = ({ question }: T): number =>
+    plan.filter((one) => one.question.topic === question.topic).length;
   for (let size = -1; size < plan.length; ) {
     size = plan.length;
     for (const kind of ORDER) {
@@ -29,7 +29,7 @@ export function planExam<T extends InLab>(all: readonly T[], minutes: number): r
       const distance = (one: T): number => (one.question.kind === kind ? -1 : wanted - minutesOf(one));
       const [best] = all
         .filter((one) => !plan.includes(one) && minutesOf(one) <= wanted)
-        .sort((a, b) => distance(a) - distance(b) || turnOf(a) - turnOf(b) || repeats(a) - repeats(b));
+        .sort((a, b) => distance(a) - distance(b) || offTurn(a) - offTurn(b) || repeats(a) - repeats(b));
       if (best !== undefined) plan.push(best);
     }
   }

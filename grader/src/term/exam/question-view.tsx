@@ -14,13 +14,14 @@ export const QUESTION_STYLE = `${THEME}${CODE_STYLE}${EXPLANATION_STYLE}
 .given code{display:inline-block;margin:1px 0;padding:0 6px;border-radius:5px;background:var(--panel)}
 .asked .explanation>div{gap:4px}.asked .rows{font-size:13px}.asked .rows li>*{padding:1px 6px}.asked .key-row>*{background:var(--bad-bg)}.asked .sentence{color:var(--bad);font-size:14px}
 .key{margin:0;padding:8px 10px;border-radius:8px;background:var(--warn-bg);list-style:none;font-size:13.5px;line-height:1.35;overflow-wrap:anywhere}.key li+li{margin-top:6px}.key code{font-size:12px;line-height:1.35}
+.planted-bug li:nth-child(-n+2) code{display:block;color:var(--ok)}.planted-bug li:first-child code{color:var(--bad)}
 table{border-collapse:collapse;width:100%}th,td{padding:6px 12px 6px 0;text-align:left;border-bottom:1px solid var(--line)}`;
 
 const MAX_TOPIC = 36;
 
 /** Such as `Lab 4 · the value to propose · 5 min`. */
 export function formatTopic(lab: string, { kind, topic }: Question): string {
-  return `${labName(lab)} · ${label(topic, MAX_TOPIC)} · ${KINDS[kind].minutes} min`;
+  return `${labName(lab)} · ${label(topic, MAX_TOPIC)} · ${KINDS[kind].minutes}\u00a0min`;
 }
 
 export function AskedView({
@@ -43,9 +44,9 @@ export function AskedView({
   );
 }
 
-export function Key({ question: { good } }: { readonly question: Question }): JSX.Element {
+export function Key({ question: { kind, good } }: { readonly question: Question }): JSX.Element {
   return (
-    <ul class="key">
+    <ul class={`key ${kind}`}>
       {good.map((line) => (
         <li>
           <Prose text={line} />

@@ -16,6 +16,7 @@ export function drawQuestions(pool: readonly Question[], used: Set<string>): Que
   const draw = (kind: Question['kind'], among = pool): Question | undefined => {
     const [best] = among
       .filter((one) => one.kind === kind && !drawn.some(({ subject }) => subject === one.subject))
+      .filter((one) => !drawn.some((other) => givesAway(one, other) || givesAway(other, one)))
       .sort((a, b) => rank(a) - rank(b));
     if (best !== undefined) drawn.push(best);
     return best;
@@ -27,19 +28,13 @@ export function drawQuestions(pool: readonly Question[], used: Set<string>): Que
   );
   if (draw('failed-check') === undefined) draw('predict');
   for (const { subject } of drawn) used.add(subject);
-  return drawn.map((one) => drawn.reduce(withoutAnswerTo, one));
+  return drawn;
 }
 
-/** Cuts a question's code short where it would show the original line of another's planted bug. */
-function withoutAnswerTo(question: Question, { kind, change }: Question): Question {
-  const { snippet } = question;
-  if (kind !== 'planted-bug' || snippet === undefined || change?.path !== snippet.path) return question;
-  const own = question.change?.line ?? snippet.line;
-  if (own === change.line) return question;
-  const line = change.line < own ? Math.max(snippet.line, change.line + 1) : snippet.line;
-  const endLine = change.line > own ? Math.min(snippet.endLine, change.line - 1) : snippet.endLine;
-  const lines = snippet.text.split('\n').slice(line - snippet.line, endLine - snippet.line + 1);
-  return { ...question, snippet: { ...snippet, line, endLine, text: lines.join('\n') } };
+/** Whether the code around one question has the original line of another's planted bug. */
+function givesAway({ snippet }: Question, { kind, change }: Question): boolean {
+  if (kind !== 'planted-bug' || snippet === undefined) return false;
+  return change?.path === snippet.path && snippet.line <= change.line && change.line <= snippet.endLine;
 }
 
 export function aboutTheory({ topic, question, good, source }: OralQuestions['theory'][number]): Question {

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { LineChange, Trace } from 'harness/runtime';
+import { formatTrace } from 'harness/trace';
 import * as z from 'zod';
 import { LAB_ID } from '../../course/policy/lab-id.ts';
 import { Change, FailingRun, Question } from '../../feedback/questions/question.ts';
@@ -30,7 +31,7 @@ const Exam = z.object({
 });
 export type Exam = z.infer<typeof Exam>;
 
-/** Undefined if there is no packet, or one of an earlier release. */
+/** Undefined if there is no packet, or one from before version 4. */
 export function readExam(file: string): Exam | undefined {
   if (!existsSync(file)) return undefined;
   const json = readJson(file, z.looseObject({}), {
@@ -38,7 +39,15 @@ export function readExam(file: string): Exam | undefined {
     advice: 'Delete it, and write the packet again.',
   });
   requireKnownVersion(json.schema, file);
-  return json.schema === SCHEMA ? Exam.safeParse(json).data : undefined;
+  const exam = Exam.safeParse(json).data;
+  return exam && { ...exam, questions: exam.questions.map(withSteps) };
+}
+
+/** Version 4 has a run, but no story. */
+function withSteps(question: Question): Question {
+  const { kind, story, run } = question;
+  const isTold = story !== undefined || (kind !== 'planted-bug' && kind !== 'failed-check');
+  return isTold || run === undefined ? question : { ...question, given: formatTrace(run.trace) };
 }
 
 /** The fields of a packet that replaying requires. */

@@ -23,10 +23,12 @@ export function writePacket(packet: Packet, folder: string, privateFolder: strin
   const replay = `replay ${quote(name)} --question ${firstRun} --private ${quote(resolve(privateFolder))}`;
   const { own = 0, ofGroup = 0 } = written?.share ?? {};
   const share = ofGroup === 0 ? '' : ` · wrote ${Math.round((100 * own) / ofGroup)} % of the lines`;
+  const failed = result?.checks.filter(({ verdict }) => verdict === 'fail') ?? [];
   const facts = [
     `${group.name} · ${labName(lab.id)}: ${formatPoints(result)}${share}`,
     ...[missing, result?.adjustments ?? [], written?.flags ?? []].flat(),
-    `Enter the outcome in marking.csv, row ${packet.id}.`,
+    ...(failed.length === 0 ? [] : [`Failed checks: ${failed.map(({ title }) => title).join('; ')}`]),
+    `Enter the outcome in marking.csv, row ${packet.id}, and import it: ${commandLine('oral', 'import FILE')}`,
     ...(firstRun === 0 ? [] : [`To repeat a run: ${commandLine('oral', replay)}`]),
   ];
   const copy = studentCopy(packet);

@@ -64,7 +64,9 @@ export function CausesTable({
 
 /** It names no one, and has only runs of public checks. */
 export function lecturePage({ term }: View): Page {
-  const marks = attemptsIn(term.book.adjustments).flatMap((attempt) => attempt.marks);
+  const marks = attemptsIn(term.book.adjustments)
+    .flatMap((attempt) => attempt.marks)
+    .filter(([, mark]) => mark !== 'open');
   const missed = [...groupBy(marks, ([topic]) => topic)]
     .map(([topic, same]) => ({
       topic,

@@ -16,7 +16,7 @@ import { type Candidate, typedChanges } from './typed-changes.ts';
 const MAX_COST_OF_RUN = 300;
 const MAX_RUNS_OF_CHANGE = 10;
 /** The most work for changed lines, and again for removed ones. */
-const MAX_COST = { base: 8000, each: 6000 };
+const MAX_COST = { base: 4000, each: 5500 };
 const MAX_TRIES_OF_PREDICTION = 10;
 
 interface Mistake {
@@ -84,24 +84,32 @@ export async function plant(
     }
     return undefined;
   };
-  const search = async (isRemoval: boolean, count: number): Promise<readonly Mistake[]> => {
+  const search = async (isRemoval: boolean, bugCount: number): Promise<readonly Mistake[]> => {
+    const count = bugCount + request.predictions;
     const found = new Map<string, Mistake>();
     const end = trials.spent + MAX_COST.base + count * MAX_COST.each;
-    for (const candidate of candidates.filter(({ site }) => site.isStatement === isRemoval)) {
+    const wanted =
+      bugCount > 0 ? candidates : candidates.filter((one) => count > 0 && isWorthPredicting(one));
+    for (const candidate of wanted.filter(({ site }) => site.isStatement === isRemoval)) {
       const good = [...found.values()].filter(({ isSubtle, hasWrongStep }) => isSubtle && hasWrongStep);
-      if (new Set(good.map(({ topic }) => topic)).size >= count || trials.spent > end) break;
+      const isEnough = bugCount > 0 && new Set(good.map(({ topic }) => topic)).size >= count;
+      if (isEnough || trials.spent > end) break;
       const { before } = candidate.inSource;
       const mistake = found.get(before)?.isSubtle ? undefined : await mistakeOf(candidate);
       if (mistake !== undefined) found.set(before, mistake);
     }
     return [...found.values()];
   };
-  const removals = await search(true, request.removals + request.predictions);
-  const changes = await search(false, request.changes + request.predictions);
+  const removals = await search(true, request.removals);
+  const changes = await search(false, request.changes);
 
   const predictions: Prediction[] = [];
   const tries = request.predictions * MAX_TRIES_OF_PREDICTION;
-  for (const mistake of best([...removals, ...changes].filter(isWorthPredicting), tries, request)) {
+  for (const mistake of best(
+    [...removals, ...changes].filter(({ candidate }) => isWorthPredicting(candidate)),
+    tries,
+    request,
+  )) {
     if (predictions.length === request.predictions) break;
     counter.change = candidates.indexOf(mistake.candidate);
     const step = await decisiveStep(mistake.run, mistake.candidate.site, subject, observer, sites);
@@ -118,12 +126,10 @@ export async function plant(
   return { bugs: bugs.map((one) => plantedOf(one, sites)), predictions };
 }
 
-/** Its line makes a decision that the simplest run doesn't test. */
-function isWorthPredicting({ isSubtle, candidate: { inSource } }: Mistake): boolean {
+/** Its line makes a decision, other than which handler to call. */
+function isWorthPredicting({ inSource }: Candidate): boolean {
   return (
-    isSubtle &&
-    / ([<>]=?|[!=]==?) |\.has\(/.test(inSource.before) &&
-    !/\b(name|type) [!=]==? /.test(inSource.before)
+    / ([<>]=?|[!=]==?) |\.has\(/.test(inSource.before) && !/\b(name|type) [!=]==? /.test(inSource.before)
   );
 }
 

@@ -10,8 +10,8 @@ export class Desk {
   #examiner: WebSocket | undefined;
   #session: Session | undefined;
   #error: string | undefined;
-  /** By window: the HTML that it has. */
-  readonly #windows = new Map<WebSocket, Readonly<Record<string, string>>>();
+  /** By window: what it has. */
+  readonly #windows = new Map<WebSocket, News>();
 
   /** The queue has no session. */
   addExaminer(socket: WebSocket, session: Session | undefined): void {
@@ -34,7 +34,7 @@ export class Desk {
       if (action === undefined || !this.#windows.has(socket)) return;
       this.#error = undefined;
       this.#session
-        ?.take(action, () => this.#update(action.type === 'view' ? socket : undefined))
+        ?.take(action, () => this.#update(action, socket))
         .catch((error: unknown) => {
           this.#error = error instanceof Error ? error.message : String(error);
           this.#update();
@@ -59,23 +59,25 @@ export class Desk {
     this.#session = undefined;
   }
 
-  /** Sends what has changed. The window in which the view was changed has it already. */
-  #update(origin?: WebSocket): void {
+  /** Sends what has changed through an action in the window `origin`. */
+  #update(action?: Action, origin?: WebSocket): void {
     const session = this.#session;
-    const stage = origin === undefined ? stageParts(session?.shown) : {};
-    const hasWindow = this.#windows.size > 1;
+    const view = session?.view;
+    // These come with each key and scroll, and change nothing else.
+    const keepsStage = action?.type === 'view' || action?.type === 'enter';
+    const shown = keepsStage ? undefined : session?.shown;
     for (const [socket, old] of this.#windows) {
-      if (socket === origin) continue;
-      const isExaminer = socket === this.#examiner && origin === undefined;
+      const isExaminer = socket === this.#examiner;
       const parts = {
-        ...stage,
-        ...(isExaminer && session && examinerParts(session, hasWindow, this.#error)),
+        ...(!keepsStage && stageParts(shown, isExaminer)),
+        ...(isExaminer && session && examinerParts(session, this.#windows.size > 1, this.#error)),
       };
-      this.#windows.set(socket, { ...old, ...parts });
+      const hasView = view === old.view || (action?.type === 'view' && socket === origin);
+      this.#windows.set(socket, { parts: { ...old.parts, ...parts }, view });
       const news: News = {
-        parts: Object.fromEntries(Object.entries(parts).filter(([id, html]) => old[id] !== html)),
-        view: session?.view,
-        seconds: isExaminer ? session?.seconds : undefined,
+        parts: Object.fromEntries(Object.entries(parts).filter(([id, html]) => old.parts?.[id] !== html)),
+        view: hasView ? undefined : view,
+        ...(isExaminer && { seconds: session?.seconds, isStale: action?.type === 'discard' }),
       };
       socket.send(JSON.stringify(news));
     }

@@ -31,8 +31,6 @@ const Draft = z.object({
   /** The id of its attempt. If that is undone, the draft is back. */
   recordedAs: z.string().optional(),
   seconds: z.number(),
-  /** The id of what the student sees. */
-  shown: z.string().optional(),
   /** By the id of the question. */
   answers: z.record(z.string(), Answer),
   note: z.string(),
@@ -40,6 +38,8 @@ const Draft = z.object({
   outcome: z.string(),
 });
 export type Draft = z.infer<typeof Draft>;
+
+export const BLANK = { seconds: 0, answers: {}, note: '', comment: '', outcome: '' } as const;
 
 /** One examiner's exam of one student. */
 export interface Sitting {
@@ -54,16 +54,7 @@ export function readDraft(sitting: Sitting): Draft {
   const file = fileOf(sitting);
   const saved = existsSync(file) ? readFile(file) : undefined;
   if (saved !== undefined && !known.includes(saved.recordedAs ?? '')) return saved;
-  return {
-    schema: SCHEMA,
-    by: sitting.by,
-    known,
-    seconds: 0,
-    answers: {},
-    note: '',
-    comment: '',
-    outcome: '',
-  };
+  return { schema: SCHEMA, by: sitting.by, known, ...BLANK };
 }
 
 /** Starts from the file, which another tab may have changed. */

@@ -30,7 +30,7 @@ export function factsOf({ examinee: { entry, attempts } }: Sitting, { labs }: Ag
     .flatMap((file) => file.authors)
     .filter((author) => author !== 'starter');
   const share = authors.filter((author) => author === entry.student.login).length / authors.length;
-  const scores = labs.map(({ own }) => `${labName(own.work.lab)}: ${own.score.current.points ?? 'no'}`);
+  const scores = labs.map(({ own }) => `${labName(own.work.lab)}: ${own.score.current.points ?? '–'}`);
   return [
     labs.at(-1)?.own.work.owner,
     scores.length > 0 && `${scores.join(', ')} points`,
@@ -75,7 +75,7 @@ export function examPage(sitting: Sitting, agenda: Agenda, window: string): stri
           <input type="hidden" name="shown" value={attempts.map(({ id }) => id).join(' ')} />
           {meanwhile.map(({ by, outcome }) => (
             <b class="bad" role="alert">
-              {plainText(`${by} has recorded “${outcome}” meanwhile. Yours is not recorded yet.`)}
+              {plainText(`${by} recorded “${outcome}” during this exam. Your outcome is not recorded yet.`)}
             </b>
           ))}
           <textarea
@@ -109,7 +109,7 @@ export function examPage(sitting: Sitting, agenda: Agenda, window: string): stri
             ))}
           </div>
           <button type="submit" class="primary">
-            {meanwhile.length === 0 ? 'Record' : 'Record as a further attempt'}
+            {meanwhile.length === 0 ? 'Record' : 'Record as another attempt'}
           </button>
           <div id="saved" />
         </form>
@@ -152,6 +152,10 @@ export function examinerParts(
       </button>
     );
   };
+  // These are recorded too, although their questions have been drawn again since.
+  const earlier = Object.entries(draft.answers)
+    .filter(([id]) => !listed.some((one) => one.id === id))
+    .map(([, { topic, mark }]) => <small class="question">{plainText(`${topic}: ${mark ?? 'open'}`)}</small>);
   const others = agenda.labs.map(({ own: { work }, exam }) => (
     <section>
       {agenda.entries
@@ -159,14 +163,16 @@ export function examinerParts(
         .map((one) => button(one))}
       {exam && (
         <button type="button" class="question" {...doing({ type: 'show', id: work.lab })}>
-          Code and authors<small>{labName(work.lab)} · git’s authors are a hint, not proof</small>
+          Code and authors<small>{labName(work.lab)} · only you see git’s authors</small>
         </button>
       )}
     </section>
   ));
   const hasDraft = session.seconds !== undefined || `${draft.note}${draft.comment}${draft.outcome}` !== '';
   return {
-    list: listed.map((one, i) => render(button(one, `${i + 1}. `))).join(''),
+    list: [...listed.map((one, i) => button(one, `${i + 1}. `)), ...earlier]
+      .map((one) => render(one))
+      .join(''),
     others: render(<div>{others}</div>),
     key: render(
       entry === undefined ? <Overview session={session} /> : <Marking entry={entry} session={session} />,
@@ -227,6 +233,7 @@ function Marking({
 function Overview({ session: { sitting, agenda, draft } }: { readonly session: Session }): JSX.Element {
   const { entry, attempts } = sitting.examinee;
   const next = agenda.plan.find(({ id }) => draft.answers[id]?.mark === undefined);
+  const isBegun = Object.keys(draft.answers).length > 0;
   const missing = groupBy(
     agenda.labs.flatMap(
       ({ own, exam }) => exam?.missing.map((text) => ({ lab: labName(own.work.lab), text })) ?? [],
@@ -238,7 +245,7 @@ function Overview({ session: { sitting, agenda, draft } }: { readonly session: S
       {agenda.labs.length === 0 && <p class="warn">There are no questions: no examined lab is graded.</p>}
       {next && (
         <button type="button" class="primary" {...doing({ type: 'show', id: next.id })}>
-          {draft.shown === undefined ? `Start: ${counted(agenda.plan.length, 'question')}` : 'Next question'}
+          {isBegun ? 'Continue' : `Start: ${counted(agenda.plan.length, 'question')}`}
         </button>
       )}
       {agenda.plan.length > 0 && next === undefined && (
@@ -265,6 +272,14 @@ function Overview({ session: { sitting, agenda, draft } }: { readonly session: S
             )}
           </p>
         )),
+      )}
+      {isBegun && (
+        <details>
+          <summary>Start over…</summary>
+          <button type="button" {...doing({ type: 'discard' })}>
+            Discard marks and notes
+          </button>
+        </details>
       )}
       {attempts.length > 0 && <h3>Recorded</h3>}
       {attempts.map((attempt) => (

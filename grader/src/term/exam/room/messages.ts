@@ -20,7 +20,8 @@ export const Action = z.discriminatedUnion('type', [
   z.object({ type: z.literal('show'), id: text }),
   z.object({ type: z.literal('mark'), id: text, mark: z.enum(MARKS) }),
   z.object({ type: z.literal('hint'), id: text, hint: z.enum(HINTS) }),
-  z.object({ type: z.literal('texts'), note: text, comment: text, outcome: text }),
+  z.object({ type: z.literal('enter'), field: z.enum(['note', 'comment', 'outcome']), text }),
+  z.object({ type: z.literal('discard') }),
 ]);
 export type Action = z.infer<typeof Action>;
 
@@ -28,6 +29,8 @@ export interface News {
   /** The new HTML of elements, by id. */
   readonly parts?: Readonly<Record<string, string>>;
   readonly view?: View | undefined;
+  /** The draft was discarded, so the page must load again. */
+  readonly isStale?: boolean;
   /** The time on the clock, once it runs. */
   readonly seconds?: number | undefined;
 }

@@ -3,11 +3,17 @@ import { now } from '../../../files/times.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { adjust, isRecorded } from '../../gradebook/actions/adjust.ts';
 import type { Book } from '../../gradebook/book/book.ts';
-import { type Marks, ORAL_KINDS, type Outcome, rowsOfExam } from '../../gradebook/tables/attempts.ts';
+import { MARKS, type Marks, ORAL_KINDS, type Outcome, rowsOfExam } from '../../gradebook/tables/attempts.ts';
 import { changeDraft, type Sitting } from './drafts.ts';
+import { type Agenda, topicOf } from './queue.ts';
 
 /** Returns false, and saves only the draft, if the page didn't show all recorded attempts. A form that is sent again changes nothing. */
-export function recordOutcome(book: Book, sitting: Sitting, form: URLSearchParams): boolean {
+export function recordOutcome(
+  book: Book,
+  sitting: Sitting,
+  { labs }: Agenda,
+  form: URLSearchParams,
+): boolean {
   const { by, examinee } = sitting;
   const { login } = examinee.entry.student;
   const field = (name: string): string => form.get(name)?.trim() ?? '';
@@ -16,15 +22,23 @@ export function recordOutcome(book: Book, sitting: Sitting, form: URLSearchParam
   const request = JSON.stringify([field('form'), login, outcome]);
   if (isRecorded(book, request)) return true;
   const texts = { note: field('note'), comment: field('comment'), outcome };
-  const shown = field('shown').split(' ');
+  const shown = form.get('shown')?.split(' ') ?? examinee.attempts.map(({ id }) => id);
   const { answers } = changeDraft(sitting, ({ known }) => ({
     ...texts,
     known: known.filter((id) => shown.includes(id)),
   }));
   if (examinee.attempts.some(({ id }) => !shown.includes(id))) return false;
-  const marks: Marks = Object.values(answers).flatMap(({ topic, mark, hints }): Marks => {
-    if (mark === undefined) return [];
-    return [hints.length === 0 ? [topic, mark] : [topic, mark, hints]];
+  // A form can also have the marks themselves, in fields such as `lab4-0`.
+  const posted = labs.flatMap(({ own: { work }, exam }) =>
+    (exam?.questions ?? []).map((question, i) => ({
+      topic: topicOf(work.lab, question),
+      mark: MARKS.find((one) => one === field(`${work.lab}-${i}`)),
+      hints: [],
+    })),
+  );
+  const marks: Marks = [...Object.values(answers), ...posted].flatMap(({ topic, mark, hints }): Marks => {
+    if (hints.length > 0) return [[topic, mark ?? 'open', hints]];
+    return mark === undefined ? [] : [[topic, mark]];
   });
   const commits = examinee.labs.flatMap(({ graded }) => graded?.grading.commit ?? []).join(' ');
   const rows = rowsOfExam({ ...texts, login, lab: undefined, by, at: now(), commits, marks });

@@ -17,8 +17,8 @@ aside p,aside h3{margin:0}aside h3{margin-top:4px;font-size:12.5px;color:var(--s
 #others{inset:52px auto auto 266px;max-width:calc(100vw - 290px);max-height:calc(100vh - 70px);margin:0;padding:10px;border:1px solid var(--faint);border-radius:10px;background:var(--paper);color:inherit;box-shadow:0 6px 30px #0004}
 #others>div{display:flex;gap:8px}#others section{flex:0 1 250px}#others .question:hover{background:var(--panel)}.more{color:var(--link)}
 .end{margin-top:auto;display:grid;gap:6px}.row{display:flex;gap:6px}.row>*{flex:1}.row button{padding:5px 4px}textarea{resize:none}textarea,aside button:not(.primary){background:var(--paper)}label{white-space:nowrap}label input{margin:0 3px 0 0}
-.stage{display:flex;flex-direction:column;gap:6px;min-height:0;padding:8px 16px 10px}.stage>:empty{display:none}.alone{height:100vh;max-width:1100px;margin:0 auto;padding-top:16px}
-#live{font-size:12.5px;font-weight:600}
+.stage{display:flex;flex-direction:column;gap:6px;min-height:0;padding:8px 16px 10px}.stage>:empty{display:none}.alone{height:100vh;max-width:1100px;margin:0 auto;padding-top:12px}.alone h1{margin:0;font-size:12.5px}
+#asked{flex:none;max-height:58vh;overflow-y:auto}#live{font-size:12.5px;font-weight:600}
 #code{flex:1;min-height:0;display:flex;flex-direction:column;border:1px solid var(--line);border-radius:8px;overflow:hidden}#code:empty{display:none}
 .tabs{display:flex;flex-wrap:wrap;max-height:58px;flex:none;overflow-y:auto;padding:0 6px;border-bottom:1px solid var(--line)}.tabs button{padding:4px 8px;border:0;border-radius:0;background:none;color:var(--soft)}.tabs [aria-pressed=true]{color:var(--ink);box-shadow:inset 0 -2px var(--link)}
 .files{position:relative;overflow:auto}.files .code{border:0}.files .code-file p.code-title{display:none}.code .picked{outline:1px solid var(--link);outline-offset:-1px}

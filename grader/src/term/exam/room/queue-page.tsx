@@ -8,7 +8,7 @@ import { renderRoom } from './page.tsx';
 import { type Examinee, examinedLabs, examineeOf } from './queue.ts';
 
 export const SERVER_GONE =
-  'The server is gone. Drafts are saved up to here. Start it again, and open its new address.';
+  'The connection to the server is lost. Your draft is saved. Reload, or start the server again and open its new address.';
 
 export function pathOf(login: string, action: string): string {
   return `${encodeURIComponent(login)}.${action}`;

@@ -1,7 +1,8 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { labNumbers } from '../../../course/catalogue.ts';
-import type { Question } from '../../../feedback/questions/question.ts';
+import { labName } from '../../../course/policy/lab-id.ts';
+import { KINDS, type Question } from '../../../feedback/questions/question.ts';
 import { sha256 } from '../../../files/hash.ts';
 import { type Attempt, attemptsIn, decisiveExam } from '../../gradebook/tables/attempts.ts';
 import type { StudentEntry, StudentLabEntry, Term } from '../../gradebook/term.ts';
@@ -68,6 +69,11 @@ export function agendaOf({ book }: Term, examinee: Examinee): Agenda {
   });
   const minutes = book.course.oralExamMinutes ?? DEFAULT_MINUTES;
   return { labs, entries, plan: planExam(entries, minutes), minutes };
+}
+
+/** How the record names a question. */
+export function topicOf(lab: string, { kind, topic }: Question): string {
+  return `${labName(lab)}, ${KINDS[kind].title.replace('?', '')}: ${topic}`;
 }
 
 /** Also if no bug was planted: the jail may have been too slow, or the repository out of reach. */

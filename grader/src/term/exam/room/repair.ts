@@ -45,7 +45,7 @@ export async function judgeRepair(
   const passed = lab.expected.filter(
     ({ id, hidden }) => !hidden && original.checks.some((one) => one.id === id && one.verdict === 'pass'),
   );
-  onRunRight({ verdict: `Running ${counted(passed.length, 'check')}… This run is right now.` });
+  onRunRight({ verdict: `Running ${counted(passed.length, 'check')}… This run now passes.` });
   const options = {
     checks: passed,
     seeds: [lab.manifest.seed],
@@ -71,7 +71,7 @@ export function verdictOf(
   const failedCount = outcomes.filter(({ verdict }) => verdict === 'fail').length;
   if (failedCount > 0)
     return {
-      verdict: `This run is right now, but ${counted(failedCount, 'other check fails', 'other checks fail')}.`,
+      verdict: `This run now passes, but ${counted(failedCount, 'other check fails', 'other checks fail')}.`,
       isRight: false,
     };
   // The student's own slips have been paid for, by a deduction or by a failed check.
@@ -87,9 +87,9 @@ export function verdictOf(
     .find(({ requirement }) => requirement !== undefined && !own.includes(requirement));
   if (broken !== undefined && lab.manifest.guarantees !== undefined)
     return {
-      verdict: `This run is right now, but another breaks requirement ${broken.requirement}.`,
+      verdict: `This run now passes, but another breaks requirement ${broken.requirement}.`,
       isRight: false,
     };
   if (outcomes.filter(({ verdict }) => verdict === 'pass').length < count) return NO_VERDICT;
-  return { verdict: `This run is right now, and all ${count} checks pass as before.`, isRight: true };
+  return { verdict: `This run now passes, and so do all checks that your code passed.`, isRight: true };
 }

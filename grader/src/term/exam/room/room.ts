@@ -87,7 +87,7 @@ export async function openRoom({ read, by, sandbox }: RoomOptions): Promise<Room
       const locked = read();
       const current = sittingOf(locked, login) ?? sitting;
       if (action === 'undo') undoOutcome(locked.book, current, form.get('id') ?? '');
-      return action === 'record' && recordOutcome(locked.book, current, form);
+      return action === 'record' && recordOutcome(locked.book, current, agenda, form);
     });
     return { location: `exam/${isRecorded ? 'index.html' : pathOf(login, 'html')}` };
   };

@@ -1,13 +1,14 @@
 /** An exam in progress: what is shown, and what each action changes. */
 import { readLab } from '../../../course/catalogue.ts';
 import { labName, labNumber } from '../../../course/policy/lab-id.ts';
-import { forStudent, hintsOf, KINDS } from '../../../feedback/questions/question.ts';
+import { forStudent, hintsOf } from '../../../feedback/questions/question.ts';
 import { withSandbox } from '../../../jail/open.ts';
 import type { Sandbox } from '../../../jail/sandbox.ts';
 import { withChange } from '../../../judging/planted-bugs.ts';
-import { type Answer, changeDraft, type Draft, readDraft, type Sitting } from './drafts.ts';
+import { UsageError } from '../../../usage-error.ts';
+import { type Answer, BLANK, changeDraft, type Draft, readDraft, type Sitting } from './drafts.ts';
 import type { Action, View } from './messages.ts';
-import type { Agenda, Entry } from './queue.ts';
+import { type Agenda, type Entry, topicOf } from './queue.ts';
 import { judgeRepair, type Verdict } from './repair.ts';
 import type { Shown } from './stage.tsx';
 
@@ -17,6 +18,8 @@ const MARGIN = 2;
 export class Session {
   draft: Draft;
   view: View;
+  /** The id of the question or lab that the student sees. Opening a page shows nothing: another student may be seated. */
+  #shownId: string | undefined;
   /** When the clock was at zero, once it runs. */
   #startedAt: number | undefined;
   /** By question: the repair that is being judged. Only its verdict is saved. */
@@ -28,7 +31,6 @@ export class Session {
     readonly sandbox: Sandbox['kind'],
   ) {
     this.draft = readDraft(sitting);
-    if (this.draft.shown !== undefined) this.#startedAt = Date.now() - 1000 * this.draft.seconds;
     this.view = this.#firstView();
   }
 
@@ -37,14 +39,14 @@ export class Session {
   }
 
   get entry(): Entry | undefined {
-    return this.agenda.entries.find(({ id }) => id === this.draft.shown);
+    return this.agenda.entries.find(({ id }) => id === this.#shownId);
   }
 
   get shown(): Shown | undefined {
     const { entry, draft } = this;
     if (entry === undefined) {
-      const code = this.agenda.labs.find(({ own }) => own.work.lab === draft.shown)?.exam?.code;
-      return code && { asked: { question: `Your code of ${labName(draft.shown ?? '')}` }, files: code };
+      const code = this.agenda.labs.find(({ own }) => own.work.lab === this.#shownId)?.exam?.code;
+      return code && { asked: { question: `Your code of ${labName(this.#shownId ?? '')}` }, files: code };
     }
     const { id, question, exam } = entry;
     const { hints, repair } = draft.answers[id] ?? {};
@@ -63,8 +65,11 @@ export class Session {
     if (action.type === 'repair') return this.#repair(action.at, action.text, onChange);
     if (action.type === 'view') this.view = action.view;
     if (action.type === 'show') this.#show(action.id);
-    if (action.type === 'texts')
-      this.save(() => ({ note: action.note, comment: action.comment, outcome: action.outcome }));
+    if (action.type === 'enter') this.save(() => ({ [action.field]: action.text }));
+    if (action.type === 'discard') {
+      this.#startedAt = undefined;
+      this.save(() => ({ ...BLANK, known: this.sitting.examinee.attempts.map(({ id }) => id) }));
+    }
     if (action.type === 'mark' && entry !== undefined) {
       this.#answer(entry, () => ({ mark: action.mark }));
       this.#show(this.agenda.plan.find(({ id }) => this.draft.answers[id]?.mark === undefined)?.id ?? '');
@@ -80,15 +85,16 @@ export class Session {
   }
 
   save(change: (draft: Draft) => Partial<Draft> = () => ({})): void {
-    this.draft = changeDraft(this.sitting, (draft) => ({
-      seconds: this.seconds ?? draft.seconds,
-      ...change(draft),
-    }));
+    this.draft = changeDraft(this.sitting, (draft) => {
+      if (draft.recordedAs !== this.draft.recordedAs)
+        throw new UsageError('Not saved: this exam was recorded in another tab.');
+      return { seconds: this.seconds ?? draft.seconds, ...change(draft) };
+    });
   }
 
   #show(id: string): void {
     this.#startedAt ??= Date.now() - 1000 * this.draft.seconds;
-    this.save(() => ({ shown: id }));
+    this.#shownId = id;
     this.view = this.#firstView();
   }
 
@@ -101,8 +107,7 @@ export class Session {
 
   #answer({ id, lab, question }: Entry, change: (answer: Answer) => Partial<Answer>): void {
     this.save(({ answers }) => {
-      const topic = `${labName(lab)}, ${KINDS[question.kind].title.replace('?', '')}: ${question.topic}`;
-      const old = answers[id] ?? { topic, hints: [] };
+      const old = answers[id] ?? { topic: topicOf(lab, question), hints: [] };
       return { answers: { ...answers, [id]: { ...old, ...change(old) } } };
     });
   }

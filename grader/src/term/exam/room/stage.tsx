@@ -33,9 +33,10 @@ export function Stage(): JSX.Element {
   );
 }
 
-/** The HTML of the elements of `Stage`. */
-export function stageParts(shown: Shown | undefined): Readonly<Record<string, string>> {
-  const { asked, files = [], repair } = shown ?? {};
+/** The HTML of the elements of `Stage`. Only the examiner gets the authors. */
+export function stageParts(shown: Shown | undefined, isExaminer: boolean): Readonly<Record<string, string>> {
+  const { asked, repair } = shown ?? {};
+  const files = shown?.files.map((file) => (isExaminer ? file : { path: file.path, text: file.text })) ?? [];
   const color = repair?.isRight === undefined ? undefined : repair.isRight ? 'ok' : 'bad';
   return {
     asked: render(<AskedView asked={asked ?? { question: 'Please wait for a question.' }} />),
@@ -70,6 +71,7 @@ export function studentWindow(): string {
   return renderRoom(
     'Oral exam',
     <main class="stage alone" data-role="student">
+      <h1 class="soft">Oral exam</h1>
       <Stage />
     </main>,
     'The connection to the examiner is lost. They will open a new window.',

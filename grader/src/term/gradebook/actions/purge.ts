@@ -155,6 +155,10 @@ export function planPurge(folder: string, before: string, course: DatedCourse): 
   const outdated = [
     ...['report', join('oral', 'index.html')],
     ...labs.flatMap((lab) => [join('oral', lab), join('similarity', lab)]),
+    // They repeat the notes of recorded exams.
+    ...(labs.length > 0 || [...paths, ...rewritten.keys()].includes('adjustments.csv')
+      ? [join('oral', 'drafts')]
+      : []),
   ];
   paths.push(...outdated.filter((path) => existsSync(join(folder, path))));
   const plan = { paths: inOrder(paths), rewritten };

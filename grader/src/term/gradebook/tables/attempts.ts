@@ -12,7 +12,7 @@ import { parseValidJson } from '../../../files/json.ts';
 export const MARKS = ['right', 'partly', 'wrong'] as const;
 /** Each question's topic, how it was answered, and the hints that were given. */
 const Marks = z
-  .array(z.tuple([z.string(), z.enum(MARKS), z.array(z.string()).readonly().optional()]))
+  .array(z.tuple([z.string(), z.enum([...MARKS, 'open']), z.array(z.string()).readonly().optional()]))
   .readonly();
 export type Marks = z.infer<typeof Marks>;
 

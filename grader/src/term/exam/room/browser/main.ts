@@ -33,7 +33,7 @@ function showView(next: View, scrolls: boolean): void {
     tab.setAttribute('aria-pressed', String(tab.dataset.tab === view.path));
   for (const line of all('.line')) line.classList.toggle('picked', line.dataset.at === view.chosen);
   const input = one<HTMLInputElement>('[name=text]');
-  if (input !== null) input.disabled = view.chosen === '';
+  for (const control of all<HTMLInputElement>('.repair > *')) control.disabled = view.chosen === '';
   if (input !== null && input.value !== view.text) input.value = view.text;
   const files = one('.files');
   if (files === null || !scrolls) return;
@@ -50,12 +50,13 @@ function visibleLines(): HTMLElement[] {
   return all('[data-file]:not([hidden]) .line');
 }
 
-function take({ parts = {}, view: next, seconds }: News): void {
+function take({ parts = {}, view: next, seconds, isStale }: News): void {
+  if (isStale) location.reload();
   for (const [id, html] of Object.entries(parts)) {
     const element = document.getElementById(id);
     if (element !== null) element.innerHTML = html;
   }
-  if (next !== undefined) showView(next, true);
+  showView(next ?? view, next !== undefined || 'code' in parts);
   if (seconds !== undefined) startedAt = Date.now() - 1000 * seconds;
   showTime();
 }
@@ -70,8 +71,9 @@ function showTime(): void {
   clock.classList.toggle('bad', seconds > 60 * Number(clock.dataset.minutes));
 }
 
-function onClick({ target }: MouseEvent): void {
-  if (!(target instanceof Element)) return;
+function onClick({ target, detail }: MouseEvent): void {
+  // The second click of a double click would mark the next question.
+  if (!(target instanceof Element) || (detail > 1 && target.closest('.marks') !== null)) return;
   const { action, tab, at } =
     target.closest<HTMLElement>('[data-action], [data-tab], [data-at]')?.dataset ?? {};
   if (action !== undefined) send(JSON.parse(action));
@@ -83,13 +85,10 @@ function onClick({ target }: MouseEvent): void {
 }
 
 function onInput({ target }: Event): void {
-  if (target instanceof HTMLInputElement && target.name === 'text') {
-    changeView({ text: target.value });
-    return;
-  }
-  const field = (name: string): string =>
-    String(new FormData(one<HTMLFormElement>('form.outcome') ?? undefined).get(name) ?? '');
-  send({ type: 'texts', note: field('note'), comment: field('comment'), outcome: field('outcome') });
+  if (!(target instanceof HTMLInputElement || target instanceof HTMLTextAreaElement)) return;
+  const { name: field, value: text } = target;
+  if (field === 'text') changeView({ text });
+  if (field === 'note' || field === 'comment' || field === 'outcome') send({ type: 'enter', field, text });
 }
 
 function onScroll({ target }: Event): void {
