@@ -14,7 +14,7 @@ import { decisiveStep } from './decisive-step.ts';
 import { type Candidate, typedChanges } from './typed-changes.ts';
 
 const MAX_COST_OF_RUN = 300;
-const MAX_RUNS_OF_CHANGE = 10;
+const MAX_RUNS_OF_CHANGE = 6;
 /** The most work for changed lines, and again for removed ones. */
 const MAX_COST = { base: 4000, each: 5500 };
 const MAX_TRIES_OF_PREDICTION = 10;
@@ -51,11 +51,11 @@ export async function plant(
     .filter(({ check, isSimulated }) => isSimulated && request.checks.includes(check))
     .filter(({ verdict, rule }) => verdict !== 'fail' || rule !== undefined)
     .sort((a, b) => a.cost - b.cost);
-  const runsAt = ({ id }: Site): readonly Observed[] => spread(usable.filter(({ hits }) => hits[id]));
   // No code of the submission runs for a while.
   markIdle();
   const related = sites.all.filter(
-    (site) => site.fn !== undefined && !isUnrelated(site, runs, request) && runsAt(site).length > 0,
+    (site) =>
+      site.fn !== undefined && !isUnrelated(site, runs, request) && usable.some(({ hits }) => hits[site.id]),
   );
   const candidates = typedChanges(related, new Vocabulary(sites, values), request);
   const counter = { ...trials.counter, change: -1 };
@@ -63,7 +63,7 @@ export async function plant(
 
   const mistakeOf = async (candidate: Candidate): Promise<Mistake | undefined> => {
     counter.change = candidates.indexOf(candidate);
-    for (const [i, run] of runsAt(candidate.site).entries()) {
+    for (const [i, run] of runsFor(candidate.site, usable).entries()) {
       const isWhole = run.verdict === 'pass';
       const trial = await trials.run(subject, run.body, isWhole ? 2 * run.cost + 100 : run.cost);
       const { verdict, failure, rule } = trial;
@@ -133,10 +133,16 @@ function isWorthPredicting({ inSource }: Candidate): boolean {
   );
 }
 
-/** The simplest run, and a sample of the others. */
-function spread(runs: readonly Observed[]): readonly Observed[] {
-  const distance = Math.ceil(runs.length / MAX_RUNS_OF_CHANGE);
-  return runs.filter((_, i) => i % distance === 0);
+/** The simplest run that reaches a site, and then those of other checks that reach it most often. `runs` has the cheapest first. */
+function runsFor({ id }: Site, runs: readonly Observed[]): readonly Observed[] {
+  const reaching = runs.filter(({ hits }) => hits[id]);
+  const ordered = [
+    ...reaching.slice(0, 1),
+    ...reaching.toSorted((a, b) => (b.hits[id] ?? 0) - (a.hits[id] ?? 0)),
+  ];
+  return ordered
+    .filter((run, i) => ordered.findIndex(({ check }) => check === run.check) === i)
+    .slice(0, MAX_RUNS_OF_CHANGE);
 }
 
 /** Whether only checks of other requirements call it directly, as they do with the application of a replicated service. */
