@@ -11,21 +11,19 @@ export const WANTED = { changes: 2, removals: 1, predictions: 2 } as const;
  */
 export function drawQuestions(pool: readonly Question[], used: Set<string>): Question[] {
   const drawn: Question[] = [];
-  const rank = ({ subject, topic }: Question): number =>
-    2 * Number(used.has(subject)) + Number(drawn.some((other) => other.topic === topic));
-  const draw = (kind: Question['kind'], among = pool): Question | undefined => {
-    const [best] = among
+  const rank = ({ subject, topic, kind, story }: Question): number =>
+    4 * Number(used.has(subject)) +
+    2 * Number(kind === 'planted-bug' && isShort(story)) +
+    Number(drawn.some((other) => other.topic === topic));
+  const draw = (kind: Question['kind']): Question | undefined => {
+    const [best] = pool
       .filter((one) => one.kind === kind && !drawn.some(({ subject }) => subject === one.subject))
       .filter((one) => !drawn.some((other) => givesAway(one, other) || givesAway(other, one)))
       .sort((a, b) => rank(a) - rank(b));
     if (best !== undefined) drawn.push(best);
     return best;
   };
-  for (const kind of ['planted-bug', 'needed-line', 'predict', 'theory'] as const) draw(kind);
-  draw(
-    'planted-bug',
-    pool.filter(({ story }) => !isShort(story)),
-  );
+  for (const kind of ['planted-bug', 'needed-line', 'predict', 'theory', 'planted-bug'] as const) draw(kind);
   if (draw('failed-check') === undefined) draw('predict');
   for (const { subject } of drawn) used.add(subject);
   return drawn;

@@ -62,8 +62,8 @@ function isRemovable(line: string): boolean {
 function swapped(line: string, { swap }: Change): string | undefined {
   if (swap === undefined || !line.includes(swap[0])) return undefined;
   const [before, after] = swap;
-  // Such as `a < a`, which anyone would spot.
-  if (/^\D\w/.test(after) && line.includes(after)) return undefined;
+  // Such as `a < a`, or the storage for a message, which anyone would spot.
+  if ((/^\D\w/.test(after) && line.includes(after)) || /\b(env|storage)$/.test(after)) return undefined;
   const word = before.replace(/[^\w ]/g, '\\$&');
   const pattern = new RegExp(
     /\w/.test(before) ? `(?<![\\w$#])${word}(?![\\w$.:])` : `(?<= )${word}(?= |$)`,
