@@ -25,7 +25,7 @@ export type Story = z.infer<typeof Story>;
 const ROOM = { lines: 14, characters: 84, linesOfRow: 3 };
 const MIN_ROWS = 3;
 
-/** So many of the wrong node's earlier steps show the state that it is in. */
+/** So many of the wrong node's earlier steps show the state that it is in, and so do all since the cause. */
 const STEPS_OF_STATE = 2;
 
 /** Undefined if the failure has no run, or one that is too long to tell. */
@@ -38,7 +38,7 @@ export function storyOf(failure: CheckFailure, lab: { readonly id: string }): St
   const state = trace.steps
     .filter(({ node, step }) => node === wrong?.node && step < (wrong?.step ?? 0))
     .filter(({ effects }) => effects.some(({ type }) => type === 'put'))
-    .slice(-STEPS_OF_STATE)
+    .filter(({ step }, i, all) => i >= all.length - STEPS_OF_STATE || blamed.some((one = step) => one < step))
     .filter(({ step }) => !evidence.steps.some((key) => key.step === step))
     .map(({ step }) => ({ step, role: 'context' }) as const);
   const plainSteps = trace.steps.map(({ details: _details, ...step }) => step);

@@ -23,17 +23,17 @@ const MAX_NOTE = 200;
 const doing = (action: Action): { 'data-action': string } => ({ 'data-action': JSON.stringify(action) });
 const capitalized = (word: string): string => word.charAt(0).toUpperCase() + word.slice(1);
 
-/** Such as `north · Lab 3: 100, Lab 4: 96 points · attempt 1 · wrote 61 % of the lines`. */
+/** Such as `north · Lab 3: 100, Lab 4: 96 · attempt 1 · wrote 61 % of the lines`. */
 export function factsOf({ examinee: { entry, attempts } }: Sitting, { labs }: Agenda): string {
   const authors = labs
     .flatMap(({ exam }) => exam?.code ?? [])
     .flatMap((file) => file.authors)
     .filter((author) => author !== 'starter');
   const share = authors.filter((author) => author === entry.student.login).length / authors.length;
-  const scores = labs.map(({ own }) => `${labName(own.work.lab)}: ${own.score.current.points ?? '–'}`);
+  const scores = labs.map(({ own }) => `${labName(own.work.lab)}: ${own.score.current.points ?? 'no score'}`);
   return [
     labs.at(-1)?.own.work.owner,
-    scores.length > 0 && `${scores.join(', ')} points`,
+    scores.join(', '),
     `attempt ${1 + attempts.filter(({ outcome }) => outcome === 'failed').length}`,
     authors.length > 0 && `wrote ${Math.round(100 * share)} % of the lines`,
   ]

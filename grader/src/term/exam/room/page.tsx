@@ -8,13 +8,13 @@ const STYLE = `${QUESTION_STYLE}
 body{font-size:14px;line-height:1.4}a{text-decoration:none}small{display:block;font-size:12px;color:var(--soft)}
 #gone{position:fixed;inset:0 0 auto;z-index:1;margin:0;padding:14px;background:var(--bad);color:var(--paper);font-weight:600;text-align:center}
 .queue{max-width:900px;margin:0 auto;padding:20px;font-size:15px}.attempt{display:flex;gap:8px;align-items:baseline;justify-content:space-between}.attempt button{padding:1px 10px}
-.room{height:100vh;display:grid;grid-template:auto minmax(0,1fr)/262px minmax(0,1fr) 310px}
+.room{height:100vh;display:grid;grid-template:auto minmax(0,1fr)/292px minmax(0,1fr) 310px}
 header{grid-column:1/-1;display:flex;gap:16px;align-items:baseline;padding:8px 16px;border-bottom:1px solid var(--line);white-space:nowrap}
 header h1{margin:0;font-size:19px;max-width:30%}header h1,header span{overflow:hidden;text-overflow:ellipsis}header>span{flex:1}header time{font:600 19px var(--mono)}
 nav,aside{display:flex;flex-direction:column;gap:8px;padding:10px 12px;background:var(--panel);overflow-y:auto;overflow-wrap:anywhere}nav{border-right:1px solid var(--line)}aside{border-left:1px solid var(--line)}
 aside p,aside h3{margin:0}aside h3{margin-top:4px;font-size:12.5px;color:var(--soft);text-transform:uppercase}
 .question{display:block;width:100%;padding:5px 8px;border-color:transparent;background:none;text-align:left}.question[aria-current=true]{border-color:var(--link);background:var(--paper)}.question i{float:right;font-style:normal}
-#others{inset:52px auto auto 266px;max-width:calc(100vw - 290px);max-height:calc(100vh - 70px);margin:0;padding:10px;border:1px solid var(--faint);border-radius:10px;background:var(--paper);color:inherit;box-shadow:0 6px 30px #0004}
+#others{inset:52px auto auto 296px;max-width:calc(100vw - 310px);max-height:calc(100vh - 70px);margin:0;padding:10px;border:1px solid var(--faint);border-radius:10px;background:var(--paper);color:inherit;box-shadow:0 6px 30px #0004}
 #others>div{display:flex;gap:8px}#others section{flex:0 1 250px}#others .question:hover{background:var(--panel)}.more{color:var(--link)}
 .end{margin-top:auto;display:grid;gap:6px}.row{display:flex;gap:6px}.row>*{flex:1}.row button{padding:5px 4px}textarea{resize:none}textarea,aside button:not(.primary){background:var(--paper)}label{white-space:nowrap}label input{margin:0 3px 0 0}
 .stage{display:flex;flex-direction:column;gap:6px;min-height:0;padding:8px 16px 10px}.stage>:empty{display:none}.alone{height:100vh;max-width:1100px;margin:0 auto;padding-top:12px}.alone h1{margin:0;font-size:12.5px}
