@@ -60,7 +60,8 @@ describe('a packet', () => {
 
   it("has other questions than the partner's, about several files", () => {
     const questions = ['ada', 'bob'].flatMap((login) => packet(`north/${login}`).questions);
-    expect(new Set(questions.map(({ subject }) => subject)).size).toBe(questions.length);
+    const subjects = questions.map(({ subject }) => subject);
+    expect(subjects).toEqual([...new Set(subjects)]);
     for (const kind of ['planted-bug', 'needed-line', 'predict', 'theory'])
       for (const login of ['ada', 'bob'])
         expect(packet(`north/${login}`).questions.map((one) => one.kind)).toContain(kind);

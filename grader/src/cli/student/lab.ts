@@ -78,7 +78,7 @@ const OPTIONS = {
   load: { ...flag('measure throughput and latency'), needs: ['cluster'] },
   serve: { type: 'string', array: true, describe: 'Run one of your servers on a port, such as http 8080' },
   test: flag('Run your own tests (*.test.ts)'),
-  quiz: flag('Practice: a question of the oral exam about your code'),
+  quiz: flag('Practice: answer a question about your own code'),
   impl: text('Use the files in this folder instead of your folder in skeletons/'),
   solution: flag('Staff: use the reference solution'),
 } as const;
