@@ -7,7 +7,6 @@ import { openJail, type Sandbox } from '../../src/jail/sandbox.ts';
 import { readGradedFiles } from '../../src/submissions/graded-files.ts';
 import { readFolder } from '../../src/submissions/read-folder.ts';
 import { readRepository } from '../../src/submissions/read-repository.ts';
-import { readOral } from '../../src/term/exam/lab-questions.ts';
 import { runInSandbox } from '../../src/term/exam/runs.ts';
 import { reference, repository, submission } from '../exam/term.ts';
 import { scratchFolder } from '../scratch-folder.ts';
@@ -69,7 +68,7 @@ it('two different solutions in one repository are rejected', async () => {
 it('an invalid edit of a given file does not prevent runs', async () => {
   const { path, id } = commit(solutionIn('lab4-paxos', { 'messages.ts': 'import "node:fs";\n' }));
   const { judged } = await readGradedFiles(sandbox, path, id, lab);
-  const scenario = readOral(lab)?.questions.scenarios[0]?.id;
+  const scenario = 'oral-one-leader';
   const { problem, runs } = await runInSandbox(sandbox, lab, judged, [{ id: scenario, change: {} }]);
   expect(problem).toBeUndefined();
   expect(runs[0].broken).toBeUndefined();
