@@ -3,6 +3,7 @@ import { once } from '../../lookup.ts';
 import type { Book } from '../book/book.ts';
 import type { SavedPair } from '../results/saved-pairs.ts';
 import type { RegradeRequest } from '../tables/regrades.ts';
+import type { Remedy } from './remedy.ts';
 
 /**
  * The most urgent first. Whatever could change a score holds the student back: a `blocker` until its cause is gone, an `anomaly` also
@@ -31,6 +32,8 @@ export interface Finding {
   readonly isBlocking: boolean;
   /** The problem and its remedy. */
   readonly text: string;
+  /** Each of them settles it. */
+  readonly remedies?: readonly Remedy[];
   /** Whether the student may read it only after the hidden checks are revealed. */
   readonly isSecret?: boolean;
   /** The check whose run shows it. */
