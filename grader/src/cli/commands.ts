@@ -313,6 +313,7 @@ export const generalCommands = (
       private: text('The private folder, with secret seeds and results'),
       sandbox: SANDBOX,
       json: flag('Print the results as JSON'),
+      student: text('batch: grade only the work of this student or group'),
       shard: text('batch: grade only part i of n, such as 2/5'),
       jobs: integer(
         'jobs',

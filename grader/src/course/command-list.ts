@@ -32,6 +32,7 @@ export const COMMAND_GROUPS: Readonly<Record<string, Readonly<Record<string, str
   'For one student or group': {
     slip: 'Show scores and slip days',
     confirm: 'Confirm a grade that is held back',
+    enter: 'Enter an extension, exemption, choice, time or repository',
     adjust: 'Add or deduct points, or record another decision',
     resit: 'Open a new attempt at a lab',
     approve: 'Record an attempt at approval',

@@ -1,8 +1,8 @@
 import { tmpdir } from 'node:os';
 import { afterEach, expect, it, vi } from 'vitest';
 import { recoverOptions } from '../../src/cli/parsing/npm-options.ts';
-import { quote, separator } from '../../src/cli/parsing/shell-text.ts';
 import { labCommands } from '../../src/cli/student/lab.ts';
+import { quote, separator } from '../../src/course/shell-text.ts';
 import { runCommand } from '../run-command.ts';
 
 afterEach(() => vi.restoreAllMocks());

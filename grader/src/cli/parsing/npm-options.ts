@@ -3,9 +3,10 @@
  * `--seed 5` arrives as `npm_config_seed=true` and the argument `5`. The order of options is lost. npm mistakes `--only` and `--format`
  * for its own options: nothing remains of the first, and only the value of the second.
  */
+
+import { QUOTED_SEPARATOR, quote } from '../../course/shell-text.ts';
 import { UsageError } from '../../usage-error.ts';
 import type { Command, Option } from './command.ts';
-import { QUOTED_SEPARATOR, quote } from './shell-text.ts';
 
 interface KeptOption {
   readonly key: string;

@@ -1,14 +1,17 @@
 import { plainText } from '../../plain-text.ts';
 import type { Category } from '../../term/gradebook/attention/finding.ts';
-import { HOW_TO_CONFIRM, type ListedFinding } from '../../term/gradebook/attention/list.ts';
+import { isNote, type ListedFinding } from '../../term/gradebook/attention/list.ts';
 import type { Book } from '../../term/gradebook/book/book.ts';
+import { commandOf, type GivenOptions } from '../../term/gradebook/remedies/command.ts';
+import { offersOf } from '../../term/gradebook/remedies/offers.ts';
 
 /** These can mean that a wrong grade is released, so none is left out. */
 const ALWAYS_SHOWN: readonly Category[] = ['anomaly', 'changed'];
 const MAX_OTHERS = 12;
 
-/** Prints the folder's warnings, and one line for each finding. Returns whether there were any. */
-export function printAttention(book: Book, findings: readonly ListedFinding[]): boolean {
+/** Prints the folder's warnings, and each finding with the commands that settle it. Returns whether there were any. */
+export function printAttention(book: Book, listed: readonly ListedFinding[], given: GivenOptions): boolean {
+  const findings = listed.filter((finding) => !isNote(finding));
   for (const note of book.ignored()) console.log(`Note: ${plainText(note)}`);
   const warnings = book.warnings();
   if (warnings.length + findings.length === 0) return false;
@@ -17,10 +20,12 @@ export function printAttention(book: Book, findings: readonly ListedFinding[]): 
   );
   const lines = findings
     .filter((finding) => !omitted.has(finding))
-    .map(({ owners, labs, text }) => `${[...owners, ...labs].join(', ')}: ${text}`);
+    .flatMap((finding) => [
+      `${[...finding.owners, ...finding.labs].join(', ')}: ${finding.text}`,
+      ...offersOf(finding).flatMap((offer) => [`  ${offer.label}:`, `    ${commandOf(offer, given)}`]),
+    ]);
   console.log('\n— Needs attention');
   for (const line of [...warnings, ...lines]) console.log(plainText(line));
   if (omitted.size > 0) console.log(`… and ${omitted.size} more in the report`);
-  if (findings.some(({ category }) => category === 'anomaly')) console.log(HOW_TO_CONFIRM);
   return true;
 }

@@ -5,6 +5,7 @@ import { collectDownload } from '../../platforms/downloads/collect.ts';
 import { collectLabs } from '../../platforms/github/collect.ts';
 import { connect, findOrganization, type OrganizationOptions } from '../../platforms/github/organization.ts';
 import { canBeSettled } from '../../term/gradebook/attention/finding.ts';
+import type { FindingKind } from '../../term/gradebook/attention/kinds.ts';
 import { listFindings } from '../../term/gradebook/attention/list.ts';
 import { findingsOf } from '../../term/gradebook/attention/rules.ts';
 import { openBook } from '../../term/gradebook/book/book.ts';
@@ -12,7 +13,7 @@ import { privateFolderAt } from '../../term/gradebook/folder/location.ts';
 import { studentLab } from '../../term/gradebook/scores/student-lab.ts';
 import { printAttention } from './attention.ts';
 
-const AFTER_GRADING: readonly string[] = ['punctual-not-graded', 'undecided-days'];
+const AFTER_GRADING: readonly FindingKind[] = ['punctual-not-graded', 'undecided-days'];
 
 /** The options of `npm run collect`. */
 interface CollectOptions extends OrganizationOptions {
@@ -49,7 +50,7 @@ export async function collectCommand(
         findings: findingsOf(book, one, ['anomaly']).filter(({ kind }) => !AFTER_GRADING.includes(kind)),
       })),
   );
-  printAttention(book, anomalies);
+  printAttention(book, anomalies, options);
   const undated = labs
     .flatMap(({ manifest }) => book.work.filter(({ lab }) => lab === manifest.id))
     .flatMap(({ pushes }) =>

@@ -125,7 +125,7 @@ async function run(
   });
 
   const { folder: report, term } = writeTermReport(readBook(folder, course, { results }), text, undefined);
-  if (printAttention(term.book, findingsAbout(term, labs)))
+  if (printAttention(term.book, findingsAbout(term, labs), options))
     console.log(`All details: ${join(report, 'index.html')}`);
 
   heading('Releasing');

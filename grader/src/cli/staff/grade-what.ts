@@ -18,6 +18,7 @@ function usesSockets(number: number): boolean {
 
 interface WhatOptions extends GradeOptions {
   readonly shard?: string | undefined;
+  readonly student?: string | undefined;
   readonly jobs?: number | undefined;
   readonly pseudonyms: boolean;
 }
@@ -30,6 +31,7 @@ export async function gradeWhat(options: WhatOptions): Promise<number> {
       Object.entries({
         shard: options.shard,
         jobs: options.jobs,
+        student: options.student,
         pseudonyms: options.pseudonyms || undefined,
       }).find(([, value]) => value !== undefined) ?? [];
     if (name !== undefined)

@@ -1,6 +1,6 @@
 import { createCourse } from '../../authoring/course/create-course.ts';
 import type { PolicyName } from '../../authoring/course/policies.ts';
-import { quote } from '../parsing/shell-text.ts';
+import { quote } from '../../course/shell-text.ts';
 
 /** `ds-labs init`. Returns the exit code. */
 export async function initCommand(

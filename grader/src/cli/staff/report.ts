@@ -8,7 +8,6 @@ import { counted, plainText } from '../../plain-text.ts';
 import { repositoryUrls } from '../../platforms/github/organization.ts';
 import { membersOf } from '../../term/gradebook/actions/adjust.ts';
 import { archive } from '../../term/gradebook/actions/archive.ts';
-import { dismissPair } from '../../term/gradebook/actions/confirm.ts';
 import { decide, parseRequestName } from '../../term/gradebook/actions/decide.ts';
 import { planPurge, purge } from '../../term/gradebook/actions/purge.ts';
 import { describeRelease, release } from '../../term/gradebook/actions/release.ts';
@@ -16,6 +15,7 @@ import { listFindings } from '../../term/gradebook/attention/list.ts';
 import { type Book, openBook, readBook } from '../../term/gradebook/book/book.ts';
 import { FORMAT, isArchive } from '../../term/gradebook/folder/folder-format.ts';
 import { outsideRepository, privateFolderAt } from '../../term/gradebook/folder/location.ts';
+import { perform } from '../../term/gradebook/remedies/actions.ts';
 import { limitWarnings } from '../../term/gradebook/scores/limit-text.ts';
 import { formatScore, releasedScore } from '../../term/gradebook/scores/score.ts';
 import { changeFolder, upgradeFolder } from '../../term/gradebook/tables/change.ts';
@@ -41,6 +41,7 @@ import { APPROVE_COMMAND } from './approve.ts';
 import { printAttention } from './attention.ts';
 import { openCanvas } from './canvas.ts';
 import { CONFIRM_COMMAND } from './confirm.ts';
+import { ENTER_COMMAND } from './enter.ts';
 import { MOODLE_COMMAND } from './moodle.ts';
 import { RESIT_COMMAND } from './resit.ts';
 import { RULES_COMMAND } from './rules.ts';
@@ -102,15 +103,18 @@ export const TERM_COMMANDS: readonly Command[] = [
     }),
     run: ({ lab, by, reveal, private: folder }) => {
       for (const id of labIds(lab)) {
-        const released = changeFolder(privateFolderAt(folder), () =>
-          release(bookAt(folder, openBook), { lab: id, by: nameOf(by), at: now(), reveal }),
-        );
+        const { book, released } = changeFolder(privateFolderAt(folder), () => {
+          const book = bookAt(folder, openBook);
+          return { book, released: release(book, { lab: id, by: nameOf(by), at: now(), reveal }) };
+        });
         for (const line of describeRelease(released)) console.log(line);
+        printAttention(book, released.findings, { private: folder, by });
       }
       return 0;
     },
   }),
   CONFIRM_COMMAND,
+  ENTER_COMMAND,
   APPROVE_COMMAND,
   RESIT_COMMAND,
   command({
@@ -169,6 +173,7 @@ export const TERM_COMMANDS: readonly Command[] = [
         request: parseRequestName(request),
       });
       const after = openBook(folder, course);
+      if (rows.length === 0) console.log('Nothing was changed: this is already recorded.');
       for (const row of rows) {
         const [old, current] = [oldScores.get(row.login), scoreOf(after, row.login, id)];
         const effect = old === current ? '' : `: ${old} → ${current}`;
@@ -231,9 +236,13 @@ export const TERM_COMMANDS: readonly Command[] = [
     }) => {
       if (dismiss !== undefined) {
         const pair = dismiss.split(',').map((name) => name.trim());
-        changeFolder(privateFolderAt(folder), () =>
-          dismissPair(bookAt(folder, openBook), pair, { lab: labId(lab), reason, by: nameOf(by), at: now() }),
-        );
+        const step = {
+          type: 'dismiss',
+          lab: labId(lab),
+          name: '',
+          values: { pair: dismiss, reason },
+        } as const;
+        perform(privateFolderAt(folder), () => bookAt(folder, openBook), step, { by: nameOf(by), at: now() });
         console.log(
           plainText(`Dismissed ${pair.join(' and ')}. To undo this, delete the rows in confirmations.csv.`),
         );
@@ -333,7 +342,7 @@ export const REPORT_COMMANDS: readonly Command[] = [
     options: () => ({
       out: text('Write to this folder (default: report/ in the private folder)'),
       serve: flag(
-        'Instead, open it on this machine, with forms for points, approvals, oral exams and releases',
+        'Instead, open it on this machine, with buttons for what needs attention, and forms for decisions, oral exams and releases',
       ),
       sandbox: SANDBOX,
       by: BY,
@@ -345,7 +354,13 @@ export const REPORT_COMMANDS: readonly Command[] = [
       if (serve) {
         if (out !== undefined) throw new UsageError('Use either --out or --serve.');
         const { serveReport } = await import('../../term/report/serve.ts');
-        const server = await serveReport({ folder: from, by: nameOf(by), repositoryUrl, sandbox });
+        const server = await serveReport({
+          folder: from,
+          by: nameOf(by),
+          repositoryUrl,
+          sandbox,
+          given: { private: named, by },
+        });
         console.log(`Open this in a browser on this machine:\n\n  ${server.address}\n`);
         console.log('Press Ctrl+C to stop.');
         await untilInterrupted();
@@ -361,7 +376,10 @@ export const REPORT_COMMANDS: readonly Command[] = [
       const blocked = term.students.filter(({ labs }) => labs.some((one) => one.blockers.length > 0)).length;
       console.log(`Wrote the report: ${join(folder, 'index.html')}`);
       if (blocked > 0) console.log(`Students who need attention: ${blocked}`);
-      printAttention(term.book, listFindings(term.students.flatMap(({ labs }) => labs)));
+      printAttention(term.book, listFindings(term.students.flatMap(({ labs }) => labs)), {
+        private: named,
+        by,
+      });
       return 0;
     },
   }),

@@ -9,6 +9,7 @@ import { type Lab, labNumbers, privateFolder, readLab, skeletonFolder } from '..
 import { commandLine } from '../../course/command-line.ts';
 import { readCourseHere } from '../../course/course-here.ts';
 import type { Course } from '../../course/policy/course.ts';
+import { quote, separator } from '../../course/shell-text.ts';
 import { formatResult, FORMATS as RESULT_FORMATS } from '../../feedback/formats/index.ts';
 import { formatPrints, withoutOutput } from '../../feedback/terminal/prints.ts';
 import { ProgressLine } from '../../feedback/terminal/progress.ts';
@@ -25,7 +26,6 @@ import { readStudentFiles } from '../../submissions/student-files.ts';
 import { terminalOf } from '../../terminal-text.ts';
 import { UsageError } from '../../usage-error.ts';
 import { type Command, command, flag, integer, text } from '../parsing/command.ts';
-import { quote, separator } from '../parsing/shell-text.ts';
 import { runAsCluster } from './cluster.ts';
 import { describeLab } from './describe.ts';
 import { showExample } from './example.ts';

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { readOriginals, readSubmission } from 'harness/runtime';
 import type { Lab } from '../../course/catalogue.ts';
 import { commandLine } from '../../course/command-line.ts';
+import { separator } from '../../course/shell-text.ts';
 import type { Explanation } from '../../feedback/explanation/explanation.ts';
 import { aboutPlants } from '../../feedback/questions/about-code.ts';
 import { forStudent, type Question } from '../../feedback/questions/question.ts';
@@ -15,7 +16,6 @@ import { excerpt } from '../../judging/result/code-frame.ts';
 import { plainText } from '../../plain-text.ts';
 import { paragraph, type Terminal, terminalOf, truncated } from '../../terminal-text.ts';
 import { UsageError } from '../../usage-error.ts';
-import { separator } from '../parsing/shell-text.ts';
 
 /** The kinds take turns. */
 const ORDER = ['planted-bug', 'predict', 'needed-line'] as const;

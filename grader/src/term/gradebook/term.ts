@@ -90,9 +90,7 @@ function studentEntry(book: Book, student: Student): StudentEntry {
       return { one, findings, blockers: findings.filter(({ isBlocking }) => isBlocking) };
     });
     const doubts = new Map<string, Doubt>();
-    const hasOtherMarks = entries.some(({ findings }) =>
-      findings.some(({ key }) => /^unread-file .*mark/i.test(key)),
-    );
+    const hasOtherMarks = entries.some(({ findings }) => findings.some(({ isAboutMarks }) => isAboutMarks));
     for (const { one, findings } of entries) {
       const doubt = doubtOf(book, one, findings);
       if (doubt !== undefined) doubts.set(one.work.lab, doubt);

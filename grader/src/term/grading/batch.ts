@@ -18,6 +18,7 @@ import { readFolder } from '../../submissions/read-folder.ts';
 import { type ReadSubmission, readRepository } from '../../submissions/read-repository.ts';
 import { UnavailableSubmission, UnreadableSubmission, unreadable } from '../../submissions/selection.ts';
 import { UsageError } from '../../usage-error.ts';
+import { findStudent, openBook } from '../gradebook/book/book.ts';
 import { rowsThatCount } from '../gradebook/book/pending.ts';
 import { privateFolderAt } from '../gradebook/folder/location.ts';
 import { loadResult, readResultFile, withoutTraces } from '../gradebook/results/result-file.ts';
@@ -29,6 +30,7 @@ import {
   type SubmissionRow,
 } from '../gradebook/tables/submissions.ts';
 import { groupBy } from '../lookup.ts';
+import { sameName } from '../names.ts';
 import { Cache } from './cache.ts';
 import { type Alone, gradeLab } from './grade.ts';
 import { type Provenance, reusedResult, type Terms } from './official-result.ts';
@@ -45,6 +47,8 @@ import { toolHash } from './tool-hash.ts';
 interface BatchOptions {
   readonly private?: string | undefined;
   readonly labs?: string | undefined;
+  /** Grade only the work of this student or group. */
+  readonly student?: string | undefined;
   /** The output folder; `results/` in the private folder by default. */
   readonly out?: string | undefined;
   /** Such as `2/5` for the second of five shards. */
@@ -70,7 +74,8 @@ async function gradeRows(course: Course, chosen: readonly Lab[], options: BatchO
   const folder = privateFolderAt(options.private);
   const labs = new Map(chosen.map((lab) => [lab.manifest.id, lab]));
   const submitted = readRows(folder, course);
-  const pushes = submitted.filter((row) => labs.has(row.lab));
+  const isWanted = options.student === undefined ? () => true : isWorkOf(folder, course, options.student);
+  const pushes = submitted.filter((row) => labs.has(row.lab) && isWanted(row));
   const all = oncePerCommit(pushes);
   const sources = rowsToGradeFirst(folder, course, options);
   const counting = new Set(pushes.filter(({ source }) => sources.has(source)).map(resultKey));
@@ -157,6 +162,19 @@ async function gradeRows(course: Course, chosen: readonly Lab[], options: BatchO
 }
 
 /** The ungraded rows that count. Without `counted`, grading doesn't need a roster or dates, so there may be none. */
+/** Whether a row has the work of a student or group, under any of their names. */
+function isWorkOf(folder: string, course: Course, name: string): (row: SubmissionRow) => boolean {
+  if (!hasDates(course)) throw new UsageError('--student requires a course with deadlines.');
+  const book = openBook(folder, course, { withChoices: false });
+  const groups = book.work.filter(({ owner }) => sameName(owner, name));
+  const isStudent = groups.length === 0 || book.enrollment.byLogin.has(name);
+  const work = isStudent ? book.workOf(findStudent(book, name).login) : groups;
+  const sources = new Set(
+    work.flatMap(({ lab, owner }) => book.rowsOf(lab, owner)).map(({ source }) => source),
+  );
+  return ({ source }) => sources.has(source);
+}
+
 function rowsToGradeFirst(folder: string, course: Course, { counted }: BatchOptions): ReadonlySet<string> {
   try {
     if (hasDates(course)) return rowsThatCount(folder, course);

@@ -4,12 +4,16 @@ import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
 import { plainText } from '../../plain-text.ts';
 import { isAttempt } from '../gradebook/tables/adjustment-rows.ts';
 import type { StudentEntry } from '../gradebook/term.ts';
+import { RemedyForm } from './remedy-form.tsx';
+import type { View } from './site-view.tsx';
 
 /** Adjustments of some students, with whether they still apply. */
 export function AdjustmentsTable({
+  view,
   members,
   rows,
 }: {
+  readonly view: View;
   readonly members: readonly StudentEntry[];
   readonly rows: readonly Adjustment[];
 }) {
@@ -43,6 +47,18 @@ export function AdjustmentsTable({
         {
           title: 'In force',
           cell: (row) => (row.kind === 'revoke' ? '' : stateOf(row)),
+        },
+        {
+          title: 'Undo',
+          isOmitted: !view.isServed,
+          cell: (row) =>
+            inForce.has(row) &&
+            row.kind !== 'revoke' && (
+              <RemedyForm
+                view={view}
+                offer={{ type: 'revoke', lab: '', name: row.login, values: { id: row.id }, label: 'Revoke' }}
+              />
+            ),
         },
       ]}
     />

@@ -16,7 +16,8 @@ export function WorkForm({
   children,
 }: RenderableProps<WorkProps & { readonly action: string }>) {
   return (
-    <form class="answer" method="post" action={`../${action}`}>
+    <form class="answer" method="post">
+      <input type="hidden" name="action" value={action} />
       <input type="hidden" name="form" value={randomUUID()} />
       <input type="hidden" name="lab" value={work.lab} />
       <input type="hidden" name="owner" value={work.owner} />

@@ -1,12 +1,17 @@
+import { commandLine } from '../../course/command-line.ts';
 import { labNumber } from '../../course/policy/lab-id.ts';
 import { plainText } from '../../plain-text.ts';
 import type { Category } from '../gradebook/attention/finding.ts';
-import { HOW_TO_CONFIRM, type ListedFinding, listedAs } from '../gradebook/attention/list.ts';
+import { isNote, type ListedFinding, listedAs } from '../gradebook/attention/list.ts';
+import { needsGitHub } from '../gradebook/remedies/actions.ts';
+import { type Offer, offersOf } from '../gradebook/remedies/offers.ts';
+import { previewOf } from '../gradebook/remedies/preview.ts';
+import { RemedyForm } from './remedy-form.tsx';
 import { Links, type View, workPath } from './site-view.tsx';
 
 const TAGS: Readonly<Record<Category, readonly [string, string]>> = {
   regrade: ['warn', 'regrade request'],
-  blocker: ['bad', 'not released'],
+  blocker: ['bad', 'held back'],
   anomaly: ['warn', 'check'],
   chore: ['warn', 'to do'],
   changed: ['warn', 'changed after release'],
@@ -30,10 +35,15 @@ interface ListProps {
 const MAX_SHOWN = 8;
 const MAX_SHOWN_OF_ONE = 3;
 const MAX_LINKS = 3;
+/** More buttons of one finding are folded. */
+const MAX_OFFERS = 5;
+/** A long list has previews only at its start. The page of each submission has the others. */
+const MAX_PREVIEWED = 40;
 
 /** The findings as a list. Those after the first ones are folded. */
 export function NeedsAttention(props: ListProps) {
-  const { view, findings, isAboutOne } = props;
+  const { view, isAboutOne } = props;
+  const findings = props.findings.filter((finding) => !isNote(finding));
   if (isAboutOne && findings.length === 0) return null;
   const warnings = isAboutOne ? [] : view.term.book.warnings();
   const max = isAboutOne ? MAX_SHOWN_OF_ONE : MAX_SHOWN;
@@ -43,7 +53,11 @@ export function NeedsAttention(props: ListProps) {
     <>
       <h2>
         Needs attention
-        {held.size === 0 ? null : <small>{held.size} can’t be released until this is settled</small>}
+        {held.size === 0 ? null : (
+          <small>
+            {held.size} {held.size === 1 ? 'is' : 'are'} held back until this is settled
+          </small>
+        )}
       </h2>
       {findings.length + warnings.length === 0 ? <p class="soft">Nothing.</p> : null}
       <FindingList {...props} findings={findings.slice(0, max)} warnings={warnings} />
@@ -53,12 +67,92 @@ export function NeedsAttention(props: ListProps) {
           <FindingList {...props} findings={rest} />
         </details>
       )}
-      {findings.some(({ category }) => category === 'anomaly') ? <p class="soft">{HOW_TO_CONFIRM}</p> : null}
+      {findings.length > 0 && !view.isServed && !isAboutOne && (
+        <p class="soft">
+          To settle these with buttons: <code>{commandLine('report', '--serve')}</code>
+        </p>
+      )}
     </>
   );
 }
 
-function FindingList({ view, findings, labs, warnings = [] }: ListProps) {
+/** What staff should know about a submission, but can't settle. */
+export function Notes({ findings }: Pick<ListProps, 'findings'>) {
+  const notes = findings.filter(isNote);
+  if (notes.length === 0) return null;
+  return (
+    <>
+      <h2>Notes</h2>
+      <ul class="plain">
+        {notes.map(({ text, check }) => (
+          <li>
+            {plainText(text)}
+            {check !== undefined && (
+              <>
+                {' '}
+                · <a href={`#${check}`}>see the run</a>
+              </>
+            )}
+          </li>
+        ))}
+      </ul>
+    </>
+  );
+}
+
+interface RemediesProps extends Pick<ListProps, 'view' | 'isAboutOne'> {
+  readonly finding: ListedFinding;
+  readonly hasPreviews: boolean;
+}
+
+/** The buttons of a finding, and the commands of what has no button. */
+function Remedies({ view, finding, isAboutOne, hasPreviews }: RemediesProps) {
+  const offers = offersOf(finding);
+  const buttons = offers.filter((offer) => view.isServed && !needsGitHub(offer));
+  const commands = offers.filter((offer) => !view.isServed || needsGitHub(offer));
+  const differ = (key: 'name' | 'lab'): boolean =>
+    new Set(buttons.flatMap((offer) => offer[key] || [])).size > 1;
+  const [namesDiffer, labsDiffer] = [differ('name'), differ('lab')];
+  const form = (offer: Offer, index: number) => {
+    const whose = [namesDiffer && offer.name, labsDiffer && offer.lab].filter(Boolean).join(', ');
+    return (
+      <RemedyForm
+        view={view}
+        offer={{ ...offer, label: whose === '' ? offer.label : `${offer.label} (${whose})` }}
+        preview={
+          hasPreviews && index < MAX_OFFERS
+            ? previewOf(view.term.book, offer, offer.lab || finding.labs[0])
+            : undefined
+        }
+        isDetailed={isAboutOne && offer.type === 'confirm'}
+      />
+    );
+  };
+  const forms = buttons.map(form);
+  return (
+    <>
+      <div class="remedies">
+        {forms.length > MAX_OFFERS ? (
+          <details>
+            <summary>Settle them one by one</summary>
+            {forms}
+          </details>
+        ) : (
+          forms
+        )}
+      </div>
+      {commands.length > 0 && (
+        <div class="commands">
+          {commands.map((offer) => (
+            <RemedyForm view={view} offer={offer} />
+          ))}
+        </div>
+      )}
+    </>
+  );
+}
+
+function FindingList({ view, findings, labs, isAboutOne = false, warnings = [] }: ListProps) {
   if (findings.length + warnings.length === 0) return null;
   return (
     <ul class="todo">
@@ -69,29 +163,43 @@ function FindingList({ view, findings, labs, warnings = [] }: ListProps) {
           <span class="tag warn">ignored</span>
         </li>
       ))}
-      {findings.map((finding) => (
-        <li>
-          <span class="who">
-            <Links
-              links={finding.owners.map((owner) => ({
-                text: owner,
-                // A submission of an earlier year has only the page that compares it.
-                href: owner.includes('/')
-                  ? comparisonHref(view, finding)
-                  : view.up + workPath({ lab: finding.labs[0], owner }),
-              }))}
-              max={MAX_LINKS}
-            />
-          </span>
-          <span>
-            <Description view={view} finding={finding} />
-          </span>
+      {findings.map((finding, index) => {
+        const tag = (
           <span class={`tag ${TAGS[listedAs(finding)][0]}`}>
             {TAGS[listedAs(finding)][1]}
             {labs.length > 1 && ` · ${describeLabs(finding.labs, labs)}`}
           </span>
-        </li>
-      ))}
+        );
+        return (
+          <li data-kind={view.isServed ? finding.kind : undefined}>
+            <span class={view.isServed ? 'who about' : 'who'}>
+              <Links
+                links={finding.owners.map((owner) => ({
+                  text: owner,
+                  // A submission of an earlier year has only the page that compares it.
+                  href: owner.includes('/')
+                    ? comparisonHref(view, finding)
+                    : view.up + workPath({ lab: finding.labs[0], owner }),
+                }))}
+                max={MAX_LINKS}
+              />
+              {view.isServed && tag}
+            </span>
+            <span>
+              <Description view={view} finding={finding} />
+            </span>
+            {!view.isServed && tag}
+            {(view.isServed || isAboutOne) && (
+              <Remedies
+                view={view}
+                finding={finding}
+                isAboutOne={isAboutOne}
+                hasPreviews={index < MAX_PREVIEWED}
+              />
+            )}
+          </li>
+        );
+      })}
     </ul>
   );
 }

@@ -4,6 +4,7 @@ import { DIAGRAM_STYLE } from '../../feedback/viewer/diagram/index.ts';
 import { renderFile } from '../../feedback/viewer/page/document.tsx';
 import { SCRIPT } from '../../feedback/viewer/page/script.ts';
 import { STYLE } from '../../feedback/viewer/page/style.ts';
+import { type Activity, ActivityBar } from './activity.tsx';
 
 export interface Page {
   readonly title: string;
@@ -18,6 +19,7 @@ export function pageHtml(
   { title, body, isAnonymous }: Page,
   course: string,
   labs: readonly string[],
+  activity?: Activity,
 ): string {
   const up = '../'.repeat(path.split('/').length - 1);
   const links = [
@@ -51,7 +53,10 @@ export function pageHtml(
           </form>
         </search>
       </header>
-      <main id="content">{body}</main>
+      <main id="content">
+        {activity && !isAnonymous && <ActivityBar {...activity} />}
+        {body}
+      </main>
       {!isAnonymous && <footer>For staff only: this page contains personal data.</footer>}
     </>
   );

@@ -10,7 +10,8 @@ export function ReleaseForm({ view, lab }: { readonly view: View; readonly lab: 
   if (!needsRelease(view.term, lab.id)) return null;
   if (!view.isServed) return <code>{commandLine('release', `--lab ${labNumber(lab.id)}`)}</code>;
   return (
-    <form method="post" action={`${view.up}release`}>
+    <form method="post">
+      <input type="hidden" name="action" value="release" />
       <input type="hidden" name="lab" value={lab.id} />
       <button type="submit" class="primary">
         Release {counted(readiness(view.term, lab.id).ready, 'result')}

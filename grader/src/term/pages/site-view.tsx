@@ -7,9 +7,11 @@ import type { LabAssessment } from '../../course/policy/grades.ts';
 import { plainText } from '../../plain-text.ts';
 import type { OwnerWork } from '../gradebook/book/book.ts';
 import { packetPath } from '../gradebook/folder/packet-files.ts';
+import type { GivenOptions } from '../gradebook/remedies/command.ts';
 import { currentVerdict, VERDICT_TEXTS } from '../gradebook/scores/verdict.ts';
 import type { Release } from '../gradebook/tables/releases.ts';
 import type { OwnerEntry, StudentEntry, StudentLabEntry, Term } from '../gradebook/term.ts';
+import type { Activity } from './activity.tsx';
 
 /** The data that every page needs. */
 export interface View {
@@ -24,6 +26,9 @@ export interface View {
   readonly repositoryUrl: (work: Pick<OwnerWork, 'lab' | 'owner'>) => string | undefined;
   /** Whether this machine serves the pages. Otherwise they show commands instead of forms. */
   readonly isServed: boolean;
+  /** The options that commands on the pages repeat. */
+  readonly given?: GivenOptions;
+  readonly activity?: Activity;
 }
 
 export function studentPath(login: string): string {

@@ -9,7 +9,9 @@ import { studentPath, type View, workPath } from './site-view.tsx';
 import { studentPage } from './student.tsx';
 import { submissionPage } from './submission.tsx';
 
-export type SiteOptions = Partial<Pick<View, 'privateFolder' | 'repositoryUrl' | 'isServed'>>;
+export type SiteOptions = Partial<
+  Pick<View, 'privateFolder' | 'repositoryUrl' | 'isServed' | 'given' | 'activity'>
+>;
 
 /** The pages of the report, by path. Each is rendered when it is read. They work offline and without a server. */
 export function siteOf(
@@ -42,6 +44,8 @@ export function siteOf(
     ),
   ];
   return new Map(
-    pages.map(([path, page]) => [path, () => pageHtml(path, page(), course.title, labs)] as const),
+    pages.map(
+      ([path, page]) => [path, () => pageHtml(path, page(), course.title, labs, options.activity)] as const,
+    ),
   );
 }

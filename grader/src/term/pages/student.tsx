@@ -12,6 +12,7 @@ import { noGradeText } from '../gradebook/scores/ledger-text.ts';
 import { describeLimit } from '../gradebook/scores/limit-text.ts';
 import type { StudentEntry, StudentLabEntry } from '../gradebook/term.ts';
 import { AdjustmentsTable } from './adjustments.tsx';
+import { Decisions } from './decisions.tsx';
 import { FinalParts, formatFinal } from './final-grade.tsx';
 import { NeedsAttention } from './needs-attention.tsx';
 import type { Page } from './page.tsx';
@@ -116,10 +117,11 @@ export function studentPage(view: View, entry: StudentEntry): Page {
         )}
         <BestChoice best={entry.best()} grades={grades} />
         <FinalParts view={view} grades={grades} />
+        <Decisions view={view} work={labs.map(({ work }) => work)} login={student.login} />
         {adjustments.length === 0 ? null : (
           <>
             <h2 id="adjustments">Adjustments</h2>
-            <AdjustmentsTable members={[entry]} rows={adjustments} />
+            <AdjustmentsTable view={view} members={[entry]} rows={adjustments} />
           </>
         )}
       </>
@@ -160,7 +162,7 @@ function BestChoice({
         `${lab} ${counted.submission?.first.commit.slice(0, 12) ?? 'without a submission'}`,
     );
   const text = `With the best choice of submissions, the lab grade would be ${describeGrade(best)}`;
-  return <p>{`${text}: ${changes.join(', ')}. Staff can choose submissions in choices.csv.`}</p>;
+  return <p>{`${text}: ${changes.join(', ')}. Staff can choose the submissions that count.`}</p>;
 }
 
 function GradeCalculation({ view, grades }: { readonly view: View; readonly grades: Grades }) {

@@ -11,10 +11,11 @@ import type { LabEntry, OwnerEntry } from '../gradebook/term.ts';
 import { AdjustmentsTable } from './adjustments.tsx';
 import { AnswerForm } from './answer-form.tsx';
 import { ApprovalCard } from './approval.tsx';
+import { Decisions } from './decisions.tsx';
 import { FailureCard } from './failure-card.tsx';
 import { groupFailures } from './failures.ts';
 import { LimitCard, type LimitProps } from './limit.tsx';
-import { NeedsAttention } from './needs-attention.tsx';
+import { NeedsAttention, Notes } from './needs-attention.tsx';
 import type { Page } from './page.tsx';
 import { Score } from './score.tsx';
 import {
@@ -56,6 +57,7 @@ export function submissionPage(view: View, lab: LabEntry, owner: OwnerEntry): Pa
         </p>
         <MembersTable view={view} owner={owner} />
         <NeedsAttention view={view} findings={findings} labs={[lab.id]} isAboutOne />
+        <Notes findings={findings} />
         <ApprovalCard view={view} owner={owner} />
         {results.map((graded, index) => (
           <ResultView
@@ -66,11 +68,12 @@ export function submissionPage(view: View, lab: LabEntry, owner: OwnerEntry): Pa
             name={results.length === 1 ? '' : `Submission ${index + 1} of ${results.length}: `}
           />
         ))}
+        <Decisions view={view} work={[work]} />
         <h2 id="adjustments">Adjustments</h2>
         {adjustments.length === 0 ? (
           <p class="soft">None.</p>
         ) : (
-          <AdjustmentsTable members={members} rows={adjustments} />
+          <AdjustmentsTable view={view} members={members} rows={adjustments} />
         )}
         {findings.map(
           ({ kind, text }) => kind === 'ignored-points' && <p class="notice">{plainText(text)}</p>,

@@ -1,36 +1,43 @@
-import { randomUUID } from 'node:crypto';
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { extname, join, sep } from 'node:path';
+import { labNumber } from '../../course/policy/lab-id.ts';
 import { type Answer, type LocalServer, serveLocally } from '../../feedback/viewer/page/local-server.ts';
-import { now } from '../../files/times.ts';
 import type { Sandbox } from '../../jail/sandbox.ts';
 import { UsageError } from '../../usage-error.ts';
 import { openRoom } from '../exam/room/room.ts';
-import { membersOf } from '../gradebook/actions/adjust.ts';
-import { recordAttempt } from '../gradebook/actions/attempts.ts';
-import { decide, parseRequestName } from '../gradebook/actions/decide.ts';
-import { needsRelease, release, wasRevealed } from '../gradebook/actions/release.ts';
 import { openBook } from '../gradebook/book/book.ts';
 import { rememberResults } from '../gradebook/results/results.ts';
-import { changeFolder } from '../gradebook/tables/change.ts';
 import { readPolicy } from '../gradebook/tables/policy.ts';
 import { termOf } from '../gradebook/term.ts';
+import type { Activity } from '../pages/activity.tsx';
 import { type SiteOptions, siteOf } from '../pages/site.ts';
 import { workPath } from '../pages/site-view.tsx';
+import { fieldOf } from './forms.ts';
+import { type Grade, History } from './history.ts';
 
-interface ServeOptions extends Pick<SiteOptions, 'repositoryUrl'> {
+interface ServeOptions extends Pick<SiteOptions, 'repositoryUrl' | 'given'> {
   /** The private folder. */
   readonly folder: string;
   /** Who makes the decisions. */
   readonly by: string;
-  /** For the code that oral exams run. */
+  /** For the code that oral exams and grading run. */
   readonly sandbox?: Sandbox['kind'];
+  /** Replaces the grading of submissions. */
+  readonly grade?: Grade;
 }
 
 const TYPES: Readonly<Record<string, string>> = {
   '.html': 'text/html; charset=utf-8',
   '.pdf': 'application/pdf',
 };
+
+/** Addresses that take a form of their own name, for programs. Each gives the page to show next. */
+const ROUTES = new Map<string, (work: { readonly lab: string; readonly owner: string }) => string>([
+  ['release', ({ lab }) => `labs/${lab}.html`],
+  ['approve', (work) => `${workPath(work)}#approval`],
+  ['adjust', (work) => `${workPath(work)}#adjustments`],
+  ['lift', (work) => `${workPath(work)}#adjustments`],
+]);
 
 /**
  * Serves the report on this machine. Each page shows the current contents of the private folder, and its forms change them.
@@ -40,71 +47,60 @@ export async function serveReport({
   folder,
   by,
   repositoryUrl,
+  given = {},
   sandbox = 'bubblewrap',
+  grade = async (lab, student) => {
+    const { batch } = await import('../grading/batch.ts');
+    const options = { private: folder, labs: String(labNumber(lab)), student, sandbox, pseudonyms: false };
+    return (await batch(readPolicy(folder).course, options)) === 0;
+  },
 }: ServeOptions): Promise<LocalServer> {
   const results = rememberResults();
   const read = () => {
     const { course, text } = readPolicy(folder);
     return { book: openBook(folder, course, { results }), policyText: text };
   };
-  const options: SiteOptions = { ...(repositoryUrl && { repositoryUrl }), isServed: true };
+  const options: SiteOptions = { ...(repositoryUrl && { repositoryUrl }), given, isServed: true };
   const room = await openRoom({ read: () => termOf(read().book), by, sandbox });
+  const history = new History(folder, () => read().book, by, grade);
+
+  const page = (name: string, refused?: Activity['refused']): Answer | undefined => {
+    const { book, policyText } = read();
+    if (!name.endsWith('.html')) return undefined;
+    const activity = { ...history.takeActivity(), ...(refused && { refused }) };
+    const render = siteOf(termOf(book), policyText, { ...options, activity }).get(name);
+    return render && { type: TYPES['.html'] ?? '', body: render(), status: refused ? 400 : 200 };
+  };
+
+  /** A form goes to its own page, which then shows the change or the error. */
+  const submit = (name: string, form: URLSearchParams): Answer | undefined => {
+    const next = ROUTES.get(name)?.({ lab: fieldOf(form, 'lab'), owner: fieldOf(form, 'owner') });
+    if (next === undefined && !form.has('action')) return undefined;
+    try {
+      history.submit(next === undefined ? fieldOf(form, 'action') : name, form);
+      return { location: `report/${next ?? encodeURI(name)}` };
+    } catch (error) {
+      if (!(error instanceof UsageError) || next !== undefined) throw error;
+      return page(name, { error: error.message, form });
+    }
+  };
 
   const answer = async (path: string, form?: URLSearchParams): Promise<Answer | undefined> => {
     if (path === '') return { location: 'report/index.html' };
     if (path.startsWith('exam/')) return room.answer(path.slice('exam/'.length), form);
     const name = path.startsWith('report/') ? path.slice('report/'.length) : undefined;
     if (name === undefined) return form === undefined ? fileIn(folder, path) : undefined;
-    if (form !== undefined) return changeFolder(folder, () => submit(name, form));
-    const { book, policyText } = read();
-    const page = siteOf(termOf(book), policyText, options).get(name);
-    return page && { type: TYPES['.html'] ?? '', body: page() };
-  };
-
-  const serverId = randomUUID();
-  /** A form that is sent again changes nothing. */
-  const submit = (name: string, form: URLSearchParams): Answer | undefined => {
-    const { book } = read();
-    const field = (key: string) => form.get(key)?.trim() ?? '';
-    const lab = field('lab');
-    const at = now();
-    if (name === 'release') {
-      const term = termOf(book);
-      const isRepeated = book.releases.some((one) => one.lab === lab) && !needsRelease(term, lab);
-      if (!isRepeated) release(book, { lab, by, at, reveal: wasRevealed(term, lab) });
-      return { location: `report/labs/${lab}.html` };
-    }
-    const owner = field('owner');
-    if (name === 'approve') {
-      const kind = field('outcome');
-      if (kind !== 'approved' && kind !== 'not-approved')
-        throw new UsageError('Nothing was recorded: choose an outcome.');
-      const logins = [...new Set(form.getAll('member'))];
-      const stranger = logins.find((login) => !membersOf(book, owner, lab).includes(login));
-      if (stranger !== undefined)
-        throw new UsageError(`Nothing was recorded: ${stranger} is not in ${owner}. Reload the page.`);
-      const attendees = logins.map((login) => ({ login, commit: field(`commit-${login}`) }));
-      const key = JSON.stringify([field('form') || serverId, lab, kind, logins, field('comment')]);
-      recordAttempt(book, attendees, { lab, kind, reason: field('comment'), by, at }, key);
-      return { location: `report/${workPath({ lab, owner })}#approval` };
-    }
-    if (name !== 'adjust' && name !== 'lift') return undefined;
-    const reason = [field('check'), field('comment')].filter(Boolean).join(': ');
-    const change =
-      name === 'lift'
-        ? ({ kind: 'lift-limit', value: field('commit') } as const)
-        : ({ kind: 'points', value: field('points') } as const);
-    const row = { ...change, lab, reason, by, at };
-    const members = membersOf(book, owner, lab);
-    // Nothing is recorded if the grades of these students can't be read.
-    for (const login of members) book.recordOf(login);
-    const request = parseRequestName(field('request') || undefined);
-    const key = JSON.stringify([field('form') || serverId, lab, owner, row.value, reason, request]);
-    decide(folder, book.course, { ...row, name: owner, request }, key);
-    return { location: `report/${workPath({ lab, owner })}#adjustments` };
+    return form === undefined ? page(name) : submit(name, form);
   };
   const server = await serveLocally({ answer, connect: room.connect });
-  return { ...server, close: () => room.close().then(server.close) };
+  return {
+    ...server,
+    close: () =>
+      room
+        .close()
+        .then(server.close)
+        .then(() => history.grading),
+  };
 }
 
 /** A page of the oral exams or of the comparison of submissions. */

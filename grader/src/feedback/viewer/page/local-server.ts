@@ -9,7 +9,7 @@ const MAX_FORM = 100_000;
 
 /** A page, a file, or the address of the page to show next. */
 export type Answer =
-  | { readonly type: string; readonly body: string | Buffer }
+  | { readonly type: string; readonly body: string | Buffer; readonly status?: number }
   | { readonly location: string };
 
 export interface Handlers {
@@ -47,7 +47,7 @@ export async function serveLocally({ answer, connect }: Handlers): Promise<Local
         response.writeHead(303, { location: `/${token}/${answered.location}` }).end();
       } else {
         response
-          .writeHead(200, {
+          .writeHead(answered.status ?? 200, {
             'content-type': answered.type,
             'cache-control': 'no-store',
             // With `no-referrer`, forms would have the origin `null`.

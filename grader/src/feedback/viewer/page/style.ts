@@ -17,8 +17,11 @@ h2 small,h3 small{margin-left:8px;color:var(--soft);font-size:14px;font-weight:4
 .verdict{white-space:nowrap}
 .facts{display:flex;flex-wrap:wrap;gap:10px 36px;margin:16px 0}.facts dt{font-size:13px;color:var(--soft)}.facts dd{margin:0;font-size:20px;font-variant-numeric:tabular-nums}.facts small{font-size:13px}
 .todo{list-style:none;margin:8px 0;padding:0;border:1px solid var(--line);border-radius:10px}
-.todo li{display:grid;grid-template-columns:190px 1fr auto;gap:4px 16px;padding:9px 16px;border-top:1px solid var(--line);align-items:baseline}.todo li:first-child{border:0}
-.todo li>:nth-child(2){font-size:14px;overflow-wrap:anywhere}.todo .tag{text-align:right}
+.todo li{display:grid;grid-template-columns:190px minmax(0,1fr) fit-content(50%);gap:4px 16px;padding:9px 16px;border-top:1px solid var(--line);align-items:center}.todo li:first-child{border:0}
+.todo li>:nth-child(2){font-size:14px;overflow-wrap:anywhere}.todo .who{overflow-wrap:anywhere}.todo .who+span+.tag{text-align:right}.todo .about .tag{display:block;white-space:normal}
+.remedies{display:flex;flex-wrap:wrap;gap:6px 8px;justify-content:end;align-items:start}.remedies details{margin:0}.remedies details .remedy{margin:6px 0}.todo .commands{grid-column:2/-1;display:grid;gap:4px}.command{font-size:12.5px;overflow-wrap:anywhere;user-select:all}
+.remedy{display:flex;flex-wrap:wrap;gap:6px;align-items:start;margin:0;font-size:14px}.remedies .remedy{justify-content:end}.remedy label{display:flex;gap:6px;align-items:center;color:var(--soft)}.remedy label input{color:var(--ink)}.remedy button{font-weight:600}.remedy select,.remedy input{max-width:100%}.remedy [type=number]{width:9em}.remedy>span{display:grid;justify-items:end}.preview{color:var(--soft);font-size:12.5px;max-width:16em;text-align:right}
+.enter .remedy{margin:8px 0}.activity{margin-bottom:16px}.activity .notice{white-space:pre-wrap;margin:0 0 8px}.change{display:flex;gap:16px;align-items:center;justify-content:space-between;margin:4px 0;padding:6px 12px;border-radius:8px;background:var(--panel);font-size:14px}
 .tag{font-size:13px;white-space:nowrap}
 .chips{display:flex;flex-wrap:wrap;gap:6px;align-items:center;border:0;margin:8px 0;padding:0}.chips button{border-radius:99px;padding:2px 12px;font-size:13.5px;background:none}.chips [aria-pressed=true]{background:var(--ink);border-color:var(--ink);color:var(--paper)}
 .scroll{overflow-x:auto;margin:6px 0}
@@ -42,10 +45,10 @@ pre{margin:6px 0;padding:10px 12px;background:var(--panel);border:1px solid var(
 .notice{padding:8px 12px;border-radius:8px;background:var(--warn-bg);font-size:14px}
 .policy{padding:0;list-style:none}.policy li{display:flex;gap:1rem}.policy li:target{background:var(--warn-bg)}.policy a{width:2.5rem;text-align:right;color:var(--soft);text-decoration:none;flex:none}.policy code{white-space:pre-wrap}
 ${CODE_STYLE}${EXPLANATION_STYLE}
-@media (max-width:800px){main,footer,.nav{padding-left:14px;padding-right:14px}.nav search,.nav input{width:100%;margin:0}.todo li{grid-template-columns:1fr auto}.todo li>:nth-child(2){grid-column:1/-1;grid-row:2}}
+@media (max-width:800px){main,footer,.nav{padding-left:14px;padding-right:14px}.nav search,.nav input{width:100%;margin:0}.todo li{grid-template-columns:1fr auto}.todo li>:nth-child(2){grid-column:1/-1;grid-row:2}.todo .remedies,.todo .commands{grid-column:1/-1;justify-content:start}}
 @media print{
 @page{size:A4;margin:14mm 12mm}
-body{font-size:9.5pt;line-height:1.35}.nav nav,.nav search,.chips,.skip,.answer,.top form{display:none}.nav,main,footer{max-width:none;padding-left:0;padding-right:0}
+body{font-size:9.5pt;line-height:1.35}.nav nav,.nav search,.chips,.skip,.answer,.remedy,.enter,.activity,.top form{display:none}.nav,main,footer{max-width:none;padding-left:0;padding-right:0}
 .scroll{overflow:visible}table{font-size:7.5pt}th,td{padding:2px 4px}td{overflow-wrap:anywhere}td.n{overflow-wrap:normal}.w,time{white-space:normal}.wide{min-width:0}.meter{display:none}thead{display:table-header-group}tr,figure,.failure{break-inside:avoid}h2,h3{break-after:avoid}
 .plots{grid-template-columns:1fr 1fr}details::details-content{content-visibility:visible;display:block}
 }`;

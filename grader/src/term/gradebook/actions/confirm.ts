@@ -21,10 +21,7 @@ export function confirm(
   given: Omit<Confirmation, 'login' | 'anomaly'>,
   findingsFor = (login: string): readonly Finding[] => openAnomalies(book, login, given.lab),
 ): readonly Confirmation[] {
-  if (given.reason.trim() === '') throw new UsageError('--reason must not be empty.');
-  const rows = logins.flatMap((login) =>
-    findingsFor(login).map(({ key }) => ({ ...given, login, anomaly: key })),
-  );
+  const rows = confirmationsFor(logins, given, findingsFor);
   if (rows.length > 0)
     changeFolder(book.folder, () =>
       addRows(join(book.folder, 'confirmations.csv'), CONFIRMATION_COLUMNS, rows),
@@ -32,22 +29,34 @@ export function confirm(
   return rows;
 }
 
-/** Records that the similar or identical code of these owners is no concern. Throws `UsageError` if they aren't listed. */
-export function dismissPair(
+export function confirmationsFor(
+  logins: readonly string[],
+  given: Omit<Confirmation, 'login' | 'anomaly'>,
+  findingsFor: (login: string) => readonly Finding[],
+): Confirmation[] {
+  if (given.reason.trim() === '') throw new UsageError('--reason must not be empty.');
+  return logins.flatMap((login) => findingsFor(login).map(({ key }) => ({ ...given, login, anomaly: key })));
+}
+
+/** The rows that say that the similar or identical code of these owners is no concern. Throws `UsageError` if they were never listed. */
+export function dismissalsFor(
   book: Book,
   pair: readonly string[],
   given: Omit<Confirmation, 'login' | 'anomaly'>,
-): void {
+): Confirmation[] {
   const isPair = ({ owners = [] }: Finding): boolean =>
     owners.length === pair.length && owners.every((owner) => pair.some((name) => sameName(name, owner)));
   const logins = book.work.flatMap(({ lab, owner, members }) =>
     lab === given.lab && pair.some((name) => sameName(name, owner)) ? members : [],
   );
-  const rows = confirm(book, logins, given, (login) =>
-    findingsOf(book, studentLab(book, login, given.lab), ['similar', 'identical']).filter(isPair),
-  );
-  if (rows.length === 0)
+  const rowsIn = (from: Book): Confirmation[] =>
+    confirmationsFor(logins, given, (login) =>
+      findingsOf(from, studentLab(from, login, given.lab), ['similar', 'identical']).filter(isPair),
+    );
+  const rows = rowsIn(book);
+  if (rows.length === 0 && rowsIn({ ...book, confirmations: [] }).length === 0)
     throw new UsageError(
       `${given.lab} lists no pair ${pair.join(' and ')}. Write both names as the report has them, with a comma.`,
     );
+  return rows;
 }

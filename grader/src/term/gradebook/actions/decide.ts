@@ -1,7 +1,16 @@
+import { inForce } from '../../../course/policy/adjustments.ts';
 import type { DatedCourse } from '../../../course/policy/course.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { sameName } from '../../names.ts';
-import { answersTo, NO_REQUEST, PERSONAL, requestsOf, subjectFor, unnamedSince } from '../book/answers.ts';
+import {
+  answersTo,
+  NO_REQUEST,
+  PERSONAL,
+  requestsOf,
+  subjectFor,
+  subjectOf,
+  unnamedSince,
+} from '../book/answers.ts';
 import { type Book, type OwnerWork, openBook } from '../book/book.ts';
 import { isAttempt, plainValue } from '../tables/adjustment-rows.ts';
 import { changeFolder } from '../tables/change.ts';
@@ -47,7 +56,16 @@ export function decide(
     }
     if (change.kind === 'lift-limit' && change.lab !== undefined) {
       const lifts = liftsFor(book, logins, change.lab, change.value).map((lift) => ({ ...change, ...lift }));
-      return { rows: adjust(folder, course, lifts, 'a', key), notes: [] };
+      return {
+        rows: adjust(
+          folder,
+          course,
+          lifts.filter((lift) => !isInForce(book, lift)),
+          'a',
+          key,
+        ),
+        notes: [],
+      };
     }
     const record = (
       subject?: string,
@@ -57,7 +75,10 @@ export function decide(
       rows: adjust(
         folder,
         course,
-        [...first, ...logins.map((login) => ({ ...change, login, subject }))],
+        [
+          ...first,
+          ...logins.map((login) => ({ ...change, login, subject })).filter((row) => !isInForce(book, row)),
+        ],
         'a',
         key,
       ),
@@ -90,6 +111,29 @@ export function decide(
       'To make it an answer, repeat the command with --request NUMBER. The points then count once.',
     ]);
   });
+}
+
+/** Whether a row would only repeat a revocation, a lift, or the answer to a request. */
+function isInForce(
+  { adjustments }: Book,
+  { login, lab, kind, value, reason, subject }: NewAdjustment,
+): boolean {
+  const own = adjustments.filter((row) => row.login === login);
+  const current = inForce(own);
+  if (kind === 'revoke') {
+    const revocations = own.filter((row) => row.kind === kind && `${row.value}-`.startsWith(`${value}-`));
+    const target = own.filter(({ id }) => `${id}-`.startsWith(`${value}-`));
+    const isRevoked = (id: string): boolean =>
+      own.some((row) => row.kind === kind && row.value === id && !isRevoked(row.id));
+    return target.length === 1 && revocations.some(({ id }) => !isRevoked(id));
+  }
+  const same = current.filter((row) => row.lab === lab && row.kind === kind && row.value === value);
+  if (kind === 'lift-limit') return same.length > 0;
+  return (
+    subject !== undefined &&
+    subject !== NO_REQUEST &&
+    same.some((row) => subjectOf(row) === subject && row.reason === reason.trim())
+  );
 }
 
 /** An answer replaces the same adjustment without a request, so that its points count once. */

@@ -4,7 +4,7 @@ import { readInput } from '../../../files/limits.ts';
 import { writeFile } from '../../../files/write.ts';
 import { counted, plainText } from '../../../plain-text.ts';
 import { UsageError } from '../../../usage-error.ts';
-import { HOW_TO_CONFIRM } from '../attention/list.ts';
+import { type ListedFinding, listFindings } from '../attention/list.ts';
 import { BLOCKING, findingsOf } from '../attention/rules.ts';
 import type { Book } from '../book/book.ts';
 import { findOriginal } from '../results/originals.ts';
@@ -20,8 +20,8 @@ import { labsOf, type Term } from '../term.ts';
 /** A release, and why some students were held back. */
 interface Released {
   readonly release: Release;
-  /** Other things that need attention. */
-  readonly warnings: readonly string[];
+  /** What holds students back, or could have. */
+  readonly findings: readonly ListedFinding[];
   readonly heldBack: readonly { readonly login: string; readonly reasons: readonly string[] }[];
 }
 
@@ -67,15 +67,7 @@ export function release(book: Book, row: Pick<Release, 'lab' | 'by' | 'at' | 're
     const before = existsSync(path) ? readInput(path, 'log').toString().replace(/\n?$/, '\n') : '';
     writeFile(path, `${before}${JSON.stringify(released)}\n`);
   });
-  const hasAnomalies = own.some(({ findings }) => findings.some(({ category }) => category === 'anomaly'));
-  const warnings = [
-    ...book.warnings().map((text) => `Needs attention: ${text}`),
-    ...ready.flatMap(({ login, findings }) =>
-      findings.map(({ text }) => `Needs attention: ${login}: ${text}`),
-    ),
-    ...(hasAnomalies ? [HOW_TO_CONFIRM] : []),
-  ];
-  return { release: released, heldBack, warnings };
+  return { release: released, heldBack, findings: listFindings(own) };
 }
 
 /** Whether a release now would change anything for any student. */
@@ -116,16 +108,11 @@ export function wasRevealed({ book }: Term, lab: string): boolean {
 }
 
 /** Describes a release for staff, with the students who were held back. */
-export function describeRelease({
-  release: { lab, by, reveal, scores = {} },
-  heldBack,
-  warnings,
-}: Released): string[] {
+export function describeRelease({ release: { lab, by, reveal, scores = {} }, heldBack }: Released): string[] {
   const count = counted(Object.keys(scores).length, 'student');
   return [
     `${by} released ${lab} to ${count}${reveal ? ', with hidden checks' : ''}.`,
     ...heldBack.map(({ login, reasons }) => `Held back: ${login}: ${reasons.join('; ')}`),
     ...(heldBack.length === 0 ? [] : ['Release the lab again when this is settled.']),
-    ...warnings,
   ].map((line) => plainText(line));
 }

@@ -10,6 +10,8 @@ import type { Book } from '../book/book.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
 import { isAttempt } from '../tables/adjustment-rows.ts';
 import type { Found } from './finding.ts';
+import type { Remedy } from './remedy.ts';
+import { choices, versionName } from './version-text.ts';
 
 /** Why a further attempt doesn't count. Undefined if it does. */
 export function whyNoAttempt(course: Course, { lab, approval }: LabAssessment): string | undefined {
@@ -41,7 +43,8 @@ export function whyNotEnough(course: Course, assessment: LabAssessment, commit =
 }
 
 /** Attempts that don't count, and an approval that doesn't fit the work that counts. */
-export function approvalProblems({ assessment }: StudentLab, { course }: Book): Found[] {
+export function approvalProblems({ assessment, work }: StudentLab, book: Book): Found[] {
+  const { course } = book;
   const { approval, adjustment } = assessment;
   const ignored = approval?.ignored ?? adjustment.rows.filter(({ kind }) => isAttempt(kind));
   const found = ignored.map(
@@ -49,7 +52,8 @@ export function approvalProblems({ assessment }: StudentLab, { course }: Book): 
       kind: 'ignored-attempt',
       subject: id,
       category: approval === undefined ? 'chore' : undefined,
-      text: `${source} doesn't count, because ${whyNoAttempt(course, assessment)}; revoke ${id}${approval ? ' or an earlier attempt' : ''}`,
+      text: `${source} doesn't count, because ${whyNoAttempt(course, assessment)}`,
+      remedies: [{ type: 'revoke', id, label: 'Revoke this attempt' }],
     }),
   );
   const row = approval?.attempts.find(({ kind }) => kind === 'approved');
@@ -57,18 +61,22 @@ export function approvalProblems({ assessment }: StudentLab, { course }: Book): 
   const { submission } = assessment.counted;
   const commit = submission?.first.commit.slice(0, 12) ?? 'none';
   const subject = `${row.id} ${commit}`;
+  const revoke: Remedy = { type: 'revoke', id: row.id, label: 'Revoke the approval' };
+  const approved = assessment.submissions.filter((one) => row.value !== '' && hasCommit(one, row.value));
   const lacking = whyNotEnough(course, assessment);
   if (lacking !== undefined)
     found.push({
       kind: 'idle-approval',
       subject,
-      text: `${row.source} approves a lab that is not passed: ${lacking}; correct the score, or revoke ${row.id}`,
+      text: `${row.source} approves a lab that is not passed: ${lacking}`,
+      remedies: [revoke],
     });
   if (submission !== undefined && !covers(course, row, submission))
     found.push({
       kind: 'unapproved-code',
       subject,
-      text: `commit ${commit} counts, but ${row.value === '' ? 'it was pushed after the approval' : `${row.value.slice(0, 12)} was approved`}; confirm it, choose the approved commit in choices.csv, or revoke the approval`,
+      text: `${versionName(book, work, submission)} counts, but ${row.value === '' ? 'it came after the approval' : `${approved[0] ? versionName(book, work, approved[0]) : row.value.slice(0, 12)} was approved`}`,
+      remedies: [...choices(...approved), revoke],
     });
   return found;
 }

@@ -24,12 +24,15 @@ const identicalIn = oncePerLab((book, lab) => {
   const submitted = book.work
     .filter((one) => one.lab === lab)
     .flatMap(({ owner, graded }) => graded.map(({ result }) => ({ lab, owner, name: owner, result })));
-  const found = findIdentical(submitted).map((same) => ({
-    kind: 'identical-code',
-    subject: same.names.join(' '),
-    text: formatIdentical(same),
-    owners: same.names,
-  }));
+  const found = findIdentical(submitted).map(
+    (same): Shared => ({
+      kind: 'identical-code',
+      subject: same.names.join(' '),
+      text: formatIdentical(same),
+      owners: same.names,
+      remedies: [{ type: 'dismiss', pair: same.names.join() }],
+    }),
+  );
   return forEachOwner(lab, found);
 });
 
@@ -43,7 +46,9 @@ const similarIn = oncePerLab((book, lab) => {
     const subject = owners.join(' ');
     const text = `${Math.floor(pair.similarity * 100)}% of the code is the same, without starter code`;
     // Owners with several submissions have several pairs. The most similar one is first.
-    if (!found.has(subject)) found.set(subject, { kind: 'similar-code', subject, text, owners, pair });
+    const remedies = [{ type: 'dismiss', pair: owners.join() }] as const;
+    if (!found.has(subject))
+      found.set(subject, { kind: 'similar-code', subject, text, remedies, owners, pair });
   }
   return forEachOwner(lab, [...found.values()]);
 });

@@ -13,6 +13,8 @@ import { changesSince, releasedScore } from '../scores/score.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
 import { forLogin } from '../tables/releases.ts';
 import { type Found, oncePerLab } from './finding.ts';
+import type { Remedy } from './remedy.ts';
+import { choices } from './version-text.ts';
 
 /** An open case holds a student back in all labs. */
 export function openMisconduct({ grades: { labs, general } }: StudentLab): Found[] {
@@ -21,7 +23,8 @@ export function openMisconduct({ grades: { labs, general } }: StudentLab): Found
     .map(({ id, source }) => ({
       kind: 'misconduct',
       subject: id,
-      text: `open misconduct case (${source}); to close it, revoke ${id}`,
+      text: `open misconduct case (${source})`,
+      remedies: [{ type: 'revoke', id, label: 'Close the case' }],
     }));
 }
 
@@ -30,6 +33,7 @@ export function ignoredPoints({ login, assessment }: StudentLab): Found[] {
     kind: 'ignored-points',
     subject: assessment.limit?.ignoredPoints.toDecimal() ?? '',
     text,
+    remedies: [{ type: 'lift' }],
   }));
 }
 
@@ -39,8 +43,12 @@ export function outdatedPoints({ assessment, graded }: StudentLab): Found[] {
   return assessment.adjustment.rows.flatMap((row): Found[] => {
     const then = basisOf(row)?.result;
     if (graded === undefined || then === undefined || then === now || Number(row.value) === 0) return [];
-    const text = `the adjustment of ${row.value} points (${row.source}) was made for a result with ${Number.parseInt(then, 10)} points, but another result counts now, with ${graded.result.points}; revoke ${row.id}, or confirm the grade`;
-    return [{ kind: 'outdated-points', subject: `${row.id} ${now}`, text }];
+    const text = `the adjustment of ${row.value} points (${row.source}) was made for a result with ${Number.parseInt(then, 10)} points, but another result counts now, with ${graded.result.points}`;
+    const remedies: Remedy[] = [
+      { type: 'revoke', id: row.id, label: 'Revoke the points' },
+      { type: 'confirm', label: 'Keep the points' },
+    ];
+    return [{ kind: 'outdated-points', subject: `${row.id} ${now}`, text, remedies }];
   });
 }
 
@@ -58,8 +66,12 @@ export function doubleDecisions({ assessment: { adjustment } }: StudentLab, { ad
       return isMissed && isSameMatter(one, row) && requests.size < 2;
     });
     if (other === undefined) return [];
-    const text = `${other.by} (${other.source}) and ${row.by} (${row.source}) each recorded ${row.kind} without knowing of the other, and both count; revoke ${other.id} or ${row.id}, or confirm the grade`;
-    return [{ kind: 'double-decision', subject: [other.id, row.id].sort().join(' '), text }];
+    const text = `${other.by} (${other.source}) and ${row.by} (${row.source}) each recorded ${row.kind} without knowing of the other, and both count`;
+    const remedies: Remedy[] = [
+      ...[other, row].map(({ id, by }): Remedy => ({ type: 'revoke', id, label: `Revoke that of ${by}` })),
+      { type: 'confirm', label: 'Keep both' },
+    ];
+    return [{ kind: 'double-decision', subject: [other.id, row.id].sort().join(' '), text, remedies }];
   });
 }
 
@@ -74,12 +86,23 @@ export function runningAttempts(
   const until =
     resits.findLast(({ end }) => isBy(now, end))?.until ?? (isExtended ? deadline.local : undefined);
   if (until === undefined) return [];
-  const text = `the ${until === deadline.local ? 'extension' : 'resit'} runs until ${plainTime(until)}; repeat this afterwards, or confirm the grade if the work is final`;
-  return [{ kind: 'running-attempt', subject: until, text }];
+  const text = `the ${until === deadline.local ? 'extension' : 'resit'} runs until ${plainTime(until)}, so more work may come`;
+  return [
+    {
+      kind: 'running-attempt',
+      subject: until,
+      text,
+      remedies: [{ type: 'confirm', label: 'The work is final' }],
+    },
+  ];
 }
 
 export function changedScores({ login, assessment, release }: StudentLab): Found[] {
-  return changesSince(release, login, assessment).map((text) => ({ kind: 'changed-score', text }));
+  return changesSince(release, login, assessment).map((text) => ({
+    kind: 'changed-score',
+    text,
+    remedies: [{ type: 'release' }],
+  }));
 }
 
 export function vanishedScores({ login, assessment, work, release }: StudentLab): Found[] {
@@ -95,8 +118,10 @@ export function vanishedScores({ login, assessment, work, release }: StudentLab)
       ? releasedScore(assessment).points === undefined
       : forLogin(release.results, login) !== undefined;
   if (!hadResult) return [];
-  const text = `${points} points were released, but no submission counts now; undo the change to groups, extensions or submissions, add a renamed group to renames.csv (old,new), or confirm the grade`;
-  return [{ kind: 'vanished-score', subject: points, text }];
+  const text = `${points} points were released, but no submission counts now, after a change to groups, extensions or submissions`;
+  return [
+    { kind: 'vanished-score', subject: points, text, remedies: choices(...assessment.submissions.slice(-1)) },
+  ];
 }
 
 const plausibleEnd = oncePerLab(({ course }) =>
@@ -113,9 +138,13 @@ export function mistypedExtensions({ login, assessment, work }: StudentLab, book
   const usual = course.labs.find(({ id }) => id === lab)?.deadline ?? '';
   return own.flatMap(({ until, source }, index): Found[] => {
     const extension = `${source}: the extension until ${plainTime(until)}`;
+    const remedies: Remedy[] = [
+      { type: 'extension', replaces: until, label: 'Correct the date' },
+      { type: 'extension', until, remove: 'yes', label: 'Remove the extension' },
+    ];
     if (until > plausibleEnd(book, lab)) {
-      const text = `${extension} ends long after the course; correct its date, or confirm the grade`;
-      return [{ kind: 'distant-extension', subject: until, text }];
+      const text = `${extension} ends long after the course`;
+      return [{ kind: 'distant-extension', subject: until, text, remedies }];
     }
     // It is normal that a later row extends an extension.
     if (until > usual && (index <= usedIndex || until === used?.until)) return [];
@@ -125,7 +154,9 @@ export function mistypedExtensions({ login, assessment, work }: StudentLab, book
     const hasLaterPush = work.pushes.some(({ submittedAt: at }) => at !== undefined && !isBy(at, end));
     const isLate = daysLate > 0 || counted.tooLate.length > 0 || hasLaterPush;
     const cause = used === undefined ? 'the deadline is' : `${used.source} lasts until`;
-    const text = `${extension} has no effect, because ${cause} ${plainTime(deadline.local)}; correct or delete the row`;
-    return [{ kind: 'idle-extension', subject: until, category: isLate ? undefined : 'chore', text }];
+    const text = `${extension} has no effect, because ${cause} ${plainTime(deadline.local)}`;
+    return [
+      { kind: 'idle-extension', subject: until, category: isLate ? undefined : 'chore', text, remedies },
+    ];
   });
 }

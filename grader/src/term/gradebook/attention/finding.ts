@@ -3,6 +3,7 @@ import { once } from '../../lookup.ts';
 import type { Book } from '../book/book.ts';
 import type { SavedPair } from '../results/saved-pairs.ts';
 import type { RegradeRequest } from '../tables/regrades.ts';
+import type { FindingKind } from './kinds.ts';
 import type { Remedy } from './remedy.ts';
 
 /**
@@ -24,16 +25,20 @@ export type Category = (typeof CATEGORIES)[number];
 
 /** Something about one lab of one student that needs attention. */
 export interface Finding {
-  readonly kind: string;
+  readonly kind: FindingKind;
   readonly category: Category;
   /** The kind, and what it is about. `confirmations.csv` stores it, so that a confirmation doesn't cover later anomalies. */
   readonly key: string;
   /** Whether it holds the student back. */
   readonly isBlocking: boolean;
-  /** The problem and its remedy. */
+  /** The problem. */
   readonly text: string;
   /** Each of them settles it. */
   readonly remedies?: readonly Remedy[];
+  /** The submission that it is about. */
+  readonly commit?: string;
+  /** Whether the marks of the student may be others than those that were read. */
+  readonly isAboutMarks?: boolean;
   /** Whether the student may read it only after the hidden checks are revealed. */
   readonly isSecret?: boolean;
   /** The check whose run shows it. */

@@ -1,6 +1,5 @@
 /** Rules about late pushes that harm the student. */
 
-import { commandLine } from '../../../course/command-line.ts';
 import type { DatedCourse } from '../../../course/policy/course.ts';
 import {
   daysLateOf,
@@ -20,31 +19,36 @@ import { counted as countOf } from '../../../plain-text.ts';
 import type { Book } from '../book/book.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
 import type { Found } from './finding.ts';
-import { formatVersion } from './versions.ts';
+import type { Remedy } from './remedy.ts';
+import { choices, formatVersion, rowName, versionName } from './version-text.ts';
 
 /** The last push has extra days and fails the lab, although an earlier one passed it or may have. */
-export function lateFailures({ assessment: own, work }: StudentLab, { course }: Book): Found[] {
+export function lateFailures({ assessment: own, work }: StudentLab, book: Book): Found[] {
+  const { course } = book;
   const { lab, line, counted, dueDates } = own;
   if (line.passed || line.ledger.extra === 0 || ['chosen', 'resit'].includes(counted.because)) return [];
   if (course.counts === 'best' || !canFailByDays(course, lab)) return [];
-  const commit = counted.submission?.first.commit.slice(0, 12);
-  const found = (earlier: string, text: string): Found[] => [
+  const { submission: late } = counted;
+  if (late === undefined) return [];
+  const found = (earlier: string, text: string, remedies: Remedy[]): Found[] => [
     {
       kind: 'late-failure',
-      subject: `${commit} ${earlier}`,
-      text: `the late commit ${commit} fails the lab, but ${text}`,
+      subject: `${late.first.commit.slice(0, 12)} ${earlier}`,
+      text: `${versionName(book, work, late)} is late and fails the lab, but ${text}`,
+      remedies,
     },
   ];
-  const passed = own.submissions
-    .findLast((one) => one.at !== undefined && !counted.tooLate.includes(one) && wouldPass(course, own, one))
-    ?.first.commit.slice(0, 12);
+  const passed = own.submissions.findLast(
+    (one) => one.at !== undefined && !counted.tooLate.includes(one) && wouldPass(course, own, one),
+  );
   if (passed !== undefined)
     return found(
-      passed,
-      `the earlier commit ${passed} passed it; choose one of them in choices.csv, or confirm the grade`,
+      passed.first.commit.slice(0, 12),
+      `${versionName(book, work, passed)} passed it`,
+      choices(passed),
     );
   if (!work.ungraded.some(({ submittedAt }) => isBy(submittedAt, dueDates.cutoff))) return [];
-  return found('ungraded', `a push that is not graded may pass it; run \`${commandLine('grade', 'batch')}\``);
+  return found('ungraded', 'a submission that is not graded may pass it', [{ type: 'grade' }]);
 }
 
 function wouldPass(course: DatedCourse, own: LabAssessment, submission: Submission): boolean {
@@ -73,13 +77,17 @@ export function harmfulSubmissions(one: StudentLab, book: Book): Found[] {
   if (isPushedLate && course.counts !== 'best' && counted.because !== 'chosen') {
     const row = work.pushes.findLast(({ submittedAt }) => isBy(submittedAt, due));
     if (row !== undefined && work.ungraded.includes(row)) {
-      const text = `the last punctual version is not graded and may be better: ${row.source}; run \`npm run grade -- batch\``;
-      return [{ kind: 'punctual-not-graded', subject, text }];
+      const text = `the last punctual version is not graded and may be better: ${rowName(book, row)} (${row.source})`;
+      return [{ kind: 'punctual-not-graded', subject, text, remedies: [{ type: 'grade' }] }];
     }
     const punctual = lastPushed(own.submissions, due)?.submission;
     if (punctual !== undefined && isWorse(grades, instead(punctual), lab)) {
-      const text = `the late version gives a worse grade than the last punctual one: commit ${formatVersion(counted.submission)} and costs ${countOf(line.ledger.days, 'day')}, commit ${formatVersion(punctual)}; choose one of them in choices.csv, or confirm the grade`;
-      return [{ kind: 'worse-late-version', subject, text }];
+      const text = `the late version gives a worse grade than the last punctual one: ${formatVersion(book, work, counted.submission)} and costs ${countOf(line.ledger.days, 'day')}, ${formatVersion(book, work, punctual)}`;
+      const remedies: Remedy[] = [
+        ...choices(punctual),
+        { type: 'confirm', label: `Keep ${counted.submission.points}` },
+      ];
+      return [{ kind: 'worse-late-version', subject, text, remedies }];
     }
   }
 

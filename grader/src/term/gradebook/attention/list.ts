@@ -1,24 +1,34 @@
-import { commandLine } from '../../../course/command-line.ts';
 import { byLabNumber } from '../../../course/policy/lab-id.ts';
 import { groupBy } from '../../lookup.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
 import { CATEGORIES, type Category, type Finding } from './finding.ts';
 
-export const HOW_TO_CONFIRM = `To confirm a grade: ${commandLine('confirm', '--student NAME --lab N --reason TEXT')}`;
+/** A finding of one student in one lab. */
+export interface Case {
+  readonly one: StudentLab;
+  readonly finding: Finding;
+}
 
 /** A finding, once for all students and labs that have it. */
 export interface ListedFinding extends Finding {
   readonly labs: readonly [string, ...string[]];
   /** The students or groups in the first of the labs. */
   readonly owners: readonly string[];
+  readonly cases: readonly Case[];
 }
 
 /** The list "Needs attention" of the terminal and the pages, the most urgent finding first. */
 export function listFindings(
   labs: readonly (StudentLab & { readonly findings: readonly Finding[] })[],
 ): ListedFinding[] {
-  const all = labs.flatMap(({ login, work: { lab, owner }, findings }) =>
-    findings.map((finding) => ({ finding, lab, login, owners: finding.owners ?? [owner] })),
+  const all = labs.flatMap((one) =>
+    one.findings.map((finding) => ({
+      one,
+      finding,
+      lab: one.work.lab,
+      login: one.login,
+      owners: finding.owners ?? [one.work.owner],
+    })),
   );
   const listed = new Map<string, ListedFinding>();
   for (const same of groupBy(all, ({ finding, lab }) => `${lab} ${lineOf(finding)}`).values()) {
@@ -28,9 +38,19 @@ export function listFindings(
     const key = `${lineOf(finding)} ${finding.pair === undefined ? logins.join() : lab}`;
     const known = listed.get(key);
     const owners = [...new Set(same.flatMap((one) => one.owners))];
-    listed.set(key, known ? { ...known, labs: [...known.labs, lab] } : { ...finding, labs: [lab], owners });
+    listed.set(
+      key,
+      known
+        ? { ...known, labs: [...known.labs, lab], cases: [...known.cases, ...same] }
+        : { ...finding, labs: [lab], owners, cases: same },
+    );
   }
   return [...listed.values()].sort(byUrgency);
+}
+
+/** Nothing settles a note, so it is shown only on the page of its submission. */
+export function isNote({ category }: Finding): boolean {
+  return category === 'note';
 }
 
 /** An anomaly that holds a student back is listed with the blockers. */

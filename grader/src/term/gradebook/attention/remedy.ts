@@ -1,6 +1,6 @@
-/** What staff can do about a finding. A value that is left out is asked for. */
-export type Remedy =
-  /** The grade is right as it is. */
+/** What staff can do about a finding. A value that is left out is asked for. `label` replaces the usual text of the button. */
+export type Remedy = { readonly label?: string } & /** The grade is right as it is. */
+(
   | { readonly type: 'confirm' }
   /** This submission counts. `commit` is the id of a commit or of a plain folder. */
   | { readonly type: 'choose'; readonly commit: string }
@@ -14,4 +14,35 @@ export type Remedy =
       readonly at?: string | undefined;
     }
   /** Revokes an adjustment. */
-  | { readonly type: 'revoke'; readonly id: string };
+  | { readonly type: 'revoke'; readonly id: string }
+  /** The name of the repository on GitHub. */
+  | { readonly type: 'repository'; readonly repository?: string }
+  /** Grants an extension, corrects the one that lasts until `replaces`, or removes one. */
+  | {
+      readonly type: 'extension';
+      readonly until?: string;
+      readonly replaces?: string;
+      readonly remove?: 'yes';
+    }
+  | { readonly type: 'exemption' }
+  | { readonly type: 'resit' }
+  /** A student or group had another name. */
+  | { readonly type: 'rename'; readonly old: string; readonly new: string }
+  /** These logins, separated by commas, have left the course. */
+  | { readonly type: 'left'; readonly login: string }
+  /** Changes a login in the roster. */
+  | { readonly type: 'login'; readonly old: string; readonly new: string }
+  /** Lifts the safety limit of the submission that counts. */
+  | { readonly type: 'lift' }
+  /** Adds points, as the answer to the regrade request with this number. */
+  | { readonly type: 'points'; readonly request?: string }
+  /** A file that isn't read should not count, or should be read. */
+  | { readonly type: 'set-aside' | 'use-file'; readonly file: string }
+  /** Grades the work of this student or group, or the whole lab. */
+  | { readonly type: 'grade' | 'grade-lab' }
+  | { readonly type: 'release' }
+  /** The code of these owners, separated by commas, is no concern. */
+  | { readonly type: 'dismiss'; readonly pair: string }
+  /** These need GitHub. */
+  | { readonly type: 'collect' | 'invite' }
+);

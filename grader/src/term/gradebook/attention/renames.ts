@@ -1,11 +1,12 @@
 /** Rules about students whose login or group has changed. */
 
-import { byLogin } from '../../lookup.ts';
+import { byLogin, groupBy } from '../../lookup.ts';
 import { sameName } from '../../names.ts';
 import type { Book } from '../book/book.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
 import { loginsOf } from '../tables/enrollment.ts';
 import { type Found, oncePerLab } from './finding.ts';
+import type { Remedy } from './remedy.ts';
 
 const searchesByAuthor = oncePerLab(({ searches, enrollment }, lab) =>
   byLogin(
@@ -26,11 +27,9 @@ export function changedGroups({ login, work: { lab, owner } }: StudentLab, book:
     .map(({ search }) => search.owner)
     .filter((other) => !sameName(other, owner));
   return [...new Set(others)].map((other) => {
-    const remedy = book.isOwner(lab, other)
-      ? 'correct groups.csv'
-      : `to count it, add "${other},${owner}" to renames.csv (old,new)`;
-    const text = `the group of ${login} has changed, so the work of ${other} no longer counts; ${remedy}, or confirm the grade`;
-    return { kind: 'group-changed', subject: `${other} ${owner}`, text };
+    const text = `the group of ${login} has changed, so the work of ${other} no longer counts`;
+    const remedies: Remedy[] = book.isOwner(lab, other) ? [] : [{ type: 'rename', old: other, new: owner }];
+    return { kind: 'group-changed', subject: `${other} ${owner}`, text, remedies };
   });
 }
 
@@ -55,23 +54,29 @@ export function changedLogins({ login, work: { lab } }: StudentLab, book: Book):
   const own = login.toLowerCase();
   const student = book.enrollment.byLogin.get(own);
   const [account] = accountsOf(own);
-  const possible = gone.flatMap((old): Found[] => {
+  const possible = gone.flatMap((old): (Found & { readonly old: string })[] => {
     const [before] = accountsOf(old);
     const field = (['studentId', 'email'] as const).find((name) => before?.[name] && student?.[name]);
     if (field !== undefined) {
       if (before?.[field] !== student?.[field]) return [];
-      const text = `${login} had the login ${old}, whose work and rows no longer count; add "${old},${login}" to renames.csv (old,new), or ${old} to left.csv (login)`;
-      return [{ kind: 'possible-rename', subject: old, text }];
+      const text = `${login} had the login ${old}, whose work and rows no longer count`;
+      return [{ kind: 'possible-rename', subject: old, text, old }];
     }
     if (before?.id !== undefined && account?.id !== undefined) return [];
     const withOld = rosters.filter((roster) => roster.has(old));
     if (withOld.length === 0 || withOld.some((roster) => roster.has(own))) return [];
     // The other login may be another student's, and this text is part of a student's export.
-    const text = `${login} is new in the roster, and another login is gone; add "OLD,${login}" to renames.csv (old,new) if it is the same student, or the other login to left.csv (login)`;
-    return [{ kind: 'possible-rename', text }];
+    const text = `${login} is new in the roster, and another login is gone`;
+    return [{ kind: 'possible-rename', text, old }];
   });
-  const found = [...new Map(possible.map((one) => [one.subject, one])).values()];
+  const found = [...groupBy(possible, ({ subject = '' }) => subject).values()].map((same): Found => {
+    const [{ old: _, ...finding }] = same;
+    const olds = same.map(({ old }) => old);
+    const renames = olds.map((old): Remedy => ({ type: 'rename', old, new: login }));
+    return { ...finding, remedies: [...renames, { type: 'left', login: olds.join() }] };
+  });
   if (account?.renamedTo === undefined) return found;
-  const text = `${login} is now ${account.renamedTo} on GitHub; change the login in roster.csv`;
-  return [...found, { kind: 'renamed-login', category: 'chore', subject: account.renamedTo, text }];
+  const text = `${login} is now ${account.renamedTo} on GitHub`;
+  const remedies: Remedy[] = [{ type: 'login', old: login, new: account.renamedTo }];
+  return [...found, { kind: 'renamed-login', category: 'chore', subject: account.renamedTo, text, remedies }];
 }

@@ -1,11 +1,12 @@
 import type { DatedCourse } from '../../../course/policy/course.ts';
 import type { LabAssessment } from '../../../course/policy/grades.ts';
-import { labNumber } from '../../../course/policy/lab-id.ts';
 import { isBy } from '../../../course/policy/submissions.ts';
+import { sameName } from '../../names.ts';
 import type { Book } from '../book/book.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
 import type { SubmissionRow } from '../tables/submissions.ts';
 import { type Found, oncePerLab } from './finding.ts';
+import type { Remedy } from './remedy.ts';
 
 const isCollected = oncePerLab(({ searches }, lab) => searches.some((one) => one.lab === lab));
 
@@ -16,56 +17,72 @@ export function missedWork({ login, assessment, work: { lab, owner } }: StudentL
   const [search] = book.searchesOf(lab, owner);
   if (search === undefined) {
     if (hasWork || !isCollected(book, lab)) return [];
-    const text = `added after the lab was collected; run \`npm run collect -- --lab ${labNumber(lab)}\``;
-    return [{ kind: 'not-collected', text }];
+    return [
+      { kind: 'not-collected', text: 'added after the lab was collected', remedies: [{ type: 'collect' }] },
+    ];
   }
-  const assign = (name: string): string =>
-    `add "${lab},${owner},${name}" to repositories.csv (lab,owner,repository) and collect again`;
+  const assigned = book.assignedRepository(lab, owner);
+  const notCollected = (name: string): Found[] => [
+    {
+      kind: 'not-collected',
+      subject: name,
+      text: `the repository ${name} was entered, but is not collected yet`,
+      remedies: [{ type: 'collect' }],
+    },
+  ];
   return search.findings.flatMap((seen): Found[] => {
     const { kind, name } = seen;
     switch (kind) {
       case 'missing-repository': {
         // Staff have entered work that was submitted in another way.
         if (hasWork && search.repository === undefined) return [];
-        const text = `found no repository ${name}; if it has another name, ${assign('NAME')}; otherwise, confirm the grade`;
-        return [{ kind, subject: name, text }];
+        if (assigned !== undefined && !sameName(assigned, name)) return notCollected(assigned);
+        const remedies: Remedy[] = [{ type: 'repository' }, { type: 'confirm', label: 'There is none' }];
+        return [{ kind, subject: name, text: `found no repository ${name}`, remedies }];
       }
       case 'unfetchable': {
-        const text = `${name} can't be fetched; check the token's access to it, and collect again`;
-        return [{ kind, subject: name, text }];
+        const text = `${name} can't be fetched; the token may have no access to it`;
+        return [{ kind, subject: name, text, remedies: [{ type: 'collect' }] }];
       }
       case 'second-repository': {
-        const text = `the repository ${name} has work that was not collected; to count it, ${assign(name)}; otherwise, confirm the grade`;
-        return [{ kind, subject: `${name} ${seen.commit}`, text }];
+        if (assigned !== undefined && sameName(assigned, name)) return notCollected(assigned);
+        const text = `the repository ${name} has work that was not collected`;
+        const remedies: Remedy[] = [
+          { type: 'repository', repository: name, label: `Use ${name}` },
+          { type: 'confirm', label: 'Ignore it' },
+        ];
+        return [{ kind, subject: `${name} ${seen.commit}`, text, remedies }];
       }
       case 'other-branch': {
-        const { commit, clone, pushedAt = 'TIME' } = seen;
+        const { commit, clone, pushedAt } = seen;
         if (rows.some((row) => row.commit === commit)) return [];
-        const text = `the branch ${name} has work that is not on the default branch; to count it, add "${lab},${owner},${clone},${commit},${pushedAt},staff,0" to submissions.csv; otherwise, confirm the grade`;
-        return [{ kind, subject: commit, text }];
+        const text = `the branch ${name} has work that is not on the default branch`;
+        const remedies: Remedy[] = [
+          { type: 'submission', repository: clone, commit, at: pushedAt, label: `Grade “${name}”` },
+          { type: 'confirm', label: 'Ignore the branch' },
+        ];
+        return [{ kind, subject: commit, text, remedies }];
       }
       case 'lost-push': {
         if (hasWork && !couldCount(book.course, assessment, rows, seen.pushedAt)) return [];
-        const text = `a force push removed commit ${name.slice(0, 12)}, which may have had work; have it pushed again, or confirm the grade`;
+        const text = `a force push removed commit ${name.slice(0, 12)}, which may have had work; it counts if it is pushed again`;
         return [{ kind, subject: name, text }];
       }
       case 'wrong-folder': {
         if (hasWork) return [];
-        const text = `${name} may be work outside ${seen.expected}; have it moved there, or add a copy to submissions.csv as a plain folder; otherwise, confirm the grade`;
-        return [{ kind, subject: name, text }];
+        const text = `${name} may be work outside ${seen.expected}`;
+        const remedies: Remedy[] = [
+          { type: 'submission', repository: '', commit: '', label: 'Grade a corrected copy' },
+        ];
+        return [{ kind, subject: name, text, remedies }];
       }
       default: {
         if (book.enrollment.byLogin.get(name)?.login !== login) return [];
-        const problem = seen.isExpired
-          ? `the invitation of ${login} has expired; send a new one with \`npm run repositories -- create --lab ${labNumber(lab)}\``
-          : `${login} has not accepted the invitation to the repository; send a reminder`;
-        return [
-          {
-            kind,
-            category: hasWork ? 'chore' : undefined,
-            text: `${problem} and collect again, or confirm the grade`,
-          },
-        ];
+        const text = seen.isExpired
+          ? `the invitation of ${login} has expired`
+          : `${login} has not accepted the invitation to the repository`;
+        const remedies: Remedy[] = seen.isExpired ? [{ type: 'invite' }] : [];
+        return [{ kind, category: hasWork ? 'chore' : undefined, text, remedies }];
       }
     }
   });

@@ -19,7 +19,8 @@ export function openRequests({ work, graded }: StudentLab, book: Book): Found[] 
     return {
       kind: 'regrade-request',
       subject: url,
-      text: `regrade request of ${by} for “${check?.title ?? named}”${where}: ${reason} ${url} (answer it with \`adjust --request ${request.issue}\`)`,
+      text: `regrade request of ${by} for “${check?.title ?? named}”${where}: ${reason} ${url}`,
+      remedies: [{ type: 'points', request: String(request.issue), label: 'Answer' }],
       request: { ...request, result: check },
     };
   });

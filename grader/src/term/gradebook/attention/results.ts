@@ -14,13 +14,21 @@ import { conditionsOf, differences, hasOtherRules } from '../results/conditions.
 import { type Graded, unreadableReason } from '../results/results.ts';
 import { type StudentLab, studentLab } from '../scores/student-lab.ts';
 import { type Found, oncePerLab } from './finding.ts';
+import type { FindingKind } from './kinds.ts';
+import type { Remedy } from './remedy.ts';
+import { choices, timeRemedy, versionName } from './version-text.ts';
 
-export function unreliableResult({ assessment, graded }: StudentLab, book: Book): Found[] {
+/** Buttons for the latest submissions. The page of the submission offers all. */
+const MAX_CHOICES = 4;
+
+export function unreliableResult({ assessment, graded, work }: StudentLab, book: Book): Found[] {
   if (graded === undefined) return [];
   const { course } = book;
   const { result, grading, key } = graded;
   const found: Found[] = [];
-  const add = (kind: string, text: string) => found.push({ kind, subject: key, text });
+  const add = (kind: FindingKind, text: string, remedies: Remedy[] = [{ type: 'grade' }]): void => {
+    found.push({ kind, subject: key, text, remedies });
+  };
   const unreadable = unreadableReason(graded)?.replace(/\.$/, '');
   // Staff can decide that an unreadable submission counts, with 0 points.
   if (
@@ -30,21 +38,26 @@ export function unreliableResult({ assessment, graded }: StudentLab, book: Book)
   )
     add(
       'unreadable',
-      `the submission can't be read (${unreadable}); choose it or another one in choices.csv`,
+      `${grading.commit === undefined ? 'upload' : 'commit'} ${(grading.commit ?? key).slice(0, 12)} can't be read (${unreadable})`,
+      choices(
+        ...assessment.submissions
+          .filter((one) => work.resultOf(one) === graded || !assessment.counted.tooLate.includes(one))
+          .slice(-MAX_CHOICES),
+      ),
     );
-  if (result.provisional)
-    add('provisional', 'provisional result: some checks are inconclusive; grade the submission again');
-  if (result.scope !== 'all') add('public-only', 'hidden checks were not run; grade the submission again');
+  if (result.provisional) add('provisional', 'provisional result: some checks are inconclusive');
+  if (result.scope !== 'all') add('public-only', 'hidden checks were not run');
   const usual = usualConditions(book, assessment.lab);
   const different = usual === undefined ? '' : differences(conditionsOf(result), usual).join(', ');
   if (different !== '')
-    add('other-conditions', `graded differently from most submissions (${different}); grade the lab again`);
+    add('other-conditions', `graded differently from most submissions (${different})`, [
+      { type: 'grade-lab' },
+    ]);
   if (hasOtherRules(result, { ...passMarkOf(course, assessment.lab), safetyLimit: course.safetyLimit }))
-    add(
-      'other-rules',
-      'graded before `safetyLimit` or the pass mark changed in course.json; run `npm run grade -- batch`',
-    );
-  if (grading.sandbox === 'none') add('no-jail', 'graded without the jail; grade the submission again');
+    add('other-rules', 'graded before `safetyLimit` or the pass mark changed in course.json', [
+      { type: 'grade-lab' },
+    ]);
+  if (grading.sandbox === 'none') add('no-jail', 'graded without the jail');
   for (const reason of result.unofficial) add('unofficial', `unofficial result: ${reason}`);
   return found;
 }
@@ -76,10 +89,10 @@ export function possiblyBetterResults(one: StudentLab, book: Book): Found[] {
   return one.assessment.submissions.flatMap((other): Found[] => {
     if (other === submission || other.at === undefined) return [];
     const { commit } = other.first;
-    const start = `commit ${commit.slice(0, 12)} may be the best`;
+    const start = `${versionName(book, one.work, other)} may be the best`;
     if (!other.trusted && other.points > submission.points) {
-      const text = `${start}: its time is only the date of the commit; enter the time in submissions.csv with timeSource "staff"`;
-      return [{ kind: 'untrusted-time', subject: commit, text }];
+      const text = `${start}: its time is only the date of the commit`;
+      return [{ kind: 'untrusted-time', subject: commit, text, remedies: [timeRemedy(one.work, commit)] }];
     }
     if (tooLate.includes(other)) return [];
     const problems = unreliableResult({ ...one, graded: one.work.resultOf(other) }, book);
@@ -106,6 +119,8 @@ export function doubtfulResits(one: StudentLab, book: Book): Found[] {
     return [...unreliableResult(other, book), ...overlookedWork(other)].map((found) => ({
       ...found,
       text: `in the resit: ${found.text}`,
+      // A choice is about the first attempt.
+      remedies: found.remedies?.filter(({ type }) => type !== 'choose') ?? [],
     }));
   });
 }
@@ -114,9 +129,17 @@ export function doubtfulResits(one: StudentLab, book: Book): Found[] {
 export function overlookedWork({ graded }: StudentLab): Found[] {
   if (graded === undefined || graded.result.points === graded.result.of) return [];
   const { result, key } = graded;
-  const remedy = 'add a copy with the right files to submissions.csv as a plain folder, or confirm the grade';
+  const remedies: Remedy[] = [
+    {
+      type: 'submission',
+      repository: '',
+      commit: '',
+      at: graded.grading.submittedAt,
+      label: 'Grade a corrected copy',
+    },
+  ];
   const missing = result.problems
-    .filter(({ path, message }) => message === `${path} is missing`)
+    .filter(({ kind, line }) => kind === 'missing' && line === 0)
     .map(({ path }) => path);
   const texts = [
     ...result.flags.filter((flag) => flag.startsWith(OTHER_WORK)),
@@ -124,7 +147,7 @@ export function overlookedWork({ graded }: StudentLab): Found[] {
   ];
   return texts.length === 0
     ? []
-    : [{ kind: 'overlooked-work', subject: key, text: `${texts.join('; ')}; ${remedy}` }];
+    : [{ kind: 'overlooked-work', subject: key, text: texts.join('; '), remedies }];
 }
 
 export function resultNotes({ graded }: StudentLab): Found[] {
@@ -134,20 +157,26 @@ export function resultNotes({ graded }: StudentLab): Found[] {
   return [
     ...result.checks
       .filter(({ cause }) => cause === 'search')
-      .map(({ id, title, reason }) => ({
-        kind: 'no-verdict',
-        subject: id,
-        text: `no points for “${title}”, which has no verdict: ${reason}`,
-      })),
-    ...result.problems.map(({ path, line, message }) => ({
-      kind: 'code-error',
-      subject: `${path}:${line}`,
-      text: `${effect}: ${path}:${line} ${message}`,
-    })),
-    ...result.flags.map((text) => ({
-      kind: 'grading-note',
-      text,
-      isSecret: !forStudent(result).flags.includes(text),
-    })),
+      .map(
+        ({ id, title, reason }): Found => ({
+          kind: 'no-verdict',
+          subject: id,
+          text: `no points for “${title}”, which has no verdict: ${reason}`,
+        }),
+      ),
+    ...result.problems.map(
+      ({ path, line, message }): Found => ({
+        kind: 'code-error',
+        subject: `${path}:${line}`,
+        text: `${effect}: ${path}:${line} ${message}`,
+      }),
+    ),
+    ...result.flags.map(
+      (text): Found => ({
+        kind: 'grading-note',
+        text,
+        isSecret: !forStudent(result).flags.includes(text),
+      }),
+    ),
   ];
 }

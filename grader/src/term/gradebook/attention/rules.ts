@@ -16,6 +16,7 @@ import {
 } from './decisions.ts';
 import { CATEGORIES, type Category, type Finding, type Found } from './finding.ts';
 import { harmfulSubmissions, lateFailures } from './lateness.ts';
+import type { Remedy } from './remedy.ts';
 import { changedGroups, changedLogins } from './renames.ts';
 import { missedWork } from './repositories.ts';
 import { openRequests } from './requests.ts';
@@ -84,7 +85,8 @@ export function findingsOf(
   return RULES.flatMap((rule) => {
     if (!categories.includes(rule.category) || (isExempt && !rule.evenIfExempt)) return [];
     return rule.find(one, book).flatMap(({ subject = '', category = rule.category, ...found }): Finding[] => {
-      const finding = { ...found, category, key: `${found.kind} ${subject}`.trim() };
+      const remedies = category === 'note' ? [] : withConfirmation(rule, found);
+      const finding = { ...found, remedies, category, key: `${found.kind} ${subject}`.trim() };
       if (rule.category !== 'blocker' && isConfirmed(book, one, finding.key)) return [];
       if (category !== 'anomaly') return [{ ...finding, isBlocking: category === 'blocker' }];
       // A score that is already released stays so.
@@ -93,6 +95,13 @@ export function findingsOf(
       ];
     });
   });
+}
+
+/** Staff can confirm each anomaly. An unread file concerns many students, and is settled for all of them at once. */
+function withConfirmation({ category }: Rule, { kind, remedies = [] }: Found): readonly Remedy[] {
+  const isNeeded =
+    category === 'anomaly' && kind !== 'unread-file' && remedies.every(({ type }) => type !== 'confirm');
+  return isNeeded ? [...remedies, { type: 'confirm' }] : remedies;
 }
 
 /** What a late lab costs depends on the free days that the earlier labs leave. */
@@ -108,7 +117,7 @@ function undecidedDays({ login, assessment: { lab, line }, grades }: StudentLab,
     findingsOf(book, studentLab(book, login, one.lab), BLOCKING).some(({ isBlocking }) => isBlocking),
   );
   if (held === undefined) return [];
-  const text = `the cost of its late days depends on ${held.lab}, which is held back; settle that first, or confirm the grade`;
+  const text = `the cost of its late days depends on ${held.lab}, which is held back`;
   return [{ kind: 'undecided-days', subject: held.lab, text }];
 }
 

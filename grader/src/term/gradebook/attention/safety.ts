@@ -2,7 +2,6 @@ import { hasCommit } from '../../../course/policy/limit.ts';
 import { sha256 } from '../../../files/hash.ts';
 import { isPublicFailure, isUnsafe, secretViolations, unlimitedHarm } from '../../../judging/points/limit.ts';
 import type { CheckResult, Result } from '../../../judging/result/schema.ts';
-import { liftCommand } from '../scores/limit-text.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
 import type { Found } from './finding.ts';
 
@@ -41,7 +40,7 @@ export function hiddenViolations({ assessment, work, graded }: StudentLab): Foun
       kind: 'hidden-violation',
       subject: sha256(covered).slice(0, 12),
       category: assessment.line.passed ? undefined : 'note',
-      text: `only ${check.hidden ? 'a hidden check' : 'a secret seed'} finds a safety violation in the code of ${work.owner} (“${check.title}”); read the run in the report, adjust the points if needed, and confirm the grade`,
+      text: `only ${check.hidden ? 'a hidden check' : 'a secret seed'} finds a safety violation in the code of ${work.owner} (“${check.title}”)`,
       check: check.id,
     },
   ];
@@ -57,7 +56,7 @@ export function unsafePasses({ assessment, work, graded }: StudentLab): Found[] 
     {
       kind: 'unsafe-pass',
       subject: (syntax ?? files).slice(0, 12),
-      text: `the code of ${work.owner} passes, but breaks a safety guarantee (“${check.title}”); read the run in the report, adjust the points if needed, and confirm the grade`,
+      text: `the code of ${work.owner} passes, but breaks a safety guarantee (“${check.title}”)`,
       check: check.id,
     },
   ];
@@ -65,11 +64,11 @@ export function unsafePasses({ assessment, work, graded }: StudentLab): Found[] 
 
 /** Staff lifted a limit, but the score is limited all the same. */
 export function idleLifts({ assessment }: StudentLab): Found[] {
-  const { lab, limit, adjustment, counted, submissions } = assessment;
+  const { limit, adjustment, counted, submissions } = assessment;
   const lift = adjustment.rows.findLast(({ kind }) => kind === 'lift-limit');
   const commit = counted.submission?.first.commit.slice(0, 12);
   if (lift === undefined || limit?.isCostly !== true) return [];
   const unknown = submissions.some((one) => hasCommit(one, lift.value)) ? '' : ' (not a graded submission)';
-  const text = `${lift.source} lifts the limit of commit ${lift.value.slice(0, 12)}${unknown}, but commit ${commit} counts and is limited; run \`${liftCommand(lift.login, lab)}\`, or confirm the grade`;
-  return [{ kind: 'idle-lift', subject: `${commit}`, text }];
+  const text = `${lift.source} lifts the limit of commit ${lift.value.slice(0, 12)}${unknown}, but commit ${commit} counts and is limited`;
+  return [{ kind: 'idle-lift', subject: `${commit}`, text, remedies: [{ type: 'lift' }] }];
 }

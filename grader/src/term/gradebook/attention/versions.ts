@@ -3,12 +3,13 @@ import type { DatedCourse } from '../../../course/policy/course.ts';
 import type { LabAssessment } from '../../../course/policy/grades.ts';
 import { tooLateText } from '../../../course/policy/late-text.ts';
 import { isInResit } from '../../../course/policy/resits.ts';
-import { comparePushes, isBy, lastPushed, type Submission } from '../../../course/policy/submissions.ts';
+import { comparePushes, isBy, lastPushed } from '../../../course/policy/submissions.ts';
 import { counted as countOf } from '../../../plain-text.ts';
 import type { Book, OwnerWork } from '../book/book.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
 import type { SubmissionRow } from '../tables/submissions.ts';
 import type { Found } from './finding.ts';
+import { choices, formatVersion, rowName, timeRemedy, versionName } from './version-text.ts';
 
 /** The ungraded pushes that may count, or that may show that the late code which counts was pushed earlier. */
 function pendingRows(
@@ -48,23 +49,26 @@ function pendingRows(
 }
 
 /** The reasons why the version that counts isn't known yet. */
-export function unknownVersion({ assessment, work }: StudentLab, { course }: Book): Found[] {
+export function unknownVersion({ assessment, work }: StudentLab, book: Book): Found[] {
   const { undated, submission } = assessment.counted;
   const found: Found[] = [];
-  for (const { commit, source, submittedAt } of pendingRows(course, assessment, work))
+  for (const row of pendingRows(book.course, assessment, work))
     found.push({
       kind: 'not-graded',
-      subject: commit,
-      text: `not graded yet: ${source}${submittedAt === undefined ? ', which has no time' : ''}`,
+      subject: row.commit,
+      commit: row.commit,
+      text: `not graded yet: ${rowName(book, row)} (${row.source})${row.submittedAt === undefined ? ', which has no time' : ''}`,
+      remedies: [{ type: 'grade' }],
     });
-  for (const { commit } of undated.map(({ first }) => first)) {
-    const text = `commit ${commit.slice(0, 12)} has no submission time; add it to submissions.csv`;
-    found.push({ kind: 'no-time', subject: commit, text });
+  for (const one of undated) {
+    const { commit } = one.first;
+    const text = `${versionName(book, work, one)} has no submission time`;
+    found.push({ kind: 'no-time', subject: commit, text, remedies: [timeRemedy(work, commit)] });
   }
   if (submission?.trusted === false) {
     const { commit } = submission.first;
-    const text = `the submission time is only the date of commit ${commit.slice(0, 12)}, which can be set to anything; enter the time in submissions.csv with timeSource "staff"`;
-    found.push({ kind: 'untrusted-time', subject: commit, text });
+    const text = `the submission time is only the date of commit ${commit.slice(0, 12)}, which can be set to anything`;
+    found.push({ kind: 'untrusted-time', subject: commit, text, remedies: [timeRemedy(work, commit)] });
   }
   return found;
 }
@@ -88,17 +92,23 @@ export function ignoredSubmissions({ assessment, work }: StudentLab, { course }:
 }
 
 /** Late code that was pushed before, with other points. */
-export function unequalPoints({ assessment: { counted, submissions, daysLate } }: StudentLab): Found[] {
+export function unequalPoints(
+  { assessment: { counted, submissions, daysLate }, work }: StudentLab,
+  book: Book,
+): Found[] {
   const { submission, because } = counted;
   if (submission?.first.code === undefined || daysLate === 0 || because === 'chosen') return [];
   const earlier = submissions
     .slice(0, submissions.indexOf(submission))
     .find(({ first, points }) => first.code === submission.first.code && points !== submission.points);
   if (earlier === undefined) return [];
-  const text = `late commit ${formatVersion(submission)} and commit ${formatVersion(earlier)}, although only comments or formatting differ; grade the lab again, or choose one of them in choices.csv`;
-  return [{ kind: 'unequal-points', subject: submission.first.commit, text }];
-}
-
-export function formatVersion({ first, points }: Submission): string {
-  return `${first.commit.slice(0, 12)} has ${countOf(points, 'point')}${(first.limit?.pointsBefore ?? 0) > points ? ' (limited)' : ''}`;
+  const text = `${formatVersion(book, work, submission)} and is late, but ${formatVersion(book, work, earlier)}, although only comments or formatting differ`;
+  return [
+    {
+      kind: 'unequal-points',
+      subject: submission.first.commit,
+      text,
+      remedies: choices(earlier, submission),
+    },
+  ];
 }

@@ -1,5 +1,7 @@
 import { readdirSync } from 'node:fs';
+import { extname, join } from 'node:path';
 import { distance } from 'fastest-levenshtein';
+import { tableFiles } from '../../../files/csv.ts';
 
 const TABLES = [
   'roster',
@@ -30,6 +32,14 @@ export function misnamedFiles(folder: string): { readonly name: string; readonly
       const expected = INPUTS.find((input) => resembles(name.toLowerCase(), input));
       return expected === undefined ? [] : [{ name, expected }];
     });
+}
+
+/** The name under which a misnamed table would be read. Undefined if that table exists, or the format can't be read. */
+export function usableAs(folder: string, file: string): string | undefined {
+  const expected = misnamedFiles(folder).find(({ name }) => name === file)?.expected;
+  const type = extname(file).toLowerCase();
+  if (!expected?.endsWith('.csv') || !['.csv', '.xlsx'].includes(type)) return undefined;
+  return tableFiles(join(folder, expected)).length > 0 ? undefined : expected.replace('.csv', type);
 }
 
 function resembles(name: string, input: string): boolean {

@@ -18,10 +18,10 @@ export function describeLimit({ limit }: LabAssessment): string | undefined {
 }
 
 /** Tells staff about adjustments that the limit cuts off. */
-export function ignoredPointsNotes(login: string, { lab, limit }: LabAssessment): string[] {
+export function ignoredPointsNotes(login: string, { limit }: LabAssessment): string[] {
   if (limit === undefined || limit.ignoredPoints.equals(Rational.ZERO)) return [];
   return [
-    `+${limit.ignoredPoints.toDecimal()} for ${login} has no effect, because the score is limited to ${limit.points}; to lift the limit, run \`${liftCommand(login, lab)}\``,
+    `+${limit.ignoredPoints.toDecimal()} for ${login} has no effect, because the score is limited to ${limit.points}`,
   ];
 }
 
@@ -36,7 +36,9 @@ export function limitWarnings(
 ): string[] {
   return rows.flatMap(({ login, lab, kind }) =>
     lab !== undefined && (kind === 'points' || kind === 'misconduct')
-      ? ignoredPointsNotes(login, studentLab(book, login, lab).assessment).map((note) => `Warning: ${note}`)
+      ? ignoredPointsNotes(login, studentLab(book, login, lab).assessment).map(
+          (note) => `Warning: ${note}; to lift the limit, run \`${liftCommand(login, lab)}\``,
+        )
       : [],
   );
 }

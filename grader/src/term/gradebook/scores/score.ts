@@ -110,5 +110,5 @@ export function changesSince(
   const hasSameText = formatScore(released) === formatScore(current);
   const format = (score: ReleasedScore): string =>
     `${formatScore(score)}${hasSameText && score.verdict ? `, ${VERDICT_TEXTS[score.verdict]}` : ''}`;
-  return [`changed from ${format(released)} to ${format(current)} since the release; release the lab again`];
+  return [`changed from ${format(released)} to ${format(current)} since the release`];
 }

@@ -1,0 +1,96 @@
+import { parseInstant, parseLocalTime } from '../../../files/times.ts';
+import { UsageError } from '../../../usage-error.ts';
+import { membersOf } from '../actions/adjust.ts';
+import type { Remedy } from '../attention/remedy.ts';
+import { type Book, findStudent, type OwnerWork } from '../book/book.ts';
+import type { Edit } from './edit.ts';
+
+/** The values that actions take. Each is a field of a form and an option of a command. */
+export const FIELDS = [
+  'commit',
+  'at',
+  'repository',
+  'until',
+  'replaces',
+  'cap',
+  'id',
+  'old',
+  'new',
+  'login',
+  'points',
+  'request',
+  'file',
+  'finding',
+  'pair',
+  'remove',
+  'reason',
+] as const;
+export type Field = (typeof FIELDS)[number];
+export type Values = Readonly<Partial<Record<Field, string | undefined>>>;
+
+/** One use of an action. */
+export interface Step {
+  readonly type: Remedy['type'];
+  /** Empty if the action takes none. */
+  readonly lab: string;
+  /** A student or group. Empty if the action takes none. */
+  readonly name: string;
+  readonly values: Values;
+}
+
+/** Who takes a step, and when. */
+export interface Author {
+  readonly by: string;
+  readonly at: string;
+  /** Identifies a form, so that sending it again adds no adjustment. */
+  readonly key?: string | undefined;
+}
+
+/** Something that staff can do, on a page or in the terminal. */
+export interface Action {
+  /** What it applies to: a lab of a student or group, a student, a whole lab, or the term. */
+  readonly scope: 'work' | 'student' | 'lab' | 'term';
+  /** The values that are asked for if a step lacks them. */
+  readonly fields: readonly Field[];
+  /** Those that can stay empty. */
+  readonly optional?: readonly Field[];
+  /** The text of its button. */
+  readonly label: string;
+  /** The command and its first arguments. */
+  readonly command: readonly [string, ...string[]];
+  /** The options of the command, where their names differ from those of the values. */
+  readonly options?: Readonly<Partial<Record<Field, string>>>;
+  /** Changes the private folder, unless it already has this state. Without it, the action grades, or needs GitHub. */
+  readonly apply?: (book: Book, step: Step, author: Author) => readonly Edit[];
+}
+
+/** Throws `UsageError` if the step lacks the value. */
+export function required({ values }: Step, field: Field): string {
+  const value = values[field]?.trim() ?? '';
+  if (value === '') throw new UsageError(`--${field} is missing.`);
+  return value;
+}
+
+export function localTimeIn({ course }: Book, step: Step, field: Field): string {
+  const { value, problem } = parseLocalTime(required(step, field), course.timeZone);
+  if (value === undefined) throw new UsageError(`--${field} ${problem}.`);
+  return value;
+}
+
+/** A time without an offset is in the time zone of the course. */
+export function instantIn({ course, now }: Book, step: Step, field: Field): string {
+  const text = required(step, field);
+  const { value, problem } = parseInstant(text, course.timeZone);
+  if (value === undefined) throw new UsageError(`--${field} ${problem}.`);
+  if (Date.parse(value) > Date.parse(now)) throw new UsageError(`--${field} "${text}" is in the future.`);
+  return value;
+}
+
+/** The students whom a step is about, and their work. */
+export function subjectsOf(book: Book, { name, lab }: Step): { logins: readonly string[]; work: OwnerWork } {
+  if (!book.course.labs.some(({ id }) => id === lab)) throw new UsageError(`The course has no ${lab}.`);
+  const logins = membersOf(book, name, lab);
+  const work = book.workOf(findStudent(book, logins[0] ?? name).login).find((one) => one.lab === lab);
+  if (work === undefined) throw new UsageError(`${name} has no work in ${lab}.`);
+  return { logins, work };
+}

@@ -1,0 +1,132 @@
+/** Actions that record a decision with its author: adjustments, confirmations and releases. */
+import { join } from 'node:path';
+import type { AdjustmentKind } from '../../../course/policy/adjustments.ts';
+import { requireTable } from '../../../files/csv.ts';
+import { confirmationsFor, dismissalsFor, openAnomalies } from '../actions/confirm.ts';
+import { decide, parseRequestName } from '../actions/decide.ts';
+import { needsRelease, release, wasRevealed } from '../actions/release.ts';
+import type { Book } from '../book/book.ts';
+import { CONFIRMATION_COLUMNS } from '../tables/decisions.ts';
+import { parseLabId } from '../tables/rows.ts';
+import { termOf } from '../term.ts';
+import { type Action, type Author, localTimeIn, required, type Step, subjectsOf } from './action.ts';
+import { type Edit, replaceRows } from './edit.ts';
+
+const CONFIRMATIONS = 'confirmations.csv';
+
+function record(
+  book: Book,
+  { name, lab, values }: Step,
+  { by, at, key }: Author,
+  kind: AdjustmentKind,
+  value: string,
+): Edit[] {
+  const request = parseRequestName(values.request || undefined);
+  const decision = { name, lab: lab || undefined, kind, value, reason: values.reason ?? '', by, at, request };
+  return decide(book.folder, book.course, decision, key).rows.map(({ login, id }) => ({
+    kind: 'adjustment',
+    login,
+    id,
+  }));
+}
+
+export const POINTS: Action = {
+  scope: 'work',
+  fields: ['points', 'reason'],
+  label: 'Record the points',
+  command: ['adjust'],
+  apply: (book, step, author) => record(book, step, author, 'points', step.values.points ?? ''),
+};
+
+export const LIFT: Action = {
+  scope: 'work',
+  fields: ['reason'],
+  label: 'Lift the limit',
+  command: ['adjust', '--kind', 'lift-limit'],
+  options: { commit: 'value' },
+  apply: (book, step, author) => record(book, step, author, 'lift-limit', step.values.commit ?? ''),
+};
+
+export const REVOKE: Action = {
+  scope: 'student',
+  fields: ['id'],
+  optional: ['reason'],
+  label: 'Revoke',
+  command: ['adjust', '--kind', 'revoke'],
+  options: { id: 'value' },
+  apply: (book, step, author) => record(book, step, author, 'revoke', required(step, 'id')),
+};
+
+export const RESIT: Action = {
+  scope: 'work',
+  fields: ['until', 'reason'],
+  optional: ['cap'],
+  label: 'Open a resit',
+  command: ['resit'],
+  apply: (book, step, author) => {
+    const { cap } = step.values;
+    return record(
+      book,
+      step,
+      author,
+      'resit',
+      `${localTimeIn(book, step, 'until')}${cap ? ` cap ${cap}` : ''}`,
+    );
+  },
+};
+
+/** Without a `finding`, it is about all anomalies of the lab. */
+export const CONFIRM: Action = {
+  scope: 'work',
+  fields: [],
+  optional: ['reason'],
+  label: 'Keep the grade',
+  command: ['confirm'],
+  apply: (book, step, { by, at }) => {
+    const { lab, values } = step;
+    const { logins } = subjectsOf(book, step);
+    const isMeant = (key: string): boolean => !values.finding || key === values.finding;
+    if (values.remove) {
+      const old = requireTable(join(book.folder, CONFIRMATIONS)).rows.filter(
+        ({ cell }) =>
+          parseLabId(cell('lab')) === lab &&
+          logins.includes(book.enrollment.byLogin.get(cell('login'))?.login ?? '') &&
+          isMeant(cell('anomaly')),
+      );
+      return replaceRows(book.folder, CONFIRMATIONS, CONFIRMATION_COLUMNS, { old });
+    }
+    const rows = confirmationsFor(logins, { lab, reason: values.reason ?? '', by, at }, (login) =>
+      openAnomalies(book, login, lab).filter(({ key }) => isMeant(key)),
+    );
+    return replaceRows(book.folder, CONFIRMATIONS, CONFIRMATION_COLUMNS, { rows });
+  },
+};
+
+export const DISMISS: Action = {
+  scope: 'lab',
+  fields: ['pair'],
+  optional: ['reason'],
+  label: 'No concern',
+  command: ['similarity'],
+  options: { pair: 'dismiss' },
+  apply: (book, step, { by, at }) => {
+    const pair = required(step, 'pair')
+      .split(',')
+      .map((name) => name.trim());
+    const rows = dismissalsFor(book, pair, { lab: step.lab, reason: step.values.reason ?? '', by, at });
+    return replaceRows(book.folder, CONFIRMATIONS, CONFIRMATION_COLUMNS, { rows });
+  },
+};
+
+export const RELEASE: Action = {
+  scope: 'lab',
+  fields: [],
+  label: 'Release the lab',
+  command: ['release'],
+  apply: (book, { lab }, { by, at }) => {
+    const term = termOf(book);
+    if (book.releases.some((one) => one.lab === lab) && !needsRelease(term, lab)) return [];
+    release(book, { lab, by, at, reveal: wasRevealed(term, lab) });
+    return [{ kind: 'release' }];
+  },
+};

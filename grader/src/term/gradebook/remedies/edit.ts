@@ -1,0 +1,131 @@
+/** Changes to the private folder, as data from which they can be undone. */
+import { existsSync, renameSync } from 'node:fs';
+import { join } from 'node:path';
+import {
+  columnKey,
+  escapeFormula,
+  type Row,
+  requireTable,
+  type Table,
+  writeTable,
+} from '../../../files/csv.ts';
+import { UsageError } from '../../../usage-error.ts';
+
+/** The text of a row, by `columnKey`. */
+type Cells = Readonly<Record<string, string>>;
+
+interface RowEdit {
+  readonly kind: 'rows';
+  readonly file: string;
+  readonly columns: readonly string[];
+  /** Where the added rows go. The order of rows can decide which of two extensions is reported. */
+  readonly index: number;
+  readonly removed: readonly Cells[];
+  readonly added: readonly Cells[];
+}
+
+interface MoveEdit {
+  readonly kind: 'move';
+  readonly from: string;
+  readonly to: string;
+}
+
+export type Edit =
+  | RowEdit
+  | MoveEdit
+  /** `adjustments.csv` only grows, so a revocation undoes this. */
+  | { readonly kind: 'adjustment'; readonly login: string; readonly id: string }
+  /** Students may have seen it, so it is final. */
+  | { readonly kind: 'release' };
+
+interface Replacement {
+  /** The rows to replace, by their `source`. */
+  readonly old?: readonly { readonly source: string }[];
+  /** Each keeps the cells of the old row at its position that it doesn't name. */
+  readonly rows?: readonly Readonly<Record<string, string | undefined>>[];
+}
+
+/** Replaces rows of a table, and creates it with `columns` if it is missing. Returns no edit if nothing changes. */
+export function replaceRows(
+  folder: string,
+  file: string,
+  columns: readonly string[],
+  { old = [], rows = [] }: Replacement,
+): Edit[] {
+  const table = requireTable(join(folder, file));
+  const found = old.flatMap(({ source }) => table.rows.find((row) => row.source === source) ?? []);
+  const removed = found.map((row) => cellsOf(table, row));
+  const added = rows.map(
+    (row, index): Cells => ({
+      ...removed[index],
+      ...Object.fromEntries(
+        Object.entries(row).flatMap(([name, text]) =>
+          text === undefined ? [] : [[columnKey(name), escapeFormula(text)]],
+        ),
+      ),
+    }),
+  );
+  if (added.length === removed.length && added.every((row, index) => isSame(row, removed[index] ?? {})))
+    return [];
+  const index = found[0] === undefined ? table.rows.length : table.rows.indexOf(found[0]);
+  const edit: RowEdit = { kind: 'rows', file, columns, index, removed, added };
+  editRows(folder, edit);
+  return [edit];
+}
+
+export function moveFile(folder: string, from: string, to: string): Edit[] {
+  if (!existsSync(join(folder, from))) throw new UsageError(`${from} is no longer in ${folder}.`);
+  if (existsSync(join(folder, to)))
+    throw new UsageError(`${to} already exists in ${folder}. Move it away first.`);
+  renameSync(join(folder, from), join(folder, to));
+  return [{ kind: 'move', from, to }];
+}
+
+/** Throws `UsageError` if someone has changed the same rows or files since. */
+export function revert(folder: string, edit: RowEdit | MoveEdit): void {
+  if (edit.kind === 'move') moveFile(folder, edit.to, edit.from);
+  else editRows(folder, { ...edit, removed: edit.added, added: edit.removed });
+}
+
+function editRows(folder: string, { file, columns, index, removed, added }: RowEdit): void {
+  const path = join(folder, file);
+  const old = requireTable(path);
+  const missing = columns.filter(
+    (name) =>
+      !old.columns.includes(columnKey(name)) &&
+      (old.columns.length === 0 || added.some((row) => row[columnKey(name)])),
+  );
+  const table: Table = {
+    ...old,
+    header: [...old.header, ...missing],
+    columns: [...old.columns, ...missing.map(columnKey)],
+  };
+  const rows: Pick<Row, 'cells'>[] = [...old.rows];
+  for (const cells of removed) {
+    const position = rows.findLastIndex((row) => isSame(cellsOf(table, row), cells));
+    if (position < 0)
+      throw new UsageError(
+        `These rows of ${file} have changed since. Undo the later change first, or edit the file.`,
+      );
+    rows.splice(position, 1);
+  }
+  rows.splice(
+    index,
+    0,
+    ...added.map((row) => ({ cells: table.columns.map((key, at) => row[key || `#${at}`] ?? '') })),
+  );
+  // A row needs a cell for each new column.
+  writeTable(
+    path,
+    table,
+    rows.map(({ cells }) => ({ cells: table.columns.map((_, at) => cells[at] ?? '') })),
+  );
+}
+
+function cellsOf({ columns }: Table, { cells }: Pick<Row, 'cells'>): Cells {
+  return Object.fromEntries(columns.map((key, at) => [key || `#${at}`, cells[at] ?? '']));
+}
+
+function isSame(a: Cells, b: Cells): boolean {
+  return Object.keys({ ...a, ...b }).every((key) => (a[key] ?? '').trim() === (b[key] ?? '').trim());
+}

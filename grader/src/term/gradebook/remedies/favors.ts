@@ -1,0 +1,60 @@
+/** Actions that change the terms of a lab for a student or group. */
+import { plainTime } from '../../../course/policy/dates.ts';
+import { UsageError } from '../../../usage-error.ts';
+import { type Action, localTimeIn, required, subjectsOf } from './action.ts';
+import { replaceRows } from './edit.ts';
+
+export const EXTENSION: Action = {
+  scope: 'work',
+  fields: ['until', 'reason'],
+  label: 'Grant an extension',
+  command: ['enter', 'extension'],
+  apply: (book, step) => {
+    const { lab, values, name } = step;
+    const { logins } = subjectsOf(book, step);
+    const edit = (change: Parameters<typeof replaceRows>[3]) =>
+      replaceRows(book.folder, 'extensions.csv', ['lab', 'login', 'until', 'reason'], change);
+    const own = book.extensions.filter((row) => row.lab === lab && logins.includes(row.login));
+    if (values.remove) {
+      const until = values.until && localTimeIn(book, step, 'until');
+      return edit({ old: own.filter((row) => !until || row.until === until) });
+    }
+    const until = localTimeIn(book, step, 'until');
+    const deadline = book.course.labs.find(({ id }) => id === lab)?.deadline ?? '';
+    if (until <= deadline)
+      throw new UsageError(
+        `An extension until ${plainTime(until)} has no effect, because the deadline is ${plainTime(deadline)}. Enter a later time.`,
+      );
+    const lacking = logins.filter((login) => !own.some((row) => row.login === login && row.until === until));
+    if (!values.replaces) {
+      const reason = required(step, 'reason');
+      return edit({ rows: lacking.map((login) => ({ lab, login, until, reason })) });
+    }
+    const replaced = localTimeIn(book, step, 'replaces');
+    const old = own.filter((row) => row.until === replaced);
+    if (old.length === 0 && lacking.length > 0)
+      throw new UsageError(`${name} has no extension until ${plainTime(replaced)} in ${lab}.`);
+    return edit({ old, rows: old.map(() => ({ until, reason: values.reason || undefined })) });
+  },
+};
+
+export const EXEMPTION: Action = {
+  scope: 'work',
+  fields: ['reason'],
+  label: 'Exempt from the lab',
+  command: ['enter', 'exemption'],
+  apply: (book, step) => {
+    const { lab } = step;
+    const { logins } = subjectsOf(book, step);
+    const own = book.exemptions.filter((row) => row.lab === lab && logins.includes(row.login));
+    const lacking = logins.filter((login) => !own.some((row) => row.login === login));
+    return replaceRows(
+      book.folder,
+      'exemptions.csv',
+      ['lab', 'login', 'reason'],
+      step.values.remove
+        ? { old: own }
+        : { rows: lacking.map((login) => ({ lab, login, reason: required(step, 'reason') })) },
+    );
+  },
+};

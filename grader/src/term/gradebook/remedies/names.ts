@@ -1,0 +1,99 @@
+/** Actions about the names of students, groups and files. */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { requireTable } from '../../../files/csv.ts';
+import { UsageError } from '../../../usage-error.ts';
+import { OWNER, sameName } from '../../names.ts';
+import { findStudent } from '../book/book.ts';
+import { misnamedFiles, usableAs } from '../folder/misnamed-files.ts';
+import { type Action, required } from './action.ts';
+import { moveFile, replaceRows } from './edit.ts';
+
+export const RENAME: Action = {
+  scope: 'term',
+  fields: ['old', 'new'],
+  label: 'Rename',
+  command: ['enter', 'rename'],
+  apply: ({ folder, enrollment, work }, step) => {
+    const [old, next] = [required(step, 'old'), required(step, 'new')];
+    if (enrollment.renames.get(old)?.to === next.toLowerCase()) return [];
+    if (!enrollment.byLogin.has(next) && !work.some(({ owner }) => sameName(owner, next)))
+      throw new UsageError(`"${next}" is not in roster.csv or groups.csv. Enter the new name there first.`);
+    return replaceRows(folder, 'renames.csv', ['old', 'new'], { rows: [{ old, new: next }] });
+  },
+};
+
+export const LEFT: Action = {
+  scope: 'term',
+  fields: ['login'],
+  label: 'Has left',
+  command: ['enter', 'left'],
+  apply: ({ folder, enrollment }, step) => {
+    const logins = [
+      ...new Set(
+        required(step, 'login')
+          .toLowerCase()
+          .split(/\s*,\s*/),
+      ),
+    ];
+    const unknown = logins.find(
+      (login) => !OWNER.test(login) || !(enrollment.byLogin.has(login) || enrollment.isFormer(login)),
+    );
+    if (unknown !== undefined) throw new UsageError(`"${unknown}" was never in the course. Check the login.`);
+    const rows = logins.filter((login) => !enrollment.left.has(login)).map((login) => ({ login }));
+    return replaceRows(folder, 'left.csv', ['login'], { rows });
+  },
+};
+
+export const LOGIN: Action = {
+  scope: 'term',
+  fields: ['old', 'new'],
+  label: 'Change the roster',
+  command: ['enter', 'login'],
+  apply: (book, step) => {
+    const [old, next] = [required(step, 'old'), required(step, 'new')];
+    if (book.enrollment.byLogin.get(old)?.login === next) return [];
+    const student = findStudent(book, old);
+    const { columns } = requireTable(join(book.folder, 'roster.csv'));
+    const column = columns.includes('githubusername') ? 'github_username' : 'login';
+    return [
+      ...replaceRows(book.folder, 'roster.csv', [], { old: [student], rows: [{ [column]: next }] }),
+      ...replaceRows(book.folder, 'renames.csv', ['old', 'new'], {
+        rows: [{ old: student.login, new: next }],
+      }),
+    ];
+  },
+};
+
+export const SET_ASIDE: Action = {
+  scope: 'term',
+  fields: ['file'],
+  label: 'Set it aside',
+  command: ['enter', 'set-aside'],
+  apply: ({ folder }, step) => {
+    const file = required(step, 'file');
+    if (misnamedFiles(folder).some(({ name }) => name === file)) {
+      let backup = `${file}.bak`;
+      for (let count = 2; existsSync(join(folder, backup)); count++) backup = `${file}.${count}.bak`;
+      return moveFile(folder, file, backup);
+    }
+    if (existsSync(join(folder, `${file}.bak`))) return [];
+    throw new UsageError(`${file} is not among the unread files of ${folder}.`);
+  },
+};
+
+export const USE_FILE: Action = {
+  scope: 'term',
+  fields: ['file'],
+  label: 'Use it',
+  command: ['enter', 'use-file'],
+  apply: ({ folder }, step) => {
+    const file = required(step, 'file');
+    const name = usableAs(folder, file);
+    if (name !== undefined) return moveFile(folder, file, name);
+    if (!existsSync(join(folder, file))) return [];
+    throw new UsageError(
+      `${file} can't become a table of ${folder}. Copy its rows into the table, and set it aside.`,
+    );
+  },
+};

@@ -1,0 +1,90 @@
+/** What a grade would become. Computed in memory from one student's record, so a page can show many. */
+import type { AdjustmentKind } from '../../../course/policy/adjustments.ts';
+import { gradesOf, type LabSubmissions, type StudentRecord } from '../../../course/policy/grades.ts';
+import { distinctSubmissions } from '../../../course/policy/submissions.ts';
+import { parseInstant } from '../../../files/times.ts';
+import { groupBy } from '../../lookup.ts';
+import type { Book } from '../book/book.ts';
+import { formatScore, releasedScore } from '../scores/score.ts';
+import type { Step } from './action.ts';
+import { missingFields, type Offer } from './offers.ts';
+
+/** Such as `100 points, passed`. Undefined if that depends on what staff enter, or on grading. */
+export function previewOf(book: Book, offer: Offer, lab: string): string | undefined {
+  if (missingFields(offer).some((field) => field !== 'reason')) return undefined;
+  const records = offer.logins.flatMap((login) => recordAfter(book, book.recordOf(login), offer) ?? []);
+  return records.length === 0 ? undefined : describeScores(book, records, lab);
+}
+
+/** The scores in a lab, with names only if they differ. */
+export function describeScores({ course }: Book, records: readonly StudentRecord[], lab: string): string {
+  const scores = groupBy(records, (record) => {
+    const assessment = gradesOf(course, record).labs.find((one) => one.lab === lab);
+    if (assessment === undefined || assessment.exemption !== undefined) return 'exempt';
+    return `${formatScore(releasedScore(assessment))}${assessment.line.passed ? '' : ', not passed'}`;
+  });
+  return [...scores]
+    .map(([text, same]) =>
+      scores.size === 1 ? text : `${same.map(({ login }) => login).join(', ')}: ${text}`,
+    )
+    .join('; ');
+}
+
+function recordAfter(
+  book: Book,
+  record: StudentRecord,
+  { type, lab, values }: Step,
+): StudentRecord | undefined {
+  const { login } = record;
+  const { commit = '', id = '', until, remove } = values;
+  const work = record.work.get(lab) ?? { submissions: [], choice: undefined };
+  const withWork = (changed: Partial<LabSubmissions>): StudentRecord => ({
+    ...record,
+    work: new Map(record.work).set(lab, { ...work, ...changed }),
+  });
+  const withRow = (kind: AdjustmentKind, value: string): StudentRecord => {
+    const row = {
+      id: 'preview',
+      login,
+      lab: lab || undefined,
+      kind,
+      value,
+      reason: '',
+      by: '',
+      at: book.now,
+      source: '',
+    };
+    return { ...record, adjustments: [...record.adjustments, row] };
+  };
+  const [named, other] = work.submissions.filter(({ commits }) =>
+    commits.some((one) => one.startsWith(commit)),
+  );
+  const isGraded = named !== undefined && other === undefined;
+  switch (type) {
+    case 'confirm':
+      return record;
+    case 'choose':
+      return isGraded && named.at !== undefined
+        ? withWork({ choice: { commit, reason: '', source: '' } })
+        : undefined;
+    case 'time': {
+      const at = parseInstant(values.at ?? '', book.course.timeZone).value;
+      const pushes = work.submissions
+        .flatMap((one) => one.pushes)
+        .map((push) =>
+          push.commit.startsWith(commit) ? ({ ...push, at, timeSource: 'staff' } as const) : push,
+        );
+      return isGraded ? withWork({ submissions: distinctSubmissions(pushes) }) : undefined;
+    }
+    case 'revoke':
+      return withRow('revoke', id);
+    case 'lift':
+      return withRow('lift-limit', commit);
+    case 'extension':
+      return remove
+        ? { ...record, extensions: record.extensions.filter((row) => row.lab !== lab || row.until !== until) }
+        : undefined;
+    default:
+      return undefined;
+  }
+}

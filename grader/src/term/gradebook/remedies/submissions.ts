@@ -1,0 +1,152 @@
+/** Actions about which work counts, and when it was submitted. */
+import { existsSync, statSync } from 'node:fs';
+import { isAbsolute, join, relative, resolve } from 'node:path';
+import { UsageError } from '../../../usage-error.ts';
+import { sameName } from '../../names.ts';
+import { formatVersion, idOfRow, rowName } from '../attention/version-text.ts';
+import type { Book, OwnerWork } from '../book/book.ts';
+import { folderName, type SubmissionRow } from '../tables/submissions.ts';
+import { type Action, instantIn, required, type Step, subjectsOf } from './action.ts';
+import { type Edit, replaceRows } from './edit.ts';
+
+const COLUMNS = ['lab', 'owner', 'repository', 'commit', 'submittedAt', 'timeSource', 'sequence'];
+const MIN_ID_LENGTH = 7;
+
+export const CHOOSE: Action = {
+  scope: 'work',
+  fields: ['commit'],
+  optional: ['reason'],
+  label: 'Count this submission',
+  command: ['enter', 'choice'],
+  apply: (book, step) => {
+    const { lab, values } = step;
+    const { logins, work } = subjectsOf(book, step);
+    const owner = logins.length === work.members.length ? work.owner : (logins[0] ?? '');
+    // The choice of a member would override that of the group.
+    const old = book.choices.filter(
+      (row) => row.lab === lab && [owner, ...logins].some((name) => sameName(name, row.owner)),
+    );
+    const edit = (rows: Record<string, string>[]): Edit[] =>
+      replaceRows(book.folder, 'choices.csv', ['lab', 'owner', 'commit', 'reason'], { old, rows });
+    if (values.remove) return edit([]);
+    const commit = values.commit?.trim().toLowerCase() ?? '';
+    const [chosen, other] = work.submissions.filter(({ commits }) =>
+      commits.some((one) => one.startsWith(commit)),
+    );
+    if (commit.length < MIN_ID_LENGTH || chosen === undefined || other !== undefined) {
+      const known = work.submissions.map(
+        (one) => `\n  ${one.first.commit.slice(0, 12)}: ${formatVersion(book, work, one)}`,
+      );
+      throw new UsageError(
+        `--commit requires the id of one graded submission of ${work.owner} in ${lab}:${known.join('') || ' there is none yet.'}`,
+      );
+    }
+    if (chosen.at === undefined)
+      throw new UsageError(`${commit} has no submission time. Enter its time first.`);
+    const isChosen =
+      old.length === 1 &&
+      old.every(
+        (row) => sameName(row.owner, owner) && chosen.commits.some((one) => one.startsWith(row.commit)),
+      );
+    return isChosen ? [] : edit([{ lab, owner, commit, reason: values.reason?.trim() || 'Chosen by staff' }]);
+  },
+};
+
+export const TIME: Action = {
+  scope: 'work',
+  fields: ['commit', 'at'],
+  label: 'Save the time',
+  command: ['enter', 'time'],
+  apply: (book, step) => {
+    const { work } = subjectsOf(book, step);
+    return setTime(book, work, pushOf(book, work, step), instantIn(book, step, 'at'));
+  },
+};
+
+/** The first push of a submission. Its id can be left out if there is only one. */
+export function pushOf(book: Book, work: OwnerWork, { values }: Step): SubmissionRow {
+  const id = values.commit?.trim().toLowerCase() ?? '';
+  const rows = work.pushes.filter((row) => idOfRow(row).startsWith(id) || id.startsWith(idOfRow(row)));
+  if (rows[0] !== undefined && new Set(rows.map(idOfRow)).size === 1) return rows[0];
+  const known = work.pushes.map(
+    (row) => `\n  ${idOfRow(row).slice(0, 12)}: ${rowName(book, row)} (${row.repository})`,
+  );
+  throw new UsageError(
+    `--commit requires the id of one submission of ${work.owner} in ${work.lab}:${known.join('') || ' there is none yet.'}`,
+  );
+}
+
+/** A plain folder has one row. A commit keeps the rows that the platform gave it, and gets one of staff. */
+function setTime(book: Book, { lab, owner }: OwnerWork, push: SubmissionRow, submittedAt: string): Edit[] {
+  const { commit, repository, sequence, codeHash } = push;
+  const old =
+    commit === ''
+      ? push
+      : book.rowsOf(lab, owner).find((row) => row.commit === commit && row.timeSource === 'staff');
+  if (old?.timeSource === 'staff' && old.submittedAt === submittedAt) return [];
+  const time = { submittedAt, timeSource: 'staff' };
+  return replaceRows(
+    book.folder,
+    'submissions.csv',
+    COLUMNS,
+    old === undefined
+      ? { rows: [{ lab, owner, repository, commit, sequence: String(sequence), codeHash, ...time }] }
+      : { old: [old], rows: [time] },
+  );
+}
+
+export const SUBMISSION: Action = {
+  scope: 'work',
+  fields: ['repository', 'at'],
+  label: 'Add the submission',
+  command: ['enter', 'submission'],
+  apply: (book, step) => {
+    const { work } = subjectsOf(book, step);
+    const { lab, owner } = work;
+    const commit = step.values.commit?.trim().toLowerCase() ?? '';
+    const repository = sourceIn(book.folder, required(step, 'repository'), commit);
+    const submittedAt = instantIn(book, step, 'at');
+    const same = work.pushes.find(
+      (row) => row.commit === commit && (commit !== '' || folderName(row.repository) === repository),
+    );
+    if (same !== undefined) return setTime(book, work, same, submittedAt);
+    // A corrected copy has the time of the original, and replaces it.
+    const ties = work.pushes.filter((row) => row.submittedAt === submittedAt).map((row) => row.sequence);
+    const sequence = String(Math.max(0, ...ties) + 1);
+    const row = { lab, owner, repository, commit, submittedAt, timeSource: 'staff', sequence };
+    return replaceRows(book.folder, 'submissions.csv', COLUMNS, { rows: [row] });
+  },
+};
+
+/** The path for `submissions.csv`. A row that can't be graded would stop the grading of all others, so this checks it. */
+function sourceIn(folder: string, given: string, commit: string): string {
+  const path = resolve(folder, given);
+  if (!existsSync(path))
+    throw new UsageError(
+      `${path} does not exist. Write the path from the private folder, or an absolute one.`,
+    );
+  const isPlain =
+    statSync(path).isDirectory() && !['.git', 'HEAD'].some((name) => existsSync(join(path, name)));
+  if (commit === '' ? !isPlain : !/^([0-9a-f]{40}|[0-9a-f]{64})$/.test(commit))
+    throw new UsageError(
+      `${given} must be an unpacked folder without a commit, or a repository with the full id of a commit in --commit.`,
+    );
+  const inside = relative(folder, path);
+  return folderName(isAbsolute(given) && !inside.startsWith('..') ? inside : given);
+}
+
+export const REPOSITORY: Action = {
+  scope: 'work',
+  fields: ['repository'],
+  label: 'Use this repository',
+  command: ['enter', 'repository'],
+  apply: (book, step) => {
+    const { lab, owner } = subjectsOf(book, step).work;
+    const old = book.assigned.filter((row) => row.lab === lab && sameName(row.owner, owner));
+    const rows = step.values.remove ? [] : [{ lab, owner, repository: required(step, 'repository') }];
+    const isEntered = rows.length > 0 && old.some(({ name }) => name === rows[0]?.repository);
+    return isEntered
+      ? []
+      : replaceRows(book.folder, 'repositories.csv', ['lab', 'owner', 'repository'], { old, rows });
+  },
+};

@@ -1,0 +1,130 @@
+import { plainTime } from '../../course/policy/dates.ts';
+import { labName } from '../../course/policy/lab-id.ts';
+import { plainText } from '../../plain-text.ts';
+import { formatVersion, idOfRow, rowName, versionName } from '../gradebook/attention/version-text.ts';
+import type { Book, OwnerWork } from '../gradebook/book/book.ts';
+import type { Step, Values } from '../gradebook/remedies/action.ts';
+import { ACTIONS } from '../gradebook/remedies/actions.ts';
+import { sameName } from '../names.ts';
+import { RemedyForm } from './remedy-form.tsx';
+import type { View } from './site-view.tsx';
+
+/** A row that staff have entered, and the step that removes it. */
+interface Decision extends Step {
+  readonly text: string;
+}
+
+function decisionsAbout(book: Book, work: OwnerWork, logins: readonly string[]): Decision[] {
+  const { lab, owner } = work;
+  const of = <T extends { readonly lab: string; readonly login: string }>(rows: readonly T[]): T[] =>
+    rows.filter((row) => row.lab === lab && logins.includes(row.login));
+  const isOwn = (row: { readonly lab: string; readonly owner: string }): boolean =>
+    row.lab === lab && [owner, ...logins].some((name) => sameName(name, row.owner));
+  const decision = (type: Step['type'], name: string, text: string, values: Values = {}): Decision => ({
+    type,
+    lab,
+    name,
+    text,
+    values: { ...values, remove: 'yes' },
+  });
+  const chosenName = (commit: string): string => {
+    const chosen = work.submissions.find(({ commits }) => commits.some((one) => one.startsWith(commit)));
+    return chosen === undefined ? commit : versionName(book, work, chosen);
+  };
+  return [
+    ...of(book.extensions).map(({ login, until, reason }) =>
+      decision('extension', login, `Extension until ${plainTime(until)}: ${reason}`, { until }),
+    ),
+    ...of(book.exemptions).map(({ login, reason }) => decision('exemption', login, `Exempt: ${reason}`)),
+    ...book.choices
+      .filter(isOwn)
+      .map((row) => decision('choose', row.owner, `Chose ${chosenName(row.commit)}: ${row.reason}`)),
+    ...book.assigned
+      .filter(isOwn)
+      .map((row) => decision('repository', row.owner, `The repository is ${row.name}`)),
+    ...of(book.confirmations).map(({ login, anomaly, by, reason }) =>
+      decision(
+        'confirm',
+        login,
+        `${by} confirmed ${anomaly.replace(/\b([0-9a-f]{12})[0-9a-f]+/g, '$1')}: ${reason}`,
+        { finding: anomaly },
+      ),
+    ),
+  ];
+}
+
+interface DecisionsProps {
+  readonly view: View;
+  /** One lab of a student or group, or all labs of `login`. */
+  readonly work: readonly OwnerWork[];
+  readonly login?: string;
+}
+
+/** What staff have entered besides adjustments, and the forms for more. */
+export function Decisions({ view, work, login }: DecisionsProps) {
+  const decisions = work.flatMap((one) =>
+    decisionsAbout(view.term.book, one, login === undefined ? one.members : [login]),
+  );
+  if (decisions.length === 0 && !view.isServed) return null;
+  return (
+    <>
+      <h2 id="decisions">Decisions</h2>
+      {decisions.length > 0 && (
+        <ul class="todo">
+          {decisions.map(({ text, ...step }) => (
+            <li>
+              <span class="who">{login === undefined ? plainText(step.name) : labName(step.lab)}</span>
+              <span>{plainText(text)}</span>
+              {view.isServed && <RemedyForm view={view} offer={{ ...step, label: 'Remove' }} />}
+            </li>
+          ))}
+        </ul>
+      )}
+      {view.isServed && work.map((one) => <EntryForms view={view} work={one} name={login ?? one.owner} />)}
+    </>
+  );
+}
+
+function EntryForms({
+  view,
+  work,
+  name,
+}: {
+  readonly view: View;
+  readonly work: OwnerWork;
+  readonly name: string;
+}) {
+  const { book } = view.term;
+  const { lab, submissions, pushes } = work;
+  const form = (type: Step['type'], commit?: readonly (readonly [string, string])[]) =>
+    commit?.length !== 0 && (
+      <RemedyForm
+        view={view}
+        offer={{ type, lab, name, values: {}, label: ACTIONS[type].label }}
+        options={commit ? { commit } : {}}
+        isDetailed
+      />
+    );
+  const dated = submissions.filter(({ at }) => at !== undefined).toReversed();
+  return (
+    <details class="enter" open={view.activity?.refused?.form.get('lab') === lab}>
+      <summary>
+        {labName(lab)}: enter an extension, exemption, resit, choice, time or repository for {plainText(name)}
+      </summary>
+      {form('extension')}
+      {form('exemption')}
+      {form('resit')}
+      {form(
+        'choose',
+        dated.map((one) => [one.first.commit, formatVersion(book, work, one)]),
+      )}
+      {form('time', [
+        ...new Map(
+          pushes.toReversed().map((row) => [idOfRow(row), `${rowName(book, row)} (${row.repository})`]),
+        ),
+      ])}
+      {form('submission')}
+      {form('repository')}
+    </details>
+  );
+}

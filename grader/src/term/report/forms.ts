@@ -1,0 +1,45 @@
+/** What the forms of the served report ask for. */
+import { UsageError } from '../../usage-error.ts';
+import { membersOf } from '../gradebook/actions/adjust.ts';
+import { recordAttempt } from '../gradebook/actions/attempts.ts';
+import type { Book } from '../gradebook/book/book.ts';
+import { type Author, FIELDS, type Step } from '../gradebook/remedies/action.ts';
+import { ACTIONS, needsGitHub } from '../gradebook/remedies/actions.ts';
+import type { Edit } from '../gradebook/remedies/edit.ts';
+import { defaultReason } from '../gradebook/remedies/offers.ts';
+
+export function fieldOf(form: URLSearchParams, name: string): string {
+  return form.get(name)?.trim() ?? '';
+}
+
+/** The step of a form, and the text of its button. Throws `UsageError` if a page can't take it. */
+export function stepOf(action: string, form: URLSearchParams): Step & { readonly label: string } {
+  const type = (Object.keys(ACTIONS) as Step['type'][]).find(
+    (one) => one === (action === 'adjust' ? 'points' : action),
+  );
+  if (type === undefined) throw new UsageError('Nothing was changed: this form is unknown. Reload the page.');
+  const field = (name: string): string => fieldOf(form, name);
+  const label = field('label') || ACTIONS[type].label;
+  const reason =
+    [field('check'), field('reason') || field('comment')].filter(Boolean).join(': ') ||
+    defaultReason({ type, label });
+  const values = { ...Object.fromEntries(FIELDS.map((name) => [name, field(name)])), reason };
+  const step = { type, lab: field('lab'), name: field('owner'), values, label };
+  if (needsGitHub(step)) throw new UsageError('This needs GitHub. Run its command in a terminal.');
+  return step;
+}
+
+/** Records an attempt at approval for the members who were there. */
+export function approve(book: Book, form: URLSearchParams, { by, at, key }: Author): Edit[] {
+  const field = (name: string): string => fieldOf(form, name);
+  const [lab, owner, kind] = [field('lab'), field('owner'), field('outcome')];
+  if (kind !== 'approved' && kind !== 'not-approved')
+    throw new UsageError('Nothing was recorded: choose an outcome.');
+  const logins = [...new Set(form.getAll('member'))];
+  const stranger = logins.find((login) => !membersOf(book, owner, lab).includes(login));
+  if (stranger !== undefined)
+    throw new UsageError(`Nothing was recorded: ${stranger} is not in ${owner}. Reload the page.`);
+  const attendees = logins.map((login) => ({ login, commit: field(`commit-${login}`) }));
+  const { rows } = recordAttempt(book, attendees, { lab, kind, reason: field('comment'), by, at }, key);
+  return rows.map(({ login, id }) => ({ kind: 'adjustment', login, id }));
+}
