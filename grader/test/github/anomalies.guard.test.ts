@@ -6,8 +6,9 @@ import { git, line } from '../../src/git.ts';
 import { confirm, openAnomalies } from '../../src/term/gradebook/actions/confirm.ts';
 import { readBook } from '../../src/term/gradebook/book/book.ts';
 import { folderWith, writeInto } from '../gradebook/folders.ts';
-import { course2020 } from '../gradebook/records.ts';
+import { course2020, POLICY_2020 } from '../gradebook/records.ts';
 import { root } from '../handout/handout.ts';
+import { runCommand } from '../run-command.ts';
 import { FakeGitHub } from './server.ts';
 
 const LAB = 'skeletons/lab3-failure-detector';
@@ -19,7 +20,7 @@ let printed = '';
 beforeEach(async () => {
   github = new FakeGitHub(['ann', 'bob', 'ann-b']);
   await github.start();
-  folder = folderWith({ 'roster.csv': 'login,studentId\nann,1\n' });
+  folder = folderWith({ 'roster.csv': 'login,studentId\nann,1\n', 'course.json': POLICY_2020 });
   printed = '';
   vi.spyOn(console, 'log').mockImplementation((text) => {
     printed += `${text}\n`;
@@ -73,7 +74,11 @@ const found = (login = 'ann') =>
     ({ kind, isBlocking }) => `${isBlocking ? 'held' : 'shown'} ${kind}`,
   );
 const rowCount = (owner = 'ann') => book().rowsOf('lab3', owner).length;
-const suggestedRow = () => /add "(.*?)" to/.exec(printed)?.[1];
+/** Runs the first `enter` command that was printed, with a time in place of its placeholder. */
+async function enterAsPrinted() {
+  const words = / enter -- (.*)/.exec(printed)[1].replace("'YYYY-MM-DD HH:MM'", '2020-02-11T10:00:00Z');
+  expect((await runCommand(folder, 'enter', ...words.split(' '))).exitCode).toBe(0);
+}
 
 describe('what collect finds', () => {
   it('accepts starter code and empty repositories, and tells similar logins apart', async () => {
@@ -102,18 +107,16 @@ describe('what collect finds', () => {
     repository('lab3-ann-1')();
     await collect();
     expect(found()).toEqual(['held second-repository']);
-    writeInto(folder, { 'repositories.csv': `lab,owner,repository\n${suggestedRow()}\n` });
+    await enterAsPrinted();
+    expect(found()).toEqual(['held not-collected']);
     expect([await collect(), rowCount()]).toEqual([0, 1]);
   });
 
-  it('reports work on another branch, with a row that makes it count', async () => {
+  it('reports work on another branch, with a command that makes it count', async () => {
     repository('lab3-ann')('master');
     await collect();
     expect(found()).toEqual(['held other-branch']);
-    appendFileSync(
-      join(folder, 'submissions.csv'),
-      `${suggestedRow()?.replace('TIME', '2020-02-11T10:00:00Z')}\n`,
-    );
+    await enterAsPrinted();
     expect([await collect(), rowCount()]).toEqual([0, 1]);
   });
 
@@ -179,7 +182,7 @@ describe('what collect finds', () => {
     writeInto(folder, { 'roster.csv': 'login,studentId\nalder,1\n' });
     await collect();
     expect(found('alder')).toContain('held possible-rename');
-    writeInto(folder, { 'renames.csv': `old,new\n${suggestedRow()}\n` });
+    await enterAsPrinted();
     expect([await collect(), rowCount('alder')]).toEqual([0, 1]);
   });
 

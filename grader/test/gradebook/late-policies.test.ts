@@ -103,7 +103,7 @@ describe('where the best submission counts', () => {
   ])('holds a student back for a doubtful result only if it could win: %j', (doubt) => {
     const against = (points: number) =>
       afterDeadline(best, [push(3, 0, points), push(3, 1, 10, doubt)]).blockers;
-    expect(against(89)).toMatch(/b{12} may be the best/);
+    expect(against(89)).toMatch(/b{12} of .* may be the best/);
     expect(against(90)).toBe('');
   });
 
@@ -153,7 +153,7 @@ describe('a late push that fails a lab', () => {
   const pushes = [push(1, 1, 100), push(2, 0, 10), push(2, 1, 90), push(2, 2, 100)];
 
   it('needs attention if an earlier one passed, until staff choose', () => {
-    expect(afterDeadline(strict, pushes).blockers).toMatch(/d{12} fails the lab.*c{12} passed/);
+    expect(afterDeadline(strict, pushes).blockers).toMatch(/d{12} of .* fails the lab.*c{12} of .* passed/);
     expect(afterDeadline(strict, pushes, {}, 'abd').blockers).toMatch(/not graded may pass/);
     expect(afterDeadline(strict, pushes, choose(2, 'c')).blockers).toBe('');
     expect(afterDeadline(strict, pushes.slice(1))).toMatchObject({ graded: 'ac', blockers: '' });

@@ -42,7 +42,7 @@ function afterDeadline(
       isHeld: own?.blockers.length !== 0,
       warnings: own?.findings
         .filter(({ kind }) => ['worse-late-version', 'punctual-not-graded'].includes(kind))
-        .map(({ text }) => text),
+        .map(({ text, remedies }) => `${text} ${JSON.stringify(remedies)}`),
       best: best().grade.grade?.toFixed2(),
     };
   });
@@ -51,7 +51,7 @@ function afterDeadline(
 
 const push = (...pushed: Pushed) => pushed;
 const good = push('a', -3, 100);
-const WARNING = [expect.stringMatching(/aaaaaaaaaaaa.*choices\.csv/)];
+const WARNING = [expect.stringMatching(/a{12} .*"choose","commit":"a{40}"/)];
 
 describe('the version that counts', () => {
   it.each([

@@ -72,7 +72,7 @@ describe('an attempt', () => {
       ['member=ada&outcome=approved', 200],
     ]) {
       const form =
-        /action="..\/approve".*?<\/form>/s.exec(await textOf('submissions/lab3-g1.html'))?.[0] ?? '';
+        /name="action" value="approve".*?<\/form>/s.exec(await textOf('submissions/lab3-g1.html'))?.[0] ?? '';
       const body = new URLSearchParams(`${chosen}&comment=Timers`);
       for (const [, name = '', value = ''] of form.matchAll(/"hidden" name="(.*?)" value="(.*?)"/g))
         body.set(name, value);
@@ -144,12 +144,12 @@ describe('an attempt', () => {
   it.each([true, false])('needs attention when other code counts (typed: %s)', (isTyped) => {
     const { folder, give, read, releaseLab } = setUp(isTyped ? typed('ada,lab1,approved') : {});
     if (!isTyped) give('ada', 'lab1', 'approved');
-    expect(releaseLab('lab1').warnings).toEqual([]);
+    expect(releaseLab('lab1').findings).toEqual([]);
     for (const [days, letter] of ['d', 'e'].entries()) {
       writeInto(folder, pushed('lab1', 'ada', letter, 99, days + 1));
-      expect(releaseLab('lab1').heldBack[0].reasons[0]).toContain(`${letter.repeat(12)} counts`);
+      expect(releaseLab('lab1').heldBack[0].reasons[0]).toMatch(new RegExp(`${letter}{12} of .* counts`));
       confirm(read().book, ['ada'], { ...SIGNED, lab: 'lab1', reason: 'Seen' });
-      expect(releaseLab('lab1').warnings).toEqual([]);
+      expect(releaseLab('lab1').findings).toEqual([]);
     }
   });
 });

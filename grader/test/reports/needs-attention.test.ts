@@ -30,7 +30,10 @@ async function report(files) {
   const folder = folderWith({ ...FILES, ...files });
   const { stdout } = await runCommand(folder, 'report', '--private', folder);
   const [, list] = stdout.split('— Needs attention\n');
-  return { lines: list.split('\n'), read: (name) => readFileSync(join(folder, 'report', name), 'utf8') };
+  return {
+    lines: list.split('\n').filter((line) => !line.startsWith(' ')),
+    read: (name) => readFileSync(join(folder, 'report', name), 'utf8'),
+  };
 }
 
 it('lists a finding once for all labs and members, the most urgent first', () => {
@@ -52,7 +55,7 @@ it('shows the same list in the terminal and on the pages', async () => {
       { lab: 'lab1', owner: 'bob', commit: 'c'.repeat(40), at, more: { flags: ['a note'] } },
     ),
   });
-  const printed = lines.slice(0, -1).map((line) => /^(.*?)(?:, lab\d)+: (.*)$/.exec(line).slice(1));
+  const printed = lines.map((line) => /^(.*?)(?:, lab\d)+: (.*)$/.exec(line).slice(1));
   const shown = [
     ...read('index.html').matchAll(/<li><span class="who">(.*?)<\/span><span>(.*?)<\/span>/g),
   ].map((cells) => cells.slice(1).map((html) => html.replace(/<.*?>| · .*/g, '')));
@@ -62,17 +65,17 @@ it('shows the same list in the terminal and on the pages', async () => {
     'extensions.csv,',
     'open misconduct',
     '90% of the code',
-    'a note',
   ]);
   // The pages start most texts with a capital, and write a request as a sentence with a link.
   const lowercase = (rows) => rows.map((row) => row.join(': ').toLowerCase());
   expect(lowercase(shown.slice(1))).toEqual(lowercase(others));
   expect([request, shown[0]]).toEqual(Array(2).fill(['north', expect.stringMatching(/regrade.*x.*why/)]));
+  expect(read('submissions/lab1-bob.html')).toContain('a note');
   expect(read('report.json') + read('csv/labs.csv')).not.toContain('90% of the code');
 });
 
 it('shortens the list in the terminal, but leaves out nothing that can mean a wrong grade', async () => {
-  const flags = Array.from({ length: 12 }, (_, index) => `note ${index}`);
+  const unofficial = Array.from({ length: 12 }, (_, index) => `reason ${index}`);
   const { lines } = await report(
     resultFiles(
       { lab: 'lab1', owner: 'ada', at, points: 90 },
@@ -82,11 +85,12 @@ it('shortens the list in the terminal, but leaves out nothing that can mean a wr
         commit: 'b'.repeat(40),
         at: oslo('2020-02-10T12:00'),
         points: 70,
-        more: { flags },
+        more: { unofficial },
       },
     ),
   );
-  expect(lines.slice(-3, -1)).toEqual(['ada, lab1: note 8', '… and 3 more in the report']);
+  expect(lines.filter((line) => line.includes('unofficial'))).toHaveLength(11);
+  expect(lines.at(-1)).toBe('… and 3 more in the report');
   expect(lines.join()).toContain('the late version');
 });
 

@@ -128,17 +128,16 @@ function Remedies({ view, finding, isAboutOne, hasPreviews }: RemediesProps) {
       />
     );
   };
-  const forms = buttons.map(form);
+  const folded = buttons.length > MAX_OFFERS ? buttons.filter(({ name }) => name !== '') : [];
   return (
     <>
       <div class="remedies">
-        {forms.length > MAX_OFFERS ? (
+        {buttons.filter((offer) => !folded.includes(offer)).map(form)}
+        {folded.length > 0 && (
           <details>
             <summary>Settle them one by one</summary>
-            {forms}
+            {folded.map(form)}
           </details>
-        ) : (
-          forms
         )}
       </div>
       {commands.length > 0 && (

@@ -1,6 +1,5 @@
 /** What staff can do about a finding. A value that is left out is asked for. `label` replaces the usual text of the button. */
-export type Remedy = { readonly label?: string } & /** The grade is right as it is. */
-(
+export type Remedy = { readonly label?: string } /** The grade is right as it is. */ & (
   | { readonly type: 'confirm' }
   /** This submission counts. `commit` is the id of a commit or of a plain folder. */
   | { readonly type: 'choose'; readonly commit: string }

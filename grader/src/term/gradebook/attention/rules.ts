@@ -15,6 +15,7 @@ import {
   vanishedScores,
 } from './decisions.ts';
 import { CATEGORIES, type Category, type Finding, type Found } from './finding.ts';
+import type { FindingKind } from './kinds.ts';
 import { harmfulSubmissions, lateFailures } from './lateness.ts';
 import type { Remedy } from './remedy.ts';
 import { changedGroups, changedLogins } from './renames.ts';
@@ -97,10 +98,13 @@ export function findingsOf(
   });
 }
 
-/** Staff can confirm each anomaly. An unread file concerns many students, and is settled for all of them at once. */
+/** Their own remedies settle these for all labs at once. */
+const OF_ALL_LABS: readonly FindingKind[] = ['unread-file', 'possible-rename', 'renamed-login'];
+
+/** Staff can confirm each anomaly. */
 function withConfirmation({ category }: Rule, { kind, remedies = [] }: Found): readonly Remedy[] {
   const isNeeded =
-    category === 'anomaly' && kind !== 'unread-file' && remedies.every(({ type }) => type !== 'confirm');
+    category === 'anomaly' && !OF_ALL_LABS.includes(kind) && remedies.every(({ type }) => type !== 'confirm');
   return isNeeded ? [...remedies, { type: 'confirm' }] : remedies;
 }
 

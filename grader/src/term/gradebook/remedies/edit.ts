@@ -1,5 +1,5 @@
 /** Changes to the private folder, as data from which they can be undone. */
-import { existsSync, renameSync } from 'node:fs';
+import { existsSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import {
   columnKey,
@@ -20,6 +20,8 @@ interface RowEdit {
   readonly columns: readonly string[];
   /** Where the added rows go. The order of rows can decide which of two extensions is reported. */
   readonly index: number;
+  /** Whether the edit created the file. */
+  readonly isNew: boolean;
   readonly removed: readonly Cells[];
   readonly added: readonly Cells[];
 }
@@ -68,7 +70,15 @@ export function replaceRows(
   if (added.length === removed.length && added.every((row, index) => isSame(row, removed[index] ?? {})))
     return [];
   const index = found[0] === undefined ? table.rows.length : table.rows.indexOf(found[0]);
-  const edit: RowEdit = { kind: 'rows', file, columns, index, removed, added };
+  const edit: RowEdit = {
+    kind: 'rows',
+    file,
+    columns,
+    index,
+    isNew: table.columns.length === 0,
+    removed,
+    added,
+  };
   editRows(folder, edit);
   return [edit];
 }
@@ -87,7 +97,7 @@ export function revert(folder: string, edit: RowEdit | MoveEdit): void {
   else editRows(folder, { ...edit, removed: edit.added, added: edit.removed });
 }
 
-function editRows(folder: string, { file, columns, index, removed, added }: RowEdit): void {
+function editRows(folder: string, { file, columns, index, isNew, removed, added }: RowEdit): void {
   const path = join(folder, file);
   const old = requireTable(path);
   const missing = columns.filter(
@@ -114,6 +124,10 @@ function editRows(folder: string, { file, columns, index, removed, added }: RowE
     0,
     ...added.map((row) => ({ cells: table.columns.map((key, at) => row[key || `#${at}`] ?? '') })),
   );
+  if (isNew && rows.length === 0 && removed.length > 0) {
+    rmSync(path);
+    return;
+  }
   // A row needs a cell for each new column.
   writeTable(
     path,

@@ -1,0 +1,244 @@
+/** A small term for each kind of finding, with hand-made results. */
+import type { FINDING_KINDS } from '../../src/term/gradebook/attention/kinds.ts';
+import { listFindings } from '../../src/term/gradebook/attention/list.ts';
+import { readBook } from '../../src/term/gradebook/book/book.ts';
+import { readPolicy } from '../../src/term/gradebook/tables/policy.ts';
+import { labsOf, termOf } from '../../src/term/gradebook/term.ts';
+import { COURSE } from '../gradebook/doubt.ts';
+import { type FileContents, folderWith, resultFiles, resultOf, writeInto } from '../gradebook/folders.ts';
+import { oslo } from '../gradebook/records.ts';
+
+export const NOW = oslo('2020-03-10T12:00');
+export const [ON_TIME, LATE, VERY_LATE] = ['06', '07', '12'].map((day) => oslo(`2020-02-${day}T12:00`));
+export const [A, B] = ['a', 'b'].map((letter) => letter.repeat(40));
+
+export const course = (settings = {}) => ({
+  'course.json': JSON.stringify({
+    ...COURSE,
+    labs: COURSE.labs.map((lab) => ({ ...lab, work: 'group' })),
+    ...settings,
+  }),
+});
+const table =
+  (file: string, header: string) =>
+  (...rows: string[]) => ({ [file]: `${[header, ...rows].join('\n')}\n` });
+export const roster = table('roster.csv', 'name,studentId,login,email,section');
+export const groups = table('groups.csv', 'lab,group,login');
+export const rows = table('submissions.csv', 'lab,owner,repository,commit,submittedAt,timeSource,sequence');
+export const extensions = table('extensions.csv', 'lab,login,until,reason');
+/** Each is `id,kind,value`, for Ada in lab 3. */
+const adjustments = (...all: string[]) =>
+  table(
+    'adjustments.csv',
+    'id,kind,value,login,lab,reason,by,at',
+  )(...all.map((row, i) => `${row},ada,lab3,why,ta${i},2020-03-01`));
+const result = (given = {}) => resultFiles({ at: ON_TIME, ...given });
+const later = (given = {}) => result({ commit: B, at: LATE, ...given });
+const collected = (searches, accounts = []) => ({
+  'collected.json': JSON.stringify({
+    accounts,
+    searches: searches.map((one) => ({
+      lab: 'lab3',
+      owner: 'ada',
+      authors: [],
+      names: '{lab}-{owner}',
+      findings: [],
+      ...one,
+    })),
+  }),
+});
+const seen = (finding) => ({ ...collected([{ findings: [finding] }]), 'clones/ada/HEAD': '' });
+const released = (scores) => ({
+  'releases.jsonl': `${JSON.stringify({ lab: 'lab3', by: 'ta', at: '2020-03-01T10:00:00Z', reveal: false, scores })}\n`,
+});
+const problem = (kind: string, message: string) => ({
+  points: 0,
+  more: { problems: [{ kind, path: 'a.ts', line: 0, column: 0, message }] },
+});
+const [right, wrong] = resultOf({ points: 91 }).checks;
+const unsafe = (hidden: boolean) => ({
+  checks: [
+    right,
+    {
+      ...wrong,
+      hidden,
+      failure: { ...wrong.failure, guarantee: { id: 'agreement', kind: 'safety', text: 'two values' } },
+    },
+  ],
+});
+const limited = {
+  ...course({ safetyLimit: true, passAt: undefined, passAbove: 49 }),
+  ...result({
+    points: 49,
+    more: {
+      ...unsafe(false),
+      passAbove: 49,
+      safetyLimit: true,
+      pointsBeforeLimit: 91,
+      limit: { points: 49, check: 'wrong', text: 'two values' },
+    },
+  }),
+};
+const approval = course({ approval: { attempts: 2 } });
+const two = roster('Ada Alder,1,ada,,', 'Bob Birch,2,bob,,');
+const sameCode = { grading: { hashes: { ...resultOf({}).grading.hashes, code: A } } };
+const account = (login: string, more = {}) => ({ login, studentId: '1', email: '', ...more });
+
+export const CASES: Record<(typeof FINDING_KINDS)[number], FileContents> = {
+  misconduct: { ...result(), ...adjustments('a1,misconduct,') },
+  'changed-score': { ...result(), ...released({ ada: { points: '70' } }) },
+  'vanished-score': released({ ada: { points: '70' } }),
+  'ignored-points': { ...limited, ...adjustments('a1,points,5') },
+  'outdated-points': { ...result(), ...adjustments('a1-n1-for59x000000-0123abcd,points,5') },
+  'double-decision': { ...result(), ...adjustments('a1-n1-0123abcd,points,5', 'a1-n1-4567abcd,points,5') },
+  'running-attempt': { ...result(), ...extensions('3,ada,2020-03-20T12:00,ill') },
+  'distant-extension': { ...result(), ...extensions('3,ada,2021-02-20T12:00,ill') },
+  'idle-extension': { ...later(), ...extensions('3,ada,2019-02-20T12:00,ill') },
+  'undecided-days': {
+    ...result({ more: { provisional: true } }),
+    ...result({ lab: 'lab4', at: oslo('2020-02-21T12:00') }),
+  },
+  'unread-file': {
+    ...later(),
+    "extensions (Ada's).csv": extensions('3,ada,2020-02-09T12:00,ill')['extensions.csv'],
+  },
+  'not-graded': rows(`3,ada,uploads/1,,${ON_TIME},staff,0`),
+  'no-time': { ...rows('3,ada,uploads/1,,,none,0'), ...result({ folder: 'uploads/1', at: undefined }) },
+  'untrusted-time': {
+    ...rows(`3,ada,clones/ada,${A},${ON_TIME},commit-unverified,0`),
+    ...result({ grading: { timeSource: 'commit-unverified' } }),
+  },
+  'unequal-points': Object.assign(
+    {},
+    ...[
+      [A, ON_TIME, 70],
+      [B, LATE, 80],
+    ].map(([commit, at, points]) =>
+      result({
+        commit,
+        at,
+        points,
+        grading: {
+          hashes: { files: commit, syntax: 's'.repeat(64), checks: 'c'.repeat(64), tool: 't'.repeat(64) },
+        },
+      }),
+    ),
+  ),
+  'late-failure': {
+    ...course({ slipDays: { free: 0, percentPerExtraDay: 10 } }),
+    ...result(),
+    ...later({ at: VERY_LATE }),
+  },
+  'punctual-not-graded': {
+    ...rows(`3,ada,clones/ada,${A},${ON_TIME},push,0`, `3,ada,clones/ada,${B},${LATE},push,1`),
+    ...later(),
+  },
+  'worse-late-version': { ...result({ points: 100 }), ...later({ points: 64 }) },
+  unreadable: {
+    ...rows(`3,ada,copies/1,,${ON_TIME},push,0`),
+    ...result({ folder: 'copies/1', ...problem('submission', 'It has no files of the lab.') }),
+  },
+  provisional: result({ more: { provisional: true } }),
+  'public-only': result({ more: { scope: 'public' } }),
+  'other-conditions': {
+    ...two,
+    ...result({ grading: { seeds: [3, 99] } }),
+    ...result({ owner: 'bob', commit: B }),
+  },
+  'other-rules': result({ more: { safetyLimit: true } }),
+  'no-jail': result({ grading: { sandbox: 'none' } }),
+  unofficial: result({ more: { unofficial: ['there are no secret seeds'] } }),
+  'overlooked-work': result(problem('missing', 'a.ts is missing')),
+  'not-collected': { ...two, ...collected([{ owner: 'bob' }]) },
+  'missing-repository': seen({ kind: 'missing-repository', name: 'lab3-ada' }),
+  unfetchable: seen({ kind: 'unfetchable', name: 'lab3-ada' }),
+  'second-repository': seen({ kind: 'second-repository', name: 'lab3-ada-1', commit: B }),
+  'other-branch': seen({
+    kind: 'other-branch',
+    name: 'work',
+    commit: B,
+    clone: 'clones/ada',
+    pushedAt: ON_TIME,
+  }),
+  'lost-push': seen({ kind: 'lost-push', name: B }),
+  'wrong-folder': seen({ kind: 'wrong-folder', name: 'src/a.ts', expected: 'skeletons/lab3' }),
+  invitation: seen({ kind: 'invitation', name: 'ada', isExpired: true }),
+  'group-changed': {
+    ...groups('3,south,ada'),
+    ...collected([{ owner: 'north', authors: ['ada'] }]),
+    ...result({ owner: 'north' }),
+  },
+  'possible-rename': {
+    ...collected([{ owner: 'eda', authors: ['eda'] }], [account('eda')]),
+    ...result({ owner: 'eda' }),
+  },
+  'renamed-login': { ...result(), ...collected([], [account('ada', { id: 7, renamedTo: 'alder' })]) },
+  'hidden-violation': result({ points: 91, more: unsafe(true) }),
+  'unsafe-pass': result({ points: 91, more: unsafe(false) }),
+  'idle-lift': { ...limited, ...adjustments(`a1,lift-limit,${B}`) },
+  'ignored-attempt': { ...approval, ...result(), ...adjustments(`a1,approved,${A}`, `a2,not-approved,${A}`) },
+  'idle-approval': { ...approval, ...result({ points: 10 }), ...adjustments(`a1,approved,${A}`) },
+  'unapproved-code': {
+    ...approval,
+    ...result(),
+    ...later({ points: 90 }),
+    ...adjustments(`a1,approved,${A}`),
+  },
+  'identical-code': { ...two, ...result(sameCode), ...result({ ...sameCode, owner: 'bob' }) },
+  'similar-code': {
+    ...two,
+    'similarity/lab3/report.json': JSON.stringify({
+      schema: 'similarity/1',
+      threshold: 0.5,
+      pairs: [{ left: 'ada', right: 'bob', similarity: 0.9, overlap: 9 }],
+    }),
+  },
+  'regrade-request': {
+    ...result(),
+    'regrade-requests.json': JSON.stringify([
+      { lab: 'lab3', owner: 'ada', issue: 1, url: 'u', by: 'ada', at: LATE, check: 'right', reason: 'why' },
+    ]),
+  },
+};
+
+/** What an assistant types into a field. */
+export const TYPED = {
+  at: '2020-02-06T11:00',
+  until: '2020-02-09T12:00',
+  repository: 'copy',
+  points: '5',
+  reason: 'Our mistake',
+};
+
+export function termWith(files: FileContents): string {
+  return folderWith({ ...course(), ...roster('Ada Alder,1,ada,,'), 'copy/a.ts': '', ...files });
+}
+
+export const termIn = (folder: string) => termOf(readBook(folder, readPolicy(folder).course));
+
+export function findingsIn(folder: string, kind?: string) {
+  const all = listFindings(labsOf(termIn(folder).students, ['lab3', 'lab4']));
+  return all.filter((one) => kind === undefined || one.kind === kind);
+}
+
+/** Stands in for the judge: new work gets 100 points, and each result becomes reliable. */
+export function gradeByHand(folder: string): boolean {
+  for (const { lab, owner, graded, ungraded } of termIn(folder).book.work) {
+    const again = graded
+      .filter(({ result }) => result.problems.length === 0)
+      .map(({ result, grading }) => ({ ...grading, files: grading.hashes.files, points: result.points }));
+    const fresh = ungraded.map((row) => ({
+      ...row,
+      points: 100,
+      ...(row.commit
+        ? {}
+        : { commit: undefined, folder: row.repository, files: row.repository.replace(/\W/g, '-') }),
+    }));
+    for (const { commit, folder: plain, files, points, submittedAt: at, timeSource } of [...again, ...fresh])
+      writeInto(
+        folder,
+        resultFiles({ lab, owner, commit, folder: plain, files, points, at, grading: { timeSource } }),
+      );
+  }
+  return true;
+}

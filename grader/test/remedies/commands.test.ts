@@ -1,0 +1,163 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { FINDING_KINDS } from '../../src/term/gradebook/attention/kinds.ts';
+import { needsGitHub, perform, undo } from '../../src/term/gradebook/remedies/actions.ts';
+import { commandOf } from '../../src/term/gradebook/remedies/command.ts';
+import { missingFields, offersOf } from '../../src/term/gradebook/remedies/offers.ts';
+import { describeScores, previewOf } from '../../src/term/gradebook/remedies/preview.ts';
+import { resultFiles, writeInto } from '../gradebook/folders.ts';
+import { runCommand } from '../run-command.ts';
+import {
+  A,
+  B,
+  CASES,
+  extensions,
+  findingsIn,
+  gradeByHand,
+  groups,
+  LATE,
+  NOW,
+  ON_TIME,
+  roster,
+  rows,
+  TYPED,
+  termIn,
+  termWith,
+} from './cases.ts';
+
+beforeEach(() => vi.setSystemTime(NOW));
+afterEach(() => vi.useRealTimers());
+
+/** The arguments of a printed command, as a shell splits them. */
+function wordsOf(command: string): string[] {
+  const words = command
+    .match(/(?:'[^']*'|\\'|[^\s'\\])+/g)
+    .map((word) => word.replace(/'([^']*)'|\\(')/g, '$1$2'));
+  return words.slice(2).filter((word) => word !== '--');
+}
+const tablesIn = (folder: string) =>
+  Object.fromEntries(
+    readdirSync(folder)
+      .filter((name) => /\.csv/.test(name))
+      .map((name) => [name, readFileSync(join(folder, name), 'utf8')]),
+  );
+
+describe.each(FINDING_KINDS)('the finding %s', (kind) => {
+  it('is settled by each command that report prints for it', async () => {
+    const offers = offersOf(findingsIn(termWith(CASES[kind]), kind)[0]).filter((one) => !needsGitHub(one));
+    expect(offers).not.toEqual([]);
+    for (const offer of offers) {
+      const folder = termWith(CASES[kind]);
+      const given = { private: folder, by: 'ta' };
+      const { stdout } = await runCommand(folder, 'report', '--private', folder, '--by', 'ta');
+      expect(stdout).toContain(commandOf(offer, given));
+      const [{ key, labs }] = findingsIn(folder, kind);
+      const preview = previewOf(termIn(folder).book, offer, labs[0]);
+      const run = (values = {}) =>
+        runCommand(
+          folder,
+          ...wordsOf(commandOf({ ...offer, values: { ...offer.values, ...values } }, given)),
+        );
+      if (offer.type.startsWith('grade')) gradeByHand(folder);
+      else {
+        const missing = missingFields(offer);
+        const before = tablesIn(folder);
+        if (missing.length > 0) expect([(await run()).exitCode, tablesIn(folder)]).toEqual([2, before]);
+        const typed = Object.fromEntries(missing.map((field) => [field, TYPED[field]]));
+        const first = await run(typed);
+        expect(first).toMatchObject({ exitCode: 0, stderr: '' });
+        const after = tablesIn(folder);
+        expect([(await run(typed)).exitCode, tablesIn(folder)]).toEqual([0, after]);
+        if (first.stdout.includes('Now grade it')) gradeByHand(folder);
+      }
+      expect(
+        findingsIn(folder).map((one) => one.key),
+        offer.label,
+      ).not.toContain(key);
+      if (preview === undefined || offer.type === 'time') continue;
+      const { book } = termIn(folder);
+      expect(
+        describeScores(
+          book,
+          offer.logins.map((login) => book.recordOf(login)),
+          labs[0],
+        ),
+      ).toBe(preview);
+    }
+  });
+});
+
+describe('enter', () => {
+  const group = (more = {}) =>
+    termWith({
+      ...roster('Ada Alder,1,ada,,', 'Bob Birch,2,bob,,'),
+      ...groups('3,north,ada', '3,north,bob'),
+      ...rows(`3,north,clone,${A},${ON_TIME},push,0`, `3,north,clone,${B},${LATE},push,1`),
+      ...resultFiles(
+        { owner: 'north', at: ON_TIME, points: 100 },
+        { owner: 'north', commit: B, at: LATE, points: 64 },
+      ),
+      ...more,
+    });
+  const enter = (folder: string, words: string) =>
+    runCommand(folder, 'enter', ...words.split(' '), '--lab', '3', '--private', folder);
+
+  it('offers one remedy to a whole group, and shows its effect', () => {
+    const folder = group();
+    const offers = offersOf(findingsIn(folder, 'worse-late-version')[0]);
+    expect(offers.map((one) => [one.name, one.label, previewOf(termIn(folder).book, one, 'lab3')])).toEqual([
+      ['north', 'Count 100', '100 points'],
+      ['north', 'Keep 64', '64 points, 1 day charged'],
+    ]);
+  });
+
+  it.each([
+    ['extension --until 2020-02-09T12:00 --reason ill', 'extensions.csv', 2],
+    ['exemption --reason =1+1', 'exemptions.csv', 2],
+    [`choice --commit ${A}`, 'choices.csv', 1],
+    ['repository --repository other', 'repositories.csv', 1],
+  ])('adds and removes the %s of a group', async (words, file, count) => {
+    const folder = group();
+    const lines = () => tablesIn(folder)[file].trim().split('\n').slice(1);
+    for (const _ of [1, 2]) await enter(folder, `${words} --student north`);
+    expect(lines()).toHaveLength(count);
+    await enter(folder, `${words} --student north --remove`);
+    expect(lines()).toEqual([]);
+  });
+
+  it.each([
+    ['extension --student north --until 2019-02-09T12:00 --reason ill', 'has no effect'],
+    ['extension --student north --until 2020-02-09T12:00', '--reason is missing'],
+    ['extension --student nobody --until 2020-02-09T12:00 --reason ill', 'not in the roster'],
+    ['exemption --student north --reason ill --until 2020-02-09T12:00', 'takes no --until'],
+    ['choice --student north --commit 1234567', 'aaaaaaaaaaaa: commit'],
+    ['time --student north --at 2020-02-06T10:00', 'requires the id of one submission'],
+    [`time --student north --commit ${B} --at 2030-02-06T10:00`, 'in the future'],
+    ['submission --student north --repository nowhere --at 2020-02-06T10:00', 'does not exist'],
+    ['repository --student north --repository course/other', 'not a repository name'],
+  ])('refuses %s', async (words, message) => {
+    const folder = group();
+    const before = tablesIn(folder);
+    const { exitCode, stderr } = await enter(folder, words);
+    expect([exitCode, stderr, tablesIn(folder)]).toEqual([2, expect.stringContaining(message), before]);
+  });
+
+  it('keeps the columns and style of a table, and undoes only rows that are unchanged', () => {
+    const text =
+      'note;Login;lab;until;reason\r\ncalled;ada;3;2021-02-09 12:00;ill\r\n;bob;4;2020-02-22 12:00;away\r\n';
+    const folder = group({ 'extensions.csv': text });
+    const read = () => termIn(folder).book;
+    const author = { by: 'ta', at: NOW };
+    const values = { replaces: '2021-02-09T12:00', until: '2020-02-09T12:00' };
+    const correct = () =>
+      perform(folder, read, { type: 'extension', lab: 'lab3', name: 'ada', values }, author);
+    const edits = correct();
+    expect(tablesIn(folder)['extensions.csv']).toBe(text.replace('2021-02-09 ', '2020-02-09T'));
+    undo(folder, read, edits, author);
+    expect(tablesIn(folder)['extensions.csv']).toBe(text);
+    const again = correct();
+    writeInto(folder, extensions('3,ada,2020-02-10T12:00,ill'));
+    expect(() => undo(folder, read, again, author)).toThrow('have changed since');
+  });
+});

@@ -1,0 +1,100 @@
+import { type Browser, chromium, type Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { requireChromium } from '../../src/term/exam/pdf.ts';
+import { FINDING_KINDS } from '../../src/term/gradebook/attention/kinds.ts';
+import { serveReport } from '../../src/term/report/serve.ts';
+import { type FileContents, resultFiles } from '../gradebook/folders.ts';
+import { CASES, findingsIn, gradeByHand, groups, LATE, NOW, roster, TYPED, termWith } from './cases.ts';
+
+let browser: Browser;
+let page: Page;
+
+beforeAll(async () => {
+  vi.setSystemTime(NOW);
+  browser = await chromium.launch({ executablePath: await requireChromium(), args: ['--no-sandbox'] });
+  page = await browser.newPage();
+});
+afterAll(async () => {
+  vi.useRealTimers();
+  await browser?.close();
+});
+
+async function served(files: FileContents, path: string, use: (folder: string) => Promise<void>) {
+  const folder = termWith(files);
+  const server = await serveReport({ folder, by: 'ta', grade: async () => gradeByHand(folder) });
+  try {
+    await page.goto(`${server.address}report/${path}`);
+    await use(folder);
+  } finally {
+    await server.close();
+  }
+}
+
+async function send(form, typed: Record<string, string> = TYPED) {
+  for (const input of await form.locator('input[required]').all())
+    await input.fill(typed[await input.getAttribute('name')]);
+  await Promise.all([page.waitForEvent('load'), form.locator('button').click()]);
+}
+const formOf = (label: string) =>
+  page.locator('form', { has: page.locator(`button:text-is("${label}")`) }).first();
+
+/** A release is final, and results stay when they are graded. */
+const FINAL = ['release', 'grade', 'grade-lab'];
+
+it.each(FINDING_KINDS)('settles %s with a button, and undoes it', (kind) =>
+  served(CASES[kind], 'index.html', async (folder) => {
+    const line = page.locator(`[data-kind="${kind}"]`);
+    const form = line.locator('form').first();
+    const action = await form.locator('[name=action]').inputValue();
+    await send(form);
+    expect([await page.getByRole('alert').allTextContents(), await line.count()]).toEqual([[], 0]);
+    expect(findingsIn(folder, kind)).toEqual([]);
+    if (FINAL.includes(action)) return;
+    await send(formOf('Undo'));
+    expect(await line.count()).toBeGreaterThan(0);
+  }),
+);
+
+const GROUP = {
+  ...roster('Ada Alder,1,ada,,', 'Bob Birch,2,bob,,'),
+  ...groups('3,north,ada', '3,north,bob'),
+  ...resultFiles({ owner: 'north', at: LATE, points: 40, more: { flags: ['<b>a note</b>'] } }),
+};
+
+it('enters decisions for a group, shows errors beside what was typed, and lists notes only there', () =>
+  served(GROUP, 'submissions/lab3-north.html', async () => {
+    const enter = async (label: string, typed = TYPED) => {
+      if (!(await formOf(label).isVisible())) await page.locator('.enter summary').click();
+      await send(formOf(label), typed);
+    };
+    const outcome = () => page.locator('.change span').first().textContent();
+    await enter('Grant an extension', { ...TYPED, until: '2019-02-09T12:00' });
+    expect(await page.getByRole('alert').textContent()).toContain('has no effect');
+    expect(await formOf('Grant an extension').getByLabel('Reason').inputValue()).toBe(TYPED.reason);
+    await enter('Grant an extension');
+    expect(await outcome()).toBe('Done: north, Lab 3: Grant an extension → 40 points, not passed');
+    await enter('Open a resit', { ...TYPED, until: '2020-03-20T12:00' });
+    expect(await page.locator('#adjustments-table tbody tr').count()).toBe(2);
+    await enter('Exempt from the lab');
+    expect(await outcome()).toContain('→ exempt');
+    await send(page.locator('li', { hasText: 'Exempt: Our mistake' }).first().locator('form'));
+    expect(await outcome()).toMatch(/ada.*→ 40 points/);
+    expect(await page.locator('ul.plain').first().textContent()).toBe('<b>a note</b>');
+    await page.getByRole('link', { name: 'Overview' }).click();
+    expect(await page.locator('main').textContent()).not.toContain('a note');
+  }));
+
+it('shows what each button would make of the grade, and ignores a form that is sent again', () =>
+  served(CASES['worse-late-version'], 'labs/lab3.html', async (folder) => {
+    expect(await page.locator('.preview').allTextContents()).toEqual([
+      '→ 100 points',
+      '→ 64 points, 1 day charged',
+    ]);
+    const [request] = await Promise.all([
+      page.waitForRequest((one) => one.method() === 'POST'),
+      send(formOf('Count 100')),
+    ]);
+    await send(formOf('Undo'));
+    await fetch(request.url(), { method: 'POST', body: request.postData() });
+    expect(findingsIn(folder, 'worse-late-version')).toHaveLength(1);
+  }));
