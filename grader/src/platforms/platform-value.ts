@@ -1,6 +1,8 @@
 import type { Course } from '../course/policy/course.ts';
 import { isPractice } from '../course/policy/lab-grade.ts';
+import { passes, passMarkOf } from '../course/policy/pass-mark.ts';
 import { Rational } from '../course/policy/rational.ts';
+import { formatOpenLabPart } from '../term/gradebook/scores/open-text.ts';
 import { changesSince, pointsOf, releasedVerdict } from '../term/gradebook/scores/score.ts';
 import type { StudentEntry, Term } from '../term/gradebook/term.ts';
 
@@ -24,7 +26,7 @@ export function platformValue(
   skipped: string[],
 ): PlatformValue {
   if (!isReady(course, entry, lab, skipped)) return { kind: 'held' };
-  if (lab === undefined) return scored(entry.grades.grade.grade);
+  if (lab === undefined) return labGradeValue(course, entry, skipped);
   const score = entry.labs.find((one) => one.assessment.lab === lab)?.score;
   if (score?.released === undefined) return { kind: 'held' };
   if (score.released.exempt) return { kind: 'exempt' };
@@ -33,7 +35,18 @@ export function platformValue(
     return scored(points);
   const verdict = releasedVerdict(course, lab, score);
   if (verdict !== 'waiting') return scored(Rational.of(verdict === 'passed' ? 100 : 0));
-  skipped.push(`${entry.student.login}, ${lab}: waiting for approval`);
+  skipped.push(`${entry.student.login}, ${lab}: open, needs approval`);
+  return { kind: 'none' };
+}
+
+/** A platform shows only the number, so one that is high enough to pass would hide that the lab part is failed or open. */
+function labGradeValue(course: Course, { student, grades }: StudentEntry, skipped: string[]): PlatformValue {
+  const { grade } = grades.grade;
+  if (grade === undefined || grades.labPartPassed || !passes(grade, passMarkOf(course))) return scored(grade);
+  const state = grades.labPartPassed === false ? 'not passed' : formatOpenLabPart(course, grades);
+  skipped.push(
+    `${student.login}: the lab grade ${grade.toFixed2()} would look like a pass, but the lab part is ${state}`,
+  );
   return { kind: 'none' };
 }
 

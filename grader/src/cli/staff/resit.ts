@@ -1,4 +1,5 @@
 import { plainTime } from '../../course/policy/dates.ts';
+import { formatResit } from '../../course/policy/resits.ts';
 import { now, parseLocalTime } from '../../files/times.ts';
 import { decide } from '../../term/gradebook/actions/decide.ts';
 import { privateFolderAt } from '../../term/gradebook/folder/location.ts';
@@ -15,18 +16,20 @@ export const RESIT_COMMAND: Command = command({
   options: () => ({
     student: { ...text('Login, student id, or name of a group'), demandOption: true },
     lab: { ...text('The lab, such as 3'), demandOption: true },
+    from: text('When the resit begins, which can be in the past (default: now)'),
     until: { ...text("The resit's deadline, in the time zone of the course"), demandOption: true },
     cap: integer('cap', 0, 'The highest score in it (default: resits.cap in course.json, or none)'),
     reason: { ...text('The reason'), demandOption: true },
     by: BY,
     private: PRIVATE,
   }),
-  run: ({ student, lab, until: written, cap, reason, by, private: named }) => {
+  run: ({ student, lab, from: start, until: written, cap, reason, by, private: named }) => {
     const folder = privateFolderAt(named);
     const { course } = readPolicy(folder);
-    const { value: until, problem } = parseLocalTime(written, course.timeZone);
-    if (until === undefined) throw new UsageError(`--until ${problem}.`);
-    const value = cap === undefined ? until : `${until} cap ${cap}`;
+    const until = localTime('--until', written, course.timeZone);
+    const from = start === undefined ? undefined : localTime('--from', start, course.timeZone);
+    if (from !== undefined && from >= until) throw new UsageError('--from must be before --until.');
+    const value = formatResit({ until, cap, from });
     const { rows } = decide(folder, course, {
       name: student,
       lab: labId(lab),
@@ -39,8 +42,14 @@ export const RESIT_COMMAND: Command = command({
     const max = cap ?? course.resits?.cap;
     for (const { id, login } of rows)
       console.log(
-        `Recorded as ${id}: ${login} can resit ${labId(lab)} until ${plainTime(until)}${max === undefined ? '' : `, for at most ${max} points`}.`,
+        `Recorded as ${id}: ${login} can resit ${labId(lab)}${from === undefined ? '' : ` from ${plainTime(from)}`} until ${plainTime(until)}${max === undefined ? '' : `, for at most ${max} points`}.`,
       );
     return 0;
   },
 });
+
+function localTime(option: string, written: string, timeZone: string): string {
+  const { value, problem } = parseLocalTime(written, timeZone);
+  if (value === undefined) throw new UsageError(`${option} ${problem}.`);
+  return value;
+}

@@ -33,7 +33,7 @@ export interface Adjustment {
    * - `late-registration`: late days that are not charged, because the student registered late.
    * - `lift-limit`: the commit whose safety limit is lifted, or empty for all submissions of the lab.
    * - `approved`, `not-approved`: the commit that was shown in this attempt, or empty.
-   * - `resit`: the local time at which a new attempt ends, and its cap if it has one, such as `2027-05-20T23:59 cap 70`.
+   * - `resit`: the local time at which a new attempt ends, and its cap and start if it has them, as `parseResit` reads them.
    * - `carried-over`: the lab's score in an earlier term. Submissions don't count then.
    * - `revoke`: the id of the row to revoke.
    * - `oral-passed`, `oral-not-passed`, `oral-absent`: the commits that were examined, or empty. The reason is private.
@@ -58,21 +58,15 @@ export function notRevoked(rows: readonly Adjustment[]): readonly Adjustment[] {
   return rows.filter((row) => row.kind !== 'revoke' && isInForce(row));
 }
 
-/** The rows that are neither revoked, nor a failed oral exam that was passed later. */
+/** The rows that are neither revoked, nor a failed oral exam that was passed later. `rows` must be in recorded order. */
 export function inForce(rows: readonly Adjustment[]): readonly Adjustment[] {
   const repeats = (failed: Adjustment, { kind, login, lab }: Adjustment): boolean =>
     kind === 'oral-passed' && login === failed.login && (lab === undefined || lab === (failed.lab ?? lab));
   const valid = notRevoked(rows);
-  return valid.filter((row) => {
-    if (row.kind !== 'oral-not-passed') return true;
-    const all = valid.toSorted(byDay);
-    return !all.slice(all.indexOf(row)).some((later) => repeats(row, later));
-  });
-}
-
-/** A marking sheet may be imported after a later exam was recorded. */
-export function byDay(a: Pick<Adjustment, 'at'>, b: Pick<Adjustment, 'at'>): number {
-  return a.at.slice(0, 10).localeCompare(b.at.slice(0, 10), 'en');
+  return valid.filter(
+    (row, index) =>
+      row.kind !== 'oral-not-passed' || !valid.slice(index).some((later) => repeats(row, later)),
+  );
 }
 
 /** The combined adjustments to one lab of one student. */

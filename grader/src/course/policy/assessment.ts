@@ -9,6 +9,7 @@ import type { AppliedLimit } from './limit.ts';
 import type { Rational } from './rational.ts';
 import type { Resit } from './resits.ts';
 import type { Counted, Submission } from './submissions.ts';
+import type { Windows } from './windows.ts';
 
 /** A later deadline for one student and lab. */
 export interface Extension {
@@ -56,7 +57,7 @@ export interface DueDates {
   readonly deadline: Deadline;
   /** The extension that set this deadline, if any. */
   readonly extension: Extension | undefined;
-  /** Later submissions are ignored. This is the course's last day or a later extension, unless `maxLateDays` or a resit ends it earlier. */
+  /** The end of the first attempt: the course's last day or a later extension, unless `maxLateDays` ends it earlier. In an assessment, it is the start of a resit if the result from then stands. */
   readonly cutoff: Temporal.Instant;
 }
 
@@ -71,6 +72,7 @@ export interface LabAssessment {
   readonly exemption: Exemption | undefined;
   readonly adjustment: LabAdjustment;
   readonly limit: AppliedLimit | undefined;
+  readonly windows: Windows;
   readonly resits: readonly Resit[];
   /** The one whose submission counts. */
   readonly resit: Resit | undefined;

@@ -16,6 +16,7 @@ import { labNumber } from './lab-id.ts';
 import { ledgerLine } from './ledger.ts';
 import { passes, passMarkOf } from './pass-mark.ts';
 import { Rational } from './rational.ts';
+import { inRecordedOrder } from './recorded-order.ts';
 import { countedSubmission, type Submission } from './submissions.ts';
 
 interface Option {
@@ -43,7 +44,7 @@ interface Partial {
  */
 export function bestChoice(course: DatedCourse, record: StudentRecord): { picked: Picked; grades: Grades } {
   const { free } = course.slipDays;
-  const adjustments = inForce(record.adjustments);
+  const adjustments = inForce(inRecordedOrder(record.adjustments, course.timeZone));
   const approvals = approvalsOf(course, adjustments, record.exemptions);
   const mayPass =
     [...approvals.values()].every(({ state }) => state !== 'rejected') &&

@@ -1,18 +1,25 @@
 import { Temporal } from 'temporal-polyfill';
-import { adjustedScore, inForce, type LabAdjustment, labAdjustment } from './adjustments.ts';
-import { approvalsOf } from './approval.ts';
-import type { DueDates, Exemption, Extension, Grades, LabAssessment, StudentRecord } from './assessment.ts';
-import { bestInLab } from './best-in-lab.ts';
+import { type Adjustment, inForce, labAdjustment } from './adjustments.ts';
+import { type Approval, approvalsOf } from './approval.ts';
+import type { Grades, LabAssessment, StudentRecord } from './assessment.ts';
 import type { DatedCourse } from './course.ts';
-import { chargedDays, gradeLabs, isPractice, labLine, type Work } from './lab-grade.ts';
+import { dueDatesOf } from './due-dates.ts';
+import { chargedDays, gradeLabs, type LabLine, type Work } from './lab-grade.ts';
 import { labNumber } from './lab-id.ts';
-import { daysLate, lastInstant } from './lateness.ts';
-import { ledgerLine } from './ledger.ts';
 import { limitedScore } from './limit.ts';
 import { withOutlook } from './outlook.ts';
 import { Rational } from './rational.ts';
-import { isInResit, type Resit, resitsOf } from './resits.ts';
-import { countedSubmission, type Submission } from './submissions.ts';
+import { inRecordedOrder } from './recorded-order.ts';
+import { resitsOf } from './resits.ts';
+import {
+  firstAttemptResult,
+  type LabFacts,
+  laterResults,
+  standingResult,
+  withSubmission,
+} from './standing.ts';
+import type { Submission } from './submissions.ts';
+import { windowsOf } from './windows.ts';
 
 export type {
   Choice,
@@ -23,33 +30,8 @@ export type {
   LabSubmissions,
   StudentRecord,
 } from './assessment.ts';
-
-/** When `lab` is due for a student. The latest extension counts, unless it is earlier than the deadline. */
-export function dueDatesOf(
-  course: DatedCourse,
-  lab: string,
-  extensions: readonly Extension[],
-  forgivenDays = 0,
-): DueDates {
-  const entry = course.labs.find(({ id }) => id === lab);
-  if (entry === undefined) throw new RangeError(`${lab} is not in the course`);
-  const { timeZone } = course;
-  const { graceMinutes, maxLateDays } = course.slipDays;
-  // Local times in ISO 8601 can be compared as strings.
-  const extension = extensions
-    .filter((one) => one.lab === lab && one.until > entry.deadline)
-    .reduce<Extension | undefined>(
-      (latest, one) => (latest === undefined || one.until > latest.until ? one : latest),
-      undefined,
-    );
-  const deadline = { local: extension?.until ?? entry.deadline, timeZone };
-  const lastDay = lastInstant({ local: course.lastDay, timeZone }, graceMinutes);
-  const due = lastInstant(deadline, graceMinutes);
-  const end = Temporal.Instant.compare(due, lastDay) > 0 ? due : lastDay;
-  if (maxLateDays === undefined || entry.grading === 'practice') return { deadline, extension, cutoff: end };
-  const latest = lastInstant(deadline, graceMinutes, maxLateDays + forgivenDays);
-  return { deadline, extension, cutoff: Temporal.Instant.compare(latest, end) < 0 ? latest : end };
-}
+export { daysLateOf, dueDatesOf } from './due-dates.ts';
+export { workOf } from './standing.ts';
 
 /** The submission to count for each lab. Undefined means no submission. */
 export type Picked = ReadonlyMap<string, Submission | undefined>;
@@ -59,105 +41,13 @@ export type Picked = ReadonlyMap<string, Submission | undefined>;
  * is invalid.
  */
 export function gradesOf(course: DatedCourse, record: StudentRecord, pick?: Picked): Grades {
-  const rows = inForce(record.adjustments);
-  const entries = [...course.labs].sort((a, b) => labNumber(a.id) - labNumber(b.id));
+  const rows = inForce(inRecordedOrder(record.adjustments, course.timeZone));
+  const results = resultsInOrder(course, record, rows, pick);
+  const grade = gradeLabs(course, new Map(results.map(({ inputs, work }) => [inputs.lab, work])));
   const approvals = approvalsOf(course, rows, record.exemptions);
-  let freeDays = course.slipDays.free;
-  const prepared = entries.map(({ id }) => {
-    const exemption = record.exemptions.find(({ lab }) => lab === id);
-    const adjustment = labAdjustment(rows, id);
-    const usual = dueDatesOf(course, id, record.extensions, adjustment.forgivenDays);
-    const resits = resitsOf(course, adjustment.rows, usual.cutoff);
-    const dueDates = { ...usual, cutoff: resits[0]?.from ?? usual.cutoff };
-    const outcomeOf = (submission: Submission | undefined): { daysLate: number; work: Work } => {
-      const daysLate = submission === undefined ? 0 : daysLateOf(course, dueDates, submission);
-      return {
-        daysLate,
-        work: workOf(exemption, adjustment, submission, isPractice(course, id) ? 0 : daysLate),
-      };
-    };
-    const best = (accepted: readonly Submission[]): Submission | undefined => {
-      const options = accepted.map((submission) => ({ submission, ...outcomeOf(submission) }));
-      return bestInLab(course, id, options, { freeDays, weights: weightsOf(course, record) });
-    };
-    const { submissions = [], choice } = (adjustment.isCarried ? undefined : record.work.get(id)) ?? {};
-    const resitOf = ({ first }: Submission): Resit | undefined =>
-      resits.find((one) => isInResit(one, first.at));
-    const chosen = submissions.find(
-      ({ commits }) => choice && commits.some((commit) => commit.startsWith(choice.commit)),
-    );
-    const first = countedSubmission(
-      submissions.filter((one) => resitOf(one) === undefined),
-      dueDates.cutoff,
-      chosen && resitOf(chosen) ? undefined : choice?.commit,
-      course.counts === 'best' ? best : undefined,
-    );
-    const picked = pick?.get(id);
-    let submission = pick === undefined || (picked && resitOf(picked)) ? first.submission : picked;
-    let { daysLate, work } = outcomeOf(submission);
-    const days = chargedDays(work);
-    const worthOf = (one: Work): Rational => {
-      const { passed, counted } = labLine(course, id, one, ledgerLine(id, days, freeDays));
-      return (counted ?? (one.kind === 'exempt' ? Rational.ZERO : one.score)).plus(
-        Rational.of(passed ? 1000 : 0),
-      );
-    };
-    let resit: Resit | undefined;
-    let beforeResit = work;
-    // The better attempt counts.
-    for (const attempt of exemption === undefined ? resits : []) {
-      beforeResit = work;
-      const own = submissions.filter((one) => resitOf(one) === attempt);
-      const last = countedSubmission(own, attempt.end).submission;
-      for (const one of chosen && own.includes(chosen)
-        ? [chosen]
-        : course.counts === 'best'
-          ? own
-          : last
-            ? [last]
-            : []) {
-        const score = Rational.min(limitedScore(one, adjustment).score, Rational.of(attempt.cap ?? 100));
-        const again: Work = { kind: 'handed-in', score, days, isResit: true };
-        if (submission === undefined || worthOf(again).exceeds(worthOf(work)))
-          [submission, work, resit] = [one, again, attempt];
-      }
-    }
-    const counted = resit === undefined ? first : ({ ...first, because: 'resit' } as const);
-    freeDays = Math.max(0, freeDays - days);
-    const inputs = {
-      lab: id,
-      dueDates,
-      submissions,
-      choice,
-      counted: { ...counted, submission },
-      exemption,
-      adjustment,
-      limit:
-        exemption === undefined
-          ? submission?.first.limit && limitedScore(submission, adjustment).limit
-          : undefined,
-      resits,
-      resit,
-      beforeResit,
-      daysLate,
-      approval: approvals.get(id),
-    };
-    return { inputs, work };
-  });
-  const grade = gradeLabs(course, new Map(prepared.map(({ inputs, work }) => [inputs.lab, work])));
-  const labs = prepared.flatMap(({ inputs }): Omit<LabAssessment, 'isOpen'>[] => {
+  const labs = results.flatMap(({ inputs }) => {
     const line = grade.labs.find(({ lab }) => lab === inputs.lab);
-    if (line === undefined) return [];
-    const isEnough = line.passed && !inputs.adjustment.oralNotPassed;
-    const state = inputs.approval?.state ?? 'approved';
-    return [
-      {
-        line,
-        passed: isEnough && state === 'approved',
-        isWaiting: isEnough && state === 'waiting',
-        ...inputs,
-      },
-    ];
+    return line === undefined ? [] : [withVerdict(inputs, line, approvals.get(inputs.lab))];
   });
   const general = rows.filter(({ lab }) => lab === undefined);
   const held =
@@ -165,24 +55,88 @@ export function gradesOf(course: DatedCourse, record: StudentRecord, pick?: Pick
   return withOutlook(course, { login: record.login, labs, grade, general, held }, record.marks);
 }
 
-/** How many days late a submission is. 0 if its time is unknown. */
-export function daysLateOf(course: DatedCourse, { deadline }: DueDates, { at }: Submission): number {
-  return at === undefined ? 0 : daysLate(deadline, at, course.slipDays.graceMinutes);
+/** A lab's outcome, and what it was computed from. */
+interface LabResult {
+  readonly inputs: Omit<LabAssessment, 'line' | 'approval' | 'passed' | 'isWaiting' | 'isOpen'>;
+  readonly work: Work;
 }
 
-/** The outcome of a lab with this submission and these adjustments. */
-export function workOf(
-  exemption: Exemption | undefined,
-  adjustment: LabAdjustment,
-  submission: Submission | undefined,
-  late: number,
-): Work {
-  if (exemption !== undefined) return { kind: 'exempt' };
-  if (submission === undefined) return { kind: 'nothing', score: adjustedScore(Rational.ZERO, adjustment) };
+/** Labs are decided in order, each with the slip days that the earlier ones leave. */
+function resultsInOrder(
+  course: DatedCourse,
+  record: StudentRecord,
+  rows: readonly Adjustment[],
+  pick: Picked | undefined,
+): LabResult[] {
+  let freeDays = course.slipDays.free;
+  return course.labs
+    .toSorted((a, b) => labNumber(a.id) - labNumber(b.id))
+    .map(({ id }) => {
+      const result = resultOf(factsOf(course, record, rows, id, freeDays), pick);
+      freeDays = Math.max(0, freeDays - chargedDays(result.work));
+      return result;
+    });
+}
+
+function factsOf(
+  course: DatedCourse,
+  record: StudentRecord,
+  rows: readonly Adjustment[],
+  lab: string,
+  freeDays: number,
+): LabFacts {
+  const adjustment = labAdjustment(rows, lab);
+  const dueDates = dueDatesOf(course, lab, record.extensions, adjustment.forgivenDays);
+  const windows = windowsOf(dueDates.cutoff, resitsOf(course, adjustment.rows, dueDates.cutoff));
+  const { submissions = [], choice } = (adjustment.isCarried ? undefined : record.work.get(lab)) ?? {};
+  const exemption = record.exemptions.find((one) => one.lab === lab);
+  const weights = (): Rational => weightsOf(course, record);
+  return { course, lab, dueDates, windows, submissions, choice, exemption, adjustment, freeDays, weights };
+}
+
+/** Each window has a result, and the best one stands. */
+function resultOf(facts: LabFacts, pick: Picked | undefined): LabResult {
+  const { lab, dueDates, windows, submissions, choice, exemption, adjustment } = facts;
+  const own = firstAttemptResult(facts, windows[0]);
+  const first = pick === undefined ? own : withSubmission(facts, own, pick.get(lab));
+  const later = laterResults(facts, first);
+  const { window, counted, daysLate, work } = standingResult(facts, first, later);
+  const resits = [...new Set(windows.map(({ resit }) => resit))].filter((one) => one !== undefined);
+  const lastStart = resits.at(-1)?.from ?? dueDates.cutoff;
+  const earlier = later.filter(({ window: { end } }) => Temporal.Instant.compare(end, lastStart) <= 0);
+  const submission = exemption === undefined ? counted.submission : undefined;
+  const inputs = {
+    lab,
+    dueDates: { ...dueDates, cutoff: (window.resit === undefined ? window : first.window).end },
+    windows,
+    submissions,
+    choice,
+    counted,
+    exemption,
+    adjustment,
+    limit: submission?.first.limit && limitedScore(submission, adjustment).limit,
+    resits,
+    resit: window.resit,
+    beforeResit: standingResult(facts, first, earlier).work,
+    daysLate,
+  };
+  return { inputs, work };
+}
+
+/** A lab is passed with enough points, no failed oral exam, and its approval if it needs one. */
+function withVerdict(
+  inputs: LabResult['inputs'],
+  line: LabLine,
+  approval: Approval | undefined,
+): Omit<LabAssessment, 'isOpen'> {
+  const isEnough = line.passed && !inputs.adjustment.oralNotPassed;
+  const state = approval?.state ?? 'approved';
   return {
-    kind: 'handed-in',
-    score: limitedScore(submission, adjustment).score,
-    days: Math.max(0, late - adjustment.forgivenDays),
+    line,
+    approval,
+    passed: isEnough && state === 'approved',
+    isWaiting: isEnough && state === 'waiting',
+    ...inputs,
   };
 }
 

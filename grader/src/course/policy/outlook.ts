@@ -7,7 +7,10 @@ import { gradeLabs, isPractice, type Work } from './lab-grade.ts';
 import { Rational } from './rational.ts';
 
 /** What the work in a lab may still turn out to be. */
-export type Doubt = Readonly<Record<End, Work>>;
+export interface Doubt extends Readonly<Record<End, Work>> {
+  /** Staff recorded both a pass and a failure, and it is unknown which one stands. */
+  readonly contested?: readonly ('oral' | 'approval')[];
+}
 
 type End = 'worst' | 'best';
 type Known = Omit<Grades, keyof FinalGrade | 'labPartPassed' | 'labs'> & {
@@ -22,20 +25,23 @@ export function withOutlook(
   doubts: ReadonlyMap<string, Doubt> = new Map(),
 ): Grades {
   const awaitsExam = needsOralExam(course, known);
+  const isExamContested = [...doubts.values()].some(({ contested }) => contested?.includes('oral'));
   const outcomeAt = (end: End) => {
     const isBest = end === 'best';
     const work = new Map(known.labs.map(({ lab, line }) => [lab, doubts.get(lab)?.[end] ?? line.work]));
     const grade = doubts.size === 0 ? known.grade : gradeLabs(course, work);
     const labs = known.labs.map(({ lab, adjustment, approval: { state } = { state: 'approved' } }) => {
-      const isEnough =
-        grade.labs.some((line) => line.lab === lab && line.passed) && !adjustment.oralNotPassed;
-      return isEnough && (state === 'approved' || (state === 'waiting' && isBest));
+      const contested = doubts.get(lab)?.contested ?? [];
+      const isExamined = contested.includes('oral') ? isBest : !adjustment.oralNotPassed;
+      const isApproved =
+        contested.includes('approval') || state === 'waiting' ? isBest : state === 'approved';
+      return grade.labs.some((line) => line.lab === lab && line.passed) && isExamined && isApproved;
     });
     const isPassed =
       // Exemptions can leave no lab grade, until staff replace one with a score that is carried over.
       (grade.passed ?? isBest) &&
       (isBest || !awaitsExam) &&
-      !known.general.some(({ kind }) => kind === 'oral-not-passed') &&
+      (isExamContested ? isBest : !known.general.some(({ kind }) => kind === 'oral-not-passed')) &&
       known.labs.every(({ lab }, i) => labs[i] || isPractice(course, lab));
     return {
       labs,
@@ -57,7 +63,7 @@ export function withOutlook(
 }
 
 /** Whether the course requires an oral exam that the student hasn't passed. Labs that were carried over need none. */
-function needsOralExam(
+export function needsOralExam(
   { oralExamRequired = false }: Course,
   { general, labs }: Pick<Known, 'general' | 'labs'>,
 ): boolean {

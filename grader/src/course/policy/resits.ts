@@ -1,8 +1,8 @@
 import { Temporal } from 'temporal-polyfill';
-import { parseInstant } from '../../files/times.ts';
 import type { Adjustment } from './adjustments.ts';
 import type { DatedCourse } from './course.ts';
 import { lastInstant } from './lateness.ts';
+import { recordedAt } from './recorded-order.ts';
 import { isBy } from './submissions.ts';
 
 /** A further attempt at a lab, for code that was first pushed after `from` and by `end`. */
@@ -15,12 +15,29 @@ export interface Resit {
   readonly cap: number | undefined;
 }
 
-/** The value of a row of the kind `resit`. */
-export const RESIT_VALUE: RegExp = /^(\d{4}-\d\d-\d\dT\d\d:\d\d)(?: cap (100|\d\d?(?:\.\d+)?))?$/;
+/** What a row of the kind `resit` says. Times are local. */
+export interface ResitTerms {
+  readonly until: string;
+  readonly cap?: number | undefined;
+  readonly from?: string | undefined;
+}
+
+const TIME = String.raw`(\d{4}-\d\d-\d\dT\d\d:\d\d)`;
+const VALUE = new RegExp(String.raw`^${TIME}(?: cap (100|\d\d?(?:\.\d+)?))?(?: from ${TIME})?$`);
+
+/** Reads a value such as `2027-05-20T23:59 cap 70 from 2027-05-01T00:00`. */
+export function parseResit(value: string): ResitTerms | undefined {
+  const [, until, cap, from] = VALUE.exec(value) ?? [];
+  return until === undefined ? undefined : { until, cap: cap === undefined ? undefined : Number(cap), from };
+}
+
+export function formatResit({ until, cap, from }: ResitTerms): string {
+  return `${until}${cap === undefined ? '' : ` cap ${cap}`}${from === undefined ? '' : ` from ${from}`}`;
+}
 
 /**
- * The resits among the rows in force of one lab, in order. An attempt ends when the next one opens, and the next one also takes the
- * pushes that came too late for it. `cutoff` is the end of the first attempt.
+ * The resits among the rows in force of one lab, in the order in which they begin. Without a start of its own, a resit begins when it
+ * is recorded, or when the attempt before it ended if that is earlier. `cutoff` is the end of the first attempt.
  */
 export function resitsOf(
   { timeZone, slipDays, resits }: DatedCourse,
@@ -28,22 +45,21 @@ export function resitsOf(
   cutoff: Temporal.Instant,
 ): Resit[] {
   const found: Resit[] = [];
-  for (const row of rows.filter(({ kind }) => kind === 'resit')) {
-    const [, until = '', cap = resits?.cap] = RESIT_VALUE.exec(row.value) ?? [];
-    const opened = Temporal.Instant.from(parseInstant(row.at, timeZone).value ?? cutoff);
-    const last = found.pop();
-    const from = earlierOf(opened, last?.end ?? cutoff);
-    if (last !== undefined) found.push({ ...last, end: from });
+  for (const row of rows) {
+    const terms = row.kind === 'resit' ? parseResit(row.value) : undefined;
+    if (terms === undefined) continue;
+    const { until, cap = resits?.cap, from: start } = terms;
+    // Work in the first instant of a given start belongs to the resit.
+    const from =
+      start === undefined
+        ? Math.min(recordedAt(row, timeZone), (found.at(-1)?.end ?? cutoff).epochMilliseconds)
+        : recordedAt({ at: start }, timeZone) - 1;
     const end = lastInstant({ local: until, timeZone }, slipDays.graceMinutes);
-    found.push({ row, from, until, end, cap: cap === undefined ? undefined : Number(cap) });
+    found.push({ row, from: Temporal.Instant.fromEpochMilliseconds(from), until, end, cap });
   }
-  return found;
+  return found.sort((a, b) => Temporal.Instant.compare(a.from, b.from));
 }
 
 export function isInResit({ from, end }: Resit, at: string | undefined): boolean {
   return isBy(at, end) && !isBy(at, from);
-}
-
-function earlierOf(a: Temporal.Instant, b: Temporal.Instant): Temporal.Instant {
-  return Temporal.Instant.compare(a, b) < 0 ? a : b;
 }

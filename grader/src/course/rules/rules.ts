@@ -110,6 +110,7 @@ function resitRules({ resits }: Course): string[] {
   return [
     'Staff can give you a new attempt at a lab, with its own deadline. It accepts no late work.',
     `Only new code counts in it${resits.cap === undefined ? '' : `, for at most ${counted(resits.cap, 'point')}`}. The better of your attempts counts.`,
+    'A resit takes nothing away: you keep the result that you had when it began, and work that an earlier attempt still accepts also counts there, if that is better.',
     'The late days of your first attempt stay used.',
     'If you repeat another part of the course, the better mark counts.',
   ];

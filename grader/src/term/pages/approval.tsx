@@ -17,13 +17,13 @@ export function WaitingTable({ view, lab }: { readonly view: View; readonly lab:
     .filter(({ waiting }) => waiting.length > 0);
   return (
     <>
-      <h2 id="waiting">Waiting for approval</h2>
+      <h2 id="waiting">Open approvals</h2>
       {rows.length === 0 ? (
         <p class="soft">No one.</p>
       ) : (
         <DataTable
           id="waiting-table"
-          label="Waiting for approval"
+          label="Open approvals"
           rows={rows}
           columns={[
             {
@@ -63,7 +63,7 @@ export function WaitingCounts({ view }: { readonly view: View }) {
   });
   return (
     <>
-      <h2>Waiting for approval</h2>
+      <h2>Open approvals</h2>
       {links.length === 0 ? (
         <p class="soft">No one.</p>
       ) : (

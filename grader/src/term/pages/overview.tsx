@@ -135,7 +135,7 @@ function StudentsTable({ view }: { readonly view: View }) {
       filters={[
         { title: 'Passed', holds: ({ grades }) => grades.labPartPassed === true },
         { title: 'Not passed', holds: ({ grades }) => grades.labPartPassed === false },
-        { title: 'Undecided', holds: ({ grades }) => grades.labPartPassed === undefined },
+        { title: 'Open', holds: ({ grades }) => grades.labPartPassed === undefined },
         { title: 'Not released', holds: ({ labs }) => labs.some(({ blockers }) => blockers.length > 0) },
         {
           title: book.course.slipDays.free === 0 ? 'Days charged' : 'Extra days',
@@ -189,7 +189,7 @@ function LabCell({ entry, lab }: { readonly entry: StudentEntry; readonly lab: s
   return (
     <>
       <CurrentScore one={one} />
-      {one.assessment.isWaiting && <small class="warn"> waiting</small>}
+      {one.assessment.isWaiting && <small class="warn"> needs approval</small>}
       <LimitMark score={one.score} />
       <StillReleased score={one.score} />
     </>

@@ -96,7 +96,7 @@ export function Released({ view, release }: { readonly view: View; readonly rele
 }
 
 export function Passed({ passed }: { readonly passed: boolean | undefined }) {
-  if (passed === undefined) return <span class="soft">undecided</span>;
+  if (passed === undefined) return <span class="soft">open</span>;
   return passed ? <span class="ok verdict">passed</span> : <span class="bad verdict">not passed</span>;
 }
 

@@ -10,6 +10,7 @@ import { counted, plainText } from '../../plain-text.ts';
 import { listFindings } from '../gradebook/attention/list.ts';
 import { noGradeText } from '../gradebook/scores/ledger-text.ts';
 import { describeLimit } from '../gradebook/scores/limit-text.ts';
+import { formatOpenLabPart } from '../gradebook/scores/open-text.ts';
 import type { StudentEntry, StudentLabEntry } from '../gradebook/term.ts';
 import { AdjustmentsTable } from './adjustments.tsx';
 import { FinalParts, formatFinal } from './final-grade.tsx';
@@ -50,7 +51,14 @@ export function studentPage(view: View, entry: StudentEntry): Page {
         </p>
         <dl class="facts">
           {fact('Lab grade', grades.grade.grade?.toFixed2() ?? 'none')}
-          {fact('Lab part', <Passed passed={grades.labPartPassed} />)}
+          {fact(
+            'Lab part',
+            grades.labPartPassed === undefined ? (
+              <span class="soft">{formatOpenLabPart(view.term.book.course, grades)}</span>
+            ) : (
+              <Passed passed={grades.labPartPassed} />
+            ),
+          )}
           {free !== 0 && fact('Days left', freeDaysLeft(course, grades))}
           {fact(free === 0 ? 'Late days' : 'Extra days', grades.grade.extraDays)}
           {fact(
@@ -138,7 +146,7 @@ function fact(name: string, value: ComponentChildren) {
 
 /** `72.22 (lab part not passed)`. */
 function describeGrade({ grade: { grade }, labPartPassed }: Grades): string {
-  const passed = labPartPassed === undefined ? 'undecided' : labPartPassed ? 'passed' : 'not passed';
+  const passed = labPartPassed === undefined ? 'open' : labPartPassed ? 'passed' : 'not passed';
   return `${grade?.toFixed2() ?? 'none'} (lab part ${passed})`;
 }
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { Adjustment } from '../../../course/policy/adjustments.ts';
 import type { DatedCourse } from '../../../course/policy/course.ts';
 import { lastInstant } from '../../../course/policy/lateness.ts';
-import { RESIT_VALUE } from '../../../course/policy/resits.ts';
+import { parseResit } from '../../../course/policy/resits.ts';
 import { isBy } from '../../../course/policy/submissions.ts';
 import { addRows } from '../../../files/csv.ts';
 import { sha256 } from '../../../files/hash.ts';
@@ -107,6 +107,21 @@ export function membersOf(book: Book, name: string, lab: string | undefined): re
   return [findStudent(book, name).login];
 }
 
+function resitErrors(book: Book, login: string, { lab = '', value, at }: NewAdjustment): string[] {
+  const { until = '', from } = parseResit(value) ?? {};
+  if (until <= (from ?? parseLocalTime(at, book.course.timeZone).value ?? ''))
+    return [`the resit would end at ${until}, before it begins; give its start with --from`];
+  const { dueDates, adjustment } = studentLab(book, login, lab).assessment;
+  const errors: string[] = [];
+  if (isBy(book.now, lastInstant(dueDates.deadline, 0)))
+    errors.push(`the first attempt runs until ${dueDates.deadline.local}; open the resit after that`);
+  if (adjustment.setTo !== undefined)
+    errors.push(
+      'an adjustment fixes the score of this lab, so a resit could not change it; revoke that first',
+    );
+  return errors;
+}
+
 function validate(book: Book, given: NewAdjustment): NewAdjustment {
   const student = findStudent(book, given.login);
   const errors = adjustmentErrors(given.kind, given.lab, given.value);
@@ -115,25 +130,7 @@ function validate(book: Book, given: NewAdjustment): NewAdjustment {
   errors.push(...timeErrors(given.at));
   if (given.lab !== undefined && !book.course.labs.some(({ id }) => id === given.lab))
     errors.push(`the course has no ${given.lab}`);
-  const { value: until = '' } = parseLocalTime(
-    RESIT_VALUE.exec(given.value)?.[1] ?? '',
-    book.course.timeZone,
-  );
-  if (
-    given.kind === 'resit' &&
-    errors.length === 0 &&
-    until <= (parseLocalTime(given.at, book.course.timeZone).value ?? '')
-  )
-    errors.push(`the resit would end at ${until}, before it begins`);
-  if (given.kind === 'resit' && errors.length === 0) {
-    const { dueDates, adjustment } = studentLab(book, student.login, given.lab ?? '').assessment;
-    if (isBy(book.now, lastInstant(dueDates.deadline, 0)))
-      errors.push(`the first attempt runs until ${dueDates.deadline.local}; open the resit after that`);
-    if (adjustment.setTo !== undefined)
-      errors.push(
-        'an adjustment fixes the score of this lab, so a resit could not change it; revoke that first',
-      );
-  }
+  if (given.kind === 'resit' && errors.length === 0) errors.push(...resitErrors(book, student.login, given));
   let { value } = given;
   if (given.kind === 'revoke') {
     const ids = book.adjustments.filter(({ login }) => login === student.login).map(({ id }) => id);

@@ -1,13 +1,12 @@
 /** Rules about what staff have recorded: adjustments, extensions and releases. */
 
 import { Temporal } from 'temporal-polyfill';
-import type { Adjustment } from '../../../course/policy/adjustments.ts';
 import { plainTime } from '../../../course/policy/dates.ts';
 import { lastInstant } from '../../../course/policy/lateness.ts';
 import { isBy } from '../../../course/policy/submissions.ts';
-import { NO_REQUEST, subjectOf } from '../book/answers.ts';
-import { basisOf, isSameMatter, resultName } from '../book/basis.ts';
+import { basisOf, resultName } from '../book/basis.ts';
 import type { Book } from '../book/book.ts';
+import { conflictsOf } from '../book/conflicts.ts';
 import { ignoredPointsNotes } from '../scores/limit-text.ts';
 import { changesSince, releasedScore } from '../scores/score.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
@@ -45,21 +44,14 @@ export function outdatedPoints({ assessment, graded }: StudentLab): Found[] {
 }
 
 /** Two assistants decided the same matter, each in their own copy of the folder. */
-export function doubleDecisions({ assessment: { adjustment } }: StudentLab, { adjustments }: Book): Found[] {
-  const requestOf = (row: Adjustment): string => subjectOf(row)?.replace(/-personal$/, '') ?? NO_REQUEST;
-  return adjustment.rows.flatMap((row, index): Found[] => {
-    const { turn = Number.POSITIVE_INFINITY } = basisOf(row) ?? {};
-    const position =
-      adjustments.filter((one) => isSameMatter(one, row)).findIndex(({ id }) => id === row.id) + 1;
-    const other = adjustment.rows.slice(0, index).find((one) => {
-      const requests = new Set([one, row].map(requestOf).filter((request) => request !== NO_REQUEST));
-      // A turn is higher than all that its author knew, and counts them.
-      const isMissed = turn <= (basisOf(one)?.turn ?? 0) || (turn < position && one.by !== row.by);
-      return isMissed && isSameMatter(one, row) && requests.size < 2;
-    });
-    if (other === undefined) return [];
-    const text = `${other.by} (${other.source}) and ${row.by} (${row.source}) each recorded ${row.kind} without knowing of the other, and both count; revoke ${other.id} or ${row.id}, or confirm the grade`;
-    return [{ kind: 'double-decision', subject: [other.id, row.id].sort().join(' '), text }];
+export function doubleDecisions({ login, assessment: { lab } }: StudentLab, book: Book): Found[] {
+  return conflictsOf(book, login, lab).map(({ rows: [other, row], cause }) => {
+    const what =
+      other.kind === row.kind && cause === 'unaware'
+        ? `each recorded ${row.kind} without knowing of the other, and both count`
+        : `recorded ${other.kind} and ${row.kind}, ${cause === 'unaware' ? 'without knowing of each other' : "and their times don't tell which is later"}`;
+    const text = `${other.by} (${other.source}) and ${row.by} (${row.source}) ${what}; revoke ${other.id} or ${row.id}, or confirm the grade`;
+    return { kind: 'double-decision', subject: [other.id, row.id].sort().join(' '), text };
   });
 }
 

@@ -3,12 +3,13 @@ import { chargedDays, isPractice, type Work } from '../../../course/policy/lab-g
 import { daysLate, lastInstant } from '../../../course/policy/lateness.ts';
 import type { Doubt } from '../../../course/policy/outlook.ts';
 import { Rational } from '../../../course/policy/rational.ts';
-import { isInResit } from '../../../course/policy/resits.ts';
 import { isBy } from '../../../course/policy/submissions.ts';
 import type { Book } from '../book/book.ts';
+import { conflictsOf } from '../book/conflicts.ts';
 import { formatVersionOf, isArchive } from '../folder/folder-format.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
 import { type Finding, oncePerLab } from './finding.ts';
+import { pendingRows } from './versions.ts';
 
 /** These don't hold back a score that is released and unchanged, but may still change it. */
 const AFTER_RELEASE: readonly string[] = [
@@ -27,67 +28,101 @@ const isUnderway = oncePerLab(
 );
 
 /** What may still become of a lab with these findings. Undefined if nothing can change it. */
-export function doubtOf(
-  book: Book,
-  { assessment, work, release }: StudentLab,
-  findings: readonly Finding[],
-): Doubt | undefined {
-  const { course, now } = book;
-  const blockers = findings.filter(({ isBlocking, kind }) => isBlocking || AFTER_RELEASE.includes(kind));
-  const { lab, line, dueDates, resits, adjustment, exemption } = assessment;
-  if (exemption !== undefined || (adjustment.isCarried && blockers.length === 0)) return undefined;
-  const { graceMinutes } = course.slipDays;
-  const isDue = !isBy(now, lastInstant(dueDates.deadline, graceMinutes));
-  const isRunning = blockers.some(({ kind }) => kind === 'running-attempt');
-  const isEmpty = line.work.kind === 'nothing';
-  const isMarkedByHand = adjustment.rows.some(({ kind }) => kind === 'points');
-  const canSubmit =
-    (isRunning && !isDue) ||
-    (release === undefined &&
-      (isBy(now, dueDates.cutoff)
-        ? !isDue || isEmpty
-        : isEmpty && !isMarkedByHand && !isUnderway(book, lab)));
-  const isAboutResit = ({ kind, key }: Finding): boolean =>
-    kind === 'running-attempt' ||
-    (kind === 'not-graded' &&
-      work.ungraded.every(
-        (row) => !key.endsWith(row.commit) || resits.some((one) => isInResit(one, row.submittedAt)),
-      ));
-  if (!canSubmit && blockers.length === 0) return undefined;
-  if (!canSubmit && resits.length > 0 && blockers.every(isAboutResit)) {
-    const days = chargedDays(line.work);
-    const score = Rational.max(
-      Rational.of(Math.max(...resits.map(({ cap = 100 }) => cap))),
-      scoreAfterDays(assessment),
-    );
-    return {
-      // A later push replaces an earlier one of the same resit.
-      worst: course.counts === 'best' ? line.work : assessment.beforeResit,
-      best:
-        line.passed && score.equals(scoreAfterDays(assessment))
-          ? line.work
-          : { kind: 'handed-in', score, days, isResit: true },
-    };
-  }
-  const end = canSubmit
-    ? [dueDates.cutoff.toString()]
-    : work.pushes.map(({ submittedAt = dueDates.cutoff.toString() }) => submittedAt);
-  const days = isPractice(course, lab) ? [] : end.map((at) => daysLate(dueDates.deadline, at, graceMinutes));
-  const worst: Work = {
-    kind: 'handed-in',
-    score: Rational.ZERO,
-    days: Math.max(chargedDays(line.work), ...days),
+export function doubtOf(book: Book, one: StudentLab, findings: readonly Finding[]): Doubt | undefined {
+  const { adjustment, exemption } = one.assessment;
+  const open = findings.filter(({ isBlocking, kind }) => isBlocking || AFTER_RELEASE.includes(kind));
+  if (exemption !== undefined || (adjustment.isCarried && open.length === 0)) return undefined;
+  if (canSubmit(book, one, open))
+    return anyResult(book, one, open, [one.assessment.dueDates.cutoff.toString()]);
+  if (open.length === 0) return undefined;
+  if (isOnlyResitOpen(book, one, open)) return anyResitResult(book, one.assessment);
+  const times = one.work.pushes.map(
+    ({ submittedAt }) => submittedAt ?? one.assessment.dueDates.cutoff.toString(),
+  );
+  return anyResult(book, one, open, times);
+}
+
+/** Work can arrive until the deadline, and a first submission until the attempt ends. After a release, that takes an extension. */
+function canSubmit(book: Book, { assessment, release }: StudentLab, open: readonly Finding[]): boolean {
+  const { dueDates, line } = assessment;
+  const isBeforeDeadline = isBy(book.now, lastInstant(dueDates.deadline, book.course.slipDays.graceMinutes));
+  if (isBeforeDeadline && open.some(({ kind }) => kind === 'running-attempt')) return true;
+  if (release !== undefined) return false;
+  if (isBy(book.now, dueDates.cutoff)) return isBeforeDeadline || line.work.kind === 'nothing';
+  return isUncollected(book, assessment);
+}
+
+/** Work may exist in a lab that was neither collected nor marked by hand. */
+function isUncollected(book: Book, { lab, line, adjustment }: LabAssessment): boolean {
+  return (
+    line.work.kind === 'nothing' &&
+    !adjustment.rows.some(({ kind }) => kind === 'points') &&
+    !isUnderway(book, lab)
+  );
+}
+
+/** Whether the result from before any resit is settled, and only later work is missing. */
+function isOnlyResitOpen(
+  { course }: Book,
+  { assessment, work }: StudentLab,
+  open: readonly Finding[],
+): boolean {
+  return (
+    assessment.resits.length > 0 &&
+    open.every(isAboutMoreWork) &&
+    pendingRows(course, assessment, work).every(
+      ({ submittedAt: at }) => at !== undefined && !isBy(at, assessment.windows[0].end),
+    )
+  );
+}
+
+function isAboutMoreWork({ kind }: Finding): boolean {
+  return kind === 'not-graded' || kind === 'running-attempt';
+}
+
+/** A resit keeps the earlier result, and gives at most the highest cap of the windows that follow. */
+function anyResitResult({ course }: Book, assessment: LabAssessment): Doubt {
+  const { line, windows, beforeResit } = assessment;
+  const current = scoreAfterDays(assessment);
+  const cap = Math.max(...windows.slice(1).map(({ resit }) => resit?.cap ?? 100));
+  const score = Rational.max(Rational.of(cap), current);
+  return {
+    // A later push replaces an earlier one of the same resit.
+    worst: course.counts === 'best' ? line.work : beforeResit,
+    best:
+      line.passed && score.equals(current)
+        ? line.work
+        : {
+            kind: 'handed-in',
+            score,
+            days: Math.min(chargedDays(line.work), chargedDays(beforeResit)),
+            isResit: true,
+          },
   };
+}
+
+/** Anything from no points at the latest of `times` to all points on time. */
+function anyResult(book: Book, one: StudentLab, open: readonly Finding[], times: readonly string[]): Doubt {
+  const { course } = book;
+  const { lab, line, dueDates } = one.assessment;
+  const late = isPractice(course, lab)
+    ? []
+    : times.map((at) => daysLate(dueDates.deadline, at, course.slipDays.graceMinutes));
+  const days = Math.max(chargedDays(line.work), ...late);
   // Where the best submission counts, another one takes nothing away.
   const isKept =
-    course.counts === 'best' &&
-    line.ledger.days === 0 &&
-    line.passed &&
-    blockers.every(({ kind }) => kind === 'not-graded' || kind === 'running-attempt');
+    course.counts === 'best' && line.ledger.days === 0 && line.passed && open.every(isAboutMoreWork);
+  const worst: Work =
+    isKept && line.work.kind === 'handed-in'
+      ? { ...line.work, days, isResit: true }
+      : { kind: 'handed-in', score: Rational.ZERO, days };
+  const conflicts = open.some(({ kind }) => kind === 'double-decision')
+    ? conflictsOf(book, one.login, lab)
+    : [];
   return {
-    worst:
-      isKept && line.work.kind === 'handed-in' ? { ...line.work, days: worst.days, isResit: true } : worst,
+    worst,
     best: { kind: 'handed-in', score: Rational.of(100), days: 0 },
+    contested: conflicts.flatMap(({ verdict }) => verdict ?? []),
   };
 }
 

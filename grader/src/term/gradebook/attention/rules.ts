@@ -14,6 +14,7 @@ import {
   runningAttempts,
   vanishedScores,
 } from './decisions.ts';
+import { costlyFavors } from './favors.ts';
 import { CATEGORIES, type Category, type Finding, type Found } from './finding.ts';
 import { harmfulSubmissions, lateFailures } from './lateness.ts';
 import { changedGroups, changedLogins } from './renames.ts';
@@ -68,6 +69,7 @@ const RULES: readonly Rule[] = [
   { category: 'identical', find: identicalCode, evenIfExempt: true },
   { category: 'similar', find: similarCode, evenIfExempt: true },
   { category: 'anomaly', find: harmfulSubmissions },
+  { category: 'anomaly', find: costlyFavors },
   { category: 'regrade', find: openRequests, evenIfExempt: true },
 ];
 

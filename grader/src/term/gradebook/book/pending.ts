@@ -1,11 +1,18 @@
 import type { Temporal } from 'temporal-polyfill';
+import { labAdjustment, notRevoked } from '../../../course/policy/adjustments.ts';
 import type { DatedCourse } from '../../../course/policy/course.ts';
-import { gradesOf, type LabAssessment } from '../../../course/policy/grades.ts';
+import { decisiveFavors } from '../../../course/policy/favors.ts';
+import {
+  dueDatesOf,
+  gradesOf,
+  type LabAssessment,
+  type StudentRecord,
+} from '../../../course/policy/grades.ts';
 import { isPractice } from '../../../course/policy/lab-grade.ts';
 import { canFailByDays } from '../../../course/policy/late-rule.ts';
 import { daysLate, lastInstant } from '../../../course/policy/lateness.ts';
-import { isInResit } from '../../../course/policy/resits.ts';
 import { isBy } from '../../../course/policy/submissions.ts';
+import { contenders } from '../../../course/policy/windows.ts';
 import { sameName } from '../../names.ts';
 import { folderKey, type SubmissionRow } from '../tables/submissions.ts';
 import { readBook } from './book.ts';
@@ -21,7 +28,8 @@ export function rowsThatCount(folder: string, course: DatedCourse): ReadonlySet<
   for (const { login } of book.students) {
     // Until all labs are graded, only an upper bound of the days used is known.
     let maxDaysUsed = 0;
-    for (const own of gradesOf(course, book.recordOf(login)).labs) {
+    const record = book.recordOf(login);
+    for (const own of gradesOf(course, record).labs) {
       const work = book.workOf(login).find(({ lab }) => lab === own.lab);
       if (work === undefined) continue;
       const { lab, owner, pushes, ungraded } = work;
@@ -33,11 +41,16 @@ export function rowsThatCount(folder: string, course: DatedCourse): ReadonlySet<
           pushes.filter((row) => (row.commit || folderKey(row.repository)).startsWith(commit)),
         );
       const last = [cutoff, due].flatMap((end) => pushes.findLast((row) => isBy(row.submittedAt, end)) ?? []);
-      const again = own.resits.flatMap((resit) =>
-        pushes.filter((row) => isInResit(resit, row.submittedAt)).slice(course.counts === 'best' ? 0 : -1),
+      const again =
+        own.resits.length === 0 ? [] : own.windows.flatMap((window) => contenders(course, window, pushes));
+      const unfavored = cutoffsWithoutFavors(course, record, lab).flatMap(
+        (end) => pushes.findLast((row) => isBy(row.submittedAt, end)) ?? [],
       );
       const needed = new Set(
-        [...last, ...chosen, ...again].flatMap((row) => [row, ...possibleOrigins(row, pushes, due)]),
+        [...last, ...chosen, ...again, ...unfavored].flatMap((row) => [
+          row,
+          ...possibleOrigins(row, pushes, due),
+        ]),
       );
       const maxDays = maxChargedDays(course, own, [...last, ...chosen]);
       maxDaysUsed += maxDays;
@@ -51,6 +64,17 @@ export function rowsThatCount(folder: string, course: DatedCourse): ReadonlySet<
     }
   }
   return sources;
+}
+
+/** The push that would count without a favor shows whether the favor hurts. */
+function cutoffsWithoutFavors(course: DatedCourse, record: StudentRecord, lab: string): Temporal.Instant[] {
+  return decisiveFavors(course, record)
+    .filter((favor) => favor.lab === lab)
+    .map(({ without }) => {
+      const { extensions, adjustments } = without();
+      return dueDatesOf(course, lab, extensions, labAdjustment(notRevoked(adjustments), lab).forgivenDays)
+        .cutoff;
+    });
 }
 
 function maxChargedDays(course: DatedCourse, own: LabAssessment, rows: readonly SubmissionRow[]): number {

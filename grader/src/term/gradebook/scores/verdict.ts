@@ -5,7 +5,7 @@ import type { ReleasedApproval, Verdict } from '../tables/releases.ts';
 export const VERDICT_TEXTS: Readonly<Record<Verdict | 'open', string>> = {
   open: 'open',
   passed: 'passed',
-  waiting: 'waiting for approval',
+  waiting: 'open, needs approval',
   'too-few-points': 'not passed',
   'out-of-days': 'not passed (too many late days)',
   'not-approved': 'not passed (not approved)',

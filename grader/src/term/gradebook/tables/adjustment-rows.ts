@@ -3,7 +3,8 @@ import {
   type Adjustment,
   type AdjustmentKind,
 } from '../../../course/policy/adjustments.ts';
-import { RESIT_VALUE } from '../../../course/policy/resits.ts';
+import { inRecordedOrder } from '../../../course/policy/recorded-order.ts';
+import { parseResit } from '../../../course/policy/resits.ts';
 import type { Table, ValidationErrors } from '../../../files/csv.ts';
 import { isOldOralImport } from '../../../files/formats/gradebook.ts';
 import { parseDecimal, parseWholeNumber } from '../../../files/numbers.ts';
@@ -53,11 +54,17 @@ export function readAdjustments(table: Table, known: KnownNames, errors: Validat
     if (target === undefined) errors.push(`${row.source}: revokes ${row.value}, which does not exist`);
     else if (target.login !== row.login)
       errors.push(`${row.source}: revokes ${row.value}, which is about ${target.login}`);
-    else if (rows.indexOf(target) >= rows.indexOf(row)) {
-      errors.push(`${row.source}: revokes ${row.value}, which is not an earlier row`);
-    }
+    else if (revokesItself(row, byId))
+      errors.push(`${row.source}: revokes ${row.value}, which leads back to this row; delete one of them`);
   }
-  return [...byId.values()];
+  return [...inRecordedOrder([...byId.values()], known.course.timeZone)];
+}
+
+function revokesItself(row: Adjustment, byId: ReadonlyMap<string, Adjustment>): boolean {
+  const seen = new Set<string>();
+  for (let one = byId.get(row.value); one?.kind === 'revoke' && !seen.has(one.id); one = byId.get(one.value))
+    seen.add(one.id);
+  return seen.has(row.id);
 }
 
 /** Whether a merge has repeated a row that a command recorded. Only these rows have a tag in their id. */
@@ -121,14 +128,15 @@ export function adjustmentErrors(kind: AdjustmentKind, lab: string | undefined, 
         ...(isNumberFrom(0) ? [] : [`carried-over must have a score from 0 to 100, not ${given}`]),
       ];
     case 'resit': {
-      const until = RESIT_VALUE.exec(value)?.[1] ?? '';
-      const isValid = parseDateOrTime(until).value !== undefined;
+      const { until = '', from = until } = parseResit(value) ?? {};
+      const isValid =
+        from <= until && [from, until].every((time) => parseDateOrTime(time).value !== undefined);
       return [
         ...labErrors,
         ...(isValid
           ? []
           : [
-              `resit must have a local time and may have a cap, such as "2027-05-20T23:59 cap 70", not ${given}`,
+              `resit must have a local time and may have a cap and an earlier start, such as "2027-05-20T23:59 cap 70 from 2027-05-01T00:00", not ${given}`,
             ]),
       ];
     }

@@ -1,9 +1,8 @@
-/** Oral exams and approvals. An attempt is a row of `adjustments.csv`, followed by rows with its texts and marks. */
+/** Oral exams and approvals. An attempt is a row of `adjustments.csv`, with further rows for its texts and marks. */
 import * as z from 'zod';
 import {
   type Adjustment,
   type AdjustmentKind,
-  byDay,
   inForce,
   notRevoked,
 } from '../../../course/policy/adjustments.ts';
@@ -46,46 +45,51 @@ export function parseMarks(text: string): Marks | undefined {
 
 /** The attempts that are not revoked, in order. */
 export function attemptsIn(adjustments: readonly Adjustment[]): Attempt[] {
-  return notRevoked(adjustments).flatMap(
-    ({ kind, value, reason, id, login, lab, by, at }, index, rows): Attempt[] => {
-      const outcome = OUTCOMES[kind];
-      if (outcome === undefined) return [];
-      const isOral = kind.startsWith('oral-');
-      const next = rows.slice(index + 1, index + 3);
-      const end = next.findIndex((row) => row.kind in OUTCOMES);
-      const following = next
-        .slice(0, end < 0 ? undefined : end)
-        .filter((row) => row.login === login && row.lab === lab && row.at === at);
-      const attached = (wanted: AdjustmentKind): Adjustment | undefined =>
-        following.find((row) => row.kind === wanted);
-      const [note = '', comment = ''] = isOral
-        ? [reason, attached('comment')?.reason]
-        : [attached('note')?.reason, reason];
-      return [
-        {
-          id,
-          login,
-          lab,
-          by,
-          at,
-          isOral,
-          outcome,
-          commits: value,
-          marks: parseMarks(attached('marks')?.value ?? '') ?? [],
-          note,
-          comment,
-        },
-      ];
-    },
+  return notRevoked(adjustments).flatMap((row, _, rows): Attempt[] => {
+    const { kind, value, reason, id, login, lab, by, at } = row;
+    const outcome = OUTCOMES[kind];
+    if (outcome === undefined) return [];
+    const isOral = kind.startsWith('oral-');
+    const details = detailsOf(row, rows);
+    const attached = (wanted: AdjustmentKind): Adjustment | undefined =>
+      details.find((one) => one.kind === wanted);
+    const [note = '', comment = ''] = isOral
+      ? [reason, attached('comment')?.reason]
+      : [attached('note')?.reason, reason];
+    return [
+      {
+        id,
+        login,
+        lab,
+        by,
+        at,
+        isOral,
+        outcome,
+        commits: value,
+        marks: parseMarks(attached('marks')?.value ?? '') ?? [],
+        note,
+        comment,
+      },
+    ];
+  });
+}
+
+/** The rows that were recorded together with an attempt. If several attempts were, each has those that follow it by id. */
+function detailsOf(attempt: Adjustment, rows: readonly Adjustment[]): readonly Adjustment[] {
+  const together = rows.filter(
+    (row) => row.login === attempt.login && row.lab === attempt.lab && row.at === attempt.at,
   );
+  if (together.every((row) => row === attempt || !(row.kind in OUTCOMES))) return together;
+  const own = together.filter(({ by }) => by === attempt.by);
+  const next = own.slice(own.indexOf(attempt) + 1);
+  const end = next.findIndex((row) => row.kind in OUTCOMES);
+  return end < 0 ? next : next.slice(0, end);
 }
 
 /** The oral exam that decides, among the rows of one student: a failure that stands, a pass, or else an absence. */
 export function decisiveExam(rows: readonly Adjustment[]): Attempt | undefined {
   const standing = new Set(inForce(rows).map(({ id }) => id));
-  const exams = attemptsIn(rows)
-    .filter(({ id, isOral }) => isOral && standing.has(id))
-    .sort(byDay);
+  const exams = attemptsIn(rows).filter(({ id, isOral }) => isOral && standing.has(id));
   const last = (wanted: Outcome): Attempt | undefined => exams.findLast(({ outcome }) => outcome === wanted);
   return last('failed') ?? last('passed') ?? last('absent');
 }

@@ -98,8 +98,9 @@ export function readReleases(folder: string, course: Course, errors: ValidationE
     .sort(inOrder);
 }
 
-/** Releases without a number are the oldest, and keep the order of the file. */
+/** By number, and then by time. Releases without a number are the oldest. Those of the same second keep the order of the file. */
 function inOrder(a: Release, b: Release): number {
-  if (a.sequence !== b.sequence) return (a.sequence ?? 0) - (b.sequence ?? 0);
-  return a.sequence === undefined ? 0 : Date.parse(a.at) - Date.parse(b.at);
+  const order = (a.sequence ?? 0) - (b.sequence ?? 0) || Date.parse(a.at) - Date.parse(b.at);
+  if (order !== 0 || a.sequence === undefined) return order;
+  return JSON.stringify(a) < JSON.stringify(b) ? -1 : 1;
 }

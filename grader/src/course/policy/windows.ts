@@ -1,0 +1,47 @@
+/** Attempts are time windows. They can overlap, so that a resit takes nothing away from an attempt that still runs. */
+import { Temporal } from 'temporal-polyfill';
+import type { Course } from './course.ts';
+import type { Resit } from './resits.ts';
+import { isBy } from './submissions.ts';
+
+/** A time in which work is accepted. Each window has one result, and the best of them stands. */
+export interface Window {
+  /** Undefined in the first attempt, which has no start. */
+  readonly resit: Resit | undefined;
+  readonly end: Temporal.Instant;
+}
+
+/** The first one is the first attempt until any resit begins. */
+export type Windows = readonly [Window, ...Window[]];
+
+/** One window for each attempt. A result is kept when a resit begins, so an attempt that runs then has another window that ends there. */
+export function windowsOf(cutoff: Temporal.Instant, resits: readonly Resit[]): Windows {
+  const whole: Window = { resit: undefined, end: cutoff };
+  if (resits.length === 0) return [whole];
+  const [first = whole, ...others] = [whole, ...resits.map((resit) => ({ resit, end: resit.end }))].flatMap(
+    (attempt, index) => [
+      ...resits
+        .slice(index)
+        .filter(({ from }) => Temporal.Instant.compare(from, attempt.end) < 0)
+        .map(({ from }) => ({ resit: attempt.resit, end: from })),
+      attempt,
+    ],
+  );
+  return [first, ...others];
+}
+
+/** Work belongs to each window that contains its time. */
+export function isInWindow({ resit, end }: Window, at: string | undefined): boolean {
+  return isBy(at, end) && (resit === undefined || !isBy(at, resit.from));
+}
+
+/** The pushes that can be the result of a window: the last one, or all where the best one counts. `pushes` are oldest first. */
+export function contenders<T extends { readonly submittedAt?: string | undefined }>(
+  { counts }: Course,
+  window: Window,
+  pushes: readonly T[],
+): T[] {
+  return pushes
+    .filter(({ submittedAt }) => isInWindow(window, submittedAt))
+    .slice(counts === 'best' ? 0 : -1);
+}

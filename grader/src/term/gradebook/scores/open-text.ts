@@ -1,0 +1,16 @@
+import type { Course } from '../../../course/policy/course.ts';
+import type { Grades } from '../../../course/policy/grades.ts';
+import { isPractice } from '../../../course/policy/lab-grade.ts';
+import { labNumber } from '../../../course/policy/lab-id.ts';
+import { needsOralExam } from '../../../course/policy/outlook.ts';
+
+/** Such as `open (needs the approval of Lab 2, the oral exam)`, for a lab part that is open. */
+export function formatOpenLabPart(course: Course, grades: Grades): string {
+  const missing = [
+    ...grades.labs
+      .filter(({ lab, isOpen }) => isOpen && !isPractice(course, lab))
+      .map(({ lab, isWaiting }) => `the ${isWaiting ? 'approval' : 'result'} of Lab ${labNumber(lab)}`),
+    ...(needsOralExam(course, grades) ? ['the oral exam'] : []),
+  ];
+  return missing.length === 0 ? 'open' : `open (needs ${missing.join(', ')})`;
+}
