@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { inRecordedOrder } from '../../src/course/policy/recorded-order.ts';
 import { attemptsIn, decisiveExam } from '../../src/term/gradebook/tables/attempts.ts';
 
 const rowsOf = (...rows) =>
@@ -13,7 +14,7 @@ it.each([
   ['failed', ['oral-not-passed', '01', 'lab3'], ['oral-passed', '01', 'lab4']],
   ['passed', ['oral-passed', '01'], ['oral-absent', '10']],
 ])('the exam is %s after %j and %j', (outcome, ...rows) => {
-  expect(decisiveExam(rowsOf(...rows)).outcome).toBe(outcome);
+  expect(decisiveExam(inRecordedOrder(rowsOf(...rows), 'Europe/Oslo')).outcome).toBe(outcome);
 });
 
 it('a comment belongs to the attempt just before it', () => {

@@ -93,7 +93,7 @@ export const AUTUMN: ExampleTerm = {
       work: [100, 100, 100, [pushed(100, '2022-01-03T00:00+01:00')], 100],
       scores: [100, 100, 100, undefined, 100],
       failed: [4],
-      grades: { extraDays: '0', labGrade: '75.00', finalGrade: '87.50', letter: 'F' },
+      grades: { extraDays: '0', labGrade: '75.00', labPart: 'not passed', finalGrade: '87.50', letter: 'F' },
     },
     // A safe 70 beats a limited 95. Lab 5: 60 − 10 % = 54. 20 + 14 + 25 + 18.9 = 77.9; 38.95 + 50.
     ida: {
@@ -106,7 +106,7 @@ export const AUTUMN: ExampleTerm = {
       ],
       scores: [100, 100, 70, 100, 54],
       failed: [5],
-      grades: { labGrade: '77.90', finalGrade: '88.95', letter: 'F' },
+      grades: { labGrade: '77.90', labPart: 'not passed', finalGrade: '88.95', letter: 'F' },
     },
     // Day 3 after an extension. 75 + 17.5 = 92.5; 46.25 + 20 + 14.7 = 80.95, but the exam is not passed.
     jon: {

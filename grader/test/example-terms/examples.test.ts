@@ -16,6 +16,9 @@ import { POINTS } from './points.ts';
 const table = (...path: string[]) =>
   parse<Record<string, string>>(readFileSync(join(...path)), { bom: true, columns: true });
 
+/** A lab grade that would pass in each of these terms, although the lab part isn't passed. */
+const hidesFailure = ({ labGrade, labPart = 'passed' }) => labPart !== 'passed' && Number(labGrade) > 60;
+
 describe.each([POINTS, APPROVAL, AUTUMN])('a term under the policy $policy', (term) => {
   const students = Object.entries(term.students);
   const labs = students.flatMap(([login, { scores, failed, waiting }]) =>
@@ -35,7 +38,7 @@ describe.each([POINTS, APPROVAL, AUTUMN])('a term under the policy $policy', (te
       exported === undefined ? [] : `id-${login}, Lab ${lab}: ${exported}`,
     ),
     ...students.flatMap(([login, { grades }]) =>
-      grades.labGrade ? `id-${login}, Lab grade: ${Number(grades.labGrade)}` : [],
+      grades.labGrade && !hidesFailure(grades) ? `id-${login}, Lab grade: ${Number(grades.labGrade)}` : [],
     ),
   ].sort();
   const cellsOf = (rows: Record<string, string>[], id: string) =>
@@ -120,7 +123,7 @@ describe.each([POINTS, APPROVAL, AUTUMN])('a term under the policy $policy', (te
       const [row = '', points] = new RegExp(`^\\| Lab ${lab} \\| ([\\d.]*).*`, 'm').exec(scores) ?? [];
       expect(points, who).toBe(typeof score === 'number' ? String(score) : '');
       expect(new RegExp(`^Not passed:.*Lab ${lab}`, 'm').test(scores), who).toBe(verdict === 'not passed');
-      if (verdict === 'open') expect(row, who).toContain('waiting');
+      if (verdict === 'open') expect(row, who).toContain('open, needs approval');
       const isInGroup = term.files['groups.csv']?.includes(`lab${lab},north,${login}`);
       if (isInGroup || typeof score !== 'number') continue;
       const page = pages.get(`lab${lab}.md`) ?? '';

@@ -11,14 +11,7 @@ import { withOutlook } from './outlook.ts';
 import { Rational } from './rational.ts';
 import { inRecordedOrder } from './recorded-order.ts';
 import { resitsOf } from './resits.ts';
-import {
-  firstAttemptResult,
-  type LabFacts,
-  laterResults,
-  standingResult,
-  withSubmission,
-} from './standing.ts';
-import type { Submission } from './submissions.ts';
+import { firstAttemptResult, type LabFacts, laterResults, type Picked, standingResult } from './standing.ts';
 import { windowsOf } from './windows.ts';
 
 export type {
@@ -31,10 +24,7 @@ export type {
   StudentRecord,
 } from './assessment.ts';
 export { daysLateOf, dueDatesOf } from './due-dates.ts';
-export { workOf } from './standing.ts';
-
-/** The submission to count for each lab. Undefined means no submission. */
-export type Picked = ReadonlyMap<string, Submission | undefined>;
+export { type Picked, workOf } from './standing.ts';
 
 /**
  * Computes the grades of one student, with the submissions in `pick` if it is given. Throws `RangeError` if a choice by staff
@@ -97,8 +87,7 @@ function factsOf(
 /** Each window has a result, and the best one stands. */
 function resultOf(facts: LabFacts, pick: Picked | undefined): LabResult {
   const { lab, dueDates, windows, submissions, choice, exemption, adjustment } = facts;
-  const own = firstAttemptResult(facts, windows[0]);
-  const first = pick === undefined ? own : withSubmission(facts, own, pick.get(lab));
+  const first = firstAttemptResult(facts, windows[0], pick);
   const later = laterResults(facts, first);
   const { window, counted, daysLate, work } = standingResult(facts, first, later);
   const resits = [...new Set(windows.map(({ resit }) => resit))].filter((one) => one !== undefined);

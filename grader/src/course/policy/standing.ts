@@ -11,6 +11,9 @@ import { Rational } from './rational.ts';
 import { type Counted, countedSubmission, isBy, type Submission } from './submissions.ts';
 import { isInWindow, type Window, type Windows } from './windows.ts';
 
+/** The submission to count for each lab. Undefined means no submission. */
+export type Picked = ReadonlyMap<string, Submission | undefined>;
+
 /** What decides one lab of one student. */
 export interface LabFacts {
   readonly course: DatedCourse;
@@ -35,8 +38,18 @@ export interface WindowResult {
   readonly work: Work;
 }
 
-/** The result of the first attempt by the end of `window`: the submission that staff chose, or else the last or the best one. */
-export function firstAttemptResult(facts: LabFacts, window: Window): WindowResult {
+/** The result of the first attempt by the end of `window`. `pick` replaces its submission, unless that competes in a later window anyway. */
+export function firstAttemptResult(facts: LabFacts, window: Window, pick?: Picked): WindowResult {
+  const own = countedInFirstAttempt(facts, window);
+  const picked = pick?.get(facts.lab);
+  const isReplaced = pick !== undefined && !(picked && isForOtherWindow(facts, window, picked));
+  const counted = isReplaced ? { ...own, submission: picked } : own;
+  const { daysLate, work } = outcomeOf(facts, counted.submission);
+  return { window, counted, daysLate, work };
+}
+
+/** The submission that staff chose, or else the last or the best one. */
+function countedInFirstAttempt(facts: LabFacts, window: Window): Counted {
   const { course, lab, submissions, choice, freeDays } = facts;
   const best = (accepted: readonly Submission[]): Submission | undefined => {
     const options = accepted.map((submission) => ({ submission, work: outcomeOf(facts, submission).work }));
@@ -44,25 +57,12 @@ export function firstAttemptResult(facts: LabFacts, window: Window): WindowResul
   };
   const isOwn = (one: Submission): boolean => !isForOtherWindow(facts, window, one);
   const chosen = chosenSubmission(facts);
-  const counted = countedSubmission(
+  return countedSubmission(
     submissions.filter(isOwn),
     window.end,
     chosen === undefined || isOwn(chosen) ? choice?.commit : undefined,
     course.counts === 'best' ? best : undefined,
   );
-  const { daysLate, work } = outcomeOf(facts, counted.submission);
-  return { window, counted, daysLate, work };
-}
-
-/** What a result of the first attempt would be with another submission. Work of later windows competes anyway. */
-export function withSubmission(
-  facts: LabFacts,
-  result: WindowResult,
-  submission: Submission | undefined,
-): WindowResult {
-  if (submission !== undefined && isForOtherWindow(facts, result.window, submission)) return result;
-  const { daysLate, work } = outcomeOf(facts, submission);
-  return { window: result.window, counted: { ...result.counted, submission }, daysLate, work };
 }
 
 /** The results of the windows after the first one. A resit has a cap, and the late days of the first attempt stay used. */

@@ -2,6 +2,7 @@
 
 import { commandLine } from '../../../course/command-line.ts';
 import type { DatedCourse } from '../../../course/policy/course.ts';
+import { unboundedGrade } from '../../../course/policy/favors.ts';
 import {
   daysLateOf,
   type Grades,
@@ -96,9 +97,9 @@ export function harmfulSubmissions(one: StudentLab, book: Book): Found[] {
 function isWorse(actual: Grades, other: Grades, lab: string): boolean {
   const points = ({ labs }: Grades): Rational =>
     Rational.sum(labs.flatMap((one) => (one.lab === lab ? (scoreOf(one) ?? []) : [])));
-  // Early in the term, both grades can be at their minimum of 0.
-  const unbounded = ({ grade }: Grades): Rational => (grade.mean ?? Rational.ZERO).minus(grade.slipCost);
   // A later lab can fail for lack of the free days that this one uses.
   const failsLab = other.labs.some(({ line }, index) => line.passed && !actual.labs[index]?.line.passed);
-  return failsLab || points(other).exceeds(points(actual)) || unbounded(other).exceeds(unbounded(actual));
+  return (
+    failsLab || points(other).exceeds(points(actual)) || unboundedGrade(other).exceeds(unboundedGrade(actual))
+  );
 }

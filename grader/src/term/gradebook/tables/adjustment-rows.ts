@@ -9,6 +9,7 @@ import type { Table, ValidationErrors } from '../../../files/csv.ts';
 import { isOldOralImport } from '../../../files/formats/gradebook.ts';
 import { parseDecimal, parseWholeNumber } from '../../../files/numbers.ts';
 import { parseDateOrTime } from '../../../files/times.ts';
+import { byLogin } from '../../lookup.ts';
 import { parseMarks } from './attempts.ts';
 import { hasColumns, type KnownNames, parseLab, parseStudent } from './rows.ts';
 
@@ -57,7 +58,18 @@ export function readAdjustments(table: Table, known: KnownNames, errors: Validat
     else if (revokesItself(row, byId))
       errors.push(`${row.source}: revokes ${row.value}, which leads back to this row; delete one of them`);
   }
-  return [...inRecordedOrder([...byId.values()], known.course.timeZone)];
+  return orderedForEachStudent([...byId.values()], known.course.timeZone);
+}
+
+/** Each student's rows take each other's places, so lists of the whole class still follow the file. */
+function orderedForEachStudent(rows: readonly Adjustment[], timeZone: string): Adjustment[] {
+  const rowsOf = byLogin(inRecordedOrder(rows, timeZone));
+  const taken = new Map<string, number>();
+  return rows.map((row) => {
+    const index = taken.get(row.login) ?? 0;
+    taken.set(row.login, index + 1);
+    return rowsOf(row.login)[index] ?? row;
+  });
 }
 
 function revokesItself(row: Adjustment, byId: ReadonlyMap<string, Adjustment>): boolean {

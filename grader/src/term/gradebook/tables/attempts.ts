@@ -86,7 +86,7 @@ function detailsOf(attempt: Adjustment, rows: readonly Adjustment[]): readonly A
   return end < 0 ? next : next.slice(0, end);
 }
 
-/** The oral exam that decides, among the rows of one student: a failure that stands, a pass, or else an absence. */
+/** The oral exam that decides, among one student's rows in recorded order: a failure that stands, a pass, or else an absence. */
 export function decisiveExam(rows: readonly Adjustment[]): Attempt | undefined {
   const standing = new Set(inForce(rows).map(({ id }) => id));
   const exams = attemptsIn(rows).filter(({ id, isOral }) => isOral && standing.has(id));
