@@ -32,8 +32,16 @@ describe('under any policy, a favor', () => {
       points: length % 40,
       'late-registration': length % 4,
     };
+    // A further resit is recorded after the others, but can begin before them.
+    const isFurther = kind === 'resit' && record.adjustments.some((row) => row.kind === kind);
+    if (isFurther) values.resit += ` from ${after(start)}`;
     const id = `a${record.adjustments.length}`;
-    const row = adjustment(kind, { id, lab, value: String(values[kind] ?? ''), at: oslo(after(start)) });
+    const row = adjustment(kind, {
+      id,
+      lab,
+      value: String(values[kind] ?? ''),
+      at: oslo(after(isFurther ? 300 : start)),
+    });
     return { ...record, adjustments: [...record.adjustments, row] };
   }
 

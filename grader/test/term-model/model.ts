@@ -149,6 +149,28 @@ export function hasStrayWork(student: Student, lab: LabId): boolean {
   return isLost || hasMoved || (isUntouched && (hasCopy || otherBranch !== undefined));
 }
 
+/** Without one of the favors, another submission would count, and the student would be better off. */
+function isHurtByFavor(rules: Rules, student: Student, lab: LabId): boolean {
+  const withoutOne = (key: 'extensions' | 'adjustments' | 'lifts') =>
+    student[key].map((_, index) => ({ ...student, [key]: student[key].toSpliced(index, 1) }));
+  const others = [
+    ...(['extensions', 'adjustments', 'lifts'] as const).flatMap(withoutOne),
+    ...LABS.flatMap((one) =>
+      Array.from({ length: student.forgivenDays[one] }, (_, days) => ({
+        ...student,
+        forgivenDays: { ...student.forgivenDays, [one]: days },
+      })),
+    ),
+  ];
+  const now = scoreOf(rules, student, lab);
+  return others.some((other) => {
+    if (LABS.every((one) => submissionOf(rules, other, one)?.at === submissionOf(rules, student, one)?.at))
+      return false;
+    const { points = 0, isEnough, extraDays } = scoreOf(rules, other, lab);
+    return points > (now.points ?? 0) || (isEnough && !now.isEnough) || extraDays < now.extraDays;
+  });
+}
+
 /** The work was found, but its score may still change. */
 function needsDecision(rules: Rules, student: Student, lab: LabId, now: number): boolean {
   const submission = submissionOf(rules, student, lab);
@@ -161,6 +183,7 @@ function needsDecision(rules: Rules, student: Student, lab: LabId, now: number):
     student.adjustments.some((one) => own(one) && (one.code !== code || UNSAFE[code] !== undefined)) ||
     (UNSAFE[code] !== undefined && scoreOf(rules, student, lab).isEnough) ||
     student.attempts.some(own) ||
+    isHurtByFavor(rules, student, lab) ||
     (lab === 'lab4' &&
       daysLate > 0 &&
       (student.repository.lab3.collected.length === 0 || hasAnomaly(rules, student, 'lab3', now)))

@@ -45,10 +45,10 @@ export function outdatedPoints({ assessment, graded }: StudentLab): Found[] {
 
 /** Two assistants decided the same matter, each in their own copy of the folder. */
 export function doubleDecisions({ login, assessment: { lab } }: StudentLab, book: Book): Found[] {
-  return conflictsOf(book, login, lab).map(({ rows: [other, row], cause }) => {
+  return conflictsOf(book, login, lab).map(({ rows: [other, row], cause, verdict }) => {
     const what =
       other.kind === row.kind && cause === 'unaware'
-        ? `each recorded ${row.kind} without knowing of the other, and both count`
+        ? `each recorded ${row.kind}${verdict === 'approval' ? ' for the same attempt,' : ''} without knowing of the other, and both count`
         : `recorded ${other.kind} and ${row.kind}, ${cause === 'unaware' ? 'without knowing of each other' : "and their times don't tell which is later"}`;
     const text = `${other.by} (${other.source}) and ${row.by} (${row.source}) ${what}; revoke ${other.id} or ${row.id}, or confirm the grade`;
     return { kind: 'double-decision', subject: [other.id, row.id].sort().join(' '), text };
