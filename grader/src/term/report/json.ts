@@ -1,3 +1,4 @@
+import type { Adjustment } from '../../course/policy/adjustments.ts';
 import { deductionOf, type Grades, scoreOf } from '../../course/policy/grades.ts';
 import type { Rational } from '../../course/policy/rational.ts';
 import { formatJson } from '../../files/json.ts';
@@ -90,7 +91,7 @@ export function studentJson({ student, grades, labs, best, withoutExemptions }: 
       extension: one.dueDates.extension?.source,
       exemption: one.exemption?.source,
       choice: one.counted.because === 'chosen' ? one.choice?.source : undefined,
-      adjustments: one.adjustment.rows.map(({ id }) => id),
+      adjustments: inFileOrder(one.adjustment.rows).map(({ id }) => id),
       daysLate: one.daysLate,
       ledger: one.line.ledger,
       submittedAt: one.counted.submission?.first.at,
@@ -130,4 +131,11 @@ function gradesJson({ grade, labPartPassed }: Grades): object {
 
 function gradeJson(grade: Rational | undefined): object | undefined {
   return grade === undefined ? undefined : { exact: String(grade), shown: grade.toFixed2() };
+}
+
+const byNumbers = new Intl.Collator('en', { numeric: true });
+
+/** The report lists adjustments as `adjustments.csv` does, although grades follow their times. */
+function inFileOrder(rows: readonly Adjustment[]): Adjustment[] {
+  return rows.toSorted((a, b) => byNumbers.compare(a.source, b.source));
 }
