@@ -10,6 +10,7 @@ const INPUTS: Readonly<
   Partial<Record<Field, { readonly title: string; readonly type?: 'datetime-local' | 'number' }>>
 > = {
   at: { title: 'Submitted at', type: 'datetime-local' },
+  from: { title: 'From (default: now)', type: 'datetime-local' },
   until: { title: 'Until', type: 'datetime-local' },
   cap: { title: 'Highest score', type: 'number' },
   points: { title: 'Points', type: 'number' },

@@ -35,8 +35,6 @@ export interface Finding {
   readonly text: string;
   /** Each of them settles it. */
   readonly remedies?: readonly Remedy[];
-  /** The submission that it is about. */
-  readonly commit?: string;
   /** Whether the marks of the student may be others than those that were read. */
   readonly isAboutMarks?: boolean;
   /** Whether the student may read it only after the hidden checks are revealed. */

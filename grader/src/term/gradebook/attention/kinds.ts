@@ -9,6 +9,7 @@ export const FINDING_KINDS = [
   'running-attempt',
   'distant-extension',
   'idle-extension',
+  'costly-favor',
   'undecided-days',
   'unread-file',
   'not-graded',

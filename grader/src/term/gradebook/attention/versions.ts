@@ -2,8 +2,8 @@
 import type { DatedCourse } from '../../../course/policy/course.ts';
 import type { LabAssessment } from '../../../course/policy/grades.ts';
 import { tooLateText } from '../../../course/policy/late-text.ts';
-import { isInResit } from '../../../course/policy/resits.ts';
 import { comparePushes, isBy, lastPushed } from '../../../course/policy/submissions.ts';
+import { contenders, isInWindow } from '../../../course/policy/windows.ts';
 import { counted as countOf } from '../../../plain-text.ts';
 import type { Book, OwnerWork } from '../book/book.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
@@ -12,9 +12,9 @@ import type { Found } from './finding.ts';
 import { choices, formatVersion, rowName, timeRemedy, versionName } from './version-text.ts';
 
 /** The ungraded pushes that may count, or that may show that the late code which counts was pushed earlier. */
-function pendingRows(
+export function pendingRows(
   course: DatedCourse,
-  { counted: { submission, because }, submissions, dueDates, daysLate, resits }: LabAssessment,
+  { counted: { submission, because }, submissions, dueDates, daysLate, windows }: LabAssessment,
   work: OwnerWork,
 ): readonly SubmissionRow[] {
   if (work.ungraded.length === 0) return [];
@@ -32,11 +32,8 @@ function pendingRows(
       comparePushes({ ...row, at }, submission.first) < 0
     )
       return true;
-    const resit = resits.find((one) => isInResit(one, at));
-    if (resit !== undefined)
-      return (
-        course.counts === 'best' || row === work.pushes.findLast((one) => isInResit(resit, one.submittedAt))
-      );
+    if (at !== undefined && windows.length > 1 && !isBy(at, windows[0].end))
+      return windows.some((one) => contenders(course, one, work.pushes).includes(row));
     if (because === 'chosen') return false;
     if (at === undefined) return true;
     return (
@@ -56,7 +53,6 @@ export function unknownVersion({ assessment, work }: StudentLab, book: Book): Fo
     found.push({
       kind: 'not-graded',
       subject: row.commit,
-      commit: row.commit,
       text: `not graded yet: ${rowName(book, row)} (${row.source})${row.submittedAt === undefined ? ', which has no time' : ''}`,
       remedies: [{ type: 'grade' }],
     });
@@ -80,10 +76,7 @@ export function ignoredSubmissions({ assessment, work }: StudentLab, { course }:
     course.slipDays.maxLateDays === undefined
       ? []
       : work.ungraded.filter(
-          ({ submittedAt: at }) =>
-            at !== undefined &&
-            !isBy(at, dueDates.cutoff) &&
-            !assessment.resits.some((one) => isInResit(one, at)),
+          ({ submittedAt: at }) => at !== undefined && !assessment.windows.some((one) => isInWindow(one, at)),
         );
   const count = counted.tooLate.length + skipped.length;
   if (count === 0 || counted.because === 'chosen') return [];

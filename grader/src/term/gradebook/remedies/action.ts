@@ -10,7 +10,7 @@ export const FIELDS = [
   'commit',
   'at',
   'repository',
-  'until',
+  'from', 'until',
   'replaces',
   'cap',
   'id',

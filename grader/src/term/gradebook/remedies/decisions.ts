@@ -1,6 +1,7 @@
 /** Actions that record a decision with its author: adjustments, confirmations and releases. */
 import { join } from 'node:path';
 import type { AdjustmentKind } from '../../../course/policy/adjustments.ts';
+import { formatResit } from '../../../course/policy/resits.ts';
 import { requireTable } from '../../../files/csv.ts';
 import { confirmationsFor, dismissalsFor, openAnomalies } from '../actions/confirm.ts';
 import { decide, parseRequestName } from '../actions/decide.ts';
@@ -60,18 +61,13 @@ export const REVOKE: Action = {
 export const RESIT: Action = {
   scope: 'work',
   fields: ['until', 'reason'],
-  optional: ['cap'],
+  optional: ['from', 'cap'],
   label: 'Open a resit',
   command: ['resit'],
   apply: (book, step, author) => {
-    const { cap } = step.values;
-    return record(
-      book,
-      step,
-      author,
-      'resit',
-      `${localTimeIn(book, step, 'until')}${cap ? ` cap ${cap}` : ''}`,
-    );
+    const { cap, from } = step.values;
+    const value = formatResit({ until: localTimeIn(book, step, 'until'), from: from ? localTimeIn(book, step, 'from') : undefined, cap: cap ? Number(cap) : undefined });
+    return record(book, step, author, 'resit', value);
   },
 };
 
