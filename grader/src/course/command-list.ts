@@ -24,7 +24,7 @@ export const COMMAND_GROUPS: Readonly<Record<string, Readonly<Record<string, str
     collect: 'Only fetch the submissions',
     grade: 'Only grade them',
     release: 'Only release the scores',
-    publish: "Only write them to the students' repositories",
+    publish: 'Only write them to repositories or feedback files',
     report: 'Show all grades, and what needs attention',
     canvas: 'Fill in a gradebook of Canvas',
     moodle: 'Write the scores for Moodle',

@@ -6,12 +6,14 @@ import { collectLabs } from '../../platforms/github/collect.ts';
 import { connect, findOrganization, type OrganizationOptions } from '../../platforms/github/organization.ts';
 import { canBeSettled } from '../../term/gradebook/attention/finding.ts';
 import { listFindings } from '../../term/gradebook/attention/list.ts';
-import { findingsOf } from '../../term/gradebook/attention/rules.ts';
+import { BLOCKING, findingsOf } from '../../term/gradebook/attention/rules.ts';
 import { openBook } from '../../term/gradebook/book/book.ts';
 import { privateFolderAt } from '../../term/gradebook/folder/location.ts';
 import { studentLab } from '../../term/gradebook/scores/student-lab.ts';
 import { printAttention } from './attention.ts';
 
+/** These blockers are known before grading. */
+const BEFORE_GRADING: readonly string[] = ['late-upload', 'several-times'];
 const AFTER_GRADING: readonly string[] = ['punctual-not-graded', 'undecided-days'];
 
 /** The options of `npm run collect`. */
@@ -46,7 +48,10 @@ export async function collectCommand(
       .flatMap(({ login }) => labs.map(({ manifest }) => studentLab(book, login, manifest.id)))
       .map((one) => ({
         ...one,
-        findings: findingsOf(book, one, ['anomaly']).filter(({ kind }) => !AFTER_GRADING.includes(kind)),
+        findings: findingsOf(book, one, from === undefined ? ['anomaly'] : BLOCKING).filter(
+          ({ kind, category }) =>
+            category === 'blocker' ? BEFORE_GRADING.includes(kind) : !AFTER_GRADING.includes(kind),
+        ),
       })),
   );
   printAttention(book, anomalies);

@@ -7,6 +7,7 @@ import { now } from '../../files/times.ts';
 import type { Sandbox } from '../../jail/sandbox.ts';
 import { counted } from '../../plain-text.ts';
 import { collectDownload } from '../../platforms/downloads/collect.ts';
+import { publishToFolder } from '../../platforms/downloads/publish.ts';
 import { collectLabs } from '../../platforms/github/collect.ts';
 import {
   type Access,
@@ -95,8 +96,8 @@ function download(
 ): Platform {
   return async () => {
     collectDownload(folder, course, labs, { from, times });
-    const publish = async (): Promise<number> => {
-      console.log('Nothing is published without GitHub.');
+    const publish = async (term: Term, ids: readonly string[]): Promise<number> => {
+      publishToFolder(term, ids);
       if (canvas === undefined)
         console.log(`Hand out the scores with \`${commandLine('canvas')}\` or \`${commandLine('moodle')}\`.`);
       return 0;

@@ -115,17 +115,27 @@ export const TERM_COMMANDS: readonly Command[] = [
   RESIT_COMMAND,
   command({
     name: 'publish',
-    purpose: "Publishes released results on the branch `feedback` of the students' repositories.",
+    purpose:
+      "Publishes released results on the branch `feedback` of the students' repositories. For work from a download, it writes them to feedback/ in the private folder.",
     example: '--lab 3',
     options: () => ({ lab: { ...LAB, demandOption: true }, ...ORGANIZATION, private: PRIVATE }),
     run: async ({ lab, org, names, private: folder }) => {
       const { connect, findOrganization } = await import('../../platforms/github/organization.ts');
       const { publishLabs } = await import('../../platforms/github/publish.ts');
-      const access = connect();
+      const { isFromDownload, publishToFolder } = await import('../../platforms/downloads/publish.ts');
       const book = bookAt(folder);
+      const term = termOf(book);
+      const uploaded = labIds(lab).filter((id) => org === undefined && isFromDownload(book, id));
+      const pushed = labIds(lab).filter((id) => !uploaded.includes(id));
+      if (pushed.length === 0) {
+        publishToFolder(term, uploaded);
+        return 0;
+      }
+      const access = connect();
       const organization = findOrganization(book.folder, { org, names });
       const repositories = await access.github.repositories(organization.organization);
-      return (await publishLabs(access, organization, repositories, termOf(book), labIds(lab))) === 0 ? 0 : 1;
+      publishToFolder(term, uploaded);
+      return (await publishLabs(access, organization, repositories, term, pushed)) === 0 ? 0 : 1;
     },
   }),
   command({

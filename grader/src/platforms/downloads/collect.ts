@@ -1,20 +1,21 @@
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { DatedCourse } from '../../course/policy/course.ts';
-import { dueDatesOf } from '../../course/policy/grades.ts';
-import { type Row, readExactFile, requireTable } from '../../files/csv.ts';
 import { sha256 } from '../../files/hash.ts';
-import { listFiles } from '../../files/list.ts';
-import { parseInstant } from '../../files/times.ts';
 import { writeFolder, writeTree } from '../../files/write.ts';
 import { counted, plainText } from '../../plain-text.ts';
-import { type Book, type OwnerWork, openBook } from '../../term/gradebook/book/book.ts';
+import { type Book, openBook } from '../../term/gradebook/book/book.ts';
 import { changeFolder } from '../../term/gradebook/tables/change.ts';
-import type { Student } from '../../term/gradebook/tables/roster.ts';
-import { addLines, type SubmissionLine } from '../../term/grading/submissions-file.ts';
-import { sameName } from '../../term/names.ts';
+import { isNoteOf, readUploads, type UploadNote, writeUploads } from '../../term/gradebook/tables/uploads.ts';
+import { addLines } from '../../term/grading/submissions-file.ts';
 import { UsageError } from '../../usage-error.ts';
-import { type Files, type Upload, unpack, uploadsIn } from './layout.ts';
+import { type Archive, openDownload } from './archive.ts';
+import { Authors } from './authors.ts';
+import { hashOf, readContents } from './contents.ts';
+import { type Upload, uploadsIn } from './layout.ts';
+import { type Found, type Planned, plan } from './plan.ts';
+import { readSheet } from './sheet.ts';
+import { givenTimes } from './times.ts';
 
 export interface Download {
   /** A zip file or a folder. */
@@ -23,7 +24,10 @@ export interface Download {
   readonly times?: string | undefined;
 }
 
-/** Copies the work in a download of Canvas or Moodle into the private folder, and adds it to `submissions.csv`. Throws `UsageError` and writes nothing if it can't tell whose a file is. */
+/**
+ * Copies the work in a download of Canvas or Moodle into the private folder, and adds it to `submissions.csv`. What is in doubt is
+ * noted in `uploads.json`, and holds students back. Throws `UsageError` and writes nothing if the download or the times can't be read.
+ */
 export function collectDownload(
   folder: string,
   course: DatedCourse,
@@ -32,156 +36,137 @@ export function collectDownload(
 ): void {
   if (labs.length !== 1) throw new UsageError('A download has one assignment. Name one lab with --from.');
   const lab = `lab${labs[0]}`;
-  const { uploads, others } = uploadsIn(filesIn(from));
+  const download = openDownload(from);
+  const { uploads, others } = uploadsIn(download.entries);
   if (uploads.length === 0)
     throw new UsageError(
       `${from} has no submissions with the file names of Canvas or Moodle. Use "Download Submissions" or "Download all submissions", without anonymous grading in Canvas.`,
     );
-  if (times !== undefined && !existsSync(times)) throw new UsageError(`--times: there is no file ${times}.`);
-  const rows = times === undefined ? [] : requireTable(times, readExactFile).rows;
+  const sheet = readSheet(times);
   changeFolder(folder, () => {
     const book = openBook(folder, course, { withChoices: false });
-    const errors: string[] = [];
-    const found = uploads.flatMap((upload) => {
-      const own = rows.find(
-        ({ cells: [first = ''] }) =>
-          upload.platform === 'Moodle' && first.match(/\D(\d+)$/)?.[1] === upload.id,
-      );
-      const work = workOf(book, lab, upload, own);
-      if (work !== undefined) {
-        const row =
-          own ??
-          rows.find((one) =>
-            [...work.members, work.owner].some((name) =>
-              sameName(name, one.cell('login') || one.cell('group')),
-            ),
-          );
-        return { upload, work, submittedAt: timeOf(book, work, upload, row, errors) };
-      }
-      const remedy =
-        upload.platform === 'Canvas'
-          ? `add the canvasId ${upload.id} to their row in roster.csv`
-          : 'add --times with the grading worksheet, or correct the name in roster.csv';
-      errors.push(`can't tell who "${upload.name}" is; ${remedy}, or remove their files from the download`);
-      return [];
-    });
-    if (errors.length > 0)
-      throw new UsageError(plainText(['Nothing was collected:', ...errors].join('\n  ')));
-    const lines = found.map(({ upload, work: { owner }, submittedAt }, index): SubmissionLine => {
-      const hash = sha256(
-        JSON.stringify(
-          [...upload.files]
-            .map(([path, bytes]) => [path, sha256(Buffer.from(bytes).toString('latin1'))])
-            .sort(),
-        ),
-      );
-      const [rows, name] = [book.rowsOf(lab, owner), `uploads/${lab}/${owner}/${hash.slice(0, 12)}`];
-      const last = rows.at(-1)?.repository ?? '';
-      // Going back to earlier files is a new submission.
-      const repository = last.startsWith(name)
-        ? last
-        : rows.some((row) => row.repository === name)
-          ? `${name}-${rows.length}`
-          : name;
-      if (!existsSync(join(folder, repository)))
-        writeFolder(join(folder, repository), (to) => writeTree(to, upload.files));
-      const sequence = rows.length + found.slice(0, index).filter(({ work }) => work.owner === owner).length;
-      return {
-        lab,
-        owner,
-        repository,
-        commit: '',
-        submittedAt,
-        timeSource: submittedAt ? 'staff' : 'none',
-        sequence,
-      };
-    });
-    addLines(folder, lines);
-    for (const { owner, repository, submittedAt } of lines) {
-      const old = book.rowsOf(lab, owner).find((row) => row.repository === repository);
-      if ((submittedAt ?? old?.submittedAt) === undefined)
-        console.log(`${owner}: the download has no time; add --times, or enter it in submissions.csv`);
-      else if (
-        times &&
-        old?.submittedAt &&
-        submittedAt &&
-        Date.parse(old.submittedAt) !== Date.parse(submittedAt)
-      )
-        console.log(
-          `${owner}: these files keep their time in ${old.source}; change it there if ${submittedAt} is right`,
+    const authors = new Authors(book, lab, sheet);
+    const found = examine(book, authors, download, uploads);
+    const old = readUploads(folder);
+    const notes = old.uploads.filter((one) => one.lab === lab);
+    const planned = plan(book, lab, found, notes);
+    const replaced = notes.filter((one) => isReplaced(book, one, planned));
+    const recipients = authors.recipients(found);
+    // The table is the only thing that can be refused, so it comes first.
+    addLines(
+      folder,
+      planned.flatMap(({ line }) => line ?? []),
+    );
+    for (const { found: one, note } of planned)
+      if (!existsSync(join(folder, note.repository)))
+        writeFolder(join(folder, note.repository), (to) =>
+          writeTree(to, readContents(download, one.upload).files),
         );
-    }
-    console.log(`${lab}: ${counted(lines.length, 'submission')} in the download of ${uploads[0]?.platform}`);
+    writeUploads(folder, {
+      uploads: [
+        ...old.uploads.filter((one) => !replaced.includes(one)),
+        ...new Map(planned.map(({ note }) => [note.repository, note])).values(),
+      ],
+      recipients: [
+        ...old.recipients.filter(
+          (one) =>
+            one.lab !== lab ||
+            !recipients.some(({ login, prefix }) => login === one.login || prefix === one.prefix),
+        ),
+        ...recipients,
+      ],
+    });
+    for (const { repository, key } of replaced)
+      if (
+        repository === `uploads/${lab}/_unassigned/${key}` &&
+        /^\w+$/.test(key) &&
+        !planned.some(({ note }) => note.repository === repository)
+      )
+        rmSync(join(folder, repository), { recursive: true, force: true });
+    for (const one of planned) for (const line of remarksOn(book, one, times)) console.log(plainText(line));
+    for (const { source, owner } of authors.unusedRows())
+      console.log(plainText(`${source} is not used: "${owner}" is not a student or group of ${lab}`));
+    const count = planned.filter(({ line }) => line !== undefined).length;
+    console.log(`${lab}: ${counted(count, 'submission')} in the download of ${uploads[0]?.platform}`);
   });
   if (times === undefined && uploads.some(({ platform }) => platform === 'Canvas'))
     console.log(
       "Canvas gives no times. Work that it doesn't call late counts as on time, so its due date must be the lab's deadline.",
     );
+  if (sheet.some(({ id }) => id !== ''))
+    console.log(
+      `The worksheet's times are read in ${course.timeZone}, so your Moodle profile must have this time zone.`,
+    );
   for (const path of others) console.log(plainText(`Not part of a submission: ${path}`));
 }
 
-function filesIn(from: string): Files {
-  const stat = statSync(from, { throwIfNoEntry: false });
-  if (stat === undefined) throw new UsageError(`--from: there is no file or folder ${from}.`);
-  return stat.isDirectory()
-    ? new Map(listFiles(from).map((path) => [path, readFileSync(join(from, path))]))
-    : unpack(readFileSync(from), from);
-}
-
-/** By id or address if possible, otherwise by a name that only one student or group has. */
-function workOf(
-  book: Book,
-  lab: string,
-  { platform, id, name }: Upload,
-  row: Row | undefined,
-): OwnerWork | undefined {
-  const letters = (text: string): string =>
-    text
-      .normalize('NFKD')
-      .toLowerCase()
-      .replace(/[^\p{L}\p{N}]/gu, '');
-  const hasName = (student: Student): boolean => {
-    const words = student.name.split(/[\s,]+/);
-    const isOther = platform === 'Canvas' && student.canvasId !== '';
-    return (
-      !isOther &&
-      words.some((_, i) => letters([...words.slice(i), ...words.slice(0, i)].join('')) === letters(name))
+/** Keeps no files, so that only one upload is in memory at a time. Throws `UsageError` for invalid times. */
+function examine(book: Book, authors: Authors, download: Archive, uploads: readonly Upload[]): Found[] {
+  const errors = new Set<string>();
+  const found = uploads.map((upload): Found => {
+    const { platform, name, id, isLate, files } = upload;
+    const author = authors.of(upload);
+    const contents = readContents(download, upload);
+    const hash = hashOf(contents);
+    const fileIds = files.map(({ fileId }) => fileId).sort();
+    return {
+      ...{ upload, author, hash, problem: contents.problem },
+      key: sha256(JSON.stringify([platform, name, id, isLate, fileIds, hash])).slice(0, 12),
+      uploader: author.isGroup ? '' : author.logins.join(' '),
+      given: givenTimes(book, author, errors),
+    };
+  });
+  if (errors.size > 0) throw new UsageError(plainText(['Nothing was collected:', ...errors].join('\n  ')));
+  // A platform has one upload for each student, so neither of two replaces the other.
+  const hasTwin = (one: Found): boolean =>
+    found.some(
+      (other) =>
+        other.key !== one.key && other.author.work === one.author.work && other.uploader === one.uploader,
     );
-  };
-  const email = row?.cell('email address') ?? '';
-  const byId = book.students.filter((one) =>
-    platform === 'Canvas' ? one.canvasId === id : email !== '' && sameName(one.email, email),
+  return found.map((one) =>
+    one.author.work !== undefined && hasTwin(one) ? { ...one, uploader: `${one.uploader} ${one.key}` } : one,
   );
-  const students = byId.length > 0 ? byId : book.students.filter(hasName);
-  const [only, other] = book.work.filter(
-    (one) =>
-      one.lab === lab &&
-      (students.length > 0
-        ? students.some(({ login }) => one.members.includes(login))
-        : one.owner !== one.members[0] && letters(one.owner) === letters(name)),
-  );
-  return other === undefined ? only : undefined;
 }
 
-/** The times of the files in a download are those of the download. Without a time, the student is held back. */
-function timeOf(
-  { course, now, extensionsOf, adjustments }: Book,
-  { lab, members }: OwnerWork,
-  upload: Upload,
-  row: Row | undefined,
-  errors: string[],
-): string | undefined {
-  const text = row?.cell('last modified (submission)') || row?.cell('submittedAt') || '-';
-  if (text !== '-') {
-    const { value, problem } = parseInstant(text, course.timeZone);
-    if (problem !== undefined) errors.push(`${row?.source}: ${problem}`);
-    return value;
-  }
-  const mayBeResit = adjustments.some(
-    (one) => one.kind === 'resit' && one.lab === lab && members.includes(one.login),
+/** A note is replaced by a new one for its folder, or because the owner of its upload is known now. */
+function isReplaced(book: Book, old: UploadNote, planned: readonly Planned[]): boolean {
+  if (planned.some(({ note }) => note.repository === old.repository)) return true;
+  return (
+    old.unassigned !== undefined && planned.some(({ note }) => note.key === old.key) && !hasRow(book, old)
   );
-  if (upload.platform === 'Moodle' || upload.isLate || mayBeResit) return undefined;
-  const deadlines = members.map((login) => dueDatesOf(course, lab, extensionsOf(login)).deadline.local);
-  const due = parseInstant(deadlines.sort()[0] ?? '', course.timeZone).value ?? now;
-  return Date.parse(due) < Date.parse(now) ? due : now;
+}
+
+function hasRow({ work, rowsOf }: Book, note: UploadNote): boolean {
+  return work.some(
+    ({ lab, owner }) => lab === note.lab && rowsOf(lab, owner).some((row) => isNoteOf(note, row)),
+  );
+}
+
+function remarksOn(book: Book, { found, note, line }: Planned, times: string | undefined): string[] {
+  if (line === undefined) {
+    if (hasRow(book, note)) return [];
+    const { platform, name, id } = found.upload;
+    const { reason = 'unknown', candidates = [] } = note.unassigned ?? {};
+    const remedy =
+      platform === 'Canvas'
+        ? `add the canvasId ${id} to their row in roster.csv`
+        : `${times === undefined ? 'add --times with the grading worksheet, or ' : ''}correct their name and address in roster.csv`;
+    const why = {
+      unknown: `is not in the roster; if this is a student, ${remedy}, and collect again`,
+      ambiguous: `may be ${candidates.join(' or ')}, but that is not certain; ${remedy}, and collect again`,
+      shared: `has the members ${candidates.join(', ')}, who are not one group in groups.csv`,
+      left: 'has left the course',
+    }[reason];
+    return [`"${name}" ${why}. The upload is kept in ${note.repository}.`];
+  }
+  const { owner, submittedAt } = line;
+  if (submittedAt === undefined && note.times.length === 0)
+    return [
+      `${owner}: ${times === undefined ? 'the download has no time; add --times' : `${times} has no time for this upload; add it`}, or enter it in submissions.csv`,
+    ];
+  return submittedAt !== undefined && note.times.length > 0 && !note.times.includes(submittedAt)
+    ? [
+        `${owner}: these files keep their time in submissions.csv; change it there if ${note.times.join(' or ')} is right`,
+      ]
+    : [];
 }

@@ -1,49 +1,16 @@
-import { Temporal } from 'temporal-polyfill';
-import { FULL_POINTS } from '../../course/catalogue.ts';
-import { dayCount, localTime, plainTime } from '../../course/policy/dates.ts';
-import { labName } from '../../course/policy/lab-id.ts';
-import { tooLateText } from '../../course/policy/late-text.ts';
-import { markText, passes, passMarkOf } from '../../course/policy/pass-mark.ts';
-import { explain } from '../../feedback/explanation/explanation.ts';
-import { markdown } from '../../feedback/formats/markdown.ts';
-import { escapeInline } from '../../feedback/formats/markdown-text.ts';
 import { rulesPage } from '../../feedback/formats/rules-page.ts';
-import { formatReview } from '../../feedback/terminal/score-text.ts';
-import { failurePicture } from '../../feedback/viewer/diagram/failure-picture.ts';
-import { diagramSvg } from '../../feedback/viewer/diagram/index.ts';
-import { forStudent, revealed } from '../../judging/result/audience.ts';
-import type { CheckResult, Result } from '../../judging/result/schema.ts';
-import { counted } from '../../plain-text.ts';
-import type { Book } from '../../term/gradebook/book/book.ts';
-import { formatScore, pointsOf, releasedVerdict } from '../../term/gradebook/scores/score.ts';
-import { VERDICT_TEXTS } from '../../term/gradebook/scores/verdict.ts';
-import type { ReleasedScore } from '../../term/gradebook/tables/releases.ts';
-import type { LabEntry, Term } from '../../term/gradebook/term.ts';
-import {
-  changesOf,
-  isCurrent,
-  isHeld,
-  type ReleasedLab,
-  type ReleasedWork,
-  releasedLab,
-  releasedWork,
-} from './released-lab.ts';
-import { scoresPage } from './scores-page.ts';
+import type { Term } from '../../term/gradebook/term.ts';
+import { labPages, personalLab, SCORES, titleOf } from '../feedback/lab-pages.ts';
+import { scoresPage } from '../feedback/scores-page.ts';
 
 const INTRODUCTION = `# Feedback
 
 Staff publish your results on this branch. Don't change it: your changes would be overwritten. Pushing to it doesn't submit anything.
 `;
 const RULES = 'rules.md';
-const SCORES = 'scores.md';
 
 /** The text of a page that is already published. */
 export type Published = (path: string) => string | undefined;
-
-/** The lab whose repositories get all personal scores. */
-export function personalLab({ labs }: Term): LabEntry | undefined {
-  return labs.find(({ work }) => work === 'individual');
-}
 
 /** The pages to add or replace in one repository, by path. They show only what was released. */
 export function feedbackPages(
@@ -55,12 +22,11 @@ export function feedbackPages(
 ): ReadonlyMap<string, string> {
   const pages = new Map<string, string>();
   for (const lab of term.labs.filter(({ id }) => labs.includes(id))) {
-    const { members = [], labs: own = [] } = lab.owners.find((one) => one.work.owner === owner) ?? {};
-    const released = own.flatMap((one) => releasedLab(one) ?? []);
-    // All members read the page, so it waits until no one is held back. Until then, the old page stays.
-    if (released.length === members.length && !released.some(isHeld))
-      for (const [path, text] of labPages(term, lab, released, repositoryUrl)) pages.set(path, text);
-    const [student] = lab === personalLab(term) ? members : [];
+    const entry = lab.owners.find((one) => one.work.owner === owner);
+    if (entry === undefined) continue;
+    for (const [path, text] of labPages(term, lab, entry, { type: 'github', repositoryUrl }))
+      pages.set(path, text);
+    const [student] = lab === personalLab(term) ? entry.members : [];
     const scores = student && scoresPage(term.book, student, published(SCORES) ?? '');
     if (scores !== undefined) pages.set(SCORES, scores);
   }
@@ -74,140 +40,4 @@ export function feedbackPages(
     .filter(({ path }) => pages.has(path) || published(path) !== undefined)
     .map(({ path, title }) => `- [${title}](${path})`);
   return pages.set('README.md', `${INTRODUCTION}\n${links.join('\n')}\n`);
-}
-
-/** The result of a lab, for all members of a group: it must not show the slip days, extensions or adjustments of one of them. */
-function labPages(
-  term: Term,
-  lab: LabEntry,
-  released: readonly ReleasedLab[],
-  repositoryUrl: string,
-): ReadonlyMap<string, string> {
-  const { book } = term;
-  const pages = new Map<string, string>();
-  const [member] = released;
-  const works = released.flatMap((one) => releasedWork(book, one) ?? []);
-  // An extension can make a later submission count for one member.
-  const [work] = works.sort((a, b) => timeOf(a) - timeOf(b));
-  if (member === undefined || work === undefined) return pages;
-  const isPersonal = lab.work === 'individual';
-  const days = isCurrent(member) ? member.lab.assessment.daysLate : member.score.days;
-  const late = isPersonal && days ? `, ${dayCount(days)} late` : '';
-  const time =
-    work.at === undefined ? '' : ` ${localTime(Temporal.Instant.from(work.at), book.course.timeZone)}`;
-  const submitted =
-    work.commit === undefined
-      ? missingText(book, released)
-      : `Submitted${time}${late}, commit ${work.commit.slice(0, 12)}.`;
-  const complete = work.load?.();
-  const result =
-    complete && (released.some(({ release }) => release.reveal) ? revealed(complete) : forStudent(complete));
-  const blocks = [
-    `# ${titleOf(lab)}`,
-    `Due ${plainTime(lab.deadline)}. ${submitted}`,
-    ...describeScore(term, released, result),
-  ];
-  if (result !== undefined) {
-    const after = (check: CheckResult, others: readonly CheckResult[]) => {
-      const drawn = [check, ...others].find(({ failure }) => failure?.run?.trace !== undefined) ?? check;
-      const explanation = drawn.failure && explain(drawn.failure, drawn, result);
-      const picture = drawn.failure && explanation && failurePicture(lab, drawn.failure, explanation);
-      const path = `pictures/${lab.id}/${drawn.id}.svg`;
-      if (picture !== undefined) pages.set(path, diagramSvg(picture));
-      const caption =
-        drawn === check
-          ? ''
-          : `\n\nA run of “${escapeInline(drawn.title)}”: ${escapeInline(explanation?.sentence ?? '')}`;
-      const shown = picture === undefined ? '' : `${caption}\n\n![The run in which it failed](${path})`;
-      const query = new URLSearchParams({ template: 'regrade.yml', lab: lab.id, check: check.id });
-      const link = `[Ask for a regrade](${repositoryUrl}/issues/new?${query})`;
-      return check.hidden && picture === undefined ? ` ${link}` : `${shown}\n\n${link}`;
-    };
-    // The limit is explained above, where it is known whether staff have lifted it.
-    blocks.push(markdown([result], { hasTitle: true, after }).trim());
-  }
-  const format = (score: ReleasedScore): string => formatScore(isPersonal ? score : { points: score.points });
-  const changes = common(released.map((one) => changesOf(book, one, format).join('\n- ')));
-  if (changes) blocks.push('## Changes since the first release', `- ${changes}`);
-  return pages.set(`${lab.id}.md`, `${blocks.join('\n\n')}\n`);
-}
-
-function missingText({ course }: Book, released: readonly ReleasedLab[]): string {
-  const reason = common(
-    released.map((one) => {
-      const { assessment } = one.lab;
-      return isCurrent(one) && assessment.counted.because === 'all-too-late'
-        ? tooLateText(course, assessment.dueDates)
-        : '';
-    }),
-  );
-  return reason ? `Submitted only ${reason}, so nothing counts.` : 'Not submitted.';
-}
-
-/** The released score if all members have the same, and the points of the checks if they differ from it. */
-function describeScore(term: Term, released: readonly ReleasedLab[], result: Result | undefined): string[] {
-  const headline = common(released.map((one) => headlineOf(term.book, one)));
-  const approval = common(released.map(approvalText));
-  const shown = [...(headline ? [`**${headline}**`] : []), ...(approval ? [approval] : [])];
-  if (result !== undefined)
-    shown.push(...explainLimit(released, result), ...[formatReview(result)].filter((text) => text !== ''));
-  const isShared = headline !== undefined && approval !== undefined;
-  if (approval === undefined && personalLab(term) === undefined)
-    shown.push('Ask an assistant about your approval and your remaining attempts.');
-  if (isShared && released.every(({ score }) => score.points === result?.points.toString())) return shown;
-  const own = personalLab(term);
-  const where =
-    own === undefined ? "the course's gradebook" : `\`${SCORES}\`, in your repository for ${labName(own.id)}`;
-  const checks =
-    result === undefined
-      ? ''
-      : `The checks add up to ${result.pointsBeforeLimit ?? result.points}, before any ${result.limit ? 'limit, ' : ''}adjustments and late days. `;
-  return [...shown, `${checks}See ${where}${own ? ',' : ''} for ${headline ? 'details' : 'your score'}.`];
-}
-
-/** A lift for only some members is personal. */
-function explainLimit(
-  released: readonly ReleasedLab[],
-  { limit, points, pointsBeforeLimit = points }: Result,
-): string[] {
-  if (limit === undefined) return [];
-  const why = escapeInline(limit.text);
-  if (released.every(({ score }) => score.limitLifted))
-    return [`Staff lifted the limit of ${limit.points} points. Its reason was: ${why}`];
-  const isCostly = pointsBeforeLimit > points || released.every(({ score }) => score.limitedTo !== undefined);
-  return isCostly
-    ? [`${pointsBeforeLimit} points, limited to ${limit.points} until this is fixed: ${why}`]
-    : [];
-}
-
-function headlineOf({ course }: Book, { score, lab, release }: ReleasedLab): string {
-  const points = pointsOf(score);
-  const verdict = releasedVerdict(course, release.lab, lab.score);
-  if (points === undefined || verdict === undefined) return score.exempt ? 'Exempt.' : '';
-  const text = `${score.points} of ${FULL_POINTS} points`;
-  const mark = passMarkOf(course, release.lab);
-  // The mark is named only if it explains the verdict: a lab can be passed before late days are deducted.
-  const isEnough = passes(points, mark);
-  if (verdict === 'passed' && isEnough) return `${text}: passed (${markText(mark)}).`;
-  if (verdict === 'too-few-points' && !isEnough)
-    return `${text}. You need ${markText(mark)} of ${FULL_POINTS} to pass.`;
-  return `${text}: ${VERDICT_TEXTS[verdict]}.`;
-}
-
-function approvalText({ score: { approval } }: ReleasedLab): string {
-  if (approval === undefined) return '';
-  if (approval.state === 'approved') return 'An assistant has approved this lab.';
-  return `Approval by an assistant: ${counted(approval.attemptCount, 'attempt')} used, ${approval.attemptsLeft ?? 'none'} left.`;
-}
-
-function common(texts: readonly string[]): string | undefined {
-  return new Set(texts).size === 1 ? texts[0] : undefined;
-}
-
-function timeOf({ at }: ReleasedWork): number {
-  return at === undefined ? Number.MAX_SAFE_INTEGER : Date.parse(at);
-}
-
-function titleOf({ id, title }: LabEntry): string {
-  return escapeInline(`${labName(id)}: ${title}`);
 }

@@ -4,7 +4,7 @@ import { parseWholeNumber } from '../../files/numbers.ts';
 import { parseInstant } from '../../files/times.ts';
 import { changeFolder } from '../gradebook/tables/change.ts';
 import { parseLabId } from '../gradebook/tables/rows.ts';
-import type { SubmissionRow } from '../gradebook/tables/submissions.ts';
+import { instantOf, type SubmissionRow } from '../gradebook/tables/submissions.ts';
 
 const COLUMNS = [
   'lab',
@@ -22,7 +22,7 @@ type Column = (typeof COLUMNS)[number];
 export type SubmissionLine = Omit<SubmissionRow, 'source'>;
 
 /**
- * Appends the lines that `submissions.csv` doesn't have yet, and adds the `codeHash` or a missing time to the others. All other rows, columns and cells
+ * Appends the lines that `submissions.csv` doesn't have yet, and gives the others their `codeHash`, or the time of their folder. All other rows, columns and cells
  * stay as they are. Throws `UsageError` if the file can't be read.
  */
 export function addLines(folder: string, lines: readonly SubmissionLine[]): void {
@@ -49,8 +49,7 @@ export function addLines(folder: string, lines: readonly SubmissionLine[]): void
         isChanged = true;
       } else if (
         line.commit === '' &&
-        line.submittedAt !== undefined &&
-        old[columns.indexOf('submittedAt')] === ''
+        instantOf(old[columns.indexOf('submittedAt')] ?? '') !== line.submittedAt
       ) {
         for (const name of ['submittedAt', 'timeSource'] as const) old[columns.indexOf(name)] = cell(name);
         isChanged = true;

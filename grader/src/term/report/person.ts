@@ -6,6 +6,7 @@ import { isAboutCopying } from '../gradebook/attention/finding.ts';
 import { type Book, findStudent } from '../gradebook/book/book.ts';
 import { ledgerText } from '../gradebook/scores/ledger-text.ts';
 import { partField } from '../gradebook/tables/marks.ts';
+import { readUploads } from '../gradebook/tables/uploads.ts';
 import { type StudentLabEntry, termOf } from '../gradebook/term.ts';
 import { classroomGrades } from './deprecated/report-fields.ts';
 import { studentJson } from './json.ts';
@@ -30,6 +31,8 @@ export function personJson(book: Book, login: string): string {
       (found) => !isAboutCopying(found) && (!found.isSecret || isRevealed(one.work.lab)),
     ),
   });
+  const { uploads, recipients } = readUploads(book.folder);
+  const isOwn = (name: string): boolean => book.enrollment.byLogin.get(name) === student;
   return formatJson({
     schema: 'lab-person/1',
     student,
@@ -46,6 +49,17 @@ export function personJson(book: Book, login: string): string {
     })),
     confirmations: rowsAbout(book.confirmations),
     accounts: book.collected.accounts.filter((one) => book.enrollment.byLogin.get(one.login) === student),
+    uploads: uploads
+      .filter(({ authors }) => authors.some(isOwn))
+      .map(({ lab, repository, times, isLate, isDraft, problem }) => ({
+        lab,
+        repository,
+        times,
+        isLate,
+        isDraft,
+        problem,
+      })),
+    moodleFolders: recipients.filter((one) => isOwn(one.login)),
     classroom: classroomGrades(book.folder, student.login),
     labs: own.map(({ lab, owner, submissions, graded, ungraded }) => ({
       lab,

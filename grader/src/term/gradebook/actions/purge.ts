@@ -37,6 +37,7 @@ import { COLLECTED_FILE, readCollected } from '../tables/collected.ts';
 import { RELEASED_COURSE } from '../tables/policy.ts';
 import { parseLabId } from '../tables/rows.ts';
 import { instantOf } from '../tables/submissions.ts';
+import { formatUploads, isNoteOf, readUploads, UPLOADS_FILE } from '../tables/uploads.ts';
 import { childrenOf, TERM_FILES, termFiles } from './archive.ts';
 
 /** The data that a purge deletes. Paths are relative to the private folder. */
@@ -56,7 +57,7 @@ interface RewrittenFile {
 }
 
 /** Folders that can be generated again. */
-const GENERATED = ['report', 'oral', 'similarity'];
+const GENERATED = ['report', 'oral', 'similarity', 'feedback'];
 
 /** What the tool notes about a term. The next term in the same folder must not inherit it. */
 const SETTINGS = [RELEASED_COURSE, FORMAT_FILE];
@@ -108,7 +109,7 @@ export function planPurge(folder: string, before: string, course: DatedCourse): 
       (name) => TERM_FILES.test(name) || [...GENERATED, ...SETTINGS, 'results'].includes(name),
     );
     return {
-      paths: inOrder([...termPaths, ...collectedClones(folder), ...paths]),
+      paths: inOrder([...termPaths, ...collectedClones(folder), ...uploadFolders(folder), ...paths]),
       rewritten: new Map(),
       isTermOver,
     };
@@ -128,6 +129,9 @@ export function planPurge(folder: string, before: string, course: DatedCourse): 
   deleteRows('confirmations.csv', readRows(folder, 'confirmations.csv'), isOldRow('at'));
   const searches = withoutSearches(folder, oldSubmissions, submissions.rows);
   if (searches.rows > 0) rewritten.set(COLLECTED_FILE, searches);
+  const uploads = withoutUploads(folder, oldSubmissions, submissions.rows);
+  if (uploads.rows > 0) rewritten.set(UPLOADS_FILE, uploads);
+  paths.push(...uploads.paths);
   const oldAdjustments = oldCases(adjustments.rows, isOldRow('at'));
   deleteRows('adjustments.csv', adjustments, (row) => oldAdjustments.has(row));
   deleteRows('choices.csv', readRows(folder, 'choices.csv'), (row) =>
@@ -153,7 +157,7 @@ export function planPurge(folder: string, before: string, course: DatedCourse): 
 
   const labs = [...new Set(oldResults.map(({ lab }) => lab))];
   const outdated = [
-    ...['report', join('oral', 'index.html')],
+    ...['report', 'feedback', join('oral', 'index.html')],
     ...labs.flatMap((lab) => [join('oral', lab), join('similarity', lab)]),
     // They repeat the notes of recorded exams.
     ...(labs.length > 0 || [...paths, ...rewritten.keys()].includes('adjustments.csv')
@@ -288,6 +292,34 @@ function collectedClones(folder: string): string[] {
     .filter((lab) => LAB_ID.test(lab))
     .flatMap((lab) => namesIn(join('repositories', lab)).map((name) => join('repositories', lab, name)))
     .filter((path) => path.endsWith('.git'));
+}
+
+/** All uploads that `collect` has copied, also those without an owner. */
+function uploadFolders(folder: string): string[] {
+  const labs = new Set(readUploads(folder).uploads.map(({ lab }) => lab));
+  return [...labs].filter((lab) => LAB_ID.test(lab)).map((lab) => join('uploads', lab));
+}
+
+/** Deletes the notes about deleted uploads. Uploads without an owner go with the last submission of their lab. */
+function withoutUploads(
+  folder: string,
+  deleted: readonly Row[],
+  all: readonly Row[],
+): RewrittenFile & { readonly paths: readonly string[] } {
+  const { uploads, recipients } = readUploads(folder);
+  const labsOf = (rows: readonly Row[]) => new Set(rows.map((row) => parseLabId(row.cell('lab'))));
+  const remaining = labsOf(all.filter((row) => !deleted.includes(row)));
+  const ended = [...labsOf(deleted)].filter((lab) => !remaining.has(lab));
+  const kept = uploads.filter(
+    (note) =>
+      !ended.includes(note.lab) &&
+      !deleted.some((row) => isNoteOf(note, { repository: row.cell('repository') })),
+  );
+  return {
+    text: formatUploads({ uploads: kept, recipients: recipients.filter(({ lab }) => !ended.includes(lab)) }),
+    rows: uploads.length - kept.length,
+    paths: uploadFolders(folder).filter((path) => ended.some((lab) => path === join('uploads', lab))),
+  };
 }
 
 /** Deletes what `collect` noted about owners who lose all their submissions of a lab. */

@@ -28,6 +28,14 @@ import {
 } from './results.ts';
 import { hiddenViolations, idleLifts, unsafePasses } from './safety.ts';
 import { unreadFiles } from './unread-files.ts';
+import {
+  changedTimes,
+  competingUploads,
+  doubtfulUploads,
+  unassignedUploads,
+  undecidedTimes,
+  uploadsWithoutCode,
+} from './uploads.ts';
 import { ignoredSubmissions, unequalPoints, unknownVersion } from './versions.ts';
 
 interface Rule {
@@ -62,6 +70,12 @@ const RULES: readonly Rule[] = [
   { category: 'anomaly', find: unsafePasses },
   { category: 'anomaly', find: idleLifts },
   { category: 'anomaly', find: approvalProblems, evenIfExempt: true },
+  { category: 'anomaly', find: unassignedUploads },
+  { category: 'anomaly', find: changedTimes },
+  { category: 'anomaly', find: doubtfulUploads },
+  { category: 'blocker', find: competingUploads },
+  { category: 'blocker', find: undecidedTimes },
+  { category: 'blocker', find: uploadsWithoutCode },
   { category: 'blocker', find: unreliableResult },
   { category: 'blocker', find: unknownVersion },
   { category: 'blocker', find: possiblyBetterResults },

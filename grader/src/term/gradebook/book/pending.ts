@@ -7,7 +7,7 @@ import { daysLate, lastInstant } from '../../../course/policy/lateness.ts';
 import { isInResit } from '../../../course/policy/resits.ts';
 import { isBy } from '../../../course/policy/submissions.ts';
 import { sameName } from '../../names.ts';
-import { folderKey, type SubmissionRow } from '../tables/submissions.ts';
+import { folderKey, isUpload, type SubmissionRow } from '../tables/submissions.ts';
 import { readBook } from './book.ts';
 
 /**
@@ -47,7 +47,8 @@ export function rowsThatCount(folder: string, course: DatedCourse): ReadonlySet<
       // Without a result, a student who was only too late would be told that nothing was submitted.
       if (last.length === 0 && course.slipDays.maxLateDays !== undefined)
         for (const row of pushes.slice(-1)) needed.add(row);
-      for (const row of ungraded) if (needed.has(row)) sources.add(row.source);
+      // Uploads are few, and staff need their points to choose between them.
+      for (const row of ungraded) if (needed.has(row) || isUpload(row)) sources.add(row.source);
     }
   }
   return sources;

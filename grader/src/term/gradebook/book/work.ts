@@ -4,7 +4,7 @@ import { once } from '../../lookup.ts';
 import { type Graded, unreadableReason } from '../results/results.ts';
 import type { Owner } from '../tables/owners.ts';
 import { pushHistory } from '../tables/push-history.ts';
-import { isResultOfRow, type SubmissionRow, TRUST } from '../tables/submissions.ts';
+import { isResultOfRow, isUpload, type SubmissionRow, TRUST } from '../tables/submissions.ts';
 
 /** The results and the rows of `submissions.csv` of one lab and owner, matched with each other. */
 export interface Submitted {
@@ -94,7 +94,7 @@ function firstPushOf(one: Graded, row: SubmissionRow | undefined): Push {
   // submissions.csv can have a newer time than the result, but the date of a commit never replaces the time of a push.
   const isRowBetter =
     row?.submittedAt !== undefined && TRUST[row.timeSource] <= Math.max(1, TRUST[grading.timeSource]);
-  const { submittedAt: at, timeSource } = isRowBetter ? row : grading;
+  const { submittedAt: at, timeSource } = row !== undefined && (isRowBetter || isUpload(row)) ? row : grading;
   const commit = grading.commit ?? one.key;
   return {
     commit,

@@ -48,7 +48,8 @@ export function readMarks(table: Table, known: KnownNames, errors: ValidationErr
         const text = row.cell(column);
         const value = parsePoints(text, outOf);
         if (value !== undefined) points.set(name, Rational.max(value, points.get(name) ?? value));
-        else if (text !== '')
+        // Moodle exports a missing grade as a dash.
+        else if (text !== '' && text !== '-')
           errors.push(`${row.source}: ${column} must be a number from 0 to ${outOf}, not "${text}"`);
       }
     }

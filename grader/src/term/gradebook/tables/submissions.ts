@@ -109,9 +109,14 @@ export function folderKey(repository: string): string {
   return sha256(folderName(repository));
 }
 
+/** Whether `collect` copied the folder from a download. It is named after its files, which never change. */
+export function isUpload({ commit, repository }: Pick<SubmissionRow, 'commit' | 'repository'>): boolean {
+  return commit === '' && /^uploads\/lab\d+\/[^/]+\/[0-9a-f]{12}(-\d+)?$/.test(repository);
+}
+
 /**
- * Whether a result belongs to a row. The files in a plain folder can change, so a result of a folder must also have the time
- * of the row.
+ * Whether a result belongs to a row. The files in a plain folder can change, so its result must also have the time of the row,
+ * unless it is an upload.
  */
 export function isResultOfRow(row: SubmissionRow, { grading }: Pick<Graded, 'grading'>): boolean {
   const { commit, folder, submittedAt, timeSource } = grading;
@@ -119,8 +124,7 @@ export function isResultOfRow(row: SubmissionRow, { grading }: Pick<Graded, 'gra
   return (
     commit === undefined &&
     folder === folderName(row.repository) &&
-    submittedAt === row.submittedAt &&
-    timeSource === row.timeSource
+    (isUpload(row) || (submittedAt === row.submittedAt && timeSource === row.timeSource))
   );
 }
 

@@ -1,0 +1,191 @@
+/** Whose an upload is. All evidence must point to the same student or group. */
+import { join } from 'node:path';
+import { requireTable } from '../../files/csv.ts';
+import type { Book, OwnerWork } from '../../term/gradebook/book/book.ts';
+import { readRoster, type Student } from '../../term/gradebook/tables/roster.ts';
+import type { Recipient, Unassigned } from '../../term/gradebook/tables/uploads.ts';
+import { sameName } from '../../term/names.ts';
+import type { Upload } from './layout.ts';
+import type { SheetRow } from './sheet.ts';
+
+export interface Author {
+  /** Undefined if the upload is unassigned. */
+  readonly work: OwnerWork | undefined;
+  readonly unassigned: Unassigned | undefined;
+  /** The students whom the platform names. */
+  readonly logins: readonly string[];
+  /** Whether the platform has one upload for the whole group. */
+  readonly isGroup: boolean;
+  /** The rows of `--times` about it. */
+  readonly rows: readonly SheetRow[];
+}
+
+/** What the platform says about an upload. Each list of students is one piece of evidence, unless it is empty. */
+interface Evidence {
+  readonly byId: readonly Student[];
+  readonly byName: readonly Student[];
+  readonly isGroup: boolean;
+  readonly isContradicted: boolean;
+  readonly rows: readonly SheetRow[];
+}
+
+function letters(text: string): string {
+  return text
+    .normalize('NFKD')
+    .toLowerCase()
+    .replace(/[^\p{L}\p{N}]/gu, '');
+}
+
+export class Authors {
+  readonly #book: Book;
+  readonly #sheet: readonly SheetRow[];
+  readonly #lab: string;
+  readonly #work: readonly OwnerWork[];
+  /** With those who have left, and each way to order their names. */
+  readonly #students: ReadonlyMap<Student, readonly string[]>;
+
+  constructor(book: Book, lab: string, sheet: readonly SheetRow[]) {
+    this.#book = book;
+    this.#sheet = sheet;
+    this.#lab = lab;
+    this.#work = book.work.filter((one) => one.lab === lab);
+    const { students } = readRoster(requireTable(join(book.folder, 'roster.csv')), []);
+    this.#students = new Map(
+      students.map((student) => {
+        const words = student.name.split(/[\s,]+/);
+        return [student, words.map((_, i) => letters([...words.slice(i), ...words.slice(0, i)].join('')))];
+      }),
+    );
+  }
+
+  of(upload: Upload): Author {
+    const evidence = upload.platform === 'Canvas' ? this.#inCanvas(upload) : this.#inMoodle(upload);
+    const { byId, byName, isGroup, isContradicted, rows } = evidence;
+    // An id or address tells namesakes apart.
+    const isAgreed =
+      byId.length > 0 && (byName.length === 0 || (!isGroup && byId.every((one) => byName.includes(one))));
+    const named = (isAgreed ? byId : [...new Set([...byId, ...byName])]).map(({ login }) => login).sort();
+    const logins = named.filter((login) => this.#book.enrollment.byLogin.has(login));
+    const [work, other] = this.#work.filter(({ members }) => logins.some((login) => members.includes(login)));
+    const isUnique = other === undefined && !isContradicted && (isGroup || logins.length === named.length);
+    if (work !== undefined && isUnique)
+      return {
+        work,
+        unassigned: undefined,
+        logins,
+        isGroup,
+        rows: [...rows, ...this.#rowsOf(work, isGroup ? work.members : logins)],
+      };
+    const unassigned: Unassigned =
+      work !== undefined
+        ? { reason: isGroup && byName.length === 0 ? 'shared' : 'ambiguous', candidates: logins }
+        : { reason: named.length > 0 ? 'left' : 'unknown', candidates: this.#formerPartners(named) };
+    return { work: undefined, unassigned, logins: [], isGroup, rows };
+  }
+
+  /** Moodle finds the readers of feedback by the same ids as in its download. */
+  recipients(found: readonly { readonly upload: Upload; readonly author: Author }[]): Recipient[] {
+    const inMoodle = found.filter(({ upload }) => upload.platform === 'Moodle');
+    const recipient = (login: string, name: string, id: string, isGroup: boolean): Recipient => ({
+      ...{ lab: this.#lab, login, isGroup },
+      prefix: `${name.replace(/[_/\\]/g, ' ').slice(0, 50)}_${id}`,
+    });
+    const uploaders = inMoodle.flatMap(({ upload: { name, id }, author: { logins, isGroup } }) =>
+      id === '' || (!isGroup && logins.length > 1)
+        ? []
+        : logins.map((login) => recipient(login, name, id, isGroup)),
+    );
+    const hasGroups = inMoodle.some(({ author }) => author.isGroup) || this.#sheet.some(({ group }) => group);
+    const others = (hasGroups ? [] : this.#sheet).flatMap(({ id, name, email }) => {
+      const [student, other] = this.#withAddress(email);
+      const isSure = student !== undefined && other === undefined && this.#named(name).includes(student);
+      return isSure && id !== '' ? [recipient(student.login, name, id, false)] : [];
+    });
+    // A student whom two ids claim gets nothing through Moodle.
+    const all = [...others, ...uploaders];
+    const idOf = ({ prefix }: Recipient): string | undefined => prefix.split('_')[1];
+    const sure = all.filter((one) =>
+      all.every((other) => other.login !== one.login || idOf(other) === idOf(one)),
+    );
+    return [...new Map(sure.map((one) => [one.login, one])).values()];
+  }
+
+  /** The rows of a table of times that name no student or group. */
+  unusedRows(): SheetRow[] {
+    const { enrollment, isOwner } = this.#book;
+    return this.#sheet.filter(
+      ({ owner }) => owner !== '' && !enrollment.byLogin.has(owner) && !isOwner(this.#lab, owner),
+    );
+  }
+
+  #inCanvas({ id, name }: Upload): Evidence {
+    const byId = [...this.#students.keys()].filter(({ canvasId }) => canvasId === id);
+    const members = this.#membersOf(name);
+    const named = this.#named(name).filter(({ canvasId }) => byId.length > 0 || canvasId === '');
+    const isGroup = members.length > 0 && named.length === 0;
+    return { byId, byName: isGroup ? members : named, isGroup, isContradicted: false, rows: [] };
+  }
+
+  #inMoodle({ id, name }: Upload): Evidence {
+    const withId = this.#sheet.filter((row) => id !== '' && row.id === id);
+    const own = withId.filter((row) => row.name !== '' && letters(name).includes(letters(row.name)));
+    const inGroup = this.#sheet.filter(({ group }) => group !== '' && letters(group) === letters(name));
+    const [members, named] = [this.#membersOf(name), this.#named(name)];
+    const addressed = (rows: readonly SheetRow[]): Student[] =>
+      rows.flatMap(({ email }) => this.#withAddress(email));
+    // The number of a group is not that of a participant.
+    if (inGroup.length > 0 || (own.length === 0 && named.length === 0 && members.length > 0)) {
+      const rows =
+        inGroup.length > 0
+          ? inGroup
+          : this.#sheet.filter((row) => addressed([row]).some((one) => members.includes(one)));
+      const byId = rows.flatMap((row) => (row.email === '' ? this.#named(row.name) : addressed([row])));
+      return { byId, byName: members, isGroup: true, isContradicted: false, rows };
+    }
+    const rows = own.length > 0 ? own : withId.filter(({ group }) => group === '');
+    const byId = addressed(rows);
+    const hasOtherAddress =
+      byId.length === 0 && rows.some(({ email }) => email !== '') && named.every(({ email }) => email !== '');
+    const hasOtherName =
+      own.length === 0 && rows.some((row) => row.name !== '') && !byId.some((one) => named.includes(one));
+    return { byId, byName: named, isGroup: false, isContradicted: hasOtherAddress || hasOtherName, rows };
+  }
+
+  #named(name: string): Student[] {
+    const wanted = letters(name);
+    return [...this.#students]
+      .filter(([, names]) => wanted !== '' && names.includes(wanted))
+      .map(([one]) => one);
+  }
+
+  #withAddress(email: string): Student[] {
+    return [...this.#students.keys()].filter((one) => email !== '' && sameName(one.email, email));
+  }
+
+  #membersOf(group: string): Student[] {
+    const logins = this.#work
+      .filter(({ owner, members }) => owner !== members[0] && letters(owner) === letters(group))
+      .flatMap(({ members }) => members);
+    return [...this.#students.keys()].filter(({ login }) => logins.includes(login));
+  }
+
+  #formerPartners(logins: readonly string[]): string[] {
+    const groups = this.#book.formerRows.filter((row) => logins.some((login) => sameName(login, row.login)));
+    return this.#work
+      .filter(({ owner }) => groups.some(({ group = '' }) => sameName(group, owner)))
+      .flatMap(({ members }) => members)
+      .sort();
+  }
+
+  /** The uploader's own rows, or else those of the group and its members. */
+  #rowsOf({ owner, members }: OwnerWork, uploaders: readonly string[]): SheetRow[] {
+    const about = (names: readonly string[]): SheetRow[] =>
+      this.#sheet.filter((row) =>
+        names.some((name) =>
+          sameName(name, this.#book.enrollment.byLogin.get(row.owner)?.login ?? row.owner),
+        ),
+      );
+    const own = about([owner, ...uploaders]);
+    return own.length > 0 ? own : about(members);
+  }
+}

@@ -1,0 +1,117 @@
+/** The files of one upload. Nothing in them may affect another student. */
+import { posix } from 'node:path';
+import { sha256 } from '../../files/hash.ts';
+import { groupBy } from '../../term/lookup.ts';
+import { type Archive, type Entry, isSkipped, openZip } from './archive.ts';
+import type { Upload } from './layout.ts';
+
+export interface Contents {
+  readonly files: ReadonlyMap<string, Uint8Array>;
+  /** Why some files are missing. */
+  readonly problem: string | undefined;
+}
+
+type File = readonly [path: string, bytes: Uint8Array];
+
+/** For all files of an upload together, after unpacking. */
+const LIMITS = { bytes: 64 * 2 ** 20, files: 5000 };
+/** Archives can be larger, because they often contain `node_modules`. */
+const MAX_ARCHIVE_BYTES = 500 * 2 ** 20;
+const MAX_PATH_BYTES = 600;
+/** Canvas adds `-1` to `-7`, and then a UUID, before all extensions. */
+const CANVAS_SUFFIX =
+  /^([^/]+?)-(?:\d+|[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})((?:\.[a-z][a-z0-9]*)*\.ts)$/;
+
+export function readContents(download: Archive, upload: Upload, limits = LIMITS): Contents {
+  const problems = new Set<string>();
+  const fitting = <T extends Entry>(entries: readonly T[], left: { bytes: number; files: number }): T[] =>
+    // Source files are small, so they are the last to be left out.
+    entries
+      .toSorted((a, b) => a.size - b.size || (a.path < b.path ? -1 : 1))
+      .filter(({ size }) => {
+        const fits = size <= left.bytes && left.files > 0;
+        if (fits) Object.assign(left, { bytes: left.bytes - size, files: left.files - 1 });
+        else problems.add(`it has more than ${limits.bytes / 2 ** 20} MiB or ${limits.files} files`);
+        return fits;
+      });
+  const orNothing = (problem: string, read: () => File[]): File[] => {
+    try {
+      return read();
+    } catch {
+      problems.add(problem);
+      return [];
+    }
+  };
+  const left = { ...limits };
+  const isZip = ({ file }: Upload['files'][number]): boolean => /\.zip$/i.test(file);
+  const loose = fitting(
+    upload.files.filter((one) => !isZip(one)),
+    left,
+  );
+  const files = orNothing('its files are damaged in the download', () =>
+    download.read(loose).map(([, bytes], index) => [loose[index]?.file ?? '', bytes]),
+  );
+  const unpacked = fitting(upload.files.filter(isZip), { bytes: MAX_ARCHIVE_BYTES, files: 100 }).flatMap(
+    (zip) =>
+      orNothing(`${zip.file} can't be unpacked`, () => {
+        const archive = openZip(download.read([zip])[0]?.[1] ?? new Uint8Array());
+        const folder = zip.file.slice(0, -'.zip'.length).replace(/(^|\/)\.*$/, '$1archive');
+        if (isSkipped(folder)) return [];
+        return archive
+          .read(fitting(archive.entries, left))
+          .map(([{ path }, bytes]) => [`${folder}/${path.replace(/^(\.?\/)+/, '')}`, bytes]);
+      }),
+  );
+  const writable = writableFiles([...files, ...unpacked], problems);
+  if (upload.platform === 'Canvas') restoreNames(writable);
+  return { files: writable, problem: [...problems].sort().join('; ') || undefined };
+}
+
+export function hashOf({ files }: Contents): string {
+  const hashes = [...files].map(([path, bytes]) => [path, sha256(Buffer.from(bytes).toString('latin1'))]);
+  return sha256(JSON.stringify(hashes.sort()));
+}
+
+/** Without names that leave the folder, collide, or make it look like a git repository. */
+function writableFiles(files: readonly File[], problems: Set<string>): Map<string, Uint8Array> {
+  const safe = files.filter(([path]) => !isSkipped(path) && !/^HEAD(\/|$)/i.test(path));
+  const valid = safe.filter(([path]) => isValid(path));
+  if (valid.length < safe.length) problems.add('some files have invalid names');
+  const folders = new Set(
+    valid.flatMap(([path]) =>
+      [...path.matchAll(/\//g)].map(({ index }) => path.slice(0, index).toLowerCase()),
+    ),
+  );
+  const kept = new Map<string, Uint8Array>();
+  for (const [path, same] of groupBy(valid, ([name]) => name)) {
+    const [[, bytes]] = same;
+    if (folders.has(path.toLowerCase()) || same.some(([, other]) => Buffer.compare(bytes, other) !== 0))
+      problems.add('several files have the same name');
+    else kept.set(path, bytes);
+  }
+  return kept;
+}
+
+function isValid(path: string): boolean {
+  const isName = (part: string): boolean =>
+    !['', '.', '..'].includes(part) && !part.includes('\0') && Buffer.byteLength(part) < 256;
+  return Buffer.byteLength(path) <= MAX_PATH_BYTES && path.split('/').every(isName);
+}
+
+/** Canvas renames `replica.ts` if the student has uploaded it before. Two files that would get one name keep theirs. */
+function restoreNames(files: Map<string, Uint8Array>): void {
+  const code = [...files].flatMap(([path, bytes]) =>
+    path.endsWith('.ts') ? Buffer.from(bytes).toString() : [],
+  );
+  const tops = new Set([...files.keys()].map((path) => path.split('/')[0]));
+  const isImported = (path: string): boolean =>
+    code.some((text) => text.includes(`/${posix.basename(path, '.ts')}`));
+  const renamed = [...files].filter(([path]) => CANVAS_SUFFIX.test(path) && !isImported(path));
+  for (const [original, [[path, bytes], other]] of groupBy(renamed, ([name]) =>
+    name.replace(CANVAS_SUFFIX, '$1$2'),
+  )) {
+    if (other !== undefined || tops.has(original)) continue;
+    files.delete(path);
+    files.set(original, bytes);
+  }
+}

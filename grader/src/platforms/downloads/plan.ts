@@ -1,0 +1,149 @@
+/** What a download adds to the private folder. An upload that is known adds nothing. */
+import type { Book, OwnerWork } from '../../term/gradebook/book/book.ts';
+import { isNoteOf, type UploadNote } from '../../term/gradebook/tables/uploads.ts';
+import type { SubmissionLine } from '../../term/grading/submissions-file.ts';
+import type { Author } from './authors.ts';
+import type { Upload } from './layout.ts';
+import { decideTime } from './times.ts';
+
+/** An upload with all that the download and `--times` say about it. */
+export interface Found extends Pick<UploadNote, 'key' | 'uploader' | 'problem'> {
+  readonly upload: Upload;
+  readonly author: Author;
+  /** Of its files. */
+  readonly hash: string;
+  readonly given: readonly string[];
+}
+
+export interface Planned {
+  readonly found: Found;
+  readonly note: UploadNote;
+  /** Its row, with the time that the row will have. Undefined if it has no owner. */
+  readonly line: SubmissionLine | undefined;
+}
+
+export function plan(
+  book: Book,
+  lab: string,
+  all: readonly Found[],
+  notes: readonly UploadNote[],
+): Planned[] {
+  const planned: Planned[] = [];
+  const order = ({ uploader, hash, key }: Found): string => `${uploader} ${hash} ${key}`;
+  for (const found of all.toSorted((a, b) => (order(a) < order(b) ? -1 : 1))) {
+    const { work } = found.author;
+    if (work === undefined) {
+      const repository = `uploads/${lab}/_unassigned/${found.key}`;
+      const old = notes.find((one) => one.repository === repository);
+      const time = decideTime(book, lab, found.upload, found.author, found.given);
+      const isKept = old !== undefined && found.given.length === 0;
+      planned.push({
+        found,
+        note: noteOf(lab, found, repository, isKept ? old : time, old),
+        line: undefined,
+      });
+      continue;
+    }
+    const added = planned.flatMap(({ line }) => (line?.owner === work.owner ? [line] : []));
+    const rows = new Map([...book.rowsOf(lab, work.owner), ...added].map((row) => [row.repository, row]));
+    const known = [...planned.map(({ note }) => note), ...notes];
+    planned.push(planOwned(book, work, found, [...rows.values()], known));
+  }
+  return planned;
+}
+
+function planOwned(
+  book: Book,
+  { lab, owner }: OwnerWork,
+  found: Found,
+  rows: readonly SubmissionLine[],
+  notes: readonly UploadNote[],
+): Planned {
+  const noteFor = (row: SubmissionLine): UploadNote | undefined => notes.find((one) => isNoteOf(one, row));
+  const own = rows
+    .filter((row) => {
+      const { uploader = found.uploader, key } = noteFor(row) ?? {};
+      return row.commit === '' && (uploader === found.uploader || key === found.key);
+    })
+    .sort((a, b) => a.sequence - b.sequence);
+  const row = knownRow(found, own, noteFor);
+  const old = row && noteFor(row);
+  // A table that staff keep through the term also has the times of earlier uploads.
+  const unused = found.given.filter((at) => !own.some((other) => other !== row && other.submittedAt === at));
+  const isUsedUp = unused.length === 0 && found.given.length > 0;
+  const decided = decideTime(book, lab, found.upload, found.author, unused);
+  const isSilent = found.given.length === 0 || isUsedUp;
+  const time = isSilent && old !== undefined ? old : decided;
+  const isProvisional =
+    old !== undefined && old.at === row?.submittedAt && (old.isTimeAssumed || old.isDraft);
+  const isFixed = row?.submittedAt !== undefined && !(isProvisional && !isSilent);
+
+  const name = `uploads/${lab}/${owner}/${found.hash.slice(0, 12)}`;
+  const sequence = row?.sequence ?? Math.max(-1, ...rows.map((one) => one.sequence)) + 1;
+  const repository =
+    row?.repository ?? (rows.some((one) => one.repository === name) ? `${name}-${sequence}` : name);
+  const submittedAt = isFixed ? row.submittedAt : time.at;
+  const kept = isFixed
+    ? { times: time.times, at: old?.at, isTimeAssumed: old?.isTimeAssumed ?? false }
+    : time;
+  return {
+    found,
+    note: noteOf(lab, found, repository, kept, old),
+    line: {
+      lab,
+      owner,
+      repository,
+      commit: '',
+      submittedAt,
+      timeSource: submittedAt ? 'staff' : 'none',
+      sequence,
+    },
+  };
+}
+
+/** The row that an upload has already. Going back to earlier files is a new submission, but an old download is not. */
+function knownRow(
+  { hash, key, given, upload }: Found,
+  own: readonly SubmissionLine[],
+  noteFor: (row: SubmissionLine) => UploadNote | undefined,
+): SubmissionLine | undefined {
+  const same = own.filter(
+    (row) => noteFor(row)?.key === key || row.repository.includes(`/${hash.slice(0, 12)}`),
+  );
+  const last = own.at(-1);
+  const [only, other] = given;
+  const isOld = only !== undefined && other === undefined && only < (last?.submittedAt ?? '');
+  // Canvas gives new ids to the files of each upload.
+  const exact =
+    upload.platform === 'Canvas'
+      ? same.find((row) => noteFor(row)?.key === key)
+      : same.find(({ submittedAt }) => other === undefined && only !== undefined && submittedAt === only);
+  return exact ?? same.findLast((row) => row === last || isOld);
+}
+
+function noteOf(
+  lab: string,
+  { key, uploader, problem, upload, author }: Found,
+  repository: string,
+  { times, at, isTimeAssumed }: Pick<UploadNote, 'times' | 'at' | 'isTimeAssumed'>,
+  old: UploadNote | undefined,
+): UploadNote {
+  const { logins, unassigned, rows } = author;
+  // Without the worksheet, nothing new is known about a draft.
+  const isDraft = rows.length === 0 ? (old?.isDraft ?? false) : rows.some((row) => row.isDraft);
+  const { isLate } = upload;
+  return {
+    lab,
+    repository,
+    key,
+    uploader,
+    authors: [...logins],
+    unassigned,
+    times,
+    at,
+    isTimeAssumed,
+    isLate,
+    isDraft,
+    problem,
+  };
+}

@@ -1,0 +1,109 @@
+/** Publishing without GitHub: each student's pages in a folder, and the same in the layout of Moodle's feedback files. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { listFiles } from '../../files/list.ts';
+import { writeFolder, writeTree } from '../../files/write.ts';
+import { counted } from '../../plain-text.ts';
+import type { Book } from '../../term/gradebook/book/book.ts';
+import { changeFolder } from '../../term/gradebook/tables/change.ts';
+import { isUpload } from '../../term/gradebook/tables/submissions.ts';
+import { readUploads, type Uploads } from '../../term/gradebook/tables/uploads.ts';
+import type { LabEntry, Term } from '../../term/gradebook/term.ts';
+import { groupBy } from '../../term/lookup.ts';
+import { labPages, type Medium, SCORES } from '../feedback/lab-pages.ts';
+import { scoresPage } from '../feedback/scores-page.ts';
+
+type Pages = ReadonlyMap<string, string>;
+
+/** Whether the work of a lab came from a download, and none from GitHub. */
+export function isFromDownload({ work, searches }: Book, lab: string): boolean {
+  return (
+    !searches.some((one) => one.lab === lab) &&
+    work.some((one) => one.lab === lab && one.pushes.some(isUpload))
+  );
+}
+
+/** Writes the released results of some labs to `feedback/` in the private folder, and prints where they are. */
+export function publishToFolder(term: Term, labs: readonly string[]): void {
+  const { folder } = term.book;
+  const uploads = readUploads(folder);
+  for (const lab of term.labs.filter(({ id }) => labs.includes(id))) {
+    const out = join(folder, 'feedback', lab.id);
+    const students = studentPages(term, lab, uploads, join(out, 'students'));
+    if (students.size === 0) {
+      console.log(`${lab.id} has no released results to publish.`);
+      continue;
+    }
+    const { folders, reached } = moodleFolders(term, lab, uploads, students);
+    const filesIn = (parent: string, all: ReadonlyMap<string, Pages>): [string, string][] =>
+      [...all].flatMap(([name, pages]) =>
+        [...pages].map(([path, text]): [string, string] => [`${parent}/${name}/${path}`, text]),
+      );
+    changeFolder(folder, () =>
+      writeFolder(out, (to) =>
+        writeTree(to, [...filesIn('students', students), ...filesIn('moodle', folders)]),
+      ),
+    );
+    console.log(
+      `${lab.id}: the pages of ${counted(students.size, 'student')} are in ${join(out, 'students')}`,
+    );
+    if (folders.size === 0) continue;
+    console.log(
+      `For Moodle, zip ${join(out, 'moodle')}, and choose "Upload multiple feedback files in a zip".`,
+    );
+    const missed = [...students.keys()].filter((login) => !reached.has(login));
+    if (missed.length > 0)
+      console.log(
+        `Moodle can't take ${SCORES} of ${counted(missed.length, 'student')}, who have no personal folder there; hand it out from students/.`,
+      );
+  }
+}
+
+/** By login. Pages that can't be written now, because someone is held back, stay as they were. */
+function studentPages(term: Term, lab: LabEntry, { uploads }: Uploads, out: string): Map<string, Pages> {
+  const assumed = uploads.filter((one) => one.lab === lab.id && one.isTimeAssumed);
+  const students = new Map<string, Pages>();
+  for (const owner of lab.owners) {
+    const unknownTimes = assumed
+      .filter(({ repository }) => owner.work.pushes.some((row) => row.repository === repository))
+      .map(({ at = '' }) => Date.parse(at));
+    const medium: Medium = { type: 'folder', isTimeKnown: (at) => !unknownTimes.includes(Date.parse(at)) };
+    const shared = labPages(term, lab, owner, medium);
+    for (const member of owner.members) {
+      const own = join(out, member.student.login);
+      const old = new Map(listFiles(own).map((path) => [path, readFileSync(join(own, path), 'utf8')]));
+      const pages = new Map(shared.size > 0 ? shared : old);
+      const scores = scoresPage(term.book, member, old.get(SCORES) ?? '') ?? old.get(SCORES);
+      if (scores !== undefined) pages.set(SCORES, scores);
+      if (
+        pages.has(`${lab.id}.md`) ||
+        (pages.size > 0 && member.labs.some((one) => one.work.lab === lab.id && one.score.released))
+      )
+        students.set(member.student.login, pages);
+    }
+  }
+  return students;
+}
+
+/** All members read the folder of a group, so it has no personal page. `reached` are those who get theirs. */
+function moodleFolders(
+  { book }: Term,
+  lab: LabEntry,
+  { recipients }: Uploads,
+  students: ReadonlyMap<string, Pages>,
+): { readonly folders: Map<string, Pages>; readonly reached: Set<string> } {
+  const folders = new Map<string, Pages>();
+  const reached = new Set<string>();
+  const own = recipients.filter((one) => one.lab === lab.id);
+  for (const [prefix, readers] of groupBy(own, (one) => one.prefix)) {
+    const logins = readers.flatMap(({ login }) => book.enrollment.byLogin.get(login)?.login ?? []);
+    const [login = ''] = logins;
+    const pages = new Map(students.get(login));
+    const isOneOwner = lab.owners.some(({ work }) => logins.every((one) => work.members.includes(one)));
+    if (readers.length > 1 || readers[0].isGroup) pages.delete(SCORES);
+    else reached.add(login);
+    if (isOneOwner && pages.size > 0)
+      folders.set(`${prefix.replace(/[/\\]/g, ' ')}_assignsubmission_file`, pages);
+  }
+  return { folders, reached };
+}

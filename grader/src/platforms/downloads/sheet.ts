@@ -1,0 +1,44 @@
+/** The table in `--times`: Moodle's grading worksheet, or one with `login` and `submittedAt`. */
+import { existsSync } from 'node:fs';
+import { columnKey, readExactFile, requireTable } from '../../files/csv.ts';
+import { UsageError } from '../../usage-error.ts';
+
+/** A cell is empty if the table lacks its column. */
+export interface SheetRow {
+  readonly source: string;
+  /** Moodle's id of the participant. */
+  readonly id: string;
+  readonly name: string;
+  readonly email: string;
+  /** Moodle's name of the group. */
+  readonly group: string;
+  /** A login or group of ours. Empty in a worksheet. */
+  readonly owner: string;
+  readonly time: string;
+  readonly isDraft: boolean;
+}
+
+const MODIFIED = 'Last modified (submission)';
+
+/** Throws `UsageError` if the table has no times that can be read. */
+export function readSheet(path: string | undefined): readonly SheetRow[] {
+  if (path === undefined) return [];
+  if (!existsSync(path)) throw new UsageError(`--times: there is no file ${path}.`);
+  const { columns, rows } = requireTable(path, readExactFile);
+  const has = (name: string): boolean => columns.includes(columnKey(name));
+  const isWorksheet = has(MODIFIED);
+  if (!isWorksheet && !(has('submittedAt') && ['login', 'group', 'owner'].some(has)))
+    throw new UsageError(
+      `--times: ${path} has neither the column "${MODIFIED}" nor the columns login and submittedAt. If it is Moodle's worksheet in another language, switch Moodle to English and download it again. Nothing was collected.`,
+    );
+  return rows.map(({ source, cells: [first = ''], cell }) => ({
+    source,
+    id: isWorksheet ? (/\D(\d+)$/.exec(cell('identifier') || first)?.[1] ?? '') : '',
+    name: cell('full name'),
+    email: cell('email address'),
+    group: isWorksheet ? cell('group') : '',
+    owner: cell('login') || cell('owner') || (isWorksheet ? '' : cell('group')),
+    time: cell(isWorksheet ? MODIFIED : 'submittedAt').replace(/^-$/, ''),
+    isDraft: /^(draft|reopened)/i.test(cell('status')),
+  }));
+}

@@ -1,0 +1,49 @@
+/** When an upload was made. The times of the files in a download are those of the download. */
+import { dueDatesOf } from '../../course/policy/grades.ts';
+import { lastInstant } from '../../course/policy/lateness.ts';
+import { isBy } from '../../course/policy/submissions.ts';
+import { parseInstant, parseLocalTime } from '../../files/times.ts';
+import type { Book } from '../../term/gradebook/book/book.ts';
+import type { UploadNote } from '../../term/gradebook/tables/uploads.ts';
+import type { Author } from './authors.ts';
+import type { Upload } from './layout.ts';
+
+/** The distinct times that `--times` has for an author, in UTC. */
+export function givenTimes({ course }: Book, { rows, work }: Author, errors: Set<string>): string[] {
+  const times = rows.flatMap(({ time, source }) => {
+    if (time === '') return [];
+    const { value, problem } = parseInstant(time, course.timeZone);
+    const error = problem ?? parseLocalTime(time, course.timeZone).problem;
+    if (error !== undefined && work !== undefined) errors.add(`${source}: ${error}`);
+    return error === undefined && value !== undefined ? [value] : [];
+  });
+  return [...new Set(times)].sort();
+}
+
+/** An upload gets a time only if exactly one fits. Without a time, the student is held back. */
+export function decideTime(
+  book: Book,
+  lab: string,
+  { platform, isLate }: Upload,
+  { work, unassigned }: Author,
+  given: readonly string[],
+): Pick<UploadNote, 'times' | 'at' | 'isTimeAssumed'> {
+  const { course, now, extensionsOf, adjustments } = book;
+  const logins = work?.members ?? unassigned?.candidates ?? [];
+  const usual = dueDatesOf(course, lab, []).deadline;
+  if (given.length > 0) {
+    const late = isLate ? given.filter((at) => !isBy(at, lastInstant(usual, 0))) : given;
+    const times = late.length > 0 ? late : [...given];
+    return { times: [...times], at: late.length === 1 ? late[0] : undefined, isTimeAssumed: false };
+  }
+  const mayBeResit = adjustments.some(
+    (one) => one.kind === 'resit' && one.lab === lab && logins.includes(one.login),
+  );
+  if (platform === 'Moodle' || isLate || mayBeResit)
+    return { times: [], at: undefined, isTimeAssumed: false };
+  const deadlines = (work?.members ?? []).map(
+    (login) => dueDatesOf(course, lab, extensionsOf(login)).deadline.local,
+  );
+  const due = parseInstant(deadlines.sort()[0] ?? usual.local, course.timeZone).value ?? now;
+  return { times: [], at: Date.parse(due) < Date.parse(now) ? due : now, isTimeAssumed: true };
+}

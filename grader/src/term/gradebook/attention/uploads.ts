@@ -1,0 +1,187 @@
+/** Rules about work from a download of Canvas or Moodle: whose it is, when it came, and whether it is whole. */
+import { Temporal } from 'temporal-polyfill';
+import { localTime } from '../../../course/policy/dates.ts';
+import { lastInstant } from '../../../course/policy/lateness.ts';
+import { isBy } from '../../../course/policy/submissions.ts';
+import { groupBy } from '../../lookup.ts';
+import type { Book, OwnerWork } from '../book/book.ts';
+import { type Graded, unreadableReason } from '../results/results.ts';
+import type { StudentLab } from '../scores/student-lab.ts';
+import { folderKey, isResultOfRow, isUpload, type SubmissionRow } from '../tables/submissions.ts';
+import { isNoteOf, readUploads, type UploadNote } from '../tables/uploads.ts';
+import { type Found, oncePerLab } from './finding.ts';
+import type { Remedy } from './remedy.ts';
+
+interface Upload {
+  /** As in `choices.csv`. */
+  readonly id: string;
+  readonly row: SubmissionRow;
+  readonly note: UploadNote;
+  readonly graded: Graded | undefined;
+}
+
+const CONFIRM: Remedy = { type: 'confirm' };
+
+const notesIn = oncePerLab(({ folder }, lab) => readUploads(folder).uploads.filter((one) => one.lab === lab));
+
+/** The uploads without an owner, except those that staff have given to someone. */
+const unassignedIn = oncePerLab((book, lab) =>
+  notesIn(book, lab).filter(
+    (note) =>
+      note.unassigned?.reason === 'shared' ||
+      (note.unassigned !== undefined &&
+        !book.work.some(
+          (one) => one.lab === lab && book.rowsOf(lab, one.owner).some((row) => isNoteOf(note, row)),
+        )),
+  ),
+);
+
+/** Oldest first. */
+function uploadsOf(book: Book, work: OwnerWork): Upload[] {
+  const notes = notesIn(book, work.lab);
+  if (notes.length === 0) return [];
+  return work.pushes.flatMap((row) => {
+    const note = notes.find((one) => isNoteOf(one, row));
+    const graded = work.graded.find((one) => isResultOfRow(row, one));
+    return note === undefined ? [] : [{ id: folderKey(row.repository), row, note, graded }];
+  });
+}
+
+/** Only a graded submission with a time can be chosen. */
+function choices(uploads: readonly Upload[]): Remedy[] {
+  return uploads
+    .filter(({ row, graded }) => graded !== undefined && row.submittedAt !== undefined)
+    .map(({ id }) => ({ type: 'choose', commit: id }));
+}
+
+function nameOf({ id }: Pick<Upload, 'id'>): string {
+  return `upload ${id.slice(0, 12)}`;
+}
+
+function withPoints(upload: Upload): string {
+  return `${nameOf(upload)} (${upload.graded ? `${upload.graded.result.points} points` : 'not graded'})`;
+}
+
+function formatTimes({ course }: Book, times: readonly string[]): string {
+  return times.map((at) => localTime(Temporal.Instant.from(at), course.timeZone)).join(' and ');
+}
+
+/** Uploads without an owner that may be this student's. */
+export function unassignedUploads({ work }: StudentLab, book: Book): Found[] {
+  return unassignedIn(book, work.lab).flatMap((note): Found[] => {
+    const { repository, unassigned, at } = note;
+    if (unassigned === undefined || work.pushes.some((row) => isNoteOf(note, row))) return [];
+    const { reason, candidates } = unassigned;
+    const isCandidate = candidates.some((login) => isMember(book, work, login));
+    const isEmpty = work.pushes.length === 0;
+    const why = {
+      unknown: isEmpty && 'its author is not in the roster',
+      left: isEmpty && isCandidate && 'its author was in the group and has left',
+      ambiguous: isCandidate && "its name, address and id don't point to one student",
+      shared: isCandidate && 'its group in Moodle is not a group in groups.csv',
+    }[reason];
+    if (why === false) return [];
+    const text = `the upload in ${repository} may belong here: ${why}`;
+    const remedies: Remedy[] = [{ type: 'submission', repository, commit: '', at }, CONFIRM];
+    return [{ kind: 'unassigned-upload', subject: repository, text, remedies }];
+  });
+}
+
+function isMember({ enrollment }: Book, { members }: OwnerWork, login: string): boolean {
+  return members.includes(enrollment.byLogin.get(login)?.login ?? '');
+}
+
+/** The last uploads of partners differ, or it is unknown which upload is the last. */
+export function competingUploads({ work, assessment }: StudentLab, book: Book): Found[] {
+  if (assessment.choice !== undefined) return [];
+  const dated = uploadsOf(book, work).filter(({ row }) => row.submittedAt !== undefined);
+  // Work for a resit doesn't compete with the first attempt.
+  const attempts = groupBy(dated, ({ row }) => String(isBy(row.submittedAt, assessment.dueDates.cutoff)));
+  return [...attempts].flatMap(([isFirst, uploads]): Found[] => {
+    if (isFirst === 'false' && assessment.resits.length === 0) return [];
+    const last = [...groupBy(uploads, ({ note }) => note.uploader).values()].flatMap(possiblyLast);
+    const versions = groupBy(last, ({ id, graded }) =>
+      graded === undefined || unreadableReason(graded) !== undefined ? id : graded.grading.hashes.files,
+    );
+    if (versions.size < 2) return [];
+    const differing = [...versions.values()].map(([first]) => first).sort((a, b) => (a.id < b.id ? -1 : 1));
+    return [
+      {
+        kind: 'competing-uploads',
+        subject: differing.map(({ id }) => id.slice(0, 12)).join(' '),
+        text: `${differing.map(withPoints).join(' and ')} differ, and the download doesn't tell which one counts`,
+        remedies: choices(differing),
+      },
+    ];
+  });
+}
+
+/** An assumed time doesn't put an upload after one that was collected later. */
+function possiblyLast(uploads: readonly Upload[]): Upload[] {
+  const last = uploads.at(-1);
+  if (last === undefined) return [];
+  const isAssumed = last.note.isTimeAssumed && last.note.at === last.row.submittedAt;
+  return [last, ...uploads.filter(({ row }) => isAssumed && row.sequence > last.row.sequence)];
+}
+
+/** Uploads that have no time, although `--times` has one. */
+export function undecidedTimes({ work }: StudentLab, book: Book): Found[] {
+  return uploadsOf(book, work).flatMap((upload): Found[] => {
+    const { id, row, note } = upload;
+    const isDated = work.submissions.some(({ at, commits }) => at !== undefined && commits.includes(id));
+    if (row.submittedAt !== undefined || isDated || note.times.length === 0) return [];
+    const times = formatTimes(book, note.times);
+    const remedies = [...note.times, undefined].map((at): Remedy => ({ type: 'time', commit: id, at }));
+    const [kind, text] =
+      note.times.length === 1 && note.isLate
+        ? ['late-upload', `Canvas calls ${nameOf(upload)} late, but its time ${times} is punctual`]
+        : ['several-times', `several times fit ${nameOf(upload)}: ${times}`];
+    return [{ kind, subject: id, text, remedies }];
+  });
+}
+
+/** A later `--times` disagrees with the time that an earlier one gave. */
+export function changedTimes({ work, assessment }: StudentLab, book: Book): Found[] {
+  return uploadsOf(book, work).flatMap((upload): Found[] => {
+    const { at, times } = upload.note;
+    if (at === undefined || at !== upload.row.submittedAt || times.length === 0 || times.includes(at))
+      return [];
+    const due = lastInstant(assessment.dueDates.deadline, book.course.slipDays.graceMinutes);
+    if ([at, ...times].every((time) => isBy(time, due))) return [];
+    const text = `${nameOf(upload)} has the time ${formatTimes(book, [at])}, but the last table of times says ${formatTimes(book, times)}`;
+    const remedies = times.map((time): Remedy => ({ type: 'time', commit: upload.id, at: time }));
+    const subject = `${upload.id} ${times.join(' ')}`;
+    return [{ kind: 'changed-time', subject, text, remedies: [...remedies, CONFIRM] }];
+  });
+}
+
+/** The upload that counts is a draft, lacks files, or comes from someone who is now in another group. */
+export function doubtfulUploads({ work, graded, assessment }: StudentLab, book: Book): Found[] {
+  if (graded === undefined || assessment.choice !== undefined) return [];
+  const uploads = uploadsOf(book, work);
+  const upload = uploads.find(({ id }) => id === graded.key);
+  if (upload === undefined) return [];
+  const { isDraft, problem, authors, unassigned } = upload.note;
+  const remedies = [CONFIRM, ...choices(uploads.filter((one) => one !== upload))];
+  const found: Found[] = [];
+  const add = (kind: string, text: string): void => {
+    found.push({ kind, subject: upload.id, text: `${nameOf(upload)} ${text}`, remedies });
+  };
+  if (isDraft) add('draft-upload', 'is a draft in Moodle, and was not submitted');
+  if (problem !== undefined && graded.result.points < graded.result.of && !unreadableReason(graded))
+    add('incomplete-upload', `is incomplete: ${problem}`);
+  const enrolled = authors.filter((login) => book.enrollment.byLogin.has(login));
+  if (unassigned === undefined && enrolled.length > 0 && !enrolled.some((one) => isMember(book, work, one)))
+    add('foreign-upload', 'comes from a student who is not in this group');
+  return found;
+}
+
+/** Such an upload has no commit, so this names the id by which staff can let it count. */
+export function uploadsWithoutCode({ work, graded, assessment }: StudentLab, book: Book): Found[] {
+  if (graded === undefined || assessment.choice !== undefined || !unreadableReason(graded)) return [];
+  if (!work.pushes.some((row) => isUpload(row) && isResultOfRow(row, graded))) return [];
+  const uploads = uploadsOf(book, work);
+  const problem = uploads.find(({ id }) => id === graded.key)?.note.problem;
+  const text = `${nameOf({ id: graded.key })} has no code that can be graded${problem ? `: ${problem}` : ''}`;
+  return [{ kind: 'upload-without-code', subject: graded.key, text, remedies: choices(uploads) }];
+}
