@@ -67,8 +67,3 @@ it("reads Moodle's folders, with the times in its worksheet", async () => {
   const { exitCode, found } = await collect({ 'A. Alder_7_assignsubmission_file/sub/a.ts': 'a' }, worksheet);
   expect([exitCode, found]).toEqual([0, [['ada', '2020-02-06T20:05:00Z', 'sub sub/a.ts']]]);
 });
-
-it('collects nothing if a file belongs to no one', async () => {
-  const { exitCode, stderr, found } = await collect({ 'alderada_11_1_a.ts': 'a', 'nobody_33_2_a.ts': 'b' });
-  expect([exitCode, stderr, found]).toEqual([2, expect.stringContaining('add the canvasId 33'), []]);
-});

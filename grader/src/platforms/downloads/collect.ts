@@ -104,14 +104,14 @@ export function collectDownload(
 function examine(book: Book, authors: Authors, download: Archive, uploads: readonly Upload[]): Found[] {
   const errors = new Set<string>();
   const found = uploads.map((upload): Found => {
-    const { platform, name, id, isLate, files } = upload;
+    const { platform, name, id, files } = upload;
     const author = authors.of(upload);
     const contents = readContents(download, upload);
     const hash = hashOf(contents);
     const fileIds = files.map(({ fileId }) => fileId).sort();
     return {
       ...{ upload, author, hash, problem: contents.problem },
-      key: sha256(JSON.stringify([platform, name, id, isLate, fileIds, hash])).slice(0, 12),
+      key: sha256(JSON.stringify([platform, name, id, fileIds, hash])).slice(0, 12),
       uploader: author.isGroup ? '' : author.logins.join(' '),
       given: givenTimes(book, author, errors),
     };

@@ -19,7 +19,8 @@ const CANVAS =
   /^(?<name>.*?)_(?<late>LATE_)?(?<id>\d+)_(?:(?<fileId>\d+)_(?<file>.+)|(?:text|link)\.html)$/is;
 /** `Ann Alder_1234_assignsubmission_file/replica.ts`. Older versions have `_/`, and without folders there is `_`. */
 const MOODLE = /^(?<name>.*?)(?:_(?<id>\d+))?_assignsubmission_[a-z]+(?:_?\/|_)(?<file>.+)$/s;
-const MOODLE_START = /^[^_]*(_[^_]*)?_assignsubmission_/;
+/** Moodle's names have no underscores, so this is not a student's file in Canvas. */
+const MOODLE_START = /^(?!.*_\d+_\d+_.*_assignsubmission_).*_assignsubmission_/s;
 
 /** Sorts the files of a download by their authors. `others` are those whose names fit neither platform. */
 export function uploadsIn(entries: readonly Entry[]): {

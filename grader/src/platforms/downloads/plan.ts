@@ -69,11 +69,11 @@ function planOwned(
   const row = knownRow(found, own, noteFor);
   const old = row && noteFor(row);
   // A table that staff keep through the term also has the times of earlier uploads.
-  const unused = found.given.filter((at) => !own.some((other) => other !== row && other.submittedAt === at));
-  const isUsedUp = unused.length === 0 && found.given.length > 0;
-  const decided = decideTime(book, lab, found.upload, found.author, unused);
-  const isSilent = found.given.length === 0 || isUsedUp;
-  const time = isSilent && old !== undefined ? old : decided;
+  const used = own.flatMap((other) => (other === row ? [] : [other.submittedAt, noteFor(other)?.at]));
+  const unused = found.given.filter((at) => !used.includes(at));
+  // Canvas calls an upload late or not by today's due date.
+  const isSilent = unused.length === 0 && old?.isLate === found.upload.isLate;
+  const time = isSilent ? old : decideTime(book, lab, found.upload, found.author, unused);
   const isProvisional =
     old !== undefined && old.at === row?.submittedAt && (old.isTimeAssumed || old.isDraft);
   const isFixed = row?.submittedAt !== undefined && !(isProvisional && !isSilent);
@@ -108,16 +108,14 @@ function knownRow(
   noteFor: (row: SubmissionLine) => UploadNote | undefined,
 ): SubmissionLine | undefined {
   const same = own.filter(
-    (row) => noteFor(row)?.key === key || row.repository.includes(`/${hash.slice(0, 12)}`),
+    (row) => row.repository.includes(`/${hash.slice(0, 12)}`) || noteFor(row)?.key === key,
   );
-  const last = own.at(-1);
-  const [only, other] = given;
-  const isOld = only !== undefined && other === undefined && only < (last?.submittedAt ?? '');
   // Canvas gives new ids to the files of each upload.
-  const exact =
-    upload.platform === 'Canvas'
-      ? same.find((row) => noteFor(row)?.key === key)
-      : same.find(({ submittedAt }) => other === undefined && only !== undefined && submittedAt === only);
+  if (upload.platform === 'Canvas') return same.find((row) => (noteFor(row)?.key ?? key) === key);
+  const last = own.at(-1);
+  const only = given.length === 1 ? given[0] : undefined;
+  const isOld = only !== undefined && only < (last?.submittedAt ?? '');
+  const exact = same.find((row) => only !== undefined && [row.submittedAt, noteFor(row)?.at].includes(only));
   return exact ?? same.findLast((row) => row === last || isOld);
 }
 

@@ -33,7 +33,7 @@ export function decideTime(
   const usual = dueDatesOf(course, lab, []).deadline;
   if (given.length > 0) {
     const late = isLate ? given.filter((at) => !isBy(at, lastInstant(usual, 0))) : given;
-    const times = late.length > 0 ? late : [...given];
+    const times = late.length > 0 ? late : given;
     return { times: [...times], at: late.length === 1 ? late[0] : undefined, isTimeAssumed: false };
   }
   const mayBeResit = adjustments.some(

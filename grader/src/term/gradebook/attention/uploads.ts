@@ -43,7 +43,7 @@ function uploadsOf(book: Book, work: OwnerWork): Upload[] {
   return work.pushes.flatMap((row) => {
     const note = notes.find((one) => isNoteOf(one, row));
     const graded = work.graded.find((one) => isResultOfRow(row, one));
-    return note === undefined ? [] : [{ id: folderKey(row.repository), row, note, graded }];
+    return note === undefined ? [] : [{ id: graded?.key ?? folderKey(row.repository), row, note, graded }];
   });
 }
 

@@ -1,0 +1,171 @@
+import { afterEach, expect, it, vi } from 'vitest';
+import { DownloadTerm, ROSTER, worksheet, zip } from './download-term.ts';
+
+afterEach(() => vi.useRealTimers());
+
+const NORTH = 'lab3,north,ada\nlab3,north,bo\nlab3,south,cy\n';
+const times = (...rows) => `login,submittedAt\n${rows.map((at) => `ada,2020-02-${at}\n`).join('')}`;
+const remediesOf = (term, login) => term.lab(login).blockers[0].remedies;
+
+it("holds back a group whose members' uploads differ, in any order, until staff choose", async () => {
+  const files = { 'alderada_11_1_a.ts': '100', 'birchbo_22_2_a.ts': '24' };
+  const [term, other] = [new DownloadTerm(NORTH), new DownloadTerm(NORTH)];
+  await term.collect(files);
+  const before = term.files();
+  await term.collect(files);
+  await other.collect(Object.fromEntries(Object.entries(files).reverse()));
+  expect([term.files(), other.files()]).toEqual([before, before]);
+  expect(term.outcome()).toEqual(['competing-uploads', 'competing-uploads', undefined]);
+  const points = remediesOf(term, 'ada').map(
+    ({ commit }) =>
+      term.write('choices.csv', `lab,owner,commit,reason\nlab3,north,${commit},why\n`).outcome()[1],
+  );
+  expect(points.sort()).toEqual([100, 24]);
+});
+
+it('holds no one back if partners upload the same code, although one is late', async () => {
+  const term = new DownloadTerm(NORTH);
+  await term.collect({
+    'alderada_11_1_a.ts': '90',
+    'birchbo_LATE_22_2_a.ts': '90',
+    'birchbo_LATE_22_3_b.pdf': '',
+  });
+  expect([term.outcome(), term.lab('bo').assessment.daysLate]).toEqual([[90, 90, undefined], 0]);
+});
+
+it("doesn't take the id of a Moodle group for a participant's, and finds a group by its addresses", async () => {
+  const term = new DownloadTerm(NORTH);
+  const sheet = worksheet(
+    [1, 'Ada Alder', 'Team Rocket'],
+    [2, 'Bo Birch', 'Team Rocket'],
+    [3, 'Cy Cedar', 'Default group'],
+  );
+  await term.collect(
+    { 'Team Rocket_3_assignsubmission_file/a.ts': '100', 'Default group_assignsubmission_file/a.ts': '24' },
+    sheet,
+  );
+  expect(term.outcome()).toEqual([100, 100, 24]);
+});
+
+it("keeps a stranger's upload, and holds back only students without one", async () => {
+  const term = new DownloadTerm();
+  const files = { 'alderada_11_1_a.ts': '100', 'nobody_44_2_a.ts': '70' };
+  expect((await term.collect(files)).stdout).toContain('add the canvasId 44');
+  expect(term.outcome()).toEqual([100, 'unassigned-upload', 'unassigned-upload']);
+  const [{ repository, at }] = remediesOf(term, 'bo');
+  term
+    .write('submissions.csv', `${term.read('submissions.csv')}lab3,bo,${repository},,${at},staff,0,\n`)
+    .gradeAll();
+  await term.collect(files);
+  expect(term.outcome()).toEqual([100, 70, undefined]);
+});
+
+it("gives a stranger's upload to its author once the roster knows them", async () => {
+  const term = new DownloadTerm();
+  await term.collect({ 'nobody_44_2_a.ts': '70' });
+  await term.write('roster.csv', ROSTER.replace(',33', ',44')).collect({ 'nobody_44_2_a.ts': '70' });
+  expect([term.outcome(), term.files('uploads/lab3/_unassigned')]).toEqual([[undefined, undefined, 70], {}]);
+});
+
+it('holds no one back for the upload of a student who left', async () => {
+  const term = new DownloadTerm('', { 'left.csv': 'login\ncy\n' });
+  await term.collect({ 'alderada_11_1_a.ts': '100', 'cedarcy_33_2_a.ts': '70' });
+  expect(term.outcome()).toEqual([100, undefined]);
+});
+
+it('holds back both students if a name and an address disagree', async () => {
+  const term = new DownloadTerm();
+  const sheet = worksheet([1, 'Ada Alder', '', undefined, undefined, 'bo']);
+  await term.collect({ 'Ada Alder_1_assignsubmission_file/a.ts': '100' }, sheet);
+  expect(term.outcome()).toEqual(['unassigned-upload', 'unassigned-upload', undefined]);
+});
+
+it('gives each upload its own row of a table of times', async () => {
+  const term = new DownloadTerm();
+  await term.collect({ 'alderada_11_1_a.ts': '24' }, times('06 20:00'));
+  await term.collect({ 'alderada_LATE_11_2_a.ts': '100' }, times('06 20:00', '08 20:00'));
+  const before = term.files();
+  await term.collect({ 'alderada_11_1_a.ts': '24' }, times('06 20:00', '08 20:00'));
+  expect([term.outcome()[0], term.lab('ada').assessment.daysLate, term.files()]).toEqual([100, 2, before]);
+});
+
+it.each([
+  ['several-times', times('07 20:00', '08 20:00')],
+  ['late-upload', times('06 20:00')],
+])('finds %s, which a time settles without grading again', async (kind, table) => {
+  const term = new DownloadTerm();
+  const files = { 'alderada_LATE_11_1_a.ts': '100' };
+  await term.collect(files, table);
+  expect(term.outcome()[0]).toContain(kind);
+  const [{ at }] = remediesOf(term, 'ada');
+  term.write('submissions.csv', term.read('submissions.csv').replace(',,none', `,${at},staff`));
+  expect(term.outcome()[0]).toBe(100);
+  await term.collect(files, table);
+  expect(term.outcome()[0]).toBe(100);
+});
+
+it('replaces an assumed time, and asks before it replaces a given one', async () => {
+  const term = new DownloadTerm();
+  const files = { 'alderada_11_1_a.ts': '100' };
+  await term.collect(files);
+  await term.collect(files, times('05 20:00'));
+  expect(term.read('submissions.csv')).toContain('2020-02-05T19:00:00Z');
+  await term.collect(files, times('08 20:00'));
+  expect(term.outcome()[0]).toBe('changed-time');
+});
+
+it("doesn't let an assumed time beat a later upload", async () => {
+  const term = new DownloadTerm();
+  await term.collect({ 'alderada_11_1_a.ts': '24' });
+  await term.collect({ 'alderada_11_2_a.ts': '100' }, times('05 20:00'));
+  expect(term.outcome()[0]).toBe('competing-uploads');
+});
+
+it('holds back a Moodle draft until it is confirmed', async () => {
+  const term = new DownloadTerm();
+  const sheet = worksheet([1, 'Ada Alder', '', undefined, 'Draft (not submitted)']);
+  await term.collect({ 'Ada Alder_1_assignsubmission_file/a.ts': '100' }, sheet);
+  expect(term.outcome()[0]).toBe('draft-upload');
+  await term.run('confirm', '--student', 'ada', '--lab', '3', '--reason', 'she forgot', '--by', 'ta');
+  expect(term.outcome()[0]).toBe(100);
+});
+
+it('refuses a worksheet in another language, and writes nothing', async () => {
+  const term = new DownloadTerm();
+  const before = term.files();
+  const sheet = 'Identifikator,Fullt navn,Sist endret (innlevering)\nDeltaker 1,Ada Alder,-\n';
+  const { exitCode, stderr } = await term.collect({ 'Ada Alder_1_assignsubmission_file/a.ts': '1' }, sheet);
+  expect([exitCode, stderr, term.files()]).toEqual([2, expect.stringContaining('to English'), before]);
+});
+
+it('names the id of an upload without code, which staff can choose', async () => {
+  const term = new DownloadTerm();
+  await term.collect({ 'alderada_11_1_report.pdf': '' });
+  const [{ text, remedies }] = term.lab('ada').blockers;
+  expect(text).toContain(remedies[0].commit.slice(0, 12));
+  term.write('choices.csv', `lab,owner,commit,reason\nlab3,ada,${remedies[0].commit},why\n`);
+  expect(term.outcome()[0]).toBe(0);
+});
+
+it('holds back only the author of a broken archive', async () => {
+  const term = new DownloadTerm();
+  await term.collect({
+    ...{ 'alderada_11_1_a.ts': '50', 'alderada_11_2_rest.zip': 'broken', 'cedarcy_33_4_a.ts': '70' },
+    'birchbo_22_3_my.zip': zip({ 'a.ts': '60', b: '', 'b/c.ts': '' }),
+  });
+  expect(term.outcome()).toEqual(['incomplete-upload', 'incomplete-upload', 70]);
+});
+
+it('holds back a group whose upload comes from a student who moved to another', async () => {
+  const term = new DownloadTerm(NORTH);
+  await term.collect({ 'alderada_11_1_a.ts': '100' });
+  await term
+    .write('groups.csv', `lab,group,login\n${NORTH.replace('north,ada', 'south,ada')}`)
+    .collect({ 'alderada_11_1_a.ts': '100' });
+  expect(term.outcome()).toEqual([100, 'foreign-upload', 100]);
+});
+
+it("reads Moodle's dash as a mark that is missing", () => {
+  const term = new DownloadTerm('', { 'marks.csv': 'login,exam\nada,-\n' });
+  expect(term.book().marks[0].points.size).toBe(0);
+});
