@@ -7,12 +7,14 @@ import { connect, findOrganization, type OrganizationOptions } from '../../platf
 import { canBeSettled } from '../../term/gradebook/attention/finding.ts';
 import type { FindingKind } from '../../term/gradebook/attention/kinds.ts';
 import { listFindings } from '../../term/gradebook/attention/list.ts';
-import { findingsOf } from '../../term/gradebook/attention/rules.ts';
+import { BLOCKING, findingsOf } from '../../term/gradebook/attention/rules.ts';
 import { openBook } from '../../term/gradebook/book/book.ts';
 import { privateFolderAt } from '../../term/gradebook/folder/location.ts';
 import { studentLab } from '../../term/gradebook/scores/student-lab.ts';
 import { printAttention } from './attention.ts';
 
+/** These blockers are known before grading. */
+const BEFORE_GRADING: readonly FindingKind[] = ['late-upload', 'several-times'];
 const AFTER_GRADING: readonly FindingKind[] = ['punctual-not-graded', 'undecided-days'];
 
 /** The options of `npm run collect`. */
@@ -47,7 +49,10 @@ export async function collectCommand(
       .flatMap(({ login }) => labs.map(({ manifest }) => studentLab(book, login, manifest.id)))
       .map((one) => ({
         ...one,
-        findings: findingsOf(book, one, ['anomaly']).filter(({ kind }) => !AFTER_GRADING.includes(kind)),
+        findings: findingsOf(book, one, from === undefined ? ['anomaly'] : BLOCKING).filter(
+          ({ kind, category }) =>
+            category === 'blocker' ? BEFORE_GRADING.includes(kind) : !AFTER_GRADING.includes(kind),
+        ),
       })),
   );
   printAttention(book, anomalies, options);
