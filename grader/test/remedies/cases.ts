@@ -84,6 +84,36 @@ const two = roster('Ada Alder,1,ada,,', 'Bob Birch,2,bob,,');
 const sameCode = { grading: { hashes: { ...resultOf({}).grading.hashes, code: A } } };
 const account = (login: string, more = {}) => ({ login, studentId: '1', email: '', ...more });
 
+/** Ada's uploads from a download, each with its note in `uploads.json`. */
+function uploads(...all) {
+  const notes = all.map(({ at = ON_TIME, ...more }, index) => ({
+    ...{
+      lab: 'lab3',
+      repository: `uploads/lab3/ada/${String(index).repeat(12)}`,
+      key: `k${index}`,
+      uploader: `u${index}`,
+    },
+    ...{
+      authors: ['ada'],
+      times: [],
+      isTimeAssumed: false,
+      isLate: false,
+      isDraft: false,
+      at: at || undefined,
+      ...more,
+    },
+  }));
+  const owned = notes.filter(({ unassigned }) => unassigned === undefined);
+  return Object.assign(
+    { 'uploads.json': JSON.stringify({ uploads: notes.map(({ given, ...note }) => note), recipients: [] }) },
+    rows(...owned.map(({ repository, at }) => `3,ada,${repository},,${at ?? ''},${at ? 'push' : 'none'},0`)),
+    ...notes.map(({ repository }) => ({ [`${repository}/a.ts`]: '' })),
+    ...owned.map(({ repository, at, key, given }) =>
+      result({ folder: repository, at, files: key, ...given }),
+    ),
+  );
+}
+
 export const CASES: Record<(typeof FINDING_KINDS)[number], FileContents> = {
   misconduct: { ...result(), ...adjustments('a1,misconduct,') },
   'changed-score': { ...result(), ...released({ ada: { points: '70' } }) },
@@ -163,6 +193,25 @@ export const CASES: Record<(typeof FINDING_KINDS)[number], FileContents> = {
   'lost-push': seen({ kind: 'lost-push', name: B }),
   'wrong-folder': seen({ kind: 'wrong-folder', name: 'src/a.ts', expected: 'skeletons/lab3' }),
   invitation: seen({ kind: 'invitation', name: 'ada', isExpired: true }),
+  'costly-favor': {
+    ...course({ counts: 'best' }),
+    ...result(),
+    ...later({ at: oslo('2020-02-15T12:00'), points: 85 }),
+    ...result({ lab: 'lab4', at: oslo('2020-02-22T12:00'), points: 100 }),
+    ...extensions('3,ada,2020-02-13T23:59,ill'),
+  },
+  'unassigned-upload': uploads({ unassigned: { reason: 'unknown', candidates: [] } }),
+  'competing-uploads': uploads(
+    { at: oslo('2020-02-03T12:00'), given: { points: 100 } },
+    { given: { points: 24 } },
+  ),
+  'late-upload': uploads({ at: '', times: [ON_TIME], isLate: true }),
+  'several-times': uploads({ at: '', times: [ON_TIME, VERY_LATE] }),
+  'changed-time': uploads({ times: [LATE] }),
+  'draft-upload': uploads({ isDraft: true }),
+  'incomplete-upload': uploads({ problem: 'an archive is broken' }),
+  'foreign-upload': { ...two, ...uploads({ authors: ['bob'] }) },
+  'upload-without-code': uploads({ given: problem('submission', 'It has no files of the lab.') }),
   'group-changed': {
     ...groups('3,south,ada'),
     ...collected([{ owner: 'north', authors: ['ada'] }]),

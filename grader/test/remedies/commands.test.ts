@@ -75,7 +75,7 @@ describe.each(FINDING_KINDS)('the finding %s', (kind) => {
         findingsIn(folder).map((one) => one.key),
         offer.label,
       ).not.toContain(key);
-      if (preview === undefined || offer.type === 'time') continue;
+      if (preview === undefined) continue;
       const { book } = termIn(folder);
       expect(
         describeScores(

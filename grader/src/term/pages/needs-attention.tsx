@@ -121,7 +121,7 @@ function Remedies({ view, finding, isAboutOne, hasPreviews }: RemediesProps) {
         offer={{ ...offer, label: whose === '' ? offer.label : `${offer.label} (${whose})` }}
         preview={
           hasPreviews && index < MAX_OFFERS
-            ? previewOf(view.term.book, offer, offer.lab || finding.labs[0])
+            ? previewOf(view.term.book, offer, finding.labs.includes(offer.lab) ? offer.lab : finding.labs[0])
             : undefined
         }
         isDetailed={isAboutOne && offer.type === 'confirm'}

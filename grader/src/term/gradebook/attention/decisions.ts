@@ -59,7 +59,16 @@ export function doubleDecisions({ login, assessment: { lab } }: StudentLab, book
         ? `each recorded ${row.kind}${verdict === 'approval' ? ' for the same attempt,' : ''} without knowing of the other, and both count`
         : `recorded ${other.kind} and ${row.kind}, ${cause === 'unaware' ? 'without knowing of each other' : "and their times don't tell which is later"}`;
     const text = `${other.by} (${other.source}) and ${row.by} (${row.source}) ${what}`;
- const remedies: Remedy[] = [...[other, row].map(({ id, by, source }): Remedy => ({ type: 'revoke', id, label: other.by === row.by ? `Revoke ${source}` : `Revoke that of ${by}` })), { type: 'confirm', label: 'Keep both' }];
+    const remedies: Remedy[] = [
+      ...[other, row].map(
+        ({ id, by, source }): Remedy => ({
+          type: 'revoke',
+          id,
+          label: other.by === row.by ? `Revoke ${source}` : `Revoke that of ${by}`,
+        }),
+      ),
+      { type: 'confirm', label: 'Keep both' },
+    ];
     return { kind: 'double-decision', subject: [other.id, row.id].sort().join(' '), text, remedies };
   });
 }

@@ -1,7 +1,10 @@
-import { decisiveFavors, harmfulFavors } from '../../../course/policy/favors.ts';
+import type { DatedCourse } from '../../../course/policy/course.ts';
+import { decisiveFavors, type Favor, harmfulFavors } from '../../../course/policy/favors.ts';
+import { gradesOf, type StudentRecord } from '../../../course/policy/grades.ts';
 import type { Book } from '../book/book.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
 import type { Found } from './finding.ts';
+import type { Remedy } from './remedy.ts';
 
 /** A favor makes another submission count, and the student is worse off for it. */
 export function costlyFavors({ login, assessment }: StudentLab, { course, recordOf }: Book): Found[] {
@@ -13,6 +16,23 @@ export function costlyFavors({ login, assessment }: StudentLab, { course, record
   return harmfulFavors(course, recordOf(login), lab).map((favor) => ({
     kind: 'costly-favor',
     subject: `${favor.name} ${counted.submission?.first.commit ?? ''}`,
-    text: `the result would be better without ${favor.source}, which makes another submission count; choose a submission of ${favor.lab} in choices.csv, or confirm the grade`,
+    text: `the result would be better without ${favor.source}, which makes another submission count`,
+    remedies: choiceAgainst(course, recordOf(login), favor, lab),
   }));
+}
+
+/** The submission that would count without a favor, if choosing it ends the harm in the lab `harmed`. */
+function choiceAgainst(course: DatedCourse, record: StudentRecord, favor: Favor, harmed: string): Remedy[] {
+  const { lab = harmed } = favor;
+  const { submission } = gradesOf(course, favor.without()).labs.find((one) => one.lab === lab)?.counted ?? {};
+  if (submission?.at === undefined) return [];
+  const { commit } = submission.first;
+  const work = new Map(record.work).set(lab, {
+    submissions: record.work.get(lab)?.submissions ?? [],
+    choice: { commit, reason: '', source: '' },
+  });
+  if (harmfulFavors(course, { ...record, work }, harmed).some(({ name }) => name === favor.name)) return [];
+  return [
+    { type: 'choose', commit, ...(lab !== harmed && { lab, label: `Count ${submission.points} in ${lab}` }) },
+  ];
 }

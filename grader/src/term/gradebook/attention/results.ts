@@ -13,6 +13,7 @@ import type { Book } from '../book/book.ts';
 import { conditionsOf, differences, hasOtherRules } from '../results/conditions.ts';
 import { type Graded, unreadableReason } from '../results/results.ts';
 import { type StudentLab, studentLab } from '../scores/student-lab.ts';
+import { isResultOfRow, isUpload } from '../tables/submissions.ts';
 import { type Found, oncePerLab } from './finding.ts';
 import type { FindingKind } from './kinds.ts';
 import type { Remedy } from './remedy.ts';
@@ -30,9 +31,15 @@ export function unreliableResult({ assessment, graded, work }: StudentLab, book:
     found.push({ kind, subject: key, text, remedies });
   };
   const unreadable = unreadableReason(graded)?.replace(/\.$/, '');
+  // That has a finding of its own.
+  const isCountedUpload =
+    assessment.choice === undefined &&
+    graded === work.resultOf(assessment.counted.submission) &&
+    work.pushes.some((row) => isUpload(row) && isResultOfRow(row, graded));
   // Staff can decide that an unreadable submission counts, with 0 points.
   if (
     unreadable !== undefined &&
+    !isCountedUpload &&
     assessment.counted.because !== 'chosen' &&
     !(assessment.resit && assessment.choice)
   )

@@ -3,6 +3,7 @@ import { Temporal } from 'temporal-polyfill';
 import { localTime } from '../../../course/policy/dates.ts';
 import { lastInstant } from '../../../course/policy/lateness.ts';
 import { isBy } from '../../../course/policy/submissions.ts';
+import { counted } from '../../../plain-text.ts';
 import { groupBy } from '../../lookup.ts';
 import type { Book, OwnerWork } from '../book/book.ts';
 import { type Graded, unreadableReason } from '../results/results.ts';
@@ -10,6 +11,7 @@ import type { StudentLab } from '../scores/student-lab.ts';
 import { folderKey, isResultOfRow, isUpload, type SubmissionRow } from '../tables/submissions.ts';
 import { isNoteOf, readUploads, type UploadNote } from '../tables/uploads.ts';
 import { type Found, oncePerLab } from './finding.ts';
+import type { FindingKind } from './kinds.ts';
 import type { Remedy } from './remedy.ts';
 
 interface Upload {
@@ -58,8 +60,16 @@ function nameOf({ id }: Pick<Upload, 'id'>): string {
   return `upload ${id.slice(0, 12)}`;
 }
 
-function withPoints(upload: Upload): string {
-  return `${nameOf(upload)} (${upload.graded ? `${upload.graded.result.points} points` : 'not graded'})`;
+/** `100 points on Mon 3 February 2020 12:00`. An assumed time would mislead, so the id stands in for it. */
+function withPoints(book: Book, upload: Upload): string {
+  const { graded, note, row } = upload;
+  const points = graded ? counted(graded.result.points, 'point') : 'not graded';
+  const isKnown = row.submittedAt !== undefined && !(note.isTimeAssumed && note.at === row.submittedAt);
+  return `${points} ${isKnown ? `on ${formatTimes(book, [row.submittedAt])}` : `in ${nameOf(upload)}`}`;
+}
+
+function timeOf(book: Book, commit: string, at: string | undefined): Remedy {
+  return { type: 'time', commit, at, ...(at && { label: `Use ${formatTimes(book, [at])}` }) };
 }
 
 function formatTimes({ course }: Book, times: readonly string[]): string {
@@ -82,7 +92,10 @@ export function unassignedUploads({ work }: StudentLab, book: Book): Found[] {
     }[reason];
     if (why === false) return [];
     const text = `the upload in ${repository} may belong here: ${why}`;
-    const remedies: Remedy[] = [{ type: 'submission', repository, commit: '', at }, CONFIRM];
+    const remedies: Remedy[] = [
+      { type: 'submission', repository, commit: '', at, label: 'It belongs here' },
+      { type: 'confirm', label: 'It doesn’t' },
+    ];
     return [{ kind: 'unassigned-upload', subject: repository, text, remedies }];
   });
 }
@@ -109,7 +122,7 @@ export function competingUploads({ work, assessment }: StudentLab, book: Book): 
       {
         kind: 'competing-uploads',
         subject: differing.map(({ id }) => id.slice(0, 12)).join(' '),
-        text: `${differing.map(withPoints).join(' and ')} differ, and the download doesn't tell which one counts`,
+        text: `the uploads differ, and the download doesn't tell which one counts: ${differing.map((one) => withPoints(book, one)).join(', ')}`,
         remedies: choices(differing),
       },
     ];
@@ -131,8 +144,8 @@ export function undecidedTimes({ work }: StudentLab, book: Book): Found[] {
     const isDated = work.submissions.some(({ at, commits }) => at !== undefined && commits.includes(id));
     if (row.submittedAt !== undefined || isDated || note.times.length === 0) return [];
     const times = formatTimes(book, note.times);
-    const remedies = [...note.times, undefined].map((at): Remedy => ({ type: 'time', commit: id, at }));
-    const [kind, text] =
+    const remedies = [...note.times, undefined].map((at) => timeOf(book, id, at));
+    const [kind, text]: [FindingKind, string] =
       note.times.length === 1 && note.isLate
         ? ['late-upload', `Canvas calls ${nameOf(upload)} late, but its time ${times} is punctual`]
         : ['several-times', `several times fit ${nameOf(upload)}: ${times}`];
@@ -149,7 +162,7 @@ export function changedTimes({ work, assessment }: StudentLab, book: Book): Foun
     const due = lastInstant(assessment.dueDates.deadline, book.course.slipDays.graceMinutes);
     if ([at, ...times].every((time) => isBy(time, due))) return [];
     const text = `${nameOf(upload)} has the time ${formatTimes(book, [at])}, but the last table of times says ${formatTimes(book, times)}`;
-    const remedies = times.map((time): Remedy => ({ type: 'time', commit: upload.id, at: time }));
+    const remedies = times.map((time) => timeOf(book, upload.id, time));
     const subject = `${upload.id} ${times.join(' ')}`;
     return [{ kind: 'changed-time', subject, text, remedies: [...remedies, CONFIRM] }];
   });
@@ -164,7 +177,7 @@ export function doubtfulUploads({ work, graded, assessment }: StudentLab, book: 
   const { isDraft, problem, authors, unassigned } = upload.note;
   const remedies = [CONFIRM, ...choices(uploads.filter((one) => one !== upload))];
   const found: Found[] = [];
-  const add = (kind: string, text: string): void => {
+  const add = (kind: FindingKind, text: string): void => {
     found.push({ kind, subject: upload.id, text: `${nameOf(upload)} ${text}`, remedies });
   };
   if (isDraft) add('draft-upload', 'is a draft in Moodle, and was not submitted');

@@ -66,7 +66,11 @@ export const RESIT: Action = {
   command: ['resit'],
   apply: (book, step, author) => {
     const { cap, from } = step.values;
-    const value = formatResit({ until: localTimeIn(book, step, 'until'), from: from ? localTimeIn(book, step, 'from') : undefined, cap: cap ? Number(cap) : undefined });
+    const value = formatResit({
+      until: localTimeIn(book, step, 'until'),
+      from: from ? localTimeIn(book, step, 'from') : undefined,
+      cap: cap ? Number(cap) : undefined,
+    });
     return record(book, step, author, 'resit', value);
   },
 };

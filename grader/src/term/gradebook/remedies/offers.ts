@@ -40,10 +40,12 @@ function offerOf(
   const { type, label, ...given } = remedy;
   const { scope } = ACTIONS[type];
   const values: Values = type === 'confirm' ? { finding: finding.key } : given;
+  // The student may have another group in another lab.
+  const otherLab = remedy.type === 'choose' ? remedy.lab : undefined;
   const offer: Offer = {
     type,
-    lab: scope === 'work' || scope === 'lab' ? work.lab : '',
-    name: scope === 'work' ? work.owner : scope === 'student' ? login : '',
+    lab: otherLab ?? (scope === 'work' || scope === 'lab' ? work.lab : ''),
+    name: scope === 'student' || otherLab !== undefined ? login : scope === 'work' ? work.owner : '',
     values,
     label: label ?? labelOf(remedy, work),
     logins: [login],
