@@ -52,7 +52,7 @@ describe('under any policy, a favor', () => {
       : push;
   const isLower = (now, before) => before?.exceeds(now ?? Rational.ZERO) ?? false;
 
-  it('lowers nothing, unless another submission counts and the student is held back', () => {
+  it('lowers nothing, unless another submission or attempt counts and the student is held back', () => {
     fc.assert(
       fc.property(
         policies,
@@ -79,7 +79,8 @@ describe('under any policy, a favor', () => {
                   !(one.kind === 'resit' && undoesLateness(lab, i))),
             );
           if (!isHurt) return;
-          const countedIn = ({ labs }) => labs.map(({ counted }) => counted.submission?.files);
+          const countedIn = ({ labs }) =>
+            labs.map(({ counted, resit }) => [counted.submission?.files, resit?.row.id]);
           expect(countedIn(now)).not.toEqual(countedIn(before));
           expect(LABS.flatMap((lab) => harmfulFavors(course, favored, lab))).not.toEqual([]);
         },

@@ -77,26 +77,39 @@ function factsOf(
 ): LabFacts {
   const adjustment = labAdjustment(rows, lab);
   const dueDates = dueDatesOf(course, lab, record.extensions, adjustment.forgivenDays);
-  const windows = windowsOf(dueDates.cutoff, resitsOf(course, adjustment.rows, dueDates.cutoff));
+  const resits = resitsOf(course, adjustment.rows, dueDates.cutoff);
+  const windows = windowsOf(dueDates.cutoff, resits);
   const { submissions = [], choice } = (adjustment.isCarried ? undefined : record.work.get(lab)) ?? {};
   const exemption = record.exemptions.find((one) => one.lab === lab);
   const weights = (): Rational => weightsOf(course, record);
-  return { course, lab, dueDates, windows, submissions, choice, exemption, adjustment, freeDays, weights };
+  return {
+    course,
+    lab,
+    dueDates,
+    resits,
+    windows,
+    submissions,
+    choice,
+    exemption,
+    adjustment,
+    freeDays,
+    weights,
+  };
 }
 
 /** Each window has a result, and the best one stands. */
 function resultOf(facts: LabFacts, pick: Picked | undefined): LabResult {
-  const { lab, dueDates, windows, submissions, choice, exemption, adjustment } = facts;
+  const { lab, dueDates, resits, windows, submissions, choice, exemption, adjustment } = facts;
   const first = firstAttemptResult(facts, windows[0], pick);
   const later = laterResults(facts, first);
   const { window, counted, daysLate, work } = standingResult(facts, first, later);
-  const resits = [...new Set(windows.map(({ resit }) => resit))].filter((one) => one !== undefined);
+  const cutoff = window.resit === undefined ? window.end : first.window.end;
   const lastStart = resits.at(-1)?.from ?? dueDates.cutoff;
   const earlier = later.filter(({ window: { end } }) => Temporal.Instant.compare(end, lastStart) <= 0);
   const submission = exemption === undefined ? counted.submission : undefined;
   const inputs = {
     lab,
-    dueDates: { ...dueDates, cutoff: (window.resit === undefined ? window : first.window).end },
+    dueDates: { deadline: dueDates.deadline, extension: dueDates.extension, cutoff },
     windows,
     submissions,
     choice,

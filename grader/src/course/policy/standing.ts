@@ -8,6 +8,7 @@ import { chargedDays, isPractice, labLine, slipCostOf, type Work } from './lab-g
 import { ledgerLine } from './ledger.ts';
 import { limitedScore } from './limit.ts';
 import { Rational } from './rational.ts';
+import type { Resit } from './resits.ts';
 import { type Counted, countedSubmission, isBy, type Submission } from './submissions.ts';
 import { isInWindow, type Window, type Windows } from './windows.ts';
 
@@ -19,6 +20,7 @@ export interface LabFacts {
   readonly course: DatedCourse;
   readonly lab: string;
   readonly dueDates: DueDates;
+  readonly resits: readonly Resit[];
   readonly windows: Windows;
   readonly submissions: readonly Submission[];
   readonly choice: Choice | undefined;
@@ -67,7 +69,7 @@ function countedInFirstAttempt(facts: LabFacts, window: Window): Counted {
 
 /** The results of the windows after the first one. A resit has a cap, and the late days of the first attempt stay used. */
 export function laterResults(facts: LabFacts, first: WindowResult): WindowResult[] {
-  if (facts.exemption !== undefined) return [];
+  if (facts.exemption !== undefined || facts.resits.length === 0) return [];
   return facts.windows.slice(1).flatMap((window): WindowResult[] => {
     if (window.resit === undefined) return [firstAttemptResult(facts, window)];
     const cap = Rational.of(window.resit.cap ?? 100);
