@@ -39,6 +39,7 @@ export const RESIT_COMMAND: Command = command({
       by: nameOf(by),
       at: now(),
     });
+    if (rows.length === 0) console.log('Nothing was changed: this resit is already open.');
     const max = cap ?? course.resits?.cap;
     for (const { id, login } of rows)
       console.log(

@@ -12,7 +12,7 @@ const INPUTS: Readonly<
   at: { title: 'Submitted at', type: 'datetime-local' },
   from: { title: 'From (default: now)', type: 'datetime-local' },
   until: { title: 'Until', type: 'datetime-local' },
-  cap: { title: 'Highest score', type: 'number' },
+  cap: { title: 'Cap', type: 'number' },
   points: { title: 'Points', type: 'number' },
   reason: { title: 'Reason' },
 };
@@ -32,7 +32,11 @@ interface RemedyProps {
 export function RemedyForm({ view, offer, preview, isDetailed, options = {} }: RemedyProps) {
   const { type, lab, name, values, label } = offer;
   if (!view.isServed || needsGitHub(offer))
-    return <code class="command">{plainText(commandOf(offer, view.given))}</code>;
+    return (
+      <span class="soft">
+        {plainText(label)}: <code class="command">{plainText(commandOf(offer, view.given))}</code>
+      </span>
+    );
   const missing = missingFields(offer);
   const shown = [...missing, ...((isDetailed && !values.remove && ACTIONS[type].optional) || [])];
   const fixed = Object.entries({ ...values, action: type, lab, owner: name, label }).filter(
@@ -89,5 +93,5 @@ export function RemedyForm({ view, offer, preview, isDetailed, options = {} }: R
 
 function titleOf(field: Field, { type }: Pick<Offer, 'type'>): string {
   if (field !== 'repository') return 'Submission';
-  return type === 'repository' ? 'Name of the repository' : 'Folder, from the private folder';
+  return type === 'repository' ? 'Name of the repository' : 'Path of the folder';
 }

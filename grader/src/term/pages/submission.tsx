@@ -213,6 +213,7 @@ function CheckList({ title, checks }: { readonly title: string; readonly checks:
 /** All submissions of a student or group for one lab. */
 function SubmissionsTable({ owner, view }: { readonly owner: OwnerEntry; readonly view: View }) {
   const { work, labs } = owner;
+  const hasCommits = work.graded.some(({ grading }) => grading.commit !== undefined);
   const membersWith = (commits: readonly string[]) =>
     labs
       .filter(({ assessment }) => commits.includes(assessment.counted.submission?.first.commit ?? ''))
@@ -226,14 +227,14 @@ function SubmissionsTable({ owner, view }: { readonly owner: OwnerEntry; readonl
         rows={work.submissions}
         columns={[
           {
-            title: 'First push of this code',
+            title: hasCommits ? 'First push of this code' : 'Submitted',
             fit: 'w',
             cell: ({ first }) => <LocalTime view={view} at={first.at} />,
             sort: ({ at }) => at?.epochMilliseconds ?? '',
           },
           { title: 'Time source', cell: ({ first }) => first.timeSource },
           {
-            title: 'Commit',
+            title: hasCommits ? 'Commit' : 'Upload',
             fit: 'w',
             cell: ({ first, commits }) => (
               <>

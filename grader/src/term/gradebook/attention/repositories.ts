@@ -56,7 +56,7 @@ export function missedWork({ login, assessment, work: { lab, owner } }: StudentL
       case 'other-branch': {
         const { commit, clone, pushedAt } = seen;
         if (rows.some((row) => row.commit === commit)) return [];
-        const text = `the branch ${name} has work that is not on the default branch`;
+        const text = `the branch “${name}” has work that is not on the default branch`;
         const remedies: Remedy[] = [
           { type: 'submission', repository: clone, commit, at: pushedAt, label: `Grade “${name}”` },
           { type: 'confirm', label: 'Ignore the branch' },

@@ -83,7 +83,8 @@ export function instantIn({ course, now }: Book, step: Step, field: Field): stri
   const text = required(step, field);
   const { value, problem } = parseInstant(text, course.timeZone);
   if (value === undefined) throw new UsageError(`--${field} ${problem}.`);
-  if (Date.parse(value) > Date.parse(now)) throw new UsageError(`--${field} "${text}" is in the future.`);
+  if (Date.parse(value) > Date.parse(now))
+    throw new UsageError(`The time "${text}" is in the future. Enter when the work was submitted.`);
   return value;
 }
 

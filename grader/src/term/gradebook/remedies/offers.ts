@@ -71,7 +71,7 @@ export function missingFields({ type, values }: Step): Field[] {
   return ACTIONS[type].fields.filter((field) => !values[field] && !(field === 'reason' && values.replaces));
 }
 
-/** Where a reason is optional, the text of the button is recorded. */
+/** Where a reason is optional, the text of the button is recorded. Students can read that of a choice, so it has its own. */
 export function defaultReason({ type, label }: Pick<Offer, 'type' | 'label'>): string | undefined {
-  return ACTIONS[type].optional?.includes('reason') ? label : undefined;
+  return type !== 'choose' && ACTIONS[type].optional?.includes('reason') ? label : undefined;
 }
