@@ -111,7 +111,7 @@ export function comparisonOf(world: World, staff: Staff, reach: Reach) {
     const who = `${student.login}, ${lab}`;
     reach('held back');
     ok(hasAnomaly(rules, student, lab, world.now), `${who} is held back without an anomaly: ${holdReason}`);
-    if (!/^the extension runs[^;]*;[^;]*$/.test(holdReason))
+    if (!/^the extension runs[^;]*$/.test(holdReason))
       same(run.exitCode, 1, `${who} is held back; exit code`);
     same(canvas, undefined, `${who} is held back; Canvas`);
   }
