@@ -169,3 +169,12 @@ it("reads Moodle's dash as a mark that is missing", () => {
   const term = new DownloadTerm('', { 'marks.csv': 'login,exam\nada,-\n' });
   expect(term.book().marks[0].points.size).toBe(0);
 });
+
+it("holds back a group until a folder under a member's login has a row of the group", () => {
+  const row = (owner) => `lab3,${owner},mine,,2020-02-01T10:00:00Z,staff,0\n`;
+  const table = `lab,owner,repository,commit,submittedAt,timeSource,sequence\n${row('ada')}`;
+  const term = new DownloadTerm(NORTH, { 'submissions.csv': table, 'mine/a.ts': '90' });
+  expect(term.outcome()).toEqual(['upload-of-member', 'upload-of-member', undefined]);
+  term.write('submissions.csv', table + row('north')).gradeAll();
+  expect(term.outcome()).toEqual([90, 90, undefined]);
+});

@@ -34,6 +34,7 @@ import {
   doubtfulUploads,
   unassignedUploads,
   undecidedTimes,
+  uploadsOfMembers,
   uploadsWithoutCode,
 } from './uploads.ts';
 import { ignoredSubmissions, unequalPoints, unknownVersion } from './versions.ts';
@@ -71,6 +72,7 @@ const RULES: readonly Rule[] = [
   { category: 'anomaly', find: idleLifts },
   { category: 'anomaly', find: approvalProblems, evenIfExempt: true },
   { category: 'anomaly', find: unassignedUploads },
+  { category: 'anomaly', find: uploadsOfMembers },
   { category: 'anomaly', find: changedTimes },
   { category: 'anomaly', find: doubtfulUploads },
   { category: 'blocker', find: competingUploads },

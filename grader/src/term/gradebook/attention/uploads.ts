@@ -4,6 +4,7 @@ import { localTime } from '../../../course/policy/dates.ts';
 import { lastInstant } from '../../../course/policy/lateness.ts';
 import { isBy } from '../../../course/policy/submissions.ts';
 import { groupBy } from '../../lookup.ts';
+import { sameName } from '../../names.ts';
 import type { Book, OwnerWork } from '../book/book.ts';
 import { type Graded, unreadableReason } from '../results/results.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
@@ -89,6 +90,23 @@ export function unassignedUploads({ work }: StudentLab, book: Book): Found[] {
 
 function isMember({ enrollment }: Book, { members }: OwnerWork, login: string): boolean {
   return members.includes(enrollment.byLogin.get(login)?.login ?? '');
+}
+
+/** A folder in a row under a member's login doesn't count for the group. */
+export function uploadsOfMembers({ work }: StudentLab, book: Book): Found[] {
+  const { lab, owner, members, pushes } = work;
+  // Collecting again gives the group its own copy.
+  const keyOf = (row: SubmissionRow): string =>
+    notesIn(book, lab).find((note) => isNoteOf(note, row))?.key ?? folderKey(row.repository);
+  return members
+    .flatMap((login) => (sameName(login, owner) ? [] : book.rowsOf(lab, login)))
+    .filter((row) => row.commit === '' && !pushes.some((own) => keyOf(own) === keyOf(row)))
+    .map(({ repository, submittedAt: at, source }) => ({
+      kind: 'upload-of-member',
+      subject: folderKey(repository).slice(0, 12),
+      text: `${source} doesn't count, because its owner is a member and not the group ${owner}`,
+      remedies: [{ type: 'submission', repository, commit: '', at }, CONFIRM],
+    }));
 }
 
 /** The last uploads of partners differ, or it is unknown which upload is the last. */
