@@ -4,7 +4,7 @@ import { now } from '../../files/times.ts';
 import { membersOf } from '../gradebook/actions/adjust.ts';
 import type { Book } from '../gradebook/book/book.ts';
 import type { Step } from '../gradebook/remedies/action.ts';
-import { canUndo, needsGrading, perform, undo } from '../gradebook/remedies/actions.ts';
+import { canUndo, needsGrading, perform, requireUndoable, undo } from '../gradebook/remedies/actions.ts';
 import type { Edit } from '../gradebook/remedies/edit.ts';
 import { describeScores } from '../gradebook/remedies/preview.ts';
 import { changeFolder } from '../gradebook/tables/change.ts';
@@ -89,6 +89,7 @@ export class History {
       this.#message = 'Nothing was changed: this is already undone.';
       return;
     }
+    if (done.step !== undefined) requireUndoable(this.#read(), done.step);
     undo(this.#folder, this.#read, done.edits, { by: this.#by, at: now() });
     this.#done = this.#done.filter((one) => one !== done);
     this.#message = `Undone: ${done.text}`;

@@ -67,6 +67,20 @@ export function canUndo(edits: readonly Edit[]): boolean {
   return edits.length > 0 && edits.every(({ kind }) => kind !== 'release');
 }
 
+/** Throws `UsageError` if taking back the row of a step would not restore the grade, or would leave a choice without its submission. */
+export function requireUndoable(book: Book, step: Step): void {
+  if (step.type !== 'submission' && step.type !== 'time') return;
+  const { work } = subjectsOf(book, step);
+  if (work.members.some((login) => book.recordOf(login, step.lab).work.get(step.lab)?.choice))
+    throw new UsageError(`A submission of ${work.owner} is chosen in ${step.lab}. Remove that choice first.`);
+  const { commit } = step.values;
+  // The result of a commit counts without a row too.
+  if (step.type === 'submission' && work.graded.some(({ grading }) => commit && grading.commit === commit))
+    throw new UsageError(
+      `This commit is graded, and its result stays. To count another submission, choose it on the page of ${work.owner}.`,
+    );
+}
+
 /** Throws `UsageError` if the same rows have changed since. */
 export function undo(folder: string, read: () => Book, edits: readonly Edit[], { by, at }: Author): void {
   changeFolder(folder, () => {
