@@ -201,6 +201,7 @@ export const CASES: Record<(typeof FINDING_KINDS)[number], FileContents> = {
     ...extensions('3,ada,2020-02-13T23:59,ill'),
   },
   'unassigned-upload': uploads({ unassigned: { reason: 'unknown', candidates: [] } }),
+  'upload-of-member': { ...groups('3,north,ada'), ...uploads({}) },
   'competing-uploads': uploads(
     { at: oslo('2020-02-03T12:00'), given: { points: 100 } },
     { given: { points: 24 } },

@@ -36,6 +36,7 @@ export const FINDING_KINDS = [
   'wrong-folder',
   'invitation',
   'unassigned-upload',
+  'upload-of-member',
   'competing-uploads',
   'late-upload',
   'several-times',

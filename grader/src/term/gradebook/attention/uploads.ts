@@ -118,7 +118,10 @@ export function uploadsOfMembers({ work }: StudentLab, book: Book): Found[] {
       kind: 'upload-of-member',
       subject: folderKey(repository).slice(0, 12),
       text: `${source} doesn't count, because its owner is a member and not the group ${owner}`,
-      remedies: [{ type: 'submission', repository, commit: '', at }, CONFIRM],
+      remedies: [
+        { type: 'submission', repository, commit: '', at, label: 'Count it for the group' },
+        CONFIRM,
+      ],
     }));
 }
 
