@@ -124,6 +124,27 @@ describe('in a term', () => {
     expect(score(term)).toBe(100);
   });
 
+  it('a backdated resit does not cap work within another', () => {
+    const term = new Uploads().upload('lab3', '2020-02-29T12:00', 100);
+    withResits(
+      term,
+      ['2020-03-03T10:00', '2020-03-08T23:59'],
+      ['2020-03-01T10:00', '2020-03-02T23:59 cap 50'],
+    );
+    expect(score(term)).toBe(100);
+  });
+
+  it('a resit in the past does not let the next one lift the cap of old work', () => {
+    const term = new Uploads().upload('lab3', '2020-03-02T12:00', 100);
+    withResits(
+      term,
+      ['2020-03-01T10:00', '2020-03-04T23:59 cap 60'],
+      ['2020-03-05T10:00', '2020-02-12T23:59 from 2020-02-10T00:00'],
+      ['2020-03-06T10:00', '2020-03-08T23:59'],
+    );
+    expect(score(term)).toBe(60);
+  });
+
   it('a resit can begin in the past', async () => {
     const term = new Uploads().upload('lab3', ON_TIME, 20).upload('lab3', '2020-02-24T12:00', 100);
     const args = '--student ada --lab 3 --until 2020-02-25T23:59 --cap 70 --reason r --by ta'.split(' ');

@@ -2,7 +2,7 @@ import { Temporal } from 'temporal-polyfill';
 import type { Adjustment } from './adjustments.ts';
 import type { DatedCourse } from './course.ts';
 import { lastInstant } from './lateness.ts';
-import { recordedAt } from './recorded-order.ts';
+import { idNumber, isInSequence, recordedAt } from './recorded-order.ts';
 import { isBy } from './submissions.ts';
 
 /** A further attempt at a lab, for code that was first pushed after `from` and by `end`. */
@@ -37,7 +37,7 @@ export function formatResit({ until, cap, from }: ResitTerms): string {
 
 /**
  * The resits among the rows in force of one lab, in the order in which they begin. Without a start of its own, a resit begins when it
- * is recorded, or when the attempt before it ended if that is earlier. `cutoff` is the end of the first attempt.
+ * is recorded, or when the attempts before it ended if that is earlier. `cutoff` is the end of the first attempt.
  */
 export function resitsOf(
   { timeZone, slipDays, resits }: DatedCourse,
@@ -52,12 +52,20 @@ export function resitsOf(
     // Work in the first instant of a given start belongs to the resit.
     const from =
       start === undefined
-        ? Math.min(recordedAt(row, timeZone), (found.at(-1)?.end ?? cutoff).epochMilliseconds)
+        ? Math.min(recordedAt(row, timeZone), endBefore(row, found, cutoff))
         : recordedAt({ at: start }, timeZone) - 1;
     const end = lastInstant({ local: until, timeZone }, slipDays.graceMinutes);
     found.push({ row, from: Temporal.Instant.fromEpochMilliseconds(from), until, end, cap });
   }
   return found.sort((a, b) => Temporal.Instant.compare(a.from, b.from));
+}
+
+/** When the last attempt before the resit in `row` ended. A row that was added later and backdated doesn't move this time. */
+function endBefore(row: Adjustment, earlier: readonly Resit[], cutoff: Temporal.Instant): number {
+  const ends = earlier
+    .filter((one) => !([one.row, row].every(isInSequence) && idNumber(one.row) > idNumber(row)))
+    .map(({ end }) => end.epochMilliseconds);
+  return ends.length === 0 ? cutoff.epochMilliseconds : Math.max(...ends);
 }
 
 export function isInResit({ from, end }: Resit, at: string | undefined): boolean {
