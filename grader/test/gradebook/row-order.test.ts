@@ -1,7 +1,9 @@
+import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { gradesOf, scoreOf } from '../../src/course/policy/grades.ts';
 import { platformValue } from '../../src/platforms/platform-value.ts';
+import { importMarks } from '../../src/term/exam/marking.ts';
 import { attemptsIn } from '../../src/term/gradebook/tables/attempts.ts';
 import { LABS, policies, pushes } from './arbitraries.ts';
 import { Uploads } from './doubt.ts';
@@ -80,6 +82,43 @@ it.each([
     OPEN,
   ],
   [
+    'an imported pass follows a failure of an earlier day',
+    [
+      'a7-n1-0123abcd,ada,lab3,oral-not-passed,,r,tove,2020-03-01T09:00:00Z',
+      'oral1-0123456789ab,ada,lab3,oral-passed,,r,omar,2020-03-05',
+    ],
+    [true, []],
+  ],
+  [
+    'imported points add to those of a command',
+    [
+      'a7-n1-0123abcd,ada,lab3,points,-5,r,tove,2020-03-01T09:00:00Z',
+      'oral1-0123456789ab,ada,lab3,points,-5,r,omar,2020-03-05',
+    ],
+    [true, []],
+  ],
+  [
+    'a pass that is imported after a failure of the same day is open',
+    [
+      'a7-n1-0123abcd,ada,lab3,oral-not-passed,,r,tove,2020-03-01T09:00:00Z',
+      'oral1-0123456789ab,ada,lab3,oral-passed,,r,tove,2020-03-01',
+    ],
+    OPEN,
+  ],
+  [
+    'a pass follows the imported failure that its author knew',
+    [
+      'oral1-0123456789ab,ada,lab3,oral-not-passed,,r,tove,2020-03-01',
+      'a7-n2-0123abcd,ada,lab3,oral-passed,,r,omar,2020-03-01T09:00:00Z',
+    ],
+    [true, []],
+  ],
+  [
+    'a date is a day in the time zone of the course',
+    ['a1,ada,,oral-not-passed,,r,ta,2020-03-01T23:30:00Z', 'a2,ada,,oral-passed,,r,ta,2020-03-02'],
+    [true, []],
+  ],
+  [
     'a revocation can come before its target',
     ['a1,ada,lab3,points,-90,r,tove,2020-03-01', 'a2,ada,,revoke,a1,r,tove,2020-03-01'],
     [true, []],
@@ -93,6 +132,26 @@ it('leaves a lab open if two assistants each recorded the same attempt', () => {
     (tag) => `a1-n1-${tag},ada,lab3,not-approved,,r,${tag},2020-03-01`,
   );
   expect(inBothOrders(rows, { approval: { attempts: 2 } }).map(state)).toEqual([OPEN, OPEN]);
+});
+
+it('holds no one back for either order of two extensions', () => {
+  const rows = ['08', '10'].map((day) => `3,ada,2020-02-${day}T23:59,ill`);
+  const held = [rows, rows.toReversed()].map((lines) =>
+    new Uploads()
+      .upload('lab3', '2020-02-11T12:00', 100)
+      .write('extensions.csv', `lab,login,until,reason\n${lines.join('\n')}\n`)
+      .held('lab3'),
+  );
+  expect(held).toEqual([[], []]);
+});
+
+it('imports a marking sheet once after its date was moved back', () => {
+  const term = passedLabs();
+  const imported = (at) => {
+    term.write('marking.csv', `packet,outcome,reason,by,at\nlab3/ada/ada,passed,r,ta,${at}\n`);
+    return importMarks(term.folder, term.course, join(term.folder, 'marking.csv'), at).rows.length;
+  };
+  expect(['2020-03-05', '2020-03-01', '2020-03-01'].map(imported)).toEqual([1, 1, 0]);
 });
 
 it('rejects revocations in a circle', () => {

@@ -1,19 +1,24 @@
 /** The order of staff's decisions. It follows from the rows themselves, because a merge decides their order in the file. */
-import { parseInstant } from '../../files/times.ts';
+import { parseInstant, parseLocalTime } from '../../files/times.ts';
 import type { Adjustment } from './adjustments.ts';
 import { timeCache } from './time-cache.ts';
 
+const DATE_LENGTH = 'YYYY-MM-DD'.length;
 const cached = timeCache<number>();
+const cachedDay = timeCache<string>();
 
 /** By time, and then by id. A row with only a date follows the student's rows of that day that have a lower id. */
 export function inRecordedOrder(rows: readonly Adjustment[], timeZone: string): readonly Adjustment[] {
   if (rows.length < 2) return rows;
+  const withDates = new Set(rows.filter((row) => !hasClock(row)).map(({ login }) => login));
   const latestOfDay = new Map<string, number>();
   return rows
     .toSorted(byId)
     .map((row) => {
-      const day = `${row.login} ${dayOf(row)}`;
       const own = recordedAt(row, timeZone);
+      // Finding the local day is slow.
+      if (!withDates.has(row.login)) return { row, time: own };
+      const day = `${row.login} ${dayOf(row, timeZone)}`;
       const latest = Math.max(own, latestOfDay.get(day) ?? own);
       latestOfDay.set(day, latest);
       return { row, time: hasClock(row) ? own : latest };
@@ -24,13 +29,18 @@ export function inRecordedOrder(rows: readonly Adjustment[], timeZone: string): 
 
 /** Whether their times tell which of two rows is the later one. */
 export function areOrderedByTime(a: Adjustment, b: Adjustment, timeZone: string): boolean {
-  if (!hasClock(a) || !hasClock(b)) return dayOf(a) !== dayOf(b);
+  if (!hasClock(a) || !hasClock(b)) return dayOf(a, timeZone) !== dayOf(b, timeZone);
   return recordedAt(a, timeZone) !== recordedAt(b, timeZone);
 }
 
 /** A new row gets a higher number than all rows that its author has. */
 export function byId(a: Adjustment, b: Adjustment): number {
   return idNumber(a) - idNumber(b) || (a.id < b.id ? -1 : a.id > b.id ? 1 : 0);
+}
+
+/** Whether the id continues the numbers that commands give. Imports number each packet from 1, and staff can type any id. */
+export function isInSequence({ id }: Adjustment): boolean {
+  return /^a\d/.test(id);
 }
 
 /** 7 for `a7-n1-3f9c2b1d`. Ids without a number come last. */
@@ -44,10 +54,13 @@ export function recordedAt({ at }: Pick<Adjustment, 'at'>, timeZone: string): nu
   return cached(`${at} ${timeZone}`, () => Date.parse(parseInstant(at, timeZone).value ?? '') || 0);
 }
 
-function dayOf({ at }: Adjustment): string {
-  return at.slice(0, 'YYYY-MM-DD'.length);
+/** Commands write UTC, but staff write local dates. */
+function dayOf({ at }: Adjustment, timeZone: string): string {
+  return cachedDay(`${at} ${timeZone}`, () =>
+    (parseLocalTime(at, timeZone).value ?? at).slice(0, DATE_LENGTH),
+  );
 }
 
-function hasClock(row: Adjustment): boolean {
-  return row.at !== dayOf(row);
+function hasClock({ at }: Adjustment): boolean {
+  return at.length > DATE_LENGTH;
 }

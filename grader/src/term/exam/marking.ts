@@ -1,6 +1,7 @@
 import { basename } from 'node:path';
 import { type Adjustment, notRevoked } from '../../course/policy/adjustments.ts';
 import type { DatedCourse } from '../../course/policy/course.ts';
+import { byId } from '../../course/policy/recorded-order.ts';
 import { addRows, type Row, readExactFile, readTable, type ValidationErrors } from '../../files/csv.ts';
 import { readInput } from '../../files/limits.ts';
 import { parseDecimal } from '../../files/numbers.ts';
@@ -129,7 +130,8 @@ function planAdjustments(
   skipped: string[],
 ): NewAdjustment[] {
   const all = book.adjustments.filter((one) => one.login === login);
-  const imported = all.filter((one) => one.lab === lab && isImported(one));
+  // The sheet is compared with its last import, which may have an earlier date than the one before.
+  const imported = all.filter((one) => one.lab === lab && isImported(one)).sort(byId);
   const common = { login, lab, by: by || 'oral exam', at: at || now };
   /** Whether the row was imported before. An import that revokes points lets them be recorded again. */
   const isKnown = (last: Adjustment | undefined): boolean => {

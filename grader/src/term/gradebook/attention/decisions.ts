@@ -118,6 +118,8 @@ export function mistypedExtensions({ login, assessment, work }: StudentLab, book
     const isLate = daysLate > 0 || counted.tooLate.length > 0 || hasLaterPush;
     const cause = used === undefined ? 'the deadline is' : `${used.source} lasts until`;
     const text = `${extension} has no effect, because ${cause} ${plainTime(deadline.local)}; correct or delete the row`;
-    return [{ kind: 'idle-extension', subject: until, category: isLate ? undefined : 'chore', text }];
+    // The order of two valid extensions must not decide a hold.
+    const category = isLate && until <= usual ? undefined : 'chore';
+    return [{ kind: 'idle-extension', subject: until, category, text }];
   });
 }

@@ -1,6 +1,6 @@
 /** Decisions about one student of which it is unknown which one was meant to stand. */
 import { type Adjustment, notRevoked } from '../../../course/policy/adjustments.ts';
-import { areOrderedByTime, byId, idNumber } from '../../../course/policy/recorded-order.ts';
+import { areOrderedByTime, byId, idNumber, isInSequence } from '../../../course/policy/recorded-order.ts';
 import { isAttempt, isImported } from '../tables/adjustment-rows.ts';
 import { NO_REQUEST, subjectOf } from './answers.ts';
 import { basisOf, isSameMatter } from './basis.ts';
@@ -26,7 +26,7 @@ export function conflictsOf({ course, recordOf }: Book, login: string, lab: stri
       (one) => (row.lab !== undefined || contradicts(one, row)) && wasMissed(one, row, all),
     );
     const other =
-      missed ?? earlier.find((one) => contradicts(one, row) && !areOrdered(one, row, course.timeZone));
+      missed ?? earlier.find((one) => contradicts(one, row) && !areOrdered(one, row, all, course.timeZone));
     if (other === undefined) return [];
     const oral = isExam(row) && contradicts(other, row) ? 'oral' : undefined;
     const verdict = isAttempt(row.kind) ? 'approval' : oral;
@@ -37,12 +37,17 @@ export function conflictsOf({ course, recordOf }: Book, login: string, lab: stri
 /** Whether the author of `row` decided a matter without knowing of `earlier`. `all` is ordered by id. */
 function wasMissed(earlier: Adjustment, row: Adjustment, all: readonly Adjustment[]): boolean {
   const turn = basisOf(row)?.turn;
-  if (turn === undefined || !isSameMatter(earlier, row)) return false;
+  if (turn === undefined || !isInSequence(earlier) || !isSameMatter(earlier, row)) return false;
   const requests = [earlier, row].map((one) => subjectOf(one)?.replace(/-personal$/, '') ?? NO_REQUEST);
   if (!requests.includes(NO_REQUEST) && requests[0] !== requests[1]) return false;
-  const position = all.filter((one) => isSameMatter(one, row)).indexOf(row) + 1;
+  const position = positionOf(row, all.filter(isInSequence));
   // A turn is higher than all that its author knew, and counts them.
   return turn <= (basisOf(earlier)?.turn ?? 0) || (turn < position && earlier.by !== row.by);
+}
+
+/** The turn that `row` has if its author knew all that come before it in `rows`. */
+function positionOf(row: Adjustment, rows: readonly Adjustment[]): number {
+  return rows.filter((one) => isSameMatter(one, row)).indexOf(row) + 1;
 }
 
 /** Whether the order of two rows decides a result. */
@@ -52,8 +57,9 @@ function contradicts(a: Adjustment, b: Adjustment): boolean {
 }
 
 /** By their times, by their turns, or by the numbers that one author gave them. */
-function areOrdered(a: Adjustment, b: Adjustment, timeZone: string): boolean {
-  if (areOrderedByTime(a, b, timeZone) || (basisOf(b) !== undefined && isSameMatter(a, b))) return true;
+function areOrdered(a: Adjustment, b: Adjustment, all: readonly Adjustment[], timeZone: string): boolean {
+  if (areOrderedByTime(a, b, timeZone)) return true;
+  if (isSameMatter(a, b) && (basisOf(b)?.turn ?? 0) >= positionOf(b, all)) return true;
   return a.by === b.by && isImported(a) === isImported(b) && idNumber(a) !== idNumber(b);
 }
 
