@@ -53,3 +53,22 @@ it("exports a student's own uploads, and purges all of them with the feedback", 
     expect.arrayContaining(['feedback', 'uploads.json', 'uploads/lab3']),
   );
 });
+
+it("forgets a student's Moodle folder when the worksheet shows that it is a namesake's", async () => {
+  const term = new DownloadTerm();
+  const files = { 'Ada Alder_7_assignsubmission_file/a.ts': '80' };
+  await term.collect(files);
+  await term.collect(files, worksheet([7, 'Ada Alder', '', undefined, undefined, 'stranger']));
+  expect(JSON.parse(term.read('uploads.json')).recipients).toEqual([]);
+});
+
+it("gives the examiner's comment only to its student, and the note to no one", async () => {
+  const term = new DownloadTerm('lab3,north,ada\nlab3,north,bo\n');
+  await term.collect({ 'north_11_1_a.ts': '80' });
+  const row = (id, kind, reason) => `${id},ada,lab3,${kind},,${reason},ta,2020-02-28T10:00:00Z\n`;
+  const rows = row('a1', 'oral-passed', 'Nervous') + row('a2', 'comment', 'Well explained');
+  await term.write('adjustments.csv', `id,login,lab,kind,value,reason,by,at\n${rows}`).publish();
+  const pages = term.files('feedback/lab3');
+  const pagesWith = (text) => Object.keys(pages).filter((path) => pages[path].includes(text));
+  expect([pagesWith('Well explained'), pagesWith('Nervous')]).toEqual([['students/ada/scores.md'], []]);
+});

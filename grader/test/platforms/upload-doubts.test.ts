@@ -178,3 +178,32 @@ it("holds back a group until a folder under a member's login has a row of the gr
   term.write('submissions.csv', table + row('north')).gradeAll();
   expect(term.outcome()).toEqual([90, 90, undefined]);
 });
+
+it.each([
+  ['without times', undefined],
+  ['with times', times('05 20:00')],
+])('holds back a student whose older upload is collected after a download %s', async (_, table) => {
+  const term = new DownloadTerm();
+  await term.collect({ 'alderada_11_10_a.ts': '100' }, table);
+  await term.collect({ 'alderada_11_9_a.ts': '24' });
+  expect(term.outcome()[0]).toBe('competing-uploads');
+});
+
+it("counts a Canvas group's second upload, although it has another member's id", async () => {
+  const term = new DownloadTerm(NORTH);
+  await term.collect({ 'teamrocket_11_9_a.ts': '24' });
+  await term.collect({ 'teamrocket_22_10_a.ts': '100' });
+  expect(term.outcome()).toEqual([100, 100, undefined]);
+});
+
+it('recognizes an upload that an earlier version collected under the names that Canvas gave', async () => {
+  const [first, second] = ['a', 'b'].map((letter) => `uploads/lab3/ada/${letter.repeat(12)}`);
+  const rows = [first, second].map((path, i) => `lab3,ada,${path},,2020-02-06T22:59:00Z,staff,${i}\n`);
+  const table = `lab,owner,repository,commit,submittedAt,timeSource,sequence\n${rows.join('')}`;
+  const term = new DownloadTerm('', {
+    ...{ 'submissions.csv': table, [`${second}/a.ts`]: '100' },
+    ...{ [`${first}/a.ts`]: '24', [`${first}/scenarios-1.test.ts`]: '' },
+  });
+  await term.collect({ 'alderada_11_1_a.ts': '24', 'alderada_11_2_scenarios-1.test.ts': '' });
+  expect([term.outcome()[0], term.read('submissions.csv')]).toEqual([100, table]);
+});

@@ -36,6 +36,11 @@ function letters(text: string): string {
     .replace(/[^\p{L}\p{N}]/gu, '');
 }
 
+/** The start of the name of a folder with feedback files. */
+export function prefixOf({ name, id }: Pick<Upload, 'name' | 'id'>): string {
+  return `${name.replace(/[_/\\]/g, ' ').slice(0, 50)}_${id}`;
+}
+
 export class Authors {
   readonly #book: Book;
   readonly #sheet: readonly SheetRow[];
@@ -83,12 +88,19 @@ export class Authors {
     return { work: undefined, unassigned, logins: [], isGroup, rows };
   }
 
+  /** Canvas names a group's upload after its own name for the group, with the id of any member. */
+  uploaderOf({ platform, name }: Upload, { work, logins, isGroup }: Author): string {
+    if (isGroup) return '';
+    const isShared = platform === 'Canvas' && work !== undefined && work.members.length > 1;
+    return isShared && this.#named(name).length === 0 ? `"${name}"` : logins.join(' ');
+  }
+
   /** Moodle finds the readers of feedback by the same ids as in its download. */
   recipients(found: readonly { readonly upload: Upload; readonly author: Author }[]): Recipient[] {
     const inMoodle = found.filter(({ upload }) => upload.platform === 'Moodle');
     const recipient = (login: string, name: string, id: string, isGroup: boolean): Recipient => ({
       ...{ lab: this.#lab, login, isGroup },
-      prefix: `${name.replace(/[_/\\]/g, ' ').slice(0, 50)}_${id}`,
+      prefix: prefixOf({ name, id }),
     });
     const uploaders = inMoodle.flatMap(({ upload: { name, id }, author: { logins, isGroup } }) =>
       id === '' || (!isGroup && logins.length > 1)

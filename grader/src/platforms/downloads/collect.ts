@@ -10,7 +10,7 @@ import { isNoteOf, readUploads, type UploadNote, writeUploads } from '../../term
 import { addLines } from '../../term/grading/submissions-file.ts';
 import { UsageError } from '../../usage-error.ts';
 import { type Archive, openDownload } from './archive.ts';
-import { Authors } from './authors.ts';
+import { Authors, prefixOf } from './authors.ts';
 import { hashOf, readContents } from './contents.ts';
 import { type Upload, uploadsIn } from './layout.ts';
 import { type Found, type Planned, plan } from './plan.ts';
@@ -52,6 +52,8 @@ export function collectDownload(
     const planned = plan(book, lab, found, notes);
     const replaced = notes.filter((one) => isReplaced(book, one, planned));
     const recipients = authors.recipients(found);
+    // An earlier download may have matched a name that is in doubt now.
+    const prefixes = new Set([...recipients.map(({ prefix }) => prefix), ...uploads.map(prefixOf)]);
     // The table is the only thing that can be refused, so it comes first.
     addLines(
       folder,
@@ -71,7 +73,7 @@ export function collectDownload(
         ...old.recipients.filter(
           (one) =>
             one.lab !== lab ||
-            !recipients.some(({ login, prefix }) => login === one.login || prefix === one.prefix),
+            !(prefixes.has(one.prefix) || recipients.some(({ login }) => login === one.login)),
         ),
         ...recipients,
       ],
@@ -112,7 +114,7 @@ function examine(book: Book, authors: Authors, download: Archive, uploads: reado
     return {
       ...{ upload, author, hash, problem: contents.problem },
       key: sha256(JSON.stringify([platform, name, id, fileIds, hash])).slice(0, 12),
-      uploader: author.isGroup ? '' : author.logins.join(' '),
+      uploader: authors.uploaderOf(upload, author),
       given: givenTimes(book, author, errors),
     };
   });

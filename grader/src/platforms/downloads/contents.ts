@@ -1,6 +1,8 @@
 /** The files of one upload. Nothing in them may affect another student. */
-import { posix } from 'node:path';
+import { readFileSync } from 'node:fs';
+import { join, posix } from 'node:path';
 import { sha256 } from '../../files/hash.ts';
+import { listFiles } from '../../files/list.ts';
 import { groupBy } from '../../term/lookup.ts';
 import { type Archive, type Entry, isSkipped, openZip } from './archive.ts';
 import type { Upload } from './layout.ts';
@@ -70,6 +72,14 @@ export function readContents(download: Archive, upload: Upload, limits = LIMITS)
 export function hashOf({ files }: Contents): string {
   const hashes = [...files].map(([path, bytes]) => [path, sha256(Buffer.from(bytes).toString('latin1'))]);
   return sha256(JSON.stringify(hashes.sort()));
+}
+
+/** The hash that a folder's files would get today. Earlier versions skipped fewer files and restored fewer names. */
+export function hashOfFolder(folder: string, { platform }: Upload): string {
+  const all = listFiles(folder).map((path): File => [path, readFileSync(join(folder, path))]);
+  const files = writableFiles(all, new Set());
+  if (platform === 'Canvas') restoreNames(files);
+  return hashOf({ files, problem: undefined });
 }
 
 /** Without names that leave the folder, collide, or make it look like a git repository. */

@@ -1,8 +1,11 @@
 /** What a download adds to the private folder. An upload that is known adds nothing. */
+import { join } from 'node:path';
 import type { Book, OwnerWork } from '../../term/gradebook/book/book.ts';
+import { isUpload } from '../../term/gradebook/tables/submissions.ts';
 import { isNoteOf, type UploadNote } from '../../term/gradebook/tables/uploads.ts';
 import type { SubmissionLine } from '../../term/grading/submissions-file.ts';
 import type { Author } from './authors.ts';
+import { hashOfFolder } from './contents.ts';
 import type { Upload } from './layout.ts';
 import { decideTime } from './times.ts';
 
@@ -66,7 +69,7 @@ function planOwned(
       return row.commit === '' && (uploader === found.uploader || key === found.key);
     })
     .sort((a, b) => a.sequence - b.sequence);
-  const row = knownRow(found, own, noteFor);
+  const row = knownRow(book, found, own, noteFor);
   const old = row && noteFor(row);
   // A table that staff keep through the term also has the times of earlier uploads.
   const used = own.flatMap((other) => (other === row ? [] : [other.submittedAt, noteFor(other)?.at]));
@@ -103,13 +106,18 @@ function planOwned(
 
 /** The row that an upload has already. Going back to earlier files is a new submission, but an old download is not. */
 function knownRow(
+  { folder }: Book,
   { hash, key, given, upload }: Found,
   own: readonly SubmissionLine[],
   noteFor: (row: SubmissionLine) => UploadNote | undefined,
 ): SubmissionLine | undefined {
-  const same = own.filter(
-    (row) => row.repository.includes(`/${hash.slice(0, 12)}`) || noteFor(row)?.key === key,
-  );
+  const same = own.filter((row) => {
+    if (row.repository.includes(`/${hash.slice(0, 12)}`)) return true;
+    const note = noteFor(row);
+    return note
+      ? note.key === key
+      : isUpload(row) && hashOfFolder(join(folder, row.repository), upload) === hash;
+  });
   // Canvas gives new ids to the files of each upload.
   if (upload.platform === 'Canvas') return same.find((row) => (noteFor(row)?.key ?? key) === key);
   const last = own.at(-1);
@@ -129,7 +137,7 @@ function noteOf(
   const { logins, unassigned, rows } = author;
   // Without the worksheet, nothing new is known about a draft.
   const isDraft = rows.length === 0 ? (old?.isDraft ?? false) : rows.some((row) => row.isDraft);
-  const { isLate } = upload;
+  const { isLate, files } = upload;
   return {
     lab,
     repository,
@@ -140,6 +148,7 @@ function noteOf(
     times,
     at,
     isTimeAssumed,
+    fileId: files.reduce((max, { fileId }) => Math.max(max, Number(fileId)), 0) || undefined,
     isLate,
     isDraft,
     problem,

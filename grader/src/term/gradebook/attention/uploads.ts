@@ -134,12 +134,14 @@ export function competingUploads({ work, assessment }: StudentLab, book: Book): 
   });
 }
 
-/** An assumed time doesn't put an upload after one that was collected later. */
+/** An assumed time doesn't put an upload after one that was collected later, or that has newer files. */
 function possiblyLast(uploads: readonly Upload[]): Upload[] {
   const last = uploads.at(-1);
   if (last === undefined) return [];
   const isAssumed = last.note.isTimeAssumed && last.note.at === last.row.submittedAt;
-  return [last, ...uploads.filter(({ row }) => isAssumed && row.sequence > last.row.sequence)];
+  const mayBeLater = ({ row, note }: Upload): boolean =>
+    row.sequence > last.row.sequence || (note.fileId ?? 0) > (last.note.fileId ?? Infinity);
+  return [last, ...uploads.filter((one) => isAssumed && mayBeLater(one))];
 }
 
 /** Uploads that have no time, although `--times` has one. */

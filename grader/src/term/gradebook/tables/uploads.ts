@@ -33,6 +33,8 @@ const UploadNote = z.object({
   at: z.string().optional(),
   /** Canvas only said that it is not late, so `at` is an upper bound. */
   isTimeAssumed: z.boolean(),
+  /** The highest id of its files in Canvas. Later files get higher ids, but students can also submit old files. */
+  fileId: z.number().optional(),
   isLate: z.boolean(),
   isDraft: z.boolean(),
   /** Why some of its files are missing. */
