@@ -57,7 +57,7 @@ const anyEvent = eventOf(
 );
 export type TermEvent = typeof anyEvent extends fc.Arbitrary<infer T> ? T : never;
 
-const COURSE = {
+export const COURSE = {
   ...{ title: 'Course', timeZone: 'Europe/Oslo', year: 2020, lastDay: localTime(LAST_DAY) },
   labs: LABS.map((id) => ({
     ...{ id, title: id, hours: [1, 2], deadline: localTime(DUE[id]), weight: WEIGHTS[id] },

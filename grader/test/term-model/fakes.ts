@@ -1,7 +1,7 @@
 /** GitHub, git and the jail, in memory. */
 
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { readLab, skeletonFolder } from '../../src/course/catalogue.ts';
 import type { GitHub } from '../../src/platforms/github/client.ts';
 import type { Clone } from '../../src/platforms/github/clone.ts';
@@ -138,8 +138,11 @@ export const readRepository: typeof realReadRepository = async (_sandbox, _path,
   return { commit, labs: new Map([[lab.manifest.id, files]]) };
 };
 
-export const judge: typeof judgeInSandbox = async (_sandbox, _lab, files, { checks, seeds }) => {
-  const code = /export const version = (\d+)/.exec(files.map(({ text }) => text).join())?.[1] ?? 0;
+export const judge: typeof judgeInSandbox = async (_sandbox, lab, files, { checks, seeds }) => {
+  // The checks would never import a file with another name.
+  const { starterCode } = wantedOf(lab);
+  const texts = files.flatMap(({ path, text }) => (basename(path) in starterCode ? text : []));
+  const code = /export const version = (\d+)/.exec(texts.join())?.[1] ?? 0;
   let left = required(POINTS[Number(code)]);
   const outcomes = checks.map(({ id, points }) => {
     const run = { id, runs: 1, ms: 0, output: '' };

@@ -104,9 +104,9 @@ export class World {
   readonly written: { text: string; place: string; readers: Student[] }[] = [];
   readonly rules: Rules;
 
-  constructor(rules: Rules) {
+  constructor(rules: Rules, groups: readonly [string, string] = ['north', 'south']) {
     this.rules = { ...rules };
-    const [north, south] = [this.create('lab4', 'north'), this.create('lab4', 'south')];
+    const [north, south] = [this.create('lab4', groups[0]), this.create('lab4', groups[1])];
     this.students = ['ann', 'Bob', 'cyd'].map((login, i) => ({
       ...{ id: 101 + i, login, githubLogin: login, isKnown: false, confirmed: new Set() },
       ...{

@@ -1,0 +1,221 @@
+/** Lets a generated term happen. */
+import { vi } from 'vitest';
+import { showWorld } from '../fakes.ts';
+import { DAY, type LabId, localTime, MINUTE, required, World } from '../world.ts';
+import { downloadOf, emailOf, NAMES, userIdOf } from './downloads.ts';
+import { Office, type Ran, type Row } from './office.ts';
+import {
+  type Decision,
+  END,
+  type Event,
+  endOf,
+  GROUPS,
+  type Login,
+  ownerOf,
+  STUDENTS,
+  type Term,
+  timeOf,
+  type Work,
+} from './terms.ts';
+
+/** A law can look at the folder before and after each command, or repeat it. */
+export type Watcher = (run: () => Promise<Ran>, play: Play) => Promise<Ran>;
+
+export class Play {
+  readonly office: Office;
+  /** The work that has been in a download or a repository when staff collected. */
+  readonly seen = new Set<Work>();
+  readonly commands: Ran[] = [];
+  /** The decisions that a command has recorded, in order. */
+  readonly recorded: Decision[] = [];
+  readonly refused: { decision: Decision; ran: Ran }[] = [];
+  readonly marks = Object.fromEntries(STUDENTS.map((login) => [login, { exam: '85', 'exam resit': '' }]));
+  readonly #world: World;
+  readonly #works: Work[] = [];
+  readonly #extensions: string[] = [];
+
+  constructor(
+    readonly term: Term,
+    readonly watch: Watcher = (run) => run(),
+  ) {
+    this.#world = new World(term.rules, GROUPS);
+    this.office = new Office(term.arrangement);
+    showWorld(this.#world);
+    const { office } = this;
+    office.write('course.json', JSON.stringify(term.rules));
+    office.writeTable(
+      'roster.csv',
+      'name,studentId,login,email,section,canvasId',
+      STUDENTS.map((who) => {
+        const canvasId = term.platform === 'canvas' ? userIdOf(term, who) : '';
+        return `${NAMES[who]},s-${who},${who},${emailOf(who)},A,${canvasId}`;
+      }),
+    );
+    office.writeTable('left.csv', 'login', ['dee']);
+    if (term.labs.includes('lab4'))
+      office.writeTable(
+        'groups.csv',
+        'lab,group,login',
+        STUDENTS.map((who) => `lab4,${ownerOf(who, 'lab4')},${who}`),
+      );
+    this.writeMarks();
+  }
+
+  setTime(time: number) {
+    this.#world.now = time;
+    vi.setSystemTime(time);
+  }
+
+  wait() {
+    this.setTime(this.#world.now + MINUTE);
+  }
+
+  async run(...args: string[]): Promise<Ran> {
+    const ran = await this.watch(() => this.office.run(...args), this);
+    this.commands.push(ran);
+    return ran;
+  }
+
+  async events(events: readonly Event[]) {
+    const typedAt = (one: Event) =>
+      timeOf(one) + (one.kind === 'resit' && one.isEnteredLate ? (one.days + 1) * DAY : 0);
+    for (const event of events.toSorted((a, b) => typedAt(a) - typedAt(b))) {
+      this.setTime(typedAt(event));
+      await this.#happen(event);
+    }
+  }
+
+  async finish() {
+    this.setTime(END);
+    for (const lab of this.term.labs) await this.deadline(lab);
+  }
+
+  deadline(lab: LabId) {
+    return this.run('deadline', ...this.source(lab), '--yes', '--by', 'ta');
+  }
+
+  /** Makes a fresh download, and returns the options that collect the lab. */
+  source(lab: LabId): string[] {
+    const { term, office } = this;
+    const all = this.#works.filter((one) => one.lab === lab);
+    const download = term.platform === 'github' ? undefined : downloadOf(term, lab, all);
+    for (const one of download?.works ?? all) this.seen.add(one);
+    if (download === undefined) return ['--lab', lab.slice(3), '--org', 'course'];
+    return [
+      ...['--lab', lab.slice(3), '--from', office.write('../submissions.zip', download.zip)],
+      ...(download.times ? ['--times', office.write('../times.csv', download.times)] : []),
+    ];
+  }
+
+  writeMarks() {
+    const rows = STUDENTS.map((who) => [who, ...Object.values(this.marks[who])].join());
+    this.office.writeTable('marks.csv', 'login,exam,exam resit', rows);
+  }
+
+  /** The row of a student in the report's `labs.csv`. */
+  lab(who: Login, lab: LabId): Row {
+    return required(
+      this.office.table('report/csv/labs.csv').find((one) => one.login === who && one.lab === lab),
+    );
+  }
+
+  /** The row of a student in the report's `grades.csv`. */
+  grade(who: Login): Row {
+    return required(this.office.table('report/csv/grades.csv').find(({ login }) => login === who));
+  }
+
+  async #happen(event: Event) {
+    switch (event.kind) {
+      case 'work':
+        this.#works.push(event);
+        if (this.term.platform === 'github') this.#push(event);
+        return;
+      case 'extension':
+        this.#extensions.push(`${event.lab},${event.who},${localTime(endOf(event))},ill`);
+        return this.office.writeTable('extensions.csv', 'lab,login,until,reason', this.#extensions);
+      case 'mark':
+        this.marks[event.who][event.column] = event.mark;
+        return this.writeMarks();
+      case 'deadline':
+        return this.deadline(event.lab);
+      case 'merge': {
+        const [first, second] = event.decisions.map((one) => ({ ...one, minute: event.minute }));
+        return this.office.inTwoCopies(
+          () => this.#decide(first, 'tim'),
+          () => this.#decide(second, 'una'),
+        );
+      }
+      default:
+        return this.#decide(event, 'ta');
+    }
+  }
+
+  #push({ who, lab, code }: Work) {
+    const world = this.#world;
+    const name = `${lab}-${ownerOf(who, lab)}`;
+    const repository = world.repositories.find((one) => one.name === name) ?? world.create(lab, who);
+    repository.pushes.push(world.commit(lab, code, 0));
+  }
+
+  async #decide(decision: Decision, by: string) {
+    const ran = await this.#type(decision, by);
+    if (ran.exitCode === 2) this.refused.push({ decision, ran });
+    else this.recorded.push(decision);
+  }
+
+  async #type(decision: Decision, by: string): Promise<Ran> {
+    const { who, lab } = decision;
+    const common = ['--student', who, '--lab', lab.slice(3), '--reason', 'Agreed', '--by', by];
+    if (decision.kind === 'points') return this.run('adjust', ...common, `--points=${decision.points}`);
+    if (decision.kind === 'oral') {
+      const row = `${lab}/${ownerOf(who, lab)}/${who},${decision.outcome},Asked,${by},${localTime(this.#world.now)}`;
+      return this.run(
+        'oral',
+        'import',
+        this.office.write('../marking.csv', ['packet,outcome,reason,by,at', row]),
+      );
+    }
+    const cap = decision.cap === undefined ? [] : ['--cap', String(decision.cap)];
+    const args = ['resit', ...common, '--until', localTime(endOf(decision)), ...cap];
+    const ran = await this.run(...args);
+    // Staff do what the refusal tells them.
+    const isAsked = ran.exitCode === 2 && ran.printed.includes('--from');
+    return isAsked ? this.run(...args, '--from', localTime(timeOf(decision))) : ran;
+  }
+}
+
+/** Plays a term to its end, and lets `look` see the result. */
+export async function played<T>(term: Term, look: (play: Play) => T, watch?: Watcher): Promise<Awaited<T>> {
+  const play = new Play(term, watch);
+  try {
+    await play.events(term.events);
+    await play.finish();
+    return await look(play);
+  } finally {
+    play.office.close();
+  }
+}
+
+const pick = (row: Row, ...columns: string[]): Row =>
+  Object.fromEntries(columns.map((one) => [one, row[one]]));
+
+/** Everything that the report has decided about a student. The draft of a student who is held back decides nothing. */
+export function gradesOf(play: Play, who: Login): Row {
+  const refusal = play.commands.findLast(({ args, exitCode }) => args[0] === 'deadline' && exitCode === 2);
+  if (refusal) throw new Error(`deadline stops for the whole class: ${refusal.printed}`);
+  const rows = play.term.labs.map((lab) => play.lab(who, lab));
+  const isHeld = rows.some(({ open }) => open !== '');
+  const labs = rows.flatMap((row) =>
+    Object.entries(
+      row.open === '' ? pick(row, 'score', 'released', 'passed') : { held: 'yes', ...pick(row, 'passed') },
+    ).map(([column, value]) => [`${row.lab} ${column}`, value]),
+  );
+  const grade = play.grade(who);
+  return {
+    ...Object.fromEntries(labs),
+    ...pick(grade, 'labPart', 'all', ...(isHeld ? [] : ['labGrade', 'finalGrade', 'letter'])),
+  };
+}
+
+export const allGrades = (play: Play) =>
+  Object.fromEntries(STUDENTS.map((who) => [who, gradesOf(play, who)]));

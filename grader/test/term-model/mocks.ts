@@ -1,0 +1,65 @@
+/** Puts the fakes in place. Import it before any code of the tool. */
+import { vi } from 'vitest';
+import type { Lab } from '../../src/course/catalogue.ts';
+
+vi.mock('../../src/platforms/github/client.ts', async (original) => {
+  const { github } = await import('./fakes.ts');
+  class GitHub {}
+  Object.assign(GitHub.prototype, github);
+  return { ...(await original<object>()), GitHub };
+});
+vi.mock('../../src/platforms/github/clone.ts', async () => ({
+  Clone: (await import('./fakes.ts')).FakeClone,
+}));
+vi.mock('../../src/platforms/github/feedback-branch.ts', async (original) => ({
+  ...(await original<object>()),
+  pushPages: (await import('./fakes.ts')).pushPages,
+}));
+vi.mock('../../src/jail/open.ts', () => ({
+  withSandbox: (kind: string, use: (sandbox: object) => unknown) => use({ kind }),
+}));
+vi.mock('../../src/jail/permissions.ts', () => ({ checkPermissions() {} }));
+vi.mock('../../src/submissions/read-repository.ts', async (original) => ({
+  ...(await original<object>()),
+  readRepository: (await import('./fakes.ts')).readRepository,
+}));
+vi.mock('../../src/term/grading/judge-in-sandbox.ts', async () => ({
+  judgeInSandbox: (await import('./fakes.ts')).judge,
+}));
+
+// For speed, the tool isn't hashed, labs have three checks, each file is parsed once, and the report has only its first page.
+vi.mock('../../src/term/grading/tool-hash.ts', () => ({
+  toolHash: () => 'a'.repeat(64),
+  checksHash: () => 'b'.repeat(64),
+}));
+vi.mock(import('../../src/course/catalogue.ts'), async (original) => {
+  const real = await original();
+  const shorten = (lab: Lab): Lab => ({
+    ...lab,
+    hiddenPoints: 0,
+    manifest: { ...lab.manifest, guarantees: [{ id: 'agreement', title: 'Agreement', kind: 'safety' }] },
+    expected: lab.expected
+      .slice(0, 3)
+      .map((check, i) => ({ ...check, hidden: false, isBasic: false, points: i === 0 ? 60 : 20 })),
+  });
+  const labs = new Map([3, 4].map((number) => [number, shorten(real.readLab(number))]));
+  const readLab = (number: number) => labs.get(number) ?? real.readLab(number);
+  return { ...real, readLab, readLabOf: (_, number) => readLab(number) };
+});
+
+vi.mock(import('../../src/term/grading/syntax-hash.ts'), async (original) => {
+  const real = await original();
+  const known = new Map<string, string>();
+  const hashSyntax: typeof real.hashSyntax = (file) => {
+    const hash = known.get(file.path + file.text) ?? real.hashSyntax(file);
+    known.set(file.path + file.text, hash);
+    return hash;
+  };
+  return { ...real, hashSyntax };
+});
+vi.mock(import('../../src/term/pages/site.ts'), async (original) => {
+  const real = await original();
+  const siteOf: typeof real.siteOf = (...args) =>
+    new Map([...real.siteOf(...args)].filter(([path]) => path === 'index.html'));
+  return { ...real, siteOf };
+});
