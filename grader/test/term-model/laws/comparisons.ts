@@ -53,10 +53,12 @@ export async function noOrderDecides(term: Term, other: Arrangement) {
   const arrangement = { ...other, isMergeReversed: !term.arrangement.isMergeReversed };
   await played({ ...term, arrangement }, async (play) => {
     expect(allGrades(play), 'the grades with other orders and ids').toEqual(expected);
-    const [header, ...rows] = play.office.read('submissions.csv').trimEnd().split(/\r?\n/);
-    play.office.write('submissions.csv', [header, ...rows.reverse()]);
+    for (const file of ['submissions.csv', 'adjustments.csv'].filter(play.office.has)) {
+      const [header, ...rows] = play.office.read(file).trimEnd().split(/\r?\n/);
+      play.office.write(file, [header, ...rows.reverse()]);
+    }
     await play.run('report');
-    expect(allGrades(play), 'the grades with submissions.csv upside down').toEqual(expected);
+    expect(allGrades(play), 'the grades with the recorded rows upside down').toEqual(expected);
   });
 }
 
