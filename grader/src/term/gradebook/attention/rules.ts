@@ -29,6 +29,15 @@ import {
 } from './results.ts';
 import { hiddenViolations, idleLifts, unsafePasses } from './safety.ts';
 import { unreadFiles } from './unread-files.ts';
+import {
+  changedTimes,
+  competingUploads,
+  doubtfulUploads,
+  unassignedUploads,
+  undecidedTimes,
+  uploadsOfMembers,
+  uploadsWithoutCode,
+} from './uploads.ts';
 import { ignoredSubmissions, unequalPoints, unknownVersion } from './versions.ts';
 
 interface Rule {
@@ -63,6 +72,13 @@ const RULES: readonly Rule[] = [
   { category: 'anomaly', find: unsafePasses },
   { category: 'anomaly', find: idleLifts },
   { category: 'anomaly', find: approvalProblems, evenIfExempt: true },
+  { category: 'anomaly', find: unassignedUploads },
+  { category: 'anomaly', find: uploadsOfMembers },
+  { category: 'anomaly', find: changedTimes },
+  { category: 'anomaly', find: doubtfulUploads },
+  { category: 'blocker', find: competingUploads },
+  { category: 'blocker', find: undecidedTimes },
+  { category: 'blocker', find: uploadsWithoutCode },
   { category: 'blocker', find: unreliableResult },
   { category: 'blocker', find: unknownVersion },
   { category: 'blocker', find: possiblyBetterResults },
