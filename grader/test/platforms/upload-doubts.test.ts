@@ -47,8 +47,25 @@ it("doesn't take the id of a Moodle group for a participant's, and finds a group
   expect(term.outcome()).toEqual([100, 100, 24]);
 });
 
-it("keeps a stranger's upload, and holds back only students without one", async () => {
+it("holds back no one for a stranger's upload if the platform knows them as someone else", async () => {
+  const canvas = new DownloadTerm();
+  await canvas.collect({ 'alderada_11_1_a.ts': '100', 'nobody_44_2_a.ts': '70' });
+  expect(canvas.outcome()).toEqual([100, undefined, undefined]);
+
+  const moodle = new DownloadTerm();
+  const sheet = worksheet([2, 'Bo Birch', '', '-', 'No submission'], [4, 'Eve Elm', '']);
+  await moodle.collect({ 'Eve Elm_4_assignsubmission_file/a.ts': '70' }, sheet);
+  expect(moodle.outcome()).toEqual(['unassigned-upload', undefined, 'unassigned-upload']);
+});
+
+it('holds back a student whose name is on an upload with another canvasId', async () => {
   const term = new DownloadTerm();
+  await term.collect({ 'birchbo_44_2_a.ts': '70' });
+  expect(term.outcome()).toEqual([undefined, 'unassigned-upload', undefined]);
+});
+
+it("keeps a stranger's upload, and holds back only students without one", async () => {
+  const term = new DownloadTerm('', { 'roster.csv': ROSTER.replace(/,(22|33)/g, ',') });
   const files = { 'alderada_11_1_a.ts': '100', 'nobody_44_2_a.ts': '70' };
   expect((await term.collect(files)).stdout).toContain('add the canvasId 44');
   expect(term.outcome()).toEqual([100, 'unassigned-upload', 'unassigned-upload']);

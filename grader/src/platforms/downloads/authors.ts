@@ -79,7 +79,9 @@ export class Authors {
     const unassigned: Unassigned =
       work !== undefined
         ? { reason: isGroup && byName.length === 0 ? 'shared' : 'ambiguous', candidates: logins }
-        : { reason: named.length > 0 ? 'left' : 'unknown', candidates: this.#formerPartners(named) };
+        : named.length > 0
+          ? { reason: 'left', candidates: this.#formerPartners(named) }
+          : { reason: 'unknown', candidates: [], excluded: this.#excluded(upload, rows) };
     return { work: undefined, unassigned, logins: [], isGroup, rows };
   }
 
@@ -149,6 +151,19 @@ export class Authors {
     const hasOtherName =
       own.length === 0 && rows.some((row) => row.name !== '') && !byId.some((one) => named.includes(one));
     return { byId, byName: named, isGroup: false, isContradicted: hasOtherAddress || hasOtherName, rows };
+  }
+
+  /** Canvas names a group's upload after the group and any one member, so there an id excludes only students who work alone. */
+  #excluded({ platform, name }: Upload, rows: readonly SheetRow[]): string[] {
+    const isAlone = ({ login }: Student): boolean => this.#work.some(({ owner }) => owner === login);
+    const others =
+      platform === 'Canvas'
+        ? this.#book.students.filter((one) => one.canvasId !== '' && isAlone(one))
+        : this.#sheet.flatMap((row) =>
+            rows.length === 0 || rows.includes(row) ? [] : this.#withAddress(row.email),
+          );
+    const namesakes = this.#named(name).map(({ login }) => login);
+    return others.flatMap(({ login }) => (namesakes.includes(login) ? [] : login)).sort();
   }
 
   #named(name: string): Student[] {

@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
 import { LABS } from '../world.ts';
-import { allGrades, played, type Watcher } from './play.ts';
+import { allGrades, gradesOf, type Play, played, type Watcher } from './play.ts';
 import type { Reach } from './reach.ts';
 import {
   type Arrangement,
@@ -11,6 +11,8 @@ import {
   type Event,
   eventsIn,
   type Form,
+  type Login,
+  ownerOf,
   type Sender,
   STUDENTS,
   type Term,
@@ -75,12 +77,26 @@ export const intrusions: fc.Arbitrary<Work> = fc
 /** Law 4. Cyd is in no group with the others. */
 export async function studentsAreIsolated(term: Term, intrusion: Work, reach: Reach) {
   const expected = await played(term, allGrades);
-  const actual = await played(withEvents(term, [intrusion]), (play) => {
-    if (play.seen.has(play.term.events.at(-1) as Work)) reach(`sent by ${intrusion.who}`);
-    return allGrades(play);
+  await played(withEvents(term, [intrusion]), (play) => {
+    const sent = play.term.events.at(-1) as Work;
+    if (play.seen.has(sent)) reach(`sent by ${sent.who}`);
+    for (const who of STUDENTS.filter((one) => one !== sent.who)) {
+      // Law 1 comes first: work that may be theirs must not vanish.
+      if (mayBeFrom(play, sent, who) && play.lab(who, sent.lab).open !== '') continue;
+      expect(gradesOf(play, who), `${who}'s grades after ${sent.who} has sent something`).toEqual(
+        expected[who],
+      );
+    }
   });
-  for (const who of STUDENTS.filter((one) => one !== intrusion.who))
-    expect(actual[who], `${who}'s grades after ${intrusion.who} has sent something`).toEqual(expected[who]);
+}
+
+/** The student has no upload, and nothing rules out that the unknown one is theirs: it may have a nickname, or the name of a group. */
+function mayBeFrom({ term, seen }: Play, sent: Work, who: Login): boolean {
+  const { lab } = sent;
+  const hasUpload = [...seen].some((one) => one.lab === lab && ownerOf(one.who, lab) === ownerOf(who, lab));
+  const isAnonymous =
+    (term.platform === 'moodle' && term.times === 'none') || (term.platform === 'canvas' && lab === 'lab4');
+  return sent.who !== 'cyd' && !hasUpload && isAnonymous;
 }
 
 /** The first event is the favor. The others happen with it and without it. */

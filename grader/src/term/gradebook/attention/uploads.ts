@@ -72,11 +72,12 @@ export function unassignedUploads({ work }: StudentLab, book: Book): Found[] {
   return unassignedIn(book, work.lab).flatMap((note): Found[] => {
     const { repository, unassigned, at } = note;
     if (unassigned === undefined || work.pushes.some((row) => isNoteOf(note, row))) return [];
-    const { reason, candidates } = unassigned;
+    const { reason, candidates, excluded = [] } = unassigned;
     const isCandidate = candidates.some((login) => isMember(book, work, login));
     const isEmpty = work.pushes.length === 0;
     const why = {
-      unknown: isEmpty && 'its author is not in the roster',
+      unknown:
+        isEmpty && !work.members.every((one) => excluded.includes(one)) && 'its author is not in the roster',
       left: isEmpty && isCandidate && 'its author was in the group and has left',
       ambiguous: isCandidate && "its name, address and id don't point to one student",
       shared: isCandidate && 'its group in Moodle is not a group in groups.csv',

@@ -12,6 +12,8 @@ const Unassigned = z.object({
   /** `shared`: the platform's group has members of several of ours. `left`: the candidates are former partners. */
   reason: z.enum(['unknown', 'ambiguous', 'shared', 'left']),
   candidates: z.array(z.string()),
+  /** For `unknown`: the students whom the platform knows as someone else. */
+  excluded: z.array(z.string()).optional(),
 });
 export type Unassigned = z.infer<typeof Unassigned>;
 
