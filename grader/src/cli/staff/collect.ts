@@ -5,6 +5,7 @@ import { collectDownload } from '../../platforms/downloads/collect.ts';
 import { collectLabs } from '../../platforms/github/collect.ts';
 import { connect, findOrganization, type OrganizationOptions } from '../../platforms/github/organization.ts';
 import { canBeSettled } from '../../term/gradebook/attention/finding.ts';
+import type { FindingKind } from '../../term/gradebook/attention/kinds.ts';
 import { listFindings } from '../../term/gradebook/attention/list.ts';
 import { BLOCKING, findingsOf } from '../../term/gradebook/attention/rules.ts';
 import { openBook } from '../../term/gradebook/book/book.ts';
@@ -13,8 +14,8 @@ import { studentLab } from '../../term/gradebook/scores/student-lab.ts';
 import { printAttention } from './attention.ts';
 
 /** These blockers are known before grading. */
-const BEFORE_GRADING: readonly string[] = ['late-upload', 'several-times'];
-const AFTER_GRADING: readonly string[] = ['punctual-not-graded', 'undecided-days'];
+const BEFORE_GRADING: readonly FindingKind[] = ['late-upload', 'several-times'];
+const AFTER_GRADING: readonly FindingKind[] = ['punctual-not-graded', 'undecided-days'];
 
 /** The options of `npm run collect`. */
 interface CollectOptions extends OrganizationOptions {
@@ -54,7 +55,7 @@ export async function collectCommand(
         ),
       })),
   );
-  printAttention(book, anomalies);
+  printAttention(book, anomalies, options);
   const undated = labs
     .flatMap(({ manifest }) => book.work.filter(({ lab }) => lab === manifest.id))
     .flatMap(({ pushes }) =>

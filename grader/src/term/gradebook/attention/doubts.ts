@@ -9,10 +9,11 @@ import { conflictsOf } from '../book/conflicts.ts';
 import { formatVersionOf, isArchive } from '../folder/folder-format.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
 import { type Finding, oncePerLab } from './finding.ts';
+import type { FindingKind } from './kinds.ts';
 import { pendingRows } from './versions.ts';
 
 /** These don't hold back a score that is released and unchanged, but may still change it. */
-const AFTER_RELEASE: readonly string[] = [
+const AFTER_RELEASE: readonly FindingKind[] = [
   'unread-file',
   'outdated-points',
   'double-decision',

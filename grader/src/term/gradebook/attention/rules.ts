@@ -16,7 +16,9 @@ import {
 } from './decisions.ts';
 import { costlyFavors } from './favors.ts';
 import { CATEGORIES, type Category, type Finding, type Found } from './finding.ts';
+import type { FindingKind } from './kinds.ts';
 import { harmfulSubmissions, lateFailures } from './lateness.ts';
+import type { Remedy } from './remedy.ts';
 import { changedGroups, changedLogins } from './renames.ts';
 import { missedWork } from './repositories.ts';
 import { openRequests } from './requests.ts';
@@ -102,7 +104,8 @@ export function findingsOf(
   return RULES.flatMap((rule) => {
     if (!categories.includes(rule.category) || (isExempt && !rule.evenIfExempt)) return [];
     return rule.find(one, book).flatMap(({ subject = '', category = rule.category, ...found }): Finding[] => {
-      const finding = { ...found, category, key: `${found.kind} ${subject}`.trim() };
+      const remedies = category === 'note' ? [] : withConfirmation(rule, found);
+      const finding = { ...found, remedies, category, key: `${found.kind} ${subject}`.trim() };
       if (rule.category !== 'blocker' && isConfirmed(book, one, finding.key)) return [];
       if (category !== 'anomaly') return [{ ...finding, isBlocking: category === 'blocker' }];
       // A score that is already released stays so.
@@ -111,6 +114,16 @@ export function findingsOf(
       ];
     });
   });
+}
+
+/** Their own remedies settle these for all labs at once. */
+const OF_ALL_LABS: readonly FindingKind[] = ['unread-file', 'possible-rename', 'renamed-login'];
+
+/** Staff can confirm each anomaly. */
+function withConfirmation({ category }: Rule, { kind, remedies = [] }: Found): readonly Remedy[] {
+  const isNeeded =
+    category === 'anomaly' && !OF_ALL_LABS.includes(kind) && remedies.every(({ type }) => type !== 'confirm');
+  return isNeeded ? [...remedies, { type: 'confirm' }] : remedies;
 }
 
 /** What a late lab costs depends on the free days that the earlier labs leave. */
@@ -126,7 +139,7 @@ function undecidedDays({ login, assessment: { lab, line }, grades }: StudentLab,
     findingsOf(book, studentLab(book, login, one.lab), BLOCKING).some(({ isBlocking }) => isBlocking),
   );
   if (held === undefined) return [];
-  const text = `the cost of its late days depends on ${held.lab}, which is held back; settle that first, or confirm the grade`;
+  const text = `the cost of its late days depends on ${held.lab}, which is held back`;
   return [{ kind: 'undecided-days', subject: held.lab, text }];
 }
 
