@@ -97,6 +97,12 @@ it('holds back both students if a name and an address disagree', async () => {
   expect(term.outcome()).toEqual(['unassigned-upload', 'unassigned-upload', undefined]);
 });
 
+it("doesn't give a punctual upload the time of a partner's late one", async () => {
+  const term = new DownloadTerm('lab3,north,ada\nlab3,north,bo\n');
+  await term.collect({ 'alderada_LATE_11_2_a.ts': '24', 'birchbo_22_1_a.ts': '100' }, times('28 20:00'));
+  expect([term.outcome()[1], term.lab('bo').assessment.daysLate]).toEqual([100, 0]);
+});
+
 it('gives each upload its own row of a table of times', async () => {
   const term = new DownloadTerm();
   await term.collect({ 'alderada_11_1_a.ts': '24' }, times('06 20:00'));

@@ -74,7 +74,7 @@ export class Authors {
         unassigned: undefined,
         logins,
         isGroup,
-        rows: [...rows, ...this.#rowsOf(work, isGroup ? work.members : logins)],
+        rows: [...rows, ...this.#rowsOf(work, isGroup ? work.members : logins, byName.length === 0)],
       };
     const unassigned: Unassigned =
       work !== undefined
@@ -192,8 +192,8 @@ export class Authors {
       .sort();
   }
 
-  /** The uploader's own rows, or else those of the group and its members. */
-  #rowsOf({ owner, members }: OwnerWork, uploaders: readonly string[]): SheetRow[] {
+  /** The rows of the uploader and the group. A partner's time fits only an upload whose name may be the platform's for the group. */
+  #rowsOf({ owner, members }: OwnerWork, uploaders: readonly string[], mayBeShared: boolean): SheetRow[] {
     const about = (names: readonly string[]): SheetRow[] =>
       this.#sheet.filter((row) =>
         names.some((name) =>
@@ -201,6 +201,6 @@ export class Authors {
         ),
       );
     const own = about([owner, ...uploaders]);
-    return own.length > 0 ? own : about(members);
+    return own.length === 0 && mayBeShared ? about(members) : own;
   }
 }

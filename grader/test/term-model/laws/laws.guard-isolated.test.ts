@@ -74,6 +74,7 @@ law('a favor never hurts', favors, favorNeverHurts, ['helpful extension', 'helpf
 
 law('a command says what it did', none, (term, _, reach) => saysWhatItDid(term, reach), [
   ...['full release', 'partial release', 'recorded row'],
+  ...['confirm', 'enter choice', 'enter time', 'adjust'].map((one) => `settled by ${one}`),
 ]);
 
 law(

@@ -1,6 +1,15 @@
 /** The staff of a term: the tables that they write, the commands that they type, and what they can see afterwards. */
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { join, relative } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { parse } from 'csv-parse/sync';
@@ -75,6 +84,15 @@ export class Office {
           : { [relative(this.folder, path)]: readFileSync(path, 'latin1') };
       }),
     );
+  }
+
+  /** Runs `work`, and then puts the private folder back as it was. */
+  async tryOut(work: () => Promise<unknown>) {
+    const saved = join(this.home, 'saved');
+    cpSync(this.folder, saved, { recursive: true });
+    await work();
+    rmSync(this.folder, { recursive: true });
+    renameSync(saved, this.folder);
   }
 
   /** Each assistant starts from the same tables. Git merges them as `.gitattributes` says, and a conflict is an error. */

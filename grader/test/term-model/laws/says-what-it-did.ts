@@ -4,6 +4,7 @@ import type { LabId } from '../world.ts';
 import type { Ran } from './office.ts';
 import { type Play, played, type Watcher } from './play.ts';
 import type { Reach } from './reach.ts';
+import { checkRemedies } from './remedies.ts';
 import { END, STUDENTS, type Term } from './terms.ts';
 
 export function saysWhatItDid(term: Term, reach: Reach) {
@@ -27,7 +28,7 @@ export function saysWhatItDid(term: Term, reach: Reach) {
     }
     return ran;
   };
-  return played(term, () => {}, watch);
+  return played(term, (play) => checkRemedies(play, reach), watch);
 }
 
 function checkDeadline(

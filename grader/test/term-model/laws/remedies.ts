@@ -1,0 +1,60 @@
+/** Part of law 6: each command that `deadline` prints under a finding settles it. */
+import { expect } from 'vitest';
+import { DUE, type LabId, localTime } from '../world.ts';
+import type { Play } from './play.ts';
+import type { Reach } from './reach.ts';
+import { STUDENTS } from './terms.ts';
+
+interface Printed {
+  /** Without the owners and labs, which change when the finding is settled for one of them. */
+  readonly text: string;
+  readonly commands: string[];
+}
+
+function findingsIn(printed: string): Printed[] {
+  const [, section = ''] = /— Needs attention\n(.*?)(?:\n\n|$)/s.exec(printed) ?? [];
+  return section.split(/\n(?! )/).map((block) => ({
+    text: block.split('\n')[0].replace(/^.*?: /, ''),
+    commands: block.match(/npm run .*/g)?.filter((one) => block.includes(`\n    ${one}`)) ?? [],
+  }));
+}
+
+/** Splits a command as a shell does, and fills in its placeholders. */
+function argumentsOf(command: string, lab: LabId): string[] {
+  const typed = { 'YYYY-MM-DD HH:MM': localTime(DUE[lab]), '<points>': '5', '': 'Asked' };
+  return (command.match(/(?:'[^']*'|\\'|[^\s'\\])+/g) ?? [])
+    .map((word) => word.replace(/'([^']*)'|\\(')/g, '$1$2'))
+    .slice(2)
+    .flatMap((word) => (word === '--' ? [] : (typed[word] ?? word)));
+}
+
+export async function checkRemedies(play: Play, reach: Reach) {
+  const { office } = play;
+  for (const lab of play.term.labs) {
+    const deadline = () => office.run('deadline', ...play.source(lab), '--yes', '--by', 'ta');
+    const findings = findingsIn((await deadline()).printed);
+    for (const who of STUDENTS.filter((one) => play.lab(one, lab).open !== ''))
+      expect(
+        findings.flatMap(({ commands }) => commands),
+        `the remedies for ${who}`,
+      ).not.toEqual([]);
+    // Only a person can make a corrected copy of an upload.
+    for (const { text, commands } of findings)
+      for (const command of commands.filter((one) => !one.includes('<name or path>')))
+        await office.tryOut(async () => {
+          play.wait();
+          const args = argumentsOf(command, lab);
+          const { exitCode, printed } = await office.run(...args);
+          expect(exitCode, `${command}: ${printed}`).not.toBe(2);
+          const after = await deadline();
+          expect(after.exitCode, `deadline after ${command}: ${after.printed}`).not.toBe(2);
+          // Another member of the group can still have the finding, with a command of their own.
+          const left = findingsIn(after.printed).filter((one) => one.text === text);
+          expect(
+            left.flatMap((one) => one.commands),
+            `"${text}" after ${command}`,
+          ).not.toContain(command);
+          reach(`settled by ${args[0] === 'enter' ? `enter ${args[1]}` : args[0]}`);
+        });
+  }
+}
