@@ -88,6 +88,11 @@ describe.each(FINDING_KINDS)('the finding %s', (kind) => {
   });
 });
 
+it('offers no release for a changed score while the student is held back', () => {
+  const folder = termWith({ ...CASES['changed-score'], ...CASES['running-attempt'] });
+  expect(findingsIn(folder, 'changed-score').map(offersOf)).toEqual([[]]);
+});
+
 describe('enter', () => {
   const group = (more = {}) =>
     termWith({

@@ -102,6 +102,7 @@ function mayBeFrom({ term, seen }: Play, sent: Work, who: Login): boolean {
 /** The first event is the favor. The others happen with it and without it. */
 export const favors: fc.Arbitrary<Event[]> = fc.oneof(
   ...[extension, resit].flatMap((one) => [alone(one), used(one)]),
+  used(extension),
   illness,
   illness,
   illness.map((events) => events.toReversed()),

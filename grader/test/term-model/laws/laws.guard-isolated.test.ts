@@ -22,7 +22,7 @@ afterAll(() => {
 
 const { TERM_COUNT, TERM_SEED } = process.env;
 const PROPERTY_COUNT = 7;
-const SAMPLE_SIZE = 18;
+const SAMPLE_SIZE = 16;
 const numRuns = TERM_COUNT === undefined ? SAMPLE_SIZE : Math.ceil(Number(TERM_COUNT) / PROPERTY_COUNT);
 /** A small sample with another seed may miss a situation. */
 const mustReachAll = numRuns >= (TERM_SEED === undefined ? SAMPLE_SIZE : 100);
@@ -41,8 +41,11 @@ function law<T>(
       for (const one of situationsOf(term)) reached.add(one);
       await check(term, variation, (one) => reached.add(one));
     });
-    await fc.assert(property, { numRuns, seed });
     const wanted = ['github', 'canvas', 'moodle', 'extension', 'resit', 'merge', ...situations];
+    // Terms are cheap to generate, so the sample begins with one for each situation that shows without playing.
+    const pool = fc.sample(fc.tuple(terms, fc.noBias(variations)), { numRuns: 200, seed: -seed });
+    const examples = new Set(wanted.map((one) => pool.find(([term]) => situationsOf(term).includes(one))));
+    await fc.assert(property, { numRuns, seed, examples: [...examples].filter((one) => one !== undefined) });
     if (mustReachAll) expect(wanted.filter((one) => !reached.has(one))).toEqual([]);
   });
 }

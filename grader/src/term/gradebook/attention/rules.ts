@@ -101,7 +101,7 @@ export function findingsOf(
   categories: readonly Category[] = CATEGORIES,
 ): Finding[] {
   const isExempt = one.assessment.exemption !== undefined || one.assessment.adjustment.isCarried;
-  return RULES.flatMap((rule) => {
+  const findings = RULES.flatMap((rule) => {
     if (!categories.includes(rule.category) || (isExempt && !rule.evenIfExempt)) return [];
     return rule.find(one, book).flatMap(({ subject = '', category = rule.category, ...found }): Finding[] => {
       const remedies = category === 'note' ? [] : withConfirmation(rule, found);
@@ -114,6 +114,11 @@ export function findingsOf(
       ];
     });
   });
+  if (!findings.some(({ isBlocking }) => isBlocking)) return findings;
+  // A release leaves out a student who is held back.
+  return findings.map((finding) =>
+    finding.kind === 'changed-score' ? { ...finding, remedies: [] } : finding,
+  );
 }
 
 /** Their own remedies settle these for all labs at once. */
