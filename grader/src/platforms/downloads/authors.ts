@@ -79,12 +79,14 @@ export class Authors {
         unassigned: undefined,
         logins,
         isGroup,
-        rows: [...rows, ...this.#rowsOf(work, isGroup ? work.members : logins)],
+        rows: [...rows, ...this.#rowsOf(work, isGroup ? work.members : logins, byName.length === 0)],
       };
     const unassigned: Unassigned =
       work !== undefined
         ? { reason: isGroup && byName.length === 0 ? 'shared' : 'ambiguous', candidates: logins }
-        : { reason: named.length > 0 ? 'left' : 'unknown', candidates: this.#formerPartners(named) };
+        : named.length > 0
+          ? { reason: 'left', candidates: this.#formerPartners(named) }
+          : { reason: 'unknown', candidates: [], excluded: this.#excluded(upload, rows) };
     return { work: undefined, unassigned, logins: [], isGroup, rows };
   }
 
@@ -163,6 +165,19 @@ export class Authors {
     return { byId, byName: named, isGroup: false, isContradicted: hasOtherAddress || hasOtherName, rows };
   }
 
+  /** Canvas names a group's upload after the group and any one member, so there an id excludes only students who work alone. */
+  #excluded({ platform, name }: Upload, rows: readonly SheetRow[]): string[] {
+    const isAlone = ({ login }: Student): boolean => this.#work.some(({ owner }) => owner === login);
+    const others =
+      platform === 'Canvas'
+        ? this.#book.students.filter((one) => one.canvasId !== '' && isAlone(one))
+        : this.#sheet.flatMap((row) =>
+            rows.length === 0 || rows.includes(row) ? [] : this.#withAddress(row.email),
+          );
+    const namesakes = this.#named(name).map(({ login }) => login);
+    return others.flatMap(({ login }) => (namesakes.includes(login) ? [] : login)).sort();
+  }
+
   #named(name: string): Student[] {
     const wanted = letters(name);
     return [...this.#students]
@@ -189,8 +204,8 @@ export class Authors {
       .sort();
   }
 
-  /** The uploader's own rows, or else those of the group and its members. */
-  #rowsOf({ owner, members }: OwnerWork, uploaders: readonly string[]): SheetRow[] {
+  /** The rows of the uploader and the group. A partner's time fits only an upload whose name may be the platform's for the group. */
+  #rowsOf({ owner, members }: OwnerWork, uploaders: readonly string[], mayBeShared: boolean): SheetRow[] {
     const about = (names: readonly string[]): SheetRow[] =>
       this.#sheet.filter((row) =>
         names.some((name) =>
@@ -198,6 +213,6 @@ export class Authors {
         ),
       );
     const own = about([owner, ...uploaders]);
-    return own.length > 0 ? own : about(members);
+    return own.length === 0 && mayBeShared ? about(members) : own;
   }
 }
