@@ -1,12 +1,14 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { utils, write } from '@e965/xlsx';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { FINDING_KINDS } from '../../src/term/gradebook/attention/kinds.ts';
 import { needsGitHub, perform, undo } from '../../src/term/gradebook/remedies/actions.ts';
 import { commandOf } from '../../src/term/gradebook/remedies/command.ts';
 import { missingFields, offersOf } from '../../src/term/gradebook/remedies/offers.ts';
 import { describeScores, previewOf } from '../../src/term/gradebook/remedies/preview.ts';
-import { resultFiles, writeInto } from '../gradebook/folders.ts';
+import { History } from '../../src/term/report/history.ts';
+import { folderWith, resultFiles, writeInto } from '../gradebook/folders.ts';
 import { runCommand } from '../run-command.ts';
 import {
   A,
@@ -159,5 +161,108 @@ describe('enter', () => {
     const again = correct();
     writeInto(folder, extensions('3,ada,2020-02-10T12:00,ill'));
     expect(() => undo(folder, read, again, author)).toThrow('have changed since');
+  });
+});
+
+it.each(['several-times', 'late-upload', 'upload-without-code'] as const)(
+  'lists the problem %s once',
+  (kind) => {
+    const found = findingsIn(termWith(CASES[kind])).filter(({ category }) => category !== 'note');
+    expect(found.map((one) => one.kind)).toEqual([kind]);
+  },
+);
+
+it('prints the file name of a student on one line', async () => {
+  const text = (CASES['wrong-folder']['collected.json'] as string).replace('src/a.ts', 'a\\n  rm b');
+  const folder = termWith({ 'collected.json': text });
+  const { stdout } = await runCommand(folder, 'report', '--private', folder);
+  expect(stdout).toContain('ada, lab3: a   rm b may be work');
+});
+
+describe('a form', () => {
+  const pair = (name: string, more = {}) => ({
+    ...roster('Ada Alder,1,ada,,', 'Bob Birch,2,bob,,'),
+    ...groups(`3,${name},ada`, `3,${name},bob`),
+    ...resultFiles({ owner: name, at: ON_TIME }, { owner: name, commit: B, at: ON_TIME }),
+    ...more,
+  });
+  function served(files) {
+    const folder = termWith(files);
+    const history = new History(
+      folder,
+      () => termIn(folder).book,
+      'ta',
+      async () => true,
+    );
+    /** Returns the function that undoes it. */
+    const send = (action: string, fields: Record<string, string>) => {
+      history.submit(action, new URLSearchParams({ lab: 'lab3', ...fields }));
+      const [{ id }] = history.takeActivity().changes;
+      return () => history.submit('undo', new URLSearchParams({ change: id }));
+    };
+    const expectRefusal = (act: () => unknown, message: string) => {
+      const before = tablesIn(folder);
+      expect(act).toThrow(message);
+      expect(tablesIn(folder)).toEqual(before);
+    };
+    return { folder, send, expectRefusal };
+  }
+
+  it('changes only the member after whom the group is named', () => {
+    const until = '2021-02-20T12:00';
+    const { folder, send, expectRefusal } = served(
+      pair('ada', extensions(`3,ada,${until},ill`, `3,bob,${until},ill`)),
+    );
+    const { name, values } = findingsIn(folder, 'distant-extension')
+      .flatMap(offersOf)
+      .find((one) => one.values.remove && one.logins[0] === 'ada');
+    send('extension', { owner: name, ...values });
+    expect(termIn(folder).book.extensions.map(({ login }) => login)).toEqual(['bob']);
+    expectRefusal(() => send('choose', { owner: name, commit: A }), 'all members');
+    send('points', { owner: 'ada', points: '5', reason: 'why' });
+    send('revoke', { lab: '', owner: 'ada', id: 'a1', reason: 'why' });
+    expect(termIn(folder).book.adjustments.at(-1)).toMatchObject({ login: 'ada', kind: 'revoke' });
+  });
+
+  it('removes the choice of a group, and keeps that of a member', () => {
+    const choices = `lab,owner,commit,reason\n3,bob,${B},own\n`;
+    const { folder, send } = served(pair('north', { 'choices.csv': `${choices}3,north,${A},all\n` }));
+    send('choose', { owner: 'north', remove: 'yes' });
+    expect(tablesIn(folder)['choices.csv']).toBe(choices);
+  });
+
+  it('does not bring a choice back beside a later one', () => {
+    const { send, expectRefusal } = served(pair('north'));
+    send('choose', { owner: 'north', commit: A });
+    const undoRemoval = send('choose', { owner: 'north', remove: 'yes' });
+    send('choose', { owner: 'north', commit: B });
+    expectRefusal(undoRemoval, 'already has a choice');
+  });
+
+  it('does not move a table away with rows that were entered later', () => {
+    const { send, expectRefusal } = served(CASES['unread-file']);
+    const undoUse = send('use-file', { file: "extensions (Ada's).csv" });
+    send('extension', { owner: 'ada', until: '2020-02-11T12:00', reason: 'still ill' });
+    expectRefusal(undoUse, 'has changed since');
+  });
+
+  it('undoes a new login in both tables or in none', () => {
+    const { folder, send, expectRefusal } = served({});
+    const undoLogin = send('login', { lab: '', old: 'ada', new: 'alder' });
+    writeInto(folder, roster('Ada Alder,1,alder,ada@example.org,'));
+    expectRefusal(undoLogin, 'have changed since');
+  });
+
+  it('keeps the old login if the rename cannot be written', () => {
+    const workbook = write(utils.book_new(utils.aoa_to_sheet([['old', 'new']])), { type: 'buffer' });
+    const { send, expectRefusal } = served({ 'renames.xlsx': workbook });
+    expectRefusal(() => send('login', { lab: '', old: 'ada', new: 'alder' }), 'must change renames.xlsx');
+  });
+
+  it('takes only the path of a folder inside the private folder', () => {
+    const { send, expectRefusal } = served({});
+    const add = (repository: string) => () => send('submission', { owner: 'ada', repository, at: TYPED.at });
+    expectRefusal(add(folderWith({ 'a.ts': '' })), 'outside the private folder');
+    expectRefusal(add('.'), 'the whole private folder');
   });
 });

@@ -21,7 +21,8 @@ export function printAttention(book: Book, listed: readonly ListedFinding[], giv
   const lines = findings
     .filter((finding) => !omitted.has(finding))
     .flatMap((finding) => [
-      `${[...finding.owners, ...finding.labs].join(', ')}: ${finding.text}`,
+      // With a line break, a student's file name could pose as a command.
+      `${[...finding.owners, ...finding.labs].join(', ')}: ${finding.text.replaceAll('\n', ' ')}`,
       ...offersOf(finding).flatMap((offer) => [`  ${offer.label}:`, `    ${commandOf(offer, given)}`]),
     ]);
   console.log('\n— Needs attention');

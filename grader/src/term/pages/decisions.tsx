@@ -1,6 +1,7 @@
 import { plainTime } from '../../course/policy/dates.ts';
 import { labName } from '../../course/policy/lab-id.ts';
 import { plainText } from '../../plain-text.ts';
+import { memberName } from '../gradebook/actions/adjust.ts';
 import { formatVersion, idOfRow, rowName, versionName } from '../gradebook/attention/version-text.ts';
 import type { Book, OwnerWork } from '../gradebook/book/book.ts';
 import type { Step, Values } from '../gradebook/remedies/action.ts';
@@ -33,9 +34,13 @@ function decisionsAbout(book: Book, work: OwnerWork, logins: readonly string[]):
   };
   return [
     ...of(book.extensions).map(({ login, until, reason }) =>
-      decision('extension', login, `Extension until ${plainTime(until)}: ${reason}`, { until }),
+      decision('extension', memberName(work, login), `Extension until ${plainTime(until)}: ${reason}`, {
+        until,
+      }),
     ),
-    ...of(book.exemptions).map(({ login, reason }) => decision('exemption', login, `Exempt: ${reason}`)),
+    ...of(book.exemptions).map(({ login, reason }) =>
+      decision('exemption', memberName(work, login), `Exempt: ${reason}`),
+    ),
     ...book.choices
       .filter(isOwn)
       .map((row) => decision('choose', row.owner, `Chose ${chosenName(row.commit)}: ${row.reason}`)),
@@ -45,7 +50,7 @@ function decisionsAbout(book: Book, work: OwnerWork, logins: readonly string[]):
     ...of(book.confirmations).map(({ login, anomaly, by, reason }) =>
       decision(
         'confirm',
-        login,
+        memberName(work, login),
         `${by} confirmed ${anomaly.replace(/\b([0-9a-f]{12})[0-9a-f]+/g, '$1')}: ${reason}`,
         { finding: anomaly },
       ),
@@ -80,7 +85,14 @@ export function Decisions({ view, work, login }: DecisionsProps) {
           ))}
         </ul>
       )}
-      {view.isServed && work.map((one) => <EntryForms view={view} work={one} name={login ?? one.owner} />)}
+      {view.isServed &&
+        work.map((one) => (
+          <EntryForms
+            view={view}
+            work={one}
+            name={login === undefined ? one.owner : memberName(one, login)}
+          />
+        ))}
     </>
   );
 }

@@ -1,12 +1,16 @@
 /** What the forms of the served report ask for. */
+import { resolve } from 'node:path';
 import { UsageError } from '../../usage-error.ts';
 import { membersOf } from '../gradebook/actions/adjust.ts';
 import { recordAttempt } from '../gradebook/actions/attempts.ts';
+import { findingsOf } from '../gradebook/attention/rules.ts';
 import type { Book } from '../gradebook/book/book.ts';
-import { type Author, FIELDS, type Step } from '../gradebook/remedies/action.ts';
+import { type Author, FIELDS, type Step, subjectsOf } from '../gradebook/remedies/action.ts';
 import { ACTIONS, needsGitHub } from '../gradebook/remedies/actions.ts';
 import type { Edit } from '../gradebook/remedies/edit.ts';
 import { defaultReason } from '../gradebook/remedies/offers.ts';
+import { isInside } from '../gradebook/remedies/submissions.ts';
+import { studentLab } from '../gradebook/scores/student-lab.ts';
 
 export function fieldOf(form: URLSearchParams, name: string): string {
   return form.get(name)?.trim() ?? '';
@@ -27,6 +31,19 @@ export function stepOf(action: string, form: URLSearchParams): Step & { readonly
   const step = { type, lab: field('lab'), name: field('owner'), values, label };
   if (needsGitHub(step)) throw new UsageError('This needs GitHub. Run its command in a terminal.');
   return step;
+}
+
+/** A page grades the path of a submission at once, so it takes one outside the private folder only if a finding offers it. */
+export function requireKnownPath(book: Book, step: Step): void {
+  const { repository = '' } = step.values;
+  if (isInside(book.folder, resolve(book.folder, repository))) return;
+  const isOffered = subjectsOf(book, step)
+    .logins.flatMap((login) => findingsOf(book, studentLab(book, login, step.lab)))
+    .some(({ remedies }) =>
+      remedies?.some((one) => one.type === 'submission' && one.repository === repository),
+    );
+  if (!isOffered)
+    throw new UsageError(`${repository} is outside the private folder. Copy it into that folder first.`);
 }
 
 /** Records an attempt at approval for the members who were there. */

@@ -9,7 +9,7 @@ import type { Edit } from '../gradebook/remedies/edit.ts';
 import { describeScores } from '../gradebook/remedies/preview.ts';
 import { changeFolder } from '../gradebook/tables/change.ts';
 import type { Activity, Change } from '../pages/activity.tsx';
-import { approve, fieldOf, stepOf } from './forms.ts';
+import { approve, fieldOf, requireKnownPath, stepOf } from './forms.ts';
 
 /** Grades a lab, or only the work of one student or group. Resolves to whether everything has a final result. */
 export type Grade = (lab: string, name: string | undefined) => Promise<boolean>;
@@ -65,6 +65,7 @@ export class History {
   #take(action: string, form: URLSearchParams, key: string): void {
     const author = { by: this.#by, at: now(), key };
     const step = action === 'approve' ? undefined : stepOf(action, form);
+    if (step?.type === 'submission') requireKnownPath(this.#read(), step);
     const edits = step
       ? perform(this.#folder, this.#read, step, author)
       : approve(this.#read(), form, author);

@@ -11,7 +11,7 @@ import { parseLocalTime } from '../../../files/times.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { sameName } from '../../names.ts';
 import { formatBasis } from '../book/basis.ts';
-import { type Book, findStudent, openBook, requireWholeGroup } from '../book/book.ts';
+import { type Book, findStudent, type OwnerWork, openBook, requireWholeGroup } from '../book/book.ts';
 import { studentLab } from '../scores/student-lab.ts';
 import { ADJUSTMENT_COLUMNS, adjustmentErrors, isImported, timeErrors } from '../tables/adjustment-rows.ts';
 import { changeFolder } from '../tables/change.ts';
@@ -96,8 +96,14 @@ function tagOf(value: unknown, length = 8): string {
   return `-${sha256(JSON.stringify(value)).slice(0, length)}`;
 }
 
+/** A group can have the login of a member as its name. `@login` then means only that member. */
+export function memberName({ owner, members }: Pick<OwnerWork, 'owner' | 'members'>, login: string): string {
+  return members.length > 1 && sameName(owner, login) ? `@${login}` : login;
+}
+
 /** The logins of a student, or of the members of a group. */
 export function membersOf(book: Book, name: string, lab: string | undefined): readonly string[] {
+  if (name.startsWith('@')) return [findStudent(book, name.slice(1)).login];
   requireWholeGroup(book, name);
   const isNamed = ({ owner }: Book['work'][number]) => sameName(owner, name);
   const group = book.work.find((one) => isNamed(one) && one.lab === lab);

@@ -9,6 +9,7 @@ import type { Book, OwnerWork } from '../book/book.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
 import type { SubmissionRow } from '../tables/submissions.ts';
 import type { Found } from './finding.ts';
+import { undecidedTimes } from './uploads.ts';
 import { choices, formatVersion, rowName, timeRemedy, versionName } from './version-text.ts';
 
 /** The ungraded pushes that may count, or that may show that the late code which counts was pushed earlier. */
@@ -46,7 +47,8 @@ export function pendingRows(
 }
 
 /** The reasons why the version that counts isn't known yet. */
-export function unknownVersion({ assessment, work }: StudentLab, book: Book): Found[] {
+export function unknownVersion(own: StudentLab, book: Book): Found[] {
+  const { assessment, work } = own;
   const { undated, submission } = assessment.counted;
   const found: Found[] = [];
   for (const row of pendingRows(book.course, assessment, work))
@@ -58,6 +60,8 @@ export function unknownVersion({ assessment, work }: StudentLab, book: Book): Fo
     });
   for (const one of undated) {
     const { commit } = one.first;
+    // That finding also offers the times that fit.
+    if (undecidedTimes(own, book).some(({ subject }) => subject === commit)) continue;
     const text = `${versionName(book, work, one)} has no submission time`;
     found.push({ kind: 'no-time', subject: commit, text, remedies: [timeRemedy(work, commit)] });
   }

@@ -1,4 +1,5 @@
 import { UsageError } from '../../../usage-error.ts';
+import { sameName } from '../../names.ts';
 import { adjust } from '../actions/adjust.ts';
 import type { Book } from '../book/book.ts';
 import { changeFolder } from '../tables/change.ts';
@@ -55,12 +56,17 @@ export function perform(folder: string, read: () => Book, step: Step, author: Au
     try {
       check(read());
     } catch (error) {
-      undo(folder, read, edits, author);
-      if (!(error instanceof UsageError)) throw error;
-      throw new UsageError(`Nothing was changed, because this would be the result:\n${error.message}`);
+      revert(folder, edits);
+      throw refusalFor(error);
     }
     return edits;
   });
+}
+
+function refusalFor(error: unknown): unknown {
+  return error instanceof UsageError
+    ? new UsageError(`Nothing was changed, because this would be the result:\n${error.message}`)
+    : error;
 }
 
 export function canUndo(edits: readonly Edit[]): boolean {
@@ -81,11 +87,24 @@ export function requireUndoable(book: Book, step: Step): void {
     );
 }
 
-/** Throws `UsageError` if the same rows have changed since. */
+/** Throws `UsageError` and changes nothing if the same rows have changed since, or if later changes depend on them. */
 export function undo(folder: string, read: () => Book, edits: readonly Edit[], { by, at }: Author): void {
   changeFolder(folder, () => {
-    for (const edit of edits.toReversed())
-      if (edit.kind === 'rows' || edit.kind === 'move') revert(folder, edit);
+    revert(folder, edits, () => {
+      try {
+        const { work, choices, recordOf } = read();
+        // Reading a record checks its choices.
+        for (const { lab, owner, members } of work)
+          if (
+            choices.some(
+              (row) => row.lab === lab && [owner, ...members].some((name) => sameName(name, row.owner)),
+            )
+          )
+            for (const login of members) recordOf(login, lab);
+      } catch (error) {
+        throw refusalFor(error);
+      }
+    });
     const revocations = edits.flatMap((edit) =>
       edit.kind === 'adjustment'
         ? ({

@@ -55,7 +55,9 @@ export const REVOKE: Action = {
   label: 'Revoke',
   command: ['adjust', '--kind', 'revoke'],
   options: { id: 'value' },
-  apply: (book, step, author) => record(book, step, author, 'revoke', required(step, 'id')),
+  // It names a student, even if a group has the same name.
+  apply: (book, step, author) =>
+    record(book, { ...step, name: step.name.replace(/^@?/, '@') }, author, 'revoke', required(step, 'id')),
 };
 
 export const RESIT: Action = {

@@ -1,5 +1,5 @@
 /** Changes to the private folder, as data from which they can be undone. */
-import { existsSync, renameSync, rmSync } from 'node:fs';
+import { existsSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import {
   columnKey,
@@ -9,6 +9,7 @@ import {
   type Table,
   writeTable,
 } from '../../../files/csv.ts';
+import { sha256 } from '../../../files/hash.ts';
 import { UsageError } from '../../../usage-error.ts';
 
 /** The text of a row, by `columnKey`. */
@@ -30,6 +31,7 @@ interface MoveEdit {
   readonly kind: 'move';
   readonly from: string;
   readonly to: string;
+  readonly hash: string;
 }
 
 export type Edit =
@@ -88,13 +90,35 @@ export function moveFile(folder: string, from: string, to: string): Edit[] {
   if (existsSync(join(folder, to)))
     throw new UsageError(`${to} already exists in ${folder}. Move it away first.`);
   renameSync(join(folder, from), join(folder, to));
-  return [{ kind: 'move', from, to }];
+  return [{ kind: 'move', from, to, hash: hashOf(folder, to) }];
 }
 
-/** Throws `UsageError` if someone has changed the same rows or files since. */
-export function revert(folder: string, edit: RowEdit | MoveEdit): void {
-  if (edit.kind === 'move') moveFile(folder, edit.to, edit.from);
-  else editRows(folder, { ...edit, removed: edit.added, added: edit.removed });
+function hashOf(folder: string, file: string): string {
+  return sha256(readFileSync(join(folder, file)));
+}
+
+/** Takes back edits of rows and files. Changes nothing if someone has changed the same ones since, or if `then` throws. */
+export function revert(folder: string, edits: readonly Edit[], then?: () => void): void {
+  const done: Edit[] = [];
+  try {
+    for (const edit of edits.toReversed()) done.push(...revertOne(folder, edit));
+    then?.();
+  } catch (error) {
+    for (const edit of done.toReversed()) revertOne(folder, edit);
+    throw error;
+  }
+}
+
+function revertOne(folder: string, edit: Edit): Edit[] {
+  if (edit.kind === 'move') {
+    if (existsSync(join(folder, edit.to)) && hashOf(folder, edit.to) !== edit.hash)
+      throw new UsageError(`${edit.to} has changed since. Undo the later change first, or edit the file.`);
+    return moveFile(folder, edit.to, edit.from);
+  }
+  if (edit.kind !== 'rows') return [];
+  const inverse = { ...edit, removed: edit.added, added: edit.removed };
+  editRows(folder, inverse);
+  return [inverse];
 }
 
 function editRows(folder: string, { file, columns, index, isNew, removed, added }: RowEdit): void {

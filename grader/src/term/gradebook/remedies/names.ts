@@ -7,7 +7,7 @@ import { OWNER, sameName } from '../../names.ts';
 import { findStudent } from '../book/book.ts';
 import { misnamedFiles, usableAs } from '../folder/misnamed-files.ts';
 import { type Action, required } from './action.ts';
-import { moveFile, replaceRows } from './edit.ts';
+import { moveFile, replaceRows, revert } from './edit.ts';
 
 export const RENAME: Action = {
   scope: 'term',
@@ -56,12 +56,14 @@ export const LOGIN: Action = {
     const student = findStudent(book, old);
     const { columns } = requireTable(join(book.folder, 'roster.csv'));
     const column = columns.includes('githubusername') ? 'github_username' : 'login';
-    return [
-      ...replaceRows(book.folder, 'roster.csv', [], { old: [student], rows: [{ [column]: next }] }),
-      ...replaceRows(book.folder, 'renames.csv', ['old', 'new'], {
-        rows: [{ old: student.login, new: next }],
-      }),
-    ];
+    const edits = replaceRows(book.folder, 'roster.csv', [], { old: [student], rows: [{ [column]: next }] });
+    try {
+      const rows = [{ old: student.login, new: next }];
+      return [...edits, ...replaceRows(book.folder, 'renames.csv', ['old', 'new'], { rows })];
+    } catch (error) {
+      revert(book.folder, edits);
+      throw error;
+    }
   },
 };
 

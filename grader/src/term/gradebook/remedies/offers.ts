@@ -1,4 +1,5 @@
 import { groupBy } from '../../lookup.ts';
+import { memberName } from '../actions/adjust.ts';
 import type { Case, ListedFinding } from '../attention/list.ts';
 import type { Remedy } from '../attention/remedy.ts';
 import type { Field, Step, Values } from './action.ts';
@@ -25,7 +26,7 @@ export function offersOf({ cases }: Pick<ListedFinding, 'cases'>): Offer[] {
       !OF_GROUP.includes(offer.type) &&
       logins.length < work.members.length;
     return isForSome
-      ? logins.map((login) => ({ ...offer, name: login, logins: [login] }))
+      ? logins.map((login) => ({ ...offer, name: memberName(work, login), logins: [login] }))
       : [{ ...offer, logins }];
   });
 }
@@ -45,7 +46,12 @@ function offerOf(
   const offer: Offer = {
     type,
     lab: otherLab ?? (scope === 'work' || scope === 'lab' ? work.lab : ''),
-    name: scope === 'student' || otherLab !== undefined ? login : scope === 'work' ? work.owner : '',
+    name:
+      scope === 'student' || otherLab !== undefined
+        ? memberName(work, login)
+        : scope === 'work'
+          ? work.owner
+          : '',
     values,
     label: label ?? labelOf(remedy, work),
     logins: [login],

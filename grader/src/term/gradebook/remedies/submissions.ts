@@ -1,6 +1,6 @@
 /** Actions about which work counts, and when it was submitted. */
 import { existsSync, statSync } from 'node:fs';
-import { isAbsolute, join, relative, resolve } from 'node:path';
+import { isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { UsageError } from '../../../usage-error.ts';
 import { sameName } from '../../names.ts';
 import { formatVersion, idOfRow, rowName } from '../attention/version-text.ts';
@@ -22,9 +22,14 @@ export const CHOOSE: Action = {
     const { lab, values } = step;
     const { logins, work } = subjectsOf(book, step);
     const owner = logins.length === work.members.length ? work.owner : (logins[0] ?? '');
-    // The choice of a member would override that of the group.
+    if (logins.length < work.members.length && sameName(owner, work.owner))
+      throw new UsageError(
+        `${owner} is also the name of the group, so this choice would apply to all members. Choose for the group, or rename it.`,
+      );
+    // The choice of a member would override a new one of the group.
+    const names = values.remove && logins.length > 1 ? [owner] : [owner, ...logins];
     const old = book.choices.filter(
-      (row) => row.lab === lab && [owner, ...logins].some((name) => sameName(name, row.owner)),
+      (row) => row.lab === lab && names.some((name) => sameName(name, row.owner)),
     );
     const edit = (rows: Record<string, string>[]): Edit[] =>
       replaceRows(book.folder, 'choices.csv', ['lab', 'owner', 'commit', 'reason'], { old, rows });
@@ -122,17 +127,21 @@ export const SUBMISSION: Action = {
 function sourceIn(folder: string, given: string, commit: string): string {
   const path = resolve(folder, given);
   if (!existsSync(path))
-    throw new UsageError(
-      `${path} does not exist. Write the path from the private folder, or an absolute one.`,
-    );
+    throw new UsageError(`${path} does not exist. Write the path relative to the private folder.`);
+  if (isInside(path, folder))
+    throw new UsageError(`${given} contains the whole private folder. Enter the folder of one submission.`);
   const isPlain =
     statSync(path).isDirectory() && !['.git', 'HEAD'].some((name) => existsSync(join(path, name)));
   if (commit === '' ? !isPlain : !/^([0-9a-f]{40}|[0-9a-f]{64})$/.test(commit))
     throw new UsageError(
       `${given} must be an unpacked folder without a commit, or a repository with the full id of a commit in --commit.`,
     );
-  const inside = relative(folder, path);
-  return folderName(isAbsolute(given) && !inside.startsWith('..') ? inside : given);
+  return folderName(isAbsolute(given) && isInside(folder, path) ? relative(folder, path) : given);
+}
+
+export function isInside(folder: string, path: string): boolean {
+  const way = relative(folder, path);
+  return way.split(sep)[0] !== '..' && !isAbsolute(way);
 }
 
 export const REPOSITORY: Action = {
