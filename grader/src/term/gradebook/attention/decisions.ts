@@ -64,7 +64,7 @@ export function doubleDecisions({ login, assessment: { lab } }: StudentLab, book
         ({ id, by, source }): Remedy => ({
           type: 'revoke',
           id,
-          label: other.by === row.by ? `Revoke ${source}` : `Revoke that of ${by}`,
+          label: other.by === row.by ? `Revoke ${source}` : `Revoke the decision by ${by}`,
         }),
       ),
       { type: 'confirm', label: 'Keep both' },
