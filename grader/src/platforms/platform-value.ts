@@ -39,6 +39,14 @@ export function platformValue(
   return { kind: 'none' };
 }
 
+/** For a score that is written: says so if it has changed since its release. */
+export function outdatedNotes({ student: { login }, labs }: StudentEntry, lab: string | undefined): string[] {
+  return labs
+    .filter(({ work }) => work.lab === lab)
+    .flatMap(({ release, assessment }) => changesSince(release, login, assessment))
+    .map((text) => `${login}, ${lab}: ${text}; the file has the released score, so release the lab again`);
+}
+
 /** A platform shows only the number, so one that is high enough to pass would hide that the lab part is failed or open. */
 function labGradeValue(course: Course, { student, grades }: StudentEntry, skipped: string[]): PlatformValue {
   const { grade } = grades.grade;
@@ -76,9 +84,12 @@ function isReady(
         ...one.blockers.map(({ text }) => text),
         ...(one.release === undefined ? ['not released for this student'] : []),
       ];
-      const reasons = [...holds, ...changesSince(one.release, login, one.assessment)];
-      if (reasons.length > 0) skipped.push(`${login}, ${one.assessment.lab}: ${reasons.join('; ')}`);
       // After a change, a lab still has its released score, but the lab grade is a draft.
-      return (lab === undefined ? reasons : holds).length === 0;
+      const reasons = [
+        ...holds,
+        ...(lab === undefined ? changesSince(one.release, login, one.assessment) : []),
+      ];
+      if (reasons.length > 0) skipped.push(`${login}, ${one.assessment.lab}: ${reasons.join('; ')}`);
+      return reasons.length === 0;
     });
 }

@@ -174,7 +174,7 @@ describe('filling in a Canvas export', () => {
     const filled = fill(EXPORT, { files: { 'releases.jsonl': release } });
     expect(filled.written).toBe(written);
     expect(/and C",(\d+)/.exec(filled.text)?.[1]).toBe(ada?.points);
-    expect(filled.skipped.filter((line) => line.startsWith('ada'))).toEqual(
+    expect([...filled.skipped, ...filled.outdated].filter((line) => line.startsWith('ada'))).toEqual(
       skipped.map((message) => expect.stringMatching(message)),
     );
   });

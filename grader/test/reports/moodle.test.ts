@@ -50,8 +50,12 @@ it('writes every released score and no empty cell, and removes outdated files', 
 });
 
 it('writes the released score instead of the draft, and no student who was held back', async () => {
-  const { files } = await moodle([], { 'releases.jsonl': release('lab3', { ada: { points: '75' } }) });
+  const { files, stdout } = await moodle([], {
+    'releases.jsonl': release('lab3', { ada: { points: '75' } }),
+  });
   expect(files).toEqual({ 'm.csv': 'idnumber,Lab 3\n001,75\n' });
+  expect(stdout).toMatch(/^outdated: ada, lab3: .*the file has the released score/m);
+  expect(stdout).not.toContain('skipped: ada, lab3');
 });
 
 it.each(['', '=1+1', '1.2E+11'])('reports the identifier %j and leaves it out', async (id) => {

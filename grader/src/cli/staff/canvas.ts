@@ -59,6 +59,7 @@ export function openCanvas({ file, out: to, replaceEx, ...named }: CanvasOptions
       for (const line of [
         ...filled.columns,
         ...filled.replaced.map((message) => `replaced: ${message}`),
+        ...filled.outdated.map((message) => `outdated: ${message}`),
         ...filled.skipped.map((message) => `skipped: ${message}`),
       ])
         console.log(plainText(line));

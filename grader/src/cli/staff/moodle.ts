@@ -47,11 +47,12 @@ export const MOODLE_COMMAND: Command = command({
     const { course } = readPolicy(folder);
     const items = gradeItems(course);
     const options = { id, only, without, max: parseMax(max, items) };
-    const { main, rest, skipped, unidentifiedCount } = moodleImport(
+    const { main, rest, skipped, outdated, unidentifiedCount } = moodleImport(
       termOf(readBook(folder, course)),
       options,
     );
     for (const message of skipped) console.log(plainText(`skipped: ${message}`));
+    for (const message of outdated) console.log(plainText(`outdated: ${message}`));
     const others = items.map(
       (item) => [`${out.replace(/\.csv$/i, '')}.rest-${item}.csv`, rest.get(item)] as const,
     );

@@ -1,7 +1,7 @@
 import { Rational } from '../../course/policy/rational.ts';
 import { counted } from '../../plain-text.ts';
 import type { StudentEntry, Term } from '../../term/gradebook/term.ts';
-import { isReleased, type PlatformValue, platformValue } from '../platform-value.ts';
+import { isReleased, outdatedNotes, type PlatformValue, platformValue } from '../platform-value.ts';
 import { findTargets, type Target } from './columns.ts';
 import { readExport } from './export.ts';
 import { matchRows } from './match.ts';
@@ -19,6 +19,8 @@ interface Filled {
   readonly replaced: readonly string[];
   /** Messages about labs, students and rows that were not filled, with the reason. */
   readonly skipped: readonly string[];
+  /** Scores in the file that have changed since their release. */
+  readonly outdated: readonly string[];
   /** Released scores that have no cell to go into. */
   readonly undeliveredCount: number;
   /** Cells that repeat the export, in rows that the file needs for other cells. */
@@ -48,6 +50,7 @@ export function fillCanvas(
   const rows = matchRows(term.students, sheet, skipped);
   const values = new Map<number, Map<number, string>>();
   const replaced: string[] = [];
+  const outdated: string[] = [];
   const counts = { written: 0, kept: 0, undeliveredCount: 0 };
 
   const fillCell = (entry: StudentEntry, target: Target): void => {
@@ -72,6 +75,7 @@ export function fillCanvas(
       return;
     }
     const text = sheet.hasDecimalComma ? value.replace('.', ',') : value;
+    outdated.push(...outdatedNotes(entry, target.lab));
     const cells = values.get(row) ?? new Map<number, string>();
     values.set(row, cells.set(target.column, old));
     if (isSameValue(old, value, sheet.hasDecimalComma)) counts.kept++;
@@ -96,6 +100,7 @@ export function fillCanvas(
     text: sheet.format(filledColumns, values),
     columns: messages,
     replaced,
+    outdated,
     skipped: [...new Set(skipped)],
     copiedCount: values.size * filledColumns.length - filledCells.length,
   };

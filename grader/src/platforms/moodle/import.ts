@@ -8,7 +8,7 @@ import type { StudentEntry, Term } from '../../term/gradebook/term.ts';
 import { sameName } from '../../term/names.ts';
 import { UsageError } from '../../usage-error.ts';
 import { formatScore } from '../canvas/numbers.ts';
-import { isReleased, platformValue } from '../platform-value.ts';
+import { isReleased, outdatedNotes, platformValue } from '../platform-value.ts';
 
 /** The roster's column for each of Moodle's identifiers. A GitHub login could be the username of another student. */
 const ROSTER_COLUMNS = { idnumber: 'studentId', email: 'email', username: 'sisLogin' } as const;
@@ -35,6 +35,8 @@ interface MoodleImport {
   /** The remaining scores, by item. */
   readonly rest: ReadonlyMap<string, MoodleFile>;
   readonly skipped: readonly string[];
+  /** Scores in the files that have changed since their release. */
+  readonly outdated: readonly string[];
   /** Students with released scores, but without a usable identifier. */
   readonly unidentifiedCount: number;
 }
@@ -58,6 +60,7 @@ export function moodleImport(term: Term, options: MoodleOptions): MoodleImport {
   const skipped: string[] = [];
   const wanted = releasedItems(term, options, skipped);
   const rows: Row[] = [];
+  const outdated: string[] = [];
   let unidentifiedCount = 0;
   for (const entry of studentsOf(term, options)) {
     const scores = new Map<string, string>();
@@ -68,8 +71,10 @@ export function moodleImport(term: Term, options: MoodleOptions): MoodleImport {
     if (scores.size === 0) continue;
     const identifier = entry.student[ROSTER_COLUMNS[id]];
     const problem = problemWith(identifier);
-    if (problem === undefined) rows.push({ identifier, scores });
-    else {
+    if (problem === undefined) {
+      rows.push({ identifier, scores });
+      outdated.push(...[...scores.keys()].flatMap((item) => outdatedNotes(entry, labOf(item))));
+    } else {
       unidentifiedCount++;
       skipped.push(
         `${entry.student.login}: ${ROSTER_COLUMNS[id]} ${problem}; fix ${entry.student.source}, or choose another --id`,
@@ -82,7 +87,7 @@ export function moodleImport(term: Term, options: MoodleOptions): MoodleImport {
       plainText(['Nothing was written, because there is no score to import.', ...reasons].join('\n')),
     );
   const items = wanted.filter((item) => rows.some(({ scores }) => scores.has(item)));
-  return { ...filesWithoutGaps(id, items, rows), skipped: reasons, unidentifiedCount };
+  return { ...filesWithoutGaps(id, items, rows), skipped: reasons, outdated, unidentifiedCount };
 }
 
 const FULL = Rational.of(100);
