@@ -16,7 +16,9 @@ export const RESIT_COMMAND: Command = command({
   options: () => ({
     student: { ...text('Login, student id, or name of a group'), demandOption: true },
     lab: { ...text('The lab, such as 3'), demandOption: true },
-    from: text('When the resit begins, which can be in the past (default: now)'),
+    from: text(
+      'When the resit begins, which can be in the past (default: now, or when the previous attempt ended if that is earlier). Required if --until is in the past.',
+    ),
     until: { ...text("The resit's deadline, in the time zone of the course"), demandOption: true },
     cap: integer('cap', 0, 'The highest score in it (default: resits.cap in course.json, or none)'),
     reason: { ...text('The reason'), demandOption: true },

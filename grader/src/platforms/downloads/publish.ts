@@ -49,12 +49,12 @@ export function publishToFolder(term: Term, labs: readonly string[]): void {
     );
     if (folders.size === 0) continue;
     console.log(
-      `For Moodle, zip ${join(out, 'moodle')}, and choose "Upload multiple feedback files in a zip".`,
+      `For Moodle, zip the folders in ${join(out, 'moodle')}, and choose "Upload multiple feedback files in a zip".`,
     );
     const missed = [...students.keys()].filter((login) => !reached.has(login));
     if (missed.length > 0)
       console.log(
-        `Moodle can't take ${SCORES} of ${counted(missed.length, 'student')}, who have no personal folder there; hand it out from students/.`,
+        `That zip lacks ${SCORES} for ${counted(missed.length, 'student')} without a personal folder in Moodle. Send it to them from students/.`,
       );
   }
 }

@@ -115,11 +115,13 @@ function studentsOf({ students }: Term, { without = [] }: MoodleOptions): Studen
 
 /** Of 100 points. Without a score, adds the reason to `skipped`. */
 function scoreFor(term: Term, entry: StudentEntry, item: string, skipped: string[]): Rational | undefined {
+  const reasonCount = skipped.length;
   const value = platformValue(term.book.course, entry, labOf(item), skipped);
   if (value.kind === 'score') return value.percent;
   const where = `${entry.student.login}, ${titleOf(item)}`;
   if (value.kind === 'exempt') skipped.push(`${where}: exempt; exclude this grade in Moodle`);
-  if (value.kind === 'none') skipped.push(`${where}: no score to write, so Moodle keeps what it has`);
+  if (value.kind === 'none' && skipped.length === reasonCount)
+    skipped.push(`${where}: no score to write, so Moodle keeps what it has`);
   return undefined;
 }
 

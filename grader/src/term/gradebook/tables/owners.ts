@@ -23,7 +23,9 @@ export function readGroups(table: Table, known: KnownNames, errors: ValidationEr
     const login = parseStudent(row, known, errors);
     const group = row.cell('group');
     if (!OWNER.test(group))
-      errors.push(`${row.source}: "${group}" is not a valid group name; use letters, digits and dashes`);
+      errors.push(
+        `${row.source}: "${group}" is not a valid group name; use letters, digits and dashes, as in team-a`,
+      );
     if (lab === undefined || login === undefined || !OWNER.test(group)) continue;
     if (!isGroupLab(known.course, lab)) {
       errors.push(`${row.source}: ${lab} has no groups; students work alone`);
