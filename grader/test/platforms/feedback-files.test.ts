@@ -1,5 +1,9 @@
 import { afterEach, expect, it, vi } from 'vitest';
+import { ignoredUploadLines } from '../../src/cli/staff/attention.ts';
+import { deadlineCommand } from '../../src/cli/staff/deadline.ts';
 import { planPurge } from '../../src/term/gradebook/actions/purge.ts';
+import { listFindings } from '../../src/term/gradebook/attention/list.ts';
+import { readPolicy } from '../../src/term/gradebook/tables/policy.ts';
 import { personJson } from '../../src/term/report/person.ts';
 import { DownloadTerm, worksheet } from './download-term.ts';
 
@@ -71,4 +75,41 @@ it("gives the examiner's comment only to its student, and the note to no one", a
   const pages = term.files('feedback/lab3');
   const pagesWith = (text) => Object.keys(pages).filter((path) => pages[path].includes(text));
   expect([pagesWith('Well explained'), pagesWith('Nervous')]).toEqual([['students/ada/scores.md'], []]);
+});
+
+it("reports an upload after the last day until a resit covers it, and tells the student the resit's cap", async () => {
+  const term = new DownloadTerm();
+  const upload = (points, time) =>
+    term.collect({ 'Ada Alder_7_assignsubmission_file/a.ts': points }, worksheet([7, 'Ada Alder', '', time]));
+  const lines = () => ignoredUploadLines(listFindings([term.lab('ada')]));
+  await upload('20', '2020-02-06 20:00');
+  term.at('2020-09-01T12:00');
+  await upload('100', '2020-08-10 20:00');
+  expect(lines()).toEqual([
+    'Note: ada, lab3: 1 submission after the last day ignored',
+    expect.stringContaining('resit'),
+  ]);
+  term.decide('resit', 'lab3', '2020-08-15T23:59 cap 70 from 2020-08-01T00:00');
+  expect(lines()).toEqual([]);
+  await term.publish();
+  expect(term.read('feedback/lab3/students/ada/scores.md')).toMatch(
+    /Resit of Lab 3: .*, for at most 70 points\./,
+  );
+});
+
+it('suggests --from when deadline has neither a token nor a download', async () => {
+  const term = new DownloadTerm();
+  const run = deadlineCommand(readPolicy(term.folder), { labs: [3], yes: true, sandbox: 'none' }, {});
+  await expect(run).rejects.toThrow(/GITHUB_TOKEN is not set.*--from/s);
+});
+
+it.each([
+  ['passed later', 'oral-passed,'],
+  ['revoked', 'revoke,a1'],
+])('shows a failed oral exam as "%s" after %s', async (state, next) => {
+  const term = new DownloadTerm();
+  await term.collect({ 'alderada_11_1_a.ts': '80' });
+  const rows = `a1,ada,,oral-not-passed,,why,ta,2020-02-27T10:00:00Z\na2,ada,,${next},why,ta,2020-02-28T10:00:00Z\n`;
+  await term.write('adjustments.csv', `id,login,lab,kind,value,reason,by,at\n${rows}`).run('report');
+  expect(term.read('report/students/ada.html')).toContain(`>${state}<`);
 });

@@ -1,3 +1,4 @@
+import { commandLine } from '../../course/command-line.ts';
 import { plainText } from '../../plain-text.ts';
 import type { Category } from '../../term/gradebook/attention/finding.ts';
 import { isNote, type ListedFinding } from '../../term/gradebook/attention/list.ts';
@@ -28,4 +29,16 @@ export function printAttention(book: Book, listed: readonly ListedFinding[], giv
   for (const line of [...warnings, ...lines]) console.log(plainText(line));
   if (omitted.size > 0) console.log(`… and ${omitted.size} more in the report`);
   return true;
+}
+
+/** An upload that is too late is graded like any other, so staff would otherwise expect its points to count. */
+export function ignoredUploadLines(listed: readonly ListedFinding[]): string[] {
+  const lines = listed
+    .filter(({ kind }) => kind === 'too-late')
+    .map(({ owners, labs, text }) => plainText(`Note: ${[...owners, ...labs].join(', ')}: ${text}`));
+  if (lines.length === 0) return [];
+  return [
+    ...lines,
+    `To count such an upload, enter an extension, or a resit with \`${commandLine('resit')}\` and --from.`,
+  ];
 }

@@ -29,7 +29,7 @@ import { batch } from '../../term/grading/batch.ts';
 import { writeTermReport } from '../../term/report/report.ts';
 import { nameOf } from '../parsing/options.ts';
 import { askInTerminal } from './ask.ts';
-import { printAttention } from './attention.ts';
+import { ignoredUploadLines, printAttention } from './attention.ts';
 import { canvasForDeadline } from './canvas.ts';
 
 interface DeadlineOptions extends OrganizationOptions {
@@ -55,7 +55,10 @@ export async function deadlineCommand(
   ask: (question: string) => Promise<boolean> = askInTerminal,
 ): Promise<number> {
   requireListed(options.labs, policy.course);
-  const access = options.from === undefined ? connect(variables) : undefined;
+  const access =
+    options.from === undefined
+      ? connect(variables, 'Without GitHub, pass a download of Canvas or Moodle with --from.')
+      : undefined;
   const folder = privateFolderAt(options.private);
   const platform =
     access === undefined ? download(folder, policy, options) : gitHub(access, folder, policy, options);
@@ -126,8 +129,9 @@ async function run(
   });
 
   const { folder: report, term } = writeTermReport(readBook(folder, course, { results }), text, undefined);
-  if (printAttention(term.book, findingsAbout(term, labs), options))
-    console.log(`All details: ${join(report, 'index.html')}`);
+  const listed = findingsAbout(term, labs);
+  if (options.from !== undefined) for (const line of ignoredUploadLines(listed)) console.log(line);
+  if (printAttention(term.book, listed, options)) console.log(`All details: ${join(report, 'index.html')}`);
 
   heading('Releasing');
   const toRelease = labs.filter((lab) => needsRelease(term, lab));

@@ -45,7 +45,10 @@ export function scoresPage(book: Book, student: StudentEntry, published: string)
     ...released.map((one) => rowOf(book.course, one, published)),
     ...(failed.length === 0 ? [] : ['', `Not passed: ${failed.join(', ')}.`]),
     ...student.grades.labs.flatMap(({ lab, resits }) =>
-      resits.flatMap(({ until }) => ['', `Resit of ${labName(lab)}: until ${plainTime(until)}.`]),
+      resits.flatMap(({ until, cap }) => [
+        '',
+        `Resit of ${labName(lab)}: until ${plainTime(until)}${cap === undefined ? '' : `, for at most ${counted(cap, 'point')}`}.`,
+      ]),
     ),
     ...(exam === undefined ? [] : ['', `Oral exam: ${exam.outcome}. ${escapeInline(exam.comment)}`.trim()]),
     ...(changes.length === 0 ? [] : ['', '## Changes since the first release', '', ...changes]),

@@ -93,12 +93,15 @@ export interface Access {
   readonly token: string;
 }
 
-/** Connects with the token in `$GITHUB_TOKEN`. Throws `UsageError` if it is missing. */
-export function connect(variables: Readonly<Record<string, string | undefined>> = process.env): Access {
+/** Connects with the token in `$GITHUB_TOKEN`. Throws `UsageError` if it is missing, with `alternative` as its last line. */
+export function connect(
+  variables: Readonly<Record<string, string | undefined>> = process.env,
+  alternative?: string,
+): Access {
   const token = variables.GITHUB_TOKEN || variables.GH_TOKEN;
   if (!token)
     throw new UsageError(
-      `$GITHUB_TOKEN is not set. Set it to a token for the students' repositories: see ${manualPage('for-teachers/setting-up.md')}.`,
+      `$GITHUB_TOKEN is not set. Set it to a token for the students' repositories: see ${manualPage('for-teachers/setting-up.md')}.${alternative === undefined ? '' : `\n${alternative}`}`,
     );
   const url = (variables.GITHUB_API_URL || 'https://api.github.com').replace(/\/$/, '');
   if (!/^https?:\/\//.test(url) || !URL.canParse(url))

@@ -1,4 +1,4 @@
-import type { Adjustment } from '../../course/policy/adjustments.ts';
+import { type Adjustment, notRevoked } from '../../course/policy/adjustments.ts';
 import { labNumber } from '../../course/policy/lab-id.ts';
 import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
 import { plainText } from '../../plain-text.ts';
@@ -26,8 +26,10 @@ export function AdjustmentsTable({
   const attempts = new Set(
     members.flatMap(({ grades }) => grades.labs.flatMap(({ approval }) => approval?.attempts ?? [])),
   );
+  const standing = new Set(notRevoked(view.term.book.adjustments));
   const stateOf = (row: Adjustment): string => {
-    if (!inForce.has(row)) return 'revoked';
+    if (!inForce.has(row))
+      return row.kind === 'oral-not-passed' && standing.has(row) ? 'passed later' : 'revoked';
     return isAttempt(row.kind) && !attempts.has(row) ? 'doesn’t count' : 'yes';
   };
   return (
