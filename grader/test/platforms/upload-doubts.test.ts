@@ -103,6 +103,13 @@ it("doesn't give a punctual upload the time of a partner's late one", async () =
   expect([term.outcome()[1], term.lab('bo').assessment.daysLate]).toEqual([100, 0]);
 });
 
+it("asks for the time of an upload that may be earlier than a partner's late copy", async () => {
+  const term = new DownloadTerm('lab3,north,ada\nlab3,north,bo\n');
+  const rows = `${times('28 20:00').trimEnd()}\nbo,2020-02-05 20:00\nbo,2020-02-06 20:00\n`;
+  await term.collect({ 'alderada_LATE_11_2_a.ts': '100', 'birchbo_22_1_a.ts': '100' }, rows);
+  expect(term.outcome()).toEqual(['several-times', 'several-times', undefined]);
+});
+
 it('gives each upload its own row of a table of times', async () => {
   const term = new DownloadTerm();
   await term.collect({ 'alderada_11_1_a.ts': '24' }, times('06 20:00'));

@@ -160,10 +160,17 @@ function possiblyLast(uploads: readonly Upload[]): Upload[] {
 }
 
 /** Uploads that have no time, although `--times` has one. */
-export function undecidedTimes({ work }: StudentLab, book: Book): Found[] {
+export function undecidedTimes({ work, assessment }: StudentLab, book: Book): Found[] {
+  const due = lastInstant(assessment.dueDates.deadline, book.course.slipDays.graceMinutes);
   return uploadsOf(book, work).flatMap((upload): Found[] => {
     const { id, row, note } = upload;
-    const isDated = work.submissions.some(({ at, commits }) => at !== undefined && commits.includes(id));
+    // The time of another upload of the same code will do, unless it is late and this one may be earlier.
+    const isDated = work.submissions.some(
+      ({ at, commits }) =>
+        commits.includes(id) &&
+        (isBy(at?.toString(), due) ||
+          note.times.every((time) => isBy(at?.toString(), Temporal.Instant.from(time)))),
+    );
     if (row.submittedAt !== undefined || isDated || note.times.length === 0) return [];
     const times = formatTimes(book, note.times);
     const remedies = [...note.times, undefined].map((at) => timeOf(book, id, at));
