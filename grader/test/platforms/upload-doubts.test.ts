@@ -110,6 +110,21 @@ it("asks for the time of an upload that may be earlier than a partner's late cop
   expect(term.outcome()).toEqual(['several-times', 'several-times', undefined]);
 });
 
+it('asks for the time of an upload that has none, although a late copy has one', async () => {
+  const term = new DownloadTerm('lab3,north,ada\nlab3,north,bo\n');
+  await term.collect({ 'Ada Alder_1_assignsubmission_file/a.ts': '100' });
+  await term.collect(
+    { 'Bo Birch_2_assignsubmission_file/a.ts': '100' },
+    worksheet([2, 'Bo Birch', '', '2020-02-28 20:00']),
+  );
+  expect(term.outcome()).toEqual(['no-time', 'no-time', undefined]);
+
+  const [{ commit }] = remediesOf(term, 'ada');
+  const at = ['--at', '2020-02-06 20:00'];
+  await term.run('enter', 'time', '--student', 'north', '--lab', '3', '--commit', commit, ...at);
+  expect([term.outcome(), term.lab('bo').assessment.daysLate]).toEqual([[100, 100, undefined], 0]);
+});
+
 it('gives each upload its own row of a table of times', async () => {
   const term = new DownloadTerm();
   await term.collect({ 'alderada_11_1_a.ts': '24' }, times('06 20:00'));

@@ -161,21 +161,21 @@ function possiblyLast(uploads: readonly Upload[]): Upload[] {
   return [last, ...uploads.filter((one) => isAssumed && mayBeLater(one))];
 }
 
-/** Uploads that have no time, although `--times` has one. */
+/** Uploads that have no time, although `--times` has one, or although a later copy has one. */
 export function undecidedTimes({ work, assessment }: StudentLab, book: Book): Found[] {
   const due = lastInstant(assessment.dueDates.deadline, book.course.slipDays.graceMinutes);
   return uploadsOf(book, work).flatMap((upload): Found[] => {
     const { id, row, note } = upload;
+    const copyAt = work.submissions.find(({ commits }) => commits.includes(id))?.at?.toString();
     // The time of another upload of the same code will do, unless it is late and this one may be earlier.
-    const isDated = work.submissions.some(
-      ({ at, commits }) =>
-        commits.includes(id) &&
-        (isBy(at?.toString(), due) ||
-          note.times.every((time) => isBy(at?.toString(), Temporal.Instant.from(time)))),
-    );
-    if (row.submittedAt !== undefined || isDated || note.times.length === 0) return [];
-    const times = formatTimes(book, note.times);
+    if (row.submittedAt !== undefined || isBy(copyAt, due)) return [];
     const remedies = [...note.times, undefined].map((at) => timeOf(book, id, at));
+    if (note.times.length === 0) {
+      const text = `${nameOf(upload)} has no submission time, and may be earlier than a late upload of the same code`;
+      return copyAt === undefined ? [] : [{ kind: 'no-time', subject: id, text, remedies }];
+    }
+    if (note.times.every((time) => isBy(copyAt, Temporal.Instant.from(time)))) return [];
+    const times = formatTimes(book, note.times);
     const [kind, text]: [FindingKind, string] =
       note.times.length === 1 && note.isLate
         ? ['late-upload', `Canvas calls ${nameOf(upload)} late, but its time ${times} is punctual`]
