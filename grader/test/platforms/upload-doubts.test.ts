@@ -125,6 +125,15 @@ it('asks for the time of an upload that has none, although a late copy has one',
   expect([term.outcome(), term.lab('bo').assessment.daysLate]).toEqual([[100, 100, undefined], 0]);
 });
 
+it.each(['north', 'redrocket'])(
+  "asks which partner's time fits an upload that Canvas names %s",
+  async (name) => {
+    const term = new DownloadTerm('lab3,north,ada\nlab3,north,bo\n');
+    await term.collect({ [`${name}_11_1_a.ts`]: '100' }, `${times('05 20:00')}bo,2020-02-06 20:00\n`);
+    expect(term.outcome()).toEqual(['several-times', 'several-times', undefined]);
+  },
+);
+
 it('gives each upload its own row of a table of times', async () => {
   const term = new DownloadTerm();
   await term.collect({ 'alderada_11_1_a.ts': '24' }, times('06 20:00'));

@@ -206,13 +206,9 @@ export class Authors {
 
   /** The rows of the uploader and the group. A partner's time fits only an upload whose name may be the platform's for the group. */
   #rowsOf({ owner, members }: OwnerWork, uploaders: readonly string[], mayBeShared: boolean): SheetRow[] {
-    const about = (names: readonly string[]): SheetRow[] =>
-      this.#sheet.filter((row) =>
-        names.some((name) =>
-          sameName(name, this.#book.enrollment.byLogin.get(row.owner)?.login ?? row.owner),
-        ),
-      );
-    const own = about([owner, ...uploaders]);
-    return own.length === 0 && mayBeShared ? about(members) : own;
+    const names = [owner, ...(mayBeShared ? members : uploaders)];
+    return this.#sheet.filter((row) =>
+      names.some((name) => sameName(name, this.#book.enrollment.byLogin.get(row.owner)?.login ?? row.owner)),
+    );
   }
 }
