@@ -1,4 +1,5 @@
 import { afterEach, expect, it, vi } from 'vitest';
+import { COURSE } from '../gradebook/doubt.ts';
 import { DownloadTerm, ROSTER, worksheet, zip } from './download-term.ts';
 
 afterEach(() => vi.useRealTimers());
@@ -260,4 +261,16 @@ it('recognizes an upload that an earlier version collected under the names that 
   });
   await term.collect({ 'alderada_11_1_a.ts': '24', 'alderada_11_2_scenarios-1.test.ts': '' });
   expect([term.outcome()[0], term.read('submissions.csv')]).toEqual([100, table]);
+});
+
+it('no longer says that an unreadable upload may be the best once staff have chosen it', async () => {
+  const term = new DownloadTerm('', { 'course.json': JSON.stringify({ ...COURSE, counts: 'best' }) });
+  await term.collect({ 'alderada_11_1_a.ts': '60' }, times('06 20:00'));
+  term.at('2020-02-10T12:00').decide('resit', 'lab3', '2020-02-13T23:59 cap 70');
+  term.at('2020-03-01T12:00');
+  await term.collect({ 'alderada_LATE_11_2_a.pdf': '' }, times('11 20:00'));
+  const doubt = () => term.lab('ada').blockers.find(({ text }) => text.includes('may be the best'));
+  const { commit } = doubt().remedies.at(-1);
+  term.write('choices.csv', `lab,owner,commit,reason\nlab3,ada,${commit},why\n`);
+  expect(doubt()).toBeUndefined();
 });

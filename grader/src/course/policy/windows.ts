@@ -35,13 +35,18 @@ export function isInWindow({ resit, end }: Window, at: string | undefined): bool
   return isBy(at, end) && (resit === undefined || !isBy(at, resit.from));
 }
 
-/** The pushes that can be the result of a window: the last one, or all where the best one counts. `pushes` are oldest first. */
-export function contenders<T extends { readonly submittedAt?: string | undefined }>(
-  { counts }: Course,
-  window: Window,
-  pushes: readonly T[],
-): T[] {
-  return pushes
-    .filter(({ submittedAt }) => isInWindow(window, submittedAt))
-    .slice(counts === 'best' ? 0 : -1);
+/**
+ * The pushes that can be the result of a window: the last one, or all where the best one counts. Only new code counts in a resit, so there
+ * the last push of new code can too. `pushes` are oldest first.
+ */
+export function contenders<
+  T extends { readonly submittedAt?: string | undefined; readonly codeHash?: string | undefined },
+>({ counts }: Course, window: Window, pushes: readonly T[]): T[] {
+  const own = pushes.filter(({ submittedAt }) => isInWindow(window, submittedAt));
+  if (counts === 'best') return own;
+  const old = pushes.filter(({ submittedAt }) => window.resit && isBy(submittedAt, window.resit.from));
+  const lastNew = own.findLast(
+    ({ codeHash }) => codeHash === undefined || !old.some((one) => one.codeHash === codeHash),
+  );
+  return own.filter((one) => one === lastNew || one === own.at(-1));
 }

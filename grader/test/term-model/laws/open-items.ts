@@ -46,9 +46,15 @@ const revokeLast = (play: Play) => {
 /** Each opens an item for Ann, by day 5 of its lab, and returns how it ends. */
 const OPEN_ITEMS: Record<string, (play: Play, choices: Choices) => Promise<Ending>> = {
   async 'points for an earlier result'(play, { lab, code, isUsed }) {
+    const result = async () => {
+      await play.run('report');
+      return play.lab('ann', lab).result;
+    };
+    const before = await result();
     await play.events([{ kind: 'points', points: 30, ...ann(lab, 1, 601) }, work(lab, 1, code)]);
     await grade(play, lab);
-    return isUsed ? revokeLast(play) : () => {};
+    // While the same result counts, nothing is open, and revoking the points would be a new decision.
+    return isUsed && (await result()) !== before ? revokeLast(play) : () => {};
   },
   async 'ungraded work'(play, { lab, code }) {
     await play.events([work(lab, 2, code)]);

@@ -101,7 +101,9 @@ export function possiblyBetterResults(one: StudentLab, book: Book): Found[] {
       const text = `${start}: its time is only the date of the commit`;
       return [{ kind: 'untrusted-time', subject: commit, text, remedies: [timeRemedy(one.work, commit)] }];
     }
-    if (tooLate.includes(other)) return [];
+    const { choice } = one.assessment;
+    const isChosen = choice !== undefined && other.commits.some((id) => id.startsWith(choice.commit));
+    if (tooLate.includes(other) || isChosen) return [];
     const problems = unreliableResult({ ...one, graded: one.work.resultOf(other) }, book);
     if (problems.length === 0 || !couldWin(book, one, other)) return [];
     return problems.map((problem) => ({ ...problem, text: `${start}: ${problem.text}` }));
