@@ -1,6 +1,6 @@
 /** Part of law 6: each command that `deadline` prints under a finding settles it. */
 import { expect } from 'vitest';
-import { DUE, type LabId, localTime } from '../world.ts';
+import { DAY, DUE, type LabId, localTime } from '../world.ts';
 import type { Play } from './play.ts';
 import type { Reach } from './reach.ts';
 import { STUDENTS } from './terms.ts';
@@ -21,7 +21,8 @@ function findingsIn(printed: string): Printed[] {
 
 /** Splits a command as a shell does, and fills in its placeholders. */
 function argumentsOf(command: string, lab: LabId): string[] {
-  const typed = { 'YYYY-MM-DD HH:MM': localTime(DUE[lab]), '<points>': '5', '': 'Asked' };
+  const time = DUE[lab] + (command.includes('--until') ? DAY : 0);
+  const typed = { 'YYYY-MM-DD HH:MM': localTime(time), '<points>': '5', '': 'Asked' };
   return (command.match(/(?:'[^']*'|\\'|[^\s'\\])+/g) ?? [])
     .map((word) => word.replace(/'([^']*)'|\\(')/g, '$1$2'))
     .slice(2)
