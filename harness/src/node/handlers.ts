@@ -40,18 +40,20 @@ export type HandledEvent = Extract<NodeEvent, { type: keyof typeof HANDLERS }>;
 
 /** Calls the handler for `event`. */
 export function dispatch(node: NodeHandlers, event: HandledEvent): void {
+  // With `node.onMessage`, V8 can collect the class of every run that loads the submission again, and compile for minutes.
+  const handler: ((...args: never[]) => void) | undefined = node[HANDLERS[event.type]];
+  if (handler !== undefined && handler !== null) Reflect.apply(handler, node, argumentsOf(event));
+}
+
+function argumentsOf(event: HandledEvent): readonly unknown[] {
   switch (event.type) {
     case 'start':
-      node.onStart?.();
-      return;
+      return [];
     case 'deliver':
-      node.onMessage?.(event.from, event.message);
-      return;
+      return [event.from, event.message];
     case 'timer':
-      node.onTimer?.(event.name);
-      return;
+      return [event.name];
     case 'request':
-      node.onRequest?.(event.client, event.request);
-      return;
+      return [event.client, event.request];
   }
 }
