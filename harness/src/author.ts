@@ -10,6 +10,7 @@ export { type Choices, Interleaving, interleavings } from './checks/interleaving
 export { type Body, type CheckText, checksOf, labTest } from './checks/lab-test.ts';
 export { listener, type ObservedCall } from './checks/listener.ts';
 export { defineLab, type LabManifest as CurrentLabManifest, type PartInput } from './checks/manifest.ts';
+export { optionalFeature } from './checks/optional-feature.ts';
 export { adversaryOf, scenariosOf } from './checks/own-scenario.ts';
 export { property } from './checks/property.ts';
 export { requirement } from './checks/requirement.ts';
@@ -54,6 +55,7 @@ export type { RunView, ShownLog } from './sim/run-view.ts';
 export type { Holds, Scenario, SentCount, TimeLimit } from './sim/scenario.ts';
 export type { Fault, Schedule } from './sim/schedule.ts';
 export { pickMessage, recordSent, type SentMessage } from './sim/sent-messages.ts';
+export type { Situation } from './sim/situations.ts';
 export {
   type DatagramConditions,
   RELIABLE,

@@ -78,6 +78,7 @@ export { CPU_LIMIT_MS, formatStall } from './load/watchdog.ts';
 export { BrokenGuarantee, Guarantee } from './node/guarantee.ts';
 export type { Value } from './node/node.ts';
 export { type Failure, isUnsafe, Replay, StopCause } from './run/failure.ts';
+export { type SituationCount, sumSituations } from './sim/situations.ts';
 export { fromJson, Trace, TraceStep } from './sim/trace.ts';
 export { StallSchema } from './sockets/reply-schema.ts';
 export { BARE_ENV, Child, type ChildEnd } from './system/child.ts';

@@ -4,12 +4,14 @@ import { withBudget } from '../node/counter.ts';
 import type { Ending, Findings, Lead } from '../sim/findings.ts';
 import type { FirstViolation } from '../sim/monitor-set.ts';
 import type { Simulation } from '../sim/simulation.ts';
+import type { SituationCount, SituationWatch } from '../sim/situations.ts';
 import { formatValue, truncate } from './format-value.ts';
 
 /** The simulation of a run, for its report. */
 export interface RunReporter {
   readonly simulation: Simulation;
   readonly findings: Findings;
+  readonly situations?: SituationWatch | undefined;
   /** One line for each step. */
   readonly lines: (ending: Ending) => readonly string[];
   readonly report: (ending: Ending) => RunReport;
@@ -23,6 +25,7 @@ export interface RunSummary {
   readonly leads: readonly Lead[];
   /** How many reigns were played, and how many of them decided something. */
   readonly reigns?: { readonly played: number; readonly decisive: number };
+  readonly situations?: readonly SituationCount[];
 }
 
 /** Further lines are only counted. */
@@ -100,6 +103,7 @@ export class CallLog {
       },
       wrongSteps: this.#simulations.flatMap(({ findings }) => findings.wrongStep ?? []),
       leads: this.#simulations.flatMap(({ findings }) => findings.leads),
+      situations: this.#simulations.flatMap(({ situations }) => situations?.counts ?? []),
     };
   }
 

@@ -31,6 +31,8 @@ export interface CurrentRun extends RunOptions {
   readonly log: CallLog;
   /** The `console` of the submission. */
   readonly console?: object;
+  /** For the audit. Watching for situations takes time. */
+  readonly countsSituations?: boolean;
   /** Loads the submission for one node. */
   readonly makeSubmission: () => object;
 }

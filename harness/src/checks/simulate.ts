@@ -9,6 +9,7 @@ import { Scenario } from '../sim/scenario.ts';
 import { type Schedule, STABLE } from '../sim/schedule.ts';
 import { withRecentSlots } from '../sim/shown-logs.ts';
 import { Simulation } from '../sim/simulation.ts';
+import { type Situation, SituationWatch } from '../sim/situations.ts';
 import { currentRun } from './current-run.ts';
 import { GuaranteeMonitor } from './guarantee-monitor.ts';
 
@@ -22,6 +23,8 @@ export interface ScenarioOptions<S> {
   /** Those about safety are checked after each step. Wait for the others with `expectReached`. */
   readonly guarantees?: readonly CheckedGuarantee[];
   readonly monitors?: readonly Monitor[];
+  /** What the runs of the lab should reach. Only the audit calls this, once for each run. */
+  readonly situations?: () => readonly Situation[];
   readonly conditions?: Partial<Conditions>;
   readonly seed?: number;
   /** A run with more steps fails. */
@@ -55,6 +58,9 @@ export function simulate<S>(options: ScenarioOptions<S>): Scenario {
   const { schedule, guarantees = [], monitors = [], maxSteps } = options;
   const watcher = new GuaranteeMonitor(guarantees);
   const run = currentRun();
+  const situations =
+    run.countsSituations && options.situations ? new SituationWatch(options.situations()) : undefined;
+  const watching = guarantees.length === 0 ? monitors : [watcher, ...monitors];
   const count = schedule?.nodes ?? options.nodes ?? 1;
   const nodes = typeof count === 'number' ? Array.from({ length: count }, (_, i) => i) : count;
   const seed = schedule?.seed ?? options.seed ?? 0;
@@ -69,7 +75,7 @@ export function simulate<S>(options: ScenarioOptions<S>): Scenario {
     onCall: (call) => {
       run.log.lastCall = call;
     },
-    monitors: guarantees.length === 0 ? monitors : [watcher, ...monitors],
+    monitors: situations === undefined ? watching : [situations, ...watching],
     ...(maxSteps === undefined ? {} : { maxSteps }),
   });
   for (const loss of options.isLossless === true ? [] : run.lost) simulation.network.withhold(loss);
@@ -84,6 +90,7 @@ export function simulate<S>(options: ScenarioOptions<S>): Scenario {
   run.log.attach({
     simulation,
     findings,
+    situations,
     lines: (ending) => formatRun(simulation, focusOf(ending)),
     report: (ending) => ({
       ...withShortLogs(reportRun(simulation, focusOf(ending))),

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Failure, Replay } from '../run/failure.ts';
+import type { Effort } from './records.ts';
 import { type FailedRun, findFailure, type Input, inputOf, type Run, shrink } from './shrink-failure.ts';
 
 const MAX_SHRUNK_STEPS = 30_000;
@@ -47,6 +48,13 @@ export async function explainFailure(
     ...(call === undefined ? {} : { call }),
     run: { ...traced.run, shrunkFrom: first.failure.run.steps },
   };
+}
+
+/** Like `explainFailure` for values that don't shrink, as far as the job asks for it. */
+export async function explained(run: Run, failed: FailedRun, effort: Effort): Promise<Failure> {
+  return effort.skipsExplaining === true
+    ? failed.failure
+    : explainFailure(run, failed, failed, effort.defersShrinking);
 }
 
 /** Repeats a failed run to record its trace. `drawn`: values with which the check fails, even if no run is stopped early. */

@@ -12,15 +12,15 @@ const GRAVITY = { inOptionalPart: 0, other: 1, unsafe: 2 };
 
 /**
  * Runs a property with an adversary or with reigns. Returns the run that broke a safety guarantee, otherwise the first one that failed: a run without
- * progress must not hide an unsafe one. `effort` multiplies the budget. With 0, the usage says whether a search could find more.
+ * progress must not hide an unsafe one. If the search `isDeferred`, the usage says whether it could find more.
  */
 export async function findHarm(
   runs: Runs,
   samples: readonly (readonly unknown[])[],
   search: HarmSearch,
-  effort: number,
+  isDeferred: boolean,
 ): Promise<FailedRun | undefined> {
-  let stepsLeft = MAX_EXTRA_STEPS * effort;
+  let stepsLeft = isDeferred ? 0 : MAX_EXTRA_STEPS;
   let found: FailedRun | undefined;
   function* candidates(): Generator<Candidate> {
     for (const [i, sample] of samples.entries()) {
@@ -42,16 +42,45 @@ export async function findHarm(
       found = { values, failure };
       runs.usage.stepsToFailure = runs.usage.steps;
     }
-    const isFutile =
-      failure.cause !== undefined || !['property', 'expectation', 'thrown'].includes(failure.kind);
-    if (gravityOf(failure) === GRAVITY.unsafe || isFutile || stepsLeft <= 0) break;
+    if (isFinal(failure) || stepsLeft <= 0) break;
   }
-  if (effort === 0) {
+  if (isDeferred) {
     const isOpen =
       found === undefined ? search.next() !== undefined : gravityOf(found.failure) !== GRAVITY.unsafe;
     runs.usage.needsSearch ||= isOpen;
   }
   return found;
+}
+
+/** A further round has one run for each sample. Once a step was wrong, `search` replaces every second one. Returns the gravest failure. */
+export async function findHarmInRound(
+  runs: Runs,
+  samples: readonly (readonly unknown[])[],
+  search: HarmSearch | undefined,
+  maxSteps: number = Number.POSITIVE_INFINITY,
+): Promise<FailedRun | undefined> {
+  let found: FailedRun | undefined;
+  for (const [i, sample] of samples.entries()) {
+    if (runs.usage.steps >= maxSteps) break;
+    const candidate = (i % 2 === 1 && search?.next()) || { values: sample, knownSteps: 0 };
+    const { leads, failure } = await runs.attempt(candidate.values);
+    search?.add(candidate, leads);
+    if (failure === undefined) continue;
+    found = graver(found, { values: candidate.values, failure });
+    if (isFinal(failure)) break;
+  }
+  return found;
+}
+
+/** The first one, unless the other one is worse. */
+export function graver<F extends FailedRun>(first: F | undefined, other: F): F {
+  return first === undefined || gravityOf(other.failure) > gravityOf(first.failure) ? other : first;
+}
+
+/** Whether no later run can be worse, or further runs would only take time. */
+export function isFinal(failure: Failure): boolean {
+  const canGoOn = failure.cause === undefined && ['property', 'expectation', 'thrown'].includes(failure.kind);
+  return !canGoOn || failure.run === undefined || gravityOf(failure) === GRAVITY.unsafe;
 }
 
 function gravityOf(failure: Failure): number {

@@ -148,7 +148,8 @@ function write(record: JudgeRecord): void {
 /** Loads a submission, or returns why that fails. Its files run later. */
 function loadSubmission(code: string, job: Job, counter?: Counter): Subject | Failure {
   try {
-    return new Subject(loadFactory(code, job.exports, realmOptions(job), counter), job.exports, job.mode);
+    const factory = loadFactory(code, job.exports, realmOptions(job), counter);
+    return new Subject(factory, job.exports, job.mode, job.countsSituations);
   } catch (error) {
     return { ...describeFailure(error, new CallLog()), kind: 'thrown' };
   }
@@ -175,6 +176,7 @@ async function runCheck(
       ...(usage.isOutdated && { isOutdated: true }),
       ...(usage.needsSearch !== undefined && { needsSearch: usage.needsSearch }),
       ...(usage.reigns && { reigns: usage.reigns }),
+      ...(usage.situations && { situations: usage.situations }),
       ...(isTruncated ? { printed } : {}),
       ms: Math.round(performance.now() - startedAt),
       output: text,
@@ -183,7 +185,8 @@ async function runCheck(
   };
   try {
     const [seeds, replays] = [job.seedsOf?.[check] ?? job.seeds, job.replays?.[check]];
-    const wrongSteps = await runBody(body, subject, { ...job, seeds, replays }, usage);
+    const maxSteps = job.maxStepsOf?.[check];
+    const wrongSteps = await runBody(body, subject, { ...job, seeds, replays, maxSteps }, usage);
     const traced = job.tracesReplays === true ? replays?.at(-1) : undefined;
     const trace = traced && (await traceRun(body, subject, traced));
     const { note } = usage;

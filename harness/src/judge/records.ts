@@ -48,6 +48,8 @@ const Plan = z.object({
   seeds: z.array(z.int()).min(1),
   /** Other seeds for single checks, by id. */
   seedsOf: z.record(z.string(), z.array(z.int()).min(1)).optional(),
+  /** By id: the `extraRounds` of a check end after so many steps. */
+  maxStepsOf: z.record(z.string(), z.int()).optional(),
   /** Runs to repeat instead of random ones, by check id. */
   replays: z.record(z.string(), z.array(Replay)).optional(),
   /** By id: skip the remaining checks of the same submission after this finding, or a worse one. */
@@ -62,8 +64,12 @@ const Plan = z.object({
 
 /** How hard it searches, and how much it reports. */
 const Effort = z.object({
-  /** Ignore bounds that only keep explorations short, and give adversaries more runs. */
+  /** Ignore bounds that only keep explorations short. */
   deep: z.boolean().optional(),
+  /** After its usual runs with a seed, a property makes so many more rounds of as many runs. */
+  extraRounds: z.int().nonnegative().optional(),
+  /** Make only these rounds, and report nothing but a broken safety guarantee. */
+  seeksOnlyHarm: z.boolean().optional(),
   /** The maximum number of runs of a property for each seed. */
   maxRuns: z.int().positive().optional(),
   /** Replace each adversary by faults that are drawn before the run, to compare the two. */
@@ -84,6 +90,8 @@ const Effort = z.object({
   tracesReplays: z.boolean().optional(),
   /** Also report the functions of the submission that each check calls. */
   listsCalls: z.boolean().optional(),
+  /** Also report how many runs reach each of the lab's situations. */
+  countsSituations: z.boolean().optional(),
 });
 export type Effort = z.infer<typeof Effort>;
 
@@ -142,6 +150,11 @@ export const Outcome = z.object({
   trace: Trace.optional(),
   /** How many reigns its runs played, and how many of them decided something. */
   reigns: z.object({ played: z.int(), decisive: z.int() }).optional(),
+  /** With `countsSituations`: how many of its runs that passed reached each situation. */
+  situations: z
+    .array(z.object({ requirement: z.string(), title: z.string(), count: z.int() }))
+    .readonly()
+    .optional(),
   /** The check has changed since the run to repeat was saved, so all of it ran. */
   isOutdated: z.literal(true).optional(),
   /** With `defersSearch`: whether a search for harm can change this outcome. */

@@ -3,6 +3,7 @@ import { PLAIN, type RunOptions } from '../checks/current-run.ts';
 import type { Body } from '../checks/lab-test.ts';
 import type { Failure } from '../run/failure.ts';
 import { RunFailed, type Subject, type SubjectBody } from '../run/subject.ts';
+import { sumSituations } from '../sim/situations.ts';
 import type { Run } from './shrink-failure.ts';
 
 /** What a check has used so far. */
@@ -14,6 +15,7 @@ export interface Usage {
   stepsToFailure?: number;
   /** Of the runs that passed. */
   reigns?: RunSummary['reigns'];
+  situations?: RunSummary['situations'];
   /** The check has changed since the run to repeat was saved, so all of it ran. */
   isOutdated?: true;
   /** Set if the search for harm was put off. */
@@ -102,10 +104,12 @@ export class Runs {
     return typeof body === 'object' ? (student) => body.run(student, ...values) : body;
   }
 
-  #note(values: Values, { wrongSteps, reigns }: RunSummary): void {
+  #note(values: Values, { wrongSteps, reigns, situations }: RunSummary): void {
     const { seed, reigns: { played = 0, decisive = 0 } = {} } = this.usage;
     if (reigns?.played)
       this.usage.reigns = { played: played + reigns.played, decisive: decisive + reigns.decisive };
+    if (situations?.length)
+      this.usage.situations = sumSituations(situations.concat(this.usage.situations ?? []));
     for (const { step, violation } of wrongSteps) {
       const { rule, requirement = rule } = violation;
       const known = this.wrongRuns.get(requirement);

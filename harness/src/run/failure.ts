@@ -41,6 +41,8 @@ export const Failure = z.object({
   property: z.string().optional(),
   /** The guarantee that the run broke. */
   guarantee: BrokenGuarantee.optional(),
+  /** The check belongs to an optional part, but this run didn't use its feature. */
+  isWithoutPart: z.literal(true).optional(),
   /** The one requirement that the failed expectation is about. */
   requirement: z.string().optional(),
   cause: StopCause.optional(),

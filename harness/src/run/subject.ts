@@ -46,8 +46,15 @@ export class Subject {
   readonly #shared: Exports | undefined;
   readonly #files: Readonly<Record<string, string>>;
   readonly #mode: Mode;
+  readonly #countsSituations: boolean;
 
-  constructor(factory: Factory, files: Readonly<Record<string, string>>, mode: Mode) {
+  constructor(
+    factory: Factory,
+    files: Readonly<Record<string, string>>,
+    mode: Mode,
+    countsSituations = false,
+  ) {
+    this.#countsSituations = countsSituations;
     this.#factory = factory;
     this.#shared = factory.share?.(this.console.endowment);
     this.#files = files;
@@ -120,7 +127,8 @@ export class Subject {
     // An exploration may have left one behind.
     takeEndlessLoop();
     const makeSubmission = () => exportsObject(this.#load(options), this.#files);
-    enterRun({ log, makeSubmission, console: this.console.endowment, ...options });
+    const countsSituations = this.#countsSituations;
+    enterRun({ log, makeSubmission, countsSituations, console: this.console.endowment, ...options });
   }
 
   /** Loads the submission again for each run and node, unless a trial can use the shared modules. */

@@ -1,0 +1,167 @@
+/** Runs a check with random values: its usual runs, and then further rounds of as many. */
+import fc from 'fast-check';
+import { OptionalFeature } from '../checks/optional-feature.ts';
+import type { Property } from '../checks/property.ts';
+import { type Failure, isUnsafe } from '../run/failure.ts';
+import { stream } from '../sim/random.ts';
+import { withoutAdversary } from '../sim/random-adversaries.ts';
+import { Reigns } from '../sim/reigns.ts';
+import { hasAdversary, isSchedule } from '../sim/shrink.ts';
+import { explained, explainFailure } from './explain-failure.ts';
+import { findHarm, findHarmInRound, graver, isFinal } from './find-harm.ts';
+import { branchAdversary, branchReigns, HarmSearch } from './harm-search.ts';
+import type { Effort } from './records.ts';
+import type { Runs } from './runs.ts';
+import type { FailedRun } from './shrink-failure.ts';
+import { shrinkValues } from './shrink-values.ts';
+
+type Values = readonly unknown[];
+
+export interface PropertyOptions extends Effort {
+  /** The further rounds end when the check has made so many steps. */
+  readonly maxSteps?: number | undefined;
+}
+
+/** The values of one round. */
+interface Round {
+  readonly seed: number;
+  readonly samples: readonly Values[];
+}
+
+type Found = FailedRun & { readonly round: Round };
+
+/** Returns the gravest failure with this seed, with the smallest values found. */
+export function runProperty(
+  body: Property<unknown>,
+  runs: Runs,
+  options: PropertyOptions,
+  seed: number,
+): Promise<Failure | undefined> {
+  runs.usage.seed = seed;
+  return new PropertyRun(body, runs, options, seed).failure();
+}
+
+class PropertyRun {
+  readonly #arbitraries: readonly fc.Arbitrary<unknown>[];
+  readonly #reigns: Reigns | undefined;
+
+  constructor(
+    private readonly body: Property<unknown>,
+    private readonly runs: Runs,
+    private readonly options: PropertyOptions,
+    private readonly seed: number,
+  ) {
+    this.#arbitraries = body.arbitraries.map((one) =>
+      one instanceof Reigns ? one.forCode(runs.subject.numbers) : one,
+    );
+    this.#reigns = this.#arbitraries.find((one) => one instanceof Reigns);
+  }
+
+  async failure(): Promise<Failure | undefined> {
+    const found = await this.#search();
+    if (found === undefined) return undefined;
+    const plain = isUnsafe(found.failure) ? await this.#withoutFeature(found) : undefined;
+    if (plain === undefined) return this.#explain(found);
+    return { ...(await this.#explain({ ...found, ...plain })), isWithoutPart: true };
+  }
+
+  async #search(): Promise<Found | undefined> {
+    const { extraRounds = 0, seeksOnlyHarm = false, maxSteps = Number.POSITIVE_INFINITY } = this.options;
+    let found = seeksOnlyHarm ? undefined : await this.#usualRuns();
+    if (found !== undefined && isFinal(found.failure)) return found;
+    // It knows nothing of the usual runs, so the rounds are the same with and without these.
+    const search = this.#newSearch();
+    for (let index = 1; index <= extraRounds && this.runs.usage.steps < maxSteps; index++) {
+      const round = this.#draw(index);
+      const steering = this.#isSteered(round.samples) ? search : undefined;
+      const failed = await findHarmInRound(this.runs, round.samples, steering, maxSteps);
+      if (failed === undefined) continue;
+      if (!seeksOnlyHarm || isUnsafe(failed.failure)) found = graver(found, { ...failed, round });
+      if (isFinal(failed.failure)) break;
+    }
+    return found;
+  }
+
+  async #usualRuns(): Promise<Found | undefined> {
+    const round = this.#draw(0);
+    const failed = await (this.#isSteered(round.samples)
+      ? findHarm(this.runs, round.samples, this.#newSearch(), this.options.defersSearch === true)
+      : firstFailure(this.runs, round.samples));
+    return failed && { ...failed, round };
+  }
+
+  /** Tries the run with the harm, and then the others of its round, without the feature of an optional part. */
+  async #withoutFeature({ values, round }: Found): Promise<FailedRun | undefined> {
+    if (!this.#arbitraries.some((one) => one instanceof OptionalFeature)) return undefined;
+    const samples = [values, ...round.samples.filter((one) => one !== values)].map((sample) =>
+      this.#arbitraries.map((one, i) => (one instanceof OptionalFeature ? one.unused : sample[i])),
+    );
+    const output = this.runs.subject.console.take();
+    const failed = await (this.#isSteered(samples)
+      ? findHarm(this.runs, samples, this.#newSearch(), false)
+      : findHarmInRound(this.runs, samples, undefined));
+    if (failed !== undefined && isUnsafe(failed.failure) && failed.failure.guarantee?.part === undefined)
+      return failed;
+    this.runs.subject.console.restore(output);
+    return undefined;
+  }
+
+  #draw(index: number): Round {
+    const { maxRuns = this.body.runs, plainSchedules } = this.options;
+    const seed = index === 0 ? this.seed : stream(this.seed, `round ${index}`).next() % 2 ** 31;
+    const samples = fc.sample(fc.tuple(...this.#arbitraries), {
+      seed,
+      numRuns: Math.min(this.body.runs, maxRuns),
+    });
+    return { seed, samples: plainSchedules ? samples.map(withPlainSchedule) : samples };
+  }
+
+  /** Whether a run can be continued in other ways. */
+  #isSteered(samples: readonly Values[]): boolean {
+    return this.#reigns !== undefined || this.options.plainSchedules === true || samples.some(hasAdversary);
+  }
+
+  #newSearch(): HarmSearch {
+    const reigns = this.#reigns;
+    return new HarmSearch(
+      this.seed,
+      reigns === undefined ? branchAdversary : branchReigns(reigns, this.#arbitraries.indexOf(reigns)),
+    );
+  }
+
+  async #explain({ round: { seed, samples }, ...found }: Found): Promise<Failure> {
+    const { runs, options } = this;
+    const { values } = found;
+    const reigns = this.#reigns;
+    const isPutOff =
+      options.skipsExplaining === true || (options.defersShrinking === true && found.failure.run);
+    // With other values, an adversary would make other moves.
+    if (isPutOff || hasAdversary(values) || !(reigns || samples.includes(values)))
+      return explained(runs.repeat, found, options);
+    // A branch is no sample, so only its reigns can shrink.
+    const shrinking = this.#arbitraries.map((one, i) =>
+      reigns === undefined || one === reigns ? one : fc.constant(values[i]),
+    );
+    const origin = reigns
+      ? { examples: [[[...values]]] as [unknown[]][] }
+      : { seed, path: String(samples.indexOf(values)) };
+    return explainFailure(
+      runs.repeat,
+      found,
+      await shrinkValues(runs, found, fc.tuple(...shrinking), origin),
+    );
+  }
+}
+
+function withPlainSchedule(values: Values): unknown[] {
+  return values.map((value) => (isSchedule(value) ? withoutAdversary(value) : value));
+}
+
+async function firstFailure(runs: Runs, samples: readonly Values[]): Promise<FailedRun | undefined> {
+  const passed = await runs.whilePassing(samples);
+  for (const values of samples.slice(passed.length)) {
+    const { failure } = await runs.logged(values);
+    if (failure !== undefined) return { values, failure };
+  }
+  return undefined;
+}
