@@ -42,7 +42,7 @@ export function drawWorkload(
     burst: hasBurst ? dice.size() : 0,
     hasOneClient: dice.style('clients', false, true),
     reads: hasSessions && dice.chance(dice.style('reads', 0.3, 0.9, 0.9)),
-    repeats: hasSessions && dice.chance(dice.style('repeats', 0.2, 0.7)),
+    repeats: hasSessions && dice.chance(isLong ? 0.8 : dice.style('repeats', 0.2, 0.7)),
   };
 }
 
@@ -66,7 +66,7 @@ export class Workload {
 
   /** `wait` runs the nodes, at least until nothing is on its way. */
   serve(
-    reign: Pick<WorkloadFields, 'burst' | 'requests' | 'hasOneClient'>,
+    reign: Omit<WorkloadFields, 'reads'>,
     leader: NodeId,
     dice: Dice,
     wait: (isAnswered: () => boolean) => void,
@@ -96,8 +96,13 @@ export class Workload {
         dice.chance(0.15) ? withdrawal(amount) : deposit(amount),
       );
     };
-    if (reign.requests > 1 && dice.chance(0.5)) ask(Array.from({ length: reign.requests }, write));
-    else for (let count = 0; count < reign.requests; count++) ask([write()]);
+    // A new leader that hasn't heard of a request may give it a second place in the log.
+    const last = this.asked.at(-1);
+    const isRetry = reign.repeats && reign.requests > 0 && last !== undefined && !this.ledger.answerTo(last);
+    if (isRetry) ask([last]);
+    const newCount = reign.requests - Number(isRetry);
+    if (newCount > 1 && dice.chance(0.5)) ask(Array.from({ length: newCount }, write));
+    else for (let count = 0; count < newCount; count++) ask([write()]);
   }
 
   probe(reign: WorkloadFields, believers: readonly NodeId[], dice: Dice, wait: () => void): void {
@@ -109,6 +114,9 @@ export class Workload {
     };
     const old = dice.pick(first, this.asked.at(-1) ?? first, dice.pick(...this.asked));
     if (reign.repeats) askAll(() => old);
+    // A table of limited size forgets the oldest answer first.
+    const oldest = this.hasServedBurst && this.asked.find((val) => this.ledger.answerTo(val) !== undefined);
+    if (reign.repeats && oldest && oldest !== old) askAll(() => oldest);
     if (!reign.reads) return;
     const latest = this.asked.findLast((val) => this.ledger.answerTo(val) !== undefined) ?? old;
     const { account } = reign.repeats ? dice.pick(latest, old) : latest;

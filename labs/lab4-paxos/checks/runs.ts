@@ -16,6 +16,7 @@ import type { Lab4 } from './interface.ts';
 import { safetyOf } from './outcomes.ts';
 import { paxosRules, RULES_OF, type Rules, SAFETY, type Stage } from './rules.ts';
 import { OwnElection } from './support/own-election.ts';
+import { situations } from './support/situations.ts';
 
 /** The `ms` of all nodes, and the `delta` of their failure detectors, in virtual ms. */
 export const MS = 100;
@@ -116,6 +117,7 @@ export function runPaxos(
       return new student.PaxosNode(env, facade(election, METHODS), MS);
     },
     guarantees: safetyOf(nodeCount, forgedValues),
+    situations,
     monitors: [
       paxosRules(
         {

@@ -2,7 +2,7 @@ import { checksOf, expect, requirement } from 'harness/author';
 import { deposit, deposits, refused } from '../../bank-common/transactions.ts';
 import { expectAnswer, expectBounded, expectServed } from './expectations.ts';
 import type { Lab5 } from './interface.ts';
-import { fixed, MS, requestOf, runBank, serve, trusting } from './runs.ts';
+import { answers, ask, fixed, MS, runBank, serve, trusting, waitFor } from './runs.ts';
 
 const check = checksOf<Lab5>('efficiency');
 
@@ -26,16 +26,22 @@ check(
       expectAnswer(bank, 'In a reliable network', leader, refused(99));
       run.runFor(10 * DELAY);
       for (let seq = 1; seq <= 5; seq++) {
-        run.request(100, leader, requestOf(100, seq, 'a', deposit(1)));
-        run.runFor(2 * DELAY);
+        const answerCount = (): number => answers(bank, leader, 100, seq).length;
+        run.drop('every prepare', (_from, _to, { type }) => type === 'prepare');
+        ask(bank, leader, 100, seq, deposit(1));
+        run.runFor(2 * DELAY - 1);
+        // The leader, an acceptor and the leader again may each put off their step. No further message may be needed.
+        run.drop('all but the accepts of the leader and its learns', (from, to, { type }) =>
+          type === 'accept' ? from !== leader : type !== 'learn' || to !== leader,
+        );
+        waitFor(bank, () => answerCount() > 0, 3 * MS + 1);
         requirement('5.46', () =>
           expect(
-            run
-              .emitted(leader, 'reply')
-              .filter(({ clientId, clientSeq }) => clientId === 100 && clientSeq === seq).length,
-            `the number of answers to request ${seq} after two message delays, with ${nodes} replicas`,
+            answerCount(),
+            `the number of answers to request ${seq} after its accepts and learns, with ${nodes} replicas`,
           ).toBe(1),
         );
+        run.dropNothing();
         run.runFor(3 * DELAY);
       }
     }

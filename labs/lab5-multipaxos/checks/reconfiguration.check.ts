@@ -4,6 +4,7 @@ import {
   expect,
   fc,
   type NodeId,
+  optionalFeature,
   property,
   requirement,
   schedules,
@@ -29,7 +30,7 @@ import {
 } from './expectations.ts';
 import { isOfRoles } from './history.ts';
 import { ALPHA, type Lab5, request } from './interface.ts';
-import { fixed, MS, runBank, SOON, send, serve, waitFor } from './runs.ts';
+import { fixed, MS, runBank, SOON, send, serve, settingFor, waitFor } from './runs.ts';
 import { Script } from './script.ts';
 
 const check = checksOf<Lab5>('reconfiguration');
@@ -321,10 +322,16 @@ check(
         }),
       ),
       orders(2, 5),
-      fc.array(fc.subarray([0, 1, 2, 3, 4], { minLength: 1, maxLength: 4 }), { minLength: 1, maxLength: 3 }),
+      optionalFeature(
+        fc.array(fc.subarray([0, 1, 2, 3, 4], { minLength: 1, maxLength: 4 }), {
+          minLength: 1,
+          maxLength: 3,
+        }),
+        [],
+      ),
     ],
     (_student, schedule, wanted, sets) => {
-      const bank = runBank({ schedule, replicas: [0, 1, 2], hasDisk: true });
+      const bank = runBank({ schedule, ...settingFor(sets) });
       const { run, facts } = bank;
       run.start();
       const clients = serve(run, [reconfigurations(sets, schedule.nodes), ...wanted]);

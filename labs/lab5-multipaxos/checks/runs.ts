@@ -22,6 +22,7 @@ import type { Lab5, LeaderElection, Result, Transaction, Value } from './interfa
 import { DISK, type Facts, multiPaxosRules } from './rules.ts';
 import { Leaders } from './support/leaders.ts';
 import { Outcomes } from './support/outcomes.ts';
+import { situations } from './support/situations.ts';
 import { BANK_VIEW } from './support/view.ts';
 
 export { MS, requestOf, serve };
@@ -120,6 +121,7 @@ export function runBank(setting: Setting, elections: Elections = heartbeats): Ba
       return new student.Replica(env, facade(election, METHODS), MS, replicas);
     },
     monitors: [outcomes, untilExcused, ...(monitor === undefined ? [] : [monitor])],
+    situations,
     shownSteps: 24,
     ...(setting.maxSteps === undefined ? {} : { maxSteps: setting.maxSteps }),
     ...(schedule === undefined ? { nodes: count } : { schedule }),
@@ -146,6 +148,11 @@ export function runBank(setting: Setting, elections: Elections = heartbeats): Ba
     limits: { progress: SOON, clients: SOON },
     claimOf: (guarantee) => (isExcused() ? excused(guarantee) : guarantee),
   };
+}
+
+/** For a run that reconfigures to these sets of replicas. Without any, it needs nothing of that optional part. */
+export function settingFor(sets: readonly unknown[]): Setting {
+  return { hasDisk: true, ...(sets.length > 0 ? { replicas: [0, 1, 2] } : { excusesTransfer: true }) };
 }
 
 /** Only node 2 of three runs, and leads. The check plays the other two. */

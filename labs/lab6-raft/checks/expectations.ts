@@ -10,7 +10,7 @@ import {
 import type { Result, Value } from '../../bank-common/types.ts';
 import { formatRequest } from '../../bank-common/values.ts';
 import { DURABILITY, LINEARIZABILITY, PROGRESS } from '../guarantees.ts';
-import { LONG, Raft } from './runs.ts';
+import { LONG, NEVER, Raft } from './runs.ts';
 import { isAhead } from './support/entries.ts';
 
 export { expectOneBank, expectProgress, expectServed, LONG, restartAll };
@@ -120,7 +120,8 @@ export function expectRecovery(raft: Raft, ...down: readonly NodeId[]): void {
 }
 
 /** Replicas without snapshots lose nothing in one. So each check of that part also requires that a replica restarts from one. */
-export function expectSnapshots(): void {
+export function expectSnapshots(snapshotEvery: number = 1): void {
+  if (snapshotEvery === NEVER) return;
   const raft = new Raft({ nodes: 2, delay: 1, hasDisk: true, snapshotEvery: 1, isLossless: true });
   const { run } = raft;
   const leader = electSoon(raft, 'In a reliable network');

@@ -20,7 +20,7 @@ import type { Position } from './interface.ts';
 import { Raft } from './runs.ts';
 import { isAhead, START } from './support/entries.ts';
 
-/** The first suitable node in `order` is the candidate. The next ones are its voters, and then its followers. */
+/** The first suitable node in `order` is the candidate. The next ones are its voters. Its followers are these, or any nodes. */
 export interface Reign extends AnyReign, WorkloadFields {
   /** The last leader goes on, if it still believes that it leads. */
   readonly stays: boolean;
@@ -146,8 +146,11 @@ export function play(raft: Raft, all: readonly Reign[]): void {
       staying ?? order.find((id) => reign.isBlind || (id !== last && supportersOf(id).length >= bare));
     if (candidate === undefined) return false;
     const voters = staying === undefined ? supportersOf(candidate).slice(0, bare) : [];
-    const others = [...new Set([...voters, ...order.filter((id) => id !== candidate)])];
-    const rival = others.at(-1);
+    const votersFirst = [...new Set([...voters, ...order.filter((id) => id !== candidate)])];
+    // A node whose log the leader has to cut has often not voted for it.
+    const places = diceOf(reign.seed, 'followers');
+    const others = places.chance(0.5) ? places.shuffle(votersFirst) : votersFirst;
+    const rival = votersFirst.at(-1);
     const release = reign.hasRival && rival !== undefined ? holdCampaign(raft, rival, voters) : undefined;
     const victims = reign.crashes ? [dice.pick(candidate, ...voters, ...others.slice(0, 1))] : [];
     for (const id of victims) run.crash(id, { atWrite: 1 + dice.below(4), afterEffects: 1 + dice.below(5) });

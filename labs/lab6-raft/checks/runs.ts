@@ -1,6 +1,8 @@
 import {
   facade,
+  fc,
   type NodeId,
+  optionalFeature,
   recordSent,
   type Scenario,
   type Schedule,
@@ -19,6 +21,7 @@ import type { History } from './rules/history.ts';
 import { RaftRules } from './rules.ts';
 import { Bank } from './support/bank.ts';
 import { Outcomes } from './support/outcomes.ts';
+import { situationsOf } from './support/situations.ts';
 
 /** A `snapshotEvery` that no run reaches. */
 export const NEVER = 1_000_000;
@@ -30,6 +33,11 @@ export const MAX_DELAY = MS / 4;
 const SLOW_TIMERS = 10;
 const BANK_METHODS = ['execute', 'balances', 'restore'] as const;
 const FIRST_SINGLE_CLIENT = 200;
+
+/** Draws `snapshotEvery`. Harm that also shows without snapshots is not theirs. */
+export function snapshotDistances(min: number, max: number = min): fc.Arbitrary<number> {
+  return optionalFeature(fc.integer({ min, max }), NEVER);
+}
 
 export interface Setting {
   readonly nodes?: number;
@@ -70,6 +78,7 @@ export class Raft implements BankRun {
     this.run = simulate<Lab6>({
       node: (student, env) => new student.Replica(env, facade(new Bank(), BANK_METHODS), MS, snapshotEvery),
       monitors: [this.outcomes, rules, recordSent(this.sent)],
+      situations: () => situationsOf(rules.history),
       shownSteps,
       // Replicas may look at the clock every few ms.
       maxSteps: 200_000,

@@ -1,4 +1,12 @@
-import { adversaries, checksOf, expect, fc, nodeCountOf, property, requirement } from 'harness/author';
+import {
+  adversaries,
+  checksOf,
+  expect,
+  nodeCountOf,
+  type Property,
+  property,
+  requirement,
+} from 'harness/author';
 import { MS, serve } from '../../bank-common/clients.ts';
 import { deposit, deposits, orders } from '../../bank-common/transactions.ts';
 import { request } from '../../bank-common/types.ts';
@@ -17,11 +25,16 @@ import {
 } from './expectations.ts';
 import type { Lab6 } from './interface.ts';
 import { MOSTLY_THREE, play, playForSafety, reigns } from './reigns.ts';
-import { Raft } from './runs.ts';
+import { NEVER, Raft, snapshotDistances } from './runs.ts';
 
 const check = checksOf<Lab6>('snapshots');
 const stage = 'snapshots';
 const FIRST = request(100, 1, 'a', deposit(50));
+
+/** One run with a snapshot after each entry. If that shows harm, it is repeated without snapshots. */
+function scripted(run: (snapshotEvery: number) => void): Property<Lab6> {
+  return property([snapshotDistances(1)], (_student, snapshotEvery) => run(snapshotEvery), { runs: 1 });
+}
 
 check(
   'sn-bounded',
@@ -59,8 +72,8 @@ check(
     isBasic: true,
     requires: ['6.32'],
   },
-  () => {
-    const raft = new Raft({ hasDisk: true, snapshotEvery: 1 });
+  scripted((snapshotEvery) => {
+    const raft = new Raft({ hasDisk: true, snapshotEvery });
     expectRepeatedAnswer(raft, 'In a reliable network', FIRST);
     expectAgreement(raft, 'In a reliable network');
     for (const when of ['After a crash of all nodes', 'After another crash of all nodes']) {
@@ -68,8 +81,8 @@ check(
       expectRepeatedAnswer(raft, when, FIRST);
     }
     expectAgreement(raft, 'In the end');
-    expectSnapshots();
-  },
+    expectSnapshots(snapshotEvery);
+  }),
 );
 
 check(
@@ -81,13 +94,13 @@ check(
     isBasic: true,
     requires: ['6.32', '6.33', '6.34'],
   },
-  () => {
-    for (const { snapshotEvery, restarts } of [
-      { snapshotEvery: 1, restarts: false },
-      { snapshotEvery: 1, restarts: true },
-      { snapshotEvery: 3, restarts: false },
+  scripted((snapshotEvery) => {
+    for (const { times, restarts } of [
+      { times: 1, restarts: false },
+      { times: 1, restarts: true },
+      { times: 3, restarts: false },
     ]) {
-      const raft = new Raft({ hasDisk: true, snapshotEvery });
+      const raft = new Raft({ hasDisk: true, snapshotEvery: times * snapshotEvery });
       const { run } = raft;
       const leader = electSoon(raft, 'In a reliable network');
       const [behind = 0] = raft.others(leader);
@@ -107,8 +120,8 @@ check(
       expectAgreement(raft, 'After the leader crashed');
       expectReads(raft, 'In the end');
     }
-    expectSnapshots();
-  },
+    expectSnapshots(snapshotEvery);
+  }),
 );
 
 check(
@@ -119,8 +132,8 @@ check(
     stage,
     requires: ['6.33', '6.34'],
   },
-  () => {
-    const raft = new Raft({ delay: 1, hasDisk: true, snapshotEvery: 1 });
+  scripted((snapshotEvery) => {
+    const raft = new Raft({ delay: 1, hasDisk: true, snapshotEvery });
     const { run } = raft;
     const old = electSoon(raft, 'In a reliable network');
     run.isolate(old);
@@ -132,16 +145,17 @@ check(
     run.crash(second);
     run.heal();
     expectAgreement(raft, 'After the second leader crashed');
+    if (snapshotEvery === NEVER) return;
     for (const restarts of [false, true]) expectDiscardedLog(restarts);
-    expectSnapshots();
-  },
+    expectSnapshots(snapshotEvery);
+  }),
 );
 
 check(
   'sn-late-messages',
   { title: 'Old entries and snapshots take a follower nowhere', points: 1, stage, requires: ['6.34'] },
-  () => {
-    const raft = new Raft({ hasDisk: true, snapshotEvery: 1 });
+  scripted((snapshotEvery) => {
+    const raft = new Raft({ hasDisk: true, snapshotEvery });
     const { run } = raft;
     const leader = electSoon(raft, 'In a reliable network');
     const [behind = 0] = raft.others(leader);
@@ -159,8 +173,8 @@ check(
     for (const { from, message } of missed) run.redeliver(from, behind, message);
     expectAnswer(raft, 'After late messages', raft.submit(leader));
     expectCaughtUp(raft, 'After late messages');
-    expectSnapshots();
-  },
+    expectSnapshots(snapshotEvery);
+  }),
 );
 
 check(
@@ -171,8 +185,8 @@ check(
     stage,
     requires: ['6.34'],
   },
-  () => {
-    const raft = new Raft({ delay: 1, hasDisk: true, snapshotEvery: 1 });
+  scripted((snapshotEvery) => {
+    const raft = new Raft({ delay: 1, hasDisk: true, snapshotEvery });
     const { run } = raft;
     const leader = electSoon(raft, 'In a reliable network');
     const [slow = 0, other = 0] = raft.others(leader);
@@ -194,8 +208,8 @@ check(
     run.crash(leader);
     run.dropNothing();
     expectAgreement(raft, 'After the leader crashed');
-    expectSnapshots();
-  },
+    expectSnapshots(snapshotEvery);
+  }),
 );
 
 check(
@@ -207,12 +221,12 @@ check(
     requires: ['6.32', '6.33', '6.34'],
   },
   property(
-    [reigns({ nodes: 3, hasRestarts: true, maxRequests: 4 }), fc.integer({ min: 1, max: 3 })],
+    [reigns({ nodes: 3, hasRestarts: true, maxRequests: 4 }), snapshotDistances(1, 3)],
     (_student, all, snapshotEvery) => {
       const raft = new Raft({ delay: 1, hasDisk: true, snapshotEvery });
       play(raft, all);
       expectAgreement(raft, 'When faults have stopped');
-      expectSnapshots();
+      expectSnapshots(snapshotEvery);
     },
     { runs: 60 },
   ),
@@ -229,7 +243,7 @@ check(
   property(
     [
       reigns({ nodes: MOSTLY_THREE, hasRestarts: true, hasSessions: true, bursts: 'half', maxRequests: 4 }),
-      fc.integer({ min: 2, max: 6 }),
+      snapshotDistances(2, 6),
     ],
     (_student, all, snapshotEvery) =>
       playForSafety(new Raft({ nodes: nodeCountOf(all), delay: 1, hasDisk: true, snapshotEvery }), all),
@@ -246,18 +260,14 @@ check(
     requires: ['6.32', '6.33', '6.34'],
   },
   property(
-    [
-      adversaries({ nodes: [3, 3], duration: 5 * MS, timeout: MS }),
-      orders(3, 8),
-      fc.integer({ min: 1, max: 3 }),
-    ],
+    [adversaries({ nodes: [3, 3], duration: 5 * MS, timeout: MS }), orders(3, 8), snapshotDistances(1, 3)],
     (_student, schedule, wanted, snapshotEvery) => {
       const raft = new Raft({ schedule, hasDisk: true, snapshotEvery });
       serve(raft.run, wanted, { retryAfter: MS / 2, giveUpAfter: 3 * MS, pause: MS / 4 });
       attack(raft, { withRequests: false });
       expectReads(raft, 'When faults have stopped');
       expectCaughtUp(raft, 'When faults have stopped');
-      expectSnapshots();
+      expectSnapshots(snapshotEvery);
     },
     { runs: 25 },
   ),

@@ -1,4 +1,13 @@
-import { adversaries, checksOf, fc, type Message, property, requirement, schedules } from 'harness/author';
+import {
+  adversaries,
+  checksOf,
+  fc,
+  type Message,
+  optionalFeature,
+  property,
+  requirement,
+  schedules,
+} from 'harness/author';
 import { deposit, deposits, orders, reconfigurations } from '../../../labs/bank-common/transactions.ts';
 import {
   expectCaughtUp,
@@ -19,6 +28,7 @@ import {
   runBank,
   runLeader,
   serve,
+  settingFor,
   trusting,
 } from '../../../labs/lab5-multipaxos/checks/runs.ts';
 
@@ -299,17 +309,20 @@ reconfiguration(
     [
       allFaults([4, 6]),
       orders(2, 5),
-      fc.array(fc.subarray([0, 1, 2, 3, 4, 5], { minLength: 1, maxLength: 4 }), {
-        minLength: 1,
-        maxLength: 4,
-      }),
+      optionalFeature(
+        fc.array(fc.subarray([0, 1, 2, 3, 4, 5], { minLength: 1, maxLength: 4 }), {
+          minLength: 1,
+          maxLength: 4,
+        }),
+        [],
+      ),
     ],
     (_student, schedule, wanted, sets) => {
       // Crashed nodes come back: they may be a whole configuration.
       const faults = schedule.faults.map((fault) =>
         fault.type === 'crash' ? { ...fault, for: fault.for ?? MS } : fault,
       );
-      const bank = runBank({ schedule: { ...schedule, faults }, replicas: [0, 1, 2], hasDisk: true });
+      const bank = runBank({ schedule: { ...schedule, faults }, ...settingFor(sets) });
       const { run, facts } = bank;
       run.start();
       const clients = serve(run, [reconfigurations(sets, schedule.nodes), ...wanted]);

@@ -13,7 +13,7 @@ import {
 } from '../../../labs/lab6-raft/checks/expectations.ts';
 import type { Lab6 } from '../../../labs/lab6-raft/checks/interface.ts';
 import { play, reigns } from '../../../labs/lab6-raft/checks/reigns.ts';
-import { Raft } from '../../../labs/lab6-raft/checks/runs.ts';
+import { Raft, snapshotDistances } from '../../../labs/lab6-raft/checks/runs.ts';
 
 const check = checksOf<Lab6>('raft');
 const LINKS = [
@@ -155,7 +155,7 @@ checksOf<Lab6>('snapshots')(
     [
       schedules({ nodes: [3, 5], faults: ALL_FAULTS, stableWithin: 20 * MS, correct: 'majority' }),
       orders(3, 8),
-      fc.integer({ min: 1, max: 5 }),
+      snapshotDistances(1, 5),
     ],
     (_student, schedule, wanted, snapshotEvery) => {
       const raft = new Raft({ schedule, hasDisk: true, snapshotEvery });
@@ -164,7 +164,7 @@ checksOf<Lab6>('snapshots')(
       expectServed(raft, 'When faults have stopped', clients);
       expectReads(raft, 'When faults have stopped');
       expectCaughtUp(raft, 'When faults have stopped');
-      expectSnapshots();
+      expectSnapshots(snapshotEvery);
     },
     { runs: 15 },
   ),

@@ -21,12 +21,15 @@ export function reigns(hasDisk: boolean): fc.Arbitrary<readonly PaxosReign[]> {
       const isEarly = dice.index < dice.style('minorities', 0, 1, 2, 2, 3, 3);
       const strays = (probability: number): boolean => dice.chance(isTidy(dice) ? 0.05 : probability);
       const voters = isEarly ? 'too-few' : 'quorum';
-      return drawReign(dice, hasDisk, {
+      const reign = drawReign(dice, hasDisk, {
         start: strays(0.45) ? dice.pick('returns', 'returns', 'stays', 'next-round') : 'highest-round',
         voters: strays(0.4) ? dice.pick('too-few', 'quorum', 'one', 'none') : voters,
         learners: dice.pick('none', 'none', 'leader', 'one'),
-        news: dice.fault('news', 0.6) ? dice.pick('to-one', 'with-one') : 'none',
+        news: dice.fault('news', 0.6) ? dice.pick('to-one', 'with-one', 'with-one', 'quorum', 'all') : 'none',
       });
+      // Undecided nodes send their own messages when a timer fires.
+      const isAsking = reign.news !== 'none' && reign.timeouts === 0 && dice.chance(0.7);
+      return isAsking ? { ...reign, timeouts: 1 } : reign;
     },
   });
 }

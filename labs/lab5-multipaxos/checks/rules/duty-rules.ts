@@ -80,7 +80,7 @@ export const DUTIES: readonly Rule<RunHistory>[] = [
       if (leader !== id || event.type !== 'deliver' || event.message.type !== 'promise') return undefined;
       if (event.message.rnd !== node.crnd || !history.log.isReplicaFrom(1, id)) return undefined;
       const promises = node.promises.get(node.crnd);
-      if (promises?.size !== quorumOf(history.log.replicasOf(node.executed + 1).length)) return undefined;
+      if (promises === undefined || promisesToSpare(history) !== 0) return undefined;
       const reported = Math.max(0, ...[...promises.values()].flatMap((slots) => [...slots.keys()]));
       for (let slot = node.executed + 1; slot <= Math.min(reported, node.executed + ALPHA); slot++) {
         if (sent.some(({ message }) => message.type === 'accept' && message.slot === slot)) continue;
@@ -107,11 +107,12 @@ export const DUTIES: readonly Rule<RunHistory>[] = [
       const slot = node.executed + 1;
       if (event.message.slot !== slot || event.message.rnd !== node.crnd || !log.isReplicaFrom(1, id))
         return undefined;
-      const acceptors = node.learns.get(placeIn(slot, node.crnd)) ?? new Set();
-      if (acceptors.size < quorumOf(log.replicasOf(slot).length)) return undefined;
+      const replicas = log.replicasOf(slot);
+      const acceptors = replicas.filter((one) => node.learns.get(placeIn(slot, node.crnd))?.has(one));
+      if (acceptors.length < quorumOf(replicas.length)) return undefined;
       if (emitted.some(({ indication }) => indication.type === 'apply' || indication.type === 'state'))
         return undefined;
-      const text = `did not execute slot ${slot}, although ${formatNodes([...acceptors])} have accepted it in round ${node.crnd}`;
+      const text = `did not execute slot ${slot}, although ${formatNodes(acceptors)} have accepted it in round ${node.crnd}`;
       const isEndedBy = inRound(history, () => history.now.executed >= slot);
       return { text, isEndedBy, handlers: [] };
     }),
@@ -125,9 +126,7 @@ export const DUTIES: readonly Rule<RunHistory>[] = [
       const { now, log } = history;
       const { id, node, event, leader, emitted, sent } = now;
       if (leader !== id || event.type !== 'request' || event.request.type !== 'request') return undefined;
-      const promises = node.promises.get(node.crnd);
-      if (!log.isReplicaFrom(1, id) || (promises?.size ?? 0) < quorumOf(log.replicasOf(1).length))
-        return undefined;
+      if (!log.isReplicaFrom(1, id) || promisesToSpare(history) < 0) return undefined;
       const clientId = Number(event.request.clientId);
       const clientSeq = Number(event.request.clientSeq);
       if (log.session(clientId)?.clientSeq !== clientSeq) return undefined;
@@ -157,8 +156,7 @@ export const DUTIES: readonly Rule<RunHistory>[] = [
       const { id, node, event, leader, sent } = now;
       if (leader !== id || event.type !== 'request' || event.request.type !== 'request') return undefined;
       const promises = node.promises.get(node.crnd);
-      if (!log.isReplicaFrom(1, id) || (promises?.size ?? 0) < quorumOf(log.replicasOf(1).length))
-        return undefined;
+      if (!log.isReplicaFrom(1, id) || promisesToSpare(history) < 0) return undefined;
       const clientId = Number(event.request.clientId);
       const clientSeq = Number(event.request.clientSeq);
       const request = history.requestOf(clientId, clientSeq);
@@ -223,6 +221,13 @@ export const DUTIES: readonly Rule<RunHistory>[] = [
     }),
   },
 ];
+
+/** How many more replicas of its next slot than a quorum have promised the node's round. Negative without a quorum. */
+function promisesToSpare({ now: { node }, log }: RunHistory): number {
+  const replicas = log.replicasOf(node.executed + 1);
+  const promises = node.promises.get(node.crnd);
+  return replicas.filter((id) => promises?.has(id)).length - quorumOf(replicas.length);
+}
 
 function isRequest(val: unknown, clientId: number, clientSeq: number): boolean {
   return isValue(val) && val.clientId === clientId && val.clientSeq === clientSeq;

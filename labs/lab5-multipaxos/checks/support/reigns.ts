@@ -72,8 +72,11 @@ export function reigns({
       });
       // The nodes outside of the quorum fall behind.
       if (workload.burst > 0) return { ...reign, ...workload, ...SERVED, news: 'quorum' };
-      const isCatchingUp = isLong && dice.index === burstIndex(dice) + 1 && dice.chance(0.6);
-      return { ...reign, ...workload, ...(isCatchingUp && { ...SERVED, picksOldest: true, lags: true }) };
+      if (isLong && dice.index === burstIndex(dice) + 1 && dice.chance(0.6))
+        return { ...reign, ...workload, ...SERVED, picksOldest: true, lags: true };
+      // With two open requests, the next leader can give the second one an earlier slot too.
+      const leavesTwoOpen = workload.repeats && reign.voters === 'too-few';
+      return { ...reign, ...workload, ...(leavesTwoOpen && { requests: dice.pick(2, 3) }) };
     },
   });
 }
@@ -100,7 +103,7 @@ export function reignsWithOldLeaders(): fc.Arbitrary<readonly BankReign[]> {
   });
 }
 
-/** Node 2 misses so many requests, and then leads with one of the others. */
+/** Node 2 misses so many requests, and then leads with one of the others. The first client repeats its request. */
 export function lagBy(burst: number): readonly BankReign[] {
   const reign = {
     ...lastReign([]),
@@ -111,7 +114,7 @@ export function lagBy(burst: number): readonly BankReign[] {
   } as const;
   return [
     { ...reign, burst, news: 'quorum' },
-    { ...reign, lags: true },
+    { ...reign, lags: true, repeats: true },
   ];
 }
 
