@@ -120,6 +120,7 @@ export function explainer(
       counterexample: [...failure.counterexample],
       ...(failure.property === undefined ? {} : { property: failure.property }),
       ...(failure.guarantee === undefined ? {} : { guarantee: failure.guarantee }),
+      ...(failure.isWithoutPart && { isWithoutPart: true }),
       ...(requirement === undefined ? {} : { requirement }),
       ...(hint === undefined ? {} : { hint }),
       ...(failure.cause === undefined ? {} : { cause: failure.cause }),

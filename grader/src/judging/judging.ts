@@ -4,6 +4,7 @@ import type { ExpectedCheck, Lab } from '../course/catalogue.ts';
 import { commandLine } from '../course/command-line.ts';
 import type { Course } from '../course/policy/course.ts';
 import { passTermsOf } from '../course/policy/pass-mark.ts';
+import { searchFactorOf } from '../course/policy/search-factor.ts';
 import { TOOL } from '../course/tool.ts';
 import { readStudentFiles } from '../submissions/student-files.ts';
 import { UsageError } from '../usage-error.ts';
@@ -59,6 +60,7 @@ export async function judgeSubmission(
     explain,
   } = await examine(submission, {
     ...options,
+    ...(options.deep === true && { searchFactor: searchFactorOf(course) }),
     safetyLimit,
     lab,
     checks: chosen,
@@ -101,7 +103,7 @@ export async function judgeSubmission(
       unofficial: [
         ...(debug ? ['it ran in the debugger, without limits'] : []),
         ...(options.only === undefined ? [] : ['only some checks were run']),
-        ...(options.deep === true ? ['it searched longer than grading does'] : []),
+        ...(options.deep === true ? ['it searched longer than a plain --check'] : []),
         ...(options.own === undefined ? [] : ['it used your own solution of the earlier lab']),
         ...(options.replay === undefined ? [] : ['only a saved failure was repeated']),
         ...(options.seed === undefined || options.seed === lab.manifest.seed

@@ -21,8 +21,10 @@ export interface JudgingOptions {
   readonly safetyLimit?: boolean | undefined;
   /** The report may say which edit makes a failing run pass. */
   readonly suggestEdits?: boolean | undefined;
-  /** Explore all states, and let adversaries search longer. */
+  /** Explore all states, and make the further runs of `searchFactor` too. */
   readonly deep?: boolean | undefined;
+  /** Random checks make so many times their usual runs. Official grading then makes only the further ones, and reports only harm. */
+  readonly searchFactor?: number | undefined;
   /** The group's own earlier lab, which the checks use instead of the given one. */
   readonly own?: OwnLab | undefined;
   /** Report all prints, also of checks that pass. */

@@ -8,28 +8,32 @@ import {
   type SupervisorOptions,
 } from 'harness/runtime';
 import type { ExpectedCheck, JudgedLab } from '../course/catalogue.ts';
+import { type Run, searchingLonger, searchJob } from './longer-search.ts';
 import type { Judging } from './options.ts';
-import { blamedPart, canLimit, isUnsafe } from './points/limit.ts';
+import { canLimit, isGrave, isLimiting } from './points/limit.ts';
 import { positionOf } from './points/next-failure.ts';
 import { hasGuarantees } from './points/score.ts';
 import { merge, publicFirst } from './public-first.ts';
-
-type Run = (changes: Partial<Job>, amend?: (outcome: Outcome) => Outcome) => Promise<Judgement>;
 
 export async function runScored(
   judging: Judging,
   job: Job,
   supervisor: SupervisorOptions,
 ): Promise<Judgement> {
-  const { lab, checks, official, safetyLimit, deep, inspect } = judging;
+  const { lab, checks, official, safetyLimit, deep, inspect, searchFactor } = judging;
   const hasProcesses = lab.manifest.processes !== undefined;
+  if (official !== undefined && searchFactor !== undefined)
+    return runChecks({ ...job, ...searchJob(lab, checks, searchFactor) }, { ...supervisor, workers: 1 });
+  // Runs with real processes take real time.
+  const extraRounds = job.mode === 'processes' ? 0 : (searchFactor ?? 1) - 1;
   // With processes, each phase of official grading has its own jail.
-  if (!hasGuarantees(lab) || (hasProcesses && official !== undefined)) return runChecks(job, supervisor);
+  if (!hasGuarantees(lab) || (hasProcesses && official !== undefined))
+    return runChecks({ ...job, extraRounds }, supervisor);
   // A second process would wait for another debugger.
   if (inspect !== undefined) return runChecks(job, supervisor);
   const run: Run = (changes, amend = (outcome) => outcome) =>
     runChecks(
-      { ...job, ...changes },
+      { ...job, extraRounds, ...changes },
       {
         ...supervisor,
         ...(Object.keys(changes.stopAt ?? {}).length > 0 && { workers: 1 }),
@@ -39,7 +43,11 @@ export async function runScored(
       },
     );
   const isThrifty = safetyLimit === true && deep !== true && !hasProcesses;
-  const search = isThrifty ? searchingWhereNeeded(lab, checks, run) : run;
+  const usual = isThrifty ? searchingWhereNeeded(lab, checks, run) : run;
+  // With some checks only, the search would find a limit that the whole lab doesn't have.
+  const isWhole =
+    checks.length === lab.expected.length && official !== 'retry' && deep !== true && !hasProcesses;
+  const search = isWhole ? searchingLonger(lab, checks, usual, run) : usual;
   if (official === undefined) return search({});
   const ordered = job.ids.flatMap((id) => checks.find((check) => check.id === id) ?? []);
   return publicFirst(ordered, job.seeds, ({ ids, seeds, seedsOf, amend }) =>
@@ -66,18 +74,19 @@ export function searchingWhereNeeded(
     const first = await run({ ...changes, defersSearch: true }, asOpen);
     const isPublic = publicOutcomes === undefined;
     const known = publicOutcomes ?? first.outcomes;
-    const isLimiting = (check: ExpectedCheck): boolean => isPublic && canLimit(lab, check);
+    const mayLimit = (check: ExpectedCheck): boolean => isPublic && canLimit(lab, check);
     const lost = checks.filter((check) => !check.hidden && known.some((one) => isGrave(check, one)));
+    const isLimited = lost.some((check) => known.some((one) => isLimiting(lab, check, one)));
     const wanted = checks
       .filter(({ id }) => first.outcomes.some((one) => one.id === id && one.needsSearch))
-      .filter(({ part }) => !lost.some((check) => check.part === part || canLimit(lab, check)))
+      .filter(({ part }) => !isLimited && !lost.some((check) => check.part === part))
       .sort(
         (a, b) =>
-          Number(isLimiting(b)) - Number(isLimiting(a)) ||
+          Number(mayLimit(b)) - Number(mayLimit(a)) ||
           positionOf(a, lab.manifest) - positionOf(b, lab.manifest) ||
           Number(a.id > b.id) - Number(a.id < b.id),
       );
-    const stopAt = Object.fromEntries(wanted.filter(isLimiting).map(({ id }) => [id, 'unsafe' as const]));
+    const stopAt = Object.fromEntries(wanted.filter(mayLimit).map(({ id }) => [id, 'unsafe' as const]));
     const ids = wanted.map(({ id }) => id);
     let all = first;
     if (ids.length > 0) {
@@ -89,16 +98,6 @@ export function searchingWhereNeeded(
     publicOutcomes ??= all.outcomes;
     return all;
   };
-}
-
-/** Whether this outcome of the check costs its whole part, or limits the score. */
-function isGrave({ id, isBasic }: ExpectedCheck, outcome: Outcome): boolean {
-  return (
-    outcome.id === id &&
-    outcome.verdict === 'fail' &&
-    blamedPart(outcome) === undefined &&
-    (isBasic === true || isUnsafe(outcome))
-  );
 }
 
 /** `--check` skips checks after several have ended their process. These must still run: those that can limit the score, until one does. */

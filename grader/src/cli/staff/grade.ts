@@ -4,6 +4,7 @@ import { hasSockets, type Lab } from '../../course/catalogue.ts';
 import { gradingLabs } from '../../course/parse-labs.ts';
 import type { Course } from '../../course/policy/course.ts';
 import { passTermsOf } from '../../course/policy/pass-mark.ts';
+import { searchFactorOf } from '../../course/policy/search-factor.ts';
 import { ProgressLine } from '../../feedback/terminal/progress.ts';
 import { resultText } from '../../feedback/terminal/result-text.ts';
 import { kindOf } from '../../jail/kind.ts';
@@ -13,10 +14,12 @@ import type { Sandbox } from '../../jail/sandbox.ts';
 import { withOldFields } from '../../judging/deprecated/result-fields.ts';
 import type { Result } from '../../judging/result/schema.ts';
 import { plainText } from '../../plain-text.ts';
+import type { Overlay } from '../../submissions/overlay.ts';
 import { readFolder } from '../../submissions/read-folder.ts';
 import { type ReadSubmission, readRepository } from '../../submissions/read-repository.ts';
 import { UnavailableSubmission, UnreadableSubmission, unreadable } from '../../submissions/selection.ts';
 import { privateFolderPath } from '../../term/gradebook/folder/location.ts';
+import { needsSearch } from '../../term/gradebook/results/conditions.ts';
 import { findIdentical, formatIdentical } from '../../term/gradebook/results/identical.ts';
 import { gradeLab } from '../../term/grading/grade.ts';
 import type { Provenance, Terms } from '../../term/grading/official-result.ts';
@@ -24,6 +27,7 @@ import { formatKept } from '../../term/grading/replacement.ts';
 import { pathOf } from '../../term/grading/result-path.ts';
 import { ResultStore } from '../../term/grading/result-store.ts';
 import { describeChanges } from '../../term/grading/score-changes.ts';
+import { searchForHarm, UnfinishedSearch } from '../../term/grading/search.ts';
 import { drawSeeds } from '../../term/grading/seeds.ts';
 import { toolHash } from '../../term/grading/tool-hash.ts';
 import { type Terminal, terminalOf } from '../../terminal-text.ts';
@@ -85,7 +89,9 @@ async function gradeAll(course: Course, labs: readonly Lab[], options: GradeOpti
       };
       for (const path of options.submissions) {
         try {
-          await gradeOne(sandbox, path, labs, options, terms, terminal, (...graded) => take(path, ...graded));
+          await gradeOne(sandbox, path, labs, { ...options, course }, terms, terminal, (...graded) =>
+            take(path, ...graded),
+          );
         } catch (error) {
           // Invalid options affect all submissions; other errors affect only this one.
           if (error instanceof UsageError) throw error;
@@ -126,6 +132,7 @@ function termsOf(
       ...passTermsOf(course, lab.manifest.id),
       safetyLimit: course.safetyLimit,
       suggestEdits: course.suggestEdits,
+      isSearched: true,
       unofficial: secret === undefined ? ['the private folder is missing, so there are no secret seeds'] : [],
     };
   };
@@ -135,7 +142,7 @@ async function gradeOne(
   sandbox: Sandbox,
   path: string,
   labs: readonly Lab[],
-  options: GradeOptions,
+  options: GradeOptions & { readonly course: Course },
   terms: ReturnType<typeof termsOf>,
   terminal: Terminal,
   take: (result: Result, isAvailable: boolean) => void,
@@ -161,7 +168,7 @@ async function gradeOne(
     const progress = options.json ? undefined : new ProgressLine(process.stdout, process.stderr, terminal);
     if (!options.json) console.log(terminal.colour.dim(`${plainText(path)}${at}`));
     progress?.take({ type: 'planned', checks: lab.expected.length });
-    const result = await gradeLab(
+    const scored = await gradeLab(
       sandbox,
       lab,
       overlay,
@@ -176,10 +183,31 @@ async function gradeOne(
       },
     );
     progress?.clear();
+    const result =
+      overlay instanceof UnreadableSubmission
+        ? scored
+        : await searched(sandbox, lab, overlay, scored, options);
     if (!options.json)
       console.log(`${resultText(shownTo(options.audience, result), { terminal, isReport: true })}\n`);
     take(result, !(overlay instanceof UnavailableSubmission));
   }
+}
+
+/** A search that doesn't finish leaves a note, and the points. */
+async function searched(
+  sandbox: Sandbox,
+  lab: Lab,
+  { files }: Overlay,
+  result: Result,
+  { course, json }: { readonly course: Course; readonly json: boolean },
+): Promise<Result> {
+  if (!needsSearch(result, course)) return result;
+  const factor = searchFactorOf(course);
+  if (!json) console.log(`It would pass: searching for safety violations with ${factor} times the runs`);
+  return searchForHarm(sandbox, lab, files, result, factor, (run) => run()).catch((error: unknown) => {
+    if (!(error instanceof UnfinishedSearch)) throw error;
+    return { ...result, flags: [...result.flags, error.message] };
+  });
 }
 
 /** Without a roster, the name of the folder or file identifies the owner. */

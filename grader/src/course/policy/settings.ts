@@ -98,6 +98,8 @@ export const Settings = z.strictObject({
   passAt: passAt.optional(),
   /** Keeps a score from passing if a public check shows that the code is unsafe or stuck. Off if absent. */
   safetyLimit: z.boolean().optional(),
+  /** A submission that counts and would pass gets so many times the random runs, for no points. 10 if absent, and 1 is off. */
+  searchFactor: z.int().min(1).max(100).optional(),
   /** Reports may say which edit makes a failing run pass. Off if absent. */
   suggestEdits: z.boolean().optional(),
   labs: z.array(CourseLab).min(1),

@@ -32,6 +32,8 @@ export interface Circumstances {
   readonly lab: { readonly id: string };
   /** The slips that reading the code found. */
   readonly hints?: Result['hints'];
+  /** With a limit, harm or a basic scenario comes before a step that is only dangerous. */
+  readonly limit?: Result['limit'];
   /** Messages are shown with all values that may matter. */
   readonly isDetailed?: boolean;
 }
@@ -44,7 +46,7 @@ const MAX_NESTED = 24;
 export function explain(
   failure: CheckFailure,
   check: Pick<CheckResult, 'title' | 'hint'> | undefined,
-  { lab, hints, isDetailed = false }: Circumstances,
+  { lab, hints, limit, isDetailed = false }: Circumstances,
 ): Explanation {
   const format = (message: JsonValue): string =>
     labelIn(lab.id, message, isDetailed) ?? (isDetailed ? formatMessage(message) : formatBriefly(message));
@@ -59,8 +61,15 @@ export function explain(
   // A run can fail for many reasons, so there a hint is only a guess. It is for checks that give nothing better.
   const needsHint = marks.length === 0 && (run === undefined || requirement === undefined);
   const hint = failure.hint ?? (isWhatCheckTests(failure) ? check?.hint : undefined);
+  const gravity = failure.isWithoutPart
+    ? " This run doesn't use the optional part."
+    : failure.isDangerous && limit === undefined
+      ? ' This step is dangerous: in another run, it may break a safety guarantee.'
+      : '';
   return {
-    sentence: plainText(isLong ? `${capitalized(failure.message)}:` : sentenceOf(failure, check?.title)),
+    sentence: plainText(
+      isLong ? `${capitalized(failure.message)}:` : sentenceOf(failure, check?.title) + gravity,
+    ),
     ...(isLong && { values: fromDifference(plainText(expected ?? ''), plainText(received)) }),
     steps,
     calls: run?.trace === undefined ? counterexample.map(plainText) : [],

@@ -1,4 +1,4 @@
-import { gravestChecks, isUnfinished } from '../../judging/points/limit.ts';
+import { gravestChecks, isUnfinished, isUnsafe } from '../../judging/points/limit.ts';
 import { failuresInOrder } from '../../judging/points/next-failure.ts';
 import { causesOf } from '../../judging/result/same-cause.ts';
 import { nameOfWrongStep } from '../../judging/result/saved-failures.ts';
@@ -34,7 +34,12 @@ export function findingsOf(result: Result, next: string | undefined): readonly F
     .filter(({ check }) => verdicts.get(check) === 'pass')
     .map(
       ({ requirement, points, check: id, failure }): Finding => ({
-        ...{ name: nameOfWrongStep(requirement), failure, cost: `−${points}`, checks: [] },
+        ...{
+          name: nameOfWrongStep(requirement),
+          failure,
+          cost: points === 0 ? '' : `−${points}`,
+          checks: [],
+        },
         check: { id, title: '', hint: '', output: '' },
         isWrongStep: true,
       }),
@@ -50,10 +55,15 @@ export function findingsOf(result: Result, next: string | undefined): readonly F
   );
 }
 
-/** The failures of unscored runs, without checks that failed anyway. */
-export function newFailures({ extra, checks }: Result): NonNullable<Result['extra']>['failures'] {
-  const failed = new Set(checks.filter(({ verdict }) => verdict === 'fail').map(({ id }) => id));
-  return extra?.failures.filter(({ id }) => !failed.has(id)) ?? [];
+/** The failures of unscored runs, without checks that failed as badly anyway. */
+export function newFailures({
+  extra,
+  checks,
+}: Pick<Result, 'extra' | 'checks'>): NonNullable<Result['extra']>['failures'] {
+  return (extra?.failures ?? []).filter(({ id, failure }) => {
+    const scored = checks.find((check) => check.id === id && check.verdict === 'fail');
+    return scored === undefined || (isUnsafe({ ...scored, failure }) && !isUnsafe(scored));
+  });
 }
 
 export function lost(checks: readonly CheckResult[]): string {

@@ -123,7 +123,7 @@ function blocksOf(result: Result, options: ResultOptions, layout: Layout): reado
   const names = [
     ...namesLine(
       explained.length > 0 ? 'Also' : 'Failed',
-      findings.slice(explained.length).map(nameWithCost),
+      findings.slice(explained.length).map((finding) => nameWithCost(finding, result)),
       options,
       verbose || isReport ? '' : '· details: --verbose',
     ),
@@ -186,8 +186,9 @@ function explainedCount(result: Result, { verbose, isReport }: ResultOptions): n
   return nextFailure(result) !== undefined || hasOnlyUnscored ? 1 : 0;
 }
 
-function nameWithCost({ name, cost }: Finding): string {
-  return cost === '' ? name : `${name} (${cost})`;
+function nameWithCost({ name, cost, failure }: Finding, { limit }: Result): string {
+  const notes = [cost, failure?.isDangerous && limit === undefined ? 'dangerous' : ''].filter(Boolean);
+  return notes.length === 0 ? name : `${name} (${notes.join(', ')})`;
 }
 
 /** One line with as many names as fit. */

@@ -5,6 +5,7 @@ import { markText } from '../../course/policy/pass-mark.ts';
 import { isUnwritten, unlimitedHarm } from '../../judging/points/limit.ts';
 import type { Deduction, Result } from '../../judging/result/schema.ts';
 import { counted, plainText } from '../../plain-text.ts';
+import { newFailures } from './findings.ts';
 
 type Score = Pick<
   Result,
@@ -45,11 +46,9 @@ export function formatForfeit({ title, forfeited }: Result['parts'][number]): st
     : sentence(`The part "${title}" earns no points until this is fixed: ${plainText(forfeited.text)}`);
 }
 
-export function formatDeduction({ requirement, points }: Deduction): string {
-  const cost =
-    points === 0
-      ? 'nothing more: another failure has the same cause'
-      : `${counted(points, 'point')} in total`;
+export function formatDeduction({ requirement, points, failure }: Deduction): string {
+  const nothing = failure === undefined ? 'nothing more: another failure has the same cause' : 'no points';
+  const cost = points === 0 ? nothing : `${counted(points, 'point')} in total`;
   return `Requirement ${plainText(requirement)} costs ${cost}.`;
 }
 
@@ -63,8 +62,6 @@ export function formatReview({ limit, parts = [], checks = [] }: Score): string 
 /** What runs that don't count found out about guarantees. */
 export function formatSearches({ extra, checks }: Pick<Result, 'extra' | 'checks'>): string[] {
   const { searched = [], failures = [], unfinished = 0 } = extra ?? {};
-  const isPassed = (id: string): boolean =>
-    checks.some((check) => check.id === id && check.verdict === 'pass');
   const again = searched.find((id) => failures.some((one) => one.id === id));
   const passes =
     searched.length === 1
@@ -77,11 +74,11 @@ export function formatSearches({ extra, checks }: Pick<Result, 'extra' | 'checks
         ? `The ${passes}, but a longer search may be unfinished.`
         : `Probably fixed: the ${passes}, and a longer search found nothing.`;
   const notes = searched.length === 0 ? [] : [note];
-  const isBroken = failures.some(({ id, failure }) => failure.guarantee !== undefined && isPassed(id));
+  const isBroken = newFailures({ extra, checks }).some(({ failure }) => failure.guarantee !== undefined);
   return isBroken
     ? [
         ...notes,
-        'A guarantee broke in an extra run that is not scored. In grading, a secret seed may find it too. Staff will review unsafe code that passes.',
+        'A guarantee broke in a run that is not scored. Grading searches longer than --check, and staff review unsafe code that passes.',
       ]
     : notes;
 }

@@ -171,7 +171,9 @@ function chargeWrongSteps(
   for (const { check, failure } of seen) {
     const { requirement } = failure;
     const points = left.get(check.id) ?? check.points;
-    if (requirement === undefined || paid.has(requirement) || points === 0) continue;
+    // Students hear of a dangerous step even if its check has no points to lose.
+    if (requirement === undefined || paid.has(requirement) || (points === 0 && !failure.isDangerous))
+      continue;
     const charge = charges.get(requirement) ?? {
       requirement,
       points: 0,

@@ -1,4 +1,5 @@
 /** Which failures limit the score to the pass mark, or cost a whole part. */
+import type { Outcome } from 'harness/runtime';
 import type { ExpectedCheck, Lab } from '../../course/catalogue.ts';
 import { formatFailure } from '../result/failure-text.ts';
 import type { CheckFailure, CheckResult, Reason, Result } from '../result/schema.ts';
@@ -36,6 +37,52 @@ export function blamedPart({
   failure?: Pick<CheckFailure, 'guarantee'> | undefined;
 }): string | undefined {
   return failure?.guarantee?.part;
+}
+
+/** Whether a failure counts as one of a required part: a check of an optional part may show harm in a run without it. */
+export function isAboutRequiredPart(check: Pick<CheckResult, 'part' | 'failure'>, { parts }: Parts): boolean {
+  return (
+    check.failure?.isWithoutPart === true ||
+    !parts.some(({ id, isOptional }) => id === check.part && isOptional)
+  );
+}
+
+/** Whether this outcome of the check costs its whole part, or limits the score. */
+export function isGrave({ id, isBasic }: ExpectedCheck, outcome: Outcome): boolean {
+  return (
+    outcome.id === id &&
+    outcome.verdict === 'fail' &&
+    blamedPart(outcome) === undefined &&
+    (isBasic === true || isUnsafe(outcome))
+  );
+}
+
+/** Whether this outcome of the check limits the score, if it had the public seed. */
+export function isLimiting(lab: Pick<Lab, 'manifest'>, check: ExpectedCheck, outcome: Outcome): boolean {
+  const isRequired = canLimit(lab, check) || (!check.hidden && outcome.failure?.isWithoutPart === true);
+  return isRequired && isGrave(check, outcome);
+}
+
+/** Whether the first wrong step of a run can lead to harm, although this run shows none. */
+export function isDangerous(
+  { manifest }: Pick<Lab, 'manifest'>,
+  { guarantee, run }: Pick<CheckFailure, 'guarantee'> & WithWrongStep,
+): boolean {
+  const explains = run?.firstViolation?.explains ?? [];
+  return (
+    guarantee?.kind !== 'safety' &&
+    manifest.guarantees?.some(({ id, kind }) => kind === 'safety' && explains.includes(id)) === true
+  );
+}
+
+interface Parts {
+  readonly parts: readonly { readonly id: string; readonly isOptional?: boolean | undefined }[];
+}
+
+interface WithWrongStep {
+  readonly run?:
+    | { readonly firstViolation?: { readonly explains?: readonly string[] | undefined } | undefined }
+    | undefined;
 }
 
 /** Whether a check failed because its code is still to be written or doesn't compile. It has no run to show. */
@@ -108,6 +155,18 @@ export function unlimitedHarm(result: Pick<Result, 'limit' | 'parts' | 'checks'>
 /** The checks that broke a safety guarantee in a run that students can't see. */
 export function secretViolations({ checks, seed }: Pick<Result, 'checks' | 'seed'>): CheckResult[] {
   return checks.filter((check) => isUnsafe(check) && !isPublicFailure(check, seed));
+}
+
+/** The checks in which the longer search of official grading found harm, each with that failure. */
+export function harmOfSearch({
+  checks,
+  extra,
+  grading,
+}: Pick<Result, 'checks' | 'extra' | 'grading'>): CheckResult[] {
+  return (grading && extra ? extra.failures : []).flatMap(({ id, failure }): CheckResult[] => {
+    const check = checks.find((one) => one.id === id);
+    return check === undefined ? [] : [{ ...check, verdict: 'fail', output: '', failure }];
+  });
 }
 
 /** All checks share the resources of the jail, so this failure comes from no run, and `--check` can't show it. */

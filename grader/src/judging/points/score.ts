@@ -4,7 +4,14 @@ import { highestFailing, type PassMark, passes } from '../../course/policy/pass-
 import type { ReportedOutcome } from '../result/judging-records.ts';
 import type { CheckFailure, CheckResult, Reason, Result } from '../result/schema.ts';
 import { type ChargedCheck, type Deducted, deduct } from './deductions.ts';
-import { blamedPart, isUnwritten, reasonToForfeit, reasonToLimit } from './limit.ts';
+import {
+  blamedPart,
+  isAboutRequiredPart,
+  isDangerous,
+  isUnwritten,
+  reasonToForfeit,
+  reasonToLimit,
+} from './limit.ts';
 import { positionOf } from './next-failure.ts';
 
 export type Score = Pick<
@@ -142,7 +149,7 @@ function weigh(checks: readonly ChargedCheck[], seed: number, lab: Pick<Lab, 'ma
   const excused = checks.filter((check) => forfeits.has(blamedPart(check) ?? ''));
   const limit = reasonToLimit(
     checks
-      .filter(({ isOptional }) => !isOptional)
+      .filter((check) => isAboutRequiredPart(check, lab.manifest))
       .sort((a, b) => positionOf(a, lab.manifest) - positionOf(b, lab.manifest)),
     seed,
   );
@@ -165,7 +172,7 @@ function withOutcome(
   check: ChargedCheck,
   outcome: ReportedOutcome | undefined,
   times: number,
-  lab: Pick<Lab, 'requirements'>,
+  lab: Pick<Lab, 'manifest' | 'requirements'>,
 ): ChargedCheck {
   if (times !== 1 || outcome === undefined) {
     const reason =
@@ -173,6 +180,10 @@ function withOutcome(
     return { ...check, verdict: 'inconclusive', cause: 'not-run', reason };
   }
   const { verdict, runs, ms, output, failure, wrongSteps = [], cause, reason, note } = outcome;
+  const rated = (one: CheckFailure, requires: readonly string[]): CheckFailure => ({
+    ...withRequirements(one, requires, lab),
+    ...(isDangerous(lab, one) && { isDangerous: true }),
+  });
   return {
     ...check,
     earned: verdict === 'pass' ? check.points : 0,
@@ -181,8 +192,8 @@ function withOutcome(
     ...budgetsOf(outcome),
     ms,
     output,
-    wrongSteps: wrongSteps.map((step) => withRequirements(step, [], lab)),
-    ...(failure === undefined ? {} : { failure: withRequirements(failure, check.requires, lab) }),
+    wrongSteps: wrongSteps.map((step) => rated(step, [])),
+    ...(failure === undefined ? {} : { failure: rated(failure, check.requires) }),
     ...(cause === undefined ? {} : { cause }),
     ...(reason === undefined ? {} : { reason }),
     ...(note === undefined ? {} : { note }),

@@ -36,7 +36,7 @@ export const RESULT = {
   checks: 'part',
   flags: 'part',
   lateness: 'yes',
-  // Official results have none.
+  // The longer search uses secret seeds and hidden checks.
   extra: 'no',
   grading: 'part',
   // Hidden checks start judge processes too.
@@ -52,6 +52,7 @@ export const GRADING = {
   timeSource: 'yes',
   sandbox: 'yes',
   seeds: 'part',
+  searchFactor: 'no',
   hashes: 'part',
   // Students have their code.
   code: 'no',
@@ -111,6 +112,8 @@ export const SECRET_FAILURE = {
   message: 'part',
   property: 'no',
   guarantee: 'no',
+  isWithoutPart: 'no',
+  isDangerous: 'no',
   requirement: 'no',
   cause: 'no',
   expected: 'no',

@@ -17,6 +17,8 @@ export const JudgingRequest = z.object({
   seeds: z.array(z.int()).min(1),
   /** Other seeds for single checks, by id. */
   seedsOf: z.record(z.string(), z.array(z.int()).min(1)).optional(),
+  /** Instead of the usual runs, search for harm until the checks have made so many times as many. */
+  searchFactor: z.int().min(2).optional(),
   /** Multiplies all timeouts. 1: a check that times out is inconclusive. More: it runs again, and nothing else runs on the machine. */
   patience: z.int().min(1),
   /** Judge processes side by side. */

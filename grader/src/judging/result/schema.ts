@@ -77,6 +77,10 @@ export const CheckFailure = z.object({
   property: z.string().optional(),
   /** The guarantee of the lab that this run broke. `text` says what happened. */
   guarantee: BrokenGuarantee.optional(),
+  /** The check belongs to an optional part, but this run didn't use it. So the harm counts as in a required part. */
+  isWithoutPart: z.literal(true).optional(),
+  /** This run broke no safety guarantee, but its first wrong step can lead to that. */
+  isDangerous: z.literal(true).optional(),
   /** The requirement that was broken, if the check or the first wrong step names one. */
   requirement: z.string().optional(),
   cause: StopCause.optional(),
@@ -121,6 +125,8 @@ export const CheckFailure = z.object({
           node: z.int(),
           rule: z.string(),
           text: z.string(),
+          /** The ids of the guarantees that it can lead to break. */
+          explains: z.array(z.string()).readonly().optional(),
           /** Where the code requested the wrong effect, with its callers; or the handler that broke the rule. */
           places: z.array(Place),
         })
@@ -211,6 +217,8 @@ const Grading = z.object({
   sandbox: z.enum(['bubblewrap', 'none']),
   /** All seeds of the random checks. Only staff may see the secret ones. */
   seeds: z.array(z.int()).min(1),
+  /** The random checks have made so many times their usual runs. Harm in the further ones is in `extra`. Absent if there is nothing to search for. */
+  searchFactor: z.int().positive().optional(),
   hashes: z.object({
     /** SHA-256 of the student's files. */
     files: Digest,
@@ -313,7 +321,7 @@ export const Result = z.object({
       rule: LateRule.optional(),
     })
     .optional(),
-  /** Runs of property-based checks that don't affect the score: with new seeds of --runs, and of saved failures. */
+  /** Runs of property-based checks that don't affect the score: with new seeds of --runs, of saved failures, and of the longer search in official grading. */
   extra: z
     .object({
       seeds: z.int(),

@@ -1,36 +1,26 @@
-import { existsSync, statSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join, resolve } from 'node:path';
 import { hasSockets, type Lab, labNumbers } from '../../course/catalogue.ts';
-import { manualPage } from '../../course/command-line.ts';
 import { gradingLabs } from '../../course/parse-labs.ts';
 import { type Course, hasDates } from '../../course/policy/course.ts';
 import { passTermsOf } from '../../course/policy/pass-mark.ts';
-import { readTableFile, requireTable, tableFiles, type ValidationErrors } from '../../files/csv.ts';
+import { requireTable } from '../../files/csv.ts';
 import { makeFolder } from '../../files/write.ts';
-import { kindOf } from '../../jail/kind.ts';
 import { withSandbox } from '../../jail/open.ts';
 import { checkPermissions } from '../../jail/permissions.ts';
 import type { Sandbox } from '../../jail/sandbox.ts';
 import { Result } from '../../judging/result/schema.ts';
-import { plainText } from '../../plain-text.ts';
-import { readFolder } from '../../submissions/read-folder.ts';
-import { type ReadSubmission, readRepository } from '../../submissions/read-repository.ts';
-import { UnavailableSubmission, UnreadableSubmission, unreadable } from '../../submissions/selection.ts';
+import { UnavailableSubmission, UnreadableSubmission } from '../../submissions/selection.ts';
 import { UsageError } from '../../usage-error.ts';
 import { findStudent, openBook } from '../gradebook/book/book.ts';
 import { rowsThatCount } from '../gradebook/book/pending.ts';
 import { privateFolderAt } from '../gradebook/folder/location.ts';
 import { loadResult, readResultFile, withoutTraces } from '../gradebook/results/result-file.ts';
 import { parseLabId } from '../gradebook/tables/rows.ts';
-import {
-  folderName,
-  mostTrusted,
-  readSubmissions,
-  type SubmissionRow,
-} from '../gradebook/tables/submissions.ts';
-import { groupBy } from '../lookup.ts';
+import { folderName, type SubmissionRow } from '../gradebook/tables/submissions.ts';
 import { sameName } from '../names.ts';
+import { oncePerCommit, readRow, readRows, resultKey, shardOf } from './batch-rows.ts';
+import { type Batch, rowsToSearch, searchRows } from './batch-search.ts';
 import { Cache } from './cache.ts';
 import { type Alone, gradeLab } from './grade.ts';
 import { type Provenance, reusedResult, type Terms } from './official-result.ts';
@@ -62,7 +52,7 @@ interface BatchOptions {
 }
 
 /**
- * `npm run grade -- batch`: grades all rows of submissions.csv in parallel. Each result is written at once,
+ * `npm run grade -- batch`: grades all rows of submissions.csv in parallel, and then searches those that count. Each result is written at once,
  * so that an interrupted run can continue. Returns exit code 0 if every row has a final result, 2 if a lab
  * is broken or missing, otherwise 1.
  */
@@ -76,14 +66,11 @@ async function gradeRows(course: Course, chosen: readonly Lab[], options: BatchO
   const submitted = readRows(folder, course);
   const isWanted = options.student === undefined ? () => true : isWorkOf(folder, course, options.student);
   const pushes = submitted.filter((row) => labs.has(row.lab) && isWanted(row));
-  const all = oncePerCommit(pushes);
+  const all = shardOf(oncePerCommit(pushes), options.shard);
   const sources = rowsToGradeFirst(folder, course, options);
   const counting = new Set(pushes.filter(({ source }) => sources.has(source)).map(resultKey));
-  const rows = shardOf(
-    options.counted ? all.filter((row) => counting.has(resultKey(row))) : all,
-    options.shard,
-  );
-  const seeds = seedsFor(folder, [...new Set(rows.map((row) => row.lab))], options);
+  const rows = options.counted ? all.filter((row) => counting.has(resultKey(row))) : all;
+  const seeds = seedsFor(folder, [...new Set(all.map((row) => row.lab))], options);
   const store = options.out === undefined ? ResultStore.ofTerm(folder) : ResultStore.at(options.out, folder);
   const out = resolve(store.folder);
   store.change(() => makeFolder(out));
@@ -95,19 +82,30 @@ async function gradeRows(course: Course, chosen: readonly Lab[], options: BatchO
     ...passTermsOf(course, lab.manifest.id),
     safetyLimit: course.safetyLimit,
     suggestEdits: course.suggestEdits,
+    isSearched: true,
     unofficial: [],
   });
   const cache = new Cache(out);
-  const pseudonymOf = options.pseudonyms ? store.change(() => pseudonyms(folder, rows, out)) : undefined;
+  const pseudonymOf = options.pseudonyms ? store.change(() => pseudonyms(folder, all, out)) : undefined;
   const nameOf = ({ owner }: SubmissionRow) => pseudonymOf?.(owner) ?? owner;
   const progress = new BatchProgress(rows.length, options.pseudonyms, nameOf, readGroups(folder));
+  // Checks with sockets mostly wait, so one more keeps all cores busy.
+  const jobs = options.jobs ?? availableParallelism() + 1;
+  const labOf = (row: SubmissionRow): Lab => labs.get(row.lab) as Lab;
+  const context: Batch = { folder, course, store, cache, slots: new Slots(jobs), progress, labOf, termsOf };
+  const inSandbox = (
+    some: readonly SubmissionRow[],
+    work: (sandbox: Sandbox) => Promise<void>,
+  ): Promise<void> => {
+    if (options.sandbox !== 'none')
+      checkPermissions(some.map(({ repository }) => resolve(folder, repository)));
+    return withSandbox(options.sandbox, work, some.map(labOf).some(hasSockets));
+  };
 
   // Rows with a valid result don't need the jail.
   const left: SubmissionRow[] = [];
   for (const row of rows) {
-    const lab = labs.get(row.lab);
-    if (lab === undefined) continue;
-    const old = cache.ofCommit(lab, row.owner, row.commit, termsOf(lab));
+    const old = cache.ofCommit(labOf(row), row.owner, row.commit, termsOf(labOf(row)));
     if (old === undefined) left.push(row);
     else {
       updateTime(store, old, row);
@@ -115,41 +113,13 @@ async function gradeRows(course: Course, chosen: readonly Lab[], options: BatchO
     }
   }
   left.sort((a, b) => Number(counting.has(resultKey(b))) - Number(counting.has(resultKey(a))));
-  if (left.length > 0) {
-    if (options.sandbox !== 'none')
-      checkPermissions(left.map(({ repository }) => resolve(folder, repository)));
-    // Checks with sockets mostly wait, so one more keeps all cores busy.
-    const jobs = options.jobs ?? availableParallelism() + 1;
-    progress.begins(left.length, jobs);
-    const slots = new Slots(jobs);
-    const underWay = new Map<string, Promise<unknown>>();
-    await withSandbox(
-      options.sandbox,
-      (sandbox) =>
-        Promise.all(
-          left.map((row) =>
-            slots.run(async () => {
-              const begun = performance.now();
-              const ms = () => performance.now() - begun;
-              const lab = labs.get(row.lab);
-              if (lab === undefined) return;
-              try {
-                progress.ended({
-                  row,
-                  ...(await gradeRow(sandbox, folder, row, lab, termsOf(lab), cache, slots, underWay, store)),
-                  ms: ms(),
-                });
-              } catch (error) {
-                // An error affects only its own row.
-                const text = error instanceof Error ? error.message : String(error);
-                progress.ended({ row, how: 'failed', error: text, ms: ms() });
-              }
-            }),
-          ),
-        ),
-      chosen.some((lab) => hasSockets(lab) && left.some((row) => row.lab === lab.manifest.id)),
-    );
-  }
+  if (left.length > 0)
+    await inSandbox(left, (sandbox) => {
+      progress.begins(left.length, jobs);
+      return gradeEach(sandbox, context, left);
+    });
+  const passing = rowsToSearch(context, all);
+  if (passing.length > 0) await inSandbox(passing, (sandbox) => searchRows(sandbox, context, passing));
   const code = progress.close();
   for (const line of describeChanges(store, pseudonymOf)) console.log(line);
   const lost = new Set(options.labs === undefined ? submitted.map((row) => row.lab) : []);
@@ -161,7 +131,6 @@ async function gradeRows(course: Course, chosen: readonly Lab[], options: BatchO
   return lost.size > 0 ? 2 : code;
 }
 
-/** The ungraded rows that count. Without `counted`, grading doesn't need a roster or dates, so there may be none. */
 /** Whether a row has the work of a student or group, under any of their names. */
 function isWorkOf(folder: string, course: Course, name: string): (row: SubmissionRow) => boolean {
   if (!hasDates(course)) throw new UsageError('--student requires a course with deadlines.');
@@ -175,6 +144,7 @@ function isWorkOf(folder: string, course: Course, name: string): (row: Submissio
   return ({ source }) => sources.has(source);
 }
 
+/** The ungraded rows that count. Without `counted`, grading doesn't need a roster or dates, so there may be none. */
 function rowsToGradeFirst(folder: string, course: Course, { counted }: BatchOptions): ReadonlySet<string> {
   try {
     if (hasDates(course)) return rowsThatCount(folder, course);
@@ -184,21 +154,33 @@ function rowsToGradeFirst(folder: string, course: Course, { counted }: BatchOpti
   return new Set();
 }
 
+async function gradeEach(sandbox: Sandbox, context: Batch, rows: readonly SubmissionRow[]): Promise<void> {
+  const underWay = new Map<string, Promise<unknown>>();
+  await Promise.all(
+    rows.map((row) =>
+      context.slots.run(async () => {
+        const begun = performance.now();
+        // An error affects only its own row.
+        const ended = await gradeRow(sandbox, context, row, underWay).catch((error: unknown) => ({
+          how: 'failed' as const,
+          error: error instanceof Error ? error.message : String(error),
+        }));
+        context.progress.ended({ row, ...ended, ms: performance.now() - begun });
+      }),
+    ),
+  );
+}
+
 async function gradeRow(
   sandbox: Sandbox,
-  folder: string,
+  { folder, store, cache, slots, labOf, termsOf }: Batch,
   row: SubmissionRow,
-  lab: Lab,
-  terms: Terms,
-  cache: Cache,
-  slots: Slots,
   /** Submissions in progress, by lab and file hash. Other rows with the same files wait for the result. */
   underWay: Map<string, Promise<unknown>>,
-  store: ResultStore,
 ): Promise<Pick<Ended, 'result' | 'how' | 'error'>> {
-  const path = resolve(folder, row.repository);
-  const read = await readRow(sandbox, path, row, lab);
-  const overlay = read.labs.get(lab.manifest.id) ?? new UnavailableSubmission('The submission was not read.');
+  const lab = labOf(row);
+  const terms = termsOf(lab);
+  const overlay = await readRow(sandbox, folder, row, lab);
   if (overlay instanceof UnavailableSubmission) return { how: 'failed', error: overlay.message };
   const provenance = provenanceOf(folder, row);
   const write = (result: Result, how: Ended['how']) => {
@@ -232,30 +214,6 @@ async function gradeRow(
   }
 }
 
-async function readRow(
-  sandbox: Sandbox,
-  path: string,
-  row: SubmissionRow,
-  lab: Lab,
-): Promise<ReadSubmission> {
-  try {
-    if (statSync(path, { throwIfNoEntry: false }) === undefined) {
-      throw new UnavailableSubmission(`Repository, bundle or folder not found: ${plainText(row.repository)}`);
-    }
-    if (kindOf(path) === 'folder') {
-      // The folder may contain a different commit now.
-      if (row.commit !== '')
-        throw new UnavailableSubmission(
-          `${plainText(row.repository)} is a plain folder, which has no commits. Enter its repository, or leave the commit empty.`,
-        );
-      return readFolder(path, [lab]);
-    }
-    return await readRepository(sandbox, path, row.commit, [lab]);
-  } catch (error) {
-    return { labs: new Map([[lab.manifest.id, unreadable(error)]]) };
-  }
-}
-
 function provenanceOf(folder: string, row: SubmissionRow): Provenance {
   return {
     owner: row.owner,
@@ -286,55 +244,6 @@ function readGroups(folder: string): (row: SubmissionRow) => string {
     ]),
   );
   return ({ lab, owner }) => groups.get(`${lab} ${owner.toLowerCase()}`) ?? owner.toLowerCase();
-}
-
-/** Reads submissions.csv. Throws a `UsageError` that lists all invalid rows. */
-function readRows(folder: string, course: Course): readonly SubmissionRow[] {
-  const path = join(folder, 'submissions.csv');
-  if (tableFiles(path).length === 0) {
-    throw new UsageError(
-      `${path} does not exist. Create it with \`npm run collect\`, or as described in ${manualPage('for-teachers/private-folder.md')}.`,
-    );
-  }
-  const errors: ValidationErrors = [];
-  const table = readTableFile(path, errors);
-  const rows = readSubmissions(table, { course, students: new Map() }, errors);
-  for (const { commit, repository, source } of rows) {
-    if (repository === '') errors.push(`${source}: "repository" is missing`);
-    // A branch can point to another commit tomorrow.
-    else if (commit === '' && isGit(resolve(folder, repository))) {
-      errors.push(`${source}: enter the full id of the submitted commit in ${plainText(repository)}`);
-    }
-    if (commit !== '' && !/^([0-9a-f]{40}|[0-9a-f]{64})$/.test(commit)) {
-      errors.push(`${source}: "${plainText(commit)}" is not a full commit id of 40 or 64 hexadecimal digits`);
-    }
-  }
-  if (errors.length === 0) return rows;
-  const more = errors.length > 20 ? `\n… and ${errors.length - 20} more` : '';
-  throw new UsageError(`${errors.slice(0, 20).join('\n')}${more}\nNothing was graded.`);
-}
-
-function isGit(path: string): boolean {
-  return existsSync(path) && kindOf(path) === 'git';
-}
-
-/** A commit can have several rows with different times. Keeps the row whose time the grade book uses. */
-function oncePerCommit(rows: readonly SubmissionRow[]): readonly SubmissionRow[] {
-  return [...groupBy(rows, resultKey).values()].flatMap((ones) => mostTrusted(ones) ?? []);
-}
-
-/** Equal for rows that share a result. */
-function resultKey({ lab, owner, commit, repository }: SubmissionRow): string {
-  return `${lab} ${owner.toLowerCase()} ${commit || `folder ${folderName(repository)}`}`;
-}
-
-function shardOf(rows: readonly SubmissionRow[], shard: string | undefined): readonly SubmissionRow[] {
-  if (shard === undefined) return rows;
-  const [, at, of] = /^(\d{1,4})\/(\d{1,4})$/.exec(shard) ?? [];
-  const [index, count] = [Number(at), Number(of)];
-  if (!(index >= 1 && index <= count))
-    throw new UsageError(`--shard requires a part such as 2/5, not "${plainText(shard)}".`);
-  return rows.filter((_, i) => i % count === index - 1);
 }
 
 /** Shards run on different machines, which would draw different seeds. So the seeds must already exist. */

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import type { Lab } from '../../course/catalogue.ts';
 import { isFinal } from '../../judging/result/final.ts';
 import type { Result } from '../../judging/result/schema.ts';
-import { hasOtherRules, majorVersion } from '../gradebook/results/conditions.ts';
+import { hasOtherRules, majorVersion, searchedSoFar } from '../gradebook/results/conditions.ts';
 import { findOriginal } from '../gradebook/results/originals.ts';
 import { loadResult, type ResultFile, resultFilesIn } from '../gradebook/results/result-file.ts';
 import type { Terms } from './official-result.ts';
@@ -31,15 +31,21 @@ export class Cache {
     return stands(file.result, lab, owner, terms) && hasTraces(path, file) ? file.result : undefined;
   }
 
-  /** A valid result for the same files, from any commit of any owner. The same files always get the same result. */
+  /** Whether grading the same files again would give this result. */
+  isValid(result: Result, lab: Lab, terms: Terms): boolean {
+    return stands(result, lab, result.grading?.owner ?? '', terms);
+  }
+
+  /** The valid result for the same files with the longest search, from any commit of any owner. The same files always get the same result. */
   ofFiles(lab: Lab, files: string, terms: Terms): Result | undefined {
-    for (const path of this.#byFiles(lab.manifest.id).get(files) ?? []) {
-      const file = readExisting(path);
-      if (file?.result.grading?.hashes.files !== files) continue;
-      if (stands(file.result, lab, file.result.grading.owner, terms) && hasTraces(path, file))
-        return loadResult(path, file);
-    }
-    return undefined;
+    const [best] = (this.#byFiles(lab.manifest.id).get(files) ?? [])
+      .flatMap((path) => {
+        const file = readExisting(path);
+        const isSame = file?.result.grading?.hashes.files === files && this.isValid(file.result, lab, terms);
+        return isSame && hasTraces(path, file) ? [{ path, file }] : [];
+      })
+      .sort((a, b) => searchedSoFar(b.file.result) - searchedSoFar(a.file.result));
+    return best && loadResult(best.path, best.file);
   }
 
   /** Adds a result that was written to `path`. */

@@ -5,3 +5,4 @@
 export { readFolder } from '../../submissions/read-folder.ts';
 export { readRepository } from '../../submissions/read-repository.ts';
 export { gradeLab } from './grade.ts';
+export { searchForHarm } from './search.ts';

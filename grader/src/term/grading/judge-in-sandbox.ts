@@ -27,6 +27,8 @@ interface JailedChecks {
   readonly seeds: readonly number[];
   /** Seeds for single checks, by id. */
   readonly seedsOf?: Readonly<Record<string, readonly number[]>>;
+  /** Search for harm instead, with so many times the runs. */
+  readonly searchFactor?: number;
   /** Multiplies all timeouts. */
   readonly patience: number;
   /** The number of parallel judge processes. */
@@ -41,6 +43,8 @@ const WALL_MS = 600_000;
 const SILENCE_MS = 120_000;
 /** The reference solutions need at most 16 s, and 1.5 GB. */
 const MAX_USAGE = { cpuMs: 320_000, bytes: 4_000_000_000 };
+/** A longer search gets the usual time once for so many rounds of runs. */
+const ROUNDS_IN_USAGE = 5;
 /** In characters. */
 const MAX_REASON_LENGTH = 300;
 
@@ -49,7 +53,7 @@ export async function judgeInSandbox(
   sandbox: Sandbox,
   lab: JudgedLab,
   files: readonly SourceFile[],
-  { checks, seeds, seedsOf, patience, workers, safetyLimit, suggestEdits }: JailedChecks,
+  { checks, seeds, seedsOf, searchFactor, patience, workers, safetyLimit, suggestEdits }: JailedChecks,
   onOutcome: (outcome: ReportedOutcome) => void = () => {},
 ): Promise<JudgeReport> {
   const ids = checks.map((check) => check.id);
@@ -68,6 +72,7 @@ export async function judgeInSandbox(
     files,
     seeds,
     seedsOf,
+    searchFactor,
     patience,
     workers,
     safetyLimit,
@@ -75,13 +80,14 @@ export async function judgeInSandbox(
     launcher: sandbox.launcher,
     heapMiB: sandbox.heapMiB,
   });
+  const scale = Math.ceil((searchFactor ?? 1) / ROUNDS_IN_USAGE);
   const run = await sandbox.run(
     { program: 'judging', limits: JUDGING_LIMITS },
     {
       input,
-      wallMs: WALL_MS * patience,
+      wallMs: WALL_MS * patience * scale,
       silenceMs: SILENCE_MS * patience,
-      maxUsage: MAX_USAGE,
+      maxUsage: { ...MAX_USAGE, cpuMs: MAX_USAGE.cpuMs * scale },
       onRecord: (said) => {
         const record = JudgingRecord.safeParse(said).data;
         if (record?.type === 'suspected' && complete) {
@@ -124,7 +130,7 @@ export async function judgeInSandbox(
     ...(problems.length > 0 && { problems }),
   });
   if (complete) return report();
-  const cut = unexamined ?? cutBy(run, examined, patience);
+  const cut = unexamined ?? cutBy(run, examined, patience, scale);
   const isExhausted = run.ending === 'cpu' || run.ending === 'memory';
   // With several workers, another check may be the cause: they run again one by one.
   if (isExhausted && workers === 1) for (const id of running) outcomes.set(id, failed(id, cut));
@@ -143,17 +149,18 @@ function cutBy(
   { ending, exit, stderr }: Awaited<ReturnType<Sandbox['run']>>,
   examined: boolean,
   patience: number,
+  scale: number,
 ): string {
   const when = examined ? 'while running the checks' : 'while checking structure and types';
   switch (ending) {
     case 'silent':
       return `stopped ${when}: no progress for ${(SILENCE_MS * patience) / 1000} s`;
     case 'too-long':
-      return `stopped ${when}: it took longer than ${(WALL_MS * patience) / 1000} s`;
+      return `stopped ${when}: it took longer than ${(WALL_MS * patience * scale) / 1000} s`;
     case 'flood':
       return `stopped ${when}: too much output`;
     case 'cpu':
-      return `stopped ${when}: it used more than ${MAX_USAGE.cpuMs / 1000} s of processor time, 20 times as much as the slowest reference solution`;
+      return `stopped ${when}: it used more than ${(MAX_USAGE.cpuMs * scale) / 1000} s of processor time, many times as much as the slowest reference solution`;
     case 'memory':
       return `stopped ${when}: it used more than ${MAX_USAGE.bytes / 1e9} GB of memory`;
     case 'stopped':

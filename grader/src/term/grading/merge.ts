@@ -6,7 +6,12 @@ import { type Result, StoredResult } from '../../judging/result/schema.ts';
 import { counted } from '../../plain-text.ts';
 import { UsageError } from '../../usage-error.ts';
 import { privateFolderAt } from '../gradebook/folder/location.ts';
-import { type Conditions, conditionsOf, differences } from '../gradebook/results/conditions.ts';
+import {
+  type Conditions,
+  conditionsOf,
+  differences,
+  searchedSoFar,
+} from '../gradebook/results/conditions.ts';
 import { keepOriginal, originalsOf, readOriginal, unpack } from '../gradebook/results/originals.ts';
 import {
   type ResultFile,
@@ -126,7 +131,8 @@ function betterOf(first: Found, later: Found): Found {
       `${first.path} and ${later.path} are different results of the same submission. Nothing was merged. Grade it again.`,
     );
   }
-  return bestOf(first, later);
+  const hasLongerSearch = isFinal(first.result) && searchedSoFar(first.result) > searchedSoFar(later.result);
+  return hasLongerSearch ? first : bestOf(first, later);
 }
 
 function isOfOtherFiles({ grading: a }: Result, { grading: b }: Result): boolean {

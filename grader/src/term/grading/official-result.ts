@@ -32,6 +32,8 @@ export interface Terms extends PassTerms {
   readonly toolHash: string;
   readonly safetyLimit?: boolean | undefined;
   readonly suggestEdits?: boolean | undefined;
+  /** Whether a result that counts gets the longer search. Gradescope has no one to review what it finds. */
+  readonly isSearched?: boolean;
   /** Additional reasons why results are unofficial. */
   readonly unofficial: readonly string[];
 }
@@ -86,6 +88,8 @@ export function officialResult(
       timeSource,
       sandbox: terms.sandbox,
       seeds: [...terms.seeds],
+      ...(terms.isSearched &&
+        lab.manifest.guarantees?.some(({ kind }) => kind === 'safety') && { searchFactor: 1 }),
       hashes: {
         files: isReadable ? overlay.hash : NO_FILES,
         ...(isReadable && overlay.codeHash !== undefined ? { code: overlay.codeHash } : {}),
@@ -120,7 +124,7 @@ export function reusedResult(
       return { ...check, title, hint };
     }),
     flags: [...overlay.flags, ...same.flags.filter((flag) => !same.submission.flags?.includes(flag))],
-    grading: { ...own.grading, code: same.grading?.code },
+    grading: { ...own.grading, code: same.grading?.code, searchFactor: same.grading?.searchFactor },
   });
 }
 

@@ -14,6 +14,11 @@ export interface Ended {
   readonly error?: string;
 }
 
+/** The outcome of a row's longer search. */
+interface Searched extends Pick<Ended, 'row' | 'ms' | 'error'> {
+  readonly isUnsafe?: boolean;
+}
+
 /** Prints the progress of a batch: one line per graded row, and a status line on a terminal. */
 export class BatchProgress {
   readonly #total: number;
@@ -21,6 +26,8 @@ export class BatchProgress {
   readonly #nameOf: (row: SubmissionRow) => string;
   readonly #groupOf: (row: SubmissionRow) => string;
   readonly #ended: Ended[] = [];
+  readonly #searched: Searched[] = [];
+  #searchCount = 0;
   #begun = 0;
   #left = 0;
   #done = 0;
@@ -61,10 +68,29 @@ export class BatchProgress {
     }
   }
 
+  /** Called before `count` rows get `factor` times the random runs. */
+  beginsSearch(count: number, factor: number): void {
+    this.#say(
+      `${counted(count, 'submission')} would pass: searching for safety violations with ${factor} times the runs`,
+    );
+    this.#begun ||= performance.now();
+    this.#searchCount = count;
+  }
+
+  searched(one: Searched): void {
+    const of = `${String(this.#searched.push(one)).padStart(String(this.#searchCount).length)}/${this.#searchCount}`;
+    const found = one.isUnsafe ? 'violation found' : 'nothing found';
+    const what = one.error !== undefined ? 'not finished' : this.#usesPseudonyms ? 'searched' : found;
+    this.#say(`${of}  ${this.#named(one.row, '  ')}  ${what}  ${(one.ms / 1000).toFixed(1)} s`);
+  }
+
   /** Prints a summary and returns the exit code. */
   close(): number {
     const count = (how: Ended['how']) => this.#ended.filter((ended) => ended.how === how).length;
-    const open = this.#ended.filter(({ result }) => result === undefined || !isFinal(result));
+    const open: readonly Pick<Ended, 'row' | 'result' | 'error'>[] = [
+      ...this.#ended.filter(({ result }) => result === undefined || !isFinal(result)),
+      ...this.#searched.filter(({ error }) => error !== undefined),
+    ];
     const seconds = this.#begun === 0 ? 0 : Math.round((performance.now() - this.#begun) / 1000);
     this.#say(
       `${counted(this.#total, 'submission')}: ${count('graded')} graded, ${count('reused')} with the same files as another, ${count('cached')} already graded, ${count('failed')} failed (${seconds} s)`,

@@ -1,7 +1,7 @@
-import { gravestChecks } from '../../judging/points/limit.ts';
+import { gravestChecks, harmOfSearch } from '../../judging/points/limit.ts';
 import { causesOf } from '../../judging/result/same-cause.ts';
 import type { CheckResult, Result } from '../../judging/result/schema.ts';
-import { unseenViolations } from '../gradebook/attention/safety.ts';
+import { anchorOf, unseenViolations } from '../gradebook/attention/safety.ts';
 
 type Checks = [CheckResult, ...CheckResult[]];
 
@@ -17,7 +17,7 @@ export interface FailureGroup {
 /** The causes of lost points: first those that other places link to, then the most expensive ones. */
 export function groupFailures(result: Result): readonly FailureGroup[] {
   const { checks } = result;
-  const linked = [...gravestChecks(result), ...unseenViolations(result).map(({ id }) => id)];
+  const linked = [...gravestChecks(result), ...unseenViolations(result).map((one) => anchorOf(result, one))];
   const rank = ({ anchor }: FailureGroup): number => Number(!linked.includes(anchor));
   const groups = causesOf(checks, linked).map(({ check, others }): Checks => [check, ...others]);
   for (const check of checks) {
@@ -26,7 +26,15 @@ export function groupFailures(result: Result): readonly FailureGroup[] {
     if (known === undefined) groups.push([check]);
     else known.push(check);
   }
-  return [...groups.map((own) => groupOf(own, result)), ...wrongStepsOf(result)].sort(
+  const searched = harmOfSearch(result).map(
+    (check): FailureGroup => ({
+      checks: [check],
+      lost: 0,
+      anchor: anchorOf(result, check),
+      note: 'The longer search found this run. It changes no points.',
+    }),
+  );
+  return [...groups.map((own) => groupOf(own, result)), ...wrongStepsOf(result), ...searched].sort(
     (a, b) => rank(a) - rank(b) || b.lost - a.lost,
   );
 }

@@ -49,6 +49,7 @@ export const FINDING_KINDS = [
   'possible-rename',
   'renamed-login',
   'hidden-violation',
+  'not-searched',
   'unsafe-pass',
   'idle-lift',
   'ignored-attempt',

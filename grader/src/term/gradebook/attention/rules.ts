@@ -29,7 +29,7 @@ import {
   resultNotes,
   unreliableResult,
 } from './results.ts';
-import { hiddenViolations, idleLifts, unsafePasses } from './safety.ts';
+import { hiddenViolations, idleLifts, missingSearches, unsafePasses } from './safety.ts';
 import { unreadFiles } from './unread-files.ts';
 import {
   changedTimes,
@@ -71,6 +71,7 @@ const RULES: readonly Rule[] = [
   { category: 'anomaly', find: vanishedScores },
   { category: 'anomaly', find: mistypedExtensions },
   { category: 'anomaly', find: hiddenViolations },
+  { category: 'anomaly', find: missingSearches },
   { category: 'anomaly', find: unsafePasses },
   { category: 'anomaly', find: idleLifts },
   { category: 'anomaly', find: approvalProblems, evenIfExempt: true },

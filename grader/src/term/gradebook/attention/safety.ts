@@ -1,16 +1,25 @@
 import { hasCommit } from '../../../course/policy/limit.ts';
 import { sha256 } from '../../../files/hash.ts';
-import { isPublicFailure, isUnsafe, secretViolations, unlimitedHarm } from '../../../judging/points/limit.ts';
+import {
+  harmOfSearch,
+  isAboutRequiredPart,
+  isPublicFailure,
+  isUnsafe,
+  secretViolations,
+  unlimitedHarm,
+} from '../../../judging/points/limit.ts';
 import type { CheckResult, Result } from '../../../judging/result/schema.ts';
+import type { Book } from '../book/book.ts';
+import { needsSearch } from '../results/conditions.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
 import type { Found } from './finding.ts';
 
-/** One check for each safety guarantee that only hidden checks or secret seeds break. Those of required parts are first. */
+/** One check for each safety guarantee that only hidden checks, secret seeds or the longer search break. Those of required parts are first. */
 export function unseenViolations(result: Result): CheckResult[] {
   const shown = result.checks.filter((check) => isUnsafe(check) && isPublicFailure(check, result.seed));
   const rank = (check: CheckResult): number => Number(isOptional(result, check));
   // A violation in an optional part says nothing about the required ones.
-  return secretViolations(result)
+  return [...secretViolations(result), ...harmOfSearch(result)]
     .sort((a, b) => rank(a) - rank(b))
     .filter(
       (check, index, all) =>
@@ -21,8 +30,17 @@ export function unseenViolations(result: Result): CheckResult[] {
     );
 }
 
-function isOptional({ parts }: Result, { part }: CheckResult): boolean {
-  return parts.some((one) => one.id === part && one.isOptional === true);
+function isOptional(result: Result, check: CheckResult): boolean {
+  return !isAboutRequiredPart(check, result);
+}
+
+function isOfSearch({ extra }: Result, check: CheckResult): boolean {
+  return extra?.failures.some(({ failure }) => failure === check.failure) === true;
+}
+
+/** Where the page of a submission shows one of its `unseenViolations`. Its check may have another failure too. */
+export function anchorOf(result: Result, check: CheckResult): string {
+  return isOfSearch(result, check) ? `search-${check.id}` : check.id;
 }
 
 /** A violation that the student couldn't see. Its key and text are part of the student's export, so they say nothing about the run. */
@@ -35,15 +53,27 @@ export function hiddenViolations({ assessment, work, graded }: StudentLab): Foun
   // A confirmation survives grading again, but covers neither other code nor another guarantee.
   const guarantees = checks.map((one) => `${one.failure?.guarantee?.id} ${isOptional(result, one)}`).sort();
   const covered = JSON.stringify([grading.hashes.syntax ?? grading.hashes.files, guarantees]);
+  const finder = isOfSearch(result, check)
+    ? 'the longer search'
+    : check.hidden
+      ? 'a hidden check'
+      : 'a secret seed';
   return [
     {
       kind: 'hidden-violation',
       subject: sha256(covered).slice(0, 12),
       category: assessment.line.passed ? undefined : 'note',
-      text: `only ${check.hidden ? 'a hidden check' : 'a secret seed'} finds a safety violation in the code of ${work.owner} (“${check.title}”)`,
-      check: check.id,
+      text: `only ${finder} finds a safety violation in the code of ${work.owner} (“${check.title}”)`,
+      check: anchorOf(result, check),
     },
   ];
+}
+
+/** Another submission counts than when the lab was graded, or the search was stopped. */
+export function missingSearches({ work, graded }: StudentLab, { course }: Book): Found[] {
+  if (graded === undefined || !needsSearch(graded.result, course)) return [];
+  const text = `the code of ${work.owner} would pass, but has not had the longer search for safety violations`;
+  return [{ kind: 'not-searched', subject: graded.key, text, remedies: [{ type: 'grade' }] }];
 }
 
 /** Unsafe code passes although the student saw the run: the course has no limit, or the part is optional. The result promises a review. */

@@ -1,5 +1,7 @@
 import type { Course } from '../../../course/policy/course.ts';
 import type { PassMark } from '../../../course/policy/pass-mark.ts';
+import { searchFactorOf } from '../../../course/policy/search-factor.ts';
+import { isFinal } from '../../../judging/result/final.ts';
 import type { Result } from '../../../judging/result/schema.ts';
 
 /** How a result was graded. Results of one lab are comparable only if all of this is equal. */
@@ -31,4 +33,20 @@ export function hasOtherRules(
 ): boolean {
   if (safetyLimit !== undefined && safetyLimit !== (rules.safetyLimit === true)) return true;
   return limit !== undefined && passAbove !== rules.passAbove;
+}
+
+/** How many times their usual runs the random checks of a result have made. */
+export function searchedSoFar({ grading }: Result): number {
+  return grading?.searchFactor ?? 1;
+}
+
+/** Whether a result would pass, and has had a shorter search for harm than the course asks for. Those of release 4 and earlier need none. */
+export function needsSearch(result: Result, course: Pick<Course, 'searchFactor'>): boolean {
+  return (
+    result.grading?.searchFactor !== undefined &&
+    searchedSoFar(result) < searchFactorOf(course) &&
+    result.outlook === 'passed' &&
+    result.extra === undefined &&
+    isFinal(result)
+  );
 }

@@ -17,8 +17,13 @@ const UntracedFailure = CheckFailure.omit({ replay: true, history: true, ignored
   run: CheckFailure.shape.run.unwrap().omit({ trace: true, evidence: true }).optional(),
 });
 
-/** Skips the steps of failing runs, which take most of the time to validate. Official results have no `extra` runs. */
-const Untraced = Result.omit({ extra: true }).extend({
+const Extra = Result.shape.extra.unwrap();
+
+/** Skips the steps of failing runs, which take most of the time to validate. */
+const Untraced = Result.extend({
+  extra: Extra.extend({
+    failures: z.array(Extra.shape.failures.element.extend({ failure: UntracedFailure })),
+  }).optional(),
   checks: z.array(Result.shape.checks.element.extend({ failure: UntracedFailure.optional() })),
   deductions: z
     .array(Result.shape.deductions.unwrap().element.extend({ failure: UntracedFailure.optional() }))
@@ -119,7 +124,11 @@ export function withoutTraces(result: Result): Result {
     ...one,
     ...(one.failure && { failure: withoutTrace(one.failure) }),
   }));
-  const untraced = { ...result, checks, ...(deductions && { deductions }) };
+  const extra = result.extra && {
+    ...result.extra,
+    failures: result.extra.failures.map((one) => ({ ...one, failure: withoutTrace(one.failure) })),
+  };
+  const untraced = { ...result, checks, ...(deductions && { deductions }), ...(extra && { extra }) };
   if (result.grading === undefined) return untraced;
   const { code: _, ...grading } = result.grading;
   return { ...untraced, grading };

@@ -48,6 +48,11 @@ type ReadFile = (path: string, name: string) => ResultFile;
 
 export const listResults: ListResults = listWith(readResultFile);
 
+/** Lists the results in `root` instead, as if they were those of the term. */
+export function listResultsIn(root: string): ListResults {
+  return listWith(readResultFile, root);
+}
+
 /** Like `listResults`, but a file is read again only after a change. */
 export function rememberResults(): ListResults {
   const known = new Map<string, { readonly version: string; readonly file: ResultFile }>();
@@ -62,9 +67,9 @@ export function rememberResults(): ListResults {
   });
 }
 
-function listWith(read: ReadFile): ListResults {
+function listWith(read: ReadFile, other?: string): ListResults {
   return (folder, labs, errors) => {
-    const root = join(folder, 'results');
+    const root = other ?? join(folder, 'results');
     if (!existsSync(root)) return [];
     return namesIn(root).flatMap((lab) => {
       if (!statSync(join(root, lab)).isDirectory()) return [];
@@ -77,7 +82,7 @@ function listWith(read: ReadFile): ListResults {
         lab,
         owner,
         read: (found: ValidationErrors) => {
-          const own = readOwner(read, folder, lab, owner, found);
+          const own = readOwner(read, root, lab, owner, found);
           for (const { result } of own) {
             first ??= result;
             shareTexts(result, first);
@@ -91,27 +96,28 @@ function listWith(read: ReadFile): ListResults {
 
 function readOwner(
   read: ReadFile,
-  folder: string,
+  root: string,
   lab: string,
   owner: string,
   errors: ValidationErrors,
 ): Graded[] {
   const own = `results/${lab}/${owner}`;
+  const folder = join(root, lab, owner);
   if (!OWNER.test(owner)) {
     errors.push(`${own}: "${owner}" is not a valid login or group name`);
     return [];
   }
-  if (!statSync(join(folder, own)).isDirectory()) {
+  if (!statSync(folder).isDirectory()) {
     errors.push(`${own}: must be a folder`);
     return [];
   }
-  return namesIn(join(folder, own))
+  return namesIn(folder)
     .filter((name) => name.endsWith('.json'))
     .flatMap((name): Graded[] => {
       const path = `${own}/${name}`;
       let file: ResultFile;
       try {
-        file = read(join(folder, path), path);
+        file = read(join(folder, name), path);
       } catch (error) {
         if (!(error instanceof UsageError)) throw error;
         errors.push(error.message);
@@ -123,7 +129,7 @@ function readOwner(
       else if (result.lab.id !== lab || grading.owner !== owner) {
         errors.push(`${path}: contains the result of ${grading.owner} for ${result.lab.id}`);
       } else {
-        const load = (options?: LoadOptions) => loadResult(join(folder, path), file, options);
+        const load = (options?: LoadOptions) => loadResult(join(folder, name), file, options);
         return [{ lab, owner, key: name.slice(0, -'.json'.length), path, result, grading, digest, load }];
       }
       return [];

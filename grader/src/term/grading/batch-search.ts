@@ -1,0 +1,143 @@
+/** The second half of a batch: the longer search in each submission that counts and would pass. */
+import { join } from 'node:path';
+import type { Lab } from '../../course/catalogue.ts';
+import { type Course, hasDates } from '../../course/policy/course.ts';
+import { searchFactorOf } from '../../course/policy/search-factor.ts';
+import type { Sandbox } from '../../jail/sandbox.ts';
+import type { Result } from '../../judging/result/schema.ts';
+import { UnreadableSubmission } from '../../submissions/selection.ts';
+import { UsageError } from '../../usage-error.ts';
+import { openBook } from '../gradebook/book/book.ts';
+import { needsSearch } from '../gradebook/results/conditions.ts';
+import { loadResult, readResultFile } from '../gradebook/results/result-file.ts';
+import { listResultsIn } from '../gradebook/results/results.ts';
+import { studentLab } from '../gradebook/scores/student-lab.ts';
+import type { SubmissionRow } from '../gradebook/tables/submissions.ts';
+import { groupBy } from '../lookup.ts';
+import { ownerKey, readRow, resultPathOf } from './batch-rows.ts';
+import type { Cache } from './cache.ts';
+import type { Terms } from './official-result.ts';
+import type { BatchProgress } from './progress.ts';
+import { pathOf } from './result-path.ts';
+import { type ResultStore, readExisting } from './result-store.ts';
+import { type Search, searchForHarm, searchOf, UnfinishedSearch, withSearch } from './search.ts';
+import type { Slots } from './slots.ts';
+
+/** What all rows of a batch share. */
+export interface Batch {
+  /** The private folder. */
+  readonly folder: string;
+  readonly course: Course;
+  readonly store: ResultStore;
+  readonly cache: Cache;
+  readonly slots: Slots;
+  readonly progress: BatchProgress;
+  readonly labOf: (row: SubmissionRow) => Lab;
+  readonly termsOf: (lab: Lab) => Terms;
+}
+
+/** Those of `rows` whose result counts, is up to date, and still needs the search. */
+export function rowsToSearch(batch: Batch, rows: readonly SubmissionRow[]): readonly SubmissionRow[] {
+  const { course, store, cache, labOf, termsOf } = batch;
+  const open = rows.filter((row) => {
+    const result = readExisting(join(store.folder, resultPathOf(row)))?.result;
+    return (
+      result !== undefined &&
+      needsSearch(result, course) &&
+      cache.isValid(result, labOf(row), termsOf(labOf(row)))
+    );
+  });
+  if (open.length === 0) return [];
+  const counted = countedPaths(batch, rows);
+  return open.filter((row) => counted.has(resultPathOf(row)));
+}
+
+/** Grading needs neither dates nor a roster. Without them, the last submission of each owner is taken to count. */
+function countedPaths({ folder, course, store }: Batch, rows: readonly SubmissionRow[]): ReadonlySet<string> {
+  const labs = new Set(rows.map(({ lab }) => lab));
+  const last = [...groupBy(rows, ownerKey).values()].flatMap(
+    (own) =>
+      own.toSorted((a, b) => Date.parse(a.submittedAt ?? '0') - Date.parse(b.submittedAt ?? '0')).at(-1) ??
+      [],
+  );
+  const book = unlessInvalid(() =>
+    hasDates(course) ? openBook(folder, course, { results: listResultsIn(store.folder) }) : undefined,
+  );
+  if (book === undefined || book.students.length === 0) return new Set(last.map(resultPathOf));
+  return new Set(
+    book.work
+      .filter(({ lab }) => labs.has(lab))
+      .flatMap((work) =>
+        work.members.flatMap(
+          (login) =>
+            unlessInvalid(() => {
+              const { graded } = studentLab(book, login, work.lab);
+              return graded === undefined ? [] : [pathOf(graded.result)];
+            }) ?? last.filter((row) => ownerKey(row) === ownerKey(work)).map(resultPathOf),
+        ),
+      ),
+  );
+}
+
+/** The commands that need the whole private folder report its errors. */
+function unlessInvalid<T>(read: () => T): T | undefined {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof UsageError) return undefined;
+    throw error;
+  }
+}
+
+/** Searches each row, and writes its result at once. The same files are searched only once. */
+export async function searchRows(
+  sandbox: Sandbox,
+  batch: Batch,
+  rows: readonly SubmissionRow[],
+): Promise<void> {
+  const { store, slots, progress, course } = batch;
+  const load = (row: SubmissionRow): Result => {
+    const path = join(store.folder, resultPathOf(row));
+    return loadResult(path, readResultFile(path));
+  };
+  const filesOf = (row: SubmissionRow): string =>
+    `${row.lab} ${readResultFile(join(store.folder, resultPathOf(row))).result.grading?.hashes.files}`;
+  const searchSame = async (same: readonly SubmissionRow[]): Promise<{ readonly isUnsafe: boolean }> => {
+    let search: Search | undefined;
+    for (const row of same) {
+      search ??= await searchRow(sandbox, batch, row, load(row));
+      store.write(withSearch(load(row), search));
+    }
+    return { isUnsafe: search?.extra !== undefined };
+  };
+  progress.beginsSearch(rows.length, searchFactorOf(course));
+  await Promise.all(
+    [...groupBy(rows, filesOf).values()].map((same) =>
+      slots.run(async () => {
+        const begun = performance.now();
+        // An error affects only the rows with these files.
+        const outcome = await searchSame(same).catch((error: unknown) => ({
+          error: error instanceof Error ? error.message : String(error),
+        }));
+        for (const row of same) progress.searched({ row, ...outcome, ms: performance.now() - begun });
+      }),
+    ),
+  );
+}
+
+async function searchRow(
+  sandbox: Sandbox,
+  batch: Batch,
+  row: SubmissionRow,
+  result: Result,
+): Promise<Search> {
+  const { folder, course, cache, slots, labOf, termsOf } = batch;
+  const [lab, files] = [labOf(row), result.grading?.hashes.files ?? ''];
+  const same = cache.ofFiles(lab, files, termsOf(lab));
+  if (same !== undefined && !needsSearch(same, course)) return searchOf(same);
+  const overlay = await readRow(sandbox, folder, row, lab);
+  if (overlay instanceof UnreadableSubmission) throw new UnfinishedSearch(overlay.message);
+  if (overlay.hash !== files) throw new UnfinishedSearch('its files have changed since they were graded');
+  const alone = <T>(part: () => Promise<T>): Promise<T> => slots.alone(part, false);
+  return searchOf(await searchForHarm(sandbox, lab, overlay.files, result, searchFactorOf(course), alone));
+}
