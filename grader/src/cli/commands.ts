@@ -245,7 +245,14 @@ export const generalCommands = (
         'Run all checks on a seeded bug, even when its range of points is certain; --mutate: search each change alone',
       ),
       jobs: integer('jobs', 1, 'Run this many judge processes at a time (default: 2)'),
-      soak: integer('soak', 1, 'Instead, run correct solutions with this many seeds'),
+      blind: flag(
+        'Instead, count what --check and official grading find of the bugs that were written blind',
+      ),
+      soak: integer(
+        'soak',
+        1,
+        'Instead, run safe solutions with this many seeds, and in the failing runs of seeded bugs',
+      ),
       from: integer('from', 1, '--soak: begin with this seed (default: 1)'),
       hits: integer(
         'hits',

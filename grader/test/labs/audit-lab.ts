@@ -45,7 +45,9 @@ export function auditLab(number: number, mutantNames: readonly string[]): void {
     });
 
     it('have no false positive with another seed', async () => {
-      const { falsePositives, runs, checks, implementations } = await soak(lab, [1]);
+      const { falsePositives, runs, checks, implementations } = await soak(lab, [1], {
+        includes: ({ kind }) => kind !== 'design',
+      });
       expect(falsePositives).toEqual([]);
       expect(runs).toBeGreaterThanOrEqual(implementations * checks.length);
     });

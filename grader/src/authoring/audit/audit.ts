@@ -89,7 +89,7 @@ export async function audit(
 
   const first = await judge(
     planned.filter((entry) => !isDerived(entry)),
-    { skipsExplaining: true, listsCalls: reusesOutcomes },
+    { skipsExplaining: true, listsCalls: reusesOutcomes, countsSituations: true },
   );
   const reference = first.find(({ one }) => one.kind === 'reference');
   const unchanged = reference?.bundles ?? (await bundled(lab, 'reference', readReference(lab)));

@@ -10,7 +10,7 @@ export const DesignClass = z.enum(['allowed', 'safe-design', ...BugClass.options
 export type DesignClass = z.infer<typeof DesignClass>;
 
 /** A whole submission whose points are known: an unusual design, a bug in several files, or unfinished work. */
-const Design = z.strictObject({
+export const Design = z.strictObject({
   name: z.string(),
   title: z.string(),
   class: DesignClass,
@@ -40,7 +40,7 @@ export function readDesigns(lab: Lab): readonly Design[] {
 }
 
 /** The files of a design. Its changes apply last, so they can edit starter code too. */
-export function filesOfDesign(lab: Lab, design: Design): readonly SourceFile[] {
+export function filesOfDesign(lab: Lab, design: Omit<Design, 'class'>): readonly SourceFile[] {
   const { untouched, changes } = design;
   const files = new Map(readBase(lab, design).map((file) => [file.path, file]));
   for (const file of readUntouched(lab, untouched, placeOf(design))) files.set(file.path, file);

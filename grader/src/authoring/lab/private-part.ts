@@ -22,11 +22,11 @@ export function variantNames(lab: Lab): string[] {
 /** The entries of all lists in `<kind>/*.json`, each with its file as `source`. */
 export function readEntries<T extends { readonly name: string }>(
   lab: Lab,
-  kind: 'mutants' | 'designs',
+  kind: 'mutants' | 'designs' | 'blind',
   schema: z.ZodType<T>,
 ): (T & { readonly source: string })[] {
   const folder = join(privateFolder(lab), kind);
-  const advice = `${manualPage('for-lab-authors.md')} describes the format of ${kind}.`;
+  const advice = `${manualPage('for-lab-authors.md')} describes the format of ${kind}/.`;
   const entries = namesIn(folder)
     .filter((name) => name.endsWith('.json'))
     .map((name) => join(folder, name))
@@ -35,7 +35,7 @@ export function readEntries<T extends { readonly name: string }>(
     );
   const repeated = entries.find((entry) => entries.find(({ name }) => name === entry.name) !== entry);
   if (repeated !== undefined)
-    throw new UsageError(`${repeated.source}: two ${kind} are named ${repeated.name}. Rename one.`);
+    throw new UsageError(`${repeated.source}: two entries are named ${repeated.name}. Rename one.`);
   return entries;
 }
 

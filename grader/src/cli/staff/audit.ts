@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Outcome } from 'harness/runtime';
 import { audit } from '../../authoring/audit/audit.ts';
+import { proofFaults } from '../../authoring/audit/blind.ts';
 import { compareUnderLoad } from '../../authoring/audit/busy.ts';
 import { classFaults, strictMarkNotes } from '../../authoring/audit/classes.ts';
 import { auditFaults } from '../../authoring/audit/faults.ts';
@@ -15,7 +16,8 @@ import { measureMarks } from '../../authoring/audit/lines.ts';
 import { reachFaults, reachSummary } from '../../authoring/audit/reach.ts';
 import { remember, rememberedFile } from '../../authoring/audit/remembered.ts';
 import { listRequirements, requirementFaults } from '../../authoring/audit/requirements.ts';
-import { RUNS_EACH, soak } from '../../authoring/audit/soak.ts';
+import { situationFaults, situationsOf, situationTable } from '../../authoring/audit/situations.ts';
+import { soak, soakWithFailures } from '../../authoring/audit/soak.ts';
 import { stageFaults, ungatedPartNotes, untestedStages } from '../../authoring/audit/stages.ts';
 import {
   classSummary,
@@ -27,6 +29,7 @@ import {
 import { typeErrorsOf } from '../../authoring/audit/types.ts';
 import { requireAuditable } from '../../authoring/audit/validate.ts';
 import { luckyCatches } from '../../authoring/audit/vary.ts';
+import { readBlindBugs } from '../../authoring/lab/blind-bugs.ts';
 import { labsWithPrivatePart } from '../../authoring/lab/private-part.ts';
 import { type Lab, readLabOf } from '../../course/catalogue.ts';
 import type { Course } from '../../course/policy/course.ts';
@@ -36,6 +39,7 @@ import { counted } from '../../plain-text.ts';
 import { table, terminalOf } from '../../terminal-text.ts';
 import { UsageError } from '../../usage-error.ts';
 import { formatMatrix } from '../deprecated/audit-matrix.ts';
+import { blindCommand } from './audit-blind.ts';
 import { type MutateCommand, mutateCommand } from './audit-mutate.ts';
 
 interface AuditCommand extends Selection, MutateCommand {
@@ -49,6 +53,8 @@ interface AuditCommand extends Selection, MutateCommand {
   readonly jobs?: number | undefined;
   /** List requirements with their checks and mutants, instead of the audit. */
   readonly requirements?: boolean;
+  /** Grade the bugs that were written without reading the checks, instead of the audit. */
+  readonly blind?: boolean;
   /** Run correct solutions with the seeds up to this one, instead of the audit. */
   readonly soak?: number | undefined;
   /** The first of these seeds, to continue an earlier run. */
@@ -69,9 +75,19 @@ interface AuditCommand extends Selection, MutateCommand {
 export async function auditCommand(course: Course, options: AuditCommand): Promise<number> {
   if (options.quick && (options.exact || options.full))
     throw new UsageError('--quick skips checks, and --exact runs them all. Use one of them.');
-  const modes = ['mutate', 'vary', 'lines', 'hits', 'soak', 'busy', 'requirements', 'quick'] as const;
+  const modes = [
+    'mutate',
+    'blind',
+    'vary',
+    'lines',
+    'hits',
+    'soak',
+    'busy',
+    'requirements',
+    'quick',
+  ] as const;
   const [mode, other] = modes.filter((key) => options[key]);
-  if ((mode === 'mutate' || mode === 'vary' || mode === 'lines') && other !== undefined)
+  if ((mode === 'mutate' || mode === 'blind' || mode === 'vary' || mode === 'lines') && other !== undefined)
     throw new UsageError(`Use either --${mode} or --${other}.`);
   if (mode === 'mutate' && options.class !== undefined)
     throw new UsageError('--mutate changes only correct solutions. Select them with --only, not --class.');
@@ -90,6 +106,7 @@ export async function auditCommand(course: Course, options: AuditCommand): Promi
     for (const lab of labs) console.log(listRequirements(lab));
     return 0;
   }
+  if (options.blind === true) return blindCommand(labs, course, options);
   if (options.busy === true) return busyCommand(labs, course, options);
   if (options.hits !== undefined) return hitsCommand(labs, options.hits, options);
   let exitCode = 0;
@@ -146,9 +163,11 @@ async function auditLab(lab: Lab, course: Course, options: AuditCommand): Promis
   });
   const mutants = audited.filter(({ kind }) => kind === 'mutant');
   const terminal = terminalOf(process.stdout);
+  const situations = situationsOf(lab, audited);
   if (isPointsOnly) console.log(`${audited.map(formatFindings).join('\n')}\n`);
   else if (!isQuick) {
     console.log(pointsTable(audited.filter(({ kind }) => kind !== 'mutant')));
+    if (situations.length > 0) console.log(`\n${situationTable(situations)}`);
     if (mutants.length > 0) console.log(`\n${mutantTable(mutants, terminal)}\n`);
     if (full) console.log(formatMatrix(lab, mutants));
     if (mutants.length > 0) console.log(mutantSummary(mutants));
@@ -166,8 +185,10 @@ async function auditLab(lab: Lab, course: Course, options: AuditCommand): Promis
     ...classFaults(lab, audited, passAbove),
     ...stageFaults(lab, audited),
     ...reachFaults(audited),
+    ...situationFaults(lab, situations),
     ...(hasSelection(options) || isQuick ? [] : requirementFaults(lab, audited)),
     ...(hasSelection(options) ? [] : untestedStages(lab, audited)),
+    ...(hasSelection(options) ? [] : await proofFaults(lab, readBlindBugs(lab))),
   ];
   for (const fault of faults) console.log(`${terminal.colour.red('✗')} ${fault}`);
   const seconds = ((performance.now() - begun) / 1000).toFixed(1);
@@ -188,21 +209,25 @@ async function soakCommand(lab: Lab, last: number, options: AuditCommand): Promi
   if (from > last) throw new UsageError(`--from ${from} is after the last seed, ${last}.`);
   const shown = process.stderr.isTTY === true;
   const seeds = Array.from({ length: last - from + 1 }, (_, i) => from + i);
-  const { checks, implementations, runs, falsePositives } = await soak(lab, seeds, {
-    includes: hasSelection(options) ? parseSelection(options) : undefined,
-    workers: options.jobs,
+  const how = { includes: parseSelection(options), workers: options.jobs };
+  const drawn = await soak(lab, seeds, {
+    ...how,
     onProgress: (done) => {
       if (shown) process.stderr.write(`\r${done} of ${seeds.length} seeds`);
     },
   });
   if (shown) process.stderr.write('\r\u001b[K');
-  for (const { name, check, seed, message } of falsePositives) {
-    console.log(`✗ ${name}: ${check} fails with seed ${seed ?? '?'}: ${message}`);
+  const replayed = await soakWithFailures(lab, how);
+  const all = [...drawn.falsePositives, ...replayed.falsePositives];
+  for (const { name, check, seed, isWrongStep, message } of all) {
+    const run = seed === undefined ? 'in the failing run of a seeded bug' : `with seed ${seed}`;
+    console.log(`✗ ${name}: ${check} ${isWrongStep ? 'sees a wrong step' : 'fails'} ${run}: ${message}`);
   }
+  const wrongStepCount = all.filter(({ isWrongStep }) => isWrongStep).length;
   console.log(
-    `${lab.manifest.id}, seeds ${from} to ${last}, ${counted(checks.length, 'property-based check')}, ${counted(implementations, 'correct implementation')}: ${counted(runs, 'run')} (${RUNS_EACH} per seed), ${counted(falsePositives.length, 'false positive')}`,
+    `${lab.manifest.id}, ${counted(drawn.implementations, 'safe implementation')}, seeds ${from} to ${last} and ${counted(replayed.failures, 'failing run')} of seeded bugs: ${counted(drawn.runs + replayed.runs, 'run')}, ${counted(all.length - wrongStepCount, 'failure')}, ${counted(wrongStepCount, 'wrong step')}`,
   );
-  return falsePositives.length === 0 ? 0 : 1;
+  return all.length === 0 ? 0 : 1;
 }
 
 function unsafeBugs(lab: Lab, selection: Selection): readonly Implementation[] {

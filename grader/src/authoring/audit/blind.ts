@@ -1,0 +1,114 @@
+/** What `--check` and official grading make of bugs that the checks weren't written for. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { hasFinding } from 'harness/runtime';
+import type { Lab } from '../../course/catalogue.ts';
+import type { Course } from '../../course/policy/course.ts';
+import { passTermsOf } from '../../course/policy/pass-mark.ts';
+import { searchFactorOf } from '../../course/policy/search-factor.ts';
+import { readScenarioFile } from '../../feedback/own-tests/scenario-file.ts';
+import { writeFile } from '../../files/write.ts';
+import type { Sandbox } from '../../jail/sandbox.ts';
+import { isPublicFailure, unlimitedHarm } from '../../judging/points/limit.ts';
+import type { Result } from '../../judging/result/schema.ts';
+import { readFolder } from '../../submissions/read-folder.ts';
+import { UnreadableSubmission } from '../../submissions/selection.ts';
+import { unseenViolations } from '../../term/gradebook/attention/safety.ts';
+import { needsSearch } from '../../term/gradebook/results/conditions.ts';
+import { gradeLab } from '../../term/grading/grade.ts';
+import type { Terms } from '../../term/grading/official-result.ts';
+import { searchForHarm } from '../../term/grading/search.ts';
+import { UsageError } from '../../usage-error.ts';
+import type { BlindBug } from '../lab/blind-bugs.ts';
+import { bundled, judgeMany } from './judge-many.ts';
+
+/** From best to worst. A bug is mentioned if the result has a failure or a wrong step, but its score stands. */
+export const FATES = ['limited', 'held for review', 'only mentioned', 'unnoticed'] as const;
+export type Fate = (typeof FATES)[number];
+
+export interface Fates {
+  readonly check: Fate;
+  readonly official: Fate;
+}
+
+/** Stands in for a term's secret seed. */
+const SECRET_SEED = 20_140_619;
+
+/** Grades a bug as in a course with the safety limit. The public runs of official grading are those of `--check`. */
+export async function fatesOf(sandbox: Sandbox, course: Course, lab: Lab, bug: BlindBug): Promise<Fates> {
+  const folder = mkdtempSync(join(tmpdir(), 'lab-blind-'));
+  try {
+    for (const { path, text } of bug.files) writeFile(join(folder, path), text);
+    const overlay = readFolder(folder, [lab]).labs.get(lab.manifest.id);
+    if (overlay === undefined || overlay instanceof UnreadableSubmission)
+      throw new UsageError(`${bug.name} can't be read: ${overlay?.message}`);
+    const terms: Terms = {
+      ...passTermsOf(course, lab.manifest.id),
+      ...{ sandbox: sandbox.kind, seeds: [lab.manifest.seed, SECRET_SEED], toolHash: '' },
+      ...{ safetyLimit: true, isSearched: true, unofficial: [] },
+    };
+    const provenance = { owner: 'blind', folder, timeSource: 'none' } as const;
+    const scored = await gradeLab(sandbox, lab, overlay, provenance, terms, (run) => run(), { workers: 1 });
+    const [problem] = scored.problems;
+    if (problem !== undefined)
+      throw new UsageError(
+        `${bug.name} doesn't compile. Fix this first:\n${problem.path}:${problem.line} ${problem.message}`,
+      );
+    // Harm that is known needs no search.
+    const isOpen = needsSearch(scored, course) && fatesIn(scored).official !== 'held for review';
+    return fatesIn(
+      isOpen
+        ? await searchForHarm(sandbox, lab, overlay.files, scored, searchFactorOf(course), (run) => run())
+        : scored,
+    );
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+}
+
+export function fatesIn(result: Result): Fates {
+  const { checks, deductions = [], seed } = result;
+  if (result.limit !== undefined) return { check: 'limited', official: 'limited' };
+  const found = [
+    ...checks.filter(({ verdict }) => verdict === 'fail'),
+    ...deductions.flatMap(({ check: id, failure }) =>
+      checks.flatMap((check) => (check.id === id && failure ? [{ ...check, failure }] : [])),
+    ),
+  ];
+  const fateOf = (shown: Result['checks'], isHeld: boolean): Fate =>
+    isHeld ? 'held for review' : shown.length > 0 ? 'only mentioned' : 'unnoticed';
+  const shown = found.filter((check) => isPublicFailure(check, seed));
+  return {
+    check: fateOf(shown, unlimitedHarm({ parts: [], checks: shown }) !== undefined),
+    official: fateOf(found, unlimitedHarm(result) !== undefined || unseenViolations(result).length > 0),
+  };
+}
+
+/** Each proof must break a safety guarantee with its bug, and pass without it. */
+export async function proofFaults(lab: Lab, bugs: readonly BlindBug[]): Promise<string[]> {
+  const proven = [];
+  for (const bug of bugs) proven.push({ bug, file: await readScenarioFile(bug.proof) });
+  const entries = [];
+  for (const { bug, file } of proven)
+    for (const isBase of [false, true]) {
+      const bundles = await bundled(lab, bug.name, isBase ? bug.baseFiles : bug.files);
+      entries.push({ name: bug.name, isBase, bundles, checks: file.scenarios });
+    }
+  const withProofs: Lab = {
+    ...lab,
+    expected: proven.flatMap(({ file }) => file.scenarios),
+    checks: proven.map(({ file: { name, code } }) => ({ name, code, hidden: false })),
+  };
+  const judged = await judgeMany(withProofs, entries, { skipsExplaining: true }, 1);
+  return judged.flatMap(({ name, isBase, checks, outcomes }) => {
+    const all = checks.map(({ id }) => outcomes.get(id));
+    if (isBase)
+      return all.every((one) => one?.verdict === 'pass')
+        ? []
+        : [`the proof of ${name} fails without the bug too`];
+    return all.some((one) => one && hasFinding(one, 'unsafe'))
+      ? []
+      : [`the proof of ${name} breaks no safety guarantee`];
+  });
+}
