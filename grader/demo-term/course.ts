@@ -18,5 +18,7 @@ export function termCourse(course: Course): DatedCourse {
     labs: course.labs.map((lab) => ({ ...lab, deadline: DEADLINES[lab.id] ?? LAST_DAY })),
     lastDay: LAST_DAY,
     oralExam: '2020-04-23',
+    // The longer search would make the demo several times as slow.
+    searchFactor: 1,
   };
 }

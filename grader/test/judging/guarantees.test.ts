@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { explain } from '../../src/feedback/explanation/explanation.ts';
 import { formatScore } from '../../src/feedback/terminal/score-text.ts';
 import { forStudent } from '../../src/judging/result/audience.ts';
 import {
@@ -157,6 +158,27 @@ describe('laws of scoring', () => {
     }));
 });
 
+it('says that a step is dangerous, even in a check without points, until the score is limited', () => {
+  const stepIn = (explains) => ({
+    points: 0,
+    wrongSteps: [
+      broken('3.1', {
+        run: {
+          steps: 1,
+          firstViolation: { step: 1, node: 0, rule: 'r', text: 'erred', places: [], explains },
+        },
+      }),
+    ],
+  });
+  const sentenceWith = (...rows) => {
+    const result = scored([{ points: 90 }, ...rows]);
+    return result.deductions.map(({ failure }) => explain(failure, undefined, result).sentence).join();
+  };
+  expect(sentenceWith(stepIn(['agreement']))).toMatch(/^Node 0 erred. This step is dangerous/);
+  expect(sentenceWith(stepIn(['agreement']), { points: 1, failure: UNSAFE })).toBe('Node 0 erred.');
+  expect(sentenceWith(stepIn(['progress']))).toBe('');
+});
+
 describe('with 80 points of passed checks', () => {
   const twice = (row: Omit<Row, 'points'>): Row[] => [
     { points: 10, ...row },
@@ -167,6 +189,11 @@ describe('with 80 points of passed checks', () => {
     more.map((one, i) => ({ points: 10, failure: broken(`3.${i + 1}`, { lastCall: CALL, ...one }) }));
   it.each<[string, Row[], number]>([
     ['a public safety violation limits', twice({ failure: UNSAFE }), 60],
+    [
+      'harm without its optional part limits',
+      twice({ part: 'extra', failure: { ...UNSAFE, isWithoutPart: true } }),
+      60,
+    ],
     ['a failed basic check limits', twice({ failure: UNWRITTEN, isBasic: true }), 60],
     ['no progress elsewhere costs the checks', twice({ failure: STUCK, requires: ['3.1'] }), 80],
     ['a hidden violation costs the checks', twice({ failure: UNSAFE, hidden: true }), 80],

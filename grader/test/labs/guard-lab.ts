@@ -1,10 +1,13 @@
 import { expect, it } from 'vitest';
 import { audit } from '../../src/authoring/audit/audit.ts';
+import { proofFaults } from '../../src/authoring/audit/blind.ts';
 import { classFaults } from '../../src/authoring/audit/classes.ts';
 import { auditFaults } from '../../src/authoring/audit/faults.ts';
 import { implementations } from '../../src/authoring/audit/implementations.ts';
+import { situationFaults, situationsOf } from '../../src/authoring/audit/situations.ts';
 import { stageFaults, untestedStages } from '../../src/authoring/audit/stages.ts';
 import { requireAuditable } from '../../src/authoring/audit/validate.ts';
+import { readBlindBugs } from '../../src/authoring/lab/blind-bugs.ts';
 import { readLab } from '../../src/course/catalogue.ts';
 import { unlessPassed } from './passed-audits.ts';
 
@@ -24,6 +27,8 @@ export function guardLab(number: number): void {
         ...classFaults(lab, audited, 60),
         ...stageFaults(lab, audited),
         ...untestedStages(lab, audited),
+        ...situationFaults(lab, situationsOf(lab, audited)),
+        ...(await proofFaults(lab, readBlindBugs(lab))),
       ]).toEqual([]);
     });
   });

@@ -224,6 +224,7 @@ export const CASES: Record<(typeof FINDING_KINDS)[number], FileContents> = {
   },
   'renamed-login': { ...result(), ...collected([], [account('ada', { id: 7, renamedTo: 'alder' })]) },
   'hidden-violation': result({ points: 91, more: unsafe(true) }),
+  'not-searched': result({ points: 91, grading: { searchFactor: 1 } }),
   'unsafe-pass': result({ points: 91, more: unsafe(false) }),
   'idle-lift': { ...limited, ...adjustments(`a1,lift-limit,${B}`) },
   'ignored-attempt': { ...approval, ...result(), ...adjustments(`a1,approved,${A}`, `a2,not-approved,${A}`) },

@@ -27,15 +27,16 @@ export class Subject extends Node {
 `;
 
 const checks = `
-  import { adversaries, expect, labTest, property, requirement, ruleMonitor, simulate } from 'harness/author';
+  import { adversaries, expect, fc, labTest, optionalFeature, property, requirement, ruleMonitor, simulate } from 'harness/author';
   const AGREEMENT = { id: 'agreement', title: 'Agreement', kind: 'safety' };
   const PROGRESS = { id: 'progress', title: 'Progress', kind: 'progress' };
   const QUIET = { id: 'quiet', requirement: '1.1', explains: [], hint: '',
     check: ({ event }) => event.type === 'start' ? { text: 'said hello', handlers: [] } : undefined };
   const SYNC = { id: 'sync', requirement: '1.2', explains: ['agreement'], hint: '',
     check: ({ effects }) => effects[0]?.type === 'put' && effects[1].type !== 'sync' ? { text: 'did not sync', handlers: [], effect: 1 } : undefined };
+  const situations = () => ['start', 'crash'].map((title) => ({ requirement: '1.1', title, isReachedBy: ({ event }) => event.type === title }));
   function vote(syncs, rules, schedule) {
-    const run = simulate({ nodes: 3, schedule, node: (student, env) => new student.Subject(env, syncs), monitors: [ruleMonitor({}, () => {}, rules)] });
+    const run = simulate({ nodes: 3, schedule, situations, node: (student, env) => new student.Subject(env, syncs), monitors: [ruleMonitor({}, () => {}, rules)] });
     run.expectAlways(AGREEMENT, () => !(run.last(0, 'won') && run.last(1, 'won')) || 'nodes 0 and 1 won');
     run.start();
     return run;
@@ -52,6 +53,13 @@ const checks = `
     run.play();
     run.expectEventually(PROGRESS, () => 'never', { within: 10 });
   }));
+  labTest('rare', attacked(1, (schedule) => vote(false, [], schedule).play()));
+  labTest('always-stuck', attacked(3, (schedule) => vote(true, [], schedule).expectEventually(PROGRESS, () => 'never', { within: 10 })));
+  const optional = (syncs) => property(
+    [adversaries({ nodes: [3, 3], duration: 200, timeout: 20 }), optionalFeature(fc.constant('used'), 'unused')],
+    (_, schedule, feature) => vote(syncs(feature), [SYNC], schedule).play(), { runs: 100 });
+  labTest('harm-anyway', optional(() => false));
+  labTest('harm-of-feature', optional((feature) => feature === 'unused'));
   labTest('stuck', () => vote(false, [QUIET, SYNC]).expectEventually(PROGRESS, () => 'never', { within: 100 }));
   labTest('harmless', () => requirement('1.9', () => vote(false, [SYNC]).runFor(100)));
   labTest('forged', () => {
@@ -123,7 +131,46 @@ describe('checks with guarantees', () => {
     expect(failureOf('requirement').requirement).toBe('1.2');
   });
 
-  it('give the adversary more runs in a deep search', async () => {
-    expect((await judge({ ids: ['no-lead'], deep: true })).outcome('no-lead').runs).toBe(20);
+  it('make further rounds of as many runs, until their steps are used up', async () => {
+    const runsWith = async (job) => (await judge({ ids: ['no-lead'], ...job })).outcome('no-lead');
+    expect(await runsWith({ extraRounds: 9 })).toMatchObject({ runs: 20, wrongSteps: [{}] });
+    const further = await runsWith({ extraRounds: 9, seeksOnlyHarm: true });
+    expect([further.runs, further.wrongSteps]).toEqual([18, undefined]);
+    expect((await runsWith({ extraRounds: 9, seeksOnlyHarm: true, maxStepsOf: { 'no-lead': 1 } })).runs).toBe(
+      1,
+    );
+  });
+
+  it('find the same harm in the further rounds with and without the usual runs', async () => {
+    const job = { ids: ['rare'], extraRounds: 300, defersSearch: true };
+    expect(judged.outcome('rare').verdict).toBe('pass');
+    const { failure } = (await judge(job)).outcome('rare');
+    expect(failure).toMatchObject({ guarantee: AGREEMENT, seed: expect.any(Number) });
+    expect((await judge({ ...job, seeksOnlyHarm: true })).outcome('rare').failure).toEqual(failure);
+  });
+
+  it('report no lack of progress when they seek only harm', async () => {
+    const job = { ids: ['stuck-and-unsafe', 'always-stuck'], extraRounds: 1, seeksOnlyHarm: true };
+    const { outcome } = await judge(job);
+    expect(outcome('stuck-and-unsafe').failure.guarantee).toEqual(AGREEMENT);
+    expect(outcome('always-stuck')).toMatchObject({ verdict: 'pass', runs: 3 });
+  });
+
+  it('try harm again without the feature of an optional part', () => {
+    expect(failureOf('harm-anyway')).toMatchObject({ guarantee: AGREEMENT, isWithoutPart: true });
+    expect(failureOf('harm-anyway').replay.values[1]).toBe('unused');
+    expect(failureOf('harm-of-feature').guarantee).toEqual(AGREEMENT);
+    expect(failureOf('harm-of-feature').isWithoutPart).toBeUndefined();
+    expect(failureOf('harm-of-feature').replay.values[1]).toBe('used');
+  });
+
+  it('count the runs that reach a situation, if the job asks for it', async () => {
+    expect(judged.outcome('no-lead').situations).toBeUndefined();
+    expect((await judge({ ids: ['no-lead'], countsSituations: true })).outcome('no-lead').situations).toEqual(
+      [
+        { requirement: '1.1', title: 'start', count: 2 },
+        { requirement: '1.1', title: 'crash', count: 0 },
+      ],
+    );
   });
 });

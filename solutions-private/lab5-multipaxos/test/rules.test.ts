@@ -279,3 +279,20 @@ describe('a restart', () => {
     expect(run.step(0, TICK, [learn])).toBe(broken);
   });
 });
+
+it.each([
+  [[2], []],
+  [[1, 2], []],
+  [[2, 0], ['proposes-request']],
+])('after a reconfiguration to 0 and 2, promises of %j give a leader the duties %j', (promisers, broken) => {
+  const run = new Run();
+  run.lead();
+  run.decide(1, request(101, 1, '', { type: 'reconfigure', replicas: [0, 2] }));
+  for (const slot of [2, 3, 4]) run.decide(slot, request(100 + slot, 1, 'a', deposit(1)));
+  run.step(2, TICK, [emit({ type: 'state', slot: 4, accounts: [['a', 3]] })]);
+  run.step(2, TICK, [send(0, { type: 'prepare', from: 2, slot: 5, crnd: 5 })]);
+  for (const from of promisers)
+    run.step(2, deliver(from, { type: 'promise', from, to: 2, rnd: 5, slots: [] }));
+  run.ask(1);
+  expect(run.wait(2)).toEqual(broken);
+});

@@ -55,7 +55,10 @@ const OPTIONS = {
     ...integer('seed', 0, 'use this seed for the random checks (unofficial result)'),
     needs: [...CHECK_OR_TEST, 'quiz'],
   },
-  deep: { ...flag('search longer for violations, which can take minutes (unofficial result)'), needs: CHECK },
+  deep: {
+    ...flag('search for violations as long as grading does, which can take minutes (unofficial result)'),
+    needs: CHECK,
+  },
   debug: { ...flag('wait for a debugger (unofficial result)'), needs: CHECK_OR_REPLAY },
   json: { ...flag('print the result as JSON'), needs: CHECK_OR_REPLAY },
   format: {
