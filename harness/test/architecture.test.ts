@@ -33,6 +33,12 @@ const RULES: readonly ImportRule[] = [
     names: [],
     relative: (match) => new RegExp(`^labs/${match[1]}/testing.ts$`),
   },
+  // The proofs of blind bugs are such tests too.
+  {
+    files: /^solutions-private\/([^/]+)\/blind\/.*\.proof\.ts$/,
+    names: [],
+    relative: (match) => new RegExp(`^labs/${match[1]}/testing.ts$`),
+  },
   // Student code with sockets.
   {
     files:

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { audit } from '../../src/authoring/audit/audit.ts';
-import { proofFaults } from '../../src/authoring/audit/blind.ts';
 import { classFaults } from '../../src/authoring/audit/classes.ts';
 import { auditFaults } from '../../src/authoring/audit/faults.ts';
 import { implementations } from '../../src/authoring/audit/implementations.ts';
+import { proofFaults } from '../../src/authoring/audit/proofs.ts';
 import { situationFaults, situationsOf } from '../../src/authoring/audit/situations.ts';
 import { stageFaults, untestedStages } from '../../src/authoring/audit/stages.ts';
 import { requireAuditable } from '../../src/authoring/audit/validate.ts';

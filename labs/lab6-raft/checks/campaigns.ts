@@ -24,7 +24,6 @@ export function campaign(
   const node = history.of(candidate);
   const leads = (): boolean => node.isLeader && voters.every((id) => history.of(id).term <= node.term);
   if (leads()) return true;
-  const isRequest = (message: Message): boolean => isFromLeader(message) || message.type === 'request-vote';
   run.drop(`all but the election of node ${candidate} by ${formatNodes(voters)}`, (from, to, message) => {
     if (from === to) return false;
     if (from !== candidate) return to !== candidate || !voters.includes(from) || isRequest(message);
@@ -43,8 +42,16 @@ export function campaign(
   return leads();
 }
 
-/** Lets a node start an election, and holds back its requests for votes. Returns a function that delivers them. */
-export function holdCampaign(raft: Raft, rival: NodeId, voters: readonly NodeId[]): () => void {
+/**
+ * Lets a node start an election, and holds back its requests for votes. Returns a function that delivers them. With `tellsTerm`, it
+ * first rejects an old request of each voter, which so enters the term without a vote.
+ */
+export function holdCampaign(
+  raft: Raft,
+  rival: NodeId,
+  voters: readonly NodeId[],
+  tellsTerm = false,
+): () => void {
   const { run } = raft;
   const since = raft.sent.length;
   const requests = (): readonly SentMessage[] =>
@@ -66,6 +73,17 @@ export function holdCampaign(raft: Raft, rival: NodeId, voters: readonly NodeId[
     drain(raft, [rival, ...voters]);
   }
   const held = requests();
+  const repeatRequest = (isChosen: (one: SentMessage) => boolean): void => {
+    const old = raft.sent.slice(0, since).findLast((one) => isRequest(one.message) && isChosen(one));
+    if (old === undefined) return;
+    run.redeliver(old.from, old.to, old.message);
+    drain(raft, [rival, ...voters]);
+  };
+  for (const id of tellsTerm ? voters : []) {
+    repeatRequest(({ from, to }) => from === id && to === rival);
+    // A node may store its term only when it answers.
+    repeatRequest(({ to }) => to === id);
+  }
   return () => {
     connect(`all but votes for node ${rival}`, ({ type }) => type !== 'vote');
     for (const { to, message } of held) run.redeliver(rival, to, message);
@@ -104,6 +122,41 @@ export function contest(
       if (message.type === 'request-vote' && losers.includes(to)) run.redeliver(from, to, message);
     drain(raft, run.ids);
   }
+}
+
+/** These nodes get the last request for votes again, so that their next elections are in the same term. */
+export function evenOutTerms(raft: Raft, ids: readonly NodeId[]): void {
+  const { run, sent, history } = raft;
+  run.drop('all messages', (from, to) => from !== to);
+  for (const id of ids) {
+    const last = sent.findLast(
+      ({ to, message }) =>
+        to === id && message.type === 'request-vote' && Number(message.term) > history.of(id).term,
+    );
+    if (last !== undefined) run.redeliver(last.from, id, last.message);
+  }
+}
+
+function isRequest(message: Message): boolean {
+  return isFromLeader(message) || message.type === 'request-vote';
+}
+
+/** The followers of a leader that has led before get its last requests of that time again. Returns whether there are any. */
+export function redeliverRequests(
+  { run, sent, history }: Raft,
+  leader: NodeId,
+  followers: readonly NodeId[],
+): boolean {
+  const { term } = history.of(leader);
+  const old = followers.flatMap(
+    (id) =>
+      sent.findLast(
+        ({ from, to, message }) =>
+          from === leader && to === id && isFromLeader(message) && Number(message.term) < term,
+      ) ?? [],
+  );
+  for (const { to, message } of old) run.redeliver(leader, to, message);
+  return old.length > 0;
 }
 
 /** Each node that believes that it leads gets the last answers again that don't tell it of a newer term. */

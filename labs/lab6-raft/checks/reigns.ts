@@ -14,7 +14,16 @@ import {
   Workload,
   type WorkloadFields,
 } from '../../bank-common/workload.ts';
-import { campaign, contest, drain, holdCampaign, redeliver, redeliverAnswers } from './campaigns.ts';
+import {
+  campaign,
+  contest,
+  drain,
+  evenOutTerms,
+  holdCampaign,
+  redeliver,
+  redeliverAnswers,
+  redeliverRequests,
+} from './campaigns.ts';
 import { expectCommit, expectOneBank } from './expectations.ts';
 import type { Position } from './interface.ts';
 import { Raft } from './runs.ts';
@@ -30,7 +39,7 @@ export interface Reign extends AnyReign, WorkloadFields {
   readonly isBlind: boolean;
   /** Another node times out first, but its requests for votes arrive only after this reign. */
   readonly hasRival: boolean;
-  /** First, it reaches all nodes for so many heartbeats, with a request for each. One follower may lose messages in either direction. */
+  /** First, it reaches all nodes for so many heartbeats, with a request and perhaps a read for each. One follower may lose messages in either direction. */
   readonly calmBeats: number;
   /** Clients ask only when a follower has confirmed something, and from then on its messages are lost. */
   readonly areRequestsLate: boolean;
@@ -151,7 +160,9 @@ export function play(raft: Raft, all: readonly Reign[]): void {
     const places = diceOf(reign.seed, 'followers');
     const others = places.chance(0.5) ? places.shuffle(votersFirst) : votersFirst;
     const rival = votersFirst.at(-1);
-    const release = reign.hasRival && rival !== undefined ? holdCampaign(raft, rival, voters) : undefined;
+    const hasRival = reign.hasRival && rival !== undefined;
+    if (hasRival && staying === undefined && places.chance(0.6)) evenOutTerms(raft, [rival, candidate]);
+    const release = hasRival ? holdCampaign(raft, rival, voters, places.chance(0.5)) : undefined;
     const victims = reign.crashes ? [dice.pick(candidate, ...voters, ...others.slice(0, 1))] : [];
     for (const id of victims) run.crash(id, { atWrite: 1 + dice.below(4), afterEffects: 1 + dice.below(5) });
     const isElected = campaign(raft, candidate, voters, reign.late.slice(1));
@@ -237,6 +248,7 @@ function leadCalmly(
   workload.serve({ ...reign, requests: 0 }, leader, dice, wait);
   for (let count = 0; count < reign.calmBeats; count++) {
     workload.serve({ ...reign, requests: 1 }, leader, dice, wait);
+    workload.probe({ ...reign, repeats: false }, [leader], dice, () => drain(raft, run.ids));
     beat();
   }
   drain(raft, run.ids);
@@ -284,6 +296,7 @@ function lead(
     wait();
   }
   if (!probesFirst) workload.probe(reign, raft.leaders, dice, wait);
+  if (dice.chance(0.7) && redeliverRequests(raft, leader, followers)) wait();
   if (reign.oldAnswers) {
     redeliverAnswers(raft);
     wait();

@@ -2,12 +2,10 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { hasFinding } from 'harness/runtime';
 import type { Lab } from '../../course/catalogue.ts';
 import type { Course } from '../../course/policy/course.ts';
 import { passTermsOf } from '../../course/policy/pass-mark.ts';
 import { searchFactorOf } from '../../course/policy/search-factor.ts';
-import { readScenarioFile } from '../../feedback/own-tests/scenario-file.ts';
 import { writeFile } from '../../files/write.ts';
 import type { Sandbox } from '../../jail/sandbox.ts';
 import { isPublicFailure, unlimitedHarm } from '../../judging/points/limit.ts';
@@ -21,7 +19,6 @@ import type { Terms } from '../../term/grading/official-result.ts';
 import { searchForHarm } from '../../term/grading/search.ts';
 import { UsageError } from '../../usage-error.ts';
 import type { BlindBug } from '../lab/blind-bugs.ts';
-import { bundled, judgeMany } from './judge-many.ts';
 
 /** From best to worst. A bug is mentioned if the result has a failure or a wrong step, but its score stands. */
 export const FATES = ['limited', 'held for review', 'only mentioned', 'unnoticed'] as const;
@@ -67,7 +64,7 @@ export async function fatesOf(sandbox: Sandbox, course: Course, lab: Lab, bug: B
   }
 }
 
-export function fatesIn(result: Result): Fates {
+function fatesIn(result: Result): Fates {
   const { checks, deductions = [], seed } = result;
   if (result.limit !== undefined) return { check: 'limited', official: 'limited' };
   const found = [
@@ -83,32 +80,4 @@ export function fatesIn(result: Result): Fates {
     check: fateOf(shown, unlimitedHarm({ parts: [], checks: shown }) !== undefined),
     official: fateOf(found, unlimitedHarm(result) !== undefined || unseenViolations(result).length > 0),
   };
-}
-
-/** Each proof must break a safety guarantee with its bug, and pass without it. */
-export async function proofFaults(lab: Lab, bugs: readonly BlindBug[]): Promise<string[]> {
-  const proven = [];
-  for (const bug of bugs) proven.push({ bug, file: await readScenarioFile(bug.proof) });
-  const entries = [];
-  for (const { bug, file } of proven)
-    for (const isBase of [false, true]) {
-      const bundles = await bundled(lab, bug.name, isBase ? bug.baseFiles : bug.files);
-      entries.push({ name: bug.name, isBase, bundles, checks: file.scenarios });
-    }
-  const withProofs: Lab = {
-    ...lab,
-    expected: proven.flatMap(({ file }) => file.scenarios),
-    checks: proven.map(({ file: { name, code } }) => ({ name, code, hidden: false })),
-  };
-  const judged = await judgeMany(withProofs, entries, { skipsExplaining: true }, 1);
-  return judged.flatMap(({ name, isBase, checks, outcomes }) => {
-    const all = checks.map(({ id }) => outcomes.get(id));
-    if (isBase)
-      return all.every((one) => one?.verdict === 'pass')
-        ? []
-        : [`the proof of ${name} fails without the bug too`];
-    return all.some((one) => one && hasFinding(one, 'unsafe'))
-      ? []
-      : [`the proof of ${name} breaks no safety guarantee`];
-  });
 }

@@ -1,7 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Outcome } from 'harness/runtime';
 import { audit } from '../../authoring/audit/audit.ts';
-import { proofFaults } from '../../authoring/audit/blind.ts';
 import { compareUnderLoad } from '../../authoring/audit/busy.ts';
 import { classFaults, strictMarkNotes } from '../../authoring/audit/classes.ts';
 import { auditFaults } from '../../authoring/audit/faults.ts';
@@ -13,6 +12,7 @@ import {
   type Selection,
 } from '../../authoring/audit/implementations.ts';
 import { measureMarks } from '../../authoring/audit/lines.ts';
+import { proofFaults } from '../../authoring/audit/proofs.ts';
 import { reachFaults, reachSummary } from '../../authoring/audit/reach.ts';
 import { remember, rememberedFile } from '../../authoring/audit/remembered.ts';
 import { listRequirements, requirementFaults } from '../../authoring/audit/requirements.ts';

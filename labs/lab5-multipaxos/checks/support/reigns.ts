@@ -76,7 +76,14 @@ export function reigns({
         return { ...reign, ...workload, ...SERVED, picksOldest: true, lags: true };
       // With two open requests, the next leader can give the second one an earlier slot too.
       const leavesTwoOpen = workload.repeats && reign.voters === 'too-few';
-      return { ...reign, ...workload, ...(leavesTwoOpen && { requests: dice.pick(2, 3) }) };
+      // Replicas tell each other how far they are when a timer fires.
+      const isPolling = reign.news === 'with-one' || (reign.news === 'all' && dice.chance(0.3));
+      return {
+        ...reign,
+        ...workload,
+        ...(leavesTwoOpen && { requests: dice.pick(2, 3) }),
+        ...(isPolling && { timeouts: Math.max(1, reign.timeouts) }),
+      };
     },
   });
 }

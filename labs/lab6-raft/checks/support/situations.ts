@@ -56,6 +56,31 @@ export function situationsOf(history: History): readonly Situation[] {
           message.term < history.of(node).term,
       ),
     ],
+    [
+      '6.7',
+      'a request of an earlier term arrives, and its sender leads again',
+      onMessage(({ type, term }, node, from) => {
+        const sender = history.of(from);
+        return (
+          type === 'append-entries' &&
+          sender.isLeader &&
+          term < sender.term &&
+          history.of(node).term === sender.term
+        );
+      }),
+    ],
+    [
+      '6.24',
+      'a node votes in a term that it had entered before',
+      ({ node, effects }) =>
+        effects.some(
+          (one) =>
+            one.type === 'send' &&
+            one.message.voteGranted === true &&
+            one.message.term === history.of(node).term &&
+            !history.of(node).votes.has(history.of(node).term),
+        ),
+    ],
     ['6.13', 'a log is cut, and gets shorter', onCut(({ from, to }) => to.index < from.index)],
     [
       '6.13',
