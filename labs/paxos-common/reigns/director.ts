@@ -81,8 +81,8 @@ export class Director {
       returning !== undefined ||
       cast.promisers.every((id) => id === leader || this.hasSent(earlier.length, id, 'promise'));
     if (reign.oldAccepts === 'before') {
-      // Nodes may also restart while the leader's accepts are on their way.
-      const early = dice.chance(0.5) ? restarting : [];
+      // Nodes may also restart while the leader's accepts are on their way: those of the end, or the leader alone.
+      const early = restarting.length === 0 ? [] : dice.pick([], restarting, restarting, [leader]);
       this.settle(
         cast.circle,
         early.length > 0 ? () => this.hasSent(earlier.length, leader, 'accept') : havePromised,
