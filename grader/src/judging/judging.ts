@@ -4,7 +4,7 @@ import type { ExpectedCheck, Lab } from '../course/catalogue.ts';
 import { commandLine } from '../course/command-line.ts';
 import type { Course } from '../course/policy/course.ts';
 import { passTermsOf } from '../course/policy/pass-mark.ts';
-import { searchFactorOf } from '../course/policy/search-factor.ts';
+import { DEFAULT_SEARCH_FACTOR, searchFactorOf } from '../course/policy/search-factor.ts';
 import { TOOL } from '../course/tool.ts';
 import { readStudentFiles } from '../submissions/student-files.ts';
 import { UsageError } from '../usage-error.ts';
@@ -60,7 +60,7 @@ export async function judgeSubmission(
     explain,
   } = await examine(submission, {
     ...options,
-    ...(options.deep === true && { searchFactor: searchFactorOf(course) }),
+    ...(options.deep === true && { searchFactor: Math.max(DEFAULT_SEARCH_FACTOR, searchFactorOf(course)) }),
     safetyLimit,
     lab,
     checks: chosen,

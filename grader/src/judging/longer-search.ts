@@ -51,7 +51,7 @@ export function searchingLonger(lab: Lab, checks: readonly ExpectedCheck[], firs
     isPublic = false;
     const seen = checks.flatMap((check) => {
       const outcome = judged.outcomes.find(({ id }) => id === check.id);
-      return check.hidden || outcome === undefined ? [] : [{ check, outcome, steps: outcome.steps ?? 0 }];
+      return check.hidden || outcome === undefined ? [] : [{ check, outcome, steps: outcome.newSteps ?? 0 }];
     });
     const required = seen.filter(({ check }) => canLimit(lab, check));
     const random = required.filter(({ check, steps }) => check.kind === 'property' && steps > 0);

@@ -27,7 +27,7 @@ const DANGEROUS = wrongStep('agreement');
 async function judge(usual, further = {}) {
   const jobs = [];
   const judged = (ids, outcomes) => ({
-    outcomes: ids.map((id) => ({ id, verdict: 'pass', steps: 1000, ...outcomes[id] })),
+    outcomes: ids.map((id) => ({ id, verdict: 'pass', newSteps: 1000, ...outcomes[id] })),
     declared: ids,
     starts: 1,
   });
@@ -76,7 +76,7 @@ it('takes nothing from the search but the first harm', async () => {
 
 it('gets fewer steps the more the usual runs took', async () => {
   const budgetAfter = async (steps) => {
-    const [{ maxStepsOf }] = (await judge({ late: { ...DANGEROUS, steps } })).jobs;
+    const [{ maxStepsOf }] = (await judge({ late: { ...DANGEROUS, newSteps: steps } })).jobs;
     return maxStepsOf.early + maxStepsOf.late;
   };
   expect((await budgetAfter(1000)) - (await budgetAfter(201_000))).toBeCloseTo(200_000, -1);

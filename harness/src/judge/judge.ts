@@ -171,6 +171,7 @@ async function runCheck(
       id,
       runs: usage.runs,
       ...(usage.steps === 0 ? {} : { steps: usage.steps }),
+      ...(usage.newSteps ? { newSteps: usage.newSteps } : {}),
       ...(usage.worlds === 0 ? {} : { worlds: usage.worlds }),
       ...(usage.stepsToFailure ? { stepsToFailure: usage.stepsToFailure } : {}),
       ...(usage.isOutdated && { isOutdated: true }),

@@ -139,6 +139,8 @@ export const Outcome = z.object({
   output: z.string(),
   /** An inconclusive check has one too if it was stopped. */
   failure: Failure.optional(),
+  /** Simulated steps without those for shrinking, so they don't depend on what is explained. */
+  newSteps: z.int().optional(),
   /** Simulated steps until the failure was first seen. */
   stepsToFailure: z.int().optional(),
   /** Of a check that passed: runs with a wrong step that did no harm, one for each requirement. */

@@ -75,8 +75,8 @@ class PropertyRun {
       const round = this.#draw(index);
       const steering = this.#isSteered(round.samples) ? search : undefined;
       const failed = await findHarmInRound(this.runs, round.samples, steering, maxSteps);
-      if (failed === undefined) continue;
-      if (!seeksOnlyHarm || isUnsafe(failed.failure)) found = graver(found, { ...failed, round });
+      if (failed === undefined || (seeksOnlyHarm && !isUnsafe(failed.failure))) continue;
+      found = graver(found, { ...failed, round });
       if (isFinal(failed.failure)) break;
     }
     return found;

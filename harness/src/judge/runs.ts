@@ -11,6 +11,8 @@ export interface Usage {
   runs: number;
   steps: number;
   worlds: number;
+  /** The steps of new runs, without those that shrink or repeat one. */
+  newSteps?: number;
   /** The steps until the failure was first seen. */
   stepsToFailure?: number;
   /** Of the runs that passed. */
@@ -64,6 +66,7 @@ export class Runs {
     } catch (error) {
       if (!(error instanceof RunFailed)) throw error;
       this.usage.stepsToFailure ??= this.usage.steps;
+      this.usage.newSteps = (this.usage.newSteps ?? 0) + error.steps;
       return { steps: error.steps, wrongSteps: [], leads: error.leads, failure: error.failure };
     }
   }
@@ -104,7 +107,8 @@ export class Runs {
     return typeof body === 'object' ? (student) => body.run(student, ...values) : body;
   }
 
-  #note(values: Values, { wrongSteps, reigns, situations }: RunSummary): void {
+  #note(values: Values, { steps, wrongSteps, reigns, situations }: RunSummary): void {
+    this.usage.newSteps = (this.usage.newSteps ?? 0) + steps;
     const { seed, reigns: { played = 0, decisive = 0 } = {} } = this.usage;
     if (reigns?.played)
       this.usage.reigns = { played: played + reigns.played, decisive: decisive + reigns.decisive };

@@ -149,6 +149,12 @@ describe('checks with guarantees', () => {
     expect((await judge({ ...job, seeksOnlyHarm: true })).outcome('rare').failure).toEqual(failure);
   });
 
+  it('count the same new steps whether or not a failure is shrunk', async () => {
+    const unshrunk = (await judge({ ids: ['unsafe'], defersShrinking: true })).outcome('unsafe');
+    expect(unshrunk.steps).toBeLessThan(judged.outcome('unsafe').steps);
+    expect(unshrunk.newSteps).toBe(judged.outcome('unsafe').newSteps);
+  });
+
   it('report no lack of progress when they seek only harm', async () => {
     const job = { ids: ['stuck-and-unsafe', 'always-stuck'], extraRounds: 1, seeksOnlyHarm: true };
     const { outcome } = await judge(job);

@@ -200,6 +200,7 @@ export function playForSafety(raft: Raft, all: readonly Reign[]): void {
     order: all.at(-1)?.order.toReversed() ?? ids,
     seed: 0,
     reads: all.some(({ reads }) => reads),
+    repeats: all.some(({ repeats }) => repeats),
     stays: false,
     contenders: 0,
     isBlind: false,

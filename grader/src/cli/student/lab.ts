@@ -56,7 +56,7 @@ const OPTIONS = {
     needs: [...CHECK_OR_TEST, 'quiz'],
   },
   deep: {
-    ...flag('search for violations as long as grading does, which can take minutes (unofficial result)'),
+    ...flag('make the public half of grading’s longer search, which can take minutes (unofficial result)'),
     needs: CHECK,
   },
   debug: { ...flag('wait for a debugger (unofficial result)'), needs: CHECK_OR_REPLAY },

@@ -168,11 +168,15 @@ function chargeWrongSteps(
     );
   const charges = new Map<string, Charge>();
   const left = new Map<string, number>();
-  for (const { check, failure } of seen) {
+  for (const { check, failure, isPublic } of seen) {
     const { requirement } = failure;
     const points = left.get(check.id) ?? check.points;
     // Students hear of a dangerous step even if its check has no points to lose.
-    if (requirement === undefined || paid.has(requirement) || (points === 0 && !failure.isDangerous))
+    if (
+      requirement === undefined ||
+      paid.has(requirement) ||
+      (points === 0 && !(isPublic && failure.isDangerous))
+    )
       continue;
     const charge = charges.get(requirement) ?? {
       requirement,

@@ -7,7 +7,7 @@ import type { Sandbox } from '../../jail/sandbox.ts';
 import type { Result } from '../../judging/result/schema.ts';
 import { UnreadableSubmission } from '../../submissions/selection.ts';
 import { UsageError } from '../../usage-error.ts';
-import { openBook } from '../gradebook/book/book.ts';
+import { type Book, type OwnerWork, openBook } from '../gradebook/book/book.ts';
 import { needsSearch } from '../gradebook/results/conditions.ts';
 import { loadResult, readResultFile } from '../gradebook/results/result-file.ts';
 import { listResultsIn } from '../gradebook/results/results.ts';
@@ -39,44 +39,58 @@ export interface Batch {
 /** Those of `rows` whose result counts, is up to date, and still needs the search. */
 export function rowsToSearch(batch: Batch, rows: readonly SubmissionRow[]): readonly SubmissionRow[] {
   const { course, store, cache, labOf, termsOf } = batch;
-  const open = rows.filter((row) => {
+  const open = rows.flatMap((row) => {
     const result = readExisting(join(store.folder, resultPathOf(row)))?.result;
-    return (
-      result !== undefined &&
-      needsSearch(result, course) &&
-      cache.isValid(result, labOf(row), termsOf(labOf(row)))
-    );
+    const isOpen =
+      result && needsSearch(result, course, true) && cache.isValid(result, labOf(row), termsOf(labOf(row)));
+    return isOpen ? [{ row, result }] : [];
   });
   if (open.length === 0) return [];
-  const counted = countedPaths(batch, rows);
-  return open.filter((row) => counted.has(resultPathOf(row)));
+  const counted = countedResults(batch, rows);
+  return open
+    .filter(({ row, result }) =>
+      counted.get(resultPathOf(row))?.some(({ isPassed }) => needsSearch(result, course, isPassed)),
+    )
+    .map(({ row }) => row);
 }
 
-/** Grading needs neither dates nor a roster. Without them, the last submission of each owner is taken to count. */
-function countedPaths({ folder, course, store }: Batch, rows: readonly SubmissionRow[]): ReadonlySet<string> {
-  const labs = new Set(rows.map(({ lab }) => lab));
-  const last = [...groupBy(rows, ownerKey).values()].flatMap(
-    (own) =>
-      own.toSorted((a, b) => Date.parse(a.submittedAt ?? '0') - Date.parse(b.submittedAt ?? '0')).at(-1) ??
-      [],
+/** A result that counts for a student. */
+interface Counted {
+  readonly path: string;
+  readonly isPassed?: boolean;
+}
+
+/** By path. Grading needs neither dates nor a roster: without them, the last submission of each owner is taken to count. */
+function countedResults(
+  { folder, course, store }: Batch,
+  rows: readonly SubmissionRow[],
+): ReadonlyMap<string, readonly Counted[]> {
+  const timeOf = ({ submittedAt }: SubmissionRow): number => (submittedAt ? Date.parse(submittedAt) : 0);
+  const byOwner = groupBy(
+    rows.toSorted((a, b) => timeOf(a) - timeOf(b)),
+    ownerKey,
   );
+  const lastOf = (owner: string): Counted[] =>
+    byOwner
+      .get(owner)
+      ?.slice(-1)
+      .map((row) => ({ path: resultPathOf(row) })) ?? [];
   const book = unlessInvalid(() =>
     hasDates(course) ? openBook(folder, course, { results: listResultsIn(store.folder) }) : undefined,
   );
-  if (book === undefined || book.students.length === 0) return new Set(last.map(resultPathOf));
-  return new Set(
-    book.work
-      .filter(({ lab }) => labs.has(lab))
-      .flatMap((work) =>
-        work.members.flatMap(
-          (login) =>
-            unlessInvalid(() => {
-              const { graded } = studentLab(book, login, work.lab);
-              return graded === undefined ? [] : [pathOf(graded.result)];
-            }) ?? last.filter((row) => ownerKey(row) === ownerKey(work)).map(resultPathOf),
-        ),
-      ),
-  );
+  const countedFor = (book: Book, login: string, work: OwnerWork): Counted[] =>
+    unlessInvalid(() => {
+      const { graded, assessment } = studentLab(book, login, work.lab);
+      return graded === undefined ? [] : [{ path: pathOf(graded.result), isPassed: assessment.line.passed }];
+    }) ?? lastOf(ownerKey(work));
+  const labs = new Set(rows.map(({ lab }) => lab));
+  const counted =
+    book === undefined || book.students.length === 0
+      ? [...byOwner.keys()].flatMap(lastOf)
+      : book.work.flatMap((work) =>
+          labs.has(work.lab) ? work.members.flatMap((login) => countedFor(book, login, work)) : [],
+        );
+  return groupBy(counted, ({ path }) => path);
 }
 
 /** The commands that need the whole private folder report its errors. */
@@ -134,7 +148,7 @@ async function searchRow(
   const { folder, course, cache, slots, labOf, termsOf } = batch;
   const [lab, files] = [labOf(row), result.grading?.hashes.files ?? ''];
   const same = cache.ofFiles(lab, files, termsOf(lab));
-  if (same !== undefined && !needsSearch(same, course)) return searchOf(same);
+  if (same !== undefined && !needsSearch(same, course, true)) return searchOf(same);
   const overlay = await readRow(sandbox, folder, row, lab);
   if (overlay instanceof UnreadableSubmission) throw new UnfinishedSearch(overlay.message);
   if (overlay.hash !== files) throw new UnfinishedSearch('its files have changed since they were graded');

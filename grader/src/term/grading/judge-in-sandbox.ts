@@ -43,8 +43,6 @@ const WALL_MS = 600_000;
 const SILENCE_MS = 120_000;
 /** The reference solutions need at most 16 s, and 1.5 GB. */
 const MAX_USAGE = { cpuMs: 320_000, bytes: 4_000_000_000 };
-/** A longer search gets the usual time once for so many rounds of runs. */
-const ROUNDS_IN_USAGE = 5;
 /** In characters. */
 const MAX_REASON_LENGTH = 300;
 
@@ -80,13 +78,13 @@ export async function judgeInSandbox(
     launcher: sandbox.launcher,
     heapMiB: sandbox.heapMiB,
   });
-  const scale = Math.ceil((searchFactor ?? 1) / ROUNDS_IN_USAGE);
+  const scale = searchFactor ?? 1;
   const run = await sandbox.run(
     { program: 'judging', limits: JUDGING_LIMITS },
     {
       input,
       wallMs: WALL_MS * patience * scale,
-      silenceMs: SILENCE_MS * patience,
+      silenceMs: SILENCE_MS * patience * scale,
       maxUsage: { ...MAX_USAGE, cpuMs: MAX_USAGE.cpuMs * scale },
       onRecord: (said) => {
         const record = JudgingRecord.safeParse(said).data;
@@ -154,7 +152,7 @@ function cutBy(
   const when = examined ? 'while running the checks' : 'while checking structure and types';
   switch (ending) {
     case 'silent':
-      return `stopped ${when}: no progress for ${(SILENCE_MS * patience) / 1000} s`;
+      return `stopped ${when}: no progress for ${(SILENCE_MS * patience * scale) / 1000} s`;
     case 'too-long':
       return `stopped ${when}: it took longer than ${(WALL_MS * patience * scale) / 1000} s`;
     case 'flood':

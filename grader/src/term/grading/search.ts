@@ -3,7 +3,7 @@ import type { SourceFile } from 'harness/runtime';
 import { type ExpectedCheck, type Lab, modeOf } from '../../course/catalogue.ts';
 import type { Sandbox } from '../../jail/sandbox.ts';
 import { PATIENCE } from '../../judging/job.ts';
-import { canLimit, isUnsafe } from '../../judging/points/limit.ts';
+import { blamedPart, canLimit, isUnsafe } from '../../judging/points/limit.ts';
 import { withRequirements } from '../../judging/points/score.ts';
 import type { ReportedOutcome } from '../../judging/result/judging-records.ts';
 import type { Result } from '../../judging/result/schema.ts';
@@ -31,15 +31,19 @@ export async function searchForHarm(
   const search = async (patience: number): Promise<void> => {
     const how = { checks: open, seeds, searchFactor: factor, patience, workers: 1 };
     const { outcomes, cut, isExhausted } = await judgeInSandbox(sandbox, lab, files, how);
-    const ended = outcomes.filter(({ verdict, cause }) => verdict !== 'inconclusive' || cause === 'search');
+    // Any other failure has ended the judge, and with it the runs of its check.
+    const ended = outcomes.filter((one) => one.verdict === 'pass' || isUnsafe(one) || one.cause === 'search');
     harm.push(...ended.filter(isUnsafe));
     // The search stops at harm in a required part.
     const isSettled = open.some(
-      (check) => canLimit(lab, { ...check, hidden: false }) && harm.some(({ id }) => id === check.id),
+      (check) =>
+        canLimit(lab, { ...check, hidden: false }) &&
+        harm.some((one) => one.id === check.id && !blamedPart(one)),
     );
     if (isExhausted && !isSettled) throw new UnfinishedSearch(`the longer search was ${cut}`);
     open = isSettled ? [] : open.filter((check) => !ended.some(({ id }) => id === check.id));
-    reason = cut ?? outcomes.find(({ id }) => id === open[0]?.id)?.reason;
+    const stopped = outcomes.find(({ id }) => id === open[0]?.id);
+    reason = cut ?? stopped?.reason ?? stopped?.failure?.message;
   };
   if (open.length > 0) await search(1);
   if (open.length > 0) await alone(() => search(PATIENCE));

@@ -110,7 +110,7 @@ export function reignsWithOldLeaders(): fc.Arbitrary<readonly BankReign[]> {
   });
 }
 
-/** Node 2 misses so many requests, and then leads with one of the others. The first client repeats its request. */
+/** Node 2 misses so many requests, and then leads with one of the others. */
 export function lagBy(burst: number): readonly BankReign[] {
   const reign = {
     ...lastReign([]),
@@ -121,7 +121,7 @@ export function lagBy(burst: number): readonly BankReign[] {
   } as const;
   return [
     { ...reign, burst, news: 'quorum' },
-    { ...reign, lags: true, repeats: true },
+    { ...reign, lags: true },
   ];
 }
 
@@ -155,16 +155,20 @@ export function playReigns(
     workload.serve(reign, cast.leader, dice, wait);
     // The answers of old leaders are more likely to be wrong, and cost fewer steps.
     const believers = run.ids.filter(
-      (id) => leaders.trustsItself(id) && (id !== cast.leader || dice.chance(0.5)),
+      (id) => leaders.trustsItself(id) && (id !== cast.leader || dice.chance(0.5) || reign.repeats),
     );
     workload.probe(reign, believers, dice, () => director.wait(cast));
   };
   run.start();
-  run.playReigns<BankReign>([...all, { ...lastReign(all), ...LAST_WORKLOAD, news: 'quorum' }], (reign) => {
-    const { last } = outcomes;
-    director.play(reign, (cast) => serve(reign, cast, diceOf(reign.seed, 'requests')));
-    return outcomes.last > last;
-  });
+  const repeats = all.some(({ burst }) => burst > 0);
+  run.playReigns<BankReign>(
+    [...all, { ...lastReign(all), ...LAST_WORKLOAD, repeats, news: 'quorum' }],
+    (reign) => {
+      const { last } = outcomes;
+      director.play(reign, (cast) => serve(reign, cast, diceOf(reign.seed, 'requests')));
+      return outcomes.last > last;
+    },
+  );
   expectOneBank({ ...bank, model: bankByAccount });
   if (outcomes.last === 0) mustServe();
 }

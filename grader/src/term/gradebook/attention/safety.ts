@@ -1,6 +1,7 @@
 import { hasCommit } from '../../../course/policy/limit.ts';
 import { sha256 } from '../../../files/hash.ts';
 import {
+  blamedPart,
   harmOfSearch,
   isAboutRequiredPart,
   isPublicFailure,
@@ -31,7 +32,9 @@ export function unseenViolations(result: Result): CheckResult[] {
 }
 
 function isOptional(result: Result, check: CheckResult): boolean {
-  return !isAboutRequiredPart(check, result);
+  // Confirmations of other violations were stored without this distinction.
+  const isBlamed = isOfSearch(result, check) && blamedPart(check) !== undefined;
+  return isBlamed || !isAboutRequiredPart(check, result);
 }
 
 function isOfSearch({ extra }: Result, check: CheckResult): boolean {
@@ -70,8 +73,8 @@ export function hiddenViolations({ assessment, work, graded }: StudentLab): Foun
 }
 
 /** Another submission counts than when the lab was graded, or the search was stopped. */
-export function missingSearches({ work, graded }: StudentLab, { course }: Book): Found[] {
-  if (graded === undefined || !needsSearch(graded.result, course)) return [];
+export function missingSearches({ assessment, work, graded }: StudentLab, { course }: Book): Found[] {
+  if (graded === undefined || !needsSearch(graded.result, course, assessment.line.passed)) return [];
   const text = `the code of ${work.owner} would pass, but has not had the longer search for safety violations`;
   return [{ kind: 'not-searched', subject: graded.key, text, remedies: [{ type: 'grade' }] }];
 }

@@ -40,12 +40,15 @@ export function searchedSoFar({ grading }: Result): number {
   return grading?.searchFactor ?? 1;
 }
 
-/** Whether a result would pass, and has had a shorter search for harm than the course asks for. Those of release 4 and earlier need none. */
-export function needsSearch(result: Result, course: Pick<Course, 'searchFactor'>): boolean {
+/**
+ * Whether a result would pass, and has had a shorter search for harm than the course asks for. `isPassed`: it does so with points from
+ * staff. Results of release 4 and earlier need no search.
+ */
+export function needsSearch(result: Result, course: Pick<Course, 'searchFactor'>, isPassed = false): boolean {
   return (
     result.grading?.searchFactor !== undefined &&
     searchedSoFar(result) < searchFactorOf(course) &&
-    result.outlook === 'passed' &&
+    (result.outlook === 'passed' || (isPassed && result.limit === undefined)) &&
     result.extra === undefined &&
     isFinal(result)
   );
