@@ -1,26 +1,66 @@
-import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { unzipSync } from 'fflate';
 import { toolRoot } from 'harness/runtime';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { TARBALL } from '../../src/authoring/course/course-files.ts';
 import { createCourse } from '../../src/authoring/course/create-course.ts';
 import { requireNamedTool } from '../../src/authoring/course/installed-tool.ts';
 import { updateCommand } from '../../src/cli/staff/update.ts';
+import { git } from '../../src/git.ts';
+import { writeInto } from '../gradebook/folders.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 
 const LAB = 'lab3-failure-detector';
 const [HANDOUT, MANIFEST] = [`labs/${LAB}/README.md`, `labs/${LAB}/lab.ts`];
+const SOLUTION = `solutions-private/${LAB}/solution/mon-leader-detector.ts`;
+const RELEASED = [
+  ...[
+    'labs/course.json',
+    'labs/course.schema.json',
+    'labs/vitest.config.ts',
+    `labs/${LAB}`,
+    'labs/lab6-raft/lab.ts',
+  ],
+  ...[`skeletons/${LAB}`, `solutions-private/${LAB}/solution`, 'docs/for-students', 'grader/course-template'],
+  ...['.github', 'LICENSE', '.editorconfig', 'package.json', 'tsconfig.json'],
+];
 const pack = async () => Buffer.from('tool');
 const read = (root, path) => readFileSync(join(root, path), 'utf8');
 const edit = (root, path, from, to) => writeFileSync(join(root, path), read(root, path).replace(from, to));
+const update = (course, staff, yes = true) => updateCommand(course, { staff, yes }, pack);
 
-it("an update merges the tool's changes with those of the course", async () => {
-  const log = vi.spyOn(console, 'log').mockReturnValue();
-  onTestFinished(() => log.mockRestore());
-  const [staff, course] = [scratchFolder(), scratchFolder()];
-  for (const path of ['labs', 'skeletons', `solutions-private/${LAB}`])
-    cpSync(join(toolRoot(), path), join(staff, path), { recursive: true });
+function commit(folder) {
+  git(folder, ['init', '-q']);
+  git(folder, ['add', '-A']);
+  git(folder, ['-c', 'user.name=n', '-c', 'user.email=e', 'commit', '-qm', 'next']);
+}
+
+/** Our checkout, and a clone of it. */
+function checkouts() {
+  const [ours, clone] = [scratchFolder(), scratchFolder()];
+  for (const path of RELEASED) cpSync(join(toolRoot(), path), join(ours, path), { recursive: true });
+  commit(ours);
+  git(ours, ['clone', '-q', '.', clone]);
+  return [ours, clone];
+}
+
+async function courseOf(staff) {
+  const course = scratchFolder();
   await createCourse(course, staff, pack);
+  return course;
+}
+
+let printed = () => '';
+beforeEach(() => {
+  const log = vi.spyOn(console, 'log').mockReturnValue();
+  printed = () => log.mock.calls.join('\n');
+  onTestFinished(() => log.mockRestore());
+});
+
+it("merges the tool's changes with those of the course, and refuses to run over its conflicts", async () => {
+  const [staff] = checkouts();
+  const course = await courseOf(staff);
   edit(course, HANDOUT, '# Lab 3', '# Our lab');
   edit(course, MANIFEST, /seed: \d+/, 'seed: 100');
   edit(course, 'package.json', TARBALL, 'vendor/distributed-systems-labs-0.1.0.tgz');
@@ -28,26 +68,76 @@ it("an update merges the tool's changes with those of the course", async () => {
   edit(staff, HANDOUT, /$/, 'A new last line.\n');
   edit(staff, MANIFEST, /seed: \d+/, 'seed: 200');
   edit(staff, 'labs/course.json', /"title": "/, '$&Not ours');
-  writeFileSync(join(staff, 'labs/lab6-raft/new.md'), 'new');
-  writeFileSync(join(staff, `solutions-private/${LAB}/new.md`), 'new');
+  writeInto(staff, { 'labs/lab6-raft/new.md': 'new', [`solutions-private/${LAB}/new.md`]: 'new' });
+  rmSync(join(staff, `labs/${LAB}/labels.ts`));
+  commit(staff);
   expect(() => requireNamedTool(course)).toThrow(/uses version 0\.1\.0.*\n +npm install \.\/vendor/);
 
-  expect(await updateCommand(course, { staff, yes: false }, pack)).toBe(1);
-  expect(log.mock.calls.join('\n')).toMatch(
-    /conflict: labs\/lab3\S+lab\.ts.*their scores: lab3.*Nothing was written/s,
+  expect(await update(course, staff, false)).toBe(1);
+  expect(printed()).toMatch(
+    /deleted: labs\S+labels\.ts.*conflict: labs\S+lab\.ts.*their scores: lab3.*Nothing was written/s,
   );
   expect(read(course, HANDOUT)).not.toContain('A new last line');
 
-  expect(await updateCommand(course, { staff, yes: true }, pack)).toBe(1);
+  expect(await update(course, staff)).toBe(1);
   expect(read(course, HANDOUT)).toMatch(/^# Our lab.*A new last line/s);
   expect(read(course, MANIFEST)).toMatch(/<<<<<<< course\n +seed: 100,\n=======\n +seed: 200,\n>>>>>>> tool/);
   expect(read(course, 'labs/course.json')).not.toContain('Not ours');
   expect(
     ['labs/lab6-raft', `solutions-private/${LAB}/new.md`].map((path) => existsSync(join(course, path))),
   ).toEqual([false, true]);
+  const saved = unzipSync(readFileSync(join(course, 'vendor/before-update-1.zip')));
+  expect(Buffer.from(saved[MANIFEST]).toString()).not.toContain('seed: 200');
   requireNamedTool(course);
-  expect(await updateCommand(course, { staff, yes: true }, pack)).toBe(0);
+
+  edit(staff, MANIFEST, 'title:', '// Later.\n  title:');
+  commit(staff);
+  await expect(update(course, staff)).rejects.toThrow(/still have conflict markers:\n {2}labs\S+lab\.ts/);
+  edit(course, MANIFEST, /<<<<<<< course\n(.*\n)=======\n.*\n>>>>>>> tool\n/, '$1');
+  expect(await update(course, staff)).toBe(0);
+  expect(read(course, MANIFEST)).toMatch(/Later.*seed: 100/s);
 
   edit(course, 'package.json', TARBALL, 'vendor/distributed-systems-labs-10.0.0.tgz');
-  await expect(updateCommand(course, { staff, yes: true }, pack)).rejects.toThrow(/10\.0\.0\.tgz$/);
+  await expect(update(course, staff)).rejects.toThrow(/10\.0\.0\.tgz$/);
+});
+
+it('keeps the edits of the checkout that a course came from, also in a file that we moved', async () => {
+  const [ours, theirs] = checkouts();
+  edit(theirs, SOLUTION, /$/, '// Committed.\n');
+  writeInto(theirs, { 'labs/lab7-own/lab.ts': 'own' });
+  commit(theirs);
+  edit(theirs, HANDOUT, '# Lab 3', '# Not committed');
+  const course = await courseOf(theirs);
+  const moved = SOLUTION.replace('mon-', 'moved-');
+  renameSync(join(ours, SOLUTION), join(ours, moved));
+  commit(ours);
+
+  expect(await update(course, ours)).toBe(0);
+  expect(read(course, moved)).toContain('// Committed.');
+  expect(existsSync(join(course, SOLUTION))).toBe(false);
+  expect(read(course, HANDOUT)).toContain('# Not committed');
+  expect(read(course, 'labs/lab7-own/lab.ts')).toBe('own');
+});
+
+it('refuses only the uncommitted edits that it would touch', async () => {
+  const [staff] = checkouts();
+  const course = await courseOf(staff);
+  commit(course);
+  edit(staff, HANDOUT, /$/, 'A new last line.\n');
+  edit(course, HANDOUT, '# Lab 3', '# Our lab');
+  await expect(update(course, staff)).rejects.toThrow(/uncommitted edits:\n {2}labs\S+README\.md\nCommit/);
+  commit(course);
+  edit(course, MANIFEST, /seed: \d+/, 'seed: 100');
+  expect(await update(course, staff)).toBe(0);
+  expect(existsSync(join(course, 'vendor/before-update-1.zip'))).toBe(false);
+});
+
+it('marks each difference as a conflict if the base is unknown', async () => {
+  const [ours, theirs] = checkouts();
+  edit(theirs, SOLUTION, /$/, '// Ours.\n');
+  const course = await courseOf(theirs);
+  edit(course, 'vendor/origin.json', /"commits": \[[^\]]*\]/, '"commits": []');
+  expect(await update(course, ours)).toBe(1);
+  expect(printed()).toContain('The history of our files is missing');
+  expect(read(course, SOLUTION)).toContain('<<<<<<< course\n// Ours.\n=======\n>>>>>>> tool');
 });

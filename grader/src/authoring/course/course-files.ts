@@ -1,6 +1,5 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { zipSync } from 'fflate';
 import { toolRoot } from 'harness/runtime';
 import { STAFF_SCRIPTS } from '../../course/command-list.ts';
 import { readCourse } from '../../course/policy/course.ts';
@@ -12,9 +11,11 @@ import type { PolicyName } from './policies.ts';
 
 export type CourseFiles = Map<string, Buffer | string>;
 
-export const TARBALL = `vendor/${TOOL.name}-${TOOL.version}.tgz`;
-/** The files as the tool gave them, which an update merges from. */
-export const BASE = 'vendor/base.zip';
+export function tarballOf(version: string): string {
+  return `vendor/${TOOL.name}-${version}.tgz`;
+}
+
+export const TARBALL: string = tarballOf(TOOL.version);
 const PRIVATE = 'solutions-private';
 const TEMPLATE = 'grader/course-template';
 const WORKFLOWS = ['.github/workflows/grade-all.yml', '.github/workflows/official.yml'];
@@ -53,14 +54,6 @@ export function courseFiles(staff: string | undefined, policy?: PolicyName, tool
   return files;
 }
 
-/** The same files give the same bytes. */
-export function zipOf(files: CourseFiles): Buffer {
-  const entries = [...files]
-    .sort(([a], [b]) => (a < b ? -1 : 1))
-    .map(([path, content]) => [path, Buffer.from(content)]);
-  return Buffer.from(zipSync(Object.fromEntries(entries), { mtime: new Date(2020, 0) }));
-}
-
 /** Throws `UsageError` if the policy lists a lab that is not in `folders`. */
 function policyText(policy: PolicyName, folders: readonly string[]): string {
   const path = join(toolRoot(), TEMPLATE, 'policies', `${policy}.json`);
@@ -83,11 +76,11 @@ function privateFiles(staff: string, labs: readonly string[]): [string, Buffer][
   return folders.flatMap((path) => readAll(staff, path)).filter(([path]) => !TOOL_TESTS.test(path));
 }
 
-/** Reads a file, or all files of a folder. Follows links, whose targets the course would lack. */
-function readAll(root: string, path: string): [string, Buffer][] {
+/** Reads a file, or all files of a folder. Follows links, whose targets the course would lack, and skips broken ones. */
+export function readAll(root: string, path: string): [string, Buffer][] {
   if (!statSync(join(root, path)).isDirectory()) return [[path, readFileSync(join(root, path))]];
   return readdirSync(join(root, path))
-    .filter((name) => !GENERATED.test(name))
+    .filter((name) => !GENERATED.test(name) && existsSync(join(root, path, name)))
     .flatMap((name) => readAll(root, `${path}/${name}`));
 }
 
@@ -109,14 +102,12 @@ function packageJson(ofTool: string, labs: readonly string[]): string {
 }
 
 function tsconfigJson(ofTool: string): string {
-  const { jsx: _, jsxImportSource: _source, ...compilerOptions } = JSON.parse(ofTool).compilerOptions;
+  const { compilerOptions: all, exclude } = JSON.parse(ofTool);
+  const { jsx: _, jsxImportSource: _source, ...compilerOptions } = all;
   return formatJson({
     compilerOptions,
     include: ['harness.d.ts', 'labs', 'skeletons', PRIVATE],
-    // They replace single files of a solution, and import its others.
-    exclude: [
-      ...['alternatives', 'trivial', 'variants'].map((name) => `${PRIVATE}/*/${name}`),
-      `${PRIVATE}/**/*.test.ts`,
-    ],
+    // A course doesn't get the tests of the tool.
+    exclude: exclude.filter((path: string) => path.startsWith(PRIVATE) && !path.endsWith('/test')),
   });
 }

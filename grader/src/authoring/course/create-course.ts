@@ -12,9 +12,10 @@ import { dirname, join, relative, resolve, sep } from 'node:path';
 import { toolRoot } from 'harness/runtime';
 import { writeTree } from '../../files/write.ts';
 import { UsageError } from '../../usage-error.ts';
-import { BASE, type CourseFiles, courseFiles, TARBALL, zipOf } from './course-files.ts';
+import { type CourseFiles, courseFiles, TARBALL } from './course-files.ts';
 import { packTool } from './pack-tool.ts';
 import type { PolicyName } from './policies.ts';
+import { ORIGIN, originText } from './update-base.ts';
 
 /** Creates a course in a new or empty folder. If that fails, nothing remains of it. */
 export async function createCourse(
@@ -25,7 +26,7 @@ export async function createCourse(
 ): Promise<void> {
   checkTarget(folder);
   const files = courseFiles(staff, policy);
-  files.set(BASE, zipOf(files)).set(TARBALL, await pack());
+  files.set(ORIGIN, originText(staff)).set(TARBALL, await pack());
   // Packing takes seconds.
   checkTarget(folder);
   writeAll(resolve(folder), files);

@@ -1,64 +1,137 @@
+/**
+ * What an update merges from: our files as the course last got them. It must contain no edit of the course's staff, because the update
+ * would revert it. So it never comes from the course's files, and a file whose base is unknown has none.
+ */
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execaSync } from 'execa';
-import { unzipSync } from 'fflate';
+import { toolRoot } from 'harness/runtime';
+import * as z from 'zod';
+import { FILE as COURSE } from '../../course/course-here.ts';
 import { TOOL } from '../../course/tool.ts';
-import { formatJson } from '../../files/json.ts';
+import { sha256 } from '../../files/hash.ts';
+import { formatJson, readJson } from '../../files/json.ts';
 import { withScratch } from '../../files/scratch.ts';
-import { GitError, git } from '../../git.ts';
+import { GitError, git, line } from '../../git.ts';
 import { UsageError } from '../../usage-error.ts';
-import { BASE, type CourseFiles, courseFiles } from './course-files.ts';
+import { type CourseFiles, courseFiles, tarballOf } from './course-files.ts';
 
-/** The only release whose `init` wrote no base. */
-const RELEASE_3 = {
-  commit: 'e4d50c40',
-  tarball: `vendor/${TOOL.name}-0.1.0.tgz`,
-  exclude: ['solutions-private/*/trivial', 'solutions-private/**/*.test.ts'],
+export const ORIGIN = 'vendor/origin.json';
+/** Version 4 stored the base itself, with the edits of the staff's checkout. */
+export const OLD_BASE = 'vendor/base.zip';
+const SCHEMA = 'lab-origin/5';
+const MAX_COMMITS = 300;
+
+const Origin = z.object({
+  schema: z.literal(SCHEMA),
+  version: z.string().regex(/^\d+\.\d+\.\d+$/),
+  /** The last commits of the checkout that the files came from, newest first. */
+  commits: z.array(z.string().regex(/^[0-9a-f]{12,}$/)),
+  /** The tarball is a copy of an installed package. That of a checkout may have edits. */
+  isFromPackage: z.boolean(),
+});
+type Origin = z.infer<typeof Origin>;
+
+/** Earlier releases with `init`. `digest` is that of their public labs. */
+const RELEASES: Readonly<Record<string, { readonly commit: string; readonly digest: string }>> = {
+  '0.1.0': { commit: 'e4d50c40a1ca', digest: 'e8a62bedd200c344' },
+  '4.0.0': { commit: '1072e6eab370', digest: 'a7d4879e2d0c4012' },
 };
 
-/** The files of the course `root` as the tool last gave them. Throws `UsageError` if they are nowhere to be found. */
-export function baseOf(root: string, staff: string | undefined): CourseFiles {
-  if (existsSync(join(root, BASE))) {
-    try {
-      return new Map(
-        Object.entries(unzipSync(readFileSync(join(root, BASE)))).map(([path, bytes]) => [
-          path,
-          Buffer.from(bytes),
-        ]),
-      );
-    } catch (error) {
-      throw new UsageError(
-        `${BASE} can't be read: ${error instanceof Error ? error.message : error}. Restore it with git.`,
-      );
-    }
+/** The contents of `ORIGIN` for a course that gets its files now. */
+export function originText(staff: string | undefined): string {
+  const isFromPackage = !existsSync(join(toolRoot(), 'solutions-private'));
+  const commits = historyOf(staff).commits.slice(0, MAX_COMMITS);
+  return formatJson({ schema: SCHEMA, version: TOOL.version, commits, isFromPackage } satisfies Origin);
+}
+
+export interface Base {
+  readonly files: CourseFiles;
+  /** Otherwise some of our files have no base, and each difference in them is a conflict. */
+  readonly isComplete: boolean;
+}
+
+/** The base of the course `root`: the last commit that it shares with the new version, or else its tarball. Throws `UsageError`. */
+export function baseOf(root: string, staff: string | undefined): Base {
+  const { version, commits, isFromPackage } = originOf(root);
+  const release = RELEASES[version];
+  const history = historyOf(staff);
+  const known = new Set(history.commits);
+  const shared = [...commits, release?.commit].find((id) => id !== undefined && known.has(id));
+  if (shared !== undefined) {
+    const archive = git(history.folder, ['archive', '--format=tgz', '--prefix=package/', shared]);
+    return { files: filesIn(archive, staff !== undefined), isComplete: true };
   }
-  const checkout =
-    staff === undefined
-      ? undefined
-      : ifInGit(staff, 'archive', '--format=tgz', '--prefix=package/', RELEASE_3.commit);
-  if (staff !== undefined && checkout === undefined)
-    throw new UsageError(
-      `Nothing was written, because ${staff} lacks the commit ${RELEASE_3.commit}, which this course came from. Use a git clone with the whole history.`,
-    );
-  const path = join(root, RELEASE_3.tarball);
-  const input =
-    checkout ??
-    (existsSync(path) ? readFileSync(path) : ifInGit(root, 'show', `HEAD:./${RELEASE_3.tarball}`));
-  if (input === undefined)
-    throw new UsageError(
-      `Nothing was written, because ${root} has neither ${BASE} nor ${RELEASE_3.tarball}. Restore one with git. A checkout of the tool is updated with \`git pull\`.`,
-    );
+  if (release === undefined && !isFromPackage) return { files: new Map(), isComplete: false };
+  const tarball = tarballOf(version);
+  const path = join(root, tarball);
+  const archive = existsSync(path) ? readFileSync(path) : ifInGit(root, 'show', `HEAD:./${tarball}`);
+  if (archive === undefined)
+    throw new UsageError(`Nothing was written, because ${path} is missing. Restore it from git or a backup.`);
+  const files = filesIn(archive, false);
+  const isOurs = release === undefined || digestOf(files) === release.digest;
+  return { files: isOurs ? files : new Map(), isComplete: isOurs && staff === undefined };
+}
+
+/** The files of earlier versions come first: after `git restore`, they are back, and a new `ORIGIN` is still there. */
+function originOf(root: string): Omit<Origin, 'schema'> {
+  const earlier = { commits: [], isFromPackage: false };
+  if (existsSync(join(root, OLD_BASE))) return { ...earlier, version: '4.0.0' };
+  if (existsSync(join(root, tarballOf('0.1.0'))) || !existsSync(join(root, ORIGIN)))
+    return { ...earlier, version: '0.1.0' };
+  return readJson(join(root, ORIGIN), Origin, { advice: 'Restore it from git or a backup.' });
+}
+
+/** The commits of the staff's checkout, or else of the tool's, newest first. */
+function historyOf(staff: string | undefined): {
+  readonly folder: string;
+  readonly commits: readonly string[];
+} {
+  for (const folder of [staff ?? [], toolRoot()].flat()) {
+    // An installed tool lies in the repository of a course.
+    const log = existsSync(join(folder, '.git'))
+      ? ifInGit(folder, 'rev-list', '--topo-order', 'HEAD')
+      : undefined;
+    if (log !== undefined)
+      return {
+        folder,
+        commits: line(log)
+          .split('\n')
+          .map((id) => id.slice(0, 12)),
+      };
+  }
+  return { folder: '', commits: [] };
+}
+
+/** The files of a course that the tool in this archive would create. */
+function filesIn(archive: Buffer, hasSolutions: boolean): CourseFiles {
   return withScratch('base', (scratch) => {
     const tool = join(scratch, 'package');
     mkdirSync(tool);
-    execaSync('tar', ['-xzf', '-'], { cwd: scratch, input });
-    const files = new Map(courseFiles(checkout && tool, undefined, tool));
-    const config = JSON.parse(String(files.get('tsconfig.json')));
-    return files.set('tsconfig.json', formatJson({ ...config, exclude: RELEASE_3.exclude }));
+    const { failed, stderr, shortMessage } = execaSync('tar', ['-xzf', '-'], {
+      cwd: scratch,
+      input: archive,
+      reject: false,
+    });
+    if (failed)
+      throw new UsageError(
+        `Nothing was written, because the course's earlier tool can't be unpacked: ${stderr || shortMessage}`,
+      );
+    return courseFiles(hasSolutions ? tool : undefined, undefined, tool);
   });
 }
 
-function ifInGit(folder: string, ...args: string[]): Buffer | undefined {
+function digestOf(files: CourseFiles): string {
+  const labs = [...files].filter(([path]) => /^(labs|skeletons)\//.test(path) && path !== COURSE);
+  return sha256(
+    labs
+      .map(([path, content]) => `${path} ${sha256(content)}`)
+      .sort()
+      .join(),
+  ).slice(0, 16);
+}
+
+export function ifInGit(folder: string, ...args: string[]): Buffer | undefined {
   try {
     return git(folder, args);
   } catch (error) {

@@ -1,77 +1,126 @@
 /** Merges the tool's changes to labs, solutions and workflows into a course. */
-import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { execaSync } from 'execa';
+import { existsSync, readdirSync, readFileSync, rmdirSync, rmSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { zipSync } from 'fflate';
 import * as z from 'zod';
 import { FILE as COURSE } from '../../course/course-here.ts';
 import { byLabNumber } from '../../course/policy/lab-id.ts';
 import { TOOL } from '../../course/tool.ts';
 import { formatJson, parseJson } from '../../files/json.ts';
-import { withScratch } from '../../files/scratch.ts';
 import { writeFile } from '../../files/write.ts';
-import { BASE, type CourseFiles, TARBALL, zipOf } from './course-files.ts';
+import { plainText } from '../../plain-text.ts';
+import { UsageError } from '../../usage-error.ts';
+import { type CourseFiles, readAll, TARBALL } from './course-files.ts';
+import { hasConflict, mergeTrees, type Tree } from './merge-trees.ts';
+import { withMovedImports } from './moved-imports.ts';
+import { ifInGit, OLD_BASE, ORIGIN } from './update-base.ts';
 
 export interface FileUpdate {
   readonly path: string;
-  /** `conflict`: it gets git's markers. `kept`: both changed it, but it can't be merged, so the course's version stays. */
-  readonly how: 'added' | 'changed' | 'merged' | 'deleted' | 'conflict' | 'kept';
+  /** `merged`: it has edits of the course too. `conflict`: it gets git's markers. */
+  readonly how: 'added' | 'changed' | 'moved' | 'merged' | 'deleted' | 'conflict';
+  /** The path that it had. */
+  readonly from?: string | undefined;
   readonly content?: Buffer;
 }
 
 const LAB_FOLDER = /^(labs|skeletons|solutions-private)\/(lab\d+)-[^/]+/;
+/** A course's rules never change, and its packages are merged by name. */
+const NOT_MERGED = [COURSE, 'package.json'];
+const MAX_LISTED = 10;
 const Names = z.record(z.string(), z.string()).optional();
 const Package = z.looseObject({ scripts: Names, dependencies: Names });
 
-/** What must change in the course `root`. Its rules never do, and what it has deleted stays deleted. */
+/** What must change in the course `root`. Throws `UsageError` if an earlier update has left conflicts. */
 export function planUpdate(root: string, base: CourseFiles, next: CourseFiles): FileUpdate[] {
-  const before = new Set([...base.keys()].map((path) => LAB_FOLDER.exec(path)?.[0]));
-  return [...new Set([...base.keys(), ...next.keys()])].sort().flatMap((path): FileUpdate[] => {
-    const file = join(root, path);
-    const [old, given, own] = [
-      base.get(path),
-      next.get(path),
-      existsSync(file) ? readFileSync(file) : undefined,
-    ].map(withLineFeeds);
-    const folder = LAB_FOLDER.exec(path)?.[0];
-    const isDeleted =
-      old !== undefined || (folder !== undefined && before.has(folder) && !existsSync(join(root, folder)));
-    if (path === COURSE || path === 'package.json' || isSame(old, given) || isSame(own, given)) return [];
-    if (own === undefined)
-      return isDeleted || given === undefined ? [] : [{ path, how: 'added', content: given }];
-    if (given === undefined) return [{ path, how: isSame(own, old) ? 'deleted' : 'kept' }];
-    return [
-      isSame(own, old)
-        ? { path, how: 'changed', content: given }
-        : { path, ...merged(own, old ?? Buffer.alloc(0), given) },
-    ];
+  const tops = new Set([...base.keys(), ...next.keys()].map((path) => path.replace(/\/.*/, '')));
+  const own = treeOf([...tops].flatMap((top) => (existsSync(join(root, top)) ? readAll(root, top) : [])));
+  const open = [...own].filter(([, content]) => hasConflict(content)).map(([path]) => path);
+  if (open.length > 0) throw refusal('these files still have conflict markers', open, 'Settle them');
+  const [had, has] = [base, own].map((files) => new Set([...files.keys()].map(partOfLab)));
+  // A course without our solutions gets them. Otherwise, a lab that it has deleted stays deleted.
+  const isSolution = (path: string): boolean => path.startsWith('solutions-private/');
+  const hasSolutions = [...next.keys()].some((path) => isSolution(path) && has?.has(partOfLab(path)));
+  const isMissing = (path: string): boolean =>
+    had?.has(partOfLab(path)) === true && !has?.has(partOfLab(path));
+  const isWanted = (path: string): boolean =>
+    !isMissing(path) || (isSolution(path) && !hasSolutions && !isMissing(path.replace(/^[^/]+/, 'labs')));
+  const given = treeOf([...next].filter(([path]) => isWanted(path)));
+  const merged = mergeTrees(treeOf([...base].filter(([path]) => !isMissing(path))), own, given);
+  const files = withMovedImports(merged);
+  const origins = new Map([...merged.moves].map(([from, to]) => [to, from]));
+  const written = [...files].flatMap(([path, content]): FileUpdate[] => {
+    const from = origins.get(path);
+    if (own.get(path)?.equals(content) && !merged.conflicts.has(path)) return [];
+    const plain = from !== undefined ? 'moved' : own.has(path) ? 'changed' : 'added';
+    const how = merged.conflicts.has(path) ? 'conflict' : given.get(path)?.equals(content) ? plain : 'merged';
+    return [{ path, how, from, content }];
   });
+  const deleted = [...own.keys()].filter((path) => !files.has(path) && !merged.moves.has(path));
+  return [...written, ...deleted.map((path) => ({ path, how: 'deleted' as const }))].sort((a, b) =>
+    a.path < b.path ? -1 : 1,
+  );
+}
+
+/** Such as `skeletons/lab3`, whatever the lab's folder is called. Empty for other files. */
+function partOfLab(path: string): string {
+  return LAB_FOLDER.exec(path)?.slice(1).join('/') ?? '';
 }
 
 /** A checkout on Windows has other line ends. */
-function withLineFeeds(content: Buffer | string | undefined): Buffer | undefined {
-  if (content === undefined) return undefined;
-  const bytes = Buffer.from(content);
-  return bytes.includes(0) ? bytes : Buffer.from(bytes.toString('latin1').replaceAll('\r\n', '\n'), 'latin1');
+function treeOf(files: readonly (readonly [string, Buffer | string])[]): Tree {
+  return new Map(
+    files
+      .filter(([path]) => !NOT_MERGED.includes(path))
+      .map(([path, content]) => {
+        const bytes = Buffer.from(content);
+        return [
+          path,
+          bytes.includes(0)
+            ? bytes
+            : Buffer.from(bytes.toString('latin1').replaceAll('\r\n', '\n'), 'latin1'),
+        ];
+      }),
+  );
 }
 
-function isSame(a: Buffer | undefined, b: Buffer | undefined): boolean {
-  return a === undefined || b === undefined ? a === b : a.equals(b);
+function refusal(reason: string, paths: readonly string[], advice: string): UsageError {
+  const more = paths.length > MAX_LISTED ? [`and ${paths.length - MAX_LISTED} more`] : [];
+  const list = [...paths.slice(0, MAX_LISTED), ...more].map((path) => `\n  ${plainText(path)}`).join('');
+  return new UsageError(
+    `Nothing was written, because ${reason}:${list}\n${advice}, and run the update again.`,
+  );
 }
 
-function merged(course: Buffer, base: Buffer, tool: Buffer): Omit<FileUpdate, 'path'> {
-  if (course.includes('\n<<<<<<< course\n')) return { how: 'conflict' };
-  return withScratch('merge', (cwd) => {
-    for (const [name, content] of Object.entries({ course, base, tool }))
-      writeFileSync(join(cwd, name), content);
-    // The exit code is the number of conflicts, or higher for an error.
-    const { exitCode = 128 } = execaSync('git', ['merge-file', 'course', 'base', 'tool'], {
-      cwd,
-      reject: false,
-    });
-    return exitCode >= 128
-      ? { how: 'kept' }
-      : { how: exitCode === 0 ? 'merged' : 'conflict', content: readFileSync(join(cwd, 'course')) };
-  });
+/** The existing files that these updates replace or delete. */
+function touchedBy(root: string, updates: readonly FileUpdate[]): string[] {
+  return updates
+    .flatMap(({ path, from }) => [path, from ?? []].flat())
+    .filter((path) => existsSync(join(root, path)));
+}
+
+/** Whether git can undo the update. Throws `UsageError` if the course is in a repository, but files that it touches aren't committed. */
+export function requireCommitted(root: string, updates: readonly FileUpdate[]): boolean {
+  const list = (...args: string[]): string[] | undefined =>
+    ifInGit(root, ...args, '-z')
+      ?.toString()
+      .split('\0');
+  const tracked = list('ls-files');
+  if (tracked?.includes('package.json') !== true) return false;
+  const changed = list('diff', 'HEAD', '--name-only', '--no-renames', '--relative') ?? tracked;
+  const open = touchedBy(root, updates).filter((path) => changed.includes(path) || !tracked.includes(path));
+  if (open.length > 0) throw refusal('it would change files with uncommitted edits', open, 'Commit them');
+  return true;
+}
+
+/** Saves the files that these updates touch, for a course that isn't in git. Returns the path of the archive. */
+export function backUp(root: string, updates: readonly FileUpdate[]): string {
+  const files = touchedBy(root, updates).map((path) => [path, readFileSync(join(root, path))]);
+  let count = 1;
+  const path = (): string => `vendor/before-update-${count}.zip`;
+  while (existsSync(join(root, path()))) count++;
+  writeFile(join(root, path()), zipSync(Object.fromEntries(files)));
+  return path();
 }
 
 /** The labs whose checks or given files change. Files that labs share affect all. */
@@ -90,19 +139,26 @@ export function affectedLabs(root: string, updates: readonly FileUpdate[]): stri
   return [...new Set(labs)].sort(byLabNumber);
 }
 
-/** The base is written last, so an update that is interrupted can be repeated. */
+/** The new tool, as `init` would give it. */
+interface Given {
+  readonly files: CourseFiles;
+  readonly tarball: Buffer;
+  readonly origin: string;
+}
+
+/** Deletes files only when all others are written, and advances the base last. So an update that is interrupted can be repeated. */
 export function applyUpdate(
   root: string,
   updates: readonly FileUpdate[],
-  next: CourseFiles,
-  tarball: Buffer,
+  { files, tarball, origin }: Given,
 ): void {
   const file = join(root, 'package.json');
   const own = parseJson(readFileSync(file, 'utf8'), file, Package);
-  const given = parseJson(String(next.get('package.json')), 'package.json', Package);
-  for (const { path, how, content } of updates) {
-    if (how === 'deleted') rmSync(join(root, path));
-    else if (content !== undefined) writeFile(join(root, path), content);
+  const given = parseJson(String(files.get('package.json')), 'package.json', Package);
+  for (const { path, content } of updates) if (content !== undefined) writeFile(join(root, path), content);
+  for (const { path, how, from } of updates) {
+    const gone = how === 'deleted' ? path : from;
+    if (gone !== undefined) remove(root, gone);
   }
   writeFile(join(root, TARBALL), tarball);
   writeFile(
@@ -113,8 +169,22 @@ export function applyUpdate(
       dependencies: { ...own.dependencies, ...given.dependencies },
     }),
   );
-  writeFile(join(root, BASE), zipOf(next));
+  writeFile(join(root, ORIGIN), origin);
   for (const path of readdirSync(join(root, 'vendor')).map((name) => `vendor/${name}`))
-    if (path !== TARBALL && new RegExp(`^vendor/${TOOL.name}-[\\d.]+\\.tgz$`).test(path))
+    if (
+      path === OLD_BASE ||
+      (path !== TARBALL && new RegExp(`^vendor/${TOOL.name}-[\\d.]+\\.tgz$`).test(path))
+    )
       rmSync(join(root, path));
+}
+
+/** Also removes the folders that become empty: that of a variant would still count as one. */
+function remove(root: string, path: string): void {
+  rmSync(join(root, path));
+  for (
+    let folder = dirname(path);
+    folder !== '.' && readdirSync(join(root, folder)).length === 0;
+    folder = dirname(folder)
+  )
+    rmdirSync(join(root, folder));
 }

@@ -5,11 +5,17 @@ import { toolRoot } from 'harness/runtime';
 import { courseFiles, TARBALL } from '../../authoring/course/course-files.ts';
 import { isNewerThanRunning, namedTool, requireNamedTool } from '../../authoring/course/installed-tool.ts';
 import { packTool } from '../../authoring/course/pack-tool.ts';
-import { affectedLabs, applyUpdate, planUpdate } from '../../authoring/course/update.ts';
-import { baseOf } from '../../authoring/course/update-base.ts';
+import {
+  affectedLabs,
+  applyUpdate,
+  backUp,
+  type FileUpdate,
+  planUpdate,
+  requireCommitted,
+} from '../../authoring/course/update.ts';
+import { baseOf, ifInGit, originText } from '../../authoring/course/update-base.ts';
 import { TOOL } from '../../course/tool.ts';
 import { counted, plainText } from '../../plain-text.ts';
-import { groupBy } from '../../term/lookup.ts';
 import { UsageError } from '../../usage-error.ts';
 import { askInTerminal } from './ask.ts';
 
@@ -18,10 +24,8 @@ interface UpdateOptions {
   readonly yes: boolean;
 }
 
-const REMEDIES: Readonly<Record<string, string>> = {
-  conflict: 'you and we changed the same lines; choose between the markers <<<<<<< and >>>>>>>',
-  kept: "your version stays, because our change or deletion can't be merged",
-};
+const WITHOUT_BASE = `The history of our files is missing, so each difference in some of them is a conflict, and our deletions are left out.
+To merge them properly, add --staff with a git clone of the tool that has its whole history.`;
 
 /** `ds-labs update`: moves the course `root` to the running tool. The exit code is 1 if something is left to do by hand. */
 export async function updateCommand(
@@ -51,17 +55,15 @@ export async function updateCommand(
     throw new UsageError(
       `${staff} has version ${version} of the tool, but version ${TOOL.version} is running. Install the tarball of the newer one, or run \`git pull\` in the checkout.`,
     );
+  if (ifInGit(root, '--version') === undefined)
+    throw new UsageError(
+      'Nothing was written, because git merges the files, and it is missing. Install it first.',
+    );
   const base = baseOf(root, staff);
-  const updates = planUpdate(root, base, next);
-  for (const [how, same] of groupBy(updates, (one) => one.how)) {
-    if (how in REMEDIES || how === 'merged')
-      for (const { path } of same)
-        console.log(plainText(`${how}: ${path}${how in REMEDIES ? `: ${REMEDIES[how]}` : ''}`));
-    else
-      console.log(
-        `${how}: ${counted(same.length, 'file')} in ${[...new Set(same.map(({ path }) => path.split('/')[0]))].join(', ')}`,
-      );
-  }
+  const updates = planUpdate(root, base.files, next);
+  const isInGit = requireCommitted(root, updates);
+  for (const line of describe(updates)) console.log(plainText(line));
+  if (!base.isComplete) console.log(WITHOUT_BASE);
   console.log(
     `Labs whose checks change, and so may their scores: ${affectedLabs(root, updates).join(', ') || 'none'}.`,
   );
@@ -71,12 +73,28 @@ export async function updateCommand(
     return 1;
   }
   const tarball = await pack();
-  if (!isDeepStrictEqual(planUpdate(root, base, next), updates))
+  if (!isDeepStrictEqual(planUpdate(root, base.files, next), updates))
     throw new UsageError('Nothing was written, because files changed in the meantime. Run it again.');
-  applyUpdate(root, updates, next, tarball);
-  const open = updates.filter(({ how }) => how in REMEDIES).length;
+  if (!isInGit && updates.length > 0)
+    console.log(`The course isn't in git, so the files as they were are in ${backUp(root, updates)}.`);
+  applyUpdate(root, updates, { files: next, tarball, origin: originText(staff) });
+  const open = updates.filter(({ how }) => how === 'conflict').length;
+  const todo = ` Settle the ${counted(open, 'conflict')} above: choose between <<<<<<< and >>>>>>>, or delete the file.`;
   console.log(
-    `Updated.${open === 0 ? '' : ` Settle the ${counted(open, 'file')} above.`} Then run this, and commit the result:\n  npm install ./${TARBALL}`,
+    `Updated.${open === 0 ? '' : todo} Then run this, and commit the result:\n  npm install ./${TARBALL}`,
   );
   return open === 0 ? 0 : 1;
+}
+
+/** Counts the files that are only ours, and lists the others. */
+function describe(updates: readonly FileUpdate[]): string[] {
+  const having = (how: FileUpdate['how']): FileUpdate[] => updates.filter((one) => one.how === how);
+  const counts = (['added', 'changed', 'moved'] as const).flatMap((how) => {
+    const tops = new Set(having(how).map(({ path }) => path.split('/')[0]));
+    return tops.size === 0 ? [] : `${how}: ${counted(having(how).length, 'file')} in ${[...tops].join(', ')}`;
+  });
+  const listed = (['deleted', 'merged', 'conflict'] as const).flatMap((how) =>
+    having(how).map(({ path, from }) => `${how}: ${path}${from === undefined ? '' : ` (was ${from})`}`),
+  );
+  return [...counts, ...listed];
 }
