@@ -5,8 +5,13 @@ import { type BuildOptions, build } from 'esbuild';
 export const ROOT: string = join(import.meta.dirname, '..', '..');
 export const DIST: string = join(ROOT, 'dist');
 
-/** A file of dist/. `packages`: those that it imports at run time. */
-export type BuiltFile = readonly [name: string, contents: string, packages?: readonly string[]];
+/** A file of dist/. `packages`: those that it imports at run time. `sources`: the files that it contains. */
+export type BuiltFile = readonly [
+  name: string,
+  contents: string,
+  packages?: readonly string[],
+  sources?: readonly string[],
+];
 
 const FOR_NODE: BuildOptions = {
   platform: 'node',
@@ -50,6 +55,7 @@ export async function bundle(name: string, entry: string, options: BuildOptions)
     bundle: true,
     write: false,
     metafile: true,
+    // See notices.ts.
     legalComments: 'none',
     logLevel: 'error',
   });
@@ -57,7 +63,8 @@ export async function bundle(name: string, entry: string, options: BuildOptions)
     .flatMap(({ imports }) => imports)
     .filter(({ external, path }) => external && !isBuiltin(path))
     .map(({ path }) => path.split('/', path.startsWith('@') ? 2 : 1).join('/'));
-  return outputFiles.map(({ path, text }) => [relative(DIST, path), text, packages]);
+  const sources = Object.keys(metafile.inputs);
+  return outputFiles.map(({ path, text }) => [relative(DIST, path), text, packages, sources]);
 }
 
 export function contentsOf(files: readonly BuiltFile[], name: string): string {

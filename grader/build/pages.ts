@@ -1,29 +1,31 @@
 import { type BuiltFile, bundle, contentsOf } from './bundle.ts';
+import { noticesOf } from './notices.ts';
 
-export async function buildPages(): Promise<BuiltFile[]> {
-  return [
-    ['picture.html', await buildPage('grader/src/feedback/viewer/failure-page/browser/main.tsx')],
-    ['stepper.html', await buildPage('grader/src/feedback/viewer/stepper/browser/main.tsx')],
-    ['exam.js', await buildScript('grader/src/term/exam/room/browser/main.ts')],
-  ];
+export function buildPages(): Promise<BuiltFile[]> {
+  return Promise.all([
+    buildScript('picture.html', 'grader/src/feedback/viewer/failure-page/browser/main.tsx').then(asPage),
+    buildScript('stepper.html', 'grader/src/feedback/viewer/stepper/browser/main.tsx').then(asPage),
+    buildScript('exam.js', 'grader/src/term/exam/room/browser/main.ts'),
+  ]);
 }
 
-async function buildScript(entry: string): Promise<string> {
+/** Pages are passed on alone, so each script has its own notices. */
+async function buildScript(name: string, entry: string): Promise<BuiltFile> {
   const files = await bundle('page.js', entry, {
     format: 'iife',
     platform: 'browser',
     target: 'es2022',
     minify: true,
   });
-  return contentsOf(files, 'page.js').replaceAll('</script', '<\\/script');
+  const script = `/*\n${noticesOf(files).replaceAll('*/', '* /')}*/\n${contentsOf(files, 'page.js')}`;
+  return [name, script.replaceAll('</script', '<\\/script'), [], files[0]?.[3] ?? []];
 }
 
 /** A self-contained page. Its data is inserted when it is written. */
-async function buildPage(entry: string): Promise<string> {
-  const script = await buildScript(entry);
+function asPage([name, script, ...rest]: BuiltFile): BuiltFile {
   const policy =
     "default-src 'none'; script-src 'unsafe-inline'; style-src 'unsafe-inline'; connect-src 'self'";
-  return [
+  const html = [
     '<!doctype html>',
     '<html lang="en">',
     '<meta charset="utf-8">',
@@ -37,4 +39,5 @@ async function buildPage(entry: string): Promise<string> {
     '</html>',
     '',
   ].join('\n');
+  return [name, html, ...rest];
 }

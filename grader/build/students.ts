@@ -2,8 +2,10 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Plugin } from 'esbuild';
 import type { Prepared } from '../src/authoring/handout/tool-files.ts';
+import { NOTICES } from '../src/course/tool.ts';
 import { type BuiltFile, bundle, COMMON_JS, ROOT } from './bundle.ts';
 import { declarationsOf } from './declarations.ts';
+import { noticesOf } from './notices.ts';
 import { studentStarters } from './student-starters.ts';
 
 /** The files of dist/ that students get unchanged. */
@@ -49,6 +51,7 @@ export async function buildForStudents(built: readonly BuiltFile[]): Promise<Bui
   const prepared: Prepared = {
     files: {
       ...Object.fromEntries(programs.map(([name, text]) => [`dist/${name}`, text.replace(LINK_TO_MAP, '')])),
+      [`dist/${NOTICES}`]: noticesOf(programs),
       ...starters,
       'harness/package.json': `${JSON.stringify({ ...JSON.parse(read('harness/package.json')), exports }, null, 2)}\n`,
       '.editorconfig': read('.editorconfig'),

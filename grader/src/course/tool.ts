@@ -4,3 +4,7 @@ export const TOOL = {
   version: '5.0.0',
   node: process.version,
 } as const;
+
+/** The file in `dist/` with the licenses of the packages that are bundled there, and its first line. */
+export const NOTICES = 'THIRD-PARTY-NOTICES.txt';
+export const NOTICES_HEADING = 'This software contains the following packages, under their own licenses.';

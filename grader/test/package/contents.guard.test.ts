@@ -61,6 +61,30 @@ it('pins its dependencies to the versions that students get', () => {
     expect(version, name).toBe(packages[`node_modules/${name}`].version);
 });
 
+it('has the license of each package in its programs, and so have students', () => {
+  const { files } = readJson('dist/students.json');
+  const ofTool = Object.fromEntries(
+    paths
+      .filter((path) => /^dist\/[^/]+\.(c?js|mjs|txt)$/.test(path))
+      .map((path) => [path, readFileSync(join(root, path), 'utf8')]),
+  );
+  for (const tree of [ofTool, files]) {
+    // The bundler names each source in a comment.
+    const code = Object.values(tree).join('\n');
+    const bundled = new Set(
+      [...code.matchAll(/^\/\/ (\S*node_modules\/(?:@[^/]+\/)?[^/]+)/gm)].map(([, folder]) => folder),
+    );
+    expect(bundled.size).toBeGreaterThan(50);
+    const notices = tree['dist/THIRD-PARTY-NOTICES.txt'];
+    for (const folder of bundled) {
+      const { name, version } = readJson(`${folder}/package.json`);
+      expect(notices.includes(`\n${name} ${version}\n`), name).toBe(true);
+    }
+    expect(notices.includes(readFileSync(join(root, 'node_modules/zod/LICENSE'), 'utf8').trim())).toBe(true);
+  }
+  expect(files['dist/picture.html'].includes('\npreact ')).toBe(true);
+});
+
 it('has the version that results name', () => {
   expect(manifest).toMatchObject({ name: TOOL.name, version: TOOL.version });
 });

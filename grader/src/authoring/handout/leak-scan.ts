@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Tree } from '../../course/assignment-manifest.ts';
 import { readCourse } from '../../course/policy/course.ts';
+import { NOTICES_HEADING } from '../../course/tool.ts';
 import { sha256 } from '../../files/hash.ts';
 import { git } from '../../git.ts';
 import { UsageError } from '../../usage-error.ts';
@@ -83,7 +84,8 @@ function leaksOfText(where: string, text: string, secrets: Secrets): Leak[] {
   };
   const table = PRIVATE_TABLE.exec(text)?.[0];
   if (table !== undefined) add('table', `a table with personal data: ${table.trim()}`);
-  const list = words(text);
+  // A student may have the name of a package's author.
+  const list = words(text.includes(NOTICES_HEADING) ? text.replace(/^\W*copyright\b.*$/gim, '') : text);
   const { phrases, sequences, numbers } = indexOf(secrets);
   list.forEach((word, i) => {
     for (const wanted of phrases.get(word) ?? []) {

@@ -9,6 +9,7 @@ import { rejectLeaks } from '../../authoring/handout/safe-tree.ts';
 import type { Secrets } from '../../authoring/handout/secrets.ts';
 import { toolFiles } from '../../authoring/handout/tool-files.ts';
 import type { Tree } from '../../course/assignment-manifest.ts';
+import { NOTICES } from '../../course/tool.ts';
 import { formatJson } from '../../files/json.ts';
 import { GRADING_PROGRAM } from '../../jail/stage.ts';
 import { notGraded } from './results.ts';
@@ -60,7 +61,7 @@ function gradingTool(): Tree {
     [...files].filter(([path]) => /^(harness\/|labs\/course\.|(LICENSE|tsconfig\.json|\.npmrc)$)/.test(path)),
   );
   const programs = readdirSync(join(toolRoot(), 'dist')).filter((name) => GRADING_PROGRAM.test(name));
-  for (const name of [...programs.sort(), 'probe.mjs', 'gradescope.cjs'])
+  for (const name of [...programs.sort(), 'probe.mjs', 'gradescope.cjs', NOTICES])
     tree.set(`dist/${name}`, readFileSync(builtFile(name)));
   const { manifest, lock } = handoutPackages(versions, PACKAGES, {});
   // The sandbox looks for the `dependencies` of the tool.
