@@ -51,19 +51,19 @@ jobs:
       SHARD: ${{ matrix.shard }}/${{ inputs.shards }}
       LABS_PRIVATE: ${{ github.workspace }}/private
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           path: staff
           persist-credentials: false
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           repository: ${{ inputs.private-repository }}
           token: ${{ secrets.LABS_PRIVATE_TOKEN }}
           path: private
           persist-credentials: false
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with:
-          node-version: 22
+          node-version: 26
           cache: npm
           cache-dependency-path: staff/package-lock.json
       # The jail needs user namespaces, which this image forbids by default.
@@ -92,12 +92,12 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with:
-          node-version: 22
+          node-version: 26
           cache: npm
       - run: npm ci
       - uses: actions/download-artifact@v7

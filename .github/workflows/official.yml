@@ -32,7 +32,7 @@ jobs:
           echo '::error::Official grading belongs in a private repository: its log and artifacts are about people.'
           exit 1
       # In a called workflow, github.repository is the caller's.
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           repository: ${{ inputs.staff-repository || github.repository }}
           ref: ${{ inputs.staff-ref }}
@@ -41,9 +41,9 @@ jobs:
       - name: Require the staff repository
         run: |
           [ -d solutions-private ] || { echo '::error::This is not the staff repository. Pass staff-repository and STAFF_READ_TOKEN.'; exit 1; }
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with:
-          node-version: 22
+          node-version: 26
           cache: npm
       - name: Install
         run: npm ci

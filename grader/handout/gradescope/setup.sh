@@ -3,8 +3,8 @@
 set -euo pipefail
 umask 022
 
-version=v20.20.2
-sha256=df770b2a6f130ed8627c9782c988fda9669fa23898329a61a871e32f965e007d
+version=v26.13.1
+sha256=5c063e46bab0fbc1c17cc445d7ff129cbdcd0471be6ed83b6ab864f8143bc864
 
 if [ "$(uname -m)" != x86_64 ]; then
   echo "This autograder requires an x86-64 image, not $(uname -m)." >&2
@@ -13,7 +13,7 @@ fi
 
 export DEBIAN_FRONTEND=noninteractive
 apt-get update
-apt-get install -y --no-install-recommends bubblewrap ca-certificates curl util-linux xz-utils
+apt-get install -y --no-install-recommends bubblewrap ca-certificates curl libatomic1 util-linux xz-utils
 
 archive=$(mktemp)
 trap 'rm -f "$archive"' EXIT

@@ -164,6 +164,8 @@ describe('the stepper', () => {
           .end();
       });
     expect(await get(pathname, { host })).toBe(200);
+    // An editor forwards the port to another one.
+    expect(await get(pathname, { host: 'localhost:1' })).toBe(200);
     expect(await get('/', { host })).toBe(404);
     const other = pathname.endsWith('x/') ? 'y' : 'x';
     expect(await get(`${pathname.slice(0, -2)}${other}/`, { host })).toBe(404);
@@ -179,6 +181,7 @@ describe('the stepper', () => {
       });
     expect(await connect(`http://${host}`)).toBe('open');
     expect(await connect('http://evil.example')).toMatch(/403/);
+    expect(await connect('http://localhost:1')).toMatch(/403/);
     expect(await connect('null')).toMatch(/403/);
   });
 });

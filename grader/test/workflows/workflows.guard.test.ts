@@ -161,7 +161,7 @@ describe('ci.yml', () => {
 
   it('runs the quick tests on two versions of Node, and each shard of the guard once', () => {
     const { jobs } = parse(readFileSync(join(root, path), 'utf8'));
-    expect(jobs.quick.strategy.matrix).toEqual({ node: [20, 24] });
+    expect(jobs.quick.strategy.matrix).toEqual({ node: [20, 24, 26] });
     const { matrix } = jobs.guard.strategy;
     expect(matrix).toEqual({ shard: matrix.shard.map((_, i, all) => `${i + 1}/${all.length}`) });
     expect(jobs.guard.steps.at(-1).env.SHARD).toContain('matrix.shard');

@@ -26,16 +26,16 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0
           persist-credentials: false
       # Classroom 50 checks each push in its own workflow, if its autograder is turned on.
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         id: node
         if: github.event_name != 'push' || hashFiles('.github/workflows/autograde.yaml') == ''
         with:
-          node-version: 22
+          node-version: 26
           cache: npm
       - name: Install
         if: steps.node.outcome == 'success'

@@ -4,6 +4,10 @@ import type { AddressInfo } from 'node:net';
 import type { Duplex } from 'node:stream';
 
 const LOOPBACK = '127.0.0.1';
+/** With any port, because an editor may forward ours to another one. */
+const OWN_HOST = /^(127\.0\.0\.1|localhost|\[::1\])(:\d+)?$/;
+const NOT_FOUND =
+  'Not found. Open the whole address that the command printed, with 127.0.0.1 or localhost as its host.\n';
 /** The maximum size of a form in bytes. */
 const MAX_FORM = 100_000;
 
@@ -32,9 +36,9 @@ export interface LocalServer {
 export async function serveLocally({ answer, connect }: Handlers): Promise<LocalServer> {
   const token = randomBytes(24).toString('base64url');
   const server = createServer(async (request, response) => {
-    const path = pathOf(request, server, token);
+    const path = pathOf(request, token);
     // Only browsers send an origin.
-    if (request.method === 'POST' && request.headers.origin !== undefined && !isOwnOrigin(request, server)) {
+    if (request.method === 'POST' && request.headers.origin !== undefined && !isOwnOrigin(request)) {
       response.writeHead(403, { 'content-type': 'text/plain' }).end('Forms from other sites are refused.\n');
       return;
     }
@@ -42,7 +46,7 @@ export async function serveLocally({ answer, connect }: Handlers): Promise<Local
       const form = request.method === 'POST' ? await readForm(request) : undefined;
       const answered = path === undefined ? undefined : await answer(decodeURIComponent(path), form);
       if (answered === undefined) {
-        response.writeHead(404, { 'content-type': 'text/plain' }).end('Not found.\n');
+        response.writeHead(404, { 'content-type': 'text/plain' }).end(NOT_FOUND);
       } else if ('location' in answered) {
         response.writeHead(303, { location: `/${token}/${answered.location}` }).end();
       } else {
@@ -63,7 +67,7 @@ export async function serveLocally({ answer, connect }: Handlers): Promise<Local
     }
   });
   server.on('upgrade', (request, socket, head) => {
-    if (connect === undefined || pathOf(request, server, token) !== 'ws' || !isOwnOrigin(request, server))
+    if (connect === undefined || pathOf(request, token) !== 'ws' || !isOwnOrigin(request))
       socket.end('HTTP/1.1 403 Forbidden\r\nconnection: close\r\n\r\n');
     else connect(request, socket, head);
   });
@@ -104,17 +108,13 @@ function portOf(server: Server): number {
   return (server.address() as AddressInfo | null)?.port ?? 0;
 }
 
-function hosts(server: Server): ReadonlySet<string> {
-  return new Set([`${LOOPBACK}:${portOf(server)}`, `localhost:${portOf(server)}`]);
-}
-
-function isOwnOrigin({ headers }: IncomingMessage, server: Server): boolean {
-  return [...hosts(server)].some((host) => headers.origin === `http://${host}`);
+function isOwnOrigin({ headers: { host = '', origin } }: IncomingMessage): boolean {
+  return OWN_HOST.test(host) && origin === `http://${host}`;
 }
 
 /** The requested path below the token. The comparison takes constant time, so that timing reveals nothing about the token. */
-function pathOf({ url = '', headers }: IncomingMessage, server: Server, token: string): string | undefined {
-  if (!hosts(server).has(headers.host ?? '')) return undefined;
+function pathOf({ url = '', headers }: IncomingMessage, token: string): string | undefined {
+  if (!OWN_HOST.test(headers.host ?? '')) return undefined;
   const right = Buffer.from(`/${token}/`);
   const given = Buffer.from(url.slice(0, right.length));
   if (given.length !== right.length || !timingSafeEqual(given, right)) return undefined;
