@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { toolRoot } from 'harness/runtime';
-import type { BenchOptions } from '../src/cli/staff/bench.ts';
+import type { BenchOptions } from '../src/cli/staff/authoring/bench.ts';
 import { withScratch } from '../src/files/scratch.ts';
 import { writeTree } from '../src/files/write.ts';
 import { UsageError } from '../src/usage-error.ts';

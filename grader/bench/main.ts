@@ -1,5 +1,5 @@
 /** The entry point of dist/bench.cjs. The package leaves it out, because benchmarks name seeded bugs and edit solutions. */
-import type { BenchOptions } from '../src/cli/staff/bench.ts';
+import type { BenchOptions } from '../src/cli/staff/authoring/bench.ts';
 import { UsageError } from '../src/usage-error.ts';
 
 /** Returns the exit code. */

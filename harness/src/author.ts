@@ -19,10 +19,16 @@ export type { Students } from './checks/students.ts';
 export { type ClusterDefinition, defineCluster } from './cluster/definition.ts';
 export * from './deprecated/author.ts';
 export type { CheckedGuarantee, ProgressGuarantee, SafetyGuarantee } from './explore/checked-guarantee.ts';
-export { type Collection, type Indicated, indications, type Observer, observer } from './explore/observer.ts';
-export type { Predicate, WorldView } from './explore/property.ts';
 export type { Result } from './explore/result.ts';
 export { invariantOf } from './explore/stage.ts';
+export {
+  type Collection,
+  type Indicated,
+  indications,
+  type Observer,
+  observer,
+} from './explore/worlds/observer.ts';
+export type { Predicate, WorldView } from './explore/worlds/property.ts';
 export { agreement, type Decision } from './guarantees/agreement.ts';
 export { exactlyOnce } from './guarantees/exactly-once.ts';
 export { linearizability } from './guarantees/linearizability.ts';
@@ -42,20 +48,20 @@ export type { Claim, Guarantee } from './node/guarantee.ts';
 export type { NodeEvent } from './node/handlers.ts';
 export { facade, hardenClass } from './node/harden.ts';
 export type { Env, Message, NodeId, Value } from './node/node.ts';
-export type { OwnMoves } from './sim/adversary.ts';
-export type { AdversaryFault } from './sim/adversary-plan.ts';
 export type { Answer, Clients, ClientsOptions } from './sim/clients.ts';
-export { type Dice, diceOf } from './sim/dice.ts';
-export type { Monitor, ObservedStep, Violation, Witness } from './sim/monitor.ts';
-export { type AdversaryOptions, adversaries } from './sim/random-adversaries.ts';
-export type { FaultKind } from './sim/random-schedules.ts';
-export { nodeCountOf, type Reign, type ReignDice, type ReignsOptions, reigns } from './sim/reigns.ts';
-export { type Mistake, type Rule, ruleChecker, ruleMonitor } from './sim/rules.ts';
-export type { RunView, ShownLog } from './sim/run-view.ts';
+export type { OwnMoves } from './sim/faults/adversary.ts';
+export type { AdversaryFault } from './sim/faults/adversary-plan.ts';
+export { type AdversaryOptions, adversaries } from './sim/faults/random-adversaries.ts';
+export type { FaultKind } from './sim/faults/random-schedules.ts';
+export { nodeCountOf, type Reign, type ReignDice, type ReignsOptions, reigns } from './sim/faults/reigns.ts';
+export type { Fault, Schedule } from './sim/faults/schedule.ts';
+export type { Monitor, ObservedStep, Violation, Witness } from './sim/monitors/monitor.ts';
+export { type Mistake, type Rule, ruleChecker, ruleMonitor } from './sim/monitors/rules.ts';
+export { pickMessage, recordSent, type SentMessage } from './sim/monitors/sent-messages.ts';
+export type { Situation } from './sim/monitors/situations.ts';
+export { type Dice, diceOf } from './sim/random/dice.ts';
 export type { Holds, Scenario, SentCount, TimeLimit } from './sim/scenario.ts';
-export type { Fault, Schedule } from './sim/schedule.ts';
-export { pickMessage, recordSent, type SentMessage } from './sim/sent-messages.ts';
-export type { Situation } from './sim/situations.ts';
+export type { RunView, ShownLog } from './sim/traces/run-view.ts';
 export {
   type DatagramConditions,
   RELIABLE,
@@ -73,14 +79,11 @@ export type { AttackOptions, OwnScenarioOptions } from './checks/own-scenario.ts
 export type { Arbitraries, Property } from './checks/property.ts';
 export type { LoadDefinition } from './cluster/definition.ts';
 export type { FactObserver } from './explore/checked-guarantee.ts';
-export type { Envelope } from './explore/envelopes.ts';
 export type { Stages as StagedSearch } from './explore/explore.ts';
-export type { Links, NetworkKind } from './explore/network.ts';
-export type { StateOrder } from './explore/node-states.ts';
-export type { StateMachine } from './explore/observer.ts';
+export type { Envelope } from './explore/networks/envelopes.ts';
+export type { Links, NetworkKind } from './explore/networks/network.ts';
 export type { Ended, SearchFailure, StartState } from './explore/result.ts';
-export type { SearchOrder } from './explore/search.ts';
-export type { InspectableNode, MakeNode, ScenarioEvent } from './explore/setup.ts';
+export type { SearchOrder } from './explore/search/search.ts';
 export type {
   CrashLimit,
   Exploration as SearchOptions,
@@ -89,7 +92,10 @@ export type {
   Setup,
   Stage as SearchStage,
 } from './explore/stage.ts';
-export type { EffectDetails, Event as SearchEvent, Step } from './explore/step.ts';
+export type { StateOrder } from './explore/worlds/node-states.ts';
+export type { StateMachine } from './explore/worlds/observer.ts';
+export type { InspectableNode, MakeNode, ScenarioEvent } from './explore/worlds/setup.ts';
+export type { EffectDetails, Event as SearchEvent, Step } from './explore/worlds/step.ts';
 export type { AgreementOptions } from './guarantees/agreement.ts';
 export type { ExactlyOnceOptions } from './guarantees/exactly-once.ts';
 export type { LinearizabilityOptions } from './guarantees/linearizability.ts';
@@ -106,13 +112,13 @@ export type { CasRegisterInput, RegisterInput, RegisterValue } from './lineariza
 export type { NodeHandlers } from './node/handlers.ts';
 export type { Storage } from './node/node.ts';
 export type { Snapshot } from './node/state/snapshot.ts';
-export type { AdversaryPlan, Move } from './sim/adversary-plan.ts';
-export type { PropertyViolation } from './sim/errors.ts';
-export type { Conditions, Delay } from './sim/network.ts';
-export type { LinkFault } from './sim/network-change.ts';
-export type { Router } from './sim/simulation-options.ts';
-export type { Waiting } from './sim/topic.ts';
-export type { JsonValue, LogEntry, TraceStep } from './sim/trace.ts';
+export type { PropertyViolation } from './sim/engine/errors.ts';
+export type { Router } from './sim/engine/simulation-options.ts';
+export type { Waiting } from './sim/engine/topic.ts';
+export type { AdversaryPlan, Move } from './sim/faults/adversary-plan.ts';
+export type { Conditions, Delay } from './sim/network/network.ts';
+export type { LinkFault } from './sim/network/network-change.ts';
+export type { JsonValue, LogEntry, TraceStep } from './sim/traces/trace.ts';
 export type { Break, Corruption, Direction, Fate, OldFate } from './sockets/conditions.ts';
 export type { HttpResponse } from './sockets/http-request.ts';
 export type { RemoteError, Reply } from './sockets/protocol.ts';

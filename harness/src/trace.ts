@@ -8,7 +8,8 @@ export type { PositionView } from './interactive/interactive-run.ts';
 export type { SessionView } from './interactive/session.ts';
 export type { SearchReport } from './interactive/violation-search.ts';
 export type { HistoryReport } from './linearizability/history-report.ts';
-export { happenedBefore } from './sim/causal-past.ts';
+export type { LinkFault, NetworkChange } from './sim/network/network-change.ts';
+export { happenedBefore } from './sim/traces/causal-past.ts';
 export {
   FATES,
   formatEffect,
@@ -18,7 +19,13 @@ export {
   formatStepWithEffects,
   formatTrace,
   formatValue,
-} from './sim/format-trace.ts';
-export type { LinkFault, NetworkChange } from './sim/network-change.ts';
-export { logsAt, type NodeLog } from './sim/shown-logs.ts';
-export type { JsonValue, StepDetails, Trace, TraceEffect, TraceEvent, TraceStep } from './sim/trace.ts';
+} from './sim/traces/format-trace.ts';
+export { logsAt, type NodeLog } from './sim/traces/shown-logs.ts';
+export type {
+  JsonValue,
+  StepDetails,
+  Trace,
+  TraceEffect,
+  TraceEvent,
+  TraceStep,
+} from './sim/traces/trace.ts';

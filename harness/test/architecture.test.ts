@@ -182,6 +182,15 @@ describe('the repository', () => {
     ]);
   });
 
+  it('has the same layout in the checks of each lab', () => {
+    const usual = /^([a-z-]+\.check\.ts|interface\.ts|runs\.ts|rules\.ts|(rules|support)\/.*)$/;
+    const inChecks = (path) => /^labs\/lab[^/]+\/checks\/(.*)$/.exec(path)?.[1];
+    // Released versions of the authors' guide name this path.
+    expect(paths.filter((path) => !usual.test(inChecks(path) ?? 'rules.ts'))).toEqual([
+      'labs/lab6-raft/checks/timed-replica.ts',
+    ]);
+  });
+
   it('has no files named utils, helpers or common', () => {
     const vague = /(^|\/)(utils?|helpers?|common|misc|manager)(\.|\/)/i;
     expect(paths.filter((path) => vague.test(path))).toEqual([]);

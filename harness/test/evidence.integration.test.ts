@@ -1,5 +1,5 @@
 import { beforeAll, expect, it } from 'vitest';
-import { formatStepWithEffects } from '../src/sim/format-trace.ts';
+import { formatStepWithEffects } from '../src/sim/traces/format-trace.ts';
 import { judgeTexts } from './judge/judge-texts.ts';
 
 /** A node that gets a request asks all nodes, and decides its value when two have answered. Heartbeats run all the time. */

@@ -1,8 +1,8 @@
 /** For your own tests: see docs/for-students/own-tests.md. */
 import { adversaryOf, type Scenario, type Schedule, scenariosOf } from 'harness/author';
 import type { Lab3 } from './checks/interface.ts';
-import { expectAgreement } from './checks/properties.ts';
 import { DELTA, runLeaders } from './checks/runs.ts';
+import { expectAgreement } from './checks/support/properties.ts';
 
 export { expect } from 'harness/author';
 export const scenario = scenariosOf<Lab3>('leader-node');

@@ -1,9 +1,9 @@
 /** For your own tests: see docs/for-students/own-tests.md. */
 import { adversaryOf, type Scenario, type Schedule, scenariosOf } from 'harness/author';
 import { SteeredLeaders } from '../paxos-common/steered-leaders.ts';
-import { expectTermination, MAX_LEADER_CHANGES } from './checks/fault-runs.ts';
 import type { Lab4 } from './checks/interface.ts';
 import { decisions, MS, runPaxos } from './checks/runs.ts';
+import { expectTermination, MAX_LEADER_CHANGES } from './checks/support/fault-runs.ts';
 
 export { expect } from 'harness/author';
 export const scenario = scenariosOf<Lab4>('node');

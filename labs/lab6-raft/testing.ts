@@ -3,9 +3,9 @@ import { adversaryOf, type NodeId, type Scenario, type Schedule, scenariosOf } f
 import { MS } from '../bank-common/clients.ts';
 import { OwnClients } from '../bank-common/own-clients.ts';
 import type { Result, Transaction } from '../bank-common/types.ts';
-import { expectLeader } from './checks/expectations.ts';
 import type { Lab6 } from './checks/interface.ts';
 import { NEVER, Raft } from './checks/runs.ts';
+import { expectLeader } from './checks/support/expectations.ts';
 
 export { expect } from 'harness/author';
 export { balance, deposit, transfer, withdrawal } from '../bank-common/transactions.ts';

@@ -35,7 +35,7 @@ export async function execute(
   if (STAFF_SCRIPTS.includes(name) && hasCourse() && !args.includes('--help')) requireNamedTool(courseRoot());
   // Students don't wait for the code of these.
   if (STAFF_SCRIPTS.includes(name) && !commands.some((one) => nameOf(one) === name)) {
-    const { TERM_COMMANDS } = await import('./staff/report.ts');
+    const { TERM_COMMANDS } = await import('./staff/term/report.ts');
     if (name === 'report') requireCommand(args[1], TERM_COMMANDS.map(nameOf));
     commands.push(...TERM_COMMANDS);
   }
@@ -54,7 +54,7 @@ export async function execute(
       throw new UsageError(error === undefined ? `${message}. See --help.` : error.message);
     })
     .command('report', false, async (group) => {
-      const { REPORT_COMMANDS } = await import('./staff/report.ts');
+      const { REPORT_COMMANDS } = await import('./staff/term/report.ts');
       addCommands(group, REPORT_COMMANDS.map(change), done, 'report');
       return group;
     })

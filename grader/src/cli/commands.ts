@@ -33,7 +33,7 @@ export const generalCommands = (
       },
     }),
     run: async ({ folder, staff, policy }) =>
-      (await import('./staff/init.ts')).initCommand(folder, staff, policy),
+      (await import('./staff/authoring/init.ts')).initCommand(folder, staff, policy),
   }),
   command({
     name: 'update',
@@ -44,7 +44,8 @@ export const generalCommands = (
       staff: text('A staff checkout of the new version, with its solutions and hidden checks'),
       yes: flag('Write without asking'),
     }),
-    run: async (options) => (await import('./staff/update.ts')).updateCommand(courseRoot(), options),
+    run: async (options) =>
+      (await import('./staff/authoring/update.ts')).updateCommand(courseRoot(), options),
   }),
   command({
     name: 'setup',
@@ -123,7 +124,7 @@ export const generalCommands = (
       private: PRIVATE,
     }),
     run: async ({ what, lab, message, dryRun, org, names, private: folder }) => {
-      const { repositoriesCommand } = await import('./staff/repositories.ts');
+      const { repositoriesCommand } = await import('./staff/term/repositories.ts');
       const { safeHandoutTree } = await import('../authoring/handout/safe-tree.ts');
       const { course } = await policyAt(folder);
       const options = { what, labs: parseLabs(lab), message, dryRun, org, names, private: folder };
@@ -148,7 +149,7 @@ export const generalCommands = (
       private: PRIVATE,
     }),
     run: async ({ lab, private: folder, ...options }) => {
-      const { deadlineCommand } = await import('./staff/deadline.ts');
+      const { deadlineCommand } = await import('./staff/term/deadline.ts');
       return deadlineCommand(await policyAt(folder), { ...options, labs: parseLabs(lab), private: folder });
     },
   }),
@@ -159,7 +160,7 @@ export const generalCommands = (
     example: '--org my-course --lab 3',
     options: () => ({ lab: { ...LAB, demandOption: true }, ...ORGANIZATION, ...DOWNLOAD, private: PRIVATE }),
     run: async ({ org, lab, names, from, times, private: folder }) => {
-      const { collectCommand } = await import('./staff/collect.ts');
+      const { collectCommand } = await import('./staff/term/collect.ts');
       const { course } = await policyAt(folder);
       return collectCommand(course, { org, labs: parseLabs(lab), names, from, times, private: folder });
     },
@@ -190,7 +191,7 @@ export const generalCommands = (
       ...OLD_OPTIONS.handout,
     }),
     run: async ({ out, update, message, date, lab, private: folder, gradescope, hidden, timeout }) => {
-      const { handoutCommand } = await import('./staff/handout.ts');
+      const { handoutCommand } = await import('./staff/authoring/handout.ts');
       const { namedPrivateFolder } = await import('../term/gradebook/folder/location.ts');
       return handoutCommand(courseRoot(), {
         out,
@@ -210,7 +211,7 @@ export const generalCommands = (
     purpose: 'Staff: adds a small, complete lab to the course, to turn into your own. It changes no grade.',
     example: 'lab12-broadcast',
     options: () => ({ name: { ...text('The name of its folders'), demandOption: true } }),
-    run: async ({ name }) => (await import('./staff/new-lab.ts')).newLabCommand(courseRoot(), name),
+    run: async ({ name }) => (await import('./staff/authoring/new-lab.ts')).newLabCommand(courseRoot(), name),
   }),
   command({
     name: 'skeletons',
@@ -222,7 +223,7 @@ export const generalCommands = (
       lab: text('Only these labs, such as 1,2 (default: all with a solution)'),
     }),
     run: async ({ check, lab }) => {
-      const { skeletons } = await import('./staff/skeletons.ts');
+      const { skeletons } = await import('./staff/authoring/skeletons.ts');
       return skeletons(courseRoot(), { check, labs: lab === undefined ? undefined : parseLabs(lab) });
     },
   }),
@@ -291,7 +292,7 @@ export const generalCommands = (
     }),
     run: async ({ lab, labs = lab, from = 1, ...options }) => {
       if (labs === undefined) throw new UsageError('The argument <labs> is missing. See --help.');
-      const { auditCommand } = await import('./staff/audit.ts');
+      const { auditCommand } = await import('./staff/authoring/audit.ts');
       return auditCommand(readCourseHere(), { ...options, from, labs: parseLabs(labs) });
     },
   }),
@@ -333,7 +334,7 @@ export const generalCommands = (
     run: async ({ lab, ...args }) => {
       const moved = movedToReport(args);
       if (moved !== undefined) return execute(moved);
-      const { gradeWhat } = await import('./staff/grade-what.ts');
+      const { gradeWhat } = await import('./staff/term/grade-what.ts');
       return gradeWhat({ ...args, labs: lab });
     },
   }),
@@ -347,7 +348,7 @@ export const generalCommands = (
       at: text('Use this time instead of now, such as 2027-03-20T12:00'),
     }),
     run: async ({ student, private: named, at }) => {
-      const { slipCommand } = await import('./staff/slip.ts');
+      const { slipCommand } = await import('./staff/term/slip.ts');
       const { privateFolderAt } = await import('../term/gradebook/folder/location.ts');
       const folder = privateFolderAt(named);
       return slipCommand((await policyAt(named)).course, folder, student, at);
@@ -397,7 +398,7 @@ export const generalCommands = (
       allow({ only }, 'check', 'bugs', 'watch', 'lines');
       allow({ seeds, budget }, 'bugs');
       const labs = lab === undefined ? undefined : parseLabs(lab);
-      const { benchCommand } = await import('./staff/bench.ts');
+      const { benchCommand } = await import('./staff/authoring/bench.ts');
       return benchCommand(what, { students, against, labs, only, seeds, budget });
     },
   }),

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { execute } from '../../src/cli/cli.ts';
 import { generalCommands } from '../../src/cli/commands.ts';
-import { TERM_COMMANDS } from '../../src/cli/staff/report.ts';
+import { TERM_COMMANDS } from '../../src/cli/staff/term/report.ts';
 import { COMMAND_NAMES, STAFF_SCRIPTS } from '../../src/course/command-list.ts';
 import { TOOL } from '../../src/course/tool.ts';
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { REPORT_COMMANDS } from '../../src/cli/staff/report.ts';
+import { REPORT_COMMANDS } from '../../src/cli/staff/term/report.ts';
 import { runCommand } from '../run-command.ts';
 
 const root = join(import.meta.dirname, '..', '..', '..');

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { formatTrace } from 'harness/trace';
 import { afterAll, assert, beforeAll, expect, it, vi } from 'vitest';
 import { mutated, readMutants, readReference } from '../../src/authoring/lab/mutants.ts';
-import { replayCommand } from '../../src/cli/staff/oral.ts';
+import { replayCommand } from '../../src/cli/staff/term/oral.ts';
 import { readLab } from '../../src/course/catalogue.ts';
 import { openJail, type Sandbox } from '../../src/jail/sandbox.ts';
 import type { ReportedOutcome } from '../../src/judging/result/judging-records.ts';

@@ -1,7 +1,7 @@
 import { appendFileSync, cpSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { collectCommand } from '../../src/cli/staff/collect.ts';
+import { collectCommand } from '../../src/cli/staff/term/collect.ts';
 import { git, line } from '../../src/git.ts';
 import { confirm, openAnomalies } from '../../src/term/gradebook/actions/confirm.ts';
 import { readBook } from '../../src/term/gradebook/book/book.ts';

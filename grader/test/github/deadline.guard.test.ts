@@ -2,7 +2,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { handoutTree } from '../../src/authoring/handout/contents.ts';
-import { repositoriesCommand } from '../../src/cli/staff/repositories.ts';
+import { repositoriesCommand } from '../../src/cli/staff/term/repositories.ts';
 import type { Tree } from '../../src/course/assignment-manifest.ts';
 import { readLab } from '../../src/course/catalogue.ts';
 import { git as runGit } from '../../src/git.ts';

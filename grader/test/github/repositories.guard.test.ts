@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { repositoriesCommand } from '../../src/cli/staff/repositories.ts';
+import { repositoriesCommand } from '../../src/cli/staff/term/repositories.ts';
 import { Refused } from '../../src/platforms/github/api.ts';
 import { connect, repositoryUrls } from '../../src/platforms/github/organization.ts';
 import { writeInto } from '../gradebook/folders.ts';

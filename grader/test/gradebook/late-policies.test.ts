@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { Temporal } from 'temporal-polyfill';
 import { describe, expect, it } from 'vitest';
-import { slipText } from '../../src/cli/staff/slip.ts';
+import { slipText } from '../../src/cli/staff/term/slip.ts';
 import { type DatedCourse, readDatedCourse } from '../../src/course/policy/course.ts';
 import { formatDeadline } from '../../src/feedback/terminal/score-text.ts';
 import { latenessNow } from '../../src/judging/lateness-now.ts';

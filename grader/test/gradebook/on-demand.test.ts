@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { Temporal } from 'temporal-polyfill';
 import { describe, expect, it } from 'vitest';
 import { syntheticTerm } from '../../bench/gradebook/term.ts';
-import { slipText } from '../../src/cli/staff/slip.ts';
+import { slipText } from '../../src/cli/staff/term/slip.ts';
 import { readTableFile } from '../../src/files/csv.ts';
 import { openAnomalies } from '../../src/term/gradebook/actions/confirm.ts';
 import { release } from '../../src/term/gradebook/actions/release.ts';

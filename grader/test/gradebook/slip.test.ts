@@ -1,6 +1,6 @@
 import { Temporal } from 'temporal-polyfill';
 import { describe, expect, it } from 'vitest';
-import { slipText } from '../../src/cli/staff/slip.ts';
+import { slipText } from '../../src/cli/staff/term/slip.ts';
 import { readBook } from '../../src/term/gradebook/book/book.ts';
 import { whatIf } from '../../src/term/gradebook/scores/what-if.ts';
 import { folderWith, ROSTER, resultFiles } from './folders.ts';

@@ -12,7 +12,7 @@ import { execa } from 'execa';
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { handoutTree } from '../../src/authoring/handout/contents.ts';
 import { writeRepository } from '../../src/authoring/handout/repository.ts';
-import { handoutCommand } from '../../src/cli/staff/handout.ts';
+import { handoutCommand } from '../../src/cli/staff/authoring/handout.ts';
 import { listedLabNumbers, readLab } from '../../src/course/catalogue.ts';
 import { readCourseHere } from '../../src/course/course-here.ts';
 import { listFiles } from '../../src/files/list.ts';

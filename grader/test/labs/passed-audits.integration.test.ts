@@ -54,7 +54,7 @@ it('repeats an audit during which a file changed', async () => {
 });
 
 it.each([
-  'harness/src/sim/network.ts',
+  'harness/src/sim/network/network.ts',
   'dist/judge.cjs',
   'grader/src/judging/points/score.ts',
   'grader/src/authoring/audit/plan.ts',
@@ -86,7 +86,7 @@ it('repeats an audit with another version of Node', async () => {
 it.each([
   'grader/src/term/grading/grade.ts',
   'grader/src/platforms/canvas/upload.ts',
-  'grader/src/cli/staff/grade.ts',
+  'grader/src/cli/staff/term/grade.ts',
   'dist/cli.cjs',
   'docs/contributing.md',
   'solutions-private/lab8-y/solution/node.ts',

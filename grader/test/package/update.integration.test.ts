@@ -6,7 +6,7 @@ import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { TARBALL } from '../../src/authoring/course/course-files.ts';
 import { createCourse } from '../../src/authoring/course/create-course.ts';
 import { requireNamedTool } from '../../src/authoring/course/installed-tool.ts';
-import { updateCommand } from '../../src/cli/staff/update.ts';
+import { updateCommand } from '../../src/cli/staff/authoring/update.ts';
 import { git } from '../../src/git.ts';
 import { writeInto } from '../gradebook/folders.ts';
 import { scratchFolder } from '../scratch-folder.ts';

@@ -1,6 +1,6 @@
 import { afterEach, expect, it, vi } from 'vitest';
-import { ignoredUploadLines } from '../../src/cli/staff/attention.ts';
-import { deadlineCommand } from '../../src/cli/staff/deadline.ts';
+import { ignoredUploadLines } from '../../src/cli/staff/term/attention.ts';
+import { deadlineCommand } from '../../src/cli/staff/term/deadline.ts';
 import { planPurge } from '../../src/term/gradebook/actions/purge.ts';
 import { listFindings } from '../../src/term/gradebook/attention/list.ts';
 import { readPolicy } from '../../src/term/gradebook/tables/policy.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { canvasForDeadline } from '../../src/cli/staff/canvas.ts';
+import { canvasForDeadline } from '../../src/cli/staff/term/canvas.ts';
 import { fillCanvas } from '../../src/platforms/canvas/fill.ts';
 import { parseNumber } from '../../src/platforms/canvas/numbers.ts';
 import { readBook } from '../../src/term/gradebook/book/book.ts';

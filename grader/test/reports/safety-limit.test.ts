@@ -1,6 +1,6 @@
 import { parse } from 'csv-parse/sync';
 import { describe, expect, it, vi } from 'vitest';
-import { importCommand } from '../../src/cli/staff/oral.ts';
+import { importCommand } from '../../src/cli/staff/term/oral.ts';
 import { feedbackPages } from '../../src/platforms/github/feedback-pages.ts';
 import { confirm } from '../../src/term/gradebook/actions/confirm.ts';
 import { decide } from '../../src/term/gradebook/actions/decide.ts';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { similarityCommand } from '../../src/cli/staff/similarity.ts';
+import { similarityCommand } from '../../src/cli/staff/term/similarity.ts';
 import { readBook } from '../../src/term/gradebook/book/book.ts';
 import { HOSTILE, makeTerm } from '../exam/term.ts';
 import { writeInto } from '../gradebook/folders.ts';

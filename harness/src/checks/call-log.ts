@@ -1,10 +1,10 @@
 import { types } from 'node:util';
 import type { RunReport } from '../evidence/run-report.ts';
 import { withBudget } from '../node/counter.ts';
+import type { Simulation } from '../sim/engine/simulation.ts';
 import type { Ending, Findings, Lead } from '../sim/findings.ts';
-import type { FirstViolation } from '../sim/monitor-set.ts';
-import type { Simulation } from '../sim/simulation.ts';
-import type { SituationCount, SituationWatch } from '../sim/situations.ts';
+import type { FirstViolation } from '../sim/monitors/monitor-set.ts';
+import type { SituationCount, SituationWatch } from '../sim/monitors/situations.ts';
 import { formatValue, truncate } from './format-value.ts';
 
 /** The simulation of a run, for its report. */

@@ -1,6 +1,6 @@
 import { resetOutput } from '../node/output.ts';
-import type { Loss } from '../sim/network.ts';
-import type { Simulation } from '../sim/simulation.ts';
+import type { Simulation } from '../sim/engine/simulation.ts';
+import type { Loss } from '../sim/network/network.ts';
 import type { CallLog } from './call-log.ts';
 
 /** What a simulation records. `steps`: the steps. `places`: also node states, and the source line of each effect. */

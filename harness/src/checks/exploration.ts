@@ -1,8 +1,8 @@
 import * as explorer from '../explore/explore.ts';
 import type { Result } from '../explore/result.ts';
-import type { InspectableNode } from '../explore/setup.ts';
 import type { Goal, Exploration as SearchSetup, Setup, Stage } from '../explore/stage.ts';
-import type { Monitor } from '../sim/monitor.ts';
+import type { InspectableNode } from '../explore/worlds/setup.ts';
+import type { Monitor } from '../sim/monitors/monitor.ts';
 
 export interface Depth {
   /** Returns a bound of `steps`, or no bound with `--deep`. */

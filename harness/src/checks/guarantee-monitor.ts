@@ -1,9 +1,9 @@
 import type { CheckedGuarantee, FactObserver, SafetyGuarantee } from '../explore/checked-guarantee.ts';
-import { keyOf } from '../explore/interner.ts';
-import type { Step } from '../explore/step.ts';
+import { keyOf } from '../explore/tables/interner.ts';
+import type { Step } from '../explore/worlds/step.ts';
 import type { Guarantee } from '../node/guarantee.ts';
 import type { NodeId } from '../node/node.ts';
-import type { Monitor, ObservedStep, Witness } from '../sim/monitor.ts';
+import type { Monitor, ObservedStep, Witness } from '../sim/monitors/monitor.ts';
 
 /** The facts of one observer. `all` is replaced when it changes. */
 class Facts {

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import * as z from 'zod';
-import { ADVERSARY_FAULTS } from '../sim/adversary-plan.ts';
-import { PropertyViolation } from '../sim/errors.ts';
-import { type AdversaryOptions, adversaries } from '../sim/random-adversaries.ts';
-import type { Schedule } from '../sim/schedule.ts';
+import { PropertyViolation } from '../sim/engine/errors.ts';
+import { ADVERSARY_FAULTS } from '../sim/faults/adversary-plan.ts';
+import { type AdversaryOptions, adversaries } from '../sim/faults/random-adversaries.ts';
+import type { Schedule } from '../sim/faults/schedule.ts';
 import { currentRun } from './current-run.ts';
 import { Requirement } from './expected.ts';
 import { type Body, checksOf } from './lab-test.ts';

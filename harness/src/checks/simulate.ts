@@ -2,14 +2,14 @@ import { type Focus, formatRun, type RunReport, reportRun } from '../evidence/ru
 import type { CheckedGuarantee } from '../explore/checked-guarantee.ts';
 import type { NodeHandlers } from '../node/handlers.ts';
 import type { Env, NodeId } from '../node/node.ts';
+import { Simulation } from '../sim/engine/simulation.ts';
+import { type Schedule, STABLE } from '../sim/faults/schedule.ts';
 import { type Ending, Findings } from '../sim/findings.ts';
-import type { Monitor } from '../sim/monitor.ts';
-import type { Conditions } from '../sim/network.ts';
+import type { Monitor } from '../sim/monitors/monitor.ts';
+import { type Situation, SituationWatch } from '../sim/monitors/situations.ts';
+import type { Conditions } from '../sim/network/network.ts';
 import { Scenario } from '../sim/scenario.ts';
-import { type Schedule, STABLE } from '../sim/schedule.ts';
-import { withRecentSlots } from '../sim/shown-logs.ts';
-import { Simulation } from '../sim/simulation.ts';
-import { type Situation, SituationWatch } from '../sim/situations.ts';
+import { withRecentSlots } from '../sim/traces/shown-logs.ts';
 import { currentRun } from './current-run.ts';
 import { GuaranteeMonitor } from './guarantee-monitor.ts';
 

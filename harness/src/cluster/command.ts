@@ -1,5 +1,5 @@
 import type { NodeId } from '../node/node.ts';
-import type { JsonValue } from '../sim/trace.ts';
+import type { JsonValue } from '../sim/traces/trace.ts';
 
 /** A request or an indication. */
 export type TypedJson = { readonly type: string; readonly [field: string]: JsonValue };

@@ -1,7 +1,7 @@
 import { type BundledFile, loadBundledFile } from '../checks/load-checks.ts';
 import type { Env, Message, NodeId } from '../node/node.ts';
-import type { Monitor } from '../sim/monitor.ts';
-import type { JsonValue } from '../sim/trace.ts';
+import type { Monitor } from '../sim/monitors/monitor.ts';
+import type { JsonValue } from '../sim/traces/trace.ts';
 
 /** How a lab runs as real processes. `S` are the exports of the submission that it uses. */
 export interface ClusterDefinition<S> {

@@ -2,7 +2,7 @@ import { closeSync, fsyncSync, openSync, readFileSync, writeFileSync } from 'nod
 import { dirname } from 'node:path';
 import { DurableStore } from '../node/durable-store.ts';
 import type { Value } from '../node/node.ts';
-import { fromJson, type JsonValue, toJson } from '../sim/trace.ts';
+import { fromJson, type JsonValue, toJson } from '../sim/traces/trace.ts';
 import { replaceFile } from '../system/locked-files.ts';
 
 /** A node's storage in a file. Synced values survive `kill -9` and a power failure. */

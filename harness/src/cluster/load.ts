@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import * as z from 'zod';
 import type { Message, NodeId } from '../node/node.ts';
-import { fromJson } from '../sim/trace.ts';
+import { fromJson } from '../sim/traces/trace.ts';
 import { deleteFolder } from '../system/locked-files.ts';
 import { type ClusterDefinition, type LoadDefinition, loadDefinition } from './definition.ts';
 import { NodeProcesses } from './node-processes.ts';

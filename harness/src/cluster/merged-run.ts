@@ -1,9 +1,9 @@
 import type { NodeId } from '../node/node.ts';
-import type { Monitor } from '../sim/monitor.ts';
-import { type FirstViolation, MonitorSet } from '../sim/monitor-set.ts';
-import { viewOf } from '../sim/run-view.ts';
-import type { Trace } from '../sim/trace.ts';
-import { type SentMessage, TraceRecorder } from '../sim/trace-recorder.ts';
+import type { Monitor } from '../sim/monitors/monitor.ts';
+import { type FirstViolation, MonitorSet } from '../sim/monitors/monitor-set.ts';
+import { viewOf } from '../sim/traces/run-view.ts';
+import type { Trace } from '../sim/traces/trace.ts';
+import { type SentMessage, TraceRecorder } from '../sim/traces/trace-recorder.ts';
 import { type NodeStep, parseEffect, parseEvent } from './records.ts';
 
 /** A step that a node's process reported. */

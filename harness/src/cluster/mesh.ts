@@ -2,7 +2,7 @@ import { connect, createServer, type Server, type Socket } from 'node:net';
 import { createInterface } from 'node:readline';
 import * as z from 'zod';
 import type { NodeId } from '../node/node.ts';
-import { JsonValue } from '../sim/trace.ts';
+import { JsonValue } from '../sim/traces/trace.ts';
 import { LOOPBACK, portOf } from '../sockets/loopback.ts';
 
 /** A message on the wire, with the life of its sender and its number on the link. */

@@ -11,7 +11,7 @@ import { EffectRecorder } from '../node/effect-recorder.ts';
 import { dispatch, HANDLERS, type NodeHandlers } from '../node/handlers.ts';
 import type { NodeId } from '../node/node.ts';
 import { formatLine, makeConsole } from '../run/captured-console.ts';
-import { toJson } from '../sim/trace.ts';
+import { toJson } from '../sim/traces/trace.ts';
 import { readLines, writeRecord } from '../system/json-lines.ts';
 import { loadDefinition } from './definition.ts';
 import { FileStore } from './file-store.ts';

@@ -3,7 +3,7 @@ import type { Effect } from '../node/effect.ts';
 import type { HandledEvent } from '../node/handlers.ts';
 import { toMessage } from '../node/message.ts';
 import type { Message } from '../node/node.ts';
-import { fromJson, JsonValue, Trace } from '../sim/trace.ts';
+import { fromJson, JsonValue, Trace } from '../sim/traces/trace.ts';
 
 const NodeId = z.int().nonnegative();
 

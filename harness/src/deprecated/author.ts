@@ -4,15 +4,15 @@ import { nameInLog } from '../checks/format-value.ts';
 import type { ObservedCall } from '../checks/listener.ts';
 import type { HistoryFormat } from '../linearizability/format-violation.ts';
 import { hardenClass } from '../node/harden.ts';
-import { PropertyViolation } from '../sim/errors.ts';
-import type { ObservedStep, Violation } from '../sim/monitor.ts';
+import { PropertyViolation } from '../sim/engine/errors.ts';
+import type { ObservedStep, Violation } from '../sim/monitors/monitor.ts';
 import { RELIABLE, RELIABLE_DATAGRAMS } from '../sockets/conditions.ts';
 import { ConnectionClosed } from '../sockets/errors.ts';
 import type { RunContext } from '../sockets/student-process.ts';
 
 export type { ScenarioOptions as CurrentScenarioOptions } from '../checks/simulate.ts';
 export type { Stage as CurrentSearchStage } from '../explore/stage.ts';
-export type { ScheduleOptions as CurrentScheduleOptions } from '../sim/random-schedules.ts';
+export type { ScheduleOptions as CurrentScheduleOptions } from '../sim/faults/random-schedules.ts';
 export { defineHidden, type HiddenManifest, type LabManifest } from './manifest.ts';
 // These three are current, but their old options need other types.
 export {

@@ -5,12 +5,12 @@ import * as properties from '../checks/property.ts';
 import * as simulator from '../checks/simulate.ts';
 import type { Stages as CurrentStages } from '../explore/explore.ts';
 import type { Result } from '../explore/result.ts';
-import type { InspectableNode } from '../explore/setup.ts';
 import type { Goal, Setup, Stage } from '../explore/stage.ts';
-import * as random from '../sim/random-schedules.ts';
+import type { InspectableNode } from '../explore/worlds/setup.ts';
+import * as random from '../sim/faults/random-schedules.ts';
+import type { Fault, Schedule } from '../sim/faults/schedule.ts';
+import { isSchedule } from '../sim/faults/shrink.ts';
 import type { Scenario } from '../sim/scenario.ts';
-import type { Fault, Schedule } from '../sim/schedule.ts';
-import { isSchedule } from '../sim/shrink.ts';
 import * as network from '../sockets/conditions.ts';
 import { renamed, type WithOldNames, withAliases } from './rename.ts';
 

@@ -1,8 +1,14 @@
 /** Names of release 1 in `harness/trace`. */
 import type { PositionView } from '../interactive/interactive-run.ts';
-import * as past from '../sim/causal-past.ts';
-import { formatEffect, formatMessage, formatStep, formatTrace, formatValue } from '../sim/format-trace.ts';
-import type { StepDetails, Trace, TraceStep } from '../sim/trace.ts';
+import * as past from '../sim/traces/causal-past.ts';
+import {
+  formatEffect,
+  formatMessage,
+  formatStep,
+  formatTrace,
+  formatValue,
+} from '../sim/traces/format-trace.ts';
+import type { StepDetails, Trace, TraceStep } from '../sim/traces/trace.ts';
 
 /** @deprecated Filter the steps with `happenedBefore`. */
 export const causalPast = (trace: Trace, last: number): Trace => past.renumber(past.causalPast(trace, last));

@@ -1,7 +1,7 @@
 /** Notes where each value came from while a run is repeated: a dynamic slice (Korel and Laski 1988), across handlers, messages and restarts. */
 import type { AnyNode } from 'acorn';
 import { callNumber } from '../node/counter.ts';
-import { ownValue } from '../sim/own-value.ts';
+import { ownValue } from '../sim/engine/own-value.ts';
 import { type Site, type Sites, variablesIn } from './sites.ts';
 import { kindOf } from './vocabulary.ts';
 

@@ -1,6 +1,6 @@
 /** Statements that the rest of the code expects, because it has their counterpart: a read without a write, or a write without a read. */
 import type { AnyNode } from 'acorn';
-import { ownValue } from '../sim/own-value.ts';
+import { ownValue } from '../sim/engine/own-value.ts';
 import { quote } from './expression-changes.ts';
 import { type Site, statementsOf } from './sites.ts';
 import { likeness, type Term, type Vocabulary } from './vocabulary.ts';

@@ -1,6 +1,6 @@
 import * as z from 'zod';
 import { Replay } from '../run/failure.ts';
-import { TraceStep } from '../sim/trace.ts';
+import { TraceStep } from '../sim/traces/trace.ts';
 
 export const Lines = z.object({ path: z.string(), line: z.int(), endLine: z.int() });
 export type Lines = z.infer<typeof Lines>;

@@ -1,4 +1,4 @@
-import { stream } from '../sim/random.ts';
+import { stream } from '../sim/random/random.ts';
 
 const MAX_PER_SITE = 2;
 

@@ -1,6 +1,6 @@
 /** What the wrong step of a run depends on. */
 import { isUnsafe } from '../run/failure.ts';
-import { typeOf } from '../sim/causal-past.ts';
+import { typeOf } from '../sim/traces/causal-past.ts';
 import type { Use } from './flow.ts';
 import type { Followed } from './observe.ts';
 import type { Site } from './sites.ts';

@@ -1,9 +1,9 @@
 /** Examines a run in which the nodes stopped making progress. */
 import { currentRun } from '../checks/current-run.ts';
 import { isUnsafe } from '../run/failure.ts';
-import { isFault } from '../sim/causal-past.ts';
-import type { Simulation } from '../sim/simulation.ts';
-import { type TraceStep, toJson } from '../sim/trace.ts';
+import type { Simulation } from '../sim/engine/simulation.ts';
+import { isFault } from '../sim/traces/causal-past.ts';
+import { type TraceStep, toJson } from '../sim/traces/trace.ts';
 import { formatCondition } from './describe-use.ts';
 import type { Use } from './flow.ts';
 import type { Followed, Observed } from './observe.ts';

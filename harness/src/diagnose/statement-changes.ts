@@ -1,4 +1,4 @@
-import { ownValue } from '../sim/own-value.ts';
+import { ownValue } from '../sim/engine/own-value.ts';
 import type { Change } from './change.ts';
 import { quote } from './expression-changes.ts';
 import { isExit, type Site, statementsOf } from './sites.ts';

@@ -1,6 +1,6 @@
 import { types } from 'node:util';
 import type { AnyNode } from 'acorn';
-import { ownValue } from '../sim/own-value.ts';
+import { ownValue } from '../sim/engine/own-value.ts';
 import { type Site, type Sites, variablesIn } from './sites.ts';
 
 /** A variable or field, such as `this.log.length`, with a value that it had. */

@@ -1,9 +1,10 @@
 /** Chooses the evidence of a failure by what the failed expectation is about. */
-import { isFault } from '../sim/causal-past.ts';
-import type { FirstViolation } from '../sim/monitor-set.ts';
-import type { RunView } from '../sim/run-view.ts';
-import type { ClientOperation, Topic, Waiting } from '../sim/topic.ts';
-import type { Trace, TraceStep } from '../sim/trace.ts';
+
+import type { ClientOperation, Topic, Waiting } from '../sim/engine/topic.ts';
+import type { FirstViolation } from '../sim/monitors/monitor-set.ts';
+import { isFault } from '../sim/traces/causal-past.ts';
+import type { RunView } from '../sim/traces/run-view.ts';
+import type { Trace, TraceStep } from '../sim/traces/trace.ts';
 import { countedSteps } from './counted.ts';
 import type { KeyStep } from './evidence.ts';
 import { withRelated } from './related.ts';

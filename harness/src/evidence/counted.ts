@@ -1,7 +1,7 @@
 /** The evidence of a wrong number of messages. */
 import { withoutPrints } from '../node/effect.ts';
-import type { Counted } from '../sim/topic.ts';
-import type { TraceStep } from '../sim/trace.ts';
+import type { Counted } from '../sim/engine/topic.ts';
+import type { TraceStep } from '../sim/traces/trace.ts';
 import type { KeyStep } from './evidence.ts';
 import { withRelated } from './related.ts';
 import { distinct, groupBy, nameOf } from './steps.ts';

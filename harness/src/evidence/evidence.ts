@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { JsonValue } from '../sim/trace.ts';
+import { JsonValue } from '../sim/traces/trace.ts';
 
 /**
  * Why a step is shown.

@@ -1,6 +1,6 @@
 /** Finds the earlier steps that a reader needs to understand some key steps. */
-import { isDisturbance, isIdle } from '../sim/causal-past.ts';
-import type { JsonValue, TraceStep } from '../sim/trace.ts';
+import { isDisturbance, isIdle } from '../sim/traces/causal-past.ts';
+import type { JsonValue, TraceStep } from '../sim/traces/trace.ts';
 import type { KeyStep } from './evidence.ts';
 import { asContext, distinct, groupBy, kindOf, nameOf, outputsOf, siblingsOf } from './steps.ts';
 

@@ -1,12 +1,18 @@
 import * as z from 'zod';
 import { submissionFrames } from '../load/stack.ts';
-import { Move } from '../sim/adversary-plan.ts';
-import { causalPast, isIdle, lastStepsAndFaults, renumber, withoutRepeats } from '../sim/causal-past.ts';
-import { formatTrace } from '../sim/format-trace.ts';
-import type { FirstViolation } from '../sim/monitor-set.ts';
-import type { Simulation } from '../sim/simulation.ts';
-import type { Topic } from '../sim/topic.ts';
-import { Trace, type TraceStep, toJson } from '../sim/trace.ts';
+import type { Simulation } from '../sim/engine/simulation.ts';
+import type { Topic } from '../sim/engine/topic.ts';
+import { Move } from '../sim/faults/adversary-plan.ts';
+import type { FirstViolation } from '../sim/monitors/monitor-set.ts';
+import {
+  causalPast,
+  isIdle,
+  lastStepsAndFaults,
+  renumber,
+  withoutRepeats,
+} from '../sim/traces/causal-past.ts';
+import { formatTrace } from '../sim/traces/format-trace.ts';
+import { Trace, type TraceStep, toJson } from '../sim/traces/trace.ts';
 import { chooseSteps } from './choose.ts';
 import { Evidence, type KeyStep, type NodeStatus } from './evidence.ts';
 import { foreground } from './steps.ts';

@@ -1,7 +1,8 @@
 /** The evidence of a run in which something never happens. */
-import { isDisturbance, isIdle } from '../sim/causal-past.ts';
-import type { Waiting } from '../sim/topic.ts';
-import type { JsonValue, TraceEffect, TraceStep } from '../sim/trace.ts';
+
+import type { Waiting } from '../sim/engine/topic.ts';
+import { isDisturbance, isIdle } from '../sim/traces/causal-past.ts';
+import type { JsonValue, TraceEffect, TraceStep } from '../sim/traces/trace.ts';
 import type { KeyStep } from './evidence.ts';
 import { asContext, distinct, groupBy, kindOf, nameOf, outputsOf, siblingsOf } from './steps.ts';
 

@@ -1,7 +1,7 @@
 /** Questions about steps that all kinds of evidence ask. */
 import { withoutPrints } from '../node/effect.ts';
-import { typeOf } from '../sim/causal-past.ts';
-import type { TraceEffect, TraceEvent, TraceStep } from '../sim/trace.ts';
+import { typeOf } from '../sim/traces/causal-past.ts';
+import type { TraceEffect, TraceEvent, TraceStep } from '../sim/traces/trace.ts';
 import type { KeyStep } from './evidence.ts';
 
 /** The type of a message, or the name of a timer. */

@@ -1,5 +1,5 @@
-import { withRecentSlots } from '../sim/shown-logs.ts';
-import type { Trace } from '../sim/trace.ts';
+import { withRecentSlots } from '../sim/traces/shown-logs.ts';
+import type { Trace } from '../sim/traces/trace.ts';
 
 /** As JSON. That is about 10,000 steps, unless the messages are long. */
 const MAX_CHARACTERS = 2_500_000;

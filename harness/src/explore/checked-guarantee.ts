@@ -1,6 +1,6 @@
 import type { Guarantee } from '../node/guarantee.ts';
 import type { NodeId } from '../node/node.ts';
-import type { Collection, StateMachine } from './observer.ts';
+import type { Collection, StateMachine } from './worlds/observer.ts';
 
 /** Collects the facts of a run from its steps. Observers with the same name count as one. */
 export type FactObserver<F> = Collection<F> | StateMachine<readonly F[]>;

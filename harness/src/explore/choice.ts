@@ -1,7 +1,7 @@
 import * as z from 'zod';
 import type { Message } from '../node/node.ts';
-import { type JsonValue, type Trace, toJson } from '../sim/trace.ts';
-import type { Step } from './step.ts';
+import { type JsonValue, type Trace, toJson } from '../sim/traces/trace.ts';
+import type { Step } from './worlds/step.ts';
 
 const NodeId = z.int().nonnegative();
 const message = z.json();

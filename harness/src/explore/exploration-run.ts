@@ -1,15 +1,10 @@
 import type { Guarantee } from '../node/guarantee.ts';
 import { markProgress } from '../node/progress.ts';
-import { HandlerFailure, NonDeterminism, OrderMatters } from './errors.ts';
 import { formatCount, formatGrowth, formatSearched, formatUnusedEvents } from './format-summary.ts';
-import { READINGS } from './handler-runner.ts';
-import type { StateOrder } from './node-states.ts';
-import { NodeSystem } from './node-system.ts';
 import { stepsAlong } from './path.ts';
-import { Property } from './property.ts';
-import { RandomWalks } from './random-walks.ts';
 import type { Ended, Result, SearchFailure, StartState } from './result.ts';
-import { Search, type WorldFilter } from './search.ts';
+import { RandomWalks } from './search/random-walks.ts';
+import { Search, type WorldFilter } from './search/search.ts';
 import {
   boundsOf,
   type Goal,
@@ -19,7 +14,12 @@ import {
   systemOptionsOf,
   worldLimit,
 } from './stage.ts';
-import { handlerOf, type Step } from './step.ts';
+import { HandlerFailure, NonDeterminism, OrderMatters } from './worlds/errors.ts';
+import { READINGS } from './worlds/handler-runner.ts';
+import type { StateOrder } from './worlds/node-states.ts';
+import { NodeSystem } from './worlds/node-system.ts';
+import { Property } from './worlds/property.ts';
+import { handlerOf, type Step } from './worlds/step.ts';
 
 /** A stage that searches for `goal`, or for violations only. */
 export interface SearchStage {

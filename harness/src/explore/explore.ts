@@ -1,8 +1,8 @@
-import { OrderMatters } from './errors.ts';
 import { ExplorationRun, type SearchStage } from './exploration-run.ts';
 import type { Result } from './result.ts';
-import type { InspectableNode } from './setup.ts';
 import type { Exploration, Goal, Setup, Stage } from './stage.ts';
+import { OrderMatters } from './worlds/errors.ts';
+import type { InspectableNode } from './worlds/setup.ts';
 
 /**
  * Searches all worlds that nodes can reach for a violation of an invariant. The nodes run unchanged, but `now()` is always 0

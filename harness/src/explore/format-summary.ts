@@ -1,7 +1,7 @@
 import { findGrowth } from './growth.ts';
-import type { NodeSystem } from './node-system.ts';
 import type { Ended } from './result.ts';
 import type { Stage } from './stage.ts';
+import type { NodeSystem } from './worlds/node-system.ts';
 
 /** How far a stage searched. */
 export interface Searched {

@@ -1,5 +1,5 @@
 import { type Step as PathStep, renderPath } from '../node/state/path.ts';
-import type { NodeState } from './node-state.ts';
+import type { NodeState } from './worlds/node-state.ts';
 
 /** A field that grew along a path. */
 export interface Growth {

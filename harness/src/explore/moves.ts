@@ -1,6 +1,6 @@
 import type { NodeId } from '../node/node.ts';
-import type { NodeSystem } from './node-system.ts';
-import type { NetworkStep, Step } from './step.ts';
+import type { NodeSystem } from './worlds/node-system.ts';
+import type { NetworkStep, Step } from './worlds/step.ts';
 
 /** A choice in an interactive run. Envelopes and events of the scenario are given by their ids. */
 export type Move =

@@ -1,5 +1,5 @@
-import type { NodeSystem } from './node-system.ts';
-import type { Step } from './step.ts';
+import type { NodeSystem } from './worlds/node-system.ts';
+import type { Step } from './worlds/step.ts';
 
 /**
  * Finds the steps between consecutive worlds. A search keeps only the predecessor of each world, which saves memory. No

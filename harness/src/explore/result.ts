@@ -1,8 +1,8 @@
 import type { Guarantee } from '../node/guarantee.ts';
 import type { NodeId } from '../node/node.ts';
-import type { Envelope } from './envelopes.ts';
-import type { StateOrder } from './node-states.ts';
-import type { Event, Step } from './step.ts';
+import type { Envelope } from './networks/envelopes.ts';
+import type { StateOrder } from './worlds/node-states.ts';
+import type { Event, Step } from './worlds/step.ts';
 
 /** Why a search ended. */
 export type Ended = 'exhausted' | 'bound' | 'walked' | 'limit' | 'violation' | 'goal' | 'failure';

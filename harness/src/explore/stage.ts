@@ -1,12 +1,12 @@
 import type { Guarantee } from '../node/guarantee.ts';
 import type { NodeId } from '../node/node.ts';
 import type { CheckedGuarantee } from './checked-guarantee.ts';
-import type { Links, NetworkKind } from './network.ts';
-import type { Bounds, NodeSystemOptions } from './node-system.ts';
-import type { Observer } from './observer.ts';
-import type { Predicate } from './property.ts';
-import type { SearchOrder } from './search.ts';
-import type { InspectableNode, MakeNode, ScenarioEvent } from './setup.ts';
+import type { Links, NetworkKind } from './networks/network.ts';
+import type { SearchOrder } from './search/search.ts';
+import type { Bounds, NodeSystemOptions } from './worlds/node-system.ts';
+import type { Observer } from './worlds/observer.ts';
+import type { Predicate } from './worlds/property.ts';
+import type { InspectableNode, MakeNode, ScenarioEvent } from './worlds/setup.ts';
 
 /** A property that must hold in every world. */
 export interface Invariant {

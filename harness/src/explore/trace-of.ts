@@ -1,11 +1,11 @@
 import type { NodeEvent } from '../node/handlers.ts';
-import type { Monitor } from '../sim/monitor.ts';
-import { canBreak, type FirstViolation, MonitorSet } from '../sim/monitor-set.ts';
-import { viewOf } from '../sim/run-view.ts';
-import { detailsOf } from '../sim/step-details.ts';
-import { type Trace, toJson } from '../sim/trace.ts';
-import { type RecordedStep, type SentMessage, TraceRecorder } from '../sim/trace-recorder.ts';
-import type { EffectDetails, NetworkStep, Step } from './step.ts';
+import type { Monitor } from '../sim/monitors/monitor.ts';
+import { canBreak, type FirstViolation, MonitorSet } from '../sim/monitors/monitor-set.ts';
+import { viewOf } from '../sim/traces/run-view.ts';
+import { detailsOf } from '../sim/traces/step-details.ts';
+import { type Trace, toJson } from '../sim/traces/trace.ts';
+import { type RecordedStep, type SentMessage, TraceRecorder } from '../sim/traces/trace-recorder.ts';
+import type { EffectDetails, NetworkStep, Step } from './worlds/step.ts';
 
 const CRASH: NodeEvent = { type: 'crash' };
 

@@ -1,7 +1,7 @@
 import { formatValue } from '../checks/format-value.ts';
 import type { SafetyGuarantee } from '../explore/checked-guarantee.ts';
-import { keyOf } from '../explore/interner.ts';
-import type { Collection } from '../explore/observer.ts';
+import { keyOf } from '../explore/tables/interner.ts';
+import type { Collection } from '../explore/worlds/observer.ts';
 import { type GuaranteeName, isEqual, type NodeValue } from './values.ts';
 
 /** Without `node`, equal decisions of several nodes are one fact, and a search has fewer worlds. */

@@ -1,8 +1,8 @@
 import { formatValue } from '../checks/format-value.ts';
 import type { SafetyGuarantee } from '../explore/checked-guarantee.ts';
-import { keyOf } from '../explore/interner.ts';
-import type { Collection } from '../explore/observer.ts';
-import type { Step } from '../explore/step.ts';
+import { keyOf } from '../explore/tables/interner.ts';
+import type { Collection } from '../explore/worlds/observer.ts';
+import type { Step } from '../explore/worlds/step.ts';
 import { type GuaranteeName, isEqual, type NodeValue } from './values.ts';
 
 export interface ExactlyOnceOptions<D> extends GuaranteeName {

@@ -1,5 +1,5 @@
 import type { SafetyGuarantee } from '../explore/checked-guarantee.ts';
-import type { Step } from '../explore/step.ts';
+import type { Step } from '../explore/worlds/step.ts';
 import { checkLinearizability } from '../linearizability/check.ts';
 import { DEFAULT_FORMAT, formatIllegal, type HistoryFormat } from '../linearizability/format-violation.ts';
 import { LinearizabilityUnknown } from '../linearizability/history-report.ts';

@@ -1,7 +1,7 @@
 import { formatNodes } from '../checks/format-nodes.ts';
 import { formatValue } from '../checks/format-value.ts';
 import type { ProgressGuarantee } from '../explore/checked-guarantee.ts';
-import type { Collection } from '../explore/observer.ts';
+import type { Collection } from '../explore/worlds/observer.ts';
 import type { NodeId, Value } from '../node/node.ts';
 import {
   type DecisionOrProposal,

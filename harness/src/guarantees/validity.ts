@@ -1,6 +1,6 @@
 import { formatValue } from '../checks/format-value.ts';
 import type { SafetyGuarantee } from '../explore/checked-guarantee.ts';
-import type { Collection } from '../explore/observer.ts';
+import type { Collection } from '../explore/worlds/observer.ts';
 import {
   type DecisionOrProposal,
   type GuaranteeName,

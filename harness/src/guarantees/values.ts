@@ -1,6 +1,6 @@
 /** The facts that most guarantees are about: the values that nodes are given, and those that they decide. */
-import { keyOf } from '../explore/interner.ts';
-import type { Collection } from '../explore/observer.ts';
+import { keyOf } from '../explore/tables/interner.ts';
+import type { Collection } from '../explore/worlds/observer.ts';
 import type { NodeId, Value } from '../node/node.ts';
 
 /** Replaces the id and title of a guarantee. */

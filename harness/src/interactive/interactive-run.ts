@@ -1,7 +1,5 @@
 import { type Choice, choicesOfStep, formatChoice, jsonOf } from '../explore/choice.ts';
 import { type Move, makeMove } from '../explore/moves.ts';
-import { NodeSystem } from '../explore/node-system.ts';
-import { Property } from '../explore/property.ts';
 import {
   boundsOf,
   hasCrashes,
@@ -10,10 +8,12 @@ import {
   type Stage,
   systemOptionsOf,
 } from '../explore/stage.ts';
-import type { NetworkStep, Step } from '../explore/step.ts';
+import { NodeSystem } from '../explore/worlds/node-system.ts';
+import { Property } from '../explore/worlds/property.ts';
+import type { NetworkStep, Step } from '../explore/worlds/step.ts';
 import type { Snapshot } from '../node/state/snapshot.ts';
-import { stateOf } from '../sim/step-details.ts';
-import { type JsonValue, toJson } from '../sim/trace.ts';
+import { stateOf } from '../sim/traces/step-details.ts';
+import { type JsonValue, toJson } from '../sim/traces/trace.ts';
 import { type SearchReport, ViolationSearch } from './violation-search.ts';
 
 /** An immutable position in an interactive run. */

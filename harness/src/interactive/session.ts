@@ -2,13 +2,13 @@ import { CallLog } from '../checks/call-log.ts';
 import { captureSearch, type Exploration } from '../checks/exploration.ts';
 import { type RunReport, reportViolation } from '../evidence/run-report.ts';
 import type { Choice } from '../explore/choice.ts';
-import { HandlerFailure } from '../explore/errors.ts';
 import { firstViolationOf, traceOf } from '../explore/trace-of.ts';
+import { HandlerFailure } from '../explore/worlds/errors.ts';
 import { describeFailure } from '../run/describe-error.ts';
 import type { Failure } from '../run/failure.ts';
 import { RunFailed, type Subject } from '../run/subject.ts';
-import { formatTrace } from '../sim/format-trace.ts';
-import type { Monitor } from '../sim/monitor.ts';
+import type { Monitor } from '../sim/monitors/monitor.ts';
+import { formatTrace } from '../sim/traces/format-trace.ts';
 import { ImpossibleChoice, InteractiveRun, type Position, type PositionView } from './interactive-run.ts';
 import type { SearchReport } from './violation-search.ts';
 

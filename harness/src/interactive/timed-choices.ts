@@ -1,10 +1,10 @@
 /** Lets a person choose the steps of a simulation. Virtual time stands still, so nothing happens by itself. */
 import { type Choice, formatChoice } from '../explore/choice.ts';
 import type { Message } from '../node/node.ts';
-import { STABLE } from '../sim/schedule.ts';
-import type { Flight, Simulation } from '../sim/simulation.ts';
-import { stateOf } from '../sim/step-details.ts';
-import { fromJson, type JsonValue, toJson } from '../sim/trace.ts';
+import type { Flight, Simulation } from '../sim/engine/simulation.ts';
+import { STABLE } from '../sim/faults/schedule.ts';
+import { stateOf } from '../sim/traces/step-details.ts';
+import { fromJson, type JsonValue, toJson } from '../sim/traces/trace.ts';
 import { ImpossibleChoice, type PositionView } from './interactive-run.ts';
 
 /** Ends all faults but crashes, including those that are planned. */

@@ -1,8 +1,8 @@
 import { type Choice, choicesOfStep } from '../explore/choice.ts';
-import type { NodeSystem } from '../explore/node-system.ts';
 import { transitionBetween } from '../explore/path.ts';
-import { Search } from '../explore/search.ts';
-import type { Step } from '../explore/step.ts';
+import { Search } from '../explore/search/search.ts';
+import type { NodeSystem } from '../explore/worlds/node-system.ts';
+import type { Step } from '../explore/worlds/step.ts';
 
 /** What a search for a violation did so far. */
 export interface SearchReport {

@@ -1,8 +1,8 @@
-import { branchAt } from '../sim/adversary-plan.ts';
+import { branchAt } from '../sim/faults/adversary-plan.ts';
+import type { Reign, Reigns } from '../sim/faults/reigns.ts';
+import { withSchedule } from '../sim/faults/shrink.ts';
 import type { Lead } from '../sim/findings.ts';
-import { type Stream, stream } from '../sim/random.ts';
-import type { Reign, Reigns } from '../sim/reigns.ts';
-import { withSchedule } from '../sim/shrink.ts';
+import { type Stream, stream } from '../sim/random/random.ts';
 
 type Values = readonly unknown[];
 

@@ -9,7 +9,7 @@ import {
   PlantRequest,
 } from '../diagnose/records.ts';
 import { Failure, Replay } from '../run/failure.ts';
-import { Trace } from '../sim/trace.ts';
+import { Trace } from '../sim/traces/trace.ts';
 import { StallSchema } from '../sockets/reply-schema.ts';
 
 /** What a check can find, from mild to severe: a wrong step, a failure, or a broken safety guarantee. */

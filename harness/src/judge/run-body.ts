@@ -4,7 +4,7 @@ import { replayChoices } from '../interactive/session.ts';
 import { forgetLoops } from '../node/counter.ts';
 import { type Failure, mayLackMessages, type Replay } from '../run/failure.ts';
 import { RunFailed, type Subject } from '../run/subject.ts';
-import { Reigns } from '../sim/reigns.ts';
+import { Reigns } from '../sim/faults/reigns.ts';
 import { addTrace, explained } from './explain-failure.ts';
 import { Inconclusive, runExploration } from './run-exploration.ts';
 import { type PropertyOptions, runProperty } from './run-property.ts';

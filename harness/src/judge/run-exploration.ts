@@ -12,10 +12,10 @@ import { broken, type Guarantee } from '../node/guarantee.ts';
 import { describeFailure } from '../run/describe-error.ts';
 import type { Failure } from '../run/failure.ts';
 import { RunFailed, type Subject } from '../run/subject.ts';
-import { formatMessage, formatTrace } from '../sim/format-trace.ts';
-import { viewOf } from '../sim/run-view.ts';
-import type { Topic } from '../sim/topic.ts';
-import { toJson } from '../sim/trace.ts';
+import type { Topic } from '../sim/engine/topic.ts';
+import { formatMessage, formatTrace } from '../sim/traces/format-trace.ts';
+import { viewOf } from '../sim/traces/run-view.ts';
+import { toJson } from '../sim/traces/trace.ts';
 
 /** Thrown when a search reached its limits without a verdict. */
 export class Inconclusive extends Error {

@@ -3,7 +3,7 @@ import { PLAIN, type RunOptions } from '../checks/current-run.ts';
 import type { Body } from '../checks/lab-test.ts';
 import type { Failure } from '../run/failure.ts';
 import { RunFailed, type Subject, type SubjectBody } from '../run/subject.ts';
-import { sumSituations } from '../sim/situations.ts';
+import { sumSituations } from '../sim/monitors/situations.ts';
 import type { Run } from './shrink-failure.ts';
 
 /** What a check has used so far. */

@@ -2,9 +2,9 @@ import { isDeepStrictEqual } from 'node:util';
 import { PLAIN, type RunOptions } from '../checks/current-run.ts';
 import { type Failure, isUnsafe } from '../run/failure.ts';
 import { RunFailed } from '../run/subject.ts';
-import { branchAt } from '../sim/adversary-plan.ts';
-import type { Loss } from '../sim/network.ts';
-import { hasAdversary, isSchedule, lastDeliveries, withSchedule } from '../sim/shrink.ts';
+import { branchAt } from '../sim/faults/adversary-plan.ts';
+import { hasAdversary, isSchedule, lastDeliveries, withSchedule } from '../sim/faults/shrink.ts';
+import type { Loss } from '../sim/network/network.ts';
 
 /** Runs the body of a check once, with the values of a property. Returns the number of simulated steps. */
 export type Run = (values: readonly unknown[], options: RunOptions) => Promise<number>;

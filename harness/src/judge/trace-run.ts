@@ -2,7 +2,7 @@ import { PLAIN, type RunOptions } from '../checks/current-run.ts';
 import type { Body } from '../checks/lab-test.ts';
 import type { Replay } from '../run/failure.ts';
 import type { Subject } from '../run/subject.ts';
-import type { Trace } from '../sim/trace.ts';
+import type { Trace } from '../sim/traces/trace.ts';
 
 /** Repeats a run that passed, and returns the trace of its simulation, if it has one. */
 export async function traceRun(

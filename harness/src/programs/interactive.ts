@@ -16,7 +16,7 @@ import { startWatchdog } from '../load/watchdog.ts';
 import { forgetLoops } from '../node/counter.ts';
 import { markIdle, markProgress, onProgress } from '../node/progress.ts';
 import { RunFailed, Subject, type SubjectBody } from '../run/subject.ts';
-import { Trace } from '../sim/trace.ts';
+import { Trace } from '../sim/traces/trace.ts';
 import { RECORD_FD, readLines, writeRecord } from '../system/json-lines.ts';
 import * as author from './author.ts';
 

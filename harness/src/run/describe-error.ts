@@ -12,8 +12,8 @@ import { EnvError, TooManyEffects } from '../node/env-error.ts';
 import { broken } from '../node/guarantee.ts';
 import { MessageError } from '../node/message.ts';
 import { StateError } from '../node/state/state-error.ts';
-import { HandlerError, PropertyViolation, TooManySteps, WrongCount } from '../sim/errors.ts';
-import type { Topic } from '../sim/topic.ts';
+import { HandlerError, PropertyViolation, TooManySteps, WrongCount } from '../sim/engine/errors.ts';
+import type { Topic } from '../sim/engine/topic.ts';
 import {
   ConnectionClosed,
   ProcessDied,

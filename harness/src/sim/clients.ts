@@ -1,8 +1,8 @@
 import type { History, Operation } from '../linearizability/operation.ts';
 import type { Message, NodeId } from '../node/node.ts';
-import { type Stream, stream } from './random.ts';
-import type { Simulation } from './simulation.ts';
-import type { Waiting } from './topic.ts';
+import type { Simulation } from './engine/simulation.ts';
+import type { Waiting } from './engine/topic.ts';
+import { type Stream, stream } from './random/random.ts';
 
 /** A node's answer to a client. */
 export type Answer<Output> = {

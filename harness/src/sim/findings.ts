@@ -1,8 +1,8 @@
 import type { BrokenGuarantee } from '../node/guarantee.ts';
-import type { Adversary } from './adversary.ts';
-import { canBreak, type FirstViolation } from './monitor-set.ts';
-import type { Simulation } from './simulation.ts';
-import type { Topic } from './topic.ts';
+import type { Simulation } from './engine/simulation.ts';
+import type { Topic } from './engine/topic.ts';
+import type { Adversary } from './faults/adversary.ts';
+import { canBreak, type FirstViolation } from './monitors/monitor-set.ts';
 
 /** How a run failed. */
 export interface Ending {

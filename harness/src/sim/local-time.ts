@@ -1,6 +1,6 @@
 /** Steering by timers. Students choose their own timers, so nothing here knows their names, or whether they tick or sleep. */
 import type { NodeId } from '../node/node.ts';
-import type { Simulation } from './simulation.ts';
+import type { Simulation } from './engine/simulation.ts';
 
 /** A node that counts very short ticks gets less far, instead of using up the steps of the run. */
 const MAX_TIMERS = 100;

@@ -1,17 +1,17 @@
 import type { Claim, Guarantee } from '../node/guarantee.ts';
 import type { Message, NodeId, Value } from '../node/node.ts';
 import { encodeState } from '../node/state/encode.ts';
-import { Adversary, type OwnMoves } from './adversary.ts';
 import { Clients, type ClientsOptions } from './clients.ts';
-import { PropertyViolation, WrongCount } from './errors.ts';
+import { PropertyViolation, WrongCount } from './engine/errors.ts';
+import type { Simulation } from './engine/simulation.ts';
+import type { Router } from './engine/simulation-options.ts';
+import { Adversary, type OwnMoves } from './faults/adversary.ts';
+import { plan, type Schedule, stabilize } from './faults/schedule.ts';
 import type { Findings } from './findings.ts';
 import { hurry, settle } from './local-time.ts';
-import type { NetworkChange } from './network-change.ts';
-import { stream } from './random.ts';
-import { plan, type Schedule, stabilize } from './schedule.ts';
-import type { Simulation } from './simulation.ts';
-import type { Router } from './simulation-options.ts';
-import { toJson } from './trace.ts';
+import type { NetworkChange } from './network/network-change.ts';
+import { stream } from './random/random.ts';
+import { toJson } from './traces/trace.ts';
 
 /** Returns `true` or describes the mistake, with values. */
 export type Holds = () => true | string;

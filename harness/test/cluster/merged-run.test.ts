@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { MergedRun } from '../../src/cluster/merged-run.ts';
 import type { NodeStep } from '../../src/cluster/records.ts';
-import { Trace } from '../../src/sim/trace.ts';
+import { Trace } from '../../src/sim/traces/trace.ts';
 
 const PING = { type: 'ping' };
 const step = (at: number, event: NodeStep['event'], effects: NodeStep['effects'] = []): NodeStep => ({

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { explore } from '../../src/explore/explore.ts';
-import { indications } from '../../src/explore/observer.ts';
-import type { InspectableNode } from '../../src/explore/setup.ts';
 import type { Exploration } from '../../src/explore/stage.ts';
+import { indications } from '../../src/explore/worlds/observer.ts';
+import type { InspectableNode } from '../../src/explore/worlds/setup.ts';
 import { counter, EndlessLoop } from '../../src/node/counter.ts';
 import { EnvError } from '../../src/node/env-error.ts';
 import { type Message, Node, type NodeId } from '../../src/node/node.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { canReach, explore, reach } from '../../src/explore/explore.ts';
-import { indications } from '../../src/explore/observer.ts';
+import { indications } from '../../src/explore/worlds/observer.ts';
 import { type Message, Node, type NodeId } from '../../src/node/node.ts';
 import { type ClientHistory, history, paxosWithClients } from './paxos-clients.ts';
 import { PingPong } from './ping-pong.ts';

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { canReach, explore } from '../../src/explore/explore.ts';
-import { nextTimers } from '../../src/explore/node-state.ts';
-import { indications, observer } from '../../src/explore/observer.ts';
 import type { Exploration } from '../../src/explore/stage.ts';
-import type { Event } from '../../src/explore/step.ts';
+import { nextTimers } from '../../src/explore/worlds/node-state.ts';
+import { indications, observer } from '../../src/explore/worlds/observer.ts';
+import type { Event } from '../../src/explore/worlds/step.ts';
 import { type Message, Node, type NodeId } from '../../src/node/node.ts';
 import { Letters, possibleLogs, unordered } from './possible-logs.ts';
 

@@ -1,4 +1,4 @@
-import type { InspectableNode } from '../../src/explore/setup.ts';
+import type { InspectableNode } from '../../src/explore/worlds/setup.ts';
 import { EffectRecorder } from '../../src/node/effect-recorder.ts';
 import type { Env, Message, NodeId } from '../../src/node/node.ts';
 import { copyState } from '../../src/node/state/copy.ts';

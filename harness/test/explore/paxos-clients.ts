@@ -1,4 +1,4 @@
-import { observer } from '../../src/explore/observer.ts';
+import { observer } from '../../src/explore/worlds/observer.ts';
 import { type Env, type Message, Node, type NodeId } from '../../src/node/node.ts';
 
 /** The single-decree Paxos example of Stateright, with clients. */

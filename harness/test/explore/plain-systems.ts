@@ -1,4 +1,4 @@
-import type { TransitionSystem } from '../../src/explore/transition-system.ts';
+import type { TransitionSystem } from '../../src/explore/search/transition-system.ts';
 
 /** Creates a transition system from a successor function. */
 export function plainSystem(

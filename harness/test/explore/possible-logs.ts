@@ -1,8 +1,8 @@
 import { expect } from 'vitest';
 import { explore } from '../../src/explore/explore.ts';
-import { observer } from '../../src/explore/observer.ts';
 import type { Exploration } from '../../src/explore/stage.ts';
-import type { Step } from '../../src/explore/step.ts';
+import { observer } from '../../src/explore/worlds/observer.ts';
+import type { Step } from '../../src/explore/worlds/step.ts';
 import { type Message, Node, type NodeId } from '../../src/node/node.ts';
 
 export const unordered = { kind: 'unordered', duplicates: false } as const;

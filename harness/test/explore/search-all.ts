@@ -1,6 +1,6 @@
-import { type Bounds, NodeSystem, type NodeSystemOptions } from '../../src/explore/node-system.ts';
-import { Search, type SearchOptions } from '../../src/explore/search.ts';
-import type { TransitionSystem } from '../../src/explore/transition-system.ts';
+import { Search, type SearchOptions } from '../../src/explore/search/search.ts';
+import type { TransitionSystem } from '../../src/explore/search/transition-system.ts';
+import { type Bounds, NodeSystem, type NodeSystemOptions } from '../../src/explore/worlds/node-system.ts';
 
 const FREE: Bounds = {
   links: () => true,

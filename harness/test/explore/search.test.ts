@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Search } from '../../src/explore/search.ts';
+import { Search } from '../../src/explore/search/search.ts';
 import {
   linearEquation,
   lockedIncrement,

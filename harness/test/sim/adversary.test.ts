@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { Adversary } from '../../src/sim/adversary.ts';
-import { ADVERSARY_FAULTS, branchAt } from '../../src/sim/adversary-plan.ts';
+import { Adversary } from '../../src/sim/faults/adversary.ts';
+import { ADVERSARY_FAULTS, branchAt } from '../../src/sim/faults/adversary-plan.ts';
 import { formattedTrace, simulate, startAll, traceOf } from './scripted-node.ts';
 
 /** Pings all the time, and sends one `rare` message at 500 ms. */

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { causalPast, isFault, renumber, withoutRepeats } from '../../src/sim/causal-past.ts';
-import { formatTrace } from '../../src/sim/format-trace.ts';
-import type { Trace, TraceStep } from '../../src/sim/trace.ts';
+import { causalPast, isFault, renumber, withoutRepeats } from '../../src/sim/traces/causal-past.ts';
+import { formatTrace } from '../../src/sim/traces/format-trace.ts';
+import type { Trace, TraceStep } from '../../src/sim/traces/trace.ts';
 import { FEW_RUNS, randomTraces } from './random-traces.ts';
 import { simulate, startAndRun, traceOf } from './scripted-node.ts';
 

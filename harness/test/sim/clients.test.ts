@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Message } from '../../src/node/node.ts';
 import { type Answer, Clients, type ClientsOptions } from '../../src/sim/clients.ts';
-import type { Conditions } from '../../src/sim/network.ts';
+import type { Conditions } from '../../src/sim/network/network.ts';
 import { type Script, simulate, startAll, TEN_MS } from './scripted-node.ts';
 
 /** Replies to each request with its own id, unless the request says otherwise. */

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { EventQueue, type Timed } from '../../src/sim/event-queue.ts';
+import { EventQueue, type Timed } from '../../src/sim/engine/event-queue.ts';
 
 const byTimeThenSequence = (a: Timed, b: Timed) => a.time - b.time || a.sequence - b.sequence;
 

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import type { Message, Value } from '../../src/node/node.ts';
-import { formatMessage, formatTrace } from '../../src/sim/format-trace.ts';
+import { formatMessage, formatTrace } from '../../src/sim/traces/format-trace.ts';
 import {
   type Trace,
   type TraceEffect,
   type TraceEvent,
   type TraceStep,
   toJson,
-} from '../../src/sim/trace.ts';
+} from '../../src/sim/traces/trace.ts';
 
 const createStep = (event: TraceEvent, more: Partial<TraceStep> = {}): TraceStep => ({
   step: 1,

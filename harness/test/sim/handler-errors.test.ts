@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { EnvError } from '../../src/node/env-error.ts';
 import type { NodeHandlers } from '../../src/node/handlers.ts';
 import { type Env, Node } from '../../src/node/node.ts';
-import { HandlerError, TooManySteps } from '../../src/sim/errors.ts';
+import { HandlerError, TooManySteps } from '../../src/sim/engine/errors.ts';
 import { formattedTrace, simulate, startAll, startAndRun } from './scripted-node.ts';
 
 function errorOf(run: () => unknown): unknown {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Message } from '../../src/node/node.ts';
-import type { Conditions } from '../../src/sim/network.ts';
+import type { Conditions } from '../../src/sim/network/network.ts';
 import {
   emittedBy,
   formattedTrace,

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { NodeEvent } from '../../src/node/handlers.ts';
 import { Node, type NodeId } from '../../src/node/node.ts';
-import type { Monitor, ObservedStep } from '../../src/sim/monitor.ts';
+import type { Monitor, ObservedStep } from '../../src/sim/monitors/monitor.ts';
 import { type Script, simulate, startAll, startAndRun, traceOf } from './scripted-node.ts';
 
 /** Records something about each step. */

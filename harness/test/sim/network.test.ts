@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type Conditions, type Delay, type Fate, Network } from '../../src/sim/network.ts';
+import { type Conditions, type Delay, type Fate, Network } from '../../src/sim/network/network.ts';
 
 const EVEN: Delay = { min: 1, max: 10, shape: 'even' };
 const RELIABLE: Conditions = { delay: EVEN, loss: 0, duplication: 0 };

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Simulation } from '../../src/sim/simulation.ts';
+import type { Simulation } from '../../src/sim/engine/simulation.ts';
 import { emittedBy, formattedTrace, type Script, simulate, startAll, traceOf } from './scripted-node.ts';
 
 const eventTypes = (run: Simulation) => traceOf(run).steps.map(({ event }) => event.type);

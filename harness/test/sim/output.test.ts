@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { CapturedConsole } from '../../src/run/captured-console.ts';
 import { Transcript } from '../../src/run/transcript.ts';
-import { isIdle } from '../../src/sim/causal-past.ts';
+import { isIdle } from '../../src/sim/traces/causal-past.ts';
 import { simulate, startAll, traceOf } from './scripted-node.ts';
 
 it('records the output of nodes with one console in their traces, and keeps the rest', () => {

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type FaultKind, type ScheduleOptions, schedules } from '../../src/sim/random-schedules.ts';
-import { type Fault, type Schedule, STABLE } from '../../src/sim/schedule.ts';
+import { type FaultKind, type ScheduleOptions, schedules } from '../../src/sim/faults/random-schedules.ts';
+import { type Fault, type Schedule, STABLE } from '../../src/sim/faults/schedule.ts';
 import { ALL_FAULTS } from './random-traces.ts';
 
 const OPTIONS: ScheduleOptions = { nodes: [2, 5], faults: ALL_FAULTS, stableWithin: 1000 };

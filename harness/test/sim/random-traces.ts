@@ -1,8 +1,8 @@
 import type fc from 'fast-check';
 import type { Arbitrary } from 'fast-check';
-import { type FaultKind, schedules } from '../../src/sim/random-schedules.ts';
-import { plan } from '../../src/sim/schedule.ts';
-import type { Trace } from '../../src/sim/trace.ts';
+import { type FaultKind, schedules } from '../../src/sim/faults/random-schedules.ts';
+import { plan } from '../../src/sim/faults/schedule.ts';
+import type { Trace } from '../../src/sim/traces/trace.ts';
 import { type Script, simulate, startAndRun, traceOf } from './scripted-node.ts';
 
 export const ALL_FAULTS: readonly FaultKind[] = [

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type Stream, stream } from '../../src/sim/random.ts';
+import { type Stream, stream } from '../../src/sim/random/random.ts';
 
 const draw = (count: number, source: Stream) => Array.from({ length: count }, () => source.next());
 const anyIds = fc.array(fc.nat(20), { maxLength: 3 });

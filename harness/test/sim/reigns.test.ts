@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { nodeCountOf, Reigns } from '../../src/sim/reigns.ts';
+import { nodeCountOf, Reigns } from '../../src/sim/faults/reigns.ts';
 
 const arbitrary = new Reigns({
   maxLength: 6,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { ObservedStep } from '../../src/sim/monitor.ts';
-import { type Rule, ruleChecker } from '../../src/sim/rules.ts';
+import type { ObservedStep } from '../../src/sim/monitors/monitor.ts';
+import { type Rule, ruleChecker } from '../../src/sim/monitors/rules.ts';
 
 const STEP: ObservedStep = { node: 0, time: 0, event: { type: 'timer', name: 't' }, effects: [], done: 0 };
 

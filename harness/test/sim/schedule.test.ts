@@ -1,7 +1,14 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { schedules } from '../../src/sim/random-schedules.ts';
-import { cutLinks, type Fault, plan, type Schedule, STABLE, stabilize } from '../../src/sim/schedule.ts';
+import { schedules } from '../../src/sim/faults/random-schedules.ts';
+import {
+  cutLinks,
+  type Fault,
+  plan,
+  type Schedule,
+  STABLE,
+  stabilize,
+} from '../../src/sim/faults/schedule.ts';
 import { ALL_FAULTS } from './random-traces.ts';
 import { simulate, startAll, traceOf } from './scripted-node.ts';
 

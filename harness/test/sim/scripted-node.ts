@@ -1,11 +1,11 @@
 import type { NodeHandlers } from '../../src/node/handlers.ts';
 import type { Env, NodeId, Value } from '../../src/node/node.ts';
 import { currentOutput, type Print } from '../../src/node/output.ts';
-import { formatTrace } from '../../src/sim/format-trace.ts';
-import type { Conditions } from '../../src/sim/network.ts';
-import { Simulation } from '../../src/sim/simulation.ts';
-import type { SimulationOptions } from '../../src/sim/simulation-options.ts';
-import type { Trace } from '../../src/sim/trace.ts';
+import { Simulation } from '../../src/sim/engine/simulation.ts';
+import type { SimulationOptions } from '../../src/sim/engine/simulation-options.ts';
+import type { Conditions } from '../../src/sim/network/network.ts';
+import { formatTrace } from '../../src/sim/traces/format-trace.ts';
+import type { Trace } from '../../src/sim/traces/trace.ts';
 
 /** Every message takes exactly 10 ms, and none is lost. */
 export const TEN_MS: Conditions = { delay: { min: 10, max: 10, shape: 'even' }, loss: 0, duplication: 0 };

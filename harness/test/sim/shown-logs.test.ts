@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { renumber } from '../../src/sim/causal-past.ts';
-import { logsAt, withRecentSlots } from '../../src/sim/shown-logs.ts';
-import { Trace } from '../../src/sim/trace.ts';
-import { TraceRecorder } from '../../src/sim/trace-recorder.ts';
+import { renumber } from '../../src/sim/traces/causal-past.ts';
+import { logsAt, withRecentSlots } from '../../src/sim/traces/shown-logs.ts';
+import { Trace } from '../../src/sim/traces/trace.ts';
+import { TraceRecorder } from '../../src/sim/traces/trace-recorder.ts';
 
 /** Step i happens at time i. An empty text deletes the slot. */
 function traceOf(writes: readonly { node: number; slot: number; text: string }[]) {

@@ -1,7 +1,7 @@
 import fc, { type Arbitrary } from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Value } from '../../src/node/node.ts';
-import { fromJson, Trace, type TraceStep, toJson } from '../../src/sim/trace.ts';
+import { fromJson, Trace, type TraceStep, toJson } from '../../src/sim/traces/trace.ts';
 import { FEW_RUNS, randomTraces } from './random-traces.ts';
 import { simulate, startAndRun, traceOf } from './scripted-node.ts';
 

@@ -1,7 +1,7 @@
 import { checksOf, expect, fc, Interleaving, interleavings, property } from 'harness/author';
-import { traffic } from './channel-traffic.ts';
 import type { Lab1Async } from './interface.ts';
-import { outcomesOf, rejectionOf, statesOf, thrownBy } from './promise-states.ts';
+import { traffic } from './support/channel-traffic.ts';
+import { outcomesOf, rejectionOf, statesOf, thrownBy } from './support/promise-states.ts';
 
 const check = checksOf<Lab1Async>('concurrency');
 

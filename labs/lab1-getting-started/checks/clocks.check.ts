@@ -1,6 +1,6 @@
 import { checksOf, expect, property } from 'harness/author';
-import { causesOf, type Execution, eventsOf, executions, formatEvent } from './executions.ts';
 import type { Lab1, Stamp } from './interface.ts';
+import { causesOf, type Execution, eventsOf, executions, formatEvent } from './support/executions.ts';
 
 const check = checksOf<Lab1>('time');
 

@@ -1,7 +1,7 @@
 import { checksOf, type Env, exploration, explore, formatValue, observer } from 'harness/author';
 import type { Lab1 } from './interface.ts';
-import { pingRules } from './ping-rules.ts';
-import { RETRANSMIT_MS } from './ping-runs.ts';
+import { pingRules } from './rules/ping-rules.ts';
+import { RETRANSMIT_MS } from './support/ping-runs.ts';
 
 const check = checksOf<Lab1>('first-node');
 

@@ -1,6 +1,6 @@
 import { checksOf, expect, fc, formatValue, property } from 'harness/author';
 import type { Lab1 } from './interface.ts';
-import { createSink } from './sinks.ts';
+import { createSink } from './support/sinks.ts';
 
 const check = checksOf<Lab1>('language');
 

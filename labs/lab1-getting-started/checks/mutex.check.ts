@@ -1,6 +1,6 @@
 import { checksOf, expect, fc, Interleaving, interleavings, note, property } from 'harness/author';
 import type { Lab1Async } from './interface.ts';
-import { errorName, statesOf, thrownBy } from './promise-states.ts';
+import { errorName, statesOf, thrownBy } from './support/promise-states.ts';
 
 const check = checksOf<Lab1Async>('concurrency');
 

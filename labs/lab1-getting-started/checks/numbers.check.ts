@@ -1,6 +1,6 @@
 import { checksOf, expect, formatValue } from 'harness/author';
 import type { Lab1 } from './interface.ts';
-import { FAILURE_MODELS, FAILURES, PROPERTIES } from './names.ts';
+import { FAILURE_MODELS, FAILURES, PROPERTIES } from './support/names.ts';
 
 const check = checksOf<Lab1>('numbers');
 

@@ -1,6 +1,6 @@
 import { checksOf, expect, fc, property, schedules } from 'harness/author';
 import type { Lab1 } from './interface.ts';
-import { PING, PONG } from './ping-history.ts';
+import { PING, PONG } from './rules/ping-history.ts';
 import {
   allDelivered,
   deliveryCount,
@@ -9,7 +9,7 @@ import {
   requestAll,
   requestSend,
   simulateNodes,
-} from './ping-runs.ts';
+} from './support/ping-runs.ts';
 
 const check = checksOf<Lab1>('first-node');
 

@@ -1,6 +1,6 @@
 import { checksOf, expect } from 'harness/author';
 import type { Lab1 } from './interface.ts';
-import { QUESTION_COUNT, tickedBoxes } from './questions.ts';
+import { QUESTION_COUNT, tickedBoxes } from './support/questions.ts';
 
 const check = checksOf<Lab1>('questions');
 

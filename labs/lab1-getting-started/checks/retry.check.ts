@@ -1,6 +1,6 @@
 import { checksOf, expect, fc, property } from 'harness/author';
 import type { Lab1Async } from './interface.ts';
-import { ATTEMPT_MS, runRetry } from './retry-run.ts';
+import { ATTEMPT_MS, runRetry } from './support/retry-run.ts';
 
 const check = checksOf<Lab1Async>('concurrency');
 

@@ -1,7 +1,7 @@
 import { checksOf, expect, property } from 'harness/author';
-import { frame, frameOf } from './frames.ts';
-import { decode, framingProcess, messages, split, splits, streamOf } from './framing.ts';
 import type { Lab2Check } from './interface.ts';
+import { frame, frameOf } from './support/frames.ts';
+import { decode, framingProcess, messages, split, splits, streamOf } from './support/framing.ts';
 
 const check = checksOf<Lab2Check>('framing');
 

@@ -1,7 +1,7 @@
 import { checksOf, expect } from 'harness/author';
-import { startHttpServer } from './http.ts';
 import type { Lab2Check } from './interface.ts';
-import { expectLifecycle } from './lifecycle.ts';
+import { startHttpServer } from './support/http.ts';
+import { expectLifecycle } from './support/lifecycle.ts';
 
 const check = checksOf<Lab2Check>('http');
 

@@ -1,7 +1,7 @@
 import { checksOf, expect, type TcpConditions } from 'harness/author';
-import { frame, IN_PIECES, nextFrame } from './frames.ts';
 import type { Lab2Check, Lab2Process } from './interface.ts';
-import { call, settled, startCalls, startRpcClient, startRpcServer } from './rpc.ts';
+import { frame, IN_PIECES, nextFrame } from './support/frames.ts';
+import { call, settled, startCalls, startRpcClient, startRpcServer } from './support/rpc.ts';
 
 const check = checksOf<Lab2Check>('rpc');
 

@@ -1,8 +1,8 @@
 import { checksOf, expect } from 'harness/author';
-import { frame, nextFrame } from './frames.ts';
 import type { Lab2Check } from './interface.ts';
-import { expectLifecycle } from './lifecycle.ts';
-import { call, startRpcClient, startRpcServer } from './rpc.ts';
+import { frame, nextFrame } from './support/frames.ts';
+import { expectLifecycle } from './support/lifecycle.ts';
+import { call, startRpcClient, startRpcServer } from './support/rpc.ts';
 
 const check = checksOf<Lab2Check>('rpc');
 

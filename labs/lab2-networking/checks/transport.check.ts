@@ -1,7 +1,7 @@
 import { checksOf, expect } from 'harness/author';
-import { frame, nextFrame } from './frames.ts';
 import type { Lab2Check } from './interface.ts';
-import { expectLifecycle } from './lifecycle.ts';
+import { frame, nextFrame } from './support/frames.ts';
+import { expectLifecycle } from './support/lifecycle.ts';
 import {
   interrupt,
   numbered,
@@ -12,7 +12,7 @@ import {
   startGroup,
   startNode,
   startSending,
-} from './transport.ts';
+} from './support/transport.ts';
 
 const check = checksOf<Lab2Check>('transport');
 

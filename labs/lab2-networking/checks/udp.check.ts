@@ -1,7 +1,7 @@
 import { checksOf, datagramConditions, expect, fc, property } from 'harness/author';
 import type { Lab2Check } from './interface.ts';
-import { expectLifecycle } from './lifecycle.ts';
-import { ask, format, startUdpServer } from './udp.ts';
+import { expectLifecycle } from './support/lifecycle.ts';
+import { ask, format, startUdpServer } from './support/udp.ts';
 
 const check = checksOf<Lab2Check>('udp');
 

@@ -1,8 +1,8 @@
 import { checksOf, expect } from 'harness/author';
-import { REPLY, REQUEST } from './history.ts';
 import type { Lab3 } from './interface.ts';
-import { expectRightSuspicions } from './properties.ts';
 import { callsOf, DELTA, type Run, runDetectors } from './runs.ts';
+import { REPLY, REQUEST } from './support/history.ts';
+import { expectRightSuspicions } from './support/properties.ts';
 
 const check = checksOf<Lab3>('failure-detector');
 

@@ -1,6 +1,6 @@
 import { checksOf, expect, fc, listener, property } from 'harness/author';
 import { type Lab3, type LeaderObserver, leaders } from './interface.ts';
-import { expectLeader, expectNotified } from './leader-expectations.ts';
+import { expectLeader, expectNotified } from './support/leader-expectations.ts';
 
 const check = checksOf<Lab3>('leader-detector');
 

@@ -1,6 +1,7 @@
 import { checksOf, expect, fc, formatNodes, property, schedules } from 'harness/author';
 import { AGREEMENT, COMPLETENESS } from '../guarantees.ts';
 import type { Lab3 } from './interface.ts';
+import { announced, DELTA, runLeaders } from './runs.ts';
 import {
   allTrust,
   allTrustHighest,
@@ -9,15 +10,14 @@ import {
   expectReplacement,
   GENEROUS_MS,
   timeLimit,
-} from './properties.ts';
-import { announced, DELTA, runLeaders } from './runs.ts';
+} from './support/properties.ts';
 import {
   expectAdaptiveTimeouts,
   expectPatience,
   expectUnlimitedPatience,
   MAX_SLOW_STEPS,
   tooSlowFor,
-} from './slow-leader.ts';
+} from './support/slow-leader.ts';
 
 const check = checksOf<Lab3>('leader-node');
 

@@ -14,6 +14,7 @@ import {
   ruleChecker,
 } from 'harness/author';
 import { ACCURACY, AGREEMENT, COMPLETENESS } from '../guarantees.ts';
+import { LEADER_RULES } from './rules/leader-rules.ts';
 import {
   History,
   isHeartbeat,
@@ -23,7 +24,7 @@ import {
   REQUEST,
   type Submissions,
   TIMEOUT,
-} from './history.ts';
+} from './support/history.ts';
 import {
   forbid,
   formatDelay,
@@ -33,8 +34,7 @@ import {
   requireMessages,
   requireSet,
   requireSuspected,
-} from './mistakes.ts';
-import { LEADER_RULES } from './rules/leader-rules.ts';
+} from './support/mistakes.ts';
 
 const ALL = [COMPLETENESS.id, ACCURACY.id, AGREEMENT.id];
 

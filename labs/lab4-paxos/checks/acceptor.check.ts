@@ -1,8 +1,8 @@
 import { checksOf, expect, fc, property, requirement } from 'harness/author';
 import { expectFields } from '../../paxos-common/expect-fields.ts';
 import { type Lab4, NO_ROUND, NO_VALUE } from './interface.ts';
-import type { AcceptorInput } from './oracle.ts';
-import { expectAcceptorAnswer } from './role-answers.ts';
+import type { AcceptorInput } from './support/oracle.ts';
+import { expectAcceptorAnswer } from './support/role-answers.ts';
 
 const check = checksOf<Lab4>('acceptor');
 

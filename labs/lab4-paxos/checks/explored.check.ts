@@ -9,13 +9,13 @@ import {
   reach,
   type WorldView,
 } from 'harness/author';
-import { clientValueOf, finalsIn, GUARANTEES, hasVote, IDS, outcomes } from './explored-outcomes.ts';
 import type { Lab4 } from './interface.ts';
-import { sentIn } from './messages.ts';
-import { isDecision } from './outcomes.ts';
-import { RolesNode, type Shape } from './roles-node.ts';
 import { SAFETY, SAFETY_WITHOUT_CRASHES, safetyRules } from './rules.ts';
-import { SteeredNode } from './steered-node.ts';
+import { clientValueOf, finalsIn, GUARANTEES, hasVote, IDS, outcomes } from './support/explored-outcomes.ts';
+import { sentIn } from './support/messages.ts';
+import { isDecision } from './support/outcomes.ts';
+import { RolesNode, type Shape } from './support/roles-node.ts';
+import { SteeredNode } from './support/steered-node.ts';
 
 const check = checksOf<Lab4>('explored');
 

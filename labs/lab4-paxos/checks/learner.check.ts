@@ -1,6 +1,6 @@
 import { checksOf, expect, fc, property } from 'harness/author';
 import { type Lab4, type Learn, quorumOf } from './interface.ts';
-import { expectLearnerAnswers } from './role-answers.ts';
+import { expectLearnerAnswers } from './support/role-answers.ts';
 
 const check = checksOf<Lab4>('learner');
 

@@ -1,9 +1,9 @@
 import { checksOf, fc, property } from 'harness/author';
 import { progress } from '../guarantees.ts';
 import type { Lab4 } from './interface.ts';
-import { sentIn } from './messages.ts';
-import { COUNT_ITSELF } from './node-rules.ts';
+import { COUNT_ITSELF } from './rules/node-rules.ts';
 import { allDecided, draws, MS, propose, runPaxos, SOON, trusting } from './runs.ts';
+import { sentIn } from './support/messages.ts';
 
 const check = checksOf<Lab4>('node');
 

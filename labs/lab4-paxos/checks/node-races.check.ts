@@ -1,10 +1,10 @@
 import { checksOf, property } from 'harness/author';
-import { DirectedRun } from './directed-run.ts';
-import { survivePowerCut } from './fault-runs.ts';
 import type { Lab4 } from './interface.ts';
-import { CASTS, CRASH_RACES, RACES, RACES_OF_FIVE, type Race } from './races.ts';
 import type { Stage } from './rules.ts';
 import { type Draw, draws, MS } from './runs.ts';
+import { DirectedRun } from './support/directed-run.ts';
+import { survivePowerCut } from './support/fault-runs.ts';
+import { CASTS, CRASH_RACES, RACES, RACES_OF_FIVE, type Race } from './support/races.ts';
 
 const check = checksOf<Lab4>('node');
 

@@ -1,7 +1,7 @@
 import { adversaries, checksOf, fc, property, schedules } from 'harness/author';
-import { playWithHeartbeats, playWithLeaders, survivePowerCut } from './fault-runs.ts';
 import type { Lab4 } from './interface.ts';
 import { draws, MS } from './runs.ts';
+import { playWithHeartbeats, playWithLeaders, survivePowerCut } from './support/fault-runs.ts';
 import { playReigns, reigns } from './support/reigns.ts';
 
 const check = checksOf<Lab4>('node');

@@ -1,9 +1,9 @@
 import { checksOf, fc, type Message, property } from 'harness/author';
 import { progress } from '../guarantees.ts';
-import { survivePowerCut } from './fault-runs.ts';
 import type { Lab4 } from './interface.ts';
-import { sentIn } from './messages.ts';
 import { allDecided, draws, MS, propose, runPaxos, SOON, trusting } from './runs.ts';
+import { survivePowerCut } from './support/fault-runs.ts';
+import { sentIn } from './support/messages.ts';
 
 const check = checksOf<Lab4>('node');
 

@@ -1,8 +1,8 @@
 import { checksOf, expect, fc, property } from 'harness/author';
 import { expectFields } from '../../paxos-common/expect-fields.ts';
 import { type Lab4, NO_ROUND, NO_VALUE, type PromiseReport, quorumOf } from './interface.ts';
-import { proposerAnswer } from './oracle.ts';
-import { createProposer, increaseCrnd } from './role-answers.ts';
+import { proposerAnswer } from './support/oracle.ts';
+import { createProposer, increaseCrnd } from './support/role-answers.ts';
 
 const check = checksOf<Lab4>('proposer');
 

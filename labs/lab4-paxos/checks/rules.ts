@@ -1,6 +1,4 @@
 import { type Effect, type Monitor, type NodeId, type Rule, ruleChecker } from 'harness/author';
-import { isDecide, isOfRoles } from './messages.ts';
-import { ELECTION_RULES, MESSAGE_RULES, RETRY_RULES, ROUND_RULES } from './node-rules.ts';
 import { ACCEPTOR_RULES, ANSWER_RULES, STORAGE_RULES } from './rules/acceptor-rules.ts';
 import {
   DECISION_RULES,
@@ -9,8 +7,10 @@ import {
   SPREADING_RULES,
 } from './rules/decision-rules.ts';
 import { History, type Setting } from './rules/history.ts';
+import { ELECTION_RULES, MESSAGE_RULES, RETRY_RULES, ROUND_RULES } from './rules/node-rules.ts';
 import { advanceWaits } from './rules/progress.ts';
 import { PROPOSER_RULES, ROUND_STORAGE_RULES } from './rules/proposer-rules.ts';
+import { isDecide, isOfRoles } from './support/messages.ts';
 
 export type Rules = readonly Rule<History>[];
 

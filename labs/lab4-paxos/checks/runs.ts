@@ -13,8 +13,8 @@ import { ELECTION_EVENTS, HeartbeatElection } from '../../paxos-common/heartbeat
 import { formatRole, type LeaderElection } from '../../paxos-common/leader-election.ts';
 import { RestlessElection, ScriptedElection } from '../../paxos-common/scripted-elections.ts';
 import type { Lab4 } from './interface.ts';
-import { safetyOf } from './outcomes.ts';
 import { paxosRules, RULES_OF, type Rules, SAFETY, type Stage } from './rules.ts';
+import { safetyOf } from './support/outcomes.ts';
 import { OwnElection } from './support/own-election.ts';
 import { situations } from './support/situations.ts';
 

@@ -1,7 +1,7 @@
 import { checksOf, expect, fc, property, requirement } from 'harness/author';
 import { expectFields } from '../../paxos-common/expect-fields.ts';
 import { type Accept, type Lab5, type Prepare, request } from './interface.ts';
-import { type AcceptorInput, acceptorAnswer } from './oracle.ts';
+import { type AcceptorInput, acceptorAnswer } from './support/oracle.ts';
 
 const check = checksOf<Lab5>('roles');
 

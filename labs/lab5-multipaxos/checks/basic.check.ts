@@ -1,9 +1,9 @@
 import { checksOf } from 'harness/author';
 import { loseOnce } from '../../bank-common/lose-once.ts';
 import { change, deposits } from '../../bank-common/transactions.ts';
-import { expectAnswer, expectCaughtUp, expectReads, expectServed } from './expectations.ts';
 import { ALPHA, type Lab5 } from './interface.ts';
 import { fixed, runBank, SOON, serve } from './runs.ts';
+import { expectAnswer, expectCaughtUp, expectReads, expectServed } from './support/expectations.ts';
 
 checksOf<Lab5>('bank')(
   'rp-lost-once',

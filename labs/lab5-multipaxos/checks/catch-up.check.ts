@@ -1,9 +1,15 @@
 import { checksOf } from 'harness/author';
 import { deposit, deposits, refused } from '../../bank-common/transactions.ts';
-import { expectAnswer, expectBounded, expectCaughtUp, expectReads, expectServed } from './expectations.ts';
 import { type Lab5, request } from './interface.ts';
 import { ask, fixed, MS, runBank, SOON, serve, trusting } from './runs.ts';
-import { Script } from './script.ts';
+import {
+  expectAnswer,
+  expectBounded,
+  expectCaughtUp,
+  expectReads,
+  expectServed,
+} from './support/expectations.ts';
+import { Script } from './support/script.ts';
 
 const check = checksOf<Lab5>('bank');
 

@@ -2,10 +2,10 @@ import { checksOf, type NodeId, requirement } from 'harness/author';
 import { balance, deposit, refused, withdrawal } from '../../bank-common/transactions.ts';
 import { formatRequest } from '../../bank-common/values.ts';
 import { expectFields } from '../../paxos-common/expect-fields.ts';
-import { expectAnswer, expectOneBank, expectProgress, mustServe } from './expectations.ts';
 import { type Lab5, request, type Value } from './interface.ts';
 import { answers, type Bank, SOON, send, waitFor } from './runs.ts';
-import { Script } from './script.ts';
+import { expectAnswer, expectOneBank, expectProgress, mustServe } from './support/expectations.ts';
+import { Script } from './support/script.ts';
 
 const check = checksOf<Lab5>('bank');
 

@@ -1,11 +1,17 @@
 import { checksOf, property } from 'harness/author';
 import { balance, deposit, deposits } from '../../bank-common/transactions.ts';
 import { DURABILITY } from '../guarantees.ts';
-import { expectAnswer, expectOneBank, expectRecovery, expectServed, mustServe } from './expectations.ts';
 import { type Lab5, request, type Value } from './interface.ts';
 import { ask, fixed, MS, runBank, SOON, serve } from './runs.ts';
-import { Script } from './script.ts';
+import {
+  expectAnswer,
+  expectOneBank,
+  expectRecovery,
+  expectServed,
+  mustServe,
+} from './support/expectations.ts';
 import { playReigns, reigns } from './support/reigns.ts';
+import { Script } from './support/script.ts';
 
 const check = checksOf<Lab5>('bank');
 

@@ -1,8 +1,8 @@
 import { checksOf, expect, requirement } from 'harness/author';
 import { deposit, deposits, refused } from '../../bank-common/transactions.ts';
-import { expectAnswer, expectBounded, expectServed } from './expectations.ts';
 import type { Lab5 } from './interface.ts';
 import { answers, ask, fixed, MS, runBank, serve, trusting, waitFor } from './runs.ts';
+import { expectAnswer, expectBounded, expectServed } from './support/expectations.ts';
 
 const check = checksOf<Lab5>('efficiency');
 

@@ -1,8 +1,8 @@
 import { checksOf, type Env, exploration, type Monitor, reach } from 'harness/author';
 import { acceptancesIn, accepted, agreement } from '../../paxos-common/accepted-values.ts';
 import type { Lab5 } from './interface.ts';
-import { RolesNode } from './roles-node.ts';
 import { DISK, multiPaxosRules } from './rules.ts';
+import { RolesNode } from './support/roles-node.ts';
 
 const check = checksOf<Lab5>('roles');
 

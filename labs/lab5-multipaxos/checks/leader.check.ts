@@ -1,8 +1,14 @@
 import { checksOf, expect, requirement } from 'harness/author';
 import { balance, deposit, deposits, refused, transfer, withdrawal } from '../../bank-common/transactions.ts';
-import { expectAnswer, expectCaughtUp, expectOneBank, expectProgress, expectServed } from './expectations.ts';
 import { ALPHA, type Lab5 } from './interface.ts';
 import { type Bank, fixed, MS, runBank, SOON, send, serve, waitFor } from './runs.ts';
+import {
+  expectAnswer,
+  expectCaughtUp,
+  expectOneBank,
+  expectProgress,
+  expectServed,
+} from './support/expectations.ts';
 
 const check = checksOf<Lab5>('bank');
 const stage = 'one-leader';

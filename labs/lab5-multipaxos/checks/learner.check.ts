@@ -1,7 +1,7 @@
 import { checksOf, expect, fc, property, requirement } from 'harness/author';
 import { expectFields } from '../../paxos-common/expect-fields.ts';
 import { type Lab5, type Learn, quorumOf, request } from './interface.ts';
-import { type LearnerInput, learnerAnswer } from './oracle.ts';
+import { type LearnerInput, learnerAnswer } from './support/oracle.ts';
 
 const check = checksOf<Lab5>('roles');
 

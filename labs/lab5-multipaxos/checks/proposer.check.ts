@@ -10,7 +10,7 @@ import {
   quorumOf,
   request,
 } from './interface.ts';
-import { type ProposerInput, proposerAnswer } from './oracle.ts';
+import { type ProposerInput, proposerAnswer } from './support/oracle.ts';
 
 const check = checksOf<Lab5>('roles');
 

@@ -20,6 +20,8 @@ import {
   refused,
 } from '../../bank-common/transactions.ts';
 import { FixedElection } from '../../paxos-common/scripted-elections.ts';
+import { ALPHA, type Lab5, request } from './interface.ts';
+import { fixed, MS, runBank, SOON, send, serve, settingFor, waitFor } from './runs.ts';
 import {
   expectAnswer,
   expectCaughtUp,
@@ -27,11 +29,9 @@ import {
   expectReads,
   expectRecovery,
   expectServed,
-} from './expectations.ts';
-import { isOfRoles } from './history.ts';
-import { ALPHA, type Lab5, request } from './interface.ts';
-import { fixed, MS, runBank, SOON, send, serve, settingFor, waitFor } from './runs.ts';
-import { Script } from './script.ts';
+} from './support/expectations.ts';
+import { isOfRoles } from './support/history.ts';
+import { Script } from './support/script.ts';
 
 const check = checksOf<Lab5>('reconfiguration');
 

@@ -1,13 +1,13 @@
 import { formatValue, type Monitor, type NodeId, type Rule, ruleChecker } from 'harness/author';
 import { isValue } from '../../bank-common/values.ts';
 import { WRONG_LOG } from '../guarantees.ts';
-import { RunHistory, type RunOptions, type Sent } from './history.ts';
 import { ACCEPTOR_RULES } from './rules/acceptor-rules.ts';
 import { handlerOf } from './rules/duty.ts';
 import { DUTIES, RETRY_RULES } from './rules/duty-rules.ts';
 import { EXECUTION_RULES } from './rules/execution-rules.ts';
 import { LEADER_RULES } from './rules/leader-rules.ts';
 import type { Proposal } from './rules/node-history.ts';
+import { RunHistory, type RunOptions, type Sent } from './support/history.ts';
 import { BANK_VIEW } from './support/view.ts';
 
 type Field = readonly [name: string, isValid: (value: unknown) => boolean];

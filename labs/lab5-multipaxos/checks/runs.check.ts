@@ -1,9 +1,9 @@
 import { adversaries, checksOf, fc, property, schedules } from 'harness/author';
 import { deposits, orders, overdrafts } from '../../bank-common/transactions.ts';
-import { attack } from './attack.ts';
-import { expectCaughtUp, expectNextLeader, expectServed } from './expectations.ts';
 import type { Lab5 } from './interface.ts';
 import { MS, runBank, serve } from './runs.ts';
+import { attack } from './support/attack.ts';
+import { expectCaughtUp, expectNextLeader, expectServed } from './support/expectations.ts';
 import { lagBy, playReigns, reigns, reignsWithOldLeaders } from './support/reigns.ts';
 
 const check = checksOf<Lab5>('bank');

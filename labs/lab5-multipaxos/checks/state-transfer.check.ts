@@ -1,10 +1,10 @@
 import { checksOf } from 'harness/author';
 import { balance, change, deposit, overdrafts } from '../../bank-common/transactions.ts';
 import { DURABILITY } from '../guarantees.ts';
-import { expectAnswer, expectCaughtUp, expectServed } from './expectations.ts';
 import { ALPHA, type Lab5, request } from './interface.ts';
 import { ask, fixed, MS, runBank, SOON, send, serve, waitFor } from './runs.ts';
-import { Script } from './script.ts';
+import { expectAnswer, expectCaughtUp, expectServed } from './support/expectations.ts';
+import { Script } from './support/script.ts';
 
 const check = checksOf<Lab5>('reconfiguration');
 

@@ -17,7 +17,7 @@ import { AGREEMENT, EXACTLY_ONCE } from '../guarantees.ts';
 import type { Lab5 } from './interface.ts';
 import { multiPaxosRules } from './rules.ts';
 import { MS, requestOf } from './runs.ts';
-import { SteeredReplica } from './steered-replica.ts';
+import { SteeredReplica } from './support/steered-replica.ts';
 
 const NODES = [0, 1, 2];
 const CLIENTS = [

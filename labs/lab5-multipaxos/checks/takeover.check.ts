@@ -1,10 +1,10 @@
 import { checksOf, property } from 'harness/author';
 import { deposit, overdrafts, refused } from '../../bank-common/transactions.ts';
-import { expectAnswer, expectReads, expectServed } from './expectations.ts';
 import { ALPHA, type Lab5, request } from './interface.ts';
 import { fixed, MS, runBank, runLeader, SOON, serve, trusting, waitFor } from './runs.ts';
-import { Script } from './script.ts';
+import { expectAnswer, expectReads, expectServed } from './support/expectations.ts';
 import { playReigns, reigns } from './support/reigns.ts';
+import { Script } from './support/script.ts';
 
 const check = checksOf<Lab5>('bank');
 const stage = 'new-leader';

@@ -2,9 +2,9 @@ import { checksOf, expect } from 'harness/author';
 import { MS } from '../../bank-common/clients.ts';
 import { deposit } from '../../bank-common/transactions.ts';
 import { request } from '../../bank-common/types.ts';
-import { electSoon, expectAnswer } from './expectations.ts';
 import type { Lab6 } from './interface.ts';
 import { Raft } from './runs.ts';
+import { electSoon, expectAnswer } from './support/expectations.ts';
 
 const check = checksOf<Lab6>('efficiency');
 const stage = 'replication';

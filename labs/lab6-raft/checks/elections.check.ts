@@ -1,10 +1,10 @@
 import { adversaries, checksOf, expect, nodeCountOf, property, requirement } from 'harness/author';
 import { MS } from '../../bank-common/clients.ts';
-import { attack } from './attack.ts';
-import { electSoon, expectLeader } from './expectations.ts';
 import type { Lab6 } from './interface.ts';
-import { play, reigns } from './reigns.ts';
 import { Raft } from './runs.ts';
+import { attack } from './support/attack.ts';
+import { electSoon, expectLeader } from './support/expectations.ts';
+import { play, reigns } from './support/reigns.ts';
 
 const check = checksOf<Lab6>('raft');
 const stage = 'elections';

@@ -1,7 +1,9 @@
 import { adversaries, checksOf, nodeCountOf, property } from 'harness/author';
 import { MS } from '../../bank-common/clients.ts';
-import { attack } from './attack.ts';
-import { campaign, holdCampaign } from './campaigns.ts';
+import type { Lab6 } from './interface.ts';
+import { Raft } from './runs.ts';
+import { attack } from './support/attack.ts';
+import { campaign, holdCampaign } from './support/campaigns.ts';
 import {
   electSoon,
   expectAgreement,
@@ -9,10 +11,8 @@ import {
   expectCommit,
   expectOneBank,
   expectRecovery,
-} from './expectations.ts';
-import type { Lab6 } from './interface.ts';
-import { MOSTLY_THREE, playForSafety, reigns } from './reigns.ts';
-import { Raft } from './runs.ts';
+} from './support/expectations.ts';
+import { MOSTLY_THREE, playForSafety, reigns } from './support/reigns.ts';
 
 const check = checksOf<Lab6>('raft');
 const stage = 'persistence';

@@ -1,7 +1,9 @@
 import { adversaries, checksOf, expect, fc, nodeCountOf, property, requirement } from 'harness/author';
 import { MS } from '../../bank-common/clients.ts';
-import { attack } from './attack.ts';
-import { campaign } from './campaigns.ts';
+import type { Lab6 } from './interface.ts';
+import { Raft } from './runs.ts';
+import { attack } from './support/attack.ts';
+import { campaign } from './support/campaigns.ts';
 import {
   electSoon,
   expectAgreement,
@@ -9,10 +11,8 @@ import {
   expectCaughtUp,
   expectCommit,
   expectOneBank,
-} from './expectations.ts';
-import type { Lab6 } from './interface.ts';
-import { MOSTLY_THREE, play, playForSafety, reigns } from './reigns.ts';
-import { Raft } from './runs.ts';
+} from './support/expectations.ts';
+import { MOSTLY_THREE, play, playForSafety, reigns } from './support/reigns.ts';
 
 const check = checksOf<Lab6>('raft');
 const stage = 'replication';

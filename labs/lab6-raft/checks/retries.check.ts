@@ -1,8 +1,8 @@
 import { checksOf } from 'harness/author';
 import { loseOnce } from '../../bank-common/lose-once.ts';
-import { electSoon, expectAgreement } from './expectations.ts';
 import type { Lab6 } from './interface.ts';
 import { Raft } from './runs.ts';
+import { electSoon, expectAgreement } from './support/expectations.ts';
 
 checksOf<Lab6>('raft')(
   'rp-lost-once',

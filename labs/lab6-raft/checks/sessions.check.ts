@@ -3,8 +3,10 @@ import { MS, serve } from '../../bank-common/clients.ts';
 import { balance, deposit, orders, withdrawal } from '../../bank-common/transactions.ts';
 import { type Result, request, type Value } from '../../bank-common/types.ts';
 import { fieldsOf, toResult } from '../../bank-common/values.ts';
-import { attack } from './attack.ts';
-import { campaign } from './campaigns.ts';
+import type { Lab6 } from './interface.ts';
+import { MAX_TIMEOUT, Raft } from './runs.ts';
+import { attack } from './support/attack.ts';
+import { campaign } from './support/campaigns.ts';
 import {
   electSoon,
   expectAnswer,
@@ -15,10 +17,8 @@ import {
   expectRecovery,
   expectRepeatedAnswer,
   restartAll,
-} from './expectations.ts';
-import type { Lab6 } from './interface.ts';
-import { playForSafety, reigns } from './reigns.ts';
-import { MAX_TIMEOUT, Raft } from './runs.ts';
+} from './support/expectations.ts';
+import { playForSafety, reigns } from './support/reigns.ts';
 
 const check = checksOf<Lab6>('raft');
 const stage = 'sessions';

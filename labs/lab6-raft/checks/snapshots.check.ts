@@ -10,8 +10,10 @@ import {
 import { MS, serve } from '../../bank-common/clients.ts';
 import { deposit, deposits, orders } from '../../bank-common/transactions.ts';
 import { request } from '../../bank-common/types.ts';
-import { attack } from './attack.ts';
-import { expectDiscardedLog } from './discarded-log.ts';
+import type { Lab6 } from './interface.ts';
+import { NEVER, Raft, snapshotDistances } from './runs.ts';
+import { attack } from './support/attack.ts';
+import { expectDiscardedLog } from './support/discarded-log.ts';
 import {
   electSoon,
   expectAgreement,
@@ -22,10 +24,8 @@ import {
   expectRepeatedAnswer,
   expectServed,
   expectSnapshots,
-} from './expectations.ts';
-import type { Lab6 } from './interface.ts';
-import { MOSTLY_THREE, play, playForSafety, reigns } from './reigns.ts';
-import { NEVER, Raft, snapshotDistances } from './runs.ts';
+} from './support/expectations.ts';
+import { MOSTLY_THREE, play, playForSafety, reigns } from './support/reigns.ts';
 
 const check = checksOf<Lab6>('snapshots');
 const stage = 'snapshots';

@@ -4,7 +4,7 @@ import {
   RETRANSMIT_MS,
   requestSend,
   simulateNodes,
-} from '../../../labs/lab1-getting-started/checks/ping-runs.ts';
+} from '../../../labs/lab1-getting-started/checks/support/ping-runs.ts';
 
 labTest<Lab1>(
   'example',

@@ -1,6 +1,6 @@
 import { checksOf, expect } from 'harness/author';
 import type { Lab1 } from '../../../labs/lab1-getting-started/checks/interface.ts';
-import { tickedBoxes } from '../../../labs/lab1-getting-started/checks/questions.ts';
+import { tickedBoxes } from '../../../labs/lab1-getting-started/checks/support/questions.ts';
 
 /** The position of the correct box of each question. The text of a box can change without changing grades. */
 const ANSWERS = [2, 3, 2, 4, 1, 3, 2, 3, 2, 2];

@@ -1,6 +1,6 @@
 import { checksOf, expect, fc, interleavings, property } from 'harness/author';
-import { traffic } from '../../../labs/lab1-getting-started/checks/channel-traffic.ts';
 import type { Lab1Async } from '../../../labs/lab1-getting-started/checks/interface.ts';
+import { traffic } from '../../../labs/lab1-getting-started/checks/support/channel-traffic.ts';
 
 const check = checksOf<Lab1Async>('concurrency');
 

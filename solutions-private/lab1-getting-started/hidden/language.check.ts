@@ -1,7 +1,7 @@
 import { checksOf, expect, fc, property } from 'harness/author';
 import type { Lab1 } from '../../../labs/lab1-getting-started/checks/interface.ts';
-import { thrownBy } from '../../../labs/lab1-getting-started/checks/promise-states.ts';
-import { createSink } from '../../../labs/lab1-getting-started/checks/sinks.ts';
+import { thrownBy } from '../../../labs/lab1-getting-started/checks/support/promise-states.ts';
+import { createSink } from '../../../labs/lab1-getting-started/checks/support/sinks.ts';
 
 const check = checksOf<Lab1>('language');
 

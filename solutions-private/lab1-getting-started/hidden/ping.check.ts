@@ -6,7 +6,7 @@ import {
   RETRANSMIT_MS,
   requestAll,
   simulateNodes,
-} from '../../../labs/lab1-getting-started/checks/ping-runs.ts';
+} from '../../../labs/lab1-getting-started/checks/support/ping-runs.ts';
 
 const check = checksOf<Lab1>('first-node');
 

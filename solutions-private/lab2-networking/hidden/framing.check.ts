@@ -1,7 +1,13 @@
 import { checksOf, expect, fc, property } from 'harness/author';
-import { frame, frameOf } from '../../../labs/lab2-networking/checks/frames.ts';
-import { decode, messages, split, splits, streamOf } from '../../../labs/lab2-networking/checks/framing.ts';
 import type { Lab2Check } from '../../../labs/lab2-networking/checks/interface.ts';
+import { frame, frameOf } from '../../../labs/lab2-networking/checks/support/frames.ts';
+import {
+  decode,
+  messages,
+  split,
+  splits,
+  streamOf,
+} from '../../../labs/lab2-networking/checks/support/framing.ts';
 
 const check = checksOf<Lab2Check>('framing');
 

@@ -1,7 +1,12 @@
 import { checksOf, expect } from 'harness/author';
-import { frame, frameOf, nextFrame } from '../../../labs/lab2-networking/checks/frames.ts';
 import type { Lab2Check } from '../../../labs/lab2-networking/checks/interface.ts';
-import { call, settled, startRpcClient, startRpcServer } from '../../../labs/lab2-networking/checks/rpc.ts';
+import { frame, frameOf, nextFrame } from '../../../labs/lab2-networking/checks/support/frames.ts';
+import {
+  call,
+  settled,
+  startRpcClient,
+  startRpcServer,
+} from '../../../labs/lab2-networking/checks/support/rpc.ts';
 
 const check = checksOf<Lab2Check>('rpc');
 

@@ -1,6 +1,6 @@
 import { checksOf, expect, fc, property } from 'harness/author';
 import type { Lab2Check } from '../../../labs/lab2-networking/checks/interface.ts';
-import { ask, format, startUdpServer } from '../../../labs/lab2-networking/checks/udp.ts';
+import { ask, format, startUdpServer } from '../../../labs/lab2-networking/checks/support/udp.ts';
 
 const check = checksOf<Lab2Check>('udp');
 

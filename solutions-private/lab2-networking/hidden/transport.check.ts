@@ -1,10 +1,10 @@
 import { checksOf, expect, RELIABLE } from 'harness/author';
-import { frame, nextFrame } from '../../../labs/lab2-networking/checks/frames.ts';
 import type {
   Lab2Check,
   Lab2Process,
   WrittenSocket,
 } from '../../../labs/lab2-networking/checks/interface.ts';
+import { frame, nextFrame } from '../../../labs/lab2-networking/checks/support/frames.ts';
 import {
   type Group,
   interrupt,
@@ -16,7 +16,7 @@ import {
   startGroup,
   startNode,
   startSending,
-} from '../../../labs/lab2-networking/checks/transport.ts';
+} from '../../../labs/lab2-networking/checks/support/transport.ts';
 
 const check = checksOf<Lab2Check>('transport');
 

@@ -3,7 +3,7 @@ import type { Lab3, LeaderObserver } from '../../../labs/lab3-failure-detector/c
 import {
   expectLeader,
   expectNotified,
-} from '../../../labs/lab3-failure-detector/checks/leader-expectations.ts';
+} from '../../../labs/lab3-failure-detector/checks/support/leader-expectations.ts';
 
 const check = checksOf<Lab3>('leader-detector');
 

@@ -1,13 +1,13 @@
 import { checksOf, fc, type Message, property, schedules } from 'harness/author';
-import { REPLY, REQUEST } from '../../../labs/lab3-failure-detector/checks/history.ts';
 import type { Lab3 } from '../../../labs/lab3-failure-detector/checks/interface.ts';
+import { DELTA, runDetectors, runLeaders } from '../../../labs/lab3-failure-detector/checks/runs.ts';
+import { REPLY, REQUEST } from '../../../labs/lab3-failure-detector/checks/support/history.ts';
 import {
   expectAgreement,
   expectReplacement,
   expectRightSuspicions,
-} from '../../../labs/lab3-failure-detector/checks/properties.ts';
-import { DELTA, runDetectors, runLeaders } from '../../../labs/lab3-failure-detector/checks/runs.ts';
-import { expectAdaptiveTimeouts } from '../../../labs/lab3-failure-detector/checks/slow-leader.ts';
+} from '../../../labs/lab3-failure-detector/checks/support/properties.ts';
+import { expectAdaptiveTimeouts } from '../../../labs/lab3-failure-detector/checks/support/slow-leader.ts';
 
 const failureDetector = checksOf<Lab3>('failure-detector');
 const leaderNode = checksOf<Lab3>('leader-node');

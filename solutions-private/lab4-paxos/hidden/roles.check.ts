@@ -6,13 +6,13 @@ import {
   NO_VALUE,
   type PromiseReport,
 } from '../../../labs/lab4-paxos/checks/interface.ts';
-import { type AcceptorInput, proposerAnswer } from '../../../labs/lab4-paxos/checks/oracle.ts';
+import { type AcceptorInput, proposerAnswer } from '../../../labs/lab4-paxos/checks/support/oracle.ts';
 import {
   createProposer,
   expectAcceptorAnswer,
   expectLearnerAnswers,
   increaseCrnd,
-} from '../../../labs/lab4-paxos/checks/role-answers.ts';
+} from '../../../labs/lab4-paxos/checks/support/role-answers.ts';
 import { expectFields } from '../../../labs/paxos-common/expect-fields.ts';
 
 const acceptor = checksOf<Lab4>('acceptor');

@@ -1,12 +1,12 @@
 import { adversaries, checksOf, fc, type Message, property, schedules } from 'harness/author';
+import type { Lab4 } from '../../../labs/lab4-paxos/checks/interface.ts';
+import { draws, MS, propose, runPaxos, trusting } from '../../../labs/lab4-paxos/checks/runs.ts';
 import {
   expectTermination,
   playWithHeartbeats,
   playWithLeaders,
   survivePowerCut,
-} from '../../../labs/lab4-paxos/checks/fault-runs.ts';
-import type { Lab4 } from '../../../labs/lab4-paxos/checks/interface.ts';
-import { draws, MS, propose, runPaxos, trusting } from '../../../labs/lab4-paxos/checks/runs.ts';
+} from '../../../labs/lab4-paxos/checks/support/fault-runs.ts';
 
 const check = checksOf<Lab4>('node');
 

@@ -1,6 +1,6 @@
 import { type Effect, fc, type ObservedStep } from 'harness/author';
 import { expect, it } from 'vitest';
-import { OutcomeObserver } from '../../../labs/lab4-paxos/checks/outcomes.ts';
+import { OutcomeObserver } from '../../../labs/lab4-paxos/checks/support/outcomes.ts';
 
 function step(node: number, effect: Effect): ObservedStep {
   return { node, time: 0, event: { type: 'timer', name: 'any' }, effects: [effect], done: 1 };

@@ -9,14 +9,6 @@ import {
   schedules,
 } from 'harness/author';
 import { deposit, deposits, orders, reconfigurations } from '../../../labs/bank-common/transactions.ts';
-import {
-  expectCaughtUp,
-  expectNextLeader,
-  expectOneBank,
-  expectReads,
-  expectServed,
-  mustServe,
-} from '../../../labs/lab5-multipaxos/checks/expectations.ts';
 import { type Lab5, type PromiseSlot, request } from '../../../labs/lab5-multipaxos/checks/interface.ts';
 import {
   ask,
@@ -31,6 +23,14 @@ import {
   settingFor,
   trusting,
 } from '../../../labs/lab5-multipaxos/checks/runs.ts';
+import {
+  expectCaughtUp,
+  expectNextLeader,
+  expectOneBank,
+  expectReads,
+  expectServed,
+  mustServe,
+} from '../../../labs/lab5-multipaxos/checks/support/expectations.ts';
 
 const check = checksOf<Lab5>('bank');
 const reconfiguration = checksOf<Lab5>('reconfiguration');

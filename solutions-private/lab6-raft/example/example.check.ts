@@ -1,7 +1,11 @@
 import { fc, labTest, property } from 'harness/author';
-import { electSoon, expectAnswer, expectCaughtUp } from '../../../labs/lab6-raft/checks/expectations.ts';
 import type { Lab6 } from '../../../labs/lab6-raft/checks/interface.ts';
 import { Raft } from '../../../labs/lab6-raft/checks/runs.ts';
+import {
+  electSoon,
+  expectAnswer,
+  expectCaughtUp,
+} from '../../../labs/lab6-raft/checks/support/expectations.ts';
 
 labTest<Lab6>(
   'example',

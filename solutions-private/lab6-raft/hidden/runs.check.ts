@@ -1,7 +1,9 @@
 import { adversaries, checksOf, fc, property, schedules } from 'harness/author';
 import { MS, serve } from '../../../labs/bank-common/clients.ts';
 import { orders } from '../../../labs/bank-common/transactions.ts';
-import { attack } from '../../../labs/lab6-raft/checks/attack.ts';
+import type { Lab6 } from '../../../labs/lab6-raft/checks/interface.ts';
+import { Raft, snapshotDistances } from '../../../labs/lab6-raft/checks/runs.ts';
+import { attack } from '../../../labs/lab6-raft/checks/support/attack.ts';
 import {
   expectAgreement,
   expectCaughtUp,
@@ -10,10 +12,8 @@ import {
   expectRecovery,
   expectServed,
   expectSnapshots,
-} from '../../../labs/lab6-raft/checks/expectations.ts';
-import type { Lab6 } from '../../../labs/lab6-raft/checks/interface.ts';
-import { play, reigns } from '../../../labs/lab6-raft/checks/reigns.ts';
-import { Raft, snapshotDistances } from '../../../labs/lab6-raft/checks/runs.ts';
+} from '../../../labs/lab6-raft/checks/support/expectations.ts';
+import { play, reigns } from '../../../labs/lab6-raft/checks/support/reigns.ts';
 
 const check = checksOf<Lab6>('raft');
 const LINKS = [

@@ -2,8 +2,8 @@
 import type { AnyNode } from 'acorn';
 import { inOneLine } from '../../node/state/snapshot.ts';
 import type { Subject } from '../../run/subject.ts';
-import { ownValue } from '../../sim/own-value.ts';
-import type { TraceStep } from '../../sim/trace.ts';
+import { ownValue } from '../../sim/engine/own-value.ts';
+import type { TraceStep } from '../../sim/traces/trace.ts';
 import type { Observed, Observer } from '../observe.ts';
 import type { Prediction } from '../records.ts';
 import type { Site, Sites } from '../sites.ts';

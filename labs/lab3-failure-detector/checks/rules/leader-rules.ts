@@ -1,8 +1,8 @@
 /** The rules about the leaders that a `LeaderNode` announces. */
 import { formatValue, type Mistake, type ObservedStep, type Rule } from 'harness/author';
 import { ACCURACY, AGREEMENT, COMPLETENESS } from '../../guarantees.ts';
-import { type History, isTimeout } from '../history.ts';
-import { forbid, mistake } from '../mistakes.ts';
+import { type History, isTimeout } from '../support/history.ts';
+import { forbid, mistake } from '../support/mistakes.ts';
 
 const ALL = [COMPLETENESS.id, ACCURACY.id, AGREEMENT.id];
 

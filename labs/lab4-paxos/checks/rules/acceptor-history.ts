@@ -1,7 +1,7 @@
 import type { Message } from 'harness/author';
 import { AcceptorHistory, type Origin } from '../../../paxos-common/acceptor-history.ts';
 import { NO_ROUND, NO_VALUE } from '../interface.ts';
-import { roundOf } from '../messages.ts';
+import { roundOf } from '../support/messages.ts';
 
 export interface Vote {
   readonly rnd: number;

@@ -3,7 +3,7 @@ import type { Origin } from '../../../paxos-common/acceptor-history.ts';
 import type { Duty } from '../../../paxos-common/duties.ts';
 import { PROGRESS, SECOND_VALUE, VALIDITY } from '../../guarantees.ts';
 import { NO_ROUND, NO_VALUE } from '../interface.ts';
-import { isDecide, received, roundOf, sentIn } from '../messages.ts';
+import { isDecide, received, roundOf, sentIn } from '../support/messages.ts';
 import { includes, type Vote, voteIn } from './acceptor-history.ts';
 import { inTime } from './duties.ts';
 import type { History } from './history.ts';

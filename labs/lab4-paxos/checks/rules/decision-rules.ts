@@ -8,10 +8,10 @@ import {
 } from 'harness/author';
 import { lastTimer } from '../../../paxos-common/last-timer.ts';
 import { PROGRESS, SECOND_VALUE, VALIDITY } from '../../guarantees.ts';
-import { contains, isDecide, isOfRoles, received } from '../messages.ts';
-import { LIVENESS } from '../node-rules.ts';
+import { contains, isDecide, isOfRoles, received } from '../support/messages.ts';
 import { inTime } from './duties.ts';
 import type { History } from './history.ts';
+import { LIVENESS } from './node-rules.ts';
 import { ignoredQuestion, MAX_WAIT, uninformedAfter } from './progress.ts';
 
 const LEARN = 'Learner.handleLearn';

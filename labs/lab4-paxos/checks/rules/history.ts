@@ -2,7 +2,7 @@ import type { Effect, Message, NodeId, ObservedStep } from 'harness/author';
 import type { OpenDuties } from '../../../paxos-common/duties.ts';
 import { type LastTimer, lastTimer } from '../../../paxos-common/last-timer.ts';
 import { NO_ROUND, quorumOf } from '../interface.ts';
-import { isHeartbeat, isOfRoles, keyOf, received, roundOf, sentIn } from '../messages.ts';
+import { isHeartbeat, isOfRoles, keyOf, received, roundOf, sentIn } from '../support/messages.ts';
 import { includes, SingleSlotAcceptor, type Vote, voteIn } from './acceptor-history.ts';
 
 /** What the rules must know about the run. */

@@ -1,5 +1,5 @@
 import type { Message, NodeId, ObservedStep } from 'harness/author';
-import { contains, isDecide, isHeartbeat, isOfRoles, type Sent, sentIn } from '../messages.ts';
+import { contains, isDecide, isHeartbeat, isOfRoles, type Sent, sentIn } from '../support/messages.ts';
 import type { History, NodeHistory } from './history.ts';
 
 /** The longest time between two attempts, in multiples of `ms`. The handout says 20; the rest is `MAX_GAP`. */

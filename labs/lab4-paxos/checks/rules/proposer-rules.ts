@@ -1,7 +1,7 @@
 import { formatNodes, formatValue, type Mistake, type ObservedStep, type Rule } from 'harness/author';
 import { PROGRESS, SECOND_VALUE, VALIDITY } from '../../guarantees.ts';
 import { NO_ROUND } from '../interface.ts';
-import { sentIn } from '../messages.ts';
+import { sentIn } from '../support/messages.ts';
 import type { Vote } from './acceptor-history.ts';
 import type { History } from './history.ts';
 

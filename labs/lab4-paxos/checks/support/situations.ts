@@ -2,7 +2,7 @@ import type { NodeId, Situation, Value } from 'harness/author';
 import { ELECTION_EVENTS } from '../../../paxos-common/heartbeat-election.ts';
 import { isOfRoles } from '../../../paxos-common/messages.ts';
 import { paxosSituations } from '../../../paxos-common/situations.ts';
-import { outcomesIn } from '../outcomes.ts';
+import { outcomesIn } from './outcomes.ts';
 
 /** What the random runs must reach. The audit counts how often they do. */
 export function situations(): readonly Situation[] {

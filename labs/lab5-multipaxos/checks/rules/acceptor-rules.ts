@@ -2,7 +2,7 @@ import { formatValue, type Message, type Mistake, type Rule } from 'harness/auth
 import { formatRequest, isSameValue, isValue } from '../../../bank-common/values.ts';
 import { placeIn } from '../../../paxos-common/messages.ts';
 import { NO_PROGRESS, WRONG_LOG } from '../../guarantees.ts';
-import { placeOf, type RunHistory, type Sent, type Step } from '../history.ts';
+import { placeOf, type RunHistory, type Sent, type Step } from '../support/history.ts';
 import type { Vote } from './node-history.ts';
 
 /** Returns the first mistake among the sent messages of a type. */

@@ -3,8 +3,8 @@ import { isSameValue, isValue } from '../../../bank-common/values.ts';
 import type { Duty } from '../../../paxos-common/duties.ts';
 import { placeIn, roundOf } from '../../../paxos-common/messages.ts';
 import { NO_PROGRESS } from '../../guarantees.ts';
-import type { RunHistory } from '../history.ts';
 import { ALPHA, quorumOf } from '../interface.ts';
+import type { RunHistory } from '../support/history.ts';
 import { inTime } from './duty.ts';
 
 /** The handout allows 20 times `ms` between two attempts. The rest is for drifting clocks. */

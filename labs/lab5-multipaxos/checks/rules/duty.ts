@@ -1,6 +1,6 @@
 import type { ObservedStep } from 'harness/author';
 import { withDeadline } from '../../../paxos-common/duties.ts';
-import type { RunHistory } from '../history.ts';
+import type { RunHistory } from '../support/history.ts';
 
 /** The handout allows one `ms`. The rest is for drifting clocks and pauses. */
 const MAX_DELAY = 3;

@@ -2,7 +2,7 @@ import { formatValue, type Message, type Mistake, type Rule } from 'harness/auth
 import { formatResult, isSameResult } from '../../../bank-common/bank-model.ts';
 import { formatRequest, isSameValue, toResult } from '../../../bank-common/values.ts';
 import { LINEARIZABILITY, NO_PROGRESS, WRONG_LOG, WRONG_STATE } from '../../guarantees.ts';
-import type { RunHistory } from '../history.ts';
+import type { RunHistory } from '../support/history.ts';
 
 /** Returns the first mistake among the indications of a type. */
 function eachEmitted(

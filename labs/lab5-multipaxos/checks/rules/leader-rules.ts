@@ -1,8 +1,8 @@
 import { formatNodes, formatValue, type Message, type Mistake, type Rule } from 'harness/author';
 import { formatRequest, isSameValue, isValue } from '../../../bank-common/values.ts';
 import { LINEARIZABILITY, NO_PROGRESS, VALIDITY, WRONG_LOG } from '../../guarantees.ts';
-import { placeOf, type RunHistory, type Sent } from '../history.ts';
 import { ALPHA, quorumOf } from '../interface.ts';
+import { placeOf, type RunHistory, type Sent } from '../support/history.ts';
 
 /** Returns the first mistake among the new proposals of a step. */
 function eachProposal(

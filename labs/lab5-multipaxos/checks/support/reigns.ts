@@ -19,8 +19,8 @@ import { ManualLeaders } from '../../../paxos-common/manual-leaders.ts';
 import type { Cast } from '../../../paxos-common/reigns/cast.ts';
 import { Director, MAX_STEPS } from '../../../paxos-common/reigns/director.ts';
 import { drawReign, isTidy, lastReign, type PaxosReign } from '../../../paxos-common/reigns/reign.ts';
-import { expectOneBank, mustServe } from '../expectations.ts';
 import { MS, runBank, send } from '../runs.ts';
+import { expectOneBank, mustServe } from './expectations.ts';
 
 type BankReign = PaxosReign & WorkloadFields;
 

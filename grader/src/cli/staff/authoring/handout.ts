@@ -1,0 +1,108 @@
+import { readdirSync, statSync } from 'node:fs';
+import { relative, resolve } from 'node:path';
+import { handoutTree } from '../../../authoring/handout/contents.ts';
+import { findLeaksInRepository } from '../../../authoring/handout/leak-scan.ts';
+import { listedLabs, requireListed } from '../../../authoring/handout/listed-labs.ts';
+import { writeRepository } from '../../../authoring/handout/repository.ts';
+import { rejectLeaks, safeHandoutTree } from '../../../authoring/handout/safe-tree.ts';
+import { readSecrets } from '../../../authoring/handout/secrets.ts';
+import { readManifest, updateHandout } from '../../../authoring/handout/update.ts';
+import type { Tree } from '../../../course/assignment-manifest.ts';
+import { readLab } from '../../../course/catalogue.ts';
+import { parseLabs } from '../../../course/parse-labs.ts';
+import { labName, labNumber } from '../../../course/policy/lab-id.ts';
+import { sha256 } from '../../../files/hash.ts';
+import { writeFolder } from '../../../files/write.ts';
+import { git, line } from '../../../git.ts';
+import { counted } from '../../../plain-text.ts';
+import { UsageError } from '../../../usage-error.ts';
+import { type GradescopeOptions, gradescopeCommand } from './gradescope.ts';
+
+interface HandoutOptions extends GradescopeOptions {
+  readonly gradescope?: boolean | undefined;
+  /** Where to write a new assignment repository: a missing or empty folder. */
+  readonly out?: string | undefined;
+  /** The clone of a student's repository to update. */
+  readonly update?: string | undefined;
+  readonly message?: string | undefined;
+  /** Lab numbers such as `1,2`. Default: all that the course lists. */
+  readonly labs?: string | undefined;
+  /** The private folder. The assignment repository must not contain any data from it. */
+  readonly private?: string | undefined;
+  /** The date of the commit, in ISO 8601. */
+  readonly date?: string | undefined;
+}
+
+/** `npm run handout`: writes the assignment repository, or updates a student's clone. Returns the exit code. */
+export async function handoutCommand(root: string, options: HandoutOptions): Promise<number> {
+  if (options.gradescope === true) return gradescopeCommand(root, options);
+  if (options.update !== undefined) return updateCommand(root, resolve(options.update), options);
+  const { numbers, notes } =
+    options.labs === undefined
+      ? listedLabs()
+      : { numbers: requireListed(parseLabs(options.labs)), notes: [] };
+  const labs = numbers.map(readLab);
+  if (options.out === undefined) {
+    throw new UsageError(
+      'Choose one:\n  npm run handout -- --out DIR     write a new assignment repository\n  npm run handout -- --update DIR  update the clone of a student',
+    );
+  }
+  const out = resolve(options.out);
+  checkOutputFolder(out, root);
+  const tree = await handoutTree(root, labs);
+  const secrets = readSecrets(root, options.private);
+  const write = (folder: string) => {
+    writeRepository(folder, tree, commitMessage(tree, labs), options.date);
+    rejectLeaks(findLeaksInRepository(folder, secrets));
+  };
+  writeFolder(out, write, 0o755);
+  for (const note of notes) console.log(note);
+  const size = [...tree.values()].reduce((sum, content) => sum + content.length, 0);
+  console.log(
+    `${relative(process.cwd(), out) || '.'}: ${labs.map(({ manifest }) => manifest.id).join(', ')}, ${counted(tree.size, 'file')}, ${(size / 1e6).toFixed(1)} MB, commit ${line(git(out, ['rev-parse', '--short=12', 'HEAD']))}`,
+  );
+  return 0;
+}
+
+/** `npm run handout -- --update DIR`: updates the labs that the clone has, or those in `--lab`. */
+async function updateCommand(root: string, folder: string, options: HandoutOptions): Promise<number> {
+  if (options.out !== undefined) throw new UsageError('--out and --update exclude each other. Use only one.');
+  const present = readManifest(folder).labs.map(labNumber);
+  const numbers = parseLabs(options.labs ?? present.join(','));
+  requireListed(numbers.filter((number) => !present.includes(number)));
+  const labs = numbers.map(readLab);
+  const tree = await safeHandoutTree(root, labs, options.private);
+  const update = updateHandout(folder, tree, options.date, options.message);
+  for (const path of update.skippedStarterCode) {
+    console.log(`Not updated, because it belongs to the student: ${path}`);
+  }
+  for (const path of update.changedByStudent) {
+    console.log(`Merged with changes of the student, which were overwritten in conflicts: ${path}`);
+  }
+  if (update.commit === undefined) console.log(`${folder} is up to date.`);
+  else
+    console.log(
+      `${folder}: updated ${counted(update.changed.length, 'file')}, commit ${update.commit.slice(0, 12)}`,
+    );
+  return 0;
+}
+
+function commitMessage(tree: Tree, labs: readonly ReturnType<typeof readLab>[]): string {
+  const content = sha256([...tree].map(([path, bytes]) => `${path} ${sha256(bytes)}\n`).join(''));
+  return `Add ${labs.map(({ manifest: { id } }) => labName(id)).join(', ')}\n\nContent ${content}`;
+}
+
+function checkOutputFolder(out: string, root: string): void {
+  const inside = relative(root, out);
+  if (inside === '' || !(inside.startsWith('..') || resolve(inside) === inside)) {
+    throw new UsageError(`${out} is inside this repository. Choose a folder outside.`);
+  }
+  const stat = statSync(out, { throwIfNoEntry: false });
+  if (stat === undefined) return;
+  if (!stat.isDirectory()) throw new UsageError(`${out} is a file. Choose a folder.`);
+  if (readdirSync(out).length > 0) {
+    throw new UsageError(
+      `${out} is not empty. Choose a new folder, or update an existing repository with --update DIR.`,
+    );
+  }
+}

@@ -1,0 +1,26 @@
+import { createCourse } from '../../../authoring/course/create-course.ts';
+import type { PolicyName } from '../../../authoring/course/policies.ts';
+import { quote } from '../../../course/shell-text.ts';
+
+/** `ds-labs init`. Returns the exit code. */
+export async function initCommand(
+  folder: string,
+  staff: string | undefined,
+  policy?: PolicyName,
+): Promise<number> {
+  await createCourse(folder, staff, undefined, policy);
+  const contents =
+    staff === undefined
+      ? 'It has the public part of the labs. Official grades for them also require the solutions and hidden checks: see README.md.'
+      : `It has the solutions and hidden checks of ${staff}, so keep it private.`;
+  console.log(`Created a course in ${folder}.
+${contents}
+Set your dates and rules in labs/course.json.
+
+Next:
+  cd ${quote(folder)}
+  npm install
+  npx ds-labs rules
+  npx ds-labs --help`);
+  return 0;
+}

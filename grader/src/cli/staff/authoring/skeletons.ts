@@ -1,0 +1,46 @@
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { requireValidSolution } from '../../../authoring/audit/validate.ts';
+import { outdatedExample } from '../../../authoring/lab/examples.ts';
+import { labsWithPrivatePart } from '../../../authoring/lab/private-part.ts';
+import { type Outdated, outdatedSkeletons } from '../../../authoring/lab/skeletons.ts';
+import { readLabOf } from '../../../course/catalogue.ts';
+import { UsageError } from '../../../usage-error.ts';
+
+/** `npm run skeletons`: updates the starter code and the example runs. `check`: only lists outdated files. Returns the exit code. */
+export async function skeletons(
+  root: string,
+  { check, labs }: { readonly check: boolean; readonly labs?: readonly number[] | undefined },
+): Promise<number> {
+  const numbers = labs ?? labsWithPrivatePart();
+  if (numbers.length === 0)
+    throw new UsageError(
+      'This command requires a staff checkout, with a lab in the folder solutions-private.',
+    );
+  const outdated: Outdated[] = [];
+  const errors: string[] = [];
+  for (const number of numbers) {
+    try {
+      const lab = readLabOf(undefined, number);
+      await requireValidSolution(lab);
+      outdated.push(...outdatedSkeletons(root, [lab]), ...(await outdatedExample(root, lab)));
+    } catch (error) {
+      if (!(error instanceof UsageError)) throw error;
+      errors.push(`Skipped lab${number}: ${error.message}`);
+    }
+  }
+  for (const { path, text } of outdated) {
+    console.log(`${text === undefined ? 'no longer generated' : 'outdated'}: ${path}`);
+    if (check) continue;
+    const target = join(root, path);
+    if (text === undefined) rmSync(target);
+    else {
+      mkdirSync(dirname(target), { recursive: true });
+      writeFileSync(target, text);
+    }
+  }
+  if (errors.length > 0) throw new UsageError(errors.join('\n'));
+  if (outdated.length === 0) console.log('All files are up to date.');
+  else if (!check) console.log('Updated all of them.');
+  return check && outdated.length > 0 ? 1 : 0;
+}

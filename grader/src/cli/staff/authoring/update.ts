@@ -1,0 +1,100 @@
+import { existsSync, readFileSync, realpathSync } from 'node:fs';
+import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import { toolRoot } from 'harness/runtime';
+import { courseFiles, TARBALL } from '../../../authoring/course/course-files.ts';
+import { isNewerThanRunning, namedTool, requireNamedTool } from '../../../authoring/course/installed-tool.ts';
+import { packTool } from '../../../authoring/course/pack-tool.ts';
+import {
+  affectedLabs,
+  applyUpdate,
+  backUp,
+  type FileUpdate,
+  planUpdate,
+  requireCommitted,
+} from '../../../authoring/course/update.ts';
+import { baseOf, ifInGit, originText } from '../../../authoring/course/update-base.ts';
+import { TOOL } from '../../../course/tool.ts';
+import { counted, plainText } from '../../../plain-text.ts';
+import { UsageError } from '../../../usage-error.ts';
+import { askInTerminal } from '../ask.ts';
+
+interface UpdateOptions {
+  readonly staff?: string | undefined;
+  readonly yes: boolean;
+}
+
+const WITHOUT_BASE = `The history of our files is missing, so each difference in some of them is a conflict, and our deletions are left out.
+To merge them properly, add --staff with a git clone of the tool that has its whole history.`;
+
+/** `ds-labs update`: moves the course `root` to the running tool. The exit code is 1 if something is left to do by hand. */
+export async function updateCommand(
+  root: string,
+  { staff: named, yes }: UpdateOptions,
+  pack = packTool,
+): Promise<number> {
+  if (realpathSync(root) === realpathSync(toolRoot()))
+    throw new UsageError('This course is a checkout of the tool. Update it with `git pull`.');
+  // An update never goes back.
+  if (isNewerThanRunning(namedTool(root)?.version ?? '')) requireNamedTool(root);
+  const hasSolutions = [...courseFiles(undefined).keys()].some(
+    (path) =>
+      /^labs\/[^/]+\/lab\.ts$/.test(path) &&
+      existsSync(join(root, 'solutions-private', path.split('/')[1] ?? '')),
+  );
+  const staff =
+    named ?? (hasSolutions && existsSync(join(toolRoot(), 'solutions-private')) ? toolRoot() : undefined);
+  if (hasSolutions && staff === undefined)
+    throw new UsageError(
+      'This course has hidden checks, which must match the public ones. Add --staff with a staff checkout of the new version.',
+    );
+  const next = courseFiles(staff);
+  const about = join(staff ?? toolRoot(), 'package.json');
+  const { version } = existsSync(about) ? JSON.parse(readFileSync(about, 'utf8')) : TOOL;
+  if (version !== TOOL.version)
+    throw new UsageError(
+      `${staff} has version ${version} of the tool, but version ${TOOL.version} is running. Install the tarball of the newer one, or run \`git pull\` in the checkout.`,
+    );
+  if (ifInGit(root, '--version') === undefined)
+    throw new UsageError(
+      'Nothing was written, because git merges the files, and it is missing. Install it first.',
+    );
+  const base = baseOf(root, staff);
+  const updates = planUpdate(root, base.files, next);
+  const isInGit = requireCommitted(root, updates);
+  for (const line of describe(updates)) console.log(plainText(line));
+  if (!base.isComplete) console.log(WITHOUT_BASE);
+  console.log(
+    `Labs whose checks change, and so may their scores: ${affectedLabs(root, updates).join(', ') || 'none'}.`,
+  );
+  console.log('A new tool can change any score. To add results to a graded lab, grade all of it again.');
+  if (!yes && !(await askInTerminal(`Update the course to version ${TOOL.version}?`))) {
+    console.log('Nothing was written.');
+    return 1;
+  }
+  const tarball = await pack();
+  if (!isDeepStrictEqual(planUpdate(root, base.files, next), updates))
+    throw new UsageError('Nothing was written, because files changed in the meantime. Run it again.');
+  if (!isInGit && updates.length > 0)
+    console.log(`The course isn't in git, so the files as they were are in ${backUp(root, updates)}.`);
+  applyUpdate(root, updates, { files: next, tarball, origin: originText(staff) });
+  const open = updates.filter(({ how }) => how === 'conflict').length;
+  const todo = ` Settle the ${counted(open, 'conflict')} above: choose between <<<<<<< and >>>>>>>, or delete the file.`;
+  console.log(
+    `Updated.${open === 0 ? '' : todo} Then run this, and commit the result:\n  npm install ./${TARBALL}`,
+  );
+  return open === 0 ? 0 : 1;
+}
+
+/** Counts the files that are only ours, and lists the others. */
+function describe(updates: readonly FileUpdate[]): string[] {
+  const having = (how: FileUpdate['how']): FileUpdate[] => updates.filter((one) => one.how === how);
+  const counts = (['added', 'changed', 'moved'] as const).flatMap((how) => {
+    const tops = new Set(having(how).map(({ path }) => path.split('/')[0]));
+    return tops.size === 0 ? [] : `${how}: ${counted(having(how).length, 'file')} in ${[...tops].join(', ')}`;
+  });
+  const listed = (['deleted', 'merged', 'conflict'] as const).flatMap((how) =>
+    having(how).map(({ path, from }) => `${how}: ${path}${from === undefined ? '' : ` (was ${from})`}`),
+  );
+  return [...counts, ...listed];
+}

@@ -1,0 +1,45 @@
+import { commandLine } from '../../../course/command-line.ts';
+import { plainText } from '../../../plain-text.ts';
+import type { Category } from '../../../term/gradebook/attention/finding.ts';
+import { isNote, type ListedFinding } from '../../../term/gradebook/attention/list.ts';
+import type { Book } from '../../../term/gradebook/book/book.ts';
+import { commandOf, type GivenOptions } from '../../../term/gradebook/remedies/command.ts';
+import { offersOf } from '../../../term/gradebook/remedies/offers.ts';
+
+/** These can mean that a wrong grade is released, so none is left out. */
+const ALWAYS_SHOWN: readonly Category[] = ['anomaly', 'changed'];
+const MAX_OTHERS = 12;
+
+/** Prints the folder's warnings, and each finding with the commands that settle it. Returns whether there were any. */
+export function printAttention(book: Book, listed: readonly ListedFinding[], given: GivenOptions): boolean {
+  const findings = listed.filter((finding) => !isNote(finding));
+  for (const note of book.ignored()) console.log(`Note: ${plainText(note)}`);
+  const warnings = book.warnings();
+  if (warnings.length + findings.length === 0) return false;
+  const omitted = new Set(
+    findings.filter(({ category }) => !ALWAYS_SHOWN.includes(category)).slice(MAX_OTHERS),
+  );
+  const lines = findings
+    .filter((finding) => !omitted.has(finding))
+    .flatMap((finding) => [
+      // With a line break, a student's file name could pose as a command.
+      `${[...finding.owners, ...finding.labs].join(', ')}: ${finding.text.replaceAll('\n', ' ')}`,
+      ...offersOf(finding).flatMap((offer) => [`  ${offer.label}:`, `    ${commandOf(offer, given)}`]),
+    ]);
+  console.log('\n— Needs attention');
+  for (const line of [...warnings, ...lines]) console.log(plainText(line));
+  if (omitted.size > 0) console.log(`… and ${omitted.size} more in the report`);
+  return true;
+}
+
+/** An upload that is too late is graded like any other, so staff would otherwise expect its points to count. */
+export function ignoredUploadLines(listed: readonly ListedFinding[]): string[] {
+  const lines = listed
+    .filter(({ kind }) => kind === 'too-late')
+    .map(({ owners, labs, text }) => plainText(`Note: ${[...owners, ...labs].join(', ')}: ${text}`));
+  if (lines.length === 0) return [];
+  return [
+    ...lines,
+    `To count such an upload, enter an extension, or a resit with \`${commandLine('resit')}\` and --from.`,
+  ];
+}

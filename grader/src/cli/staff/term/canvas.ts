@@ -1,0 +1,97 @@
+import type { Course } from '../../../course/policy/course.ts';
+import { readInput } from '../../../files/limits.ts';
+import { writeFile } from '../../../files/write.ts';
+import { counted, plainText } from '../../../plain-text.ts';
+import { findTargets } from '../../../platforms/canvas/columns.ts';
+import { readExport } from '../../../platforms/canvas/export.ts';
+import { fillCanvas } from '../../../platforms/canvas/fill.ts';
+import { outsideRepository } from '../../../term/gradebook/folder/location.ts';
+import type { Term } from '../../../term/gradebook/term.ts';
+import { UsageError } from '../../../usage-error.ts';
+import { withLabIds } from '../../parsing/options.ts';
+
+interface CanvasOptions {
+  readonly file: string;
+  readonly out: string;
+  readonly column?: readonly string[] | undefined;
+  readonly replaceEx?: boolean | undefined;
+  /** The columns to fill, such as `lab3`, or `labs` for the lab grade. Default: all. */
+  readonly only?: readonly string[] | undefined;
+}
+
+interface CanvasFile {
+  /** Writes the file to import, and prints what it contains. Returns the number of released scores that it can't contain. */
+  write(term: Term): number;
+  /** Throws `UsageError` if the export is invalid or has no column to fill. */
+  check(course: Course): void;
+}
+
+export function openCanvas({ file, out: to, replaceEx, ...named }: CanvasOptions): CanvasFile {
+  const [column = [], only] = [withLabIds(named.column), withLabIds(named.only)];
+  const columns = new Map(column.map(parseColumn));
+  const bytes = readInput(file, 'table');
+  const out = outsideRepository(to);
+  return {
+    check(course: Course): void {
+      const sheet = readExport(bytes, file);
+      const problems: string[] = [];
+      // A course may keep only some labs, or only the lab grade, in Canvas.
+      const found = findTargets(course, sheet, columns, only, problems);
+      if (found.length === 0)
+        throw new UsageError(
+          plainText(
+            `${file}: ${problems.join('. ')}. Fix the assignment in Canvas and export again, or choose its column with --column.`,
+          ),
+        );
+      const missing: string[] = [];
+      findTargets(
+        course,
+        sheet,
+        columns,
+        only?.filter((key) => key !== 'labs'),
+        missing,
+      );
+      for (const message of missing) console.log(plainText(`Warning: ${file}: ${message}`));
+    },
+    write(term: Term): number {
+      const filled = fillCanvas(term, bytes, file, columns, replaceEx, only);
+      writeFile(out, filled.text);
+      for (const line of [
+        ...filled.columns,
+        ...filled.replaced.map((message) => `replaced: ${message}`),
+        ...filled.outdated.map((message) => `outdated: ${message}`),
+        ...filled.skipped.map((message) => `skipped: ${message}`),
+      ])
+        console.log(plainText(line));
+      console.log(`Wrote ${counted(filled.written, 'score')} to ${out}; ${filled.kept} were already there.`);
+      if (filled.copiedCount > 0)
+        console.log(
+          `Warning: some students lack a score in one of the columns, so the file repeats ${counted(filled.copiedCount, 'cell')} of the export. The import reverts later changes to them. Use a fresh export, or fill one column at a time with \`report canvas --only\`.`,
+        );
+      return filled.undeliveredCount;
+    },
+  };
+}
+
+/** Checks the export at once, so that its errors stop `deadline` before anything is released. */
+export function canvasForDeadline(
+  { canvas: file, column }: Pick<CanvasOptions, 'column'> & { readonly canvas?: string | undefined },
+  course: Course,
+  labs: readonly string[],
+): CanvasFile | undefined {
+  if (file !== undefined) {
+    const out = `${file.replace(/\.(csv|xlsx)$/i, '')}-filled.csv`;
+    const canvas = openCanvas({ file, out, column, only: [...labs, 'labs'] });
+    canvas.check(course);
+    return canvas;
+  }
+  if (column !== undefined) throw new UsageError('--column requires --canvas.');
+  return undefined;
+}
+
+function parseColumn(given: string): [string, string] {
+  const match = /^(lab[1-9]\d{0,2}|labs)=(.+)$/.exec(given);
+  if (match === null)
+    throw new UsageError(`--column requires a lab and a column, such as lab3="Lab 3 (123)", not "${given}".`);
+  return [match[1] ?? '', match[2] ?? ''];
+}

@@ -1,0 +1,69 @@
+import { requireListed } from '../../../authoring/handout/listed-labs.ts';
+import { readLab } from '../../../course/catalogue.ts';
+import type { DatedCourse } from '../../../course/policy/course.ts';
+import { collectDownload } from '../../../platforms/downloads/collect.ts';
+import { collectLabs } from '../../../platforms/github/collect.ts';
+import {
+  connect,
+  findOrganization,
+  type OrganizationOptions,
+} from '../../../platforms/github/organization.ts';
+import { canBeSettled } from '../../../term/gradebook/attention/finding.ts';
+import type { FindingKind } from '../../../term/gradebook/attention/kinds.ts';
+import { listFindings } from '../../../term/gradebook/attention/list.ts';
+import { BLOCKING, findingsOf } from '../../../term/gradebook/attention/rules.ts';
+import { openBook } from '../../../term/gradebook/book/book.ts';
+import { privateFolderAt } from '../../../term/gradebook/folder/location.ts';
+import { studentLab } from '../../../term/gradebook/scores/student-lab.ts';
+import { printAttention } from './attention.ts';
+
+/** These blockers are known before grading. */
+const BEFORE_GRADING: readonly FindingKind[] = ['late-upload', 'several-times'];
+const AFTER_GRADING: readonly FindingKind[] = ['punctual-not-graded', 'undecided-days'];
+
+/** The options of `npm run collect`. */
+interface CollectOptions extends OrganizationOptions {
+  readonly labs: readonly number[];
+  readonly from?: string | undefined;
+  readonly times?: string | undefined;
+  readonly private?: string | undefined;
+}
+
+/** `npm run collect`. Returns the exit code: 1 if something needs attention. */
+export async function collectCommand(
+  course: DatedCourse,
+  options: CollectOptions,
+  variables?: Readonly<Record<string, string | undefined>>,
+): Promise<number> {
+  const labs = options.labs.map(readLab);
+  requireListed(options.labs, course);
+  const folder = privateFolderAt(options.private);
+  const { from, times } = options;
+  let needsReview = false;
+  if (from === undefined) {
+    const access = connect(variables);
+    const organization = findOrganization(folder, options);
+    const repositories = await access.github.repositories(organization.organization);
+    needsReview = await collectLabs(access, organization, repositories, folder, course, labs);
+  } else collectDownload(folder, course, options.labs, { from, times });
+  const book = openBook(folder, course, { withChoices: false });
+  // The other findings depend on results, and the new submissions aren't graded yet.
+  const anomalies = listFindings(
+    book.students
+      .flatMap(({ login }) => labs.map(({ manifest }) => studentLab(book, login, manifest.id)))
+      .map((one) => ({
+        ...one,
+        findings: findingsOf(book, one, from === undefined ? ['anomaly'] : BLOCKING).filter(
+          ({ kind, category }) =>
+            category === 'blocker' ? BEFORE_GRADING.includes(kind) : !AFTER_GRADING.includes(kind),
+        ),
+      })),
+  );
+  printAttention(book, anomalies, options);
+  const undated = labs
+    .flatMap(({ manifest }) => book.work.filter(({ lab }) => lab === manifest.id))
+    .flatMap(({ pushes }) =>
+      pushes.filter(({ submittedAt }) => from !== undefined && submittedAt === undefined),
+    );
+  return needsReview || book.warnings().length + undated.length > 0 || anomalies.some(canBeSettled) ? 1 : 0;
+}

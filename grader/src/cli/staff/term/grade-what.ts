@@ -1,0 +1,80 @@
+import { BrokenLab } from '../../../course/built-labs.ts';
+import { hasSockets, listedLabNumbers, readLab } from '../../../course/catalogue.ts';
+import { parseLabs } from '../../../course/parse-labs.ts';
+import { privateFolderAt, privateFolderPath } from '../../../term/gradebook/folder/location.ts';
+import { readCourseOf } from '../../../term/gradebook/tables/policy.ts';
+import { UsageError } from '../../../usage-error.ts';
+import { type GradeOptions, gradeCommand } from './grade.ts';
+
+/** A broken lab can't be graded, so it needs nothing of the jail. */
+function usesSockets(number: number): boolean {
+  try {
+    return hasSockets(readLab(number));
+  } catch (error) {
+    if (error instanceof BrokenLab) return false;
+    throw error;
+  }
+}
+
+interface WhatOptions extends GradeOptions {
+  readonly shard?: string | undefined;
+  readonly student?: string | undefined;
+  readonly jobs?: number | undefined;
+  readonly pseudonyms: boolean;
+}
+
+/** `npm run grade`: runs the command in the first argument, or grades submissions. Returns the exit code. */
+export async function gradeWhat(options: WhatOptions): Promise<number> {
+  const [first, ...rest] = options.submissions;
+  if (first !== 'batch') {
+    const [name] =
+      Object.entries({
+        shard: options.shard,
+        jobs: options.jobs,
+        student: options.student,
+        pseudonyms: options.pseudonyms || undefined,
+      }).find(([, value]) => value !== undefined) ?? [];
+    if (name !== undefined)
+      throw new UsageError(`--${name} requires batch:  npm run grade -- batch --${name}`);
+  }
+  switch (first) {
+    case undefined:
+      throw new UsageError(
+        'Specify a submission (a repository, a bundle or a folder), or a command such as batch. See --help.',
+      );
+    case 'doctor': {
+      const { doctor } = await import('../../../jail/doctor.ts');
+      return doctor(listedLabNumbers(readCourseOf(privateFolderPath(options.private))).some(usesSockets));
+    }
+    case 'batch': {
+      if (rest.length > 0)
+        throw new UsageError(
+          "`batch` grades the submissions in submissions.csv of the private folder. Don't list any on the command line.",
+        );
+      for (const [name, isGiven] of Object.entries({
+        commit: options.commit !== undefined,
+        json: options.json,
+        audience: options.audience === 'student',
+      })) {
+        if (isGiven) throw new UsageError(`--${name} can't be used with batch.`);
+      }
+      const { batch } = await import('../../../term/grading/batch.ts');
+      return batch(readCourseOf(privateFolderPath(options.private)), options);
+    }
+    case 'merge': {
+      const { merge } = await import('../../../term/grading/merge.ts');
+      return merge(rest, options);
+    }
+    case 'seeds': {
+      const { drawSeeds } = await import('../../../term/grading/seeds.ts');
+      const named = options.labs === undefined ? undefined : parseLabs(options.labs);
+      const folder = privateFolderAt(options.private);
+      const labs = (named ?? listedLabNumbers(readCourseOf(folder))).map((number) => `lab${number}`);
+      drawSeeds(folder, labs);
+      console.log(`${folder} has secret seeds for ${labs.join(', ')}.`);
+      return 0;
+    }
+    default:
+      return gradeCommand(readCourseOf(privateFolderPath(options.private)), options);
+  }
+}

@@ -1,0 +1,206 @@
+import { availableParallelism } from 'node:os';
+import { join } from 'node:path';
+import { formatTrace, type Trace } from 'harness/trace';
+import { readLab } from '../../../course/catalogue.ts';
+import { labNumber } from '../../../course/policy/lab-id.ts';
+import { writeFile } from '../../../files/write.ts';
+import { withSandbox } from '../../../jail/open.ts';
+import type { Sandbox } from '../../../jail/sandbox.ts';
+import { withChange } from '../../../judging/planted-bugs.ts';
+import { counted, plainText } from '../../../plain-text.ts';
+import { readGradedFiles } from '../../../submissions/graded-files.ts';
+import { UnreadableSubmission } from '../../../submissions/selection.ts';
+import { drawExams } from '../../../term/exam/draw.ts';
+import { importMarks, writeMarkingSheet } from '../../../term/exam/marking.ts';
+import { type Packet, packetOf } from '../../../term/exam/packet.ts';
+import { openPrinter, type Printer } from '../../../term/exam/pdf.ts';
+import { indexPage } from '../../../term/exam/print.tsx';
+import { examinedLabs } from '../../../term/exam/room/queue.ts';
+import { runInSandbox } from '../../../term/exam/runs.ts';
+import { readPacket, startsAlike } from '../../../term/exam/saved-packet.ts';
+import { writePacket } from '../../../term/exam/write-packet.ts';
+import { type Book, findStudent, openBook } from '../../../term/gradebook/book/book.ts';
+import { sourceOf } from '../../../term/gradebook/book/source.ts';
+import { outsideRepository } from '../../../term/gradebook/folder/location.ts';
+import { packetPath } from '../../../term/gradebook/folder/packet-files.ts';
+import { limitWarnings } from '../../../term/gradebook/scores/limit-text.ts';
+import { changeFolder } from '../../../term/gradebook/tables/change.ts';
+import { type OwnerEntry, type StudentLabEntry, type Term, termOf } from '../../../term/gradebook/term.ts';
+import { Slots } from '../../../term/grading/slots.ts';
+import { UsageError } from '../../../usage-error.ts';
+
+interface OralOptions {
+  readonly book: Book;
+  /** Login or student id. Default: all students. */
+  readonly student?: string | undefined;
+  /** Such as `lab4`. Default: all examined labs. */
+  readonly lab?: string | undefined;
+  readonly pdf: boolean;
+  /** Default: a different seed for each packet. */
+  readonly seed?: number | undefined;
+  /** Default: `oral` in the private folder. */
+  readonly out?: string | undefined;
+  readonly sandbox: Sandbox['kind'];
+}
+
+/**
+ * `oral`: writes a packet for the examiner and a copy for the student, each as HTML and JSON, for each
+ * student and examined lab; `marking.csv`, and an index of all packets. Returns the exit code.
+ */
+export async function oralCommand(options: OralOptions): Promise<number> {
+  const { book, student, lab, out } = options;
+  const login = student === undefined ? undefined : findStudent(book, student).login;
+  const term = termOf(book);
+  const labs = term.labs.filter(({ id }) =>
+    lab === undefined ? examinedLabs(term).includes(id) : id === lab,
+  );
+  if (labs.length === 0) throw new UsageError(`This course has no ${lab ?? 'lab to examine'}.`);
+  const groups = labs.flatMap(({ id, owners }) =>
+    owners.flatMap((owner) => {
+      const members = owner.labs.filter((member) =>
+        login === undefined ? owner.work.submissions.length > 0 : member.student.login === login,
+      );
+      return members.length === 0 ? [] : [{ lab: id, owner, members }];
+    }),
+  );
+  if (groups.length === 0) throw new UsageError('There are no submissions for an oral exam.');
+  const folder = outsideRepository(out ?? join(book.folder, 'oral'));
+  // Fail early if Chromium is missing.
+  const printer = options.pdf ? await openPrinter() : undefined;
+  try {
+    const packets = await withSandbox(options.sandbox, (sandbox) =>
+      writePackets(sandbox, term, groups, folder, printer, options),
+    );
+    changeOutput(book, out, () => {
+      writeMarkingSheet(join(folder, 'marking.csv'), packets);
+      writeFile(join(folder, 'index.html'), indexPage(folder));
+    });
+  } finally {
+    await printer?.close();
+  }
+  console.log(`Index of all packets: ${join(folder, 'index.html')}`);
+  return 0;
+}
+
+/** With `--out`, the private folder is only read, so it may be an archive. */
+function changeOutput<T>(book: Book, out: string | undefined, write: () => T): T {
+  return out === undefined ? changeFolder(book.folder, write) : write();
+}
+
+interface WantedGroup {
+  readonly lab: string;
+  readonly owner: OwnerEntry;
+  readonly members: readonly StudentLabEntry[];
+}
+
+/** Writes the packets of several groups at a time, and prints the progress. */
+async function writePackets(
+  sandbox: Sandbox,
+  term: Term,
+  groups: readonly WantedGroup[],
+  folder: string,
+  printer: Printer | undefined,
+  { book, out, seed }: OralOptions,
+): Promise<readonly Packet[]> {
+  const start = performance.now();
+  const total = groups.reduce((sum, { members }) => sum + members.length, 0);
+  const slots = new Slots(availableParallelism());
+  let done = 0;
+  const write = async ({ lab, owner, members }: WantedGroup): Promise<Packet[]> => {
+    const drawing = { sandbox, term, lab: readLab(labNumber(lab)), folder, seed };
+    const packets = (await drawExams(drawing, owner, members)).map((drawn) =>
+      packetOf(drawing, owner, drawn),
+    );
+    for (const packet of packets) {
+      for (const html of changeOutput(book, out, () => writePacket(packet, folder, book.folder)))
+        await printer?.print(html);
+      done++;
+      const left = ((performance.now() - start) / done) * (total - done);
+      const minutes = left < 60_000 ? 'less than a minute' : `about ${Math.ceil(left / 60_000)} min`;
+      console.log(`${done}/${total}  ${packet.id}${done < total ? `  ${minutes} left` : ''}`);
+      for (const line of packet.missing) console.log(`  ${plainText(line)}`);
+    }
+    return packets;
+  };
+  return (await Promise.all(groups.map((group) => slots.run(() => write(group))))).flat();
+}
+
+/** `oral import FILE`: records the outcomes of oral exams as adjustments. */
+export function importCommand(book: Book, file: string, now: string): number {
+  const { rows, skipped } = importMarks(book.folder, book.course, file, now);
+  for (const { id, login, lab, kind, value } of rows)
+    console.log(`${id}: ${kind}${value === '' ? '' : ` ${value}`} for ${login} in ${lab}`);
+  for (const line of [...skipped, ...limitWarnings(openBook(book.folder, book.course), rows)])
+    console.log(line);
+  console.log(
+    rows.length === 0 ? 'No new marks.' : `Added ${counted(rows.length, 'row')} to adjustments.csv.`,
+  );
+  return 0;
+}
+
+/**
+ * `oral replay PACKET --question N`: repeats the run of a question, with the change that it is about, and
+ * prints the trace. `packet`: an id such as `lab4/north/ada`, or a JSON file.
+ */
+export async function replayCommand(
+  book: Book,
+  packet: string,
+  number: number,
+  sandboxKind: Sandbox['kind'],
+): Promise<number> {
+  const [, id, group = '', login = ''] =
+    /^(lab[1-9]\d{0,2})\/([\w.@+-]+)\/([\w.@+-]+)(?<!\.json)$/.exec(packet) ?? [];
+  const file =
+    id === undefined ? packet : `${packetPath(join(book.folder, 'oral'), { lab: id, group, login })}.json`;
+  const saved = readPacket(file);
+  const { question, run, change } = saved.questions[number - 1] ?? {};
+  if (question === undefined || run === undefined)
+    throw new UsageError(`Question ${number} of ${file} has no run. Choose another with --question.`);
+  const work = book.work.find((one) => one.lab === saved.lab.id && one.owner === saved.group.name);
+  const commit = saved.result?.commit ?? '';
+  const source = work && sourceOf(book, work, commit);
+  const lab = readLab(labNumber(saved.lab.id));
+  if (source === undefined)
+    throw new UsageError(`submissions.csv has no repository for the commit ${commit.slice(0, 12)}.`);
+  const { failure, isOutdated, hasOtherDelays } =
+    saved.result?.checks.find((check) => check.id === run.scenario) ?? {};
+  const failing = run.failing ?? failure;
+  const print = (trace: Trace): void => {
+    console.log(`${number}. ${plainText(question)}\n${run.setting}\n`);
+    for (const line of formatTrace(trace)) console.log(plainText(line));
+  };
+  const isRemoved = failing !== undefined && !lab.expected.some((check) => check.id === run.scenario);
+  if ((isOutdated || hasOtherDelays || isRemoved) && run.trace !== undefined) {
+    console.error(
+      `Note: the check ${plainText(run.scenario)} has changed. These steps are from the packet, not from a new run.`,
+    );
+    print(run.trace);
+    return 0;
+  }
+  try {
+    const wanted = { id: run.scenario, change: run.change, failing };
+    const repeated = await withSandbox(sandboxKind, async (sandbox) => {
+      const { judged: files } = await readGradedFiles(sandbox, source, commit, lab);
+      return (await runInSandbox(sandbox, lab, change ? withChange(files, change) : files, [wanted])).runs[0];
+    });
+    if (repeated === undefined || 'reason' in repeated)
+      throw new UsageError(`The run can't be repeated: ${repeated?.reason}`);
+    print(repeated.trace);
+    if (
+      run.trace !== undefined &&
+      !startsAlike(
+        run.trace,
+        run.until ?? (Object.keys(run.change).length === 0 ? Number.POSITIVE_INFINITY : 0),
+        repeated.trace,
+      )
+    )
+      console.error(
+        'Warning: this run differs from the one in the packet, because the tool has changed. Write the packet again before an exam.',
+      );
+    if (repeated.broken !== undefined) console.log(plainText(repeated.broken));
+  } catch (error) {
+    if (error instanceof UnreadableSubmission) throw new UsageError(error.message);
+    throw error;
+  }
+  return 0;
+}

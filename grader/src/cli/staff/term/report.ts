@@ -1,0 +1,397 @@
+import { join } from 'node:path';
+import { ADJUSTMENT_KINDS } from '../../../course/policy/adjustments.ts';
+import { gradesOf } from '../../../course/policy/grades.ts';
+import { untilInterrupted } from '../../../feedback/viewer/page/local-server.ts';
+import { now } from '../../../files/times.ts';
+import { writeFile } from '../../../files/write.ts';
+import { counted, plainText } from '../../../plain-text.ts';
+import { repositoryUrls } from '../../../platforms/github/organization.ts';
+import { membersOf } from '../../../term/gradebook/actions/adjust.ts';
+import { archive } from '../../../term/gradebook/actions/archive.ts';
+import { decide, parseRequestName } from '../../../term/gradebook/actions/decide.ts';
+import { planPurge, purge } from '../../../term/gradebook/actions/purge.ts';
+import { describeRelease, release } from '../../../term/gradebook/actions/release.ts';
+import { listFindings } from '../../../term/gradebook/attention/list.ts';
+import { type Book, openBook, readBook } from '../../../term/gradebook/book/book.ts';
+import { FORMAT, isArchive } from '../../../term/gradebook/folder/folder-format.ts';
+import { outsideRepository, privateFolderAt } from '../../../term/gradebook/folder/location.ts';
+import { perform } from '../../../term/gradebook/remedies/actions.ts';
+import { limitWarnings } from '../../../term/gradebook/scores/limit-text.ts';
+import { formatScore, releasedScore } from '../../../term/gradebook/scores/score.ts';
+import { changeFolder, upgradeFolder } from '../../../term/gradebook/tables/change.ts';
+import { readPolicy } from '../../../term/gradebook/tables/policy.ts';
+import { termOf } from '../../../term/gradebook/term.ts';
+import { personJson } from '../../../term/report/person.ts';
+import { writeTermReport } from '../../../term/report/report.ts';
+import { UsageError } from '../../../usage-error.ts';
+import { OLD_OPTIONS } from '../../deprecated/command-line.ts';
+import { type Command, command, flag, integer, text } from '../../parsing/command.ts';
+import {
+  BY,
+  COLUMN,
+  LAB,
+  labId,
+  labIds,
+  nameOf,
+  ORGANIZATION,
+  PRIVATE,
+  SANDBOX,
+} from '../../parsing/options.ts';
+import { APPROVE_COMMAND } from './approve.ts';
+import { printAttention } from './attention.ts';
+import { openCanvas } from './canvas.ts';
+import { CONFIRM_COMMAND } from './confirm.ts';
+import { ENTER_COMMAND } from './enter.ts';
+import { MOODLE_COMMAND } from './moodle.ts';
+import { RESIT_COMMAND } from './resit.ts';
+import { RULES_COMMAND } from './rules.ts';
+
+function bookAt(folder: string | undefined, read: typeof readBook = readBook): Book {
+  const at = privateFolderAt(folder);
+  return read(at, readPolicy(at).course);
+}
+
+/** A student's score in a lab, with its late days. */
+function scoreOf(book: Book, login: string, lab: string | undefined): string | undefined {
+  const assessment = gradesOf(book.course, book.recordOf(login)).labs.find((one) => one.lab === lab);
+  return assessment && formatScore(releasedScore(assessment));
+}
+
+/** Lists old data about people, and deletes it if `yes` is set. */
+function purgeCommand(folder: string | undefined, before: string, yes: boolean): number {
+  const from = privateFolderAt(folder);
+  const plan = planPurge(from, before, readPolicy(from).course);
+  if (plan.paths.length + plan.rewritten.size === 0) {
+    console.log(`Nothing in ${from} is from before ${before}.`);
+    return 0;
+  }
+  for (const [file, { rows }] of plan.rewritten) console.log(`${counted(rows, 'row')} of ${file}`);
+  for (const path of plan.paths) console.log(path);
+  if (yes) purge(from, plan);
+  console.log(yes ? 'Deleted.' : 'Nothing was deleted yet. To delete it, add --yes.');
+  return 0;
+}
+
+/** Each also works after the word `report`. */
+export const TERM_COMMANDS: readonly Command[] = [
+  command({
+    name: 'student <login>',
+    purpose: 'Exports all data about one student as JSON, and nothing about others.',
+    example: 'ada --out ../ada.json',
+    options: () => ({
+      login: { ...text('Login or student id'), demandOption: true },
+      out: text('Write to this file instead of the screen'),
+      ...OLD_OPTIONS.student,
+      private: PRIVATE,
+    }),
+    run: ({ login, out, private: folder }) => {
+      const json = personJson(bookAt(folder), login);
+      if (out === undefined) process.stdout.write(json);
+      else writeFile(outsideRepository(out), json);
+      return 0;
+    },
+  }),
+  command({
+    name: 'release',
+    purpose: 'Releases the results of a lab, and records when and by whom.',
+    example: '--lab 3',
+    options: () => ({
+      lab: { ...LAB, demandOption: true },
+      by: BY,
+      reveal: flag('Show students the hidden checks too'),
+      private: PRIVATE,
+    }),
+    run: ({ lab, by, reveal, private: folder }) => {
+      for (const id of labIds(lab)) {
+        const { book, released } = changeFolder(privateFolderAt(folder), () => {
+          const book = bookAt(folder, openBook);
+          return { book, released: release(book, { lab: id, by: nameOf(by), at: now(), reveal }) };
+        });
+        for (const line of describeRelease(released)) console.log(line);
+        printAttention(book, released.findings, { private: folder, by });
+      }
+      return 0;
+    },
+  }),
+  CONFIRM_COMMAND,
+  ENTER_COMMAND,
+  APPROVE_COMMAND,
+  RESIT_COMMAND,
+  command({
+    name: 'publish',
+    purpose:
+      "Publishes released results on the branch `feedback` of the students' repositories. For work from a download, it writes them to feedback/ in the private folder.",
+    example: '--lab 3',
+    options: () => ({ lab: { ...LAB, demandOption: true }, ...ORGANIZATION, private: PRIVATE }),
+    run: async ({ lab, org, names, private: folder }) => {
+      const { connect, findOrganization } = await import('../../../platforms/github/organization.ts');
+      const { publishLabs } = await import('../../../platforms/github/publish.ts');
+      const { isFromDownload, publishToFolder } = await import('../../../platforms/downloads/publish.ts');
+      const book = bookAt(folder);
+      const term = termOf(book);
+      const uploaded = labIds(lab).filter((id) => org === undefined && isFromDownload(book, id));
+      const pushed = labIds(lab).filter((id) => !uploaded.includes(id));
+      if (pushed.length === 0) {
+        publishToFolder(term, uploaded);
+        return 0;
+      }
+      const access = connect();
+      const organization = findOrganization(book.folder, { org, names });
+      const repositories = await access.github.repositories(organization.organization);
+      publishToFolder(term, uploaded);
+      return (await publishLabs(access, organization, repositories, term, pushed)) === 0 ? 0 : 1;
+    },
+  }),
+  command({
+    name: 'adjust',
+    purpose:
+      'Records an adjustment to the grades of a student, or of all members of a group. Earlier adjustments are never changed.',
+    example: '--student ada --lab 3 --points +5 --reason "the check was wrong"',
+    options: () => ({
+      student: { ...text('Login, student id, or name of a group'), demandOption: true },
+      lab: LAB,
+      points: text('Add these points, such as +5 or -5'),
+      kind: { type: 'string', choices: ADJUSTMENT_KINDS, describe: 'Instead of --points, another kind' },
+      value: text(
+        'With --kind: points, days, the commit whose limit to lift, or the id of the adjustment to revoke',
+      ),
+      reason: { ...text('The reason'), demandOption: true },
+      request: text('The regrade request that this answers: the number of its issue, or none'),
+      by: BY,
+      private: PRIVATE,
+    }),
+    run: ({ student, lab, points, kind, value, reason, request, by, private: named }) => {
+      if ((points === undefined) === (kind === undefined))
+        throw new UsageError('Use either --points or --kind.');
+      const folder = privateFolderAt(named);
+      const { course } = readPolicy(folder);
+      const id = lab === undefined ? undefined : labId(lab);
+      const change = {
+        lab: id,
+        kind: kind ?? 'points',
+        value: points?.replace(/^\+/, '') ?? value ?? '',
+        reason,
+        by: nameOf(by),
+        at: now(),
+      } as const;
+      const before = openBook(folder, course);
+      const logins = membersOf(before, student, id);
+      const oldScores = new Map(logins.map((login) => [login, scoreOf(before, login, id)]));
+      const { rows, notes } = decide(folder, course, {
+        ...change,
+        name: student,
+        request: parseRequestName(request),
+      });
+      const after = openBook(folder, course);
+      if (rows.length === 0) console.log('Nothing was changed: this is already recorded.');
+      for (const row of rows) {
+        const [old, current] = [oldScores.get(row.login), scoreOf(after, row.login, id)];
+        const effect = old === current ? '' : `: ${old} → ${current}`;
+        console.log(
+          `Recorded as ${row.id}: ${row.kind}${id === undefined ? '' : ` in ${id}`} for ${row.login}${effect}`,
+        );
+      }
+      for (const note of [...notes, ...limitWarnings(after, rows)]) console.log(plainText(note));
+      return 0;
+    },
+  }),
+  command({
+    name: 'canvas <file>',
+    purpose: 'Fills released scores into a gradebook that was exported from Canvas.',
+    example: '../export.csv --out ../filled.csv --column lab3="Lab 3 (123)"',
+    options: () => ({
+      file: { ...text('The file exported from Canvas'), demandOption: true },
+      out: { ...text('The file to write'), demandOption: true },
+      column: COLUMN,
+      only: {
+        type: 'string',
+        array: true,
+        describe: 'Fill only this column, such as lab3; labs for the lab grade',
+      },
+      ...OLD_OPTIONS.canvas,
+      private: PRIVATE,
+    }),
+    run: ({ file, out, column, only, replaceEx, private: folder }) => {
+      openCanvas({ file, out, column, only, replaceEx }).write(termOf(bookAt(folder)));
+      return 0;
+    },
+  }),
+  MOODLE_COMMAND,
+  RULES_COMMAND,
+  command({
+    name: 'similarity',
+    purpose: 'Finds similar submissions of a lab, for staff to compare side by side.',
+    example: '--lab 3 --threshold 0.7',
+    options: () => ({
+      lab: { ...LAB, demandOption: true },
+      earlier: text('Also compare with earlier years, in this folder as YEAR/PSEUDONYM/files'),
+      threshold: { ...text('Highlight pairs with at least this similarity, from 0 to 1'), default: '0.5' },
+      dismiss: { ...text('Instead, stop listing this pair, such as north,south'), needs: ['reason'] },
+      reason: { ...text('why the pair is no concern'), needs: ['dismiss'] },
+      by: BY,
+      sandbox: SANDBOX,
+      out: text('Write to this folder (default: similarity/ in the private folder)'),
+      private: PRIVATE,
+    }),
+    run: async ({
+      lab,
+      earlier,
+      threshold: given,
+      dismiss,
+      reason = '',
+      by,
+      sandbox,
+      out,
+      private: folder,
+    }) => {
+      if (dismiss !== undefined) {
+        const pair = dismiss.split(',').map((name) => name.trim());
+        const step = {
+          type: 'dismiss',
+          lab: labId(lab),
+          name: '',
+          values: { pair: dismiss, reason },
+        } as const;
+        perform(privateFolderAt(folder), () => bookAt(folder, openBook), step, { by: nameOf(by), at: now() });
+        console.log(
+          plainText(`Dismissed ${pair.join(' and ')}. To undo this, delete the rows in confirmations.csv.`),
+        );
+        return 0;
+      }
+      const { similarityCommand } = await import('./similarity.ts');
+      const threshold = Number(given);
+      if (!(threshold >= 0 && threshold <= 1))
+        throw new UsageError('--threshold requires a number from 0 to 1.');
+      return similarityCommand({ book: bookAt(folder), lab: labId(lab), earlier, out, sandbox, threshold });
+    },
+  }),
+  command({
+    name: 'oral [what] [file]',
+    purpose: 'Writes a packet of questions for the oral exam of each student.',
+    words: {
+      'import FILE': 'Instead, read the results from a marking sheet',
+      'replay PACKET': 'Instead, repeat the run of a question (--question)',
+    },
+    example: '--lab 4 --student ada --pdf',
+    options: () => ({
+      what: {
+        type: 'string',
+        choices: ['import', 'replay'] as const,
+        describe: 'Instead of writing packets',
+      },
+      file: text('The marking sheet, or a packet such as lab4/north/ada'),
+      student: text('Only this student: login or student id'),
+      lab: text('Only this lab'),
+      pdf: flag('Also write PDF files, which requires Chromium'),
+      seed: integer('seed', 0, 'Draw the questions with this seed'),
+      question: integer('question', 1, 'replay: the number of the question'),
+      sandbox: SANDBOX,
+      out: text('Write to this folder (default: oral/ in the private folder)'),
+      private: PRIVATE,
+    }),
+    run: async ({ what, file, student, lab, pdf, seed, question, sandbox, out, private: folder }) => {
+      const oral = await import('./oral.ts');
+      const book = bookAt(folder);
+      if (what === undefined) {
+        const id = lab === undefined ? undefined : labId(lab);
+        return oral.oralCommand({ book, student, lab: id, pdf, seed, out, sandbox });
+      }
+      if (file === undefined) throw new UsageError(`\`${what}\` requires a file. See --help.`);
+      if (what === 'import') return oral.importCommand(book, file, now());
+      if (question === undefined) throw new UsageError('`replay` requires --question.');
+      return oral.replayCommand(book, file, question, sandbox);
+    },
+  }),
+  command({
+    name: 'archive',
+    purpose: 'Copies everything that is needed to compute the grades of a term again.',
+    example: '--to ../archive-2027',
+    options: () => ({ to: { ...text('The new folder'), demandOption: true }, private: PRIVATE }),
+    run: ({ to, private: folder }) => {
+      const from = privateFolderAt(folder);
+      const made = archive(from, readPolicy(from).text, to);
+      console.log(`Archived ${made.files} files in ${made.folder}.`);
+      return 0;
+    },
+  }),
+  command({
+    name: 'purge',
+    purpose: 'Deletes data about people that is older than a date.',
+    example: '--before 2027-01-01 --yes',
+    options: () => ({
+      before: { ...text('The date, such as 2027-01-01'), demandOption: true },
+      yes: flag('Delete; without this, only list what would be deleted'),
+      private: PRIVATE,
+    }),
+    run: ({ before, yes, private: folder }) => {
+      const run = () => purgeCommand(folder, before, yes);
+      return yes ? changeFolder(privateFolderAt(folder), run) : run();
+    },
+  }),
+  command({
+    name: 'upgrade',
+    purpose:
+      'Converts the private folder to the current format, and keeps the originals. The first change does this too.',
+    example: '--private ../private',
+    options: () => ({ private: PRIVATE }),
+    run: ({ private: named }) => {
+      const folder = privateFolderAt(named);
+      upgradeFolder(folder);
+      console.log(`${folder} has the format ${FORMAT.schema}.`);
+      return 0;
+    },
+  }),
+];
+
+/** The commands of `npm run report`. */
+export const REPORT_COMMANDS: readonly Command[] = [
+  command({
+    name: '$0',
+    purpose: 'Staff: writes the report of a term: web pages, CSV, JSON, and a summary for each student.',
+    example: '--serve',
+    options: () => ({
+      out: text('Write to this folder (default: report/ in the private folder)'),
+      serve: flag(
+        'Instead, open it on this machine, with buttons for what needs attention, and forms for decisions, oral exams and releases',
+      ),
+      sandbox: SANDBOX,
+      by: BY,
+      private: PRIVATE,
+    }),
+    run: async ({ out, serve, by, sandbox, private: named }) => {
+      const from = privateFolderAt(named);
+      const repositoryUrl = repositoryUrls(from);
+      if (serve) {
+        if (out !== undefined) throw new UsageError('Use either --out or --serve.');
+        const { serveReport } = await import('../../../term/report/serve.ts');
+        const server = await serveReport({
+          folder: from,
+          by: nameOf(by),
+          repositoryUrl,
+          sandbox,
+          given: { private: named, by },
+        });
+        console.log(`Open this in a browser on this machine:\n\n  ${server.address}\n`);
+        console.log('Press Ctrl+C to stop.');
+        await untilInterrupted();
+        await server.close();
+        return 0;
+      }
+      const write = () => {
+        const { text: policy, course } = readPolicy(from);
+        const book = readBook(from, course);
+        return writeTermReport(book, policy, out, { repositoryUrl });
+      };
+      const { folder, term } = out !== undefined || isArchive(from) ? write() : changeFolder(from, write);
+      const blocked = term.students.filter(({ labs }) => labs.some((one) => one.blockers.length > 0)).length;
+      console.log(`Wrote the report: ${join(folder, 'index.html')}`);
+      if (blocked > 0) console.log(`Students who need attention: ${blocked}`);
+      printAttention(term.book, listFindings(term.students.flatMap(({ labs }) => labs)), {
+        private: named,
+        by,
+      });
+      return 0;
+    },
+  }),
+  ...TERM_COMMANDS,
+];

@@ -1,0 +1,121 @@
+import { requireListed } from '../../../authoring/handout/listed-labs.ts';
+import type { Tree } from '../../../course/assignment-manifest.ts';
+import { type Lab, readLab } from '../../../course/catalogue.ts';
+import type { DatedCourse } from '../../../course/policy/course.ts';
+import { labNumber } from '../../../course/policy/lab-id.ts';
+import { withScratch } from '../../../files/scratch.ts';
+import { toUtc } from '../../../files/times.ts';
+import { counted, plainText } from '../../../plain-text.ts';
+import { findAccounts } from '../../../platforms/github/accounts.ts';
+import { Refused } from '../../../platforms/github/api.ts';
+import { currentTargets } from '../../../platforms/github/current-targets.ts';
+import { followRenames } from '../../../platforms/github/locate.ts';
+import {
+  chooseOrganization,
+  connect,
+  type OrganizationOptions,
+  rememberOrganization,
+} from '../../../platforms/github/organization.ts';
+import { preflight } from '../../../platforms/github/preflight.ts';
+import { createRepository, type Outcome, updateRepository } from '../../../platforms/github/repositories.ts';
+import { openBook, readBook } from '../../../term/gradebook/book/book.ts';
+import { privateFolderAt } from '../../../term/gradebook/folder/location.ts';
+import { storeCollected } from '../../../term/gradebook/tables/collected.ts';
+import { UsageError } from '../../../usage-error.ts';
+
+interface RepositoriesOptions extends OrganizationOptions {
+  readonly what: 'create' | 'update';
+  readonly message?: string | undefined;
+  readonly labs: readonly number[];
+  readonly dryRun: boolean;
+  readonly private?: string | undefined;
+}
+
+/**
+ * `npm run repositories`: creates or updates the repositories of all students or groups. `makeTree` makes the files of the assignment
+ * repository for some labs. Returns the exit code: 1 if something is left to do.
+ */
+export async function repositoriesCommand(
+  course: DatedCourse,
+  options: RepositoriesOptions,
+  makeTree: (labs: readonly Lab[]) => Promise<Tree>,
+  variables?: Readonly<Record<string, string | undefined>>,
+): Promise<number> {
+  const { what, labs, dryRun: isDryRun } = options;
+  requireListed(labs);
+  const access = connect(variables);
+  const folder = privateFolderAt(options.private);
+  const organization = chooseOrganization(folder, options);
+  const { organization: org } = organization;
+  const ids = labs.map((number) => `lab${number}`);
+  const book = readBook(folder, course);
+  const existing = await access.github.repositories(org);
+  const trees = new Map<string, Promise<Tree>>();
+  const treeOf = (of: readonly string[]) => {
+    const tree = trees.get(of.join()) ?? makeTree(of.map((id) => readLab(labNumber(id))));
+    trees.set(of.join(), tree);
+    return tree;
+  };
+  const accounts = await findAccounts(access.github, book);
+  const students = new Set(accounts.map(({ login, renamedTo }) => renamedTo?.toLowerCase() ?? login));
+  const checked = what === 'create' ? await preflight(access.github, org, [...students]) : undefined;
+  const printed = new Set<string>();
+  const printOnce = (notes: readonly string[] = []): void => {
+    for (const note of notes) {
+      if (!printed.has(note)) console.log(plainText(note));
+      printed.add(note);
+    }
+  };
+  printOnce(checked?.notes);
+  // With the ids, later commands recognize a login that changes before the first collection.
+  if (!isDryRun)
+    storeCollected(folder, { accounts, searches: followRenames(book.collected.searches, existing) });
+  const targets = await currentTargets(
+    access.github,
+    organization,
+    existing,
+    openBook(folder, course),
+    accounts,
+    ids,
+  );
+  // An assignment that can't be handed out must not leave an empty repository behind.
+  if (what === 'create' && !isDryRun)
+    for (const target of targets) if (!existing.has(target.name)) await treeOf(target.labs);
+  rememberOrganization(folder, organization, existing.values());
+  const job = {
+    ...access,
+    org,
+    isDryRun,
+    existing,
+    treeOf,
+    date: toUtc(Date.now()),
+    message: options.message,
+    students,
+    hasRulesets: checked?.hasRulesets,
+    filled: [],
+  };
+  const run = { create: createRepository, update: updateRepository }[what];
+  let [changedCount, problemCount] = [0, 0];
+  await withScratch('repositories', async (scratch) => {
+    for (const target of targets) {
+      const { changes, problems, notes } = await run({ ...job, scratch }, target).catch(failedOutcome);
+      printOnce(notes);
+      if (changes.length > 0) console.log(`${target.name}: ${changes.join(', ')}`);
+      for (const problem of problems) console.log(`${target.name}: needs attention: ${plainText(problem)}`);
+      changedCount += changes.length > 0 ? 1 : 0;
+      problemCount += problems.length > 0 ? 1 : 0;
+    }
+  });
+  if (existing.size === 0) rememberOrganization(folder, organization, job.filled);
+  const attention = problemCount === 0 ? '' : `; ${problemCount} need attention`;
+  console.log(
+    `${org}: ${counted(targets.length, 'repository', 'repositories')}, ${changedCount} ${isDryRun ? 'would change' : 'changed'}${attention}`,
+  );
+  return problemCount === 0 ? 0 : 1;
+}
+
+/** The command continues with the other repositories. Repeating it does only what is left. */
+function failedOutcome(error: unknown): Outcome {
+  if (error instanceof UsageError && !(error instanceof Refused)) throw error;
+  return { changes: [], problems: [error instanceof Error ? error.message : String(error)] };
+}

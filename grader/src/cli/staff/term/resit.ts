@@ -1,0 +1,58 @@
+import { plainTime } from '../../../course/policy/dates.ts';
+import { formatResit } from '../../../course/policy/resits.ts';
+import { now, parseLocalTime } from '../../../files/times.ts';
+import { decide } from '../../../term/gradebook/actions/decide.ts';
+import { privateFolderAt } from '../../../term/gradebook/folder/location.ts';
+import { readPolicy } from '../../../term/gradebook/tables/policy.ts';
+import { UsageError } from '../../../usage-error.ts';
+import { type Command, command, integer, text } from '../../parsing/command.ts';
+import { BY, labId, nameOf, PRIVATE } from '../../parsing/options.ts';
+
+export const RESIT_COMMAND: Command = command({
+  name: 'resit',
+  purpose:
+    'Opens a new attempt at a lab for a student or group. Only new code counts in it, and the better attempt stands.',
+  example: '--student ada --lab 3 --until "2027-05-20 23:59" --cap 70 --reason "second attempt"',
+  options: () => ({
+    student: { ...text('Login, student id, or name of a group'), demandOption: true },
+    lab: { ...text('The lab, such as 3'), demandOption: true },
+    from: text(
+      'When the resit begins, which can be in the past (default: now, or when the previous attempt ended if that is earlier). Required if --until is in the past.',
+    ),
+    until: { ...text("The resit's deadline, in the time zone of the course"), demandOption: true },
+    cap: integer('cap', 0, 'The highest score in it (default: resits.cap in course.json, or none)'),
+    reason: { ...text('The reason'), demandOption: true },
+    by: BY,
+    private: PRIVATE,
+  }),
+  run: ({ student, lab, from: start, until: written, cap, reason, by, private: named }) => {
+    const folder = privateFolderAt(named);
+    const { course } = readPolicy(folder);
+    const until = localTime('--until', written, course.timeZone);
+    const from = start === undefined ? undefined : localTime('--from', start, course.timeZone);
+    if (from !== undefined && from >= until) throw new UsageError('--from must be before --until.');
+    const value = formatResit({ until, cap, from });
+    const { rows } = decide(folder, course, {
+      name: student,
+      lab: labId(lab),
+      kind: 'resit',
+      value,
+      reason,
+      by: nameOf(by),
+      at: now(),
+    });
+    if (rows.length === 0) console.log('Nothing was changed: this resit is already open.');
+    const max = cap ?? course.resits?.cap;
+    for (const { id, login } of rows)
+      console.log(
+        `Recorded as ${id}: ${login} can resit ${labId(lab)}${from === undefined ? '' : ` from ${plainTime(from)}`} until ${plainTime(until)}${max === undefined ? '' : `, for at most ${max} points`}.`,
+      );
+    return 0;
+  },
+});
+
+function localTime(option: string, written: string, timeZone: string): string {
+  const { value, problem } = parseLocalTime(written, timeZone);
+  if (value === undefined) throw new UsageError(`${option} ${problem}.`);
+  return value;
+}

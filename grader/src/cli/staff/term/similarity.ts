@@ -1,0 +1,179 @@
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { readSubmission, type SourceFile, SubmissionError, toolRoot } from 'harness/runtime';
+import { type Lab, readLab, skeletonFolder } from '../../../course/catalogue.ts';
+import { labNumber } from '../../../course/policy/lab-id.ts';
+import { formatJson } from '../../../files/json.ts';
+import { withSandbox } from '../../../jail/open.ts';
+import type { Sandbox } from '../../../jail/sandbox.ts';
+import { readGradedFiles } from '../../../submissions/graded-files.ts';
+import { UnreadableSubmission } from '../../../submissions/selection.ts';
+import type { Book } from '../../../term/gradebook/book/book.ts';
+import { sourceOf } from '../../../term/gradebook/book/source.ts';
+import { writeReport } from '../../../term/gradebook/folder/output.ts';
+import { changeFolder } from '../../../term/gradebook/tables/change.ts';
+import { termOf } from '../../../term/gradebook/term.ts';
+import { compare } from '../../../term/similarity/compare.ts';
+import { pairPath, pairsWithPage, similarityPages } from '../../../term/similarity/pages.tsx';
+import { cleanText, type Submission } from '../../../term/similarity/submission.ts';
+import { tokensInSandbox } from '../../../term/similarity/tokens-in-sandbox.ts';
+import { UsageError } from '../../../usage-error.ts';
+
+interface SimilarityOptions {
+  readonly book: Book;
+  /** Such as `lab4`. */
+  readonly lab: string;
+  /** A folder with submissions of earlier years: `<year>/<pseudonym>/files`. */
+  readonly earlier?: string | undefined;
+  /** Default: `similarity/labN` in the private folder. */
+  readonly out?: string | undefined;
+  /** Pairs at or above it are marked for review, 0 to 1. */
+  readonly threshold: number;
+  readonly sandbox: Sandbox['kind'];
+}
+
+/** Files of the harness that students often copy from. */
+const HARNESS_FILES = ['node.ts', 'message.ts', 'not-implemented.ts', 'student.ts'];
+
+/**
+ * `similarity --lab N`: compares all counted submissions of a lab and writes a report for
+ * staff. Returns the exit code.
+ */
+export function similarityCommand(options: SimilarityOptions): Promise<number> {
+  return withSandbox(options.sandbox, (sandbox) => writeComparison(sandbox, options));
+}
+
+async function writeComparison(
+  sandbox: Sandbox,
+  { book, lab: id, earlier, out, threshold }: SimilarityOptions,
+): Promise<number> {
+  const lab = readLab(labNumber(id));
+  const notes: string[] = [];
+  const submissions = [
+    ...(await readTerm(sandbox, book, lab, notes)),
+    ...(earlier === undefined ? [] : readEarlierYears(earlier, lab, book, notes)),
+  ];
+  if (submissions.filter((work) => !work.earlier).length === 0)
+    throw new UsageError(`No submission for ${id} can be read.\n${notes.join('\n')}`);
+  const given = readPublicCode(lab);
+  const tokens = await tokensInSandbox(
+    sandbox,
+    [...submissions.map(({ files }) => files), given].map((files) =>
+      files.map(({ text }) => cleanText(text)),
+    ),
+  );
+  const comparison = compare(submissions, given, (text) => tokens.get(text));
+  const files = new Map(similarityPages(id, lab.manifest.title, comparison, threshold, notes));
+  const pages = new Map(pairsWithPage(comparison, threshold).map((pair, i) => [pair, pairPath(i)]));
+  files.set(
+    'report.json',
+    formatJson({
+      schema: 'similarity/1',
+      lab: id,
+      threshold,
+      works: submissions.map(({ name, earlier: old }) => ({ name, earlier: old })),
+      excluded: comparison.excluded,
+      notes,
+      pairs: comparison.pairs.map((pair) => ({
+        left: pair.left.name,
+        right: pair.right.name,
+        similarity: pair.similarity,
+        overlap: pair.overlap,
+        page: pages.get(pair),
+      })),
+    }),
+  );
+  const folder =
+    out === undefined
+      ? changeFolder(book.folder, () => writeReport(join(book.folder, 'similarity', id), files))
+      : writeReport(out, files);
+  for (const note of notes) console.log(note);
+  const above = comparison.pairs.filter(({ similarity }) => similarity >= threshold).length;
+  console.log(
+    `Compared ${submissions.length} submissions. ${above} of ${comparison.pairs.length} pairs need review: ${join(folder, 'index.html')}`,
+  );
+  return 0;
+}
+
+/** Reads the counted submissions of all students and groups. */
+async function readTerm(sandbox: Sandbox, book: Book, lab: Lab, notes: string[]): Promise<Submission[]> {
+  const submissions: Submission[] = [];
+  const entry = termOf(book).labs.find(({ id }) => id === lab.manifest.id);
+  for (const owner of entry?.owners ?? []) {
+    for (const { grading, key } of owner.counted) {
+      const commit = grading.commit ?? key;
+      const source = sourceOf(book, owner.work, commit);
+      const name =
+        owner.counted.length === 1 ? owner.work.owner : `${owner.work.owner} (${commit.slice(0, 7)})`;
+      if (source === undefined) {
+        notes.push(
+          `${name}: not compared. submissions.csv has no repository for the commit ${commit.slice(0, 12)}.`,
+        );
+        continue;
+      }
+      try {
+        const { files } = await readGradedFiles(sandbox, source, commit, lab);
+        submissions.push({
+          id: `${owner.work.owner} ${commit}`,
+          name,
+          people: owner.work.members,
+          earlier: false,
+          files,
+        });
+      } catch (error) {
+        if (!(error instanceof UnreadableSubmission)) throw error;
+        notes.push(`${name}: not compared. ${error.message}`);
+      }
+    }
+  }
+  return submissions;
+}
+
+/** Reads `<year>/<pseudonym>/…`. Throws `UsageError` if a pseudonym is a login or group of this year. */
+function readEarlierYears(folder: string, lab: Lab, book: Book, notes: string[]): Submission[] {
+  if (!existsSync(folder)) throw new UsageError(`Folder not found: ${folder}`);
+  const names = new Set(
+    [...book.students.map(({ login }) => login), ...book.work.map(({ owner }) => owner)].map((name) =>
+      name.toLowerCase(),
+    ),
+  );
+  return foldersIn(folder).flatMap((year) =>
+    foldersIn(join(folder, year)).flatMap((pseudonym): Submission[] => {
+      if (names.has(pseudonym.toLowerCase())) {
+        throw new UsageError(
+          `${join(folder, year, pseudonym)} is named after a student or group of this year. Use pseudonyms for earlier submissions.`,
+        );
+      }
+      const name = `${year}/${pseudonym}`;
+      try {
+        const { files } = readSubmission(join(folder, year, pseudonym), lab.manifest.files);
+        return [{ id: name, name, people: [], earlier: true, files }];
+      } catch (error) {
+        if (!(error instanceof SubmissionError)) throw error;
+        notes.push(`${name}: not compared. ${error.message}`);
+        return [];
+      }
+    }),
+  );
+}
+
+function foldersIn(folder: string): string[] {
+  return readdirSync(folder, { withFileTypes: true })
+    .filter((entry) => entry.isDirectory() && !entry.name.startsWith('.'))
+    .map(({ name }) => name)
+    .sort();
+}
+
+/** Reads the starter code and harness files, which all students may copy. */
+function readPublicCode(lab: Lab): readonly SourceFile[] {
+  const harness = HARNESS_FILES.map((name) => join(toolRoot(), 'harness', 'src', name))
+    .filter(existsSync)
+    .map((path) => ({ path, text: readFileSync(path, 'utf8') }));
+  return [
+    ...readSubmission(skeletonFolder(lab), lab.manifest.files).files.map(({ path, text }) => ({
+      path: `skeleton/${path}`,
+      text,
+    })),
+    ...harness,
+  ];
+}

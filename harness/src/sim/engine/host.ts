@@ -1,0 +1,114 @@
+import { withBudget } from '../../node/counter.ts';
+import { DurableStore } from '../../node/durable-store.ts';
+import type { Effect } from '../../node/effect.ts';
+import { EffectRecorder } from '../../node/effect-recorder.ts';
+import type { NodeHandlers } from '../../node/handlers.ts';
+import type { Message, NodeId } from '../../node/node.ts';
+import type { Origin, Print } from '../../node/output.ts';
+import { type Stream, stream } from '../random/random.ts';
+import { ownValue } from './own-value.ts';
+
+export interface HostOptions {
+  readonly id: NodeId;
+  /** The ids of all nodes. */
+  readonly nodes: readonly NodeId[];
+  /** The seed of the run. */
+  readonly seed: number;
+  /** How many ms the local clock counts in 1000 ms. */
+  readonly clockRate: number;
+  /** Virtual time in ms. */
+  readonly now: () => number;
+  readonly onPrint: (host: Host, line: string) => Origin;
+  /** Called from within the handler at each effect. */
+  readonly onEffect: (() => void) | undefined;
+}
+
+/** A simulated machine that holds a node. It outlives the node's crashes. */
+export class Host {
+  readonly id: NodeId;
+  readonly index: number;
+  readonly recorder: EffectRecorder;
+  readonly store = new DurableStore();
+  /** The latest setting of each timer, with the local time at which it is due. An earlier setting must not fire. */
+  readonly timers = new Map<string, { readonly ms: number; readonly due: number }>();
+  readonly indications: Message[] = [];
+  /** Events that arrived while the node was paused. */
+  readonly waiting: (() => void)[] = [];
+  /** Absent while the node is down. */
+  node: NodeHandlers | undefined;
+  /** The name of the node's class. */
+  className = 'node';
+  isPaused = false;
+  /** How far its clock has jumped ahead, in ms. */
+  clockOffset = 0;
+  hasReadClock = false;
+  /** The node crashes in its next handler after so many effects. */
+  crashAfter: number | undefined;
+  /** If positive, that crash waits until so many handlers have put something. */
+  writesUntilCrash = 0;
+  readonly print: Print = (line) => this.#options.onPrint(this, line);
+  readonly #options: HostOptions;
+  #startCount = 0;
+  /** Each life has its own random numbers: a restarted node must not see how many it drew before. */
+  #random: Stream | undefined;
+
+  constructor(options: HostOptions) {
+    const { id, nodes, onEffect } = options;
+    this.#options = options;
+    this.id = id;
+    this.index = nodes.indexOf(id);
+    this.recorder = new EffectRecorder({
+      id,
+      nodes,
+      now: () => {
+        this.hasReadClock = true;
+        return this.now;
+      },
+      random: () => this.#nextRandom(),
+      stored: (key) => this.store.get(key),
+      onEffect,
+    });
+  }
+
+  /** The local time in ms. */
+  get now(): number {
+    return Math.floor((this.#options.now() * this.#options.clockRate) / 1000) + this.clockOffset;
+  }
+
+  /** After how many of a handler's effects the node crashes, if it does. */
+  crashPointIn(effects: readonly Effect[]): number | undefined {
+    if (this.writesUntilCrash > 0 && effects.some(({ type }) => type === 'put')) this.writesUntilCrash--;
+    return this.writesUntilCrash === 0 ? this.crashAfter : undefined;
+  }
+
+  get hasStarted(): boolean {
+    return this.#startCount > 0;
+  }
+
+  /** Makes a new node. Errors of its constructor are thrown. */
+  start(make: () => NodeHandlers): void {
+    this.#startCount++;
+    this.#random = undefined;
+    const node = withBudget(make);
+    this.className = classNameOf(node);
+    this.node = node;
+  }
+
+  /** How much virtual time passes while the local clock counts `ms`. */
+  toVirtualMs(ms: number): number {
+    return Math.ceil((ms * 1000) / this.#options.clockRate);
+  }
+
+  #nextRandom(): number {
+    this.#random ??= stream(this.#options.seed, 'node', this.id, this.#startCount);
+    return this.#random.next() / 2 ** 32;
+  }
+}
+
+/** The name of a node's class. Reads descriptors only, so that no code of the submission runs. */
+function classNameOf(node: object): string {
+  const prototype: unknown = Object.getPrototypeOf(node);
+  const made = ownValue(prototype, 'constructor');
+  const name = typeof made === 'function' ? ownValue(made, 'name') : undefined;
+  return typeof name === 'string' && name !== '' ? name : 'node';
+}

@@ -1,0 +1,137 @@
+import type { Simulation } from '../engine/simulation.ts';
+import type { Conditions } from '../network/network.ts';
+import type { LinkFault } from '../network/network-change.ts';
+import type { AdversaryPlan } from './adversary-plan.ts';
+
+/** One fault, as data. `at` and `for` are virtual ms; nodes are numbers from 0. All faults end when the network becomes stable. */
+export type Fault =
+  /** `for` is `null` when the node never restarts; with `afterEffects` it crashes within its next handler. */
+  | {
+      readonly type: 'crash';
+      readonly at: number;
+      readonly for: number | null;
+      readonly node: number;
+      readonly afterEffects: number | null;
+    }
+  | { readonly type: 'pause'; readonly at: number; readonly for: number; readonly node: number }
+  /** In a partition, a node that no group names belongs to the last one. */
+  | (Readonly<LinkFault> & { readonly at: number; readonly for: number });
+
+/**
+ * All parameters of a random run, as plain data. Until `stableAt` (ms), the network follows `conditions` and faults happen. Then
+ * all faults stop (global stabilization time, Dwork, Lynch and Stockmeyer 1988).
+ */
+export interface Schedule {
+  readonly kind: 'schedule';
+  /** How many nodes, with the ids from 0. */
+  readonly nodes: number;
+  /** The seed of all random numbers of the network and the nodes. */
+  readonly seed: number;
+  readonly conditions: Conditions;
+  readonly faults: readonly Fault[];
+  /** How many ms each node's clock counts in 1000 ms. */
+  readonly clockRates: readonly number[];
+  readonly stableAt: number;
+  /** Causes further faults during `play`. Then `stableAt` counts from that call. */
+  readonly adversary?: AdversaryPlan;
+}
+
+/** A stable network: no message is lost, and each arrives within 10 ms. */
+export const STABLE: Conditions = { delay: { min: 1, max: 10, shape: 'even' }, loss: 0, duplication: 0 };
+
+/** Schedules the faults of a run. */
+export function plan(schedule: Schedule, run: Simulation): void {
+  for (const fault of schedule.faults) run.at(fault.at, () => begin(fault, run, schedule.stableAt));
+}
+
+/** Ends all faults: heals the network, resumes paused nodes, and restarts all nodes that don't stay down. */
+export function stabilize(schedule: Schedule, run: Simulation): void {
+  run.network.conditions = STABLE;
+  run.network.heal();
+  run.recordNetworkChange({ type: 'stable' });
+  for (const id of run.ids) {
+    run.resume(id);
+    const crashes = schedule.faults.filter((fault) => fault.type === 'crash' && fault.node === id);
+    if (run.isUp(id) || crashes.some((fault) => fault.for !== null)) run.start(id);
+  }
+}
+
+function begin(fault: Fault, run: Simulation, stableAt: number): void {
+  if (run.time >= stableAt) return;
+  const end = (action: () => void) => {
+    // `stabilize` ends all later faults.
+    const time = fault.for === null ? stableAt : run.time + fault.for;
+    if (time < stableAt) run.at(time, () => run.time < stableAt && action());
+  };
+  switch (fault.type) {
+    case 'crash':
+      run.crash(fault.node, fault.afterEffects ?? undefined);
+      if (fault.for !== null) end(() => run.start(fault.node));
+      break;
+    case 'pause':
+      run.pause(fault.node);
+      end(() => run.resume(fault.node));
+      break;
+    default: {
+      const { at: _at, for: _for, ...linkFault } = fault;
+      beginLinkFault(linkFault, run, end);
+    }
+  }
+}
+
+function beginLinkFault(fault: LinkFault, run: Simulation, end: (action: () => void) => void): void {
+  const { network } = run;
+  run.recordNetworkChange(fault);
+  if (fault.type === 'slow') {
+    const { from, to, ms } = fault;
+    network.slow(from, to, ms);
+    end(() => {
+      network.slow(from, to, -ms);
+      run.recordNetworkChange(fault, true);
+    });
+    return;
+  }
+  const links = cutLinks(fault, run.ids.length);
+  for (const [from, to] of links) network.cut(from, to);
+  end(() => {
+    for (const [from, to] of links) network.restore(from, to);
+    run.recordNetworkChange(fault, true);
+  });
+}
+
+type Cut = Exclude<LinkFault, { type: 'slow' }>;
+
+/** The links that a fault cuts, one way each. */
+export function cutLinks(fault: Cut, count: number): [number, number][] {
+  const isCut = (from: number, to: number): boolean => {
+    switch (fault.type) {
+      case 'partition': {
+        const groupOf = (node: number) => {
+          const at = fault.groups.findIndex((group) => group.includes(node));
+          return at < 0 ? fault.groups.length - 1 : at;
+        };
+        return groupOf(from) !== groupOf(to);
+      }
+      case 'cut':
+        return from === fault.from && to === fault.to;
+      case 'isolate':
+        return (
+          (from === fault.node && fault.direction !== 'in') ||
+          (to === fault.node && fault.direction !== 'out')
+        );
+      case 'bridge': {
+        const half = (node: number) => ((node - fault.node + count) % count) * 2 <= count;
+        return from !== fault.node && to !== fault.node && half(from) !== half(to);
+      }
+      case 'ring': {
+        const apart = (from - to + count) % count;
+        return apart !== 1 && apart !== count - 1;
+      }
+    }
+  };
+  const links: [number, number][] = [];
+  for (let from = 0; from < count; from++) {
+    for (let to = 0; to < count; to++) if (from !== to && isCut(from, to)) links.push([from, to]);
+  }
+  return links;
+}

@@ -1,0 +1,72 @@
+import type { Effect } from '../../node/effect.ts';
+import type { NodeEvent } from '../../node/handlers.ts';
+import type { NodeId, Value } from '../../node/node.ts';
+import type { RunView } from '../traces/run-view.ts';
+
+/** One step of a node, as a monitor sees it. */
+export interface ObservedStep {
+  readonly node: NodeId;
+  /** Virtual time in ms. */
+  readonly time: number;
+  readonly event: NodeEvent;
+  /** The effects that the handler asked for; none for a crash. */
+  readonly effects: readonly Effect[];
+  /** How many effects are carried out: fewer than all if the node crashes between two of them. */
+  readonly done: number;
+  /** The node after the handler: an object of the submission, so read its fields with care. Absent in an exploration. */
+  readonly state?: object;
+}
+
+/** A step that broke a rule of the algorithm. */
+export interface Violation {
+  /** The rule's short name, such as `answer-requests`. */
+  readonly rule: string;
+  /** The mistake, with values, to be read after "node 3": `set its timer to 100 ms; expected 200 ms`. */
+  readonly text: string;
+  /** The functions that the rule is about, such as `EvtFailureDetector.onTimer`. Reports name the first one that exists. */
+  readonly handlers: readonly string[];
+  /** Where to look in the code. Without it, reports show the hint of the check. */
+  readonly hint?: string;
+  /** The requirement of the handout that the step breaks, such as `3.6`. */
+  readonly requirement?: string;
+  /** The ids of the guarantees that this step can lead to break. See `Rule`. */
+  readonly explains?: readonly string[];
+  /** Index of the wrong effect, if there is one. */
+  readonly effect?: number;
+  /** The earlier step with the mistake. `effect` is about it. */
+  readonly cause?: ObservedStep;
+  /** @deprecated Ignored: reports follow the values themselves. */
+  readonly wrong?: Value;
+  /** @deprecated Ignored. */
+  readonly expected?: Value;
+  /** @deprecated Ignored. */
+  readonly ignored?: Value;
+  /** @deprecated Ignored. */
+  readonly isIncomplete?: true;
+  /** @deprecated Ignored. */
+  readonly forgotten?: readonly Value[];
+  /** The rule requires progress: it only holds while the network delivers messages. */
+  readonly liveness?: true;
+  /** For a liveness rule: message types and timers, such as heartbeats, whose steps the counterexample omits. The `background` of a view replaces it. */
+  readonly background?: readonly string[];
+}
+
+/** One of the events that break a guarantee together. */
+export interface Witness {
+  readonly step: ObservedStep;
+  /** One of the step's effects, if the others don't matter. */
+  readonly effect?: Effect | undefined;
+}
+
+/**
+ * Watches the steps of all nodes and names the first one that breaks a rule (runtime verification; cf. Havelund and Rosu 2001).
+ * Each run needs a new monitor. A silent monitor proves nothing: it only knows its own rules.
+ */
+export interface Monitor {
+  /** Takes the next step of the run and returns the rule that it broke, if any. Steps after a violation are passed too. */
+  step(observed: ObservedStep): Violation | undefined;
+  /** The events that broke the guarantee with this id, if this monitor judges it. Reports show their steps. */
+  witnesses?(guarantee: string): readonly Witness[];
+  /** Adds clients and logs to the pictures of the runs that it watches. */
+  readonly view?: RunView;
+}

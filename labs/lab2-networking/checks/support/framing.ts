@@ -1,0 +1,101 @@
+import { fc } from 'harness/author';
+import type { Lab2Check, Lab2Process, ProcessState } from '../interface.ts';
+import { frame } from './frames.ts';
+
+export interface Decoded {
+  /** The messages from each piece. */
+  readonly messages: readonly (readonly unknown[])[];
+  /** The code of each error, in order. */
+  readonly errors: readonly string[];
+}
+
+interface DecodeOptions {
+  readonly maxBytes?: number;
+  /** Whether to call `end()` after the last piece. */
+  readonly isEnd?: boolean;
+  /** Whether to continue after an error. */
+  readonly continues?: boolean;
+}
+
+/** The process of all framing checks, because the functions have no state. */
+export function framingProcess(student: Lab2Check): Promise<Lab2Process> {
+  return student.shared('framing', (students) => students.start<ProcessState>('your process'));
+}
+
+/** Passes pieces of a stream to a new decoder. */
+export async function decode(
+  student: Lab2Check,
+  pieces: readonly Uint8Array[],
+  options: DecodeOptions = {},
+): Promise<Decoded> {
+  const process = await framingProcess(student);
+  student.about(
+    options.isEnd === true && options.continues !== true ? 'FrameDecoder.end' : 'FrameDecoder.push',
+  );
+  const decoded = await process.run(
+    ({ lab }, { pieces, maxBytes, isEnd, continues }) => {
+      const { FrameError, FrameDecoder } = lab;
+      const messages: unknown[][] = [];
+      const errors: string[] = [];
+      const decoder = new FrameDecoder((message) => messages.at(-1)?.push(message), maxBytes);
+      const steps = pieces.map((piece) => () => decoder.push(piece));
+      if (isEnd === true) steps.push(() => decoder.end());
+      for (const step of steps) {
+        messages.push([]);
+        try {
+          step();
+        } catch (error) {
+          if (!(error instanceof FrameError)) throw error;
+          errors.push(error.code);
+          if (continues !== true) break;
+        }
+      }
+      return { messages, errors };
+    },
+    { pieces, ...options },
+  );
+  const limit = options.maxBytes === undefined ? '' : `, ${options.maxBytes}`;
+  student.tell(`new FrameDecoder(onMessage${limit})`);
+  for (const [i, piece] of pieces.slice(0, 12).entries()) {
+    student.tell(`  push(${format(piece)}) → ${JSON.stringify(decoded.messages[i] ?? [])}`);
+  }
+  if (pieces.length > 12) student.tell(`  … ${pieces.length} pieces in total`);
+  return decoded;
+}
+
+function format(piece: Uint8Array): string {
+  const hex = Buffer.from(piece).toString('hex');
+  return piece.length > 40 ? `<${hex.slice(0, 80)}… ${piece.length} bytes>` : `<${hex}>`;
+}
+
+/** Where to split a stream: at thousandths of its length, or after each byte. */
+export type Splits = readonly number[] | 'every byte';
+
+export function split(stream: Uint8Array, where: Splits): Uint8Array[] {
+  if (where === 'every byte') return Array.from(stream, (byte) => Uint8Array.of(byte));
+  const offsets = where.map((thousandths) => Math.round((thousandths * stream.length) / 1000));
+  const bounds = [...new Set([0, ...offsets, stream.length])].sort((a, b) => a - b);
+  return bounds.slice(1).map((end, i) => stream.subarray(bounds[i], end));
+}
+
+/** Generates messages with characters of one to four bytes. */
+export const messages = fc.array(
+  fc.oneof(
+    fc
+      .array(fc.constantFrom('a', 'é', '漢', '🦀', '"', '\\', '\n'), { maxLength: 12 })
+      .map((characters) => characters.join('')),
+    fc.integer(),
+    fc.record({ type: fc.constant('x'), list: fc.array(fc.nat(9), { maxLength: 4 }) }),
+    fc.constantFrom(null, true, [], {}),
+  ),
+  { maxLength: 6 },
+);
+
+export const splits: fc.Arbitrary<Splits> = fc.oneof(
+  fc.array(fc.nat(1000), { maxLength: 8 }),
+  fc.constant<Splits>('every byte'),
+);
+
+export function streamOf(all: readonly unknown[]): Buffer {
+  return Buffer.concat(all.map(frame));
+}

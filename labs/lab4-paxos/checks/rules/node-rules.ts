@@ -1,0 +1,267 @@
+import {
+  formatNodes,
+  formatValue,
+  type Message,
+  type NodeId,
+  type ObservedStep,
+  type Rule,
+} from 'harness/author';
+import { lastTimer } from '../../../paxos-common/last-timer.ts';
+import { PROGRESS, SECOND_VALUE, VALIDITY } from '../../guarantees.ts';
+import { isDecide, isOfRoles, keyOf, received, sentIn } from '../support/messages.ts';
+import { inTime } from './duties.ts';
+import type { History } from './history.ts';
+import {
+  BACK_OFF,
+  idleAfter,
+  MAX_WAIT,
+  newPrepare,
+  roundStartsAfter,
+  shouldPropose,
+  whyNotPropose,
+} from './progress.ts';
+import { eachAccept } from './proposer-rules.ts';
+
+const FIELDS: ReadonlyMap<string, readonly (readonly [field: string, type: string])[]> = new Map([
+  ['prepare', Object.entries({ from: 'number', crnd: 'number' })],
+  [
+    'promise',
+    Object.entries({ to: 'number', from: 'number', rnd: 'number', vrnd: 'number', vval: 'string' }),
+  ],
+  ['accept', Object.entries({ from: 'number', rnd: 'number', val: 'string' })],
+  ['learn', Object.entries({ from: 'number', rnd: 'number', val: 'string' })],
+]);
+
+/** How a node exchanges messages with others. */
+export const MESSAGE_RULES: readonly Rule<History>[] = [
+  {
+    id: 'send-complete-messages',
+    requirement: '4.11',
+    explains: [...SECOND_VALUE, PROGRESS.id, VALIDITY.id],
+    hint: "Send `{ type: 'prepare', ...prepare }`, and likewise for the others.",
+    check: ({ node, effects }) => {
+      for (const { to, message, index } of sentIn(effects)) {
+        const problem = isOfRoles(message) ? problemIn(message, node, to) : undefined;
+        if (problem !== undefined)
+          return { text: `sent a ${message.type} ${problem}`, effect: index, handlers: [] };
+      }
+      return undefined;
+    },
+  },
+];
+
+function problemIn(message: Message, node: NodeId, to: NodeId): string | undefined {
+  for (const [field, type] of FIELDS.get(message.type) ?? []) {
+    if (typeof message[field] !== type)
+      return `with ${field} ${formatValue(message[field])}; expected a ${type}`;
+  }
+  if (message.from !== node) return `from node ${formatValue(message.from)}; its own id is ${node}`;
+  if (message.type === 'promise' && message.to !== to)
+    return `for node ${formatValue(message.to)} to node ${to}`;
+  return undefined;
+}
+
+/** How a leader runs a round. */
+export const ROUND_RULES: readonly Rule<History>[] = [
+  {
+    id: 'send-to-all',
+    requirement: '4.11',
+    explains: [PROGRESS.id],
+    hint: 'Use `env.broadcast`, which includes this node.',
+    check: inTime((step, history) => {
+      const { receivers, decision, life } = history.of(step.node);
+      // A node may repeat a message to some nodes only, also one that a crash has kept from leaving.
+      if (decision !== undefined || life > 0) return undefined;
+      for (const { message, index } of sentIn(step.effects, 'prepare', 'accept', 'learn')) {
+        const key = keyOf(message);
+        if (receivers.has(key)) continue;
+        const missingAfter = ({ effects }: ObservedStep): readonly NodeId[] => {
+          const sent = sentIn(effects, message.type);
+          return history.ids.filter(
+            (id) => id !== step.node && !receivers.get(key)?.has(id) && !sent.some(({ to }) => to === id),
+          );
+        };
+        const missing = missingAfter(step);
+        if (missing.length === 0) continue;
+        const text = `did not send its ${message.type} to ${formatNodes(missing)}; expected all nodes`;
+        return {
+          text,
+          effect: index,
+          handlers: [],
+          isEndedBy: (later) => missingAfter(later).length === 0,
+        };
+      }
+      return undefined;
+    }),
+  },
+  {
+    id: 'propose-first-value',
+    requirement: '4.13',
+    explains: [],
+    hint: 'Ignore later requests.',
+    check: (step, history) => {
+      // A restarted node may have forgotten the first value.
+      const { requests, requestSteps, life } = history.of(step.node);
+      const [first] = requests;
+      if (life > 0) return undefined;
+      const mistake = eachAccept(step, (_rnd, val) => {
+        const isReported = [...history.proposed.values()].includes(val);
+        if (isReported || val === first || !requests.includes(val)) return undefined;
+        return `proposed ${formatValue(val)}; its first client value was ${formatValue(first)}`;
+      });
+      const cause = requestSteps.get(String(sentIn(step.effects, 'accept')[0]?.message.val));
+      return mistake && cause ? { text: mistake.text, handlers: ['PaxosNode.onRequest'], cause } : mistake;
+    },
+  },
+  {
+    id: 'propose-only-if-needed',
+    requirement: '4.14',
+    explains: [VALIDITY.id],
+    hint: 'Check all three before each round, also when a timer fires.',
+    check: (step, history) => {
+      const prepare = newPrepare(step, history);
+      const reason = prepare && whyNotPropose(step, history);
+      if (prepare === undefined || reason === undefined || step.time <= history.of(step.node).mayProposeUntil)
+        return undefined;
+      return {
+        text: `prepared round ${prepare.message.crnd}, although ${reason}`,
+        effect: prepare.index,
+        handlers: [],
+      };
+    },
+  },
+  {
+    id: 'start-first-round',
+    requirement: '4.15',
+    explains: [PROGRESS.id],
+    hint: 'Try to start a round in `onRequest` and in `onTrust`.',
+    check: inTime((step, history) => {
+      const { crnd, receivers, life, messagesInThisLife } = history.of(step.node);
+      const hasStarted = life > 0 || crnd >= 0 || receivers.has(keyOf({ type: 'accept', rnd: 0 }));
+      // It may give the round of another node time to finish.
+      if (hasStarted || messagesInThisLife > 0 || !shouldPropose(step, history)) return undefined;
+      return {
+        text: `started no round within ${history.setting.ms} ms, although it trusted itself and had a client value`,
+        handlers: [handlerOf(step)],
+        isEndedBy: (later) =>
+          sentIn(later.effects, 'prepare', 'accept').length > 0 ||
+          later.effects.some(isDecide) ||
+          !shouldPropose(later, history),
+      };
+    }),
+  },
+];
+
+/** Only for runs with a single leader: otherwise a node may have given up its round for reasons that no step shows. */
+export const COUNT_ITSELF: Rule<History> = {
+  id: 'count-itself',
+  requirement: '4.11',
+  explains: [PROGRESS.id],
+  hint: 'Use `env.broadcast`, which includes this node.',
+  check: inTime((step, history) => {
+    const { crnd, acceptor, decision } = history.of(step.node);
+    if (received(step, 'promise')?.rnd !== crnd || acceptor.highestKnown > crnd || decision !== undefined)
+      return undefined;
+    if (!history.mayBeHidden('prepare', step.node, crnd) || history.proposed.has(crnd)) return undefined;
+    const promises = history.promisesFor(crnd, step);
+    const owner = history.owners.get(crnd);
+    if (owner === undefined || promises.has(step.node) || promises.size + 1 !== history.quorum)
+      return undefined;
+    const text = `neither sent its prepare for round ${crnd} to itself nor counted its own promise, which would complete a quorum`;
+    return {
+      text,
+      handlers: [],
+      cause: owner.cause,
+      effect: owner.effect,
+      isEndedBy: ({ effects }) => sentIn(effects, 'accept').length > 0 || effects.some(isDecide),
+    };
+  }),
+};
+
+/** How a leader repeats rounds. */
+export const RETRY_RULES: readonly Rule<History>[] = [
+  {
+    id: 'raise-rounds',
+    requirement: '4.16',
+    explains: [PROGRESS.id],
+    hint: 'Call `increaseCrnd` until `crnd` is high enough.',
+    check: (step, history) => {
+      const { acceptor, crnd, life } = history.of(step.node);
+      const highest = acceptor.answered.rnd;
+      // The rules of the storage report what a node has forgotten.
+      if (acceptor.answered.life < life) return undefined;
+      for (const { message, index } of sentIn(step.effects, 'prepare')) {
+        const round = Number(message.crnd);
+        if (round >= highest || round === crnd) continue;
+        const text = `prepared round ${round}; it has promised or accepted round ${highest}`;
+        return { text, effect: index, handlers: [] };
+      }
+      return undefined;
+    },
+  },
+  {
+    id: 'back-off',
+    requirement: '4.18',
+    explains: [PROGRESS.id],
+    hint: 'Double the delay after each round.',
+    check: (step, history) => {
+      const starts = roundStartsAfter(step, history);
+      const [first = 0] = starts;
+      const minSpan = BACK_OFF.minSpan * history.setting.ms;
+      const isNew = starts !== history.of(step.node).roundStarts;
+      if (!isNew || starts.length < BACK_OFF.rounds || step.time - first >= minSpan) return undefined;
+      const text = `started its fifth retry in a row ${step.time - first} ms after the first; expected at least ${minSpan} ms`;
+      // A retry comes too early if its timer was too short.
+      return step.event.type === 'timer'
+        ? { text, handlers: ['PaxosNode.onTimer'], ...history.of(step.node).timer }
+        : { text, handlers: ['PaxosNode.onMessage'], effect: sentIn(step.effects, 'prepare')[0]?.index ?? 0 };
+    },
+  },
+  {
+    id: 'keep-trying',
+    requirement: '4.17',
+    explains: [PROGRESS.id],
+    hint: 'Set the timer again whenever it fires, and limit its delay.',
+    check: (step, history) => {
+      const maxIdle = MAX_WAIT * history.setting.ms;
+      const idle = idleAfter(step, history);
+      if (idle <= maxIdle) return undefined;
+      const text = `has started no round for ${idle} ms, although it trusts itself, has a client value and is undecided`;
+      const timer = lastTimer(step, history.of(step.node).timer);
+      return { text, handlers: ['PaxosNode.onTimer'], ...timer, ...LIVENESS };
+    },
+  },
+];
+
+export const LIVENESS = {
+  liveness: true,
+} as const;
+
+/** A node passes its messages and its timer to the election. */
+export const ELECTION_RULES: readonly Rule<History>[] = [
+  {
+    id: 'run-election',
+    requirement: '4.12',
+    explains: [PROGRESS.id],
+    hint: 'Call `onStart`, `onMessage` and `onTimer` of `election`.',
+    check: ({ event, effects }, { setting }) => {
+      if (!setting.hasHeartbeats) return undefined;
+      const mistake = (text: string, handler: string) => ({ text, handlers: [`PaxosNode.${handler}`] });
+      if (event.type === 'start') {
+        const isStarted = effects.some((effect) => effect.type === 'setTimer' && effect.name === 'timeout');
+        return isStarted ? undefined : mistake('did not start its election', 'onStart');
+      }
+      if (event.type === 'timer' && event.name === 'timeout') {
+        if (sentIn(effects, 'heartbeat-request').length > 0) return undefined;
+        return mistake('did not pass the timer "timeout" to its election', 'onTimer');
+      }
+      if (event.type !== 'deliver' || event.message.type !== 'heartbeat-request') return undefined;
+      if (sentIn(effects, 'heartbeat-reply').length > 0) return undefined;
+      return mistake('did not pass a heartbeat-request to its election', 'onMessage');
+    },
+  },
+];
+
+function handlerOf({ event }: ObservedStep): string {
+  return event.type === 'request' ? 'PaxosNode.onRequest' : 'PaxosNode.onTrust';
+}

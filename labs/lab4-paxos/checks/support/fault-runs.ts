@@ -1,0 +1,118 @@
+import type { NodeId, Scenario, Schedule } from 'harness/author';
+import { SteeredLeaders } from '../../../paxos-common/steered-leaders.ts';
+import { progress } from '../../guarantees.ts';
+import {
+  allDecided,
+  type Draw,
+  heartbeats,
+  MS,
+  propose,
+  restless,
+  runPaxos,
+  SOON,
+  trusting,
+} from '../runs.ts';
+
+/** A new leader causes steps, at which the adversary can change the leader again. Without a limit, that may never end. */
+export const MAX_LEADER_CHANGES = 10;
+
+/**
+ * Runs a schedule while leaders change. `clients` nodes start with a client value. A decision soon ends all rounds, so a restless run
+ * tries to prevent it: more rounds are more chances to choose a second value.
+ */
+export function playWithLeaders(draw: Draw, schedule: Schedule, isRestless: boolean, clients: number): void {
+  if (schedule.adversary === undefined) {
+    const run = runPaxos(draw, {
+      stage: 'restarts',
+      schedule,
+      elections: isRestless ? restless : heartbeats,
+    });
+    run.start();
+    propose(run, draw, run.ids.slice(-clients));
+    run.play();
+    propose(run, draw);
+    run.runFor(10 * MS);
+    return;
+  }
+  const first = draw.crashAt % schedule.nodes;
+  const leaders = new SteeredLeaders(first, MS);
+  const withoutValue = new Set<NodeId>();
+  const run = runPaxos(draw, {
+    stage: 'restarts',
+    schedule,
+    elections: (env) => leaders.election(env),
+    onStep: ({ node, event }) => {
+      if (event.type === 'start') withoutValue.add(node);
+      if (event.type === 'request') withoutValue.delete(node);
+    },
+  });
+  // Each request has another value, so that it shows if a restarted node proposes again in an old round.
+  let edition = 0;
+  const proposeAgain = (): void => propose(run, draw, [...withoutValue], ++edition);
+  run.start();
+  if (isRestless) run.drop('every learn', (_from, _to, { type }) => type === 'learn');
+  propose(run, draw, [...run.ids.slice(first), ...run.ids.slice(0, first)].slice(0, clients));
+  let changeCount = 0;
+  run.play({
+    lead: (node, choice) => {
+      if (++changeCount > MAX_LEADER_CHANGES) return;
+      leaders.change(run, node, choice);
+      proposeAgain();
+    },
+  });
+  if (isRestless) run.dropNothing();
+  leaders.settle(run, (first + 1) % schedule.nodes);
+  proposeAgain();
+  expectTermination(run);
+}
+
+/** Runs a schedule with the election of Lab 3. */
+export function playWithHeartbeats(draw: Draw, schedule: Schedule): void {
+  const run = runPaxos(draw, { stage: 'restarts', schedule });
+  run.start();
+  propose(run, draw);
+  run.play();
+  propose(run, draw);
+  expectTermination(run);
+}
+
+/** A leader that is far behind may need a retry for each round that it has missed. */
+export function expectTermination(run: Scenario): void {
+  run.expectEventually(
+    progress('when the faults stop, all nodes that are up decide'),
+    () => allDecided(run),
+    {
+      within: 400 * MS,
+    },
+  );
+}
+
+/** A value is chosen, no node learns that, all nodes crash, and two restart. Nodes that forget or give up fail here. */
+export function survivePowerCut(draw: Draw): void {
+  let leader = 2;
+  const run = runPaxos(draw, {
+    stage: 'stored-acceptor',
+    nodes: 3,
+    elections: trusting(() => leader),
+    isLossless: true,
+  });
+  run.drop(
+    'every message except prepares, promises and accepts',
+    (_from, _to, { type }) => !['prepare', 'promise', 'accept'].includes(type),
+  );
+  run.start();
+  propose(run, draw, [2]);
+  run.runFor(MS - 1);
+  for (const id of run.ids) run.crash(id);
+  run.dropNothing();
+  leader = 1;
+  run.start(0, 1);
+  propose(run, draw);
+  run.expectEventually(
+    progress('after a crash of all nodes, a restarted majority decides'),
+    () => allDecided(run),
+    {
+      within: SOON,
+    },
+  );
+}

@@ -1,0 +1,88 @@
+import { expect, type NodeId, requirement, type Scenario } from 'harness/author';
+import {
+  expectOneBank,
+  expectProgress,
+  expectReads,
+  expectServed,
+  restartAll,
+} from '../../../bank-common/expectations.ts';
+import { deposits } from '../../../bank-common/transactions.ts';
+import { formatRequest } from '../../../bank-common/values.ts';
+import { DURABILITY } from '../../guarantees.ts';
+import { ALPHA, quorumOf, type Value } from '../interface.ts';
+import { type Bank, fixed, MS, runBank, SOON, send, serve, waitFor } from '../runs.ts';
+
+export { expectOneBank, expectProgress, expectReads, expectServed };
+
+/** Sends a request to the leader, and runs until its answer. The client repeats it while it waits. */
+export function expectAnswer(bank: Bank, when: string, leader: NodeId, val: Value): void {
+  const isAnswered = (): boolean => bank.outcomes.answerTo(val) !== undefined;
+  send(bank, leader, val);
+  let sentAt = bank.run.time;
+  if (waitFor(bank, isAnswered)) return;
+  const holds = (): true | string => {
+    if (!isAnswered() && bank.run.time >= sentAt + 5 * MS) {
+      sentAt = bank.run.time;
+      send(bank, leader, val);
+    }
+    return isAnswered() || `node ${leader} has not answered ${formatRequest(val)}`;
+  };
+  expectProgress(bank, `${when}, the leader answers`, holds, 3 * SOON);
+}
+
+/** These nodes execute every slot that any node has executed. */
+export function expectCaughtUp(
+  bank: Bank,
+  when: string,
+  ids: () => readonly NodeId[],
+  within: number = SOON,
+): void {
+  expectProgress(bank, `${when}, the replicas execute all slots`, bank.outcomes.caughtUp(ids), within);
+}
+
+/** Silent replicas are safe. So a check of safety first requires an answer in a reliable network. */
+export function mustServe(): void {
+  const bank = runBank({ nodes: 3, isLossless: true }, fixed(2));
+  bank.run.start();
+  expectServed(bank, 'In a reliable network', serve(bank.run, [deposits(1)]), 20 * MS);
+}
+
+/** All nodes crash, and all but `down` restart: their disks have every result that a client received. */
+export function expectRecovery(bank: Bank, down: NodeId | undefined, within: number): void {
+  expectOneBank(bank);
+  restartAll(bank, down);
+  expectReads(bank, 'After a crash of all nodes', within, DURABILITY);
+}
+
+/** The leader crashes if the others are a quorum, and clients get their answers from the next one. */
+export function expectNextLeader(bank: Bank, within: number): void {
+  const { run, facts, outcomes } = bank;
+  const replicas = facts.replicasOf(outcomes.last + 1);
+  const up = replicas.filter((id) => run.up.includes(id));
+  // Around a reconfiguration, the leader may be the only one with the state.
+  const isStable = [...up.map((id) => outcomes.executed(id) + 1), outcomes.last + ALPHA].every(
+    (slot) => facts.replicasOf(slot) === replicas,
+  );
+  if (isStable && up.length > quorumOf(replicas.length)) run.crash(Math.max(...up));
+  expectReads(bank, 'After the last leader crashed', within);
+}
+
+/** The replicas forget the log: `sizeOf`, in characters, doesn't grow with it. No balance is lost. */
+export function expectBounded(what: string, sizeOf: (run: Scenario, id: NodeId) => number): void {
+  const bank = runBank({ nodes: 3, hasDisk: true });
+  const { run } = bank;
+  const sizesAfter = (count: number, firstId: number): readonly number[] => {
+    const clients = serve(run, [deposits(count / 2), deposits(count / 2)], { firstId });
+    expectServed(bank, 'In a reliable network', clients, 300 * MS);
+    run.runFor(10 * MS);
+    return run.ids.map((id) => sizeOf(run, id));
+  };
+  run.start();
+  const before = sizesAfter(20, 100);
+  const after = sizesAfter(200, 102);
+  expectRecovery(bank, 2, 60 * MS);
+  for (const [id, size] of after.entries()) {
+    const growth = `the growth of the ${what} of node ${id} after 200 requests that all replicas have executed, in characters`;
+    requirement('5.37', () => expect(size - (before[id] ?? 0), growth).toBeLessThan(4000));
+  }
+}

@@ -1,0 +1,306 @@
+/** The reigns of Raft. No message is forged, and no sequence of reigns is written down. */
+import {
+  type Reign as AnyReign,
+  diceOf,
+  type fc,
+  formatNodes,
+  type NodeId,
+  reigns as reignsOf,
+} from 'harness/author';
+import {
+  type Bursts,
+  drawWorkload,
+  LAST_WORKLOAD,
+  Workload,
+  type WorkloadFields,
+} from '../../../bank-common/workload.ts';
+import type { Position } from '../interface.ts';
+import { Raft } from '../runs.ts';
+import {
+  campaign,
+  contest,
+  drain,
+  evenOutTerms,
+  holdCampaign,
+  redeliver,
+  redeliverAnswers,
+  redeliverRequests,
+} from './campaigns.ts';
+import { isAhead, START } from './entries.ts';
+import { expectCommit, expectOneBank } from './expectations.ts';
+
+/** The first suitable node in `order` is the candidate. The next ones are its voters. Its followers are these, or any nodes. */
+export interface Reign extends AnyReign, WorkloadFields {
+  /** The last leader goes on, if it still believes that it leads. */
+  readonly stays: boolean;
+  /** Before the reign, so many nodes campaign at once. */
+  readonly contenders: number;
+  /** Choose the candidate and its voters without looking at their logs. Otherwise it is a new one that should win. */
+  readonly isBlind: boolean;
+  /** Another node times out first, but its requests for votes arrive only after this reign. */
+  readonly hasRival: boolean;
+  /** First, it reaches all nodes for so many heartbeats, with a request and perhaps a read for each. One follower may lose messages in either direction. */
+  readonly calmBeats: number;
+  /** Clients ask only when a follower has confirmed something, and from then on its messages are lost. */
+  readonly areRequestsLate: boolean;
+  /** How many nodes get its entries, and in at most how many messages each. */
+  readonly followers: number;
+  readonly messages: number;
+  /** Each number picks an earlier message, which arrives again. */
+  readonly late: readonly number[];
+  /** The followers' answers are lost. */
+  readonly losesAnswers: boolean;
+  /** Earlier answers reach the leaders again. */
+  readonly oldAnswers: boolean;
+  /** A node crashes in a handler that stores something. */
+  readonly crashes: boolean;
+  /** These nodes restart in the end. */
+  readonly restarts: readonly NodeId[];
+}
+
+export interface ReignOptions {
+  /** By default, each run draws 3, 4 or 5. */
+  readonly nodes?: number | readonly number[];
+  readonly hasRestarts?: boolean;
+  readonly maxRequests?: number;
+  /** Clients read, and repeat their requests. */
+  readonly hasSessions?: boolean;
+  readonly bursts?: Bursts;
+}
+
+/** For `nodes`, where a bug needs many reigns in a row: that is less likely with more nodes. */
+export const MOSTLY_THREE: readonly number[] = [3, 3, 3, 3, 3, 3, 4, 5];
+
+/** As a number of messages: no limit. */
+const ENOUGH = 0;
+
+/** For a run whose messages take 1 ms. */
+export function reigns({
+  nodes,
+  hasRestarts = false,
+  maxRequests = 2,
+  hasSessions = false,
+  bursts = 'never',
+}: ReignOptions = {}): fc.Arbitrary<readonly Reign[]> {
+  return reignsOf<Omit<Reign, keyof AnyReign>>({
+    ...(nodes !== undefined && { nodes: [nodes].flat() }),
+    maxLength: hasSessions ? 6 : bursts === 'never' ? 12 : 5,
+    draw: (dice) => {
+      const { ids } = dice;
+      // Bare majorities hide less than full ones.
+      const bare = Math.floor(ids.length / 2);
+      const some = (): readonly NodeId[] => dice.shuffle(ids).slice(dice.below(ids.length));
+      const { burst, hasOneClient, reads, repeats } = drawWorkload(dice, hasSessions, bursts);
+      return {
+        burst,
+        hasOneClient,
+        reads,
+        repeats,
+        stays: dice.fault('stays', 0.3),
+        contenders: dice.fault('contests', maxRequests === 0 ? 0.7 : hasRestarts ? 0.25 : 0.1)
+          ? 2 + dice.below(ids.length - 1)
+          : 0,
+        isBlind: dice.chance(0.2),
+        hasRival: dice.fault('rivals', hasRestarts ? 0.6 : 0.4),
+        calmBeats: maxRequests > 0 && dice.fault('calm', hasSessions ? 0.5 : 0.15) ? dice.pick(1, 2, 4) : 0,
+        requests: Math.min(
+          maxRequests,
+          dice.pick(0, 0, 1, 1, maxRequests, Number(hasSessions || bursts !== 'never')),
+        ),
+        areRequestsLate: dice.chance(0.25),
+        followers: dice.pick(
+          0,
+          hasSessions ? bare : 0,
+          hasSessions ? bare : 0,
+          1,
+          bare,
+          bare,
+          bare,
+          ids.length - 1,
+        ),
+        messages: dice.chance(1 / 3) ? dice.pick(1, 2) : ENOUGH,
+        late: dice.fault('late', 0.6)
+          ? Array.from({ length: 1 + dice.below(3) }, () => dice.below(1000))
+          : [],
+        losesAnswers: dice.fault('answers', hasSessions ? 0.5 : 0.25),
+        oldAnswers: dice.fault('answers', 0.9),
+        crashes: hasRestarts && dice.fault('crashes', 0.4),
+        restarts: hasRestarts && dice.chance(dice.style('restarts', 0.15, 0.5)) ? some() : [],
+      };
+    },
+  });
+}
+
+/** Plays the reigns. Afterwards, the network is reliable. */
+export function play(raft: Raft, all: readonly Reign[]): void {
+  const { run, history, outcomes } = raft;
+  const workload = new Workload(outcomes, (to, val) => raft.send(to, val), true);
+  /** The logs of the leaders so far, which nobody may have confirmed. */
+  const ownEnds = new Map<NodeId, Position>();
+  const endOf = (id: NodeId): Position =>
+    [ownEnds.get(id) ?? START, history.of(id).stored].reduce((a, b) => (isAhead(a, b) ? a : b));
+  const bare = history.majority - 1;
+  const hasRequests = all.some(({ requests }) => requests > 0);
+  let last: NodeId | undefined;
+  run.playReigns(all, (reign) => {
+    const { order } = reign;
+    const dice = diceOf(reign.seed, 'reign');
+    const applied = outcomes.last;
+    if (reign.contenders > 0)
+      contest(raft, order.slice(-reign.contenders), reign.restarts, diceOf(reign.seed, 'contest'));
+    const supportersOf = (id: NodeId): readonly NodeId[] =>
+      order.filter((other) => other !== id && (reign.isBlind || !isAhead(endOf(other), endOf(id))));
+    const staying = raft.leaders.find((id) => reign.stays && id === last);
+    const candidate =
+      staying ?? order.find((id) => reign.isBlind || (id !== last && supportersOf(id).length >= bare));
+    if (candidate === undefined) return false;
+    const voters = staying === undefined ? supportersOf(candidate).slice(0, bare) : [];
+    const votersFirst = [...new Set([...voters, ...order.filter((id) => id !== candidate)])];
+    // A node whose log the leader has to cut has often not voted for it.
+    const places = diceOf(reign.seed, 'followers');
+    const others = places.chance(0.5) ? places.shuffle(votersFirst) : votersFirst;
+    const rival = votersFirst.at(-1);
+    const hasRival = reign.hasRival && rival !== undefined;
+    if (hasRival && staying === undefined && places.chance(0.6)) evenOutTerms(raft, [rival, candidate]);
+    const release = hasRival ? holdCampaign(raft, rival, voters, places.chance(0.5)) : undefined;
+    const victims = reign.crashes ? [dice.pick(candidate, ...voters, ...others.slice(0, 1))] : [];
+    for (const id of victims) run.crash(id, { atWrite: 1 + dice.below(4), afterEffects: 1 + dice.below(5) });
+    const isElected = campaign(raft, candidate, voters, reign.late.slice(1));
+    if (isElected) {
+      const { ledTerm: term } = history.of(candidate);
+      // Otherwise, the burst gets only as far as the other requests.
+      if (reign.calmBeats > 0 || (reign.burst > 0 && dice.chance(0.7)))
+        leadCalmly(raft, workload, candidate, others, reign);
+      const { index } = history.inTerm(term).end;
+      lead(raft, workload, candidate, others.slice(0, reign.followers), reign);
+      // A leader that has no reply may never send its entries.
+      ownEnds.set(
+        candidate,
+        reign.requests > 0 ? { index: index + reign.requests, term } : history.inTerm(term).end,
+      );
+      last = candidate;
+    }
+    const restarting = order.filter((id) => reign.restarts.includes(id) || victims.includes(id));
+    for (const id of restarting) run.crash(id);
+    for (const id of restarting) run.restart(id);
+    release?.();
+    return hasRequests ? outcomes.last > applied : isElected;
+  });
+  run.dropNothing();
+}
+
+/**
+ * Plays the reigns for their safety alone: a check stops at its first failure, so a run without progress would hide an unsafe one.
+ * A last leader reaches all nodes, which shows what the others have lost.
+ */
+export function playForSafety(raft: Raft, all: readonly Reign[]): void {
+  const { ids } = raft.run;
+  const last: Reign = {
+    ...LAST_WORKLOAD,
+    order: all.at(-1)?.order.toReversed() ?? ids,
+    seed: 0,
+    reads: all.some(({ reads }) => reads),
+    repeats: all.some(({ repeats }) => repeats),
+    stays: false,
+    contenders: 0,
+    isBlind: false,
+    hasRival: false,
+    calmBeats: 0,
+    areRequestsLate: false,
+    followers: ids.length,
+    messages: ENOUGH,
+    late: [],
+    losesAnswers: false,
+    oldAnswers: false,
+    crashes: false,
+    restarts: [],
+  };
+  play(raft, [...all, last]);
+  expectOneBank(raft);
+  // Replicas that do nothing are safe.
+  if (raft.outcomes.last === 0) expectCommit(new Raft({ isLossless: true }), 'In a reliable network');
+}
+
+/** Serves the burst, and the requests of a calm phase. The last of `others` is the follower that loses messages. */
+function leadCalmly(
+  raft: Raft,
+  workload: Workload,
+  leader: NodeId,
+  others: readonly NodeId[],
+  reign: Reign,
+): void {
+  const { run } = raft;
+  const dice = diceOf(reign.seed, 'calm');
+  const weak = others.at(-1);
+  const [lossTo, lossFrom] = [dice.pick(0, 0, 0.3, 0.7, 1, 1), dice.pick(0, 0, 0.3, 0.7, 1)];
+  const percent = (share: number): string => `${100 * share} %`;
+  run.drop(
+    `${percent(lossTo)} of the messages to node ${weak}, and ${percent(lossFrom)} of those from it`,
+    (from, to) => from !== to && dice.chance(to === weak ? lossTo : from === weak ? lossFrom : 0),
+  );
+  const beat = (): void => {
+    raft.hurry(leader);
+    drain(raft, run.ids);
+  };
+  const wait = (isAnswered: () => boolean): void => {
+    drain(raft, run.ids, isAnswered);
+    for (let count = 0; count < 2 && !isAnswered(); count++) beat();
+  };
+  workload.serve({ ...reign, requests: 0 }, leader, dice, wait);
+  for (let count = 0; count < reign.calmBeats; count++) {
+    workload.serve({ ...reign, requests: 1 }, leader, dice, wait);
+    workload.probe({ ...reign, repeats: false }, [leader], dice, () => drain(raft, run.ids));
+    beat();
+  }
+  drain(raft, run.ids);
+}
+
+function lead(
+  raft: Raft,
+  workload: Workload,
+  leader: NodeId,
+  followers: readonly NodeId[],
+  reign: Reign,
+): void {
+  const { run } = raft;
+  const { areRequestsLate, messages, late } = reign;
+  const dice = diceOf(reign.seed, 'requests');
+  const counts = new Map<NodeId, number>();
+  const allowed = messages === ENOUGH ? 'those' : `the first ${messages}`;
+  const exception =
+    followers.length === 0 ? '' : ` but ${allowed} between node ${leader} and ${formatNodes(followers)}`;
+  run.drop(
+    `all messages${exception}${reign.losesAnswers ? `, and all to node ${leader}` : ''}`,
+    (from, to) => {
+      if (from === to) return false;
+      if (from !== leader) return to !== leader || !followers.includes(from) || reign.losesAnswers;
+      counts.set(to, (counts.get(to) ?? 0) + 1);
+      return !followers.includes(to) || (messages !== ENOUGH && (counts.get(to) ?? 0) > messages);
+    },
+  );
+  const wait = (): void => drain(raft, [leader, ...followers]);
+  const isCutShort = areRequestsLate && followers.length > 0;
+  if (isCutShort) {
+    const { confirmed } = raft.history.inTerm(raft.history.of(leader).ledTerm);
+    raft.hurry(leader);
+    drain(raft, [leader, ...followers], () => confirmed.size > 0);
+    run.drop('all further messages', (from, to) => from !== to);
+  }
+  // A new leader's commit index may still be too low.
+  const probesFirst = dice.chance(0.3);
+  if (probesFirst) workload.probe(reign, raft.leaders, dice, wait);
+  workload.serve(reign, leader, dice, wait);
+  wait();
+  if (followers.length > 0 && !isCutShort) {
+    // The heartbeat repairs logs, and announces the commit index.
+    raft.hurry(leader);
+    wait();
+  }
+  if (!probesFirst) workload.probe(reign, raft.leaders, dice, wait);
+  if (dice.chance(0.7) && redeliverRequests(raft, leader, followers)) wait();
+  if (reign.oldAnswers) {
+    redeliverAnswers(raft);
+    wait();
+  }
+  redeliver(raft, late, run.ids);
+}
