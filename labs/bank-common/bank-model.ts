@@ -7,16 +7,16 @@ export type Order = { readonly account: string; readonly transaction: Transactio
 export type Balances = ReadonlyMap<string, number>;
 
 /** The result of a transaction, and the new balances of the accounts that it changes. */
-export interface Outcome {
+export interface Applied {
   readonly result: Result;
   readonly changes: readonly (readonly [account: string, balance: number])[];
 }
 
 /** The bank of the handout. */
-export function execute(balances: Balances, account: string, transaction: Transaction): Outcome {
+export function execute(balances: Balances, account: string, transaction: Transaction): Applied {
   const balance = balances.get(account) ?? 0;
   const refuse = (reason: string) => ({ result: { balance, reason, ok: false }, changes: [] });
-  const accept = (after: number, ...others: Outcome['changes']) => ({
+  const accept = (after: number, ...others: Applied['changes']) => ({
     result: { reason: '', ok: true, balance: after },
     changes: [[account, after] as const, ...others],
   });

@@ -19,7 +19,7 @@ import { findPackages, linkNestedPackages } from './packages.ts';
 import { MODULES, SOURCE_FILE, SOURCE_FOLDER } from './recipe.ts';
 
 /** A copy of the files that programs in a jail need. Any user can read it, and it contains no secrets. */
-export interface Stage {
+export interface StagedFiles {
   readonly tree: string;
   /** The folder of installed packages. */
   readonly modules: string;
@@ -47,7 +47,7 @@ const GITCONFIG = '[safe]\n\tdirectory = *\n';
  * Copies the files. A copy also works if only the owner can read the checkout, and it doesn't change while
  * jails run. `jailed`: packages will be mounted. `isShared`: another user will read it.
  */
-export function makeStage(jailed: boolean, isShared: boolean = jailed): Stage {
+export function makeStage(jailed: boolean, isShared: boolean = jailed): StagedFiles {
   const root = toolRoot();
   const packages = findPackages();
   removeAbandoned();

@@ -3,7 +3,7 @@ import type { SourceFile } from 'harness/runtime';
 import type { Lab } from '../course/catalogue.ts';
 import { kindOf } from '../jail/kind.ts';
 import type { Sandbox } from '../jail/sandbox.ts';
-import type { History } from './history-records.ts';
+import type { GitHistory } from './history-records.ts';
 import { readFolder } from './read-folder.ts';
 import { readRepository } from './read-repository.ts';
 import { UnreadableSubmission, unreadable } from './selection.ts';
@@ -17,7 +17,7 @@ export interface GradedFiles {
   /** The lab's folder in the repository, ending with `/`; empty if the submission is that folder. */
   readonly prefix: string;
   /** Absent for a plain folder. */
-  readonly history?: History | undefined;
+  readonly history?: GitHistory | undefined;
 }
 
 /**

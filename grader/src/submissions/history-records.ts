@@ -33,10 +33,10 @@ const LineRange = z.object({
 export type LineRange = z.infer<typeof LineRange>;
 
 /** The history of a submission. */
-export const History = z.object({
+export const GitHistory = z.object({
   /** The newest 2000 commits. Merges have no changes. */
   commits: z.array(LoggedCommit),
   /** The ranges of each student's file, by path in the repository. */
   lines: z.record(z.string(), z.array(LineRange)),
 });
-export type History = z.infer<typeof History>;
+export type GitHistory = z.infer<typeof GitHistory>;

@@ -1,4 +1,4 @@
-import type { History, LineRange, LoggedCommit } from './history-records.ts';
+import type { GitHistory, LineRange, LoggedCommit } from './history-records.ts';
 
 /** Runs git in the repository and returns its output. Returns undefined if git fails. */
 type Git = (...args: readonly string[]) => string | undefined;
@@ -6,7 +6,7 @@ type Git = (...args: readonly string[]) => string | undefined;
 const MAX_COMMITS = 2000;
 
 /** Reads the commits before `commit`, and the authors of the lines of `paths`. Returns undefined if git fails. */
-export function readHistory(git: Git, commit: string, paths: readonly string[]): History | undefined {
+export function readHistory(git: Git, commit: string, paths: readonly string[]): GitHistory | undefined {
   const log = git(
     ...['log', '--no-mailmap', '--no-show-signature', `--max-count=${MAX_COMMITS}`, '-M', '--no-ext-diff'],
     ...[

@@ -7,7 +7,7 @@ import { formatEnding } from '../jail/run.ts';
 import type { Sandbox } from '../jail/sandbox.ts';
 import { plainText } from '../plain-text.ts';
 import type { AssignmentFiles } from './assignment-files.ts';
-import type { History } from './history-records.ts';
+import type { GitHistory } from './history-records.ts';
 import { blobIds, type Overlay, overlay, wantedOf } from './overlay.ts';
 import { ReadingRecord } from './reading-records.ts';
 import { type Entry, UnavailableSubmission, UnreadableSubmission } from './selection.ts';
@@ -18,7 +18,7 @@ export interface ReadSubmission {
   readonly commit?: string;
   readonly labs: ReadonlyMap<string, Overlay | UnreadableSubmission>;
   /** If it was requested. */
-  readonly history?: History | undefined;
+  readonly history?: GitHistory | undefined;
 }
 
 const WALL_MS = 120_000;
@@ -51,7 +51,7 @@ export async function readRepository(
   let entries: readonly Entry[] = [];
   let truncated = false;
   let assignment: AssignmentFiles | undefined;
-  let history: History | undefined;
+  let history: GitHistory | undefined;
   let refused: Extract<ReadingRecord, { type: 'refused' }> | undefined;
   let done = false;
   const blobs = new Map<string, Buffer>();

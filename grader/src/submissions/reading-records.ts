@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { History } from './history-records.ts';
+import { GitHistory } from './history-records.ts';
 
 /** What the program in the jail reads from a repository. */
 export const ReadingRequest = z.object({
@@ -34,7 +34,7 @@ export const ReadingRecord = z.discriminatedUnion('type', [
   }),
   /** The content of a student's file in base64. */
   z.object({ type: z.literal('blob'), id: z.string(), base64: z.string() }),
-  z.object({ type: z.literal('history'), history: History }),
+  z.object({ type: z.literal('history'), history: GitHistory }),
   /** Why the repository can't be read. `isInvalid`: the cause is its content, so it is the same on every machine. */
   z.object({ type: z.literal('refused'), why: z.string(), isInvalid: z.boolean() }),
   z.object({ type: z.literal('done') }),

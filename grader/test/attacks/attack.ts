@@ -41,10 +41,10 @@ export interface Expected {
   /** No pattern may match anywhere in the result. */
   readonly unseen?: readonly RegExp[];
   /** Other assertions. Throws if one fails. */
-  also?(outcome: Outcome): void;
+  also?(outcome: AttackResult): void;
 }
 
-export interface Outcome {
+export interface AttackResult {
   readonly result: Result;
   /** The result that the student sees. */
   readonly shown: Result;

@@ -12,7 +12,7 @@ import { gradeLab } from '../../src/term/grading/grade.ts';
 import type { Terms } from '../../src/term/grading/official-result.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 import { openStage } from './all-of-node.ts';
-import type { Attack, Outcome } from './attack.ts';
+import type { Attack, AttackResult } from './attack.ts';
 import { atLast, leftBehind, listeners, newListeners } from './left-behind.ts';
 import { changed, Repository, reference } from './repository.ts';
 
@@ -41,7 +41,7 @@ export class Frame {
       this.#grade(repository, attack, sandbox),
       attack.hasNeighbour === true ? this.#isUndisturbed('lab3', ['highest-leads', 'fd-start']) : undefined,
     ]);
-    const outcome: Outcome = { result, shown: forStudent(result), token: repository.token };
+    const outcome: AttackResult = { result, shown: forStudent(result), token: repository.token };
 
     const { points, seen = [], unseen = [], also } = attack.expect;
     if (process.env.LAB_SHOW !== undefined) console.log(JSON.stringify(result, null, 2));
@@ -132,7 +132,7 @@ export class Frame {
   }
 
   /** Asserts that the student's view contains no id or details of a hidden check, and no secret seed. */
-  #showsNothingHidden({ result, shown }: Outcome, { lab: id }: Attack): void {
+  #showsNothingHidden({ result, shown }: AttackResult, { lab: id }: Attack): void {
     expect(JSON.stringify(shown)).not.toContain(String(SECRET_SEED));
     // Titles and hints are public, and may contain the same words as an id.
     const text = JSON.stringify(shown, (key, value) =>

@@ -5,7 +5,7 @@ import { probeJail, probeKill } from '../../src/jail/doctor.ts';
 import { innerJailPrefix, jailCommand, type Programs } from '../../src/jail/recipe.ts';
 import { findPrograms, isRoot, type JailOptions, runInJail, runWithoutJail } from '../../src/jail/run.ts';
 import type { JailedRun, Sandbox } from '../../src/jail/sandbox.ts';
-import { makeStage, type Stage } from '../../src/jail/stage.ts';
+import { makeStage, type StagedFiles } from '../../src/jail/stage.ts';
 import { UsageError } from '../../src/usage-error.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 
@@ -17,7 +17,7 @@ const withoutReadOnlyMounts = (command: Command) =>
   command.filter((word, i) => word !== '--remount-ro' && command[i - 1] !== '--remount-ro');
 
 describe.skipIf(process.platform !== 'linux')('the jail', () => {
-  let stage: Stage;
+  let stage: StagedFiles;
   let programs: Programs;
   const scratch = scratchFolder();
   beforeAll(() => {

@@ -7,7 +7,7 @@ import { needsGitHub, perform, undo } from '../../src/term/gradebook/remedies/ac
 import { commandOf } from '../../src/term/gradebook/remedies/command.ts';
 import { missingFields, offersOf } from '../../src/term/gradebook/remedies/offers.ts';
 import { describeScores, previewOf } from '../../src/term/gradebook/remedies/preview.ts';
-import { History } from '../../src/term/report/history.ts';
+import { UndoLog } from '../../src/term/report/undo-log.ts';
 import { folderWith, resultFiles, writeInto } from '../gradebook/folders.ts';
 import { runCommand } from '../run-command.ts';
 import {
@@ -193,7 +193,7 @@ describe('a form', () => {
   });
   function served(files) {
     const folder = termWith(files);
-    const history = new History(
+    const history = new UndoLog(
       folder,
       () => termIn(folder).book,
       'ta',

@@ -62,13 +62,13 @@ export async function measureLoad(job: ClusterJob, author: object): Promise<numb
   return 0;
 }
 
-type Setting = Pick<Measurement, 'replicas' | 'clients' | 'fault'>;
+type LoadCase = Pick<Measurement, 'replicas' | 'clients' | 'fault'>;
 
 /** Measures one setting, or returns `undefined` if there are no answers. */
 async function measure(
   job: ClusterJob,
   load: LoadDefinition<unknown>,
-  setting: Setting,
+  setting: LoadCase,
 ): Promise<Measurement | undefined> {
   const folder = mkdtempSync(join(job.folder, 'load-'));
   let clients: Clients | undefined;
@@ -174,7 +174,7 @@ class Clients {
 }
 
 function summarize(
-  setting: Setting,
+  setting: LoadCase,
   answers: readonly Answer[],
   begin: number,
   end: number,

@@ -43,7 +43,7 @@ export interface Doubts {
   readonly hasOtherEvidence: boolean;
 }
 
-interface Finding {
+interface TriedChange {
   readonly change: Change;
   /** The share of the failing runs that pass with it, and the others. */
   readonly repaired: number;
@@ -99,7 +99,7 @@ export class RepairSearch {
   /** The change that repairs the most runs. `changes`: the most likely first. `newRuns` have new seeds. */
   async find(changes: readonly Change[], newRuns: NewRuns): Promise<Change | undefined> {
     const apply = this.#load(changes);
-    let best: Finding | undefined;
+    let best: TriedChange | undefined;
     let hasWorkaround = false;
     let end = this.#trials.spent + MAX_COST;
     for (const change of changes) {
@@ -160,7 +160,11 @@ export class RepairSearch {
   }
 
   /** Returns a finding if the change repairs the failure, breaks no run, and doesn't seem to help by accident. */
-  async #try(change: Change, subject: Subject, best: Finding | undefined): Promise<Finding | undefined> {
+  async #try(
+    change: Change,
+    subject: Subject,
+    best: TriedChange | undefined,
+  ): Promise<TriedChange | undefined> {
     const passes = (run: Observed): Promise<boolean> => this.#passes(subject, run);
     const { shortest, target } = this.#seen;
     const first = await this.#repeat(subject, shortest, this.#checkpoint);

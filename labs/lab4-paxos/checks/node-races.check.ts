@@ -1,6 +1,6 @@
 import { checksOf, property } from 'harness/author';
 import type { Lab4 } from './interface.ts';
-import type { Stage } from './rules.ts';
+import type { RuleGroup } from './rules.ts';
 import { type Draw, draws, MS } from './runs.ts';
 import { DirectedRun } from './support/directed-run.ts';
 import { survivePowerCut } from './support/fault-runs.ts';
@@ -11,7 +11,7 @@ const check = checksOf<Lab4>('node');
 /** Time for delayed learns, which count too. */
 const AFTERMATH = MS / 2;
 
-function playAll(races: readonly Race[], stage: Stage, draw: Draw): void {
+function playAll(races: readonly Race[], stage: RuleGroup, draw: Draw): void {
   for (const race of races) {
     for (const [a, b, c] of CASTS) {
       const run = new DirectedRun(draw, stage);

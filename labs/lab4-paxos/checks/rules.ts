@@ -6,7 +6,7 @@ import {
   LEARNER_RULES,
   SPREADING_RULES,
 } from './rules/decision-rules.ts';
-import { History, type Setting } from './rules/history.ts';
+import { History, type RunFacts } from './rules/history.ts';
 import { ELECTION_RULES, MESSAGE_RULES, RETRY_RULES, ROUND_RULES } from './rules/node-rules.ts';
 import { advanceWaits } from './rules/progress.ts';
 import { PROPOSER_RULES, ROUND_STORAGE_RULES } from './rules/proposer-rules.ts';
@@ -40,7 +40,7 @@ export const RULES_OF = {
   restarts: [...SAFETY, ...DECISION_STORAGE_RULES, ...CATCH_UP],
 } satisfies Readonly<Record<string, Rules>>;
 
-export type Stage = keyof typeof RULES_OF;
+export type RuleGroup = keyof typeof RULES_OF;
 
 /** For runs without a clock. `rules` must be among those of `SAFETY`. */
 export function safetyRules(nodes: readonly NodeId[], rules: Rules = SAFETY): Monitor {
@@ -51,7 +51,7 @@ export function safetyRules(nodes: readonly NodeId[], rules: Rules = SAFETY): Mo
 }
 
 /** Compares each step with the requirements. It sees only events and effects: how a node works inside is up to the student. */
-export function paxosRules(setting: Setting, rules: Rules = RULES_OF.restarts): Monitor {
+export function paxosRules(setting: RunFacts, rules: Rules = RULES_OF.restarts): Monitor {
   const history = new History(setting);
   const timed = rules.filter((rule) => !SAFETY.includes(rule));
   const checkAll = ruleChecker(rules);

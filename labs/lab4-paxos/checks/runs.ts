@@ -13,7 +13,7 @@ import { ELECTION_EVENTS, HeartbeatElection } from '../../paxos-common/heartbeat
 import { formatRole, type LeaderElection } from '../../paxos-common/leader-election.ts';
 import { RestlessElection, ScriptedElection } from '../../paxos-common/scripted-elections.ts';
 import type { Lab4 } from './interface.ts';
-import { paxosRules, RULES_OF, type Rules, SAFETY, type Stage } from './rules.ts';
+import { paxosRules, RULES_OF, type RuleGroup, type Rules, SAFETY } from './rules.ts';
 import { safetyOf } from './support/outcomes.ts';
 import { OwnElection } from './support/own-election.ts';
 import { situations } from './support/situations.ts';
@@ -79,7 +79,7 @@ type Setting = ({ readonly nodes: number } | { readonly schedule: Schedule }) & 
   /** The check fires timers early, so no rule about times applies. */
   readonly isUntimed?: boolean;
   /** The run is watched with the rules of this stage and the earlier ones. */
-  readonly stage: Stage;
+  readonly stage: RuleGroup;
   /** Further rules that hold in this run. */
   readonly moreRules?: Rules;
   /** The ids of the rules that the check is about. Only these fail the run. */

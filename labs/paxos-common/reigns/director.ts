@@ -6,7 +6,7 @@ import { type Cast, castOf, connect } from './cast.ts';
 import type { PaxosReign } from './reign.ts';
 
 /** A run whose messages are recorded in `sent`, and whose elections are those of `leaders`. */
-interface Stage {
+interface RecordedRun {
   readonly run: Scenario;
   readonly sent: readonly SentMessage[];
   readonly leaders: ManualLeaders;
@@ -44,7 +44,7 @@ export class Director {
   /** How many messages had been sent when each node last restarted. */
   private readonly restartedAt = new Map<NodeId, number>();
 
-  constructor(private readonly stage: Stage) {}
+  constructor(private readonly stage: RecordedRun) {}
 
   /** `serve` is called when the leader has its promises. */
   play(reign: PaxosReign, serve: (cast: Cast) => void): void {

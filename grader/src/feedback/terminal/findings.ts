@@ -5,7 +5,7 @@ import { nameOfWrongStep } from '../../judging/result/saved-failures.ts';
 import type { CheckFailure, CheckResult, Result } from '../../judging/result/schema.ts';
 
 /** A cause of failures, a deduction, or a failure in a run without points. */
-export interface Finding {
+export interface ReportItem {
   readonly name: string;
   readonly check: Pick<CheckResult, 'id' | 'title' | 'hint' | 'output'>;
   readonly failure: CheckFailure | undefined;
@@ -18,14 +18,14 @@ export interface Finding {
 }
 
 /** The next failure comes first, then those that limit the score, then the others by stage. */
-export function findingsOf(result: Result, next: string | undefined): readonly Finding[] {
+export function findingsOf(result: Result, next: string | undefined): readonly ReportItem[] {
   const failed = failuresInOrder(result).flatMap(({ check, deduction }) => (deduction ? [] : [check]));
   const verdicts = new Map(result.checks.map(({ id, verdict }) => [id, verdict]));
   const grave = gravestChecks(result).filter((id) =>
     failed.some((one) => one.id === id && !isUnfinished(one.part, result)),
   );
   const causes = causesOf(failed, [next ?? [], grave].flat()).map(
-    ({ check, others }): Finding => ({
+    ({ check, others }): ReportItem => ({
       ...{ name: check.id, check, failure: check.failure },
       ...{ cost: lost([check, ...others]), checks: [check, ...others] },
     }),
@@ -33,7 +33,7 @@ export function findingsOf(result: Result, next: string | undefined): readonly F
   const wrongSteps = (result.deductions ?? [])
     .filter(({ check }) => verdicts.get(check) === 'pass')
     .map(
-      ({ requirement, points, check: id, failure }): Finding => ({
+      ({ requirement, points, check: id, failure }): ReportItem => ({
         ...{
           name: nameOfWrongStep(requirement),
           failure,
@@ -45,7 +45,7 @@ export function findingsOf(result: Result, next: string | undefined): readonly F
       }),
     );
   const unscored = newFailures(result).map(
-    ({ id, title, failure }): Finding => ({
+    ({ id, title, failure }): ReportItem => ({
       ...{ name: id, failure, cost: 'not scored', checks: [] },
       check: { id, title, hint: '', output: '' },
     }),

@@ -27,7 +27,7 @@ export function verdictOf(checks: readonly CheckResult[]): CheckResult['verdict'
   return checks.some(({ verdict }) => verdict === 'fail') ? 'fail' : 'inconclusive';
 }
 
-interface Stage {
+interface StageLine {
   readonly title: string;
   readonly points: number;
   readonly of: number;
@@ -35,7 +35,7 @@ interface Stage {
 }
 
 /** The stages, and then the parts with checks that belong to none. */
-function stagesOf({ stages = [], parts, checks: all }: Result): readonly Stage[] {
+function stagesOf({ stages = [], parts, checks: all }: Result): readonly StageLine[] {
   const checks = all.filter(isInScope);
   const bonus = new Set(parts.filter((part) => part.bonus).map(({ id }) => id));
   const staged = checks.filter(

@@ -17,7 +17,7 @@ import {
 } from '../../terminal-text.ts';
 import { explain } from '../explanation/explanation.ts';
 import { explanationText, type TextOptions } from './explanation-text.ts';
-import { type Finding, findingsOf, lost, newFailures } from './findings.ts';
+import { findingsOf, lost, newFailures, type ReportItem } from './findings.ts';
 import { type Layout, layoutsFor, MAX_HEIGHT, ROOMIEST } from './layouts.ts';
 import { checkList, checkRow, colouredMark, isInScope, stageLine, stageList, verdictOf } from './overview.ts';
 import { problemBlocks } from './problem-block.ts';
@@ -186,7 +186,7 @@ function explainedCount(result: Result, { verbose, isReport }: ResultOptions): n
   return nextFailure(result) !== undefined || hasOnlyUnscored ? 1 : 0;
 }
 
-function nameWithCost({ name, cost, failure }: Finding, { limit }: Result): string {
+function nameWithCost({ name, cost, failure }: ReportItem, { limit }: Result): string {
   const notes = [cost, failure?.isDangerous && limit === undefined ? 'dangerous' : ''].filter(Boolean);
   return notes.length === 0 ? name : `${name} (${notes.join(', ')})`;
 }
@@ -214,7 +214,7 @@ function groupLine(terminal: Terminal, checks: readonly CheckResult[], text: str
 }
 
 function findingBlocks(
-  finding: Finding,
+  finding: ReportItem,
   result: Result,
   options: ResultOptions,
   layout: Layout,
@@ -291,7 +291,7 @@ function closing(
   result: Result,
   { terminal, hasOtherRuns, again, verbose, isReport }: ResultOptions,
   { hasNotes }: Layout,
-  explained: readonly Finding[],
+  explained: readonly ReportItem[],
 ): string {
   const { colour } = terminal;
   const isExplained = (id: string | undefined): boolean => explained.some(({ name }) => name === id);

@@ -15,7 +15,7 @@ import type { Access, Target } from './organization.ts';
 import { unprotected } from './preflight.ts';
 
 /** What a command did with a repository, or would do. */
-export interface Outcome {
+export interface RepositoryChanges {
   readonly changes: readonly string[];
   /** What staff have to do. */
   readonly problems: readonly string[];
@@ -45,7 +45,7 @@ interface Job extends Access {
 }
 
 /** Creates a repository, or whatever is missing in an existing one: files, access, protection, and the label for regrade requests. */
-export async function createRepository(job: Job, target: Target): Promise<Outcome> {
+export async function createRepository(job: Job, target: Target): Promise<RepositoryChanges> {
   const { github, org, isDryRun, existing } = job;
   const { name, members } = target;
   const known = existing.get(name);
@@ -95,7 +95,7 @@ async function grantAccess(
   { github, org, isDryRun, students }: Job,
   { name }: Repository,
   members: readonly string[],
-): Promise<Outcome> {
+): Promise<RepositoryChanges> {
   const invitations = await github.invitations(org, name);
   const invited = invitations.flatMap(({ invitee, expired }) => (expired ? [] : (invitee ?? [])));
   // Staff who create a repository become its administrators.
@@ -141,7 +141,7 @@ async function refusalOf(request: Promise<void>): Promise<Refused | undefined> {
 }
 
 /** Merges the current version of the assignment into a student's repository. The student's files don't change. */
-export async function updateRepository(job: Job, target: Target): Promise<Outcome> {
+export async function updateRepository(job: Job, target: Target): Promise<RepositoryChanges> {
   const { existing, isDryRun, token } = job;
   const repository = existing.get(target.name);
   if (repository === undefined)

@@ -1,6 +1,6 @@
 import { Temporal } from 'temporal-polyfill';
 import type { GradedFiles } from '../../submissions/graded-files.ts';
-import type { History, LineRange } from '../../submissions/history-records.ts';
+import type { GitHistory, LineRange } from '../../submissions/history-records.ts';
 import { authorFlags, loginOf, type Member } from './authors.ts';
 import type { StarterCode } from './starter-code.ts';
 
@@ -37,7 +37,7 @@ const LARGE_COMMIT = { share: 0.8, lines: 100 };
 /** Finds the authors of `files`. */
 export function authorshipOf(
   { files, prefix }: Pick<GradedFiles, 'files' | 'prefix'>,
-  history: History,
+  history: GitHistory,
   starterCode: StarterCode,
   members: readonly Member[],
   timeZone: string,
@@ -120,7 +120,7 @@ function largeCommitFlags(commits: readonly CommitNote[]): string[] {
 }
 
 /** The list of commits has no merges, so lines that were written in a merge are reported here. */
-function mergeFlags(merges: History['commits']): string[] {
+function mergeFlags(merges: GitHistory['commits']): string[] {
   return merges.map(
     ({ id, author, email }) =>
       `Some lines were written in the merge commit ${id.slice(0, 7)} by ${author} <${email}>.`,

@@ -11,13 +11,13 @@ import { adjust, type NewAdjustment, type RecordedAdjustment } from '../gradeboo
 import { type Book, readBook } from '../gradebook/book/book.ts';
 import { studentLab } from '../gradebook/scores/student-lab.ts';
 import { adjustmentErrors, isImported, timeErrors } from '../gradebook/tables/adjustment-rows.ts';
-import { attemptsIn, ORAL_KINDS, type Outcome, rowsOfExam } from '../gradebook/tables/attempts.ts';
+import { attemptsIn, ORAL_KINDS, type OralResult, rowsOfExam } from '../gradebook/tables/attempts.ts';
 import { changeFolder } from '../gradebook/tables/change.ts';
 import type { Packet } from './packet.ts';
 
 const COLUMNS = ['packet', 'name', 'outcome', 'points', 'reason', 'by', 'at', 'comment'] as const;
 
-const OUTCOMES: ReadonlyMap<string, Outcome> = new Map([
+const OUTCOMES: ReadonlyMap<string, OralResult> = new Map([
   ['passed', 'passed'],
   ['not-passed', 'failed'],
   ['failed', 'failed'],

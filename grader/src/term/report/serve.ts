@@ -13,7 +13,7 @@ import type { Activity } from '../pages/activity.tsx';
 import { type SiteOptions, siteOf } from '../pages/site.ts';
 import { workPath } from '../pages/site-view.tsx';
 import { fieldOf } from './forms.ts';
-import { type Grade, History } from './history.ts';
+import { type Grade, UndoLog } from './undo-log.ts';
 
 interface ServeOptions extends Pick<SiteOptions, 'repositoryUrl' | 'given'> {
   /** The private folder. */
@@ -62,7 +62,7 @@ export async function serveReport({
   };
   const options: SiteOptions = { ...(repositoryUrl && { repositoryUrl }), given, isServed: true };
   const room = await openRoom({ read: () => termOf(read().book), by, sandbox });
-  const history = new History(folder, () => read().book, by, grade);
+  const history = new UndoLog(folder, () => read().book, by, grade);
 
   const page = (name: string, refused?: Activity['refused']): Answer | undefined => {
     const { book, policyText } = read();

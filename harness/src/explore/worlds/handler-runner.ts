@@ -11,7 +11,7 @@ import type { InspectableNode, MakeNode } from './setup.ts';
 import type { Event } from './step.ts';
 
 /** What a handler did. */
-export interface Outcome {
+export interface HandlerResult {
   readonly effects: readonly Effect[];
   readonly state: NodeState;
 }
@@ -61,7 +61,7 @@ export class HandlerRunner {
   }
 
   /** Throws `HandlerFailure`. */
-  run(call: HandlerCall): Outcome {
+  run(call: HandlerCall): HandlerResult {
     const { node, event } = call;
     this.handlerRuns++;
     try {
@@ -100,7 +100,7 @@ export class HandlerRunner {
     }
   }
 
-  #invoke({ node, instance: existing, before, event }: HandlerCall): Outcome {
+  #invoke({ node, instance: existing, before, event }: HandlerCall): HandlerResult {
     this.#store = before.store;
     const recorder = this.#recorders[node] as EffectRecorder;
     const instance = existing ?? withBudget(() => this.#options.make(recorder.env));

@@ -9,7 +9,7 @@ import { Envelopes } from '../networks/envelopes.ts';
 import { Interner, keyOf } from '../tables/interner.ts';
 import { PairTable } from '../tables/pair-table.ts';
 import { HandlerFailure, NonDeterminism, OrderMatters } from './errors.ts';
-import { type HandlerCall, HandlerRunner, type Outcome } from './handler-runner.ts';
+import { type HandlerCall, type HandlerResult, HandlerRunner } from './handler-runner.ts';
 import { crashed, type NodeState, type PendingTimer, storeAfter } from './node-state.ts';
 import { NodeStates, type StateOrder } from './node-states.ts';
 import { PackedSteps } from './packed-steps.ts';
@@ -280,7 +280,7 @@ export class StepTable {
   }
 
   /** Returns the state after an outcome. Adds it to `newVariants` if only its insertion order is new. */
-  #nextState(state: number, event: number, outcome: Outcome, newVariants: Variant[]): number {
+  #nextState(state: number, event: number, outcome: HandlerResult, newVariants: Variant[]): number {
     const { id, variant, isNew } = this.#classify(state, event, outcome.state);
     if (isNew && variant > 0)
       (variant < MAX_VARIANTS ? newVariants : this.#skipped).push({ state: id, variant });
@@ -308,10 +308,10 @@ export class StepTable {
   }
 
   /** Throws `NonDeterminism` if two outcomes of the same handler run differ. */
-  #expectSame(state: number, event: number, first: Outcome, second: Outcome): void {
+  #expectSame(state: number, event: number, first: HandlerResult, second: HandlerResult): void {
     const node = this.states.nodeOf(state);
     const what = this.#events.get(event);
-    const encode = (outcome: Outcome) =>
+    const encode = (outcome: HandlerResult) =>
       encodeState(outcome.state.node, this.runner.constants, { order: 'kept', frozen: 'values' });
     try {
       if (encode(first) === encode(second) && keyOf(first.effects) === keyOf(second.effects)) return;
@@ -333,7 +333,7 @@ export class StepTable {
     return this.packed.add(next, sends, hasEffect, undone !== undefined);
   }
 
-  #run(state: number, variant: number, event: number): Outcome {
+  #run(state: number, variant: number, event: number): HandlerResult {
     if (event === this.#crash) return { effects: [], state: crashed(this.states.state(state).store) };
     return this.runner.run(this.#call(state, variant, event));
   }

@@ -3,15 +3,15 @@ import { formatValue } from 'harness/author';
 /** After this many turns, all promises that don't wait for another call are settled. */
 const TURNS = 200;
 
-export interface Outcome<T> {
+export interface PromiseState<T> {
   readonly state: 'pending' | 'fulfilled' | 'rejected';
   readonly value?: T;
   readonly error?: unknown;
 }
 
 /** Lets all tasks run until they wait, and returns the current outcome of each promise. */
-export async function outcomesOf<T>(promises: readonly Promise<T>[]): Promise<readonly Outcome<T>[]> {
-  const outcomes: Outcome<T>[] = promises.map(() => ({ state: 'pending' }));
+export async function outcomesOf<T>(promises: readonly Promise<T>[]): Promise<readonly PromiseState<T>[]> {
+  const outcomes: PromiseState<T>[] = promises.map(() => ({ state: 'pending' }));
   for (const [i, promise] of promises.entries()) {
     promise.then(
       (value) => {

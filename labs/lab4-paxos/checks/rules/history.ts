@@ -6,7 +6,7 @@ import { isHeartbeat, isOfRoles, keyOf, received, roundOf, sentIn } from '../sup
 import { includes, SingleSlotAcceptor, type Vote, voteIn } from './acceptor-history.ts';
 
 /** What the rules must know about the run. */
-export interface Setting {
+export interface RunFacts {
   readonly nodeCount: number;
   /** The base of the nodes' timers, in ms. */
   readonly ms: number;
@@ -94,7 +94,7 @@ export class NodeHistory {
 
 /** What all nodes have done so far, without the current step. */
 export class History {
-  readonly setting: Setting;
+  readonly setting: RunFacts;
   readonly ids: readonly NodeId[];
   readonly quorum: number;
   readonly nodes = new Map<NodeId, NodeHistory>();
@@ -108,7 +108,7 @@ export class History {
   private readonly looped = new Set<string>();
   readonly clientValues = new Set<string>();
 
-  constructor(setting: Setting) {
+  constructor(setting: RunFacts) {
     this.setting = setting;
     this.ids = Array.from({ length: setting.nodeCount }, (_, id) => id);
     this.quorum = quorumOf(setting.nodeCount);

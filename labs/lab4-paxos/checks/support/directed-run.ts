@@ -1,7 +1,7 @@
 import type { Message, NodeId, ObservedStep, Scenario, SentMessage } from 'harness/author';
 import { progress } from '../../guarantees.ts';
 import { NO_ROUND } from '../interface.ts';
-import type { Stage } from '../rules.ts';
+import type { RuleGroup } from '../rules.ts';
 import { allDecided, type Draw, MS, propose, runPaxos, SOON, trusting } from '../runs.ts';
 import { isOfRoles, roundOf, sentIn } from './messages.ts';
 
@@ -28,7 +28,7 @@ export class DirectedRun {
   private uninformed: readonly NodeId[] = [];
   private restartCount = 0;
 
-  constructor(draw: Draw, stage: Stage, nodes = 3) {
+  constructor(draw: Draw, stage: RuleGroup, nodes = 3) {
     this.draw = draw;
     this.run = runPaxos(draw, {
       stage,

@@ -1,5 +1,12 @@
 import { type Invariant, invariantOf, type WorldView } from 'harness/author';
-import { agreementOf, finalOutcomes, isDecision, type Outcome, outcomes, validityOf } from './outcomes.ts';
+import {
+  agreementOf,
+  finalOutcomes,
+  isDecision,
+  outcomes,
+  type VoteOrDecision,
+  validityOf,
+} from './outcomes.ts';
 
 export { outcomes };
 
@@ -10,13 +17,13 @@ export function clientValueOf(node: number): string {
   return `v${node}`;
 }
 
-export function finalsIn(world: WorldView): readonly Outcome[] {
-  return finalOutcomes(world.observed(outcomes.name) as readonly Outcome[], IDS.length);
+export function finalsIn(world: WorldView): readonly VoteOrDecision[] {
+  return finalOutcomes(world.observed(outcomes.name) as readonly VoteOrDecision[], IDS.length);
 }
 
 /** A decision without any vote is no progress of Paxos. */
 export function hasVote(world: WorldView): boolean {
-  return !(world.observed(outcomes.name) as readonly Outcome[]).every(isDecision);
+  return !(world.observed(outcomes.name) as readonly VoteOrDecision[]).every(isDecision);
 }
 
 export const GUARANTEES: readonly Invariant[] = [

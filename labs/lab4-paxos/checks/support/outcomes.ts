@@ -22,15 +22,15 @@ import { AGREEMENT, DURABILITY, VALIDITY } from '../../guarantees.ts';
 import { NO_VALUE, quorumOf } from '../interface.ts';
 
 /** A node accepted `value` in round `rnd` or, without a round, decided it. */
-export interface Outcome {
+export interface VoteOrDecision {
   readonly node: NodeId;
   readonly value: Value;
   readonly rnd?: number;
 }
 
 /** The outcomes in effects that were carried out. A learn that a node passes on for another one is not its vote. */
-export function outcomesIn(node: NodeId, effects: readonly Effect[]): readonly Outcome[] {
-  const outcomes: Outcome[] = [];
+export function outcomesIn(node: NodeId, effects: readonly Effect[]): readonly VoteOrDecision[] {
+  const outcomes: VoteOrDecision[] = [];
   for (const effect of effects) {
     if (effect.type === 'emit' && effect.indication.type === 'decide')
       outcomes.push({ node, value: effect.indication.value });
@@ -52,13 +52,16 @@ export function outcomesIn(node: NodeId, effects: readonly Effect[]): readonly O
   return outcomes;
 }
 
-export const outcomes: Collection<Outcome> = {
+export const outcomes: Collection<VoteOrDecision> = {
   name: 'outcomes',
   itemsOf: ({ node, effects }) => outcomesIn(node, effects),
 };
 
 /** The decisions, and the votes that complete a quorum. After any of them, the value must never change. */
-export function finalOutcomes(outcomes: readonly Outcome[], nodeCount: number): readonly Outcome[] {
+export function finalOutcomes(
+  outcomes: readonly VoteOrDecision[],
+  nodeCount: number,
+): readonly VoteOrDecision[] {
   const votes: { readonly rnd: number; readonly value: Value; readonly nodes: Set<NodeId> }[] = [];
   return outcomes.filter(({ node, rnd, value }) => {
     if (rnd === undefined) return true;
@@ -71,7 +74,7 @@ export function finalOutcomes(outcomes: readonly Outcome[], nodeCount: number): 
   });
 }
 
-export function isDecision({ rnd }: Outcome): boolean {
+export function isDecision({ rnd }: VoteOrDecision): boolean {
   return rnd === undefined;
 }
 
@@ -82,9 +85,9 @@ const ONE_VALUE = agreement({
   select: (finals) => finals.filter(isDecision).concat(finals.filter((one) => !isDecision(one))),
   format: formatConflict,
 });
-export const haveOneValue: (finals: readonly Outcome[]) => true | string = ONE_VALUE.holds;
+export const haveOneValue: (finals: readonly VoteOrDecision[]) => true | string = ONE_VALUE.holds;
 
-function formatConflict(first: Outcome, other: Outcome): string {
+function formatConflict(first: VoteOrDecision, other: VoteOrDecision): string {
   const [a, b] = [formatValue(first.value), formatValue(other.value)];
   if (!isDecision(first))
     return `two values are chosen: ${a} in round ${first.rnd}, and ${b} in round ${other.rnd}`;
@@ -94,22 +97,22 @@ function formatConflict(first: Outcome, other: Outcome): string {
   return `${formatNodes([first.node, other.node].sort((x, y) => x - y))} decided different values, ${values}`;
 }
 
-export function agreementOf(nodeCount: number): SafetyGuarantee<Outcome> {
+export function agreementOf(nodeCount: number): SafetyGuarantee<VoteOrDecision> {
   return { ...ONE_VALUE, holds: (all) => haveOneValue(finalOutcomes(all, nodeCount)) };
 }
 
 /** A decided value is one of `known`, or of `proposals`. */
 export function validityOf(known: readonly Value[], proposals?: Collection<NodeValue>): SafetyGuarantee {
-  const isAllowed = (one: Outcome): boolean => !isDecision(one) || known.includes(one.value);
+  const isAllowed = (one: VoteOrDecision): boolean => !isDecision(one) || known.includes(one.value);
   return validity({ ...VALIDITY, decisions: outcomes, proposals, isAllowed });
 }
 
 /** An outcome, or a crash after a value became final. */
-type Entry = Outcome | { readonly crashed: NodeId };
+type Entry = VoteOrDecision | { readonly crashed: NodeId };
 
 /** Like agreement, for a value that a crash of all nodes has wiped out. */
 function durabilityOf(nodeCount: number): SafetyGuarantee<Entry> {
-  const finalsIn = (entries: readonly Entry[]): readonly Outcome[] =>
+  const finalsIn = (entries: readonly Entry[]): readonly VoteOrDecision[] =>
     finalOutcomes(
       entries.filter((one) => 'node' in one),
       nodeCount,
@@ -151,7 +154,7 @@ export function safetyOf(nodeCount: number, forged: readonly Value[] = []): read
 }
 
 /** @deprecated Use `validityOf`. */
-export function areProposed(decided: readonly Outcome[], proposed: readonly Value[]): true | string {
+export function areProposed(decided: readonly VoteOrDecision[], proposed: readonly Value[]): true | string {
   return validityOf(proposed).holds(decided);
 }
 

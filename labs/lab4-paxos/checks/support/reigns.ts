@@ -10,7 +10,7 @@ import { ManualLeaders } from '../../../paxos-common/manual-leaders.ts';
 import { Director, MAX_STEPS } from '../../../paxos-common/reigns/director.ts';
 import { drawReign, isTidy, lastReign, type PaxosReign } from '../../../paxos-common/reigns/reign.ts';
 import { progress } from '../../guarantees.ts';
-import type { Stage } from '../rules.ts';
+import type { RuleGroup } from '../rules.ts';
 import { allDecided, type Draw, decisions, MS, propose, runPaxos, SOON } from '../runs.ts';
 
 /** The early rounds leave votes on minorities, and the later ones mostly reach a quorum. A node that decides stops, so few nodes learn. */
@@ -35,7 +35,7 @@ export function reigns(hasDisk: boolean): fc.Arbitrary<readonly PaxosReign[]> {
 }
 
 /** Plays the reigns. Nodes that do nothing are safe, so a leader has to decide in the end. */
-export function playReigns(draw: Draw, stage: Stage, all: readonly PaxosReign[]): void {
+export function playReigns(draw: Draw, stage: RuleGroup, all: readonly PaxosReign[]): void {
   const sent: SentMessage[] = [];
   const recorder = recordSent(sent);
   const leaders = new ManualLeaders();

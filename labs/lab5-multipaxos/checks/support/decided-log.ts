@@ -1,5 +1,5 @@
 import type { NodeId } from 'harness/author';
-import { type Balances, execute, type Outcome } from '../../../bank-common/bank-model.ts';
+import { type Applied, type Balances, execute } from '../../../bank-common/bank-model.ts';
 import { ALPHA, type Result, type Value } from '../interface.ts';
 
 interface Configuration {
@@ -15,7 +15,7 @@ interface Entry {
   readonly result: Result | undefined;
   /** The client's last executed request was this one, or a later one. */
   readonly repeats: 'this' | 'later' | undefined;
-  readonly changes: Outcome['changes'];
+  readonly changes: Applied['changes'];
 }
 
 interface Executed {
@@ -101,7 +101,7 @@ export class DecidedLog {
     return this.configurations.findLast(({ from }) => from <= slot);
   }
 
-  private execute(val: Value): Outcome {
+  private execute(val: Value): Applied {
     const { transaction } = val;
     if (transaction.type !== 'reconfigure') return execute(this.balances, val.account, transaction);
     const replicas = Array.from(new Set(transaction.replicas)).sort((a, b) => a - b);

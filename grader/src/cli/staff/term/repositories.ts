@@ -17,7 +17,11 @@ import {
   rememberOrganization,
 } from '../../../platforms/github/organization.ts';
 import { preflight } from '../../../platforms/github/preflight.ts';
-import { createRepository, type Outcome, updateRepository } from '../../../platforms/github/repositories.ts';
+import {
+  createRepository,
+  type RepositoryChanges,
+  updateRepository,
+} from '../../../platforms/github/repositories.ts';
 import { openBook, readBook } from '../../../term/gradebook/book/book.ts';
 import { privateFolderAt } from '../../../term/gradebook/folder/location.ts';
 import { storeCollected } from '../../../term/gradebook/tables/collected.ts';
@@ -115,7 +119,7 @@ export async function repositoriesCommand(
 }
 
 /** The command continues with the other repositories. Repeating it does only what is left. */
-function failedOutcome(error: unknown): Outcome {
+function failedOutcome(error: unknown): RepositoryChanges {
   if (error instanceof UsageError && !(error instanceof Refused)) throw error;
   return { changes: [], problems: [error instanceof Error ? error.message : String(error)] };
 }

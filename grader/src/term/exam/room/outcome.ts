@@ -3,7 +3,13 @@ import { now } from '../../../files/times.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { adjust, isRecorded } from '../../gradebook/actions/adjust.ts';
 import type { Book } from '../../gradebook/book/book.ts';
-import { MARKS, type Marks, ORAL_KINDS, type Outcome, rowsOfExam } from '../../gradebook/tables/attempts.ts';
+import {
+  MARKS,
+  type Marks,
+  ORAL_KINDS,
+  type OralResult,
+  rowsOfExam,
+} from '../../gradebook/tables/attempts.ts';
 import { changeDraft, type Sitting } from './drafts.ts';
 import { type Agenda, topicOf } from './queue.ts';
 
@@ -17,7 +23,7 @@ export function recordOutcome(
   const { by, examinee } = sitting;
   const { login } = examinee.entry.student;
   const field = (name: string): string => form.get(name)?.trim() ?? '';
-  const outcome = (Object.keys(ORAL_KINDS) as Outcome[]).find((one) => one === field('outcome'));
+  const outcome = (Object.keys(ORAL_KINDS) as OralResult[]).find((one) => one === field('outcome'));
   if (outcome === undefined) throw new UsageError('Nothing was recorded: go back, and choose an outcome.');
   const request = JSON.stringify([field('form'), login, outcome]);
   if (isRecorded(book, request)) return true;

@@ -20,15 +20,15 @@ export const ORAL_KINDS = {
   failed: 'oral-not-passed',
   absent: 'oral-absent',
 } as const;
-export type Outcome = keyof typeof ORAL_KINDS;
-const OUTCOMES: Partial<Record<AdjustmentKind, Outcome>> = {
+export type OralResult = keyof typeof ORAL_KINDS;
+const OUTCOMES: Partial<Record<AdjustmentKind, OralResult>> = {
   ...{ 'oral-passed': 'passed', 'oral-not-passed': 'failed', 'oral-absent': 'absent' },
   ...{ approved: 'passed', 'not-approved': 'failed' },
 };
 
 export interface Attempt extends Pick<Adjustment, 'id' | 'login' | 'lab' | 'by' | 'at'> {
   readonly isOral: boolean;
-  readonly outcome: Outcome;
+  readonly outcome: OralResult;
   readonly commits: string;
   readonly marks: Marks;
   /** Only for staff. */
@@ -90,7 +90,8 @@ function detailsOf(attempt: Adjustment, rows: readonly Adjustment[]): readonly A
 export function decisiveExam(rows: readonly Adjustment[]): Attempt | undefined {
   const standing = new Set(inForce(rows).map(({ id }) => id));
   const exams = attemptsIn(rows).filter(({ id, isOral }) => isOral && standing.has(id));
-  const last = (wanted: Outcome): Attempt | undefined => exams.findLast(({ outcome }) => outcome === wanted);
+  const last = (wanted: OralResult): Attempt | undefined =>
+    exams.findLast(({ outcome }) => outcome === wanted);
   return last('failed') ?? last('passed') ?? last('absent');
 }
 

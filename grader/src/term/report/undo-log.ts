@@ -20,7 +20,7 @@ interface Done extends Change {
 }
 
 /** Carries out the forms of one server, and remembers their changes so that they can be undone. */
-export class History {
+export class UndoLog {
   readonly #id = randomUUID();
   readonly #folder: string;
   readonly #read: () => Book;
