@@ -138,9 +138,8 @@ async function shootTerm() {
     await page.getByRole('button', { name: /^Start/ }).click({ timeout: 300_000 });
     const student = await browser.newPage();
     await student.goto(await page.getByText('Open the student’s window').getAttribute('href'));
-    await page.getByRole('button', { name: /^Right/ }).click();
-    await page.getByRole('button', { name: 'Show the step' }).click();
-    await page.locator('.key-row').first().waitFor();
+    // The first question has no code. The others would show a solution.
+    await page.getByRole('button', { name: /^Right/ }).waitFor();
   });
   report.stop();
   run('report', 'release', '--lab', '4', '--by', 'Tove', '--private', term);
