@@ -13,6 +13,7 @@ import { request } from '../../bank-common/types.ts';
 import type { Lab6 } from './interface.ts';
 import { NEVER, Raft, snapshotDistances } from './runs.ts';
 import { attack } from './support/attack.ts';
+import { campaign } from './support/campaigns.ts';
 import { expectDiscardedLog } from './support/discarded-log.ts';
 import {
   electSoon,
@@ -206,6 +207,32 @@ check(
     for (const { from, message } of late) run.redeliver(from, slow, message);
     run.runFor(MS / 2);
     run.crash(leader);
+    run.dropNothing();
+    expectAgreement(raft, 'After the leader crashed');
+    expectSnapshots(snapshotEvery);
+  }),
+);
+
+check(
+  'sn-vote',
+  {
+    title: 'A voter whose log is all snapshot refuses a candidate that lags',
+    points: 0,
+    stage,
+    requires: ['6.32'],
+  },
+  scripted((snapshotEvery) => {
+    const raft = new Raft({ delay: 1, hasDisk: true, snapshotEvery });
+    const { run } = raft;
+    const leader = electSoon(raft, 'In a reliable network');
+    const [behind = 0, voter = 0] = raft.others(leader);
+    expectAnswer(raft, 'In a reliable network', raft.submit(leader));
+    run.cut(leader, behind);
+    expectAnswer(raft, 'While one follower is cut off', raft.submit(leader));
+    raft.hurry(leader);
+    expectCaughtUp(raft, 'While one follower is cut off', [leader, voter]);
+    run.crash(leader);
+    campaign(raft, behind, [voter]);
     run.dropNothing();
     expectAgreement(raft, 'After the leader crashed');
     expectSnapshots(snapshotEvery);
