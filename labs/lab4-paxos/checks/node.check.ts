@@ -173,6 +173,8 @@ check(
   ),
 );
 
+const ROUND = ['prepare', 'promise', 'accept', 'learn'];
+
 check(
   'pn-cost',
   {
@@ -188,14 +190,20 @@ check(
       for (const nodes of [1, 2, 3, 5, 7]) {
         const leader = nodes - 1;
         let nextTimer = 0;
+        // A student's own messages are free, and so is a learn that answers one.
+        let answers = 0;
         const run = runPaxos(draw, {
           stage: 'one-leader',
           nodes,
           elections: trusting(() => leader),
-          onStep: ({ node, time, effects }) => {
-            for (const effect of effects)
+          onStep: ({ node, time, event, effects }) => {
+            const asker =
+              event.type === 'deliver' && !ROUND.includes(event.message.type) ? event.from : undefined;
+            for (const effect of effects) {
               if (node === leader && effect.type === 'setTimer' && effect.name !== 'timeout')
                 nextTimer = time + effect.ms;
+              if (effect.type === 'send' && effect.to === asker && effect.message.type === 'learn') answers++;
+            }
           },
         });
         run.start();
@@ -211,7 +219,7 @@ check(
         propose(run, draw);
         run.runFor(30 * MS);
         run.expectNow(progress('all nodes decide'), () => allDecided(run));
-        const counts = ['prepare', 'promise', 'accept', 'learn'].map((type) => run.sent(type));
+        const counts = ROUND.map((type) => run.sent(type) - (type === 'learn' ? answers : 0));
         expect(
           counts.reduce((sum, count) => sum + count, 0),
           `prepares, promises, accepts and learns of ${nodes} nodes (${counts.join(' + ')})`,
