@@ -41,7 +41,7 @@ export {
   runJudgeProcess,
 } from './judge/judge-process.ts';
 export { JUDGE_HEAP_MIB } from './judge/node-options.ts';
-export { Budgets, budgetsOf, InconclusiveCause, Outcome, type Severity } from './judge/records.ts';
+export { Budgets, budgetsOf, type Finding, InconclusiveCause, Outcome } from './judge/records.ts';
 export { type Judgement, runChecks } from './judge/supervisor.ts';
 export { checkLinearizability } from './linearizability/check.ts';
 export { parseEtcdLog } from './linearizability/etcd-log.ts';

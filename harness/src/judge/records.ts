@@ -13,8 +13,8 @@ import { Trace } from '../sim/traces/trace.ts';
 import { StallSchema } from '../sockets/reply-schema.ts';
 
 /** What a check can find, from mild to severe: a wrong step, a failure, or a broken safety guarantee. */
-const Severity = z.enum(['wrong-step', 'failure', 'unsafe']);
-export type Severity = z.infer<typeof Severity>;
+const Finding = z.enum(['wrong-step', 'failure', 'unsafe']);
+export type Finding = z.infer<typeof Finding>;
 
 /** The code that a judge process loads, and its limits. */
 const Code = z.object({
@@ -53,7 +53,7 @@ const Plan = z.object({
   /** Runs to repeat instead of random ones, by check id. */
   replays: z.record(z.string(), z.array(Replay)).optional(),
   /** By id: skip the remaining checks of the same submission after this finding, or a worse one. */
-  stopAt: z.record(z.string(), Severity).optional(),
+  stopAt: z.record(z.string(), Finding).optional(),
   /** Search for the cause of a failure, instead of running `ids`. */
   diagnose: DiagnosisRequest.optional(),
   /** List changes to the submission, instead of running `ids`. */

@@ -1,12 +1,12 @@
 import {
   type Bundles,
   bundleForModes,
+  type Finding,
   type Job,
   modesOf,
   type Outcome,
   problemsIn,
   runChecks,
-  type Severity,
   type SourceFile,
 } from 'harness/runtime';
 import { type ExpectedCheck, type Lab, modeOf } from '../../course/catalogue.ts';
@@ -20,7 +20,7 @@ export interface Entry {
   /** Outcomes that are known already. Their checks don't run. */
   readonly known?: Outcomes | undefined;
   /** The finding of a check after which the remaining checks are skipped. */
-  readonly stopAt?: (check: ExpectedCheck) => Severity | undefined;
+  readonly stopAt?: (check: ExpectedCheck) => Finding | undefined;
 }
 
 /** By check id, in the order in which the checks ran. */

@@ -1,5 +1,5 @@
 /** Judges code only until a check settles a question. */
-import { hasFinding, type Job, type Outcome, type Severity } from 'harness/runtime';
+import { type Finding, hasFinding, type Job, type Outcome } from 'harness/runtime';
 import type { ExpectedCheck, Lab } from '../../course/catalogue.ts';
 import { canLimit } from '../../judging/points/limit.ts';
 import { type Entry, judgeMany, type Outcomes } from './judge-many.ts';
@@ -14,7 +14,7 @@ interface Stopped {
 
 /** Stops when the score is limited. */
 export function limited(lab: Lab): StopAt {
-  return (check: ExpectedCheck): Severity | undefined =>
+  return (check: ExpectedCheck): Finding | undefined =>
     canLimit(lab, check) ? (check.isBasic ? 'failure' : 'unsafe') : undefined;
 }
 

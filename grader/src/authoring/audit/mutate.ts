@@ -1,6 +1,6 @@
 /** Tests the checks on bugs that they weren't written for: which one-line changes do harm, and still pass? */
 import { Script } from 'node:vm';
-import { hasFinding, type Outcome, type Severity } from 'harness/runtime';
+import { type Finding, hasFinding, type Outcome } from 'harness/runtime';
 import type { ExpectedCheck, Lab } from '../../course/catalogue.ts';
 import { type PassMark, passes } from '../../course/policy/pass-mark.ts';
 import { sha256 } from '../../files/hash.ts';
@@ -159,7 +159,7 @@ export class MutationAudit {
     const entries = groups.map((group) => {
       const changes = group.members.map(({ change }) => change);
       const checks = group.checks.flatMap((id) => this.#lab.expected.filter((check) => check.id === id));
-      const finding: Severity = isExact || group.members[0]?.effect === 'failing' ? 'unsafe' : 'failure';
+      const finding: Finding = isExact || group.members[0]?.effect === 'failing' ? 'unsafe' : 'failure';
       return {
         group,
         checks,

@@ -1,5 +1,5 @@
 /** Which checks to run on an implementation, in which order, and when its range of points is certain. */
-import type { Severity } from 'harness/runtime';
+import type { Finding } from 'harness/runtime';
 import type { ExpectedCheck, Lab } from '../../course/catalogue.ts';
 import { canLimit } from '../../judging/points/limit.ts';
 import { BugClass } from '../lab/mutants.ts';
@@ -32,7 +32,7 @@ export function decisiveFinding(
   one: Implementation,
   check: ExpectedCheck,
   isQuick = false,
-): Severity | undefined {
+): Finding | undefined {
   if (one.kind === 'trivial') return limited(lab)(check);
   const anyLoss = check.points > 0 && !check.bonus ? 'wrong-step' : undefined;
   switch (one.class) {
