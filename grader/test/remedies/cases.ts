@@ -118,6 +118,11 @@ export const CASES: Record<(typeof FINDING_KINDS)[number], FileContents> = {
   misconduct: { ...result(), ...adjustments('a1,misconduct,') },
   'changed-score': { ...result(), ...released({ ada: { points: '70' } }) },
   'vanished-score': released({ ada: { points: '70' } }),
+  'outdated-choice': {
+    ...result({ points: 0 }),
+    ...later({ points: 91 }),
+    ...table('choices.csv', 'lab,owner,commit,reason')(`3,ada,${A},no code`),
+  },
   'ignored-points': { ...limited, ...adjustments('a1,points,5') },
   'outdated-points': { ...result(), ...adjustments('a1-n1-for59x000000-0123abcd,points,5') },
   'double-decision': { ...result(), ...adjustments('a1-n1-0123abcd,points,5', 'a1-n1-4567abcd,points,5') },

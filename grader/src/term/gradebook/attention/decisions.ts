@@ -13,7 +13,7 @@ import type { StudentLab } from '../scores/student-lab.ts';
 import { forLogin } from '../tables/releases.ts';
 import { type Found, oncePerLab } from './finding.ts';
 import type { Remedy } from './remedy.ts';
-import { choices } from './version-text.ts';
+import { choices, formatVersion } from './version-text.ts';
 
 /** An open case holds a student back in all labs. */
 export function openMisconduct({ grades: { labs, general } }: StudentLab): Found[] {
@@ -120,6 +120,18 @@ export function vanishedScores({ login, assessment, work, release }: StudentLab)
   return [
     { kind: 'vanished-score', subject: points, text, remedies: choices(...assessment.submissions.slice(-1)) },
   ];
+}
+
+/** Staff choose an upload without code to count it with 0 points. That must not hide work that arrives later. */
+export function outdatedChoices({ assessment, work }: StudentLab, book: Book): Found[] {
+  const { choice, submissions, windows } = assessment;
+  if (choice === undefined) return [];
+  const index = submissions.findIndex(({ commits }) => commits.some((id) => id.startsWith(choice.commit)));
+  if (submissions[index]?.points !== 0) return [];
+  const later = submissions.slice(index + 1).findLast(({ pushes }) => isBy(pushes[0]?.at, windows[0].end));
+  if (later === undefined || later.points === 0) return [];
+  const text = `${choice.source} chooses a submission with 0 points, but ${formatVersion(book, work, later)}`;
+  return [{ kind: 'outdated-choice', subject: later.first.commit, text, remedies: choices(later) }];
 }
 
 const plausibleEnd = oncePerLab(({ course }) =>

@@ -3,6 +3,7 @@ export const FINDING_KINDS = [
   'misconduct',
   'changed-score',
   'vanished-score',
+  'outdated-choice',
   'ignored-points',
   'outdated-points',
   'double-decision',
