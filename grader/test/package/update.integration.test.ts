@@ -1,5 +1,6 @@
 import { cpSync, existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { execaSync } from 'execa';
 import { unzipSync } from 'fflate';
 import { toolRoot } from 'harness/runtime';
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
@@ -45,11 +46,24 @@ function checkouts() {
   return [ours, clone];
 }
 
-async function courseOf(staff) {
+async function courseOf(staff, packed = pack) {
   const course = scratchFolder();
-  await createCourse(course, staff, pack);
+  await createCourse(course, staff, packed);
   return course;
 }
+
+/** Packs a checkout as `npm pack` would, but builds nothing. */
+const tarballOf = (checkout) => async () => {
+  writeInto(checkout, { 'dist/cli.cjs': '', 'grader/bin/build.mjs': 'export const isStale = () => false;' });
+  cpSync(join(toolRoot(), 'grader/bin/prepare.mjs'), join(checkout, 'grader/bin/prepare.mjs'));
+  execaSync(process.execPath, ['grader/bin/prepare.mjs'], { cwd: checkout });
+  const scratch = scratchFolder();
+  cpSync(checkout, join(scratch, 'package'), {
+    recursive: true,
+    filter: (path) => !/\.git$|solutions-private$/.test(path),
+  });
+  return Buffer.from(execaSync('tar', ['-czf', '-', 'package'], { cwd: scratch, encoding: 'buffer' }).stdout);
+};
 
 let printed = () => '';
 beforeEach(() => {
@@ -135,9 +149,57 @@ it('refuses only the uncommitted edits that it would touch', async () => {
 it('marks each difference as a conflict if the base is unknown', async () => {
   const [ours, theirs] = checkouts();
   edit(theirs, SOLUTION, /$/, '// Ours.\n');
-  const course = await courseOf(theirs);
+  const course = await courseOf(theirs, tarballOf(theirs));
   edit(course, 'vendor/origin.json', /"commits": \[[^\]]*\]/, '"commits": []');
   expect(await update(course, ours)).toBe(1);
   expect(printed()).toContain('The history of our files is missing');
   expect(read(course, SOLUTION)).toContain('<<<<<<< course\n// Ours.\n=======\n>>>>>>> tool');
+});
+
+it('starts from the tarball if no commit is shared, but not from the edits that were packed into it', async () => {
+  const [ours, theirs] = checkouts();
+  writeInto(theirs, { 'labs/lab7-own/lab.ts': 'own' });
+  commit(theirs);
+  edit(theirs, HANDOUT, /$/, 'Not committed.\n');
+  const course = await courseOf(theirs, tarballOf(theirs));
+  edit(course, 'vendor/origin.json', /"commits": \[[^\]]*\]/, '"commits": []');
+  edit(ours, MANIFEST, /seed: \d+/, 'seed: 200');
+
+  expect(await update(course, ours)).toBe(1);
+  expect(read(course, HANDOUT)).toContain('<<<<<<< course\nNot committed.\n=======');
+  expect(read(course, 'labs/lab7-own/lab.ts')).toBe('own');
+  expect(read(course, MANIFEST)).toBe(read(ours, MANIFEST));
+
+  rmSync(join(course, 'vendor/origin.json'));
+  await expect(update(course, ours)).rejects.toThrow(/origin\.json is missing/);
+});
+
+it("doesn't bring back a lab whose number the course has given to one of its own", async () => {
+  const [staff] = checkouts();
+  const course = await courseOf(staff);
+  rmSync(join(course, 'labs', LAB), { recursive: true });
+  writeInto(course, { 'labs/lab3-own/lab.ts': 'own', 'labs/lab3-own/README.md': 'own' });
+  edit(staff, HANDOUT, /$/, 'A new last line.\n');
+  expect(await update(course, staff)).toBe(0);
+  expect(existsSync(join(course, 'labs', LAB))).toBe(false);
+});
+
+it('follows a file that we moved and rewrote, and keeps the bytes of those that import it', async () => {
+  const [staff] = checkouts();
+  const [before, after, own] = ['old.ts', 'support/old.ts', 'own.ts'].map(
+    (name) => `labs/${LAB}/checks/${name}`,
+  );
+  writeInto(staff, { [before]: 'a\nb\nc\n' });
+  commit(staff);
+  const course = await courseOf(staff);
+  edit(course, before, 'a', 'edited');
+  writeFileSync(join(course, own), "import './old.ts'; // blå", 'latin1');
+  rmSync(join(staff, before));
+  writeInto(staff, { [after]: 'a\nb\nsomething that is much longer\n' });
+  commit(staff);
+
+  expect(await update(course, staff)).toBe(0);
+  expect(existsSync(join(course, before))).toBe(false);
+  expect(read(course, after)).toBe('edited\nb\nsomething that is much longer\n');
+  expect(readFileSync(join(course, own), 'latin1')).toBe("import './support/old.ts'; // blå");
 });

@@ -1,6 +1,6 @@
 /** Lets git merge two versions of a tree of files, in a repository of its own. */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, posix } from 'node:path';
 import { withScratch } from '../../files/scratch.ts';
 import { GitError, git } from '../../git.ts';
 
@@ -43,8 +43,20 @@ export function mergeTrees(base: Tree, course: Tree, tool: Tree): Merged {
         .slice(0, -1);
     run('init', '--quiet');
     writeFileSync(join(folder, '.git', 'info', 'attributes'), ATTRIBUTES);
-    const commits = [commit('base', base), commit('course', course), commit('tool', tool)];
-    git(folder, ['fast-import', '--quiet'], { input: Buffer.concat(commits) });
+    const load = (moved: ReadonlyMap<string, string>): void => {
+      const move = (files: Tree): Tree =>
+        new Map([...files].map(([path, text]) => [moved.get(path) ?? path, text]));
+      const commits = [commit('base', move(base)), commit('course', move(course)), commit('tool', tool)];
+      git(folder, ['fast-import', '--quiet', '--force'], { input: Buffer.concat(commits) });
+    };
+    load(new Map());
+    const having = (status: string): string[] =>
+      list('diff', 'base', 'tool', '--name-only', '--find-renames', `--diff-filter=${status}`);
+    const rewritten = pairsByName(
+      having('D').filter((path) => course.has(path)),
+      having('A').filter((path) => !course.has(path)),
+    );
+    if (rewritten.size > 0) load(rewritten);
     run('checkout', '--quiet', 'course');
     try {
       run('merge', '--quiet', '--no-commit', '--no-ff', 'tool');
@@ -69,9 +81,28 @@ export function mergeTrees(base: Tree, course: Tree, tool: Tree): Merged {
     return {
       files: new Map(paths.map((path) => [path, readFileSync(join(folder, path))])),
       conflicts,
-      moves: new Map(moved.flatMap((from, i) => (i % 3 === 1 ? [[from, moved[i + 1] ?? from]] : []))),
+      moves: new Map([
+        ...moved.flatMap((from, i): [string, string][] =>
+          i % 3 === 1 ? [[from, moved[i + 1] ?? from]] : [],
+        ),
+        ...rewritten,
+      ]),
     };
   });
+}
+
+/** Git takes a file that moved and changed much for a new one. It still has its name, and its folder of the second level, such as a lab. */
+function pairsByName(deleted: readonly string[], added: readonly string[]): ReadonlyMap<string, string> {
+  const key = (path: string): string =>
+    [...posix.dirname(path).split('/').slice(0, 2), posix.basename(path)].join('/');
+  const like = (path: string, paths: readonly string[]): string[] =>
+    paths.filter((one) => key(one) === key(path));
+  return new Map(
+    deleted.flatMap((from): [string, string][] => {
+      const [to, other] = like(from, added);
+      return to === undefined || other !== undefined || like(from, deleted).length > 1 ? [] : [[from, to]];
+    }),
+  );
 }
 
 /** A commit in the format of `git fast-import`. */

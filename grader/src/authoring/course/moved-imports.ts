@@ -16,9 +16,10 @@ export function withMovedImports({ files, moves }: Pick<Merged, 'files' | 'moves
   return new Map(
     [...files].map(([path, content]) => {
       if (!path.endsWith('.ts')) return [path, content];
-      const text = content.toString();
+      // This keeps each byte, whatever the file's encoding is.
+      const text = content.toString('latin1');
       const followed = text.replace(RELATIVE_IMPORT, (_, start, name) => start + follow(path, name));
-      return [path, followed === text ? content : Buffer.from(followed)];
+      return [path, followed === text ? content : Buffer.from(followed, 'latin1')];
     }),
   );
 }

@@ -15,20 +15,22 @@ import { withScratch } from '../../files/scratch.ts';
 import { GitError, git, line } from '../../git.ts';
 import { UsageError } from '../../usage-error.ts';
 import { type CourseFiles, courseFiles, tarballOf } from './course-files.ts';
+import { namedTool } from './installed-tool.ts';
 
 export const ORIGIN = 'vendor/origin.json';
 /** Version 4 stored the base itself, with the edits of the staff's checkout. */
 export const OLD_BASE = 'vendor/base.zip';
 const SCHEMA = 'lab-origin/5';
 const MAX_COMMITS = 300;
+const RESTORE = 'Restore it from git or a backup.';
+/** `prepare.mjs` lists here what the checkout of a tarball had changed. Without git, that is unknown. */
+const EDITS = 'dist/edits.json';
 
 const Origin = z.object({
   schema: z.literal(SCHEMA),
   version: z.string().regex(/^\d+\.\d+\.\d+$/),
   /** The last commits of the checkout that the files came from, newest first. */
   commits: z.array(z.string().regex(/^[0-9a-f]{12,}$/)),
-  /** The tarball is a copy of an installed package. That of a checkout may have edits. */
-  isFromPackage: z.boolean(),
 });
 type Origin = z.infer<typeof Origin>;
 
@@ -40,9 +42,8 @@ const RELEASES: Readonly<Record<string, { readonly commit: string; readonly dige
 
 /** The contents of `ORIGIN` for a course that gets its files now. */
 export function originText(staff: string | undefined): string {
-  const isFromPackage = !existsSync(join(toolRoot(), 'solutions-private'));
   const commits = historyOf(staff).commits.slice(0, MAX_COMMITS);
-  return formatJson({ schema: SCHEMA, version: TOOL.version, commits, isFromPackage } satisfies Origin);
+  return formatJson({ schema: SCHEMA, version: TOOL.version, commits } satisfies Origin);
 }
 
 export interface Base {
@@ -53,33 +54,37 @@ export interface Base {
 
 /** The base of the course `root`: the last commit that it shares with the new version, or else its tarball. Throws `UsageError`. */
 export function baseOf(root: string, staff: string | undefined): Base {
-  const { version, commits, isFromPackage } = originOf(root);
+  const { version, commits } = originOf(root);
   const release = RELEASES[version];
   const history = historyOf(staff);
   const known = new Set(history.commits);
   const shared = [...commits, release?.commit].find((id) => id !== undefined && known.has(id));
   if (shared !== undefined) {
     const archive = git(history.folder, ['archive', '--format=tgz', '--prefix=package/', shared]);
-    return { files: filesIn(archive, staff !== undefined), isComplete: true };
+    return { files: unpack(archive, staff !== undefined).files, isComplete: true };
   }
-  if (release === undefined && !isFromPackage) return { files: new Map(), isComplete: false };
   const tarball = tarballOf(version);
   const path = join(root, tarball);
   const archive = existsSync(path) ? readFileSync(path) : ifInGit(root, 'show', `HEAD:./${tarball}`);
-  if (archive === undefined)
-    throw new UsageError(`Nothing was written, because ${path} is missing. Restore it from git or a backup.`);
-  const files = filesIn(archive, false);
-  const isOurs = release === undefined || digestOf(files) === release.digest;
-  return { files: isOurs ? files : new Map(), isComplete: isOurs && staff === undefined };
+  if (archive === undefined) throw missing(path);
+  const { files, edits } = unpack(archive, false);
+  const isKnown = release === undefined ? edits !== undefined : digestOf(files) === release.digest;
+  const ours = [...files].filter(([path]) => isKnown && edits?.includes(path) !== true);
+  return { files: new Map(ours), isComplete: isKnown && staff === undefined };
 }
 
 /** The files of earlier versions come first: after `git restore`, they are back, and a new `ORIGIN` is still there. */
 function originOf(root: string): Omit<Origin, 'schema'> {
-  const earlier = { commits: [], isFromPackage: false };
-  if (existsSync(join(root, OLD_BASE))) return { ...earlier, version: '4.0.0' };
-  if (existsSync(join(root, tarballOf('0.1.0'))) || !existsSync(join(root, ORIGIN)))
-    return { ...earlier, version: '0.1.0' };
-  return readJson(join(root, ORIGIN), Origin, { advice: 'Restore it from git or a backup.' });
+  if (existsSync(join(root, OLD_BASE))) return { commits: [], version: '4.0.0' };
+  const hasOrigin = existsSync(join(root, ORIGIN));
+  if (existsSync(join(root, tarballOf('0.1.0'))) || (!hasOrigin && namedTool(root)?.version === '0.1.0'))
+    return { commits: [], version: '0.1.0' };
+  if (!hasOrigin) throw missing(join(root, ORIGIN));
+  return readJson(join(root, ORIGIN), Origin, { advice: RESTORE });
+}
+
+function missing(path: string): UsageError {
+  return new UsageError(`Nothing was written, because ${path} is missing. ${RESTORE}`);
 }
 
 /** The commits of the staff's checkout, or else of the tool's, newest first. */
@@ -104,7 +109,7 @@ function historyOf(staff: string | undefined): {
 }
 
 /** The files of a course that the tool in this archive would create. */
-function filesIn(archive: Buffer, hasSolutions: boolean): CourseFiles {
+function unpack(archive: Buffer, hasSolutions: boolean): { files: CourseFiles; edits: string[] | undefined } {
   return withScratch('base', (scratch) => {
     const tool = join(scratch, 'package');
     mkdirSync(tool);
@@ -117,7 +122,10 @@ function filesIn(archive: Buffer, hasSolutions: boolean): CourseFiles {
       throw new UsageError(
         `Nothing was written, because the course's earlier tool can't be unpacked: ${stderr || shortMessage}`,
       );
-    return courseFiles(hasSolutions ? tool : undefined, undefined, tool);
+    const edits = existsSync(join(tool, EDITS))
+      ? readJson(join(tool, EDITS), z.array(z.string()))
+      : undefined;
+    return { files: courseFiles(hasSolutions ? tool : undefined, undefined, tool), edits };
   });
 }
 

@@ -37,12 +37,11 @@ export function planUpdate(root: string, base: CourseFiles, next: CourseFiles): 
   const own = treeOf([...tops].flatMap((top) => (existsSync(join(root, top)) ? readAll(root, top) : [])));
   const open = [...own].filter(([, content]) => hasConflict(content)).map(([path]) => path);
   if (open.length > 0) throw refusal('these files still have conflict markers', open, 'Settle them');
-  const [had, has] = [base, own].map((files) => new Set([...files.keys()].map(partOfLab)));
+  const deletedLabs = deletedParts(base, own);
+  const isMissing = (path: string): boolean => deletedLabs.has(partOfLab(path));
   // A course without our solutions gets them. Otherwise, a lab that it has deleted stays deleted.
   const isSolution = (path: string): boolean => path.startsWith('solutions-private/');
-  const hasSolutions = [...next.keys()].some((path) => isSolution(path) && has?.has(partOfLab(path)));
-  const isMissing = (path: string): boolean =>
-    had?.has(partOfLab(path)) === true && !has?.has(partOfLab(path));
+  const hasSolutions = [...base.keys()].some((path) => isSolution(path) && !isMissing(path));
   const isWanted = (path: string): boolean =>
     !isMissing(path) || (isSolution(path) && !hasSolutions && !isMissing(path.replace(/^[^/]+/, 'labs')));
   const given = treeOf([...next].filter(([path]) => isWanted(path)));
@@ -60,6 +59,19 @@ export function planUpdate(root: string, base: CourseFiles, next: CourseFiles): 
   return [...written, ...deleted.map((path) => ({ path, how: 'deleted' as const }))].sort((a, b) =>
     a.path < b.path ? -1 : 1,
   );
+}
+
+/** The parts of our labs that the course lacks. A folder with the same number is ours if it has the same name, or most of our files. */
+function deletedParts(base: CourseFiles, own: Tree): ReadonlySet<string> {
+  const folderOf = (path: string): string | undefined => LAB_FOLDER.exec(path)?.[0];
+  const numbered = (path: string): string => path.replace(LAB_FOLDER, '$1/$2');
+  const [folders, files] = [new Set([...own.keys()].map(folderOf)), new Set([...own.keys()].map(numbered))];
+  const balances = new Map<string, number>();
+  for (const path of [...base.keys()].filter((one) => LAB_FOLDER.test(one))) {
+    const isKept = folders.has(folderOf(path)) || files.has(numbered(path));
+    balances.set(partOfLab(path), (balances.get(partOfLab(path)) ?? 0) + (isKept ? 1 : -1));
+  }
+  return new Set([...balances].filter(([, balance]) => balance <= 0).map(([part]) => part));
 }
 
 /** Such as `skeletons/lab3`, whatever the lab's folder is called. Empty for other files. */

@@ -25,7 +25,7 @@ interface UpdateOptions {
 }
 
 const WITHOUT_BASE = `The history of our files is missing, so each difference in some of them is a conflict, and our deletions are left out.
-To merge them properly, add --staff with a git clone of the tool that has its whole history.`;
+To merge them properly, --staff must name a git clone of the tool with its whole history (git fetch --unshallow).`;
 
 /** `ds-labs update`: moves the course `root` to the running tool. The exit code is 1 if something is left to do by hand. */
 export async function updateCommand(
@@ -64,6 +64,8 @@ export async function updateCommand(
   const isInGit = requireCommitted(root, updates);
   for (const line of describe(updates)) console.log(plainText(line));
   if (!base.isComplete) console.log(WITHOUT_BASE);
+  if (!hasSolutions && staff !== undefined)
+    console.log('--staff adds our solutions, so keep the course private.');
   console.log(
     `Labs whose checks change, and so may their scores: ${affectedLabs(root, updates).join(', ') || 'none'}.`,
   );
@@ -79,7 +81,7 @@ export async function updateCommand(
     console.log(`The course isn't in git, so the files as they were are in ${backUp(root, updates)}.`);
   applyUpdate(root, updates, { files: next, tarball, origin: originText(staff) });
   const open = updates.filter(({ how }) => how === 'conflict').length;
-  const todo = ` Settle the ${counted(open, 'conflict')} above: choose between <<<<<<< and >>>>>>>, or delete the file.`;
+  const todo = ` Settle the ${counted(open, 'conflict')} above: choose between <<<<<<< and >>>>>>>, or delete the file. A picture has no markers: keep the one that you want.`;
   console.log(
     `Updated.${open === 0 ? '' : todo} Then run this, and commit the result:\n  npm install ./${TARBALL}`,
   );
