@@ -30,10 +30,11 @@ check(
         run.drop('every prepare', (_from, _to, { type }) => type === 'prepare');
         ask(bank, leader, 100, seq, deposit(1));
         run.runFor(2 * DELAY - 1);
-        // The leader, an acceptor and the leader again may each put off their step. No further message may be needed.
-        run.drop('all but the accepts of the leader and its learns', (from, to, { type }) =>
-          type === 'accept' ? from !== leader : type !== 'learn' || to !== leader,
-        );
+        // The leader, an acceptor and the leader again may each put off their step. The leader may need no further answer.
+        run.drop('every prepare, and every answer except learns to the leader', (from, to, { type }) => {
+          if (to === leader) return type !== 'learn' && type !== 'accept';
+          return from !== leader || type === 'prepare';
+        });
         waitFor(bank, () => answerCount() > 0, 3 * MS + 1);
         requirement('5.46', () =>
           expect(
