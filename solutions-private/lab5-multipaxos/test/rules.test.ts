@@ -236,6 +236,37 @@ describe('rules of Lab 5', () => {
     }
   });
 
+  it('accept a late promise for any prepare of its round', () => {
+    const vote = { slot: 2, rnd: 1, val: first };
+    const rulesBrokenAfter = (...slots) => {
+      const run = new Run();
+      const learn = send(1, { type: 'learn', from: 0, ...vote });
+      run.step(0, deliver(1, { type: 'accept', from: 1, ...vote }), [put('vote'), SYNC, learn]);
+      for (const slot of slots) run.step(0, deliver(2, { type: 'prepare', from: 2, slot, crnd: 8 }));
+      return run.step(0, TICK, [
+        put('rnd'),
+        SYNC,
+        send(2, { type: 'promise', from: 0, to: 2, rnd: 8, slots: [] }),
+      ]);
+    };
+    expect(rulesBrokenAfter(3, 1)).toBeUndefined();
+    expect(rulesBrokenAfter(2, 1)).toBe('promise-reports');
+  });
+
+  it('count the promise of a leader that sends no messages to itself', () => {
+    const rulesBrokenIfReportedBy = (reporter) => {
+      const run = new Run();
+      run.lead();
+      for (const from of [0, 1]) {
+        const slots = from === reporter ? [{ slot: 1, vrnd: 0, vval: first }] : [];
+        run.step(2, deliver(from, { type: 'promise', from, to: 2, rnd: 2, slots }));
+      }
+      return run.wait(2);
+    };
+    expect(rulesBrokenIfReportedBy(1)).toEqual([]);
+    expect(rulesBrokenIfReportedBy(0)).toEqual(['proposes-reported']);
+  });
+
   it('count the vote of a leader that sends no messages to itself', () => {
     const run = new Run();
     run.lead();

@@ -27,7 +27,7 @@ export const ACCEPTOR_RULES: readonly Rule<RunHistory>[] = [
     explains: NO_PROGRESS,
     hint: 'Send the promise to the sender of the prepare, with the same round.',
     check: eachSent('promise', ({ to, message }, step) => {
-      if (to === step.id || prepareOf(message, step)?.from === to) return undefined;
+      if (to === step.id || preparesOf(message, step).some(({ from }) => from === to)) return undefined;
       const text = `promised round ${String(message.rnd)} to node ${to}, which has not asked for it`;
       return { text, handlers: ['Acceptor.handlePrepare'] };
     }),
@@ -67,7 +67,7 @@ export const ACCEPTOR_RULES: readonly Rule<RunHistory>[] = [
     explains: [],
     hint: 'Filter and sort the votes in each promise.',
     check: eachSent('promise', ({ message }, step) => {
-      const first = Number(prepareOf(message, step)?.slot ?? 1);
+      const first = askedSlots(message, step)[0] ?? 1;
       let previous = first - 1;
       for (const report of Array.isArray(message.slots) ? message.slots : []) {
         const slot = Number(report?.slot);
@@ -191,10 +191,10 @@ export const ACCEPTOR_RULES: readonly Rule<RunHistory>[] = [
       for (const { message, effect } of now.sent) {
         const { type } = message;
         if (type !== 'promise' && type !== 'learn') continue;
-        const slot = Number((type === 'promise' ? prepareOf(message, now) : message)?.slot);
-        const replicas = log.replicasOf(slot);
-        if (Number.isNaN(slot) || replicas.includes(id)) continue;
-        const text = `sent a ${type} for slot ${slot}, whose replicas are ${replicas.join(', ')}`;
+        const slots = type === 'promise' ? askedSlots(message, now) : [Number(message.slot)];
+        const [slot = Number.NaN] = slots;
+        if (Number.isNaN(slot) || slots.some((one) => log.replicasOf(one).includes(id))) continue;
+        const text = `sent a ${type} for slot ${slot}, whose replicas are ${log.replicasOf(slot).join(', ')}`;
         return { text, handlers: ['Replica.onMessage'], effect };
       }
       return undefined;
@@ -202,10 +202,17 @@ export const ACCEPTOR_RULES: readonly Rule<RunHistory>[] = [
   },
 ];
 
-/** The prepare that a promise answers. A replica that lags can answer later, when it knows the replicas of the slot. */
-function prepareOf({ rnd }: Message, { event, node }: Step): Message | undefined {
+/** The prepares that a promise may answer. One that is sent in a later step may answer any prepare of its round. */
+function preparesOf({ rnd }: Message, { event, node }: Step): readonly Message[] {
   const isAnswer = event.type === 'deliver' && event.message.type === 'prepare' && event.message.crnd === rnd;
-  return isAnswer ? event.message : node.prepares.get(Number(rnd));
+  return isAnswer ? [event.message] : (node.prepares.get(Number(rnd)) ?? []);
+}
+
+/** The first slots of these prepares, in ascending order. */
+function askedSlots(promise: Message, step: Step): number[] {
+  return preparesOf(promise, step)
+    .map(({ slot }) => Number(slot))
+    .sort((a, b) => a - b);
 }
 
 /** A learn may be sent long after the vote, for example when several votes are synced together. */
@@ -227,7 +234,7 @@ function wrongReport(
 ): { readonly text: string; readonly life: number; readonly vote?: Vote | undefined } | undefined {
   const { rnd, slots } = promise;
   const { node } = step;
-  const first = Number(prepareOf(promise, step)?.slot ?? Number.POSITIVE_INFINITY);
+  const first = askedSlots(promise, step).at(-1) ?? Number.POSITIVE_INFINITY;
   const reported = new Set<number>();
   for (const report of Array.isArray(slots) ? slots : []) {
     const { slot, vrnd, vval } = (report ?? {}) as { readonly [field: string]: unknown };

@@ -79,9 +79,11 @@ export const DUTIES: readonly Rule<RunHistory>[] = [
       const { id, node, event, leader, sent } = history.now;
       if (leader !== id || event.type !== 'deliver' || event.message.type !== 'promise') return undefined;
       if (event.message.rnd !== node.crnd || !history.log.isReplicaFrom(1, id)) return undefined;
-      const promises = node.promises.get(node.crnd);
-      if (promises === undefined || promisesToSpare(history) !== 0) return undefined;
-      const reported = Math.max(0, ...[...promises.values()].flatMap((slots) => [...slots.keys()]));
+      if (promisesToSpare(history) !== 0) return undefined;
+      const promises = [...(node.promises.get(node.crnd) ?? [])];
+      // With a promise of its own that no message shows, it had a quorum before the last one.
+      if (!node.showsOwnPromises && !promises.some(([from]) => from === id)) promises.pop();
+      const reported = Math.max(0, ...promises.flatMap(([, slots]) => [...slots.keys()]));
       for (let slot = node.executed + 1; slot <= Math.min(reported, node.executed + ALPHA); slot++) {
         if (sent.some(({ message }) => message.type === 'accept' && message.slot === slot)) continue;
         if (history.isDecided(slot) || node.proposed.get(slot)?.rnd === node.crnd) continue;

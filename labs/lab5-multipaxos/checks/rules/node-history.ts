@@ -36,8 +36,8 @@ export class NodeHistory {
   /** The highest round in the prepares and accepts that it received. */
   receivedRound = NO_ROUND;
   readonly votes = new Map<number, Vote>();
-  /** The last prepare of each round that it received. */
-  readonly prepares = new Map<number, Message>();
+  /** The prepares that it received, by round. */
+  readonly prepares = new Map<number, readonly Message[]>();
   /** The accepts that it received, by place. */
   readonly accepts = new Map<Place, unknown>();
   /** It has sent itself a promise, or a learn. Until then, it may be passing them to its own roles directly. */

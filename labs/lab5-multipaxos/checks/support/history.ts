@@ -293,7 +293,8 @@ export class RunHistory {
     const { type } = message;
     const rnd = type === 'prepare' ? message.crnd : type === 'accept' ? message.rnd : undefined;
     if (typeof rnd === 'number') node.receivedRound = Math.max(node.receivedRound, rnd);
-    if (type === 'prepare') node.prepares.set(Number(rnd), message);
+    if (type === 'prepare')
+      node.prepares.set(Number(rnd), [...(node.prepares.get(Number(rnd)) ?? []), message]);
     else if (type === 'accept') node.accepts.set(placeOf(message), message.val);
     else return;
     node.acceptor.receive(message);
