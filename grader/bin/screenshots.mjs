@@ -138,8 +138,11 @@ async function shootTerm() {
     await page.getByRole('button', { name: /^Start/ }).click({ timeout: 300_000 });
     const student = await browser.newPage();
     await student.goto(await page.getByText('Open the student’s window').getAttribute('href'));
-    // The first question has no code. The others would show a solution.
     await page.getByRole('button', { name: /^Right/ }).waitFor();
+    // The group's code is a solution.
+    await page.locator('.files > *, code:has-text(";")').evaluateAll((elements) => {
+      for (const { style } of elements) style.filter = 'blur(5px)';
+    });
   });
   report.stop();
   run('report', 'release', '--lab', '4', '--by', 'Tove', '--private', term);
