@@ -1,7 +1,7 @@
 /** The elapsed time and the processor time of whole commands. */
 
 import { spawnSync } from 'node:child_process';
-import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, existsSync, readFileSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { toolRoot } from 'harness/runtime';
 import {
@@ -74,12 +74,29 @@ export function benchCheck(
   return 0;
 }
 
-/** Grades the reference solution of each lab, without the jail and in it. */
-export function benchGrade(): number {
-  for (const lab of listedLabNumbers(readCourseHere()).map(readLab)) {
+/** Compares `--check` of each reference with its official grading: the checks alone, and a batch with the longer search. */
+export function benchGrade(labs: readonly number[] | undefined): number {
+  for (const lab of (labs ?? listedLabNumbers(readCourseHere())).map(readLab)) {
     const { id } = lab.manifest;
-    const grade = [program(), 'grade', join(privateFolder(lab), 'solution'), '--lab', id, '--private', '.'];
-    compare(3, { [`${id} without the jail`]: [...grade, '--sandbox', 'none'], [`${id} in the jail`]: grade });
+    const solution = join(privateFolder(lab), 'solution');
+    withScratch('bench', (term) => {
+      cpSync(solution, join(term, 'solution'), { recursive: true });
+      writeTree(term, [
+        ['roster.csv', 'name,login\nReference,reference\n'],
+        [
+          'submissions.csv',
+          `lab,owner,repository,commit,submittedAt,timeSource,sequence\n${id},reference,solution,,2000-01-01T00:00:00Z,staff,0\n`,
+        ],
+      ]);
+      const grade = [program(), 'grade', '--lab', id, '--private', term];
+      compare(3, {
+        [`${id} --check --solution`]: [program(), id, '--check', '--solution'],
+        '  grade, without the jail': [...grade, solution, '--sandbox', 'none'],
+        '  grade': [...grade, solution],
+        // `compare` deletes `.lab`, so no result is reused.
+        '  grade batch': [...grade, 'batch', '--out', '.lab/results'],
+      });
+    });
   }
   return 0;
 }

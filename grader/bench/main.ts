@@ -11,7 +11,7 @@ export async function runBench(what: string, options: BenchOptions): Promise<num
     watch: async () => (await import('./watch.ts')).benchWatch(only),
     lines: async () => (await import('./lines.ts')).benchLines(labs, only),
     start: async () => (await import('./commands.ts')).benchStart(),
-    grade: async () => (await import('./commands.ts')).benchGrade(),
+    grade: async () => (await import('./commands.ts')).benchGrade(labs),
     sim: async () => (await import('./sim.ts')).benchSim(labs),
     explore: async () => (await import('./explore.ts')).benchExplore(),
     linearizability: async () => (await import('./linearizability.ts')).benchLinearizability(),

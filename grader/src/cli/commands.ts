@@ -379,7 +379,7 @@ export const generalCommands = (
       },
       students: integer('students', 2, 'gradebook: the size of the class (default: 200 and 2000)'),
       against: text('gradebook, check: also measure this other checkout, and print the ratios'),
-      lab: text('check, sim, bugs, lines: measure only these labs, such as 4 or 4,5'),
+      lab: text('check, grade, sim, bugs, lines: measure only these labs, such as 4 or 4,5'),
       only: text(
         'check, bugs, lines: use only seeded bugs whose name contains this text, or one of several, such as a,b',
       ),
