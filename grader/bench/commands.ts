@@ -91,10 +91,10 @@ export function benchGrade(labs: readonly number[] | undefined): number {
       const grade = [program(), 'grade', '--lab', id, '--private', term];
       compare(3, {
         [`${id} --check --solution`]: [program(), id, '--check', '--solution'],
-        '  grade, without the jail': [...grade, solution, '--sandbox', 'none'],
-        '  grade': [...grade, solution],
+        '  grade, in the jail': [...grade, solution],
+        '  grade, without it': [...grade, solution, '--sandbox', 'none'],
         // `compare` deletes `.lab`, so no result is reused.
-        '  grade batch': [...grade, 'batch', '--out', '.lab/results'],
+        '  grade batch, without it': [...grade, 'batch', '--sandbox', 'none', '--out', '.lab/results'],
       });
     });
   }
@@ -120,7 +120,9 @@ function compare(runCount: number, commands: Readonly<Record<string, readonly st
         if (status !== 0 && !(status === 1 && args.includes('--impl')))
           throw new UsageError(`Can't measure "${name}", because it failed:\n${stdout}${stderr}`);
         times.push(performance.now() - begun);
-        if (usedBefore !== undefined) cpuTimes.push((childrenCpuMs() ?? 0) - usedBefore);
+        // Nobody outside of the jail learns the processor time in it.
+        const isJailed = args.includes('grade') && !args.includes('--sandbox');
+        if (usedBefore !== undefined && !isJailed) cpuTimes.push((childrenCpuMs() ?? 0) - usedBefore);
       }
     }
   });

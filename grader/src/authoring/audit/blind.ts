@@ -46,19 +46,22 @@ export async function fatesOf(sandbox: Sandbox, course: Course, lab: Lab, bug: B
       ...{ safetyLimit: true, isSearched: true, unofficial: [] },
     };
     const provenance = { owner: 'blind', folder, timeSource: 'none' } as const;
-    const scored = await gradeLab(sandbox, lab, overlay, provenance, terms, (run) => run(), { workers: 1 });
+    const grade = (seeds: Terms['seeds']): Promise<Result> =>
+      gradeLab(sandbox, lab, overlay, provenance, { ...terms, seeds }, (run) => run(), { workers: 1 });
+    const scored = await grade(terms.seeds);
     const [problem] = scored.problems;
     if (problem !== undefined)
       throw new UsageError(
         `${bug.name} doesn't compile. Fix this first:\n${problem.path}:${problem.line} ${problem.message}`,
       );
+    if (scored.limit !== undefined) return { check: 'limited', official: 'limited' };
     // Harm that is known needs no search.
     const isOpen = needsSearch(scored, course) && fatesIn(scored).official !== 'held for review';
-    return fatesIn(
-      isOpen
-        ? await searchForHarm(sandbox, lab, overlay.files, scored, searchFactorOf(course), (run) => run())
-        : scored,
-    );
+    const searched = isOpen
+      ? await searchForHarm(sandbox, lab, overlay.files, scored, searchFactorOf(course), (run) => run())
+      : scored;
+    // A failure with the secret seed hides the wrong steps of its check.
+    return { check: fatesIn(await grade([lab.manifest.seed])).check, official: fatesIn(searched).official };
   } finally {
     rmSync(folder, { recursive: true });
   }
@@ -66,7 +69,6 @@ export async function fatesOf(sandbox: Sandbox, course: Course, lab: Lab, bug: B
 
 function fatesIn(result: Result): Fates {
   const { checks, deductions = [], seed } = result;
-  if (result.limit !== undefined) return { check: 'limited', official: 'limited' };
   const found = [
     ...checks.filter(({ verdict }) => verdict === 'fail'),
     ...deductions.flatMap(({ check: id, failure }) =>
