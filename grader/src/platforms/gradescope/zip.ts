@@ -9,6 +9,7 @@ import { rejectLeaks } from '../../authoring/handout/safe-tree.ts';
 import type { Secrets } from '../../authoring/handout/secrets.ts';
 import { toolFiles } from '../../authoring/handout/tool-files.ts';
 import type { Tree } from '../../course/assignment-manifest.ts';
+import { prebuiltFiles } from '../../course/built-labs.ts';
 import { NOTICES } from '../../course/tool.ts';
 import { formatJson } from '../../files/json.ts';
 import { GRADING_PROGRAM } from '../../jail/stage.ts';
@@ -30,12 +31,13 @@ export function autograderZip(
 ): Uint8Array {
   const { lab } = grading.open;
   const { folder } = lab.manifest;
-  const ofLab = [...labFiles(root, [lab.manifest])].filter(
-    ([path]) => path.startsWith(`skeletons/${folder}/`) || path === originalsPath(folder),
+  const ofLab = new Map(
+    [...labFiles(root, [lab.manifest])].filter(
+      ([path]) => path.startsWith(`skeletons/${folder}/`) || path === originalsPath(folder),
+    ),
   );
-  rejectLeaks(
-    findLeaks(new Map([...ofLab, [`dist/labs/${folder}.json`, Buffer.from(JSON.stringify(lab))]]), secrets),
-  );
+  for (const [path, text] of prebuiltFiles([lab])) ofLab.set(`dist/${path}`, Buffer.from(text));
+  rejectLeaks(findLeaks(ofLab, secrets));
 
   const entries: Zippable = {};
   const add = (path: string, content: string | Buffer, mode = 0o100644): void => {
@@ -61,7 +63,7 @@ function gradingTool(): Tree {
     [...files].filter(([path]) => /^(harness\/|labs\/course\.|(LICENSE|tsconfig\.json|\.npmrc)$)/.test(path)),
   );
   const programs = readdirSync(join(toolRoot(), 'dist')).filter((name) => GRADING_PROGRAM.test(name));
-  for (const name of [...programs.sort(), 'probe.mjs', 'gradescope.cjs', NOTICES])
+  for (const name of [...programs.sort(), 'probe.mjs', 'gradescope.cjs', 'describe-checks.cjs', NOTICES])
     tree.set(`dist/${name}`, readFileSync(builtFile(name)));
   const { manifest, lock } = handoutPackages(versions, PACKAGES, {});
   // The sandbox looks for the `dependencies` of the tool.
