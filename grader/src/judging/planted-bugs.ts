@@ -37,6 +37,8 @@ type CheckedLab = Pick<JudgedLab, 'manifest' | 'checks'>;
 /** So many are tried for each that is wanted: some don't compile, or have only long runs. */
 const SPARE = 2;
 const RUN_COUNT = 3;
+/** The compiler's lower codes are for syntax. */
+const FIRST_TYPE_ERROR = 2000;
 
 export function withChange(
   files: readonly SourceFile[],
@@ -109,7 +111,7 @@ export async function plantBugs(
 }
 
 /** One run of the compiler checks a copy of the code for each change. Code without a line is only talked about. */
-async function compiling(
+export async function compiling(
   bugs: readonly Planted[],
   files: readonly SourceFile[],
   loaded: readonly string[],
@@ -125,7 +127,9 @@ async function compiling(
   );
   const only = new Set(copies.flatMap(({ path, isLoaded }) => (isLoaded ? path : [])));
   const errors = only.size === 0 ? [] : await findTypeErrors(copies, { only });
-  return bugs.filter((_, i) => !errors.some(({ path }) => path.startsWith(`${i}/`)));
+  const rest = bugs.filter((_, i) => !errors.some(({ path }) => path.startsWith(`${i}/`)));
+  // After a syntax error in one copy, the compiler checks the types of none.
+  return errors.some(({ code = 0 }) => code < FIRST_TYPE_ERROR) ? compiling(rest, files, loaded) : rest;
 }
 
 /** Makes the same runs with each change and with the unchanged `code`, and keeps what only the change does. */

@@ -4,7 +4,7 @@ import { afterAll, expect, it, vi } from 'vitest';
 import { readReference } from '../../src/authoring/lab/mutants.ts';
 import { readLab } from '../../src/course/catalogue.ts';
 import { openWithoutJail } from '../../src/jail/sandbox.ts';
-import { plantBugs, scopeOf } from '../../src/judging/planted-bugs.ts';
+import { compiling, plantBugs, scopeOf } from '../../src/judging/planted-bugs.ts';
 import { judgeRepair } from '../../src/term/exam/room/repair.ts';
 import { runCommand } from '../run-command.ts';
 import { scratchFolder } from '../scratch-folder.ts';
@@ -24,6 +24,12 @@ it("tells what the change does, and not the student's own slip", async () => {
   const { bugs } = await plantBugs(lab, files, wanted);
   expect(bugs.length).toBeGreaterThan(2);
   expect(bugs.map(({ failure }) => failure.requirement)).not.toContain('3.7');
+});
+
+it('plants no type error, also beside a change with a syntax error', async () => {
+  const files = [{ path: 'a.ts', text: 'export const a: number = 1;' }];
+  const bugs = ['(', "'1'", '2'].map((after) => ({ change: { path: 'a.ts', line: 1, before: '1', after } }));
+  expect(await compiling(bugs, files, ['a.ts'])).toEqual([bugs[2]]);
 });
 
 it('gives a prediction only the fields that its handler reads', async () => {

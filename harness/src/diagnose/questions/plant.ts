@@ -87,13 +87,15 @@ export async function plant(
   const search = async (isRemoval: boolean, bugCount: number): Promise<readonly Mistake[]> => {
     const count = bugCount + request.predictions;
     const found = new Map<string, Mistake>();
-    const end = trials.spent + MAX_COST.base + count * MAX_COST.each;
+    const [start, budget] = [trials.spent, MAX_COST.base + count * MAX_COST.each];
     const wanted =
       bugCount > 0 ? candidates : candidates.filter((one) => count > 0 && isWorthPredicting(one));
     for (const candidate of wanted.filter(({ site }) => site.isStatement === isRemoval)) {
       const good = [...found.values()].filter(({ isSubtle, hasWrongStep }) => isSubtle && hasWrongStep);
       const isEnough = bugCount > 0 && new Set(good.map(({ topic }) => topic)).size >= count;
-      if (isEnough || trials.spent > end) break;
+      // The runs of some designs cost more, as with a ticker. Those get more work, so that a spare bug is left.
+      const isScarce = !isRemoval && found.size < 0.6 * bugCount;
+      if (isEnough || trials.spent - start > (isScarce ? 2 : 1) * budget) break;
       const { before } = candidate.inSource;
       const mistake = found.get(before)?.isSubtle ? undefined : await mistakeOf(candidate);
       if (mistake !== undefined) found.set(before, mistake);

@@ -59,7 +59,7 @@ function isRemovable(line: string): boolean {
 }
 
 /** Undefined unless the line has the word exactly once. */
-function swapped(line: string, { swap }: Change): string | undefined {
+function swapped(line: string, { swap, site }: Change): string | undefined {
   if (swap === undefined || !line.includes(swap[0])) return undefined;
   const [before, after] = swap;
   // Such as `a < a`, or the storage for a message, which anyone would spot.
@@ -69,7 +69,8 @@ function swapped(line: string, { swap }: Change): string | undefined {
     /\w/.test(before) ? `(?<![\\w$#])${word}(?![\\w$.:])` : `(?<= )${word}(?= |$)`,
     'g',
   );
-  return line.match(pattern)?.length === 1 ? line.replace(pattern, () => after) : undefined;
+  const key = site.parent.type === 'Property' && site.parent.shorthand ? `${before}: ` : '';
+  return line.match(pattern)?.length === 1 ? line.replace(pattern, () => key + after) : undefined;
 }
 
 function inOrder(all: readonly Candidate[], { seed, avoid }: PlantRequest): readonly Candidate[] {
