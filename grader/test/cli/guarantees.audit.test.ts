@@ -26,5 +26,5 @@ it('searches again for a violation whose saved run passes', async () => {
 
   const fixed = await lab4('--check', '--solution', '--only', 'pn-agreement');
   expect(fixed.result.extra).toMatchObject({ searched: ['pn-agreement'], failures: [] });
-  expect(readdirSync(join(home, '.lab'))).toEqual([]);
+  expect(readdirSync(join(home, '.lab'))).toEqual(['last-checks']);
 });

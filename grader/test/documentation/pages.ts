@@ -57,6 +57,7 @@ const REPLACEMENTS: readonly (readonly [string | RegExp, string])[] = [
   ['@FIRST@', 'lab1'],
   ['ORG', 'course'],
   ['--student joe', '--student ada'],
+  [/oral -- --lab 1$/, 'oral -- --lab 3'],
   ['1f2e3d4', 'HEAD'],
   ['http 8080', 'http 0'],
   [/ deadline -- .*/, '$& --yes'],
