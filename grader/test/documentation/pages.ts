@@ -65,7 +65,7 @@ const REPLACEMENTS: readonly (readonly [string | RegExp, string])[] = [
   [/ bench -- gradebook$/, '$& --students 2'],
   [/ bench -- bugs$/, '$& --lab 4 --only ignores-reported-values --seeds 1 --budget 5000'],
   [/ bench -- check$/, '$& --lab 1'],
-  [/ bench -- grade --lab [\d,]+$/, 'npm run bench -- grade --lab 1'],
+  [/ bench -- grade --lab [\d,]+$/, ' bench -- grade --lab 1'],
   [/ bench -- lines$/, '$& --lab 3 --only ids-sorted'],
   [/lab4 -- --quiz$/, '$& --impl solutions-private/lab4-paxos/solution'],
   [/ lab4 --lines$/, '$& --only ignores-reported-values'],
