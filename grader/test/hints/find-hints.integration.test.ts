@@ -101,7 +101,9 @@ describe('a statement', () => {
 
 const onTimer = (name) => `onTimer(t: string) { if (t === '${name}') this.add(1); }`;
 const onMessage = "onMessage(_: NodeId, m: Message) { switch (m.type) { case 'hello': this.add(1); } }";
+const onFinishes = onMessage.replace('hello', 'finishes');
 const call = (code) => `f() { this.env.${code}; }`;
+const EMIT = "emit({ type: 'finished' })";
 
 it.each([
   ['onMesage() {}', '`onMessage`'],
@@ -119,6 +121,11 @@ it.each([
   [call("storage.put('count', 1); this.env.storage.get('cuont')"), "has 'cuont'"],
   [call("storage.put('k' + 1, 1); this.env.storage.get('k1')"), 'sync'],
   ['f(m: Message) { return { count: m.cuont }; }', 'm.count'],
+  [`${onFinishes}\n${call(EMIT)}`, 'never sent. Send it'],
+  [`${onMessage}\n${call("emit({ type: 'hellos' })")}`, 'never sent. Send it'],
+  [`${call(`send(0, { type: 'finishes' }); this.env.${EMIT}`)}\n${onMessage}`, 'never handled. Handle it'],
+  [`${onFinishes}\n${call(`${EMIT};\nthis.env.send(0, { type: 'finished' })`)}`, "a.ts:6 has 'finished'"],
+  [call(`emit({ type: 'Finished' }); this.env.${EMIT}`), "The lab calls it 'finished'"],
 ])('the members %s get the hint %s', (members, fix) => {
   const [first] = find([{ path: 'a.ts', text: node(members) }]).hints;
   expect(first).toEqual(

@@ -10,6 +10,8 @@ export interface Use {
   readonly name: string | undefined;
   /** Whether the code must have a counterpart. Otherwise a default branch or the lab may take that role. */
   readonly needsMatch: boolean;
+  /** It is the type of an indication, which no node receives. */
+  readonly isEmitted?: boolean;
 }
 
 export interface Uses {
@@ -29,8 +31,11 @@ export function messageUses(code: Code): Uses {
       text(node.name) !== 'type'
     )
       return [];
-    const isSent = envCall(outer(node.parent).parent, code, 'send', 'broadcast') !== undefined;
-    return usesAt(ts.isPropertyAssignment(node) ? node.initializer : node.name, isSent && isClosed, code);
+    const isPassedTo = (...methods: string[]): boolean =>
+      envCall(outer(node.parent).parent, code, ...methods) !== undefined;
+    const name = ts.isPropertyAssignment(node) ? node.initializer : node.name;
+    const uses = usesAt(name, isPassedTo('send', 'broadcast') && isClosed, code);
+    return uses.map((use) => ({ ...use, isEmitted: isPassedTo('emit') }));
   });
   return { writes, reads: comparisons(isType, handlers, code) };
 }

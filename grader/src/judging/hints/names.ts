@@ -71,12 +71,13 @@ function unmatchedIn(channel: Channel, known: readonly string[], code: Code): Sl
       ? Infinity
       : [...uses.writes, ...uses.reads].filter((one) => one.name === name).length +
         (name === name.toLowerCase() ? 0.5 : 0);
+  const emitted = uses.writes.filter((one) => one.isEmitted);
   const slips = (['writes', 'reads'] as const).flatMap((side) => {
     const others = uses[side === 'writes' ? 'reads' : 'writes'];
     const named = others.flatMap(({ name, ...use }) => (name === undefined ? [] : [{ ...use, name }]));
     const isComplete = named.length === others.length;
     const [problem, fix] = channel[side];
-    return uses[side].flatMap(({ at, name, needsMatch }) => {
+    return uses[side].flatMap(({ at, name, needsMatch, isEmitted }) => {
       if (name === undefined || isIn(others, name)) return [];
       const causes = (error: ts.Node): boolean => startsWith(at.parent, error);
       const slip = (advice: string, rank: number) => [
@@ -88,11 +89,14 @@ function unmatchedIn(channel: Channel, known: readonly string[], code: Code): Sl
           message: `The ${channel.noun} '${name}' is ${problem}. ${advice}`,
         },
       ];
-      const lonely = named.filter((one) => !isIn(uses[side], one.name));
+      const candidates = isEmitted ? [] : named.filter((one) => !one.isEmitted);
+      const lonely = candidates.filter((one) => !isIn(uses[side], one.name));
       const isCertain = needsMatch && isComplete;
       const meant =
         lonely.find((one) => isTypo(one.name, name) && (isComplete || one.needsMatch)) ??
-        (!isComplete || known.includes(name) ? undefined : named.find((one) => isTypo(one.name, name))) ??
+        (!isComplete || known.includes(name)
+          ? undefined
+          : candidates.find((one) => isTypo(one.name, name))) ??
         lonely.find((one) => isCertain && isSimilar(one.name, name));
       if (meant !== undefined) {
         if (known.includes(name)) return [];
@@ -102,7 +106,9 @@ function unmatchedIn(channel: Channel, known: readonly string[], code: Code): Sl
           trust(name) > trust(meant.name) ? 1 : 0,
         );
       }
-      const official = known.includes(name) ? undefined : known.find((one) => isTypo(one, name));
+      const official = known.includes(name)
+        ? undefined
+        : known.find((one) => isTypo(one, name) && (isEmitted || !isIn(emitted, one)));
       if (official !== undefined && isComplete) return slip(`The lab calls it '${official}'.`, 0);
       return isCertain ? slip(fix, 2) : [];
     });
