@@ -2,7 +2,7 @@ import { readOriginals } from 'harness/runtime';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { readLab } from '../../src/course/catalogue.ts';
 import { findHints } from '../../src/judging/hints/find-hints.ts';
-import { withHints } from '../../src/judging/hints/with-hints.ts';
+import { outlineOf, withHints } from '../../src/judging/hints/with-hints.ts';
 import { findTypeErrors } from '../../src/judging/type-errors.ts';
 
 const GIVEN = {
@@ -117,7 +117,7 @@ it.each([
   [onMessage, 'never sent'],
   [`f(m: { type: string }) { m.type = 'hello'; this.env.send(0, m); }\n${onMessage}`, undefined],
   [`${call("setTimer('tick', 1)")} onTimer = (name: string) => name === 'tick' && this.add(1);`, undefined],
-  [call("emit({ type: 'Finished' })"), "'finished'"],
+  [call("emit({ type: 'Finished' })"), "The lab calls this indication 'finished', not 'Finished'."],
   [call("storage.put('count', 1); this.env.storage.get('cuont')"), "has 'cuont'"],
   [call("storage.put('k' + 1, 1); this.env.storage.get('k1')"), 'sync'],
   ['f(m: Message) { return { count: m.cuont }; }', 'm.count'],
@@ -125,12 +125,33 @@ it.each([
   [`${onMessage}\n${call("emit({ type: 'hellos' })")}`, 'never sent. Send it'],
   [`${call(`send(0, { type: 'finishes' }); this.env.${EMIT}`)}\n${onMessage}`, 'never handled. Handle it'],
   [`${onFinishes}\n${call(`${EMIT};\nthis.env.send(0, { type: 'finished' })`)}`, "a.ts:6 has 'finished'"],
-  [call(`emit({ type: 'Finished' }); this.env.${EMIT}`), "The lab calls it 'finished'"],
+  [onFinishes, 'never sent. Send it'],
+  [`${onFinishes}\nf() { const done = { type: 'finished' }; this.env.emit(done); }`, 'never sent. Send it'],
+  [`${onMessage}\n${call("emit({ type: 'hello' })")}`, 'never sent. Send it'],
+  ["f() { const done = { type: 'Finished' }; this.env.emit(done); }", "The lab calls it 'finished'"],
 ])('the members %s get the hint %s', (members, fix) => {
   const [first] = find([{ path: 'a.ts', text: node(members) }]).hints;
   expect(first).toEqual(
     fix && expect.objectContaining({ line: LINE, message: expect.stringContaining(fix) }),
   );
+});
+
+it.each([
+  [1, 'delivers'],
+  [3, 'trusts'],
+  [4, 'decided'],
+  [5, 'redirects'],
+  [6, 'restored'],
+])("doesn't suggest an indication of Lab %i as the name of the message %s", (number, type) => {
+  const files = [{ path: 'a.ts', text: node(onMessage.replace('hello', type)) }, GIVEN];
+  const { hints } = findHints(files, {
+    ...outlineOf(readLab(number)),
+    entries: ['a.ts'],
+    given: [GIVEN.path],
+  });
+  expect(hints.map(({ message }) => message)).toEqual([
+    `The message type '${type}' is handled but never sent. Send it, or correct the name.`,
+  ]);
 });
 
 it('adds hints only beside a failure, and changes nothing else', async () => {

@@ -10,8 +10,6 @@ export interface Use {
   readonly name: string | undefined;
   /** Whether the code must have a counterpart. Otherwise a default branch or the lab may take that role. */
   readonly needsMatch: boolean;
-  /** It is the type of an indication, which no node receives. */
-  readonly isEmitted?: boolean;
 }
 
 export interface Uses {
@@ -26,18 +24,29 @@ export function messageUses(code: Code): Uses {
   const writes = code.nodes.flatMap((node) => {
     const assignment = binary(node, '=');
     if (assignment !== undefined) return isType(assignment.left) ? usesAt(assignment.right, false, code) : [];
-    if (
-      !(ts.isPropertyAssignment(node) || ts.isShorthandPropertyAssignment(node)) ||
-      text(node.name) !== 'type'
-    )
-      return [];
-    const isPassedTo = (...methods: string[]): boolean =>
-      envCall(outer(node.parent).parent, code, ...methods) !== undefined;
-    const name = ts.isPropertyAssignment(node) ? node.initializer : node.name;
-    const uses = usesAt(name, isPassedTo('send', 'broadcast') && isClosed, code);
-    return uses.map((use) => ({ ...use, isEmitted: isPassedTo('emit') }));
+    const type = typeField(node);
+    if (type === undefined || isPassedTo(node.parent, code, 'emit')) return [];
+    return usesAt(type, isClosed && isPassedTo(node.parent, code, 'send', 'broadcast'), code);
   });
   return { writes, reads: comparisons(isType, handlers, code) };
+}
+
+/** The types of indications. No node receives them, so they have no counterpart. */
+export function emittedTypes(code: Code): Use[] {
+  return code.nodes.flatMap((node) => {
+    const type = typeField(node);
+    return type !== undefined && isPassedTo(node.parent, code, 'emit') ? usesAt(type, false, code) : [];
+  });
+}
+
+/** The value of `node`, if it is the field `type` of an object literal. */
+function typeField(node: ts.Node): ts.Node | undefined {
+  if (ts.isPropertyAssignment(node) && text(node.name) === 'type') return node.initializer;
+  return ts.isShorthandPropertyAssignment(node) && text(node.name) === 'type' ? node.name : undefined;
+}
+
+function isPassedTo(argument: ts.Node, code: Code, ...methods: readonly string[]): boolean {
+  return envCall(outer(argument).parent, code, ...methods) !== undefined;
 }
 
 export function timerUses(code: Code): Uses {

@@ -1,6 +1,6 @@
 import { ts } from 'ts-morph';
 import type { Code, LabOutline, Slip } from './code.ts';
-import { messageUses, storageUses, timerUses, type Use, type Uses } from './name-uses.ts';
+import { emittedTypes, messageUses, storageUses, timerUses, type Use, type Uses } from './name-uses.ts';
 import { isSimilar, isTypo } from './similar.ts';
 import { positionOf, startsWith, text } from './syntax.ts';
 import { envCall } from './types.ts';
@@ -39,11 +39,15 @@ const CHANNELS: readonly Channel[] = [
   },
 ];
 
-/** Message types, timers, storage keys and message fields that only one side uses. */
+/** Message types, timers, storage keys and message fields that only one side uses, and misspelled indications. */
 export function unmatchedNames(code: Code, lab: LabOutline): Slip[] {
   const known = namesOfLab(code, lab);
+  const indications = indicationsOfLab(lab);
   return [
-    ...CHANNELS.flatMap((channel) => unmatchedIn(channel, channel.isShared ? known : [], code)),
+    ...CHANNELS.flatMap((channel) =>
+      channel.isShared ? unmatchedIn(channel, known, indications, code) : unmatchedIn(channel, [], [], code),
+    ),
+    ...misspelledIndications(indications, code),
     ...misspelledFields(known, code),
     ...neverSynced(code),
   ];
@@ -56,12 +60,22 @@ function namesOfLab({ given }: Code, { requirements }: LabOutline): string[] {
   return [...new Set(quotes.flatMap((quote) => quote.match(/\b[a-z][\w-]*/g) ?? []))];
 }
 
+/** The types that the requirements tell a node to emit. */
+function indicationsOfLab({ requirements }: LabOutline): string[] {
+  return requirements.flatMap((one) => one.match(/(?<=\bemits? `(\{ type: ')?)[\w-]+/gi) ?? []);
+}
+
 function matches(first: string, second: string): boolean {
   const covers = (a: string, b: string): boolean => a.endsWith('…') && b.startsWith(a.slice(0, -1));
   return first === second || covers(first, second) || covers(second, first);
 }
 
-function unmatchedIn(channel: Channel, known: readonly string[], code: Code): Slip[] {
+function unmatchedIn(
+  channel: Channel,
+  known: readonly string[],
+  indications: readonly string[],
+  code: Code,
+): Slip[] {
   const uses = channel.find(code);
   const isIn = (list: readonly Use[], name: string): boolean =>
     list.some((one) => one.name !== undefined && matches(one.name, name));
@@ -71,13 +85,15 @@ function unmatchedIn(channel: Channel, known: readonly string[], code: Code): Sl
       ? Infinity
       : [...uses.writes, ...uses.reads].filter((one) => one.name === name).length +
         (name === name.toLowerCase() ? 0.5 : 0);
-  const emitted = uses.writes.filter((one) => one.isEmitted);
   const slips = (['writes', 'reads'] as const).flatMap((side) => {
     const others = uses[side === 'writes' ? 'reads' : 'writes'];
-    const named = others.flatMap(({ name, ...use }) => (name === undefined ? [] : [{ ...use, name }]));
-    const isComplete = named.length === others.length;
+    // An object with the type of an indication may be on its way to `emit`.
+    const named = others.flatMap(({ name, ...use }) =>
+      name === undefined || (indications.includes(name) && !use.needsMatch) ? [] : [{ ...use, name }],
+    );
+    const isComplete = others.every(({ name }) => name !== undefined);
     const [problem, fix] = channel[side];
-    return uses[side].flatMap(({ at, name, needsMatch, isEmitted }) => {
+    return uses[side].flatMap(({ at, name, needsMatch }) => {
       if (name === undefined || isIn(others, name)) return [];
       const causes = (error: ts.Node): boolean => startsWith(at.parent, error);
       const slip = (advice: string, rank: number) => [
@@ -89,14 +105,11 @@ function unmatchedIn(channel: Channel, known: readonly string[], code: Code): Sl
           message: `The ${channel.noun} '${name}' is ${problem}. ${advice}`,
         },
       ];
-      const candidates = isEmitted ? [] : named.filter((one) => !one.isEmitted);
-      const lonely = candidates.filter((one) => !isIn(uses[side], one.name));
+      const lonely = named.filter((one) => !isIn(uses[side], one.name));
       const isCertain = needsMatch && isComplete;
       const meant =
         lonely.find((one) => isTypo(one.name, name) && (isComplete || one.needsMatch)) ??
-        (!isComplete || known.includes(name)
-          ? undefined
-          : candidates.find((one) => isTypo(one.name, name))) ??
+        (!isComplete || known.includes(name) ? undefined : named.find((one) => isTypo(one.name, name))) ??
         lonely.find((one) => isCertain && isSimilar(one.name, name));
       if (meant !== undefined) {
         if (known.includes(name)) return [];
@@ -108,12 +121,22 @@ function unmatchedIn(channel: Channel, known: readonly string[], code: Code): Sl
       }
       const official = known.includes(name)
         ? undefined
-        : known.find((one) => isTypo(one, name) && (isEmitted || !isIn(emitted, one)));
+        : known.find((one) => isTypo(one, name) && !(needsMatch && indications.includes(one)));
       if (official !== undefined && isComplete) return slip(`The lab calls it '${official}'.`, 0);
       return isCertain ? slip(fix, 2) : [];
     });
   });
   return slips.sort((a, b) => a.rank - b.rank);
+}
+
+function misspelledIndications(indications: readonly string[], code: Code): Slip[] {
+  return emittedTypes(code).flatMap(({ at, name }) => {
+    if (name === undefined || indications.includes(name)) return [];
+    const meant = indications.find((one) => isTypo(one, name));
+    return meant === undefined
+      ? []
+      : [{ at, message: `The lab calls this indication '${meant}', not '${name}'.` }];
+  });
 }
 
 /** `Message` allows any field, so the type checker accepts a misspelled one. */
