@@ -29,6 +29,8 @@ export interface Exemption {
 /** A decision by staff about which submission counts. */
 export interface Choice {
   readonly commit: string;
+  /** The work that its author saw. Typed rows, and those of earlier releases, have none. */
+  readonly basis?: string | undefined;
   readonly reason: string;
   readonly source: string;
 }

@@ -1,9 +1,10 @@
 import { byOwner } from '../../lookup.ts';
 import type { Book } from '../book/book.ts';
+import { oncePerLab } from '../book/once-per-lab.ts';
 import { findIdentical, formatIdentical } from '../results/identical.ts';
 import { readComparison } from '../results/saved-pairs.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
-import { type Found, oncePerLab } from './finding.ts';
+import type { Found } from './finding.ts';
 
 type Shared = Found & { readonly owners: readonly string[] };
 

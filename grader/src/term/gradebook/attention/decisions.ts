@@ -1,4 +1,4 @@
-/** Rules about what staff have recorded: adjustments, extensions and releases. */
+/** Rules about what staff have recorded: adjustments and extensions. */
 
 import { Temporal } from 'temporal-polyfill';
 import { plainTime } from '../../../course/policy/dates.ts';
@@ -7,13 +7,10 @@ import { isBy } from '../../../course/policy/submissions.ts';
 import { basisOf, resultName } from '../book/basis.ts';
 import type { Book } from '../book/book.ts';
 import { conflictsOf } from '../book/conflicts.ts';
-import { ignoredPointsNotes } from '../scores/limit-text.ts';
-import { changesSince, releasedScore } from '../scores/score.ts';
+import { oncePerLab } from '../book/once-per-lab.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
-import { forLogin } from '../tables/releases.ts';
-import { type Found, oncePerLab } from './finding.ts';
+import type { Found } from './finding.ts';
 import type { Remedy } from './remedy.ts';
-import { choices, formatVersion } from './version-text.ts';
 
 /** An open case holds a student back in all labs. */
 export function openMisconduct({ grades: { labs, general } }: StudentLab): Found[] {
@@ -25,15 +22,6 @@ export function openMisconduct({ grades: { labs, general } }: StudentLab): Found
       text: `open misconduct case (${source})`,
       remedies: [{ type: 'revoke', id, label: 'Close the case' }],
     }));
-}
-
-export function ignoredPoints({ login, assessment }: StudentLab): Found[] {
-  return ignoredPointsNotes(login, assessment).map((text) => ({
-    kind: 'ignored-points',
-    subject: assessment.limit?.ignoredPoints.toDecimal() ?? '',
-    text,
-    remedies: [{ type: 'lift' }],
-  }));
 }
 
 /** Points that were given for another result, for example before a wrong check was fixed. */
@@ -71,67 +59,6 @@ export function doubleDecisions({ login, assessment: { lab } }: StudentLab, book
     ];
     return { kind: 'double-decision', subject: [other.id, row.id].sort().join(' '), text, remedies };
   });
-}
-
-/** A release would show the hidden checks to a student who can still submit. */
-export function runningAttempts(
-  { assessment: { dueDates, resits } }: StudentLab,
-  { course, now }: Book,
-): Found[] {
-  const { extension, deadline } = dueDates;
-  const isExtended =
-    extension !== undefined && isBy(now, lastInstant(deadline, course.slipDays.graceMinutes));
-  const until =
-    resits.findLast(({ end }) => isBy(now, end))?.until ?? (isExtended ? deadline.local : undefined);
-  if (until === undefined) return [];
-  const text = `the ${until === deadline.local ? 'extension' : 'resit'} runs until ${plainTime(until)}, so more work may come`;
-  return [
-    {
-      kind: 'running-attempt',
-      subject: until,
-      text,
-      remedies: [{ type: 'confirm', label: 'The work is final' }],
-    },
-  ];
-}
-
-export function changedScores({ login, assessment, release }: StudentLab): Found[] {
-  return changesSince(release, login, assessment).map((text) => ({
-    kind: 'changed-score',
-    text,
-    remedies: [{ type: 'release' }],
-  }));
-}
-
-export function vanishedScores({ login, assessment, work, release }: StudentLab): Found[] {
-  if (assessment.counted.submission !== undefined) return [];
-  const isPending = work.ungraded.some(
-    ({ submittedAt }) => submittedAt === undefined || isBy(submittedAt, assessment.dueDates.cutoff),
-  );
-  const points = forLogin(release?.scores, login)?.points;
-  if (isPending || release === undefined || points === undefined) return [];
-  // Points can come from an adjustment alone. Old releases don't say so.
-  const hadResult =
-    release.results === undefined
-      ? releasedScore(assessment).points === undefined
-      : forLogin(release.results, login) !== undefined;
-  if (!hadResult) return [];
-  const text = `${points} points were released, but no submission counts now, after a change to groups, extensions or submissions`;
-  return [
-    { kind: 'vanished-score', subject: points, text, remedies: choices(...assessment.submissions.slice(-1)) },
-  ];
-}
-
-/** Staff choose an upload without code to count it with 0 points. That must not hide work that arrives later. */
-export function outdatedChoices({ assessment, work }: StudentLab, book: Book): Found[] {
-  const { choice, submissions, windows } = assessment;
-  if (choice === undefined) return [];
-  const index = submissions.findIndex(({ commits }) => commits.some((id) => id.startsWith(choice.commit)));
-  if (submissions[index]?.points !== 0) return [];
-  const later = submissions.slice(index + 1).findLast(({ pushes }) => isBy(pushes[0]?.at, windows[0].end));
-  if (later === undefined || later.points === 0) return [];
-  const text = `${choice.source} chooses a submission with 0 points, but ${formatVersion(book, work, later)}`;
-  return [{ kind: 'outdated-choice', subject: later.first.commit, text, remedies: choices(later) }];
 }
 
 const plausibleEnd = oncePerLab(({ course }) =>

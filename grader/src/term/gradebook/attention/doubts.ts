@@ -6,9 +6,10 @@ import { Rational } from '../../../course/policy/rational.ts';
 import { isBy } from '../../../course/policy/submissions.ts';
 import type { Book } from '../book/book.ts';
 import { conflictsOf } from '../book/conflicts.ts';
+import { oncePerLab } from '../book/once-per-lab.ts';
 import { formatVersionOf, isArchive } from '../folder/folder-format.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
-import { type Finding, oncePerLab } from './finding.ts';
+import type { Finding } from './finding.ts';
 import type { FindingKind } from './kinds.ts';
 import { pendingRows } from './versions.ts';
 

@@ -1,6 +1,4 @@
 import type { CheckResult } from '../../../judging/result/schema.ts';
-import { once } from '../../lookup.ts';
-import type { Book } from '../book/book.ts';
 import type { SavedPair } from '../results/saved-pairs.ts';
 import type { RegradeRequest } from '../tables/regrades.ts';
 import type { FindingKind } from './kinds.ts';
@@ -68,15 +66,4 @@ export function isAboutCopying({ category }: Finding): boolean {
 /** Whether staff can do something that ends it. Only such findings make an exit code 1. */
 export function canBeSettled(finding: Finding): boolean {
   return finding.category !== 'note' && finding.kind !== 'running-attempt' && !isAboutCopying(finding);
-}
-
-/** For what a rule needs to know about the whole class. */
-export function oncePerLab<T>(compute: (book: Book, lab: string) => T): (book: Book, lab: string) => T {
-  const known = new WeakMap<Book, Map<string, () => T>>();
-  return (book, lab) => {
-    const labs = known.get(book) ?? new Map<string, () => T>();
-    const value = labs.get(lab) ?? once(() => compute(book, lab));
-    known.set(book, labs.set(lab, value));
-    return value();
-  };
 }

@@ -24,7 +24,7 @@ export const FINDING_KINDS = [
   'provisional',
   'public-only',
   'other-conditions',
-  'other-rules',
+
   'no-jail',
   'unofficial',
   'overlooked-work',

@@ -111,3 +111,15 @@ function isWorse(actual: Grades, other: Grades, lab: string): boolean {
     failsLab || points(other).exceeds(points(actual)) || unboundedGrade(other).exceeds(unboundedGrade(actual))
   );
 }
+
+/** Staff choose an upload without code to count it with 0 points. That must not hide work that arrives later. */
+export function outdatedChoices({ assessment, work }: StudentLab, book: Book): Found[] {
+  const { choice, submissions, windows } = assessment;
+  if (choice === undefined) return [];
+  const index = submissions.findIndex(({ commits }) => commits.some((id) => id.startsWith(choice.commit)));
+  if (submissions[index]?.points !== 0) return [];
+  const later = submissions.slice(index + 1).findLast(({ pushes }) => isBy(pushes[0]?.at, windows[0].end));
+  if (later === undefined || later.points === 0) return [];
+  const text = `${choice.source} chooses a submission with 0 points, but ${formatVersion(book, work, later)}`;
+  return [{ kind: 'outdated-choice', subject: later.first.commit, text, remedies: choices(later) }];
+}

@@ -3,9 +3,10 @@
 import { byLogin, groupBy } from '../../lookup.ts';
 import { sameName } from '../../names.ts';
 import type { Book } from '../book/book.ts';
+import { oncePerLab } from '../book/once-per-lab.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
 import { loginsOf } from '../tables/enrollment.ts';
-import { type Found, oncePerLab } from './finding.ts';
+import type { Found } from './finding.ts';
 import type { Remedy } from './remedy.ts';
 
 const searchesByAuthor = oncePerLab(({ searches, enrollment }, lab) =>

@@ -3,9 +3,10 @@ import type { LabAssessment } from '../../../course/policy/grades.ts';
 import { isBy } from '../../../course/policy/submissions.ts';
 import { sameName } from '../../names.ts';
 import type { Book } from '../book/book.ts';
+import { oncePerLab } from '../book/once-per-lab.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
 import type { SubmissionRow } from '../tables/submissions.ts';
-import { type Found, oncePerLab } from './finding.ts';
+import type { Found } from './finding.ts';
 import type { Remedy } from './remedy.ts';
 
 const isCollected = oncePerLab(({ searches }, lab) => searches.some((one) => one.lab === lab));

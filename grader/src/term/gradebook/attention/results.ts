@@ -1,20 +1,18 @@
 /** Rules about how a submission was graded. */
+
 import { FULL_POINTS } from '../../../course/catalogue.ts';
-import { inForce, labAdjustment } from '../../../course/policy/adjustments.ts';
-import { dueDatesOf, gradesOf } from '../../../course/policy/grades.ts';
-import { passMarkOf } from '../../../course/policy/pass-mark.ts';
+import { gradesOf } from '../../../course/policy/grades.ts';
 import { isInResit } from '../../../course/policy/resits.ts';
-import { countedSubmission, type Submission } from '../../../course/policy/submissions.ts';
+import type { Submission } from '../../../course/policy/submissions.ts';
 import { forStudent } from '../../../judging/result/audience.ts';
 import { wasJudged } from '../../../judging/result/final.ts';
 import { OTHER_WORK } from '../../../submissions/overlay.ts';
-import { groupBy } from '../../lookup.ts';
+import { whyOutdated } from '../age/results.ts';
 import type { Book } from '../book/book.ts';
-import { conditionsOf, differences, hasOtherRules } from '../results/conditions.ts';
-import { type Graded, unreadableReason } from '../results/results.ts';
-import { type StudentLab, studentLab } from '../scores/student-lab.ts';
+import { unreadableReason } from '../results/results.ts';
+import type { StudentLab } from '../scores/student-lab.ts';
 import { isResultOfRow, isUpload } from '../tables/submissions.ts';
-import { type Found, oncePerLab } from './finding.ts';
+import type { Found } from './finding.ts';
 import type { FindingKind } from './kinds.ts';
 import type { Remedy } from './remedy.ts';
 import { choices, timeRemedy, versionName } from './version-text.ts';
@@ -24,7 +22,7 @@ const MAX_CHOICES = 4;
 
 export function unreliableResult({ assessment, graded, work }: StudentLab, book: Book): Found[] {
   if (graded === undefined) return [];
-  const { course } = book;
+
   const { result, grading, key } = graded;
   const found: Found[] = [];
   const add = (kind: FindingKind, text: string, remedies: Remedy[] = [{ type: 'grade' }]): void => {
@@ -54,39 +52,11 @@ export function unreliableResult({ assessment, graded, work }: StudentLab, book:
     );
   if (result.provisional) add('provisional', 'provisional result: some checks are inconclusive');
   if (result.scope !== 'all') add('public-only', 'hidden checks were not run');
-  const usual = usualConditions(book, assessment.lab);
-  const different = usual === undefined ? '' : differences(conditionsOf(result), usual).join(', ');
-  if (different !== '')
-    add('other-conditions', `graded differently from most submissions (${different})`, [
-      { type: 'grade-lab' },
-    ]);
-  if (hasOtherRules(result, { ...passMarkOf(course, assessment.lab), safetyLimit: course.safetyLimit }))
-    add('other-rules', 'graded before `safetyLimit` or the pass mark changed in course.json', [
-      { type: 'grade-lab' },
-    ]);
+  const outdated = whyOutdated(book, graded);
+  if (outdated !== undefined) add('other-conditions', outdated, [{ type: 'grade-lab' }]);
   if (grading.sandbox === 'none') add('no-jail', 'graded without the jail');
   for (const reason of result.unofficial) add('unofficial', `unofficial result: ${reason}`);
   return found;
-}
-
-/** The conditions under which most results of a lab were graded. Reads all results of the lab. */
-const usualConditions = oncePerLab((book, lab) => {
-  const results = new Set(book.students.flatMap(({ login }) => countedResult(book, login, lab) ?? []));
-  const all = [...results].map(({ result }) => conditionsOf(result));
-  const groups = [...groupBy(all, (conditions) => JSON.stringify(conditions))];
-  return groups.sort(([a, m], [b, n]) => n.length - m.length || (a < b ? -1 : 1))[0]?.[1][0];
-});
-
-/** The result that counts for a student. Finding the last one needs no grades, which are slow to compute. */
-function countedResult(book: Book, login: string, lab: string): Graded | undefined {
-  const record = book.recordOf(login, lab);
-  if (book.course.counts === 'best' || record.adjustments.some(({ kind }) => kind === 'resit'))
-    return studentLab(book, login, lab).graded;
-  const { forgivenDays } = labAdjustment(inForce(record.adjustments), lab);
-  const { submissions = [], choice } = record.work.get(lab) ?? {};
-  const { cutoff } = dueDatesOf(book.course, lab, record.extensions, forgivenDays);
-  const work = book.workOf(login).find((one) => one.lab === lab);
-  return work?.resultOf(countedSubmission(submissions, cutoff, choice?.commit).submission);
 }
 
 /** Where the best submission counts, the grade also depends on the others: an unreliable one might win with full points. */

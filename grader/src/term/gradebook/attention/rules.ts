@@ -4,21 +4,12 @@ import { shownScore } from '../scores/score.ts';
 import { type StudentLab, studentLab } from '../scores/student-lab.ts';
 import { approvalProblems } from './approvals.ts';
 import { identicalCode, similarCode } from './copying.ts';
-import {
-  changedScores,
-  doubleDecisions,
-  ignoredPoints,
-  mistypedExtensions,
-  openMisconduct,
-  outdatedChoices,
-  outdatedPoints,
-  runningAttempts,
-  vanishedScores,
-} from './decisions.ts';
+import { doubleDecisions, mistypedExtensions, openMisconduct, outdatedPoints } from './decisions.ts';
 import { costlyFavors } from './favors.ts';
 import { CATEGORIES, type Category, type Finding, type Found } from './finding.ts';
 import type { FindingKind } from './kinds.ts';
-import { harmfulSubmissions, lateFailures } from './lateness.ts';
+import { harmfulSubmissions, lateFailures, outdatedChoices } from './lateness.ts';
+import { changedScores, runningAttempts, vanishedScores } from './released.ts';
 import type { Remedy } from './remedy.ts';
 import { changedGroups, changedLogins } from './renames.ts';
 import { missedWork } from './repositories.ts';
@@ -30,7 +21,7 @@ import {
   resultNotes,
   unreliableResult,
 } from './results.ts';
-import { hiddenViolations, idleLifts, missingSearches, unsafePasses } from './safety.ts';
+import { hiddenViolations, idleLifts, ignoredPoints, missingSearches, unsafePasses } from './safety.ts';
 import { unreadFiles } from './unread-files.ts';
 import {
   changedTimes,

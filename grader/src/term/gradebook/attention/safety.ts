@@ -12,6 +12,7 @@ import {
 import type { CheckResult, Result } from '../../../judging/result/schema.ts';
 import type { Book } from '../book/book.ts';
 import { needsSearch } from '../results/conditions.ts';
+import { ignoredPointsNotes } from '../scores/limit-text.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
 import type { Found } from './finding.ts';
 
@@ -104,4 +105,13 @@ export function idleLifts({ assessment }: StudentLab): Found[] {
   const unknown = submissions.some((one) => hasCommit(one, lift.value)) ? '' : ' (not a graded submission)';
   const text = `${lift.source} lifts the limit of commit ${lift.value.slice(0, 12)}${unknown}, but commit ${commit} counts and is limited`;
   return [{ kind: 'idle-lift', subject: `${commit}`, text, remedies: [{ type: 'lift' }] }];
+}
+
+export function ignoredPoints({ login, assessment }: StudentLab): Found[] {
+  return ignoredPointsNotes(login, assessment).map((text) => ({
+    kind: 'ignored-points',
+    subject: assessment.limit?.ignoredPoints.toDecimal() ?? '',
+    text,
+    remedies: [{ type: 'lift' }],
+  }));
 }

@@ -1,4 +1,5 @@
 /** Rules about work from a download of Canvas or Moodle: whose it is, when it came, and whether it is whole. */
+
 import { Temporal } from 'temporal-polyfill';
 import { localTime } from '../../../course/policy/dates.ts';
 import { lastInstant } from '../../../course/policy/lateness.ts';
@@ -7,11 +8,12 @@ import { counted } from '../../../plain-text.ts';
 import { groupBy } from '../../lookup.ts';
 import { sameName } from '../../names.ts';
 import type { Book, OwnerWork } from '../book/book.ts';
+import { oncePerLab } from '../book/once-per-lab.ts';
 import { type Graded, unreadableReason } from '../results/results.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
 import { folderKey, isResultOfRow, isUpload, type SubmissionRow } from '../tables/submissions.ts';
 import { isNoteOf, readUploads, type UploadNote } from '../tables/uploads.ts';
-import { type Found, oncePerLab } from './finding.ts';
+import type { Found } from './finding.ts';
 import type { FindingKind } from './kinds.ts';
 import type { Remedy } from './remedy.ts';
 

@@ -13,6 +13,7 @@ const GIT_SETTINGS: Readonly<Record<string, readonly string[]>> = {
   '.gitattributes': [
     '/adjustments.csv merge=union',
     '/releases.jsonl merge=union',
+    '/seen.jsonl merge=union',
     '/confirmations.csv merge=union',
   ],
   '.gitignore': ['/*.lock.*', '*.scratch', '/report/'],

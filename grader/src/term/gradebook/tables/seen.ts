@@ -1,0 +1,63 @@
+/** How old the private folder's copy of the world is. Lines can be in any order and can repeat, so git keeps those of both sides. */
+
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { z } from 'zod';
+import { parseValidJson } from '../../../files/json.ts';
+import { readInput } from '../../../files/limits.ts';
+import { writeFile } from '../../../files/write.ts';
+import { UsageError } from '../../../usage-error.ts';
+import { changeFolder } from './change.ts';
+
+export const SEEN_FILE = 'seen.jsonl';
+
+const Line = z.strictObject({
+  lab: z.string(),
+  /** `github` and `download` are sources of work. `checks`: the lab was graded. `pages`: feedback was published. */
+  what: z.enum(['github', 'download', 'checks', 'pages']),
+  /** Without an owner, the line only says that the lab has this source. */
+  owner: z.string().optional(),
+  at: z.iso.datetime().optional(),
+  /** Identifies the download, or what the pages show. */
+  hash: z.string().optional(),
+});
+export type Seen = z.infer<typeof Line>;
+export type Source = 'github' | 'download';
+
+export function readSeen(folder: string): Seen[] {
+  const path = join(folder, SEEN_FILE);
+  const lines = (existsSync(path) ? readInput(path, 'log').toString().split('\n') : []).flatMap(
+    (text, index) => {
+      const line = text.trim() === '' ? [] : parseValidJson(text.trim(), Line);
+      if (line === undefined)
+        throw new UsageError(`${path}, line ${index + 1} is damaged. Delete this line, and collect again.`);
+      return line;
+    },
+  );
+  // A download is as old as when it was first given. Otherwise, the latest line stands.
+  const rank = ({ what, at }: Seen): number => (at ? Date.parse(at) : 0) * (what === 'download' ? -1 : 1);
+  return lastOfEach(lines.sort((a, b) => rank(a) - rank(b) || ((a.hash ?? '') < (b.hash ?? '') ? -1 : 1)));
+}
+
+/** Adds lines, or replaces those about the same thing. */
+export function recordSeen(folder: string, lines: readonly Seen[]): void {
+  changeFolder(folder, () => {
+    const old = readSeen(folder);
+    const text = formatSeen(lastOfEach([...old, ...lines]));
+    if (text !== formatSeen(old)) writeFile(join(folder, SEEN_FILE), text);
+  });
+}
+
+export function formatSeen(lines: readonly Seen[]): string {
+  return lines
+    .map(({ lab, what, owner, at, hash }) => `${JSON.stringify({ lab, what, owner, at, hash })}\n`)
+    .join('');
+}
+
+function lastOfEach(lines: readonly Seen[]): Seen[] {
+  const keyOf = ({ lab, what, owner = '', hash = '' }: Seen): string =>
+    `${lab} ${what} ${owner.toLowerCase()} ${what === 'download' ? hash : ''}`;
+  return [...new Map(lines.map((line) => [keyOf(line), line]))]
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .map(([, line]) => line);
+}
