@@ -33,8 +33,8 @@ export type Remedy = { readonly label?: string } /** The grade is right as it is
   | { readonly type: 'login'; readonly old: string; readonly new: string }
   /** Lifts the safety limit of the submission that counts. */
   | { readonly type: 'lift' }
-  /** Adds points, as the answer to the regrade request with this number. */
-  | { readonly type: 'points'; readonly request?: string }
+  /** Adds points, as the answer to the regrade request with this number, or to `none`. */
+  | { readonly type: 'points'; readonly request?: string; readonly points?: string; readonly reason?: string }
   /** A file that isn't read should not count, or should be read. */
   | { readonly type: 'set-aside' | 'use-file'; readonly file: string }
   /** Grades the work of this student or group, or the whole lab. */
