@@ -27,17 +27,11 @@ import {
   termIn,
   termWith,
 } from './cases.ts';
+import { wordsOf } from './words.ts';
 
 beforeEach(() => vi.setSystemTime(NOW));
 afterEach(() => vi.useRealTimers());
 
-/** The arguments of a printed command, as a shell splits them. */
-function wordsOf(command: string): string[] {
-  const words = command
-    .match(/(?:'[^']*'|\\'|[^\s'\\])+/g)
-    .map((word) => word.replace(/'([^']*)'|\\(')/g, '$1$2'));
-  return words.slice(2).filter((word) => word !== '--');
-}
 const tablesIn = (folder: string) =>
   Object.fromEntries(
     readdirSync(folder)
@@ -71,7 +65,7 @@ describe.each(FINDING_KINDS)('the finding %s', (kind) => {
         expect(first).toMatchObject({ exitCode: 0, stderr: '' });
         const after = tablesIn(folder);
         expect([(await run(typed)).exitCode, tablesIn(folder)]).toEqual([0, after]);
-        if (first.stdout.includes('Now grade it')) gradeByHand(folder);
+        if (first.stdout.includes(': not graded yet')) gradeByHand(folder);
       }
       expect(
         findingsIn(folder).map((one) => one.key),
@@ -241,7 +235,7 @@ describe('a form', () => {
     send('choose', { owner: 'north', commit: A });
     const undoRemoval = send('choose', { owner: 'north', remove: 'yes' });
     send('choose', { owner: 'north', commit: B });
-    expectRefusal(undoRemoval, 'already has a choice');
+    expectRefusal(undoRemoval, 'have changed since');
   });
 
   it('does not move a table away with rows that were entered later', () => {

@@ -51,9 +51,7 @@ it.each(FINDING_KINDS)('settles %s with a button, and undoes it', (kind) =>
     expect(findingsIn(folder, kind)).toEqual([]);
     if (FINAL.includes(action)) return;
     await send(formOf('Undo'));
-    // The result of the branch stays, so the page says what to do instead.
-    if (kind === 'other-branch') expect(await page.getByRole('alert').textContent()).toContain('choose it');
-    else expect(await line.count()).toBeGreaterThan(0);
+    expect(await line.count()).toBeGreaterThan(0);
   }),
 );
 

@@ -58,7 +58,13 @@ export function AdjustmentsTable({
             row.kind !== 'revoke' && (
               <RemedyForm
                 view={view}
-                offer={{ type: 'revoke', lab: '', name: row.login, values: { id: row.id }, label: 'Revoke' }}
+                offer={{
+                  type: 'revoke',
+                  lab: '',
+                  name: row.login,
+                  values: { id: row.id },
+                  label: 'Revoke the adjustment',
+                }}
               />
             ),
         },

@@ -2,7 +2,8 @@ import { randomUUID } from 'node:crypto';
 import type { RenderableProps } from 'preact';
 import type { CheckResult } from '../../judging/result/schema.ts';
 import { plainText } from '../../plain-text.ts';
-import type { OwnerWork } from '../gradebook/book/book.ts';
+import { OwnerWork } from '../gradebook/book/work.ts';
+import { basisFor } from '../gradebook/remedies/seen-facts.ts';
 import type { RegradeRequest } from '../gradebook/tables/regrades.ts';
 
 interface WorkProps {
@@ -14,13 +15,18 @@ export function WorkForm({
   action,
   work,
   children,
-}: RenderableProps<WorkProps & { readonly action: string }>) {
+}: RenderableProps<WorkProps & { readonly action: 'adjust' | 'lift' | 'approve' }>) {
+  const basis =
+    work instanceof OwnerWork
+      ? basisFor(work, work.members, { type: action === 'adjust' ? 'points' : action, values: {} })
+      : undefined;
   return (
     <form class="answer" method="post">
       <input type="hidden" name="action" value={action} />
       <input type="hidden" name="form" value={randomUUID()} />
       <input type="hidden" name="lab" value={work.lab} />
       <input type="hidden" name="owner" value={work.owner} />
+      <input type="hidden" name="basis" value={basis} />
       {children}
     </form>
   );
@@ -62,7 +68,7 @@ export function AnswerForm({ work, check, requests, suggested }: AnswerProps) {
           </select>
         </label>
       )}
-      <button type="submit">Record</button>
+      <button type="submit">Record the points</button>
     </WorkForm>
   );
 }

@@ -1,4 +1,4 @@
-import { plainTime } from '../../course/policy/dates.ts';
+import { localTime, plainTime } from '../../course/policy/dates.ts';
 import { labName } from '../../course/policy/lab-id.ts';
 import { plainText } from '../../plain-text.ts';
 import { memberName } from '../gradebook/actions/adjust.ts';
@@ -6,14 +6,24 @@ import { formatVersion, idOfRow, rowName, versionName } from '../gradebook/atten
 import type { Book, OwnerWork } from '../gradebook/book/book.ts';
 import type { Step, Values } from '../gradebook/remedies/action.ts';
 import { ACTIONS } from '../gradebook/remedies/actions.ts';
+import type { Offer } from '../gradebook/remedies/offers.ts';
+import { basisOfStep } from '../gradebook/remedies/seen-facts.ts';
 import { sameName } from '../names.ts';
 import { RemedyForm } from './remedy-form.tsx';
 import type { View } from './site-view.tsx';
 
 /** A row that staff have entered, and the step that removes it. */
-interface Decision extends Step {
+interface Decision extends Omit<Offer, 'logins'> {
   readonly text: string;
 }
+
+const NAMES = {
+  extension: 'extension',
+  exemption: 'exemption',
+  choose: 'choice',
+  repository: 'assignment of the repository',
+  confirm: 'confirmation',
+} as const;
 
 function decisionsAbout(book: Book, work: OwnerWork, logins: readonly string[]): Decision[] {
   const { lab, owner } = work;
@@ -21,32 +31,41 @@ function decisionsAbout(book: Book, work: OwnerWork, logins: readonly string[]):
     rows.filter((row) => row.lab === lab && logins.includes(row.login));
   const isOwn = (row: { readonly lab: string; readonly owner: string }): boolean =>
     row.lab === lab && [owner, ...logins].some((name) => sameName(name, row.owner));
-  const decision = (type: Step['type'], name: string, text: string, values: Values = {}): Decision => ({
-    type,
-    lab,
-    name,
-    text,
-    values: { ...values, remove: 'yes' },
-  });
+  const { rows } = work.historyOf(logins);
+  const signed = (text: string, source: string): string => {
+    const line = rows.find((row) => row.source === source)?.added;
+    return line === undefined ? text : `${text} (${line.by}, ${localTime(line.at, book.course.timeZone)})`;
+  };
+  const decision = (type: keyof typeof NAMES, name: string, text: string, values: Values = {}): Decision => {
+    const step = { type, lab, name, values: { ...values, remove: 'yes' } };
+    return { ...step, text, label: `Remove the ${NAMES[type]}`, basis: basisOfStep(work, step) };
+  };
   const chosenName = (commit: string): string => {
     const chosen = work.submissions.find(({ commits }) => commits.some((one) => one.startsWith(commit)));
     return chosen === undefined ? commit : versionName(book, work, chosen);
   };
   return [
-    ...of(book.extensions).map(({ login, until, reason }) =>
-      decision('extension', memberName(work, login), `Extension until ${plainTime(until)}: ${reason}`, {
-        until,
-      }),
+    ...of(book.extensions).map(({ login, until, reason, source }) =>
+      decision(
+        'extension',
+        memberName(work, login),
+        signed(`Extension until ${plainTime(until)}: ${reason}`, source),
+        {
+          until,
+        },
+      ),
     ),
-    ...of(book.exemptions).map(({ login, reason }) =>
-      decision('exemption', memberName(work, login), `Exempt: ${reason}`),
+    ...of(book.exemptions).map(({ login, reason, source }) =>
+      decision('exemption', memberName(work, login), signed(`Exempt: ${reason}`, source)),
     ),
     ...book.choices
       .filter(isOwn)
-      .map((row) => decision('choose', row.owner, `Chose ${chosenName(row.commit)}: ${row.reason}`)),
+      .map((row) =>
+        decision('choose', row.owner, signed(`Chose ${chosenName(row.commit)}: ${row.reason}`, row.source)),
+      ),
     ...book.assigned
       .filter(isOwn)
-      .map((row) => decision('repository', row.owner, `The repository is ${row.name}`)),
+      .map((row) => decision('repository', row.owner, signed(`The repository is ${row.name}`, row.source))),
     ...of(book.confirmations).map(({ login, anomaly, by, reason }) =>
       decision(
         'confirm',
@@ -80,7 +99,7 @@ export function Decisions({ view, work, login }: DecisionsProps) {
             <li>
               <span class="who">{login === undefined ? plainText(step.name) : labName(step.lab)}</span>
               <span>{plainText(text)}</span>
-              {view.isServed && <RemedyForm view={view} offer={{ ...step, label: 'Remove' }} />}
+              {view.isServed && <RemedyForm view={view} offer={step} />}
             </li>
           ))}
         </ul>
@@ -112,7 +131,14 @@ function EntryForms({
     commit?.length !== 0 && (
       <RemedyForm
         view={view}
-        offer={{ type, lab, name, values: {}, label: ACTIONS[type].label }}
+        offer={{
+          type,
+          lab,
+          name,
+          values: {},
+          label: ACTIONS[type].label,
+          basis: basisOfStep(work, { type, lab, name, values: {} }),
+        }}
         options={commit ? { commit } : {}}
         isDetailed
       />

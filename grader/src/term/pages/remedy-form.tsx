@@ -46,9 +46,11 @@ export function RemedyForm({ view, offer, preview, isDetailed, options = {} }: R
   const typed = fixed.every(([key, value]) => refused?.get(key) === value) ? refused : undefined;
   return (
     <form class="remedy" method="post">
-      {[...fixed, ['form', randomUUID()]].map(([key, value]) => (
-        <input type="hidden" name={key} value={value} />
-      ))}
+      {[...fixed, ['form', randomUUID()], ...(offer.basis ? [['basis', offer.basis]] : [])].map(
+        ([key, value]) => (
+          <input type="hidden" name={key} value={value} />
+        ),
+      )}
       {shown.map((field) => {
         const { title, type: kind } = INPUTS[field] ?? { title: titleOf(field, offer) };
         const choices = options[field];

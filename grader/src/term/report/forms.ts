@@ -1,7 +1,8 @@
 /** What the forms of the served report ask for. */
+
 import { resolve } from 'node:path';
 import { UsageError } from '../../usage-error.ts';
-import { membersOf } from '../gradebook/actions/adjust.ts';
+import { isRecorded, membersOf } from '../gradebook/actions/adjust.ts';
 import { recordAttempt } from '../gradebook/actions/attempts.ts';
 import { findingsOf } from '../gradebook/attention/rules.ts';
 import type { Book } from '../gradebook/book/book.ts';
@@ -9,6 +10,7 @@ import { type Author, FIELDS, type Step, subjectsOf } from '../gradebook/remedie
 import { ACTIONS, needsGitHub } from '../gradebook/remedies/actions.ts';
 import type { Edit } from '../gradebook/remedies/edit.ts';
 import { defaultReason } from '../gradebook/remedies/offers.ts';
+import { requireCurrent } from '../gradebook/remedies/seen-facts.ts';
 import { isInside } from '../gradebook/remedies/submissions.ts';
 import { studentLab } from '../gradebook/scores/student-lab.ts';
 
@@ -56,6 +58,11 @@ export function approve(book: Book, form: URLSearchParams, { by, at, key }: Auth
   const stranger = logins.find((login) => !membersOf(book, owner, lab).includes(login));
   if (stranger !== undefined)
     throw new UsageError(`Nothing was recorded: ${stranger} is not in ${owner}. Reload the page.`);
+  const values = { basis: field('basis') };
+  if (values.basis && !(key && isRecorded(book, key))) {
+    const { work } = subjectsOf(book, { name: owner, lab });
+    requireCurrent(work, work.members, { type: 'approve', values }, by);
+  }
   const attendees = logins.map((login) => ({ login, commit: field(`commit-${login}`) }));
   const { rows } = recordAttempt(book, attendees, { lab, kind, reason: field('comment'), by, at }, key);
   return rows.map(({ login, id }) => ({ kind: 'adjustment', login, id }));

@@ -6,8 +6,10 @@ import { isAboutCopying } from '../gradebook/attention/finding.ts';
 import { type Book, findStudent } from '../gradebook/book/book.ts';
 import { ledgerText } from '../gradebook/scores/ledger-text.ts';
 import { partField } from '../gradebook/tables/marks.ts';
+import { readSeen } from '../gradebook/tables/seen.ts';
 import { readUploads } from '../gradebook/tables/uploads.ts';
 import { type StudentLabEntry, termOf } from '../gradebook/term.ts';
+import { sameName } from '../names.ts';
 import { classroomGrades } from './deprecated/report-fields.ts';
 import { studentJson } from './json.ts';
 import { oralOf, similarityOf } from './person-files.ts';
@@ -48,6 +50,14 @@ export function personJson(book: Book, login: string): string {
       source,
     })),
     confirmations: rowsAbout(book.confirmations),
+    decisions: [
+      ...own.flatMap((work) => work.historyOf([student.login]).lines),
+      ...book.log.lines.filter(({ row }) => row.lab === undefined && isOwn(row.login ?? row.old ?? '')),
+    ].map(({ id, by, at, change, table, row, undoes }) => ({ id, by, at, change, table, row, undoes })),
+    seen: readSeen(book.folder).filter(({ lab, owner = '' }) => {
+      const name = book.withOwnerNow({ lab, owner }).owner;
+      return isOwn(name) || own.some((work) => work.lab === lab && sameName(work.owner, name));
+    }),
     accounts: book.collected.accounts.filter((one) => book.enrollment.byLogin.get(one.login) === student),
     uploads: uploads
       .filter(({ authors }) => authors.some(isOwn))

@@ -1,10 +1,11 @@
 import { randomUUID } from 'node:crypto';
+import { commandLine } from '../../course/command-line.ts';
 import { labName } from '../../course/policy/lab-id.ts';
 import { now } from '../../files/times.ts';
 import { membersOf } from '../gradebook/actions/adjust.ts';
 import type { Book } from '../gradebook/book/book.ts';
 import type { Step } from '../gradebook/remedies/action.ts';
-import { canUndo, needsGrading, perform, requireUndoable, undo } from '../gradebook/remedies/actions.ts';
+import { canUndo, needsGrading, perform, undo } from '../gradebook/remedies/actions.ts';
 import type { Edit } from '../gradebook/remedies/edit.ts';
 import { describeScores } from '../gradebook/remedies/preview.ts';
 import { changeFolder } from '../gradebook/tables/change.ts';
@@ -70,11 +71,14 @@ export class UndoLog {
       ? perform(this.#folder, this.#read, step, author)
       : approve(this.#read(), form, author);
     const book = this.#read();
-    const isGrading = step !== undefined && this.#gradeAfter(book, step);
+    const isGrading = step !== undefined && needsGrading(book, step);
+    if (isGrading) this.#gradeAfter(step);
     if (edits.length === 0) {
-      if (!isGrading) this.#message = 'Nothing was changed: this is already recorded.';
+      if (!isGrading) this.#message = 'Nothing was changed: this is already recorded or settled.';
       return;
     }
+    if (step?.type === 'release')
+      this.#message = `Released, but students don't see it yet. \`${commandLine('deadline')}\` publishes it.`;
     const [name, lab] = [fieldOf(form, 'owner'), fieldOf(form, 'lab')];
     const subject = [name, lab && labName(lab)].filter(Boolean).join(', ');
     const records =
@@ -90,20 +94,20 @@ export class UndoLog {
       this.#message = 'Nothing was changed: this is already undone.';
       return;
     }
-    if (done.step !== undefined) requireUndoable(this.#read(), done.step);
     undo(this.#folder, this.#read, done.edits, { by: this.#by, at: now() });
     this.#done = this.#done.filter((one) => one !== done);
     this.#message = `Undone: ${done.text}`;
-    if (done.step?.type === 'time') this.#gradeAfter(this.#read(), done.step);
+    // Grading that is under way can still replace the result of a plain folder.
+    if (done.step && (this.#waitingCount > 0 || needsGrading(this.#read(), done.step)))
+      this.#gradeAfter(done.step);
   }
 
   /** Grading takes long, so it runs in the background, one batch at a time. */
-  #gradeAfter(book: Book, step: Step): boolean {
-    if (!needsGrading(book, step)) return false;
+  #gradeAfter(step: Step): void {
     this.#waitingCount++;
     this.#grading = this.#grading.then(async () => {
       try {
-        if (!(await this.#grade(step.lab, step.name || undefined)))
+        if (needsGrading(this.#read(), step) && !(await this.#grade(step.lab, step.name || undefined)))
           this.#message = 'Some work has no final result. The terminal of this server says why.';
       } catch (error) {
         this.#message = `Grading failed: ${error instanceof Error ? error.message : String(error)}`;
@@ -111,6 +115,5 @@ export class UndoLog {
         this.#waitingCount--;
       }
     });
-    return true;
   }
 }

@@ -7,7 +7,7 @@ import { perform } from '../../../term/gradebook/remedies/actions.ts';
 import { readPolicy } from '../../../term/gradebook/tables/policy.ts';
 import { type Command, command, flag, text } from '../../parsing/command.ts';
 import { BY, LAB, labId, nameOf, PRIVATE } from '../../parsing/options.ts';
-import { printOutcome } from './enter.ts';
+import { BASIS, printOutcome } from './enter.ts';
 
 export const CONFIRM_COMMAND: Command = command({
   name: 'confirm',
@@ -19,10 +19,11 @@ export const CONFIRM_COMMAND: Command = command({
     reason: { ...text('The reason'), demandOption: true },
     finding: text('Only this finding, as it is printed (default: all of the lab)'),
     remove: flag('Instead, take the confirmation back'),
+    basis: BASIS,
     by: BY,
     private: PRIVATE,
   }),
-  run: ({ student, lab: number, reason, finding, remove, by, private: named }) => {
+  run: ({ student, lab: number, reason, finding, remove, basis, by, private: named }) => {
     const folder = privateFolderAt(named);
     const lab = labId(number);
     const read = (): Book => openBook(folder, readPolicy(folder).course);
@@ -30,14 +31,14 @@ export const CONFIRM_COMMAND: Command = command({
       type: 'confirm',
       lab,
       name: student,
-      values: { reason, finding, remove: remove ? 'yes' : undefined },
+      values: { reason, finding, basis, remove: remove ? 'yes' : undefined },
     };
     const edits = perform(folder, read, step, { by: nameOf(by), at: now() });
     const rows = edits.flatMap((edit) => (edit.kind === 'rows' ? [...edit.added, ...edit.removed] : []));
     for (const { login, anomaly } of rows)
       console.log(plainText(`${remove ? 'No longer confirmed' : 'Confirmed'} for ${login}: ${anomaly}`));
     const nothing = `${student} has nothing to ${remove ? 'take back' : 'confirm'} in ${lab}.`;
-    console.log(rows.length === 0 ? nothing : `Now release ${lab} again.`);
+    if (rows.length === 0) console.log(nothing);
     printOutcome(read(), step, { private: named, by });
     return 0;
   },

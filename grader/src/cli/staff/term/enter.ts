@@ -6,13 +6,13 @@ import { type Book, openBook } from '../../../term/gradebook/book/book.ts';
 import { privateFolderAt } from '../../../term/gradebook/folder/location.ts';
 import { type Field, type Step, subjectsOf } from '../../../term/gradebook/remedies/action.ts';
 import { ACTIONS, needsGrading, perform } from '../../../term/gradebook/remedies/actions.ts';
-import { commandOf, type GivenOptions } from '../../../term/gradebook/remedies/command.ts';
+import type { GivenOptions } from '../../../term/gradebook/remedies/command.ts';
 import { describeScores } from '../../../term/gradebook/remedies/preview.ts';
 import { studentLab } from '../../../term/gradebook/scores/student-lab.ts';
 import { readPolicy } from '../../../term/gradebook/tables/policy.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { type Command, command, flag, text } from '../../parsing/command.ts';
-import { labId, PRIVATE } from '../../parsing/options.ts';
+import { BY, labId, nameOf, PRIVATE } from '../../parsing/options.ts';
 import { printAttention } from './attention.ts';
 
 /** For each word of the command: its action, and the options that it takes. */
@@ -29,6 +29,8 @@ const WORDS = {
   'use-file': ['use-file', 'file'],
   'set-aside': ['set-aside', 'file'],
 } as const satisfies Record<string, readonly [Step['type'], ...Field[]]>;
+
+export const BASIS = text('Printed commands have it: refuse the decision if the facts have changed since');
 
 export const ENTER_COMMAND: Command = command({
   name: 'enter <what>',
@@ -57,6 +59,8 @@ export const ENTER_COMMAND: Command = command({
     file: text('use-file, set-aside: a file in the private folder that is not read'),
     reason: text('extension, exemption, choice: the reason'),
     remove: flag('Instead, remove the extension, exemption, choice or repository'),
+    basis: BASIS,
+    by: BY,
     private: PRIVATE,
   }),
   run: (options) => {
@@ -64,8 +68,8 @@ export const ENTER_COMMAND: Command = command({
     const [type, ...fields] = WORDS[what];
     const given: Readonly<Record<string, unknown>> = { ...options, remove: remove ? 'yes' : undefined };
     const isForWork = ACTIONS[type].scope === 'work';
-    const taken: readonly string[] = [...fields, ...(isForWork ? ['student', 'lab'] : [])];
-    const others = ['student', 'lab', ...Object.values(WORDS).flatMap(([, ...all]) => all)];
+    const taken: readonly string[] = [...fields, ...(isForWork ? ['student', 'lab', 'basis'] : [])];
+    const others = ['student', 'lab', 'basis', ...Object.values(WORDS).flatMap(([, ...all]) => all)];
     const extra = others.find((name) => given[name] !== undefined && !taken.includes(name));
     if (extra !== undefined)
       throw new UsageError(`\`enter ${what}\` takes no --${extra}, only --${taken.join(', --')}.`);
@@ -74,12 +78,17 @@ export const ENTER_COMMAND: Command = command({
     const values = Object.fromEntries(
       fields.map((field) => [field, given[field] === undefined ? undefined : String(given[field])]),
     );
-    const step: Step = { type, lab: lab === undefined ? '' : labId(lab), name: student, values };
+    const step: Step = {
+      type,
+      lab: lab === undefined ? '' : labId(lab),
+      name: student,
+      values: { ...values, basis: options.basis },
+    };
 
     const folder = privateFolderAt(options.private);
     const { course } = readPolicy(folder);
     const read = (): Book => openBook(folder, course);
-    const edits = perform(folder, read, step, { by: '', at: now() });
+    const edits = perform(folder, read, step, { by: authorOf(options.by), at: now() });
     for (const edit of edits) {
       if (edit.kind === 'move') console.log(plainText(`Renamed ${edit.from} to ${edit.to}.`));
       if (edit.kind === 'rows') console.log(`Changed ${edit.file}.`);
@@ -93,12 +102,21 @@ export const ENTER_COMMAND: Command = command({
   },
 });
 
+/** `enter` also works where git has no name. */
+function authorOf(by: string | undefined): string {
+  try {
+    return nameOf(by?.trim() || undefined);
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    return process.env.USER || process.env.USERNAME || 'staff';
+  }
+}
+
 /** The score after a step, and what still holds its students back. */
 export function printOutcome(book: Book, step: Step, given: GivenOptions): void {
   const { name, lab } = step;
   if (needsGrading(book, step)) {
-    const grade = commandOf({ type: 'grade', lab, name, values: {}, label: '' }, given);
-    console.log(plainText(`Now grade it: ${grade}`));
+    console.log(plainText(`${name}, ${lab}: not graded yet`));
     return;
   }
   const { logins } = subjectsOf(book, step);

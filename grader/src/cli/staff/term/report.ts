@@ -1,14 +1,10 @@
 import { join } from 'node:path';
-import { ADJUSTMENT_KINDS } from '../../../course/policy/adjustments.ts';
-import { gradesOf } from '../../../course/policy/grades.ts';
 import { untilInterrupted } from '../../../feedback/viewer/page/local-server.ts';
 import { now } from '../../../files/times.ts';
 import { writeFile } from '../../../files/write.ts';
 import { counted, plainText } from '../../../plain-text.ts';
 import { repositoryUrls } from '../../../platforms/github/organization.ts';
-import { membersOf } from '../../../term/gradebook/actions/adjust.ts';
 import { archive } from '../../../term/gradebook/actions/archive.ts';
-import { decide, parseRequestName } from '../../../term/gradebook/actions/decide.ts';
 import { planPurge, purge } from '../../../term/gradebook/actions/purge.ts';
 import { describeRelease, release } from '../../../term/gradebook/actions/release.ts';
 import { listFindings } from '../../../term/gradebook/attention/list.ts';
@@ -16,8 +12,6 @@ import { type Book, openBook, readBook } from '../../../term/gradebook/book/book
 import { FORMAT, isArchive } from '../../../term/gradebook/folder/folder-format.ts';
 import { outsideRepository, privateFolderAt } from '../../../term/gradebook/folder/location.ts';
 import { perform } from '../../../term/gradebook/remedies/actions.ts';
-import { limitWarnings } from '../../../term/gradebook/scores/limit-text.ts';
-import { formatScore, releasedScore } from '../../../term/gradebook/scores/score.ts';
 import { changeFolder, upgradeFolder } from '../../../term/gradebook/tables/change.ts';
 import { readPolicy } from '../../../term/gradebook/tables/policy.ts';
 import { termOf } from '../../../term/gradebook/term.ts';
@@ -37,6 +31,7 @@ import {
   PRIVATE,
   SANDBOX,
 } from '../../parsing/options.ts';
+import { ADJUST_COMMAND } from './adjust.ts';
 import { APPROVE_COMMAND } from './approve.ts';
 import { printAttention } from './attention.ts';
 import { openCanvas } from './canvas.ts';
@@ -49,12 +44,6 @@ import { RULES_COMMAND } from './rules.ts';
 function bookAt(folder: string | undefined, read: typeof readBook = readBook): Book {
   const at = privateFolderAt(folder);
   return read(at, readPolicy(at).course);
-}
-
-/** A student's score in a lab, with its late days. */
-function scoreOf(book: Book, login: string, lab: string | undefined): string | undefined {
-  const assessment = gradesOf(book.course, book.recordOf(login)).labs.find((one) => one.lab === lab);
-  return assessment && formatScore(releasedScore(assessment));
 }
 
 /** Lists old data about people, and deletes it if `yes` is set. */
@@ -142,59 +131,7 @@ export const TERM_COMMANDS: readonly Command[] = [
       return (await publishLabs(access, organization, repositories, term, pushed)) === 0 ? 0 : 1;
     },
   }),
-  command({
-    name: 'adjust',
-    purpose:
-      'Records an adjustment to the grades of a student, or of all members of a group. Earlier adjustments are never changed.',
-    example: '--student ada --lab 3 --points +5 --reason "the check was wrong"',
-    options: () => ({
-      student: { ...text('Login, student id, or name of a group'), demandOption: true },
-      lab: LAB,
-      points: text('Add these points, such as +5 or -5'),
-      kind: { type: 'string', choices: ADJUSTMENT_KINDS, describe: 'Instead of --points, another kind' },
-      value: text(
-        'With --kind: points, days, the commit whose limit to lift, or the id of the adjustment to revoke',
-      ),
-      reason: { ...text('The reason'), demandOption: true },
-      request: text('The regrade request that this answers: the number of its issue, or none'),
-      by: BY,
-      private: PRIVATE,
-    }),
-    run: ({ student, lab, points, kind, value, reason, request, by, private: named }) => {
-      if ((points === undefined) === (kind === undefined))
-        throw new UsageError('Use either --points or --kind.');
-      const folder = privateFolderAt(named);
-      const { course } = readPolicy(folder);
-      const id = lab === undefined ? undefined : labId(lab);
-      const change = {
-        lab: id,
-        kind: kind ?? 'points',
-        value: points?.replace(/^\+/, '') ?? value ?? '',
-        reason,
-        by: nameOf(by),
-        at: now(),
-      } as const;
-      const before = openBook(folder, course);
-      const logins = membersOf(before, student, id);
-      const oldScores = new Map(logins.map((login) => [login, scoreOf(before, login, id)]));
-      const { rows, notes } = decide(folder, course, {
-        ...change,
-        name: student,
-        request: parseRequestName(request),
-      });
-      const after = openBook(folder, course);
-      if (rows.length === 0) console.log('Nothing was changed: this is already recorded.');
-      for (const row of rows) {
-        const [old, current] = [oldScores.get(row.login), scoreOf(after, row.login, id)];
-        const effect = old === current ? '' : `: ${old} → ${current}`;
-        console.log(
-          `Recorded as ${row.id}: ${row.kind}${id === undefined ? '' : ` in ${id}`} for ${row.login}${effect}`,
-        );
-      }
-      for (const note of [...notes, ...limitWarnings(after, rows)]) console.log(plainText(note));
-      return 0;
-    },
-  }),
+  ADJUST_COMMAND,
   command({
     name: 'canvas <file>',
     purpose: 'Fills released scores into a gradebook that was exported from Canvas.',

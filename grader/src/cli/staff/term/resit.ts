@@ -1,12 +1,13 @@
 import { plainTime } from '../../../course/policy/dates.ts';
 import { formatResit } from '../../../course/policy/resits.ts';
 import { now, parseLocalTime } from '../../../files/times.ts';
-import { decide } from '../../../term/gradebook/actions/decide.ts';
 import { privateFolderAt } from '../../../term/gradebook/folder/location.ts';
+import { decideOnce } from '../../../term/gradebook/remedies/repeats.ts';
 import { readPolicy } from '../../../term/gradebook/tables/policy.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { type Command, command, integer, text } from '../../parsing/command.ts';
 import { BY, labId, nameOf, PRIVATE } from '../../parsing/options.ts';
+import { BASIS } from './enter.ts';
 
 export const RESIT_COMMAND: Command = command({
   name: 'resit',
@@ -22,17 +23,24 @@ export const RESIT_COMMAND: Command = command({
     until: { ...text("The resit's deadline, in the time zone of the course"), demandOption: true },
     cap: integer('cap', 0, 'The highest score in it (default: resits.cap in course.json, or none)'),
     reason: { ...text('The reason'), demandOption: true },
+    basis: BASIS,
     by: BY,
     private: PRIVATE,
   }),
-  run: ({ student, lab, from: start, until: written, cap, reason, by, private: named }) => {
+  run: ({ student, lab, from: start, until: written, cap, reason, basis, by, private: named }) => {
     const folder = privateFolderAt(named);
     const { course } = readPolicy(folder);
     const until = localTime('--until', written, course.timeZone);
     const from = start === undefined ? undefined : localTime('--from', start, course.timeZone);
     if (from !== undefined && from >= until) throw new UsageError('--from must be before --until.');
     const value = formatResit({ until, cap, from });
-    const { rows } = decide(folder, course, {
+    const step = {
+      type: 'resit',
+      lab: labId(lab),
+      name: student,
+      values: { until, from, cap: cap?.toString(), basis },
+    } as const;
+    const { rows } = decideOnce(folder, course, step, {
       name: student,
       lab: labId(lab),
       kind: 'resit',

@@ -28,14 +28,17 @@ import { withScratch } from '../../../files/scratch.ts';
 import { parseDateOrTime } from '../../../files/times.ts';
 import { writeFile } from '../../../files/write.ts';
 import { UsageError } from '../../../usage-error.ts';
-import { byOwner } from '../../lookup.ts';
+import { byOwner, groupBy } from '../../lookup.ts';
 import { PrivateFolderError, readBook } from '../book/book.ts';
 import { FORMAT_FILE } from '../folder/folder-format.ts';
 import { originalsOf, resultFileOf, unpack } from '../results/originals.ts';
 import { changeFolder } from '../tables/change.ts';
 import { COLLECTED_FILE, readCollected } from '../tables/collected.ts';
+import { DECIDED_TABLES, decisionOf, readDecidedTable } from '../tables/decided.ts';
+import { formatLog, LOG_FILE, readLog } from '../tables/decision-log.ts';
 import { RELEASED_COURSE } from '../tables/policy.ts';
 import { parseLabId } from '../tables/rows.ts';
+import { formatSeen, readSeen, SEEN_FILE } from '../tables/seen.ts';
 import { instantOf } from '../tables/submissions.ts';
 import { formatUploads, isNoteOf, readUploads, UPLOADS_FILE } from '../tables/uploads.ts';
 import { childrenOf, TERM_FILES, termFiles } from './archive.ts';
@@ -119,8 +122,10 @@ export function planPurge(folder: string, before: string, course: DatedCourse): 
   paths.push(...oldResults.map(({ path }) => path));
 
   const rewritten = new Map<string, RewrittenFile>();
+  const deletedRows = new Set<string>();
   const deleteRows = (file: string, table: Table, isDeleted: (row: Row) => boolean) => {
     const kept = table.rows.filter((row) => !isDeleted(row));
+    for (const row of table.rows.filter(isDeleted)) deletedRows.add(row.source);
     const deletedCount = table.rows.length - kept.length;
     if (deletedCount > 0) rewritten.set(file, { text: formatTable(table, kept), rows: deletedCount });
   };
@@ -153,6 +158,12 @@ export function planPurge(folder: string, before: string, course: DatedCourse): 
       rows: releases.length - keptReleases.length,
     });
   }
+  const decisions = withoutDecisions(folder, deletedRows, (at) => isOld(dateOf(at)) === true);
+  if (decisions.rows > 0) rewritten.set(LOG_FILE, decisions);
+  const seen = readSeen(folder);
+  const keptSeen = seen.filter(({ owner, at }) => owner === undefined || isOld(dateOf(at ?? '')) !== true);
+  if (keptSeen.length < seen.length)
+    rewritten.set(SEEN_FILE, { text: formatSeen(keptSeen), rows: seen.length - keptSeen.length });
   if (paths.length + rewritten.size === 0) return { paths, rewritten };
 
   const labs = [...new Set(oldResults.map(({ lab }) => lab))];
@@ -332,6 +343,25 @@ function withoutSearches(folder: string, deleted: readonly Row[], all: readonly 
     ({ lab, owner }) => deletedOf(lab, owner).length < Math.max(1, allOf(lab, owner).length),
   );
   return { text: formatJson({ accounts, searches: kept }), rows: searches.length - kept.length };
+}
+
+/** The record of a row is deleted with the row. That of a removed row is deleted once all its lines are old. */
+function withoutDecisions(
+  folder: string,
+  deletedRows: ReadonlySet<string>,
+  isOld: (at: string) => boolean,
+): RewrittenFile {
+  const log = readLog(folder);
+  const rows = groupBy(
+    Object.keys(DECIDED_TABLES).flatMap((file) => readDecidedTable(folder, file, []).decided),
+    decisionOf,
+  );
+  const deleted = [...groupBy(log.lines, decisionOf)].flatMap(([decision, lines]) =>
+    (rows.get(decision)?.every(({ source }) => deletedRows.has(source)) ?? lines.every(({ at }) => isOld(at)))
+      ? lines
+      : [],
+  );
+  return { text: formatLog(log.without(deleted)), rows: deleted.length };
 }
 
 /** Old adjustments. An adjustment and the rows that revoke it are deleted together, once all of them are old. */

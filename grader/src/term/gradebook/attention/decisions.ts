@@ -7,8 +7,10 @@ import { isBy } from '../../../course/policy/submissions.ts';
 import { basisOf, resultName } from '../book/basis.ts';
 import type { Book } from '../book/book.ts';
 import { conflictsOf } from '../book/conflicts.ts';
+import { disputesIn } from '../book/disputes.ts';
 import { oncePerLab } from '../book/once-per-lab.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
+import { disputed } from './disputes.ts';
 import type { Found } from './finding.ts';
 import type { Remedy } from './remedy.ts';
 
@@ -40,8 +42,8 @@ export function outdatedPoints({ assessment, graded }: StudentLab): Found[] {
 }
 
 /** Two assistants decided the same matter, each in their own copy of the folder. */
-export function doubleDecisions({ login, assessment: { lab } }: StudentLab, book: Book): Found[] {
-  return conflictsOf(book, login, lab).map(({ rows: [other, row], cause, verdict }) => {
+export function doubleDecisions({ login, work }: StudentLab, book: Book): Found[] {
+  const adjusted = conflictsOf(book, login, work.lab).map(({ rows: [other, row], cause, verdict }): Found => {
     const what =
       other.kind === row.kind && cause === 'unaware'
         ? `each recorded ${row.kind}${verdict === 'approval' ? ' for the same attempt,' : ''} without knowing of the other, and both count`
@@ -59,6 +61,9 @@ export function doubleDecisions({ login, assessment: { lab } }: StudentLab, book
     ];
     return { kind: 'double-decision', subject: [other.id, row.id].sort().join(' '), text, remedies };
   });
+  return book.log.lines.length === 0
+    ? adjusted
+    : [...adjusted, ...disputesIn(work.historyOf([login]), work.owner).map((one) => disputed(book, one))];
 }
 
 const plausibleEnd = oncePerLab(({ course }) =>

@@ -9,11 +9,13 @@ import { sameName } from '../../names.ts';
 import { validated } from '../folder/folder-errors.ts';
 import { type Graded, type ListResults, listResults, type ResultFolder } from '../results/results.ts';
 import type { Search } from '../tables/collected.ts';
+import { leftoverNotes } from '../tables/decided.ts';
 import { type Owner, ownersOf } from '../tables/owners.ts';
 import { type RegradeRequest, readRegradeRequests } from '../tables/regrades.ts';
 import type { Student } from '../tables/roster.ts';
 import type { SubmissionRow } from '../tables/submissions.ts';
 import { type Facts, openFacts, readAll } from './facts.ts';
+import { historiesOf } from './history.ts';
 import { departuresOf, notesOf, warningsOf } from './notes.ts';
 import { checkChoices, recordsOf } from './records.ts';
 import { matchResults, OwnerWork, type Submitted } from './work.ts';
@@ -33,6 +35,8 @@ export interface Book extends Omit<Facts, 'readSubmissions' | 'listResults'> {
   readonly workOf: (login: string) => readonly OwnerWork[];
   /** With `lab`, the record has only the submissions of this lab. */
   readonly recordOf: (login: string, lab?: string) => StudentRecord;
+  /** The book before any submission of a lab was chosen. */
+  readonly withoutChoicesIn: (lab: string) => Book;
   /** The rows of `submissions.csv`. */
   readonly rowsOf: (lab: string, owner: string) => readonly SubmissionRow[];
   readonly extensionsOf: (login: string) => readonly Extension[];
@@ -100,18 +104,26 @@ function bookOf(facts: Facts, withChoices: boolean): Book {
   const index = once(() => ({ rowsOf: byOwner(rows()), foldersOf: byOwner(folders()) }));
   const resultsIn = (some: readonly ResultFolder[]): Graded[] =>
     validated(folder, (errors) => some.flatMap(({ read }) => read(errors)));
-  const readWork = ({ lab, owner }: Owner): Submitted =>
+  const historyOf = historiesOf(facts);
+  const readWork = ({ lab, owner, members }: Owner): Submitted =>
     matchResults(
       resultsIn(index().foldersOf(lab, owner)),
       index().rowsOf(lab, owner),
       passMarkOf(course, lab),
+      historyOf({ lab, owner, members }, []).lines,
     );
 
-  const work = ownersOf(course, roster.students, groups).map((owner) => new OwnerWork(owner, readWork));
+  const work = ownersOf(course, roster.students, groups).map(
+    (owner) => new OwnerWork(owner, readWork, { historyOf, workOf: (login) => workOf(login) }),
+  );
   const membershipsOf = byLogin(work.flatMap((one) => one.members.map((login) => ({ login, one }))));
   const workOf = (login: string): OwnerWork[] => membershipsOf(login).map(({ one }) => one);
   const recordWith = recordsOf(withChoices ? facts : { ...facts, choices: [] });
-  const ignored = (): string[] => [...departuresOf(facts), ...facts.unreadColumns()];
+  const ignored = (): string[] => [
+    ...departuresOf(facts),
+    ...facts.unreadColumns(),
+    ...leftoverNotes(facts.decidedRows()),
+  ];
   const searchesOf = byOwner(searches);
   const assignedTo = byOwner(facts.assigned);
   const assignedRepository: Book['assignedRepository'] = (lab, owner) => assignedTo(lab, owner)[0]?.name;
@@ -126,6 +138,8 @@ function bookOf(facts: Facts, withChoices: boolean): Book {
         login,
         workOf(login).filter((one) => lab === undefined || one.lab === lab),
       ),
+    withoutChoicesIn: (lab) =>
+      bookOf({ ...facts, choices: facts.choices.filter((row) => row.lab !== lab) }, withChoices),
     rowsOf: (lab, owner) => index().rowsOf(lab, owner),
     extensionsOf: byLogin(facts.extensions),
     regradeRequests: readRegradeRequests(folder).map(withOwnerNow),

@@ -2,13 +2,16 @@ import { join } from 'node:path';
 import { manualPage } from '../../../course/command-line.ts';
 import type { Adjustment } from '../../../course/policy/adjustments.ts';
 import type { DatedCourse } from '../../../course/policy/course.ts';
-import { readTableFile, type Table, tableFiles, type ValidationErrors } from '../../../files/csv.ts';
+import { type Table, tableFiles, type ValidationErrors } from '../../../files/csv.ts';
 import { byOwner, once } from '../../lookup.ts';
 import { sameName } from '../../names.ts';
 import { PrivateFolderError, requireValid } from '../folder/folder-errors.ts';
 import type { ListResults, ResultFolder } from '../results/results.ts';
 import { readAdjustments } from '../tables/adjustment-rows.ts';
 import { type Collected, readCollected, type Search } from '../tables/collected.ts';
+import type { DecidedRow } from '../tables/decided.ts';
+import { DECIDED_TABLES, readDecidedTable } from '../tables/decided.ts';
+import { type DecisionLog, readLog } from '../tables/decision-log.ts';
 import {
   type AssignedRepository,
   type Confirmation,
@@ -59,6 +62,8 @@ export interface Facts {
   readonly searches: readonly Search[];
   readonly confirmations: readonly Confirmation[];
   readonly assigned: readonly AssignedRepository[];
+  readonly log: DecisionLog;
+  readonly decidedRows: () => readonly DecidedRow[];
   /** A note for each table with columns that are ignored. */
   readonly unreadColumns: () => string[];
   readonly isOwner: (lab: string, name: string) => boolean;
@@ -80,8 +85,13 @@ export function openFacts(
     );
   }
   const tables = new Map<string, Table>();
+  const decided = new Map<string, readonly DecidedRow[]>();
+  const decidedIn = (file: string): readonly DecidedRow[] =>
+    decided.get(file) ?? readDecidedTable(folder, file, []).decided;
+  const log = readLog(folder);
   const tableOf = (file: string, found: ValidationErrors): Table => {
-    const table = readTableFile(join(folder, file), found);
+    const table = readDecidedTable(folder, file, found);
+    decided.set(file, table.decided);
     // Marks have their own note, and `collect` keeps the columns that staff add to submissions.
     if (file !== 'marks.csv' && file !== 'submissions.csv') tables.set(table.workbook ?? file, table);
     return table;
@@ -126,6 +136,10 @@ export function openFacts(
     else if (areGroupsValid) errors.push(`${source}: ${unknownOwner(course, lab, owner)}`);
     return false;
   };
+  const withBasis = (row: ChoiceRow): ChoiceRow => {
+    const basis = decidedIn('choices.csv').find(({ source }) => source === row.source)?.added?.work;
+    return basis === undefined ? row : { ...row, basis };
+  };
   const labs = course.labs.map(({ id }) => id);
   const age = ({ lab, owner }: Search): number => (isOwner(lab, owner) ? 0 : 1);
   return {
@@ -136,7 +150,7 @@ export function openFacts(
     extensions: readStudentRows('extensions.csv', readExtensions),
     exemptions: readStudentRows('exemptions.csv', readExemptions),
     adjustments: readStudentRows('adjustments.csv', readAdjustments),
-    choices: readRows('choices.csv', readChoices).map(withOwnerNow).filter(hasOwner),
+    choices: readRows('choices.csv', readChoices).map(withBasis).map(withOwnerNow).filter(hasOwner),
     marks: readStudentRows('marks.csv', readMarks),
     confirmations: readStudentRows('confirmations.csv', readConfirmations),
     assigned: readRows('repositories.csv', readAssignedRepositories).map(withOwnerNow).filter(hasOwner),
@@ -145,6 +159,11 @@ export function openFacts(
     formerRows,
     collected,
     searches: [...collected.searches].sort((a, b) => age(a) - age(b)).map(withOwnerNow),
+    log,
+    decidedRows: () =>
+      Object.keys(DECIDED_TABLES)
+        .filter((file) => log.lines.some(({ table }) => table === file))
+        .flatMap(decidedIn),
     unreadColumns: () =>
       [...tables].flatMap(([file, table]) => {
         const names = table.rows.every((row) => isFormer(loginIn(row)))

@@ -2,9 +2,11 @@ import { highestFailing, type PassMark } from '../../../course/policy/pass-mark.
 import { distinctSubmissions, type Push, type Submission } from '../../../course/policy/submissions.ts';
 import { once } from '../../lookup.ts';
 import { type Graded, unreadableReason } from '../results/results.ts';
+import type { LogLine } from '../tables/decision-log.ts';
 import type { Owner } from '../tables/owners.ts';
 import { pushHistory } from '../tables/push-history.ts';
 import { isResultOfRow, isUpload, type SubmissionRow, TRUST } from '../tables/submissions.ts';
+import type { History } from './history.ts';
 
 /** The results and the rows of `submissions.csv` of one lab and owner, matched with each other. */
 export interface Submitted {
@@ -13,6 +15,14 @@ export interface Submitted {
   /** One row for each push, oldest first. */
   readonly pushes: readonly SubmissionRow[];
   readonly ungraded: readonly SubmissionRow[];
+  /** As stored, including those that don't count. */
+  readonly rows: readonly SubmissionRow[];
+  readonly results: readonly Graded[];
+}
+
+interface Surroundings {
+  readonly historyOf: (work: Owner, logins: readonly string[]) => History;
+  readonly workOf: (login: string) => readonly OwnerWork[];
 }
 
 /** The work of one student or group on one lab. Its results are read when they are first needed. */
@@ -21,8 +31,10 @@ export class OwnerWork implements Owner, Submitted {
   readonly owner: string;
   readonly members: readonly string[];
   readonly #load: () => Submitted;
+  readonly #book: Surroundings;
 
-  constructor({ lab, owner, members }: Owner, read: (owner: Owner) => Submitted) {
+  constructor({ lab, owner, members }: Owner, read: (owner: Owner) => Submitted, book: Surroundings) {
+    this.#book = book;
     this.lab = lab;
     this.owner = owner;
     this.members = members;
@@ -45,6 +57,23 @@ export class OwnerWork implements Owner, Submitted {
     return this.#load().ungraded;
   }
 
+  get rows(): readonly SubmissionRow[] {
+    return this.#load().rows;
+  }
+
+  get results(): readonly Graded[] {
+    return this.#load().results;
+  }
+
+  historyOf(logins: readonly string[]): History {
+    return this.#book.historyOf(this, logins);
+  }
+
+  /** A member's work in another lab. */
+  inLab(lab: string, login: string): OwnerWork | undefined {
+    return this.#book.workOf(login).find((one) => one.lab === lab);
+  }
+
   resultOf(submission: Submission | undefined): Graded | undefined {
     return this.graded.find(({ grading, key }) => (grading.commit ?? key) === submission?.first.commit);
   }
@@ -54,13 +83,18 @@ export function matchResults(
   results: readonly Graded[],
   rows: readonly SubmissionRow[],
   mark: PassMark,
+  lines: readonly LogLine[] = [],
 ): Submitted {
-  const graded = results.filter((one) => !isOutdated(one, rows));
   const pushes = pushHistory(rows);
+  const graded = results
+    .filter((one) => !isOutdated(one, rows))
+    .flatMap((one) => withoutUndone(one, pushes, lines) ?? []);
   return {
     submissions: distinctSubmissions(
       graded.flatMap((one) => pushesOf(one, pushes)).map((push) => limitedBelow(mark, push)),
     ),
+    rows,
+    results,
     pushes,
     graded,
     ungraded: pushes.filter((row) => !graded.some((one) => isResultOfRow(row, one))),
@@ -70,6 +104,26 @@ export function matchResults(
 /** The files in a plain folder can change, so its result counts only while its owner has a row with the time of the result. */
 export function isOutdated(one: Graded, rows: readonly SubmissionRow[]): boolean {
   return one.grading.commit === undefined && !rows.some((row) => isResultOfRow(row, one));
+}
+
+/** The result of a commit counts without a row too, and has a time of its own. Neither may come from a row that was undone. */
+function withoutUndone(
+  one: Graded,
+  pushes: readonly SubmissionRow[],
+  lines: readonly LogLine[],
+): Graded | undefined {
+  const { grading } = one;
+  const undone = lines.filter(
+    ({ table, change, row: { commit } }) =>
+      table === 'submissions.csv' && change === 'remove' && commit && grading.commit?.startsWith(commit),
+  );
+  if (undone.length === 0) return one;
+  const before = pushes.find((row) => isResultOfRow(row, one)) ?? undone.find(({ result }) => result)?.result;
+  if (before === 'none') return undefined;
+  const hasUndoneTime =
+    grading.timeSource === 'staff' && undone.some(({ row }) => row.submittedat === grading.submittedAt);
+  if (before === undefined || !hasUndoneTime) return one;
+  return { ...one, grading: { ...grading, submittedAt: before.submittedAt, timeSource: before.timeSource } };
 }
 
 /** A limited result must not pass because the mark was lowered after it was graded. */

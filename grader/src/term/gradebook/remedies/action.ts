@@ -25,6 +25,7 @@ export const FIELDS = [
   'pair',
   'remove',
   'reason',
+  'basis',
 ] as const;
 export type Field = (typeof FIELDS)[number];
 export type Values = Readonly<Partial<Record<Field, string | undefined>>>;
@@ -89,7 +90,10 @@ export function instantIn({ course, now }: Book, step: Step, field: Field): stri
 }
 
 /** The students whom a step is about, and their work. */
-export function subjectsOf(book: Book, { name, lab }: Step): { logins: readonly string[]; work: OwnerWork } {
+export function subjectsOf(
+  book: Book,
+  { name, lab }: Pick<Step, 'name' | 'lab'>,
+): { logins: readonly string[]; work: OwnerWork } {
   if (!book.course.labs.some(({ id }) => id === lab)) throw new UsageError(`The course has no ${lab}.`);
   const logins = membersOf(book, name, lab);
   const work = book.workOf(findStudent(book, logins[0] ?? name).login).find((one) => one.lab === lab);

@@ -3,11 +3,16 @@ import { sameName } from '../../names.ts';
 import { adjust } from '../actions/adjust.ts';
 import type { Book } from '../book/book.ts';
 import { changeFolder } from '../tables/change.ts';
+import { decisionOf, excludes } from '../tables/decided.ts';
+import type { NewLine } from '../tables/decision-log.ts';
+import { appendToLog, readLog } from '../tables/decision-log.ts';
 import { type Action, type Author, type Step, subjectsOf } from './action.ts';
 import { CONFIRM, DISMISS, LIFT, POINTS, RELEASE, RESIT, REVOKE } from './decisions.ts';
-import { type Edit, revert } from './edit.ts';
+import { changedSince, type Edit, linesOf, revert } from './edit.ts';
 import { EXEMPTION, EXTENSION } from './favors.ts';
 import { LEFT, LOGIN, RENAME, SET_ASIDE, USE_FILE } from './names.ts';
+import { isRepeated, keyOf } from './repeats.ts';
+import { basisFor } from './seen-facts.ts';
 import { CHOOSE, REPOSITORY, SUBMISSION, TIME } from './submissions.ts';
 
 export const ACTIONS: Readonly<Record<Step['type'], Action>> = {
@@ -51,15 +56,22 @@ export function perform(folder: string, read: () => Book, step: Step, author: Au
       return book;
     };
     // A choice that matches nothing can be replaced.
-    const edits = apply?.(step.type === 'choose' ? read() : check(read()), step, author) ?? [];
+    const book = step.type === 'choose' ? read() : check(read());
+    if (isRepeated(book, step, author.by)) return [];
+    const subjects = scope === 'work' ? subjectsOf(book, step) : undefined;
+    const basis = subjects && basisFor(subjects.work, subjects.logins, step);
+    const key = keyOf(step);
+    const edits = apply?.(book, step, { ...author, key: key ?? author.key }) ?? [];
     if (edits.every(({ kind }) => kind === 'adjustment' || kind === 'release')) return edits;
     try {
-      check(read());
+      const lines = edits
+        .flatMap(linesOf)
+        .map((line) => ({ ...line, by: author.by, at: author.at, basis, key }));
+      return [...edits, { kind: 'log', lines: appendToLog(folder, lines, () => check(read())) }];
     } catch (error) {
       revert(folder, edits);
       throw refusalFor(error);
     }
-    return edits;
   });
 }
 
@@ -73,24 +85,34 @@ export function canUndo(edits: readonly Edit[]): boolean {
   return edits.length > 0 && edits.every(({ kind }) => kind !== 'release');
 }
 
-/** Throws `UsageError` if taking back the row of a step would not restore the grade, or would leave a choice without its submission. */
-export function requireUndoable(book: Book, step: Step): void {
-  if (step.type !== 'submission' && step.type !== 'time') return;
-  const { work } = subjectsOf(book, step);
-  if (work.members.some((login) => book.recordOf(login, step.lab).work.get(step.lab)?.choice))
-    throw new UsageError(`A submission of ${work.owner} is chosen in ${step.lab}. Remove that choice first.`);
-  const { commit } = step.values;
-  // The result of a commit counts without a row too.
-  if (step.type === 'submission' && work.graded.some(({ grading }) => commit && grading.commit === commit))
-    throw new UsageError(
-      `This commit is graded, and its result stays. To count another submission, choose it on the page of ${work.owner}.`,
-    );
-}
-
 /** Throws `UsageError` and changes nothing if the same rows have changed since, or if later changes depend on them. */
 export function undo(folder: string, read: () => Book, edits: readonly Edit[], { by, at }: Author): void {
   changeFolder(folder, () => {
-    revert(folder, edits, () => {
+    const lines = edits.flatMap((edit) => (edit.kind === 'log' ? edit.lines : []));
+    const log = readLog(folder);
+    const later = log.lines.find(
+      (other) =>
+        log.isActive(other) &&
+        lines.every(({ id }) => id !== other.id) &&
+        lines.some(
+          (line) =>
+            (excludes(line, other) || decisionOf(line) === decisionOf(other)) && !log.knew(line, other),
+        ),
+    );
+    if (later !== undefined) throw changedSince(later.table);
+    const inverse = lines.toReversed().map(
+      ({ id, change, table, row, result, basis }): NewLine => ({
+        by,
+        at,
+        change: change === 'add' ? 'remove' : 'add',
+        table,
+        row,
+        result,
+        basis,
+        undoes: id,
+      }),
+    );
+    const check = (): void => {
       try {
         const { work, choices, recordOf } = read();
         // Reading a record checks its choices.
@@ -104,7 +126,10 @@ export function undo(folder: string, read: () => Book, edits: readonly Edit[], {
       } catch (error) {
         throw refusalFor(error);
       }
-    });
+    };
+    // The file stays, because git can't merge its deletion with new rows.
+    const kept = edits.map((edit) => (edit.kind === 'rows' ? { ...edit, isNew: false } : edit));
+    revert(folder, kept, () => appendToLog(folder, inverse, check));
     const revocations = edits.flatMap((edit) =>
       edit.kind === 'adjustment'
         ? ({

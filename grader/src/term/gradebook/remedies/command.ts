@@ -29,6 +29,7 @@ export function commandOf(offer: Omit<Offer, 'logins'>, given: GivenOptions = {}
   } = ACTIONS[offer.type];
   const missing = missingFields(offer);
   const textOf = (field: Field): string | undefined => {
+    if (field === 'basis') return offer.basis;
     if (missing.includes(field)) return PLACEHOLDERS[field] ?? `<${field}>`;
     return offer.values[field] || (field === 'reason' ? defaultReason(offer) : undefined);
   };
@@ -36,7 +37,7 @@ export function commandOf(offer: Omit<Offer, 'logins'>, given: GivenOptions = {}
     ['student', offer.name || undefined],
     ['lab', offer.lab === '' ? undefined : String(labNumber(offer.lab))],
     ...FIELDS.map((field) => [options?.[field] ?? field, textOf(field)] as const),
-    ['by', apply === undefined || name === 'enter' ? undefined : given.by],
+    ['by', apply === undefined ? undefined : given.by],
     ['private', given.private],
   ];
   const args = all.flatMap(([option, value]) => {

@@ -1,12 +1,14 @@
 /** Actions that record a decision with its author: adjustments, confirmations and releases. */
-import { join } from 'node:path';
+
 import type { AdjustmentKind } from '../../../course/policy/adjustments.ts';
 import { formatResit } from '../../../course/policy/resits.ts';
-import { requireTable } from '../../../files/csv.ts';
 import { confirmationsFor, dismissalsFor, openAnomalies } from '../actions/confirm.ts';
 import { decide, parseRequestName } from '../actions/decide.ts';
 import { needsRelease, release, wasRevealed } from '../actions/release.ts';
+import type { Finding } from '../attention/finding.ts';
 import type { Book } from '../book/book.ts';
+import { studentLab } from '../scores/student-lab.ts';
+import { readDecidedTable } from '../tables/decided.ts';
 import { CONFIRMATION_COLUMNS } from '../tables/decisions.ts';
 import { parseLabId } from '../tables/rows.ts';
 import { termOf } from '../term.ts';
@@ -52,7 +54,7 @@ export const REVOKE: Action = {
   scope: 'student',
   fields: ['id'],
   optional: ['reason'],
-  label: 'Revoke',
+  label: 'Revoke the adjustment',
   command: ['adjust', '--kind', 'revoke'],
   options: { id: 'value' },
   // It names a student, even if a group has the same name.
@@ -89,7 +91,7 @@ export const CONFIRM: Action = {
     const { logins } = subjectsOf(book, step);
     const isMeant = (key: string): boolean => !values.finding || key === values.finding;
     if (values.remove) {
-      const old = requireTable(join(book.folder, CONFIRMATIONS)).rows.filter(
+      const old = readDecidedTable(book.folder, CONFIRMATIONS, []).rows.filter(
         ({ cell }) =>
           parseLabId(cell('lab')) === lab &&
           logins.includes(book.enrollment.byLogin.get(cell('login'))?.login ?? '') &&
@@ -97,10 +99,17 @@ export const CONFIRM: Action = {
       );
       return replaceRows(book.folder, CONFIRMATIONS, CONFIRMATION_COLUMNS, { old });
     }
-    const rows = confirmationsFor(logins, { lab, reason: values.reason ?? '', by, at }, (login) =>
-      openAnomalies(book, login, lab).filter(({ key }) => isMeant(key)),
+    const open = (login: string): Finding[] =>
+      openAnomalies(book, login, lab).filter(({ key }) => isMeant(key));
+    const rows = confirmationsFor(logins, { lab, reason: values.reason ?? '', by, at }, open);
+    const chooser = logins.find((login) =>
+      open(login).some(({ remedies }) => remedies?.some(({ type }) => type === 'choose')),
     );
-    return replaceRows(book.folder, CONFIRMATIONS, CONFIRMATION_COLUMNS, { rows });
+    const keeps = chooser && studentLab(book, chooser, lab).assessment.counted.submission?.first.commit;
+    return replaceRows(book.folder, CONFIRMATIONS, CONFIRMATION_COLUMNS, {
+      rows,
+      details: keeps ? { keeps } : undefined,
+    });
   },
 };
 
@@ -108,7 +117,7 @@ export const DISMISS: Action = {
   scope: 'lab',
   fields: ['pair'],
   optional: ['reason'],
-  label: 'No concern',
+  label: 'Dismiss the pair',
   command: ['similarity'],
   options: { pair: 'dismiss' },
   apply: (book, step, { by, at }) => {

@@ -1,4 +1,5 @@
 /** Changes to the private folder, as data from which they can be undone. */
+
 import { existsSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import {
@@ -11,9 +12,10 @@ import {
 } from '../../../files/csv.ts';
 import { sha256 } from '../../../files/hash.ts';
 import { UsageError } from '../../../usage-error.ts';
-
-/** The text of a row, by `columnKey`. */
-type Cells = Readonly<Record<string, string>>;
+import type { Cells } from '../tables/decided.ts';
+import { cellsOf, decidedRows, excludes, loggedCells, readDecidedTable } from '../tables/decided.ts';
+import type { Details, LogLine, NewLine } from '../tables/decision-log.ts';
+import { readLog } from '../tables/decision-log.ts';
 
 interface RowEdit {
   readonly kind: 'rows';
@@ -25,6 +27,7 @@ interface RowEdit {
   readonly isNew: boolean;
   readonly removed: readonly Cells[];
   readonly added: readonly Cells[];
+  readonly details?: Details | undefined;
 }
 
 interface MoveEdit {
@@ -37,6 +40,8 @@ interface MoveEdit {
 export type Edit =
   | RowEdit
   | MoveEdit
+  /** The record of the edited rows. */
+  | { readonly kind: 'log'; readonly lines: readonly LogLine[] }
   /** `adjustments.csv` only grows, so a revocation undoes this. */
   | { readonly kind: 'adjustment'; readonly login: string; readonly id: string }
   /** Students may have seen it, so it is final. */
@@ -47,6 +52,8 @@ interface Replacement {
   readonly old?: readonly { readonly source: string }[];
   /** Each keeps the cells of the old row at its position that it doesn't name. */
   readonly rows?: readonly Readonly<Record<string, string | undefined>>[];
+  /** What the log says about the new rows. With it, even an equal row is a new decision. */
+  readonly details?: Details | undefined;
 }
 
 /** Replaces rows of a table, and creates it with `columns` if it is missing. Returns no edit if nothing changes. */
@@ -54,22 +61,31 @@ export function replaceRows(
   folder: string,
   file: string,
   columns: readonly string[],
-  { old = [], rows = [] }: Replacement,
+  { old = [], rows = [], details }: Replacement,
 ): Edit[] {
   const table = requireTable(join(folder, file));
   const found = old.flatMap(({ source }) => table.rows.find((row) => row.source === source) ?? []);
   const removed = found.map((row) => cellsOf(table, row));
+  // Git merges lines, so each row gets one.
   const added = rows.map(
     (row, index): Cells => ({
       ...removed[index],
       ...Object.fromEntries(
         Object.entries(row).flatMap(([name, text]) =>
-          text === undefined ? [] : [[columnKey(name), escapeFormula(text)]],
+          text === undefined ? [] : [[columnKey(name), escapeFormula(text.replace(/[\r\n]+/g, ' '))]],
         ),
       ),
     }),
   );
-  if (added.length === removed.length && added.every((row, index) => isSame(row, removed[index] ?? {})))
+  const overruled = decidedRows(readLog(folder), file, table).filter(
+    (one) => one.state === 'overruled' && removed.some((row) => excludes(one, { table: file, row })),
+  );
+  removed.push(...overruled.map(({ row }) => row));
+  if (
+    details === undefined &&
+    added.length === removed.length &&
+    added.every((row, index) => isSame(row, removed[index] ?? {}))
+  )
     return [];
   const index = found[0] === undefined ? table.rows.length : table.rows.indexOf(found[0]);
   const edit: RowEdit = {
@@ -80,9 +96,29 @@ export function replaceRows(
     isNew: table.columns.length === 0,
     removed,
     added,
+    details,
   };
-  editRows(folder, edit);
+  editRows(folder, edit, leftoversIn(folder, file));
   return [edit];
+}
+
+/** Rows that only a merge brought back. */
+function leftoversIn(folder: string, file: string): string[] {
+  return readDecidedTable(folder, file, []).decided.flatMap(({ state, source }) =>
+    state === 'leftover' ? source : [],
+  );
+}
+
+/** What the log says about an edit. */
+export function linesOf(edit: Edit): Omit<NewLine, 'by' | 'at'>[] {
+  if (edit.kind !== 'rows') return [];
+  const { file: table, removed, added, details } = edit;
+  const logged = (rows: readonly Cells[]): Cells[] =>
+    rows.map((row) => loggedCells({ table, row })).filter((row) => row !== undefined);
+  return [
+    ...logged(removed).map((row) => ({ change: 'remove', table, row }) as const),
+    ...logged(added).map((row) => ({ change: 'add', table, row, ...details }) as const),
+  ];
 }
 
 export function moveFile(folder: string, from: string, to: string): Edit[] {
@@ -121,7 +157,11 @@ function revertOne(folder: string, edit: Edit): Edit[] {
   return [inverse];
 }
 
-function editRows(folder: string, { file, columns, index, isNew, removed, added }: RowEdit): void {
+function editRows(
+  folder: string,
+  { file, columns, index, isNew, removed, added }: RowEdit,
+  leftovers: readonly string[] = [],
+): void {
   const path = join(folder, file);
   const old = requireTable(path);
   const missing = columns.filter(
@@ -134,13 +174,10 @@ function editRows(folder: string, { file, columns, index, isNew, removed, added 
     header: [...old.header, ...missing],
     columns: [...old.columns, ...missing.map(columnKey)],
   };
-  const rows: Pick<Row, 'cells'>[] = [...old.rows];
+  const rows: Pick<Row, 'cells'>[] = old.rows.filter(({ source }) => !leftovers.includes(source));
   for (const cells of removed) {
     const position = rows.findLastIndex((row) => isSame(cellsOf(table, row), cells));
-    if (position < 0)
-      throw new UsageError(
-        `These rows of ${file} have changed since. Undo the later change first, or edit the file.`,
-      );
+    if (position < 0) throw changedSince(file);
     rows.splice(position, 1);
   }
   rows.splice(
@@ -160,8 +197,10 @@ function editRows(folder: string, { file, columns, index, isNew, removed, added 
   );
 }
 
-function cellsOf({ columns }: Table, { cells }: Pick<Row, 'cells'>): Cells {
-  return Object.fromEntries(columns.map((key, at) => [key || `#${at}`, cells[at] ?? '']));
+export function changedSince(file: string): UsageError {
+  return new UsageError(
+    `These rows of ${file} have changed since. Undo the later change first, or edit the file.`,
+  );
 }
 
 function isSame(a: Cells, b: Cells): boolean {

@@ -26,7 +26,7 @@ export const RENAME: Action = {
 export const LEFT: Action = {
   scope: 'term',
   fields: ['login'],
-  label: 'Has left',
+  label: 'Mark as left',
   command: ['enter', 'left'],
   apply: ({ folder, enrollment }, step) => {
     const logins = [
@@ -70,7 +70,7 @@ export const LOGIN: Action = {
 export const SET_ASIDE: Action = {
   scope: 'term',
   fields: ['file'],
-  label: 'Set it aside',
+  label: 'Set this file aside',
   command: ['enter', 'set-aside'],
   apply: ({ folder }, step) => {
     const file = required(step, 'file');
@@ -87,7 +87,7 @@ export const SET_ASIDE: Action = {
 export const USE_FILE: Action = {
   scope: 'term',
   fields: ['file'],
-  label: 'Use it',
+  label: 'Use this file',
   command: ['enter', 'use-file'],
   apply: ({ folder }, step) => {
     const file = required(step, 'file');

@@ -4,10 +4,13 @@ import type { Case, ListedFinding } from '../attention/list.ts';
 import type { Remedy } from '../attention/remedy.ts';
 import type { Field, Step, Values } from './action.ts';
 import { ACTIONS } from './actions.ts';
+import { basisOfStep } from './seen-facts.ts';
 
 /** A remedy for particular students. */
 export interface Offer extends Step {
   readonly label: string;
+  /** The facts for which it is offered. */
+  readonly basis?: string | undefined;
   /** The students whose finding it settles. */
   readonly logins: readonly string[];
 }
@@ -25,9 +28,13 @@ export function offersOf({ cases }: Pick<ListedFinding, 'cases'>): Offer[] {
       ACTIONS[offer.type].scope === 'work' &&
       !OF_GROUP.includes(offer.type) &&
       logins.length < work.members.length;
-    return isForSome
+    const offers = isForSome
       ? logins.map((login) => ({ ...offer, name: memberName(work, login), logins: [login] }))
       : [{ ...offer, logins }];
+    return offers.map((one) => {
+      const own = work.inLab(one.lab, one.logins[0] ?? '');
+      return { ...one, basis: own && basisOfStep(own, one) };
+    });
   });
 }
 
@@ -40,7 +47,7 @@ function offerOf(
 ): { offer: Offer; work: Case['one']['work'] } {
   const { type, label, ...given } = remedy;
   const { scope } = ACTIONS[type];
-  const values: Values = type === 'confirm' ? { finding: finding.key } : given;
+  const values: Values = type === 'confirm' ? { finding: finding.key, ...given } : given;
   // The student may have another group in another lab.
   const otherLab = remedy.type === 'choose' ? remedy.lab : undefined;
   const offer: Offer = {

@@ -63,7 +63,10 @@ function recordAfter(
   switch (type) {
     case 'confirm':
       return record;
+    case 'points':
+      return withRow('points', values.points ?? '');
     case 'choose':
+      if (remove) return undefined;
       return isGraded && named.at !== undefined
         ? withWork({ choice: { commit, reason: '', source: '' } })
         : undefined;

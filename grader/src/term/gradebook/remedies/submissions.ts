@@ -1,10 +1,14 @@
 /** Actions about which work counts, and when it was submitted. */
+
 import { existsSync, statSync } from 'node:fs';
 import { isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { UsageError } from '../../../usage-error.ts';
 import { sameName } from '../../names.ts';
 import { formatVersion, idOfRow, rowName } from '../attention/version-text.ts';
 import type { Book, OwnerWork } from '../book/book.ts';
+import { basisOfChoice } from '../book/choice-basis.ts';
+import { disputesIn } from '../book/disputes.ts';
+import type { Details } from '../tables/decision-log.ts';
 import { folderName, type SubmissionRow } from '../tables/submissions.ts';
 import { type Action, instantIn, required, type Step, subjectsOf } from './action.ts';
 import { type Edit, replaceRows } from './edit.ts';
@@ -31,8 +35,8 @@ export const CHOOSE: Action = {
     const old = book.choices.filter(
       (row) => row.lab === lab && names.some((name) => sameName(name, row.owner)),
     );
-    const edit = (rows: Record<string, string>[]): Edit[] =>
-      replaceRows(book.folder, 'choices.csv', ['lab', 'owner', 'commit', 'reason'], { old, rows });
+    const edit = (rows: Record<string, string>[], details?: Details): Edit[] =>
+      replaceRows(book.folder, 'choices.csv', ['lab', 'owner', 'commit', 'reason'], { old, rows, details });
     if (values.remove) return edit([]);
     const commit = values.commit?.trim().toLowerCase() ?? '';
     const [chosen, other] = work.submissions.filter(({ commits }) =>
@@ -53,7 +57,17 @@ export const CHOOSE: Action = {
       old.every(
         (row) => sameName(row.owner, owner) && chosen.commits.some((one) => one.startsWith(row.commit)),
       );
-    return isChosen ? [] : edit([{ lab, owner, commit, reason: values.reason?.trim() || 'Chosen by staff' }]);
+    // Reading a record checks its choices. That of this lab may match nothing.
+    for (const login of logins)
+      for (const { id } of book.course.labs) if (id !== lab) book.recordOf(login, id);
+    const basis = basisOfChoice(book.withoutChoicesIn(lab), logins, lab);
+    const isDisputed = disputesIn(work.historyOf(logins), work.owner).some(
+      ({ row }) => row.table === 'choices.csv',
+    );
+    const same = isChosen ? old[0] : undefined;
+    if (same?.basis === basis && !isDisputed) return [];
+    const reason = values.reason?.trim() || same?.reason || 'Chosen by staff';
+    return edit([{ lab, owner, commit, reason }], { work: basis });
   },
 };
 
@@ -119,7 +133,8 @@ export const SUBMISSION: Action = {
     const ties = work.pushes.filter((row) => row.submittedAt === submittedAt).map((row) => row.sequence);
     const sequence = String(Math.max(0, ...ties) + 1);
     const row = { lab, owner, repository, commit, submittedAt, timeSource: 'staff', sequence };
-    return replaceRows(book.folder, 'submissions.csv', COLUMNS, { rows: [row] });
+    const result = work.graded.find(({ grading }) => grading.commit === commit)?.grading ?? 'none';
+    return replaceRows(book.folder, 'submissions.csv', COLUMNS, { rows: [row], details: { result } });
   },
 };
 

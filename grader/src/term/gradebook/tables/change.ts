@@ -6,6 +6,8 @@ import { writeFile } from '../../../files/write.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { FORMAT, FORMAT_FILE, hasCurrentFormat, isArchive } from '../folder/folder-format.ts';
 import { migrateResults } from '../results/migrate.ts';
+import { DECIDED_TABLES } from './decided.ts';
+import { LOG_FILE } from './decision-log.ts';
 import { keepReleasedCourse } from './policy.ts';
 
 /** With these lines, git keeps the rows that both sides added, and shares no locks or reports. */
@@ -14,7 +16,7 @@ const GIT_SETTINGS: Readonly<Record<string, readonly string[]>> = {
     '/adjustments.csv merge=union',
     '/releases.jsonl merge=union',
     '/seen.jsonl merge=union',
-    '/confirmations.csv merge=union',
+    ...[...Object.keys(DECIDED_TABLES), LOG_FILE].map((file) => `/${file} merge=union`),
   ],
   '.gitignore': ['/*.lock.*', '*.scratch', '/report/'],
 };

@@ -1,9 +1,9 @@
-import { join } from 'node:path';
 import type { Course } from '../../../course/policy/course.ts';
-import { type Row, readTableFile, type Table, type ValidationErrors } from '../../../files/csv.ts';
+import type { Row, Table, ValidationErrors } from '../../../files/csv.ts';
 import { once } from '../../lookup.ts';
 import { NameMap } from '../../names.ts';
 import type { Collected } from './collected.ts';
+import { readDecidedTable } from './decided.ts';
 import type { Release } from './releases.ts';
 import { currentName, provenRenames, type Renames, readRenames } from './renames.ts';
 import type { Student } from './roster.ts';
@@ -31,7 +31,7 @@ export function readEnrollment(
   errors: ValidationErrors,
 ): Enrollment {
   const table = (file: string, found: ValidationErrors = errors): Table =>
-    readTableFile(join(folder, file), found);
+    readDecidedTable(folder, file, found);
   const leavers = table('left.csv');
   const left = new Set(hasColumns(leavers, ['login'], errors) ? leavers.rows.map(loginIn) : []);
   const students = roster.filter(({ login }) => !left.has(login.toLowerCase()));

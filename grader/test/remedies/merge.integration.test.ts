@@ -1,0 +1,123 @@
+import { execFileSync } from 'node:child_process';
+import { cpSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import fc from 'fast-check';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { offersOf } from '../../src/term/gradebook/remedies/offers.ts';
+import { folderWith, writeInto } from '../gradebook/folders.ts';
+import { A, B, extensions, findingsIn, NOW, termIn, termWith } from './cases.ts';
+import { Desk, type Form, forms, scoreIn, stateOf, TERM, UNDO } from './desk.ts';
+
+beforeEach(() => vi.setSystemTime(NOW));
+afterEach(() => vi.useRealTimers());
+
+const OLD_TABLES = {
+  'extensions.csv':
+    'note;Login;until;lab;reason\r\n"called";bob;2020-02-07 08:00;3;ill\r\n;ada;2020-02-07 08:00;3;ill',
+  'choices.csv': `owner,lab,reason,commit\nada,3,why,${A}\nbob,3,why,${B}\n`,
+};
+const git = (cwd: string, ...args: string[]) =>
+  execFileSync('git', ['-c', 'user.name=n', '-c', 'user.email=n@example.org', ...args], {
+    cwd,
+    stdio: 'pipe',
+  });
+function commit(folder: string): string {
+  git(folder, 'add', '-A');
+  git(folder, 'commit', '-qm', 'Decide', '--allow-empty');
+  return folder;
+}
+function copyOf(folder: string): string {
+  const copy = folderWith({});
+  cpSync(folder, copy, { recursive: true });
+  return copy;
+}
+
+/** Each assistant decides in a copy. Returns the copies before and after they pull from each other. */
+function merge(files, ...sides: Form[][]) {
+  const base = termWith({ ...TERM, ...files });
+  git(base, 'init', '-q', '--template=');
+  commit(base);
+  const own = sides.map((side, index) => {
+    const folder = copyOf(base);
+    new Desk(folder, `ta${index}`).send(...side);
+    return commit(folder);
+  });
+  const merged = own.map(copyOf);
+  for (const [index, folder] of merged.entries())
+    git(folder, 'pull', '-q', '--no-rebase', '--no-edit', own[1 - index]);
+  return { own, merged };
+}
+const extension = (day: string, owner = 'ada') => ({
+  action: 'extension',
+  owner,
+  until: `2020-02-${day}T12:00`,
+});
+const choose = (commit: string) => ({ action: 'choose', commit });
+
+it.each([{}, OLD_TABLES])('merges the extensions of two assistants (%#)', (files) => {
+  for (const folder of merge(files, [extension('09')], [extension('10', 'bob')]).merged) {
+    const text = readFileSync(join(folder, 'extensions.csv'), 'utf8');
+    expect(text.match(/(ada|bob).2020-02-\d\dT12:00/g)).toHaveLength(2);
+    expect(stateOf(folder, 'bob').extensions.at(-1)).toBe('2020-02-10T12:00');
+    expect(findingsIn(folder, 'double-decision')).toEqual([]);
+  }
+});
+
+it.each<Form[]>([
+  [extension('09'), extension('10')],
+  [choose(A), choose(B)],
+  [choose(A), { action: 'confirm' }],
+  [extension('09'), { action: 'extension', remove: 'yes' }],
+  ['one', 'two'].map((repository) => ({ action: 'repository', repository })),
+  ['05', '08'].map((day) => ({ action: 'time', commit: B, at: `2020-02-${day}T12:00` })),
+])('brings up %j against %j, and each remedy settles it', (first, second) => {
+  const [folder] = merge(extensions('3,ada,2020-02-07T08:00,ill'), [first], [second]).merged;
+  const offers = findingsIn(folder, 'double-decision').flatMap(offersOf);
+  expect(offers).toHaveLength(2);
+  for (const { type, values, basis } of offers) {
+    const desk = new Desk(folder).send({ action: type, ...values, basis });
+    expect(findingsIn(folder, 'double-decision')).toEqual([]);
+    desk.send(UNDO);
+    expect(findingsIn(folder, 'double-decision')).toHaveLength(1);
+  }
+});
+
+it('ignores a removed row that git brings back, until it is entered again', () => {
+  const [folder] = merge(
+    extensions('3,ada,2020-02-09T12:00,why'),
+    [{ action: 'extension', remove: 'yes' }],
+    [extension('10', 'bob')],
+  ).merged;
+  expect(scoreIn(folder)).toBe('64 points, 1 day charged');
+  expect(termIn(folder).book.ignored()).toEqual([
+    expect.stringContaining('row 2 is ignored: ta0 removed it'),
+  ]);
+  new Desk(folder).send(extension('09'));
+  expect([scoreIn(folder), termIn(folder).book.ignored()]).toEqual(['64 points', []]);
+});
+
+it('counts a removed row that is typed again, and asks about it', () => {
+  const folder = termWith(TERM);
+  new Desk(folder).send(extension('09'), UNDO);
+  writeInto(folder, extensions('3,ada,2020-02-09 12:00,why'));
+  expect([scoreIn(folder), findingsIn(folder, 'double-decision').length]).toEqual(['64 points', 1]);
+});
+
+it('merges to the same state in either order, and keeps what only one assistant decided', () => {
+  const side = fc.array(fc.oneof(forms, forms, forms, fc.constant<Form>(UNDO)), {
+    minLength: 1,
+    maxLength: 4,
+  });
+  fc.assert(
+    fc.property(fc.constantFrom({}, OLD_TABLES), side, side, (files, ...sides) => {
+      const { own, merged } = merge(files, ...sides);
+      for (const login of ['ada', 'bob']) {
+        const state = stateOf(merged[0], login);
+        expect(stateOf(merged[1], login)).toEqual(state);
+        const idle = sides.findIndex((all) => all.every(({ owner }) => owner !== login));
+        if (idle >= 0) expect(state).toEqual(stateOf(own[1 - idle], login));
+      }
+    }),
+    { seed: 1, numRuns: 120, endOnFailure: true },
+  );
+});
