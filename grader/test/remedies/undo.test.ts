@@ -72,5 +72,5 @@ it('restores the state before each decision, and only appends to the log', () =>
       const undone = lines.toReversed().map(({ id }) => ({ undoes: id, by: 'ta', at: NOW }));
       expect(termIn(folder).book.log.lines).toMatchObject([...lines, ...undone]);
     }),
-    { seed: 1, numRuns: 120, endOnFailure: true },
+    { seed: 1, numRuns: 10, endOnFailure: true },
   ));

@@ -1,3 +1,4 @@
+import type { AdjustmentKind } from '../../../course/policy/adjustments.ts';
 import { ADJUSTMENT_KINDS } from '../../../course/policy/adjustments.ts';
 import { gradesOf } from '../../../course/policy/grades.ts';
 import { now } from '../../../files/times.ts';
@@ -6,6 +7,7 @@ import { membersOf } from '../../../term/gradebook/actions/adjust.ts';
 import { parseRequestName } from '../../../term/gradebook/actions/decide.ts';
 import { type Book, openBook } from '../../../term/gradebook/book/book.ts';
 import { privateFolderAt } from '../../../term/gradebook/folder/location.ts';
+import type { Field, Step } from '../../../term/gradebook/remedies/action.ts';
 import { decideOnce } from '../../../term/gradebook/remedies/repeats.ts';
 import { limitWarnings } from '../../../term/gradebook/scores/limit-text.ts';
 import { formatScore, releasedScore } from '../../../term/gradebook/scores/score.ts';
@@ -14,6 +16,13 @@ import { UsageError } from '../../../usage-error.ts';
 import { type Command, command, text } from '../../parsing/command.ts';
 import { BY, LAB, labId, nameOf, PRIVATE } from '../../parsing/options.ts';
 import { BASIS } from './enter.ts';
+
+/** The kinds that are printed as remedies, and the field that has their value. */
+const REMEDIES: Readonly<Partial<Record<AdjustmentKind, readonly [Step['type'], Field]>>> = {
+  points: ['points', 'points'],
+  'lift-limit': ['lift', 'commit'],
+  revoke: ['revoke', 'id'],
+};
 
 export const ADJUST_COMMAND: Command = command({
   name: 'adjust',
@@ -37,8 +46,8 @@ export const ADJUST_COMMAND: Command = command({
   run: ({ student, lab, points, kind, value, reason, request, basis, by, private: named }) => {
     if ((points === undefined) === (kind === undefined))
       throw new UsageError('Use either --points or --kind.');
-    if (basis !== undefined && (lab === undefined || ![undefined, 'points', 'lift-limit'].includes(kind)))
-      throw new UsageError('--basis requires --lab, and --points or --kind lift-limit.');
+    const [type, field] = REMEDIES[kind ?? 'points'] ?? [];
+    if (basis !== undefined && type === undefined) throw new UsageError(`--kind ${kind} takes no --basis.`);
     const folder = privateFolderAt(named);
     const { course } = readPolicy(folder);
     const id = lab === undefined ? undefined : labId(lab);
@@ -53,9 +62,8 @@ export const ADJUST_COMMAND: Command = command({
     const before = openBook(folder, course);
     const logins = membersOf(before, student, id);
     const oldScores = new Map(logins.map((login) => [login, scoreOf(before, login, id)]));
-    const isLift = kind === 'lift-limit';
-    const values = { [isLift ? 'commit' : 'points']: change.value, request, reason, basis };
-    const step = { type: isLift ? 'lift' : 'points', lab: id ?? '', name: student, values } as const;
+    const values = { [field ?? 'points']: change.value, request, reason, basis };
+    const step = { type: type ?? 'points', lab: id ?? '', name: student, values } as const;
     const { rows, notes } = decideOnce(folder, course, step, {
       ...change,
       name: student,

@@ -37,11 +37,14 @@ export function historiesOf(facts: Facts): (work: Owner, logins: readonly string
     const ofLogins = <T extends Pick<Adjustment, 'lab'>>(find: (login: string) => readonly T[]): T[] =>
       logins.flatMap((login) => find(login)).filter((row) => row.lab === lab);
     const lines = ofNames(linesOf()).map(({ one }) => one);
+    const adjustments = ofLogins(adjustmentsOf());
+    const isOwn = (row: Adjustment): boolean =>
+      row.lab === lab || (row.kind === 'revoke' && adjustments.some(({ id }) => id === row.value));
     return {
       log,
       lines,
       rows: lines.length === 0 ? [] : ofNames(rowsOf()).map(({ one }) => one),
-      adjustments: ofLogins(adjustmentsOf()),
+      adjustments: logins.flatMap((login) => adjustmentsOf()(login)).filter(isOwn),
       extensions: ofLogins(extensionsOf),
       exemptions: ofLogins(exemptionsOf),
       choices: ofNames(choicesOf),

@@ -13,9 +13,8 @@ import {
 import { sha256 } from '../../../files/hash.ts';
 import { UsageError } from '../../../usage-error.ts';
 import type { Cells } from '../tables/decided.ts';
-import { cellsOf, decidedRows, excludes, loggedCells, readDecidedTable } from '../tables/decided.ts';
+import { cellsOf, excludes, loggedCells, readDecidedTable } from '../tables/decided.ts';
 import type { Details, LogLine, NewLine } from '../tables/decision-log.ts';
-import { readLog } from '../tables/decision-log.ts';
 
 interface RowEdit {
   readonly kind: 'rows';
@@ -64,6 +63,7 @@ export function replaceRows(
   { old = [], rows = [], details }: Replacement,
 ): Edit[] {
   const table = requireTable(join(folder, file));
+  const { decided, rows: counting } = readDecidedTable(folder, file, []);
   const found = old.flatMap(({ source }) => table.rows.find((row) => row.source === source) ?? []);
   const removed = found.map((row) => cellsOf(table, row));
   // Git merges lines, so each row gets one.
@@ -77,7 +77,7 @@ export function replaceRows(
       ),
     }),
   );
-  const overruled = decidedRows(readLog(folder), file, table).filter(
+  const overruled = decided.filter(
     (one) => one.state === 'overruled' && removed.some((row) => excludes(one, { table: file, row })),
   );
   removed.push(...overruled.map(({ row }) => row));
@@ -98,15 +98,16 @@ export function replaceRows(
     added,
     details,
   };
-  editRows(folder, edit, leftoversIn(folder, file));
-  return [edit];
-}
-
-/** Rows that only a merge brought back. */
-function leftoversIn(folder: string, file: string): string[] {
-  return readDecidedTable(folder, file, []).decided.flatMap(({ state, source }) =>
-    state === 'leftover' ? source : [],
+  // Rows that only a merge brought back or repeated are dropped.
+  const kept = new Set(
+    [...counting, ...decided.filter(({ state }) => state === 'overruled')].map(({ source }) => source),
   );
+  editRows(
+    folder,
+    edit,
+    table.rows.flatMap(({ source }) => (kept.has(source) ? [] : source)),
+  );
+  return [edit];
 }
 
 /** What the log says about an edit. */

@@ -32,7 +32,7 @@ export function offersOf({ cases }: Pick<ListedFinding, 'cases'>): Offer[] {
       ? logins.map((login) => ({ ...offer, name: memberName(work, login), logins: [login] }))
       : [{ ...offer, logins }];
     return offers.map((one) => {
-      const own = work.inLab(one.lab, one.logins[0] ?? '');
+      const own = work.inLab(one.lab || work.lab, one.logins[0] ?? '');
       return { ...one, basis: own && basisOfStep(own, one) };
     });
   });

@@ -1,8 +1,8 @@
 /** A form or printed command counts once, and only for the facts on which it was offered. */
 
-import { notRevoked } from '../../../course/policy/adjustments.ts';
 import type { DatedCourse } from '../../../course/policy/course.ts';
 import { sha256 } from '../../../files/hash.ts';
+import { UsageError } from '../../../usage-error.ts';
 import { isRecorded, type Recorded } from '../actions/adjust.ts';
 import { decide } from '../actions/decide.ts';
 import { type Book, openBook } from '../book/book.ts';
@@ -36,9 +36,16 @@ export function decideOnce(
 export function isRepeated(book: Book, step: Step, by: string): boolean {
   const key = keyOf(step);
   if (key === undefined) return false;
-  const { work, logins } = subjectsOf(book, step);
+  const { adjustments } = book;
+  // A revocation is about the lab of its adjustment.
+  const lab = step.lab || adjustments.find(({ id }) => id === step.values.id)?.lab;
+  if (lab === undefined)
+    throw new UsageError('--basis requires --lab, or the whole id of an adjustment in a lab.');
+  const { work, logins } = subjectsOf(book, { name: step.name, lab });
   if (isRecorded(book, key)) {
-    if (isRecorded({ ...book, adjustments: notRevoked(book.adjustments) }, key)) return true;
+    const revoked = new Set(adjustments.flatMap(({ kind, value }) => (kind === 'revoke' ? value : [])));
+    if (isRecorded({ ...book, adjustments: adjustments.filter(({ id }) => !revoked.has(id)) }, key))
+      return true;
     throw outdated(work, 'it was recorded and revoked');
   }
   const { log, lines, rows } = work.historyOf(logins);

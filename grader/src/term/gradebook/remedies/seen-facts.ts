@@ -122,7 +122,8 @@ function decisionsOn(
     const adjusted = adjustments
       .filter(({ kind }) => kinds.includes(kind))
       .map((row) => {
-        const isSeparate = row.kind === 'points' && !subjectOf(row)?.startsWith(`request${values.request}-`);
+        const isSeparate =
+          ['points', 'revoke'].includes(row.kind) && !subjectOf(row)?.startsWith(`request${values.request}-`);
         return { id: row.id, at: row.at, by: isSeparate ? row.by : undefined };
       })
       .sort((a, b) => a.id.localeCompare(b.id, 'en', { numeric: true }));
@@ -152,9 +153,11 @@ function decisionsOn(
     case 'time':
     case 'submission':
       return merged([], ({ table }) => table === 'submissions.csv');
+    case 'revoke':
+      return adjustments.some(({ id }) => id === values.id) ? merged([], undefined, [type]) : undefined;
     case 'points':
     case 'resit':
-      return merged([], undefined, [type]);
+      return merged([], undefined, [type, 'revoke']);
     case 'lift':
       return merged([], undefined, ['lift-limit']);
     case 'approve':

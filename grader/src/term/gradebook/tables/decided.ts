@@ -84,9 +84,8 @@ export function excludes(a: TableRow, b: TableRow): boolean {
   );
 }
 
-export function decidedRows(log: DecisionLog, file: string, table: Table): DecidedRow[] {
+function decidedRows(log: DecisionLog, file: string, table: Table): DecidedRow[] {
   const all = log.lines.filter((line) => line.table === file);
-  if (all.length === 0) return [];
   const rowsOf = groupBy(
     table.rows.map((row) => ({ table: file, row: cellsOf(table, row), source: row.source })),
     matterOf,
@@ -128,8 +127,15 @@ export function readDecidedTable(
   file: string,
   errors: ValidationErrors,
 ): Table & { readonly decided: readonly DecidedRow[] } {
-  const table = readTableFile(join(folder, file), errors);
-  const decided = file in DECIDED_TABLES ? decidedRows(readLog(folder), file, table) : [];
+  const stored = readTableFile(join(folder, file), errors);
+  const log = readLog(folder);
+  if (log.lines.every((line) => line.table !== file)) return { ...stored, decided: [] };
+  // A merge can also repeat the rows between two changes.
+  const table = {
+    ...stored,
+    rows: [...groupBy(stored.rows, ({ cells }) => cells.join('\0')).values()].map(([first]) => first),
+  };
+  const decided = decidedRows(log, file, table);
   const ignored = new Set(decided.flatMap(({ state, source }) => (state === 'counts' ? [] : source)));
   return { ...table, decided, rows: table.rows.filter(({ source }) => !ignored.has(source)) };
 }
