@@ -42,7 +42,8 @@ const Repository = z.looseObject({
   html_url: z.string(),
 });
 export type Repository = z.infer<typeof Repository>;
-export type Repositories = NameMap<Repository>;
+/** `listedAt` is a time before GitHub was asked for the list. */
+export type Repositories = NameMap<Repository> & { readonly listedAt?: string };
 
 const Activity = z.looseObject({
   after: z.string(),
@@ -92,6 +93,7 @@ export class GitHub {
 
   /** All repositories of an organization, by name. Throws `UsageError` if there is no such organization. */
   async repositories(org: string): Promise<Repositories> {
+    const listedAt = new Date().toISOString();
     const all = await unless(
       [404],
       this.#api.list(Repository, 'GET /orgs/{org}/repos', { org, type: 'all' }),
@@ -100,7 +102,7 @@ export class GitHub {
       throw new UsageError(
         `GitHub found no organization ${org}. Check its name, and that the token has access to it.`,
       );
-    return new NameMap(all.map((one) => [one.name, one]));
+    return Object.assign(new NameMap(all.map((one) => [one.name, one])), { listedAt });
   }
 
   /** What the token can see of an organization's settings, and of itself. */

@@ -6,6 +6,7 @@ import { type Book, openBook, readBook } from '../../term/gradebook/book/book.ts
 import { changeFolder } from '../../term/gradebook/tables/change.ts';
 import { type Observation, type Search, storeCollected } from '../../term/gradebook/tables/collected.ts';
 import { type RegradeRequest, writeRegradeRequests } from '../../term/gradebook/tables/regrades.ts';
+import { recordSeen } from '../../term/gradebook/tables/seen.ts';
 import { addLines, type SubmissionLine } from '../../term/grading/submissions-file.ts';
 import { findAccounts } from './accounts.ts';
 import { Refused, unless } from './api.ts';
@@ -35,7 +36,9 @@ export async function collectLabs(
   folder: string,
   course: DatedCourse,
   labs: readonly Lab[],
+  { isQuiet = false }: { readonly isQuiet?: boolean } = {},
 ): Promise<boolean> {
+  const at = repositories.listedAt ?? new Date().toISOString();
   const before = readBook(folder, course, { withChoices: false });
   rememberOrganization(folder, organization, repositories.values());
   storeCollected(folder, {
@@ -52,6 +55,8 @@ export async function collectLabs(
       all.push(await collectOwner(inspection, organization, located));
     const lines = all.flatMap((one) => one.lines);
     changeFolder(folder, () => {
+      const source = { lab: id, what: 'github' } as const;
+      recordSeen(folder, [source]);
       // After a kill between these writes, no search may claim to be complete without its rows.
       addLines(
         folder,
@@ -63,14 +68,26 @@ export async function collectLabs(
         id,
         all.flatMap(({ requests }) => requests),
       );
+      recordSeen(
+        folder,
+        all.flatMap(({ search }) => (isComplete(search) ? { ...source, owner: search.owner, at } : [])),
+      );
     });
     needsReview ||= all.some((one) => one.needsReview);
+    if (isQuiet) continue;
     const submitted = all.filter((one) => one.lines.length > 0).length;
     console.log(
       `${id}: ${counted(lines.length, 'submission')} from ${submitted} of ${all.length} students or groups`,
     );
   }
   return needsReview;
+}
+
+/** A repository that can't be fetched, or that is gone, may have more work. */
+function isComplete({ findings, repository }: Search): boolean {
+  return !findings.some(
+    ({ kind }) => kind === 'unfetchable' || (kind === 'missing-repository' && repository !== undefined),
+  );
 }
 
 async function collectOwner(

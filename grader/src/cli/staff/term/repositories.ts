@@ -25,6 +25,7 @@ import {
 import { openBook, readBook } from '../../../term/gradebook/book/book.ts';
 import { privateFolderAt } from '../../../term/gradebook/folder/location.ts';
 import { storeCollected } from '../../../term/gradebook/tables/collected.ts';
+import { recordSeen } from '../../../term/gradebook/tables/seen.ts';
 import { UsageError } from '../../../usage-error.ts';
 
 interface RepositoriesOptions extends OrganizationOptions {
@@ -86,6 +87,11 @@ export async function repositoriesCommand(
   if (what === 'create' && !isDryRun)
     for (const target of targets) if (!existing.has(target.name)) await treeOf(target.labs);
   rememberOrganization(folder, organization, existing.values());
+  if (what === 'create' && !isDryRun)
+    recordSeen(
+      folder,
+      ids.map((lab) => ({ lab, what: 'github' })),
+    );
   const job = {
     ...access,
     org,
