@@ -1,5 +1,4 @@
 import { createHash } from 'node:crypto';
-import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { courseRoot, type SourceFile, withOriginals } from 'harness/runtime';
 import type { Lab } from '../course/catalogue.ts';
@@ -10,6 +9,7 @@ import type { AssignmentFiles } from './assignment-files.ts';
 import { changedGivenFiles } from './changed-given.ts';
 import type { ReadingRequest } from './reading-records.ts';
 import { type Entry, type Selection, select, type Wanted } from './selection.ts';
+import { starterHistory } from './starter-history.ts';
 
 /** The files to grade for one lab: the student's from the submission, and all others from this checkout. */
 export interface Overlay {
@@ -35,14 +35,14 @@ export function wantedOf(lab: Lab): Wanting {
   return known;
 }
 
-function readWanted({ manifest: { id, folder, files, given, exports } }: Lab): Wanting {
-  const skeleton = join(courseRoot(), 'skeletons', folder);
+function readWanted(lab: Lab): Wanting {
+  const { id, folder, files, given, exports } = lab.manifest;
+  const versions = starterHistory(lab);
   const starterCode = Object.fromEntries(
-    listFiles(skeleton).map((path) => {
-      const content = readFileSync(join(skeleton, path));
-      // A checkout on Windows has other line ends.
-      return [path, [content, Buffer.from(content.toString().replace(/\r?\n/g, '\r\n'))].flatMap(blobIds)];
-    }),
+    listFiles(join(courseRoot(), 'skeletons', folder)).map((path) => [
+      path,
+      [...new Set(versions.flatMap((file) => (file.path === path ? checkoutIds(file.text) : [])))],
+    ]),
   );
   return { id, folder, files, given, required: [...new Set(Object.values(exports))], starterCode };
 }
@@ -96,7 +96,7 @@ export function overlay(
       lab.manifest,
     ),
     hash: hash.digest('hex'),
-    codeHash: hashCode(students, join(courseRoot(), 'skeletons', lab.manifest.folder)),
+    codeHash: hashCode(students, starterHistory(lab)),
     outside: [...outside, ...refused].slice(0, MAX_OUTSIDE).map(shownPath),
     flags: [
       ...(other === undefined
@@ -112,21 +112,20 @@ export function overlay(
 
 function hashCode(
   files: readonly { readonly path: string; readonly content: Buffer }[],
-  starterCode: string,
+  starterCode: readonly SourceFile[],
 ): string | undefined {
-  const normalize = (content: Buffer) =>
-    content
-      .toString('utf8')
+  const normalize = (text: string) =>
+    text
       .split(/\r\n|\r|\n/)
       .map((line) => line.trimEnd())
       .join('\n')
       .trimEnd();
   const texts = files.map(({ path, content }) => ({
-    path: join(starterCode, path),
-    text: normalize(content),
+    path,
+    text: normalize(content.toString('utf8')),
   }));
-  const isUntouched = texts.every(
-    ({ path, text }) => existsSync(path) && normalize(readFileSync(path)) === text,
+  const isUntouched = texts.every(({ path, text }) =>
+    starterCode.some((file) => file.path === path && normalize(file.text) === text),
   );
   if (isUntouched) return undefined;
   return sha256(JSON.stringify(texts.map(({ text }) => text).sort()));
@@ -179,6 +178,11 @@ function flag(what: string, paths: readonly string[]): string[] {
   if (paths.length === 0) return [];
   const more = paths.length > MAX_NAMED ? ` and ${paths.length - MAX_NAMED} more` : '';
   return [`${what}: ${paths.slice(0, MAX_NAMED).join(', ')}${more}`];
+}
+
+/** The ids that a file can have in a student's repository. A checkout on Windows has other line ends. */
+export function checkoutIds(text: string): string[] {
+  return [text, text.replace(/\r?\n/g, '\r\n')].flatMap((one) => blobIds(Buffer.from(one)));
 }
 
 /** Git's ids of a file with this content, in SHA-1 and in SHA-256 repositories. */

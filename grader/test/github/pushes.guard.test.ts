@@ -64,13 +64,14 @@ function student() {
 }
 
 describe('collected pushes', () => {
-  it('include a force push back within a second, the starter code again, and a deleted lab', async () => {
+  it('include a force push back within a second, and a deleted lab, but not the starter code again', async () => {
     const { push, reset, collect } = student();
     const [a, b] = [push('a', 0), push('b', 0)];
     reset(a, 0);
-    const later = [push(STARTER, 1), push(undefined, 2)];
+    push(STARTER, 1);
+    const deleted = push(undefined, 2);
     const { commits, text } = await collect();
-    expect(commits).toEqual([a, b, a, ...later]);
+    expect(commits).toEqual([a, b, a, deleted]);
     expect((await collect()).text).toBe(text);
   });
 

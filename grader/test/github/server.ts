@@ -29,6 +29,10 @@ interface Issue {
 interface Repository {
   readonly id: number;
   name: string;
+  /** More fields of its description, such as `created_at`. */
+  readonly fields: Record<string, unknown>;
+  /** The login that pushed a commit. */
+  readonly actors: Map<string, string>;
   readonly folder: string;
   /** Everyone who was invited, whether they accepted or not. */
   readonly members: Set<string>;
@@ -123,6 +127,8 @@ export class FakeGitHub {
       id,
       name,
       folder,
+      fields: {},
+      actors: new Map(),
       members: new Set<string>(),
       invitations: new Map(),
       admins: [],
@@ -294,7 +300,7 @@ export class FakeGitHub {
         repository.labels.push(String(body.name));
         return { status: 201, body: {} };
       case 'GET activity':
-        return this.#page(url, activityOf(repository.folder));
+        return this.#page(url, activityOf(repository));
       case 'GET actions':
         return { status: 200, body: { total_count: 0, workflow_runs: [] } };
       case 'GET issues': {
@@ -344,13 +350,13 @@ export class FakeGitHub {
   }
 }
 
-function describe({ id, name, folder }: Repository) {
+function describe({ id, name, folder, fields }: Repository) {
   const html_url = `https://github.example/course/${name}`;
-  return { id, name, default_branch: 'main', clone_url: `file://${folder}`, html_url };
+  return { id, name, default_branch: 'main', clone_url: `file://${folder}`, html_url, ...fields };
 }
 
 /** The pushes to the default branch, from git's own log. */
-function activityOf(folder: string): readonly object[] {
+function activityOf({ folder, actors }: Repository): readonly object[] {
   const log = join(folder, 'logs', 'refs', 'heads', 'main');
   if (!existsSync(log)) return [];
   return (
@@ -360,7 +366,15 @@ function activityOf(folder: string): readonly object[] {
       .map((entry) => {
         const [, before, after, seconds] = /^(\w+) (\w+) .*> (\d+) /.exec(entry) ?? [];
         const timestamp = new Date(Number(seconds) * 1000).toISOString();
-        return { before, after, timestamp, ref: 'refs/heads/main', activity_type: 'push' };
+        const login = actors.get(after ?? '');
+        return {
+          actor: login && { login },
+          before,
+          after,
+          timestamp,
+          ref: 'refs/heads/main',
+          activity_type: 'push',
+        };
       })
       // The assignment is pushed today, and students push in the past. GitHub's times never go back.
       .map((push, i, all) => ({

@@ -13,6 +13,7 @@ import { rulesPage } from '../../feedback/formats/rules-page.ts';
 import { formatJson } from '../../files/json.ts';
 import { listFiles } from '../../files/list.ts';
 import { readText } from '../../files/text.ts';
+import { keepHandedOut } from '../../submissions/starter-history.ts';
 import { folderFiles } from './folder-files.ts';
 import { importedPackages } from './imports.ts';
 import { labFiles } from './lab-files.ts';
@@ -72,6 +73,7 @@ export async function handoutTree(root: string, labs: readonly Lab[]): Promise<T
     files: hashesOf(tree),
   };
   set(MANIFEST, formatJson(HandoutManifest.parse(manifest)));
+  keepHandedOut(root, labs);
   return new Map([...tree].sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 

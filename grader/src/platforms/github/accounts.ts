@@ -2,7 +2,7 @@ import type { Book } from '../../term/gradebook/book/book.ts';
 import type { Account } from '../../term/gradebook/tables/collected.ts';
 import { sameName } from '../../term/names.ts';
 import { unless } from './api.ts';
-import type { GitHub } from './client.ts';
+import type { GitHub, User } from './client.ts';
 
 /** Looks up all students. A stored id is never replaced, because a stranger can take over a login that was given up. */
 export async function findAccounts(github: GitHub, { students, collected }: Book): Promise<Account[]> {
@@ -17,4 +17,11 @@ export async function findAccounts(github: GitHub, { students, collected }: Book
     accounts.push({ login, studentId, email, id: old?.id ?? user?.id, renamedTo });
   }
   return accounts;
+}
+
+/** The lowercase login that the roster has for an account, if any. */
+export function studentLogin({ enrollment, collected }: Book, { id, login }: User): string[] {
+  const stored = id === undefined ? undefined : collected.accounts.find((one) => one.id === id);
+  const student = enrollment.byLogin.get(stored?.login ?? login);
+  return student === undefined ? [] : [student.login.toLowerCase()];
 }

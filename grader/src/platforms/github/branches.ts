@@ -1,7 +1,8 @@
 import type { Lab } from '../../course/catalogue.ts';
 import type { SubmissionLine } from '../../term/grading/submissions-file.ts';
 import type { Clone } from './clone.ts';
-import { starterVersion, versionAt } from './versions.ts';
+import type { Starter } from './starter.ts';
+import { versionAt } from './versions.ts';
 
 /** A branch with work on a lab that never reached the default branch. */
 export interface Branch {
@@ -17,12 +18,15 @@ export function unmergedBranches(
   url: string,
   head: string | undefined,
   lab: Lab,
+  starter: Starter,
   submitted: readonly SubmissionLine[],
 ): Branch[] {
   const filesAt = (commit: string): string | undefined => versionAt(clone, commit, lab).files;
   return clone.fetchBranches(url).flatMap(({ name, commit }): Branch[] => {
-    const files = commit === head ? undefined : filesAt(commit);
-    if (files === undefined || files === starterVersion(lab).files) return [];
+    if (commit === head) return [];
+    const version = versionAt(clone, commit, lab);
+    const { files } = version;
+    if (files === undefined || starter.covers(version)) return [];
     const known = [head && clone.mergeBase(head, commit), ...submitted.map((line) => line.commit)];
     if (known.some((other) => other && clone.fetchCommit(url, other) && filesAt(other) === files)) return [];
     clone.fetchCommit(url, commit);

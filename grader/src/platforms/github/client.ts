@@ -37,6 +37,10 @@ const Repository = z.looseObject({
   name: z.string(),
   private: z.boolean().optional(),
   archived: z.boolean().optional(),
+  created_at: z.string().nullish(),
+  pushed_at: z.string().nullish(),
+  /** Including pull requests. */
+  open_issues_count: z.int().optional(),
   default_branch: z.string(),
   clone_url: z.string(),
   html_url: z.string(),
@@ -50,6 +54,7 @@ const Activity = z.looseObject({
   ref: z.string(),
   timestamp: z.iso.datetime({ offset: true }),
   activity_type: z.string(),
+  actor: User.nullish(),
 });
 const Run = z.looseObject({
   head_sha: z.string(),
@@ -77,6 +82,8 @@ export interface PushEvent {
   readonly commit: string;
   readonly at: string;
   readonly isForced: boolean;
+  /** The account that pushed. Unlike the author of a commit, it can't be forged. */
+  readonly actor?: User | undefined;
 }
 
 /** The label of issues that ask for a regrade. */
@@ -272,10 +279,11 @@ export class GitHub {
     );
     return all
       ?.filter((one) => one.ref === ref && !/^0+$/.test(one.after))
-      .map(({ after, timestamp, activity_type: type }) => ({
+      .map(({ after, timestamp, activity_type: type, actor }) => ({
         commit: after,
         at: toUtc(timestamp),
         isForced: type === 'force_push',
+        actor: actor ?? undefined,
       }))
       .sort((a, b) => a.at.localeCompare(b.at));
   }

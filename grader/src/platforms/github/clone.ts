@@ -4,6 +4,7 @@ import { toUtc } from '../../files/times.ts';
 import { GitError, git, line } from '../../git.ts';
 import { type Entry, parseEntry } from '../../submissions/selection.ts';
 import { gitAccess } from './git-access.ts';
+import { type Head, parseHeads, storeHeads } from './heads.ts';
 
 /**
  * A bare clone of a student's repository. It keeps all commits, even if the student removes them with a force push. No code
@@ -39,15 +40,12 @@ export class Clone {
   }
 
   /** Fetches all branches and returns their heads. */
-  fetchBranches(url: string): { readonly name: string; readonly commit: string }[] {
+  fetchBranches(url: string): Head[] {
     this.#fetch(url, '+refs/heads/*:refs/branches/*', '--prune');
-    const listed = line(
-      this.#git('for-each-ref', '--format=%(objectname) %(refname:strip=2)', 'refs/branches'),
-    );
-    return listed.split('\n').flatMap((one) => {
-      const [commit, name] = one.split(' ');
-      return commit === undefined || name === undefined ? [] : [{ name, commit }];
-    });
+    const format = '--format=%(objectname)%09refs/heads/%(refname:strip=2)';
+    const listing = line(this.#git('for-each-ref', format, 'refs/branches'));
+    storeHeads(this.#folder, listing);
+    return parseHeads(listing);
   }
 
   /** The last common commit. Undefined for unrelated histories. */

@@ -1,21 +1,32 @@
 import { basename } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import { courseRoot } from 'harness/runtime';
 import type { Lab } from '../../course/catalogue.ts';
 import type { DatedCourse } from '../../course/policy/course.ts';
 import { counted, plainText } from '../../plain-text.ts';
-import { type Book, openBook, readBook } from '../../term/gradebook/book/book.ts';
+import { keepStarterCode } from '../../submissions/starter-history.ts';
+import { type Book, openBook } from '../../term/gradebook/book/book.ts';
 import { changeFolder } from '../../term/gradebook/tables/change.ts';
 import { type Observation, type Search, storeCollected } from '../../term/gradebook/tables/collected.ts';
-import { type RegradeRequest, writeRegradeRequests } from '../../term/gradebook/tables/regrades.ts';
-import { recordSeen } from '../../term/gradebook/tables/seen.ts';
+import { pushHistory } from '../../term/gradebook/tables/push-history.ts';
+import {
+  type RegradeRequest,
+  readRegradeRequests,
+  writeRegradeRequests,
+} from '../../term/gradebook/tables/regrades.ts';
+import { readSeen, recordSeen } from '../../term/gradebook/tables/seen.ts';
 import { addLines, type SubmissionLine } from '../../term/grading/submissions-file.ts';
-import { findAccounts } from './accounts.ts';
+import { once } from '../../term/lookup.ts';
+import { findAccounts, studentLogin } from './accounts.ts';
 import { Refused, unless } from './api.ts';
-import type { Repositories, User } from './client.ts';
+import type { Repositories, Repository } from './client.ts';
 import { followRenames, type Located, locate } from './locate.ts';
 import { type Access, type Organization, rememberOrganization } from './organization.ts';
-import { collectOne, type Inspection } from './pushes.ts';
+import { collectOne, type Inspection, type Snapshot } from './pushes.ts';
 import { requestsIn } from './requests.ts';
 import { findStrayWork } from './stray-work.ts';
+import { findMembers } from './tenure.ts';
+import { findUnchanged, stampOf } from './unchanged.ts';
 
 /** Everything that was found for one student or group. */
 interface Found {
@@ -23,6 +34,7 @@ interface Found {
   readonly lines: readonly SubmissionLine[];
   readonly requests: readonly RegradeRequest[];
   readonly needsReview: boolean;
+  readonly snapshot?: Snapshot | undefined;
 }
 
 /**
@@ -39,7 +51,8 @@ export async function collectLabs(
   { isQuiet = false }: { readonly isQuiet?: boolean } = {},
 ): Promise<boolean> {
   const at = repositories.listedAt ?? new Date().toISOString();
-  const before = readBook(folder, course, { withChoices: false });
+  const before = openBook(folder, course, { withChoices: false });
+  const seen = readSeen(folder).filter(({ what }) => what === 'github');
   rememberOrganization(folder, organization, repositories.values());
   storeCollected(folder, {
     accounts: await findAccounts(access.github, before),
@@ -50,27 +63,49 @@ export async function collectLabs(
   for (const lab of labs) {
     const { id } = lab.manifest;
     const inspection = { ...access, org: organization.organization, lab, book };
-    const all: Found[] = [];
-    for (const located of await locate(access.github, organization, repositories, book, id))
-      all.push(await collectOwner(inspection, organization, located));
+    const owners = await locate(access.github, organization, repositories, book, id);
+    const known = seen.filter((one) => one.lab === id);
+    const unchanged = await findUnchanged(inspection, owners, known);
+    const all: (Found & { readonly located: Located })[] = [];
+    for (const located of owners)
+      all.push({
+        located,
+        ...(await collectOwner(inspection, organization, located, unchanged.has(located))),
+      });
     const lines = all.flatMap((one) => one.lines);
     changeFolder(folder, () => {
       const source = { lab: id, what: 'github' } as const;
-      recordSeen(folder, [source]);
+      if (known.every(({ owner }) => owner !== undefined)) recordSeen(folder, [source]);
+      keepStarterCode(courseRoot(), lab, folder);
       // After a kill between these writes, no search may claim to be complete without its rows.
-      addLines(
-        folder,
-        lines.map((line) => withStoredOwner(book, line)),
-      );
-      storeCollected(folder, { searches: all.map(({ search }) => search) });
-      writeRegradeRequests(
-        folder,
-        id,
-        all.flatMap(({ requests }) => requests),
-      );
+      const changed = all.filter(({ located }) => !unchanged.has(located));
+      if (changed.length > 0)
+        addLines(
+          folder,
+          changed.flatMap((one) => one.lines).map((line) => withStoredOwner(book, line)),
+        );
+      const searches = all
+        .map(({ search }) => search)
+        .filter((one) => !isDeepStrictEqual(one, book.searchesOf(id, one.owner)[0]));
+      if (changed.length + searches.length > 0)
+        storeCollected(folder, { searches: all.map(({ search }) => search) });
+      const requests = all.flatMap((one) => one.requests);
+      if (
+        !isSameRequests(
+          requests,
+          readRegradeRequests(folder).filter((one) => one.lab === id),
+        )
+      )
+        writeRegradeRequests(folder, id, requests);
+      const after = once(() => ({ ...inspection, book: openBook(folder, course, { withChoices: false }) }));
       recordSeen(
         folder,
-        all.flatMap(({ search }) => (isComplete(search) ? { ...source, owner: search.owner, at } : [])),
+        all
+          .filter(({ search }) => isComplete(search))
+          .map(({ located, snapshot }) => {
+            const hash = snapshot ? stampOf(after(), located, snapshot) : unchanged.get(located);
+            return { ...source, owner: located.owner, at, hash };
+          }),
       );
     });
     needsReview ||= all.some((one) => one.needsReview);
@@ -81,6 +116,11 @@ export async function collectLabs(
     );
   }
   return needsReview;
+}
+
+function isSameRequests(a: readonly RegradeRequest[], b: readonly RegradeRequest[]): boolean {
+  const asOnGitHub = ({ otherRequestAt: _, ...request }: RegradeRequest): RegradeRequest => request;
+  return isDeepStrictEqual(a.map(asOnGitHub), b.map(asOnGitHub));
 }
 
 /** A repository that can't be fetched, or that is gone, may have more work. */
@@ -94,9 +134,10 @@ async function collectOwner(
   inspection: Inspection,
   organization: Organization,
   located: Located,
+  isUnchanged: boolean,
 ): Promise<Found> {
   const { github, book } = inspection;
-  const { name, owner, members, repository, others } = located;
+  const { name, owner, members, repository, isTaken, others } = located;
   const lab = inspection.lab.manifest.id;
   const earlier = book.searchesOf(lab, owner);
   const last = earlier.find((one) => one.repository !== undefined);
@@ -105,10 +146,11 @@ async function collectOwner(
   let requests = book.regradeRequests.filter((one) => one.lab === lab && one.owner === owner);
   if (repository === undefined) {
     const stray = await findStrayWork(inspection, owner, undefined, others);
-    findings.push({ kind: 'missing-repository', name }, ...stray);
+    findings.push({ kind: 'missing-repository', name, ...(isTaken && { isTaken }) }, ...stray);
     const search = {
       names: organization.names,
       ...last,
+      isPending: undefined,
       lab,
       owner,
       authors: [...new Set(authors)],
@@ -117,19 +159,11 @@ async function collectOwner(
     return { search, lines: [], requests, needsReview: false };
   }
 
-  const { lines, notes, lost, branches, fetchError, needsReview } = await collectOne(
-    inspection,
-    owner,
-    repository,
-  );
-  for (const note of notes) console.log(plainText(note));
-  findings.push(
-    ...lost.map(({ commit, at }): Observation => ({ kind: 'lost-push', name: commit, pushedAt: at })),
-  );
-  const commits = lines.map(({ commit }) => commit);
-  if (fetchError === undefined)
-    findings.push(...(await findStrayWork(inspection, owner, repository, others, commits, branches)));
-  else findings.push({ kind: 'unfetchable', name: repository.name });
+  const before = isUnchanged ? (last?.findings ?? []) : undefined;
+  const { lines, needsReview, snapshot, observed } = before
+    ? await recallWork(inspection, located, before)
+    : await fetchWork(inspection, located, repository);
+  findings.push(...observed);
 
   let isRefused = false;
   const ask = async <T>(what: string, request: Promise<T>): Promise<T | undefined> => {
@@ -145,14 +179,14 @@ async function collectOwner(
   };
   const { org } = inspection;
   const isGroup = members.length > 1 || members[0] !== owner;
-  if (isGroup || lines.length === 0) {
+  if (before?.some(({ kind }) => kind === 'invitation') ?? (isGroup || lines.length === 0)) {
     for (const { invitee, expired } of (await ask('invitations', github.invitations(org, repository.name))) ??
       []) {
       for (const login of invitee === null ? [] : studentLogin(book, invitee))
         findings.push({ kind: 'invitation', name: login, isExpired: expired });
     }
   }
-  if (lines.length > 0) {
+  if (lines.length > 0 && !isUnchanged) {
     authors.push(...members.map((login) => login.toLowerCase()));
     // This finds students who changed groups before the first collection. In a repository for several labs, it would prove nothing.
     if (isGroup && organization.names.includes('{lab}')) {
@@ -169,16 +203,52 @@ async function collectOwner(
     authors: [...new Set(authors)].sort(),
     names: organization.names,
     repository: { name: repository.name, id: repository.id },
+    members: await findMembers(github, org, repository, book, { lab, owner, members }),
     findings,
   };
-  return { search, lines, requests, needsReview: needsReview || isRefused };
+  return {
+    search,
+    lines,
+    requests,
+    needsReview: needsReview || isRefused,
+    snapshot: needsReview || isRefused ? undefined : snapshot,
+  };
 }
 
-/** The lowercase login that the roster has for an account, if any. */
-function studentLogin({ enrollment, collected }: Book, { id, login }: User): string[] {
-  const stored = id === undefined ? undefined : collected.accounts.find((one) => one.id === id);
-  const student = enrollment.byLogin.get(stored?.login ?? login);
-  return student === undefined ? [] : [student.login.toLowerCase()];
+type Work = Pick<Found, 'lines' | 'needsReview' | 'snapshot'> & { readonly observed: readonly Observation[] };
+
+async function fetchWork(
+  inspection: Inspection,
+  { owner, others }: Located,
+  repository: Repository,
+): Promise<Work> {
+  const { notes, lost, branches, fetchError, ...work } = await collectOne(inspection, owner, repository);
+  for (const note of notes) console.log(plainText(note));
+  const observed = lost.map(
+    ({ commit, at }): Observation => ({ kind: 'lost-push', name: commit, pushedAt: at }),
+  );
+  const commits = work.lines.map(({ commit }) => commit);
+  if (fetchError === undefined)
+    observed.push(...(await findStrayWork(inspection, owner, repository, others, commits, branches)));
+  else observed.push({ kind: 'unfetchable', name: repository.name });
+  return { ...work, observed };
+}
+
+/** The work in a repository that hasn't changed. The owner's other repositories may have. */
+async function recallWork(
+  inspection: Inspection,
+  { owner, repository, others }: Located,
+  before: readonly Observation[],
+): Promise<Work> {
+  const lines = pushHistory(inspection.book.rowsOf(inspection.lab.manifest.id, owner)).filter(
+    (row) => row.commit !== '' && row.repository.startsWith('repositories/'),
+  );
+  const commits = lines.map(({ commit }) => commit);
+  const observed = [
+    ...before.filter(({ kind }) => kind === 'other-branch' || kind === 'wrong-folder'),
+    ...(await findStrayWork(inspection, owner, repository, others, commits)),
+  ];
+  return { lines, needsReview: false, observed };
 }
 
 /** A row from before a rename keeps the earlier name, which its clone has too. Otherwise, it would be added and graded again. */

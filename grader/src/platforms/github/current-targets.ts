@@ -4,6 +4,7 @@ import { NameMap, sameName } from '../../term/names.ts';
 import type { GitHub, Repositories } from './client.ts';
 import { locate } from './locate.ts';
 import { type Organization, type Target, targetsOf } from './organization.ts';
+import { ofThisTerm } from './tenure.ts';
 
 /**
  * Like `targetsOf`, with the names and logins that GitHub has now. Otherwise, a rename would lead to a second repository, or to an
@@ -19,10 +20,11 @@ export async function currentTargets(
 ): Promise<Target[]> {
   const { organization: org, names } = organization;
   const renamed = new NameMap(accounts.map(({ login, renamedTo }) => [login, renamedTo]));
+  const current = ofThisTerm(repositories, book);
   const found = new Map<string, string>();
   for (const lab of labs)
     for (const { name, repository } of await locate(github, organization, repositories, book, lab))
-      if (repository !== undefined && !repositories.has(name)) found.set(name, repository.name);
+      if (repository !== undefined && !current.has(name)) found.set(name, repository.name);
 
   const isFor = async (name: string, members: readonly string[]): Promise<boolean> => {
     const invited = (await github.invitations(org, name)).flatMap(({ invitee }) => invitee ?? []);

@@ -6,9 +6,12 @@ import { unless } from './api.ts';
 import type { GitHub, Repositories, Repository } from './client.ts';
 import { matchRepositories } from './group-repositories.ts';
 import { type Organization, repositoryName, type Target, targetsOf } from './organization.ts';
+import { mayHaveNewWork, ofThisTerm } from './tenure.ts';
 
 export interface Located extends Target {
   readonly repository: Repository | undefined;
+  /** A repository of an earlier term has its name. */
+  readonly isTaken: boolean;
   /** Unused repositories that seem to have the same owner. */
   readonly others: readonly Repository[];
 }
@@ -29,11 +32,12 @@ export function followRenames(searches: readonly Search[], repositories: Reposit
 export async function locate(
   github: GitHub,
   organization: Organization,
-  repositories: Repositories,
+  all: Repositories,
   book: Book,
   lab: string,
 ): Promise<Located[]> {
   const { organization: org, names } = organization;
+  const repositories = ofThisTerm(all, book);
   const nameOf = (owner: string): string => repositoryName(names, { lab, owner });
   const targets = targetsOf(book, [lab], names);
   const earlier = groupBy(
@@ -83,14 +87,19 @@ export async function locate(
     ),
   ]);
   const others = groupBy(
-    [...repositories.values()].filter((one) => !used.has(one)),
+    [...all.values()].filter((one) => !used.has(one)),
     ({ name }) => ownerOf(name.toLowerCase(), owners),
   );
-  return targets.map((target) => ({
-    ...target,
-    repository: found.get(target),
-    others: others.get(target.owner) ?? [],
-  }));
+  const located: Located[] = [];
+  for (const target of targets) {
+    const own: Repository[] = [];
+    for (const other of others.get(target.owner) ?? [])
+      if (repositories.has(other.name) || (await mayHaveNewWork(github, org, other, book.course)))
+        own.push(other);
+    const isTaken = all.has(target.name) && !repositories.has(target.name);
+    located.push({ ...target, repository: found.get(target), isTaken, others: own });
+  }
+  return located;
 }
 
 /** The owner of the longest known name that `name` extends, as in `lab1-bob-1` or `lab1-bob2`. Empty if there is none. */

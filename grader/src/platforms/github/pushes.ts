@@ -4,14 +4,25 @@ import { dueDatesOf } from '../../course/policy/grades.ts';
 import { daysLate } from '../../course/policy/lateness.ts';
 import type { TimeSource } from '../../course/policy/submissions.ts';
 import { GitError } from '../../git.ts';
+import { wantedOf } from '../../submissions/overlay.ts';
+import { starterHistory } from '../../submissions/starter-history.ts';
 import type { Book } from '../../term/gradebook/book/book.ts';
 import { compareRows, isFromPlatform, pushHistory } from '../../term/gradebook/tables/push-history.ts';
 import type { SubmissionLine } from '../../term/grading/submissions-file.ts';
+import { studentLogin } from './accounts.ts';
 import { type Branch, unmergedBranches } from './branches.ts';
-import type { PushEvent, Repository } from './client.ts';
+import type { PushEvent, Repository, User } from './client.ts';
 import { Clone } from './clone.ts';
+import { fetchedHeads, type Head } from './heads.ts';
 import type { Access } from './organization.ts';
-import { starterVersion, type Version, versionAt } from './versions.ts';
+import { isTemplate, Starter } from './starter.ts';
+import { type Version, type VersionFile, versionAt } from './versions.ts';
+
+/** A repository as it was collected. */
+export interface Snapshot {
+  readonly heads: readonly Head[];
+  readonly pushes: readonly PushEvent[] | undefined;
+}
 
 /** The submissions of one student or group. */
 interface Collected {
@@ -22,6 +33,8 @@ interface Collected {
   /** A submission may be missing or have the wrong time. */
   readonly needsReview: boolean;
   readonly branches: readonly Branch[];
+  /** Undefined if the repository changed while it was collected. */
+  readonly snapshot?: Snapshot | undefined;
   readonly fetchError?: string;
   /** Pushes whose commit was removed before it could be collected. */
   readonly lost: readonly Pick<PushEvent, 'commit' | 'at'>[];
@@ -40,35 +53,55 @@ interface Pushed extends SubmissionLine {
   /** It has a row in `submissions.csv`. */
   readonly isKnown: boolean;
   readonly isForced?: boolean;
+  readonly actor?: User | undefined;
 }
 
 type Place = Pick<SubmissionLine, 'lab' | 'owner' | 'repository'>;
 
+/** Relative to the private folder. */
+export function clonePath({ manifest }: Lab, owner: string): string {
+  return `repositories/${manifest.id}/${owner}.git`;
+}
+
 /**
  * Fetches the repository of `owner` and lists the submissions of a lab: each push to the default branch that changed the student's
- * files, even back to an earlier version.
+ * files, even back to an earlier version of their work.
  */
 export async function collectOne(
   inspection: Inspection,
   owner: string,
   repository: Repository,
 ): Promise<Collected> {
-  const { lab, book, token } = inspection;
+  const { github, org, lab, book, token } = inspection;
   const { id } = lab.manifest;
-  const place: Place = { lab: id, owner, repository: `repositories/${id}/${owner}.git` };
+  const place: Place = { lab: id, owner, repository: clonePath(lab, owner) };
   const url = repository.clone_url;
   try {
     const clone = new Clone(join(book.folder, place.repository), url, token);
     const head = clone.fetchBranch(url, repository.default_branch);
-    if (head === undefined) {
-      const branches = unmergedBranches(clone, url, head, lab, []);
-      return { ...NOTHING, branches, notes: [`${owner}: the repository is empty`] };
+    const events = await github.pushes(org, repository);
+    const read = (commit: string): Version | undefined =>
+      clone.fetchCommit(url, commit) ? versionAt(clone, commit, lab) : undefined;
+    let starter = Starter.of(starterHistory(lab, book.folder));
+    const [first] = events ?? [];
+    if (first && repository.created_at && !isByStudent(book, first)) {
+      const version = read(first.commit);
+      if (version && isTemplate(repository, first, clone, version)) starter = starter.with(version);
     }
-    const pushes = await findPushes(inspection, place, repository, clone, head);
-    const found = submissionsAmong(pushes, inspection, owner, (commit) =>
-      clone.fetchCommit(url, commit) ? versionAt(clone, commit, lab) : undefined,
-    );
-    return { ...found, branches: unmergedBranches(clone, url, head, lab, found.lines) };
+    const found =
+      head === undefined
+        ? { ...NOTHING, notes: [`${owner}: the repository is empty`] }
+        : submissionsAmong(
+            await findPushes(inspection, place, repository, clone, head, events),
+            inspection,
+            owner,
+            starter,
+            read,
+          );
+    const branches = unmergedBranches(clone, url, head, lab, starter, found.lines);
+    const heads = fetchedHeads(join(book.folder, place.repository));
+    const isSteady = heads && heads.find(({ name }) => name === repository.default_branch)?.commit === head;
+    return { ...found, branches, snapshot: isSteady ? { heads, pushes: events } : undefined };
   } catch (error) {
     if (!(error instanceof GitError)) throw error;
     const fetchError = error.message.split('\n').at(-1) ?? '';
@@ -88,6 +121,7 @@ async function findPushes(
   repository: Repository,
   clone: Clone,
   fetched: string,
+  events: readonly PushEvent[] | undefined,
 ): Promise<readonly Pushed[]> {
   const known = book
     .rowsOf(place.lab, place.owner)
@@ -97,7 +131,7 @@ async function findPushes(
         ? [{ ...row, submittedAt, isKnown: true }]
         : [],
     );
-  let pushes = merge(known.filter(isFromPlatform), await github.pushes(org, repository), 'push', place);
+  let pushes = merge(known.filter(isFromPlatform), events, 'push', place);
   if (pushes.at(-1)?.commit === fetched) return pushes;
   pushes = merge(pushes, await github.workflowRuns(org, repository), 'workflow', place);
   if (pushes.at(-1)?.commit === fetched) return pushes;
@@ -127,10 +161,20 @@ function merge(
   place: Place,
 ): readonly Pushed[] {
   const unlisted = [...earlier];
-  const listed = (events ?? []).map(({ commit, at, isForced }): Pushed => {
+  const listed = (events ?? []).map(({ commit, at, isForced, actor }): Pushed => {
     const index = unlisted.findIndex((one) => one.commit === commit && one.submittedAt === at);
     const [same] = index < 0 ? [] : unlisted.splice(index, 1);
-    return { ...place, commit, submittedAt: at, timeSource, sequence: 0, isKnown: false, isForced, ...same };
+    return {
+      ...place,
+      commit,
+      submittedAt: at,
+      timeSource,
+      sequence: 0,
+      isKnown: false,
+      isForced,
+      actor,
+      ...same,
+    };
   });
   let sequence = -1;
   return pushHistory(
@@ -148,12 +192,14 @@ function submissionsAmong(
   pushes: readonly Pushed[],
   inspection: Inspection,
   owner: string,
+  starter: Starter,
   read: (commit: string) => Version | undefined,
 ): Omit<Collected, 'branches'> {
   const { id } = inspection.lab.manifest;
   const notes: string[] = [];
   const lost: Pick<PushEvent, 'commit' | 'at'>[] = [];
   const changes: { readonly push: Pushed; readonly version: Version | undefined }[] = [];
+  const versions: Version[] = [];
   for (const push of pushes) {
     const { commit, submittedAt: at } = push;
     const name = `${owner}: ${commit.slice(0, 12)}, pushed ${at},`;
@@ -164,10 +210,16 @@ function submissionsAmong(
     else if (version === undefined) {
       notes.push(`${name} no longer exists: a force push removed it`);
       lost.push({ commit, at });
-    } else if (
-      previous === undefined ? isWork(version, at, inspection) : version.files !== previous.version?.files
-    )
-      changes.push({ push, version });
+    } else if ([previous?.version, versions.at(-1)].every((other) => other?.files !== version.files)) {
+      // Late work must change more than our files or their comments, because it costs days.
+      const isOurs =
+        starter.covers(version) ||
+        (isLate(at, inspection) &&
+          (starter.coversCode(version) ||
+            (!isByStudent(inspection.book, push) && isUpdate(version, versions, starter, inspection.lab))));
+      if (!isOurs) changes.push({ push, version });
+    }
+    if (version !== undefined) versions.push(version);
   }
   // Hashes depend on the version of the parser, so a new push renews all of them.
   const isHashed = changes.every(({ push }) => push.codeHash !== undefined);
@@ -186,12 +238,25 @@ function submissionsAmong(
   return { lines: [...lines, ...corrections], notes, lost, needsReview: isUnverified || lost.length > 0 };
 }
 
-/** Starter code is not a first submission, nor is a late change of its comments or formatting, which would only cost days. */
-function isWork(version: Version, at: string, { lab, book: { course } }: Inspection): boolean {
-  const starter = starterVersion(lab);
-  if (version.files === undefined || version.files === starter.files) return false;
-  const { deadline } = dueDatesOf(course, lab.manifest.id, []);
+function isLate(at: string, { lab, book: { course } }: Inspection): boolean {
+  return daysLate(dueDatesOf(course, lab.manifest.id, []).deadline, at, course.slipDays.graceMinutes) > 0;
+}
+
+function isByStudent(book: Book, { actor }: Pick<PushEvent, 'actor'>): boolean {
+  return actor !== undefined && studentLogin(book, actor).length > 0;
+}
+
+/** Whether a version only brings starter code that is new to the repository, or drops files that the lab no longer has. */
+function isUpdate({ taken }: Version, earlier: readonly Version[], starter: Starter, lab: Lab): boolean {
+  const before = earlier.at(-1)?.taken;
+  if (taken === undefined || before === undefined) return false;
+  const isIn = (files: Version['taken'], { key }: VersionFile): boolean =>
+    files?.some((one) => one.key === key) === true;
+  const isNew = (file: VersionFile): boolean => !earlier.some((one) => isIn(one.taken, file));
+  const isMissing = ({ path }: VersionFile): boolean =>
+    path in wantedOf(lab).starterCode && !taken.some((one) => one.path === path);
   return (
-    daysLate(deadline, at, course.slipDays.graceMinutes) === 0 || version.codeHash() !== starter.codeHash()
+    taken.every((file) => isIn(before, file) || (starter.has(file) && isNew(file))) &&
+    before.every((file) => isIn(taken, file) || (starter.has(file) && !isMissing(file)))
   );
 }

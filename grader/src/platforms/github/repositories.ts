@@ -6,6 +6,9 @@ import { updateHandout } from '../../authoring/handout/update.ts';
 import type { Tree } from '../../course/assignment-manifest.ts';
 import { GitError, git, line } from '../../git.ts';
 import { counted, plainText } from '../../plain-text.ts';
+import type { Book } from '../../term/gradebook/book/book.ts';
+import { commandOf, type GivenOptions } from '../../term/gradebook/remedies/command.ts';
+import type { Member } from '../../term/gradebook/tables/collected.ts';
 import { NameMap, sameName } from '../../term/names.ts';
 import { UsageError } from '../../usage-error.ts';
 import { Refused } from './api.ts';
@@ -13,6 +16,7 @@ import type { Repositories, Repository } from './client.ts';
 import { gitAccess } from './git-access.ts';
 import type { Access, Target } from './organization.ts';
 import { unprotected } from './preflight.ts';
+import { findMembers } from './tenure.ts';
 
 /** What a command did with a repository, or would do. */
 export interface RepositoryChanges {
@@ -25,6 +29,12 @@ export interface RepositoryChanges {
 
 interface Job extends Access {
   readonly org: string;
+  readonly book: Book;
+  readonly given: GivenOptions;
+  /** Without those of earlier terms. */
+  readonly current: Repositories;
+  /** Records who gets a repository. */
+  readonly record: (lab: string, owner: string, repository: Repository, members: Member[]) => void;
   readonly isDryRun: boolean;
   /** Undefined if the plan is unknown. */
   readonly hasRulesets: boolean | undefined;
@@ -44,16 +54,21 @@ interface Job extends Access {
   readonly scratch: string;
 }
 
+const EARLIER = 'it is from an earlier term. Rename it on GitHub, or choose other names with --names';
+const REUSED = 'it has the work of other students. Give the group a new name in groups.csv';
+
 /** Creates a repository, or whatever is missing in an existing one: files, access, protection, and the label for regrade requests. */
 export async function createRepository(job: Job, target: Target): Promise<RepositoryChanges> {
   const { github, org, isDryRun, existing } = job;
   const { name, members } = target;
   const known = existing.get(name);
+  if (known && !job.current.has(name)) return notTheirs(job, target, EARLIER);
   if (isDryRun && known === undefined)
     return { changes: ['create it', `invite ${members.join(', ')}`], problems: [] };
   const repository = known ?? (await createEmpty(job, name));
   if (repository.private === false)
     return { changes: [], problems: ['it is public: make it private in its settings'] };
+  if (!(await claim(job, target, repository))) return notTheirs(job, target, REUSED);
   const changes = known === undefined ? ['created'] : [];
   if (known === undefined || isEmpty(job, repository)) {
     if (!isDryRun) await pushFirstVersion(job, repository, target.labs);
@@ -72,6 +87,40 @@ export async function createRepository(job: Job, target: Target): Promise<Reposi
     if (label) problems.push(`can't create the label for regrade requests: ${label.message}`);
   }
   return { changes: [...changes, ...access.changes], problems, notes };
+}
+
+/** Records the members. Returns false if a group has only the name in common with the one that worked there. */
+async function claim(
+  { github, org, book, isDryRun, record }: Job,
+  { labs, owner }: Target,
+  repository: Repository,
+): Promise<boolean> {
+  for (const work of book.work.filter((one) => one.owner === owner && labs.includes(one.lab))) {
+    const members = await findMembers(github, org, repository, book, work);
+    const own = members.filter(({ login }) =>
+      work.members.some((one) => sameName(one, book.enrollment.loginNow(login))),
+    );
+    if (own.every(({ since }) => since) && book.assignedRepository(work.lab, owner) === undefined) {
+      const joined = Math.min(...own.map(({ since = '' }) => Date.parse(since)));
+      // The first push is the starter code.
+      const pushes = (await github.pushes(org, repository))?.slice(1);
+      if (pushes?.some(({ at }) => Date.parse(at) <= joined) ?? true) return false;
+    }
+    if (!isDryRun) record(work.lab, owner, repository, members);
+  }
+  return true;
+}
+
+function notTheirs(
+  { given }: Job,
+  { name, owner, labs: [lab = ''] }: Target,
+  why: string,
+): RepositoryChanges {
+  const use = commandOf(
+    { type: 'repository', label: '', name: owner, lab, values: { repository: name } },
+    given,
+  );
+  return { changes: [], problems: [`${why}. To give it to ${owner} with its work, run \`${use}\``] };
 }
 
 async function createEmpty({ github, org }: Job, name: string): Promise<Repository> {
@@ -146,6 +195,7 @@ export async function updateRepository(job: Job, target: Target): Promise<Reposi
   const repository = existing.get(target.name);
   if (repository === undefined)
     return { changes: [], problems: ['no such repository; create it with `npm run repositories -- create`'] };
+  if (!job.current.has(target.name)) return notTheirs(job, target, EARLIER);
   const { clone_url: url, default_branch: branch } = repository;
   const tree = await job.treeOf(target.labs);
   const env = gitAccess(url, token);

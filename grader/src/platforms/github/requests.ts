@@ -15,6 +15,7 @@ export async function requestsIn(
   lab: string,
   owner: string,
 ): Promise<RegradeRequest[]> {
+  if (repository.open_issues_count === 0) return [];
   const issues = await github.openIssues(organization, repository.name);
   return issues.flatMap((issue) => {
     const request = parseRequest(issue, owner);

@@ -11,11 +11,14 @@ import {
   TOOL_FOLDER,
   workIn,
 } from '../../submissions/selection.ts';
+import { starterHistory } from '../../submissions/starter-history.ts';
 import type { Observation } from '../../term/gradebook/tables/collected.ts';
 import type { Branch } from './branches.ts';
 import type { Repository } from './client.ts';
 import { Clone } from './clone.ts';
-import type { Inspection } from './pushes.ts';
+import { clonePath, type Inspection } from './pushes.ts';
+import { Starter } from './starter.ts';
+import { versionAt } from './versions.ts';
 
 /** Looks for work that was not collected: on other branches, in other folders, and in `others`. `commits` are the submissions. */
 export async function findStrayWork(
@@ -24,22 +27,23 @@ export async function findStrayWork(
   repository: Repository | undefined,
   others: readonly Repository[],
   commits: readonly string[] = [],
-  branches: readonly Branch[] = [],
+  /** Undefined if `repository` itself needs no search. */
+  branches?: readonly Branch[],
 ): Promise<Observation[]> {
   const { github, org, lab, book, token } = inspection;
   const findings: Observation[] = [];
   const collected = new Set<string>();
   const isNew = (file: string): boolean => !collected.has(file);
-  if (repository !== undefined) {
+  if (repository !== undefined && (branches !== undefined || others.length > 0)) {
     const url = repository.clone_url;
-    const path = `repositories/${lab.manifest.id}/${owner}.git`;
+    const path = clonePath(lab, owner);
     try {
       const clone = new Clone(join(book.folder, path), url, token);
       for (const commit of others.length === 0 ? [] : commits) {
         if (clone.fetchCommit(url, commit))
           for (const file of workAt(clone, commit, lab)) collected.add(file);
       }
-      for (const { name, commit } of branches.filter(({ isNewer }) => isNewer)) {
+      for (const { name, commit } of (branches ?? []).filter(({ isNewer }) => isNewer)) {
         const pushes = await github.pushes(org, { ...repository, default_branch: name });
         findings.push({
           kind: 'other-branch',
@@ -49,7 +53,7 @@ export async function findStrayWork(
           pushedAt: pushes?.find((push) => push.commit === commit)?.at,
         });
       }
-      if (commits.length === 0) {
+      if (branches !== undefined && commits.length === 0) {
         const file = misplacedFile(
           clone.fetchBranches(url).flatMap(({ commit }) => clone.entries(commit, [])),
           lab,
@@ -69,7 +73,13 @@ export async function findStrayWork(
       const commit = withScratch('collect', (folder) => {
         const clone = new Clone(folder, url, token);
         const heads = clone.fetchBranches(url).map(({ commit }) => commit);
-        return heads.find((head) => !rows.has(head) && workAt(clone, head, lab).some(isNew));
+        const starter = Starter.of(starterHistory(lab, book.folder));
+        return heads.find(
+          (head) =>
+            !rows.has(head) &&
+            workAt(clone, head, lab).some(isNew) &&
+            !starter.covers(versionAt(clone, head, lab)),
+        );
       });
       if (commit !== undefined) findings.push({ kind: 'second-repository', name: other.name, commit });
     } catch (error) {

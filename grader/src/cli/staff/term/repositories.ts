@@ -1,3 +1,4 @@
+import { courseRoot } from 'harness/runtime';
 import { requireListed } from '../../../authoring/handout/listed-labs.ts';
 import type { Tree } from '../../../course/assignment-manifest.ts';
 import { type Lab, readLab } from '../../../course/catalogue.ts';
@@ -8,6 +9,7 @@ import { toUtc } from '../../../files/times.ts';
 import { counted, plainText } from '../../../plain-text.ts';
 import { findAccounts } from '../../../platforms/github/accounts.ts';
 import { Refused } from '../../../platforms/github/api.ts';
+import type { Repository } from '../../../platforms/github/client.ts';
 import { currentTargets } from '../../../platforms/github/current-targets.ts';
 import { followRenames } from '../../../platforms/github/locate.ts';
 import {
@@ -22,9 +24,12 @@ import {
   type RepositoryChanges,
   updateRepository,
 } from '../../../platforms/github/repositories.ts';
+import { ofThisTerm } from '../../../platforms/github/tenure.ts';
+import { keepStarterCode } from '../../../submissions/starter-history.ts';
 import { openBook, readBook } from '../../../term/gradebook/book/book.ts';
 import { privateFolderAt } from '../../../term/gradebook/folder/location.ts';
-import { storeCollected } from '../../../term/gradebook/tables/collected.ts';
+import { changeFolder } from '../../../term/gradebook/tables/change.ts';
+import { type Member, storeCollected } from '../../../term/gradebook/tables/collected.ts';
 import { recordSeen } from '../../../term/gradebook/tables/seen.ts';
 import { UsageError } from '../../../usage-error.ts';
 
@@ -75,14 +80,8 @@ export async function repositoriesCommand(
   // With the ids, later commands recognize a login that changes before the first collection.
   if (!isDryRun)
     storeCollected(folder, { accounts, searches: followRenames(book.collected.searches, existing) });
-  const targets = await currentTargets(
-    access.github,
-    organization,
-    existing,
-    openBook(folder, course),
-    accounts,
-    ids,
-  );
+  const current = openBook(folder, course);
+  const targets = await currentTargets(access.github, organization, existing, current, accounts, ids);
   // An assignment that can't be handed out must not leave an empty repository behind.
   if (what === 'create' && !isDryRun)
     for (const target of targets) if (!existing.has(target.name)) await treeOf(target.labs);
@@ -92,7 +91,21 @@ export async function repositoriesCommand(
       folder,
       ids.map((lab) => ({ lab, what: 'github' })),
     );
+  if (!isDryRun)
+    changeFolder(folder, () => {
+      for (const number of labs) keepStarterCode(courseRoot(), readLab(number), folder);
+    });
+  const record = (lab: string, owner: string, { name, id }: Repository, members: Member[]): void => {
+    const [old = { authors: [], findings: [], isPending: true as const }] = current.searchesOf(lab, owner);
+    storeCollected(folder, {
+      searches: [{ ...old, lab, owner, names: organization.names, repository: { name, id }, members }],
+    });
+  };
   const job = {
+    book: current,
+    given: options,
+    current: ofThisTerm(existing, current),
+    record,
     ...access,
     org,
     isDryRun,

@@ -1,37 +1,23 @@
 /** Rules about students whose login or group has changed. */
 
 import { byLogin, groupBy } from '../../lookup.ts';
-import { sameName } from '../../names.ts';
 import type { Book } from '../book/book.ts';
+import { groupsLeft, joinedAfter } from '../book/membership.ts';
 import { oncePerLab } from '../book/once-per-lab.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
 import { loginsOf } from '../tables/enrollment.ts';
 import type { Found } from './finding.ts';
 import type { Remedy } from './remedy.ts';
 
-const searchesByAuthor = oncePerLab(({ searches, enrollment }, lab) =>
-  byLogin(
-    searches
-      .filter((search) => search.lab === lab)
-      .flatMap((search) =>
-        search.authors.map((login) => ({ login: enrollment.byLogin.get(login)?.login ?? '', search })),
-      ),
-  ),
-);
-
-export function changedGroups({ login, work: { lab, owner } }: StudentLab, book: Book): Found[] {
-  // If the repository was renamed with its group, no work is lost.
-  const id = book.searchesOf(lab, owner)[0]?.repository?.id;
-  const authoredBy = searchesByAuthor(book, lab);
-  const others = authoredBy(login)
-    .filter(({ search }) => id === undefined || search.repository?.id !== id)
-    .map(({ search }) => search.owner)
-    .filter((other) => !sameName(other, owner));
-  return [...new Set(others)].map((other) => {
+export function changedGroups({ login, assessment, work: { lab, owner } }: StudentLab, book: Book): Found[] {
+  const found = groupsLeft(book, lab, owner, login).map((other): Found => {
     const text = `the group of ${login} has changed, so the work of ${other} no longer counts`;
     const remedies: Remedy[] = book.isOwner(lab, other) ? [] : [{ type: 'rename', old: other, new: owner }];
     return { kind: 'group-changed', subject: `${other} ${owner}`, text, remedies };
   });
+  if (!joinedAfter(book, lab, owner, login, assessment.counted.submission?.first.at)) return found;
+  const text = `the work of ${owner} that counts was pushed before ${login} was known as a member`;
+  return [...found, { kind: 'group-changed', subject: owner, text }];
 }
 
 const loginHistory = oncePerLab(({ collected, enrollment, releases, formerRows, searches }) => {

@@ -9,37 +9,27 @@ import type { SubmissionRow } from '../tables/submissions.ts';
 import type { Found } from './finding.ts';
 import type { Remedy } from './remedy.ts';
 
-const isCollected = oncePerLab(({ searches }, lab) => searches.some((one) => one.lab === lab));
+const isCollected = oncePerLab((book, lab) => book.searches.some((one) => one.lab === lab && !one.isPending));
+
+const toUse = (name: string): Remedy => ({ type: 'repository', repository: name, label: `Use ${name}` });
 
 /** Work that `collect` may have missed. */
 export function missedWork({ login, assessment, work: { lab, owner } }: StudentLab, book: Book): Found[] {
   const rows = book.rowsOf(lab, owner);
   const hasWork = rows.length + assessment.submissions.length > 0;
-  const [search] = book.searchesOf(lab, owner);
-  if (search === undefined) {
-    if (hasWork || !isCollected(book, lab)) return [];
-    return [
-      { kind: 'not-collected', text: 'added after the lab was collected', remedies: [{ type: 'collect' }] },
-    ];
-  }
+  const search = book.searchesOf(lab, owner).find(({ isPending }) => !isPending);
+  if (search === undefined) return hasWork || !isCollected(book, lab) ? [] : notCollected();
   const assigned = book.assignedRepository(lab, owner);
-  const notCollected = (name: string): Found[] => [
-    {
-      kind: 'not-collected',
-      subject: name,
-      text: `the repository ${name} was entered, but is not collected yet`,
-      remedies: [{ type: 'collect' }],
-    },
-  ];
   return search.findings.flatMap((seen): Found[] => {
     const { kind, name } = seen;
     switch (kind) {
       case 'missing-repository': {
         // Staff have entered work that was submitted in another way.
         if (hasWork && search.repository === undefined) return [];
-        if (assigned !== undefined && !sameName(assigned, name)) return notCollected(assigned);
-        const remedies: Remedy[] = [{ type: 'repository' }, { type: 'confirm', label: 'There is none' }];
-        return [{ kind, subject: name, text: `found no repository ${name}`, remedies }];
+        if (assigned && (seen.isTaken || !sameName(assigned, name))) return notCollected(assigned);
+        const text = seen.isTaken ? `${name} is from an earlier term` : `found no repository ${name}`;
+        const use: Remedy = seen.isTaken ? toUse(name) : { type: 'repository' };
+        return [{ kind, subject: name, text, remedies: [use, { type: 'confirm', label: 'There is none' }] }];
       }
       case 'unfetchable': {
         const text = `${name} can't be fetched; the token may have no access to it`;
@@ -48,10 +38,7 @@ export function missedWork({ login, assessment, work: { lab, owner } }: StudentL
       case 'second-repository': {
         if (assigned !== undefined && sameName(assigned, name)) return notCollected(assigned);
         const text = `the repository ${name} has work that was not collected`;
-        const remedies: Remedy[] = [
-          { type: 'repository', repository: name, label: `Use ${name}` },
-          { type: 'confirm', label: 'Ignore it' },
-        ];
+        const remedies: Remedy[] = [toUse(name), { type: 'confirm', label: 'Ignore it' }];
         return [{ kind, subject: `${name} ${seen.commit}`, text, remedies }];
       }
       case 'other-branch': {
@@ -72,10 +59,9 @@ export function missedWork({ login, assessment, work: { lab, owner } }: StudentL
       case 'wrong-folder': {
         if (hasWork) return [];
         const text = `${name} may be work outside ${seen.expected}`;
-        const remedies: Remedy[] = [
-          { type: 'submission', repository: '', commit: '', label: 'Grade a corrected copy' },
-        ];
-        return [{ kind, subject: name, text, remedies }];
+        const label = 'Grade a corrected copy';
+        const copy: Remedy = { type: 'submission', repository: '', commit: '', label };
+        return [{ kind, subject: name, text, remedies: [copy] }];
       }
       default: {
         if (book.enrollment.byLogin.get(name)?.login !== login) return [];
@@ -87,6 +73,11 @@ export function missedWork({ login, assessment, work: { lab, owner } }: StudentL
       }
     }
   });
+}
+
+function notCollected(subject = ''): Found[] {
+  const text = `${subject && `the repository ${subject} was `}added after the lab was collected`;
+  return [{ kind: 'not-collected', subject, text, remedies: [{ type: 'collect' }] }];
 }
 
 /** Whether a push whose commit is gone could count instead of the student's other work. */

@@ -8,7 +8,12 @@ export const COLLECTED_FILE = 'collected.json';
 
 /** Something that `collect` saw, and that may hide a submission. `name` is that of a repository, commit, branch, file or student. */
 const Observation = z.discriminatedUnion('kind', [
-  z.object({ kind: z.literal('missing-repository'), name: z.string() }),
+  z.object({
+    kind: z.literal('missing-repository'),
+    name: z.string(),
+    /** A repository of an earlier term has this name. */
+    isTaken: z.literal(true).optional(),
+  }),
   z.object({ kind: z.literal('unfetchable'), name: z.string() }),
   z.object({ kind: z.literal('lost-push'), name: z.string(), pushedAt: z.string().optional() }),
   z.object({ kind: z.literal('second-repository'), name: z.string(), commit: z.string() }),
@@ -25,6 +30,10 @@ const Observation = z.discriminatedUnion('kind', [
 ]);
 export type Observation = z.infer<typeof Observation>;
 
+/** A lowercase login. `since` is when we first saw a student who joined later than the others. */
+const Member = z.object({ login: z.string(), since: z.iso.datetime({ offset: true }).optional() });
+export type Member = z.infer<typeof Member>;
+
 /** The last search for the repository of a student or group. It stays when the owner is gone. */
 const Search = z.object({
   lab: z.string(),
@@ -35,6 +44,10 @@ const Search = z.object({
   names: z.string(),
   /** The repository that was last found. */
   repository: z.object({ name: z.string(), id: z.int().optional() }).optional(),
+  /** Including former ones. */
+  members: z.array(Member).optional(),
+  /** The repository was handed out, and not collected yet. */
+  isPending: z.literal(true).optional(),
   findings: z.array(Observation),
 });
 export type Search = z.infer<typeof Search>;
@@ -60,20 +73,18 @@ export function readCollected(folder: string): Collected {
   return existsSync(path) ? readJson(path, Collected, { advice }) : { accounts: [], searches: [] };
 }
 
-/** Adds or replaces entries. They are sorted and have no times, so that git can merge the file. */
+/** Adds or replaces entries. They are sorted, so that git can merge the file. */
 export function storeCollected(folder: string, { accounts = [], searches = [] }: Partial<Collected>): void {
   changeFolder(folder, () => {
     const old = readCollected(folder);
-    writeJson(
-      join(folder, COLLECTED_FILE),
-      Collected.parse({
-        accounts: lastOfEach([...old.accounts, ...accounts], ({ login }) => login),
-        searches: lastOfEach(
-          [...old.searches, ...searches],
-          ({ lab, owner }) => `${lab} ${owner.toLowerCase()}`,
-        ),
-      }),
-    );
+    const next = Collected.parse({
+      accounts: lastOfEach([...old.accounts, ...accounts], ({ login }) => login),
+      searches: lastOfEach(
+        [...old.searches, ...searches],
+        ({ lab, owner }) => `${lab} ${owner.toLowerCase()}`,
+      ),
+    });
+    if (JSON.stringify(next) !== JSON.stringify(old)) writeJson(join(folder, COLLECTED_FILE), next);
   });
 }
 

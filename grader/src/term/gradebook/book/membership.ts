@@ -1,0 +1,35 @@
+/** Who was in which group, and when. */
+import { byLogin } from '../../lookup.ts';
+import { sameName } from '../../names.ts';
+import type { Book } from './book.ts';
+import { oncePerLab } from './once-per-lab.ts';
+
+const searchesByAuthor = oncePerLab(({ searches, enrollment }, lab) =>
+  byLogin(
+    searches
+      .filter((search) => search.lab === lab)
+      .flatMap((search) =>
+        search.authors.map((login) => ({ login: enrollment.byLogin.get(login)?.login ?? '', search })),
+      ),
+  ),
+);
+
+/** The other groups that had work while a member of `owner` was in them. */
+export function groupsLeft(book: Book, lab: string, owner: string, login: string): string[] {
+  // If the repository was renamed with its group, no work is lost.
+  const id = book.searchesOf(lab, owner)[0]?.repository?.id;
+  const authoredBy = searchesByAuthor(book, lab);
+  const others = authoredBy(login)
+    .filter(({ search }) => id === undefined || search.repository?.id !== id)
+    .map(({ search }) => search.owner);
+  return [...new Set(others)].filter((other) => !sameName(other, owner));
+}
+
+/** Whether a student, under any of their logins, was first seen in a group only after `at`. */
+export function joinedAfter(book: Book, lab: string, owner: string, login: string, at = ''): boolean {
+  const own = book
+    .searchesOf(lab, owner)
+    .flatMap(({ members = [] }) => members)
+    .filter((one) => book.enrollment.byLogin.get(one.login)?.login === login);
+  return own.length > 0 && own.every(({ since = '' }) => Date.parse(since) > Date.parse(at));
+}
