@@ -12,9 +12,10 @@ import { formatScore, releasedVerdict } from '../../term/gradebook/scores/score.
 import { reasonForStudent } from '../../term/gradebook/tables/adjustment-rows.ts';
 import { decisiveExam } from '../../term/gradebook/tables/attempts.ts';
 import type { StudentEntry } from '../../term/gradebook/term.ts';
+import { labGradeSection } from './lab-grade-section.ts';
 import { changesOf, isCurrent, isHeld, type ReleasedLab, releasedLab } from './released-lab.ts';
 
-/** All released scores of a student, with slip days and adjustments. No one else may read it. `published` is its last version. */
+/** All released scores of a student, with slip days, adjustments and the lab grade. No one else may read it. `published` is its last version. */
 export function scoresPage(book: Book, student: StudentEntry, published: string): string | undefined {
   const released = student.labs.flatMap((one) => releasedLab(one) ?? []);
   if (released.every(isHeld)) return undefined;
@@ -51,6 +52,7 @@ export function scoresPage(book: Book, student: StudentEntry, published: string)
       ]),
     ),
     ...(exam === undefined ? [] : ['', `Oral exam: ${exam.outcome}. ${escapeInline(exam.comment)}`.trim()]),
+    ...labGradeSection(book.course, new Map(released.map(({ release, score }) => [release.lab, score]))),
     ...(changes.length === 0 ? [] : ['', '## Changes since the first release', '', ...changes]),
   ].join('\n')}\n`;
 }
