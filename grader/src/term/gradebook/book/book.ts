@@ -16,7 +16,7 @@ import type { Student } from '../tables/roster.ts';
 import type { SubmissionRow } from '../tables/submissions.ts';
 import { type Facts, openFacts, readAll } from './facts.ts';
 import { historiesOf } from './history.ts';
-import { departuresOf, notesOf, warningsOf } from './notes.ts';
+import { ignoredOf, notesOf, warningsOf } from './notes.ts';
 import { checkChoices, recordsOf } from './records.ts';
 import { matchResults, OwnerWork, type Submitted } from './work.ts';
 
@@ -119,11 +119,7 @@ function bookOf(facts: Facts, withChoices: boolean): Book {
   const membershipsOf = byLogin(work.flatMap((one) => one.members.map((login) => ({ login, one }))));
   const workOf = (login: string): OwnerWork[] => membershipsOf(login).map(({ one }) => one);
   const recordWith = recordsOf(withChoices ? facts : { ...facts, choices: [] });
-  const ignored = (): string[] => [
-    ...departuresOf(facts),
-    ...facts.unreadColumns(),
-    ...leftoverNotes(facts.decidedRows()),
-  ];
+  const ignored = (): string[] => [...ignoredOf(facts), ...leftoverNotes(facts.decidedRows())];
   const searchesOf = byOwner(searches);
   const assignedTo = byOwner(facts.assigned);
   const assignedRepository: Book['assignedRepository'] = (lab, owner) => assignedTo(lab, owner)[0]?.name;

@@ -10,12 +10,12 @@ import { isOutdated } from './work.ts';
 
 /** Warnings about rows and results that are ignored, and about students without a group. */
 export function notesOf(
-  { course, roster, groups, marks, withOwnerNow }: Facts,
+  { course, roster, groups, withOwnerNow }: Facts,
   owners: readonly Owner[],
   rows: readonly SubmissionRow[],
   results: readonly Graded[],
 ): string[] {
-  const notes = [...roster.notes, ...ignoredMarksNotes(marks)];
+  const notes = [...roster.notes];
   const rowsOf = byOwner(rows);
   const current: Pick<SubmissionRow, 'lab' | 'owner' | 'source'>[] = [];
   for (const one of results) {
@@ -59,8 +59,13 @@ export function warningsOf({ folder, course, enrollment, isOwner }: Facts): stri
   ];
 }
 
+/** Notes about the rows and columns of tables that have no effect. */
+export function ignoredOf(facts: Facts): string[] {
+  return [...departuresOf(facts), ...facts.unreadColumns(), ...ignoredMarksNotes(facts.course, facts.marks)];
+}
+
 /** One note for each student who left and still has rows. */
-export function departuresOf({ formerRows }: Facts): string[] {
+function departuresOf({ formerRows }: Facts): string[] {
   return [...groupBy(formerRows, ({ login }) => login)].map(
     ([login, rows]) =>
       `${login} is no longer in the course, so these rows are ignored: ${rows.map(({ source }) => source).join('; ')}. If only the name changed, add it to renames.csv (old,new).`,

@@ -10,13 +10,24 @@ export interface Marks {
   readonly login: string;
   /** In percent, for each part of the final grade that is graded so far. */
   readonly points: ReadonlyMap<string, Rational>;
-  /** Columns that seem to have points, but are not parts of the final grade. */
+  /** Columns that seem to have points, but are not parts of the final grade. `#3` is a third column without a name. */
   readonly ignored: readonly string[];
   readonly source: string;
 }
 
 /** Columns that identify a student, and may have small numbers. */
-const ABOUT_STUDENT = ['login', 'id', 'studentId', 'section', 'group'];
+const ABOUT_STUDENT = [
+  'login',
+  'id',
+  'studentId',
+  'ID number',
+  'canvasId',
+  'SIS user ID',
+  'section',
+  'group',
+];
+/** Points on any scale, such as `130`, `80 %` or `40/50`, a letter or a verdict. Ids and dates are longer. */
+const LIKE_MARK = /^(\+?\d{1,4}([.,]\d+)?\s*(%|\p{L}+|(\/|(out )?of)\s*\d+)?|[A-F][+-]?|(pass|fail)(ed)?)$/iu;
 /** Scripts may read these columns of `grades.csv` by position. */
 const FIRST_PARTS = ['project', 'exam'];
 
@@ -37,8 +48,10 @@ export function readMarks(table: Table, known: KnownNames, errors: ValidationErr
     .map(({ name }) => name);
   if (!hasColumns(table, ['login', ...required], errors)) return [];
   const names = partNames(known.course);
-  const expected = new Set(['', ...ABOUT_STUDENT, ...names.flatMap(columnsOf)].map(columnKey));
-  const others = table.header.filter((name) => !expected.has(columnKey(name)));
+  const expected = new Set([...ABOUT_STUDENT, ...names.flatMap(columnsOf)].map(columnKey));
+  const others = table.header
+    .map((name, index) => ({ name: name || `#${index + 1}`, index }))
+    .filter(({ name }) => !expected.has(columnKey(name)));
   const seen = new Map<string, string>();
   return table.rows.flatMap((row): Marks[] => {
     const login = parseStudent(row, known, errors);
@@ -60,14 +73,20 @@ export function readMarks(table: Table, known: KnownNames, errors: ValidationErr
       return [];
     }
     seen.set(login, row.source);
-    const ignored = others.filter((name) => parsePoints(row.cell(name)) !== undefined);
+    const ignored = others
+      .filter(({ index }) => LIKE_MARK.test(row.cells[index]?.trim() ?? ''))
+      .map(({ name }) => name);
     return [{ login, points, ignored, source: row.source }];
   });
 }
 
 /** The better of a part's two marks counts. */
 function columnsOf(part: string): string[] {
-  return [part, `${part} resit`];
+  return [part, resitColumn(part)];
+}
+
+function resitColumn(part: string): string {
+  return `${part} resit`;
 }
 
 /** In percent. */
@@ -79,9 +98,17 @@ function parsePoints(cell: string, outOf = 100): Rational | undefined {
 }
 
 /** One note for each column whose points don't count. */
-export function ignoredMarksNotes(marks: readonly Marks[]): string[] {
-  return [...new Set(marks.flatMap(({ ignored }) => ignored))].map(
-    (name) =>
-      `marks.csv: column "${name}" is ignored; if its points should count, it needs its own part in \`finalGrade\` in course.json`,
-  );
+export function ignoredMarksNotes(course: Course, marks: readonly Marks[]): string[] {
+  const parts = finalParts(course).flatMap(({ name, share }) => (share > 0 ? name : []));
+  return [...new Set(marks.flatMap(({ ignored }) => ignored))].map((column) => {
+    const named = parts.filter((part) => columnKey(column).includes(columnKey(part)));
+    const resits = (named.length > 0 ? named : parts).map((part) => `"${resitColumn(part)}"`);
+    return [
+      `marks.csv: column "${column}" is ignored.`,
+      ...(resits.length === 0
+        ? []
+        : [`If it is another attempt, put its marks in a column named ${resits.join(' or ')}.`]),
+      'If it is a separate part of the grade, add it to `finalGrade` in course.json.',
+    ].join(' ');
+  });
 }
