@@ -2,6 +2,9 @@ import { readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { courseRoot, hasCourse, isCourseEntered, toolRoot } from 'harness/runtime';
 
+/** A report has thousands of commands. */
+const scriptsByCourse = new Map<string, readonly string[]>();
+
 /** What the user types to run a command: the npm script if the course has one, otherwise the tool itself. */
 export function commandLine(name: string, args = '', separator = '--'): string {
   return `${commandPrefix(name, args === '' ? '' : separator)} ${args}`.trimEnd();
@@ -17,11 +20,20 @@ function hasScript(name: string): boolean {
   if (!hasCourse()) return false;
   // A script runs in the course's folder, where the paths that the user typed may mean something else.
   if (isCourseEntered() && process.env.npm_lifecycle_event !== name) return false;
+  const root = courseRoot();
+  if (scriptsByCourse.get(root)?.includes(name)) return true;
+  // `new-lab` and `update` add scripts.
+  const scripts = readScripts(root);
+  scriptsByCourse.set(root, scripts);
+  return scripts.includes(name);
+}
+
+function readScripts(root: string): string[] {
   try {
-    return Object.hasOwn(JSON.parse(readFileSync(join(courseRoot(), 'package.json'), 'utf8')).scripts, name);
+    return Object.keys(JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')).scripts);
   } catch {
     // npm can't run a script from a missing or invalid file either.
-    return false;
+    return [];
   }
 }
 

@@ -66,9 +66,12 @@ export function writeFolder(path: string, write: (folder: string) => void, mode 
 
 /** Writes files by their path in `folder`, which no one else may use yet: unlike `writeFile`, this is not atomic. */
 export function writeTree(folder: string, files: Iterable<readonly [string, string | Uint8Array]>): void {
+  const created = new Set<string>();
   for (const [name, content] of files) {
-    mkdirSync(dirname(join(folder, name)), { recursive: true });
-    writeFileSync(join(folder, name), content);
+    const path = join(folder, name);
+    if (!created.has(dirname(path))) mkdirSync(dirname(path), { recursive: true });
+    created.add(dirname(path));
+    writeFileSync(path, content);
   }
 }
 

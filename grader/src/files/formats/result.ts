@@ -13,7 +13,7 @@ export function upgradeFailure(failure: unknown): unknown {
 }
 
 function upgradeWithFailure(json: unknown): unknown {
-  return update(json, { failure: upgradeFailure });
+  return isFields(json) && 'failure' in json ? update(json, { failure: upgradeFailure }) : json;
 }
 
 /** Version 1 recognized the flags that students may see by these beginnings. */

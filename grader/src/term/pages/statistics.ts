@@ -76,7 +76,7 @@ interface CheckStatistics extends Pick<CheckResult, 'id' | 'title' | 'part' | 'h
 
 /** Ordered like the checks in the results. */
 export function checkStatistics(lab: LabEntry): readonly CheckStatistics[] {
-  const all = lab.owners.flatMap(({ counted }) => counted.flatMap(({ result }) => result.checks));
+  const all = lab.owners.flatMap(({ counted }) => counted).flatMap(({ result }) => result.checks);
   return [...groupBy(all, ({ id }) => id).values()].map((same) => {
     const [{ id, title, part, hidden, points }] = same;
     const count = (verdict: CheckResult['verdict']) => same.filter((one) => one.verdict === verdict).length;

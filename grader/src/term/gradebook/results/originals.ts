@@ -23,9 +23,10 @@ export function keepOriginal(path: string, bytes: Buffer): void {
 
 /** The complete result with this digest that is or was at `path`. Throws `UsageError` if it is missing or damaged. */
 export function readOriginal(path: string, digest: string): Buffer {
+  const kept = findOriginal(path, digest);
+  if (kept !== undefined) return kept;
   const current = existsSync(path) ? readInput(path, 'result') : undefined;
-  const bytes = current !== undefined && sha256(current) === digest ? current : findOriginal(path, digest);
-  if (bytes !== undefined) return bytes;
+  if (current !== undefined && sha256(current) === digest) return current;
   throw new UsageError(
     `${path}.${digest.slice(0, 16)}-*.gz is missing or damaged. It has the traces of this result. Restore it from a backup, or grade the lab again.`,
   );

@@ -1,6 +1,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
+import { type Fields, isFields } from '../../../files/formats/fields.ts';
 import { upgradeResult } from '../../../files/formats/result.ts';
 import { anyVersion } from '../../../files/formats/versions.ts';
 import { sha256 } from '../../../files/hash.ts';
@@ -24,24 +25,19 @@ const Untraced = Result.extend({
   extra: Extra.extend({
     failures: z.array(Extra.shape.failures.element.extend({ failure: UntracedFailure })),
   }).optional(),
-  checks: z.array(Result.shape.checks.element.extend({ failure: UntracedFailure.optional() })),
+  // Compiling the whole schema gives a function so large that optimizing it costs V8 more than it saves.
+  checks: z.array(z.compile(Result.shape.checks.element.extend({ failure: UntracedFailure.optional() }))),
   deductions: z
     .array(Result.shape.deductions.unwrap().element.extend({ failure: UntracedFailure.optional() }))
     .optional(),
 });
-const StoredUntraced: z.ZodType<Result> = anyVersion(
-  Result.shape.schema.value,
-  z.compile(Untraced),
-  upgradeResult,
-);
+const StoredUntraced: z.ZodType<Result> = anyVersion(Result.shape.schema.value, Untraced, upgradeResult);
 
 /** A result without its traces. They are in the original that `digest` names. */
-const Scores = z.compile(
-  Untraced.extend({ schema: KNOWN_SCORES, digest: z.string().regex(/^[0-9a-f]{64}$/) }),
-);
+const Scores = Untraced.extend({ schema: KNOWN_SCORES, digest: z.string().regex(/^[0-9a-f]{64}$/) });
 
 /** Unlike a union, this reports the field that is wrong. */
-const Content = z.looseObject({}).transform((json, context) => {
+const Content = z.custom<Fields>(isFields, 'must be an object').transform((json, context) => {
   const { data, error } = (KNOWN_SCORES.safeParse(json.schema).success ? Scores : StoredUntraced).safeParse(
     json,
   );
@@ -99,6 +95,7 @@ export function loadResult(
     ...result,
     checks: result.checks.map((check) => {
       const { output, failure } = checks.get(check.id) ?? check;
+      if (check.failure === undefined && output === check.output) return check;
       return { ...check, output, ...(check.failure && failure && { failure }) };
     }),
     ...(result.deductions && {
