@@ -4,10 +4,15 @@ import { join } from 'node:path';
 import { assert, describe, expect, it } from 'vitest';
 import { listFiles } from '../../src/files/list.ts';
 import { StoredResult } from '../../src/judging/result/schema.ts';
+import { readDraft } from '../../src/term/exam/room/drafts.ts';
+import { agendaOf, examineeOf } from '../../src/term/exam/room/queue.ts';
 import { readPacket, startsAlike } from '../../src/term/exam/saved-packet.ts';
+import { readBook } from '../../src/term/gradebook/book/book.ts';
 import { readOriginal } from '../../src/term/gradebook/results/originals.ts';
 import { loadResult, readResultFile, resultFilesIn } from '../../src/term/gradebook/results/result-file.ts';
 import { readComparison } from '../../src/term/gradebook/results/saved-pairs.ts';
+import { readPolicy } from '../../src/term/gradebook/tables/policy.ts';
+import { termOf } from '../../src/term/gradebook/term.ts';
 import { readSecrets } from '../../src/term/grading/seeds.ts';
 import { solutionOf } from '../cli/submissions.ts';
 import { root } from '../documentation/pages.ts';
@@ -82,6 +87,7 @@ describe.each([
   { version: 2, failures: EARLY_FAILURES, newPassCount: 1 },
   { version: 3, failures: LATER_FAILURES, newPassCount: 2 },
   { version: 4, failures: LATER_FAILURES, newPassCount: 0 },
+  { version: 5, failures: LATER_FAILURES, newPassCount: 0 },
 ])('the data of version $version', ({ version, failures, newPassCount }) => {
   it('gives the grades that its release computed, but leaves open what was never collected', async () => {
     const { home, term } = unpack(version);
@@ -143,7 +149,8 @@ describe.each([
   });
 
   it('tells the run of an oral question from one with other delays', () => {
-    const { trace, until = 0 } =
+    // Questions of version 5 show the whole run.
+    const { trace, until = version < 5 ? 0 : Number.POSITIVE_INFINITY } =
       readPacket(join(unpack(version).term, 'oral/lab4/south/cyd.json')).questions[1]?.run ?? {};
     assert(trace);
     const delayedFrom = (first: number) => ({
@@ -183,6 +190,37 @@ describe.each([
     expect(await replay(join(from, 'submission'))).toMatchObject({ failure: { kind: 'property' } });
     expect(await replay(solutionOf(lab))).toMatchObject({ verdict: 'pass' });
   });
+});
+
+it('keeps the letters of version 5, and asks for none of its decisions again', async () => {
+  const { term } = unpack(5);
+  await report(term);
+  expect(json(term, 'report/report.json').students).toMatchObject([
+    { login: 'ada', letter: 'C', labPartPassed: true, finalPassed: true },
+    ...['bob', 'cyd', 'dan'].map((login) => ({
+      login,
+      letter: 'F',
+      labPartPassed: false,
+      finalPassed: false,
+    })),
+  ]);
+  const { students } = termOf(readBook(term, readPolicy(term).course));
+  const findings = students.flatMap(({ labs }) => labs).flatMap((one) => one.findings);
+  expect(findings.filter(({ category }) => category !== 'note')).toEqual([]);
+});
+
+it('continues an exam from a draft of version 5', async () => {
+  const { term: folder } = unpack(5);
+  const { schema: _, ...saved } = json(folder, 'oral/drafts/cyd/034fc48ba584.json');
+  await report(folder, 'upgrade');
+  const term = termOf(readBook(folder, readPolicy(folder).course));
+  const cyd = term.students.find(({ student }) => student.login === 'cyd');
+  assert(cyd);
+  const examinee = examineeOf(term, cyd);
+  const draft = readDraft({ folder, by: 'TA', examinee });
+  expect(draft).toMatchObject(saved);
+  const marks = agendaOf(term, examinee).entries.flatMap(({ id }) => draft.answers[id]?.mark ?? []);
+  expect(marks.sort()).toEqual(['partly', 'right']);
 });
 
 it('shows the recorded run of an oral question whose check is gone', async () => {

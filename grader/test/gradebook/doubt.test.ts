@@ -129,6 +129,7 @@ it.each([
   [3, false],
   [4, undefined],
   [5, undefined],
+  [6, undefined],
 ])('keeps what an archive of version %i says about a lab that nobody collected', (version, isPassed) => {
   const term = passedLab4();
   writeInto(term.folder, { SHA256SUMS: '', 'format.json': `{"schema":"lab-private-folder/${version}"}` });
