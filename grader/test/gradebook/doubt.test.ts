@@ -170,7 +170,7 @@ describe('a resit', () => {
     expect(outcome(term)).toEqual([false, false, 'F']);
     const last = term.uploads.at(-1);
     term.grade(Object.assign(last, { more: { provisional: true } }), 30);
-    expect([term.held('lab3'), outcome(term)[0]]).toEqual([['provisional'], undefined]);
+    expect([term.held('lab3'), outcome(term)[0]]).toEqual([['unofficial'], undefined]);
   });
 
   it('stays open while a later push can replace a passing one', async () => {

@@ -1,8 +1,9 @@
 import fc from 'fast-check';
 import { Temporal } from 'temporal-polyfill';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { harmfulFavors } from '../../src/course/policy/favors.ts';
+import { displacedWork, outcomeIn } from '../../src/course/policy/better-work.ts';
 import { gradesOf, scoreOf } from '../../src/course/policy/grades.ts';
+import { compareGrades } from '../../src/course/policy/ranking.ts';
 import { Rational } from '../../src/course/policy/rational.ts';
 import { rowsThatCount } from '../../src/term/gradebook/book/pending.ts';
 import { runCommand } from '../run-command.ts';
@@ -78,11 +79,16 @@ describe('under any policy, a favor', () => {
                 (isLower(scoreOf(lab), scoreOf(before.labs[i])) &&
                   !(one.kind === 'resit' && undoesLateness(lab, i))),
             );
-          if (!isHurt) return;
+          // Another attempt can stand if the days that it leaves to a later lab are worth a pass or a higher grade.
+          const savesDays = now.labs.some(
+            ({ resits, line }, i) => resits.length > 0 && line.ledger.days < before.labs[i].line.ledger.days,
+          );
+          const [old, own] = [record, favored].map((some) => outcomeIn(course, some, 'lab1').merit);
+          if (!isHurt || (savesDays && compareGrades(own, old) > 0)) return;
           const countedIn = ({ labs }) =>
             labs.map(({ counted, resit }) => [counted.submission?.files, resit?.row.id]);
           expect(countedIn(now)).not.toEqual(countedIn(before));
-          expect(LABS.flatMap((lab) => harmfulFavors(course, favored, lab))).not.toEqual([]);
+          expect(LABS.flatMap((lab) => displacedWork(course, favored, lab))).not.toEqual([]);
         },
       ),
       { numRuns: Number(process.env.TERM_COUNT ?? 300), seed: Number(process.env.TERM_SEED ?? 5) },
@@ -160,7 +166,7 @@ describe('in a term', () => {
     const term = new Uploads({ slipDays: { free: 0, percentPerExtraDay: 10, maxLateDays: 1 } });
     extended(term.upload('lab3', ON_TIME).upload('lab3', '2020-02-12T12:00', 40), '2020-02-13T23:59');
     expect(rowsThatCount(term.folder, term.course).size).toBe(1);
-    expect(term.grade(term.uploads[0], 90).held('lab3')).toEqual(['costly-favor']);
+    expect(term.grade(term.uploads[0], 90).held('lab3')).toEqual(['worse-late-version']);
     expect(term.grade(term.uploads[0], 30).held('lab3')).toEqual([]);
   });
 
@@ -169,6 +175,7 @@ describe('in a term', () => {
       .upload('lab3', ON_TIME, 80)
       .upload('lab3', '2020-02-15T12:00', 85);
     expect(term.upload('lab4', '2020-02-22T12:00', 100).held('lab4')).toEqual([]);
-    expect(extended(term, '2020-02-13T23:59').held('lab4')).toEqual(['costly-favor']);
+    expect(extended(term, '2020-02-13T23:59').held('lab4')).toEqual(['undecided-days']);
+    expect(term.held('lab3')).toEqual(['worse-late-version']);
   });
 });

@@ -94,7 +94,11 @@ describe('where the best submission counts', () => {
 
   it('holds a student back while one is ungraded, unless staff chose', () => {
     expect(afterDeadline(best, pushes, {}, 'bc').blockers).toMatch(/not graded yet.*row 2/);
-    expect(afterDeadline(best, pushes, choose(3, 'b'))).toMatchObject({ graded: 'bc', blockers: '' });
+    expect(afterDeadline(best, pushes, choose(3, 'b'))).toMatchObject({
+      graded: 'bc',
+      blockers: expect.stringMatching(/^the version chosen .* but commit c{12}.*$/),
+    });
+    expect(afterDeadline(best, pushes, choose(3, 'c'))).toMatchObject({ graded: 'c', blockers: '' });
   });
 
   it.each<Given>([
@@ -118,7 +122,7 @@ describe('where the best submission counts', () => {
 });
 
 describe('a maximum of late days', () => {
-  const pushes = [push(3, 2, 90), push(3, 3, 95), push(3, 4, 100)];
+  const pushes = [push(3, 2, 70), push(3, 3, 85), push(3, 4, 100)];
 
   it('leaves the last accepted push, and reports later ones', () => {
     expect(afterDeadline(capped, pushes)).toMatchObject({
@@ -153,10 +157,10 @@ describe('a late push that fails a lab', () => {
   const pushes = [push(1, 1, 100), push(2, 0, 10), push(2, 1, 90), push(2, 2, 100)];
 
   it('needs attention if an earlier one passed, until staff choose', () => {
-    expect(afterDeadline(strict, pushes).blockers).toMatch(/d{12} of .* fails the lab.*c{12} of .* passed/);
-    expect(afterDeadline(strict, pushes, {}, 'abd').blockers).toMatch(/not graded may pass/);
+    expect(afterDeadline(strict, pushes).blockers).toMatch(/d{12} of .* fails the lab.*c{12} of .* passes/);
+    expect(afterDeadline(strict, pushes, {}, 'abd').blockers).toMatch(/c{12} .* not graded/);
     expect(afterDeadline(strict, pushes, choose(2, 'c')).blockers).toBe('');
-    expect(afterDeadline(strict, pushes.slice(1))).toMatchObject({ graded: 'ac', blockers: '' });
+    expect(afterDeadline(strict, pushes.slice(1))).toMatchObject({ graded: 'abc', blockers: '' });
   });
 
   it('is explained and predicted by slip', () => {

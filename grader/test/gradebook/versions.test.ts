@@ -65,11 +65,14 @@ describe('the version that counts', () => {
     expect(afterDeadline(pushes)).toMatchObject({ commit, days, isHeld: false, warnings: [] });
   });
 
-  it('is held back if a late comment earns points', () => {
-    expect(afterDeadline([push('a', 0, 0), push('b', 2, 100, 'a')])).toMatchObject({
+  it.each([
+    [0, 2, false],
+    [90, 9, true],
+  ])('is late if a comment earns points, and held back if that loses: %i on time', (points, days, isHeld) => {
+    expect(afterDeadline([push('a', 0, points), push('b', days, 100, 'a')])).toMatchObject({
       commit: 'b',
-      days: 2,
-      isHeld: true,
+      days,
+      isHeld,
     });
   });
 
@@ -117,14 +120,14 @@ describe('a late version', () => {
     });
   });
 
-  it('is compared with the last punctual version of each member', () => {
+  it('is compared with the last punctual version and each late day of each member', () => {
     const files = {
       'extensions.csv': `lab,login,until,reason\nlab3,bob,${daysAfter('lab3', 2).slice(0, 16)},ill`,
     };
     const pushes = [push('e', -5, 5), push('d', 0, 10), push('a', 1, 100), push('c', 3, 0), push('b', 4, 70)];
     expect(afterDeadline(pushes, { files })).toMatchObject({
-      graded: 'dab',
-      warnings: [],
+      graded: 'dacb',
+      warnings: WARNING,
       bob: { warnings: WARNING },
     });
   });

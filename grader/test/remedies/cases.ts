@@ -114,7 +114,21 @@ function uploads(...all) {
   );
 }
 
-export const CASES: Record<(typeof FINDING_KINDS)[number], FileContents> = {
+/** The further cases of a kind, by their names in `CASES`. */
+export const VARIANTS = {
+  'outdated-choice': 'worse-late-version',
+  'unequal-points': 'worse-late-version',
+  'late-failure': 'worse-late-version',
+  'costly-favor': 'worse-late-version',
+  'untrusted-time': 'no-time',
+  provisional: 'unofficial',
+  'public-only': 'unofficial',
+  'no-jail': 'unofficial',
+  'other-rules': 'other-conditions',
+  'upload-without-code': 'unreadable',
+} as const;
+
+export const CASES: Record<(typeof FINDING_KINDS)[number] | keyof typeof VARIANTS, FileContents> = {
   misconduct: { ...result(), ...adjustments('a1,misconduct,') },
   'changed-score': { ...result(), ...released({ ada: { points: '70' } }) },
   'vanished-score': released({ ada: { points: '70' } }),
@@ -147,7 +161,7 @@ export const CASES: Record<(typeof FINDING_KINDS)[number], FileContents> = {
     {},
     ...[
       [A, ON_TIME, 70],
-      [B, LATE, 80],
+      [B, VERY_LATE, 80],
     ].map(([commit, at, points]) =>
       result({
         commit,
@@ -274,7 +288,7 @@ export const termIn = (folder: string) => termOf(readBook(folder, readPolicy(fol
 
 export function findingsIn(folder: string, kind?: string) {
   const all = listFindings(labsOf(termIn(folder).students, ['lab3', 'lab4']));
-  return all.filter((one) => kind === undefined || one.kind === kind);
+  return all.filter((one) => kind === undefined || one.kind === (VARIANTS[kind] ?? kind));
 }
 
 /** Stands in for the judge: new work gets 100 points, and each result becomes reliable. */

@@ -26,6 +26,7 @@ import {
   TYPED,
   termIn,
   termWith,
+  VARIANTS,
 } from './cases.ts';
 import { wordsOf } from './words.ts';
 
@@ -39,7 +40,7 @@ const tablesIn = (folder: string) =>
       .map((name) => [name, readFileSync(join(folder, name), 'utf8')]),
   );
 
-describe.each(FINDING_KINDS)('the finding %s', (kind) => {
+describe.each([...FINDING_KINDS, ...Object.keys(VARIANTS)])('the finding %s', (kind) => {
   it('is settled by each command that report prints for it', async () => {
     const offers = offersOf(findingsIn(termWith(CASES[kind]), kind)[0]).filter((one) => !needsGitHub(one));
     expect(offers).not.toEqual([]);
@@ -167,7 +168,7 @@ it.each(['several-times', 'late-upload', 'upload-without-code'] as const)(
   'lists the problem %s once',
   (kind) => {
     const found = findingsIn(termWith(CASES[kind])).filter(({ category }) => category !== 'note');
-    expect(found.map((one) => one.kind)).toEqual([kind]);
+    expect(found.map((one) => one.kind)).toEqual([VARIANTS[kind] ?? kind]);
   },
 );
 

@@ -88,6 +88,12 @@ export interface LabAdjustment {
 /** Combines the rows about `lab`. `rows` must be in force. */
 export function labAdjustment(rows: readonly Adjustment[], lab: string): LabAdjustment {
   const own = rows.filter((row) => row.lab === lab);
+  return own.length === 0 ? UNADJUSTED : combined(own);
+}
+
+const UNADJUSTED = combined([]);
+
+function combined(own: readonly Adjustment[]): LabAdjustment {
   const valuesOf = (kind: AdjustmentKind) => own.filter((row) => row.kind === kind).map(({ value }) => value);
   const misconduct = valuesOf('misconduct');
   const carried = valuesOf('carried-over').slice(-1);

@@ -1,11 +1,12 @@
 /** What the grades of a student are computed from, and what they consist of. */
+
 import type { Temporal } from 'temporal-polyfill';
 import type { Adjustment, LabAdjustment } from './adjustments.ts';
 import type { Approval } from './approval.ts';
 import type { FinalGrade } from './final-grade.ts';
 import type { LabGrade, LabLine, Work } from './lab-grade.ts';
 import type { Deadline } from './lateness.ts';
-import type { AppliedLimit } from './limit.ts';
+import type { AppliedLimit, IgnoredPoints } from './limit.ts';
 import type { Rational } from './rational.ts';
 import type { Resit } from './resits.ts';
 import type { Counted, Submission } from './submissions.ts';
@@ -74,6 +75,7 @@ export interface LabAssessment {
   readonly exemption: Exemption | undefined;
   readonly adjustment: LabAdjustment;
   readonly limit: AppliedLimit | undefined;
+  readonly ignored: IgnoredPoints | undefined;
   readonly windows: Windows;
   readonly resits: readonly Resit[];
   /** The one whose submission counts. */

@@ -32,6 +32,10 @@ export function dueDatesOf(
 }
 
 /** How many days late a submission is. 0 if its time is unknown. */
-export function daysLateOf(course: DatedCourse, { deadline }: DueDates, { at }: Submission): number {
+export function daysLateOf(
+  course: DatedCourse,
+  { deadline }: DueDates,
+  { first: { at } }: Submission,
+): number {
   return at === undefined ? 0 : daysLate(deadline, at, course.slipDays.graceMinutes);
 }

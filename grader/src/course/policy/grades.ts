@@ -4,14 +4,22 @@ import { type Approval, approvalsOf } from './approval.ts';
 import type { Grades, LabAssessment, StudentRecord } from './assessment.ts';
 import type { DatedCourse } from './course.ts';
 import { dueDatesOf } from './due-dates.ts';
-import { chargedDays, gradeLabs, type LabLine, type Work } from './lab-grade.ts';
-import { labNumber } from './lab-id.ts';
+import { chargedDays, gradeLines, type LabLine } from './lab-grade.ts';
+import { byLabNumber } from './lab-id.ts';
 import { limitedScore } from './limit.ts';
 import { withOutlook } from './outlook.ts';
+import { meritOf, ranked } from './ranking.ts';
 import { Rational } from './rational.ts';
 import { inRecordedOrder } from './recorded-order.ts';
 import { resitsOf } from './resits.ts';
-import { firstAttemptResult, type LabFacts, laterResults, type Picked, standingResult } from './standing.ts';
+import {
+  type LabFacts,
+  lineIn,
+  type Picked,
+  standingResults,
+  type WindowResult,
+  windowResults,
+} from './standing.ts';
 import { windowsOf } from './windows.ts';
 
 export type {
@@ -32,13 +40,19 @@ export { type Picked, workOf } from './standing.ts';
  */
 export function gradesOf(course: DatedCourse, record: StudentRecord, pick?: Picked): Grades {
   const rows = inForce(inRecordedOrder(record.adjustments, course.timeZone));
-  const results = resultsInOrder(course, record, rows, pick);
-  const grade = gradeLabs(course, new Map(results.map(({ inputs, work }) => [inputs.lab, work])));
+  const ids = course.labs.map(({ id }) => id).sort(byLabNumber);
+  const results = resultsInOrder(
+    ids,
+    course.slipDays.free,
+    (lab, freeDays) => factsOf(course, record, rows, lab, freeDays),
+    pick,
+  );
+  const grade = gradeLines(
+    course,
+    results.map(({ line }) => line),
+  );
   const approvals = approvalsOf(course, rows, record.exemptions);
-  const labs = results.flatMap(({ inputs }) => {
-    const line = grade.labs.find(({ lab }) => lab === inputs.lab);
-    return line === undefined ? [] : [withVerdict(inputs, line, approvals.get(inputs.lab))];
-  });
+  const labs = results.map(({ inputs, line }) => withVerdict(inputs, line, approvals.get(inputs.lab)));
   const general = rows.filter(({ lab }) => lab === undefined);
   const held =
     labs.some(({ adjustment }) => adjustment.held) || general.some(({ kind }) => kind === 'misconduct');
@@ -48,24 +62,55 @@ export function gradesOf(course: DatedCourse, record: StudentRecord, pick?: Pick
 /** A lab's outcome, and what it was computed from. */
 interface LabResult {
   readonly inputs: Omit<LabAssessment, 'line' | 'approval' | 'passed' | 'isWaiting' | 'isOpen'>;
-  readonly work: Work;
+  readonly line: LabLine;
 }
 
-/** Labs are decided in order, each with the slip days that the earlier ones leave. */
+/**
+ * Labs are decided in order, each with the slip days that the earlier ones leave. Attempts can leave different days, so the one stands
+ * that is best together with the later labs.
+ */
 function resultsInOrder(
+  [lab, ...later]: readonly string[],
+  freeDays: number,
+  factsIn: (lab: string, freeDays: number) => LabFacts,
+  pick: Picked | undefined,
+): readonly LabResult[] {
+  if (lab === undefined) return [];
+  const facts = factsIn(lab, freeDays);
+  const results = windowResults(facts, pick);
+  const termWith = (one: WindowResult): LabResult[] => [
+    resultOf(facts, one, results),
+    ...resultsInOrder(later, Math.max(0, freeDays - chargedDays(one.work)), factsIn, pick),
+  ];
+  const terms = standingResults(facts, results)
+    .filter(
+      (one, index, all) =>
+        all.findIndex((other) => chargedDays(other.work) === chargedDays(one.work)) === index,
+    )
+    .map(termWith);
+  // What the days cost later labs is known here, so they have no value of their own.
+  const [best] = ranked(terms, (term) => ({
+    ...meritOf(
+      facts.course,
+      term.map(({ line }) => line),
+      facts.weights(),
+    ),
+    days: 0,
+  }));
+  return best ?? termWith(results[0]);
+}
+
+/** When a student's work for a lab is accepted. `rows` are the adjustments in force. */
+export function attemptsOf(
   course: DatedCourse,
   record: StudentRecord,
-  rows: readonly Adjustment[],
-  pick: Picked | undefined,
-): LabResult[] {
-  let freeDays = course.slipDays.free;
-  return course.labs
-    .toSorted((a, b) => labNumber(a.id) - labNumber(b.id))
-    .map(({ id }) => {
-      const result = resultOf(factsOf(course, record, rows, id, freeDays), pick);
-      freeDays = Math.max(0, freeDays - chargedDays(result.work));
-      return result;
-    });
+  lab: string,
+  rows: readonly Adjustment[] = inForce(inRecordedOrder(record.adjustments, course.timeZone)),
+): Pick<LabFacts, 'adjustment' | 'dueDates' | 'resits' | 'windows'> {
+  const adjustment = labAdjustment(rows, lab);
+  const dueDates = dueDatesOf(course, lab, record.extensions, adjustment.forgivenDays);
+  const resits = resitsOf(course, adjustment.rows, dueDates.cutoff);
+  return { adjustment, dueDates, resits, windows: windowsOf(dueDates.cutoff, resits) };
 }
 
 function factsOf(
@@ -75,10 +120,7 @@ function factsOf(
   lab: string,
   freeDays: number,
 ): LabFacts {
-  const adjustment = labAdjustment(rows, lab);
-  const dueDates = dueDatesOf(course, lab, record.extensions, adjustment.forgivenDays);
-  const resits = resitsOf(course, adjustment.rows, dueDates.cutoff);
-  const windows = windowsOf(dueDates.cutoff, resits);
+  const { adjustment, dueDates, resits, windows } = attemptsOf(course, record, lab, rows);
   const { submissions = [], choice } = (adjustment.isCarried ? undefined : record.work.get(lab)) ?? {};
   const exemption = record.exemptions.find((one) => one.lab === lab);
   const weights = (): Rational => weightsOf(course, record);
@@ -97,16 +139,20 @@ function factsOf(
   };
 }
 
-/** Each window has a result, and the best one stands. */
-function resultOf(facts: LabFacts, pick: Picked | undefined): LabResult {
+function resultOf(
+  facts: LabFacts,
+  { window, counted, daysLate, work }: WindowResult,
+  [first, ...later]: readonly [WindowResult, ...WindowResult[]],
+): LabResult {
   const { lab, dueDates, resits, windows, submissions, choice, exemption, adjustment } = facts;
-  const first = firstAttemptResult(facts, windows[0], pick);
-  const later = laterResults(facts, first);
-  const { window, counted, daysLate, work } = standingResult(facts, first, later);
   const cutoff = window.resit === undefined ? window.end : first.window.end;
   const lastStart = resits.at(-1)?.from ?? dueDates.cutoff;
   const earlier = later.filter(({ window: { end } }) => Temporal.Instant.compare(end, lastStart) <= 0);
   const submission = exemption === undefined ? counted.submission : undefined;
+  const capped =
+    submission &&
+    (submission.first.limit || window.resit) &&
+    limitedScore(submission, adjustment, window.resit?.cap);
   const inputs = {
     lab,
     dueDates: { deadline: dueDates.deadline, extension: dueDates.extension, cutoff },
@@ -116,13 +162,14 @@ function resultOf(facts: LabFacts, pick: Picked | undefined): LabResult {
     counted,
     exemption,
     adjustment,
-    limit: submission?.first.limit && limitedScore(submission, adjustment).limit,
+    limit: capped?.limit,
+    ignored: capped?.ignored,
     resits,
     resit: window.resit,
-    beforeResit: standingResult(facts, first, earlier).work,
+    beforeResit: (standingResults(facts, [first, ...earlier])[0] ?? first).work,
     daysLate,
   };
-  return { inputs, work };
+  return { inputs, line: lineIn(facts, work) };
 }
 
 /** A lab is passed with enough points, no failed oral exam, and its approval if it needs one. */

@@ -46,6 +46,11 @@ export function gradeLabs(course: Course, work: ReadonlyMap<string, Work>): LabG
     course.slipDays.free,
     course.labs.map(({ id }) => ({ lab: id, days: chargedDays(workOf(id)) })),
   ).map((ledger) => labLine(course, ledger.lab, workOf(ledger.lab), ledger));
+  return gradeLines(course, labs);
+}
+
+/** The same from the lines of all labs, in their order. */
+export function gradeLines(course: Course, labs: readonly LabLine[]): LabGrade {
   const extraDays = labs.reduce((sum, { ledger: { extra } }) => sum + extra, 0);
   const slipCost = slipCostOf(course, extraDays);
   const mean = weightedMean(labs);

@@ -1,4 +1,5 @@
 import { Temporal } from 'temporal-polyfill';
+import { isBy } from './submissions.ts';
 import { timeCache } from './time-cache.ts';
 
 /** A deadline in local time. */
@@ -36,11 +37,11 @@ export function daysLate(
   instant: Temporal.Instant | string,
   graceMinutes: number,
 ): number {
-  const at = typeof instant === 'string' ? Temporal.Instant.from(instant) : instant;
+  const at = typeof instant === 'string' ? instant : instant.toString();
   const endOfDay = (day: number) => lastInstant(deadline, graceMinutes, day);
-  const isAfter = (day: number) => Temporal.Instant.compare(at, endOfDay(day)) > 0;
+  const isAfter = (day: number) => !isBy(at, endOfDay(day));
   if (!isAfter(0)) return 0;
-  const elapsed = (at.epochMilliseconds - endOfDay(0).epochMilliseconds) / DAY_MS;
+  const elapsed = (Date.parse(at) - endOfDay(0).epochMilliseconds) / DAY_MS;
   // Local days have 23 to 25 hours, so this is at most one too low.
   let days = Math.max(1, Math.floor(elapsed) - 1);
   while (isAfter(days)) days++;

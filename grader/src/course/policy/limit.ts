@@ -7,8 +7,12 @@ export interface AppliedLimit extends Limit {
   readonly liftedBy: Adjustment | undefined;
   /** Whether lifting it would raise the score. Unfinished work is often below its limit anyway. */
   readonly isCostly: boolean;
-  /** The points of adjustments that don't count because of it. */
-  readonly ignoredPoints: Rational;
+}
+
+/** The points of adjustments that don't count, because the safety limit or a resit's cap allows only `max`. */
+export interface IgnoredPoints {
+  readonly points: Rational;
+  readonly max: number;
 }
 
 /** Whether an id or its start names this submission, or one that differs only in comments and formatting. */
@@ -16,20 +20,33 @@ export function hasCommit({ equivalentCommits }: Submission, id: string): boolea
   return equivalentCommits.some((commit) => commit.startsWith(id));
 }
 
-/** The score of a submission with its adjustments, before late days. Only `lift-limit` takes it above a limit. */
+/**
+ * The score of a submission with its adjustments, before late days. The safety limit and the `cap` of a resit work alike: a deduction
+ * comes off the capped points, and nothing takes the score above them. Only `lift-limit` removes a limit.
+ */
 export function limitedScore(
   submission: Submission,
   adjustment: LabAdjustment,
-): { readonly score: Rational; readonly limit?: AppliedLimit } {
-  const adjusted = adjustedScore(Rational.of(submission.points), adjustment);
+  cap = 100,
+): { readonly score: Rational; readonly ignored?: IgnoredPoints; readonly limit?: AppliedLimit } {
   const { limit } = submission.first;
-  if (limit === undefined) return { score: adjusted };
-  const unlimited = adjustedScore(Rational.of(limit.pointsBefore), adjustment);
+  const unlimited = capped(limit?.pointsBefore ?? submission.points, cap, adjustment);
+  if (limit === undefined) return unlimited;
   const liftedBy = adjustment.rows.find(
     ({ kind, value }) => kind === 'lift-limit' && hasCommit(submission, value),
   );
-  const score = liftedBy === undefined ? Rational.min(adjusted, Rational.of(limit.points)) : unlimited;
-  const wanted = adjustment.setTo ?? Rational.of(submission.points).plus(adjustment.points);
-  const ignoredPoints = adjusted.exceeds(score) ? wanted.minus(score) : Rational.ZERO;
-  return { score, limit: { ...limit, liftedBy, isCostly: unlimited.exceeds(score), ignoredPoints } };
+  const own = liftedBy ? unlimited : capped(submission.points, Math.min(cap, limit.points), adjustment);
+  return { ...own, limit: { ...limit, liftedBy, isCostly: unlimited.score.exceeds(own.score) } };
+}
+
+function capped(
+  points: number,
+  max: number,
+  adjustment: LabAdjustment,
+): { score: Rational; ignored?: IgnoredPoints } {
+  const [earned, highest] = [Rational.of(Math.min(points, max)), Rational.of(max)];
+  const score = adjustedScore(earned, adjustment);
+  if (!score.exceeds(highest)) return { score };
+  const wanted = adjustment.setTo ?? earned.plus(adjustment.points);
+  return { score: highest, ignored: { points: wanted.minus(highest), max } };
 }

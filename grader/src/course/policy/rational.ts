@@ -12,7 +12,8 @@ export class Rational {
   constructor(numerator: bigint, denominator: bigint) {
     if (denominator === 0n) throw new RangeError('division by zero');
     const sign = denominator < 0n ? -1n : 1n;
-    const divisor = gcd(numerator < 0n ? -numerator : numerator, denominator * sign) * sign;
+    const divisor =
+      denominator === 1n ? 1n : gcd(numerator < 0n ? -numerator : numerator, denominator * sign) * sign;
     this.numerator = numerator / divisor;
     this.denominator = denominator / divisor;
   }

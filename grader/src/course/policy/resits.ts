@@ -3,7 +3,6 @@ import type { Adjustment } from './adjustments.ts';
 import type { DatedCourse } from './course.ts';
 import { lastInstant } from './lateness.ts';
 import { idNumber, isInSequence, recordedAt } from './recorded-order.ts';
-import { isBy } from './submissions.ts';
 
 /** A further attempt at a lab, for code that was first pushed after `from` and by `end`. */
 export interface Resit {
@@ -66,8 +65,4 @@ function endBefore(row: Adjustment, earlier: readonly Resit[], cutoff: Temporal.
     .filter((one) => !([one.row, row].every(isInSequence) && idNumber(one.row) > idNumber(row)))
     .map(({ end }) => end.epochMilliseconds);
   return ends.length === 0 ? cutoff.epochMilliseconds : Math.max(...ends);
-}
-
-export function isInResit({ from, end }: Resit, at: string | undefined): boolean {
-  return isBy(at, end) && !isBy(at, from);
 }

@@ -1,12 +1,16 @@
 /** The result of each window of a lab, and the one that stands. */
+
 import { adjustedScore, type LabAdjustment } from './adjustments.ts';
 import type { Choice, DueDates, Exemption } from './assessment.ts';
-import { bestInLab } from './best-in-lab.ts';
+import { hasSeen, isChosen } from './choice.ts';
 import type { DatedCourse } from './course.ts';
 import { daysLateOf } from './due-dates.ts';
-import { chargedDays, isPractice, labLine, slipCostOf, type Work } from './lab-grade.ts';
+import type { LabLine } from './lab-grade.ts';
+import { chargedDays, isPractice, labLine, type Work } from './lab-grade.ts';
 import { ledgerLine } from './ledger.ts';
 import { limitedScore } from './limit.ts';
+import type { Merit } from './ranking.ts';
+import { meritOf, ranked } from './ranking.ts';
 import { Rational } from './rational.ts';
 import type { Resit } from './resits.ts';
 import { type Counted, countedSubmission, isBy, type Submission } from './submissions.ts';
@@ -41,7 +45,7 @@ export interface WindowResult {
 }
 
 /** The result of the first attempt by the end of `window`. `pick` replaces its submission, unless that competes in a later window anyway. */
-export function firstAttemptResult(facts: LabFacts, window: Window, pick?: Picked): WindowResult {
+function firstAttemptResult(facts: LabFacts, window: Window, pick?: Picked): WindowResult {
   const own = countedInFirstAttempt(facts, window);
   const picked = pick?.get(facts.lab);
   const isReplaced = pick !== undefined && !(picked && isForOtherWindow(facts, window, picked));
@@ -52,71 +56,73 @@ export function firstAttemptResult(facts: LabFacts, window: Window, pick?: Picke
 
 /** The submission that staff chose, or else the last or the best one. */
 function countedInFirstAttempt(facts: LabFacts, window: Window): Counted {
-  const { course, lab, submissions, choice, freeDays } = facts;
-  const best = (accepted: readonly Submission[]): Submission | undefined => {
-    const options = accepted.map((submission) => ({ submission, work: outcomeOf(facts, submission).work }));
-    return bestInLab(course, lab, options, { freeDays, weights: facts.weights() });
-  };
+  const { course, submissions, choice } = facts;
   const isOwn = (one: Submission): boolean => !isForOtherWindow(facts, window, one);
   const chosen = chosenSubmission(facts);
   return countedSubmission(
     submissions.filter(isOwn),
     window.end,
     chosen === undefined || isOwn(chosen) ? choice?.commit : undefined,
-    course.counts === 'best' ? best : undefined,
+    course.counts === 'best' ? (accepted) => bestOf(facts, accepted) : undefined,
   );
 }
 
-/** The results of the windows after the first one. A resit has a cap, and the late days of the first attempt stay used. */
-export function laterResults(facts: LabFacts, first: WindowResult): WindowResult[] {
-  if (facts.exemption !== undefined || facts.resits.length === 0) return [];
-  return facts.windows.slice(1).flatMap((window): WindowResult[] => {
+/** Of equal ones the latest. It doesn't depend on later labs, so that they don't change a released score. */
+function bestOf(facts: LabFacts, accepted: readonly Submission[]): Submission | undefined {
+  const latestFirst = accepted.toReversed();
+  if (facts.exemption !== undefined) return latestFirst.sort((a, b) => b.points - a.points)[0];
+  return ranked(latestFirst, (one) => meritIn(facts, outcomeOf(facts, one).work))[0];
+}
+
+export function lineIn({ course, lab, freeDays }: LabFacts, work: Work): LabLine {
+  return labLine(course, lab, work, ledgerLine(lab, chargedDays(work), freeDays));
+}
+
+export function meritIn(facts: LabFacts, work: Work): Merit {
+  return meritOf(facts.course, [lineIn(facts, work)], facts.weights());
+}
+
+/** The results of all windows, in their order. A resit has a cap, and the late days of the first attempt stay used. */
+export function windowResults(facts: LabFacts, pick?: Picked): readonly [WindowResult, ...WindowResult[]] {
+  const first = firstAttemptResult(facts, facts.windows[0], pick);
+  if (facts.exemption !== undefined || facts.resits.length === 0) return [first];
+  const { daysLate, work } = attemptBeforeResit(facts, first);
+  const later = facts.windows.slice(1).flatMap((window): WindowResult[] => {
     if (window.resit === undefined) return [firstAttemptResult(facts, window)];
-    const cap = Rational.of(window.resit.cap ?? 100);
     return resitSubmissions(facts, window).map((submission) => ({
       window,
       counted: { ...first.counted, submission, because: 'resit' },
-      daysLate: first.daysLate,
+      daysLate,
       work: {
         kind: 'handed-in',
-        score: Rational.min(limitedScore(submission, facts.adjustment).score, cap),
-        days: chargedDays(first.work),
+        score: limitedScore(submission, facts.adjustment, window.resit?.cap).score,
+        days: chargedDays(work),
         isResit: true,
       },
     }));
   });
+  return [first, ...later];
 }
 
-/** The best result stands, and of equal ones the earliest. */
-export function standingResult(
-  facts: LabFacts,
-  first: WindowResult,
-  later: readonly WindowResult[],
-): WindowResult {
-  return later.reduce((best, one) => (compareResults(facts, one, best) > 0 ? one : best), first);
+/** A lab has only one choice. If that names later work, the first attempt costs no more days than its best version. */
+function attemptBeforeResit(facts: LabFacts, first: WindowResult): Pick<WindowResult, 'daysLate' | 'work'> {
+  if (!facts.choice?.basis || first.counted.because === 'chosen') return first;
+  const accepted = facts.submissions.filter((one) => isInWindow(first.window, one.first.at));
+  const best = outcomeOf(facts, bestOf(facts, accepted));
+  return best.daysLate < first.daysLate ? best : first;
 }
 
-/** A pass comes first, then the effect on the lab grade, the score, the fewest late days, and having submitted anything. */
-function compareResults(facts: LabFacts, one: WindowResult, other: WindowResult): number {
-  const [a, b] = [meritOf(facts, one.work), meritOf(facts, other.work)];
-  return (
-    Number(a.passed) - Number(b.passed) ||
-    a.worth.compare(b.worth) ||
-    a.score.compare(b.score) ||
-    chargedDays(other.work) - chargedDays(one.work) ||
-    Number(one.work.kind === 'handed-in') - Number(other.work.kind === 'handed-in')
+/** The results that can stand, the best first. A choice counts against all work that its basis lists, in any attempt. */
+export function standingResults(facts: LabFacts, results: readonly WindowResult[]): readonly WindowResult[] {
+  const { choice } = facts;
+  const isOverruled = ({ counted: { submission } }: WindowResult): boolean =>
+    choice !== undefined &&
+    !isChosen(choice, submission) &&
+    submission?.equivalentCommits.some((commit) => hasSeen(choice, commit)) === true;
+  return ranked(
+    results.filter((one) => !isOverruled(one)),
+    ({ work }) => meritIn(facts, work),
   );
-}
-
-function meritOf(
-  { course, lab, freeDays, weights }: LabFacts,
-  work: Work,
-): { passed: boolean; worth: Rational; score: Rational } {
-  const ledger = ledgerLine(lab, chargedDays(work), freeDays);
-  const { passed, weight, counted } = labLine(course, lab, work, ledger);
-  const score = counted ?? (work.kind === 'exempt' ? Rational.ZERO : work.score);
-  const share = weight === undefined ? Rational.ZERO : score.times(weight).over(weights());
-  return { passed, worth: share.minus(slipCostOf(course, ledger.extra)), score };
 }
 
 /** Only new code counts in a resit: the submission that staff chose, or else the last one, or each where the best one counts. */
@@ -135,9 +141,7 @@ function isForOtherWindow({ windows }: LabFacts, window: Window, { first: { at }
 }
 
 function chosenSubmission({ submissions, choice }: LabFacts): Submission | undefined {
-  return (
-    choice && submissions.find(({ commits }) => commits.some((commit) => commit.startsWith(choice.commit)))
-  );
+  return submissions.find((one) => isChosen(choice, one));
 }
 
 function outcomeOf(

@@ -1,7 +1,9 @@
 /** Attempts are time windows. They can overlap, so that a resit takes nothing away from an attempt that still runs. */
+
 import { Temporal } from 'temporal-polyfill';
 import type { Course } from './course.ts';
 import type { Resit } from './resits.ts';
+import type { Push } from './submissions.ts';
 import { isBy } from './submissions.ts';
 
 /** A time in which work is accepted. Each window has one result, and the best of them stands. */
@@ -39,14 +41,14 @@ export function isInWindow({ resit, end }: Window, at: string | undefined): bool
  * The pushes that can be the result of a window: the last one, or all where the best one counts. Only new code counts in a resit, so there
  * the last push of new code can too. `pushes` are oldest first.
  */
-export function contenders<
-  T extends { readonly submittedAt?: string | undefined; readonly codeHash?: string | undefined },
->({ counts }: Course, window: Window, pushes: readonly T[]): T[] {
-  const own = pushes.filter(({ submittedAt }) => isInWindow(window, submittedAt));
+export function contenders<T extends Pick<Push, 'at' | 'code'>>(
+  { counts }: Course,
+  window: Window,
+  pushes: readonly T[],
+): T[] {
+  const own = pushes.filter(({ at }) => isInWindow(window, at));
   if (counts === 'best') return own;
-  const old = pushes.filter(({ submittedAt }) => window.resit && isBy(submittedAt, window.resit.from));
-  const lastNew = own.findLast(
-    ({ codeHash }) => codeHash === undefined || !old.some((one) => one.codeHash === codeHash),
-  );
+  const old = pushes.filter(({ at }) => window.resit && isBy(at, window.resit.from));
+  const lastNew = own.findLast(({ code }) => code === undefined || !old.some((one) => one.code === code));
   return own.filter((one) => one === lastNew || one === own.at(-1));
 }

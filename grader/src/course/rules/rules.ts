@@ -110,7 +110,8 @@ function resitRules({ resits }: Course): string[] {
   return [
     'Staff can give you a new attempt at a lab, with its own deadline. It accepts no late work.',
     `Only new code counts in it${resits.cap === undefined ? '' : `, for at most ${counted(resits.cap, 'point')}`}. The better of your attempts counts.`,
-    'A resit takes nothing away: you keep the result that you had when it began, and work that an earlier attempt still accepts also counts there, if that is better.',
+    'A resit takes nothing away: you keep the result that you had when it began, and work that an earlier attempt still accepts also counts there, if that is better for your labs as a whole.',
+    'If staff deduct points, they come off the capped score. Added points never take it above the cap.',
     'The late days of your first attempt stay used.',
     'If you repeat another part of the course, the better mark counts.',
   ];

@@ -54,8 +54,8 @@ export interface OpenRequest extends RegradeRequest {
 export interface Found extends Omit<Finding, 'category' | 'key' | 'isBlocking'> {
   /** The rest of the key, such as a commit. */
   readonly subject?: string;
-  /** Instead of the rule's category, for a case that can't affect a grade. */
-  readonly category?: 'chore' | 'note' | undefined;
+  /** Instead of the rule's category, for a case that is less urgent. */
+  readonly category?: 'anomaly' | 'chore' | 'note' | undefined;
 }
 
 /** Such a finding names other students, so it is not part of a student's export. It never changes an exit code. */

@@ -1,26 +1,23 @@
+import type { LabLine } from '../../../course/policy/lab-grade.ts';
 import { canFailByDays } from '../../../course/policy/late-rule.ts';
 import type { Book } from '../book/book.ts';
-import { shownScore } from '../scores/score.ts';
+import { isConfirmed } from '../book/confirmed.ts';
+import { oncePerLab } from '../book/once-per-lab.ts';
+import type { ShownScore } from '../scores/score.ts';
+import { formatScore, shownScore } from '../scores/score.ts';
 import { type StudentLab, studentLab } from '../scores/student-lab.ts';
 import { approvalProblems } from './approvals.ts';
 import { identicalCode, similarCode } from './copying.ts';
 import { doubleDecisions, mistypedExtensions, openMisconduct, outdatedPoints } from './decisions.ts';
-import { costlyFavors } from './favors.ts';
 import { CATEGORIES, type Category, type Finding, type Found } from './finding.ts';
 import type { FindingKind } from './kinds.ts';
-import { harmfulSubmissions, lateFailures, outdatedChoices } from './lateness.ts';
+import { betterVersions, unknownRivals, unreliableRivals } from './other-work.ts';
 import { changedScores, runningAttempts, vanishedScores } from './released.ts';
 import type { Remedy } from './remedy.ts';
 import { changedGroups, changedLogins } from './renames.ts';
 import { missedWork } from './repositories.ts';
 import { openRequests } from './requests.ts';
-import {
-  doubtfulResits,
-  overlookedWork,
-  possiblyBetterResults,
-  resultNotes,
-  unreliableResult,
-} from './results.ts';
+import { overlookedWork, resultNotes, unreliableResult } from './results.ts';
 import { hiddenViolations, idleLifts, ignoredPoints, missingSearches, unsafePasses } from './safety.ts';
 import { unreadFiles } from './unread-files.ts';
 import {
@@ -29,10 +26,10 @@ import {
   doubtfulUploads,
   unassignedUploads,
   undecidedTimes,
+  unreadableWork,
   uploadsOfMembers,
-  uploadsWithoutCode,
 } from './uploads.ts';
-import { ignoredSubmissions, unequalPoints, unknownVersion } from './versions.ts';
+import { costlySubmissions, idleChoices, ignoredSubmissions, unknownVersion } from './versions.ts';
 
 interface Rule {
   readonly category: Category;
@@ -46,22 +43,19 @@ const RULES: readonly Rule[] = [
   { category: 'blocker', find: openMisconduct, evenIfExempt: true },
   { category: 'changed', find: changedScores, evenIfExempt: true },
   { category: 'note', find: ignoredSubmissions },
-  { category: 'anomaly', find: unequalPoints },
+  { category: 'note', find: idleChoices },
   { category: 'note', find: resultNotes },
   { category: 'anomaly', find: ignoredPoints },
   { category: 'anomaly', find: outdatedPoints },
   { category: 'anomaly', find: doubleDecisions, evenIfExempt: true },
-  { category: 'anomaly', find: doubtfulResits },
   { category: 'anomaly', find: runningAttempts },
   { category: 'anomaly', find: unreadFiles },
   { category: 'anomaly', find: overlookedWork },
   { category: 'anomaly', find: undecidedDays },
   { category: 'anomaly', find: changedLogins },
-  { category: 'anomaly', find: lateFailures },
   { category: 'anomaly', find: changedGroups },
   { category: 'anomaly', find: missedWork },
   { category: 'anomaly', find: vanishedScores },
-  { category: 'anomaly', find: outdatedChoices },
   { category: 'anomaly', find: mistypedExtensions },
   { category: 'anomaly', find: hiddenViolations },
   { category: 'anomaly', find: missingSearches },
@@ -74,19 +68,23 @@ const RULES: readonly Rule[] = [
   { category: 'anomaly', find: doubtfulUploads },
   { category: 'blocker', find: competingUploads },
   { category: 'blocker', find: undecidedTimes },
-  { category: 'blocker', find: uploadsWithoutCode },
+  { category: 'blocker', find: unreadableWork },
   { category: 'blocker', find: unreliableResult },
   { category: 'blocker', find: unknownVersion },
-  { category: 'blocker', find: possiblyBetterResults },
   { category: 'identical', find: identicalCode, evenIfExempt: true },
   { category: 'similar', find: similarCode, evenIfExempt: true },
-  { category: 'anomaly', find: harmfulSubmissions },
-  { category: 'anomaly', find: costlyFavors },
+  { category: 'anomaly', find: betterVersions },
+  { category: 'anomaly', find: unknownRivals },
+  { category: 'blocker', find: unreliableRivals },
+  { category: 'note', find: costlySubmissions },
   { category: 'regrade', find: openRequests, evenIfExempt: true },
 ];
 
 /** The categories that can hold a student back. */
 export const BLOCKING: readonly Category[] = ['blocker', 'anomaly'];
+
+/** The findings of each rule. Grades with and without doubts share their lines. */
+const foundIn = oncePerLab(() => new WeakMap<LabLine, (readonly Finding[])[]>());
 
 /** What needs attention in a student's lab. Only the rules of `categories` run, and only they read results. */
 export function findingsOf(
@@ -95,18 +93,14 @@ export function findingsOf(
   categories: readonly Category[] = CATEGORIES,
 ): Finding[] {
   const isExempt = one.assessment.exemption !== undefined || one.assessment.adjustment.isCarried;
-  const findings = RULES.flatMap((rule) => {
-    if (!categories.includes(rule.category) || (isExempt && !rule.evenIfExempt)) return [];
-    return rule.find(one, book).flatMap(({ subject = '', category = rule.category, ...found }): Finding[] => {
-      const remedies = category === 'note' ? [] : withConfirmation(rule, found);
-      const finding = { ...found, remedies, category, key: `${found.kind} ${subject}`.trim() };
-      if (rule.category !== 'blocker' && isConfirmed(book, one, finding.key)) return [];
-      if (category !== 'anomaly') return [{ ...finding, isBlocking: category === 'blocker' }];
-      // A score that is already released stays so.
-      return [
-        { ...finding, isBlocking: shownScore(one.release, one.login, one.assessment).status !== 'released' },
-      ];
-    });
+  const cache = foundIn(book, one.work.lab);
+  const known = cache.get(one.assessment.line) ?? [];
+  cache.set(one.assessment.line, known);
+  const findings: Finding[] = [];
+  RULES.forEach((rule, index) => {
+    if (!categories.includes(rule.category) || (isExempt && !rule.evenIfExempt)) return;
+    known[index] ??= apply(rule, one, book);
+    findings.push(...known[index]);
   });
   if (!findings.some(({ isBlocking }) => isBlocking)) return findings;
   // A release leaves out a student who is held back.
@@ -118,11 +112,27 @@ export function findingsOf(
 /** Their own remedies settle these for all labs at once. */
 const OF_ALL_LABS: readonly FindingKind[] = ['unread-file', 'possible-rename', 'renamed-login'];
 
-/** Staff can confirm each anomaly. */
-function withConfirmation({ category }: Rule, { kind, remedies = [] }: Found): readonly Remedy[] {
-  const isNeeded =
-    category === 'anomaly' && !OF_ALL_LABS.includes(kind) && remedies.every(({ type }) => type !== 'confirm');
-  return isNeeded ? [...remedies, { type: 'confirm' }] : remedies;
+function apply(rule: Rule, one: StudentLab, book: Book): Finding[] {
+  return rule
+    .find(one, book)
+    .flatMap(({ subject = '', category = rule.category, remedies = [], ...found }) => {
+      const key = `${found.kind} ${subject}`.trim();
+      if (category !== 'blocker' && isConfirmed(book, one.login, one.work.lab, key)) return [];
+      const score = shownScore(one.release, one.login, one.assessment);
+      // A score that is already released stays so.
+      const isBlocking = category === 'blocker' || (category === 'anomaly' && score.status !== 'released');
+      const canConfirm = rule.category === 'anomaly' && !OF_ALL_LABS.includes(found.kind);
+      const offered = category === 'note' ? [] : canConfirm ? withConfirmation(remedies, score) : remedies;
+      return { ...found, remedies: offered, category, key, isBlocking };
+    });
+}
+
+/** A confirmation accepts the score as it is now, which may not be the released one. */
+function withConfirmation(remedies: readonly Remedy[], { status, current }: ShownScore): Remedy[] {
+  const usual = current.points === undefined && !current.exempt ? 'Give no points' : 'Keep the grade';
+  const label = status === 'changed' ? `Change the score to ${formatScore(current)}` : usual;
+  if (remedies.every(({ type }) => type !== 'confirm')) return [...remedies, { type: 'confirm', label }];
+  return remedies.map((one) => (one.type === 'confirm' ? { label, ...one } : one));
 }
 
 /** What a late lab costs depends on the free days that the earlier labs leave. */
@@ -135,13 +145,9 @@ function undecidedDays({ login, assessment: { lab, line }, grades }: StudentLab,
     grades.labs.findIndex((one) => one.lab === lab),
   );
   const held = earlier.find((one) =>
-    findingsOf(book, studentLab(book, login, one.lab), BLOCKING).some(({ isBlocking }) => isBlocking),
+    findingsOf(book, studentLab(book, login, one.lab, grades), BLOCKING).some(({ isBlocking }) => isBlocking),
   );
   if (held === undefined) return [];
   const text = `the cost of its late days depends on ${held.lab}, which is held back`;
   return [{ kind: 'undecided-days', subject: held.lab, text }];
-}
-
-function isConfirmed({ confirmations }: Book, { login, work: { lab } }: StudentLab, key: string): boolean {
-  return confirmations.some((row) => row.login === login && row.lab === lab && row.anomaly === key);
 }

@@ -12,7 +12,7 @@ import {
 import type { CheckResult, Result } from '../../../judging/result/schema.ts';
 import type { Book } from '../book/book.ts';
 import { needsSearch } from '../results/conditions.ts';
-import { ignoredPointsNotes } from '../scores/limit-text.ts';
+import { ignoredPointsNotes, isCutByCap } from '../scores/limit-text.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
 import type { Found } from './finding.ts';
 
@@ -110,8 +110,8 @@ export function idleLifts({ assessment }: StudentLab): Found[] {
 export function ignoredPoints({ login, assessment }: StudentLab): Found[] {
   return ignoredPointsNotes(login, assessment).map((text) => ({
     kind: 'ignored-points',
-    subject: assessment.limit?.ignoredPoints.toDecimal() ?? '',
+    subject: assessment.ignored?.points.toDecimal() ?? '',
     text,
-    remedies: [{ type: 'lift' }],
+    remedies: isCutByCap(assessment) ? [] : [{ type: 'lift' }],
   }));
 }

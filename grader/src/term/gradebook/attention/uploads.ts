@@ -1,6 +1,7 @@
 /** Rules about work from a download of Canvas or Moodle: whose it is, when it came, and whether it is whole. */
 
 import { Temporal } from 'temporal-polyfill';
+import { isChosen } from '../../../course/policy/choice.ts';
 import { localTime } from '../../../course/policy/dates.ts';
 import { lastInstant } from '../../../course/policy/lateness.ts';
 import { isBy } from '../../../course/policy/submissions.ts';
@@ -11,11 +12,12 @@ import type { Book, OwnerWork } from '../book/book.ts';
 import { oncePerLab } from '../book/once-per-lab.ts';
 import { type Graded, unreadableReason } from '../results/results.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
-import { folderKey, isResultOfRow, isUpload, type SubmissionRow } from '../tables/submissions.ts';
+import { folderKey, isResultOfRow, type SubmissionRow } from '../tables/submissions.ts';
 import { isNoteOf, readUploads, type UploadNote } from '../tables/uploads.ts';
 import type { Found } from './finding.ts';
 import type { FindingKind } from './kinds.ts';
 import type { Remedy } from './remedy.ts';
+import { choices as choicesOf } from './version-text.ts';
 
 interface Upload {
   /** As in `choices.csv`. */
@@ -24,8 +26,6 @@ interface Upload {
   readonly note: UploadNote;
   readonly graded: Graded | undefined;
 }
-
-const CONFIRM: Remedy = { type: 'confirm' };
 
 const notesIn = oncePerLab(({ folder }, lab) => readUploads(folder).uploads.filter((one) => one.lab === lab));
 
@@ -121,21 +121,21 @@ export function uploadsOfMembers({ work }: StudentLab, book: Book): Found[] {
       kind: 'upload-of-member',
       subject: folderKey(repository).slice(0, 12),
       text: `${source} doesn't count, because its owner is a member and not the group ${owner}`,
-      remedies: [
-        { type: 'submission', repository, commit: '', at, label: 'Count it for the group' },
-        CONFIRM,
-      ],
+      remedies: [{ type: 'submission', repository, commit: '', at, label: 'Count it for the group' }],
     }));
 }
 
 /** The last uploads of partners differ, or it is unknown which upload is the last. */
-export function competingUploads({ work, assessment }: StudentLab, book: Book): Found[] {
-  if (assessment.choice !== undefined) return [];
+export function competingUploads({ work, graded, assessment }: StudentLab, book: Book): Found[] {
+  const { choice, counted } = assessment;
+  // All work that a choice didn't see is compared with it.
+  if (isChosen(choice, counted.submission)) return [];
   const dated = uploadsOf(book, work).filter(({ row }) => row.submittedAt !== undefined);
   // Work for a resit doesn't compete with the first attempt.
   const attempts = groupBy(dated, ({ row }) => String(isBy(row.submittedAt, assessment.dueDates.cutoff)));
   return [...attempts].flatMap(([isFirst, uploads]): Found[] => {
     if (isFirst === 'false' && assessment.resits.length === 0) return [];
+    if (choice && uploads.some(({ id }) => id.startsWith(choice.commit))) return [];
     const last = [...groupBy(uploads, ({ note }) => note.uploader).values()].flatMap(possiblyLast);
     const versions = groupBy(last, ({ id, graded }) =>
       graded === undefined || unreadableReason(graded) !== undefined ? id : graded.grading.hashes.files,
@@ -147,7 +147,11 @@ export function competingUploads({ work, assessment }: StudentLab, book: Book): 
         kind: 'competing-uploads',
         subject: differing.map(({ id }) => id.slice(0, 12)).join(' '),
         text: `the uploads differ, and the download doesn't tell which one counts: ${differing.map((one) => withPoints(book, one)).join(', ')}`,
-        remedies: choices(differing),
+        // The best result may be that of another attempt.
+        remedies: choices([
+          ...differing,
+          ...dated.filter((one) => one.graded === graded && !uploads.includes(one)),
+        ]),
       },
     ];
   });
@@ -197,18 +201,18 @@ export function changedTimes({ work, assessment }: StudentLab, book: Book): Foun
     const text = `${nameOf(upload)} has the time ${formatTimes(book, [at])}, but the last table of times says ${formatTimes(book, times)}`;
     const remedies = times.map((time) => timeOf(book, upload.id, time));
     const subject = `${upload.id} ${times.join(' ')}`;
-    return [{ kind: 'changed-time', subject, text, remedies: [...remedies, CONFIRM] }];
+    return [{ kind: 'changed-time', subject, text, remedies }];
   });
 }
 
 /** The upload that counts is a draft, lacks files, or comes from someone who is now in another group. */
 export function doubtfulUploads({ work, graded, assessment }: StudentLab, book: Book): Found[] {
-  if (graded === undefined || assessment.choice !== undefined) return [];
+  if (graded === undefined || isChosen(assessment.choice, assessment.counted.submission)) return [];
   const uploads = uploadsOf(book, work);
   const upload = uploads.find(({ id }) => id === graded.key);
   if (upload === undefined) return [];
   const { isDraft, problem, authors, unassigned } = upload.note;
-  const remedies = [CONFIRM, ...choices(uploads.filter((one) => one !== upload))];
+  const remedies = [{ type: 'confirm' } as const, ...choices(uploads.filter((one) => one !== upload))];
   const found: Found[] = [];
   const add = (kind: FindingKind, text: string): void => {
     found.push({ kind, subject: upload.id, text: `${nameOf(upload)} ${text}`, remedies });
@@ -222,12 +226,22 @@ export function doubtfulUploads({ work, graded, assessment }: StudentLab, book: 
   return found;
 }
 
-/** Such an upload has no commit, so this names the id by which staff can let it count. */
-export function uploadsWithoutCode({ work, graded, assessment }: StudentLab, book: Book): Found[] {
-  if (graded === undefined || assessment.choice !== undefined || !unreadableReason(graded)) return [];
-  if (!work.pushes.some((row) => isUpload(row) && isResultOfRow(row, graded))) return [];
-  const uploads = uploadsOf(book, work);
-  const problem = uploads.find(({ id }) => id === graded.key)?.note.problem;
-  const text = `${nameOf({ id: graded.key })} has no code that can be graded${problem ? `: ${problem}` : ''}`;
-  return [{ kind: 'upload-without-code', subject: graded.key, text, remedies: choices(uploads) }];
+/** Buttons for the latest submissions. The page of the submission offers all. */
+const MAX_CHOICES = 4;
+
+/** A commit or upload without code. Staff can choose it, to count it with 0 points. */
+export function unreadableWork({ work, graded, assessment }: StudentLab, book: Book): Found[] {
+  const reason = graded && unreadableReason(graded)?.replace(/\.$/, '');
+  if (graded === undefined || reason === undefined) return [];
+  const { commit } = graded.grading;
+  const own = work.submissions.find((one) => work.resultOf(one) === graded);
+  if (isChosen(assessment.choice, own)) return [];
+  const upload = uploadsOf(book, work).find(({ id }) => id === graded.key);
+  const text = upload
+    ? `${nameOf(upload)} has no code that can be graded${upload.note.problem ? `: ${upload.note.problem}` : ''}`
+    : `${commit === undefined ? 'upload' : 'commit'} ${(commit ?? graded.key).slice(0, 12)} can't be read (${reason})`;
+  const offered = work.submissions.filter((one) => one === own || !assessment.counted.tooLate.includes(one));
+  return [
+    { kind: 'unreadable', subject: graded.key, text, remedies: choicesOf(...offered.slice(-MAX_CHOICES)) },
+  ];
 }

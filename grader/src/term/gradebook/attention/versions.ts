@@ -1,56 +1,37 @@
 /** Rules about which version of the code counts. */
 
+import { candidatesAmong } from '../../../course/policy/candidates.ts';
+import { isChosen } from '../../../course/policy/choice.ts';
 import type { DatedCourse } from '../../../course/policy/course.ts';
 import type { LabAssessment } from '../../../course/policy/grades.ts';
+import { gradesOf } from '../../../course/policy/grades.ts';
 import { tooLateText } from '../../../course/policy/late-text.ts';
-import { comparePushes, isBy, lastPushed } from '../../../course/policy/submissions.ts';
-import { contenders, isInWindow } from '../../../course/policy/windows.ts';
+import type { Submission } from '../../../course/policy/submissions.ts';
+import { isInWindow } from '../../../course/policy/windows.ts';
 import { counted as countOf } from '../../../plain-text.ts';
 import type { Book, OwnerWork } from '../book/book.ts';
+import { versionsOf } from '../book/pending.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
 import type { SubmissionRow } from '../tables/submissions.ts';
 import type { Found } from './finding.ts';
 import { undecidedTimes } from './uploads.ts';
-import { choices, formatVersion, rowName, timeRemedy, versionName } from './version-text.ts';
+import { rowName, timeRemedy, versionName } from './version-text.ts';
 
 /** The ungraded pushes that may count, or that may show that the late code which counts was pushed earlier. */
 export function pendingRows(
   course: DatedCourse,
-  { counted: { submission, because }, submissions, dueDates, daysLate, windows }: LabAssessment,
+  assessment: LabAssessment,
   work: OwnerWork,
-): readonly SubmissionRow[] {
+): SubmissionRow[] {
   if (work.ungraded.length === 0) return [];
-  const last = lastPushed(submissions, dueDates.cutoff)?.push;
-  const lateCode =
-    daysLate === 0
-      ? undefined
-      : work.pushes.find(({ commit }) => commit === submission?.first.commit)?.codeHash;
-  return work.ungraded.filter((row) => {
-    const at = row.submittedAt;
-    if (
-      lateCode !== undefined &&
-      row.codeHash === lateCode &&
-      submission !== undefined &&
-      comparePushes({ ...row, at }, submission.first) < 0
-    )
-      return true;
-    if (at !== undefined && windows.length > 1 && !isBy(at, windows[0].end))
-      return windows.some((one) => contenders(course, one, work.pushes).includes(row));
-    if (because === 'chosen') return false;
-    if (at === undefined) return true;
-    return (
-      isBy(at, dueDates.cutoff) &&
-      (course.counts === 'best' ||
-        last === undefined ||
-        comparePushes({ ...row, at, commit: last.commit }, last) >= 0)
-    );
-  });
+  const roles = [...candidatesAmong(course, assessment, versionsOf(work))];
+  return work.ungraded.filter((own) => roles.some(([{ row }, role]) => row === own && role === 'decisive'));
 }
 
 /** The reasons why the version that counts isn't known yet. */
 export function unknownVersion(own: StudentLab, book: Book): Found[] {
   const { assessment, work } = own;
-  const { undated, submission } = assessment.counted;
+  const { because, submission } = assessment.counted;
   const found: Found[] = [];
   for (const row of pendingRows(book.course, assessment, work))
     found.push({
@@ -59,17 +40,17 @@ export function unknownVersion(own: StudentLab, book: Book): Found[] {
       text: `not graded yet: ${rowName(book, row)} (${row.source})${row.submittedAt === undefined ? ', which has no time' : ''}`,
       remedies: [{ type: 'grade' }],
     });
-  for (const one of undated) {
-    const { commit } = one.first;
+  const mayCount = (one: Submission): boolean =>
+    one === submission ||
+    (book.course.counts === 'best' && because !== 'chosen' && one.points > (submission?.points ?? Infinity));
+  for (const one of assessment.submissions.filter(({ trusted }) => !trusted)) {
+    const { commit, at } = one.first;
     // That finding also offers the times that fit.
-    if (undecidedTimes(own, book).some(({ subject }) => subject === commit)) continue;
-    const text = `${versionName(book, work, one)} has no submission time`;
+    if (at ? !mayCount(one) : undecidedTimes(own, book).some(({ subject }) => subject === commit)) continue;
+    const text = at
+      ? `the submission time is only the date of commit ${commit.slice(0, 12)}, which can be set to anything`
+      : `${versionName(book, work, one)} has no submission time`;
     found.push({ kind: 'no-time', subject: commit, text, remedies: [timeRemedy(work, commit)] });
-  }
-  if (submission?.trusted === false) {
-    const { commit } = submission.first;
-    const text = `the submission time is only the date of commit ${commit.slice(0, 12)}, which can be set to anything`;
-    found.push({ kind: 'untrusted-time', subject: commit, text, remedies: [timeRemedy(work, commit)] });
   }
   return found;
 }
@@ -84,29 +65,29 @@ export function ignoredSubmissions({ assessment, work }: StudentLab, { course }:
           ({ submittedAt: at }) => at !== undefined && !assessment.windows.some((one) => isInWindow(one, at)),
         );
   const count = counted.tooLate.length + skipped.length;
-  if (count === 0 || counted.because === 'chosen') return [];
+  if (count === 0) return [];
   const text = `${countOf(count, 'submission')} ${tooLateText(course, dueDates)} ignored`;
   return [{ kind: 'too-late', text }];
 }
 
-/** Late code that was pushed before, with other points. */
-export function unequalPoints(
-  { assessment: { counted, submissions, daysLate }, work }: StudentLab,
-  book: Book,
-): Found[] {
-  const { submission, because } = counted;
-  if (submission?.first.code === undefined || daysLate === 0 || because === 'chosen') return [];
-  const earlier = submissions
-    .slice(0, submissions.indexOf(submission))
-    .find(({ first, points }) => first.code === submission.first.code && points !== submission.points);
-  if (earlier === undefined) return [];
-  const text = `${formatVersion(book, work, submission)} and is late, but ${formatVersion(book, work, earlier)}, although only comments or formatting differ`;
+/** No row makes a submission go away, so this is only a note. */
+export function costlySubmissions({ login, assessment, grades }: StudentLab, book: Book): Found[] {
+  const { lab, line, resit } = assessment;
+  const { grade, extraDays } = grades.grade;
+  if (line.ledger.days === 0 || extraDays === 0 || resit !== undefined || grade === undefined) return [];
+  const picked = new Map(grades.labs.map((other) => [other.lab, other.counted.submission]));
+  const without = gradesOf(book.course, book.recordOf(login), picked.set(lab, undefined)).grade.grade;
+  if (without === undefined || !without.exceeds(grade)) return [];
+  const butFailed = line.passed ? ', but the lab would not be passed' : '';
+  const text = `the late submission lowers the lab grade: without it, the grade would be ${without.toFixed2()} instead of ${grade.toFixed2()}${butFailed}`;
   return [
-    {
-      kind: 'unequal-points',
-      subject: submission.first.commit,
-      text,
-      remedies: choices(earlier, submission),
-    },
+    { kind: 'costly-late-submission', subject: assessment.counted.submission?.first.commit ?? '', text },
   ];
+}
+
+/** A choice doesn't overrule an attempt that it didn't see. */
+export function idleChoices({ assessment: { choice, counted } }: StudentLab): Found[] {
+  if (choice === undefined || isChosen(choice, counted.submission)) return [];
+  const text = `another attempt is better than the choice in ${choice.source}, and counts; to overrule it, enter the choice again`;
+  return [{ kind: 'grading-note', text }];
 }

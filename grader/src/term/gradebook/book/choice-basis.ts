@@ -1,9 +1,36 @@
+import { ifChosen } from '../../../course/policy/better-work.ts';
+import { formatSeen } from '../../../course/policy/choice.ts';
+import type { LabAssessment } from '../../../course/policy/grades.ts';
+import { isInWindow } from '../../../course/policy/windows.ts';
+import { sha256 } from '../../../files/hash.ts';
 import type { Book } from './book.ts';
+import { versionsOf } from './pending.ts';
 
-/** What a choice for these students sees now. It is stored with the choice. */
+/** What a choice for these students sees now: each push, and what it is worth to each of them. It is stored with the choice. */
 export function basisOfChoice(book: Book, logins: readonly string[], lab: string): string {
-  const submissions = logins.flatMap((login) => book.recordOf(login, lab).work.get(lab)?.submissions ?? []);
-  return [...new Set(submissions.map(({ first, points }) => `${first.commit.slice(0, 12)}:${points}`))].join(
-    ' ',
-  );
+  const seen = logins.flatMap((login) => {
+    const record = book.recordOf(login);
+    const versions = book.workOf(login).flatMap((work) => (work.lab === lab ? versionsOf(work) : []));
+    return versions.map(({ commit, submission }) => ({
+      commit: commit.slice(0, 12),
+      terms: submission?.at && termsOf(ifChosen(book.course, record, lab, submission).own),
+    }));
+  });
+  return formatSeen(seen);
+}
+
+/** A checksum of the work that counts, its points, and its terms. Points from staff apply to all work alike, so only a pass by them matters. */
+export function termsOf({ counted: { submission }, line, limit, resit, windows }: LabAssessment): string {
+  const points = limit?.liftedBy ? limit.pointsBefore : submission?.points;
+  const isAccepted = windows.some((one) => isInWindow(one, submission?.first.at));
+  const terms = [
+    submission?.files,
+    points,
+    isAccepted,
+    resit?.cap,
+    line.ledger.days,
+    line.ledger.extra,
+    line.passed,
+  ];
+  return sha256(JSON.stringify(terms)).slice(0, 8);
 }

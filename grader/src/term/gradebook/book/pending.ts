@@ -1,101 +1,82 @@
-import type { Temporal } from 'temporal-polyfill';
-import { labAdjustment, notRevoked } from '../../../course/policy/adjustments.ts';
+import { candidatesAmong, type Role, type Version } from '../../../course/policy/candidates.ts';
 import type { DatedCourse } from '../../../course/policy/course.ts';
 import { decisiveFavors } from '../../../course/policy/favors.ts';
-import {
-  dueDatesOf,
-  gradesOf,
-  type LabAssessment,
-  type StudentRecord,
-} from '../../../course/policy/grades.ts';
-import { isPractice } from '../../../course/policy/lab-grade.ts';
-import { canFailByDays } from '../../../course/policy/late-rule.ts';
-import { daysLate, lastInstant } from '../../../course/policy/lateness.ts';
-import { isBy } from '../../../course/policy/submissions.ts';
-import { contenders } from '../../../course/policy/windows.ts';
-import { sameName } from '../../names.ts';
-import { folderKey, isUpload, type SubmissionRow } from '../tables/submissions.ts';
-import { readBook } from './book.ts';
+import { attemptsOf, type LabAssessment } from '../../../course/policy/grades.ts';
+import { comparePushes } from '../../../course/policy/submissions.ts';
+import { byOwner } from '../../lookup.ts';
+import { folderKey, isResultOfRow, isUpload, type SubmissionRow } from '../tables/submissions.ts';
+import { type Book, type OwnerWork, readBook } from './book.ts';
 
-/**
- * The ungraded rows of `submissions.csv` that a release needs, by their source: for each student, the last push, the last punctual one,
- * the one that staff chose, and those that can show that late code was pushed earlier. All accepted pushes are needed where the
- * best one counts, and where extra days may fail a lab that an earlier push passed.
- */
+/** A push with its row in `submissions.csv`. A result can lack one. */
+export interface ListedVersion extends Version {
+  readonly row: SubmissionRow | undefined;
+}
+
+const known = new WeakMap<OwnerWork, readonly ListedVersion[]>();
+
+/** All pushes, oldest first. Of two with the same time and sequence, an ungraded one may be the later. */
+export function versionsOf(work: OwnerWork): readonly ListedVersion[] {
+  const cached = known.get(work);
+  if (cached !== undefined) return cached;
+  const graded = work.submissions.flatMap((submission) =>
+    submission.pushes.map(({ commit, code, at, sequence }) => {
+      const result = work.graded.find(({ grading, key }) => (grading.commit ?? key) === commit);
+      const row = result && work.pushes.find((one) => isResultOfRow(one, result));
+      return { commit, code: row?.codeHash ?? code, at, sequence, submission, row };
+    }),
+  );
+  const ungraded = work.ungraded.map((row) => {
+    const { commit, repository, codeHash: code, submittedAt: at, sequence } = row;
+    return { commit: commit || folderKey(repository), code, at, sequence, row };
+  });
+  const versions = [...graded.sort(comparePushes), ...ungraded].sort((a, b) =>
+    comparePushes(a, { ...b, commit: a.commit }),
+  );
+  known.set(work, versions);
+  return versions;
+}
+
+/** The pushes that matter for one student's grade in a lab. */
+export function candidatesOf(
+  { course, recordOf }: Book,
+  login: string,
+  work: OwnerWork,
+  terms: Pick<LabAssessment, 'windows' | 'dueDates' | 'choice'>,
+): ReadonlyMap<ListedVersion, Role> {
+  const otherEnds = decisiveFavors(course, recordOf(login, work.lab)).flatMap(({ without }) =>
+    attemptsOf(course, without, work.lab).windows.map(({ end }) => end),
+  );
+  return candidatesAmong(course, terms, versionsOf(work), otherEnds);
+}
+
+/** The rows of `submissions.csv` whose results a release needs, graded or not. Open `book` without choices, since chosen work may be ungraded. */
+export function neededRows(book: Book): SubmissionRow[] {
+  const { course } = book;
+  const choicesOf = byOwner(book.choices);
+  return book.work.flatMap((work) => {
+    const { lab, owner, members, pushes } = work;
+    if (pushes.length === 0) return [];
+    const versions = versionsOf(work);
+    const needed = members.flatMap((login) => {
+      const choice = choicesOf(lab, login)[0] ?? choicesOf(lab, owner)[0];
+      const terms = { ...attemptsOf(course, book.recordOf(login, lab), lab), choice };
+      const own = [...candidatesOf(book, login, work, terms).keys()];
+      // Without a result, a student who was only too late would be told that nothing was submitted.
+      return own.length === 0 && course.slipDays.maxLateDays !== undefined ? versions.slice(-1) : own;
+    });
+    // The result of a submission is that of the first commit with its files.
+    const firsts = versions.filter(({ commit }) =>
+      needed.some((one) => one.submission?.first.commit === commit),
+    );
+    const rows = new Set([...needed, ...firsts].map(({ row }) => row));
+    // Uploads are few, and staff need their points to choose between them.
+    return pushes.filter((row) => rows.has(row) || isUpload(row));
+  });
+}
+
+/** The needed rows that are not graded yet, by their source. */
 export function rowsThatCount(folder: string, course: DatedCourse): ReadonlySet<string> {
   const book = readBook(folder, course, { withChoices: false });
-  const sources = new Set<string>();
-  for (const { login } of book.students) {
-    // Until all labs are graded, only an upper bound of the days used is known.
-    let maxDaysUsed = 0;
-    const record = book.recordOf(login);
-    for (const own of gradesOf(course, record).labs) {
-      const work = book.workOf(login).find(({ lab }) => lab === own.lab);
-      if (work === undefined) continue;
-      const { lab, owner, pushes, ungraded } = work;
-      const { deadline, cutoff } = own.dueDates;
-      const due = lastInstant(deadline, course.slipDays.graceMinutes);
-      const chosen = book.choices
-        .filter((choice) => choice.lab === lab && [login, owner].some((name) => sameName(name, choice.owner)))
-        .flatMap(({ commit }) =>
-          pushes.filter((row) => (row.commit || folderKey(row.repository)).startsWith(commit)),
-        );
-      const last = [cutoff, due].flatMap((end) => pushes.findLast((row) => isBy(row.submittedAt, end)) ?? []);
-      const again =
-        own.resits.length === 0 ? [] : own.windows.flatMap((window) => contenders(course, window, pushes));
-      const unfavored = cutoffsWithoutFavors(course, record, lab).flatMap(
-        (end) => pushes.findLast((row) => isBy(row.submittedAt, end)) ?? [],
-      );
-      const needed = new Set(
-        [...last, ...chosen, ...again, ...unfavored].flatMap((row) => [
-          row,
-          ...possibleOrigins(row, pushes, due),
-        ]),
-      );
-      const maxDays = maxChargedDays(course, own, [...last, ...chosen]);
-      maxDaysUsed += maxDays;
-      const mayFail = maxDays > 0 && maxDaysUsed > course.slipDays.free && canFailByDays(course, lab);
-      if (chosen.length === 0 && (course.counts === 'best' || mayFail))
-        for (const row of pushes) if (isBy(row.submittedAt, cutoff)) needed.add(row);
-      // Without a result, a student who was only too late would be told that nothing was submitted.
-      if (last.length === 0 && course.slipDays.maxLateDays !== undefined)
-        for (const row of pushes.slice(-1)) needed.add(row);
-      // Uploads are few, and staff need their points to choose between them.
-      for (const row of ungraded) if (needed.has(row) || isUpload(row)) sources.add(row.source);
-    }
-  }
-  return sources;
-}
-
-/** The push that would count without a favor shows whether the favor hurts. */
-function cutoffsWithoutFavors(course: DatedCourse, record: StudentRecord, lab: string): Temporal.Instant[] {
-  return decisiveFavors(course, record)
-    .filter((favor) => favor.lab === lab)
-    .map(({ without }) => {
-      const { extensions, adjustments } = without();
-      return dueDatesOf(course, lab, extensions, labAdjustment(notRevoked(adjustments), lab).forgivenDays)
-        .cutoff;
-    });
-}
-
-function maxChargedDays(course: DatedCourse, own: LabAssessment, rows: readonly SubmissionRow[]): number {
-  if (own.exemption !== undefined || isPractice(course, own.lab)) return 0;
-  const days = rows.map(({ submittedAt: at }) =>
-    at === undefined ? 0 : daysLate(own.dueDates.deadline, at, course.slipDays.graceMinutes),
-  );
-  return Math.max(0, Math.max(own.daysLate, ...days) - own.adjustment.forgivenDays);
-}
-
-/** The earlier pushes that may have the code of a late one. Without a hash, only grading tells. */
-function possibleOrigins(
-  row: SubmissionRow,
-  pushes: readonly SubmissionRow[],
-  due: Temporal.Instant,
-): SubmissionRow[] {
-  if (isBy(row.submittedAt, due)) return [];
-  return pushes
-    .slice(0, pushes.indexOf(row))
-    .filter(
-      ({ codeHash }) => codeHash === undefined || row.codeHash === undefined || codeHash === row.codeHash,
-    );
+  const ungraded = new Set(book.work.flatMap((work) => work.ungraded));
+  return new Set(neededRows(book).flatMap((row) => (ungraded.has(row) ? row.source : [])));
 }

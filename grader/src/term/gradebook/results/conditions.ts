@@ -42,13 +42,13 @@ export function searchedSoFar({ grading }: Result): number {
 
 /**
  * Whether a result would pass, and has had a shorter search for harm than the course asks for. `isPassed`: it does so with points from
- * staff. Results of release 4 and earlier need no search.
+ * staff, or a lifted limit. Results of release 4 and earlier need no search.
  */
 export function needsSearch(result: Result, course: Pick<Course, 'searchFactor'>, isPassed = false): boolean {
   return (
     result.grading?.searchFactor !== undefined &&
     searchedSoFar(result) < searchFactorOf(course) &&
-    (result.outlook === 'passed' || (isPassed && result.limit === undefined)) &&
+    (result.outlook === 'passed' || isPassed) &&
     result.extra === undefined &&
     isFinal(result)
   );

@@ -2,7 +2,6 @@ import { commandLine } from '../../../course/command-line.ts';
 import type { Adjustment } from '../../../course/policy/adjustments.ts';
 import type { LabAssessment } from '../../../course/policy/grades.ts';
 import { labNumber } from '../../../course/policy/lab-id.ts';
-import { Rational } from '../../../course/policy/rational.ts';
 import { counted } from '../../../plain-text.ts';
 import type { Book } from '../book/book.ts';
 import { studentLab } from './student-lab.ts';
@@ -17,12 +16,17 @@ export function describeLimit({ limit }: LabAssessment): string | undefined {
     : undefined;
 }
 
-/** Tells staff about adjustments that the limit cuts off. */
-export function ignoredPointsNotes(login: string, { limit }: LabAssessment): string[] {
-  if (limit === undefined || limit.ignoredPoints.equals(Rational.ZERO)) return [];
-  return [
-    `+${limit.ignoredPoints.toDecimal()} for ${login} has no effect, because the score is limited to ${limit.points}`,
-  ];
+/** Tells staff about adjustments that the limit or the cap of a resit cuts off. */
+export function ignoredPointsNotes(login: string, assessment: LabAssessment): string[] {
+  const { ignored } = assessment;
+  if (ignored === undefined) return [];
+  const cause = isCutByCap(assessment) ? 'the resit is capped at' : 'the score is limited to';
+  return [`+${ignored.points.toDecimal()} for ${login} has no effect, because ${cause} ${ignored.max}`];
+}
+
+/** Lifting a limit doesn't help then. */
+export function isCutByCap({ ignored, resit }: LabAssessment): boolean {
+  return ignored !== undefined && ignored.max === resit?.cap;
 }
 
 export function liftCommand(name: string, lab: string): string {
@@ -34,11 +38,12 @@ export function limitWarnings(
   book: Book,
   rows: readonly Pick<Adjustment, 'login' | 'lab' | 'kind'>[],
 ): string[] {
-  return rows.flatMap(({ login, lab, kind }) =>
-    lab !== undefined && (kind === 'points' || kind === 'misconduct')
-      ? ignoredPointsNotes(login, studentLab(book, login, lab).assessment).map(
-          (note) => `Warning: ${note}; to lift the limit, run \`${liftCommand(login, lab)}\``,
-        )
-      : [],
-  );
+  return rows.flatMap(({ login, lab, kind }) => {
+    if (lab === undefined || (kind !== 'points' && kind !== 'misconduct')) return [];
+    const { assessment } = studentLab(book, login, lab);
+    const advice = isCutByCap(assessment)
+      ? 'to raise the cap, enter the resit again with another --cap and with --from'
+      : `to lift the limit, run \`${liftCommand(login, lab)}\``;
+    return ignoredPointsNotes(login, assessment).map((note) => `Warning: ${note}; ${advice}`);
+  });
 }

@@ -38,5 +38,6 @@ function gradesForLab({ course, recordOf }: Book, login: string, lab: string): G
   const sharesDays =
     (mode === 'lab-score' || passFail === 'fail' || course.counts === 'best') &&
     alone.labs.some(({ line }) => line.ledger.days > 0);
-  return sharesDays ? gradesOf(course, recordOf(login)) : alone;
+  const hasResit = alone.labs.some((one) => one.lab === lab && one.resits.length > 0);
+  return sharesDays || hasResit ? gradesOf(course, recordOf(login)) : alone;
 }
