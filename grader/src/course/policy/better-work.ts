@@ -4,20 +4,20 @@ import type { LabAssessment, StudentRecord } from './assessment.ts';
 import { choiceAmong } from './choice.ts';
 import type { DatedCourse } from './course.ts';
 import { decisiveFavors } from './favors.ts';
-import { gradesOf, scoreOf, weightsOf } from './grades.ts';
+import { labResultsOf, scoreOf, weightsOf } from './grades.ts';
 import { compareGrades, compareMerits, losesAnything, type Merit, meritOf, ranked } from './ranking.ts';
 import { Rational } from './rational.ts';
 import type { Submission } from './submissions.ts';
 
 /** The result of one lab, and the merit of the whole term with it. */
 export interface Outcome {
-  readonly own: LabAssessment;
+  readonly own: Omit<LabAssessment, 'isOpen'>;
   readonly submission: Submission | undefined;
   readonly merit: Merit;
 }
 
 export function outcomeIn(course: DatedCourse, record: StudentRecord, lab: string): Outcome {
-  const { labs, grade } = gradesOf(course, record);
+  const { labs, grade } = labResultsOf(course, record);
   const own = labs.find((one) => one.lab === lab);
   if (own === undefined) throw new RangeError(`${lab} is not in the course`);
   return {
@@ -75,7 +75,7 @@ export function displacedWork(course: DatedCourse, record: StudentRecord, lab: s
 }
 
 /** Students decide where to spend their free days on better code, even if a later lab then lacks them. */
-function isFreeImprovement(now: LabAssessment, other: LabAssessment): boolean {
+function isFreeImprovement(now: Outcome['own'], other: Outcome['own']): boolean {
   const [a, b] = [now, other].map(({ counted }) => counted.submission?.first);
   if (a === undefined || b === undefined || now.line.ledger.extra > 0) return false;
   return (
@@ -83,6 +83,6 @@ function isFreeImprovement(now: LabAssessment, other: LabAssessment): boolean {
   );
 }
 
-function compareScores(a: LabAssessment, b: LabAssessment): number {
+function compareScores(a: Outcome['own'], b: Outcome['own']): number {
   return (scoreOf(a) ?? Rational.ZERO).compare(scoreOf(b) ?? Rational.ZERO);
 }

@@ -7,7 +7,7 @@ import { dueDatesOf } from './due-dates.ts';
 import { chargedDays, gradeLines, type LabLine } from './lab-grade.ts';
 import { byLabNumber } from './lab-id.ts';
 import { limitedScore } from './limit.ts';
-import { withOutlook } from './outlook.ts';
+import { type Known, withOutlook } from './outlook.ts';
 import { meritOf, ranked } from './ranking.ts';
 import { Rational } from './rational.ts';
 import { inRecordedOrder } from './recorded-order.ts';
@@ -20,6 +20,7 @@ import {
   type WindowResult,
   windowResults,
 } from './standing.ts';
+import { countedSubmission } from './submissions.ts';
 import { windowsOf } from './windows.ts';
 
 export type {
@@ -39,6 +40,10 @@ export { type Picked, workOf } from './standing.ts';
  * is invalid.
  */
 export function gradesOf(course: DatedCourse, record: StudentRecord, pick?: Picked): Grades {
+  return withOutlook(course, labResultsOf(course, record, pick), record.marks);
+}
+
+export function labResultsOf(course: DatedCourse, record: StudentRecord, pick?: Picked): Known {
   const rows = inForce(inRecordedOrder(record.adjustments, course.timeZone));
   const ids = course.labs.map(({ id }) => id).sort(byLabNumber);
   const results = resultsInOrder(
@@ -56,7 +61,19 @@ export function gradesOf(course: DatedCourse, record: StudentRecord, pick?: Pick
   const general = rows.filter(({ lab }) => lab === undefined);
   const held =
     labs.some(({ adjustment }) => adjustment.held) || general.some(({ kind }) => kind === 'misconduct');
-  return withOutlook(course, { login: record.login, labs, grade, general, held }, record.marks);
+  return { login: record.login, labs, grade, general, held };
+}
+
+/** The submission that counts in a lab. Undefined if other labs can decide that. */
+export function countedAlone(
+  course: DatedCourse,
+  record: StudentRecord,
+  lab: string,
+): LabAssessment['counted'] | undefined {
+  const { dueDates, resits, adjustment } = attemptsOf(course, record, lab);
+  if (course.counts === 'best' || resits.length > 0 || adjustment.isCarried) return undefined;
+  const { submissions = [], choice } = record.work.get(lab) ?? {};
+  return countedSubmission(submissions, dueDates.cutoff, choice?.commit);
 }
 
 /** A lab's outcome, and what it was computed from. */
@@ -199,7 +216,7 @@ export function weightsOf({ labs }: DatedCourse, { exemptions }: StudentRecord):
 }
 
 /** A lab's score in all outputs: after adjustments and, in mode `lab-score`, extra days. Undefined if the student is exempt. */
-export function scoreOf({ line }: LabAssessment): Rational | undefined {
+export function scoreOf({ line }: Pick<LabAssessment, 'line'>): Rational | undefined {
   return line.work.kind === 'exempt' ? undefined : (line.counted ?? line.work.score);
 }
 

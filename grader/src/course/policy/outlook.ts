@@ -13,7 +13,8 @@ export interface Doubt extends Readonly<Record<End, Work>> {
 }
 
 type End = 'worst' | 'best';
-type Known = Omit<Grades, keyof FinalGrade | 'labPartPassed' | 'labs'> & {
+/** Grades before the verdicts on the whole term. */
+export type Known = Omit<Grades, keyof FinalGrade | 'labPartPassed' | 'labs'> & {
   readonly labs: readonly Omit<LabAssessment, 'isOpen'>[];
 };
 

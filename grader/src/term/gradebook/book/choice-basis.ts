@@ -20,7 +20,13 @@ export function basisOfChoice(book: Book, logins: readonly string[], lab: string
 }
 
 /** A checksum of the work that counts, its points, and its terms. Points from staff apply to all work alike, so only a pass by them matters. */
-export function termsOf({ counted: { submission }, line, limit, resit, windows }: LabAssessment): string {
+export function termsOf({
+  counted: { submission },
+  line,
+  limit,
+  resit,
+  windows,
+}: Omit<LabAssessment, 'isOpen'>): string {
   const points = limit?.liftedBy ? limit.pointsBefore : submission?.points;
   const isAccepted = windows.some((one) => isInWindow(one, submission?.first.at));
   const terms = [

@@ -13,6 +13,7 @@ export interface ListedVersion extends Version {
 }
 
 const known = new WeakMap<OwnerWork, readonly ListedVersion[]>();
+const knownCandidates = new WeakMap<object, ReadonlyMap<ListedVersion, Role>>();
 
 /** All pushes, oldest first. Of two with the same time and sequence, an ungraded one may be the later. */
 export function versionsOf(work: OwnerWork): readonly ListedVersion[] {
@@ -43,10 +44,14 @@ export function candidatesOf(
   work: OwnerWork,
   terms: Pick<LabAssessment, 'windows' | 'dueDates' | 'choice'>,
 ): ReadonlyMap<ListedVersion, Role> {
+  const cached = knownCandidates.get(terms);
+  if (cached !== undefined) return cached;
   const otherEnds = decisiveFavors(course, recordOf(login, work.lab)).flatMap(({ without }) =>
     attemptsOf(course, without, work.lab).windows.map(({ end }) => end),
   );
-  return candidatesAmong(course, terms, versionsOf(work), otherEnds);
+  const candidates = candidatesAmong(course, terms, versionsOf(work), otherEnds);
+  knownCandidates.set(terms, candidates);
+  return candidates;
 }
 
 /** The rows of `submissions.csv` whose results a release needs, graded or not. Open `book` without choices, since chosen work may be ungraded. */

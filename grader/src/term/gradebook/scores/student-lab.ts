@@ -1,5 +1,6 @@
-import { type Grades, gradesOf, type LabAssessment } from '../../../course/policy/grades.ts';
+import { countedAlone, type Grades, gradesOf, type LabAssessment } from '../../../course/policy/grades.ts';
 import { UsageError } from '../../../usage-error.ts';
+import { once } from '../../lookup.ts';
 import type { Book, OwnerWork } from '../book/book.ts';
 import type { Graded } from '../results/results.ts';
 import { type Release, releaseFor } from '../tables/releases.ts';
@@ -18,17 +19,33 @@ export interface StudentLab {
 }
 
 /** Without `grades`, this reads only the results that decide the lab's score. Throws `UsageError` if the course has no such lab. */
-export function studentLab(
-  book: Book,
-  login: string,
-  lab: string,
-  grades: Grades = gradesForLab(book, login, lab),
-): StudentLab {
-  const assessment = grades.labs.find((one) => one.lab === lab);
+export function studentLab(book: Book, login: string, lab: string, given?: Grades): StudentLab {
   const work = book.workOf(login).find((one) => one.lab === lab);
-  if (assessment === undefined || work === undefined) throw new UsageError(`The course has no ${lab}.`);
-  const graded = work.resultOf(assessment.counted.submission);
-  return { login, assessment, grades, work, graded, release: releaseFor(book.releases, lab, login) };
+  if (work === undefined) throw new UsageError(`The course has no ${lab}.`);
+  const grades = once(() => given ?? gradesForLab(book, login, lab));
+  const assessment = (): LabAssessment => {
+    const own = grades().labs.find((one) => one.lab === lab);
+    if (own === undefined) throw new RangeError(`the grades have no ${lab}`);
+    return own;
+  };
+  // Questions about a whole class often need only the results that count.
+  const alone = given ? undefined : countedAlone(book.course, book.recordOf(login, lab), lab);
+  const graded = work.resultOf((alone ?? assessment().counted).submission);
+  const release = releaseFor(book.releases, lab, login);
+  if (alone === undefined)
+    return { login, assessment: assessment(), grades: grades(), work, graded, release };
+  return {
+    login,
+    work,
+    graded,
+    release,
+    get assessment() {
+      return assessment();
+    },
+    get grades() {
+      return grades();
+    },
+  };
 }
 
 /** The grades that decide one lab's score. Reads the results of other labs only if their late days can change it. */
