@@ -55,15 +55,34 @@ export async function execute(
     })
     .command('report', false, async (group) => {
       const { REPORT_COMMANDS } = await import('./staff/term/report.ts');
-      addCommands(group, REPORT_COMMANDS.map(change), done, 'report');
+      addCommands(group, REPORT_COMMANDS.map(withNextStep).map(change), done, 'report');
       return group;
     })
     .demandCommand(1, `Choose a command: ${names.join(', ')}`);
-  addCommands(parser, commands.map(change), done);
+  addCommands(parser, commands.map(withNextStep).map(change), done);
   // yargs formats the help of every command that runs. Wrapping its lines would delay each check.
   if (!args.includes('--help')) parser.wrap(null);
   await parser.parseAsync();
   return exitCode;
+}
+
+/** The commands about a term that print text for staff, and don't compute all grades themselves. */
+const WITH_NEXT_STEP =
+  'repositories collect release publish complete slip confirm enter adjust resit approve oral similarity upgrade'.split(
+    ' ',
+  );
+
+function withNextStep(one: Command): Command {
+  if (!WITH_NEXT_STEP.includes(nameOf(one))) return one;
+  const run: Command['run'] = async (args) => {
+    const exitCode = await one.run(args);
+    const [folder, by] = [args.private, args.by].map((value) =>
+      typeof value === 'string' ? value : undefined,
+    );
+    (await import('./staff/term/status.ts')).printNextStep({ private: folder, by });
+    return exitCode;
+  };
+  return { ...one, run };
 }
 
 function nameOf({ name }: Command): string {

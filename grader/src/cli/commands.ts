@@ -135,22 +135,28 @@ export const generalCommands = (
   command({
     name: 'deadline',
     purpose:
-      'Staff: everything after a deadline. Collects and grades the submissions that count, shows what needs attention, asks once, releases the results, and publishes them to the students. Repeat it after an interruption or a correction.',
-    example: '--lab 3 --canvas ../export.csv',
+      'Staff: brings all grades up to date, on any day. Collects each lab that is due and not final, grades what is new or whose checks changed, shows the changes, asks once, releases and publishes.',
+    example: '--canvas ../export.csv',
     options: () => ({
-      lab: { ...LAB, demandOption: true },
+      lab: text('Only these labs, such as 3 or 1,2, and without waiting for the free slip days'),
+      early: { ...flag('release even before the deadline'), needs: ['lab'] },
       canvas: text('Also fill the scores into this gradebook, exported from Canvas'),
       column: COLUMN,
       yes: flag('Release without asking'),
       by: BY,
       ...ORGANIZATION,
       ...DOWNLOAD,
+      from: { ...DOWNLOAD.from, needs: ['lab'] },
       sandbox: SANDBOX,
       private: PRIVATE,
     }),
     run: async ({ lab, private: folder, ...options }) => {
       const { deadlineCommand } = await import('./staff/term/deadline.ts');
-      return deadlineCommand(await policyAt(folder), { ...options, labs: parseLabs(lab), private: folder });
+      return deadlineCommand(await policyAt(folder), {
+        ...options,
+        labs: lab === undefined ? undefined : parseLabs(lab),
+        private: folder,
+      });
     },
   }),
   command({

@@ -25,6 +25,7 @@ export const COMMAND_GROUPS: Readonly<Record<string, Readonly<Record<string, str
     grade: 'Only grade them',
     release: 'Only release the scores',
     publish: 'Only write them to repositories or feedback files',
+    complete: 'Say that no more work will come',
     report: 'Show all grades, and what needs attention',
     canvas: 'Fill in a gradebook of Canvas',
     moodle: 'Write the scores for Moodle',

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { checksHash } from '../../src/course/checks-hash.ts';
 import { UnreadableSubmission } from '../../src/submissions/selection.ts';
 import { officialResult } from '../../src/term/grading/official-result.ts';
-import { checksHash } from '../../src/term/grading/tool-hash.ts';
 import { lab, outcome, overlay, provenance, result, SECRET, terms } from './sample-results.ts';
 
 describe('an official result', () => {

@@ -4,8 +4,9 @@ import { build } from 'esbuild';
 import { builtFile, originalsPath, toolRoot } from 'harness/runtime';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { readLab } from '../../src/course/catalogue.ts';
+import { checksHash } from '../../src/course/checks-hash.ts';
 import { writeJson } from '../../src/files/json.ts';
-import { checksHash, toolHash } from '../../src/term/grading/tool-hash.ts';
+import { toolHash } from '../../src/term/grading/tool-hash.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 
 let root = '';

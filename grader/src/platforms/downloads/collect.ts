@@ -6,6 +6,7 @@ import { writeFolder, writeTree } from '../../files/write.ts';
 import { counted, plainText } from '../../plain-text.ts';
 import { type Book, openBook } from '../../term/gradebook/book/book.ts';
 import { changeFolder } from '../../term/gradebook/tables/change.ts';
+import { recordSeen } from '../../term/gradebook/tables/seen.ts';
 import { isNoteOf, readUploads, type UploadNote, writeUploads } from '../../term/gradebook/tables/uploads.ts';
 import { addLines } from '../../term/grading/submissions-file.ts';
 import { UsageError } from '../../usage-error.ts';
@@ -14,6 +15,7 @@ import { Authors, prefixOf } from './authors.ts';
 import { hashOf, readContents } from './contents.ts';
 import { type Upload, uploadsIn } from './layout.ts';
 import { type Found, type Planned, plan } from './plan.ts';
+import { seenInDownload } from './seen.ts';
 import { readSheet } from './sheet.ts';
 import { givenTimes } from './times.ts';
 
@@ -59,6 +61,7 @@ export function collectDownload(
       folder,
       planned.flatMap(({ line }) => line ?? []),
     );
+    recordSeen(folder, [{ lab, what: 'download' }]);
     for (const { found: one, note } of planned)
       if (!existsSync(join(folder, note.repository)))
         writeFolder(join(folder, note.repository), (to) =>
@@ -85,6 +88,7 @@ export function collectDownload(
         !planned.some(({ note }) => note.repository === repository)
       )
         rmSync(join(folder, repository), { recursive: true, force: true });
+    recordSeen(folder, seenInDownload(book, lab, from, planned, notes));
     for (const one of planned) for (const line of remarksOn(book, one, times)) console.log(plainText(line));
     for (const { source, owner } of authors.unusedRows())
       console.log(plainText(`${source} is not used: "${owner}" is not a student or group of ${lab}`));

@@ -1,27 +1,20 @@
 /** Publishing without GitHub: each student's pages in a folder, and the same in the layout of Moodle's feedback files. */
+
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { listFiles } from '../../files/list.ts';
 import { writeFolder, writeTree } from '../../files/write.ts';
 import { counted } from '../../plain-text.ts';
-import type { Book } from '../../term/gradebook/book/book.ts';
+import { hasRepository } from '../../term/gradebook/age/sources.ts';
 import { changeFolder } from '../../term/gradebook/tables/change.ts';
-import { isUpload } from '../../term/gradebook/tables/submissions.ts';
 import { readUploads, type Uploads } from '../../term/gradebook/tables/uploads.ts';
 import type { LabEntry, Term } from '../../term/gradebook/term.ts';
 import { groupBy } from '../../term/lookup.ts';
+import { recordPublished } from '../../term/status/published.ts';
 import { labPages, type Medium, SCORES } from '../feedback/lab-pages.ts';
 import { scoresPage } from '../feedback/scores-page.ts';
 
 type Pages = ReadonlyMap<string, string>;
-
-/** Whether the work of a lab came from a download, and none from GitHub. */
-export function isFromDownload({ work, searches }: Book, lab: string): boolean {
-  return (
-    !searches.some((one) => one.lab === lab) &&
-    work.some((one) => one.lab === lab && one.pushes.some(isUpload))
-  );
-}
 
 /** Writes the released results of some labs to `feedback/` in the private folder, and prints where they are. */
 export function publishToFolder(term: Term, labs: readonly string[]): void {
@@ -29,9 +22,11 @@ export function publishToFolder(term: Term, labs: readonly string[]): void {
   const uploads = readUploads(folder);
   for (const lab of term.labs.filter(({ id }) => labs.includes(id))) {
     const out = join(folder, 'feedback', lab.id);
+    const owners = lab.owners.filter(({ work }) => !hasRepository(term.book, work));
     const students = studentPages(term, lab, uploads, join(out, 'students'));
     if (students.size === 0) {
       console.log(`${lab.id} has no released results to publish.`);
+      recordPublished(term, owners);
       continue;
     }
     const { folders, reached } = moodleFolders(term, lab, uploads, students);
@@ -44,6 +39,7 @@ export function publishToFolder(term: Term, labs: readonly string[]): void {
         writeTree(to, [...filesIn('students', students), ...filesIn('moodle', folders)]),
       ),
     );
+    recordPublished(term, owners);
     console.log(
       `${lab.id}: the pages of ${counted(students.size, 'student')} are in ${join(out, 'students')}`,
     );

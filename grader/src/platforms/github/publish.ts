@@ -2,6 +2,7 @@ import { labNumber } from '../../course/policy/lab-id.ts';
 import { GitError } from '../../git.ts';
 import { counted } from '../../plain-text.ts';
 import type { OwnerEntry, Term } from '../../term/gradebook/term.ts';
+import { recordPublished } from '../../term/status/published.ts';
 import { personalLab } from '../feedback/lab-pages.ts';
 import { Refused } from './api.ts';
 import type { Repositories, Repository } from './client.ts';
@@ -20,7 +21,9 @@ export async function publishLabs(
   repositories: Repositories,
   term: Term,
   labs: readonly string[],
+  isWanted: (owner: OwnerEntry) => boolean = () => true,
 ): Promise<number> {
+  const published: OwnerEntry[] = [];
   const { organization: org, names } = organization;
   const wanted = [...labs, personalLab(term)?.id];
   const branches: (string | undefined)[] = [];
@@ -38,7 +41,7 @@ export async function publishLabs(
     };
     const readers = new Set(all.flatMap(({ work }) => work.members));
     const owners = all
-      .filter(({ work }) => wanted.includes(work.lab))
+      .filter((one) => wanted.includes(one.work.lab) && isWanted(one))
       .filter(({ work }) => {
         const others = [...readers].filter((login) => !work.members.includes(login));
         if (others.length > 0)
@@ -56,6 +59,7 @@ export async function publishLabs(
           feedbackPages(term, own, first.work.owner, repository.html_url, published),
         ),
       );
+      published.push(...owners);
       for (const owner of owners.filter(({ work }) => labs.includes(work.lab))) {
         const { answered, reopened } = await postAnswers(github, org, repository.name, term, owner);
         answerCount += answered.length;
@@ -69,6 +73,7 @@ export async function publishLabs(
       report(`can't publish: ${error.message.split('\n').at(-1)}`);
     }
   }
+  recordPublished(term, published);
   const [usual, other] = FEEDBACK_BRANCHES;
   const updated = branches.filter((branch) => branch !== undefined);
   const otherCount = updated.filter((branch) => branch === other).length;

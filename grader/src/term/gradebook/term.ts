@@ -1,7 +1,12 @@
 import type { DatedCourse } from '../../course/policy/course.ts';
+import { finalParts } from '../../course/policy/final-grade.ts';
 import { type Grades, gradesOf } from '../../course/policy/grades.ts';
-import { type Doubt, withOutlook } from '../../course/policy/outlook.ts';
+import { isPractice } from '../../course/policy/lab-grade.ts';
+import { withOutlook } from '../../course/policy/outlook.ts';
 import { once } from '../lookup.ts';
+import type { Unseen } from './age/sources.ts';
+import { awaitedBy, knowsItsAge } from './age/sources.ts';
+import { untilFinal } from './age/until-final.ts';
 import { doubtOf } from './attention/doubts.ts';
 import type { Finding } from './attention/finding.ts';
 import { BLOCKING, findingsOf } from './attention/rules.ts';
@@ -20,6 +25,9 @@ export interface StudentLabEntry extends StudentLab {
   readonly findings: readonly Finding[];
   /** The findings that hold the student back. */
   readonly blockers: readonly Finding[];
+  readonly awaited: Unseen | undefined;
+  /** All work was seen and graded, and nothing about it needs a decision. */
+  readonly isFinal: boolean;
 }
 
 /** One student in the report. */
@@ -27,6 +35,8 @@ export interface StudentEntry {
   readonly student: Student;
   readonly grades: Grades;
   readonly labs: readonly StudentLabEntry[];
+  /** All labs that count are final, and no missing mark, approval or exam could change the outcome. */
+  readonly isFinal: boolean;
   /** The grades with the best choice of submissions. A function, because it is slow and only reports need it. */
   readonly best: () => BestGrade;
   /** An exemption can lower the lab grade. Undefined for students without exemptions. */
@@ -87,27 +97,35 @@ function studentEntry(book: Book, student: Student): StudentEntry {
     const entries = known.labs.map(({ lab }) => {
       const one = studentLab(book, student.login, lab, known);
       const findings = findingsOf(book, one, BLOCKING);
-      return { one, findings, blockers: findings.filter(({ isBlocking }) => isBlocking) };
+      const [doubt, awaited] = [doubtOf(book, one, findings), awaitedBy(book, one)];
+      const isFinal = !doubt && !awaited && !findings.some(({ category }) => BLOCKING.includes(category));
+      const blockers = findings.filter(({ isBlocking }) => isBlocking);
+      return { lab, findings, doubt, state: { blockers, awaited, isFinal } };
     });
-    const doubts = new Map<string, Doubt>();
+    const doubts = new Map(entries.flatMap(({ lab, doubt }) => (doubt ? [[lab, doubt]] : [])));
     const hasOtherMarks = entries.some(({ findings }) => findings.some(({ isAboutMarks }) => isAboutMarks));
-    for (const { one, findings } of entries) {
-      const doubt = doubtOf(book, one, findings);
-      if (doubt !== undefined) doubts.set(one.work.lab, doubt);
-    }
-    const withDoubts = (grades: Grades): Grades =>
-      doubts.size === 0
-        ? grades
-        : withOutlook(course, grades, hasOtherMarks ? new Map() : record.marks, doubts);
+    const marks = hasOtherMarks ? new Map() : record.marks;
+    const open = entries.flatMap(({ lab, state }) => (state.isFinal || isPractice(course, lab) ? [] : lab));
+    const withDoubts = (grades: Grades): Grades => {
+      const outlook = doubts.size === 0 ? grades : withOutlook(course, grades, marks, doubts);
+      return open.length > 0 && knowsItsAge(book)
+        ? untilFinal(course, outlook, marks, doubts, open)
+        : outlook;
+    };
     const grades = withDoubts(known);
-    const labs = entries.map(({ one, blockers }) =>
-      studentLabEntry(book, student, studentLab(book, one.login, one.work.lab, grades), blockers),
+    const hasMarks = finalParts(course).every(({ name, share }) => share === 0 || marks.has(name));
+    const isFinal =
+      open.length === 0 &&
+      grades.finalPassed !== undefined &&
+      (course.letters ? grades.letter !== undefined : hasMarks || !grades.finalPassed);
+    const labs = entries.map(({ lab, state }) =>
+      studentLabEntry(book, student, studentLab(book, student.login, lab, grades), state),
     );
     const withoutExemptions =
       record.exemptions.length === 0
         ? undefined
         : withDoubts(gradesOf(course, { ...record, exemptions: [] }));
-    return { grades, labs, withoutExemptions, withDoubts };
+    return { grades, labs, isFinal, withoutExemptions, withDoubts };
   });
   return {
     student,
@@ -116,6 +134,9 @@ function studentEntry(book: Book, student: Student): StudentEntry {
     },
     get labs() {
       return computed().labs;
+    },
+    get isFinal() {
+      return computed().isFinal;
     },
     get withoutExemptions() {
       return computed().withoutExemptions;
@@ -128,28 +149,27 @@ function studentLabEntry(
   book: Book,
   student: Student,
   one: StudentLab,
-  blockers: readonly Finding[],
+  state: Pick<StudentLabEntry, 'blockers' | 'awaited' | 'isFinal'>,
 ): StudentLabEntry {
   const findings = once(() => findingsOf(book, one));
   return {
     ...one,
     student,
-    get score() {
-      return shownScore(one.release, one.login, one.assessment);
-    },
+    score: shownScore(one.release, one.login, one.assessment),
     get findings() {
       return findings();
     },
-    blockers,
+    ...state,
   };
 }
 
 function ownerEntry(work: OwnerWork, members: readonly StudentEntry[]): OwnerEntry {
+  const labs = once(() => labsOf(members, [work.lab]));
   return {
     work,
     members,
     get labs() {
-      return labsOf(members, [work.lab]);
+      return labs();
     },
     get counted() {
       return [...new Set(this.labs.flatMap(({ graded }) => graded ?? []))];

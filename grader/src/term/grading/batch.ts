@@ -17,6 +17,7 @@ import { rowsThatCount } from '../gradebook/book/pending.ts';
 import { privateFolderAt } from '../gradebook/folder/location.ts';
 import { loadResult, readResultFile, withoutTraces } from '../gradebook/results/result-file.ts';
 import { parseLabId } from '../gradebook/tables/rows.ts';
+import { drawSeeds, type LabSeeds, readSecrets } from '../gradebook/tables/seeds.ts';
 import { folderName, type SubmissionRow } from '../gradebook/tables/submissions.ts';
 import { sameName } from '../names.ts';
 import { oncePerCommit, readRow, readRows, resultKey, shardOf } from './batch-rows.ts';
@@ -24,13 +25,13 @@ import { type Batch, rowsToSearch, searchRows } from './batch-search.ts';
 import { Cache } from './cache.ts';
 import { type Alone, gradeLab } from './grade.ts';
 import { type Provenance, reusedResult, type Terms } from './official-result.ts';
+import { recordChecks } from './outdated.ts';
 import { BatchProgress, type Ended } from './progress.ts';
 import { pseudonyms } from './pseudonyms.ts';
 import { formatKept } from './replacement.ts';
 import { pathOf } from './result-path.ts';
 import { ResultStore } from './result-store.ts';
 import { describeChanges } from './score-changes.ts';
-import { drawSeeds, type LabSeeds, readSecrets } from './seeds.ts';
 import { Slots } from './slots.ts';
 import { toolHash } from './tool-hash.ts';
 
@@ -47,8 +48,8 @@ interface BatchOptions {
   readonly sandbox: 'bubblewrap' | 'none';
   /** Print pseudonyms instead of names, and no points. */
   readonly pseudonyms: boolean;
-  /** Grade only the submissions that count. Otherwise, they are graded first. */
-  readonly counted?: boolean;
+  /** Grade only these rows of submissions.csv, by their source. Otherwise, those that count are graded first. */
+  readonly only?: ReadonlySet<string>;
 }
 
 /**
@@ -67,13 +68,18 @@ async function gradeRows(course: Course, chosen: readonly Lab[], options: BatchO
   const isWanted = options.student === undefined ? () => true : isWorkOf(folder, course, options.student);
   const pushes = submitted.filter((row) => labs.has(row.lab) && isWanted(row));
   const all = shardOf(oncePerCommit(pushes), options.shard);
-  const sources = rowsToGradeFirst(folder, course, options);
+  const sources = options.only ?? rowsToGradeFirst(folder, course);
   const counting = new Set(pushes.filter(({ source }) => sources.has(source)).map(resultKey));
-  const rows = options.counted ? all.filter((row) => counting.has(resultKey(row))) : all;
+  const rows = options.only ? all.filter((row) => counting.has(resultKey(row))) : all;
   const seeds = seedsFor(folder, [...new Set(all.map((row) => row.lab))], options);
   const store = options.out === undefined ? ResultStore.ofTerm(folder) : ResultStore.at(options.out, folder);
   const out = resolve(store.folder);
   store.change(() => makeFolder(out));
+  if (options.out === undefined)
+    recordChecks(
+      folder,
+      chosen.filter(({ manifest }) => rows.some((row) => row.lab === manifest.id)),
+    );
   const hash = toolHash();
   const termsOf = (lab: Lab): Terms => ({
     sandbox: options.sandbox,
@@ -120,7 +126,7 @@ async function gradeRows(course: Course, chosen: readonly Lab[], options: BatchO
     });
   const passing = rowsToSearch(context, all);
   if (passing.length > 0) await inSandbox(passing, (sandbox) => searchRows(sandbox, context, passing));
-  const code = progress.close();
+  const code = options.only && rows.length + passing.length === 0 ? 0 : progress.close();
   for (const line of describeChanges(store, pseudonymOf)) console.log(line);
   const lost = new Set(options.labs === undefined ? submitted.map((row) => row.lab) : []);
   for (const number of labNumbers()) lost.delete(`lab${number}`);
@@ -144,12 +150,12 @@ function isWorkOf(folder: string, course: Course, name: string): (row: Submissio
   return ({ source }) => sources.has(source);
 }
 
-/** The ungraded rows that count. Without `counted`, grading doesn't need a roster or dates, so there may be none. */
-function rowsToGradeFirst(folder: string, course: Course, { counted }: BatchOptions): ReadonlySet<string> {
+/** The ungraded rows that count. Grading doesn't need a roster or dates, so there may be none. */
+function rowsToGradeFirst(folder: string, course: Course): ReadonlySet<string> {
   try {
     if (hasDates(course)) return rowsThatCount(folder, course);
   } catch (error) {
-    if (counted || !(error instanceof UsageError)) throw error;
+    if (!(error instanceof UsageError)) throw error;
   }
   return new Set();
 }

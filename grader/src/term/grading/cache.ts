@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import type { Lab } from '../../course/catalogue.ts';
+import { checksHash } from '../../course/checks-hash.ts';
 import { isFinal } from '../../judging/result/final.ts';
 import type { Result } from '../../judging/result/schema.ts';
 import { hasOtherRules, majorVersion, searchedSoFar } from '../gradebook/results/conditions.ts';
@@ -8,7 +9,6 @@ import { loadResult, type ResultFile, resultFilesIn } from '../gradebook/results
 import type { Terms } from './official-result.ts';
 import { pathOf, resultPath } from './result-path.ts';
 import { readExisting } from './result-store.ts';
-import { checksHash } from './tool-hash.ts';
 
 /**
  * Existing results. A result is valid if it is final and the files, checks, harness, grader, seeds, rules and

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import type { Budgets, SourceFile } from 'harness/runtime';
 import type { Lab } from '../../course/catalogue.ts';
+import { checksHash } from '../../course/checks-hash.ts';
 import type { PassTerms } from '../../course/policy/pass-mark.ts';
 import { TOOL } from '../../course/tool.ts';
 import { sha256 } from '../../files/hash.ts';
@@ -11,7 +12,6 @@ import type { Overlay } from '../../submissions/overlay.ts';
 import { UnreadableSubmission } from '../../submissions/selection.ts';
 import type { JudgeReport } from './judge-in-sandbox.ts';
 import { combineHashes, hashSyntax } from './syntax-hash.ts';
-import { checksHash } from './tool-hash.ts';
 
 /** Where a submission comes from. */
 export interface Provenance {

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { formatCsv, readTableFile } from '../../files/csv.ts';
 import { writeFile } from '../../files/write.ts';
 import { UsageError } from '../../usage-error.ts';
+import { readSecrets } from '../gradebook/tables/seeds.ts';
 import type { SubmissionRow } from '../gradebook/tables/submissions.ts';
-import { readSecrets } from './seeds.ts';
 
 /** Maps pseudonyms to owners. It is stored next to the results. */
 const FILE = 'pseudonyms.csv';

@@ -16,6 +16,7 @@ import { Histogram } from './plots.tsx';
 import { LimitMark, StillReleased } from './score.tsx';
 import { LocalTime, Passed, passedSort, searchText, studentPath, type View, workPath } from './site-view.tsx';
 import { labStatistics, mean, median } from './statistics.ts';
+import { StatusTable, WhatIsNext } from './status.tsx';
 
 export function overviewPage(view: View): Page {
   const { term } = view;
@@ -41,6 +42,8 @@ export function overviewPage(view: View): Page {
           {students.length} students · {passed} passed the lab part · mean lab grade{' '}
           {mean(scores)?.toFixed2() ?? '–'}, median {median(scores)?.toFixed2() ?? '–'}
         </p>
+        <StatusTable view={view} />
+        <WhatIsNext view={view} />
         <NeedsAttention view={view} findings={listFindings(labsOf(students, ids))} labs={ids} />
         {notes.length === 0 ? null : (
           <details>

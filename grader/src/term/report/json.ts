@@ -2,12 +2,15 @@ import type { Adjustment } from '../../course/policy/adjustments.ts';
 import { deductionOf, type Grades, scoreOf } from '../../course/policy/grades.ts';
 import type { Rational } from '../../course/policy/rational.ts';
 import { formatJson } from '../../files/json.ts';
+import { toUtc } from '../../files/times.ts';
 import type { Finding } from '../gradebook/attention/finding.ts';
 import { currentVerdict, hasPassed } from '../gradebook/scores/verdict.ts';
 import type { Release } from '../gradebook/tables/releases.ts';
 import { forLogin } from '../gradebook/tables/releases.ts';
 import type { StudentEntry, Term } from '../gradebook/term.ts';
 import { checkStatistics } from '../pages/statistics.ts';
+import { commandsOf } from '../status/next-step.ts';
+import { statusOf } from '../status/status.ts';
 import { firstWrongSteps } from './deprecated/report-fields.ts';
 
 /**
@@ -15,8 +18,11 @@ import { firstWrongSteps } from './deprecated/report-fields.ts';
  */
 export function reportJson(term: Term): string {
   const { book, students, labs } = term;
+  const { isFinal, next } = statusOf(term);
   return formatJson({
     schema: 'lab-report/1',
+    isFinal,
+    next: { kind: next.kind, text: next.text, commands: commandsOf(next), at: next.at && toUtc(next.at + 1) },
     course: book.course,
     releases: book.releases.map(({ scores: _, ...row }) => row),
     notes: [...book.warnings(), ...book.notes()],
@@ -44,7 +50,14 @@ export function reportJson(term: Term): string {
   });
 }
 
-export function studentJson({ student, grades, labs, best, withoutExemptions }: StudentEntry): object {
+export function studentJson({
+  student,
+  grades,
+  labs,
+  best,
+  withoutExemptions,
+  isFinal,
+}: StudentEntry): object {
   return {
     ...student,
     ...gradesJson(grades),
@@ -53,9 +66,11 @@ export function studentJson({ student, grades, labs, best, withoutExemptions }: 
     final: gradeJson(grades.final),
     letter: grades.letter,
     finalPassed: grades.finalPassed,
+    isFinal,
     held: grades.held,
-    labs: labs.map(({ assessment: one, work, graded, release, findings }) => ({
+    labs: labs.map(({ assessment: one, work, graded, release, findings, isFinal }) => ({
       lab: one.lab,
+      isFinal,
       released: release && releaseJson(release, student.login),
       owner: work.owner,
       state: one.line.work.kind,

@@ -14,7 +14,7 @@ import { writeFile } from '../../../files/write.ts';
 import type { Round } from '../../../platforms/gradescope/settings.ts';
 import { autograderZip } from '../../../platforms/gradescope/zip.ts';
 import { outsideRepository, privateFolderPath } from '../../../term/gradebook/folder/location.ts';
-import { drawSeeds } from '../../../term/grading/seeds.ts';
+import { drawSeeds } from '../../../term/gradebook/tables/seeds.ts';
 import { toolHash } from '../../../term/grading/tool-hash.ts';
 import { UsageError } from '../../../usage-error.ts';
 

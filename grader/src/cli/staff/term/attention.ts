@@ -10,12 +10,16 @@ import { offersOf } from '../../../term/gradebook/remedies/offers.ts';
 const ALWAYS_SHOWN: readonly Category[] = ['anomaly', 'changed'];
 const MAX_OTHERS = 12;
 
-/** Prints the folder's warnings, and each finding with the commands that settle it. Returns whether there were any. */
-export function printAttention(book: Book, listed: readonly ListedFinding[], given: GivenOptions): boolean {
+export function printAttention(book: Book, listed: readonly ListedFinding[], given: GivenOptions): void {
+  for (const line of attentionLines(book, listed, given)) console.log(line);
+}
+
+/** The folder's warnings, and each finding with the commands that settle it. */
+export function attentionLines(book: Book, listed: readonly ListedFinding[], given: GivenOptions): string[] {
   const findings = listed.filter((finding) => !isNote(finding));
-  for (const note of book.ignored()) console.log(`Note: ${plainText(note)}`);
+  const notes = book.ignored().map((note) => `Note: ${plainText(note)}`);
   const warnings = book.warnings();
-  if (warnings.length + findings.length === 0) return false;
+  if (warnings.length + findings.length === 0) return notes;
   const omitted = new Set(
     findings.filter(({ category }) => !ALWAYS_SHOWN.includes(category)).slice(MAX_OTHERS),
   );
@@ -26,10 +30,13 @@ export function printAttention(book: Book, listed: readonly ListedFinding[], giv
       `${[...finding.owners, ...finding.labs].join(', ')}: ${finding.text.replaceAll('\n', ' ')}`,
       ...offersOf(finding).flatMap((offer) => [`  ${offer.label}:`, `    ${commandOf(offer, given)}`]),
     ]);
-  console.log('\n— Needs attention');
-  for (const line of [...warnings, ...lines]) console.log(plainText(line));
-  if (omitted.size > 0) console.log(`… and ${omitted.size} more in the report`);
-  return true;
+  const more = omitted.size > 0 ? [`… and ${omitted.size} more in the report`] : [];
+  return [
+    ...notes,
+    '\n— Needs attention',
+    ...[...warnings, ...lines].map((line) => plainText(line)),
+    ...more,
+  ];
 }
 
 /** An upload that is too late is graded like any other, so staff would otherwise expect its points to count. */

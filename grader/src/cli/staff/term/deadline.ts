@@ -1,192 +1,245 @@
 import { join } from 'node:path';
 import { requireListed } from '../../../authoring/handout/listed-labs.ts';
-import { readLab } from '../../../course/catalogue.ts';
 import { commandLine } from '../../../course/command-line.ts';
+import { plainTime } from '../../../course/policy/dates.ts';
+import { labName, labNumber } from '../../../course/policy/lab-id.ts';
 import { withLock } from '../../../files/lock.ts';
 import { now } from '../../../files/times.ts';
 import type { Sandbox } from '../../../jail/sandbox.ts';
 import { counted } from '../../../plain-text.ts';
-import { collectDownload } from '../../../platforms/downloads/collect.ts';
-import { publishToFolder } from '../../../platforms/downloads/publish.ts';
-import { collectLabs } from '../../../platforms/github/collect.ts';
-import {
-  type Access,
-  connect,
-  findOrganization,
-  type OrganizationOptions,
-} from '../../../platforms/github/organization.ts';
-import { publishLabs } from '../../../platforms/github/publish.ts';
-import { needsRelease, readiness, release, wasRevealed } from '../../../term/gradebook/actions/release.ts';
+import { hasResults, readiness, release, wasRevealed } from '../../../term/gradebook/actions/release.ts';
+import { dueAt } from '../../../term/gradebook/age/moments.ts';
+import { awaitedBy } from '../../../term/gradebook/age/sources.ts';
 import { canBeSettled } from '../../../term/gradebook/attention/finding.ts';
-import { type ListedFinding, listFindings } from '../../../term/gradebook/attention/list.ts';
-import { readBook } from '../../../term/gradebook/book/book.ts';
+import type { Book } from '../../../term/gradebook/book/book.ts';
+import { openBook, readBook } from '../../../term/gradebook/book/book.ts';
+import { PrivateFolderError } from '../../../term/gradebook/folder/folder-errors.ts';
 import { privateFolderAt } from '../../../term/gradebook/folder/location.ts';
+import type { GivenOptions } from '../../../term/gradebook/remedies/command.ts';
 import { rememberResults } from '../../../term/gradebook/results/results.ts';
+import { studentLab } from '../../../term/gradebook/scores/student-lab.ts';
 import { changeFolder } from '../../../term/gradebook/tables/change.ts';
 import type { Policy } from '../../../term/gradebook/tables/policy.ts';
 import type { Term } from '../../../term/gradebook/term.ts';
+import { labsOf, termOf } from '../../../term/gradebook/term.ts';
 import { batch } from '../../../term/grading/batch.ts';
-import { writeTermReport } from '../../../term/report/report.ts';
+import { rowsToGrade } from '../../../term/grading/outdated.ts';
+import { isOnGitHub } from '../../../term/status/published.ts';
+import { savedStatus } from '../../../term/status/saved.ts';
+import type { TermStatus } from '../../../term/status/status.ts';
+import { statusOf } from '../../../term/status/status.ts';
+import { UsageError } from '../../../usage-error.ts';
 import { nameOf } from '../../parsing/options.ts';
 import { askInTerminal } from '../ask.ts';
-import { ignoredUploadLines, printAttention } from './attention.ts';
+import { attentionLines, ignoredUploadLines } from './attention.ts';
 import { canvasForDeadline } from './canvas.ts';
+import type { Changes } from './changes.ts';
+import { changesIn } from './changes.ts';
+import type { PlatformOptions } from './platforms.ts';
+import { Platforms } from './platforms.ts';
+import {
+  findingsAbout,
+  optionsKey,
+  printColumns,
+  printNext,
+  printStatus,
+  printTable,
+  printWhoCanSubmit,
+  updateReport,
+} from './status.ts';
 
-interface DeadlineOptions extends OrganizationOptions {
-  readonly labs: readonly number[];
-  readonly from?: string | undefined;
-  readonly times?: string | undefined;
+interface DeadlineOptions extends PlatformOptions, GivenOptions {
+  /** By default, all labs that are due. */
+  readonly labs?: readonly number[] | undefined;
   readonly canvas?: string | undefined;
   readonly column?: readonly string[] | undefined;
   readonly yes: boolean;
-  readonly by?: string | undefined;
+  readonly early?: boolean;
   readonly sandbox: Sandbox['kind'];
-  readonly private?: string | undefined;
 }
 
+type Ask = typeof askInTerminal;
+
 /**
- * `npm run deadline`: collects, grades, releases and publishes. Each step does only what is left, so the command can be repeated at any
- * time. Returns the exit code: 1 if something needs attention.
+ * `npm run deadline`: collects, grades, releases and publishes. Each step does only what is left, so the command can be run on any day.
+ * Returns the exit code: 1 if something needs attention.
  */
 export async function deadlineCommand(
   policy: Policy,
   options: DeadlineOptions,
   variables?: Readonly<Record<string, string | undefined>>,
-  ask: (question: string) => Promise<boolean> = askInTerminal,
+  ask: Ask = askInTerminal,
 ): Promise<number> {
-  requireListed(options.labs, policy.course);
-  const access =
-    options.from === undefined
-      ? connect(variables, 'Without GitHub, pass a download of Canvas or Moodle with --from.')
-      : undefined;
+  requireListed(options.labs ?? [], policy.course);
   const folder = privateFolderAt(options.private);
-  const platform =
-    access === undefined ? download(folder, policy, options) : gitHub(access, folder, policy, options);
-  const by = nameOf(options.by);
-  return withLock(join(folder, 'deadline.lock'), () =>
-    run(policy, { ...options, by }, platform, folder, ask),
-  );
+  const run = new DeadlineRun(folder, policy, options, new Platforms(folder, options, variables), ask);
+  return withLock(join(folder, 'deadline.lock'), () => run.run());
 }
 
-/** Where work comes from, and where results go. `publish` returns the number of problems. */
-type Platform = () => Promise<{
-  readonly needsReview: boolean;
-  readonly publish: (term: Term, labs: readonly string[]) => Promise<number>;
-}>;
+class DeadlineRun {
+  readonly #folder: string;
+  readonly #policy: Policy;
+  readonly #options: DeadlineOptions;
+  readonly #platforms: Platforms;
+  readonly #ask: Ask;
+  readonly #by: string;
+  readonly #named: readonly string[] | undefined;
+  readonly #begun = Date.now();
+  readonly #results = rememberResults();
 
-function gitHub(access: Access, folder: string, { course }: Policy, options: DeadlineOptions): Platform {
-  const organization = findOrganization(folder, options);
-  return async () => {
-    const repositories = await access.github.repositories(organization.organization);
-    return {
-      needsReview: await collectLabs(
-        access,
-        organization,
-        repositories,
-        folder,
-        course,
-        options.labs.map(readLab),
-      ),
-      publish: (term, labs) => publishLabs(access, organization, repositories, term, labs),
-    };
-  };
-}
-
-function download(
-  folder: string,
-  { course }: Policy,
-  { labs, from = '', times, canvas }: DeadlineOptions,
-): Platform {
-  return async () => {
-    collectDownload(folder, course, labs, { from, times });
-    const publish = async (term: Term, ids: readonly string[]): Promise<number> => {
-      publishToFolder(term, ids);
-      if (canvas === undefined)
-        console.log(`Hand out the scores with \`${commandLine('canvas')}\` or \`${commandLine('moodle')}\`.`);
-      return 0;
-    };
-    return { needsReview: false, publish };
-  };
-}
-
-async function run(
-  { course, text }: Policy,
-  options: DeadlineOptions & { readonly by: string },
-  collect: Platform,
-  folder: string,
-  ask: (question: string) => Promise<boolean>,
-): Promise<number> {
-  const labs = options.labs.map((number) => `lab${number}`);
-  const results = rememberResults();
-  const canvas = canvasForDeadline(options, course, labs);
-  heading('Collecting submissions');
-  const { needsReview, publish } = await collect();
-
-  heading('Grading');
-  const { sandbox } = options;
-  await batch(course, {
-    ...{ private: folder, labs: options.labs.join(), sandbox, pseudonyms: false, counted: true },
-  });
-
-  const { folder: report, term } = writeTermReport(readBook(folder, course, { results }), text, undefined);
-  const listed = findingsAbout(term, labs);
-  if (options.from !== undefined) for (const line of ignoredUploadLines(listed)) console.log(line);
-  if (printAttention(term.book, listed, options)) console.log(`All details: ${join(report, 'index.html')}`);
-
-  heading('Releasing');
-  const toRelease = labs.filter((lab) => needsRelease(term, lab));
-  if (toRelease.length === 0) {
-    const isHeld = labs.some((lab) => readiness(term, lab).heldBack > 0);
-    console.log(
-      isHeld
-        ? 'Nothing new can be released until this is settled.'
-        : 'Nothing has changed since the last release.',
-    );
+  constructor(folder: string, policy: Policy, options: DeadlineOptions, platforms: Platforms, ask: Ask) {
+    this.#folder = folder;
+    this.#policy = policy;
+    this.#options = options;
+    this.#platforms = platforms;
+    this.#ask = ask;
+    this.#by = nameOf(options.by);
+    this.#named = options.labs?.map((number) => `lab${number}`);
   }
-  const empty = term.labs
-    .filter(({ id, owners }) => toRelease.includes(id) && owners.every((one) => one.counted.length === 0))
-    .map(({ id }) => id);
-  for (const lab of empty) console.log(`${lab} has no results to release.`);
-  for (const lab of toRelease.filter((one) => !empty.includes(one))) {
-    const { ready, heldBack } = readiness(term, lab);
-    const held = heldBack === 0 ? '' : ` ${counted(heldBack, 'student')} will be held back.`;
-    if (!options.yes && !(await ask(`Release ${lab} to ${counted(ready, 'student')}?${held}`))) {
-      console.log('Not released. Repeat the command when you are ready.');
-      return 1;
+
+  async run(): Promise<number> {
+    const [folder, options, named, { course }] = [this.#folder, this.#options, this.#named, this.#policy];
+    const labs = named ?? course.labs.map(({ id }) => id).filter((id) => this.#isDue(id));
+    const canvas = canvasForDeadline(options, course, labs);
+    const before = this.#open();
+    const needsReview = await this.#platforms.collect(
+      before,
+      named ?? this.#unfinished(before, labs),
+      named !== undefined,
+    );
+
+    const saved =
+      named || canvas ? undefined : savedStatus(folder, course, ({ next }) => next.kind !== 'update');
+    if (saved?.attention.options === optionsKey(options)) {
+      this.#show(saved.status, saved.attention.lines);
+      console.log(NO_CHANGES);
+      printNext(saved.status.next, course, options, join(folder, 'report'));
+      return Number(needsReview || saved.status.next.kind === 'decide');
     }
-    const row = { lab, by: options.by, at: now(), reveal: wasRevealed(term, lab) };
-    changeFolder(folder, () => release(readBook(folder, course, { results }), row));
-    console.log(
-      `${lab} is released to ${counted(ready, 'student')}.${heldBack === 0 ? '' : ` Held back: ${heldBack}.`}`,
-    );
+
+    await this.#grade(labs);
+    const term = this.#term();
+    const listed = findingsAbout(term, named);
+    this.#show(statusOf(term), [
+      ...(options.from === undefined ? [] : ignoredUploadLines(listed)),
+      ...attentionLines(term.book, listed, options),
+    ]);
+    const ready =
+      named ??
+      statusOf(term).labs.flatMap(({ lab, isEarly, lacksWork }) => (isEarly || lacksWork ? [] : lab));
+    const empty = (named ?? []).filter((lab) => !hasResults(term.book, labsOf(term.students, [lab])));
+    for (const lab of empty) console.log(`${lab} has no results to release.`);
+    const released = await this.#release(term, ready);
+    const problemCount =
+      released === undefined
+        ? 1
+        : (canvas?.write(released) ?? 0) +
+          (await this.#platforms.publish(released, labs, named !== undefined));
+    if (
+      released &&
+      released !== term &&
+      canvas === undefined &&
+      !ready.every((lab) => isOnGitHub(term.book, lab))
+    )
+      console.log(`Hand out the scores with \`${commandLine('canvas')}\` or \`${commandLine('moodle')}\`.`);
+
+    const after = updateReport(folder, this.#policy, options, this.#results);
+    const { next } = statusOf(after);
+    if (canvas === undefined) printNext(next, course, options, join(folder, 'report'));
+    else printStatus(after, options, join(folder, 'report'));
+    const isOpen =
+      after.book.warnings().length > 0 ||
+      findingsAbout(after, named).some(canBeSettled) ||
+      (!named && next.kind === 'decide');
+    return Number(needsReview || isOpen || problemCount + empty.length > 0);
   }
 
-  // The feedback shows the steps of failing runs, so this reads the complete results.
-  const { term: released } = writeTermReport(readBook(folder, course), text, undefined);
-  if (canvas !== undefined) heading('Filling in Canvas scores');
-  const undelivered = canvas?.write(released) ?? 0;
+  #isDue(lab: string): boolean {
+    return dueAt(this.#policy.course, lab) < this.#begun;
+  }
 
-  heading('Publishing to students');
-  const problems = await publish(released, labs);
-  const findings = findingsAbout(released, labs).filter(canBeSettled);
-  const open = released.book.warnings().length + findings.length;
-  return needsReview || open + empty.length + undelivered + problems > 0 ? 1 : 0;
+  /** Before grading, a choice may name work that has no result yet. */
+  #open(): Book {
+    return openBook(this.#folder, this.#policy.course, { withChoices: false, results: this.#results });
+  }
+
+  #term(): Term {
+    return termOf(readBook(this.#folder, this.#policy.course, { results: this.#results }));
+  }
+
+  /** One student who can still submit shows that a lab isn't final. Only the other labs take all grades. */
+  #unfinished(book: Book, labs: readonly string[]): readonly string[] {
+    const isRunning = (lab: string): boolean =>
+      book.students.slice(0, 1).some(({ login }) => awaitedBy(book, studentLab(book, login, lab)));
+    if (labs.every(isRunning)) return labs;
+    try {
+      const status = savedStatus(this.#folder, book.course, () => true)?.status ?? statusOf(this.#term());
+      return status.labs.flatMap(({ lab, next }) => (labs.includes(lab) && next.kind !== 'done' ? lab : []));
+    } catch (error) {
+      // Collecting may bring the work that a choice names. Any other error comes again.
+      if (error instanceof PrivateFolderError) return labs;
+      throw error;
+    }
+  }
+
+  async #grade(due: readonly string[]): Promise<void> {
+    const book = this.#open();
+    const labs = due.filter((lab) => book.work.some((one) => one.lab === lab && one.pushes.length > 0));
+    if (labs.length === 0) return;
+    await batch(book.course, {
+      private: this.#folder,
+      labs: labs.map(labNumber).join(),
+      sandbox: this.#options.sandbox,
+      pseudonyms: false,
+      only: rowsToGrade(book, labs),
+    });
+  }
+
+  #show(status: TermStatus, attention: readonly string[]): void {
+    printTable(this.#folder, this.#policy.course, status, this.#begun);
+    for (const line of attention) console.log(line);
+  }
+
+  /** Returns the term afterwards, or undefined if staff didn't agree. */
+  async #release(term: Term, labs: readonly string[]): Promise<Term | undefined> {
+    const changes = changesIn(term, labs);
+    if (changes.count === 0) {
+      console.log(NO_CHANGES);
+      return term;
+    }
+    console.log('\n— Changes');
+    printColumns(changes.rows);
+    console.log('');
+    for (const lab of this.#named ?? []) printWhoCanSubmit(term.book, lab);
+    if (!(await this.#isAgreed(changes))) {
+      console.log('Not released.');
+      return undefined;
+    }
+    return changeFolder(this.#folder, () => {
+      if (changesIn(this.#term(), labs).key !== changes.key)
+        throw new UsageError(
+          'Nothing was released, because scores have changed since they were shown. Repeat the command.',
+        );
+      for (const lab of changes.labs) {
+        release(this.#term().book, { lab, by: this.#by, at: now(), reveal: wasRevealed(term, lab) });
+        const { ready, heldBack } = readiness(term, lab);
+        console.log(
+          `${lab} is released to ${counted(ready, 'student')}.${heldBack === 0 ? '' : ` Held back: ${heldBack}.`}`,
+        );
+      }
+      return this.#term();
+    });
+  }
+
+  async #isAgreed({ labs, count }: Changes): Promise<boolean> {
+    const { yes, early } = this.#options;
+    for (const { id, deadline } of this.#policy.course.labs) {
+      if (early || !labs.includes(id) || this.#isDue(id)) continue;
+      const question = `${labName(id)} is not due until ${plainTime(deadline)}, and a release can't be undone. Release it early?`;
+      if (!(await this.#ask(question, '--early'))) return false;
+    }
+    return yes || this.#ask(`Release and publish ${counted(count, 'score')}?`);
+  }
 }
 
-/** The late days of one lab can change the released score of another, so such changes are listed too. */
-function findingsAbout({ students }: Term, labs: readonly string[]): ListedFinding[] {
-  return listFindings(
-    students
-      .flatMap((entry) => entry.labs)
-      .map((one) => ({
-        ...one,
-        findings: one.findings.filter(
-          ({ category }) => labs.includes(one.work.lab) || category === 'changed',
-        ),
-      })),
-  );
-}
-
-function heading(text: string): void {
-  console.log(`\n— ${text}`);
-}
+const NO_CHANGES = '\nNothing new to release.';

@@ -5,6 +5,7 @@ import { privateFolderAt, privateFolderPath } from '../../../term/gradebook/fold
 import { readCourseOf } from '../../../term/gradebook/tables/policy.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { type GradeOptions, gradeCommand } from './grade.ts';
+import { printNextStep } from './status.ts';
 
 /** A broken lab can't be graded, so it needs nothing of the jail. */
 function usesSockets(number: number): boolean {
@@ -59,14 +60,16 @@ export async function gradeWhat(options: WhatOptions): Promise<number> {
         if (isGiven) throw new UsageError(`--${name} can't be used with batch.`);
       }
       const { batch } = await import('../../../term/grading/batch.ts');
-      return batch(readCourseOf(privateFolderPath(options.private)), options);
+      const exitCode = await batch(readCourseOf(privateFolderPath(options.private)), options);
+      if (options.out === undefined && !options.pseudonyms) printNextStep(options);
+      return exitCode;
     }
     case 'merge': {
       const { merge } = await import('../../../term/grading/merge.ts');
       return merge(rest, options);
     }
     case 'seeds': {
-      const { drawSeeds } = await import('../../../term/grading/seeds.ts');
+      const { drawSeeds } = await import('../../../term/gradebook/tables/seeds.ts');
       const named = options.labs === undefined ? undefined : parseLabs(options.labs);
       const folder = privateFolderAt(options.private);
       const labs = (named ?? listedLabNumbers(readCourseOf(folder))).map((number) => `lab${number}`);

@@ -21,6 +21,7 @@ import { UnavailableSubmission, UnreadableSubmission, unreadable } from '../../.
 import { privateFolderPath } from '../../../term/gradebook/folder/location.ts';
 import { needsSearch } from '../../../term/gradebook/results/conditions.ts';
 import { findIdentical, formatIdentical } from '../../../term/gradebook/results/identical.ts';
+import { drawSeeds } from '../../../term/gradebook/tables/seeds.ts';
 import { gradeLab } from '../../../term/grading/grade.ts';
 import type { Provenance, Terms } from '../../../term/grading/official-result.ts';
 import { formatKept } from '../../../term/grading/replacement.ts';
@@ -28,7 +29,6 @@ import { pathOf } from '../../../term/grading/result-path.ts';
 import { ResultStore } from '../../../term/grading/result-store.ts';
 import { describeChanges } from '../../../term/grading/score-changes.ts';
 import { searchForHarm, UnfinishedSearch } from '../../../term/grading/search.ts';
-import { drawSeeds } from '../../../term/grading/seeds.ts';
 import { toolHash } from '../../../term/grading/tool-hash.ts';
 import { type Terminal, terminalOf } from '../../../terminal-text.ts';
 import { UsageError } from '../../../usage-error.ts';

@@ -11,6 +11,7 @@ import { termOf } from '../../../term/gradebook/term.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { type Command, command, text } from '../../parsing/command.ts';
 import { PRIVATE, withLabIds } from '../../parsing/options.ts';
+import { printStatus } from './status.ts';
 
 export const MOODLE_COMMAND: Command = command({
   name: 'moodle',
@@ -47,10 +48,8 @@ export const MOODLE_COMMAND: Command = command({
     const { course } = readPolicy(folder);
     const items = gradeItems(course);
     const options = { id, only, without, max: parseMax(max, items) };
-    const { main, rest, skipped, outdated, unidentifiedCount } = moodleImport(
-      termOf(readBook(folder, course)),
-      options,
-    );
+    const term = termOf(readBook(folder, course));
+    const { main, rest, skipped, outdated, unidentifiedCount } = moodleImport(term, options);
     for (const message of skipped) console.log(plainText(`skipped: ${message}`));
     for (const message of outdated) console.log(plainText(`outdated: ${message}`));
     const others = items.map(
@@ -69,6 +68,7 @@ export const MOODLE_COMMAND: Command = command({
         'Import each file. They are separate because some students lack a score, and an empty cell erases a grade.',
       );
     console.log(`In Moodle, map the first column to the user's ${id}, and the others to grade items.`);
+    printStatus(term, { private: named });
     return unidentifiedCount > 0 ? 1 : 0;
   },
 });

@@ -9,6 +9,7 @@ import { planPurge, purge } from '../../../term/gradebook/actions/purge.ts';
 import { describeRelease, release } from '../../../term/gradebook/actions/release.ts';
 import { listFindings } from '../../../term/gradebook/attention/list.ts';
 import { type Book, openBook, readBook } from '../../../term/gradebook/book/book.ts';
+import { PrivateFolderError } from '../../../term/gradebook/folder/folder-errors.ts';
 import { FORMAT, isArchive } from '../../../term/gradebook/folder/folder-format.ts';
 import { outsideRepository, privateFolderAt } from '../../../term/gradebook/folder/location.ts';
 import { perform } from '../../../term/gradebook/remedies/actions.ts';
@@ -35,11 +36,13 @@ import { ADJUST_COMMAND } from './adjust.ts';
 import { APPROVE_COMMAND } from './approve.ts';
 import { printAttention } from './attention.ts';
 import { openCanvas } from './canvas.ts';
+import { COMPLETE_COMMAND } from './complete.ts';
 import { CONFIRM_COMMAND } from './confirm.ts';
 import { ENTER_COMMAND } from './enter.ts';
 import { MOODLE_COMMAND } from './moodle.ts';
 import { RESIT_COMMAND } from './resit.ts';
 import { RULES_COMMAND } from './rules.ts';
+import { printStatus, printWhoCanSubmit, updateReport } from './status.ts';
 
 function bookAt(folder: string | undefined, read: typeof readBook = readBook): Book {
   const at = privateFolderAt(folder);
@@ -97,11 +100,13 @@ export const TERM_COMMANDS: readonly Command[] = [
           return { book, released: release(book, { lab: id, by: nameOf(by), at: now(), reveal }) };
         });
         for (const line of describeRelease(released)) console.log(line);
+        printWhoCanSubmit(book, id);
         printAttention(book, released.findings, { private: folder, by });
       }
       return 0;
     },
   }),
+  COMPLETE_COMMAND,
   CONFIRM_COMMAND,
   ENTER_COMMAND,
   APPROVE_COMMAND,
@@ -113,22 +118,14 @@ export const TERM_COMMANDS: readonly Command[] = [
     example: '--lab 3',
     options: () => ({ lab: { ...LAB, demandOption: true }, ...ORGANIZATION, private: PRIVATE }),
     run: async ({ lab, org, names, private: folder }) => {
-      const { connect, findOrganization } = await import('../../../platforms/github/organization.ts');
-      const { publishLabs } = await import('../../../platforms/github/publish.ts');
-      const { isFromDownload, publishToFolder } = await import('../../../platforms/downloads/publish.ts');
-      const book = bookAt(folder);
-      const term = termOf(book);
-      const uploaded = labIds(lab).filter((id) => org === undefined && isFromDownload(book, id));
-      const pushed = labIds(lab).filter((id) => !uploaded.includes(id));
-      if (pushed.length === 0) {
-        publishToFolder(term, uploaded);
-        return 0;
-      }
-      const access = connect();
-      const organization = findOrganization(book.folder, { org, names });
-      const repositories = await access.github.repositories(organization.organization);
-      publishToFolder(term, uploaded);
-      return (await publishLabs(access, organization, repositories, term, pushed)) === 0 ? 0 : 1;
+      const { Platforms } = await import('./platforms.ts');
+      const term = termOf(bookAt(folder));
+      const problemCount = await new Platforms(term.book.folder, { org, names }).publish(
+        term,
+        labIds(lab),
+        true,
+      );
+      return problemCount === 0 ? 0 : 1;
     },
   }),
   ADJUST_COMMAND,
@@ -149,7 +146,10 @@ export const TERM_COMMANDS: readonly Command[] = [
       private: PRIVATE,
     }),
     run: ({ file, out, column, only, replaceEx, private: folder }) => {
-      openCanvas({ file, out, column, only, replaceEx }).write(termOf(bookAt(folder)));
+      const canvas = openCanvas({ file, out, column, only, replaceEx });
+      const term = termOf(bookAt(folder));
+      canvas.write(term);
+      printStatus(term, { private: folder });
       return 0;
     },
   }),
@@ -248,6 +248,12 @@ export const TERM_COMMANDS: readonly Command[] = [
       const from = privateFolderAt(folder);
       const made = archive(from, readPolicy(from).text, to);
       console.log(`Archived ${made.files} files in ${made.folder}.`);
+      try {
+        printStatus(termOf(bookAt(folder)), { private: folder });
+      } catch (error) {
+        if (!(error instanceof PrivateFolderError)) throw error;
+        console.log(`Its grades are not final. ${error.message}`);
+      }
       return 0;
     },
   }),
@@ -314,19 +320,16 @@ export const REPORT_COMMANDS: readonly Command[] = [
         await server.close();
         return 0;
       }
-      const write = () => {
-        const { text: policy, course } = readPolicy(from);
-        const book = readBook(from, course);
-        return writeTermReport(book, policy, out, { repositoryUrl });
-      };
-      const { folder, term } = out !== undefined || isArchive(from) ? write() : changeFolder(from, write);
+      const [policy, given] = [readPolicy(from), { private: named, by }];
+      const { folder, term } =
+        out !== undefined || isArchive(from)
+          ? writeTermReport(readBook(from, policy.course), policy.text, out, { repositoryUrl })
+          : { folder: join(from, 'report'), term: updateReport(from, policy, given) };
       const blocked = term.students.filter(({ labs }) => labs.some((one) => one.blockers.length > 0)).length;
       console.log(`Wrote the report: ${join(folder, 'index.html')}`);
       if (blocked > 0) console.log(`Students who need attention: ${blocked}`);
-      printAttention(term.book, listFindings(term.students.flatMap(({ labs }) => labs)), {
-        private: named,
-        by,
-      });
+      printAttention(term.book, listFindings(term.students.flatMap(({ labs }) => labs)), given);
+      printStatus(term, given, folder);
       return 0;
     },
   }),

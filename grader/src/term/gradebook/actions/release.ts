@@ -1,20 +1,24 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { isBy } from '../../../course/policy/submissions.ts';
 import { readInput } from '../../../files/limits.ts';
 import { writeFile } from '../../../files/write.ts';
 import { counted, plainText } from '../../../plain-text.ts';
 import { UsageError } from '../../../usage-error.ts';
+import { awaitedBy } from '../age/sources.ts';
 import { type ListedFinding, listFindings } from '../attention/list.ts';
 import { BLOCKING, findingsOf } from '../attention/rules.ts';
 import type { Book } from '../book/book.ts';
 import { findOriginal } from '../results/originals.ts';
 import type { Graded } from '../results/results.ts';
 import { releasedScore } from '../scores/score.ts';
+import type { StudentLab } from '../scores/student-lab.ts';
 import { studentLab } from '../scores/student-lab.ts';
 import { changeFolder } from '../tables/change.ts';
 import { keepCourse } from '../tables/policy.ts';
 import type { Release } from '../tables/releases.ts';
 import { forLogin } from '../tables/releases.ts';
+import type { StudentLabEntry } from '../term.ts';
 import { labsOf, type Term } from '../term.ts';
 
 /** A release, and why some students were held back. */
@@ -43,7 +47,7 @@ export function release(book: Book, row: Pick<Release, 'lab' | 'by' | 'at' | 're
   });
   const heldBack = own.flatMap(({ login, reasons }) => (reasons.length === 0 ? [] : [{ login, reasons }]));
   const ready = own.filter(({ reasons }) => reasons.length === 0);
-  if (ready.length === 0 || own.every(({ graded }) => graded === undefined)) {
+  if (ready.length === 0 || !hasResults(book, own)) {
     const [first] = heldBack;
     const reason = first === undefined ? '' : ` For ${first.login}: ${first.reasons.join('; ')}`;
     throw new UsageError(`${lab} has no results to release.${reason}`);
@@ -70,13 +74,30 @@ export function release(book: Book, row: Pick<Release, 'lab' | 'by' | 'at' | 're
   return { release: released, heldBack, findings: listFindings(own) };
 }
 
-/** Whether a release now would change anything for any student. */
-export function needsRelease(term: Term, lab: string): boolean {
-  return labsOf(term.students, [lab]).some(
+/** A lab without any work is more likely not collected than not done, until its source has shown otherwise. */
+export function hasResults(book: Book, own: readonly StudentLab[]): boolean {
+  return (
+    own.some(({ graded }) => graded !== undefined) ||
+    own.every(
+      (one) =>
+        awaitedBy(book, one) === undefined &&
+        !one.work.ungraded.some(({ submittedAt }) => isBy(submittedAt, one.assessment.dueDates.cutoff)),
+    )
+  );
+}
+
+/** The students for whom a release now would change something. */
+export function unreleased(term: Term, lab: string): StudentLabEntry[] {
+  const own = labsOf(term.students, [lab]);
+  return (hasResults(term.book, own) ? own : []).filter(
     ({ login, blockers, release: last, score, graded }) =>
       blockers.length === 0 &&
       (last === undefined || score.status === 'changed' || isOtherSubmission(term.book, last, login, graded)),
   );
+}
+
+export function needsRelease(term: Term, lab: string): boolean {
+  return unreleased(term, lab).length > 0;
 }
 
 /** Pages show the released submission, so another one needs a release even if it has the same score. */
@@ -113,6 +134,5 @@ export function describeRelease({ release: { lab, by, reveal, scores = {} }, hel
   return [
     `${by} released ${lab} to ${count}${reveal ? ', with hidden checks' : ''}.`,
     ...heldBack.map(({ login, reasons }) => `Held back: ${login}: ${reasons.join('; ')}`),
-    ...(heldBack.length === 0 ? [] : ['Release the lab again when this is settled.']),
   ].map((line) => plainText(line));
 }

@@ -1,25 +1,107 @@
+/** Whether a result still says what grading would say today. */
+
+import { join } from 'node:path';
+import { FULL_POINTS, readLab } from '../../../course/catalogue.ts';
+import { checksHash } from '../../../course/checks-hash.ts';
+import { readCourseHere } from '../../../course/course-here.ts';
+import { labNumber } from '../../../course/policy/lab-id.ts';
 import { passMarkOf } from '../../../course/policy/pass-mark.ts';
+import type { Result } from '../../../judging/result/schema.ts';
+import { UsageError } from '../../../usage-error.ts';
 import { groupBy } from '../../lookup.ts';
 import type { Book } from '../book/book.ts';
 import { oncePerLab } from '../book/once-per-lab.ts';
+import { isArchive } from '../folder/folder-format.ts';
 import { conditionsOf, differences, hasOtherRules } from '../results/conditions.ts';
+import { originalsOf, unpack } from '../results/originals.ts';
+import { parseResultFile } from '../results/result-file.ts';
 import type { Graded } from '../results/results.ts';
+import type { StudentLab } from '../scores/student-lab.ts';
 import { studentLab } from '../scores/student-lab.ts';
+import { forLogin } from '../tables/releases.ts';
+import { readSecrets } from '../tables/seeds.ts';
+import { seenIn } from './sources.ts';
 
 /** Undefined if the result is up to date. */
-export function whyOutdated(book: Book, { lab, result }: Graded): string | undefined {
+export function whyOutdated(book: Book, { lab, result, grading }: Graded): string | undefined {
   const { course } = book;
   if (hasOtherRules(result, { ...passMarkOf(course, lab), safetyLimit: course.safetyLimit }))
     return 'graded before `safetyLimit` or the pass mark changed in course.json';
+  const today = todaysChecks(book, lab);
+  if (today !== undefined) {
+    if (grading.hashes.checks !== today.hash) return 'graded before the checks changed';
+    if (today.seeds && grading.seeds.slice(1).join() !== today.seeds.join())
+      return 'graded before the secret seeds changed';
+    // A new version of the tool or of Node is no reason to change released scores.
+    if (book.releases.some((one) => one.lab === lab)) return undefined;
+  }
   const usual = usualConditions(book, lab);
-  const different = usual === undefined ? '' : differences(conditionsOf(result), usual).join(', ');
+  const different =
+    usual === undefined
+      ? ''
+      : differences(conditionsOf(result), {
+          ...usual,
+          ...(today && { checks: today.hash, seeds: conditionsOf(result).seeds }),
+        }).join(', ');
   return different === '' ? undefined : `graded differently from most submissions (${different})`;
 }
 
-/** The conditions under which most results of a lab were graded. Reads all results of the lab. */
-const usualConditions = oncePerLab((book, lab) => {
-  const results = new Set(book.students.flatMap(({ login }) => studentLab(book, login, lab).graded ?? []));
-  const all = [...results].map(({ result }) => conditionsOf(result));
-  const groups = [...groupBy(all, (conditions) => JSON.stringify(conditions))];
-  return groups.sort(([a, m], [b, n]) => n.length - m.length || (a < b ? -1 : 1))[0]?.[1][0];
+/** The hash of a lab's checks in this checkout. Undefined if it lacks the lab or its hidden checks, or can't build them. */
+export function checksHere(id: string): string | undefined {
+  try {
+    const lab = readLab(labNumber(id));
+    return lab.staff ? checksHash(lab) : undefined;
+  } catch (error) {
+    // Grading reports this. Reading grades must not need the labs.
+    if (error instanceof UsageError) return undefined;
+    throw error;
+  }
+}
+
+/** An archive, and a term that the checkout has left behind, keep the checks of their last grading. */
+const todaysChecks = oncePerLab((book, lab) => {
+  const lines = seenIn(book).of(lab, '');
+  if (lines.length === 0) return undefined;
+  const here = readCourseHere();
+  const isOver =
+    isArchive(book.folder) || here.labs.every(({ deadline = '' }) => deadline > book.course.lastDay);
+  const hash = (isOver ? undefined : checksHere(lab)) ?? lines.find(({ what }) => what === 'checks')?.hash;
+  return hash === undefined ? undefined : { hash, seeds: readSecrets(book.folder).seeds[lab] };
 });
+
+/** The conditions of most results that count in a lab. Undefined if all results have the same. */
+const usualConditions = oncePerLab((book, lab) => {
+  const grouped = (results: Iterable<Graded>) => [
+    ...groupBy(
+      [...results].map(({ result }) => conditionsOf(result)),
+      (conditions) => JSON.stringify(conditions),
+    ),
+  ];
+  if (grouped(book.work.flatMap((one) => (one.lab === lab ? one.graded : []))).length < 2) return undefined;
+  const counting = new Set(book.students.flatMap(({ login }) => studentLab(book, login, lab).graded ?? []));
+  return grouped(counting).sort(([a, m], [b, n]) => n.length - m.length || (a < b ? -1 : 1))[0]?.[1][0];
+});
+
+/**
+ * Whether the released submission was graded again, and lost points or got a limit. Early releases don't name their results, so there
+ * any replaced result counts.
+ */
+export function hasLostByRegrade({ folder }: Book, { login, work, release }: StudentLab): boolean {
+  const digest = forLogin(release?.results, login);
+  if (release?.results !== undefined && digest === undefined) return false;
+  const amounts = ({ points, pointsBeforeLimit = points, limit }: Result): number[] => [
+    points,
+    pointsBeforeLimit,
+    limit?.points ?? FULL_POINTS,
+  ];
+  return work.graded.some(({ path, result }) =>
+    originalsOf(join(folder, path), digest).some((original) => {
+      const bytes = unpack(original);
+      // A damaged original can't show that nothing was lost.
+      return (
+        bytes === undefined ||
+        amounts(parseResultFile(bytes, path).result).some((old, index) => old > (amounts(result)[index] ?? 0))
+      );
+    }),
+  );
+}

@@ -4,10 +4,9 @@ import { daysLate, lastInstant } from '../../../course/policy/lateness.ts';
 import type { Doubt } from '../../../course/policy/outlook.ts';
 import { Rational } from '../../../course/policy/rational.ts';
 import { isBy } from '../../../course/policy/submissions.ts';
+import { isComplete, isUncollected } from '../age/sources.ts';
 import type { Book } from '../book/book.ts';
 import { conflictsOf } from '../book/conflicts.ts';
-import { oncePerLab } from '../book/once-per-lab.ts';
-import { formatVersionOf, isArchive } from '../folder/folder-format.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
 import type { Finding } from './finding.ts';
 import type { FindingKind } from './kinds.ts';
@@ -21,20 +20,12 @@ const AFTER_RELEASE: readonly FindingKind[] = [
   'running-attempt',
 ];
 
-/** Versions 1 to 3 counted a lab that nobody collected as not handed in, and their archives keep these grades. */
-const isUnderway = oncePerLab(
-  ({ folder, work, searches }, lab) =>
-    (isArchive(folder) && formatVersionOf(folder) < 4) ||
-    searches.some((one) => one.lab === lab) ||
-    work.some((one) => one.lab === lab && one.pushes.length + one.graded.length > 0),
-);
-
 /** What may still become of a lab with these findings. Undefined if nothing can change it. */
 export function doubtOf(book: Book, one: StudentLab, findings: readonly Finding[]): Doubt | undefined {
   const { adjustment, exemption } = one.assessment;
   const open = findings.filter(({ isBlocking, kind }) => isBlocking || AFTER_RELEASE.includes(kind));
   if (exemption !== undefined || (adjustment.isCarried && open.length === 0)) return undefined;
-  if (canSubmit(book, one, open))
+  if (canSubmit(book, one, open) && !isComplete(book, one))
     return anyResult(book, one, open, [one.assessment.dueDates.cutoff.toString()]);
   if (open.length === 0) return undefined;
   if (isOnlyResitOpen(book, one, open)) return anyResitResult(book, one.assessment);
@@ -52,15 +43,6 @@ function canSubmit(book: Book, { assessment, release }: StudentLab, open: readon
   if (release !== undefined) return false;
   if (isBy(book.now, dueDates.cutoff)) return isBeforeDeadline || line.work.kind === 'nothing';
   return isUncollected(book, assessment);
-}
-
-/** Work may exist in a lab that was neither collected nor marked by hand. */
-function isUncollected(book: Book, { lab, line, adjustment }: LabAssessment): boolean {
-  return (
-    line.work.kind === 'nothing' &&
-    !adjustment.rows.some(({ kind }) => kind === 'points') &&
-    !isUnderway(book, lab)
-  );
 }
 
 /** Whether the result from before any resit is settled, and only later work is missing. */

@@ -1,35 +1,26 @@
 /** Rules about scores that are released, or about to be. */
 
 import { plainTime } from '../../../course/policy/dates.ts';
-import { lastInstant } from '../../../course/policy/lateness.ts';
+import { Rational } from '../../../course/policy/rational.ts';
 import { isBy } from '../../../course/policy/submissions.ts';
+import { runningUntil } from '../age/moments.ts';
+import { hasLostByRegrade } from '../age/results.ts';
+import { isComplete, knowsItsAge } from '../age/sources.ts';
 import type { Book } from '../book/book.ts';
-import { changesSince, releasedScore } from '../scores/score.ts';
+import { changesSince, pointsOf, releasedScore } from '../scores/score.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
 import { forLogin } from '../tables/releases.ts';
 import type { Found } from './finding.ts';
+import type { Remedy } from './remedy.ts';
 import { choices } from './version-text.ts';
 
 /** A release would show the hidden checks to a student who can still submit. */
-export function runningAttempts(
-  { assessment: { dueDates, resits } }: StudentLab,
-  { course, now }: Book,
-): Found[] {
-  const { extension, deadline } = dueDates;
-  const isExtended =
-    extension !== undefined && isBy(now, lastInstant(deadline, course.slipDays.graceMinutes));
-  const until =
-    resits.findLast(({ end }) => isBy(now, end))?.until ?? (isExtended ? deadline.local : undefined);
-  if (until === undefined) return [];
-  const text = `the ${until === deadline.local ? 'extension' : 'resit'} runs until ${plainTime(until)}, so more work may come`;
-  return [
-    {
-      kind: 'running-attempt',
-      subject: until,
-      text,
-      remedies: [{ type: 'confirm', label: 'The work is final' }],
-    },
-  ];
+export function runningAttempts(one: StudentLab, book: Book): Found[] {
+  const until = runningUntil(book, one.assessment);
+  if (until === undefined || isComplete(book, one)) return [];
+  const text = `the ${until === one.assessment.dueDates.deadline.local ? 'extension' : 'resit'} runs until ${plainTime(until)}, so more work may come`;
+  const remedies: Remedy[] = [{ type: 'confirm', label: 'Allow a release before then' }];
+  return [{ kind: 'running-attempt', subject: until, text, remedies }];
 }
 
 export function changedScores({ login, assessment, release }: StudentLab): Found[] {
@@ -40,21 +31,31 @@ export function changedScores({ login, assessment, release }: StudentLab): Found
   }));
 }
 
-export function vanishedScores({ login, assessment, work, release }: StudentLab): Found[] {
-  if (assessment.counted.submission !== undefined) return [];
-  const isPending = work.ungraded.some(
-    ({ submittedAt }) => submittedAt === undefined || isBy(submittedAt, assessment.dueDates.cutoff),
-  );
-  const points = forLogin(release?.scores, login)?.points;
-  if (isPending || release === undefined || points === undefined) return [];
+/** A released score falls because its result is gone or was replaced, and not by new work or an adjustment. */
+export function vanishedScores(one: StudentLab, book: Book): Found[] {
+  const { login, assessment, work, release } = one;
+  const { line, limit, counted, dueDates, submissions } = assessment;
+  const { points, deducted } = forLogin(release?.scores, login) ?? {};
+  if (points === undefined || line.work.kind === 'exempt') return [];
+  const isGone = counted.submission === undefined;
+  const before = [points, isGone ? undefined : deducted].flatMap((part) => pointsOf({ points: part }) ?? []);
+  const lost = Rational.sum(before).minus(line.work.score);
+  if (!lost.exceeds(Rational.ZERO)) return [];
+  const { points: current } = releasedScore(assessment);
   // Points can come from an adjustment alone. Old releases don't say so.
-  const hadResult =
-    release.results === undefined
-      ? releasedScore(assessment).points === undefined
-      : forLogin(release.results, login) !== undefined;
-  if (!hadResult) return [];
-  const text = `${points} points were released, but no submission counts now, after a change to groups, extensions or submissions`;
-  return [
-    { kind: 'vanished-score', subject: points, text, remedies: choices(...assessment.submissions.slice(-1)) },
+  const hadResult = release?.results ? forLogin(release.results, login) !== undefined : current === undefined;
+  const isPending = work.ungraded.some(
+    ({ submittedAt: at }) => at === undefined || isBy(at, dueDates.cutoff),
+  );
+  if (isGone ? isPending || !hadResult : !(knowsItsAge(book) && hasLostByRegrade(book, one))) return [];
+  const text = `${points} points were released, but ${isGone ? 'no submission counts now, after a change to groups, extensions or submissions' : `grading again leaves ${current}`}`;
+  const keep = { points: lost.toDecimal(), request: 'none', reason: 'The released score stays' };
+  const remedies: Remedy[] = [
+    ...(isGone ? choices(...submissions.slice(-1)) : []),
+    limit && !limit.liftedBy && Rational.sum(before).exceeds(Rational.of(limit.points))
+      ? { type: 'lift' }
+      : { type: 'points', label: `Keep ${points}`, ...keep },
+    { type: 'confirm', label: `Lower it to ${current ?? 0}` },
   ];
+  return [{ kind: 'vanished-score', subject: isGone ? points : `${points} ${current}`, text, remedies }];
 }

@@ -24,6 +24,10 @@ const Line = z.strictObject({
 export type Seen = z.infer<typeof Line>;
 export type Source = 'github' | 'download';
 
+export function isSource(what: Seen['what']): what is Source {
+  return what === 'github' || what === 'download';
+}
+
 export function readSeen(folder: string): Seen[] {
   const path = join(folder, SEEN_FILE);
   const lines = (existsSync(path) ? readInput(path, 'log').toString().split('\n') : []).flatMap(

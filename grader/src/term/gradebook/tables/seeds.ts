@@ -2,9 +2,9 @@ import { randomBytes, randomInt } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
-import { readJson, writeJson } from '../../files/json.ts';
-import { hasCurrentFormat } from '../gradebook/folder/folder-format.ts';
-import { changeFolder } from '../gradebook/tables/change.ts';
+import { readJson, writeJson } from '../../../files/json.ts';
+import { hasCurrentFormat } from '../folder/folder-format.ts';
+import { changeFolder } from './change.ts';
 
 const Seed = z
   .int()

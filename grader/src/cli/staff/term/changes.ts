@@ -1,0 +1,70 @@
+/** What a release would change, as `deadline` shows it before it asks. */
+
+import { hashJson } from '../../../course/checks-hash.ts';
+import { localTime } from '../../../course/policy/dates.ts';
+import { labName } from '../../../course/policy/lab-id.ts';
+import { counted } from '../../../plain-text.ts';
+import { readiness, unreleased } from '../../../term/gradebook/actions/release.ts';
+import type { Book } from '../../../term/gradebook/book/book.ts';
+import { formatScore } from '../../../term/gradebook/scores/score.ts';
+import type { ReleasedScore } from '../../../term/gradebook/tables/releases.ts';
+import type { StudentLabEntry, Term } from '../../../term/gradebook/term.ts';
+
+export interface Changes {
+  /** The labs that have any. */
+  readonly labs: readonly string[];
+  readonly count: number;
+  readonly rows: readonly (readonly string[])[];
+  /** Differs if anything else would be released. */
+  readonly key: string;
+}
+
+export function changesIn(term: Term, ids: readonly string[]): Changes {
+  const labs = term.labs
+    .filter(({ id }) => ids.includes(id))
+    .map((lab) => ({ lab, own: unreleased(term, lab.id) }))
+    .filter(({ own }) => own.length > 0);
+  const all = labs.flatMap(({ own }) => own);
+  return {
+    labs: labs.map(({ lab }) => lab.id),
+    count: all.length,
+    rows: labs.flatMap(({ lab, own }) =>
+      lab.release === undefined ? [firstRelease(term, lab.id, own)] : own.map((one) => rowOf(term.book, one)),
+    ),
+    key: hashJson(all.map(({ login, score, graded }) => [login, score.current, graded?.digest])),
+  };
+}
+
+function firstRelease(term: Term, lab: string, own: readonly StudentLabEntry[]): string[] {
+  const { heldBack } = readiness(term, lab);
+  const passCount = own.filter(({ assessment }) => assessment.line.passed).length;
+  return [
+    counted(own.length, 'student'),
+    labName(lab),
+    `first release: ${passCount} with enough points${heldBack === 0 ? '' : `; ${heldBack} more held back`}`,
+  ];
+}
+
+function rowOf(
+  { course }: Book,
+  {
+    login,
+    assessment: {
+      lab,
+      counted: { submission },
+    },
+    score: { released, current },
+  }: StudentLabEntry,
+): string[] {
+  const hasPassed = ({ verdict }: ReleasedScore): boolean => verdict === 'passed';
+  const turn =
+    released?.verdict && current.verdict && hasPassed(released) !== hasPassed(current)
+      ? `, now ${hasPassed(current) ? '' : 'not '}passed`
+      : '';
+  const work = submission?.at === undefined ? '' : ` (work of ${localTime(submission.at, course.timeZone)})`;
+  return [
+    login,
+    labName(lab),
+    `${released ? formatScore(released) : 'held back'} → ${formatScore(current)}${turn}${work}`,
+  ];
+}

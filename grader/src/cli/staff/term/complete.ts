@@ -1,0 +1,69 @@
+import { requireListed } from '../../../authoring/handout/listed-labs.ts';
+import { parseLabs } from '../../../course/parse-labs.ts';
+import { labName } from '../../../course/policy/lab-id.ts';
+import { now } from '../../../files/times.ts';
+import { counted } from '../../../plain-text.ts';
+import { membersOf } from '../../../term/gradebook/actions/adjust.ts';
+import { dueAt, runningUntil } from '../../../term/gradebook/age/moments.ts';
+import { awaitedBy, isComplete } from '../../../term/gradebook/age/sources.ts';
+import type { Book } from '../../../term/gradebook/book/book.ts';
+import { openBook } from '../../../term/gradebook/book/book.ts';
+import { privateFolderAt } from '../../../term/gradebook/folder/location.ts';
+import { recordCompletion } from '../../../term/gradebook/remedies/completion.ts';
+import type { StudentLab } from '../../../term/gradebook/scores/student-lab.ts';
+import { studentLab } from '../../../term/gradebook/scores/student-lab.ts';
+import { changeFolder } from '../../../term/gradebook/tables/change.ts';
+import { readPolicy } from '../../../term/gradebook/tables/policy.ts';
+import { UsageError } from '../../../usage-error.ts';
+import type { Command } from '../../parsing/command.ts';
+import { command, flag, text } from '../../parsing/command.ts';
+import { BY, LAB, labIds, nameOf, PRIVATE } from '../../parsing/options.ts';
+
+export const COMPLETE_COMMAND: Command = command({
+  name: 'complete',
+  purpose:
+    'Says that no more work will come, so that grades become final without collecting again. A later extension, resit or submission opens them again.',
+  example: '--lab 3',
+  options: () => ({
+    lab: { ...LAB, demandOption: true },
+    student: text('Only this student or group (default: all without a running extension or resit)'),
+    remove: flag('Instead, take it back'),
+    by: BY,
+    private: PRIVATE,
+  }),
+  run: ({ lab: named, student, remove, by, private: given }) => {
+    const folder = privateFolderAt(given);
+    const { course } = readPolicy(folder);
+    requireListed(parseLabs(named), course);
+    const author = { by: nameOf(by), at: now() };
+    changeFolder(folder, () => {
+      const book = openBook(folder, course);
+      const labs = labIds(named).map((lab) => ({ lab, own: concerned(book, lab, student, remove) }));
+      for (const { lab, own } of labs) {
+        recordCompletion(book, own, author, remove);
+        const who = counted(own.length, 'student');
+        if (own.length === 0) console.log(`${labName(lab)}: nothing was changed.`);
+        else
+          console.log(
+            `${labName(lab)}: ${remove ? `more work may come from ${who}` : `the work of ${who} counts as it was last collected`}.`,
+          );
+      }
+    });
+    return 0;
+  },
+});
+
+function concerned(book: Book, lab: string, student: string | undefined, remove: boolean): StudentLab[] {
+  if (!remove && Date.parse(book.now) <= dueAt(book.course, lab))
+    throw new UsageError(`${labName(lab)} is not due yet. Repeat this after its deadline.`);
+  const logins =
+    student === undefined ? book.students.map(({ login }) => login) : membersOf(book, student, lab);
+  return logins
+    .map((login) => studentLab(book, login, lab))
+    .filter((one) => {
+      if (isComplete(book, one) || remove) return isComplete(book, one) && remove;
+      return runningUntil(book, one.assessment) === undefined
+        ? awaitedBy(book, one) !== undefined
+        : student !== undefined;
+    });
+}

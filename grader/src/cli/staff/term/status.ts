@@ -1,0 +1,156 @@
+/** The state of a term in the terminal. */
+
+import { join } from 'node:path';
+import type { Course, DatedCourse } from '../../../course/policy/course.ts';
+import { hasDates } from '../../../course/policy/course.ts';
+import { labName } from '../../../course/policy/lab-id.ts';
+import { plainText } from '../../../plain-text.ts';
+import { repositoryUrls } from '../../../platforms/github/organization.ts';
+import { freeUntil } from '../../../term/gradebook/age/moments.ts';
+import { awaitedBy } from '../../../term/gradebook/age/sources.ts';
+import type { ListedFinding } from '../../../term/gradebook/attention/list.ts';
+import { listFindings } from '../../../term/gradebook/attention/list.ts';
+import type { Book } from '../../../term/gradebook/book/book.ts';
+import { readBook } from '../../../term/gradebook/book/book.ts';
+import { isArchive } from '../../../term/gradebook/folder/folder-format.ts';
+import { privateFolderAt } from '../../../term/gradebook/folder/location.ts';
+import type { GivenOptions } from '../../../term/gradebook/remedies/command.ts';
+import type { ListResults } from '../../../term/gradebook/results/results.ts';
+import { listResults } from '../../../term/gradebook/results/results.ts';
+import { studentLab } from '../../../term/gradebook/scores/student-lab.ts';
+import { changeFolder } from '../../../term/gradebook/tables/change.ts';
+import type { Policy } from '../../../term/gradebook/tables/policy.ts';
+import { readCourseOf } from '../../../term/gradebook/tables/policy.ts';
+import { readSeen } from '../../../term/gradebook/tables/seen.ts';
+import type { Term } from '../../../term/gradebook/term.ts';
+import { groupBy } from '../../../term/lookup.ts';
+import { writeTermReport } from '../../../term/report/report.ts';
+import type { NextStep } from '../../../term/status/next-step.ts';
+import { commandsOf, formatMoment, headlineOf, update } from '../../../term/status/next-step.ts';
+import { filesStamp, savedStatus, saveStatus } from '../../../term/status/saved.ts';
+import type { TermStatus } from '../../../term/status/status.ts';
+import {
+  STATUS_COLUMNS,
+  someNames,
+  statusCells,
+  statusOf,
+  whyNotFinal,
+} from '../../../term/status/status.ts';
+import { attentionLines } from './attention.ts';
+
+/** Writes the report in the private folder, and saves the status with it. */
+export function updateReport(
+  folder: string,
+  { course, text }: Policy,
+  given: GivenOptions,
+  results: ListResults = listResults,
+): Term {
+  return changeFolder(folder, () => {
+    const files = filesStamp(folder, course);
+    const { term } = writeTermReport(readBook(folder, course, { results }), text, undefined, {
+      repositoryUrl: repositoryUrls(folder),
+    });
+    const lines = attentionLines(term.book, findingsAbout(term), given);
+    saveStatus(term, files, { status: statusOf(term), attention: { lines, options: optionsKey(given) } });
+    return term;
+  });
+}
+
+/** Equal if printed commands look the same. */
+export function optionsKey(given: GivenOptions): string {
+  return commandsOf(update(''), given).join();
+}
+
+/**
+ * By default, without the labs in which students can still put things right for free. The late days of one lab can change the released
+ * score of another, so such changes are listed too.
+ */
+export function findingsAbout(term: Term, named?: readonly string[]): ListedFinding[] {
+  const labs = named ?? statusOf(term).labs.flatMap(({ lab, isEarly }) => (isEarly ? [] : lab));
+  return listFindings(
+    term.students
+      .flatMap((entry) => entry.labs)
+      .map((one) => ({
+        ...one,
+        // `deadline` shows the changes of its own labs apart.
+        findings: one.findings.filter(
+          ({ category }) => labs.includes(one.work.lab) !== (category === 'changed'),
+        ),
+      })),
+  );
+}
+
+/** `since`: when the command began. */
+export function printTable(
+  folder: string,
+  { timeZone }: DatedCourse,
+  { labs }: TermStatus,
+  since: number,
+): void {
+  const seen = readSeen(folder);
+  const format = (at: number): string => (at > since - 1000 ? 'just now' : formatMoment(at, timeZone));
+  console.log('');
+  printColumns([
+    ['', ...STATUS_COLUMNS],
+    ...labs.map((one) => [labName(one.lab), ...statusCells(one, seen, format)]),
+  ]);
+}
+
+export function printColumns(rows: readonly (readonly string[])[]): void {
+  const widths = (rows[0] ?? []).map((_, index) => Math.max(...rows.map((row) => row[index]?.length ?? 0)));
+  for (const row of rows)
+    console.log(
+      plainText(`  ${row.map((cell, index) => cell.padEnd(widths[index] ?? 0)).join('  ')}`.trimEnd()),
+    );
+}
+
+/** `report`: the folder of a report that is up to date, if there is one. */
+export function printNext(next: NextStep, { timeZone }: Course, given: GivenOptions, report?: string): void {
+  const end =
+    next.kind !== 'done' ? '' : report === undefined ? '.' : `: ${join(report, 'csv', 'grades.csv')}`;
+  console.log(`\n${plainText(headlineOf(next, timeZone))}${end}`);
+  for (const line of commandsOf(next, given)) console.log(`  ${line}`);
+}
+
+/** Ends a command that shows or exports grades. */
+export function printStatus(term: Term, given: GivenOptions, report?: string): void {
+  const { labs, next } = statusOf(term);
+  const reasons = whyNotFinal(labs);
+  if (reasons.length > 0) console.log(`\n${reasons.join('\n')}`);
+  printNext(next, term.book.course, given, report);
+}
+
+/** Ends a command that doesn't compute all grades. `deadline` does, and can be run on any day. */
+export function printNextStep(given: GivenOptions): void {
+  const folder = privateFolderAt(given.private);
+  const course = readCourseOf(folder);
+  if (!hasDates(course) || isArchive(folder)) return;
+  const saved = savedStatus(folder, course, ({ next }) => next.kind === 'done');
+  printNext(
+    saved?.status.next ?? update("bring grades and students' pages up to date"),
+    course,
+    given,
+    join(folder, 'report'),
+  );
+}
+
+/** Says who could still use the hidden checks that feedback names. */
+export function printWhoCanSubmit(book: Book, lab: string): void {
+  const { course } = book;
+  const open = book.students.flatMap(({ login }) => {
+    const one = studentLab(book, login, lab);
+    const { until = 0 } = awaitedBy(book, one) ?? {};
+    return until < Date.parse(book.now) ? [] : { login, until: formatMoment(until, course.timeZone) };
+  });
+  for (const [until, same] of groupBy(open, (one) => one.until)) {
+    const who =
+      same.length > 1 && same.length === book.students.length
+        ? 'All students'
+        : someNames(same.map(({ login }) => login));
+    console.log(`${who} can still submit ${labName(lab)}, until ${until}.`);
+  }
+  if (open.length > 0 && Date.parse(book.now) <= freeUntil(course, lab))
+    console.log(
+      `Feedback names hidden checks, and submitting can be free until ${formatMoment(freeUntil(course, lab), course.timeZone)}.`,
+    );
+}

@@ -1,0 +1,43 @@
+import { statSync } from 'node:fs';
+import { hashJson } from '../../course/checks-hash.ts';
+import { toUtc } from '../../files/times.ts';
+import { seenIn } from '../../term/gradebook/age/sources.ts';
+import type { Book } from '../../term/gradebook/book/book.ts';
+import type { Seen } from '../../term/gradebook/tables/seen.ts';
+import type { UploadNote } from '../../term/gradebook/tables/uploads.ts';
+import type { Planned } from './plan.ts';
+
+/**
+ * Up to when a download shows each owner's work. It doesn't say when it was made, and copying changes the date of a file. So that date
+ * is believed only once, and only if the download has an upload that wasn't `known`.
+ */
+export function seenInDownload(
+  book: Book,
+  lab: string,
+  from: string,
+  planned: readonly Planned[],
+  known: readonly UploadNote[],
+): Seen[] {
+  const keys = planned.map(({ note }) => note.key).sort();
+  const hash = hashJson(keys).slice(0, 12);
+  const given = seenIn(book).lines.flatMap(
+    (line) => (line.lab === lab && line.hash === hash && line.at) || [],
+  );
+  const isNew = keys.some((key) => !known.some((note) => note.key === key));
+  if (given.length === 0 && !isNew) return [];
+  const at = given.sort()[0] ?? toUtc(Math.min(Date.now(), statSync(from).mtimeMs));
+  const included = new Set(planned.map(({ note }) => note.uploader));
+  // A download that lacks an earlier uploader is a selection, and says nothing about those whom it leaves out.
+  const isWhole = known.every(
+    ({ uploader, key, unassigned, authors }) =>
+      included.has(uploader) ||
+      keys.includes(key) ||
+      unassigned !== undefined ||
+      !authors.some((login) => book.enrollment.byLogin.has(login)),
+  );
+  return book.work
+    .filter(
+      (work) => work.lab === lab && (isWhole || planned.some(({ found }) => found.author.work === work)),
+    )
+    .map(({ owner }) => ({ lab, what: 'download', owner, at, hash }));
+}

@@ -1,0 +1,129 @@
+/** Where work comes from, and whether the private folder has all of it. Times are in milliseconds. */
+
+import type { LabAssessment } from '../../../course/policy/assessment.ts';
+import { recordedAt } from '../../../course/policy/recorded-order.ts';
+import { toUtc } from '../../../files/times.ts';
+import { byLogin, byOwner } from '../../lookup.ts';
+import type { Book } from '../book/book.ts';
+import { oncePerLab } from '../book/once-per-lab.ts';
+import type { OwnerWork } from '../book/work.ts';
+import { formatVersionOf, isArchive } from '../folder/folder-format.ts';
+import type { StudentLab } from '../scores/student-lab.ts';
+import { isFromPlatform } from '../tables/push-history.ts';
+import type { Source } from '../tables/seen.ts';
+import { isSource, readSeen } from '../tables/seen.ts';
+import { isUpload } from '../tables/submissions.ts';
+import { oncePerBook } from './once-per-book.ts';
+
+/** Work that may exist, or still come, without being in the private folder. */
+export interface Unseen {
+  /** Undefined if the lab was never collected. */
+  readonly source: Source | undefined;
+  /** The last moment at which work is accepted. */
+  readonly until: number;
+  /** Up to when the source was seen, or 0. */
+  readonly seenAt: number;
+}
+
+/** The lines of `seen.jsonl`, with today's names. Those about a whole lab have the owner ''. */
+export const seenIn = oncePerBook(({ folder, withOwnerNow }) => {
+  const lines = readSeen(folder).map((line) => withOwnerNow({ ...line, owner: line.owner ?? '' }));
+  return { lines, of: byOwner(lines) };
+});
+
+/** The source of all who have no other one comes first. Empty if staff enter the work by hand, or nothing was collected yet. */
+export const sourcesOf = oncePerLab((book, lab): readonly Source[] => {
+  const rows = book.work.flatMap((one) => (one.lab === lab ? book.rowsOf(lab, one.owner) : []));
+  const searches = book.searches.filter((one) => one.lab === lab);
+  const isRecorded = (source: Source): boolean =>
+    seenIn(book)
+      .of(lab, '')
+      .some(({ what }) => what === source);
+  const hasRepositories =
+    searches.some(({ repository }) => repository !== undefined) || rows.some(isFromPlatform);
+  if (isRecorded('download') || rows.some(isUpload))
+    return hasRepositories ? ['github', 'download'] : ['download'];
+  return hasRepositories || isRecorded('github') || searches.length > 0 ? ['github'] : [];
+});
+
+/** Earlier releases recorded no times. Their terms keep all values until they are collected again. */
+export const knowsItsAge = oncePerBook((book) => {
+  const { lines } = seenIn(book);
+  return (
+    lines.some(({ what }) => isSource(what)) ||
+    (lines.length > 0 && book.course.labs.every(({ id }) => sourcesOf(book, id).length === 0))
+  );
+});
+
+/** Versions 1 to 3 counted a lab that nobody collected as not handed in, and their archives keep these grades. */
+export const isUnderway = oncePerLab(
+  ({ folder, work, searches }, lab) =>
+    (isArchive(folder) && formatVersionOf(folder) < 4) ||
+    searches.some((one) => one.lab === lab) ||
+    work.some((one) => one.lab === lab && one.pushes.length + one.graded.length > 0),
+);
+
+/** Work may exist in a lab that was neither collected nor marked by hand. */
+export function isUncollected(book: Book, { lab, line, adjustment }: LabAssessment): boolean {
+  return (
+    line.work.kind === 'nothing' &&
+    !adjustment.rows.some(({ kind }) => kind === 'points') &&
+    !isUnderway(book, lab)
+  );
+}
+
+export function hasRepository(book: Book, { lab, owner }: OwnerWork): boolean {
+  return book.searchesOf(lab, owner).some(({ repository }) => repository !== undefined);
+}
+
+/** Undefined if the private folder has all work that can count. */
+export function awaitedBy(book: Book, one: StudentLab): Unseen | undefined {
+  const { assessment, work } = one;
+  if (assessment.exemption !== undefined || assessment.adjustment.isCarried || isComplete(book, one))
+    return undefined;
+  const until = lastAccepted(assessment);
+  const lines = seenIn(book).of(work.lab, work.owner);
+  const all = ownSources(book, work).map((source) => ({
+    source,
+    until,
+    seenAt: Math.max(0, ...lines.flatMap(({ what, at }) => (what === source && at ? Date.parse(at) : []))),
+  }));
+  if (all.length === 0 && isUncollected(book, assessment)) return { source: undefined, until, seenAt: 0 };
+  return all.find(({ seenAt }) => seenAt <= until);
+}
+
+function ownSources(book: Book, work: OwnerWork): readonly Source[] {
+  const { lab, owner, pushes } = work;
+  const isElsewhere =
+    pushes.length > 0 && book.searchesOf(lab, owner).length > 0 && !hasRepository(book, work);
+  return sourcesOf(book, lab).filter((source, index) =>
+    source === 'github' ? !isElsewhere : index === 0 || pushes.some(isUpload) || pushes.length === 0,
+  );
+}
+
+function lastAccepted({ windows }: LabAssessment): number {
+  return Math.max(...windows.map(({ end }) => end.epochMilliseconds));
+}
+
+/** How `confirmations.csv` says that no more work will come. A later extension or resit has another key. */
+export function completionKey(assessment: LabAssessment): string {
+  const { dueDates, resits } = assessment;
+  const ends = [dueDates.deadline.local, ...resits.map(({ until }) => until)];
+  return `no-more-work ${ends.join(' ')} ${toUtc(lastAccepted(assessment))}`;
+}
+
+const confirmationsOf = oncePerBook(({ confirmations }) => byLogin(confirmations));
+
+/** Whether staff said that no more work will come, and none was accepted since. */
+export function isComplete(book: Book, { login, assessment, work }: StudentLab): boolean {
+  const hasWorkSince = (time: number): boolean =>
+    work.pushes.some(
+      ({ submittedAt: at = '' }) => time < Date.parse(at) && Date.parse(at) <= lastAccepted(assessment),
+    );
+  return confirmationsOf(book)(login).some(
+    (row) =>
+      row.lab === work.lab &&
+      row.anomaly === completionKey(assessment) &&
+      !hasWorkSince(recordedAt(row, book.course.timeZone)),
+  );
+}

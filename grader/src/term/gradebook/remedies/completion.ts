@@ -1,0 +1,42 @@
+import { completionKey } from '../age/sources.ts';
+import type { Book } from '../book/book.ts';
+import type { StudentLab } from '../scores/student-lab.ts';
+import { readDecidedTable } from '../tables/decided.ts';
+import { appendToLog } from '../tables/decision-log.ts';
+import { CONFIRMATION_COLUMNS } from '../tables/decisions.ts';
+import { parseLabId } from '../tables/rows.ts';
+import type { Author } from './action.ts';
+import { linesOf, replaceRows } from './edit.ts';
+
+const FILE = 'confirmations.csv';
+
+/** Records that no more work will come in these labs of students, or takes that back. Call it within `changeFolder`. */
+export function recordCompletion(
+  { folder, enrollment }: Book,
+  own: readonly StudentLab[],
+  { by, at }: Author,
+  shouldRemove: boolean,
+): void {
+  const rows = own.map(({ login, assessment }) => ({
+    lab: assessment.lab,
+    login,
+    anomaly: completionKey(assessment),
+    reason: 'No more work will come',
+    by,
+    at,
+  }));
+  const old = readDecidedTable(folder, FILE, []).rows.filter(({ cell }) =>
+    rows.some(
+      ({ lab, login, anomaly }) =>
+        anomaly === cell('anomaly') &&
+        lab === parseLabId(cell('lab')) &&
+        login === enrollment.byLogin.get(cell('login'))?.login,
+    ),
+  );
+  const edits = replaceRows(folder, FILE, CONFIRMATION_COLUMNS, { old, rows: shouldRemove ? [] : rows });
+  appendToLog(
+    folder,
+    edits.flatMap(linesOf).map((line) => ({ ...line, by, at })),
+    () => {},
+  );
+}

@@ -1,0 +1,81 @@
+import { labName } from '../../course/policy/lab-id.ts';
+import { Table } from '../../feedback/viewer/page/data-table.tsx';
+import { seenIn } from '../gradebook/age/sources.ts';
+import type { StudentLabEntry } from '../gradebook/term.ts';
+import { whyAwaited } from '../status/lab-status.ts';
+import { commandsOf, formatMoment, headlineOf } from '../status/next-step.ts';
+import { STATUS_COLUMNS, statusCells, statusOf, whyNotFinal } from '../status/status.ts';
+import type { View } from './site-view.tsx';
+
+/** The table of `deadline`. */
+export function StatusTable({ view }: { readonly view: View }) {
+  const { book } = view.term;
+  const format = (at: number): string => formatMoment(at, book.course.timeZone);
+  const rows = statusOf(view.term).labs.map((one) => ({
+    lab: one.lab,
+    cells: statusCells(one, seenIn(book).lines, format),
+  }));
+  type Row = (typeof rows)[number];
+  return (
+    <section class="scroll" aria-label="State of the labs">
+      <Table
+        rows={rows}
+        columns={[
+          {
+            title: 'Lab',
+            isHeading: true,
+            cell: ({ lab }) => <a href={`labs/${lab}.html`}>{labName(lab)}</a>,
+          },
+          ...STATUS_COLUMNS.map((name, index) => ({
+            title: name.replace(/^./, (first) => first.toUpperCase()),
+            cell: ({ cells }: Row) => cells[index],
+          })),
+        ]}
+      />
+    </section>
+  );
+}
+
+export function WhatIsNext({ view }: { readonly view: View }) {
+  const { labs, next } = statusOf(view.term);
+  return (
+    <>
+      {whyNotFinal(labs).map((line) => (
+        <p class="soft">{line}</p>
+      ))}
+      <p>
+        <strong>{headlineOf(next, view.term.book.course.timeZone)}</strong>
+        {commandsOf(
+          { ...next, commands: next.commands.filter(([name]) => !view.isServed || name !== 'report') },
+          view.given,
+        ).map((line) => (
+          <>
+            <br />
+            <code>{line}</code>
+          </>
+        ))}
+      </p>
+    </>
+  );
+}
+
+/** Why the sources of one student keep the grade from being final. */
+export function AwaitedWork({
+  view,
+  labs,
+}: {
+  readonly view: View;
+  readonly labs: readonly StudentLabEntry[];
+}) {
+  const reasons = labs.map(({ work: { lab }, awaited }) => ({
+    lab,
+    whyOpen: awaited && whyAwaited(view.term.book, [{ awaited }]),
+  }));
+  return (
+    <>
+      {whyNotFinal(reasons).map((line) => (
+        <p class="soft">{line}</p>
+      ))}
+    </>
+  );
+}

@@ -1,0 +1,77 @@
+/** Whether students' pages show the last release. */
+
+import { hashJson } from '../../course/checks-hash.ts';
+import { oncePerBook } from '../gradebook/age/once-per-book.ts';
+import { hasRepository, seenIn, sourcesOf } from '../gradebook/age/sources.ts';
+import { answersTo, requestsOf } from '../gradebook/book/answers.ts';
+import type { Book } from '../gradebook/book/book.ts';
+import { isArchive } from '../gradebook/folder/folder-format.ts';
+import { forLogin } from '../gradebook/tables/releases.ts';
+import type { Seen } from '../gradebook/tables/seen.ts';
+import { recordSeen } from '../gradebook/tables/seen.ts';
+import { isUpload } from '../gradebook/tables/submissions.ts';
+import type { OwnerEntry, Term } from '../gradebook/term.ts';
+import { byLogin } from '../lookup.ts';
+
+const rulesOf = oncePerBook(({ course: { $schema: _, ...rules } }) => hashJson(rules));
+const adjustmentsOf = oncePerBook(({ adjustments }) => byLogin(adjustments));
+
+export function isOnGitHub(book: Book, lab: string): boolean {
+  return sourcesOf(book, lab).includes('github');
+}
+
+/** Identifies what the pages of an owner are made from. Undefined if there are none, or no place for them. */
+function pagesHash({ book, labs }: Term, { work, members, labs: own }: OwnerEntry): string | undefined {
+  const isPushed = isOnGitHub(book, work.lab);
+  if (isPushed && !hasRepository(book, work) && !work.pushes.some(isUpload)) return undefined;
+  // The repository of the first individual lab has the scores of all labs.
+  const hasAll = isPushed && work.lab === labs.find((lab) => lab.work === 'individual')?.id;
+  const shown = (hasAll ? members.flatMap((member) => member.labs) : own).filter(
+    ({ release }) => release !== undefined,
+  );
+  if (shown.length === 0) return undefined;
+  const parts = shown.map(({ login, release, score, blockers, assessment: { lab, line, daysLate } }) => [
+    [
+      login,
+      score.released,
+      score.status,
+      forLogin(release?.results, login),
+      release?.reveal,
+      blockers.length > 0,
+      daysLate,
+      line.ledger.extra,
+    ],
+    adjustmentsOf(book)(login)
+      .flatMap((row) => ((row.lab ?? lab) === lab ? row.id : []))
+      .sort(),
+  ]);
+  return hashJson([rulesOf(book), book.searchesOf(work.lab, work.owner)[0]?.repository?.name, parts]).slice(
+    0,
+    12,
+  );
+}
+
+function newLines(term: Term, entry: OwnerEntry): Seen[] {
+  const { lab, owner } = entry.work;
+  const hash = pagesHash(term, entry);
+  const isKnown = seenIn(term.book)
+    .of(lab, owner)
+    .some((line) => line.what === 'pages' && line.hash === hash);
+  return hash === undefined || isKnown ? [] : [{ lab, what: 'pages', owner, at: term.book.now, hash }];
+}
+
+/** Whether a page is older than its release, or the answer to a request is not posted yet. */
+export function isUnpublished(term: Term, entry: OwnerEntry): boolean {
+  const { book } = term;
+  const { work, labs } = entry;
+  return (
+    newLines(term, entry).length > 0 ||
+    (requestsOf(book, work).some((request) => answersTo(book, work, request).length > 0) &&
+      labs.every(({ score, blockers }) => score.status === 'released' && blockers.length === 0))
+  );
+}
+
+export function recordPublished(term: Term, owners: readonly OwnerEntry[]): void {
+  const lines = owners.flatMap((entry) => newLines(term, entry));
+  if (lines.length > 0 && !isArchive(term.book.folder)) recordSeen(term.book.folder, lines);
+}
