@@ -61,6 +61,7 @@ const REPLACEMENTS: readonly (readonly [string | RegExp, string])[] = [
   ['1f2e3d4', 'HEAD'],
   ['http 8080', 'http 0'],
   [/ deadline -- .*/, '$& --yes'],
+  [/ deadline$/, '$& -- --yes'],
   [/ audit -- lab3( --quick)?$/, '$& --only restore'],
   [/ bench -- gradebook$/, '$& --students 2'],
   [/ bench -- bugs$/, '$& --lab 4 --only ignores-reported-values --seeds 1 --budget 5000'],

@@ -27,7 +27,7 @@ const run = (command: string) =>
 async function copyRepository(): Promise<void> {
   const files = await git(root, 'ls-files', '-co', '--exclude-standard');
   for (const path of files.split('\n')) cpSync(join(root, path), join(checkout, path));
-  replaceIn(checkout, 'labs/course.json', '"timeZone"', '"year": 2027, "timeZone"');
+  replaceIn(checkout, 'labs/course.json', '"timeZone"', '"year": 2021, "timeZone"');
   symlinkSync(join(root, 'node_modules'), join(checkout, 'node_modules'));
   await git(checkout, 'init', '-q');
   await git(checkout, 'add', '-A');
@@ -64,8 +64,8 @@ beforeAll(async () => {
   await copyRepository();
   await writeFiles();
   await run('npm run repositories -- create --org course --lab 3');
-  await github.push('lab3-north', '.', '2027-02-20T12:00:00Z', 3);
-  await github.push('lab3-south', 'mon-leader-detector.ts', '2027-02-20T12:00:00Z', 3);
+  await github.push('lab3-north', '.', '2021-02-20T12:00:00Z', 3);
+  await github.push('lab3-south', 'mon-leader-detector.ts', '2021-02-20T12:00:00Z', 3);
   const { folder } = github.repository('lab3-north');
   await git(home, 'clone', '-q', folder, 'clones/anna');
   await git(folder, 'bundle', 'create', '-q', join(home, 'anna.bundle'), 'HEAD', 'main');
