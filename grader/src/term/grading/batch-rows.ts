@@ -1,10 +1,11 @@
 /** The rows of `submissions.csv` that a batch is about, and their files. */
+
 import { existsSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { Lab } from '../../course/catalogue.ts';
 import { manualPage } from '../../course/command-line.ts';
 import type { Course } from '../../course/policy/course.ts';
-import { readTableFile, tableFiles, type ValidationErrors } from '../../files/csv.ts';
+import { tableFiles, type ValidationErrors } from '../../files/csv.ts';
 import { kindOf } from '../../jail/kind.ts';
 import type { Sandbox } from '../../jail/sandbox.ts';
 import { plainText } from '../../plain-text.ts';
@@ -13,6 +14,7 @@ import { readFolder } from '../../submissions/read-folder.ts';
 import { type ReadSubmission, readRepository } from '../../submissions/read-repository.ts';
 import { UnavailableSubmission, type UnreadableSubmission, unreadable } from '../../submissions/selection.ts';
 import { UsageError } from '../../usage-error.ts';
+import { readDecidedTable } from '../gradebook/tables/decided.ts';
 import {
   folderKey,
   folderName,
@@ -32,7 +34,7 @@ export function readRows(folder: string, course: Course): readonly SubmissionRow
     );
   }
   const errors: ValidationErrors = [];
-  const table = readTableFile(path, errors);
+  const table = readDecidedTable(folder, 'submissions.csv', errors);
   const rows = readSubmissions(table, { course, students: new Map() }, errors);
   for (const { commit, repository, source } of rows) {
     if (repository === '') errors.push(`${source}: "repository" is missing`);

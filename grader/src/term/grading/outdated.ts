@@ -5,6 +5,7 @@ import { checksHash } from '../../course/checks-hash.ts';
 import { now } from '../../files/times.ts';
 import { whyOutdated } from '../gradebook/age/results.ts';
 import type { Book } from '../gradebook/book/book.ts';
+import { neededRows } from '../gradebook/book/pending.ts';
 import { majorVersion } from '../gradebook/results/conditions.ts';
 import type { Graded } from '../gradebook/results/results.ts';
 import type { Seen } from '../gradebook/tables/seen.ts';

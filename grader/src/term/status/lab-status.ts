@@ -11,6 +11,7 @@ import type { Unseen } from '../gradebook/age/sources.ts';
 import { isUnderway, knowsItsAge, sourcesOf } from '../gradebook/age/sources.ts';
 import type { Finding } from '../gradebook/attention/finding.ts';
 import { canBeSettled } from '../gradebook/attention/finding.ts';
+import type { FindingKind } from '../gradebook/attention/kinds.ts';
 import type { Book } from '../gradebook/book/book.ts';
 import type { LabEntry, StudentLabEntry, Term } from '../gradebook/term.ts';
 import { labsOf } from '../gradebook/term.ts';
@@ -36,9 +37,7 @@ export interface LabStatus {
 type Waiting = StudentLabEntry & { readonly awaited: Unseen };
 
 /** `deadline` settles these without staff. */
-export function isRoutine({ kind }: Finding): boolean {
-  return kind === 'not-graded' || kind === 'other-conditions' || kind === 'changed-score';
-}
+const UNGRADED: readonly FindingKind[] = ['not-graded', 'punctual-not-graded', 'other-conditions'];
 
 export function labStatus(term: Term, lab: LabEntry): LabStatus {
   const { book } = term;
@@ -158,10 +157,12 @@ function toProcess(
 ): NextStep[] {
   const ownersWith = (fits: (finding: Finding) => boolean): number =>
     new Set(own.filter(({ findings }) => findings.some(fits)).map(({ work }) => work)).size;
-  const ungraded = ownersWith((finding) => isRoutine(finding) && finding.isBlocking);
+  const ungraded = ownersWith(({ kind }) => UNGRADED.includes(kind));
   const scores = lacksWork ? 0 : unreleased(term, lab.id).length;
   const pages = lab.owners.filter((one) => isUnpublished(term, one)).length;
-  const cases = ownersWith((finding) => canBeSettled(finding) && !isRoutine(finding));
+  const cases = ownersWith(
+    (finding) => canBeSettled(finding) && finding.category !== 'changed' && !UNGRADED.includes(finding.kind),
+  );
   return [
     ...(ungraded > 0 ? [update(`grade ${counted(ungraded, 'submission')}`)] : []),
     ...(scores > 0 ? [update(`release ${counted(scores, 'score')}`)] : []),
