@@ -99,7 +99,11 @@ it("reports an upload after the last day until a resit covers it, and tells the 
 
 it('suggests --from when deadline has neither a token nor a download', async () => {
   const term = new DownloadTerm();
-  const run = deadlineCommand(readPolicy(term.folder), { labs: [3], yes: true, sandbox: 'none' }, {});
+  const run = deadlineCommand(
+    readPolicy(term.folder),
+    { labs: [3], yes: true, sandbox: 'none', by: 'ta', private: term.folder },
+    {},
+  );
   await expect(run).rejects.toThrow(/GITHUB_TOKEN is not set.*--from/s);
 });
 

@@ -2,12 +2,12 @@ import { randomUUID } from 'node:crypto';
 import type { RenderableProps } from 'preact';
 import type { CheckResult } from '../../judging/result/schema.ts';
 import { plainText } from '../../plain-text.ts';
-import { OwnerWork } from '../gradebook/book/work.ts';
+import type { OwnerWork } from '../gradebook/book/work.ts';
 import { basisFor } from '../gradebook/remedies/seen-facts.ts';
 import type { RegradeRequest } from '../gradebook/tables/regrades.ts';
 
 interface WorkProps {
-  readonly work: Pick<OwnerWork, 'lab' | 'owner'>;
+  readonly work: OwnerWork;
 }
 
 /** A form about the work of a student or group on one lab. */
@@ -16,10 +16,7 @@ export function WorkForm({
   work,
   children,
 }: RenderableProps<WorkProps & { readonly action: 'adjust' | 'lift' | 'approve' }>) {
-  const basis =
-    work instanceof OwnerWork
-      ? basisFor(work, work.members, { type: action === 'adjust' ? 'points' : action, values: {} })
-      : undefined;
+  const basis = basisFor(work, work.members, { type: action === 'adjust' ? 'points' : action, values: {} });
   return (
     <form class="answer" method="post">
       <input type="hidden" name="action" value={action} />

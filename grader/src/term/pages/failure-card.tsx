@@ -3,6 +3,7 @@ import { ExplanationView } from '../../feedback/viewer/explanation/explanation-v
 import type { CheckFailure, CheckResult } from '../../judging/result/schema.ts';
 import { counted, plainText } from '../../plain-text.ts';
 import type { OpenRequest } from '../gradebook/attention/finding.ts';
+import type { OwnerWork } from '../gradebook/book/work.ts';
 import type { Graded } from '../gradebook/results/results.ts';
 import { AnswerForm } from './answer-form.tsx';
 import type { FailureGroup } from './failures.ts';
@@ -14,6 +15,7 @@ const CONTEXT = 4;
 
 interface CardProps {
   readonly view: View;
+  readonly work: OwnerWork;
   readonly graded: Graded;
   readonly group: FailureGroup;
   /** The open regrade requests for the submission. */
@@ -21,7 +23,7 @@ interface CardProps {
 }
 
 /** One cause of lost points: the explanation, the student's code beside it, and a form to change the points. */
-export function FailureCard({ view, graded, group, requests }: CardProps) {
+export function FailureCard({ view, work, graded, group, requests }: CardProps) {
   const { checks, lost, anchor, note } = group;
   const [check, ...others] = checks;
   const { failure } = check;
@@ -62,7 +64,7 @@ export function FailureCard({ view, graded, group, requests }: CardProps) {
       </div>
       {view.isServed ? (
         <AnswerForm
-          work={graded}
+          work={work}
           check={check}
           requests={requests}
           suggested={own.length === 1 ? own[0] : undefined}

@@ -30,6 +30,7 @@ import {
   workPath,
 } from './site-view.tsx';
 import { slipColumns } from './slip-columns.ts';
+import { AwaitedWork } from './status.tsx';
 
 export function studentPage(view: View, entry: StudentEntry): Page {
   const { student, grades, labs, withoutExemptions } = entry;
@@ -87,6 +88,7 @@ export function studentPage(view: View, entry: StudentEntry): Page {
               ? 'All labs that count are released.'
               : 'The lab grade is a draft until all labs are released.'}
         </p>
+        <AwaitedWork view={view} labs={labs} />
         <NeedsAttention view={view} findings={listFindings(labs)} labs={ids} isAboutOne />
         <h2 id="ledger">{`Labs and ${free === 0 ? 'late' : 'slip'} days`}</h2>
         <section class="scroll" aria-label={free === 0 ? 'Late days' : 'Slip days'}>

@@ -167,6 +167,7 @@ function ResultView({ view, owner, graded, requests, name }: ResultProps) {
       {failures.map((group) => (
         <FailureCard
           view={view}
+          work={owner.work}
           graded={{ ...graded, grading: detailed.grading ?? grading }}
           group={group}
           requests={requests}

@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { requireListed } from '../../../authoring/handout/listed-labs.ts';
+import { readLab } from '../../../course/catalogue.ts';
 import { commandLine } from '../../../course/command-line.ts';
 import { plainTime } from '../../../course/policy/dates.ts';
 import { labName, labNumber } from '../../../course/policy/lab-id.ts';
@@ -9,7 +10,7 @@ import type { Sandbox } from '../../../jail/sandbox.ts';
 import { counted } from '../../../plain-text.ts';
 import { hasResults, readiness, release, wasRevealed } from '../../../term/gradebook/actions/release.ts';
 import { dueAt } from '../../../term/gradebook/age/moments.ts';
-import { awaitedBy } from '../../../term/gradebook/age/sources.ts';
+import { awaitedBy, seenIn } from '../../../term/gradebook/age/sources.ts';
 import { canBeSettled } from '../../../term/gradebook/attention/finding.ts';
 import type { Book } from '../../../term/gradebook/book/book.ts';
 import { openBook, readBook } from '../../../term/gradebook/book/book.ts';
@@ -23,7 +24,7 @@ import type { Policy } from '../../../term/gradebook/tables/policy.ts';
 import type { Term } from '../../../term/gradebook/term.ts';
 import { labsOf, termOf } from '../../../term/gradebook/term.ts';
 import { batch } from '../../../term/grading/batch.ts';
-import { rowsToGrade } from '../../../term/grading/outdated.ts';
+import { recordChecks, rowsToGrade } from '../../../term/grading/outdated.ts';
 import { isOnGitHub } from '../../../term/status/published.ts';
 import { savedStatus } from '../../../term/status/saved.ts';
 import type { TermStatus } from '../../../term/status/status.ts';
@@ -186,12 +187,22 @@ class DeadlineRun {
     const book = this.#open();
     const labs = due.filter((lab) => book.work.some((one) => one.lab === lab && one.pushes.length > 0));
     if (labs.length === 0) return;
+    // From now on, results of earlier releases are compared with today's checks too.
+    const unnoted = labs.filter((lab) =>
+      seenIn(book)
+        .of(lab, '')
+        .every(({ what }) => what !== 'checks'),
+    );
+    recordChecks(
+      this.#folder,
+      unnoted.map((lab) => readLab(labNumber(lab))),
+    );
     await batch(book.course, {
       private: this.#folder,
       labs: labs.map(labNumber).join(),
       sandbox: this.#options.sandbox,
       pseudonyms: false,
-      only: rowsToGrade(book, labs),
+      only: rowsToGrade(this.#open(), labs),
     });
   }
 

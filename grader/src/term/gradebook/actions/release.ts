@@ -1,6 +1,5 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { isBy } from '../../../course/policy/submissions.ts';
 import { readInput } from '../../../files/limits.ts';
 import { writeFile } from '../../../files/write.ts';
 import { counted, plainText } from '../../../plain-text.ts';
@@ -8,6 +7,7 @@ import { UsageError } from '../../../usage-error.ts';
 import { awaitedBy } from '../age/sources.ts';
 import { type ListedFinding, listFindings } from '../attention/list.ts';
 import { BLOCKING, findingsOf } from '../attention/rules.ts';
+import { pendingRows } from '../attention/versions.ts';
 import type { Book } from '../book/book.ts';
 import { findOriginal } from '../results/originals.ts';
 import type { Graded } from '../results/results.ts';
@@ -81,7 +81,8 @@ export function hasResults(book: Book, own: readonly StudentLab[]): boolean {
     own.every(
       (one) =>
         awaitedBy(book, one) === undefined &&
-        !one.work.ungraded.some(({ submittedAt }) => isBy(submittedAt, one.assessment.dueDates.cutoff)),
+        one.assessment.counted.undated.length + pendingRows(book.course, one.assessment, one.work).length ===
+          0,
     )
   );
 }

@@ -58,15 +58,17 @@ export function checksHere(id: string): string | undefined {
   }
 }
 
-/** An archive, and a term that the checkout has left behind, keep the checks of their last grading. */
+/** Undefined if only earlier releases graded the lab. An archive, and a term that the checkout has left behind, keep the checks of their last grading. */
 const todaysChecks = oncePerLab((book, lab) => {
-  const lines = seenIn(book).of(lab, '');
-  if (lines.length === 0) return undefined;
+  const last = seenIn(book)
+    .of(lab, '')
+    .find(({ what }) => what === 'checks');
+  if (last === undefined) return undefined;
   const here = readCourseHere();
   const isOver =
     isArchive(book.folder) || here.labs.every(({ deadline = '' }) => deadline > book.course.lastDay);
-  const hash = (isOver ? undefined : checksHere(lab)) ?? lines.find(({ what }) => what === 'checks')?.hash;
-  return hash === undefined ? undefined : { hash, seeds: readSecrets(book.folder).seeds[lab] };
+  const hash = (isOver ? undefined : checksHere(lab)) ?? last.hash;
+  return { hash, seeds: readSecrets(book.folder).seeds[lab] };
 });
 
 /** The conditions of most results that count in a lab. Undefined if all results have the same. */

@@ -28,6 +28,7 @@ export function openMisconduct({ grades: { labs, general } }: StudentLab): Found
 
 /** Points that were given for another result, for example before a wrong check was fixed. */
 export function outdatedPoints({ assessment, graded }: StudentLab): Found[] {
+  if (assessment.adjustment.rows.length === 0) return [];
   const now = graded && resultName(graded);
   return assessment.adjustment.rows.flatMap((row): Found[] => {
     const then = basisOf(row)?.result;

@@ -89,7 +89,7 @@ export const CONFIRM: Action = {
   apply: (book, step, { by, at }) => {
     const { lab, values } = step;
     const { logins } = subjectsOf(book, step);
-    const isMeant = (key: string): boolean => !values.finding || key === values.finding;
+    const isMeant = (key: string): boolean => !values.finding || `${key} `.startsWith(`${values.finding} `);
     if (values.remove) {
       const old = readDecidedTable(book.folder, CONFIRMATIONS, []).rows.filter(
         ({ cell }) =>

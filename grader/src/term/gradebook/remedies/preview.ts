@@ -1,5 +1,7 @@
 /** What a grade would become. Computed in memory from one student's record, so a page can show many. */
+
 import type { AdjustmentKind } from '../../../course/policy/adjustments.ts';
+import { choiceAmong } from '../../../course/policy/choice.ts';
 import { gradesOf, type LabSubmissions, type StudentRecord } from '../../../course/policy/grades.ts';
 import { distinctSubmissions } from '../../../course/policy/submissions.ts';
 import { parseInstant } from '../../../files/times.ts';
@@ -68,7 +70,7 @@ function recordAfter(
     case 'choose':
       if (remove) return undefined;
       return isGraded && named.at !== undefined
-        ? withWork({ choice: { commit, reason: '', source: '' } })
+        ? withWork({ choice: choiceAmong(work.submissions, commit) })
         : undefined;
     case 'time': {
       const at = parseInstant(values.at ?? '', book.course.timeZone).value;
