@@ -5,10 +5,12 @@ import type { BenchOptions } from '../src/cli/staff/authoring/bench.ts';
 import { withScratch } from '../src/files/scratch.ts';
 import { writeTree } from '../src/files/write.ts';
 import { UsageError } from '../src/usage-error.ts';
+import { benchDeadline } from './gradebook/deadline.ts';
 import { type Cost, measureCommand, measureEdit } from './gradebook/measure.ts';
 import { syntheticTerm } from './gradebook/term.ts';
 
 const STUDENT_COUNTS = [200, 2000];
+const DEADLINE_STUDENT_COUNT = 300;
 
 type Task = (checkout: string, folder: string) => Promise<Cost>;
 
@@ -36,6 +38,7 @@ export async function benchGradebook({ students, against }: BenchOptions): Promi
   }
   for (const count of students === undefined ? STUDENT_COUNTS : [students])
     await withScratch('bench', (scratch) => measureTerm(scratch, count, other));
+  await withScratch('bench', (scratch) => benchDeadline(scratch, students ?? DEADLINE_STUDENT_COUNT));
   return 0;
 }
 
