@@ -47,7 +47,8 @@ export async function benchDeadline(scratch: string, studentCount: number): Prom
     github.requestCount = 0;
     let [slip, own, children] = [0, 0, 0];
     for (let turn = 0; turn < TURNS; turn++) {
-      slip += await seconds('slip --student student0 --at 2020-04-16T12:00');
+      // Each day that is left takes time to list.
+      slip += await seconds(`slip --student student0 --at ${course.lastDay.slice(0, 4)}-04-16T12:00`);
       const before = childSeconds();
       own += await deadline();
       children += childSeconds() - before;

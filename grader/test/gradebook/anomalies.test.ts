@@ -60,7 +60,7 @@ describe('anomalies', () => {
     expect(released().held).toEqual(['bob']);
     confirm(book(), ['bob'], { ...RECORD, reason: 'did not take part' });
     expect(released().scores?.bob).toEqual({ verdict: 'too-few-points' });
-    storeCollected(folder, {});
+    storeCollected(folder, { accounts: [{ login: 'ada', studentId: '', email: '' }] });
     expect(termFiles(folder)).toEqual(expect.arrayContaining(['confirmations.csv', 'collected.json']));
   });
 

@@ -1,9 +1,8 @@
 import fc from 'fast-check';
 import { Temporal } from 'temporal-polyfill';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { displacedWork, outcomeIn } from '../../src/course/policy/better-work.ts';
+import { displacedWork } from '../../src/course/policy/better-work.ts';
 import { gradesOf, scoreOf } from '../../src/course/policy/grades.ts';
-import { compareGrades } from '../../src/course/policy/ranking.ts';
 import { Rational } from '../../src/course/policy/rational.ts';
 import { rowsThatCount } from '../../src/term/gradebook/book/pending.ts';
 import { runCommand } from '../run-command.ts';
@@ -79,12 +78,7 @@ describe('under any policy, a favor', () => {
                 (isLower(scoreOf(lab), scoreOf(before.labs[i])) &&
                   !(one.kind === 'resit' && undoesLateness(lab, i))),
             );
-          // Another attempt can stand if the days that it leaves to a later lab are worth a pass or a higher grade.
-          const savesDays = now.labs.some(
-            ({ resits, line }, i) => resits.length > 0 && line.ledger.days < before.labs[i].line.ledger.days,
-          );
-          const [old, own] = [record, favored].map((some) => outcomeIn(course, some, 'lab1').merit);
-          if (!isHurt || (savesDays && compareGrades(own, old) > 0)) return;
+          if (!isHurt) return;
           const countedIn = ({ labs }) =>
             labs.map(({ counted, resit }) => [counted.submission?.files, resit?.row.id]);
           expect(countedIn(now)).not.toEqual(countedIn(before));

@@ -50,14 +50,14 @@ describe('a late version', () => {
   });
 
   it.each(['last', 'best'])(
-    'can spend the free days that a later lab lacks, where the %s counts',
+    'comes up if it spends free days that a later lab lacks, where the %s counts',
     (counts) => {
       const term = uploads({ 5: 70, 6: 60, 7: 80, 8: 81 }, { counts }).upload(
         'lab4',
         '2020-02-22T10:00',
         100,
       );
-      expect([...state(term), term.held('lab4')]).toEqual([81, [], []]);
+      expect([...state(term), term.held('lab4')]).toEqual([81, ['worse-late-version'], ['undecided-days']]);
     },
   );
 
@@ -206,7 +206,7 @@ it.each([
 });
 
 it.each([
-  ['vanished-score', 'Change the score to no points'],
+  ['vanished-score', 'Lower it to 0'],
   ['group-changed', 'Give no points'],
   ['unsafe-pass', 'Keep the grade'],
 ])('the button that confirms %s says "%s"', (kind, label) => {

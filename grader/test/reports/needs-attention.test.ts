@@ -31,7 +31,10 @@ async function report(files) {
   const { stdout } = await runCommand(folder, 'report', '--private', folder);
   const [, list] = stdout.split('— Needs attention\n');
   return {
-    lines: list.split('\n').filter((line) => !line.startsWith(' ')),
+    lines: list
+      .split('\n\n')[0]
+      .split('\n')
+      .filter((line) => !line.startsWith(' ')),
     read: (name) => readFileSync(join(folder, 'report', name), 'utf8'),
   };
 }

@@ -53,8 +53,7 @@ export function betterWork(
   const better = rivals
     .map((one) => ifChosen(course, record, lab, one))
     .filter(({ merit }) => compareMerits(merit, now.merit) > 0)
-    .filter(({ merit, own }) => compareGrades(merit, now.merit) > 0 || compareScores(own, now.own) > 0)
-    .filter((other) => !isFreeImprovement(now.own, other.own));
+    .filter(({ merit, own }) => compareGrades(merit, now.merit) > 0 || compareScores(own, now.own) > 0);
   return ranked(better, ({ merit }) => merit);
 }
 
@@ -72,15 +71,6 @@ export function displacedWork(course: DatedCourse, record: StudentRecord, lab: s
     // A longer first attempt can take work out of a resit.
     return then.own.resit?.row !== now.own.resit?.row && compareGrades(then.merit, now.merit) > 0 ? then : [];
   });
-}
-
-/** Students decide where to spend their free days on better code, even if a later lab then lacks them. */
-function isFreeImprovement(now: Outcome['own'], other: Outcome['own']): boolean {
-  const [a, b] = [now, other].map(({ counted }) => counted.submission?.first);
-  if (a === undefined || b === undefined || now.line.ledger.extra > 0) return false;
-  return (
-    (a.code ?? a.files) !== (b.code ?? b.files) && (compareScores(now, other) || a.points - b.points) > 0
-  );
 }
 
 function compareScores(a: Outcome['own'], b: Outcome['own']): number {

@@ -1,9 +1,13 @@
 import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { courseRoot, type SourceFile } from 'harness/runtime';
+import { readLab } from '../../course/catalogue.ts';
 import type { DatedCourse } from '../../course/policy/course.ts';
+import { labNumber } from '../../course/policy/lab-id.ts';
 import { sha256 } from '../../files/hash.ts';
 import { writeFolder, writeTree } from '../../files/write.ts';
 import { counted, plainText } from '../../plain-text.ts';
+import { keepStarterCode, starterHistory } from '../../submissions/starter-history.ts';
 import { type Book, openBook } from '../../term/gradebook/book/book.ts';
 import { changeFolder } from '../../term/gradebook/tables/change.ts';
 import { recordSeen } from '../../term/gradebook/tables/seen.ts';
@@ -12,7 +16,7 @@ import { addLines } from '../../term/grading/submissions-file.ts';
 import { UsageError } from '../../usage-error.ts';
 import { type Archive, openDownload } from './archive.ts';
 import { Authors, prefixOf } from './authors.ts';
-import { hashOf, readContents } from './contents.ts';
+import { hashOf, isStarterCode, readContents } from './contents.ts';
 import { type Upload, uploadsIn } from './layout.ts';
 import { type Found, type Planned, plan } from './plan.ts';
 import { seenInDownload } from './seen.ts';
@@ -48,10 +52,16 @@ export function collectDownload(
   changeFolder(folder, () => {
     const book = openBook(folder, course, { withChoices: false });
     const authors = new Authors(book, lab, sheet);
-    const found = examine(book, authors, download, uploads);
+    const built = readLab(labNumber(lab));
+    const found = examine(book, authors, download, uploads, starterHistory(built, folder));
     const old = readUploads(folder);
     const notes = old.uploads.filter((one) => one.lab === lab);
-    const planned = plan(book, lab, found, notes);
+    const planned = plan(
+      book,
+      lab,
+      found.filter(({ isStarterCode }) => !isStarterCode),
+      notes,
+    );
     const replaced = notes.filter((one) => isReplaced(book, one, planned));
     const recipients = authors.recipients(found);
     // An earlier download may have matched a name that is in doubt now.
@@ -88,7 +98,14 @@ export function collectDownload(
         !planned.some(({ note }) => note.repository === repository)
       )
         rmSync(join(folder, repository), { recursive: true, force: true });
-    recordSeen(folder, seenInDownload(book, lab, from, planned, notes));
+    keepStarterCode(courseRoot(), built, folder);
+    recordSeen(folder, seenInDownload(book, lab, from, found, notes));
+    for (const { author, upload } of found.filter((one) => one.isStarterCode))
+      console.log(
+        plainText(
+          `${author.work?.owner ?? upload.name}: the upload has only our starter code, so it is no submission`,
+        ),
+      );
     for (const one of planned) for (const line of remarksOn(book, one, times)) console.log(plainText(line));
     for (const { source, owner } of authors.unusedRows())
       console.log(plainText(`${source} is not used: "${owner}" is not a student or group of ${lab}`));
@@ -107,7 +124,13 @@ export function collectDownload(
 }
 
 /** Keeps no files, so that only one upload is in memory at a time. Throws `UsageError` for invalid times. */
-function examine(book: Book, authors: Authors, download: Archive, uploads: readonly Upload[]): Found[] {
+function examine(
+  book: Book,
+  authors: Authors,
+  download: Archive,
+  uploads: readonly Upload[],
+  starterCode: readonly SourceFile[],
+): Found[] {
   const errors = new Set<string>();
   const found = uploads.map((upload): Found => {
     const { platform, name, id, files } = upload;
@@ -119,6 +142,7 @@ function examine(book: Book, authors: Authors, download: Archive, uploads: reado
       ...{ upload, author, hash, problem: contents.problem },
       key: sha256(JSON.stringify([platform, name, id, fileIds, hash])).slice(0, 12),
       uploader: authors.uploaderOf(upload, author),
+      isStarterCode: isStarterCode(contents, starterCode),
       given: givenTimes(book, author, errors),
     };
   });

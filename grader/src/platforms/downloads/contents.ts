@@ -1,6 +1,8 @@
 /** The files of one upload. Nothing in them may affect another student. */
+
 import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
+import type { SourceFile } from 'harness/runtime';
 import { sha256 } from '../../files/hash.ts';
 import { listFiles } from '../../files/list.ts';
 import { groupBy } from '../../term/lookup.ts';
@@ -67,6 +69,17 @@ export function readContents(download: Archive, upload: Upload, limits = LIMITS)
   const writable = writableFiles([...files, ...unpacked], problems);
   if (upload.platform === 'Canvas') restoreNames(writable);
   return { files: writable, problem: [...problems].sort().join('; ') || undefined };
+}
+
+/** Whether each file is one of `versions`. Any other file may be work. */
+export function isStarterCode({ files, problem }: Contents, versions: readonly SourceFile[]): boolean {
+  const plain = (text: string): string => text.replaceAll('\r\n', '\n');
+  const isOurs = ([name, bytes]: File): boolean =>
+    versions.some(
+      ({ path, text }) =>
+        posix.basename(path) === posix.basename(name) && plain(text) === plain(Buffer.from(bytes).toString()),
+    );
+  return problem === undefined && files.size > 0 && [...files].every(isOurs);
 }
 
 export function hashOf({ files }: Contents): string {

@@ -16,6 +16,7 @@ export interface Found extends Pick<UploadNote, 'key' | 'uploader' | 'problem'> 
   /** Of its files. */
   readonly hash: string;
   readonly given: readonly string[];
+  readonly isStarterCode: boolean;
 }
 
 export interface Planned {

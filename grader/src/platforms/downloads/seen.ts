@@ -5,7 +5,7 @@ import { seenIn } from '../../term/gradebook/age/sources.ts';
 import type { Book } from '../../term/gradebook/book/book.ts';
 import type { Seen } from '../../term/gradebook/tables/seen.ts';
 import type { UploadNote } from '../../term/gradebook/tables/uploads.ts';
-import type { Planned } from './plan.ts';
+import type { Found } from './plan.ts';
 
 /**
  * Up to when a download shows each owner's work. It doesn't say when it was made, and copying changes the date of a file. So that date
@@ -15,10 +15,10 @@ export function seenInDownload(
   book: Book,
   lab: string,
   from: string,
-  planned: readonly Planned[],
+  found: readonly Found[],
   known: readonly UploadNote[],
 ): Seen[] {
-  const keys = planned.map(({ note }) => note.key).sort();
+  const keys = found.flatMap(({ key, isStarterCode }) => (isStarterCode ? [] : key)).sort();
   const hash = hashJson(keys).slice(0, 12);
   const given = seenIn(book).lines.flatMap(
     (line) => (line.lab === lab && line.hash === hash && line.at) || [],
@@ -26,7 +26,7 @@ export function seenInDownload(
   const isNew = keys.some((key) => !known.some((note) => note.key === key));
   if (given.length === 0 && !isNew) return [];
   const at = given.sort()[0] ?? toUtc(Math.min(Date.now(), statSync(from).mtimeMs));
-  const included = new Set(planned.map(({ note }) => note.uploader));
+  const included = new Set(found.map(({ uploader }) => uploader));
   // A download that lacks an earlier uploader is a selection, and says nothing about those whom it leaves out.
   const isWhole = known.every(
     ({ uploader, key, unassigned, authors }) =>
@@ -36,8 +36,6 @@ export function seenInDownload(
       !authors.some((login) => book.enrollment.byLogin.has(login)),
   );
   return book.work
-    .filter(
-      (work) => work.lab === lab && (isWhole || planned.some(({ found }) => found.author.work === work)),
-    )
+    .filter((work) => work.lab === lab && (isWhole || found.some(({ author }) => author.work === work)))
     .map(({ owner }) => ({ lab, what: 'download', owner, at, hash }));
 }

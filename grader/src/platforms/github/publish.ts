@@ -11,6 +11,7 @@ import { feedbackPages } from './feedback-pages.ts';
 import { locate } from './locate.ts';
 import { type Access, type Organization, targetsOf } from './organization.ts';
 import { postAnswers } from './post-answers.ts';
+import { ofThisTerm } from './tenure.ts';
 
 const MAX_NAMED = 10;
 
@@ -33,7 +34,8 @@ export async function publishLabs(
   for (const lab of labs)
     for (const { name, repository } of await locate(github, organization, repositories, term.book, lab))
       located.set(name, repository);
-  const found = ownersByRepository(term, names, (name) => repositories.get(name) ?? located.get(name));
+  const current = ofThisTerm(repositories, term.book);
+  const found = ownersByRepository(term, names, (name) => current.get(name) ?? located.get(name));
   for (const [repository, all] of found) {
     const report = (problem: string): void => {
       problemCount++;

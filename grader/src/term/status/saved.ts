@@ -13,7 +13,7 @@ import { checkpointsOf, dueAt } from '../gradebook/age/moments.ts';
 import { checksHere } from '../gradebook/age/results.ts';
 import { resultFilesIn } from '../gradebook/results/result-file.ts';
 import { comparisonPath } from '../gradebook/results/saved-pairs.ts';
-import { readSeen, SEEN_FILE } from '../gradebook/tables/seen.ts';
+import { isSource, readSeen, SEEN_FILE } from '../gradebook/tables/seen.ts';
 import type { Term } from '../gradebook/term.ts';
 import type { TermStatus } from './status.ts';
 
@@ -67,7 +67,13 @@ function timesStamp(folder: string, time: string, moments: readonly number[]): s
   };
   return hashJson([
     period(time),
-    readSeen(folder).map(({ lab, what, owner, at, hash }) => [lab, what, owner, at && period(at), hash]),
+    readSeen(folder).map(({ lab, what, owner, at, hash }) => [
+      lab,
+      what,
+      owner,
+      at && period(at),
+      isSource(what) || hash,
+    ]),
   ]);
 }
 

@@ -59,7 +59,7 @@ export const knowsItsAge = oncePerBook((book) => {
 export const isUnderway = oncePerLab(
   ({ folder, work, searches }, lab) =>
     (isArchive(folder) && formatVersionOf(folder) < 4) ||
-    searches.some((one) => one.lab === lab) ||
+    searches.some((one) => one.lab === lab && !one.isPending) ||
     work.some((one) => one.lab === lab && one.pushes.length + one.graded.length > 0),
 );
 
