@@ -130,6 +130,17 @@ describe('a repository of an earlier term', () => {
     expect([await collect(), found()]).toEqual([[day(-366)], []]);
   });
 
+  it('gets no feedback', async () => {
+    const { run } = repository(-380);
+    await collect();
+    for (const [name, value] of Object.entries(server.variables)) vi.stubEnv(name, value);
+    for (const words of ['confirm --student team --reason none --by ta', 'release --by ta', 'publish'])
+      expect(
+        (await runCommand(folder, ...words.split(' '), '--lab', '3', '--private', folder)).exitCode,
+      ).toBe(0);
+    expect(run(0, 'branch', '--list', '*feedback')).toBe('');
+  });
+
   it('needs no decision once it is renamed, unless a repeating student goes on in it', async () => {
     const { push, members } = repository(-380);
     members.add('ann');

@@ -124,6 +124,12 @@ describe('where the best submission counts', () => {
 describe('a maximum of late days', () => {
   const pushes = [push(3, 2, 70), push(3, 3, 85), push(3, 4, 100)];
 
+  it('holds a student back whose last day costs more than it gains', () => {
+    expect(afterDeadline(capped, [push(3, 2, 90), push(3, 3, 95), push(3, 4, 100)]).blockers).toMatch(
+      /gives a worse result.* 95 points.* 90 points/,
+    );
+  });
+
   it('leaves the last accepted push, and reports later ones', () => {
     expect(afterDeadline(capped, pushes)).toMatchObject({
       counts: 'b',

@@ -269,7 +269,7 @@ it('no longer says that an unreadable upload may be the best once staff have cho
   term.at('2020-02-10T12:00').decide('resit', 'lab3', '2020-02-13T23:59 cap 70');
   term.at('2020-03-01T12:00');
   await term.collect({ 'alderada_LATE_11_2_a.pdf': '' }, times('11 20:00'));
-  const doubt = () => term.lab('ada').findings.find(({ text }) => text.includes('may be the best'));
+  const doubt = () => term.lab('ada').blockers.find(({ text }) => text.includes('may be the best'));
   const [, commit] = doubt().key.split(' ');
   term.write('choices.csv', `lab,owner,commit,reason\nlab3,ada,${commit},why\n`);
   expect(doubt()).toBeUndefined();

@@ -14,6 +14,8 @@ export interface Outcome {
   readonly own: Omit<LabAssessment, 'isOpen'>;
   readonly submission: Submission | undefined;
   readonly merit: Merit;
+  /** The free days of this lab that later labs lack. */
+  readonly missedDays: number;
 }
 
 export function outcomeIn(course: DatedCourse, record: StudentRecord, lab: string): Outcome {
@@ -23,6 +25,7 @@ export function outcomeIn(course: DatedCourse, record: StudentRecord, lab: strin
   return {
     own,
     submission: own.counted.submission,
+    missedDays: Math.min(own.line.ledger.free, grade.extraDays - own.line.ledger.extra),
     merit: meritOf(course, grade.labs, weightsOf(course, record)),
   };
 }

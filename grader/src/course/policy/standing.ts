@@ -78,7 +78,7 @@ export function lineIn({ course, lab, freeDays }: LabFacts, work: Work): LabLine
   return labLine(course, lab, work, ledgerLine(lab, chargedDays(work), freeDays));
 }
 
-export function meritIn(facts: LabFacts, work: Work): Merit {
+function meritIn(facts: LabFacts, work: Work): Merit {
   return meritOf(facts.course, [lineIn(facts, work)], facts.weights());
 }
 

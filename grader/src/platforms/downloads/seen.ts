@@ -1,5 +1,7 @@
 import { statSync } from 'node:fs';
+import { join } from 'node:path';
 import { hashJson } from '../../course/checks-hash.ts';
+import { listFiles } from '../../files/list.ts';
 import { toUtc } from '../../files/times.ts';
 import { seenIn } from '../../term/gradebook/age/sources.ts';
 import type { Book } from '../../term/gradebook/book/book.ts';
@@ -25,7 +27,7 @@ export function seenInDownload(
   );
   const isNew = keys.some((key) => !known.some((note) => note.key === key));
   if (given.length === 0 && !isNew) return [];
-  const at = given.sort()[0] ?? toUtc(Math.min(Date.now(), statSync(from).mtimeMs));
+  const at = given.sort()[0] ?? toUtc(Math.min(Date.now(), dateOfDownload(from)));
   const included = new Set(found.map(({ uploader }) => uploader));
   // A download that lacks an earlier uploader is a selection, and says nothing about those whom it leaves out.
   const isWhole = known.every(
@@ -38,4 +40,10 @@ export function seenInDownload(
   return book.work
     .filter((work) => work.lab === lab && (isWhole || found.some(({ author }) => author.work === work)))
     .map(({ owner }) => ({ lab, what: 'download', owner, at, hash }));
+}
+
+/** Unpacking gives a folder today's date, but its files keep theirs. */
+function dateOfDownload(from: string): number {
+  const files = statSync(from).isDirectory() ? listFiles(from).map((name) => join(from, name)) : [from];
+  return files.reduce((latest, path) => Math.max(latest, statSync(path).mtimeMs), 0);
 }

@@ -50,7 +50,7 @@ export class Starter {
 
 /**
  * Whether the first push of a repository, which no student made, is its template. Staff may also create a repository to import work,
- * so a person's push must match its manifest.
+ * so the push must match its manifest, or have none and come from GitHub or an app.
  */
 export function isTemplate(
   { created_at: created }: Repository,
@@ -59,8 +59,9 @@ export function isTemplate(
   { taken = [] }: Version,
 ): boolean {
   if (!created || Math.abs(Date.parse(at) - Date.parse(created)) > MAX_SETUP_MS) return false;
-  if (actor === undefined || actor.login.endsWith('[bot]')) return true;
+
   const entry = manifestEntry(clone.entries(commit, [MANIFEST]));
-  const hashes = Object.values((entry && parseValidJson(clone.text(entry.id), HandoutManifest))?.files ?? {});
+  if (entry === undefined) return actor === undefined || actor.login.endsWith('[bot]');
+  const hashes = Object.values(parseValidJson(clone.text(entry.id), HandoutManifest)?.files ?? {});
   return taken.every(({ text }) => hashes.includes(sha256(text())));
 }

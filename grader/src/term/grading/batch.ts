@@ -78,6 +78,7 @@ async function gradeRows(course: Course, chosen: readonly Lab[], options: BatchO
   if (options.out === undefined)
     recordChecks(
       folder,
+      course,
       chosen.filter(({ manifest }) => rows.some((row) => row.lab === manifest.id)),
     );
   const hash = toolHash();

@@ -2,8 +2,10 @@
 
 import type { Lab } from '../../course/catalogue.ts';
 import { checksHash } from '../../course/checks-hash.ts';
+import type { Course } from '../../course/policy/course.ts';
 import { now } from '../../files/times.ts';
-import { whyOutdated } from '../gradebook/age/results.ts';
+import type { Sandbox } from '../../jail/sandbox.ts';
+import { isPastTerm, whyOutdated } from '../gradebook/age/results.ts';
 import type { Book } from '../gradebook/book/book.ts';
 import { neededRows } from '../gradebook/book/pending.ts';
 import { majorVersion } from '../gradebook/results/conditions.ts';
@@ -15,7 +17,8 @@ import { byOwner, once } from '../lookup.ts';
 import { toolHash } from './tool-hash.ts';
 
 /** Notes the checks that these labs are graded with from now on. A checkout without the hidden ones outdates no result. */
-export function recordChecks(folder: string, labs: readonly Lab[]): void {
+export function recordChecks(folder: string, course: Course, labs: readonly Lab[]): void {
+  if (isPastTerm(course)) return;
   const known = readSeen(folder);
   const lines = labs
     .filter(({ staff }) => staff)
@@ -25,11 +28,12 @@ export function recordChecks(folder: string, labs: readonly Lab[]): void {
 }
 
 /** The sources of the rows that can count, and have no result that is up to date. */
-export function rowsToGrade(book: Book, labs: readonly string[]): Set<string> {
+export function rowsToGrade(book: Book, labs: readonly string[], sandbox: Sandbox['kind']): Set<string> {
   const workOf = byOwner(book.work);
   const tool = once(toolHash);
   const isCurrent = (graded: Graded): boolean => {
     const { lab, result, grading } = graded;
+    if (grading.sandbox === 'none' && sandbox !== 'none') return false;
     if (result.provisional || whyOutdated(book, graded) !== undefined) return false;
     return (
       book.releases.some((one) => one.lab === lab) ||

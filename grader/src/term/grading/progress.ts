@@ -92,9 +92,10 @@ export class BatchProgress {
       ...this.#searched.filter(({ error }) => error !== undefined),
     ];
     const seconds = this.#begun === 0 ? 0 : Math.round((performance.now() - this.#begun) / 1000);
-    this.#say(
-      `${counted(this.#total, 'submission')}: ${count('graded')} graded, ${count('reused')} with the same files as another, ${count('cached')} already graded, ${count('failed')} failed (${seconds} s)`,
-    );
+    if (this.#total > 0 || this.#searchCount === 0)
+      this.#say(
+        `${counted(this.#total, 'submission')}: ${count('graded')} graded, ${count('reused')} with the same files as another, ${count('cached')} already graded, ${count('failed')} failed (${seconds} s)`,
+      );
     for (const { row, result, error } of open) {
       const why =
         error ??

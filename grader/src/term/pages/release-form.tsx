@@ -1,7 +1,7 @@
 import { commandLine } from '../../course/command-line.ts';
 import { labNumber } from '../../course/policy/lab-id.ts';
 import { counted } from '../../plain-text.ts';
-import { needsRelease, readiness } from '../gradebook/actions/release.ts';
+import { needsRelease, unreleased } from '../gradebook/actions/release.ts';
 import { dueAt, freeUntil } from '../gradebook/age/moments.ts';
 import type { LabEntry } from '../gradebook/term.ts';
 import type { View } from './site-view.tsx';
@@ -16,7 +16,7 @@ export function ReleaseForm({ view, lab }: { readonly view: View; readonly lab: 
       <input type="hidden" name="action" value="release" />
       <input type="hidden" name="lab" value={lab.id} />
       <button type="submit" class="primary">
-        Release {counted(readiness(view.term, lab.id).ready, 'result')}
+        Release {counted(unreleased(view.term, lab.id).length, 'result')}
       </button>{' '}
       <small class="soft">
         Students see them after <code>{commandLine('deadline')}</code>.

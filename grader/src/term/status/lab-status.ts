@@ -13,6 +13,7 @@ import type { Finding } from '../gradebook/attention/finding.ts';
 import { canBeSettled } from '../gradebook/attention/finding.ts';
 import type { FindingKind } from '../gradebook/attention/kinds.ts';
 import type { Book } from '../gradebook/book/book.ts';
+import { readUploads } from '../gradebook/tables/uploads.ts';
 import type { LabEntry, StudentLabEntry, Term } from '../gradebook/term.ts';
 import { labsOf } from '../gradebook/term.ts';
 import type { NextStep } from './next-step.ts';
@@ -29,6 +30,8 @@ export interface LabStatus {
   readonly isEarly: boolean;
   /** A release now would tell students about work that is known to be out of date. */
   readonly lacksWork: boolean;
+  /** Grading again may settle something, such as a provisional result. */
+  readonly canGrade: boolean;
   /** Why its sources keep grades from being final, if they do. */
   readonly whyOpen: string | undefined;
   readonly next: NextStep;
@@ -50,7 +53,10 @@ export function labStatus(term: Term, lab: LabEntry): LabStatus {
     checkpointsOf(course, assessment).some((at) => awaited.seenAt <= at && at < now),
   );
   const lacksWork = behind.some(
-    ({ awaited, release }) => awaited.source !== 'github' && release === undefined,
+    ({ awaited, release, blockers }) =>
+      awaited.source !== 'github' &&
+      release === undefined &&
+      blockers.every(({ kind }) => UNGRADED.includes(kind)),
   );
   const [due, free] = [dueAt(course, lab.id), freeUntil(course, lab.id)];
   const isEarly = now <= (lab.release === undefined ? free : due);
@@ -76,6 +82,13 @@ export function labStatus(term: Term, lab: LabEntry): LabStatus {
     releasedCount: lab.owners.filter(({ labs }) => labs.every(({ release }) => release !== undefined)).length,
     isEarly,
     lacksWork,
+    canGrade:
+      now > due &&
+      own.some(({ findings }) =>
+        findings.some(({ remedies }) =>
+          remedies?.some(({ type }) => type === 'grade' || type === 'grade-lab'),
+        ),
+      ),
     whyOpen:
       waiting.length === 0 || isPractice(course, lab.id)
         ? undefined
@@ -127,11 +140,13 @@ function toDownload(book: Book, lab: string, behind: readonly Waiting[], lacksWo
   const isClosed = own.some(({ awaited }) => awaited.until < Date.parse(book.now));
   if (!isClosed && !lacksWork) return [];
   const named = `--lab ${labNumber(lab)}`;
+  const hasSource = sourcesOf(book, lab).length > 0;
+  const hadTimes = readUploads(book.folder).uploads.some((one) => one.lab === lab && one.times.length > 0);
   const commands: NextStep['commands'] = [
-    ['deadline', `${named} --from FILE`],
-    ...(isClosed ? [['complete', named] as const] : []),
+    ['deadline', `${named} --from FILE${hadTimes ? ' --times FILE' : ''}`],
+    ...(isClosed || !hasSource ? [['complete', named] as const] : []),
   ];
-  if (sourcesOf(book, lab).length > 0)
+  if (hasSource)
     return [
       {
         kind: 'download',
@@ -145,7 +160,7 @@ function toDownload(book: Book, lab: string, behind: readonly Waiting[], lacksWo
     : sources.length === 0
       ? [['deadline', '--org NAME']]
       : [];
-  const text = `${fetch.length === 0 ? 'get a download' : 'collect from GitHub or a download'}${isClosed ? ', or say that there is no work' : ''}`;
+  const text = `${fetch.length === 0 ? 'get a download' : 'collect from GitHub or a download'}, or say that no more work will come`;
   return [{ kind: 'download', text, commands: [...fetch, ...commands] }];
 }
 
@@ -159,7 +174,9 @@ function toProcess(
     new Set(own.filter(({ findings }) => findings.some(fits)).map(({ work }) => work)).size;
   const ungraded = ownersWith(({ kind }) => UNGRADED.includes(kind));
   const scores = lacksWork ? 0 : unreleased(term, lab.id).length;
-  const pages = lab.owners.filter((one) => isUnpublished(term, one)).length;
+  // Earlier releases didn't record what they published, and collecting comes first.
+  const isKnown = knowsItsAge(term.book) || own.every(({ awaited }) => awaited === undefined);
+  const pages = isKnown ? lab.owners.filter((one) => isUnpublished(term, one)).length : 0;
   const cases = ownersWith(
     (finding) => canBeSettled(finding) && finding.category !== 'changed' && !UNGRADED.includes(finding.kind),
   );

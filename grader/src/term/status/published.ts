@@ -1,10 +1,10 @@
 /** Whether students' pages show the last release. */
 
 import { hashJson } from '../../course/checks-hash.ts';
-import { oncePerBook } from '../gradebook/age/once-per-book.ts';
 import { hasRepository, seenIn, sourcesOf } from '../gradebook/age/sources.ts';
 import { answersTo, requestsOf } from '../gradebook/book/answers.ts';
 import type { Book } from '../gradebook/book/book.ts';
+import { oncePerBook } from '../gradebook/book/once-per-lab.ts';
 import { isArchive } from '../gradebook/folder/folder-format.ts';
 import { forLogin } from '../gradebook/tables/releases.ts';
 import type { Seen } from '../gradebook/tables/seen.ts';
@@ -23,13 +23,17 @@ export function isOnGitHub(book: Book, lab: string): boolean {
 /** Identifies what the pages of an owner are made from. Undefined if there are none, or no place for them. */
 function pagesHash({ book, labs }: Term, { work, members, labs: own }: OwnerEntry): string | undefined {
   const isPushed = isOnGitHub(book, work.lab);
-  if (isPushed && !hasRepository(book, work) && !work.pushes.some(isUpload)) return undefined;
+  const isGone = book
+    .searchesOf(work.lab, work.owner)[0]
+    ?.findings.some(({ kind }) => kind === 'missing-repository');
+  if (isPushed && (hasRepository(book, work) ? isGone : !work.pushes.some(isUpload))) return undefined;
   // The repository of the first individual lab has the scores of all labs.
   const hasAll = isPushed && work.lab === labs.find((lab) => lab.work === 'individual')?.id;
   const shown = (hasAll ? members.flatMap((member) => member.labs) : own).filter(
     ({ release }) => release !== undefined,
   );
-  if (shown.length === 0) return undefined;
+  // A page waits while its readers are held back.
+  if (shown.every(({ blockers }) => blockers.length > 0)) return undefined;
   const parts = shown.map(({ login, release, score, blockers, assessment: { lab, line, daysLate } }) => [
     [
       login,
@@ -67,6 +71,7 @@ export function isUnpublished(term: Term, entry: OwnerEntry): boolean {
   return (
     newLines(term, entry).length > 0 ||
     (requestsOf(book, work).some((request) => answersTo(book, work, request).length > 0) &&
+      pagesHash(term, entry) !== undefined &&
       labs.every(({ score, blockers }) => score.status === 'released' && blockers.length === 0))
   );
 }

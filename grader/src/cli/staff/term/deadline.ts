@@ -110,7 +110,13 @@ class DeadlineRun {
     );
 
     const saved =
-      named || canvas ? undefined : savedStatus(folder, course, ({ next }) => next.kind !== 'update');
+      named || canvas
+        ? undefined
+        : savedStatus(
+            folder,
+            course,
+            ({ next, labs: all }) => next.kind !== 'update' && !all.some(({ canGrade }) => canGrade),
+          );
     if (saved?.attention.options === optionsKey(options)) {
       this.#show(saved.status, saved.attention.lines);
       console.log(NO_CHANGES);
@@ -195,6 +201,7 @@ class DeadlineRun {
     );
     recordChecks(
       this.#folder,
+      book.course,
       unnoted.map((lab) => readLab(labNumber(lab))),
     );
     await batch(book.course, {
@@ -202,7 +209,7 @@ class DeadlineRun {
       labs: labs.map(labNumber).join(),
       sandbox: this.#options.sandbox,
       pseudonyms: false,
-      only: rowsToGrade(this.#open(), labs),
+      only: rowsToGrade(this.#open(), labs, this.#options.sandbox),
     });
   }
 

@@ -49,6 +49,8 @@ export class Platforms {
       collectDownload(this.#folder, book.course, labs.map(labNumber), { from, times });
       return false;
     }
+    // Even before any lab is due.
+    if (this.#options.org !== undefined) await this.#gitHub();
     const pushed: Lab[] = [];
     for (const lab of labs)
       if (await this.#isPushed(book, lab, areNamed)) pushed.push(readLab(labNumber(lab)));

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { FULL_POINTS, readLab } from '../../../course/catalogue.ts';
 import { checksHash } from '../../../course/checks-hash.ts';
 import { readCourseHere } from '../../../course/course-here.ts';
+import type { Course } from '../../../course/policy/course.ts';
 import { labNumber } from '../../../course/policy/lab-id.ts';
 import { passMarkOf } from '../../../course/policy/pass-mark.ts';
 import type { Result } from '../../../judging/result/schema.ts';
@@ -29,7 +30,7 @@ export function whyOutdated(book: Book, { lab, result, grading }: Graded): strin
     return 'graded before `safetyLimit` or the pass mark changed in course.json';
   const today = todaysChecks(book, lab);
   if (today !== undefined) {
-    if (grading.hashes.checks !== today.hash) return 'graded before the checks changed';
+    if (today.hash && grading.hashes.checks !== today.hash) return 'graded before the checks changed';
     if (today.seeds && grading.seeds.slice(1).join() !== today.seeds.join())
       return 'graded before the secret seeds changed';
     // A new version of the tool or of Node is no reason to change released scores.
@@ -41,7 +42,7 @@ export function whyOutdated(book: Book, { lab, result, grading }: Graded): strin
       ? ''
       : differences(conditionsOf(result), {
           ...usual,
-          ...(today && { checks: today.hash, seeds: conditionsOf(result).seeds }),
+          ...(today?.hash && { checks: today.hash, seeds: conditionsOf(result).seeds }),
         }).join(', ');
   return different === '' ? undefined : `graded differently from most submissions (${different})`;
 }
@@ -58,17 +59,22 @@ export function checksHere(id: string): string | undefined {
   }
 }
 
-/** Undefined if only earlier releases graded the lab. An archive, and a term that the checkout has left behind, keep the checks of their last grading. */
+/** Whether the checkout has the dates of a later term, and so its checks. */
+export function isPastTerm({ lastDay }: Course): boolean {
+  return lastDay !== undefined && readCourseHere().labs.every(({ deadline = '' }) => deadline > lastDay);
+}
+
+/** Undefined if only earlier releases graded the lab. No change of the checks outdates an archive or a past term. */
 const todaysChecks = oncePerLab((book, lab) => {
   const last = seenIn(book)
     .of(lab, '')
     .find(({ what }) => what === 'checks');
   if (last === undefined) return undefined;
-  const here = readCourseHere();
-  const isOver =
-    isArchive(book.folder) || here.labs.every(({ deadline = '' }) => deadline > book.course.lastDay);
-  const hash = (isOver ? undefined : checksHere(lab)) ?? last.hash;
-  return { hash, seeds: readSecrets(book.folder).seeds[lab] };
+  const isOver = isArchive(book.folder) || isPastTerm(book.course);
+  return {
+    hash: isOver ? undefined : (checksHere(lab) ?? last.hash),
+    seeds: readSecrets(book.folder).seeds[lab],
+  };
 });
 
 /** The conditions of most results that count in a lab. Undefined if all results have the same. */

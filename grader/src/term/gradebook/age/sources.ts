@@ -5,7 +5,7 @@ import { recordedAt } from '../../../course/policy/recorded-order.ts';
 import { toUtc } from '../../../files/times.ts';
 import { byLogin, byOwner } from '../../lookup.ts';
 import type { Book } from '../book/book.ts';
-import { oncePerLab } from '../book/once-per-lab.ts';
+import { oncePerBook, oncePerLab } from '../book/once-per-lab.ts';
 import type { OwnerWork } from '../book/work.ts';
 import { formatVersionOf, isArchive } from '../folder/folder-format.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
@@ -13,7 +13,6 @@ import { isFromPlatform } from '../tables/push-history.ts';
 import type { Source } from '../tables/seen.ts';
 import { isSource, readSeen } from '../tables/seen.ts';
 import { isUpload } from '../tables/submissions.ts';
-import { oncePerBook } from './once-per-book.ts';
 
 /** Work that may exist, or still come, without being in the private folder. */
 export interface Unseen {
@@ -63,12 +62,16 @@ export const isUnderway = oncePerLab(
     work.some((one) => one.lab === lab && one.pushes.length + one.graded.length > 0),
 );
 
-/** Work may exist in a lab that was neither collected nor marked by hand. */
-export function isUncollected(book: Book, { lab, line, adjustment }: LabAssessment): boolean {
+/** Work may exist in a lab that was neither collected nor marked by hand. Where other labs are collected, one entry doesn't show that this one isn't. */
+export function isUncollected(
+  book: Book,
+  { assessment: { lab, line, adjustment }, work }: StudentLab,
+): boolean {
+  if (line.work.kind !== 'nothing' || adjustment.rows.some(({ kind }) => kind === 'points')) return false;
   return (
-    line.work.kind === 'nothing' &&
-    !adjustment.rows.some(({ kind }) => kind === 'points') &&
-    !isUnderway(book, lab)
+    !isUnderway(book, lab) ||
+    (work.pushes.length + sourcesOf(book, lab).length === 0 &&
+      seenIn(book).lines.some(({ what }) => isSource(what)))
   );
 }
 
@@ -88,7 +91,8 @@ export function awaitedBy(book: Book, one: StudentLab): Unseen | undefined {
     until,
     seenAt: Math.max(0, ...lines.flatMap(({ what, at }) => (what === source && at ? Date.parse(at) : []))),
   }));
-  if (all.length === 0 && isUncollected(book, assessment)) return { source: undefined, until, seenAt: 0 };
+  if (sourcesOf(book, work.lab).length === 0 && isUncollected(book, one))
+    return { source: undefined, until, seenAt: 0 };
   return all.find(({ seenAt }) => seenAt <= until);
 }
 

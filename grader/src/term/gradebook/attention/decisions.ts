@@ -4,7 +4,7 @@ import { Temporal } from 'temporal-polyfill';
 import { plainTime } from '../../../course/policy/dates.ts';
 import { lastInstant } from '../../../course/policy/lateness.ts';
 import { isBy } from '../../../course/policy/submissions.ts';
-import { basisOf, resultName } from '../book/basis.ts';
+import { basisOf, NO_RESULT, resultName } from '../book/basis.ts';
 import type { Book } from '../book/book.ts';
 import { conflictsOf } from '../book/conflicts.ts';
 import { disputesIn } from '../book/disputes.ts';
@@ -33,7 +33,7 @@ export function outdatedPoints({ assessment, graded }: StudentLab): Found[] {
   return assessment.adjustment.rows.flatMap((row): Found[] => {
     const then = basisOf(row)?.result;
     if (graded === undefined || then === undefined || then === now || Number(row.value) === 0) return [];
-    const text = `the adjustment of ${row.value} points (${row.source}) was made for a result with ${Number.parseInt(then, 10)} points, but another result counts now, with ${graded.result.points}`;
+    const text = `the adjustment of ${row.value} points (${row.source}) was made ${then === NO_RESULT ? 'without a result, but one' : `for a result with ${Number.parseInt(then, 10)} points, but another result`} counts now, with ${graded.result.points}`;
     const remedies: Remedy[] = [
       { type: 'revoke', id: row.id, label: 'Revoke the points' },
       { type: 'confirm', label: 'Keep the points' },

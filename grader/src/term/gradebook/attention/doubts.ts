@@ -36,13 +36,14 @@ export function doubtOf(book: Book, one: StudentLab, findings: readonly Finding[
 }
 
 /** Work can arrive until the deadline, and a first submission until the attempt ends. After a release, that takes an extension. */
-function canSubmit(book: Book, { assessment, release }: StudentLab, open: readonly Finding[]): boolean {
+function canSubmit(book: Book, one: StudentLab, open: readonly Finding[]): boolean {
+  const { assessment, release } = one;
   const { dueDates, line } = assessment;
   const isBeforeDeadline = isBy(book.now, lastInstant(dueDates.deadline, book.course.slipDays.graceMinutes));
   if (isBeforeDeadline && open.some(({ kind }) => kind === 'running-attempt')) return true;
   if (release !== undefined) return false;
   if (isBy(book.now, dueDates.cutoff)) return isBeforeDeadline || line.work.kind === 'nothing';
-  return isUncollected(book, assessment);
+  return isUncollected(book, one);
 }
 
 /** Whether the result from before any resit is settled, and only later work is missing. */

@@ -50,7 +50,7 @@ export function betterVersions(one: StudentLab, book: Book): Found[] {
   const [best] = better;
   if (best === undefined) return [];
   const now = outcomeIn(book.course, record, lab);
-  const terms = [...new Set([now, ...better].map(({ own }) => termsOf(own)))];
+  const terms = [...new Set([now, ...better].map(termsOf))];
   const describe = ({ submission, own: { resit, line } }: Outcome): string =>
     (submission ? formatVersion(book, work, submission) : 'it would be ignored') +
     (resit?.cap === undefined ? '' : ` (at most ${resit.cap} in the resit)`) +
@@ -78,8 +78,8 @@ function isSettled({ login, assessment, work }: StudentLab, book: Book, other: O
   if (choice === undefined || !work.submissions.some((one) => one === other.submission)) return false;
   if (!choice.basis)
     return !unseenBy(choice, versionsOf(work)).some((one) => one.submission === other.submission);
-  return [other, outcomeIn(book.course, book.recordOf(login), lab)].every(({ submission, own }) =>
-    hasSeen(choice, submission?.first.commit ?? '', termsOf(own)),
+  return [other, outcomeIn(book.course, book.recordOf(login), lab)].every((outcome) =>
+    hasSeen(choice, outcome.submission?.first.commit ?? '', termsOf(outcome)),
   );
 }
 

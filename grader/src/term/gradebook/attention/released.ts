@@ -5,7 +5,7 @@ import { Rational } from '../../../course/policy/rational.ts';
 import { isBy } from '../../../course/policy/submissions.ts';
 import { runningUntil } from '../age/moments.ts';
 import { hasLostByRegrade } from '../age/results.ts';
-import { isComplete, knowsItsAge } from '../age/sources.ts';
+import { isComplete, seenIn } from '../age/sources.ts';
 import type { Book } from '../book/book.ts';
 import { changesSince, pointsOf, releasedScore } from '../scores/score.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
@@ -47,7 +47,8 @@ export function vanishedScores(one: StudentLab, book: Book): Found[] {
   const isPending = work.ungraded.some(
     ({ submittedAt: at }) => at === undefined || isBy(at, dueDates.cutoff),
   );
-  if (isGone ? isPending || !hadResult : !(knowsItsAge(book) && hasLostByRegrade(book, one))) return [];
+  if (isGone ? isPending || !hadResult : !(seenIn(book).lines.length > 0 && hasLostByRegrade(book, one)))
+    return [];
   const text = `${points} points were released, but ${isGone ? 'no submission counts now, after a change to groups, extensions or submissions' : `grading again leaves ${current}`}`;
   const keep = { points: lost.toDecimal(), request: 'none', reason: 'The released score stays' };
   const remedies: Remedy[] = [

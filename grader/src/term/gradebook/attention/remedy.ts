@@ -1,8 +1,8 @@
 /** What staff can do about a finding. A value that is left out is asked for. `label` replaces the usual text of the button. */
 export type Remedy = { readonly label?: string } /** The grade is right as it is. */ & (
   | { readonly type: 'confirm'; readonly finding?: string; readonly remove?: 'yes' }
-  /** This submission counts. `commit` is the id of a commit or of a plain folder. `lab` is that of the finding, unless it is given. */
-  | { readonly type: 'choose'; readonly commit: string; readonly lab?: string; readonly remove?: 'yes' }
+  /** This submission counts. `commit` is the id of a commit or of a plain folder. */
+  | { readonly type: 'choose'; readonly commit: string; readonly remove?: 'yes' }
   /** When this submission was made. */
   | { readonly type: 'time'; readonly commit: string; readonly at?: string | undefined }
   /** Adds work to `submissions.csv`: a commit of a clone, or a plain folder if `commit` is empty. */

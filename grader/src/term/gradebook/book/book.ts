@@ -114,7 +114,7 @@ function bookOf(facts: Facts, withChoices: boolean): Book {
     );
 
   const work = ownersOf(course, roster.students, groups).map(
-    (owner) => new OwnerWork(owner, readWork, { historyOf, workOf: (login) => workOf(login) }),
+    (owner) => new OwnerWork(owner, readWork, historyOf),
   );
   const membershipsOf = byLogin(work.flatMap((one) => one.members.map((login) => ({ login, one }))));
   const workOf = (login: string): OwnerWork[] => membershipsOf(login).map(({ one }) => one);

@@ -1,6 +1,6 @@
+import type { Outcome } from '../../../course/policy/better-work.ts';
 import { ifChosen } from '../../../course/policy/better-work.ts';
 import { formatSeen } from '../../../course/policy/choice.ts';
-import type { LabAssessment } from '../../../course/policy/grades.ts';
 import { isInWindow } from '../../../course/policy/windows.ts';
 import { sha256 } from '../../../files/hash.ts';
 import type { Book } from './book.ts';
@@ -13,20 +13,14 @@ export function basisOfChoice(book: Book, logins: readonly string[], lab: string
     const versions = book.workOf(login).flatMap((work) => (work.lab === lab ? versionsOf(work) : []));
     return versions.map(({ commit, submission }) => ({
       commit: commit.slice(0, 12),
-      terms: submission?.at && termsOf(ifChosen(book.course, record, lab, submission).own),
+      terms: submission?.at && termsOf(ifChosen(book.course, record, lab, submission)),
     }));
   });
   return formatSeen(seen);
 }
 
 /** A checksum of the work that counts, its points, and its terms. Points from staff apply to all work alike, so only a pass by them matters. */
-export function termsOf({
-  counted: { submission },
-  line,
-  limit,
-  resit,
-  windows,
-}: Omit<LabAssessment, 'isOpen'>): string {
+export function termsOf({ own: { line, limit, resit, windows }, submission, missedDays }: Outcome): string {
   const points = limit?.liftedBy ? limit.pointsBefore : submission?.points;
   const isAccepted = windows.some((one) => isInWindow(one, submission?.first.at));
   const terms = [
@@ -36,6 +30,7 @@ export function termsOf({
     resit?.cap,
     line.ledger.days,
     line.ledger.extra,
+    missedDays,
     line.passed,
   ];
   return sha256(JSON.stringify(terms)).slice(0, 8);

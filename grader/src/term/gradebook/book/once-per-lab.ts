@@ -11,3 +11,8 @@ export function oncePerLab<T>(compute: (book: Book, lab: string) => T): (book: B
     return value();
   };
 }
+
+export function oncePerBook<T>(compute: (book: Book) => T): (book: Book) => T {
+  const known = oncePerLab(compute);
+  return (book) => known(book, '');
+}

@@ -20,10 +20,7 @@ export interface Submitted {
   readonly results: readonly Graded[];
 }
 
-interface Surroundings {
-  readonly historyOf: (work: Owner, logins: readonly string[]) => History;
-  readonly workOf: (login: string) => readonly OwnerWork[];
-}
+type HistoryOf = (work: Owner, logins: readonly string[]) => History;
 
 /** The work of one student or group on one lab. Its results are read when they are first needed. */
 export class OwnerWork implements Owner, Submitted {
@@ -31,10 +28,10 @@ export class OwnerWork implements Owner, Submitted {
   readonly owner: string;
   readonly members: readonly string[];
   readonly #load: () => Submitted;
-  readonly #book: Surroundings;
+  readonly #historyOf: HistoryOf;
 
-  constructor({ lab, owner, members }: Owner, read: (owner: Owner) => Submitted, book: Surroundings) {
-    this.#book = book;
+  constructor({ lab, owner, members }: Owner, read: (owner: Owner) => Submitted, historyOf: HistoryOf) {
+    this.#historyOf = historyOf;
     this.lab = lab;
     this.owner = owner;
     this.members = members;
@@ -66,12 +63,7 @@ export class OwnerWork implements Owner, Submitted {
   }
 
   historyOf(logins: readonly string[]): History {
-    return this.#book.historyOf(this, logins);
-  }
-
-  /** A member's work in another lab. */
-  inLab(lab: string, login: string): OwnerWork | undefined {
-    return this.#book.workOf(login).find((one) => one.lab === lab);
+    return this.#historyOf(this, logins);
   }
 
   resultOf(submission: Submission | undefined): Graded | undefined {

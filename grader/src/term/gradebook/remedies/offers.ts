@@ -31,10 +31,7 @@ export function offersOf({ cases }: Pick<ListedFinding, 'cases'>): Offer[] {
     const offers = isForSome
       ? logins.map((login) => ({ ...offer, name: memberName(work, login), logins: [login] }))
       : [{ ...offer, logins }];
-    return offers.map((one) => {
-      const own = work.inLab(one.lab || work.lab, one.logins[0] ?? '');
-      return { ...one, basis: own && basisOfStep(own, one) };
-    });
+    return offers.map((one) => ({ ...one, basis: basisOfStep(work, one) }));
   });
 }
 
@@ -48,17 +45,11 @@ function offerOf(
   const { type, label, ...given } = remedy;
   const { scope } = ACTIONS[type];
   const values: Values = type === 'confirm' ? { finding: finding.key, ...given } : given;
-  // The student may have another group in another lab.
-  const otherLab = remedy.type === 'choose' ? remedy.lab : undefined;
+
   const offer: Offer = {
     type,
-    lab: otherLab ?? (scope === 'work' || scope === 'lab' ? work.lab : ''),
-    name:
-      scope === 'student' || otherLab !== undefined
-        ? memberName(work, login)
-        : scope === 'work'
-          ? work.owner
-          : '',
+    lab: scope === 'work' || scope === 'lab' ? work.lab : '',
+    name: scope === 'student' ? memberName(work, login) : scope === 'work' ? work.owner : '',
     values,
     label: label ?? labelOf(remedy, work),
     logins: [login],

@@ -1,6 +1,7 @@
 /** The basis of a form or printed command: a checksum of the work, and of the decisions on its matter, that its reader saw. */
 
 import type { AdjustmentKind } from '../../../course/policy/adjustments.ts';
+import { notRevoked } from '../../../course/policy/adjustments.ts';
 import { sha256 } from '../../../files/hash.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { sameName } from '../../names.ts';
@@ -25,6 +26,8 @@ interface Decided {
 
 /** These judge the results, so even the first result of a known push outdates them. */
 const JUDGING: readonly Matter['type'][] = ['choose', 'points', 'lift', 'approve'];
+
+const TERMS: readonly AdjustmentKind[] = ['resit', 'late-registration', 'lift-limit'];
 
 /** Undefined for actions that decide nothing about a student's lab. */
 export function basisFor(work: OwnerWork, logins: readonly string[], matter: Matter): string | undefined {
@@ -142,8 +145,16 @@ function decisionsOn(
     case 'exemption':
       return merged(exemptions.map(({ login }) => login));
     case 'choose':
+      // A choice settles the work as it is worth today, so its terms must be those that were shown.
       return merged(
-        choices.map(({ owner, commit }) => `${owner} ${commit}`),
+        [
+          ...choices.map(({ owner, commit }) => `${owner} ${commit}`),
+          ...extensions.map(({ login, until }) => `${login} ${until}`),
+          ...work.rows.flatMap(({ timeSource, submittedAt = '' }) =>
+            timeSource === 'staff' ? submittedAt : [],
+          ),
+          ...notRevoked(adjustments).flatMap(({ id, kind }) => (TERMS.includes(kind) ? id : [])),
+        ],
         ({ keeps }) => keeps !== undefined,
       );
     case 'confirm':

@@ -86,6 +86,7 @@ export function excludes(a: TableRow, b: TableRow): boolean {
 
 function decidedRows(log: DecisionLog, file: string, table: Table): DecidedRow[] {
   const all = log.lines.filter((line) => line.table === file);
+  if (all.length === 0) return [];
   const rowsOf = groupBy(
     table.rows.map((row) => ({ table: file, row: cellsOf(table, row), source: row.source })),
     matterOf,
@@ -129,7 +130,9 @@ export function readDecidedTable(
 ): Table & { readonly decided: readonly DecidedRow[] } {
   const stored = readTableFile(join(folder, file), errors);
   const log = readLog(folder);
-  if (log.lines.every((line) => line.table !== file)) return { ...stored, decided: [] };
+  // `collect` adds rows without the log.
+  if (file !== 'submissions.csv' && log.lines.every((line) => line.table !== file))
+    return { ...stored, decided: [] };
   // A merge can also repeat the rows between two changes.
   const table = {
     ...stored,
