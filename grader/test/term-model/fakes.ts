@@ -3,6 +3,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { readLab, skeletonFolder } from '../../src/course/catalogue.ts';
+import { GitError } from '../../src/git.ts';
 import type { GitHub } from '../../src/platforms/github/client.ts';
 import type { Clone } from '../../src/platforms/github/clone.ts';
 import type { pushPages as realPushPages } from '../../src/platforms/github/feedback-branch.ts';
@@ -11,11 +12,22 @@ import type { readRepository as realReadRepository } from '../../src/submissions
 import type { Entry } from '../../src/submissions/selection.ts';
 import type { judgeInSandbox } from '../../src/term/grading/judge-in-sandbox.ts';
 import { NameMap } from '../../src/term/names.ts';
-import { POINTS, type Repository, required, type Student, UNSAFE, type World } from './world.ts';
+import { changedStarterFiles, editions, isStrict, resetEditions } from './editions.ts';
+import {
+  codeText,
+  type LabId,
+  POINTS,
+  type Repository,
+  required,
+  type Student,
+  UNSAFE,
+  type World,
+} from './world.ts';
 
 let world: World;
 export function showWorld(next: World) {
   world = next;
+  resetEditions();
 }
 
 export const utc = (time: number) => new Date(time).toISOString().replace('.000', '');
@@ -70,19 +82,38 @@ export const github = {
 const blobs = new Map<string, Buffer>();
 const trees = new Map<string, Entry[]>();
 
+const starterCode = new Map<LabId, { path: string; text: string; isEdited: boolean }[]>();
+
+/** The first edition, from which all students start. */
+export function starterOf(id: LabId) {
+  if (!starterCode.has(id)) {
+    const lab = readLab(Number(id.slice(3)));
+    const paths = Object.keys(wantedOf(lab).starterCode);
+    const edited = required(paths.find((path) => path.endsWith('.ts') && !lab.manifest.given.includes(path)));
+    const read = (path: string) => readFileSync(join(skeletonFolder(lab), path), 'utf8');
+    starterCode.set(
+      id,
+      paths.map((path) => ({ path, text: read(path), isEdited: path === edited })),
+    );
+    changedStarterFiles.set(join(skeletonFolder(lab), edited), id);
+  }
+  return required(starterCode.get(id));
+}
+
+export function changeStarter(lab: LabId) {
+  starterOf(lab);
+  editions.starter[lab]++;
+}
+
 /** The starter code, with the version of the code and a comment at the end of one file. */
 function treeOf(commit: string): Entry[] {
-  const { lab: id, code, comment } = required(world.commits.get(commit));
-  const added = (code ? `export const version = ${code};\n` : '') + (comment ? `// Note ${comment}\n` : '');
+  const { lab: id, comment, ...push } = required(world.commits.get(commit));
+  const added = codeText(push) + (comment ? `// Note ${comment}\n` : '');
   const lab = readLab(Number(id.slice(3)));
-  const paths = Object.keys(wantedOf(lab).starterCode);
-  const edited = paths.find((path) => path.endsWith('.ts') && !lab.manifest.given.includes(path));
   const tree =
     trees.get(id + added) ??
-    paths.map((path): Entry => {
-      const content = Buffer.from(
-        readFileSync(join(skeletonFolder(lab), path), 'utf8') + (path === edited ? added : ''),
-      );
+    starterOf(id).map(({ path, text, isEdited }): Entry => {
+      const content = Buffer.from(text + (isEdited ? added : ''));
       const [blob] = blobIds(content);
       blobs.set(blob, content);
       return {
@@ -101,7 +132,10 @@ export class FakeClone implements Pick<Clone, keyof Clone> {
     mkdirSync(join(folder, 'objects'), { recursive: true });
     writeFileSync(join(folder, 'HEAD'), '');
   }
-  fetchBranch = (url: string) => required(at(url).pushes.at(-1)).commit;
+  fetchBranch(url: string) {
+    if (at(url).isUnreachable) throw new GitError('fatal: the remote end hung up unexpectedly');
+    return required(at(url).pushes.at(-1)).commit;
+  }
   fetchBranches(url: string) {
     const other = at(url).otherBranch;
     return [
@@ -129,16 +163,18 @@ export const pushPages: typeof realPushPages = ({ name }, _, pagesFor) => {
   return changed.length === 0 ? undefined : 'feedback';
 };
 
-const overlays = new Map<Entry[], ReturnType<typeof overlay>>();
+const overlays = new Map<string, ReturnType<typeof overlay>>();
 
 export const readRepository: typeof realReadRepository = async (_sandbox, _path, commit, labs) => {
   const [lab, tree] = [required(labs[0]), treeOf(commit)];
-  const files = overlays.get(tree) ?? overlay(tree, lab, ({ id }) => required(blobs.get(id)));
-  overlays.set(tree, files);
+  const key = [editions.starter[lab.manifest.id], ...tree.map(({ id }) => id)].join();
+  const files = overlays.get(key) ?? overlay(tree, lab, ({ id }) => required(blobs.get(id)));
+  overlays.set(key, files);
   return { commit, labs: new Map([[lab.manifest.id, files]]) };
 };
 
 export const judge: typeof judgeInSandbox = async (_sandbox, lab, files, { checks, seeds }) => {
+  await world.onJudging?.();
   // The checks would never import a file with another name.
   const { starterCode } = wantedOf(lab);
   const texts = files.flatMap(({ path, text }) => (basename(path) in starterCode ? text : []));
@@ -156,6 +192,8 @@ export const judge: typeof judgeInSandbox = async (_sandbox, lab, files, { check
     };
     if (points > left) return { ...run, verdict: 'fail' as const, failure };
     left -= points;
+    if (id === lab.expected[1].id && isStrict(lab.manifest.id as LabId))
+      return { ...run, verdict: 'fail' as const, failure };
     return { ...run, verdict: 'pass' as const };
   });
   return {

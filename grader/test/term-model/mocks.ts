@@ -26,12 +26,26 @@ vi.mock('../../src/submissions/read-repository.ts', async (original) => ({
 vi.mock('../../src/term/grading/judge-in-sandbox.ts', async () => ({
   judgeInSandbox: (await import('./fakes.ts')).judge,
 }));
+vi.mock(import('node:fs'), async (original) => {
+  const real = await original();
+  const { changedStarterFiles, editions, starterSuffix } = await import('./editions.ts');
+  const readFileSync = (path, options) => {
+    const [content, lab] = [real.readFileSync(path, options), changedStarterFiles.get(path)];
+    if (lab === undefined) return content;
+    const text = content + starterSuffix(editions.starter[lab]);
+    return typeof content === 'string' ? text : Buffer.from(text);
+  };
+  return { ...real, readFileSync: readFileSync as typeof real.readFileSync };
+});
 
 // For speed, the tool isn't hashed, labs have three checks, each file is parsed once, and the report has only its first page.
-vi.mock('../../src/term/grading/tool-hash.ts', () => ({
-  toolHash: () => 'a'.repeat(64),
-  checksHash: () => 'b'.repeat(64),
-}));
+vi.mock('../../src/term/grading/tool-hash.ts', async () => {
+  const { editions } = await import('./editions.ts');
+  return {
+    toolHash: () => String(editions.tool).padEnd(64, 'a'),
+    checksHash: ({ manifest }: Lab) => String(editions.checks[manifest.id]).padEnd(64, 'b'),
+  };
+});
 vi.mock(import('../../src/course/catalogue.ts'), async (original) => {
   const real = await original();
   const shorten = (lab: Lab): Lab => ({
@@ -42,8 +56,16 @@ vi.mock(import('../../src/course/catalogue.ts'), async (original) => {
       .slice(0, 3)
       .map((check, i) => ({ ...check, hidden: false, isBasic: false, points: i === 0 ? 60 : 20 })),
   });
-  const labs = new Map([3, 4].map((number) => [number, shorten(real.readLab(number))]));
-  const readLab = (number: number) => labs.get(number) ?? real.readLab(number);
+  const { editions } = await import('./editions.ts');
+  // The tool remembers the starter code of a lab object, so each edition has its own.
+  const labs = new Map<string, Lab>();
+  const readLab = (number: number) => {
+    if (number !== 3 && number !== 4) return real.readLab(number);
+    const key = `${number} ${editions.starter[`lab${number}`]}`;
+    const lab = labs.get(key) ?? shorten(real.readLab(number));
+    labs.set(key, lab);
+    return lab;
+  };
   return { ...real, readLab, readLabOf: (_, number) => readLab(number) };
 });
 

@@ -59,6 +59,8 @@ export interface Push {
   readonly comment: number;
   readonly at: number;
   readonly isForced: boolean;
+  /** Tells apart different code with the same points. */
+  readonly revision?: number | undefined;
 }
 
 export interface Request {
@@ -88,6 +90,7 @@ export interface Repository {
   isLost: boolean;
   /** It has a row in `repositories.csv`. */
   isAssigned?: boolean;
+  isUnreachable?: boolean;
   otherBranch?: Push;
   hasCopy?: boolean;
   readonly requests: Request[];
@@ -103,6 +106,8 @@ export class World {
   /** All pages and comments, with those who could read them when they were written. */
   readonly written: { text: string; place: string; readers: Student[] }[] = [];
   readonly rules: Rules;
+  /** Called while the judge runs. */
+  onJudging?: (() => unknown) | undefined;
 
   constructor(rules: Rules, groups: readonly [string, string] = ['north', 'south']) {
     this.rules = { ...rules };
@@ -135,10 +140,10 @@ export class World {
     return repository;
   }
 
-  commit(lab: LabId, code: number, comment: number, isForced = false): Push {
+  commit(lab: LabId, code: number, comment: number, isForced = false, revision?: number): Push {
     // The order of ids says nothing about the order of commits.
     const commit = createHash('sha1').update(String(this.commits.size)).digest('hex');
-    const push = { commit, code, comment, at: this.now, isForced };
+    const push = { commit, code, comment, at: this.now, isForced, revision };
     this.commits.set(commit, { ...push, lab });
     return push;
   }
@@ -147,6 +152,11 @@ export class World {
     return this.students.filter((one) => one.repository[repository.lab] === repository);
   }
 }
+
+/** What a student adds to the starter code. The fake judge reads the version. */
+export const codeText = ({ code, revision }: Pick<Push, 'code' | 'revision'>) =>
+  (code ? `export const version = ${code};\n` : '') +
+  (revision ? `export const revision = ${revision};\n` : '');
 
 /** Oslo in winter. */
 export const localTime = (time: number) => new Date(time + 60 * MINUTE).toISOString().slice(0, 16);

@@ -1,10 +1,7 @@
 /** What Canvas and Moodle write when staff download all submissions. */
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { strToU8, zipSync } from 'fflate';
-import { readLab, skeletonFolder } from '../../../src/course/catalogue.ts';
-import { wantedOf } from '../../../src/submissions/overlay.ts';
-import { DUE, type LabId, localTime } from '../world.ts';
+import { starterOf } from '../fakes.ts';
+import { codeText, DUE, type LabId, localTime } from '../world.ts';
 import { GROUPS, ownerOf, type Sender, STUDENTS, type Term, timeOf, type Work } from './terms.ts';
 
 type Files = Record<string, Uint8Array>;
@@ -35,26 +32,13 @@ const zip = (files: Files) => zipSync(files, { level: 0, mtime: '2020-01-01' });
 const renamed = (files: Files, rename: (path: string) => string): Files =>
   Object.fromEntries(Object.entries(files).map(([path, bytes]) => [rename(path), bytes]));
 
-const starterCode = new Map<LabId, [path: string, text: string, isEdited: boolean][]>();
-
-/** The starter code, with the version that the fake judge reads. */
-function codeOf(id: LabId, code: number): Files {
-  if (!starterCode.has(id)) {
-    const lab = readLab(Number(id.slice(3)));
-    const paths = Object.keys(wantedOf(lab).starterCode);
-    const edited = paths.find((path) => path.endsWith('.ts') && !lab.manifest.given.includes(path));
-    starterCode.set(
-      id,
-      paths.map((path) => [path, readFileSync(join(skeletonFolder(lab), path), 'utf8'), path === edited]),
-    );
-  }
-  return Object.fromEntries(
-    (starterCode.get(id) ?? []).map(([path, text, isEdited]) => [
+export const codeOf = (work: Pick<Work, 'lab' | 'code' | 'revision'>): Files =>
+  Object.fromEntries(
+    starterOf(work.lab).map(({ path, text, isEdited }) => [
       path,
-      strToU8(isEdited ? `${text}export const version = ${code};\n` : text),
+      strToU8(isEdited ? text + codeText(work) : text),
     ]),
   );
-}
 
 /** Its directory says that it unpacks to 2 GB. */
 function hugeZip(): Uint8Array {
@@ -63,8 +47,8 @@ function hugeZip(): Uint8Array {
   return bytes;
 }
 
-function filesOf(term: Term, { lab, code, form }: Work): Files {
-  const files = codeOf(lab, code);
+function filesOf(term: Term, { lab, code, form, revision }: Work): Files {
+  const files = codeOf({ lab, code, revision });
   const text = strToU8('text\n');
   switch (form) {
     case 'loose':

@@ -32,7 +32,7 @@ export const nothingVanishes = (term: Term, reach: Reach) =>
 /** One punctual submission, and no decision. Without this, a tool that holds everyone back would keep the law. */
 function isPlain({ events, platform, times }: Term, who: Login, lab: LabId): boolean {
   const [only, other] = events
-    .flatMap((one) => (one.kind === 'merge' ? one.decisions : one.kind === 'deadline' ? [] : one))
+    .flatMap((one) => (one.kind === 'merge' ? one.decisions : 'who' in one ? one : []))
     .filter((one) => one.lab === lab && ownerOf(one.who, lab) === ownerOf(who, lab));
   if (only?.kind !== 'work' || other !== undefined || isLate(only)) return false;
   return hasCode(only) && !(platform === 'moodle' && times === 'none');

@@ -8,6 +8,7 @@ import {
   readFileSync,
   renameSync,
   rmSync,
+  utimesSync,
   writeFileSync,
 } from 'node:fs';
 import { join, relative } from 'node:path';
@@ -22,6 +23,7 @@ import type { Arrangement } from './terms.ts';
 
 export interface Ran {
   readonly args: readonly string[];
+  readonly at: number;
   readonly exitCode: number;
   readonly printed: string;
 }
@@ -54,7 +56,7 @@ export class Office {
     } finally {
       Object.assign(console, { log, error });
     }
-    return { args, exitCode, printed: stripVTControlCharacters(lines.join('\n')) };
+    return { args, at: Date.now(), exitCode, printed: stripVTControlCharacters(lines.join('\n')) };
   }
 
   has = (file: string) => existsSync(join(this.folder, file));
@@ -65,6 +67,7 @@ export class Office {
   write(file: string, content: string | Uint8Array | readonly string[]): string {
     const path = join(this.folder, file);
     writeFileSync(path, Array.isArray(content) ? `${content.join('\n')}\n` : (content as string));
+    utimesSync(path, new Date(), new Date());
     return path;
   }
 

@@ -1,6 +1,7 @@
 /** Lets a generated term happen. */
 import { vi } from 'vitest';
-import { showWorld } from '../fakes.ts';
+import { editions } from '../editions.ts';
+import { changeStarter, showWorld } from '../fakes.ts';
 import { DAY, type LabId, localTime, MINUTE, required, World } from '../world.ts';
 import { downloadOf, emailOf, NAMES, userIdOf } from './downloads.ts';
 import { Office, type Ran, type Row } from './office.ts';
@@ -8,9 +9,11 @@ import {
   type Decision,
   END,
   type Event,
+  type Extension,
   endOf,
   GROUPS,
   type Login,
+  type Outage,
   ownerOf,
   STUDENTS,
   type Term,
@@ -30,17 +33,18 @@ export class Play {
   readonly recorded: Decision[] = [];
   readonly refused: { decision: Decision; ran: Ran }[] = [];
   readonly marks = Object.fromEntries(STUDENTS.map((login) => [login, { exam: '85', 'exam resit': '' }]));
-  readonly #world: World;
-  readonly #works: Work[] = [];
-  readonly #extensions: string[] = [];
+  readonly world: World;
+  readonly works: Work[] = [];
+  readonly extensions: Extension[] = [];
+  readonly #outages: Outage[] = [];
 
   constructor(
     readonly term: Term,
     readonly watch: Watcher = (run) => run(),
   ) {
-    this.#world = new World(term.rules, GROUPS);
+    this.world = new World(term.rules, GROUPS);
     this.office = new Office(term.arrangement);
-    showWorld(this.#world);
+    showWorld(this.world);
     const { office } = this;
     office.write('course.json', JSON.stringify(term.rules));
     office.writeTable(
@@ -62,12 +66,16 @@ export class Play {
   }
 
   setTime(time: number) {
-    this.#world.now = time;
+    this.world.now = time;
     vi.setSystemTime(time);
+    const down = this.#outages
+      .filter((one) => time < timeOf(one) + one.days * DAY)
+      .map((one) => this.repositoryOf(one));
+    for (const one of this.world.repositories) one.isUnreachable = down.includes(one);
   }
 
   wait() {
-    this.setTime(this.#world.now + MINUTE);
+    this.setTime(this.world.now + MINUTE);
   }
 
   async run(...args: string[]): Promise<Ran> {
@@ -97,13 +105,13 @@ export class Play {
   /** Makes a fresh download, and returns the options that collect the lab. */
   source(lab: LabId): string[] {
     const { term, office } = this;
-    const all = this.#works.filter((one) => one.lab === lab);
+    const all = this.works.filter((one) => one.lab === lab);
     const download = term.platform === 'github' ? undefined : downloadOf(term, lab, all);
     for (const one of download?.works ?? all) this.seen.add(one);
     if (download === undefined) return ['--lab', lab.slice(3), '--org', 'course'];
     return [
-      ...['--lab', lab.slice(3), '--from', office.write('../submissions.zip', download.zip)],
-      ...(download.times ? ['--times', office.write('../times.csv', download.times)] : []),
+      ...['--lab', lab.slice(3), '--from', office.write(`../${lab}.zip`, download.zip)],
+      ...(download.times ? ['--times', office.write(`../${lab}-times.csv`, download.times)] : []),
     ];
   }
 
@@ -127,12 +135,24 @@ export class Play {
   async #happen(event: Event) {
     switch (event.kind) {
       case 'work':
-        this.#works.push(event);
+        this.works.push(event);
         if (this.term.platform === 'github') this.#push(event);
         return;
       case 'extension':
-        this.#extensions.push(`${event.lab},${event.who},${localTime(endOf(event))},ill`);
-        return this.office.writeTable('extensions.csv', 'lab,login,until,reason', this.#extensions);
+        this.extensions.push(event);
+        return this.office.writeTable(
+          'extensions.csv',
+          'lab,login,until,reason',
+          this.extensions.map((one) => `${one.lab},${one.who},${localTime(endOf(one))},ill`),
+        );
+      case 'checks':
+        return editions.checks[event.lab]++;
+      case 'starter':
+        return changeStarter(event.lab);
+      case 'tool':
+        return editions.tool++;
+      case 'outage':
+        return this.#outages.push(event);
       case 'mark':
         this.marks[event.who][event.column] = event.mark;
         return this.writeMarks();
@@ -150,11 +170,13 @@ export class Play {
     }
   }
 
-  #push({ who, lab, code }: Work) {
-    const world = this.#world;
+  repositoryOf({ who, lab }: Pick<Work, 'who' | 'lab'>) {
     const name = `${lab}-${ownerOf(who, lab)}`;
-    const repository = world.repositories.find((one) => one.name === name) ?? world.create(lab, who);
-    repository.pushes.push(world.commit(lab, code, 0));
+    return this.world.repositories.find((one) => one.name === name) ?? this.world.create(lab, who);
+  }
+
+  #push(work: Work) {
+    this.repositoryOf(work).pushes.push(this.world.commit(work.lab, work.code, 0, false, work.revision));
   }
 
   async #decide(decision: Decision, by: string) {
@@ -168,7 +190,7 @@ export class Play {
     const common = ['--student', who, '--lab', lab.slice(3), '--reason', 'Agreed', '--by', by];
     if (decision.kind === 'points') return this.run('adjust', ...common, `--points=${decision.points}`);
     if (decision.kind === 'oral') {
-      const row = `${lab}/${ownerOf(who, lab)}/${who},${decision.outcome},Asked,${by},${localTime(this.#world.now)}`;
+      const row = `${lab}/${ownerOf(who, lab)}/${who},${decision.outcome},Asked,${by},${localTime(this.world.now)}`;
       return this.run(
         'oral',
         'import',

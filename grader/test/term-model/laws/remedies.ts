@@ -3,30 +3,14 @@ import { expect } from 'vitest';
 import { DAY, DUE, type LabId, localTime } from '../world.ts';
 import type { Play } from './play.ts';
 import type { Reach } from './reach.ts';
+import { findingsIn, wordsOf } from './screen.ts';
 import { STUDENTS } from './terms.ts';
 
-interface Printed {
-  /** Without the owners and labs, which change when the finding is settled for one of them. */
-  readonly text: string;
-  readonly commands: string[];
-}
-
-function findingsIn(printed: string): Printed[] {
-  const [, section = ''] = /— Needs attention\n(.*?)(?:\n\n|$)/s.exec(printed) ?? [];
-  return section.split(/\n(?! )/).map((block) => ({
-    text: block.split('\n')[0].replace(/^.*?: /, ''),
-    commands: block.match(/npm run .*/g)?.filter((one) => block.includes(`\n    ${one}`)) ?? [],
-  }));
-}
-
-/** Splits a command as a shell does, and fills in its placeholders. */
+/** Fills in the placeholders of a command. */
 function argumentsOf(command: string, lab: LabId): string[] {
   const time = DUE[lab] + (command.includes('--until') ? DAY : 0);
   const typed = { 'YYYY-MM-DD HH:MM': localTime(time), '<points>': '5', '': 'Asked' };
-  return (command.match(/(?:'[^']*'|\\'|[^\s'\\])+/g) ?? [])
-    .map((word) => word.replace(/'([^']*)'|\\(')/g, '$1$2'))
-    .slice(2)
-    .flatMap((word) => (word === '--' ? [] : (typed[word] ?? word)));
+  return wordsOf(command).map((word) => typed[word] ?? word);
 }
 
 export async function checkRemedies(play: Play, reach: Reach) {

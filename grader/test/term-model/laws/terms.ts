@@ -5,7 +5,7 @@ import { COURSE } from '../events.ts';
 import { DAY, DUE, type LabId, MINUTE, type Rules } from '../world.ts';
 
 const oneOf = fc.constantFrom;
-const record = <T>(fields: { [K in keyof T]: fc.Arbitrary<T[K]> }) =>
+export const record = <T>(fields: { [K in keyof T]: fc.Arbitrary<T[K]> }) =>
   fc.record(fields, { noNullPrototype: true }) as fc.Arbitrary<T>;
 
 export const STUDENTS = ['ann', 'Bob', 'cyd'] as const;
@@ -31,7 +31,7 @@ export const BAD_FORMS = [
 ] as const;
 export type Form = (typeof FORMS)[number] | (typeof BAD_FORMS)[number];
 
-interface Timed {
+export interface Timed {
   readonly lab: LabId;
   /** Noon, this many started days after the lab's deadline. */
   readonly day: number;
@@ -40,7 +40,7 @@ interface Timed {
 }
 type By<Kind, Fields, Who = Login> = Timed & { readonly kind: Kind; readonly who: Who } & Readonly<Fields>;
 
-export type Work = By<'work', { code: number; form: Form }, Sender>;
+export type Work = By<'work', { code: number; form: Form; revision?: number }, Sender>;
 export type Extension = By<'extension', { until: number }>;
 /** If it `isEnteredLate`, it was agreed on its day, and staff enter it after its end. */
 export type Resit = By<'resit', { days: number; cap: number | undefined; isEnteredLate: boolean }>;
@@ -51,7 +51,11 @@ export type Decision = Points | Oral | Resit;
 /** Two assistants each decide something in their own copy, and then merge. */
 export type Merge = Timed & { readonly kind: 'merge'; readonly decisions: readonly [Decision, Decision] };
 export type Deadline = Timed & { readonly kind: 'deadline' };
-export type Event = Work | Extension | Decision | Mark | Merge | Deadline;
+/** Staff change the checks or the starter code of the lab, or update the tool. */
+export type Edition = Timed & { readonly kind: 'checks' | 'starter' | 'tool' };
+/** The student's repository can't be fetched for some days. */
+export type Outage = By<'outage', { days: number }>;
+export type Event = Work | Extension | Decision | Mark | Merge | Deadline | Edition | Outage;
 
 export const timeOf = ({ lab, day, minute }: Timed) => DUE[lab] + day * DAY - (719 - minute) * MINUTE;
 export const endOf = (one: Extension | Resit) =>

@@ -1,0 +1,44 @@
+/** What an assistant reads in the terminal. */
+
+export interface Printed {
+  /** The owners and labs. */
+  readonly about: readonly string[];
+  /** Without the owners and labs, which change when the finding is settled for one of them. */
+  readonly text: string;
+  readonly commands: readonly string[];
+  /** One for each command. */
+  readonly labels: readonly string[];
+}
+
+export function findingsIn(printed: string): Printed[] {
+  const [, section = ''] = /— Needs attention\n(.*?)(?:\n\n|$)/s.exec(printed) ?? [];
+  return section.split(/\n(?! )/).map((block) => {
+    const remedies = [...block.matchAll(/^ {2}(.*):\n {4}(npm run .*)/gm)];
+    return {
+      about: block.split(': ')[0].split(', '),
+      text: block.split('\n')[0].replace(/^.*?: /, ''),
+      commands: remedies.map(([, , command]) => command),
+      labels: remedies.map(([, label]) => label),
+    };
+  });
+}
+
+/** The end of a command's output. Its commands are alternatives. */
+export function nextIn(printed: string) {
+  const [, text, lines] =
+    /(?:^|\n)(Next.*|All \d+ grades are final.*|The grade is final.*)((?:\n .*)*)\s*$/.exec(printed) ?? [];
+  if (text === undefined) throw new Error(`The output ends without a next step:\n${printed}`);
+  const commands: string[] = lines.match(/npm run .*/g) ?? [];
+  return { commands, isDone: !text.startsWith('Next'), isWaiting: text.startsWith('Next, after') };
+}
+
+/** Splits a command as a shell does, and leaves out `npm run` and `--`. */
+export function wordsOf(command: string): string[] {
+  return (command.match(/(?:'[^']*'|\\'|[^\s'\\])+/g) ?? [])
+    .map((word) => word.replace(/'([^']*)'|\\(')/g, '$1$2'))
+    .slice(2)
+    .filter((word) => word !== '--');
+}
+
+export const optionIn = (args: readonly string[], name: string) =>
+  args.includes(name) ? args[args.indexOf(name) + 1] : undefined;

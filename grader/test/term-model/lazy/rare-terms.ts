@@ -1,0 +1,67 @@
+/** Terms that a small sample seldom has. */
+import { COURSE } from '../events.ts';
+import { type Event, GROUPS } from '../laws/terms.ts';
+import type { LabId } from '../world.ts';
+import type { LazyTerm, Visit } from './terms.ts';
+
+/** On GitHub, with the default rules. */
+export function plainTerm(
+  labs: readonly LabId[],
+  events: readonly Event[] = [],
+  visits: readonly Visit[] = [],
+): LazyTerm {
+  return {
+    ...{ labs, events, visits, picks: [0], platform: 'github', hasGroupUploads: true, times: 'latest' },
+    arrangement: {
+      shuffle: 0,
+      isMergeReversed: false,
+      firstUserId: 1,
+      groupIds: [71, 72],
+      groupNames: GROUPS,
+      earlierUploadCount: 0,
+    },
+    rules: {
+      ...{ ...COURSE, passAbove: 60, safetyLimit: false },
+      labs: COURSE.labs.filter(({ id }) => labs.includes(id)).map((lab) => ({ ...lab, grading: 'points' })),
+      slipDays: { free: 5, pointsPerExtraDay: 5, mode: 'lab-grade' },
+      ...{ finalGrade: { labs: 50, exam: 50 }, letters: { A: 85, C: 60, F: 0 } },
+    },
+  };
+}
+
+const on = (day: number, lab: LabId = 'lab3') => ({ who: 'ann', lab, day, minute: 0 }) as const;
+const work = (day: number, code: number, lab?: LabId): Event => ({
+  ...on(day, lab),
+  kind: 'work',
+  code,
+  form: 'loose',
+  revision: day + 2,
+});
+const resit = (day: number): Event => ({ ...on(day), kind: 'resit', days: 3, cap: 70, isEnteredLate: false });
+const visit = (day: number): Visit => ({ ...on(day), minute: 400, start: 'one lab', stepCount: 6 });
+const lab3 = (events: Event[], ...days: number[]) => plainTerm(['lab3'], events, days.map(visit));
+
+export const RARE_TERMS: Record<string, LazyTerm> = {
+  'better work after a choice': lab3([work(0, 4), work(1, 5), work(2, 1)], 1),
+  'a resit after a worse late version': lab3([work(0, 1), work(1, 5), resit(9), work(10, 1)]),
+  'a deduction in a resit': lab3([
+    work(0, 5),
+    resit(9),
+    work(10, 1),
+    { ...on(14), kind: 'points', points: -10 },
+  ]),
+  'new starter code': lab3([work(-1, 1), { ...on(0), kind: 'starter' }], -1),
+  'work during an outage': lab3([work(0, 4), work(2, 1), { ...on(3), kind: 'outage', days: 11 }], 1, 9),
+};
+
+const both = plainTerm(['lab3', 'lab4'], [work(0, 5), resit(4), work(4, 1, 'lab4'), work(5, 3)]);
+
+/** With more points, the last work could count as late instead of in the resit, and take the slip days of the next lab. */
+export const RESIT_OF_PASS_FAIL: LazyTerm = {
+  ...both,
+  events: both.events.map((one) => (one.kind === 'resit' ? { ...one, cap: 80 } : one)),
+  rules: {
+    ...both.rules,
+    labs: both.rules.labs.with(0, { ...both.rules.labs[0], grading: 'pass-fail', weight: undefined }),
+  },
+};
