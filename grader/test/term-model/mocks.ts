@@ -35,7 +35,8 @@ vi.mock(import('node:fs'), async (original) => {
     const text = content + starterSuffix(editions.starter[lab]);
     return typeof content === 'string' ? text : Buffer.from(text);
   };
-  return { ...real, readFileSync: readFileSync as typeof real.readFileSync };
+  // No term has a power failure, so none waits for the disk.
+  return { ...real, fsyncSync() {}, readFileSync: readFileSync as typeof real.readFileSync };
 });
 
 // For speed, the tool isn't hashed, labs have three checks, each file is parsed once, and the report has only its first page.

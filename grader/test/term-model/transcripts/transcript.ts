@@ -1,0 +1,87 @@
+/** Plays a transcript. A line is a comment (`#`), output (`|`), a command (`$`), or one of the events in `actionsOf`. */
+import { editions } from '../editions.ts';
+import { changeStarter } from '../fakes.ts';
+import { Play } from '../laws/play.ts';
+import { findingsIn, wordsOf } from '../laws/screen.ts';
+import { type Login, STUDENTS, type Term, timeOf } from '../laws/terms.ts';
+import { plainTerm } from '../lazy/rare-terms.ts';
+import { type LabId, MINUTE, POINTS, required } from '../world.ts';
+
+/** Returns the output, if it has any. */
+type Action = (...parts: never[]) => unknown;
+
+function actionsOf(play: Play): [RegExp, Action][] {
+  const { office, world } = play;
+  const repository = (name: string) => required(world.repositories.find((one) => one.name === name));
+  let judgedCount = 0;
+  world.onJudging = () => judgedCount++;
+
+  async function type(command: string) {
+    play.wait();
+    judgedCount = 0;
+    world.written.length = 0;
+    const { printed, exitCode } = await play.run(...wordsOf(command).map((word) => word.replace(/^~/, office.home)));
+    return exitCode === 0 ? printed : `${printed}\n(exit code ${exitCode})`;
+  }
+
+  async function press(label: string) {
+    const { printed } = play.commands.at(-1);
+    const finding = findingsIn(printed).find(({ labels }) => labels.includes(label));
+    if (finding === undefined) throw new Error(`No remedy is called "${label}":\n${printed}`);
+    return type(finding.commands[finding.labels.indexOf(label)]);
+  }
+
+  function submit(who: Login, lab: LabId, points: string) {
+    play.wait();
+    const minute = (world.now - timeOf({ lab, day: 0, minute: 0 })) / MINUTE;
+    const [code, revision] = [POINTS.indexOf(Number(points)), play.works.length + 1];
+    return play.events([{ kind: 'work', form: 'loose', day: 0, who, lab, minute, code, revision }]);
+  }
+
+  function grades() {
+    const columns = ['login', ...play.term.labs.flatMap((lab) => [lab, `${lab}Released`]), 'labGrade', 'labPart', 'letter'];
+    const rows = STUDENTS.map((who) => columns.map((column) => play.grade(who)[column] || '-'));
+    return [columns, ...rows].map((row) => row.map((cell) => cell.padEnd(14)).join('')).join('\n');
+  }
+
+  return [
+    [/^\$ (npm run .*)$/, type],
+    [/^press "(.*)"$/, press],
+    [/^on (\S+) (\S+)$/, (day, time) => play.setTime(Date.parse(`${day}T${time}+01:00`))],
+    [/^(\w+) submits (lab\d) with (\d+) points$/, submit],
+    [/^the checks of (lab\d) change$/, (lab) => editions.checks[lab]++],
+    [/^the starter code of (lab\d) changes$/, changeStarter],
+    [/^the tool changes$/, () => editions.tool++],
+    [/^(\w+)'s (lab\d) can't be fetched for (\d+) days$/, (who, lab, days) => {
+      const minute = (world.now - timeOf({ lab, day: 0, minute: 0 })) / MINUTE;
+      return play.events([{ kind: 'outage', day: 0, who, lab, minute, days: Number(days) }]);
+    }],
+    [/^download (lab\d)$/, (lab) => play.source(lab)],
+    [/^in (\S+), replace (\S+) with (\S+)$/, (file, old, text) => void office.write(file, office.read(file).replace(old, text))],
+    [/^show grades$/, grades],
+    [/^show effort$/, () => `runs of the judge: ${judgedCount}, pages pushed: ${world.written.length}`],
+    [/^show (\S+) of (\S+)$/, (page, name) => repository(name).pages.get(page) ?? '(no such page)'],
+  ];
+}
+
+/** Returns the transcript with today's output. It starts with a line such as `term on github with lab3 lab4`. */
+export async function replay(transcript: string): Promise<string> {
+  const [header, platform, labs] = required(/^term on (\w+) with (.*)$/m.exec(transcript) ?? undefined);
+  const play = new Play({ ...plainTerm(labs.split(' ') as LabId[]), platform: platform as Term['platform'] });
+  const actions = actionsOf(play);
+  const lines: string[] = [];
+  try {
+    for (const line of transcript.split('\n').filter((one) => !one.startsWith('|'))) {
+      lines.push(line);
+      if (line === '' || line === header || line.startsWith('#')) continue;
+      const [pattern, action] = actions.find(([one]) => one.test(line)) ?? [];
+      if (action === undefined) throw new Error(`Unknown line: ${line}`);
+      const output = await action(...(pattern.exec(line).slice(1) as never[]));
+      if (typeof output === 'string')
+        lines.push(...output.replaceAll(play.office.home, '~').trim().split('\n').map((one) => `| ${one}`.trimEnd()));
+    }
+  } finally {
+    play.office.close();
+  }
+  return lines.join('\n');
+}
