@@ -8,9 +8,9 @@ export const resetEditions = () => Object.assign(editions, first());
 /** Each change of the checks makes the second one fail for all code, or takes that back. */
 export const isStrict = (lab: LabId) => editions.checks[lab] % 2 === 1;
 
-export function pointsOf(code: number, isSecondFailing: boolean): number {
+export function pointsOf(code: number, lab: LabId): number {
   const points = POINTS[code];
-  return isSecondFailing && points % 60 > 0 ? points - 20 : points;
+  return isStrict(lab) && points % 60 > 0 ? points - 20 : points;
 }
 
 /** What an edition of the starter code adds to the file that students edit: first a comment, then code. */

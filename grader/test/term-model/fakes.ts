@@ -3,10 +3,12 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { readLab, skeletonFolder } from '../../src/course/catalogue.ts';
-import { GitError } from '../../src/git.ts';
+import { vi } from 'vitest';
+import { GitError, gitForEach } from '../../src/git.ts';
 import type { GitHub } from '../../src/platforms/github/client.ts';
 import type { Clone } from '../../src/platforms/github/clone.ts';
 import type { pushPages as realPushPages } from '../../src/platforms/github/feedback-branch.ts';
+import { parseHeads, storeHeads } from '../../src/platforms/github/heads.ts';
 import { blobIds, overlay, wantedOf } from '../../src/submissions/overlay.ts';
 import type { readRepository as realReadRepository } from '../../src/submissions/read-repository.ts';
 import type { Entry } from '../../src/submissions/selection.ts';
@@ -28,6 +30,7 @@ let world: World;
 export function showWorld(next: World) {
   world = next;
   resetEditions();
+  vi.mocked(gitForEach).mockClear().mockImplementation(listHeads);
 }
 
 export const utc = (time: number) => new Date(time).toISOString().replace('.000', '');
@@ -36,9 +39,12 @@ const find = (name: string) =>
 const at = (url: string) => required(find(required(url.split('/').at(-1))));
 const urlOf = (name: string) => `https://github.example/course/${name}`;
 const userOf = ({ id, githubLogin }: Student) => ({ id, login: githubLogin });
-const describe = ({ id, name }: Repository) => ({
+const describe = ({ id, name, pushes, otherBranch, requests }: Repository) => ({
   id,
   name,
+  created_at: utc(pushes[0].at),
+  pushed_at: utc(Math.max(required(pushes.at(-1)).at, otherBranch?.at ?? 0)),
+  open_issues_count: requests.filter(({ isOpen }) => isOpen).length,
   default_branch: 'main',
   clone_url: urlOf(name),
   html_url: urlOf(name),
@@ -127,8 +133,19 @@ function treeOf(commit: string): Entry[] {
   return tree;
 }
 
+/** As `git ls-remote` prints them. */
+function headsOf({ pushes, otherBranch }: Repository): string {
+  const other = otherBranch ? `${otherBranch.commit}\trefs/heads/work\n` : '';
+  return `${required(pushes.at(-1)).commit}\trefs/heads/main\n${other}`;
+}
+
+const listHeads: typeof gitForEach = (_, urls) =>
+  new Map(urls.filter((url) => !at(url).isUnreachable).map((url) => [url, headsOf(at(url))]));
+
 export class FakeClone implements Pick<Clone, keyof Clone> {
+  readonly #folder: string;
   constructor(folder: string) {
+ this.#folder = folder;
     mkdirSync(join(folder, 'objects'), { recursive: true });
     writeFileSync(join(folder, 'HEAD'), '');
   }
@@ -137,11 +154,9 @@ export class FakeClone implements Pick<Clone, keyof Clone> {
     return required(at(url).pushes.at(-1)).commit;
   }
   fetchBranches(url: string) {
-    const other = at(url).otherBranch;
-    return [
-      { name: 'main', commit: this.fetchBranch(url) },
-      ...(other ? [{ name: 'work', commit: other.commit }] : []),
-    ];
+    this.fetchBranch(url);
+    storeHeads(this.#folder, headsOf(at(url)));
+    return parseHeads(headsOf(at(url)));
   }
   /** Other branches start at the starter code. */
   mergeBase = (head: string) =>

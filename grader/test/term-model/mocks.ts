@@ -15,6 +15,8 @@ vi.mock('../../src/platforms/github/feedback-branch.ts', async (original) => ({
   ...(await original<object>()),
   pushPages: (await import('./fakes.ts')).pushPages,
 }));
+// The fakes import this module, so `showWorld` fills it in.
+vi.mock('../../src/git.ts', async (original) => ({ ...(await original<object>()), gitForEach: vi.fn() }));
 vi.mock('../../src/jail/open.ts', () => ({
   withSandbox: (kind: string, use: (sandbox: object) => unknown) => use({ kind }),
 }));

@@ -86,9 +86,10 @@ function freeDaysFor(rules: Rules, student: Student, lab: LabId): number {
 export function submissionOf(rules: Rules, student: Student, lab: LabId) {
   const due = dueOf(student, lab);
   const all = student.repository[lab].collected.filter(({ at }) => at <= cutoffOf(rules, student, lab));
-  const start = all.findIndex(({ code, comment, at }) => code !== 0 || (comment !== 0 && at <= DUE[lab]));
-  if (start < 0) return undefined;
-  const pushes = all.slice(start).map((push, _, others) => {
+  // Starter code is no submission, nor is a late change of its comments.
+  const works = all.filter(({ code, comment, at }) => code !== 0 || (comment !== 0 && at <= DUE[lab]));
+  if (works.length === 0) return undefined;
+  const pushes = works.map((push, _, others) => {
     const first = required(others.find(({ code }) => code === push.code));
     const daysLate = Math.max(0, Math.ceil((first.at - due) / DAY));
     const days = Math.max(0, daysLate - student.forgivenDays[lab]);

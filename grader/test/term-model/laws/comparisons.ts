@@ -20,16 +20,17 @@ import {
   withEvents,
 } from './terms.ts';
 
-/** Law 2. `adjust` is left out, because points can be meant twice. */
+/** Law 2. `adjust` is left out, because points can be meant twice. Only the times at which sources were seen may change. */
 export function repeatingChangesNothing(term: Term, reach: Reach) {
   const twice: Watcher = async (run, play) => {
     const ran = await run();
     const [name] = ran.args;
     if (name === 'adjust' || name === 'resit') return ran;
-    const before = play.office.files();
+    const files = () => ({ ...play.office.files(), 'seen.jsonl': play.office.read('seen.jsonl').replace(/"at":"[^"]*"/g, '') });
+    const before = files();
     play.wait();
     const again = await run();
-    expect(play.office.files(), `the private folder after a second ${name}`).toEqual(before);
+    expect(files(), `the private folder after a second ${name}`).toEqual(before);
     expect(again.exitCode, `the exit code of a second ${name}`).toBe(ran.exitCode);
     reach(`repeated ${name}`);
     return ran;

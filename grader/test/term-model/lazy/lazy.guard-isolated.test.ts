@@ -8,7 +8,7 @@ import { type Assistant, assisted } from './assistant.ts';
 import { betterWorkNeverHurts } from './better-work.ts';
 import { checkFinalGrades } from './final-is-true.ts';
 import { checkNoDecisions, checkNothingIsEarly, checkPublished } from './next-step.ts';
-import { RARE_TERMS, RESIT_OF_PASS_FAIL } from './rare-terms.ts';
+import { BEST_OF_ITS_LAB, RARE_TERMS, RESIT_OF_PASS_FAIL } from './rare-terms.ts';
 import { lazyTerms, ordinary } from './terms.ts';
 import { ACTIONS, mistakes, undoRestores } from './undo.ts';
 
@@ -54,7 +54,7 @@ law(
   fc.nat(5),
   betterWorkNeverHurts,
   ['resit', 'better grade'],
-  [[RESIT_OF_PASS_FAIL, 0]],
+  [[RESIT_OF_PASS_FAIL, 0], [BEST_OF_ITS_LAB, 0]],
 );
 
 law('undo restores the grade', mistakes, undoRestores, [

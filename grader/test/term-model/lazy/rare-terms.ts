@@ -65,3 +65,10 @@ export const RESIT_OF_PASS_FAIL: LazyTerm = {
     labs: both.rules.labs.with(0, { ...both.rules.labs[0], grading: 'pass-fail', weight: undefined }),
   },
 };
+
+/** With more points, the last work is the best of its lab, and takes the slip days of the next one. */
+export const BEST_OF_ITS_LAB: LazyTerm = {
+  ...both,
+  events: [work(0, 3), work(4, 1, 'lab4'), work(5, 3)],
+  rules: { ...both.rules, counts: 'best' },
+};

@@ -1,6 +1,6 @@
 /** The results that all work in the world gives, under the decisions so far. This file must not use the tool's code. */
 import { sum } from '../../gradebook/naive.ts';
-import { isStrict, pointsOf } from '../editions.ts';
+import { pointsOf } from '../editions.ts';
 import { optionIn } from '../laws/screen.ts';
 import { endOf, type Login, ownerOf, type Resit, timeOf, type Work } from '../laws/terms.ts';
 import { DAY, DUE, LAST_DAY, type LabId } from '../world.ts';
@@ -47,15 +47,11 @@ function chosenAt(assistant: Assistant, who: Login, lab: LabId): number | undefi
 
 function addedPoints({ play, taken }: Assistant, who: Login, lab: LabId): number {
   const revoked = taken.flatMap(({ args }) => (args.includes('revoke') ? optionIn(args, '--value') : []));
-  const rows = play.commands.filter(
-    ({ args, exitCode, printed }) =>
-      args[0] === 'adjust' &&
-      exitCode !== 2 &&
-      optionIn(args, '--student') === who &&
-      optionIn(args, '--lab') === lab.slice(3) &&
-      !revoked.some((id) => printed.includes(`Recorded as ${id}:`)),
-  );
-  return sum(rows.map(({ args }) => Number(/--points=(\S+)/.exec(args.join(' '))?.[1] ?? 0)));
+  const recorded = new RegExp(`Recorded as (\\S+): points in ${lab} for ${who}`);
+  return sum(play.commands.map(({ args, printed }) => {
+    const id = recorded.exec(printed)?.[1];
+    return id === undefined || revoked.includes(id) ? 0 : Number(/--points[= ](\S+)/.exec(args.join(' '))[1]);
+  }));
 }
 
 /** One of the `allowed` results counts, by the rules or by a decision. Staff must be asked if one of the `rivals` is better. */
@@ -88,33 +84,20 @@ export function resultsOf(
   const counted = (some: Work[]) =>
     some.includes(chosen) ? [chosen] : rules.counts === 'best' && some.length > 0 ? some : [some.at(-1)];
   const added = addedPoints(assistant, who, lab);
-  const resultOf = (
-    work: Work | undefined,
-    isSecondFailing: boolean,
-    days = daysOf(work),
-    cap = 100,
-  ): Result => ({
+  const resultOf = (work: Work | undefined, days = daysOf(work), cap = 100): Result => ({
     ...{ work, days },
-    points: Math.max(0, Math.min(cap, Math.min(cap, pointsOf(work?.code ?? 0, isSecondFailing)) + added)),
+    points: Math.max(0, Math.min(cap, Math.min(cap, pointsOf(work?.code ?? 0, lab)) + added)),
   });
-  const under = (isSecondFailing: boolean, firsts: Work[], seconds: Work[]) => [
-    ...firsts.map((one) => resultOf(one, isSecondFailing)),
-    // The late days of the first attempt stay used.
-    ...seconds
-      .filter(Boolean)
-      .flatMap((one) =>
-        counted(before).map((first) => resultOf(one, isSecondFailing, daysOf(first), resit.cap)),
-      ),
-  ];
+  // The late days of the first attempt stay used. A choice of later work leaves those of its best version.
+  const usedDays = [...counted(before), ...(chosen && !before.includes(chosen) ? before : [])].map(daysOf);
+  const ofResit = (some: Work[], days: number[]) => some.filter(Boolean).flatMap((work) => days.map((one) => resultOf(work, one, resit.cap)));
   const firsts = [...counted(before), ...counted(accepted)];
-  const isKept = takenFor(assistant, who, lab).some(({ label }) => /^Keep \d/.test(label));
-  const lastOfEachDay = accepted.filter(
-    (one, i) => i === accepted.length - 1 || daysOf(one) < daysOf(accepted[i + 1]),
-  );
+  const lastOfEachDay = accepted.filter((one, i) => i === accepted.length - 1 || daysOf(one) < daysOf(accepted[i + 1]));
   return {
-    allowed: [isStrict(lab), ...(isKept ? [false] : [])].flatMap((one) =>
-      under(one, firsts, counted(inResit)),
-    ),
-    rivals: under(isStrict(lab), [...firsts, ...lastOfEachDay], [...counted(inResit), inResit.at(-1)]),
+    allowed: [...firsts.map((one) => resultOf(one)), ...ofResit(counted(inResit), usedDays)],
+    rivals: [
+      ...[...firsts, ...lastOfEachDay].map((one) => resultOf(one)),
+      ...ofResit([...counted(inResit), inResit.at(-1)], [Math.max(...usedDays)]),
+    ],
   };
 }
