@@ -30,6 +30,8 @@ import {
 export const SITUATIONS = [
   'held back',
   'settled',
+  'final',
+  'not final',
   'limited',
   'lifted',
   'hidden violation',
@@ -59,6 +61,7 @@ function same(actual: unknown, expected: unknown, what: string) {
 export function comparisonOf(world: World, staff: Staff, reach: Reach) {
   const { rules } = world;
   const released = { lab3: new Map<Student, Score>(), lab4: new Map<Student, Score>() };
+  const collectedAt = { lab3: 0, lab4: 0 };
   const repositoriesOf = (labs: readonly LabId[]) =>
     world.repositories.filter(
       (one) => labs.includes(one.lab) && !one.isLost && world.membersOf(one).length > 0,
@@ -78,6 +81,7 @@ export function comparisonOf(world: World, staff: Staff, reach: Reach) {
     );
     if (labs.length === 0) return [];
     world.now += MINUTE;
+    for (const lab of labs) collectedAt[lab] = world.now;
     for (const one of world.repositories.filter(({ lab }) => labs.includes(lab)))
       for (const request of one.requests) request.isCollected = repositoriesOf(labs).includes(one);
     for (const one of repositoriesOf(labs)) {
@@ -178,7 +182,7 @@ export function comparisonOf(world: World, staff: Staff, reach: Reach) {
     for (const lab of LABS)
       for (const [name, points] of Object.entries(run.of(student, lab).released))
         same(points, released[lab].get(student)?.points, `${student.login}, ${lab}, released in ${name}`);
-    const { labGrade, canvasLabGrade, labPart, final, letter } = run.of(student, 'lab3');
+    const { labGrade, canvasLabGrade, labPart, final, letter, isFinal } = run.of(student, 'lab3');
     const expected = gradesOf(rules, student);
     if (
       LABS.map((lab) => run.of(student, lab)).every(
@@ -186,15 +190,24 @@ export function comparisonOf(world: World, staff: Staff, reach: Reach) {
       )
     ) {
       same(labGrade, expected.labGrade, `${student.login}, lab grade`);
-      same(labPart, expected.labPart, `${student.login}, lab part`);
-      same(final || undefined, expected.final, `${student.login}, final grade`);
-      same(letter || undefined, expected.letter, `${student.login}, letter`);
+      const isSeen = LABS.every((lab) => collectedAt[lab] > cutoffOf(rules, student, lab));
+      const isSettled =
+        isSeen && LABS.every((lab) => run.of(student, lab).isLabFinal || !run.of(student, lab).flags);
+      ok(isSeen || !isFinal, `${student.login} is final, although more work may come`);
+      if (isSettled && expected.labPart !== undefined) same(isFinal, true, `${student.login}, final`);
+      // Further work can turn a failure into a pass.
+      if (isSettled || labPart !== undefined || expected.labPart)
+        same(labPart, expected.labPart, `${student.login}, lab part`);
+      same(final || undefined, isFinal ? expected.final : undefined, `${student.login}, final grade`);
+      same(letter || undefined, isFinal ? expected.letter : undefined, `${student.login}, letter`);
+      reach(isFinal ? 'final' : 'not final');
       const under = (some: Rules) => [
         gradesOf(some, student),
         LABS.map((lab) => scoreOf(some, student, lab)),
       ];
       for (const [name, without] of withoutEachSetting())
-        if (!isDeepStrictEqual(under({ ...rules, ...without(rules) }), under(rules))) reach(name);
+        if (isSettled && !isDeepStrictEqual(under({ ...rules, ...without(rules) }), under(rules)))
+          reach(name);
     }
     if (canvasLabGrade === undefined) return;
     reach('lab grade in Canvas');

@@ -2,8 +2,8 @@
 
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { readLab, skeletonFolder } from '../../src/course/catalogue.ts';
 import { vi } from 'vitest';
+import { readLab, skeletonFolder } from '../../src/course/catalogue.ts';
 import { GitError, gitForEach } from '../../src/git.ts';
 import type { GitHub } from '../../src/platforms/github/client.ts';
 import type { Clone } from '../../src/platforms/github/clone.ts';
@@ -145,7 +145,7 @@ const listHeads: typeof gitForEach = (_, urls) =>
 export class FakeClone implements Pick<Clone, keyof Clone> {
   readonly #folder: string;
   constructor(folder: string) {
- this.#folder = folder;
+    this.#folder = folder;
     mkdirSync(join(folder, 'objects'), { recursive: true });
     writeFileSync(join(folder, 'HEAD'), '');
   }

@@ -40,12 +40,26 @@ vi.mock(import('node:fs'), async (original) => {
   // No term has a power failure, so none waits for the disk.
   return { ...real, fsyncSync() {}, readFileSync: readFileSync as typeof real.readFileSync };
 });
+// The checkout is that of the term. With later dates, its checks would be those of the next one.
+vi.mock(import('../../src/course/course-here.ts'), async (original) => {
+  const real = await original();
+  const { DUE, localTime } = await import('./world.ts');
+  const course = real.readCourseHere();
+  const labs = course.labs.map((lab) => (lab.id in DUE ? { ...lab, deadline: localTime(DUE[lab.id]) } : lab));
+  return { ...real, readCourseHere: () => ({ ...course, labs }) };
+});
 
 // For speed, the tool isn't hashed, labs have three checks, each file is parsed once, and the report has only its first page.
 vi.mock('../../src/term/grading/tool-hash.ts', async () => {
   const { editions } = await import('./editions.ts');
   return {
     toolHash: () => String(editions.tool).padEnd(64, 'a'),
+  };
+});
+vi.mock('../../src/course/checks-hash.ts', async (original) => {
+  const { editions } = await import('./editions.ts');
+  return {
+    ...(await original<object>()),
     checksHash: ({ manifest }: Lab) => String(editions.checks[manifest.id]).padEnd(64, 'b'),
   };
 });

@@ -20,8 +20,13 @@ export function readOutputs(folder: string) {
     table('report/csv/grades.csv'),
     table('export-filled.csv'),
   ];
-  const json: { students: { login: string; labs: { released?: { as?: { points?: string } } }[] }[] } =
-    JSON.parse(read('report/report.json'));
+  const json: {
+    students: {
+      login: string;
+      isFinal: boolean;
+      labs: { isFinal: boolean; released?: { as?: { points?: string } } }[];
+    }[];
+  } = JSON.parse(read('report/report.json'));
   const overview = read('report/index.html')
     .split('<tr')
     .map((row) =>
@@ -33,6 +38,7 @@ export function readOutputs(folder: string) {
     const row = required(labs.find((one) => one.login === login && one.lab === lab));
     const grade = required(grades.find((one) => one.login === login));
     const inCanvas = canvas.find((one) => one.ID === String(id));
+    const inJson = required(json.students.find((one) => one.login === login));
     const page = repository[lab].pages.get(`${lab}.md`);
     return {
       ...{
@@ -53,9 +59,7 @@ export function readOutputs(folder: string) {
       released: {
         'labs.csv': numberIn(row.released),
         'grades.csv': numberIn(grade[`${lab}Released`]),
-        'report.json': numberIn(
-          json.students.find((one) => one.login === login)?.labs[index]?.released?.as?.points,
-        ),
+        'report.json': numberIn(inJson.labs[index]?.released?.as?.points),
         ledger: scoreInLedger(read(`report/ledgers/${login.toLowerCase()}.txt`), lab),
       },
       canvas: numberIn(inCanvas?.[`Lab ${number} (${number})`]),
@@ -64,6 +68,8 @@ export function readOutputs(folder: string) {
       isPassedOnPage: /\*\*\S+ of 100 points: passed/.test(page ?? ''),
       scoresPage: match(`^\\| Lab ${number} \\| (\\S+)`, repository.lab3.pages.get('scores.md')),
       labPart: grade.labPart === 'open' ? undefined : grade.labPart === 'passed',
+      isFinal: inJson.isFinal,
+      isLabFinal: inJson.labs[index].isFinal,
       final: grade.finalGrade,
       letter: grade.letter,
       labGrade: numberIn(grade.labGrade),

@@ -102,7 +102,13 @@ export class Staff {
       const exitCode = await deadlineCommand(
         this.#policy,
         {
-          ...{ labs: labs.map((lab) => Number(lab.slice(3))), org: 'course', by: 'ta', yes: true },
+          ...{
+            labs: labs.map((lab) => Number(lab.slice(3))),
+            org: 'course',
+            by: 'ta',
+            yes: true,
+            early: true,
+          },
           ...{ sandbox: 'bubblewrap', private: this.folder, canvas: join(this.folder, 'export.csv') },
         },
         { GITHUB_TOKEN: 'made-up' },

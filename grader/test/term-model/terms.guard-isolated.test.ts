@@ -41,6 +41,8 @@ test("each student has the model's score in every output, or is held back for an
         // Most limits are lifted right after staff first see them.
         if (kind === 'deadline' && event.code % 2 === 0) play(world, staff, { ...event, kind: 'lift limit' });
       }
+      // All extensions have ended.
+      world.now = Math.max(world.now, DUE.lab4 + 13 * DAY);
       await deadlineWithRemedies(LABS);
       if (play(world, staff, { ...required(earlyPushes[0]), kind: 'lift limit' }))
         await deadlineWithRemedies(LABS);

@@ -26,7 +26,10 @@ export function repeatingChangesNothing(term: Term, reach: Reach) {
     const ran = await run();
     const [name] = ran.args;
     if (name === 'adjust' || name === 'resit') return ran;
-    const files = () => ({ ...play.office.files(), 'seen.jsonl': play.office.read('seen.jsonl').replace(/"at":"[^"]*"/g, '') });
+    const files = () => ({
+      ...play.office.files(),
+      'seen.jsonl': play.office.read('seen.jsonl').replace(/"at":"[^"]*"/g, ''),
+    });
     const before = files();
     play.wait();
     const again = await run();

@@ -95,7 +95,11 @@ export class Play {
 
   async finish() {
     this.setTime(END);
-    for (const lab of this.term.labs) await this.deadline(lab);
+    for (const lab of this.term.labs) {
+      // A download without a new upload doesn't show that it is the last one.
+      if (this.term.platform !== 'github') await this.run('complete', '--lab', lab.slice(3), '--by', 'ta');
+      await this.deadline(lab);
+    }
   }
 
   deadline(lab: LabId) {

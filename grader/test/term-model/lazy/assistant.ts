@@ -107,10 +107,11 @@ export class Assistant {
     const { commands, isDone, isWaiting } = nextIn(ran.printed);
     if (isDone || isWaiting) return undefined;
     const offered = commands.map(wordsOf);
-    const [first] = offered;
+    // Where the source is not known yet, the screen offers both.
+    const first = offered.find((args) => !args.includes(this.term.platform === 'github' ? 'FILE' : '--org'));
     expect(first, 'the command of the next step').toBeDefined();
     if (first.includes('--serve')) return this.#decide(ran);
-    if (!first.includes('FILE')) return first;
+    if (!first.includes('FILE')) return first.map((word) => (word === 'NAME' ? 'course' : word));
     const lab = `lab${optionIn(first, '--lab')}` as LabId;
     const isFresh = this.#downloads.get(lab)?.visit === this.#visitCount;
     return isFresh ? offered.find(([name]) => name === 'complete') : this.#download(lab);

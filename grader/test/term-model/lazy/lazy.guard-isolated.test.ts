@@ -54,7 +54,10 @@ law(
   fc.nat(5),
   betterWorkNeverHurts,
   ['resit', 'better grade'],
-  [[RESIT_OF_PASS_FAIL, 0], [BEST_OF_ITS_LAB, 0]],
+  [
+    [RESIT_OF_PASS_FAIL, 0],
+    [BEST_OF_ITS_LAB, 0],
+  ],
 );
 
 law('undo restores the grade', mistakes, undoRestores, [

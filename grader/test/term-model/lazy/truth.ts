@@ -48,10 +48,14 @@ function chosenAt(assistant: Assistant, who: Login, lab: LabId): number | undefi
 function addedPoints({ play, taken }: Assistant, who: Login, lab: LabId): number {
   const revoked = taken.flatMap(({ args }) => (args.includes('revoke') ? optionIn(args, '--value') : []));
   const recorded = new RegExp(`Recorded as (\\S+): points in ${lab} for ${who}`);
-  return sum(play.commands.map(({ args, printed }) => {
-    const id = recorded.exec(printed)?.[1];
-    return id === undefined || revoked.includes(id) ? 0 : Number(/--points[= ](\S+)/.exec(args.join(' '))[1]);
-  }));
+  return sum(
+    play.commands.map(({ args, printed }) => {
+      const id = recorded.exec(printed)?.[1];
+      return id === undefined || revoked.includes(id)
+        ? 0
+        : Number(/--points[= ](\S+)/.exec(args.join(' '))[1]);
+    }),
+  );
 }
 
 /** One of the `allowed` results counts, by the rules or by a decision. Staff must be asked if one of the `rivals` is better. */
@@ -90,9 +94,12 @@ export function resultsOf(
   });
   // The late days of the first attempt stay used. A choice of later work leaves those of its best version.
   const usedDays = [...counted(before), ...(chosen && !before.includes(chosen) ? before : [])].map(daysOf);
-  const ofResit = (some: Work[], days: number[]) => some.filter(Boolean).flatMap((work) => days.map((one) => resultOf(work, one, resit.cap)));
+  const ofResit = (some: Work[], days: number[]) =>
+    some.filter(Boolean).flatMap((work) => days.map((one) => resultOf(work, one, resit.cap)));
   const firsts = [...counted(before), ...counted(accepted)];
-  const lastOfEachDay = accepted.filter((one, i) => i === accepted.length - 1 || daysOf(one) < daysOf(accepted[i + 1]));
+  const lastOfEachDay = accepted.filter(
+    (one, i) => i === accepted.length - 1 || daysOf(one) < daysOf(accepted[i + 1]),
+  );
   return {
     allowed: [...firsts.map((one) => resultOf(one)), ...ofResit(counted(inResit), usedDays)],
     rivals: [

@@ -20,7 +20,9 @@ function actionsOf(play: Play): [RegExp, Action][] {
     play.wait();
     judgedCount = 0;
     world.written.length = 0;
-    const { printed, exitCode } = await play.run(...wordsOf(command).map((word) => word.replace(/^~/, office.home)));
+    const { printed, exitCode } = await play.run(
+      ...wordsOf(command).map((word) => word.replace(/^~/, office.home)),
+    );
     return exitCode === 0 ? printed : `${printed}\n(exit code ${exitCode})`;
   }
 
@@ -39,7 +41,13 @@ function actionsOf(play: Play): [RegExp, Action][] {
   }
 
   function grades() {
-    const columns = ['login', ...play.term.labs.flatMap((lab) => [lab, `${lab}Released`]), 'labGrade', 'labPart', 'letter'];
+    const columns = [
+      'login',
+      ...play.term.labs.flatMap((lab) => [lab, `${lab}Released`]),
+      'labGrade',
+      'labPart',
+      'letter',
+    ];
     const rows = STUDENTS.map((who) => columns.map((column) => play.grade(who)[column] || '-'));
     return [columns, ...rows].map((row) => row.map((cell) => cell.padEnd(14)).join('')).join('\n');
   }
@@ -52,16 +60,31 @@ function actionsOf(play: Play): [RegExp, Action][] {
     [/^the checks of (lab\d) change$/, (lab) => editions.checks[lab]++],
     [/^the starter code of (lab\d) changes$/, changeStarter],
     [/^the tool changes$/, () => editions.tool++],
-    [/^(\w+)'s (lab\d) can't be fetched for (\d+) days$/, (who, lab, days) => {
-      const minute = (world.now - timeOf({ lab, day: 0, minute: 0 })) / MINUTE;
-      return play.events([{ kind: 'outage', day: 0, who, lab, minute, days: Number(days) }]);
-    }],
+    [
+      /^(\w+)'s (lab\d) can't be fetched for (\d+) days$/,
+      (who, lab, days) => {
+        const minute = (world.now - timeOf({ lab, day: 0, minute: 0 })) / MINUTE;
+        return play.events([{ kind: 'outage', day: 0, who, lab, minute, days: Number(days) }]);
+      },
+    ],
     [/^download (lab\d)$/, (lab) => play.source(lab)],
-    [/^in (\S+), replace (\S+) with (\S+)$/, (file, old, text) => void office.write(file, office.read(file).replace(old, text))],
+    [
+      /^in (\S+), replace (\S+) with (\S+)$/,
+      (file, old, text) => void office.write(file, office.read(file).replace(old, text)),
+    ],
     [/^show grades$/, grades],
     [/^show effort$/, () => `runs of the judge: ${judgedCount}, pages pushed: ${world.written.length}`],
     [/^show (\S+) of (\S+)$/, (page, name) => repository(name).pages.get(page) ?? '(no such page)'],
   ];
+}
+
+/** Without the progress of grading, which depends on the machine, and without random ids and checksums. */
+function steadyLines(output: string): string[] {
+  return output
+    .replace(/^(\d+\/\d+ {2}lab|\d+ submissions?( to grade| would pass|:)).*\n/gm, '')
+    .replace(/(--basis |\ba\d+-)[\w-]+/g, '$1…')
+    .replace(/^\n+|\n+$/g, '')
+    .split('\n');
 }
 
 /** Returns the transcript with today's output. It starts with a line such as `term on github with lab3 lab4`. */
@@ -78,7 +101,9 @@ export async function replay(transcript: string): Promise<string> {
       if (action === undefined) throw new Error(`Unknown line: ${line}`);
       const output = await action(...(pattern.exec(line).slice(1) as never[]));
       if (typeof output === 'string')
-        lines.push(...output.replaceAll(play.office.home, '~').trim().split('\n').map((one) => `| ${one}`.trimEnd()));
+        lines.push(
+          ...steadyLines(output.replaceAll(play.office.home, '~')).map((one) => `| ${one}`.trimEnd()),
+        );
     }
   } finally {
     play.office.close();

@@ -13,7 +13,8 @@ afterAll(() => {
 });
 
 test.each(readdirSync(import.meta.dirname).filter((name) => name.endsWith('.txt')))('%s', async (name) => {
-  for (const [key, value] of Object.entries({ COUNT: '1', KEY_0: 'user.name', VALUE_0: 'ta' })) vi.stubEnv(`GIT_CONFIG_${key}`, value);
+  for (const [key, value] of Object.entries({ COUNT: '1', KEY_0: 'user.name', VALUE_0: 'ta' }))
+    vi.stubEnv(`GIT_CONFIG_${key}`, value);
   const path = join(import.meta.dirname, name);
   await expect(await replay(readFileSync(path, 'utf8'))).toMatchFileSnapshot(path);
 });
