@@ -59,12 +59,13 @@ it.each([
 it('takes independent commands of one screen in sequence', async () => {
   const folder = termWith({ ...TERM, ...PUSH });
   const pastes = [
+    // A choice depends on the times, but they don't depend on it.
+    print(folder, 'choose', { commit: B }),
     print(folder, 'submission', { repository: 'copy', at: '2020-02-05T10:00' }),
     print(folder, 'time', { commit: A, at: '2020-02-05T11:00' }),
     print(folder, 'time', { commit: B, at: '2020-02-05T12:00' }),
     print(folder, 'points', POINTS),
     print(folder, 'points', { ...POINTS, reason: 'Another check' }),
-    print(folder, 'choose', { commit: B }),
   ];
   const afterGrading = print(folder, 'extension', EXTEND);
   for (const paste of pastes) expect(await paste()).toMatchObject({ stderr: '' });

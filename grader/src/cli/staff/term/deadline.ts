@@ -10,6 +10,7 @@ import type { Sandbox } from '../../../jail/sandbox.ts';
 import { counted } from '../../../plain-text.ts';
 import { hasResults, readiness, release, wasRevealed } from '../../../term/gradebook/actions/release.ts';
 import { dueAt } from '../../../term/gradebook/age/moments.ts';
+import { isPastTerm } from '../../../term/gradebook/age/results.ts';
 import { awaitedBy, seenIn } from '../../../term/gradebook/age/sources.ts';
 import { canBeSettled } from '../../../term/gradebook/attention/finding.ts';
 import type { Book } from '../../../term/gradebook/book/book.ts';
@@ -193,6 +194,10 @@ class DeadlineRun {
     const book = this.#open();
     const labs = due.filter((lab) => book.work.some((one) => one.lab === lab && one.pushes.length > 0));
     if (labs.length === 0) return;
+    if (isPastTerm(book.course))
+      console.log(
+        'Note: labs/course.json has the dates of a later term, so changed checks outdate no result of this one.',
+      );
     // From now on, results of earlier releases are compared with today's checks too.
     const unnoted = labs.filter((lab) =>
       seenIn(book)

@@ -13,6 +13,7 @@ import { sameName } from '../../names.ts';
 import { formatBasis } from '../book/basis.ts';
 import { type Book, findStudent, type OwnerWork, openBook, requireWholeGroup } from '../book/book.ts';
 import { studentLab } from '../scores/student-lab.ts';
+import { withPoints } from '../scores/with-points.ts';
 import { ADJUSTMENT_COLUMNS, adjustmentErrors, isImported, timeErrors } from '../tables/adjustment-rows.ts';
 import { changeFolder } from '../tables/change.ts';
 
@@ -62,8 +63,8 @@ export function isRecorded({ adjustments }: Book, request: string): boolean {
 /** Ids such as `a7-n1-3f9c2b1d`, with the basis of the decision. The tag keeps the ids of two assistants apart, and identifies a repeated request. */
 function withNewIds(rows: readonly NewAdjustment[], book: Book, request: string): RecordedAdjustment[] {
   const earlier = book.adjustments;
-  const resultFor = ({ kind, login, lab }: NewAdjustment) =>
-    kind === 'points' && lab !== undefined ? studentLab(book, login, lab).graded : undefined;
+  const resultFor = ({ kind, login, lab, value }: NewAdjustment) =>
+    kind === 'points' && lab !== undefined ? withPoints(book, login, lab, value).graded : undefined;
   const last = earlier.reduce(
     (max, { id }) => Math.max(max, Number(/^(?:a|oral)(\d+)/.exec(id)?.[1] ?? 0)),
     0,

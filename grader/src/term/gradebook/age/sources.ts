@@ -1,5 +1,7 @@
 /** Where work comes from, and whether the private folder has all of it. Times are in milliseconds. */
 
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import type { LabAssessment } from '../../../course/policy/assessment.ts';
 import { recordedAt } from '../../../course/policy/recorded-order.ts';
 import { toUtc } from '../../../files/times.ts';
@@ -49,7 +51,7 @@ export const sourcesOf = oncePerLab((book, lab): readonly Source[] => {
 export const knowsItsAge = oncePerBook((book) => {
   const { lines } = seenIn(book);
   return (
-    lines.some(({ what }) => isSource(what)) ||
+    collectsWork(book) ||
     (lines.length > 0 && book.course.labs.every(({ id }) => sourcesOf(book, id).length === 0))
   );
 });
@@ -62,16 +64,24 @@ export const isUnderway = oncePerLab(
     work.some((one) => one.lab === lab && one.pushes.length + one.graded.length > 0),
 );
 
-/** Work may exist in a lab that was neither collected nor marked by hand. Where other labs are collected, one entry doesn't show that this one isn't. */
+/** Whether this version of the tool has collected any lab, or is about to. */
+const collectsWork = oncePerBook(
+  (book) =>
+    seenIn(book).lines.some(({ what }) => isSource(what)) ||
+    (existsSync(join(book.folder, 'github.json')) &&
+      book.course.labs.every(({ id }) => !isUnderway(book, id))),
+);
+
+/** Work may exist in a lab that was never collected. Entries by hand rule that out only in a term that collects no work. */
 export function isUncollected(
   book: Book,
   { assessment: { lab, line, adjustment }, work }: StudentLab,
 ): boolean {
-  if (line.work.kind !== 'nothing' || adjustment.rows.some(({ kind }) => kind === 'points')) return false;
+  if (line.work.kind !== 'nothing') return false;
+  if (collectsWork(book)) return work.pushes.length + sourcesOf(book, lab).length === 0;
   return (
-    !isUnderway(book, lab) ||
-    (work.pushes.length + sourcesOf(book, lab).length === 0 &&
-      seenIn(book).lines.some(({ what }) => isSource(what)))
+    !isUnderway(book, lab) &&
+    !adjustment.rows.some(({ kind, value }) => kind === 'points' && Number(value) >= 0)
   );
 }
 

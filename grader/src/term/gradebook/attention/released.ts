@@ -1,5 +1,6 @@
 /** Rules about scores that are released, or about to be. */
 
+import { scoreOf } from '../../../authoring/audit/score-of.ts';
 import { plainTime } from '../../../course/policy/dates.ts';
 import { Rational } from '../../../course/policy/rational.ts';
 import { isBy } from '../../../course/policy/submissions.ts';
@@ -9,6 +10,7 @@ import { isComplete, seenIn } from '../age/sources.ts';
 import type { Book } from '../book/book.ts';
 import { changesSince, pointsOf, releasedScore } from '../scores/score.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
+import { pointsToReach } from '../scores/with-points.ts';
 import { forLogin } from '../tables/releases.ts';
 import type { Found } from './finding.ts';
 import type { Remedy } from './remedy.ts';
@@ -34,12 +36,12 @@ export function changedScores({ login, assessment, release }: StudentLab): Found
 /** A released score falls because its result is gone or was replaced, and not by new work or an adjustment. */
 export function vanishedScores(one: StudentLab, book: Book): Found[] {
   const { login, assessment, work, release } = one;
-  const { line, limit, counted, dueDates, submissions } = assessment;
-  const { points, deducted } = forLogin(release?.scores, login) ?? {};
-  if (points === undefined || line.work.kind === 'exempt') return [];
+  const { limit, counted, dueDates, submissions } = assessment;
+  const { points } = forLogin(release?.scores, login) ?? {};
+  if (points === undefined) return [];
   const isGone = counted.submission === undefined;
-  const before = [points, isGone ? undefined : deducted].flatMap((part) => pointsOf({ points: part }) ?? []);
-  const lost = Rational.sum(before).minus(line.work.score);
+  const released = pointsOf({ points }) ?? Rational.ZERO;
+  const lost = released.minus(scoreOf(assessment) ?? released);
   if (!lost.exceeds(Rational.ZERO)) return [];
   const { points: current } = releasedScore(assessment);
   // Points can come from an adjustment alone. Old releases don't say so.
@@ -50,13 +52,18 @@ export function vanishedScores(one: StudentLab, book: Book): Found[] {
   if (isGone ? isPending || !hadResult : !(seenIn(book).lines.length > 0 && hasLostByRegrade(book, one)))
     return [];
   const text = `${points} points were released, but ${isGone ? 'no submission counts now, after a change to groups, extensions or submissions' : `grading again leaves ${current}`}`;
-  const keep = { points: lost.toDecimal(), request: 'none', reason: 'The released score stays' };
-  const remedies: Remedy[] = [
-    ...(isGone ? choices(...submissions.slice(-1)) : []),
-    limit && !limit.liftedBy && Rational.sum(before).exceeds(Rational.of(limit.points))
-      ? { type: 'lift' }
-      : { type: 'points', label: `Keep ${points}`, ...keep },
-    { type: 'confirm', label: `Lower it to ${current ?? 0}` },
-  ];
+  const remedies = isGone ? choices(...submissions.slice(-1)) : [];
+  const added = pointsToReach(book, one, released, lost);
+  if (added !== undefined) {
+    const label = added.score.equals(released) ? `Keep ${points}` : `Raise it to ${added.score.toDecimal()}`;
+    remedies.push({
+      type: 'points',
+      label,
+      points: added.points,
+      request: 'none',
+      reason: 'The released score stays',
+    });
+  } else if (limit?.isCostly) remedies.push({ type: 'lift' });
+  remedies.push({ type: 'confirm', label: `Lower it to ${current ?? 0}` });
   return [{ kind: 'vanished-score', subject: isGone ? points : `${points} ${current}`, text, remedies }];
 }
