@@ -136,8 +136,14 @@ export function gradesOf(rules: Rules, student: Student) {
     LABS.map((lab) => workOf(rules, student, lab)),
   );
   const labPart = naiveLabPart(passed, LABS.map(naiveApprovals(rules, student.attempts)));
-  const { final, letter } = naiveFinal(rules, labPart === true, { ...MARKS, labs: required(points) });
-  return { labGrade: Number(grade), labPart, ...(labPart !== undefined && { final, letter }) };
+  const [worst, best] = [labPart ?? false, labPart ?? true].map((isPassed) =>
+    naiveFinal(rules, isPassed, { ...MARKS, labs: required(points) }),
+  );
+  return {
+    ...{ labGrade: Number(grade), labPart },
+    final: labPart === undefined ? undefined : worst.final,
+    letter: worst.letter === best.letter ? worst.letter : undefined,
+  };
 }
 
 /** The work may be elsewhere, so a first release needs a confirmation. */

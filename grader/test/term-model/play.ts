@@ -46,7 +46,9 @@ export function play(world: World, staff: Staff, event: TermEvent): boolean {
         lab: to.lab,
         points,
         reason,
-        code: submissionOf(world.rules, one, to.lab)?.code,
+        // Under a new login, the tool sees no result yet.
+        code:
+          one.isRenamePending && to.lab === 'lab3' ? undefined : submissionOf(world.rules, one, to.lab)?.code,
         id: required(rows.find((row) => row.login === one.login)).id,
       });
     if (request) request.answers.push(reason);

@@ -1,11 +1,11 @@
 /** Law 7. */
 import { isDeepStrictEqual } from 'node:util';
 import { expect } from 'vitest';
-import { combinations, naiveFinal, naiveGrade } from '../../gradebook/naive.ts';
+import { combinations, naiveFinal } from '../../gradebook/naive.ts';
 import type { Reach } from '../laws/reach.ts';
 import { type Login, STUDENTS, timeOf } from '../laws/terms.ts';
 import type { Assistant } from './assistant.ts';
-import { type Result, resultsOf, takenFor } from './truth.ts';
+import { gradeOf, type Result, resultsOf, takenFor } from './truth.ts';
 
 export function checkFinalGrades(assistant: Assistant, reach: Reach) {
   const { students, isFinal } = assistant.report();
@@ -26,7 +26,7 @@ function checkFailure(assistant: Assistant, who: Login) {
   const { labs, rules } = assistant.term;
   const all = combinations(labs.map((lab) => resultsOf(assistant, who, lab).allowed));
   expect(
-    all.map((results) => naiveGrade(rules, results).passed),
+    all.map((results) => gradeOf(rules, results).passed),
     `${who}'s failed lab part`,
   ).toContain(false);
 }
@@ -47,7 +47,7 @@ function checkGrade(assistant: Assistant, who: Login, reach: Reach) {
     })),
   };
   const describe = (results: readonly Result[]): typeof shown => {
-    const { grade, points, passed, lines } = naiveGrade(rules, results);
+    const { grade, points, passed, lines } = gradeOf(rules, results);
     const { final, letter } = naiveFinal(rules, passed, { labs: points, exam: Number(play.marks[who].exam) });
     return {
       ...{ labGrade: grade, labPart: passed ? 'passed' : 'not passed', finalGrade: final, letter },
@@ -60,10 +60,10 @@ function checkGrade(assistant: Assistant, who: Login, reach: Reach) {
   expect(shown, `${who}'s final grade`).toEqual(describe(counted));
   if (counted.some(({ days }) => days > 0)) reach('final with late work');
 
-  const own = naiveGrade(rules, counted);
+  const own = gradeOf(rules, counted);
   for (const [i, lab] of labs.entries())
     for (const rival of truth[i].rivals.filter(({ work }) => work)) {
-      const other = naiveGrade(rules, counted.with(i, rival));
+      const other = gradeOf(rules, counted.with(i, rival));
       const losesLab = other.lines.some(({ passed }, j) => !passed && own.lines[j].passed);
       if (losesLab || (Number(other.passed) - Number(own.passed) || other.points - own.points) <= 0) continue;
       const isDecided = takenFor(assistant, who, lab).some(({ at }) => at > timeOf(rival.work));

@@ -16,7 +16,7 @@ afterAll(() => {
   vi.useRealTimers();
 });
 
-const law = lawsAbout(lazyTerms, 10, ['github', 'canvas', 'moodle', 'two labs']);
+const law = lawsAbout(lazyTerms, 8, ['github', 'canvas', 'moodle', 'two labs']);
 const none = fc.constant(undefined);
 const checkReport = (reach: Reach) => (assistant: Assistant) => {
   checkFinalGrades(assistant, reach);
@@ -60,7 +60,15 @@ law(
   ],
 );
 
-law('undo restores the grade', mistakes, undoRestores, [
-  'undone while grading',
-  ...ACTIONS.map((one) => `undone ${one}`),
-]);
+law(
+  'undo restores the grade',
+  mistakes,
+  undoRestores,
+  ['undone while grading', ...ACTIONS.map((one) => `undone ${one}`)],
+  [
+    [
+      RARE_TERMS['better work after a choice'],
+      ACTIONS.map((action) => ({ action, code: 5, day: 6, isUndoneWhileGrading: true })),
+    ],
+  ],
+);

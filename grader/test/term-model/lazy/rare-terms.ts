@@ -51,6 +51,11 @@ export const RARE_TERMS: Record<string, LazyTerm> = {
     { ...on(14), kind: 'points', points: -10 },
   ]),
   'new starter code': lab3([work(-1, 1), { ...on(0), kind: 'starter' }], -1),
+  'the first command before the deadline': plainTerm(
+    ['lab3'],
+    [work(0, 1)],
+    [{ ...visit(-1), start: 'deadline' }, visit(1)],
+  ),
   'work during an outage': lab3([work(0, 4), work(2, 1), { ...on(3), kind: 'outage', days: 11 }], 1, 9),
 };
 

@@ -1,15 +1,27 @@
 /** The results that all work in the world gives, under the decisions so far. This file must not use the tool's code. */
-import { sum } from '../../gradebook/naive.ts';
+import { naiveGrade, sum } from '../../gradebook/naive.ts';
 import { pointsOf } from '../editions.ts';
 import { optionIn } from '../laws/screen.ts';
 import { endOf, type Login, ownerOf, type Resit, timeOf, type Work } from '../laws/terms.ts';
-import { DAY, DUE, LAST_DAY, type LabId } from '../world.ts';
+import { DAY, DUE, LAST_DAY, type LabId, type Rules } from '../world.ts';
 import type { Assistant, Taken } from './assistant.ts';
 
 export interface Result {
   readonly work: Work | undefined;
   readonly points: number;
   readonly days: number;
+  readonly isResit?: boolean;
+}
+
+/** The extra days of a first attempt can lower the lab grade, but neither lower nor fail the result of its resit. */
+export function gradeOf(rules: Rules, results: readonly Result[]) {
+  const { slipDays, labs } = rules;
+  const { lines } = naiveGrade(rules, results);
+  const charged = results.map((one, i) =>
+    one.isResit && slipDays.mode !== 'lab-grade' ? { ...one, days: one.days - lines[i].extra } : one,
+  );
+  const isSpared = results.some(({ isResit }, i) => isResit && labs[i].grading === 'pass-fail');
+  return naiveGrade(isSpared ? { ...rules, slipDays: { ...slipDays, passFail: 'ignore' } } : rules, charged);
 }
 
 export function takenFor({ taken }: Assistant, who: Login, lab: LabId): Taken[] {
@@ -95,7 +107,9 @@ export function resultsOf(
   // The late days of the first attempt stay used. A choice of later work leaves those of its best version.
   const usedDays = [...counted(before), ...(chosen && !before.includes(chosen) ? before : [])].map(daysOf);
   const ofResit = (some: Work[], days: number[]) =>
-    some.filter(Boolean).flatMap((work) => days.map((one) => resultOf(work, one, resit.cap)));
+    some
+      .filter(Boolean)
+      .flatMap((work) => days.map((one) => ({ ...resultOf(work, one, resit.cap), isResit: true })));
   const firsts = [...counted(before), ...counted(accepted)];
   const lastOfEachDay = accepted.filter(
     (one, i) => i === accepted.length - 1 || daysOf(one) < daysOf(accepted[i + 1]),
