@@ -147,10 +147,12 @@ it('merges times in any order: the last fetch stands, and the first sight of a d
 });
 
 describe('a decision', () => {
-  it('on points without a result comes up again when work appears', () => {
-    const term = new Uploads().at('2020-03-01T12:00');
-    term.decide('points', 'lab3', '60');
-    expect(term.upload('lab3', '2020-02-06T10:00', 60).held('lab3')).toEqual(['outdated-points']);
+  it('to keep a score comes up again when its work is back', async () => {
+    const term = await collectedEarly();
+    const rows = term.read('submissions.csv');
+    term.write('submissions.csv', rows.split('\n')[0]).decide('points', 'lab3', '40');
+    expect(term.held('lab3')).toEqual([]);
+    expect(term.write('submissions.csv', rows).held('lab3')).toEqual(['outdated-points']);
   });
 
   it('on the work that counts is refused after an extension', async () => {

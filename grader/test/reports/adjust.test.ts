@@ -21,7 +21,7 @@ const given: NewAdjustment = {
 };
 
 const read = (folder: string) => readBook(folder, course2020);
-const untagged = (text: string) => text.replace(/(-n\d)?(-for0x0{6})?-[0-9a-f]{8}\b/g, '');
+const untagged = (text: string) => text.replace(/(-n\d)?-[0-9a-f]{8}\b/g, '');
 const idsIn = (folder: string) => read(folder).adjustments.map(({ id }) => untagged(id));
 const textOf = (folder: string) => readFileSync(join(folder, 'adjustments.csv'), 'utf8');
 

@@ -160,7 +160,7 @@ function toDownload(book: Book, lab: string, behind: readonly Waiting[], lacksWo
     : sources.length === 0
       ? [['deadline', '--org NAME']]
       : [];
-  const text = `${fetch.length === 0 ? 'get a download' : 'collect from GitHub or a download'}, or say that no more work will come`;
+  const text = 'collect the work, or say that none will come';
   return [{ kind: 'download', text, commands: [...fetch, ...commands] }];
 }
 

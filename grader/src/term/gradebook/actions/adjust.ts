@@ -10,12 +10,13 @@ import { sha256 } from '../../../files/hash.ts';
 import { parseLocalTime } from '../../../files/times.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { sameName } from '../../names.ts';
-import { formatBasis } from '../book/basis.ts';
+import { formatBasis, NO_RESULT, resultName } from '../book/basis.ts';
 import { type Book, findStudent, type OwnerWork, openBook, requireWholeGroup } from '../book/book.ts';
 import { studentLab } from '../scores/student-lab.ts';
 import { withPoints } from '../scores/with-points.ts';
 import { ADJUSTMENT_COLUMNS, adjustmentErrors, isImported, timeErrors } from '../tables/adjustment-rows.ts';
 import { changeFolder } from '../tables/change.ts';
+import { forLogin } from '../tables/releases.ts';
 
 /** An adjustment without an id. */
 export interface NewAdjustment extends Omit<Adjustment, 'id' | 'source'> {
@@ -63,8 +64,11 @@ export function isRecorded({ adjustments }: Book, request: string): boolean {
 /** Ids such as `a7-n1-3f9c2b1d`, with the basis of the decision. The tag keeps the ids of two assistants apart, and identifies a repeated request. */
 function withNewIds(rows: readonly NewAdjustment[], book: Book, request: string): RecordedAdjustment[] {
   const earlier = book.adjustments;
-  const resultFor = ({ kind, login, lab, value }: NewAdjustment) =>
-    kind === 'points' && lab !== undefined ? withPoints(book, login, lab, value).graded : undefined;
+  const resultFor = ({ kind, login, lab, value }: NewAdjustment): string | undefined => {
+    if (kind !== 'points' || lab === undefined) return undefined;
+    const { graded, release } = withPoints(book, login, lab, value);
+    return graded ? resultName(graded) : forLogin(release?.results, login) && NO_RESULT;
+  };
   const last = earlier.reduce(
     (max, { id }) => Math.max(max, Number(/^(?:a|oral)(\d+)/.exec(id)?.[1] ?? 0)),
     0,

@@ -40,18 +40,18 @@ export function resultName({ result, grading: { hashes } }: Graded): string {
   return `${result.points}x${sha256(JSON.stringify([hashes.syntax ?? hashes.files, earned])).slice(0, 6)}`;
 }
 
-/** Points that replace missing work must come up again if the work appears. */
+/** Points that stand in for a released result must come up again if work counts again. */
 export const NO_RESULT = '0x000000';
 
 /** The part of a new id, such as `-n2-for59x3fa9c1`. */
 export function formatBasis(
   row: Pick<Adjustment, 'login' | 'lab' | 'kind'>,
   earlier: readonly Adjustment[],
-  graded: Graded | undefined,
+  result: string | undefined,
 ): string {
   if (!CUMULATIVE.includes(row.kind)) return '';
   const turn = earlier.filter((other) => isSameMatter(row, other)).length + 1;
-  return `-n${turn}${row.kind === 'points' ? `-for${graded ? resultName(graded) : NO_RESULT}` : ''}`;
+  return `-n${turn}${result ? `-for${result}` : ''}`;
 }
 
 export function basisOf({ id }: Adjustment): Basis | undefined {
