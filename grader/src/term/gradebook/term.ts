@@ -153,18 +153,19 @@ function studentLabEntry(
 ): StudentLabEntry {
   const findings = once(() => findingsOf(book, one));
   return {
-    ...one,
     student,
     score: shownScore(one.release, one.login, one.assessment),
     get findings() {
       return findings();
     },
+    ...one,
     ...state,
   };
 }
 
 function ownerEntry(work: OwnerWork, members: readonly StudentEntry[]): OwnerEntry {
   const labs = once(() => labsOf(members, [work.lab]));
+  const counted = once(() => [...new Set(labs().flatMap(({ graded }) => graded ?? []))]);
   return {
     work,
     members,
@@ -172,7 +173,7 @@ function ownerEntry(work: OwnerWork, members: readonly StudentEntry[]): OwnerEnt
       return labs();
     },
     get counted() {
-      return [...new Set(this.labs.flatMap(({ graded }) => graded ?? []))];
+      return counted();
     },
   };
 }

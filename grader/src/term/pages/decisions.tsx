@@ -70,7 +70,7 @@ function decisionsAbout(book: Book, work: OwnerWork, logins: readonly string[]):
       decision(
         'confirm',
         memberName(work, login),
-        `${by} confirmed ${anomaly.replace(/\b([0-9a-f]{12})[0-9a-f]+/g, '$1')}: ${reason}`,
+        `${by} settled ${anomaly.replace(/\b([0-9a-f]{12})[0-9a-f]+/g, '$1')}: ${reason}`,
         { finding: anomaly },
       ),
     ),

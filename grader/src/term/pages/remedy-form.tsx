@@ -10,7 +10,7 @@ const INPUTS: Readonly<
   Partial<Record<Field, { readonly title: string; readonly type?: 'datetime-local' | 'number' }>>
 > = {
   at: { title: 'Submitted at', type: 'datetime-local' },
-  from: { title: 'From (default: now)', type: 'datetime-local' },
+  from: { title: 'From (default: now, or when the last attempt ended)', type: 'datetime-local' },
   until: { title: 'Until', type: 'datetime-local' },
   cap: { title: 'Cap', type: 'number' },
   points: { title: 'Points', type: 'number' },

@@ -38,23 +38,20 @@ export function StatusTable({ view }: { readonly view: View }) {
 
 export function WhatIsNext({ view }: { readonly view: View }) {
   const { labs, next } = statusOf(view.term);
+  const reasons = whyNotFinal(labs);
+  const commands = commandsOf(
+    { ...next, commands: next.commands.filter(([name]) => !view.isServed || name !== 'report') },
+    view.given,
+  );
   return (
     <>
-      {whyNotFinal(labs).map((line) => (
-        <p class="soft">{line}</p>
+      <h2>{headlineOf(next, view.term.book.course.timeZone)}</h2>
+      {commands.map((line) => (
+        <p>
+          <code>{line}</code>
+        </p>
       ))}
-      <p>
-        <strong>{headlineOf(next, view.term.book.course.timeZone)}</strong>
-        {commandsOf(
-          { ...next, commands: next.commands.filter(([name]) => !view.isServed || name !== 'report') },
-          view.given,
-        ).map((line) => (
-          <>
-            <br />
-            <code>{line}</code>
-          </>
-        ))}
-      </p>
+      {reasons.length > 0 && <p class="soft">{reasons.join(' ')}</p>}
     </>
   );
 }

@@ -83,7 +83,10 @@ export class UndoLog {
     const subject = [name, lab && labName(lab)].filter(Boolean).join(', ');
     const records =
       name && lab && !isGrading ? membersOf(book, name, lab).map((login) => book.recordOf(login)) : [];
-    const outcome = records.length === 0 ? '' : ` → ${describeScores(book, records, lab)}`;
+    const outcome =
+      records.length === 0
+        ? ''
+        : ` → ${describeScores(book, records, lab)}${step?.type === 'extension' || step?.type === 'resit' ? ' so far' : ''}`;
     const text = `${subject && `${subject}: `}${step?.label ?? 'Record the attempt'}${outcome}`;
     this.#done = [{ id: randomUUID(), text, canUndo: canUndo(edits), step, edits }, ...this.#done];
   }

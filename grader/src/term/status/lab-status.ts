@@ -26,6 +26,8 @@ export interface LabStatus {
   readonly ownerCount: number;
   readonly workCount: number;
   readonly releasedCount: number;
+  /** It is final and released, and no request or other case is open, so it needs no collecting. */
+  readonly isFinished: boolean;
   /** It isn't due, or its first release waits for the free slip days. */
   readonly isEarly: boolean;
   /** A release now would tell students about work that is known to be out of date. */
@@ -80,6 +82,9 @@ export function labStatus(term: Term, lab: LabEntry): LabStatus {
     ownerCount: lab.owners.length,
     workCount: lab.owners.filter(({ work }) => work.pushes.length + work.graded.length > 0).length,
     releasedCount: lab.owners.filter(({ labs }) => labs.every(({ release }) => release !== undefined)).length,
+    isFinished: own.every(
+      ({ isFinal, release, findings }) => isFinal && release !== undefined && !findings.some(canBeSettled),
+    ),
     isEarly,
     lacksWork,
     canGrade:

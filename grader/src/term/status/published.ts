@@ -10,7 +10,7 @@ import { forLogin } from '../gradebook/tables/releases.ts';
 import type { Seen } from '../gradebook/tables/seen.ts';
 import { recordSeen } from '../gradebook/tables/seen.ts';
 import { isUpload } from '../gradebook/tables/submissions.ts';
-import type { OwnerEntry, Term } from '../gradebook/term.ts';
+import type { OwnerEntry, StudentLabEntry, Term } from '../gradebook/term.ts';
 import { byLogin } from '../lookup.ts';
 
 const rulesOf = oncePerBook(({ course: { $schema: _, ...rules } }) => hashJson(rules));
@@ -34,25 +34,27 @@ function pagesHash({ book, labs }: Term, { work, members, labs: own }: OwnerEntr
   );
   // A page waits while its readers are held back.
   if (shown.every(({ blockers }) => blockers.length > 0)) return undefined;
-  const parts = shown.map(({ login, release, score, blockers, assessment: { lab, line, daysLate } }) => [
-    [
-      login,
-      score.released,
-      score.status,
-      forLogin(release?.results, login),
-      release?.reveal,
-      blockers.length > 0,
-      daysLate,
-      line.ledger.extra,
-    ],
+  const released = shown.map(({ login, release, score, work: { lab } }) => [
+    [login, score.released, forLogin(release?.results, login), release?.reveal],
     adjustmentsOf(book)(login)
       .flatMap((row) => ((row.lab ?? lab) === lab ? row.id : []))
       .sort(),
   ]);
-  return hashJson([rulesOf(book), book.searchesOf(work.lab, work.owner)[0]?.repository?.name, parts]).slice(
-    0,
-    12,
+  const start = hashJson([
+    rulesOf(book),
+    book.searchesOf(work.lab, work.owner)[0]?.repository?.name,
+    released,
+  ]).slice(0, 12);
+  // A release doesn't record the late days. While they are drafts, any page of this release will do.
+  if (!shown.every(isAsReleased)) return start;
+  return (
+    start +
+    hashJson(shown.map(({ assessment }) => [assessment.daysLate, assessment.line.ledger.extra])).slice(0, 4)
   );
+}
+
+function isAsReleased({ score, blockers }: StudentLabEntry): boolean {
+  return score.status === 'released' && blockers.length === 0;
 }
 
 function newLines(term: Term, entry: OwnerEntry): Seen[] {
@@ -60,7 +62,7 @@ function newLines(term: Term, entry: OwnerEntry): Seen[] {
   const hash = pagesHash(term, entry);
   const isKnown = seenIn(term.book)
     .of(lab, owner)
-    .some((line) => line.what === 'pages' && line.hash === hash);
+    .some((line) => line.what === 'pages' && line.hash?.startsWith(hash ?? ''));
   return hash === undefined || isKnown ? [] : [{ lab, what: 'pages', owner, at: term.book.now, hash }];
 }
 
@@ -72,7 +74,7 @@ export function isUnpublished(term: Term, entry: OwnerEntry): boolean {
     newLines(term, entry).length > 0 ||
     (requestsOf(book, work).some((request) => answersTo(book, work, request).length > 0) &&
       pagesHash(term, entry) !== undefined &&
-      labs.every(({ score, blockers }) => score.status === 'released' && blockers.length === 0))
+      labs.every(isAsReleased))
   );
 }
 

@@ -8,7 +8,13 @@ import { withLock } from '../../../files/lock.ts';
 import { now } from '../../../files/times.ts';
 import type { Sandbox } from '../../../jail/sandbox.ts';
 import { counted } from '../../../plain-text.ts';
-import { hasResults, readiness, release, wasRevealed } from '../../../term/gradebook/actions/release.ts';
+import {
+  hasResults,
+  readiness,
+  release,
+  unreleased,
+  wasRevealed,
+} from '../../../term/gradebook/actions/release.ts';
 import { dueAt } from '../../../term/gradebook/age/moments.ts';
 import { isPastTerm } from '../../../term/gradebook/age/results.ts';
 import { awaitedBy, seenIn } from '../../../term/gradebook/age/sources.ts';
@@ -182,7 +188,7 @@ class DeadlineRun {
     if (labs.every(isRunning)) return labs;
     try {
       const status = savedStatus(this.#folder, book.course, () => true)?.status ?? statusOf(this.#term());
-      return status.labs.flatMap(({ lab, next }) => (labs.includes(lab) && next.kind !== 'done' ? lab : []));
+      return status.labs.flatMap(({ lab, isFinished }) => (labs.includes(lab) && !isFinished ? lab : []));
     } catch (error) {
       // Collecting may bring the work that a choice names. Any other error comes again.
       if (error instanceof PrivateFolderError) return labs;
@@ -246,8 +252,9 @@ class DeadlineRun {
       for (const lab of changes.labs) {
         release(this.#term().book, { lab, by: this.#by, at: now(), reveal: wasRevealed(term, lab) });
         const { ready, heldBack } = readiness(term, lab);
+        const newCount = unreleased(term, lab).length;
         console.log(
-          `${lab} is released to ${counted(ready, 'student')}.${heldBack === 0 ? '' : ` Held back: ${heldBack}.`}`,
+          `${lab} is released to ${counted(ready, 'student')}.${heldBack === 0 ? '' : ` Held back: ${heldBack}.`}${newCount < ready ? ` New scores: ${newCount}.` : ''}`,
         );
       }
       return this.#term();

@@ -12,6 +12,7 @@ import type { Book } from '../book/book.ts';
 import { termsOf } from '../book/choice-basis.ts';
 import { wasKeptAgainst } from '../book/confirmed.ts';
 import { candidatesOf, type ListedVersion, versionsOf } from '../book/pending.ts';
+import { shownScore } from '../scores/score.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
 import type { Found } from './finding.ts';
 import type { Remedy } from './remedy.ts';
@@ -65,7 +66,9 @@ export function betterVersions(one: StudentLab, book: Book): Found[] {
     offered === counted
       ? `a worse late version before the resit costs ${dayCount(now.own.line.ledger.days)}; choosing the work of the resit makes that ${best.own.line.ledger.days}`
       : `the ${current} gives a worse result: ${describe(now)}, but ${offered ? '' : 'without the extra time from staff, '}${describe(best)}`;
-  const label = `Keep ${counted.points}${best.submission?.points === counted.points ? ' with its late days' : ''}`;
+  // “Keep” would seem to mean the released score.
+  const verb = shownScore(one.release, login, assessment).status === 'changed' ? 'Change it to' : 'Keep';
+  const label = `${verb} ${counted.points}${best.submission?.points === counted.points ? ' with its late days' : ''}`;
   const remedies: Remedy[] = [...(offered ? choices(offered) : []), { type: 'confirm', label }];
   const subject = `${counted.first.commit} ${sha256(terms.join()).slice(0, 8)}`;
   return [{ kind: 'worse-late-version', subject, text, remedies }];

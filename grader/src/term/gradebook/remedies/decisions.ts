@@ -117,7 +117,7 @@ export const DISMISS: Action = {
   scope: 'lab',
   fields: ['pair'],
   optional: ['reason'],
-  label: 'Dismiss the pair',
+  label: 'Dismiss the suspicion',
   command: ['similarity'],
   options: { pair: 'dismiss' },
   apply: (book, step, { by, at }) => {

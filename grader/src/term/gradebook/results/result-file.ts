@@ -60,8 +60,8 @@ export function parseResultFile(bytes: Buffer, name: string): ResultFile {
   const content = parseJson(bytes.toString(), name, Content);
   if (!('digest' in content))
     return { result: withoutTraces(content), digest: sha256(bytes), isComplete: true };
-  const { digest, ...scores } = content;
-  return { result: { ...scores, schema: Result.shape.schema.value }, digest, isComplete: false };
+  const { digest, schema: _, ...scores } = content;
+  return { result: { schema: Result.shape.schema.value, ...scores }, digest, isComplete: false };
 }
 
 export function readResultFile(path: string, name: string = path): ResultFile {
