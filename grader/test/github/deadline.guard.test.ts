@@ -121,7 +121,7 @@ describe('npm run deadline', () => {
 
     // Publishing is not a submission.
     const before = [submissions(), readFileSync(join(folder, 'releases.jsonl'), 'utf8'), published()];
-    expect((await deadline()).stdout).toContain('Nothing has changed since the last release.');
+    expect((await deadline()).stdout).toContain('Nothing new to release.');
     expect([submissions(), readFileSync(join(folder, 'releases.jsonl'), 'utf8'), published()]).toEqual(
       before,
     );

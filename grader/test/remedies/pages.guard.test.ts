@@ -72,7 +72,7 @@ it('enters decisions for a group, shows errors beside what was typed, and lists 
     expect(await page.getByRole('alert').textContent()).toContain('has no effect');
     expect(await formOf('Grant an extension').getByLabel('Reason').inputValue()).toBe(TYPED.reason);
     await enter('Grant an extension');
-    expect(await outcome()).toBe('Done: north, Lab 3: Grant an extension → 40 points, not passed');
+    expect(await outcome()).toBe('Done: north, Lab 3: Grant an extension → 40 points, not passed so far');
     await enter('Open a resit', { ...TYPED, until: '2020-03-20T12:00' });
     expect(await page.locator('#adjustments-table tbody tr').count()).toBe(2);
     await enter('Exempt from the lab');

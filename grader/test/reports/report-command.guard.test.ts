@@ -61,6 +61,9 @@ describe('npm run report', () => {
     expect(stdout.replace(/-n1-\S+(?=:)/g, '').split('\n')).toEqual([
       'Recorded as a1: points in lab4 for ada: 80 points → 85 points',
       'Recorded as a2: points in lab4 for bob: 80 points → 85 points',
+      '',
+      expect.stringMatching(/^Next: /),
+      expect.stringContaining('npm run deadline'),
     ]);
   });
 
