@@ -3,8 +3,10 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { readLab, skeletonFolder } from '../../src/course/catalogue.ts';
+import { Rational } from '../../src/course/policy/rational.ts';
 import { listFindings } from '../../src/term/gradebook/attention/list.ts';
 import { offersOf } from '../../src/term/gradebook/remedies/offers.ts';
+import { pointsToReach } from '../../src/term/gradebook/scores/with-points.ts';
 import { formatSeen, readSeen } from '../../src/term/gradebook/tables/seen.ts';
 import { termOf } from '../../src/term/gradebook/term.ts';
 import { savedStatus } from '../../src/term/status/saved.ts';
@@ -144,6 +146,18 @@ it('merges times in any order: the last fetch stands, and the first sight of a d
     }),
     { numRuns: 20 },
   );
+});
+
+it('adds only the points that restore a score, also if other work then counts', () => {
+  const term = new Uploads({ slipDays: { free: 0, percentPerExtraDay: 10 } }).upload(
+    'lab3',
+    '2020-02-10T10:00',
+    80,
+  );
+  term.at('2020-03-01T12:00').decide('resit', 'lab3', '2020-03-10T12:00');
+  term.upload('lab3', '2020-03-05T10:00', 45);
+  const { points, score } = pointsToReach(term.book(), term.ada().labs[0], Rational.of(60), Rational.of(12));
+  expect([points, score.toDecimal()]).toEqual(['15', '60']);
 });
 
 describe('a decision', () => {

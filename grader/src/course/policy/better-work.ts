@@ -38,7 +38,7 @@ export function ifChosen(
   submission: Submission,
 ): Outcome {
   const known = record.work.get(lab)?.submissions ?? [];
-  const submissions = known.includes(submission) ? known : [...known, submission];
+  const submissions = known.some(({ files }) => files === submission.files) ? known : [...known, submission];
   const choice = choiceAmong(submissions, submission.first.commit);
   const work = new Map(record.work).set(lab, { submissions, choice });
   return outcomeIn(course, { ...record, work }, lab);

@@ -59,6 +59,7 @@ function actionsOf(play: Play): [RegExp, Action][] {
     [/^(\w+) submits (lab\d) with (\d+) points$/, submit],
     [/^the checks of (lab\d) change$/, (lab) => editions.checks[lab]++],
     [/^the starter code of (lab\d) changes$/, changeStarter],
+    [/^no times are recorded$/, () => void office.write('seen.jsonl', '')],
     [/^the tool changes$/, () => editions.tool++],
     [
       /^(\w+)'s (lab\d) can't be fetched for (\d+) days$/,

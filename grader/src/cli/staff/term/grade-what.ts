@@ -66,7 +66,9 @@ export async function gradeWhat(options: WhatOptions): Promise<number> {
     }
     case 'merge': {
       const { merge } = await import('../../../term/grading/merge.ts');
-      return merge(rest, options);
+      const exitCode = await merge(rest, options);
+      if (options.out === undefined) printNextStep(options);
+      return exitCode;
     }
     case 'seeds': {
       const { drawSeeds } = await import('../../../term/gradebook/tables/seeds.ts');

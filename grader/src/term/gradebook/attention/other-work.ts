@@ -63,7 +63,7 @@ export function betterVersions(one: StudentLab, book: Book): Found[] {
   const current = isChosen(now.own.choice, counted) ? `version chosen in ${now.own.choice?.source}` : byRule;
   const offered = best.own.choice === now.own.choice ? undefined : best.submission;
   const text =
-    offered === counted
+    offered?.files === counted.files
       ? `a worse late version before the resit costs ${dayCount(now.own.line.ledger.days)}; choosing the work of the resit makes that ${best.own.line.ledger.days}`
       : `the ${current} gives a worse result: ${describe(now)}, but ${offered ? '' : 'without the extra time from staff, '}${describe(best)}`;
   // “Keep” would seem to mean the released score.
@@ -78,9 +78,12 @@ export function betterVersions(one: StudentLab, book: Book): Found[] {
 function isSettled({ login, assessment, work }: StudentLab, book: Book, other: Outcome): boolean {
   const { choice, lab } = assessment;
   if (wasKeptAgainst(book, login, assessment, other)) return true;
-  if (choice === undefined || !work.submissions.some((one) => one === other.submission)) return false;
+  if (choice === undefined || !work.submissions.some(({ files }) => files === other.submission?.files))
+    return false;
   if (!choice.basis)
-    return !unseenBy(choice, versionsOf(work)).some((one) => one.submission === other.submission);
+    return !unseenBy(choice, versionsOf(work)).some(
+      (one) => one.submission?.files === other.submission?.files,
+    );
   return [other, outcomeIn(book.course, book.recordOf(login), lab)].every((outcome) =>
     hasSeen(choice, outcome.submission?.first.commit ?? '', termsOf(outcome)),
   );
