@@ -11,7 +11,16 @@ export async function loadCli() {
   // Node 22 and later. V8 runs cached code unchecked, so it is kept with the packages, not in the shared temporary folder.
   const [project] = root.split(`${sep}node_modules${sep}`);
   module.enableCompileCache?.(join(project || sep, 'node_modules', '.cache', 'ds-labs'));
-  return module.createRequire(import.meta.url)(join(dist, 'cli.cjs'));
+  const cli = module.createRequire(import.meta.url)(join(dist, 'cli.cjs'));
+  if (['report', 'deadline'].includes(process.argv[2])) await optimizeLess();
+  return cli;
+}
+
+/** A report has much code and no hot spot, so V8 would spend a third of the time optimizing it. Other versions may not know these options. */
+async function optimizeLess() {
+  if (!process.version.startsWith('v20.')) return;
+  const { setFlagsFromString } = await import('node:v8');
+  setFlagsFromString('--max-inlined-bytecode-size-cumulative=200 --interrupt-budget=1000000');
 }
 
 async function buildIfStale() {

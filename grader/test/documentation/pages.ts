@@ -63,7 +63,7 @@ const REPLACEMENTS: readonly (readonly [string | RegExp, string])[] = [
   [/ deadline -- .*/, '$& --yes'],
   [/ deadline$/, '$& -- --yes'],
   [/ audit -- lab3( --quick)?$/, '$& --only restore'],
-  [/ bench -- gradebook$/, '$& --students 2'],
+  [/ gradebook --students \d+$/, ' gradebook --students 2'],
   [/ bench -- bugs$/, '$& --lab 4 --only ignores-reported-values --seeds 1 --budget 5000'],
   [/ bench -- check$/, '$& --lab 1'],
   [/ bench -- grade --lab [\d,]+$/, ' bench -- grade --lab 1'],

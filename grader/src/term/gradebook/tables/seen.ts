@@ -28,16 +28,23 @@ export function isSource(what: Seen['what']): what is Source {
   return what === 'github' || what === 'download';
 }
 
-export function readSeen(folder: string): Seen[] {
+/** One command reads the file many times. */
+let last: { readonly text: string; readonly lines: readonly Seen[] } = { text: '', lines: [] };
+
+export function readSeen(folder: string): readonly Seen[] {
   const path = join(folder, SEEN_FILE);
-  const lines = (existsSync(path) ? readInput(path, 'log').toString().split('\n') : []).flatMap(
-    (text, index) => {
-      const line = text.trim() === '' ? [] : parseValidJson(text.trim(), Line);
-      if (line === undefined)
-        throw new UsageError(`${path}, line ${index + 1} is damaged. Delete this line, and collect again.`);
-      return line;
-    },
-  );
+  const text = existsSync(path) ? readInput(path, 'log').toString() : '';
+  if (text !== last.text) last = { text, lines: parseSeen(text, path) };
+  return last.lines;
+}
+
+function parseSeen(content: string, path: string): Seen[] {
+  const lines = content.split('\n').flatMap((text, index) => {
+    const line = text.trim() === '' ? [] : parseValidJson(text.trim(), Line);
+    if (line === undefined)
+      throw new UsageError(`${path}, line ${index + 1} is damaged. Delete this line, and collect again.`);
+    return line;
+  });
   // A download is as old as when it was first given. Otherwise, the latest line stands.
   const rank = ({ what, at }: Seen): number => (at ? Date.parse(at) : 0) * (what === 'download' ? -1 : 1);
   return lastOfEach(lines.sort((a, b) => rank(a) - rank(b) || ((a.hash ?? '') < (b.hash ?? '') ? -1 : 1)));
@@ -46,9 +53,10 @@ export function readSeen(folder: string): Seen[] {
 /** Adds lines, or replaces those about the same thing. */
 export function recordSeen(folder: string, lines: readonly Seen[]): void {
   changeFolder(folder, () => {
-    const old = readSeen(folder);
-    const text = formatSeen(lastOfEach([...old, ...lines]));
-    if (text !== formatSeen(old)) writeFile(join(folder, SEEN_FILE), text);
+    const all = lastOfEach([...readSeen(folder), ...lines]);
+    const text = formatSeen(all);
+    if (text !== last.text) writeFile(join(folder, SEEN_FILE), text);
+    last = { text, lines: all };
   });
 }
 
