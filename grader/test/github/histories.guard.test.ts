@@ -15,6 +15,7 @@ import { keepHandedOut, keepStarterCode } from '../../src/submissions/starter-hi
 import { openAnomalies } from '../../src/term/gradebook/actions/confirm.ts';
 import { readBook } from '../../src/term/gradebook/book/book.ts';
 import { readSeen } from '../../src/term/gradebook/tables/seen.ts';
+import { termOf } from '../../src/term/gradebook/term.ts';
 import { folderWith, writeInto } from '../gradebook/folders.ts';
 import { course2020, daysAfter, POLICY_2020 } from '../gradebook/records.ts';
 import { root } from '../handout/handout.ts';
@@ -150,6 +151,18 @@ describe('a repository of an earlier term', () => {
     push(-1, work(2));
     expect([await collect(), found()]).toEqual([[], ['second-repository']]);
   });
+});
+
+it('waits for a repository that staff entered after the last collection', async () => {
+  repository();
+  server.create('elsewhere');
+  const awaited = () => termOf(readBook(folder, course2020)).students[0].labs[2].awaited?.source;
+  await collect();
+  expect(awaited()).toBeUndefined();
+  writeInto(folder, { 'repositories.csv': 'lab,owner,repository\nlab3,team,elsewhere\n' });
+  expect(awaited()).toBe('github');
+  await collect();
+  expect(awaited()).toBeUndefined();
 });
 
 describe('a group with work', () => {

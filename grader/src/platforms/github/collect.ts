@@ -140,6 +140,7 @@ async function collectOwner(
   const { name, owner, members, repository, isTaken, others } = located;
   const lab = inspection.lab.manifest.id;
   const earlier = book.searchesOf(lab, owner);
+  const assigned = book.assignedRepository(lab, owner);
   const last = earlier.find((one) => one.repository !== undefined);
   const authors = earlier.flatMap((one) => one.authors);
   const findings: Observation[] = [];
@@ -151,6 +152,7 @@ async function collectOwner(
       names: organization.names,
       ...last,
       isPending: undefined,
+      assigned,
       lab,
       owner,
       authors: [...new Set(authors)],
@@ -203,6 +205,7 @@ async function collectOwner(
     authors: [...new Set(authors)].sort(),
     names: organization.names,
     repository: { name: repository.name, id: repository.id },
+    ...(assigned && { assigned }),
     members: await findMembers(github, org, repository, book, { lab, owner, members }),
     findings,
   };

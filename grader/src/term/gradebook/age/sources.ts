@@ -95,7 +95,12 @@ export function awaitedBy(book: Book, one: StudentLab): Unseen | undefined {
   if (assessment.exemption !== undefined || assessment.adjustment.isCarried || isComplete(book, one))
     return undefined;
   const until = lastAccepted(assessment);
-  const lines = seenIn(book).of(work.lab, work.owner);
+  const { lab, owner } = work;
+  // The time of one repository says nothing about another that staff have entered since.
+  const isSameRepository = book.searchesOf(lab, owner)[0]?.assigned === book.assignedRepository(lab, owner);
+  const lines = seenIn(book)
+    .of(lab, owner)
+    .filter(({ what }) => what !== 'github' || isSameRepository);
   const all = ownSources(book, work).map((source) => ({
     source,
     until,

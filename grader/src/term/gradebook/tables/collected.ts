@@ -44,6 +44,8 @@ const Search = z.object({
   names: z.string(),
   /** The repository that was last found. */
   repository: z.object({ name: z.string(), id: z.int().optional() }).optional(),
+  /** The name that `repositories.csv` had for this owner. */
+  assigned: z.string().optional(),
   /** Including former ones. */
   members: z.array(Member).optional(),
   /** The repository was handed out, and not collected yet. */
