@@ -65,6 +65,8 @@ export const Question = z.object({
   good: z.array(z.string()).readonly(),
   story: Story.optional(),
   snippet: Snippet.optional(),
+  /** All of the student's functions that run in a predicted step. `snippet` is the first. */
+  snippets: z.array(Snippet).readonly().optional(),
   /** Where the code opens. */
   start: z.object({ path: z.string(), line: z.int() }).optional(),
   /** The code that has the mistake, for a hint. */
@@ -75,10 +77,18 @@ export const Question = z.object({
 });
 export type Question = z.infer<typeof Question>;
 
-export interface Asked extends Pick<Question, 'kind' | 'question' | 'given' | 'snippet' | 'start'> {
+export interface Asked
+  extends Pick<Question, 'kind' | 'question' | 'given' | 'snippet' | 'snippets' | 'start'> {
   readonly story?: Explanation | undefined;
   /** The lines to highlight. */
   readonly marked?: z.infer<typeof Lines> | undefined;
+}
+
+export function snippetsOf({
+  snippet,
+  snippets,
+}: Pick<Question, 'snippet' | 'snippets'>): readonly Snippet[] {
+  return snippets ?? (snippet === undefined ? [] : [snippet]);
 }
 
 /** In the order in which they narrow the search. */
@@ -92,7 +102,7 @@ export function hintsOf({ kind, story, fn }: Question): readonly Hint[] {
 }
 
 export function forStudent(all: Question, hints: readonly Hint[] = []): Asked {
-  const { kind, question, given, snippet, story, fn, start } = all;
+  const { kind, question, given, snippet, snippets, story, fn, start } = all;
   const line = snippet?.marked;
   const marked = hints.includes('function')
     ? fn
@@ -102,7 +112,7 @@ export function forStudent(all: Question, hints: readonly Hint[] = []): Asked {
   // There, the run is the answer.
   const isHidden = kind === 'needed-line' && !hints.includes('run');
   return {
-    ...{ kind, question, given, snippet, marked },
+    ...{ kind, question, given, snippet, snippets, marked },
     start: marked ?? start,
     story: story && !isHidden ? shownStory(story, hints.includes('step')) : undefined,
   };

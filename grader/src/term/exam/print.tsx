@@ -3,7 +3,13 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ComponentChildren, JSX } from 'preact';
 import { labName } from '../../course/policy/lab-id.ts';
-import { forStudent, KINDS, type Question, type Snippet } from '../../feedback/questions/question.ts';
+import {
+  forStudent,
+  KINDS,
+  type Question,
+  type Snippet,
+  snippetsOf,
+} from '../../feedback/questions/question.ts';
 import { CodeView } from '../../feedback/viewer/code/code-view.tsx';
 import { linesOf } from '../../feedback/viewer/code/excerpts.ts';
 import { Prose } from '../../feedback/viewer/code/prose.tsx';
@@ -49,7 +55,9 @@ export function printedExam(
       return question.kind === 'theory' ? null : (
         <section class="shown">
           <AskedView asked={{ ...asked, question: `${i + 1}. ${asked.question}` }} />
-          {asked.snippet && <Excerpt snippet={asked.snippet} />}
+          {snippetsOf(asked).map((snippet) => (
+            <Excerpt snippet={snippet} />
+          ))}
         </section>
       );
     }),

@@ -1,4 +1,4 @@
-import type { Question } from '../../feedback/questions/question.ts';
+import { type Question, snippetsOf } from '../../feedback/questions/question.ts';
 import { isShort } from '../../feedback/questions/story.ts';
 import type { OralQuestions } from './lab-questions.ts';
 
@@ -33,9 +33,13 @@ export function drawQuestions(pool: readonly Question[], used: Set<string>): Que
 }
 
 /** Whether the code around one question has the original line of another's planted bug. */
-function givesAway({ snippet }: Question, { kind, change }: Question): boolean {
-  if (kind !== 'planted-bug' || snippet === undefined) return false;
-  return change?.path === snippet.path && snippet.line <= change.line && change.line <= snippet.endLine;
+function givesAway(one: Question, { kind, change }: Question): boolean {
+  return (
+    kind === 'planted-bug' &&
+    snippetsOf(one).some(
+      ({ path, line, endLine }) => change?.path === path && line <= change.line && change.line <= endLine,
+    )
+  );
 }
 
 export function aboutTheory({ topic, question, good, source }: OralQuestions['theory'][number]): Question {
