@@ -59,10 +59,9 @@ it('shows the line of each question, but never the original of a planted bug', (
   const lines = fc.uniqueArray(fc.integer({ min: 1, max: 90 }), { minLength: 3, maxLength: 3 });
   fc.assert(
     fc.property(lines, ([a, b, c]) => {
-      const questions = drawQuestions(
-        about(bugAt(a, 'first();'), bugAt(b, 'second();'), bugAt(c, '')),
-        new Set(),
-      );
+      const questions = drawQuestions(about(bugAt(a, 'first();'), bugAt(b, 'second();'), bugAt(c, '')), {
+        taken: new Set(),
+      });
       const planted = questions.filter(({ kind }) => kind === 'planted-bug');
       if (Math.min(Math.abs(a - b), Math.abs(a - c), Math.abs(b - c)) > 24) expect(questions).toHaveLength(3);
       for (const { snippet, change } of questions) {
@@ -172,9 +171,15 @@ const questionsOf = (labs) =>
   labs.flatMap((lab) => Object.keys(KINDS).map((kind) => ({ lab, question: { kind, topic: kind } })));
 
 it('plans four questions across the labs for 15 minutes', () => {
-  expect(
-    planExam(questionsOf(['lab3', 'lab4', 'lab5']), 15).map(({ lab, question }) => `${lab} ${question.kind}`),
-  ).toEqual(['lab3 predict', 'lab4 planted-bug', 'lab5 needed-line', 'lab5 theory']);
+  const all = questionsOf(['lab3', 'lab4', 'lab5']);
+  const planned = (some) => planExam(some, 15).map(({ lab, question }) => `${lab} ${question.kind}`);
+  expect(planned(all.filter(({ question }) => question.kind !== 'failed-check'))).toEqual([
+    'lab3 predict',
+    'lab4 planted-bug',
+    'lab5 needed-line',
+    'lab5 theory',
+  ]);
+  expect(planned(all)).toEqual(['lab3 failed-check', 'lab4 predict', 'lab5 planted-bug', 'lab5 needed-line']);
 });
 
 it('plans no exam that is too long or repeats a question, whichever questions are missing', () => {

@@ -41,7 +41,6 @@ async function record(page, outcome, button = 'Record') {
 }
 
 it('an exam goes from the queue to its outcome, and the student sees no answer', async () => {
-  // A repair runs each check that the original has passed.
   const result = passing('north');
   const checks = result.more.checks.filter(({ id }) => !/adversary|reigns|^ex-/.test(id));
   const folder = makeTerm([{ ...result, more: { checks } }]);
@@ -72,7 +71,7 @@ it('an exam goes from the queue to its outcome, and the student sees no answer',
       await student.locator(`[data-at="${change.line} ${change.path}"]`).click();
       for (const [text, verdict] of [
         [change.after, 'still fails'],
-        [change.before, 'so do all checks'],
+        [change.before, 'your original line'],
       ]) {
         await student.getByRole('textbox').fill(text);
         await click(student, 'button', 'Run');
@@ -105,6 +104,7 @@ it('an exam goes from the queue to its outcome, and the student sees no answer',
   expect(await student.locator('.files b').count()).toBe(0);
   await click(page, 'link', '← Queue');
   await student.getByText('Please wait for a question.').waitFor();
+  await page.getByRole('cell', { name: 'interrupted or in progress (Tia)' }).waitFor();
   await click(page, 'link', 'Ada Lovelace');
   await record(page, 'Failed');
   await page.getByText('failed (Tia').waitFor();

@@ -1,4 +1,5 @@
 /** Prepares the exams of a group, so that partners and attempts get different questions. */
+import { join } from 'node:path';
 import type { Lab } from '../../course/catalogue.ts';
 import { aboutFailures, aboutPlants } from '../../feedback/questions/about-code.ts';
 import type { Question } from '../../feedback/questions/question.ts';
@@ -12,14 +13,14 @@ import { wasRevealed } from '../gradebook/actions/release.ts';
 import type { Book } from '../gradebook/book/book.ts';
 import { sourceOf } from '../gradebook/book/source.ts';
 import { packetPath } from '../gradebook/folder/packet-files.ts';
-import { attemptsIn } from '../gradebook/tables/attempts.ts';
+import { type Attempt, attemptsIn } from '../gradebook/tables/attempts.ts';
 import type { OwnerEntry, StudentLabEntry, Term } from '../gradebook/term.ts';
 import { groupBy } from '../lookup.ts';
 import { type Authorship, authorshipOf } from './authorship.ts';
 import { readOral } from './lab-questions.ts';
-import { aboutTheory, drawQuestions, WANTED } from './questions.ts';
+import { aboutTheory, drawQuestions, subjectsOf, WANTED } from './questions.ts';
 import { runInSandbox } from './runs.ts';
-import { type Exam, readExam } from './saved-packet.ts';
+import { type Exam, type Occasion, readExam } from './saved-packet.ts';
 import { SeededRandom } from './seeded-random.ts';
 import { StarterCode } from './starter-code.ts';
 
@@ -48,15 +49,20 @@ export function savedExam(folder: string, own: StudentLabEntry): Exam | undefine
 }
 
 /** Questions stay until the student fails, or other code counts. */
-export function isCurrent(exam: Exam | undefined, book: Book, own: StudentLabEntry): exam is Exam {
+export function isCurrent(exam: Occasion | undefined, book: Book, own: StudentLabEntry): boolean {
   return exam?.attempt === attemptOf(book, own) && exam.commit === commitOf(own);
 }
 
-function attemptOf({ adjustments }: Book, { login, work }: StudentLabEntry): number {
-  const attempts = attemptsIn(
-    adjustments.filter((row) => row.login === login && (row.lab ?? work.lab) === work.lab),
-  );
-  return 1 + attempts.filter(({ outcome }) => outcome === 'failed').length;
+function attemptsOf({ adjustments }: Book, { login, work }: StudentLabEntry): readonly Attempt[] {
+  return attemptsIn(adjustments.filter((row) => row.login === login && (row.lab ?? work.lab) === work.lab));
+}
+
+function attemptOf(book: Book, own: StudentLabEntry): number {
+  return 1 + attemptsOf(book, own).filter(({ outcome }) => outcome === 'failed').length;
+}
+
+function subjectsIn(exam: Exam | undefined): string[] {
+  return exam ? [...exam.earlier, ...exam.questions.flatMap(subjectsOf)] : [];
 }
 
 function commitOf({ graded }: StudentLabEntry): string {
@@ -68,24 +74,38 @@ export async function drawExams(
   owner: OwnerEntry,
   members: readonly StudentLabEntry[],
 ): Promise<Drawn[]> {
+  return (await prepareExams(drawing, owner, members))();
+}
+
+/** Runs the code. The returned function draws the questions, and reads those of partners again, who may have been prepared meanwhile. */
+export async function prepareExams(
+  drawing: Drawing,
+  owner: OwnerEntry,
+  members: readonly StudentLabEntry[],
+): Promise<() => Drawn[]> {
   const { term, folder, seed: given } = drawing;
-  const saved = new Map(owner.labs.map((one) => [one.login, savedExam(folder, one)]));
-  const subjectsOf = (exam: Exam | undefined): string[] =>
-    exam ? [...exam.earlier, ...exam.questions.map(({ subject }) => subject)] : [];
+  const saved = new Map(members.map((one) => [one.login, savedExam(folder, one)]));
   const isNew = (one: StudentLabEntry): boolean =>
-    given !== undefined || !isCurrent(saved.get(one.login), term.book, one);
+    saved.has(one.login) && (given !== undefined || !isCurrent(saved.get(one.login), term.book, one));
   const earlierOf = (one: StudentLabEntry): readonly string[] => {
     const old = saved.get(one.login);
-    return old?.attempt === attemptOf(term.book, one) ? old.earlier : subjectsOf(old);
+    const hasPassed = attemptsOf(term.book, one).some(
+      ({ isOral, outcome }) => isOral && outcome === 'passed',
+    );
+    return old?.attempt === attemptOf(term.book, one) && !hasPassed ? old.earlier : subjectsIn(old);
   };
-  const used = new Set(
-    owner.labs.flatMap((one) =>
-      members.some(({ login }) => login === one.login) && isNew(one)
-        ? earlierOf(one)
-        : subjectsOf(saved.get(one.login)),
-    ),
-  );
+  const folders = [...new Set([folder, join(term.book.folder, 'oral')])];
   const drawn: Drawn[] = [];
+  const heldBy = (one: StudentLabEntry): readonly string[] =>
+    isNew(one)
+      ? [...earlierOf(one), ...subjectsIn(drawn.find(({ own }) => own.login === one.login)?.exam)]
+      : folders.flatMap((each) => subjectsIn(savedExam(each, one)));
+  const questionsFor = (own: StudentLabEntry, pool: readonly Question[]): Question[] => {
+    const held = owner.labs.filter(({ login }) => login !== own.login).map(heldBy);
+    const waitingCount = held.filter((subjects) => subjects.length === 0).length;
+    return drawQuestions(pool, { taken: new Set(held.flat()), earlier: earlierOf(own), waitingCount });
+  };
+  const draws: (() => void)[] = [];
   for (const [commit, same] of groupBy(members, commitOf)) {
     const { read, authorship, missing } = await readCode(drawing, owner, commit);
     const fresh = same.filter(isNew);
@@ -99,30 +119,40 @@ export async function drawExams(
     const pool =
       fresh.length === 0
         ? undefined
-        : await poolOf(drawing, same[0], read, { seed, count: fresh.length, avoid: [...used] }, missing);
+        : await poolOf(
+            drawing,
+            same[0],
+            read,
+            { seed, count: fresh.length, avoid: owner.labs.flatMap(heldBy) },
+            missing,
+          );
     const code = (read?.judged ?? []).map(({ path, text }) => {
       const authors = authorship?.lines
         .get(path)
         ?.map(({ login = '', isStarterCode }) => (isStarterCode ? 'starter' : login));
       return { path, text, authors: authors ?? [] };
     });
-    for (const own of same) {
-      const exam =
-        pool && isNew(own)
-          ? {
-              attempt: attemptOf(term.book, own),
-              earlier: earlierOf(own),
-              commit,
-              seed,
-              code,
-              missing,
-              questions: drawQuestions(pool, used),
-            }
-          : saved.get(own.login);
-      if (exam !== undefined) drawn.push({ own, exam, authorship });
-    }
+    for (const own of same)
+      draws.push(() => {
+        const exam =
+          pool && isNew(own)
+            ? {
+                attempt: attemptOf(term.book, own),
+                earlier: earlierOf(own),
+                commit,
+                seed,
+                code,
+                missing,
+                questions: questionsFor(own, pool),
+              }
+            : saved.get(own.login);
+        if (exam !== undefined) drawn.push({ own, exam, authorship });
+      });
   }
-  return drawn;
+  return () => {
+    for (const draw of draws) draw();
+    return drawn;
+  };
 }
 
 async function readCode(
@@ -169,7 +199,6 @@ async function poolOf(
     .shuffle(readOral(lab)?.questions.theory ?? [])
     .filter(({ stage }) => !stage || lab.manifest.stages?.some(({ id }) => id === stage))
     .map(aboutTheory);
-  if (read === undefined) return theory;
   const result = graded?.load();
   // A question would reveal a hidden check or a secret seed to other students.
   const checks = (result?.checks ?? []).filter(
@@ -177,6 +206,15 @@ async function poolOf(
       wasRevealed(term, lab.manifest.id) ||
       (!one.hidden && (one.verdict === 'pass' || (result && endedPublicly(one, result)))),
   );
+  const code = { lab, files: read?.judged ?? [] };
+  const failures = [false, true].flatMap((isHidden) =>
+    aboutFailures(
+      checks.filter(({ hidden }) => hidden === isHidden),
+      result?.hints,
+      code,
+    ),
+  );
+  if (read === undefined) return [...failures, ...theory];
   const scope = scopeOf(lab, (id) => checks.some((one) => one.id === id && one.verdict === 'pass'));
   // A bug that breaks the same requirement as a slip of their own would be hard to tell from it.
   const slips = [...(result?.deductions ?? []), ...checks.flatMap(({ failure }) => failure ?? [])].map(
@@ -198,11 +236,10 @@ async function poolOf(
     [],
     scope.checks.length === 0 ? undefined : plant,
   );
-  const code = { lab, files: read.judged };
   const planted = plants === undefined ? [] : aboutPlants(plants, code);
   if (problem !== undefined) missing.push(`No questions about runs: ${problem.text}.`);
   else if (unfinished !== undefined) missing.push(`No bugs were planted: ${unfinished}.`);
   else if (!planted.some(({ kind }) => kind === 'planted-bug'))
     missing.push('No bug was planted: no change was found that breaks a short run.');
-  return [...planted, ...aboutFailures(checks, result?.hints, code), ...theory];
+  return [...planted, ...failures, ...theory];
 }

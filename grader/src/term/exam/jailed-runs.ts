@@ -1,17 +1,19 @@
-/** Runs in the jail: inspects one submission as grading does, runs scenarios and checks with it, and plants bugs. */
+/** Runs in the jail: inspects one submission as grading does, runs scenarios and checks with it, plants bugs, and judges repairs. */
 import { bundleSubmission, exportsFor, type Outcome, type Replay, runChecks } from 'harness/runtime';
 import { readRequest, writeRecord } from '../../jail/records.ts';
 import { inspect, loadingProblems } from '../../judging/examine.ts';
 import { createJob, supervision } from '../../judging/job.ts';
 import { plantBugs } from '../../judging/planted-bugs.ts';
+import { newTypeErrors, writeComparisons } from './repair/jailed-repair.ts';
 import { type MadeRun, OralRequest, type WantedRun } from './run-records.ts';
 
 const NOT_REPORTED: MadeRun = { reason: 'the judge process did not report it' };
 
-const { manifest, files, checks, runs, plant } = OralRequest.parse(await readRequest());
+const { manifest, files, checks, runs, plant, compare } = OralRequest.parse(await readRequest());
 const structure = await inspect({ folder: '', files, outside: [] }, { manifest, checks: [], expected: [] });
 const bundle = await bundleSubmission(files, exportsFor(manifest, 'simulated'));
-const problems = loadingProblems(structure, [bundle]);
+const loading = loadingProblems(structure, [bundle]);
+const problems = compare && loading.length === 0 ? await newTypeErrors(files, bundle, compare) : loading;
 writeRecord({ type: 'inspected', problems });
 if (problems.length === 0) {
   const made = runs.length === 0 ? undefined : await runScenarios(bundle.code, runs);
@@ -19,6 +21,7 @@ if (problems.length === 0) {
     writeRecord({ type: 'made', run, made: made?.get(id) ?? NOT_REPORTED });
   if (plant !== undefined)
     writeRecord({ type: 'planted', plants: await plantBugs({ manifest, checks }, files, plant) });
+  if (compare !== undefined) await writeComparisons({ manifest, checks }, bundle.code, compare);
 }
 writeRecord({ type: 'end' });
 process.exit(0);

@@ -1,23 +1,19 @@
 /** The print view of an exam, and the two lists that `oral` writes beside it. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import type { ComponentChildren, JSX } from 'preact';
-import { labName } from '../../course/policy/lab-id.ts';
-import {
-  forStudent,
-  KINDS,
-  type Question,
-  type Snippet,
-  snippetsOf,
-} from '../../feedback/questions/question.ts';
+import type { ComponentChildren } from 'preact';
+import { readLab } from '../../course/catalogue.ts';
+import { labName, labNumber } from '../../course/policy/lab-id.ts';
+import { forStudent, KINDS, type Question } from '../../feedback/questions/question.ts';
 import { CodeView } from '../../feedback/viewer/code/code-view.tsx';
-import { linesOf } from '../../feedback/viewer/code/excerpts.ts';
 import { Prose } from '../../feedback/viewer/code/prose.tsx';
 import { renderDocument } from '../../feedback/viewer/page/document.tsx';
 import { readExactFile } from '../../files/csv.ts';
 import { label, plainText } from '../../plain-text.ts';
 import { MARKS } from '../gradebook/tables/attempts.ts';
+import { printedCode } from './printed-code.ts';
 import { AskedView, formatTopic, Key, QUESTION_STYLE } from './question-view.tsx';
+import type { Exam } from './saved-packet.ts';
 import type { StudentCopy } from './student-copy.ts';
 
 const STYLE = `${QUESTION_STYLE}
@@ -25,14 +21,15 @@ main,body>footer{max-width:190mm;margin:0 auto;padding:4mm;font-size:14px;overfl
 h3{margin:0}section{margin-top:4mm;break-inside:avoid}section>p{margin:1mm 0}.boxes{float:right;font-weight:400}.code-file{margin-top:3mm}.shown{margin-top:10mm}
 @page{size:A4;margin:12mm}@media print{main{padding:0}body>footer{display:none}.shown{break-before:page;margin:0}}`;
 
-/** Few lines are longer, but some files are generated. */
-const MAX_LINE_LENGTH = 210;
-
 /** The examiner keeps the questions with their keys. Each page after them is for the student. */
 export function printedExam(
   name: string,
   facts: readonly string[],
-  questions: readonly { readonly lab: string; readonly question: Question }[],
+  questions: readonly {
+    readonly lab: string;
+    readonly question: Question;
+    readonly exam: Pick<Exam, 'code'>;
+  }[],
 ): string {
   const boxes = (titles: readonly string[]): string => titles.map((title) => `☐ ${title}`).join(' ');
   return page(name, facts, [
@@ -50,26 +47,20 @@ export function printedExam(
       </section>
     )),
     <section>{boxes(['passed', 'failed', 'absent'])}</section>,
-    questions.map(({ question }, i) => {
+    questions.map(({ lab, question, exam }, i) => {
+      if (question.kind === 'theory') return null;
+      const { given } = readLab(labNumber(lab)).manifest;
+      const files = exam.code.filter(({ path }) => !given.includes(path));
+      const printed = questions.filter((one) => one.lab === lab).map((one) => one.question);
       const asked = forStudent(question);
-      return question.kind === 'theory' ? null : (
+      return (
         <section class="shown">
           <AskedView asked={{ ...asked, question: `${i + 1}. ${asked.question}` }} />
-          {snippetsOf(asked).map((snippet) => (
-            <Excerpt snippet={snippet} />
-          ))}
+          <CodeView excerpts={printedCode(question, files, printed)} />
         </section>
       );
     }),
   ]);
-}
-
-function Excerpt({ snippet: { path, line, marked, text } }: { readonly snippet: Snippet }): JSX.Element {
-  const lines = linesOf(text, marked, line).map((one) => ({
-    ...one,
-    text: one.text.slice(0, MAX_LINE_LENGTH),
-  }));
-  return <CodeView excerpts={[{ path, parts: [lines] }]} />;
 }
 
 /** Points with adjustments, and whether the student passed. */

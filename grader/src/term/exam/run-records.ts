@@ -3,6 +3,7 @@ import * as z from 'zod';
 import { Change, FailingRun } from '../../feedback/questions/question.ts';
 import { Plants, WantedBugs } from '../../judging/planted-bugs.ts';
 import { ResultProblem } from '../../judging/result/schema.ts';
+import { Comparison, WantedComparison } from './repair/comparison.ts';
 
 /** A run to make: the scenario `id` with a change, or the failing run of the check `id`. */
 export const WantedRun = z.object({ id: z.string(), change: Change, failing: FailingRun.optional() });
@@ -17,6 +18,8 @@ export const OralRequest = z.object({
   checks: z.array(z.object({ name: z.string(), code: z.string() })),
   runs: z.array(WantedRun),
   plant: WantedBugs.optional(),
+  /** Set if `files` has the repair of a planted bug. */
+  compare: WantedComparison.optional(),
 });
 export type OralRequest = z.infer<typeof OralRequest>;
 
@@ -37,6 +40,7 @@ export const OralRecord = z.discriminatedUnion('type', [
   /** `run`: its index in the request. */
   z.object({ type: z.literal('made'), run: z.int().nonnegative(), made: MadeRun }),
   z.object({ type: z.literal('planted'), plants: Plants }),
+  z.object({ type: z.literal('compared'), on: z.enum(['shown', 'checks']), comparison: Comparison }),
   /** The last record. */
   z.object({ type: z.literal('end') }),
 ]);

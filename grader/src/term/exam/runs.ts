@@ -6,7 +6,7 @@ import type { Sandbox } from '../../jail/sandbox.ts';
 import type { Plants, WantedBugs } from '../../judging/planted-bugs.ts';
 import { plainText } from '../../plain-text.ts';
 import { readOral } from './lab-questions.ts';
-import { type MadeRun, OralRecord, type WantedRun } from './run-records.ts';
+import { type MadeRun, OralRecord, type OralRequest, type WantedRun } from './run-records.ts';
 
 /** Wall-clock limits. The program in the sandbox stops endless runs itself, after a minute or two. */
 const WALL_MS = 1_200_000;
@@ -32,27 +32,8 @@ export async function runInSandbox(
   plant?: WantedBugs,
   checks = [...lab.checks, ...(readOral(lab)?.checks ?? [])],
 ): Promise<Made> {
-  const records: OralRecord[] = [];
-  const end = await sandbox.run(
-    { program: 'oral-runs', limits: JUDGING_LIMITS },
-    {
-      input: JSON.stringify({ manifest: lab.manifest, files, checks, runs, plant }),
-      wallMs: WALL_MS,
-      silenceMs: SILENCE_MS,
-      onRecord: (line) => {
-        const record = parseRecord(line);
-        if (record !== undefined && records.at(-1)?.type !== 'end') records.push(record);
-      },
-    },
-  );
-  const reason = plainText(formatEnding(end)).slice(0, MAX_REASON_LENGTH);
-  const [first] = records;
-  const [found] = first?.type === 'inspected' ? first.problems : [];
-  const problem = found
-    ? { text: `${found.path}:${found.line} ${plainText(found.message)}`, isOfCode: true }
-    : first?.type === 'inspected'
-      ? undefined
-      : { text: reason, isOfCode: false };
+  const request = { manifest: lab.manifest, files: [...files], checks, runs: [...runs], plant };
+  const { problem, records, reason } = await askSandbox(sandbox, request);
   const valid = problem === undefined ? records : [];
   return {
     problem,
@@ -65,6 +46,38 @@ export async function runInSandbox(
     plants: valid.find((one) => one.type === 'planted')?.plants,
     unfinished: records.at(-1)?.type === 'end' ? undefined : reason,
   };
+}
+
+/** `reason` says how the sandbox ended. */
+export async function askSandbox(
+  sandbox: Sandbox,
+  request: OralRequest,
+  onRecord: (record: OralRecord) => void = () => {},
+): Promise<{ problem: Made['problem']; records: readonly OralRecord[]; reason: string }> {
+  const records: OralRecord[] = [];
+  const end = await sandbox.run(
+    { program: 'oral-runs', limits: JUDGING_LIMITS },
+    {
+      input: JSON.stringify(request),
+      wallMs: WALL_MS,
+      silenceMs: SILENCE_MS,
+      onRecord: (line) => {
+        const record = parseRecord(line);
+        if (record === undefined || records.at(-1)?.type === 'end') return;
+        records.push(record);
+        onRecord(record);
+      },
+    },
+  );
+  const reason = plainText(formatEnding(end)).slice(0, MAX_REASON_LENGTH);
+  const [first] = records;
+  const [found] = first?.type === 'inspected' ? first.problems : [];
+  const problem = found
+    ? { text: `${found.path}:${found.line} ${plainText(found.message)}`, isOfCode: true }
+    : first?.type === 'inspected'
+      ? undefined
+      : { text: reason, isOfCode: false };
+  return { problem, records, reason };
 }
 
 function parseRecord(line: unknown): OralRecord | undefined {

@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { LineChange, Trace } from 'harness/runtime';
 import { formatTrace } from 'harness/trace';
 import * as z from 'zod';
@@ -34,13 +34,33 @@ export type Exam = z.infer<typeof Exam>;
 /** Undefined if there is no packet, or one from before version 4. */
 export function readExam(file: string): Exam | undefined {
   if (!existsSync(file)) return undefined;
+  const exam = Exam.safeParse(upgradePacket(readFields(file))).data;
+  return exam && { ...exam, questions: exam.questions.map(withSteps) };
+}
+
+const Occasion = Exam.pick({ attempt: true, commit: true });
+export type Occasion = z.infer<typeof Occasion>;
+
+/** By file. Packets are large, and the queue asks about all of them after each exam. */
+const occasions = new Map<string, { readonly stamp: string; readonly occasion: Occasion | undefined }>();
+
+/** What the questions of a packet were prepared for. */
+export function readOccasion(file: string): Occasion | undefined {
+  const stats = statSync(file, { throwIfNoEntry: false });
+  if (stats === undefined) return undefined;
+  const stamp = [stats.ino, stats.size, stats.mtimeMs].join();
+  if (occasions.get(file)?.stamp !== stamp)
+    occasions.set(file, { stamp, occasion: Occasion.safeParse(readFields(file)).data });
+  return occasions.get(file)?.occasion;
+}
+
+function readFields(file: string): Record<string, unknown> {
   const json = readJson(file, z.looseObject({}), {
     limit: 'result',
     advice: 'Delete it, and write the packet again.',
   });
   requireKnownVersion(json.schema, file);
-  const exam = Exam.safeParse(upgradePacket(json)).data;
-  return exam && { ...exam, questions: exam.questions.map(withSteps) };
+  return json;
 }
 
 /** Version 4 has a run, but no story. */

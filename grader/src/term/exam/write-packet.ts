@@ -39,7 +39,7 @@ export function writePacket(packet: Packet, folder: string, privateFolder: strin
     printedExam(
       packet.student.name,
       facts,
-      questions.map((question) => ({ lab: lab.id, question })),
+      questions.map((question) => ({ lab: lab.id, question, exam: packet })),
     ),
   );
   writeJson(`${path}.student.json`, copy);

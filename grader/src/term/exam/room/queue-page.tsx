@@ -6,6 +6,7 @@ import type { Attempt } from '../../gradebook/tables/attempts.ts';
 import type { Term } from '../../gradebook/term.ts';
 import { renderRoom } from './page.tsx';
 import { type Examinee, examinedLabs, examineeOf } from './queue.ts';
+import { formatReadiness } from './readiness.ts';
 
 export const SERVER_GONE =
   'The connection to the server is lost. Your draft is saved. Reload, or start the server again and open its new address.';
@@ -69,6 +70,7 @@ export function queuePage(term: Term, window: string): string {
             title: 'Labs',
             cell: ({ labs }) => labs.map(({ work }) => labName(work.lab)).join(', ') || 'none is graded',
           },
+          { title: 'Exam', cell: (examinee) => plainText(formatReadiness(term.book, examinee)) },
           {
             title: 'Attempts',
             cell: ({ attempts }) =>

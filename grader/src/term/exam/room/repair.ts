@@ -1,12 +1,15 @@
-/** Judges the repair of a planted bug like a submission. */
+/** Judges the repair of a planted bug: it is right if it does no worse than the student's unchanged code. */
+import { isDeepStrictEqual } from 'node:util';
 import type { SourceFile } from 'harness/runtime';
-import type { Lab } from '../../../course/catalogue.ts';
+import { type ExpectedCheck, type Lab, modeOf } from '../../../course/catalogue.ts';
 import type { Question } from '../../../feedback/questions/question.ts';
+import { withSandbox } from '../../../jail/open.ts';
 import type { Sandbox } from '../../../jail/sandbox.ts';
+import { isPublicFailure } from '../../../judging/points/limit.ts';
 import type { Result } from '../../../judging/result/schema.ts';
-import { counted, plainText } from '../../../plain-text.ts';
-import { type JudgeReport, judgeInSandbox } from '../../grading/judge-in-sandbox.ts';
-import { runInSandbox } from '../runs.ts';
+import { counted } from '../../../plain-text.ts';
+import type { WantedComparison } from '../repair/comparison.ts';
+import { askSandbox } from '../runs.ts';
 
 export interface Verdict {
   readonly verdict: string;
@@ -17,79 +20,80 @@ export interface Verdict {
 interface Repair {
   readonly lab: Lab;
   readonly files: readonly SourceFile[];
+  /** The same files, as they were graded. */
+  readonly unchanged: readonly SourceFile[];
   /** The run that showed the bug. */
   readonly run: NonNullable<Question['run']>;
   /** The result of the student's unchanged code. */
-  readonly original: Pick<Result, 'checks' | 'deductions' | 'safetyLimit'>;
+  readonly original: Pick<Result, 'checks' | 'deductions'>;
 }
 
-const NO_VERDICT: Verdict = { verdict: 'No verdict: the machine may be too busy. Run it again.' };
+/** The first difference decides, so quick checks come first. */
+const ORDER: readonly ExpectedCheck['kind'][] = ['example', 'property', 'exploration'];
+
+/** A string, a regular expression, a number, a word, or an operator. */
+const TOKEN =
+  /(["'`]|(?<![\w)\]]\s*)\/)(?:\\.|(?!\1)[^\\])*\1|\d[\w.]*|[\p{ID_Continue}$#]+|\+\+|--|=>|\.\.\.|\?\.|[=!]==?|(?:&&|\|\||\?\?|\*\*|<<|>>>?|[-+*/%&|^<>])=?|\S/gu;
+
+/** Whether the files differ only in the white space between the tokens of a line. */
+export function isSameCode(a: readonly SourceFile[], b: readonly SourceFile[]): boolean {
+  const tokensOf = ({ text }: SourceFile): string[][] =>
+    text.split(/\r\n?|\n/).map((line) => line.match(TOKEN) ?? []);
+  return isDeepStrictEqual(a.map(tokensOf), b.map(tokensOf));
+}
 
 /** `onRunRight` is called as soon as the shown run is right, before the other checks run. */
 export async function judgeRepair(
-  sandbox: Sandbox,
+  kind: Sandbox['kind'],
   repair: Repair,
   onRunRight: (interim: Verdict) => void,
 ): Promise<Verdict> {
-  const { lab, files, run, original } = repair;
+  const { lab, files, unchanged } = repair;
+  if (isSameCode(files, unchanged)) return { verdict: 'Right: this is your original line.', isRight: true };
+  const compare = comparisonFor(repair);
+  const request = { manifest: lab.manifest, checks: [...lab.checks], files: [...files], runs: [], compare };
+  const { problem, records } = await withSandbox(kind, (sandbox) =>
+    askSandbox(sandbox, request, (record) => {
+      if (record.type === 'compared' && record.on === 'shown' && record.comparison.type === 'as-good')
+        onRunRight({ verdict: `Running ${counted(compare.ids.length, 'check')}… This run is repaired.` });
+    }),
+  );
+  if (problem?.isOfCode) return { verdict: `The code can't run: ${problem.text}`, isRight: false };
+  const { on, comparison } = records.findLast((one) => one.type === 'compared') ?? {};
+  if (on === 'checks' && comparison?.type === 'as-good')
+    return {
+      verdict: 'Right: this run is repaired, and no check does worse than with your original line.',
+      isRight: true,
+    };
+  if (comparison?.type !== 'worse')
+    return { verdict: 'No verdict: the machine may be too busy. Run it again.' };
+  if (on === 'shown') return { verdict: 'This run still fails.', isRight: false };
+  const { check, requirement } = comparison;
+  const title = lab.expected.find(({ id }) => id === check)?.title;
+  const harm = requirement === undefined ? 'fails' : `breaks requirement ${requirement} in`;
+  return { verdict: `This run is repaired, but the code now ${harm} “${title}” (${check}).`, isRight: false };
+}
+
+function comparisonFor({ lab, unchanged, run, original }: Repair): WantedComparison {
   const { values = [], drawn = values, stopAtViolation = false, rule } = run.failing?.replay ?? {};
   // Correct code may need the messages that shrinking removed.
   const replay = { values: drawn, lost: [], stopAtViolation, rule };
-  const { problem, runs } = await runInSandbox(sandbox, lab, files, [
-    { id: run.scenario, change: {}, failing: { replay } },
-  ]);
-  const verdict = runs[0]?.verdict;
-  if (problem?.isOfCode) return { verdict: `The code can't run: ${problem.text}`, isRight: false };
-  if (verdict === 'fail') return { verdict: 'This run still fails.', isRight: false };
-  if (verdict !== 'pass') return NO_VERDICT;
-  const passed = lab.expected.filter(
-    ({ id, hidden }) => !hidden && original.checks.some((one) => one.id === id && one.verdict === 'pass'),
+  const passed = original.checks.filter(
+    (one) => one.verdict !== 'inconclusive' && !isPublicFailure(one, lab.manifest.seed),
   );
-  onRunRight({ verdict: `Running ${counted(passed.length, 'check')}… This run now passes.` });
-  const options = {
-    checks: passed,
-    seeds: [lab.manifest.seed],
-    patience: 1,
-    workers: 2,
-    safetyLimit: original.safetyLimit,
-  };
-  return verdictOf(await judgeInSandbox(sandbox, lab, files, options), passed.length, repair);
-}
-
-/** Compares the outcomes of `count` checks with those of the unchanged code. */
-export function verdictOf(
-  { problems = [], outcomes }: Pick<JudgeReport, 'problems' | 'outcomes'>,
-  count: number,
-  { lab, original }: Pick<Repair, 'lab' | 'original'>,
-): Verdict {
-  const [problem] = problems;
-  if (problem !== undefined)
-    return {
-      verdict: plainText(`The code can't run: ${problem.path}:${problem.line} ${problem.message}`),
-      isRight: false,
-    };
-  const failedCount = outcomes.filter(({ verdict }) => verdict === 'fail').length;
-  if (failedCount > 0)
-    return {
-      verdict: `This run now passes, but ${counted(failedCount, 'other check fails', 'other checks fail')}.`,
-      isRight: false,
-    };
+  const ids = lab.expected
+    .filter(
+      ({ id, hidden }) => !hidden && modeOf(lab, id) === 'simulated' && passed.some((one) => one.id === id),
+    )
+    .sort((a, b) => ORDER.indexOf(a.kind) - ORDER.indexOf(b.kind))
+    .map(({ id }) => id);
   // The student's own slips have been paid for, by a deduction or by a failed check.
-  const own = [
+  const slips = [
     ...(original.deductions ?? []).map(({ requirement }) => requirement),
     ...original.checks.flatMap(({ failure }) => [
       failure?.requirement,
       ...(failure?.requirements ?? []).map(({ id }) => id),
     ]),
-  ];
-  const broken = outcomes
-    .flatMap(({ wrongSteps = [] }) => wrongSteps)
-    .find(({ requirement }) => requirement !== undefined && !own.includes(requirement));
-  if (broken !== undefined && lab.manifest.guarantees !== undefined)
-    return {
-      verdict: `This run now passes, but another breaks requirement ${broken.requirement}.`,
-      isRight: false,
-    };
-  if (outcomes.filter(({ verdict }) => verdict === 'pass').length < count) return NO_VERDICT;
-  return { verdict: `This run now passes, and so do all checks that your code passed.`, isRight: true };
+  ].filter((id) => id !== undefined);
+  return { unchanged, shown: { id: run.scenario, replay }, ids, slips };
 }

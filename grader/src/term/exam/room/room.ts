@@ -9,7 +9,7 @@ import { withSandbox } from '../../../jail/open.ts';
 import type { Sandbox } from '../../../jail/sandbox.ts';
 import { changeFolder } from '../../gradebook/tables/change.ts';
 import type { Term } from '../../gradebook/term.ts';
-import { drawExams } from '../draw.ts';
+import { prepareExams } from '../draw.ts';
 import { packetOf } from '../packet.ts';
 import { printedExam } from '../print.tsx';
 import { writePacket } from '../write-packet.ts';
@@ -113,10 +113,10 @@ async function prepare(term: Term, { labs }: Agenda, kind: Sandbox['kind']): Pro
       const owner = term.labs.flatMap(({ owners }) => owners).find(({ work }) => work === own.work);
       if (owner === undefined) continue;
       const drawing = { sandbox, term, lab: readLab(labNumber(own.work.lab)), folder, seed: exam?.seed };
-      for (const drawn of await drawExams(drawing, owner, [own]))
-        changeFolder(term.book.folder, () =>
-          writePacket(packetOf(drawing, owner, drawn), folder, term.book.folder),
-        );
+      const draw = await prepareExams(drawing, owner, [own]);
+      changeFolder(term.book.folder, () => {
+        for (const drawn of draw()) writePacket(packetOf(drawing, owner, drawn), folder, term.book.folder);
+      });
     }
   });
 }

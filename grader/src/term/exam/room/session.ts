@@ -2,7 +2,6 @@
 import { readLab } from '../../../course/catalogue.ts';
 import { labName, labNumber } from '../../../course/policy/lab-id.ts';
 import { forStudent, hintsOf } from '../../../feedback/questions/question.ts';
-import { withSandbox } from '../../../jail/open.ts';
 import type { Sandbox } from '../../../jail/sandbox.ts';
 import { withChange } from '../../../judging/planted-bugs.ts';
 import { UsageError } from '../../../usage-error.ts';
@@ -130,10 +129,11 @@ export class Session {
       const repair = {
         lab: readLab(labNumber(entry.lab)),
         files: withChange(shown.files, { path, line, before, after }),
+        unchanged: entry.exam.code.map((file) => ({ path: file.path, text: file.text })),
         run,
         original,
       };
-      const verdict = await withSandbox(this.sandbox, (sandbox) => judgeRepair(sandbox, repair, report));
+      const verdict = await judgeRepair(this.sandbox, repair, report);
       this.#answer(entry, () => ({ repair: { line: repaired, ...verdict } }));
     } finally {
       this.#running.delete(entry.id);

@@ -1,0 +1,61 @@
+/** Runs in the jail: makes the runs that decide whether a repair is right. */
+import {
+  type Bundle,
+  bundleSubmission,
+  exportsFor,
+  type Job,
+  type Problem,
+  runChecks,
+  type SourceFile,
+} from 'harness/runtime';
+import type { JudgedLab } from '../../../course/catalogue.ts';
+import { writeRecord } from '../../../jail/records.ts';
+import { reportOutcome } from '../../../judging/explain.ts';
+import { createJob, supervision } from '../../../judging/job.ts';
+import { findTypeErrors } from '../../../judging/type-errors.ts';
+import { compare, type RunVersion, type WantedComparison } from './comparison.ts';
+
+export async function newTypeErrors(
+  files: readonly SourceFile[],
+  { loads }: Bundle,
+  { unchanged }: WantedComparison,
+): Promise<readonly Problem[]> {
+  const only = new Set([...loads.values()].flatMap((paths) => [...paths]));
+  const errors = await findTypeErrors(files, { only });
+  const own = errors.length === 0 ? [] : await findTypeErrors(unchanged, { only });
+  return errors.filter(({ path, line }) => !own.some((one) => one.path === path && one.line === line));
+}
+
+/** A new wrong step already decides, so nothing searches on for its harm. */
+export async function writeComparisons(
+  lab: Pick<JudgedLab, 'manifest' | 'checks'>,
+  repaired: string,
+  { unchanged, shown, ids, slips }: WantedComparison,
+): Promise<void> {
+  const code = {
+    repaired,
+    unchanged: (await bundleSubmission(unchanged, exportsFor(lab.manifest, 'simulated'))).code,
+  };
+  // A wrong step without harm costs points only in a lab with guarantees.
+  const countsSteps = lab.manifest.guarantees !== undefined;
+  const finding = countsSteps && slips.length === 0 ? 'wrong-step' : 'failure';
+  const running =
+    (fields: Partial<Job>): RunVersion =>
+    async (version, some) => {
+      const job = createJob(lab, 'simulated', code[version], {
+        ids: [...some],
+        stopAt: Object.fromEntries(some.map((id) => [id, finding])),
+        defersSearch: true,
+        defersShrinking: true,
+        ...fields,
+      });
+      const { outcomes } = await runChecks(job, supervision());
+      return outcomes
+        .filter(({ cause }) => cause !== 'not-run')
+        .map((one) => reportOutcome(countsSteps ? one : { ...one, wrongSteps: [] }));
+    };
+  const first = await compare([shown.id], slips, running({ replays: { [shown.id]: [shown.replay] } }));
+  writeRecord({ type: 'compared', on: 'shown', comparison: first });
+  if (first.type === 'as-good')
+    writeRecord({ type: 'compared', on: 'checks', comparison: await compare(ids, slips, running({})) });
+}

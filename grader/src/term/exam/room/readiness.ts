@@ -1,0 +1,29 @@
+import { join } from 'node:path';
+import { UsageError } from '../../../usage-error.ts';
+import type { Book } from '../../gradebook/book/book.ts';
+import { isCurrent, packetFile } from '../draw.ts';
+import { readOccasion } from '../saved-packet.ts';
+import { draftsOf } from './drafts.ts';
+import type { Examinee } from './queue.ts';
+
+/** What the queue says about a student's next exam. */
+export function formatReadiness(book: Book, { entry, attempts, labs, isPassed }: Examinee): string {
+  try {
+    const begun = draftsOf(book.folder, entry.student.login)
+      .filter(({ known }) => attempts.every(({ id }) => known.includes(id)))
+      .filter(
+        ({ seconds, answers, note, comment, outcome }) =>
+          seconds > 0 || Object.keys(answers).length > 0 || note + comment + outcome !== '',
+      );
+    if (begun.length > 0) return `interrupted or in progress (${begun.map(({ by }) => by).join(', ')})`;
+    if (isPassed || labs.length === 0) return '';
+    const folder = join(book.folder, 'oral');
+    return labs.every((own) => isCurrent(readOccasion(packetFile(folder, own)), book, own))
+      ? 'prepared'
+      : 'not prepared';
+  } catch (error) {
+    // One unreadable file must not stop the exams of the others.
+    if (error instanceof UsageError) return error.message;
+    throw error;
+  }
+}

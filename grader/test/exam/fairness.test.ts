@@ -1,0 +1,110 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { KINDS } from '../../src/feedback/questions/question.ts';
+import { planExam } from '../../src/term/exam/plan.ts';
+import { printedCode } from '../../src/term/exam/printed-code.ts';
+import { drawQuestions, subjectsOf } from '../../src/term/exam/questions.ts';
+
+const path = 'node.ts';
+const lines = Array.from({ length: 60 }, (_, i) =>
+  i % 20 === 0 ? `function f${i}() {` : i % 20 === 19 ? '}' : `    right(${i + 1});`,
+);
+const snippetAt = (line, all = lines) => ({
+  path,
+  line: line - 1,
+  endLine: line + 1,
+  text: all.slice(line - 2, line + 1).join('\n'),
+});
+function questionOf(kind, line, other = line) {
+  const change = { path, line, before: lines[line - 1] };
+  const fields = {
+    'planted-bug': { change, snippet: snippetAt(line, lines.with(line - 1, 'wrong();')) },
+    'needed-line': { change, snippet: { ...snippetAt(line), marked: line } },
+    predict: {
+      question: `step ${other % 3}`,
+      snippet: snippetAt(line),
+      snippets: [snippetAt(line), snippetAt(other)],
+    },
+  };
+  return { kind, subject: `${line}`, topic: `${line % 3}`, question: `${kind} ${line}`, ...fields[kind] };
+}
+const kinds = fc.constantFrom(...Object.keys(KINDS));
+const numbers = fc.integer({ min: 2, max: 59 }).filter((line) => line % 20 > 1);
+const pools = fc.array(
+  fc.tuple(kinds, numbers, numbers).map((values) => questionOf(...values)),
+  { maxLength: 25, size: 'max' },
+);
+const isOwnBug = ({ kind }) => kind === 'failed-check';
+
+it('asks all partners about a failed check, and shares no other question in any attempt', () => {
+  fc.assert(
+    fc.property(pools, fc.array(fc.nat(2), { minLength: 2 }), (pool, turns) => {
+      const asked = [[], [], []];
+      for (const student of turns) {
+        const others = asked.toSpliced(student, 1).flat();
+        const drawn = drawQuestions(pool, {
+          taken: new Set(others.flatMap(subjectsOf)),
+          earlier: asked[student].flatMap(subjectsOf),
+        });
+        expect(drawn.some(isOwnBug)).toBe(pool.some(isOwnBug));
+        expect(
+          drawn.filter((one) => !isOwnBug(one) && others.some(({ question }) => question === one.question)),
+        ).toEqual([]);
+        asked[student].push(...drawn);
+      }
+    }),
+    { seed: 1 },
+  );
+});
+
+it('takes no spare question that a partner still needs', () => {
+  const pool = [5, 25].map((line) => questionOf('planted-bug', line));
+  expect(
+    [0, 1].map((waitingCount) => drawQuestions(pool, { taken: new Set(), waitingCount }).length),
+  ).toEqual([2, 1]);
+});
+
+it('plans a failed check, and as many labs as any other exam with one', () => {
+  const entries = fc.array(
+    fc.record({ lab: fc.constantFrom(...'abcde'), question: fc.record({ kind: kinds }) }),
+    { maxLength: 9 },
+  );
+  const labCount = (some) => new Set(some.map(({ lab }) => lab)).size;
+  const hasOwnBug = (some) => some.some(({ question }) => isOwnBug(question));
+  fc.assert(
+    fc.property(entries, fc.integer({ min: 5, max: 20 }), (all, minutes) => {
+      const isValid = (some) =>
+        hasOwnBug(some) === hasOwnBug(all) &&
+        some.reduce((sum, { question }) => sum + KINDS[question.kind].minutes, 0) <= minutes;
+      const exams = Array.from({ length: 2 ** all.length }, (_, bits) =>
+        all.filter((_one, i) => (bits >> i) & 1),
+      );
+      const plan = planExam(all, minutes);
+      expect(isValid(plan)).toBe(true);
+      expect(labCount(plan)).toBe(Math.max(...exams.filter(isValid).map(labCount)));
+    }),
+    { seed: 1, numRuns: 300 },
+  );
+});
+
+it('prints the code of each question, and never the original of a planted line', () => {
+  fc.assert(
+    fc.property(pools, (pool) => {
+      const drawn = drawQuestions(pool, { taken: new Set() }).filter(({ kind }) => kind !== 'theory');
+      const planted = drawn.filter(({ kind }) => kind === 'planted-bug');
+      for (const one of drawn) {
+        const [{ parts }] = printedCode(one, [{ path, text: lines.join('\n') }], drawn);
+        const page = parts
+          .flat()
+          .map(({ text }) => text)
+          .join('\n');
+        for (const { change } of planted) expect(page).not.toContain(change.before);
+        if (isOwnBug(one))
+          expect(parts.flat().length).toBeGreaterThanOrEqual(lines.length - 3 * planted.length);
+        else for (const { text } of one.snippets ?? [one.snippet]) expect(page).toContain(text);
+        if (one.kind === 'needed-line' && planted.length === 0) expect(page).toMatch(/function[^}]*\}/);
+      }
+    }),
+    { seed: 1 },
+  );
+});
