@@ -57,6 +57,11 @@ it('asks all partners about a failed check, and shares no other question in any 
   );
 });
 
+it('asks partners about different failed checks if there are several', () => {
+  const pool = [5, 25].map((line) => questionOf('failed-check', line));
+  expect(drawQuestions(pool, { taken: new Set(subjectsOf(pool[0])) })).toEqual([pool[1]]);
+});
+
 it('takes no spare question that a partner still needs', () => {
   const pool = [5, 25].map((line) => questionOf('planted-bug', line));
   expect(

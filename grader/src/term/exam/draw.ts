@@ -207,13 +207,8 @@ async function poolOf(
       (!one.hidden && (one.verdict === 'pass' || (result && endedPublicly(one, result)))),
   );
   const code = { lab, files: read?.judged ?? [] };
-  const failures = [false, true].flatMap((isHidden) =>
-    aboutFailures(
-      checks.filter(({ hidden }) => hidden === isHidden),
-      result?.hints,
-      code,
-    ),
-  );
+  const failedPublicly = checks.filter(({ hidden, verdict }) => !hidden && verdict === 'fail');
+  const failures = aboutFailures(failedPublicly.length > 0 ? failedPublicly : checks, result?.hints, code);
   if (read === undefined) return [...failures, ...theory];
   const scope = scopeOf(lab, (id) => checks.some((one) => one.id === id && one.verdict === 'pass'));
   // A bug that breaks the same requirement as a slip of their own would be hard to tell from it.

@@ -12,7 +12,7 @@ export function subjectsOf({ kind, subject, question, given }: Question): readon
 }
 
 interface Others {
-  /** The subjects of partners. Only a failed check is shared with them. */
+  /** The subjects of partners. Only a failed check is shared with them, if there is no other. */
   readonly taken: ReadonlySet<string>;
   /** The subjects of the student's earlier attempts. They are repeated only if there is no other. */
   readonly earlier?: readonly string[];
@@ -26,7 +26,8 @@ export function drawQuestions(
   { taken, earlier = [], waitingCount = 0 }: Others,
 ): Question[] {
   const drawn: Question[] = [];
-  const isRepeated = (one: Question): boolean => subjectsOf(one).some((subject) => earlier.includes(subject));
+  const isRepeated = (one: Question): boolean =>
+    subjectsOf(one).some((subject) => earlier.includes(subject) || taken.has(subject));
   const free = (kind: Question['kind']): Question[] =>
     pool
       .filter((one) => one.kind === kind && drawn.every((other) => fitTogether(one, other)))
