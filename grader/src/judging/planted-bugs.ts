@@ -1,12 +1,12 @@
-/** Changes one line of working code so that a short public run breaks a rule of the algorithm. This runs the code. */
+/** Changes one line of working code so that a short public run does harm. This runs the code. */
 import {
   bundleSubmission,
   exportsFor,
   type LineChange,
-  type Outcome,
   Planted,
   PlantRequest,
   Prediction,
+  type Replay,
   runChecks,
   runJudgeProcess,
   type SourceFile,
@@ -22,7 +22,7 @@ import { findTypeErrors } from './type-errors.ts';
 export const WantedBugs = PlantRequest.omit({ map: true, sources: true, runCount: true });
 export type WantedBugs = z.infer<typeof WantedBugs>;
 
-/** Its failure occurs with the public seed, and not without the change. */
+/** Its failure doesn't occur without the change. */
 export const PlantedBug = Planted.extend({ failure: CheckFailure });
 export type PlantedBug = z.infer<typeof PlantedBug>;
 
@@ -35,7 +35,7 @@ export type Plants = z.infer<typeof Plants>;
 type CheckedLab = Pick<JudgedLab, 'manifest' | 'checks'>;
 
 /** So many are tried for each that is wanted: some don't compile, or have only long runs. */
-const SPARE = 2;
+const SPARE = 1.5;
 const RUN_COUNT = 3;
 /** The compiler's lower codes are for syntax. */
 const FIRST_TYPE_ERROR = 2000;
@@ -93,8 +93,8 @@ export async function plantBugs(
     map,
     sources: Object.fromEntries(own.map(({ path, text }) => [path, text])),
     runCount: RUN_COUNT,
-    changes: SPARE * wanted.changes + Math.min(1, wanted.changes),
-    removals: SPARE * wanted.removals + Math.min(1, wanted.removals),
+    changes: Math.ceil(SPARE * wanted.changes),
+    removals: Math.ceil(SPARE * wanted.removals),
   };
   const { planted, breakdown } = await runJudgeProcess(
     createJob(lab, 'simulated', code, { plant }),
@@ -106,24 +106,22 @@ export async function plantBugs(
     throw new UsageError(`No bug could be planted: ${subject}${breakdown?.message}.`);
   }
   const loaded = [...loads.values()].flatMap((paths) => [...paths]);
-  const bugs = await withFailures(lab, files, code, await compiling(planted.bugs, files, loaded));
+  const bugs = await withFailures(lab, files, await compiling(planted.bugs, files, loaded));
   return { bugs, predictions: planted.predictions };
 }
 
-/** One run of the compiler checks a copy of the code for each change. Code without a line is only talked about. */
+/** One run of the compiler checks a copy of the code for each change. */
 export async function compiling(
   bugs: readonly Planted[],
   files: readonly SourceFile[],
   loaded: readonly string[],
 ): Promise<readonly Planted[]> {
   const copies = bugs.flatMap(({ change }, i) =>
-    change.after === ''
-      ? []
-      : withChange(files, change).map(({ path, text }) => ({
-          path: `${i}/${path}`,
-          text,
-          isLoaded: loaded.includes(path),
-        })),
+    withChange(files, change).map(({ path, text }) => ({
+      path: `${i}/${path}`,
+      text,
+      isLoaded: loaded.includes(path),
+    })),
   );
   const only = new Set(copies.flatMap(({ path, isLoaded }) => (isLoaded ? path : [])));
   const errors = only.size === 0 ? [] : await findTypeErrors(copies, { only });
@@ -132,42 +130,27 @@ export async function compiling(
   return errors.some(({ code = 0 }) => code < FIRST_TYPE_ERROR) ? compiling(rest, files, loaded) : rest;
 }
 
-/** Makes the same runs with each change and with the unchanged `code`, and keeps what only the change does. */
+/** Repeats the run of each bug with the changed source, and keeps those that end in the same way. */
 async function withFailures(
   lab: CheckedLab,
   files: readonly SourceFile[],
-  code: string,
   bugs: readonly Planted[],
 ): Promise<readonly PlantedBug[]> {
-  if (bugs.length === 0) return [];
-  const others: Record<string, string> = { own: code };
-  for (const [i, { change }] of bugs.entries()) {
+  const others: Record<string, string> = {};
+  const replays: Record<string, Replay[]> = {};
+  for (const [i, { change, harm }] of bugs.entries()) {
     const bundle = await bundleSubmission(withChange(files, change), exportsFor(lab.manifest, 'simulated'));
-    if (bundle.problems.length === 0) others[i] = bundle.code;
+    if (bundle.problems.length > 0) continue;
+    others[i] = bundle.code;
+    replays[`${i}/${harm.check}`] = [harm.replay];
   }
-  const ids = [
-    ...new Set(bugs.flatMap(({ check }, i) => (i in others ? [`own/${check}`, `${i}/${check}`] : []))),
-  ];
-  const job = createJob(lab, 'simulated', '', { others, ids, maxRuns: RUN_COUNT, defersSearch: true });
+  const ids = Object.keys(replays);
+  if (ids.length === 0) return [];
+  const job = createJob(lab, 'simulated', '', { others, ids, replays });
   const { outcomes } = await runChecks(job, supervision({ confirm: 'none' }));
   return bugs.flatMap((bug, i): PlantedBug[] => {
-    const [own, changed] = ['own', i].map((name) => outcomes.find(({ id }) => id === `${name}/${bug.check}`));
-    if (own?.verdict !== 'pass' || changed === undefined) return [];
-    const slips = failuresOf(own, lab).map(({ requirement }) => requirement);
-    const failure = failuresOf(changed, lab).find(
-      ({ kind, requirement, run }) =>
-        (kind === 'property' || kind === 'expectation') &&
-        requirement === bug.requirement &&
-        !slips.includes(requirement) &&
-        run?.trace !== undefined,
-    );
-    return failure === undefined ? [] : [{ ...bug, failure }];
+    const outcome = outcomes.find(({ id }) => id === `${i}/${bug.harm.check}`);
+    const failure = outcome?.failure?.message === bug.harm.message && reportOutcome(outcome).failure;
+    return failure ? [{ ...bug, failure }] : [];
   });
-}
-
-/** A wrong step without harm costs points only in a lab with guarantees. */
-function failuresOf(outcome: Outcome, { manifest }: CheckedLab): readonly CheckFailure[] {
-  const { verdict, failure, wrongSteps = [] } = reportOutcome(outcome);
-  if (verdict === 'fail' && failure !== undefined) return [failure];
-  return manifest.guarantees === undefined ? [] : wrongSteps;
 }

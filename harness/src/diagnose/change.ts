@@ -15,11 +15,7 @@ export interface Change extends Edit {
   /** How likely it undoes a mistake, relative to 1 for removing a statement. */
   readonly odds: number;
   readonly also?: Edit;
-  /** The same change as a person would make it in the source, if it replaces one word. */
-  readonly swap?: Swap | undefined;
 }
-
-export type Swap = readonly [before: string, after: string];
 
 /** An edit that is in effect if the expression `test` is true. */
 type Switch = Edit & { readonly test: string };

@@ -1,10 +1,10 @@
 import type { BinaryExpression, CallExpression } from 'acorn';
-import type { Change, Swap } from './change.ts';
+import type { Change } from './change.ts';
 import { MAX_VALUES } from './observe.ts';
 import type { Site } from './sites.ts';
 import { isTerm, kindOf, likeness, type Vocabulary } from './vocabulary.ts';
 
-type Options = Generator<readonly [code: string, odds: number, how: string, swap?: Swap | undefined]>;
+type Options = Generator<readonly [code: string, odds: number, how: string]>;
 
 /** Whether a comparison holds if its left side is smaller, equal and larger. */
 const COMPARISONS: Readonly<Record<string, readonly boolean[]>> = {
@@ -46,7 +46,7 @@ export function expressionChanges(site: Site, words: Vocabulary): readonly Chang
   if (site.text.startsWith('__')) return [];
   const isUsed = site.parent.type !== 'ExpressionStatement';
   const options = [...otherForms(site, words), ...(isUsed ? otherValues(site, words) : [])];
-  return options.map(([code, odds, how, swap]) => ({ site, where: 'instead', code, odds, how, swap }));
+  return options.map(([code, odds, how]) => ({ site, where: 'instead', code, odds, how }));
 }
 
 /** Code in backticks, unless it is long or shows the work of the bundler. */
@@ -97,10 +97,8 @@ function* otherValues(site: Site, words: Vocabulary): Options {
         `if ${it}, which is ${fraction}, is rounded down`,
       ];
     const odds = node.type === 'Literal' ? 1 : 0.35;
-    const shifted = (by: number): Swap | undefined =>
-      node.type === 'Literal' ? [text, String(Number(node.value) + by)] : undefined;
-    yield [`(${text})+1`, odds, `if ${it} is larger by 1`, shifted(1)];
-    yield [`(${text})-1`, odds, `if ${it} is smaller by 1`, shifted(-1)];
+    yield [`(${text})+1`, odds, `if ${it} is larger by 1`];
+    yield [`(${text})-1`, odds, `if ${it} is smaller by 1`];
     if (values.some((one) => one !== 0)) yield ['0', 0.1, `if ${it} is 0`];
     if (node.type === 'Literal' && Number(node.value) > 1) {
       yield [`${text}*10`, 0.3, `if ${it} is much larger`];
@@ -132,7 +130,7 @@ function* otherValues(site: Site, words: Vocabulary): Options {
     const odds =
       (isTerm(site) ? 1 : 0.5) * (kind === 'object' ? 0.2 : 1) * (0.7 / (1 + terms.length) + alike / 2);
     const other = quote(term.text, 'another variable');
-    yield [term.text, odds, `with ${other} for ${it}`, [text, term.text]];
+    yield [term.text, odds, `with ${other} for ${it}`];
     if (kind === 'number') yield [`${term.text}+1`, odds / 5, `with ${other} + 1 for ${it}`];
   }
 }
@@ -153,7 +151,6 @@ function* otherForms(site: Site, words: Vocabulary): Options {
             left + other + right,
             operator === '=' ? 0.15 : 0.6,
             `with \`${other}\` for \`${operator}\``,
-            [operator, other],
           ];
       }
       if (operator === 'in') yield [`${right}.has${left}`, 5, 'with `has` for `in`'];
@@ -224,7 +221,6 @@ function* otherComparisons({ left, operator, right }: BinaryExpression, words: V
         `(${x})${other}(${y})`,
         differences.length === 1 ? 2.5 : 0.5,
         `with \`${other}\` for \`${operator}\``,
-        [operator, other],
       ];
   }
 }
@@ -245,7 +241,7 @@ function* otherCalls(call: CallExpression, words: Vocabulary): Options {
   if (callee.type !== 'MemberExpression' || callee.computed || callee.object.type === 'Super') return;
   const [object, method] = [`(${words.sites.textOf(callee.object)})`, words.sites.textOf(callee.property)];
   for (const other of partners(CONFUSED_METHODS, method))
-    yield [`${object}.${other}(${args})`, 0.8, `with \`${other}\` for \`${method}\``, [method, other]];
+    yield [`${object}.${other}(${args})`, 0.8, `with \`${other}\` for \`${method}\``];
   if (['sort', 'toSorted'].includes(method) && args.length === 0)
     yield [`${object}.${method}((a,b)=>a-b)`, 5, 'if this sorts by number'];
   if (method === 'send')

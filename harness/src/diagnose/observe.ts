@@ -1,10 +1,7 @@
 import fc from 'fast-check';
-import type { CallLog } from '../checks/call-log.ts';
-import { currentRun } from '../checks/current-run.ts';
 import type { Body } from '../checks/lab-test.ts';
 import { callNumber } from '../node/counter.ts';
 import type { Subject, SubjectBody } from '../run/subject.ts';
-import type { Simulation } from '../sim/engine/simulation.ts';
 import type { FailedCheck } from './records.ts';
 import type { Site, Sites } from './sites.ts';
 import type { Load, Trial, Trials } from './trials.ts';
@@ -14,21 +11,15 @@ import type { Values } from './vocabulary.ts';
 export interface Observed extends Trial {
   readonly check: string;
   readonly body: SubjectBody;
+  /** What its property drew. */
+  readonly values: readonly unknown[];
   /** By site: in how many calls it ran. */
   readonly hits: Int32Array;
   /** By site: the bits of `outcomeOf` for its values. */
   readonly outcomes: Uint8Array;
 }
 
-interface Tracing {
-  /** Other code than the unchanged submission. */
-  readonly subject?: Subject;
-  /** Gets each site that runs, with its value. */
-  readonly see?: (site: Site, value: unknown, simulation: Simulation | undefined) => void;
-}
-
 export const MAX_VALUES = 400;
-const MAX_COST_OF_TRACE = 12_000;
 /** For a survey: the runs of each check, and the most work for one. After the `total`, no further check begins. */
 const SURVEY = { runs: 2, cost: 1500, total: Number.POSITIVE_INFINITY };
 
@@ -56,7 +47,6 @@ export class Observer {
   readonly #outcomes: Uint8Array;
   readonly sites: Sites;
   #values: unknown[][] | undefined;
-  #listener: ((site: Site, value: unknown) => void) | undefined;
 
   constructor(sites: Sites, trials: Trials, load: Load, bodies: ReadonlyMap<string, Body<unknown>>) {
     this.sites = sites;
@@ -84,28 +74,8 @@ export class Observer {
       this.#values[id] ??= [];
       if (this.#values[id].length < MAX_VALUES) this.#values[id].push(value);
     }
-    const site = this.#listener && this.sites.all[id];
-    if (site !== undefined) this.#listener?.(site, value);
     return value;
   };
-
-  /** Repeats a run with a trace, and returns its simulation. */
-  async trace(
-    { body, verdict, cost }: Observed,
-    { subject = this.#subject, see }: Tracing = {},
-  ): Promise<Simulation | undefined> {
-    let log: CallLog | undefined;
-    const logged: SubjectBody = (student) => {
-      ({ log } = currentRun());
-      return body(student);
-    };
-    this.#listener = see && ((site, value) => see(site, value, log?.reported?.simulation));
-    await this.#trials.run(subject, logged, verdict === 'cut' ? cost : MAX_COST_OF_TRACE, {
-      tracing: 'steps',
-    });
-    this.#listener = undefined;
-    return log?.reported?.simulation;
-  }
 
   /** Makes a few runs of each check. `values` are by site; one that didn't run has none. */
   async survey(
@@ -120,14 +90,14 @@ export class Observer {
     const end = this.#trials.spent + total;
     for (const check of checks) {
       if (this.#trials.spent > end) break;
-      for (const body of this.#runsOf(check, seed, count)) {
+      for (const run of this.#runsOf(check, seed, count)) {
         this.#hits.fill(0);
         this.#outcomes.fill(0);
-        const trial = await this.#trials.run(this.#subject, body, cost);
+        const trial = await this.#trials.run(this.#subject, run.body, cost);
         runs.push({
           ...trial,
           check: check.id,
-          body,
+          ...run,
           hits: this.#hits.slice(),
           outcomes: this.#outcomes.slice(),
         });
@@ -137,14 +107,18 @@ export class Observer {
   }
 
   /** Messages that shrinking removed stay in these runs: correct code may need them. */
-  *#runsOf({ id, replay, seed }: FailedCheck, defaultSeed: number, count: number): Generator<SubjectBody> {
+  *#runsOf(
+    { id, replay, seed }: FailedCheck,
+    defaultSeed: number,
+    count: number,
+  ): Generator<Pick<Observed, 'body' | 'values'>> {
     const body = this.#bodies.get(id);
-    if (typeof body === 'function') yield body;
+    if (typeof body === 'function') yield { body, values: [] };
     if (typeof body !== 'object' || body.kind === 'exploration') return;
     for (const values of [replay?.values, replay?.drawn])
-      if (values !== undefined) yield (student) => body.run(student, ...values);
+      if (values !== undefined) yield { values, body: (student) => body.run(student, ...values) };
     const options = { seed: seed ?? defaultSeed, numRuns: Math.min(count, body.runs) };
     for (const values of fc.sample(fc.tuple(...body.arbitraries), options))
-      yield (student) => body.run(student, ...values);
+      yield { values, body: (student) => body.run(student, ...values) };
   }
 }

@@ -125,21 +125,33 @@ export const LineChange = z.object({
 });
 export type LineChange = z.infer<typeof LineChange>;
 
-/** A mistake, with the check in which it shows, and the function around it. */
-export const Planted = z.object({
-  change: LineChange,
+/** A run of a check in which a mistake does harm. */
+export const Harm = z.object({
   check: z.string(),
-  topic: z.string(),
-  requirement: z.string().optional(),
-  fn: Lines,
+  replay: Replay,
+  /** Of its failure. */
+  message: z.string(),
+  /** The first step in which the unchanged code does something else, as that code takes it. */
+  right: TraceStep,
+  /** The steps that show it, the most important first, and how many of them a reader can't do without. */
+  keys: z.array(KeyStep).readonly(),
+  neededCount: z.int(),
+  steps: z.array(TraceStep).readonly(),
 });
+export type Harm = z.infer<typeof Harm>;
+
+const Mistake = z.object({ change: LineChange, topic: z.string(), requirement: z.string().optional() });
+
+/** A mistake, with the function around it. */
+export const Planted = Mistake.extend({ fn: Lines, harm: Harm });
 export type Planted = z.infer<typeof Planted>;
 
-/** A step of the unchanged code in which a mistake would make the node send or emit something else. `fields` are what the step reads. */
-export const Prediction = Planted.extend({
+/** A step of the unchanged code in which a mistake would make the node send or emit something else. It reads `fields`, and runs `functions`. */
+export const Prediction = Mistake.extend({
   nodes: z.array(z.int()).readonly(),
   step: TraceStep,
-  fields: z.array(z.object({ path: z.string(), name: z.string(), value: z.string() })).readonly(),
+  fields: z.array(z.object({ name: z.string(), value: z.string() })).readonly(),
+  functions: z.array(Lines).readonly(),
 });
 export type Prediction = z.infer<typeof Prediction>;
 

@@ -1,7 +1,7 @@
 import { type AnyNode, parseExpressionAt } from 'acorn';
 import { childrenOf } from '../load/bundle-tree.ts';
 import type { Place, SourceMap } from '../load/source-map.ts';
-import type { Insertion } from './records.ts';
+import type { Insertion, Lines } from './records.ts';
 
 /** A statement or an expression of the student that can be observed and replaced. */
 export interface Site {
@@ -75,6 +75,19 @@ export class Sites {
 
   textOf({ start, end }: Pick<AnyNode, 'start' | 'end'>): string {
     return this.#code.slice(start, end);
+  }
+
+  /** The outermost function around a site. */
+  linesAround({ fn, node, path, line }: Site): Lines {
+    const [start, end] = (['start', 'end'] as const).map(
+      (side) => this.placeOf(fn ?? node, side)?.line ?? line,
+    );
+    return { path, line: Math.min(start ?? line, line), endLine: Math.max(end ?? line, line) };
+  }
+
+  /** The sites of the changed bundle. The insertions must add no line. */
+  with(insertions: readonly Insertion[]): Sites {
+    return new Sites(withInsertions(this.#code, insertions), this.#map, this.#paths);
   }
 
   /** The bundle with texts before and after sites. */

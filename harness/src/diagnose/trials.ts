@@ -3,6 +3,7 @@ import { LinearizabilityUnknown } from '../linearizability/history-report.ts';
 import { type Counter, callNumber } from '../node/counter.ts';
 import { type Failure, isUnsafe } from '../run/failure.ts';
 import { RunFailed, type Subject, type SubjectBody } from '../run/subject.ts';
+import type { Lead } from '../sim/findings.ts';
 
 /** Evaluates a bundle, and returns a function that makes a subject with new modules. */
 export type Load = (code: string, counter: Counter) => () => Subject;
@@ -15,6 +16,8 @@ export interface Trial {
   readonly failure?: Failure;
   readonly steps: number;
   readonly isSimulated: boolean;
+  /** Going on differently from one of its wrong steps may do harm. */
+  readonly hasLeads: boolean;
   /** About one for each call into the submission. */
   readonly cost: number;
 }
@@ -72,27 +75,41 @@ export class Trials {
     options?: Partial<RunOptions>,
   ): Promise<Trial> {
     const before = this.spent;
-    this.spent += COST_OF_START;
-    this.#limit = before + maxCost;
-    const end = (verdict: Trial['verdict'], steps: number, rule?: string): Trial => ({
+    const end = (verdict: Trial['verdict'], steps: number, leads: readonly Lead[], rule?: string): Trial => ({
       verdict: this.#stopped ?? verdict,
       rule,
       steps,
       isSimulated: steps > 0,
+      hasLeads: leads.length > 0,
       cost: this.spent - before,
     });
+    return this.within(maxCost, async () => {
+      this.spent += COST_OF_START;
+      try {
+        const { steps, leads } = await subject.run(body, {
+          ...PLAIN,
+          stopAtViolation: true,
+          ...options,
+          isTrial: true,
+        });
+        return end('pass', steps, leads);
+      } catch (error) {
+        if (error instanceof LinearizabilityUnknown) return end('cut', 1, []);
+        if (!(error instanceof RunFailed)) throw error;
+        const { failure, steps, leads } = error;
+        return { ...end('fail', steps, leads, failure.run?.firstViolation?.rule), failure };
+      } finally {
+        subject.console.take();
+      }
+    });
+  }
+
+  /** Once `work` has cost so much, the submission throws in each of its runs. */
+  async within<T>(maxCost: number, work: () => Promise<T>): Promise<T> {
+    this.#limit = this.spent + maxCost;
     try {
-      return end(
-        'pass',
-        (await subject.run(body, { ...PLAIN, stopAtViolation: true, ...options, isTrial: true })).steps,
-      );
-    } catch (error) {
-      if (error instanceof LinearizabilityUnknown) return end('cut', 1);
-      if (!(error instanceof RunFailed)) throw error;
-      const { failure, steps } = error;
-      return { ...end('fail', steps, failure.run?.firstViolation?.rule), failure };
+      return await work();
     } finally {
-      subject.console.take();
       this.#stopped = undefined;
       this.#countInCall = 0;
       this.#limit = Number.POSITIVE_INFINITY;

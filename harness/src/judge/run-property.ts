@@ -41,6 +41,16 @@ export function runProperty(
   return new PropertyRun(body, runs, options, seed).failure();
 }
 
+/** Returns a run that breaks a safety guarantee, if one of the first `maxSteps` steps does. */
+export function searchForHarm(
+  body: Property<unknown>,
+  runs: Runs,
+  seed: number,
+  maxSteps: number,
+): Promise<FailedRun | undefined> {
+  return new PropertyRun(body, runs, { seeksOnlyHarm: true, extraRounds: 1, maxSteps }, seed).search();
+}
+
 class PropertyRun {
   readonly #arbitraries: readonly fc.Arbitrary<unknown>[];
   readonly #reigns: Reigns | undefined;
@@ -58,14 +68,14 @@ class PropertyRun {
   }
 
   async failure(): Promise<Failure | undefined> {
-    const found = await this.#search();
+    const found = await this.search();
     if (found === undefined) return undefined;
     const plain = isUnsafe(found.failure) ? await this.#withoutFeature(found) : undefined;
     if (plain === undefined) return this.#explain(found);
     return { ...(await this.#explain({ ...found, ...plain })), isWithoutPart: true };
   }
 
-  async #search(): Promise<Found | undefined> {
+  async search(): Promise<Found | undefined> {
     const { extraRounds = 0, seeksOnlyHarm = false, maxSteps = Number.POSITIVE_INFINITY } = this.options;
     let found = seeksOnlyHarm ? undefined : await this.#usualRuns();
     if (found !== undefined && isFinal(found.failure)) return found;

@@ -53,8 +53,8 @@ export async function quiz(lab: Lab, folder: string, seed = randomInt(2 ** 31)):
       removals: Number(kind === 'needed-line'),
       predictions: Number(kind === 'predict'),
     });
-    question = aboutPlants(plants, { lab, files }).find((one) =>
-      namesOf(one).every((name) => !asked.includes(name)),
+    question = aboutPlants(plants, { lab, files }).find(
+      (one) => one.kind === kind && namesOf(one).every((name) => !asked.includes(name)),
     );
   }
   if (question === undefined)

@@ -7,10 +7,11 @@ import { type PlantedBug, type Plants, withChange } from '../../judging/planted-
 import { placesOf } from '../../judging/result/failure-text.ts';
 import { type Mark, marksOf } from '../../judging/result/marks.ts';
 import type { CheckFailure, CheckResult, Result } from '../../judging/result/schema.ts';
-import { sentenceOf } from '../explanation/explanation.ts';
+import { label } from '../../plain-text.ts';
+import { explain, sentenceOf } from '../explanation/explanation.ts';
 import { excerptsOf } from '../viewer/code/excerpts.ts';
 import type { Question, Snippet } from './question.ts';
-import { isShort, type Story, storyOf } from './story.ts';
+import { storyOfBug, storyOfFailure } from './story.ts';
 
 export interface Code {
   readonly lab: Pick<Lab, 'manifest' | 'requirements' | 'expected'>;
@@ -19,6 +20,8 @@ export interface Code {
 
 /** The code around a planted bug, and around a marked line. */
 const LINES = { searched: 24, marked: 11 } as const;
+/** What a question about an own failure has room for. */
+const [MAX_SENTENCE, MAX_CALLS, MAX_CAUSES] = [300, 10, 3];
 const HANDLERS: Readonly<Record<string, string>> = {
   deliver: 'onMessage',
   timer: 'onTimer',
@@ -27,58 +30,61 @@ const HANDLERS: Readonly<Record<string, string>> = {
 };
 
 export function aboutPlants({ bugs, predictions }: Plants, code: Code): readonly Question[] {
-  const rank = ({ story }: Question): number => Number(isShort(story));
+  const isUnsafe = ({ failure }: PlantedBug): number => Number(failure.guarantee?.kind === 'safety');
   return [
-    ...bugs.flatMap((bug) => aboutBug(bug, code) ?? []).sort((a, b) => rank(a) - rank(b)),
+    ...bugs.toSorted((a, b) => isUnsafe(b) - isUnsafe(a)).flatMap((bug) => aboutBug(bug, code)),
     ...predictions.map((one) => aboutPrediction(one, code)),
   ];
 }
 
-function aboutBug(
-  { change, check, topic, fn, failure }: PlantedBug,
-  { lab, files }: Code,
-): Question | undefined {
-  const story = storyOf(failure, lab.manifest);
-  const { trace, firstViolation } = failure.run ?? {};
-  if (story === undefined || trace === undefined) return undefined;
+/** A line that can go missing gives two questions with the same subject. */
+function aboutBug(bug: PlantedBug, { lab, files }: Code): readonly Question[] {
+  const {
+    change,
+    topic,
+    requirement,
+    fn,
+    failure,
+    harm: { check, replay, steps },
+  } = bug;
+  const { story, effect = [] } = storyOfBug(bug, lab.manifest) ?? {};
+  const trace = failure.run?.trace;
+  if (story === undefined || trace === undefined) return [];
   const { path, line, before, after } = change;
   const setting = lab.expected.find(({ id }) => id === check)?.title ?? check;
-  const run = { scenario: check, setting, trace, change: {}, failing: { replay: failure.replay } };
+  const run = { scenario: check, setting, trace, change: {}, failing: { replay } };
   const common = { subject: before, topic, change, story, run };
-  const harm = failure.guarantee?.kind === 'safety' ? sentenceOf(failure) : undefined;
-  const outcome = [...new Set([story.sentence, harm ?? story.sentence])].join(' ');
-  const rule = requirementText(failure.requirement, lab);
-  if (after === '')
-    return {
-      ...common,
-      kind: 'needed-line',
-      question: `Why is line ${line} of \`${path}\` needed? What goes wrong without it?`,
-      good: [`One run without it: ${outcome}`, ...rule, 'Accept any other run that fails without it.'],
-      snippet: markedIn(files, path, line),
-    };
-  const symptom =
-    firstViolation === undefined || harm
-      ? sentenceOf(failure)
-      : `Now one of the ${trace.nodes.length} nodes does something wrong.`;
-  const step = trace.steps.find((one) => one.step === firstViolation?.step) ?? trace.steps.at(-1);
-  return {
+  // Without its run, a failure is about its outcome, and not about a rule.
+  const harm = sentenceOf({ ...failure, run: undefined });
+  const reason = [...effect, ...requirementText(requirement, lab)];
+  const planted: Question = {
     ...common,
     kind: 'planted-bug',
-    question: `We changed one line of your code. ${symptom} Find the line, and repair it.`,
+    question: `We ${after === '' ? 'emptied' : 'changed'} one line of your code. Find it, and repair it.`,
+    given: [`A run of ${trace.nodes.length} nodes now ends like this: ${harm}`],
     good: [
-      `Line ${line} of ${path} is now ${asCode(after)}`,
+      `Line ${line} of ${path} is now ${after === '' ? 'empty.' : asCode(after)}`,
       `It was ${asCode(before)}`,
-      story.sentence,
-      ...rule,
+      ...reason,
     ],
     snippet: snippetOf(withChange(files, change), path, line - offsetOf(change), LINES.searched),
-    start: handlerOf(step, files),
+    start: handlerOf(steps.at(-1), files),
     fn,
   };
+  if (after !== '') return [planted];
+  const needed: Question = {
+    ...common,
+    kind: 'needed-line',
+    question: `Why is line ${line} of \`${path}\` needed? What goes wrong without it?`,
+    good: [`One run without it: ${harm}`, ...reason, 'Accept any other run that fails without it.'],
+    snippet: markedIn(files, path, line),
+  };
+  // A comment above the line would answer both.
+  return /^\s*\/[/*]/.test(snippetOf(files, path, line - 1, 1).text) ? [] : [planted, needed];
 }
 
 function aboutPrediction(
-  { change, topic, requirement, fn, nodes, step, fields }: Prediction,
+  { change, topic, requirement, functions, nodes, step, fields }: Prediction,
   { lab, files }: Code,
 ): Question {
   const { node, event, effects } = step;
@@ -101,6 +107,10 @@ function aboutPrediction(
       one.type === 'emit' ? `It emits ${asCode(formatMessage(one.indication))}.` : [],
     ),
   ];
+  const snippets = functions.map(({ path, line, endLine }) =>
+    snippetOf(files, path, line, endLine - line + 1),
+  );
+  const [snippet] = snippets;
   return {
     kind: 'predict',
     subject: change.before,
@@ -108,10 +118,7 @@ function aboutPrediction(
     question: `What does node ${node} send or emit?`,
     given: [
       `The nodes are ${nodes.join(', ')}. Node ${node} has this state:`,
-      ...groupBy(fields, ({ path }) => path).map(
-        (same) =>
-          `${same[0].path}: ${same.map(({ name, value }) => `${asCode(`${name} = ${value}`)}`).join(' ')}`,
-      ),
+      fields.map(({ name, value }) => asCode(`${name} = ${value}`)).join(' '),
       what,
     ],
     good: [
@@ -119,54 +126,65 @@ function aboutPrediction(
       `Line ${change.line} of ${change.path} matters: ${asCode(change.before)}`,
       ...requirementText(requirement, lab),
     ],
-    snippet: snippetOf(files, fn.path, fn.line, fn.endLine - fn.line + 2),
-    start: { path: fn.path, line: fn.line },
+    ...{ snippet, snippets },
+    start: snippet && { path: snippet.path, line: snippet.line },
   };
 }
 
-/** The student's own failures that have a short run with a wrong step. Those with a marked line come first. */
+/** The student's own failures. Those whose cause is known come first, and then those with a run. */
 export function aboutFailures(
   checks: readonly CheckResult[],
   hints: Result['hints'],
   code: Code,
 ): readonly Question[] {
+  const rank = ({ fn, story }: Question): number => (fn ? 0 : story ? 1 : 2);
   return checks
-    .flatMap(({ verdict, failure, ...check }) => {
-      const story = verdict === 'fail' && failure?.run?.firstViolation && storyOf(failure, code.lab.manifest);
-      return story && ['property', 'expectation', 'thrown'].includes(failure.kind)
-        ? (aboutFailure(check, failure, story, hints, code) ?? [])
-        : [];
-    })
-    .sort((a, b) => Number(b.fn !== undefined) - Number(a.fn !== undefined));
+    .flatMap(({ verdict, failure, ...check }) =>
+      verdict === 'fail' && failure ? aboutFailure(check, failure, hints, code) : [],
+    )
+    .sort((a, b) => rank(a) - rank(b));
 }
 
 function aboutFailure(
   { id, title }: Pick<CheckResult, 'id' | 'title'>,
   failure: CheckFailure,
-  story: Story,
   hints: Result['hints'],
   { lab, files }: Code,
-): Question | undefined {
+): Question {
   const trace = failure.run?.trace;
+  const story = storyOfFailure(failure, lab.manifest);
+  const { calls, requirement, chain } = explain(failure, undefined, { lab: lab.manifest, hints });
   const [mark] = marksOf(failure, hints);
-  const place = mark ?? placesOf(failure)[0];
-  if (trace === undefined) return undefined;
-  const snippet = place && snippetOf(files, place.path, place.line - LINES.searched / 2, LINES.searched);
+  const causes = chain
+    .flatMap(({ lines }) => lines)
+    .sort((a, b) => a.rank - b.rank)
+    .slice(0, MAX_CAUSES);
+  const place = mark ?? causes[0] ?? placesOf(failure)[0];
+  const sentence = label(sentenceOf(failure, title), MAX_SENTENCE);
   return {
     kind: 'failed-check',
     subject: id,
     topic: title,
-    question: `Your code fails “${title}”. What goes wrong in this run${mark ? ', and which line causes it' : ''}?`,
+    question: `Your code fails “${title}”. What should happen, and ${mark ? 'which line prevents it' : 'what would you change'}?`,
+    given: [
+      sentence,
+      ...(calls.length <= MAX_CALLS ? calls.map((one) => asCode(label(one, MAX_SENTENCE))) : []),
+    ],
     good: [
-      story.sentence,
-      ...(mark ? [`Line ${mark.line} of ${mark.path}: ${mark.note}`] : []),
-      ...requirementText(failure.requirement, lab),
+      story?.sentence ?? sentence,
+      ...(mark
+        ? [`Line ${mark.line} of ${mark.path}: ${mark.note}`]
+        : causes.map(({ path, line, code }) => `Line ${line} of ${path} leads to it: ${asCode(code)}`)),
+      ...requirementText(
+        requirement?.id ?? (failure.quotes === undefined ? failure.requirement : undefined),
+        lab,
+      ),
     ],
     story,
-    snippet,
-    start: handlerOf(trace.steps.at(-1), files),
+    snippet: place && snippetOf(files, place.path, place.line - LINES.searched / 2, LINES.searched),
+    start: trace ? handlerOf(trace.steps.at(-1), files) : place && { path: place.path, line: 1 },
     fn: mark && functionAround(mark, files),
-    run: { scenario: id, setting: title, trace, change: {} },
+    run: trace && { scenario: id, setting: title, trace, change: {} },
   };
 }
 

@@ -1,8 +1,11 @@
 /** The explanation of a failure as a question tells it: without a line of code, and at first without its wrong step. */
+import { type Evidence, formatMessage, type JsonValue, type KeyStep, type TraceStep } from 'harness/trace';
 import * as z from 'zod';
+import type { PlantedBug } from '../../judging/planted-bugs.ts';
 import type { CheckFailure } from '../../judging/result/schema.ts';
-import { type Explanation, explain, sentenceOf } from '../explanation/explanation.ts';
-import { withoutVariables } from '../explanation/step-rows.ts';
+import { type Explanation, sentenceOf } from '../explanation/explanation.ts';
+import { labelIn } from '../explanation/message-labels.ts';
+import { type StepRow, stepRows } from '../explanation/step-rows.ts';
 
 export const Story = z.object({
   /** What goes wrong first. */
@@ -29,40 +32,110 @@ export type Story = z.infer<typeof Story>;
 const ROOM = { lines: 14, characters: 84, linesOfRow: 3 };
 const MIN_ROWS = 3;
 
-/** So many of the wrong node's earlier steps show the state that it is in, and so do all since the cause. */
-const STEPS_OF_STATE = 2;
+type Lab = { readonly id: string };
 
-/** Undefined if the failure has no run, or one that is too long to tell. */
-export function storyOf(failure: CheckFailure, lab: { readonly id: string }): Story | undefined {
-  const { run, guarantee } = withoutVariables(failure);
-  const { trace, firstViolation: wrong, evidence } = run ?? {};
-  if (run === undefined || trace === undefined || evidence === undefined) return undefined;
-  const { place: _, ignored: __, ...unplaced } = failure;
-  const blamed = [wrong?.step, ...evidence.steps.flatMap(({ role, step }) => (role === 'cause' ? step : []))];
-  const state = trace.steps
-    .filter(({ node, step }) => node === wrong?.node && step < (wrong?.step ?? 0))
-    .filter(({ effects }) => effects.some(({ type }) => type === 'put'))
-    .filter(({ step }, i, all) => i >= all.length - STEPS_OF_STATE || blamed.some((one = step) => one < step))
-    .filter(({ step }) => !evidence.steps.some((key) => key.step === step))
-    .map(({ step }) => ({ step, role: 'context' }) as const);
-  const plainSteps = trace.steps.map(({ details: _details, ...step }) => step);
-  const told = {
-    ...run,
-    trace: { ...trace, steps: plainSteps },
-    evidence: { ...evidence, steps: [...evidence.steps, ...state] },
-  };
-  const steps = explain({ ...unplaced, run: told }, undefined, { lab, isDetailed: true }).steps.map((row) => {
-    const isBlamed = row.steps.some((step) => blamed.includes(step));
-    // Other notes are facts of the run, such as how often a step repeats.
-    return { ...row, note: isBlamed ? '' : row.note, isKey: wrong === undefined ? row.isKey : isBlamed };
-  });
-  const heights = steps.map(({ gets, does, note }) =>
-    Math.ceil((gets + does + note).length / ROOM.characters),
+/** The run of a student's own failure, if it has one that is short enough. */
+export function storyOfFailure(failure: CheckFailure, lab: Lab): Story | undefined {
+  const { trace, evidence } = failure.run ?? {};
+  if (trace === undefined || evidence === undefined) return undefined;
+  const neededCount = 1 + evidence.steps.findLastIndex(({ role }) => role !== 'context');
+  const blamed = evidence.steps
+    .filter(({ role }) => role === 'wrong' || role === 'cause')
+    .map(({ step }) => step);
+  const steps = fitted(evidence.steps, neededCount, blamed, (keys) =>
+    rowsOf(failure, trace.steps, { ...evidence, steps: keys }, lab),
   );
-  const fits =
-    heights.reduce((sum, one) => sum + one, 0) <= ROOM.lines && Math.max(...heights) <= ROOM.linesOfRow;
-  if (steps.length === 0 || !fits) return undefined;
-  return { sentence: sentenceOf({ ...failure, guarantee: wrong ? undefined : guarantee }), steps };
+  return (
+    steps && {
+      sentence: sentenceOf(failure.run?.firstViolation ? { ...failure, guarantee: undefined } : failure),
+      steps,
+    }
+  );
+}
+
+/** The run of a planted bug, and what its line changes in it. Undefined unless a reader can see that, and all that it depends on. */
+export function storyOfBug(
+  { harm, failure }: PlantedBug,
+  lab: Lab,
+): { readonly story: Story; readonly effect: readonly string[] } | undefined {
+  const { step } = harm.right;
+  // Only the second role shows timers.
+  for (const role of ['conflict', 'cause'] as const) {
+    const [wrong, right] = [harm.steps, [harm.right]].flatMap((steps) =>
+      rowsOf(failure, role === 'cause' ? steps : steps.map(withoutTimers), { steps: [{ step, role }] }, lab),
+    );
+    if (!wrong || !right || withoutFates(wrong.does) === withoutFates(right.does)) continue;
+    const keys = harm.keys.map((key) => (key.step === step ? { step, role } : key));
+    const all = harm.steps.map((one) => (role === 'cause' ? one : withoutTimers(one)));
+    const steps = fitted(keys, harm.neededCount, [step], (some) =>
+      rowsOf(failure, all, { steps: some }, lab),
+    );
+    const effect = [
+      `Node ${wrong.node} at ${wrong.at} ms (${wrong.gets}): ${withoutFates(wrong.does)}.`,
+      `With the original line: ${withoutFates(right.does)}.`,
+    ];
+    return (
+      steps && {
+        story: {
+          sentence: `At ${wrong.at} ms, your own code would do something else in node ${wrong.node}.`,
+          steps,
+        },
+        effect,
+      }
+    );
+  }
+  return undefined;
+}
+
+function withoutTimers(step: TraceStep): TraceStep {
+  return { ...step, effects: step.effects.filter((one) => !('name' in one)) };
+}
+
+function withoutFates(does: string): string {
+  return does.replace(/ \([^()]*\b(lost|twice|down)\b[^()]*\)/g, '');
+}
+
+/** Without prints and places in the code. */
+function rowsOf(
+  failure: CheckFailure,
+  all: readonly TraceStep[],
+  evidence: Evidence,
+  lab: Lab,
+): readonly StepRow[] {
+  const { run, place: _, ignored: __, ...unplaced } = failure;
+  if (run?.trace === undefined) return [];
+  const steps = all.map(({ details: _details, effects, ...step }) => ({
+    ...step,
+    effects: effects.filter(({ type }) => type !== 'log'),
+  }));
+  const format = (message: JsonValue): string => labelIn(lab.id, message, true) ?? formatMessage(message);
+  return stepRows(
+    { ...unplaced, run: { ...run, trace: { ...run.trace, steps }, evidence } },
+    format,
+    true,
+  ).map((row) => (row.does === 'nothing' ? { ...row, does: 'sends nothing' } : row));
+}
+
+/** The rows of as many keys as fit, but at least of the first `neededCount`. */
+function fitted(
+  keys: readonly KeyStep[],
+  neededCount: number,
+  blamed: readonly number[],
+  rowsFor: (keys: readonly KeyStep[]) => readonly StepRow[],
+): Story['steps'] | undefined {
+  for (let count = keys.length; count >= Math.max(1, neededCount); count--) {
+    const rows = rowsFor(keys.slice(0, count)).map((row) => {
+      const isKey = row.steps.some((step) => blamed.includes(step));
+      // Other notes are facts of the run, such as how often a step repeats.
+      return { ...row, isKey, note: isKey ? '' : row.note };
+    });
+    const heights = rows.map(({ gets, does, note }) =>
+      Math.ceil((gets + does + note).length / ROOM.characters),
+    );
+    if (heights.reduce((sum, one) => sum + one, 0) <= ROOM.lines && Math.max(...heights) <= ROOM.linesOfRow)
+      return rows;
+  }
+  return undefined;
 }
 
 /** A shorter story gives the line away. */

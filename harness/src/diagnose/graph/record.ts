@@ -48,12 +48,7 @@ export async function record(
   sites: Sites,
   load: Load,
 ): Promise<RecordedRun | undefined> {
-  const clock = new Clock();
-  const trials = new Trials();
-  const recorder = new Recorder(sites, clock.now);
-  const subject = load(recorder.code, { ...trials.counter, ...recorder.hooks })();
-  watchEffects(recorder.noteEffect);
-  try {
+  return withRecorder(sites, load, async ({ recorder, subject, trials, clock }) => {
     const run =
       typeof body === 'object' && body.kind === 'exploration'
         ? await recordPath(target, body, subject, clock)
@@ -61,6 +56,22 @@ export async function record(
     return run && recorder.isComplete
       ? { ...run, graph: new Graph(recorder, sites, run.run, run.steps) }
       : undefined;
+  });
+}
+
+/** Records what `work` does with the subject. */
+export async function withRecorder<T>(
+  sites: Sites,
+  load: Load,
+  work: (tools: { recorder: Recorder; subject: Subject; trials: Trials; clock: Clock }) => Promise<T>,
+): Promise<T> {
+  const clock = new Clock();
+  const trials = new Trials();
+  const recorder = new Recorder(sites, clock.now);
+  const subject = load(recorder.code, { ...trials.counter, ...recorder.hooks })();
+  watchEffects(recorder.noteEffect);
+  try {
+    return await work({ recorder, subject, trials, clock });
   } finally {
     watchEffects(undefined);
   }
@@ -131,8 +142,12 @@ async function recordPath(
   );
 }
 
+/** Is called before the code of a node runs. */
+export type Watcher = (run: Simulation, node: number) => void;
+
 /** Knows whose code is running. */
 class Clock {
+  watch: Watcher | undefined;
   readonly #hosts = new Map<Print | undefined, { readonly run: Simulation; readonly node: number }>();
   /** By the number that the counter gave a call of the check: its number in this run. */
   readonly #calls = new Map<number, number>();
@@ -148,6 +163,7 @@ class Clock {
 
   readonly now = (): Moment => {
     const host = this.#hosts.get(currentOutput());
+    if (host !== undefined) this.watch?.(host.run, host.node);
     if (host !== undefined) return { run: host.run, node: host.node, step: host.run.steps };
     const step = this.#calls.get(callNumber()) ?? this.#calls.size + 1;
     this.#calls.set(callNumber(), step);

@@ -1,32 +1,35 @@
 /** Finds mistakes in the algorithm that a student's code could have had, for questions about them. */
+import { isDeepStrictEqual } from 'node:util';
 import type { Body } from '../../checks/lab-test.ts';
 import { SourceMap } from '../../load/source-map.ts';
 import { markIdle } from '../../node/progress.ts';
-import { withSwitches } from '../change.ts';
 import { type Observed, Observer } from '../observe.ts';
-import type { Planted, Planting, PlantRequest, Prediction } from '../records.ts';
+import type { LineChange, Planted, Planting, PlantRequest, Prediction } from '../records.ts';
 import { sample } from '../sample.ts';
 import { type Site, Sites } from '../sites.ts';
 import { hasThrown, isStall, type Load, Trials } from '../trials.ts';
 import { Vocabulary } from '../vocabulary.ts';
-import { decisiveStep } from './decisive-step.ts';
-import { type Candidate, typedChanges } from './typed-changes.ts';
+import { harmOf } from './harm.ts';
+import { type Mistake, mistakesAt } from './mistakes.ts';
+import { predictionOf } from './prediction.ts';
+import { firstDifference, type Run, Twins } from './twins.ts';
 
 const MAX_COST_OF_RUN = 300;
-const MAX_RUNS_OF_CHANGE = 6;
-/** The most work for changed lines, and again for removed ones. */
-const MAX_COST = { base: 4000, each: 5500 };
-const MAX_TRIES_OF_PREDICTION = 10;
+const MAX_RUNS_OF_MISTAKE = 7;
+/** The most work for each wanted question: to find mistakes that show, to follow them to their harm, and to find a step to predict. */
+const MAX_COST = { showing: 7000, harm: 15_000, prediction: 5000 };
+const DECISION = / ([<>]=?|[!=]==?) |\.(has|min|max)\(|\bif \(/;
+/** Only every sixth prediction may have the answer "nothing". */
+const TURNS_OF_NOTHING = 6;
 
-interface Mistake {
-  readonly candidate: Candidate;
-  readonly run: Observed;
+/** A mistake that breaks a rule or a check. */
+interface Shown {
+  readonly mistake: Mistake;
+  /** The first run in which it does, and those that weren't tried. */
+  readonly runs: readonly Observed[];
   readonly topic: string;
-  readonly requirement: string | undefined;
-  /** It does no harm in the simplest run, so it takes thought to see. */
-  readonly isSubtle: boolean;
-  /** A rule names its wrong step, and that isn't only the end of a wait. The cause of a stall can be anywhere. */
-  readonly hasWrongStep: boolean;
+  /** One point if it doesn't show in the simplest run, so that it takes thought, and one if it does more than stall. */
+  readonly worth: number;
 }
 
 /** Each bug is on another line. The changed source has yet to be compiled and run. */
@@ -37,21 +40,18 @@ export async function plant(
   runSeed: number,
   load: Load,
 ): Promise<Planting> {
+  const { seed, avoid, checks } = request;
   const sites = new Sites(code, new SourceMap(request.map), Object.keys(request.sources));
   const trials = new Trials();
-  const observer = new Observer(sites, trials, load, bodies);
-  const { values, runs } = await observer.survey(
-    [...request.checks, ...request.unrelated].map((id) => ({ id })),
+  const { values, runs } = await new Observer(sites, trials, load, bodies).survey(
+    [...checks, ...request.unrelated].map((id) => ({ id })),
     runSeed,
-    {
-      runs: request.runCount,
-      cost: MAX_COST_OF_RUN,
-    },
+    { runs: request.runCount, cost: MAX_COST_OF_RUN },
   );
   const ownRules = new Set(runs.flatMap(({ rule }) => rule ?? []));
   // A run counts as far as the unchanged code gets in it without a wrong step.
   const usable = runs
-    .filter(({ check, isSimulated }) => isSimulated && request.checks.includes(check))
+    .filter(({ check, isSimulated }) => isSimulated && checks.includes(check))
     .filter(({ verdict, rule }) => verdict !== 'fail' || rule !== undefined)
     .sort((a, b) => a.cost - b.cost);
   // No code of the submission runs for a while.
@@ -60,82 +60,103 @@ export async function plant(
     (site) =>
       site.fn !== undefined && !isUnrelated(site, runs, request) && usable.some(({ hits }) => hits[site.id]),
   );
-  const candidates = typedChanges(related, new Vocabulary(sites, values), request);
-  const counter = { ...trials.counter, change: -1 };
-  const subject = load(withSwitches(sites, candidates), counter)();
+  const mistakes = sample(mistakesAt(related, new Vocabulary(sites, values), request.sources), seed);
+  const twins = new Twins(sites, mistakes, trials, load);
 
-  const mistakeOf = async (candidate: Candidate): Promise<Mistake | undefined> => {
-    counter.change = candidates.indexOf(candidate);
-    for (const [i, run] of runsFor(candidate.site, usable).entries()) {
-      const isWhole = run.verdict === 'pass';
-      const trial = await trials.run(subject, run.body, isWhole ? 2 * run.cost + 100 : run.cost);
-      const { verdict, failure, rule } = trial;
-      if (verdict !== 'fail' || (rule === undefined ? !isWhole : ownRules.has(rule))) continue;
-      // An exception would name the line.
-      if (failure === undefined || hasThrown(trial)) return undefined;
-      const requirement = failure.requirement ?? failure.run?.firstViolation?.requirement;
-      const topic = request.topics[requirement ?? failure.guarantee?.id ?? run.check];
-      if (topic === undefined) return undefined;
-      return {
-        candidate,
-        run,
-        topic,
-        requirement,
-        isSubtle: i > 0,
-        hasWrongStep: rule !== undefined && !isStall(trial),
-      };
-    }
-    return undefined;
-  };
-  const search = async (isRemoval: boolean, bugCount: number): Promise<readonly Mistake[]> => {
-    const count = bugCount + request.predictions;
-    const found = new Map<string, Mistake>();
-    const [start, budget] = [trials.spent, MAX_COST.base + count * MAX_COST.each];
-    const wanted =
-      bugCount > 0 ? candidates : candidates.filter((one) => count > 0 && isWorthPredicting(one));
-    for (const candidate of wanted.filter(({ site }) => site.isStatement === isRemoval)) {
-      const good = [...found.values()].filter(({ isSubtle, hasWrongStep }) => isSubtle && hasWrongStep);
-      const isEnough = bugCount > 0 && new Set(good.map(({ topic }) => topic)).size >= count;
-      // The runs of some designs cost more, as with a ticker. Those get more work, so that a spare bug is left.
-      const isScarce = !isRemoval && found.size < 0.6 * bugCount;
-      if (isEnough || trials.spent - start > (isScarce ? 2 : 1) * budget) break;
-      const { before } = candidate.inSource;
-      const mistake = found.get(before)?.isSubtle ? undefined : await mistakeOf(candidate);
-      if (mistake !== undefined) found.set(before, mistake);
-    }
-    return [...found.values()];
-  };
-  const removals = await search(true, request.removals);
-  const changes = await search(false, request.changes);
+  const shown: Shown[] = [];
+  const bugCount = request.changes + request.removals;
+  let end = trials.spent + (2 + bugCount + request.predictions) * MAX_COST.showing;
+  for (const mistake of mistakes) {
+    if (trials.spent > end) break;
+    const one = await show(mistake, runsFor(mistake.site, usable), ownRules, request, twins);
+    if (one !== undefined) shown.push(avoid.includes(mistake.inSource.before) ? { ...one, worth: -1 } : one);
+  }
+
+  const bugs: Planted[] = [];
+  // A third of the bugs to find may be missing lines.
+  const most = { changed: request.changes, removed: request.removals + Math.ceil(request.changes / 3) };
+  const formOf = ({ after }: LineChange): keyof typeof most => (after === '' ? 'removed' : 'changed');
+  end = trials.spent + (2 + bugCount) * MAX_COST.harm;
+  for (const one of inTurns(shown, bugs)) {
+    if (bugs.length >= bugCount || trials.spent > end) break;
+    const { mistake } = one;
+    const form = formOf(mistake.inSource);
+    if (bugs.filter(({ change }) => formOf(change) === form).length >= most[form]) continue;
+    const harm = await harmOf(mistake, one.runs, bodies, runSeed, twins);
+    if (harm !== undefined)
+      bugs.push({ ...(await subjectOf(one, request, twins)), fn: sites.linesAround(mistake.site), harm });
+  }
 
   const predictions: Prediction[] = [];
-  const tries = request.predictions * MAX_TRIES_OF_PREDICTION;
-  for (const mistake of best(
-    [...removals, ...changes].filter(({ candidate }) => isWorthPredicting(candidate)),
-    tries,
-    request,
-  )) {
-    if (predictions.length === request.predictions) break;
-    counter.change = candidates.indexOf(mistake.candidate);
-    const step = await decisiveStep(mistake.run, mistake.candidate.site, subject, observer, sites);
-    if (step !== undefined) predictions.push({ ...plantedOf(mistake, sites), ...step });
+  end = trials.spent + (2 + request.predictions) * MAX_COST.prediction;
+  const decisions = shown.filter(({ mistake }) => DECISION.test(mistake.inSource.before));
+  for (const one of inTurns(decisions, predictions)) {
+    if (predictions.length >= request.predictions || trials.spent > end) break;
+    const mayBeNothing = (seed + predictions.length) % TURNS_OF_NOTHING === 0;
+    // The first run has the least history.
+    for (const run of [...one.runs.slice(1), ...one.runs.slice(0, 1)]) {
+      const found = await predictionOf(one.mistake, runOf(run), twins, mayBeNothing);
+      if (found === undefined || predictions.some(({ fields }) => isDeepStrictEqual(fields, found.fields)))
+        continue;
+      predictions.push({ ...(await subjectOf({ ...one, runs: [run] }, request, twins)), ...found });
+      break;
+    }
   }
-  const bugs = [
-    ...best(changes, request.changes, request),
-    ...best(
-      removals.filter(({ isSubtle }) => isSubtle),
-      request.removals,
-      request,
-    ),
-  ];
-  return { bugs: bugs.map((one) => plantedOf(one, sites)), predictions };
+  return { bugs, predictions };
 }
 
-/** Its line makes a decision, other than which handler to call. */
-function isWorthPredicting({ inSource }: Candidate): boolean {
-  return (
-    / ([<>]=?|[!=]==?) |\.has\(/.test(inSource.before) && !/\b(name|type) [!=]==? /.test(inSource.before)
-  );
+function runOf({ body, verdict, cost }: Observed): Run {
+  return { body, maxCost: verdict === 'pass' ? 2 * cost + 100 : cost };
+}
+
+async function show(
+  mistake: Mistake,
+  runs: readonly Observed[],
+  ownRules: ReadonlySet<string>,
+  { topics }: PlantRequest,
+  twins: Twins,
+): Promise<Shown | undefined> {
+  for (const [i, run] of runs.entries()) {
+    const trial = await twins.try(runOf(run), mistake);
+    const { verdict, failure, rule } = trial;
+    if (verdict !== 'fail' || (rule === undefined ? run.verdict !== 'pass' : ownRules.has(rule))) continue;
+    // An exception would name the line.
+    if (failure === undefined || hasThrown(trial)) return undefined;
+    const requirement = failure.requirement ?? failure.run?.firstViolation?.requirement;
+    const topic = topics[requirement ?? failure.guarantee?.id ?? run.check];
+    return topic === undefined
+      ? undefined
+      : {
+          mistake,
+          runs: runs.slice(i),
+          topic,
+          worth: Number(i > 0) + Number(rule !== undefined && !isStall(trial)),
+        };
+  }
+  return undefined;
+}
+
+/**
+ * A rule judges from outside, and can blame a crash or a missing sync for what the line does anyway. So it counts only in a run without a
+ * crash, at the very step that the mistake changes.
+ */
+async function subjectOf(
+  { mistake, runs, topic }: Shown,
+  { topics }: PlantRequest,
+  twins: Twins,
+): Promise<Pick<Planted, 'change' | 'topic' | 'requirement'>> {
+  for (const run of runs.filter(({ rule }) => rule === undefined)) {
+    const { original, changed } = await twins.trace(runOf(run), mistake);
+    const [wrong] = changed.simulation?.violations ?? [];
+    const { requirement, quotes = requirement, liveness } = wrong?.violation ?? {};
+    const hasCrashed = changed.trace?.steps.some(
+      ({ event, node }) => event.type === 'crash' && node === wrong?.node,
+    );
+    if (!quotes || liveness || hasCrashed) continue;
+    if (firstDifference(original, changed, 'delays')?.wrong.step !== wrong?.step) break;
+    return { change: mistake.inSource, topic: topics[quotes] ?? topic, requirement: quotes };
+  }
+  return { change: mistake.inSource, topic };
 }
 
 /** The simplest run that reaches a site, and then those of other checks that reach it most often. `runs` has the cheapest first. */
@@ -147,7 +168,7 @@ function runsFor({ id }: Site, runs: readonly Observed[]): readonly Observed[] {
   ];
   return ordered
     .filter((run, i) => ordered.findIndex(({ check }) => check === run.check) === i)
-    .slice(0, MAX_RUNS_OF_CHANGE);
+    .slice(0, MAX_RUNS_OF_MISTAKE);
 }
 
 /** Whether only checks of other requirements call it directly, as they do with the application of a replicated service. */
@@ -156,31 +177,13 @@ function isUnrelated({ id }: Site, runs: readonly Observed[], { unrelated }: Pla
   return direct.length > 0 && direct.every(({ check }) => unrelated.includes(check));
 }
 
-/** Topics take turns, in an order that differs among students. */
-function best(all: readonly Mistake[], count: number, { avoid, seed }: PlantRequest): readonly Mistake[] {
-  const chosen: Mistake[] = [];
-  const rank = ({ candidate, topic, isSubtle, hasWrongStep }: Mistake): number =>
-    100 * Number(avoid.includes(candidate.inSource.before)) +
-    4 * Number(!hasWrongStep) +
-    3 * Number(!isSubtle) +
-    2 * chosen.filter((one) => one.topic === topic).length;
-  const rest = sample(
-    all.map((one) => ({ ...one, name: one.topic, odds: 1, site: one.candidate.site })),
-    seed,
-  );
-  while (chosen.length < count && rest.length > 0)
-    chosen.push(...rest.sort((a, b) => rank(a) - rank(b)).splice(0, 1));
-  return chosen;
-}
-
-function plantedOf({ candidate, run, topic, requirement }: Mistake, sites: Sites): Planted {
-  const { path, fn } = candidate.site;
-  const lines = sites.all.filter((one) => one.fn === fn && one.path === path).map(({ line }) => line);
-  return {
-    change: candidate.inSource,
-    check: run.check,
-    topic,
-    requirement,
-    fn: { path, line: Math.min(...lines), endLine: Math.max(...lines) },
-  };
+/** The best mistakes first, and those with a topic that is rare in `chosen`, which grows meanwhile. No line is chosen twice. */
+function* inTurns(all: readonly Shown[], chosen: readonly (Planted | Prediction)[]): Generator<Shown> {
+  const count = ({ topic }: Shown): number => chosen.filter((one) => one.topic === topic).length;
+  const rest = [...all];
+  for (;;) {
+    const next = rest.sort((a, b) => b.worth - a.worth || count(a) - count(b)).shift();
+    if (next === undefined) return;
+    if (!chosen.some(({ change }) => change.before === next.mistake.inSource.before)) yield next;
+  }
 }

@@ -1,0 +1,135 @@
+/** Lets a mistake run on until it does harm, and chooses the steps that show how. */
+import type { Body } from '../../checks/lab-test.ts';
+import { withCauses } from '../../evidence/causes.ts';
+import { chooseSteps } from '../../evidence/choose.ts';
+import type { KeyStep } from '../../evidence/evidence.ts';
+import { distinct } from '../../evidence/steps.ts';
+import { searchForHarm } from '../../judge/run-property.ts';
+import { Runs } from '../../judge/runs.ts';
+import { type FailedRun, shrink } from '../../judge/shrink-failure.ts';
+import { type Failure, isUnsafe, type Replay } from '../../run/failure.ts';
+import type { SubjectBody } from '../../run/subject.ts';
+import type { Observed } from '../observe.ts';
+import type { Harm } from '../records.ts';
+import type { Mistake } from './mistakes.ts';
+import { neededSteps } from './needed-steps.ts';
+import { firstDifference, type Run, type Twins } from './twins.ts';
+
+/** The most work for one run, for the search in one check, and for shrinking. */
+const MAX_COST = { run: 2500, search: 4000, shrinking: 3000 };
+const MAX_STALLS = 2;
+const MAX_NEEDED_STEPS = 11;
+
+type Check = Exclude<Body<unknown>, { readonly kind: 'exploration' }>;
+type Found = FailedRun & { readonly id: string; readonly check: Check };
+
+/** `runs` are those in which the mistake shows. */
+export async function harmOf(
+  mistake: Mistake,
+  runs: readonly Observed[],
+  bodies: ReadonlyMap<string, Body<unknown>>,
+  seed: number,
+  twins: Twins,
+): Promise<Harm | undefined> {
+  const { trials } = twins;
+  const runsOf = (check: Check): Runs =>
+    new Runs(check, twins.subject(mistake), { runs: 0, steps: 0, worlds: 0 });
+  const found: Found[] = [];
+  let isDangerous = false;
+  for (const { check: id, body, values } of runs) {
+    const check = bodies.get(id) as Check;
+    const { failure, hasLeads } = await twins.try(
+      { body, maxCost: MAX_COST.run, stopAtViolation: false },
+      mistake,
+    );
+    const further =
+      hasLeads && typeof check === 'object' && !(failure && isUnsafe(failure))
+        ? await trials.within(2 * MAX_COST.search, () =>
+            searchForHarm(check, runsOf(check), seed, MAX_COST.search),
+          )
+        : undefined;
+    for (const one of [failure && { values, failure }, further])
+      if (one !== undefined && isHarm(one.failure)) found.push({ ...one, id, check });
+    isDangerous ||= hasLeads;
+    if (found.some((one) => isUnsafe(one.failure)) || (!isDangerous && found.length >= MAX_STALLS)) break;
+  }
+  // A stall would hide that the mistake is unsafe.
+  const unsafe = found.filter((one) => isUnsafe(one.failure));
+  for (const { id, check, values, failure } of unsafe.length > 0 ? unsafe : found.slice(0, MAX_STALLS)) {
+    const whole = { values, lost: [], stopAtViolation: false };
+    const { input } = isUnsafe(failure)
+      ? await trials.within(MAX_COST.shrinking, () =>
+          shrink(runsOf(check).repeat, whole, failure.isLossy === true),
+        )
+      : { input: whole };
+    const replay: Replay = JSON.parse(JSON.stringify({ ...input, drawn: values }));
+    const body: SubjectBody =
+      typeof check === 'function' ? check : (student) => check.run(student, ...replay.values);
+    const told = await tell(
+      mistake,
+      { body, maxCost: MAX_COST.run, lost: replay.lost, stopAtViolation: false },
+      twins,
+    );
+    if (told !== undefined) return { ...told, check: id, replay };
+  }
+  return undefined;
+}
+
+/** Whether users of the system would notice. A step that only breaks a rule has no message of its own. */
+function isHarm({ kind, message, property, guarantee, history }: Failure): boolean {
+  return (
+    guarantee !== undefined ||
+    history !== undefined ||
+    (kind === 'property' && property !== undefined && message !== property)
+  );
+}
+
+async function tell(
+  mistake: Mistake,
+  run: Run,
+  twins: Twins,
+): Promise<Omit<Harm, 'check' | 'replay'> | undefined> {
+  const { original, changed } = await twins.trace(run, mistake);
+  const { failure, trace, log, index } = changed;
+  if (!trace || !failure || !isHarm(failure)) return undefined;
+  // No timer makes correct code unsafe.
+  const difference = firstDifference(
+    original,
+    changed,
+    isUnsafe(failure) ? undefined : twins.isRandom ? 'names' : 'delays',
+  );
+  if (difference === undefined) return undefined;
+  const { right, wrong } = difference;
+  // Without the messages that shrinking removed, correct code may get stuck.
+  const isInnocent = original.verdict === 'pass' || (isUnsafe(failure) && !isUnsafe(original.failure ?? {}));
+  const [ownSlip] = original.simulation?.violations ?? [];
+  if (!isInnocent || (ownSlip !== undefined && ownSlip.step <= trace.length)) return undefined;
+  const [a, b] = [
+    await twins.graph({ ...run, index }, right),
+    await twins.graph({ ...run, index }, wrong, mistake),
+  ];
+  if (a === undefined || b === undefined) return undefined;
+  const { simulation, findings } = log?.reported ?? {};
+  const ofHarm = chooseSteps(
+    trace,
+    log?.ending.topic ?? { type: 'other' },
+    undefined,
+    simulation?.monitors.view,
+  );
+  const cause = isUnsafe(failure) ? findings?.causeOf({ guarantee: failure.guarantee }) : undefined;
+  const own = [...neededSteps([a, b], mistake.site, wrong, trace.steps), ...(cause ? [cause.step] : [])];
+  const needed = distinct([
+    ...ofHarm.filter(({ role }, i) => i === 0 || role !== 'context'),
+    ...own.map((step): KeyStep => ({ step, role: 'context' })),
+  ]);
+  if (needed.length > MAX_NEEDED_STEPS) return undefined;
+  const context = [...withCauses([{ step: wrong.step, role: 'context' }], trace.steps), ...ofHarm].filter(
+    // A crash that matters to an unsafe step is among the needed ones.
+    ({ step }) => !isUnsafe(failure) || !/^(crash|start)$/.test(trace.steps[step - 1]?.event.type ?? ''),
+  );
+  const keys = distinct([...needed, ...context]);
+  return {
+    ...{ message: failure.message, right, keys, neededCount: needed.length },
+    steps: trace.steps.filter((one) => keys.some(({ step }) => step === one.step)),
+  };
+}

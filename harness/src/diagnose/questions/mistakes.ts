@@ -1,0 +1,185 @@
+/** The mistakes that people make in one line: a wrong comparison or quorum, a related name, a missing guard, reset or write. */
+import type { AnyNode } from 'acorn';
+import type { Change } from '../change.ts';
+import { lastName } from '../graph/syntax.ts';
+import type { LineChange } from '../records.ts';
+import { type Site, type Sites, statementsOf } from '../sites.ts';
+import { isTerm, kindOf, likeness, type Vocabulary } from '../vocabulary.ts';
+
+export type Mistake = Change & { readonly name: string; readonly inSource: LineChange };
+
+/** Replaces a part of a site with a text. Without a text, only that part stays. */
+type Slip = readonly [part: Pick<AnyNode, 'start' | 'end'>, text?: string];
+
+const CONFUSED = new Map(
+  Object.entries({
+    '<': ['<=', '!==', '>'],
+    '>': ['>=', '!==', '<'],
+    '<=': ['<', '==='],
+    '>=': ['>', '==='],
+    '===': ['<=', '>='],
+    '!==': ['<', '>'],
+    '&&': ['||'],
+    '||': ['&&'],
+    '+=': ['='],
+    '??=': ['='],
+    min: ['max'],
+    max: ['min'],
+    floor: ['ceil'],
+    ceil: ['floor'],
+    some: ['every'],
+    every: ['some'],
+  }),
+);
+/** Such a line only passes something on, so it is obvious why it is needed. */
+const OBVIOUS = [
+  /\b(send|broadcast|emit|super|subscribe|on[A-Z]\w*|handle\w*)\(/,
+  /^this\.#?(?<field>\w+) = \k<field>;$/,
+];
+/** That of `delay` and `delta`. */
+const MIN_LIKENESS = 0.4;
+const DISPATCH = /\b(name|type) [!=]==? /;
+
+/** `sources` has the student's files, by path. */
+export function mistakesAt(
+  wanted: readonly Site[],
+  words: Vocabulary,
+  sources: Readonly<Record<string, string>>,
+): readonly Mistake[] {
+  const names = new Names(words.sites);
+  const lines = new Map(Object.entries(sources).map(([path, text]) => [path, text.split(/\r\n?|\n/)]));
+  const all = wanted.flatMap((site) => {
+    const { path, line } = site;
+    const before = lines.get(path)?.[line - 1]?.trim() ?? '';
+    if (DISPATCH.test(site.text)) return [];
+    const edits = [...slipsAt(site, before, words, names)].map((slip) => applied(slip, site, before));
+    if (isRemovable(site, before)) edits.push({ code: '', after: '' });
+    return edits
+      .filter((edit) => edit !== undefined)
+      .map(({ code, after }): Mistake => {
+        const [name, inSource] = [`${path}:${line} ${after}`, { path, line, before, after }];
+        return { site, where: 'instead', code, how: '', odds: 1 / edits.length, name, inSource };
+      });
+  });
+  return [...new Map(all.map((one) => [one.name, one])).values()];
+}
+
+function* slipsAt(site: Site, line: string, words: Vocabulary, names: Names): Generator<Slip> {
+  const { node, parent, text } = site;
+  const kind = kindOf(words.valuesOf(node)[0]);
+  if ('left' in node && 'operator' in node) {
+    const { left, right, operator } = node;
+    const start = left.end + words.sites.textOf({ start: left.end, end: right.start }).indexOf(operator);
+    for (const other of CONFUSED.get(operator) ?? [])
+      if (isPlausible(site, other, [left, right], names))
+        yield [{ start, end: start + operator.length }, other];
+    if (operator === '&&' || operator === '||') yield* [[left], [right]];
+    if (/^[-+]$/.test(operator) && words.sites.textOf(right) === '1') yield [left];
+    if (operator === '+=' && right.type !== 'Literal' && kind === 'number') yield [right, '1'];
+  }
+  if (node.type === 'CallExpression' && node.callee.type === 'MemberExpression') {
+    for (const other of CONFUSED.get(lastName(node) ?? '') ?? []) yield [node.callee.property, other];
+    if (/^Math\.m(in|ax)\(/.test(text))
+      for (const one of node.arguments)
+        if (one.type !== 'SpreadElement' && !line.startsWith(`${words.sites.textOf(one)} =`)) yield [one];
+  }
+  if (node.type === 'IfStatement' && !node.alternate && node.consequent.type === 'ExpressionStatement')
+    yield [node.consequent];
+  if (!isTerm(site) || !['number', 'string'].includes(kind) || Reflect.get(parent, 'shorthand')) return;
+  // In `vrnd: this.vrnd`, anyone would spot another name.
+  const isEchoed =
+    parent.type !== 'BinaryExpression' &&
+    line.split(/[^\w$]+/).filter((one) => one === lastName(node)).length > 1;
+  for (const { text: other } of words.termsAt(site, kind)) {
+    const isSameName = other.split('.').at(-1) === lastName(node);
+    if (!line.includes(other) && names.isRelated(site, other) && (isSameName || !isEchoed))
+      yield [node, other];
+  }
+}
+
+function isPlausible(
+  { node, parent }: Site,
+  operator: string,
+  sides: readonly AnyNode[],
+  names: Names,
+): boolean {
+  const old: string = Reflect.get(node, 'operator');
+  // Nobody compares ids or texts by size, mixes `&&` and `||` without parentheses, or turns the bound of a loop around.
+  if (old.endsWith('==')) return sides.every((one) => names.isOrdered(one));
+  if (node.type === 'LogicalExpression') return [parent, ...sides].every(({ type }) => type !== node.type);
+  const isBound =
+    /^(For|While|DoWhile)Statement$/.test(parent.type) || sides.some(({ type }) => type === 'Literal');
+  return !isBound || node.type !== 'BinaryExpression' || old[0] === operator[0];
+}
+
+/** What the code itself says about its names. */
+class Names {
+  readonly #sites: Sites;
+  /** Names that it compares, or of which it assigns one to the other. */
+  readonly #pairs = new Set<string>();
+  readonly #ordered = new Set<string | undefined>();
+
+  constructor(sites: Sites) {
+    this.#sites = sites;
+    for (const { node } of sites.all) {
+      if (!('left' in node && 'operator' in node && /^[<>=!]/.test(node.operator))) continue;
+      const [a, b] = [node.left, node.right].map(lastName);
+      this.#pairs.add(`${a} ${b}`).add(`${b} ${a}`);
+      if (/^[<>]/.test(node.operator)) this.#ordered.add(a).add(b);
+    }
+  }
+
+  isOrdered(node: AnyNode): boolean {
+    return /^(size|length)$/.test(lastName(node) ?? '') || this.#ordered.has(lastName(node) ?? '');
+  }
+
+  /** Whether a term is used nearby, for the same kind of thing as a site. */
+  isRelated({ node, fn, owner }: Site, term: string): boolean {
+    const isNear = (one: Site): boolean => (term.startsWith('this.') ? one.owner === owner : one.fn === fn);
+    const [a = '', b = ''] = [lastName(node), term.split('.').at(-1)];
+    return (
+      this.#pairs.has(`${a} ${b}`) &&
+      ((this.#ordered.has(a) && this.#ordered.has(b)) || likeness(a, b) >= MIN_LIKENESS) &&
+      this.#sites.all.some((one) => one.text === term && isNear(one))
+    );
+  }
+}
+
+function isRemovable({ node, parent, isEntry, text }: Site, line: string): boolean {
+  return (
+    !isEntry &&
+    /^(If|Expression)Statement$/.test(node.type) &&
+    statementsOf(parent).length > 1 &&
+    new RegExp(`^${patternOf(text)}(//.*)?$`).test(line) &&
+    !OBVIOUS.some((pattern) => pattern.test(line))
+  );
+}
+
+/** Makes a slip in the bundle and in the source. Undefined unless the line has the site exactly once. */
+function applied(
+  [{ start, end }, replacement]: Slip,
+  { node, text }: Site,
+  line: string,
+): { readonly code: string; readonly after: string } | undefined {
+  const pieces = [0, start - node.start, end - node.start].map((at, i, all) => text.slice(at, all[i + 1]));
+  const joined = ([head = '', part = '', tail = '']: readonly string[]): string =>
+    replacement === undefined ? part.trimEnd() : head + part.replace(/.*\S/, () => replacement) + tail;
+  const pattern = `(?<![\\w$#.])${pieces.map((one) => `(${patternOf(one)})`).join('')}(?<! )(?![\\w$.])`;
+  const [match, other] = line.matchAll(new RegExp(pattern, 'g'));
+  if (match === undefined || other !== undefined) return undefined;
+  const after =
+    line.slice(0, match.index) + joined(match.slice(1)) + line.slice(match.index + match[0].length);
+  return { code: joined(pieces), after };
+}
+
+/** Matches the source of bundled code. That has other quotes, spaces and numbered names, no `!`, and counts the calls of callbacks. */
+function patternOf(code: string): string {
+  const plain = code.replace(/=> \([\w$]+\.call\([^()]*\), ?((?:[^()]|\([^()]*\))*)\)/g, '=> $1');
+  const tokens = plain.replaceAll('void 0', 'undefined').match(/\w+|\S/g) ?? [];
+  return tokens
+    .map((token) => {
+      if (/\w/.test(token)) return `${token.replace(/(?<=\D)\d+$/, '\\d*')}(?:!(?!=))? *`;
+      return `${{ '"': `["']`, ';': ';?', ')': '\\)(?:!(?!=))?', ']': '\\](?:!(?!=))?' }[token] ?? `\\${token}`} *`;
+    })
+    .join('');
+}
