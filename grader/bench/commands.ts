@@ -1,6 +1,6 @@
 /** The elapsed time and the processor time of whole commands. */
 
-import { spawnSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, existsSync, readFileSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { toolRoot } from 'harness/runtime';
@@ -42,9 +42,7 @@ export function benchCheck(
   against: string | undefined,
   only: string | undefined,
 ): number {
-  const other = against === undefined ? undefined : program(resolve(against));
-  if (other !== undefined && !existsSync(other))
-    throw new UsageError(`--against requires a checkout of this project, not ${against}.`);
+  const other = otherProgram(against);
   for (const lab of (labs ?? listedLabNumbers(readCourseHere())).map(readLab)) {
     const { id } = lab.manifest;
     const check = (file: string, ...code: string[]): string[] => [file, id, '--check', ...code];
@@ -80,14 +78,7 @@ export function benchGrade(labs: readonly number[] | undefined): number {
     const { id } = lab.manifest;
     const solution = join(privateFolder(lab), 'solution');
     withScratch('bench', (term) => {
-      cpSync(solution, join(term, 'solution'), { recursive: true });
-      writeTree(term, [
-        ['roster.csv', 'name,login\nReference,reference\n'],
-        [
-          'submissions.csv',
-          `lab,owner,repository,commit,submittedAt,timeSource,sequence\n${id},reference,solution,,2000-01-01T00:00:00Z,staff,0\n`,
-        ],
-      ]);
+      submitReference(term, id, solution);
       const grade = [program(), 'grade', '--lab', id, '--private', term];
       compare(3, {
         [`${id} --check --solution`]: [program(), id, '--check', '--solution'],
@@ -99,6 +90,44 @@ export function benchGrade(labs: readonly number[] | undefined): number {
     });
   }
   return 0;
+}
+
+/** Times the preparation of one student's exam, in turns with the checkout `against`. */
+export function benchOral(labs: readonly number[] | undefined, against: string | undefined): number {
+  for (const lab of (labs ?? [3, 4, 5]).map(readLab)) {
+    const { id } = lab.manifest;
+    withScratch('bench', (folder) => {
+      const commands = [otherProgram(against) ?? [], program()].flat().map((file, i) => {
+        const term = join(folder, String(i));
+        const options = ['--lab', id, '--private', term];
+        submitReference(term, id, join(privateFolder(lab), 'solution'));
+        execFileSync(process.execPath, [file, 'grade', 'batch', ...options]);
+        const name = file === program() ? `oral --lab ${id}` : `${id}, the other checkout`;
+        // The processor time of a jail isn't counted.
+        return [name, [file, 'oral', ...options, '--seed', '1', '--sandbox', 'none']];
+      });
+      compare(3, Object.fromEntries(commands));
+    });
+  }
+  return 0;
+}
+
+function otherProgram(against: string | undefined): string | undefined {
+  const other = against === undefined ? undefined : program(resolve(against));
+  if (other !== undefined && !existsSync(other))
+    throw new UsageError(`--against requires a checkout of this project, not ${against}.`);
+  return other;
+}
+
+function submitReference(term: string, id: string, solution: string): void {
+  cpSync(solution, join(term, 'solution'), { recursive: true });
+  writeTree(term, [
+    ['roster.csv', 'name,login\nReference,reference\n'],
+    [
+      'submissions.csv',
+      `lab,owner,repository,commit,submittedAt,timeSource,sequence\n${id},reference,solution,,2000-01-01T00:00:00Z,staff,0\n`,
+    ],
+  ]);
 }
 
 /** Prints the median time of each command, and its ratio to the first. They take turns, so that load affects all alike. */

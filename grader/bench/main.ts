@@ -13,6 +13,7 @@ export async function runBench(what: string, options: BenchOptions): Promise<num
     lines: async () => (await import('./lines.ts')).benchLines(labs, only),
     start: async () => (await import('./commands.ts')).benchStart(),
     grade: async () => (await import('./commands.ts')).benchGrade(labs),
+    oral: async () => (await import('./commands.ts')).benchOral(labs, against),
     sim: async () => (await import('./sim.ts')).benchSim(labs),
     explore: async () => (await import('./explore.ts')).benchExplore(),
     linearizability: async () => (await import('./linearizability.ts')).benchLinearizability(),

@@ -379,6 +379,7 @@ export const generalCommands = (
           'sim',
           'explore',
           'linearizability',
+          'oral',
           'loops',
           'start',
           'grade',

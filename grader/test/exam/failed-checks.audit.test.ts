@@ -67,8 +67,8 @@ it('asks about a failed hidden check only after hidden checks are revealed', asy
   expect(failedCheckIn(await packetIn(folder, true))?.run?.scenario).toBe('pn-duel');
 });
 
-it('does not ask about a run that is too long to tell', async () => {
-  expect(failedCheckIn(await packetIn(termWith('pn-agreement', false), false))).toBeUndefined();
+it('asks about a failed check, however long its run is', async () => {
+  expect(failedCheckIn(await packetIn(termWith('pn-agreement', false), false))?.subject).toBe('pn-agreement');
 });
 
 it('asks about a failed check and replays its run', async () => {

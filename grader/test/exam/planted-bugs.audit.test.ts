@@ -2,6 +2,7 @@ import { bundleSubmission, runChecks } from 'harness/runtime';
 import { describe, expect, it } from 'vitest';
 import { implementations } from '../../src/authoring/audit/implementations.ts';
 import { readLab } from '../../src/course/catalogue.ts';
+import { aboutPlants } from '../../src/feedback/questions/about-code.ts';
 import { createJob, supervision } from '../../src/judging/job.ts';
 import { plantBugs, scopeOf, withChange } from '../../src/judging/planted-bugs.ts';
 
@@ -27,10 +28,15 @@ describe.each([3, 4, 5, 6])('in Lab %d', (number) => {
         avoid: [],
       };
       const { bugs } = await plantBugs(lab, files, wanted);
-      const lines = bugs.filter(({ change }) => change.after !== '').map(({ change }) => change.before);
+      const lines = aboutPlants({ bugs, predictions: [] }, { lab, files })
+        .filter(({ kind }) => kind === 'planted-bug')
+        .map(({ subject }) => subject);
       expect(new Set(lines).size).toBeGreaterThanOrEqual(8);
       expect(bugs.map(({ change }) => change.path)).not.toContain('bank.ts');
-      for (const { change, check } of bugs)
+      for (const {
+        change,
+        harm: { check },
+      } of bugs)
         expect(await losesPoints(withChange(files, change), check), change.after).toBe(true);
     },
   );

@@ -1,11 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { readReference } from '../../src/authoring/lab/mutants.ts';
 import { readLab } from '../../src/course/catalogue.ts';
-import { openWithoutJail } from '../../src/jail/sandbox.ts';
 import { compiling, plantBugs, scopeOf } from '../../src/judging/planted-bugs.ts';
-import { judgeRepair } from '../../src/term/exam/room/repair.ts';
 import { runCommand } from '../run-command.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 import { ROOT } from './term.ts';
@@ -15,15 +13,13 @@ const reference = readReference(lab);
 const wanted = { ...scopeOf(lab, () => true), seed: 1, avoid: [], changes: 3, removals: 1, predictions: 2 };
 const edited = (find, replace) =>
   reference.map((file) => ({ ...file, text: file.text.replace(find, replace) }));
-const sandbox = openWithoutJail();
-afterAll(() => sandbox.remove());
 
 it("tells what the change does, and not the student's own slip", async () => {
   const files = edited('this.delay += this.delta', 'this.delay += 2 * this.delta');
   expect(files).not.toEqual(reference);
   const { bugs } = await plantBugs(lab, files, wanted);
   expect(bugs.length).toBeGreaterThan(2);
-  expect(bugs.map(({ failure }) => failure.requirement)).not.toContain('3.7');
+  expect(bugs.map(({ requirement }) => requirement)).not.toContain('3.7');
 });
 
 it('plants no type error, also beside a change with a syntax error', async () => {
@@ -32,31 +28,12 @@ it('plants no type error, also beside a change with a syntax error', async () =>
   expect(await compiling(bugs, files, ['a.ts'])).toEqual([bugs[2]]);
 });
 
-it('gives a prediction only the fields that its handler reads', async () => {
-  const { predictions } = await plantBugs(lab, reference, wanted);
-  const [{ step, fields }] = predictions;
-  expect(step.event).toEqual({ type: 'timer', name: 'timeout' });
-  expect(fields.map(({ name }) => name).sort()).toEqual(['this.alive', 'this.delay', 'this.suspected']);
-});
-
-it('calls a repair right only if all checks agree', async () => {
-  const files = edited('id >= 0', 'id > 0');
-  const run = { scenario: 'fd-itself', failing: {} };
-  const original = { checks: lab.expected.map(({ id }) => ({ id, verdict: 'pass' })) };
-  const onRunRight = vi.fn();
-  expect(await judgeRepair(sandbox, { lab, files, run, original }, onRunRight)).toMatchObject({
-    isRight: false,
-    verdict: expect.stringMatching(/^This run now passes, but \d+ other check/),
-  });
-  expect(onRunRight).toHaveBeenCalledOnce();
-});
-
 it('asks a new question in each quiz, in one screen', async () => {
   const home = scratchFolder();
   const impl = join(ROOT, 'solutions-private', lab.manifest.folder, 'solution');
   const quiz = async () => (await runCommand(home, 'lab3', '--quiz', '--impl', impl, '--seed', '1')).stdout;
   const first = await quiz();
-  const [, line, path, after] = /^Line (\d+) of (\S+) is now `(.*)`/.exec(
+  const [, line, path, after = ''] = /^Line (\d+) of (\S+) is now (?:`(.*)`|empty)/.exec(
     readFileSync(join(home, '.lab/lab3-quiz-answer.txt'), 'utf8'),
   );
   expect(

@@ -31,13 +31,14 @@ const trace = {
   steps: [stepOf(1, [{ type: 'put', key: 'rnd', value: 7 }]), stepOf(2), stepOf(3)],
 };
 const failure = {
-  ...{ kind: 'property', message: '', requirement: '9.1', counterexample: [] },
+  ...{ kind: 'property', message: 'two values are chosen', requirement: '9.1', counterexample: [] },
   run: {
     trace,
     evidence: {
       steps: [
         { step: 3, role: 'wrong' },
         { step: 2, role: 'context' },
+        { step: 1, role: 'context' },
       ],
     },
     firstViolation: {
@@ -49,8 +50,14 @@ const failure = {
     },
   },
 };
+const emit = (type) => ({ type: 'emit', indication: { type } });
+const harm = {
+  ...{ check: 'a', right: stepOf(3, [emit('no')]), neededCount: 3 },
+  keys: [3, 2, 1].map((step) => ({ step, role: 'context' })),
+  steps: trace.steps.with(2, stepOf(3, [{ type: 'log', text: 'my print' }, emit('yes')])),
+};
 const bugAt = (line, after, before = `right(${line});`) => ({
-  ...{ check: 'a', topic: 'answers', failure, fn: { path, line, endLine: line + 1 } },
+  ...{ harm, requirement: '9.1', topic: 'answers', failure, fn: { path, line, endLine: line + 1 } },
   change: { path, line, before, after },
 });
 const about = (...bugs) => aboutPlants({ bugs, predictions: [] }, code);
@@ -64,8 +71,10 @@ it('shows the line of each question, but never the original of a planted bug', (
       });
       const planted = questions.filter(({ kind }) => kind === 'planted-bug');
       if (Math.min(Math.abs(a - b), Math.abs(a - c), Math.abs(b - c)) > 24) expect(questions).toHaveLength(3);
-      for (const { snippet, change } of questions) {
-        expect(snippet.text.split('\n')[change.line - snippet.line]).toBe(change.after || change.before);
+      for (const { kind, snippet, change } of questions) {
+        expect(snippet.text.split('\n')[change.line - snippet.line]).toBe(
+          kind === 'planted-bug' ? change.after : change.before,
+        );
         for (const other of planted) expect(snippet.text).not.toContain(other.change.before);
       }
     }),
@@ -81,15 +90,31 @@ it('narrows the search to the step and then to the function, and names no line b
   expect(plain.story.steps[0].does).toContain('put rnd = 7');
   const { story, marked } = forStudent(question, ['step']);
   expect([story.sentence, story.steps.map(({ isKey }) => isKey), marked]).toEqual([
-    'Node 0 answered twice.',
+    'At 3 ms, your own code would do something else in node 0.',
     [false, false, true],
     undefined,
   ]);
   expect(forStudent(question, ['function']).marked).toEqual({ path, line: 40, endLine: 41 });
 });
 
+it('names the harm, leaves out prints, and has what the line changes as its key', () => {
+  const [{ given, good, story }] = about(bugAt(40, 'wrong();'));
+  expect(given).toEqual(['A run of 1 node now ends like this: Two values are chosen.']);
+  expect(story.steps[2].does).toBe('yes');
+  expect(good.slice(2, 4)).toEqual(['Node 0 at 3 ms (timer "t3"): yes.', 'With the original line: no.']);
+});
+
+it('asks no question whose steps look right, or whose needed steps do not fit', () => {
+  const asked = (other) => about({ ...bugAt(40, 'wrong();'), harm: { ...harm, ...other } });
+  expect(asked({ right: harm.steps[2] })).toEqual([]);
+  const steps = [...harm.steps, ...Array.from({ length: 15 }, (_, i) => stepOf(4 + i))];
+  const keys = steps.map(({ step }) => ({ step, role: 'context' }));
+  expect(asked({ steps, keys })[0].story.steps).toHaveLength(14);
+  expect(asked({ steps, keys, neededCount: 15 })).toEqual([]);
+});
+
 it('shows the run of a removed line only as a hint', () => {
-  const [question] = about(bugAt(40, ''));
+  const [, question] = about(bugAt(40, ''));
   expect(question.good).toContain('9.1: Answer once.');
   expect([forStudent(question).story, forStudent(question, ['run']).story?.steps.length]).toEqual([
     undefined,

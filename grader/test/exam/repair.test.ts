@@ -17,6 +17,7 @@ it.each([
   [[passed(), passed('4.1')], [], { type: 'as-good' }],
   [[passed(), passed('4.7')], [passed(), passed()], { type: 'worse', check: '1', requirement: '4.7' }],
   [[open, failed], [passed(), passed()], { type: 'worse', check: '1' }],
+  [[{ ...failed, failure: { guarantee: { kind: 'safety' } } }], [failed], { type: 'worse', check: '0' }],
   [[open], [passed()], { type: 'unknown' }],
   [[failed], [open], { type: 'unknown' }],
   [[passed(), undefined], [], { type: 'unknown' }],
@@ -54,6 +55,8 @@ it('accepts each original line of a solution without a run, also with other spac
 
 it.each([
   ['n / 2 + 1; // most', 'n/2+1; // most', true],
+  ['a.clear(); // reset', 'a.clear();', true],
+  ["put('a//b')", "put('a//c')", false],
   ["put('a b')", "put('ab')", false],
   ['split(/ /)', 'split(/  /)', false],
   ['return x', 'returnx', false],

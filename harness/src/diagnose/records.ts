@@ -140,10 +140,10 @@ export const Harm = z.object({
 });
 export type Harm = z.infer<typeof Harm>;
 
-const Mistake = z.object({ change: LineChange, topic: z.string(), requirement: z.string().optional() });
+const Mistake = z.object({ change: LineChange, topic: z.string() });
 
 /** A mistake, with the function around it. */
-export const Planted = Mistake.extend({ fn: Lines, harm: Harm });
+export const Planted = Mistake.extend({ requirement: z.string().optional(), fn: Lines, harm: Harm });
 export type Planted = z.infer<typeof Planted>;
 
 /** A step of the unchanged code in which a mistake would make the node send or emit something else. It reads `fields`, and runs `functions`. */

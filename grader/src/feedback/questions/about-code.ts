@@ -1,13 +1,13 @@
 /** Puts planted bugs, predictions and failed checks into questions, the best first. */
-import type { LineChange, Prediction, SourceFile } from 'harness/runtime';
-import { formatMessage, groupBy, type TraceStep } from 'harness/trace';
+import type { Prediction, SourceFile } from 'harness/runtime';
+import { formatMessage, groupBy, nameOf, type TraceStep } from 'harness/trace';
 import type { Lab } from '../../course/catalogue.ts';
 import { sha256 } from '../../files/hash.ts';
 import { type PlantedBug, type Plants, withChange } from '../../judging/planted-bugs.ts';
 import { placesOf } from '../../judging/result/failure-text.ts';
 import { type Mark, marksOf } from '../../judging/result/marks.ts';
 import type { CheckFailure, CheckResult, Result } from '../../judging/result/schema.ts';
-import { label } from '../../plain-text.ts';
+import { counted, label } from '../../plain-text.ts';
 import { explain, sentenceOf } from '../explanation/explanation.ts';
 import { excerptsOf } from '../viewer/code/excerpts.ts';
 import type { Question, Snippet } from './question.ts';
@@ -53,7 +53,9 @@ function aboutBug(bug: PlantedBug, { lab, files }: Code): readonly Question[] {
   const { path, line, before, after } = change;
   const setting = lab.expected.find(({ id }) => id === check)?.title ?? check;
   const run = { scenario: check, setting, trace, change: {}, failing: { replay } };
-  const common = { subject: before, topic, change, story, run };
+  const about =
+    requirement === undefined ? (failure.guarantee?.id.replaceAll('-', ' ') ?? 'progress') : topic;
+  const common = { subject: before, topic: about, change, story, run };
   // Without its run, a failure is about its outcome, and not about a rule.
   const harm = sentenceOf({ ...failure, run: undefined });
   const reason = [...effect, ...requirementText(requirement, lab)];
@@ -61,7 +63,7 @@ function aboutBug(bug: PlantedBug, { lab, files }: Code): readonly Question[] {
     ...common,
     kind: 'planted-bug',
     question: `We ${after === '' ? 'emptied' : 'changed'} one line of your code. Find it, and repair it.`,
-    given: [`A run of ${trace.nodes.length} nodes now ends like this: ${harm}`],
+    given: [`A run of ${counted(trace.nodes.length, 'node')} now ends like this: ${harm}`],
     good: [
       `Line ${line} of ${path} is now ${after === '' ? 'empty.' : asCode(after)}`,
       `It was ${asCode(before)}`,
@@ -79,14 +81,10 @@ function aboutBug(bug: PlantedBug, { lab, files }: Code): readonly Question[] {
     good: [`One run without it: ${harm}`, ...reason, 'Accept any other run that fails without it.'],
     snippet: markedIn(files, path, line),
   };
-  // A comment above the line would answer both.
-  return /^\s*\/[/*]/.test(snippetOf(files, path, line - 1, 1).text) ? [] : [planted, needed];
+  return [planted, needed];
 }
 
-function aboutPrediction(
-  { change, topic, requirement, functions, nodes, step, fields }: Prediction,
-  { lab, files }: Code,
-): Question {
+function aboutPrediction({ change, functions, nodes, step, fields }: Prediction, { files }: Code): Question {
   const { node, event, effects } = step;
   const what =
     event.type === 'deliver'
@@ -114,7 +112,7 @@ function aboutPrediction(
   return {
     kind: 'predict',
     subject: change.before,
-    topic,
+    topic: `handling ${nameOf(event)}`,
     question: `What does node ${node} send or emit?`,
     given: [
       `The nodes are ${nodes.join(', ')}. Node ${node} has this state:`,
@@ -123,8 +121,7 @@ function aboutPrediction(
     ],
     good: [
       ...(outputs.length === 0 ? ['Nothing.'] : outputs),
-      `Line ${change.line} of ${change.path} matters: ${asCode(change.before)}`,
-      ...requirementText(requirement, lab),
+      `To ask further: the answer changes if line ${change.line} of ${change.path} is ${change.after === '' ? 'missing.' : asCode(change.after)}`,
     ],
     ...{ snippet, snippets },
     start: snippet && { path: snippet.path, line: snippet.line },
@@ -181,7 +178,7 @@ function aboutFailure(
       ),
     ],
     story,
-    snippet: place && snippetOf(files, place.path, place.line - LINES.searched / 2, LINES.searched),
+    snippet: place && snippetOf(files, place.path, place.line - offsetOf(place), LINES.searched),
     start: trace ? handlerOf(trace.steps.at(-1), files) : place && { path: place.path, line: 1 },
     fn: mark && functionAround(mark, files),
     run: trace && { scenario: id, setting: title, trace, change: {} },
@@ -213,9 +210,9 @@ function handlerOf(step: TraceStep | undefined, files: readonly SourceFile[]): Q
     .find(({ line }) => line > 0);
 }
 
-/** On paper, the changed line can be anywhere in its excerpt. */
-function offsetOf(change: LineChange): number {
-  return Number.parseInt(sha256(JSON.stringify(change)).slice(0, 4), 16) % LINES.searched;
+/** On paper, the line to find can be anywhere in its excerpt. */
+function offsetOf(place: object): number {
+  return Number.parseInt(sha256(JSON.stringify(place)).slice(0, 4), 16) % LINES.searched;
 }
 
 function markedIn(files: readonly SourceFile[], path: string, marked: number): Snippet {

@@ -101,8 +101,13 @@ export async function prepareExams(
       ? [...earlierOf(one), ...subjectsIn(drawn.find(({ own }) => own.login === one.login)?.exam)]
       : folders.flatMap((each) => subjectsIn(savedExam(each, one)));
   const questionsFor = (own: StudentLabEntry, pool: readonly Question[]): Question[] => {
-    const held = owner.labs.filter(({ login }) => login !== own.login).map(heldBy);
-    const waitingCount = held.filter((subjects) => subjects.length === 0).length;
+    const partners = owner.labs.filter(({ login }) => login !== own.login);
+    const held = partners.map(heldBy);
+    const waitingCount = partners.filter((one) =>
+      isNew(one)
+        ? !drawn.some((each) => each.own.login === one.login)
+        : !isCurrent(savedExam(folder, one), term.book, one),
+    ).length;
     return drawQuestions(pool, { taken: new Set(held.flat()), earlier: earlierOf(own), waitingCount });
   };
   const draws: (() => void)[] = [];

@@ -53,7 +53,6 @@ export async function harmOf(
     isDangerous ||= hasLeads;
     if (found.some((one) => isUnsafe(one.failure)) || (!isDangerous && found.length >= MAX_STALLS)) break;
   }
-  // A stall would hide that the mistake is unsafe.
   const unsafe = found.filter((one) => isUnsafe(one.failure));
   for (const { id, check, values, failure } of unsafe.length > 0 ? unsafe : found.slice(0, MAX_STALLS)) {
     const whole = { values, lost: [], stopAtViolation: false };
@@ -123,9 +122,11 @@ async function tell(
     ...own.map((step): KeyStep => ({ step, role: 'context' })),
   ]);
   if (needed.length > MAX_NEEDED_STEPS) return undefined;
+  const isRestart = (step: number): boolean =>
+    /^(crash|start)$/.test(trace.steps[step - 1]?.event.type ?? '');
   const context = [...withCauses([{ step: wrong.step, role: 'context' }], trace.steps), ...ofHarm].filter(
-    // A crash that matters to an unsafe step is among the needed ones.
-    ({ step }) => !isUnsafe(failure) || !/^(crash|start)$/.test(trace.steps[step - 1]?.event.type ?? ''),
+    // Unless the mistake needs a restart, crashes are only noise in an unsafe run.
+    ({ step }) => !isUnsafe(failure) || own.some(isRestart) || !isRestart(step),
   );
   const keys = distinct([...needed, ...context]);
   return {

@@ -6,7 +6,12 @@ import type { LineChange } from '../records.ts';
 import { type Site, type Sites, statementsOf } from '../sites.ts';
 import { isTerm, kindOf, likeness, type Vocabulary } from '../vocabulary.ts';
 
-export type Mistake = Change & { readonly name: string; readonly inSource: LineChange };
+export type Mistake = Change & {
+  readonly name: string;
+  readonly inSource: LineChange;
+  /** A comment may say what the line should be. */
+  readonly isCommented: boolean;
+};
 
 /** Replaces a part of a site with a text. Without a text, only that part stays. */
 type Slip = readonly [part: Pick<AnyNode, 'start' | 'end'>, text?: string];
@@ -52,13 +57,14 @@ export function mistakesAt(
     const { path, line } = site;
     const before = lines.get(path)?.[line - 1]?.trim() ?? '';
     if (DISPATCH.test(site.text)) return [];
+    const isCommented = /\/[/*]/.test(before) || /^\s*\/\/|\*\/\s*$/.test(lines.get(path)?.[line - 2] ?? '');
     const edits = [...slipsAt(site, before, words, names)].map((slip) => applied(slip, site, before));
-    if (isRemovable(site, before)) edits.push({ code: '', after: '' });
+    if (isRemovable(site, before, words.sites)) edits.push({ code: '', after: '' });
     return edits
       .filter((edit) => edit !== undefined)
       .map(({ code, after }): Mistake => {
         const [name, inSource] = [`${path}:${line} ${after}`, { path, line, before, after }];
-        return { site, where: 'instead', code, how: '', odds: 1 / edits.length, name, inSource };
+        return { site, where: 'instead', code, how: '', odds: 1 / edits.length, name, inSource, isCommented };
       });
   });
   return [...new Map(all.map((one) => [one.name, one])).values()];
@@ -79,7 +85,7 @@ function* slipsAt(site: Site, line: string, words: Vocabulary, names: Names): Ge
   }
   if (node.type === 'CallExpression' && node.callee.type === 'MemberExpression') {
     for (const other of CONFUSED.get(lastName(node) ?? '') ?? []) yield [node.callee.property, other];
-    if (/^Math\.m(in|ax)\(/.test(text))
+    if (/^Math\.m(in|ax)\(/.test(text) && parent.type !== 'BinaryExpression')
       for (const one of node.arguments)
         if (one.type !== 'SpreadElement' && !line.startsWith(`${words.sites.textOf(one)} =`)) yield [one];
   }
@@ -145,11 +151,12 @@ class Names {
   }
 }
 
-function isRemovable({ node, parent, isEntry, text }: Site, line: string): boolean {
+function isRemovable({ node, parent, isEntry, text }: Site, line: string, sites: Sites): boolean {
   return (
     !isEntry &&
     /^(If|Expression)Statement$/.test(node.type) &&
-    statementsOf(parent).length > 1 &&
+    // An empty block would be seen at once. That of a function or a loop begins with the counter.
+    statementsOf(parent).filter((one) => !sites.textOf(one).startsWith(sites.counter)).length > 1 &&
     new RegExp(`^${patternOf(text)}(//.*)?$`).test(line) &&
     !OBVIOUS.some((pattern) => pattern.test(line))
   );

@@ -11,14 +11,16 @@ import { hasThrown, isStall, type Load, Trials } from '../trials.ts';
 import { Vocabulary } from '../vocabulary.ts';
 import { harmOf } from './harm.ts';
 import { type Mistake, mistakesAt } from './mistakes.ts';
-import { predictionOf } from './prediction.ts';
+import { type Moment, momentsOf } from './prediction.ts';
 import { firstDifference, type Run, Twins } from './twins.ts';
 
 const MAX_COST_OF_RUN = 300;
 const MAX_RUNS_OF_MISTAKE = 7;
 /** The most work for each wanted question: to find mistakes that show, to follow them to their harm, and to find a step to predict. */
-const MAX_COST = { showing: 7000, harm: 15_000, prediction: 5000 };
+const MAX_COST = { showing: 7000, harm: 15_000, prediction: 4000 };
+const LAST = -3;
 const DECISION = / ([<>]=?|[!=]==?) |\.(has|min|max)\(|\bif \(/;
+const RUNS_FOR_PREDICTIONS = 16;
 /** Only every sixth prediction may have the answer "nothing". */
 const TURNS_OF_NOTHING = 6;
 
@@ -28,7 +30,7 @@ interface Shown {
   /** The first run in which it does, and those that weren't tried. */
   readonly runs: readonly Observed[];
   readonly topic: string;
-  /** One point if it doesn't show in the simplest run, so that it takes thought, and one if it does more than stall. */
+  /** One point if it doesn't show in the simplest run, so that it takes thought, and one if it does more than stall. A comment costs both. */
   readonly worth: number;
 }
 
@@ -69,7 +71,8 @@ export async function plant(
   for (const mistake of mistakes) {
     if (trials.spent > end) break;
     const one = await show(mistake, runsFor(mistake.site, usable), ownRules, request, twins);
-    if (one !== undefined) shown.push(avoid.includes(mistake.inSource.before) ? { ...one, worth: -1 } : one);
+    if (one !== undefined)
+      shown.push(avoid.includes(mistake.inSource.before) ? { ...one, worth: LAST } : one);
   }
 
   const bugs: Planted[] = [];
@@ -87,22 +90,47 @@ export async function plant(
       bugs.push({ ...(await subjectOf(one, request, twins)), fn: sites.linesAround(mistake.site), harm });
   }
 
+  return {
+    bugs,
+    predictions: request.predictions === 0 ? [] : await predict(shown, mistakes, usable, request, twins),
+  };
+}
+
+async function predict(
+  shown: readonly Shown[],
+  mistakes: readonly Mistake[],
+  runs: readonly Observed[],
+  { seed, predictions: count }: PlantRequest,
+  twins: Twins,
+): Promise<readonly Prediction[]> {
+  const moments: Moment[] = [];
+  // A longer run has more of a history.
+  for (const { site } of sample(
+    runs.map((site, i) => ({ site, name: `${i}`, odds: site.cost })),
+    seed,
+    RUNS_FOR_PREDICTIONS,
+  ))
+    moments.push(...(await momentsOf(runOf(site), twins, seed)));
   const predictions: Prediction[] = [];
-  end = trials.spent + (2 + request.predictions) * MAX_COST.prediction;
-  const decisions = shown.filter(({ mistake }) => DECISION.test(mistake.inSource.before));
-  for (const one of inTurns(decisions, predictions)) {
-    if (predictions.length >= request.predictions || trials.spent > end) break;
-    const mayBeNothing = (seed + predictions.length) % TURNS_OF_NOTHING === 0;
-    // The first run has the least history.
-    for (const run of [...one.runs.slice(1), ...one.runs.slice(0, 1)]) {
-      const found = await predictionOf(one.mistake, runOf(run), twins, mayBeNothing);
-      if (found === undefined || predictions.some(({ fields }) => isDeepStrictEqual(fields, found.fields)))
+  const end = twins.trials.spent + (2 + count) * MAX_COST.prediction;
+  const others = mistakes
+    .filter((one) => !shown.some(({ mistake }) => mistake === one))
+    .map((mistake) => ({ mistake, runs: [], topic: '', worth: LAST }));
+  const decisions = [...shown, ...others].filter(({ mistake }) => DECISION.test(mistake.inSource.before));
+  for (const { mistake, topic } of inTurns(decisions, predictions)) {
+    if (predictions.length >= count || twins.trials.spent > end) break;
+    for (const { isNothing, turnsOn, ...moment } of moments) {
+      if (isNothing && (seed + predictions.length) % TURNS_OF_NOTHING !== 0) continue;
+      if (
+        predictions.some(({ fields }) => isDeepStrictEqual(fields, moment.fields)) ||
+        !(await turnsOn(mistake))
+      )
         continue;
-      predictions.push({ ...(await subjectOf({ ...one, runs: [run] }, request, twins)), ...found });
+      predictions.push({ change: mistake.inSource, topic, ...moment });
       break;
     }
   }
-  return { bugs, predictions };
+  return predictions;
 }
 
 function runOf({ body, verdict, cost }: Observed): Run {
@@ -130,7 +158,8 @@ async function show(
           mistake,
           runs: runs.slice(i),
           topic,
-          worth: Number(i > 0) + Number(rule !== undefined && !isStall(trial)),
+          worth:
+            Number(i > 0) - 2 * Number(mistake.isCommented) + Number(rule !== undefined && !isStall(trial)),
         };
   }
   return undefined;

@@ -1,61 +1,87 @@
-/** Finds a step that is worth predicting: with a plausible mistake in its code, the node would do something else. */
-import { nameOf, outputsOf } from '../../evidence/steps.ts';
+/** Finds steps that are worth predicting: with a plausible mistake in its code, the node would do something else. */
+import { groupBy, kindOf, nameOf, outputsOf } from '../../evidence/steps.ts';
 import type { TraceStep } from '../../sim/traces/trace.ts';
-import type { Watcher } from '../graph/record.ts';
-import type { Asked } from '../graph/recorder.ts';
 import type { Prediction } from '../records.ts';
+import { sample } from '../sample.ts';
 import type { Mistake } from './mistakes.ts';
 import { StateBefore } from './state-before.ts';
-import { firstDifference, type Run, type Twins } from './twins.ts';
+import type { Run, Twins } from './twins.ts';
 
 /** More can't be taken in within the minutes of a question. */
-const MAX = { fields: 14, characters: 480, outputs: 3 };
+const MAX = { fields: 18, characters: 560, outputs: 3 };
 /** With one field, the answer can be read off. */
 const MIN_FIELDS = 2;
+const MAX_STEPS_OF_KIND = 2;
 
-export async function predictionOf(
-  mistake: Mistake,
-  run: Run,
-  twins: Twins,
-  mayBeNothing: boolean,
-): Promise<Pick<Prediction, 'nodes' | 'step' | 'fields' | 'functions'> | undefined> {
-  const { original, changed } = await twins.trace(run, mistake);
-  const { index } = changed;
-  const { right: step, wrong } = firstDifference(original, changed) ?? {};
-  if (!step || !wrong || !['deliver', 'timer', 'request'].includes(step.event.type)) return undefined;
-  const answers = answersOf(step);
-  if (answers.join() === answersOf(wrong).join() || answers.length > MAX.outputs) return undefined;
-  if (answers.length === 0 && !mayBeNothing) return undefined;
-  // The usual answer to such an event can be guessed.
-  const alike =
-    original.trace?.steps.filter((one) => one !== step && nameOf(one.event) === nameOf(step.event)) ?? [];
-  if (2 * alike.filter((one) => answersOf(one).join() === answers.join()).length > alike.length)
-    return undefined;
-  let state: StateBefore | undefined;
-  const watch: Watcher = (simulation, node) => {
-    if (simulation.steps === step.step) state ??= new StateBefore(simulation.host(node).node);
-  };
-  const graph = await twins.graph({ ...run, index }, step, undefined, watch);
-  const sites = graph?.evaluationsIn(step.step).map(({ site }) => site) ?? [];
-  const fields = graph && state?.readIn(graph, step.step);
-  const { path, line } = mistake.site;
-  if (!graph || !fields || !sites.some((one) => one.path === path && one.line === line)) return undefined;
-  const length = fields.map(({ name, value }) => name + value).join().length + answers.join().length / 2;
-  if (fields.length < MIN_FIELDS || fields.length > MAX.fields || length > MAX.characters) return undefined;
-  // The question isn't about what the check's own stand-ins would emit.
-  const effects = (await twins.graph({ ...run, index }, wrong, mistake))?.effectsIn(step.step);
-  if (!effects?.every(isOwn) || !graph.effectsIn(step.step).every(isOwn)) return undefined;
-  const functions = [...new Map(sites.map((one) => [one.fn, one])).values()].map((one) =>
-    graph.sites.linesAround(one),
+export interface Moment extends Pick<Prediction, 'nodes' | 'step' | 'fields' | 'functions'> {
+  readonly isNothing: boolean;
+  /** Whether the answer would be another one, if the code had a mistake in this step. */
+  readonly turnsOn: (mistake: Mistake) => Promise<boolean>;
+}
+
+/** The steps of a run whose answer can't be guessed, and whose state fits. */
+export async function momentsOf(whole: Run, twins: Twins, seed: number): Promise<readonly Moment[]> {
+  const run = { ...whole, index: 0 };
+  const { nodes = [], steps: all = [] } = (await twins.traceFrom(run)) ?? {};
+  // The last one may be cut short.
+  const chosen = unusual(all.slice(0, -1), seed);
+  const states = new Map<number, StateBefore>();
+  const last = all.findLast((one) => chosen.includes(one));
+  const graph =
+    last &&
+    (await twins.graph(run, last, undefined, (simulation, node) => {
+      const { steps: now } = simulation;
+      if (!states.has(now) && chosen.some(({ step }) => step === now))
+        states.set(now, new StateBefore(simulation.host(node).node));
+    }));
+  // There, a stand-in of the check takes the place of the student's other classes.
+  if (!graph || graph.effects.some(({ by, effect }) => !by && effect.type === 'emit')) return [];
+  return chosen.flatMap((step): Moment[] => {
+    const fields = states.get(step.step)?.readIn(graph, step.step) ?? [];
+    const answer = answerOf(step);
+    const length =
+      JSON.stringify(step.event).length + fields.map(({ name, value }) => name + value).join().length;
+    if (fields.length < MIN_FIELDS || fields.length > MAX.fields || length > MAX.characters) return [];
+    const sites = graph.evaluationsIn(step.step).map(({ site }) => site);
+    const functions = [...new Map(sites.map((one) => [one.fn, one])).values()].map((one) =>
+      graph.sites.linesAround(one),
+    );
+    const turnsOn = async (mistake: Mistake): Promise<boolean> => {
+      if (!sites.some(({ path, line }) => path === mistake.site.path && line === mistake.site.line))
+        return false;
+      const other = (await twins.traceFrom({ ...run, lastStep: step.step }, mistake, step.step))?.steps[
+        step.step - 1
+      ];
+      return other !== undefined && answerOf(other).join() !== answer.join();
+    };
+    return [{ nodes, step, fields, functions, isNothing: answer.length === 0, turnsOn }];
+  });
+}
+
+/** A few steps of each kind. Most other steps with such an event have another answer. */
+function unusual(steps: readonly TraceStep[], seed: number): readonly TraceStep[] {
+  const handled = steps.filter(
+    ({ event, undone }) => /^(deliver|timer|request)$/.test(event.type) && !undone,
   );
-  return { nodes: original.trace?.nodes ?? [], step, fields, functions };
+  const rare = groupBy(handled, ({ event }) => nameOf(event)).flatMap((alike) =>
+    groupBy(alike, (one) => answerOf(one).join())
+      .filter((same) => 2 * same.length <= alike.length && answerOf(same[0]).length <= MAX.outputs)
+      .flat(),
+  );
+  const drawn = sample(
+    rare.map((site) => ({ site, name: String(site.step), odds: 1 })),
+    seed,
+  ).map(({ site }) => site);
+  return groupBy(drawn, kindOf).flatMap((same) => same.slice(0, MAX_STEPS_OF_KIND));
 }
 
-function isOwn({ by, effect }: Asked): boolean {
-  return by !== undefined || effect.type === 'log';
-}
-
-/** The same message to several nodes is one answer. */
-function answersOf(step: TraceStep): readonly string[] {
-  return [...new Set(outputsOf(step).map((one) => JSON.stringify('message' in one ? one.message : one)))];
+/** The same message to several nodes is one part of an answer. */
+function answerOf(step: TraceStep): readonly string[] {
+  return [
+    ...new Set(
+      outputsOf(step).map((one) =>
+        JSON.stringify(Reflect.get(one, 'message') ?? Reflect.get(one, 'indication')),
+      ),
+    ),
+  ];
 }

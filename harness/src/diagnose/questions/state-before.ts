@@ -6,7 +6,7 @@ import { brief, isCollection, isData } from '../graph/brief.ts';
 import type { Graph } from '../graph/graph.ts';
 import type { Evaluation } from '../graph/recorder.ts';
 import { lastName, ownNodes, withoutChain } from '../graph/syntax.ts';
-import { keyOf, parametersOf, partAt } from '../graph/writes.ts';
+import { parametersOf, partAt } from '../graph/writes.ts';
 import type { Prediction } from '../records.ts';
 
 type Field = Prediction['fields'][number];
@@ -15,6 +15,8 @@ type Entry = readonly [key: unknown, value: unknown];
 /** A record with a longer text is shown by the fields that are read. */
 const MAX_RECORD = 80;
 const MAX_RESULT = 200;
+/** The key that is read only by code that reads all. */
+const WHOLE = '';
 
 export class StateBefore {
   readonly #root: unknown;
@@ -45,13 +47,19 @@ export class StateBefore {
     const evaluations = graph.evaluationsIn(step);
     const foreign = evaluations.filter((one) => isForeignCall(one, graph));
     // Then code that the student hasn't written decides what happens.
+    if (graph.effectsIn(step).some(({ by, effect }) => !by && effect.type !== 'log')) return undefined;
     if (foreign.some(({ callees }) => callees !== undefined)) return undefined;
-    const results = foreign
-      .filter(({ site }) => site.parent.type !== 'ExpressionStatement' && lastName(site.node) !== 'random')
+    const variables = evaluations.filter(({ site: { node }, value, call }) => {
+      if (node.type !== 'Identifier') return false;
+      const scope = graph.writes.scopeOf(node.name, call);
+      // One of a closure, or a constant of a module, which a printed function doesn't show.
+      return scope === undefined ? Number.isFinite(value) : scope.step < step && !isForeign(value, graph);
+    });
+    const results = [...foreign.filter(canMatter), ...variables]
       .filter((one) => !graph.originsOf(one).some(({ call }) => call.step === step))
-      .map(({ site, value }) => ({
+      .map(({ site, value, text }) => ({
         name: site.text.replace(/^this\./, ''),
-        value: brief(value, MAX_RESULT),
+        value: text ?? brief(value, MAX_RESULT).replace(/(?<=^[\d.]+)…/, ''),
       }));
     const once = new Map(results.map(({ name, value }) => [name, value]));
     if (results.some(({ name, value }) => once.get(name) !== value || /…|\d items?\b/.test(value)))
@@ -68,17 +76,25 @@ export class StateBefore {
         if (!isRead(holder, String(key)) || names.has(value) || isForeign(value, graph)) continue;
         const name = holder === this.#root ? String(key) : `${path}.${key}`;
         const isOpened = isData(value)
-          ? !isCollection(value) && this.#text(value, names).length > MAX_RECORD
+          ? !isCollection(value) && !isRead(value, WHOLE) && this.#text(value, names).length > MAX_RECORD
           : this.#entries.has(value);
         if (isOpened) names.set(value, this.#paths.get(value) ?? name);
         else leaves.push([name, value]);
       }
     }
-    return leaves.map(([name, value]) => ({ name, value: this.#text(value, names) }));
+    // It can still matter that such an object exists.
+    const unread = [...names].filter(
+      ([one]) => one !== this.#root && !this.#entries.get(one)?.some(([key]) => isRead(one, String(key))),
+    );
+    return [
+      ...leaves.map(([name, value]) => ({ name, value: this.#text(value, names) })),
+      ...unread.map(([, name]) => ({ name, value: '{…}' })),
+    ];
   }
 
   #text(value: unknown, names: ReadonlyMap<unknown, string>): string {
     const entries = this.#entries.get(value);
+    if (typeof value === 'function') return String(ownValue(value, 'name') || 'a function');
     if (entries === undefined) return typeof value === 'string' ? JSON.stringify(value) : brief(value);
     const name = names.get(value);
     if (name !== undefined) return name;
@@ -104,7 +120,8 @@ function entriesOf(value: object): readonly Entry[] {
 /** An object with code that isn't the student's, such as the `Env`. */
 function isForeign(value: unknown, { writes }: Graph): boolean {
   if (
-    Object(value) !== value ||
+    typeof value !== 'object' ||
+    value === null ||
     isCollection(value) ||
     writes.classes.has(value) ||
     writes.literals.has(value)
@@ -112,6 +129,13 @@ function isForeign(value: unknown, { writes }: Graph): boolean {
     return false;
   if (writes.before(value, Number.POSITIVE_INFINITY).length > 0) return false;
   return !isData(value) || entriesOf(value).some(([, one]) => typeof one === 'function');
+}
+
+/** Whether a result is used for more than the delay of a timer. */
+function canMatter(one: Evaluation): boolean {
+  for (let at = one.parent; at !== undefined; at = at.parent ?? at.call.caller)
+    if (lastName(at.site.node) === 'setTimer') return false;
+  return one.site.parent.type !== 'ExpressionStatement';
 }
 
 function isForeignCall(one: Evaluation, graph: Graph): boolean {
@@ -137,23 +161,25 @@ function readsIn(
   ]);
   const names = [...new Set(unplaced)].flatMap(ownNodes).map(lastNameOfRead);
   const reads = ({ site: { node, parent }, parent: user, call }: Evaluation, key: string): boolean => {
-    if (parent.type === 'MemberExpression' && user !== undefined) {
+    if (parent.type === 'MemberExpression') {
       const outer = sites.parentOf(parent);
       const isWrite =
         outer?.type === 'AssignmentExpression' && outer.operator === '=' && outer.left === parent;
-      return !isWrite && keyOf(user, parent) === key;
+      return !isWrite && (parent.computed || lastName(parent) === key);
     }
     // Unless the student's code gets the object and goes on with it, all of it is used.
     const isPassedOn =
       parent.type === 'CallExpression' ? user?.callees !== undefined : PASSING.test(parent.type);
-    return !isPassedOn && node !== Reflect.get(call.routine, 'body');
+    return (
+      Reflect.get(parent, 'operator') === 'in' || (!isPassedOn && node !== Reflect.get(call.routine, 'body'))
+    );
   };
   return (holder, key) =>
     names.includes(key) || evaluations.some((one) => one.value === holder && reads(one, key));
 }
 
 const PASSING =
-  /^(VariableDeclarator|\w+Statement|(Assignment|Binary|Unary|Logical|Conditional|Sequence)Expression)$/;
+  /^(VariableDeclarator|(If|Return|Expression)Statement|(Assignment|Binary|Unary|Logical|Conditional|Sequence)Expression)$/;
 
 function lastNameOfRead(node: AnyNode): string | undefined {
   if (node.type === 'Property') return lastName(node.key);

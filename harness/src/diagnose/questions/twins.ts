@@ -38,13 +38,18 @@ export class Twins {
   readonly #mistakes: readonly Mistake[];
   readonly #counter: Trials['counter'] & { change: number };
   readonly #subject: Subject;
+  #beforeCall: (() => void) | undefined;
 
   constructor(sites: Sites, mistakes: readonly Mistake[], trials: Trials, load: Load) {
     this.trials = trials;
     this.#sites = sites;
     this.#load = load;
     this.#mistakes = mistakes;
-    this.#counter = { ...trials.counter, change: -1 };
+    const call = (site: number): void => {
+      this.#beforeCall?.();
+      trials.counter.call(site);
+    };
+    this.#counter = { ...trials.counter, call, change: -1 };
     this.#subject = load(withSwitches(sites, mistakes), this.#counter)();
   }
 
@@ -66,6 +71,16 @@ export class Twins {
   async trace(run: Run, mistake: Mistake): Promise<{ readonly original: Traced; readonly changed: Traced }> {
     const changed = await traced(run, this.subject(mistake), this.trials);
     return { changed, original: await traced({ ...run, index: changed.index }, this.subject(), this.trials) };
+  }
+
+  /** A run of the unchanged code, which gets a mistake only at the beginning of a step. */
+  async traceFrom(run: Run, mistake?: Mistake, step?: number): Promise<Trace | undefined> {
+    const onSimulation = (simulation: Simulation): void => {
+      this.#beforeCall = () => simulation.steps === step && this.subject(mistake);
+    };
+    const { trace } = await traced({ ...run, onSimulation }, this.subject(), this.trials);
+    this.#beforeCall = undefined;
+    return trace;
   }
 
   /** The graph of a run up to a step. Undefined if the recorded run doesn't have this step. */

@@ -1,5 +1,5 @@
 /** Compares repaired code with the student's unchanged code, under the same runs. */
-import { Replay } from 'harness/runtime';
+import { isUnsafe, Replay } from 'harness/runtime';
 import * as z from 'zod';
 import type { ReportedOutcome } from '../../../judging/result/judging-records.ts';
 
@@ -44,7 +44,11 @@ export async function compare(
       if (repaired.verdict === 'pass' && newSlip(repaired) === undefined) continue;
       const [unchanged] = await run('unchanged', [repaired.id]);
       for (const id of unchanged ? slipsIn(unchanged) : []) own.add(id);
-      if (unchanged?.verdict === 'fail') continue;
+      if (unchanged?.verdict === 'fail') {
+        if (isUnsafe(repaired.failure ?? {}) && !isUnsafe(unchanged.failure ?? {}))
+          return { type: 'worse', check: repaired.id };
+        continue;
+      }
       const requirement = newSlip(repaired);
       if (unchanged?.verdict !== 'pass' || repaired.verdict === 'inconclusive') isKnown = false;
       else if (repaired.verdict === 'fail') return { type: 'worse', check: repaired.id };

@@ -31,14 +31,14 @@ interface Repair {
 /** The first difference decides, so quick checks come first. */
 const ORDER: readonly ExpectedCheck['kind'][] = ['example', 'property', 'exploration'];
 
-/** A string, a regular expression, a number, a word, or an operator. */
+/** A comment, a string, a regular expression, a number, a word, or an operator. */
 const TOKEN =
-  /(["'`]|(?<![\w)\]]\s*)\/)(?:\\.|(?!\1)[^\\])*\1|\d[\w.]*|[\p{ID_Continue}$#]+|\+\+|--|=>|\.\.\.|\?\.|[=!]==?|(?:&&|\|\||\?\?|\*\*|<<|>>>?|[-+*/%&|^<>])=?|\S/gu;
+  /\/\/.*|(["'`]|(?<![\w)\]]\s*)\/)(?:\\.|(?!\1)[^\\])*\1|\d[\w.]*|[\p{ID_Continue}$#]+|\+\+|--|=>|\.\.\.|\?\.|[=!]==?|(?:&&|\|\||\?\?|\*\*|<<|>>>?|[-+*/%&|^<>])=?|\S/gu;
 
-/** Whether the files differ only in the white space between the tokens of a line. */
+/** Whether the files differ only in the white space between the tokens of a line, and in comments at its end. */
 export function isSameCode(a: readonly SourceFile[], b: readonly SourceFile[]): boolean {
   const tokensOf = ({ text }: SourceFile): string[][] =>
-    text.split(/\r\n?|\n/).map((line) => line.match(TOKEN) ?? []);
+    text.split(/\r\n?|\n/).map((line) => (line.match(TOKEN) ?? []).filter((one) => !one.startsWith('//')));
   return isDeepStrictEqual(a.map(tokensOf), b.map(tokensOf));
 }
 
