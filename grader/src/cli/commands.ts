@@ -394,8 +394,8 @@ export const generalCommands = (
         describe: 'What to measure',
       },
       students: integer('students', 2, 'gradebook: the size of the class (default: 200 and 2000)'),
-      against: text('gradebook, check: also measure this other checkout, and print the ratios'),
-      lab: text('check, grade, sim, bugs, lines: measure only these labs, such as 4 or 4,5'),
+      against: text('gradebook, check, oral: also measure this other checkout, and print the ratios'),
+      lab: text('check, grade, sim, bugs, lines, push, oral: measure only these labs, such as 4 or 4,5'),
       only: text(
         'check, bugs, lines: use only seeded bugs whose name contains this text, or one of several, such as a,b',
       ),
@@ -409,8 +409,8 @@ export const generalCommands = (
           throw new UsageError(`--${given} requires \`${names.join('` or `')}\`.`);
       };
       allow({ students }, 'gradebook');
-      allow({ against }, 'gradebook', 'check');
-      allow({ lab }, 'check', 'grade', 'sim', 'bugs', 'lines', 'push');
+      allow({ against }, 'gradebook', 'check', 'oral');
+      allow({ lab }, 'check', 'grade', 'sim', 'bugs', 'lines', 'push', 'oral');
       allow({ only }, 'check', 'bugs', 'watch', 'lines');
       allow({ seeds, budget }, 'bugs');
       const labs = lab === undefined ? undefined : parseLabs(lab);

@@ -52,6 +52,7 @@ it('an exam goes from the queue to its outcome, and the student sees no answer',
   const questionsOf = () =>
     JSON.parse(readFileSync(join(folder, 'oral/lab4/north/ada.json'), 'utf8')).questions;
   const questions = questionsOf();
+  const { code } = JSON.parse(readFileSync(join(folder, 'oral/lab4/north/ada.json'), 'utf8'));
   await page.getByLabel('Private note').fill(NOTE);
   await page.getByLabel('Comment for the student').fill('Read the acceptor again');
 
@@ -61,9 +62,11 @@ it('an exam goes from the queue to its outcome, and the student sees no answer',
       await poll(() => one.locator('h2').textContent()).toBe(question.replaceAll('`', ''));
     expect(await page.locator('#asked').innerHTML()).toBe(await student.locator('#asked').innerHTML());
     const shown = await student.locator('main').textContent();
-    for (const secret of [...good, 'never read', ...(kind === 'planted-bug' ? [change.before] : [])])
-      expect(shown).not.toContain(secret.replaceAll('`', ''));
+    for (const secret of [...good, 'never read']) expect(shown).not.toContain(secret.replaceAll('`', ''));
     if (kind === 'planted-bug') {
+      // Other lines may be the same.
+      const countIn = (text) => text.split(change.before).length - 1;
+      expect(countIn(shown)).toBe(countIn(code.map(({ text }) => text).join()) - 1);
       await click(page, 'button', 'Show the step');
       await student.locator('.key-row').first().waitFor();
       await click(page, 'button', 'Show the function');

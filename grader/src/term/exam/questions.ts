@@ -32,11 +32,16 @@ export function drawQuestions(
     pool
       .filter((one) => one.kind === kind && drawn.every((other) => fitTogether(one, other)))
       .filter((one) => kind === 'failed-check' || !subjectsOf(one).some((subject) => taken.has(subject)));
-  // Topics take turns, but predictions keep the order of the pool, which balances their answers.
+  // Topics and files take turns, but predictions keep the order of the pool, which balances their answers.
   const rank = (one: Question): number =>
     4 * Number(isRepeated(one)) +
     2 * Number(one.kind === 'planted-bug' && isShort(one.story)) +
-    Number(one.kind !== 'predict' && drawn.some(({ topic }) => topic === one.topic));
+    Number(
+      one.kind !== 'predict' &&
+        drawn.some(
+          ({ topic, change }) => topic === one.topic || (change && change.path === one.change?.path),
+        ),
+    );
   const draw = (among: readonly Question[]): void => {
     drawn.push(...among.toSorted((a, b) => rank(a) - rank(b)).slice(0, 1));
   };

@@ -23,7 +23,7 @@ const CONFUSED = new Map(
     '<=': ['<', '==='],
     '>=': ['>', '==='],
     '===': ['<=', '>='],
-    '!==': ['<', '>'],
+    '!==': ['<', '>', '==='],
     '&&': ['||'],
     '||': ['&&'],
     '+=': ['='],
@@ -89,6 +89,8 @@ function* slipsAt(site: Site, line: string, words: Vocabulary, names: Names): Ge
       for (const one of node.arguments)
         if (one.type !== 'SpreadElement' && !line.startsWith(`${words.sites.textOf(one)} =`)) yield [one];
   }
+  if (node.type === 'Literal' && kind === 'boolean' && /^(Property|AssignmentExpression)$/.test(parent.type))
+    yield [node, String(!node.value)];
   if (node.type === 'IfStatement' && !node.alternate && node.consequent.type === 'ExpressionStatement')
     yield [node.consequent];
   if (!isTerm(site) || !['number', 'string'].includes(kind) || Reflect.get(parent, 'shorthand')) return;
@@ -110,6 +112,8 @@ function isPlausible(
   names: Names,
 ): boolean {
   const old: string = Reflect.get(node, 'operator');
+  // It is easy to keep what a filter should drop. The counter makes the body of a callback a sequence.
+  if (old === '!==' && operator === '===') return parent.type === 'SequenceExpression';
   // Nobody compares ids or texts by size, mixes `&&` and `||` without parentheses, or turns the bound of a loop around.
   if (old.endsWith('==')) return sides.every((one) => names.isOrdered(one));
   if (node.type === 'LogicalExpression') return [parent, ...sides].every(({ type }) => type !== node.type);

@@ -206,9 +206,10 @@ function isUnrelated({ id }: Site, runs: readonly Observed[], { unrelated }: Pla
   return direct.length > 0 && direct.every(({ check }) => unrelated.includes(check));
 }
 
-/** The best mistakes first, and those with a topic that is rare in `chosen`, which grows meanwhile. No line is chosen twice. */
+/** The best mistakes first, and those with a topic and a file that are rare in `chosen`, which grows meanwhile. No line is chosen twice. */
 function* inTurns(all: readonly Shown[], chosen: readonly (Planted | Prediction)[]): Generator<Shown> {
-  const count = ({ topic }: Shown): number => chosen.filter((one) => one.topic === topic).length;
+  const count = ({ topic, mistake }: Shown): number =>
+    chosen.filter((one) => one.topic === topic || one.change.path === mistake.site.path).length;
   const rest = [...all];
   for (;;) {
     const next = rest.sort((a, b) => b.worth - a.worth || count(a) - count(b)).shift();

@@ -8,7 +8,7 @@ import { StateBefore } from './state-before.ts';
 import type { Run, Twins } from './twins.ts';
 
 /** More can't be taken in within the minutes of a question. */
-const MAX = { fields: 18, characters: 560, outputs: 3 };
+const MAX = { fields: 18, characters: 560, outputs: 3, lines: 130 };
 /** With one field, the answer can be read off. */
 const MIN_FIELDS = 2;
 const MAX_STEPS_OF_KIND = 2;
@@ -46,6 +46,7 @@ export async function momentsOf(whole: Run, twins: Twins, seed: number): Promise
     const functions = [...new Map(sites.map((one) => [one.fn, one])).values()].map((one) =>
       graph.sites.linesAround(one),
     );
+    if (functions.reduce((sum, { line, endLine }) => sum + endLine - line + 1, 0) > MAX.lines) return [];
     const turnsOn = async (mistake: Mistake): Promise<boolean> => {
       if (!sites.some(({ path, line }) => path === mistake.site.path && line === mistake.site.line))
         return false;
