@@ -104,13 +104,14 @@ async function predict(
   twins: Twins,
 ): Promise<readonly Prediction[]> {
   const moments: Moment[] = [];
-  // A longer run has more of a history.
+  // A later step of a longer run has more of a history.
   for (const { site } of sample(
     runs.map((site, i) => ({ site, name: `${i}`, odds: site.cost })),
     seed,
     RUNS_FOR_PREDICTIONS,
   ))
     moments.push(...(await momentsOf(runOf(site), twins, seed)));
+  moments.sort((a, b) => b.step.step - a.step.step);
   const predictions: Prediction[] = [];
   const end = twins.trials.spent + (2 + count) * MAX_COST.prediction;
   const others = mistakes
