@@ -101,6 +101,11 @@ export function benchOral(labs: readonly number[] | undefined, against: string |
         const term = join(folder, String(i));
         const options = ['--lab', id, '--private', term];
         submitReference(term, id, join(privateFolder(lab), 'solution'));
+        const course = JSON.parse(readFileSync(join(file, '..', '..', '..', 'labs', 'course.json'), 'utf8'));
+        writeTree(term, [
+          ['course.json', JSON.stringify({ ...course, year: 2027 })],
+          ['groups.csv', `lab,group,login\n${id},reference,reference\n`],
+        ]);
         execFileSync(process.execPath, [file, 'grade', 'batch', ...options]);
         const name = file === program() ? `oral --lab ${id}` : `${id}, the other checkout`;
         // The processor time of a jail isn't counted.

@@ -44,11 +44,13 @@ export async function judge(job: Job, author: object, nextId: () => string | und
     await listMutations(job, job.mutate, bodies);
   } else if (job.plant !== undefined) {
     const { plant } = await import('../diagnose/questions/plant.ts');
+    const { pursuitWith } = await import('./pursuit.ts');
+    const [seed = 0] = job.seeds;
     Error.stackTraceLimit = 0;
     await watch(job);
     write({
       type: 'planted',
-      planting: await plant(job.plant, job.submission, bodies, job.seeds[0] ?? 0, loaderFor(job)),
+      planting: await plant(job.plant, job.submission, bodies, seed, loaderFor(job), pursuitWith(seed)),
     });
   } else {
     if (job.locked) await watch(job);

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { plant } from '../../src/diagnose/questions/plant.ts';
+import { pursuitWith } from '../../src/judge/pursuit.ts';
 import { bundle, load, nodeWith, start } from './diagnose-text.ts';
 
 async function planted(text, body, wanted) {
@@ -9,7 +10,7 @@ async function planted(text, body, wanted) {
     ...{ map, sources: { 'a.ts': text }, checks: ['a'], unrelated: [], topics: { a: 'all' }, runCount: 1 },
     ...{ seed: 1, changes: 0, removals: 0, predictions: 0, avoid: [], ...wanted },
   };
-  return plant(request, code, new Map([['a', body]]), 1, load);
+  return plant(request, code, new Map([['a', body]]), 1, load, pursuitWith(1));
 }
 
 const COUNTER = nodeWith(

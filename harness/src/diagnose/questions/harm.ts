@@ -1,14 +1,12 @@
 /** Lets a mistake run on until it does harm, and chooses the steps that show how. */
 import type { Body } from '../../checks/lab-test.ts';
+import type { Property } from '../../checks/property.ts';
 import { withCauses } from '../../evidence/causes.ts';
 import { chooseSteps } from '../../evidence/choose.ts';
 import type { KeyStep } from '../../evidence/evidence.ts';
 import { distinct } from '../../evidence/steps.ts';
-import { searchForHarm } from '../../judge/run-property.ts';
-import { Runs } from '../../judge/runs.ts';
-import { type FailedRun, shrink } from '../../judge/shrink-failure.ts';
 import { type Failure, isUnsafe, type Replay } from '../../run/failure.ts';
-import type { SubjectBody } from '../../run/subject.ts';
+import type { Subject, SubjectBody } from '../../run/subject.ts';
 import type { Observed } from '../observe.ts';
 import type { Harm } from '../records.ts';
 import type { Mistake } from './mistakes.ts';
@@ -21,6 +19,20 @@ const MAX_STALLS = 2;
 const MAX_NEEDED_STEPS = 11;
 
 type Check = Exclude<Body<unknown>, { readonly kind: 'exploration' }>;
+interface FailedRun {
+  readonly values: readonly unknown[];
+  readonly failure: Failure;
+}
+
+export interface Pursuit {
+  search(check: Property<unknown>, subject: Subject, maxSteps: number): Promise<FailedRun | undefined>;
+  shrink(
+    check: Check,
+    subject: Subject,
+    run: FailedRun,
+  ): Promise<Pick<FailedRun, 'values'> & Pick<Replay, 'lost'>>;
+}
+
 type Found = FailedRun & { readonly id: string; readonly check: Check };
 
 /** `runs` are those in which the mistake shows. */
@@ -28,12 +40,10 @@ export async function harmOf(
   mistake: Mistake,
   runs: readonly Observed[],
   bodies: ReadonlyMap<string, Body<unknown>>,
-  seed: number,
+  pursuit: Pursuit,
   twins: Twins,
 ): Promise<Harm | undefined> {
   const { trials } = twins;
-  const runsOf = (check: Check): Runs =>
-    new Runs(check, twins.subject(mistake), { runs: 0, steps: 0, worlds: 0 });
   const found: Found[] = [];
   let isDangerous = false;
   for (const { check: id, body, values } of runs) {
@@ -45,7 +55,7 @@ export async function harmOf(
     const further =
       hasLeads && typeof check === 'object' && !(failure && isUnsafe(failure))
         ? await trials.within(2 * MAX_COST.search, () =>
-            searchForHarm(check, runsOf(check), seed, MAX_COST.search),
+            pursuit.search(check, twins.subject(mistake), MAX_COST.search),
           )
         : undefined;
     for (const one of [failure && { values, failure }, further])
@@ -55,13 +65,12 @@ export async function harmOf(
   }
   const unsafe = found.filter((one) => isUnsafe(one.failure));
   for (const { id, check, values, failure } of unsafe.length > 0 ? unsafe : found.slice(0, MAX_STALLS)) {
-    const whole = { values, lost: [], stopAtViolation: false };
-    const { input } = isUnsafe(failure)
+    const input = isUnsafe(failure)
       ? await trials.within(MAX_COST.shrinking, () =>
-          shrink(runsOf(check).repeat, whole, failure.isLossy === true),
+          pursuit.shrink(check, twins.subject(mistake), { values, failure }),
         )
-      : { input: whole };
-    const replay: Replay = JSON.parse(JSON.stringify({ ...input, drawn: values }));
+      : { values, lost: [] };
+    const replay: Replay = JSON.parse(JSON.stringify({ ...input, drawn: values, stopAtViolation: false }));
     const body: SubjectBody =
       typeof check === 'function' ? check : (student) => check.run(student, ...replay.values);
     const told = await tell(
@@ -101,8 +110,9 @@ async function tell(
   const { right, wrong } = difference;
   // Without the messages that shrinking removed, correct code may get stuck.
   const isInnocent = original.verdict === 'pass' || (isUnsafe(failure) && !isUnsafe(original.failure ?? {}));
-  const [ownSlip] = original.simulation?.violations ?? [];
-  if (!isInnocent || (ownSlip !== undefined && ownSlip.step <= trace.length)) return undefined;
+  // The key would call the student's own slip right.
+  if (!isInnocent || original.simulation?.violations.some(({ step }) => step === right.step))
+    return undefined;
   const [a, b] = [
     await twins.graph({ ...run, index }, right),
     await twins.graph({ ...run, index }, wrong, mistake),

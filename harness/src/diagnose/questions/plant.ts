@@ -9,7 +9,7 @@ import { sample } from '../sample.ts';
 import { type Site, Sites } from '../sites.ts';
 import { hasThrown, isStall, type Load, Trials } from '../trials.ts';
 import { Vocabulary } from '../vocabulary.ts';
-import { harmOf } from './harm.ts';
+import { harmOf, type Pursuit } from './harm.ts';
 import { type Mistake, mistakesAt } from './mistakes.ts';
 import { type Moment, momentsOf } from './prediction.ts';
 import { firstDifference, type Run, Twins } from './twins.ts';
@@ -41,6 +41,7 @@ export async function plant(
   bodies: ReadonlyMap<string, Body<unknown>>,
   runSeed: number,
   load: Load,
+  pursuit: Pursuit,
 ): Promise<Planting> {
   const { seed, avoid, checks } = request;
   const sites = new Sites(code, new SourceMap(request.map), Object.keys(request.sources));
@@ -85,7 +86,7 @@ export async function plant(
     const { mistake } = one;
     const form = formOf(mistake.inSource);
     if (bugs.filter(({ change }) => formOf(change) === form).length >= most[form]) continue;
-    const harm = await harmOf(mistake, one.runs, bodies, runSeed, twins);
+    const harm = await harmOf(mistake, one.runs, bodies, pursuit, twins);
     if (harm !== undefined)
       bugs.push({ ...(await subjectOf(one, request, twins)), fn: sites.linesAround(mistake.site), harm });
   }

@@ -142,8 +142,8 @@ function isForeignCall(one: Evaluation, graph: Graph): boolean {
   const node = withoutChain(one.site.node);
   if (node.type !== 'CallExpression' || node.callee.type !== 'MemberExpression') return false;
   const holder = partAt(one, node.callee.object);
-  // Such as `Math`.
-  return holder !== undefined && !/^[A-Z]/.test(holder.site.text) && isForeign(holder.value, graph);
+  // Such as `Math`, or a regular expression.
+  return holder !== undefined && !/^[A-Z/]/.test(holder.site.text) && isForeign(holder.value, graph);
 }
 
 /** Whether these evaluations can have read a field. The graph doesn't know the object in a pattern or after `?.`, so there the name decides. */
