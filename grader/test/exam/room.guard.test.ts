@@ -8,7 +8,7 @@ import { course2020 } from '../gradebook/records.ts';
 import { launch, open, poll, violationsOf } from '../viewer/chromium.ts';
 import { makeTerm, passing } from './term.ts';
 
-const NOTE = 'never read <b>it</b>';
+const NOTE = 'never read\n<b>it</b>';
 const SCREEN = { width: 1366, height: 768 };
 const browser = await launch();
 afterAll(() => browser.close());

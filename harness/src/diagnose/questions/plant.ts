@@ -20,7 +20,7 @@ const MAX_RUNS_OF_MISTAKE = 7;
 const MAX_COST = { showing: 7000, harm: 15_000, prediction: 4000 };
 const LAST = -3;
 const DECISION = / ([<>]=?|[!=]==?) |\.(has|min|max)\(|\bif \(/;
-const RUNS_FOR_PREDICTIONS = 16;
+const RUNS_PER_PREDICTION = 2;
 /** Only every sixth prediction may have the answer "nothing". */
 const TURNS_OF_NOTHING = 6;
 
@@ -109,7 +109,7 @@ async function predict(
   for (const { site } of sample(
     runs.map((site, i) => ({ site, name: `${i}`, odds: site.cost })),
     seed,
-    RUNS_FOR_PREDICTIONS,
+    (2 + count) * RUNS_PER_PREDICTION,
   ))
     moments.push(...(await momentsOf(runOf(site), twins, seed)));
   moments.sort((a, b) => b.step.step - a.step.step);

@@ -107,7 +107,8 @@ async function readForm(request: IncomingMessage): Promise<URLSearchParams> {
     if (size > MAX_FORM) throw new Error('The form is too long.');
     chunks.push(chunk);
   }
-  return new URLSearchParams(Buffer.concat(chunks).toString());
+  // Browsers send each line break as CRLF.
+  return new URLSearchParams(Buffer.concat(chunks).toString().replaceAll('%0D%0A', '%0A'));
 }
 
 function portOf(server: Server): number {

@@ -285,7 +285,7 @@ function Overview({ session: { sitting, agenda, draft } }: { readonly session: S
       {attempts.map((attempt) => (
         <div>
           <AttemptView attempt={attempt} />
-          <small>{plainText(attempt.note)}</small>
+          <small style="white-space:pre-line">{plainText(attempt.note.replaceAll('\r\n', '\n'))}</small>
           {attempt.marks.map(([topic, mark, hints]) => (
             <small>{plainText(`${topic}: ${mark}${hints ? `; shown: ${hints.join(', ')}` : ''}`)}</small>
           ))}
