@@ -74,6 +74,7 @@ beforeAll(async () => {
 afterAll(() => github.stop());
 
 const forTeachers = [
+  'running-a-term',
   'setting-up',
   'deadline',
   'changing-a-lab',
