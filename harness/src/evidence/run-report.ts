@@ -6,6 +6,7 @@ import { Move } from '../sim/faults/adversary-plan.ts';
 import type { FirstViolation } from '../sim/monitors/monitor-set.ts';
 import {
   causalPast,
+  isDisturbance,
   isIdle,
   lastStepsAndFaults,
   renumber,
@@ -88,8 +89,10 @@ export interface Focus {
 const MAX_REPORTED_STEPS = 2000;
 /** A longer trace leaves out heartbeats, and steps that only set timers. */
 const MAX_PLAIN_STEPS = 20;
-/** The most steps of a run in which something never happens. */
+/** The most steps of a run in which something never happens, or of another safe one without losses. */
 const MAX_LIVENESS_STEPS = 25;
+/** The most steps of an unsafe run without losses. */
+const MAX_STEPS_TO_HARM = 60;
 /** A trace that is too long is formatted with its first and last steps. */
 const MAX_LINES = 200;
 
@@ -167,10 +170,23 @@ function relevantTrace(simulation: Simulation, focus: Focus): Trace | undefined 
     const numbers = new Set([firstViolation?.step, ...[...keys, ...others].map(({ step }) => step)]);
     return { ...whole, steps: whole.steps.filter(({ step }) => numbers.has(step)) };
   };
-  const unlessLong = (trace: Trace, max: number): Trace => (trace.steps.length > max ? keyStepsAnd() : trace);
   // Shrinking compares the lengths, so only the final report may cut.
-  const reportable = (trace: Trace): Trace =>
-    simulation.details ? unlessLong(trace, MAX_REPORTED_STEPS) : trace;
+  const reportable = (trace: Trace): Trace => {
+    if (!simulation.details) return trace;
+    if (trace.steps.length > MAX_REPORTED_STEPS) return keyStepsAnd();
+    if (simulation.isLossy) return trace;
+    // Shrinking may not lose the messages that don't matter, so the report leaves the earliest ones out.
+    const ranked = [
+      ...keyStepsOf(simulation, trace, focus),
+      ...trace.steps.filter(isDisturbance).reverse(),
+      ...trace.steps.toReversed(),
+    ];
+    const kept = [...new Set(ranked.map(({ step }) => step))].slice(
+      0,
+      isUnsafe ? MAX_STEPS_TO_HARM : MAX_LIVENESS_STEPS,
+    );
+    return { ...trace, steps: trace.steps.filter(({ step }) => kept.includes(step)) };
+  };
   // Nodes that contradict each other may never have heard of each other, so the causal past isn't enough.
   if (isUnsafe) return reportable(withoutIdle(whole, firstViolation?.step));
   if (firstViolation === undefined) {
