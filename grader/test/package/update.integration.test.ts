@@ -1,13 +1,16 @@
 import { cpSync, existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execaSync } from 'execa';
+import fc from 'fast-check';
 import { unzipSync } from 'fflate';
 import { toolRoot } from 'harness/runtime';
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { TARBALL } from '../../src/authoring/course/course-files.ts';
 import { createCourse } from '../../src/authoring/course/create-course.ts';
 import { requireNamedTool } from '../../src/authoring/course/installed-tool.ts';
+import { releasedIds, releaseLists } from '../../src/authoring/course/released.ts';
 import { updateCommand } from '../../src/cli/staff/authoring/update.ts';
+import { TOOL } from '../../src/course/tool.ts';
 import { git } from '../../src/git.ts';
 import { writeInto } from '../gradebook/folders.ts';
 import { scratchFolder } from '../scratch-folder.ts';
@@ -26,10 +29,9 @@ const RELEASED = [
   ...[`skeletons/${LAB}`, `solutions-private/${LAB}/solution`, 'docs/for-students', 'grader/course-template'],
   ...['.github', 'LICENSE', '.editorconfig', 'package.json', 'tsconfig.json'],
 ];
-const pack = async () => Buffer.from('tool');
 const read = (root, path) => readFileSync(join(root, path), 'utf8');
 const edit = (root, path, from, to) => writeFileSync(join(root, path), read(root, path).replace(from, to));
-const update = (course, staff, yes = true) => updateCommand(course, { staff, yes }, pack);
+const update = (course, staff, yes = true) => updateCommand(course, { staff, yes }, tarballOf(staff));
 
 function commit(folder) {
   git(folder, ['init', '-q']);
@@ -37,26 +39,30 @@ function commit(folder) {
   git(folder, ['-c', 'user.name=n', '-c', 'user.email=e', 'commit', '-qm', 'next']);
 }
 
+function release(folder) {
+  writeInto(folder, releaseLists(folder, TOOL.version));
+  commit(folder);
+}
+
 /** Our checkout, and a clone of it. */
 function checkouts() {
   const [ours, clone] = [scratchFolder(), scratchFolder()];
   for (const path of RELEASED) cpSync(join(toolRoot(), path), join(ours, path), { recursive: true });
-  commit(ours);
+  // Otherwise the tool's own repository would supply the released text.
+  edit(ours, SOLUTION, /^/, '// Released.\n');
+  release(ours);
   git(ours, ['clone', '-q', '.', clone]);
   return [ours, clone];
 }
 
-async function courseOf(staff, packed = pack) {
+async function courseOf(staff) {
   const course = scratchFolder();
-  await createCourse(course, staff, packed);
+  await createCourse(course, staff, tarballOf(staff));
   return course;
 }
 
 /** Packs a checkout as `npm pack` would, but builds nothing. */
 const tarballOf = (checkout) => async () => {
-  writeInto(checkout, { 'dist/cli.cjs': '', 'grader/bin/build.mjs': 'export const isStale = () => false;' });
-  cpSync(join(toolRoot(), 'grader/bin/prepare.mjs'), join(checkout, 'grader/bin/prepare.mjs'));
-  execaSync(process.execPath, ['grader/bin/prepare.mjs'], { cwd: checkout });
   const scratch = scratchFolder();
   cpSync(checkout, join(scratch, 'package'), {
     recursive: true,
@@ -104,6 +110,7 @@ it("merges the tool's changes with those of the course, and refuses to run over 
   expect(Buffer.from(saved[MANIFEST]).toString()).not.toContain('seed: 200');
   requireNamedTool(course);
 
+  release(staff);
   edit(staff, MANIFEST, 'title:', '// Later.\n  title:');
   commit(staff);
   await expect(update(course, staff)).rejects.toThrow(/still have conflict markers:\n {2}labs\S+lab\.ts/);
@@ -146,32 +153,88 @@ it('refuses only the uncommitted edits that it would touch', async () => {
   expect(existsSync(join(course, 'vendor/before-update-1.zip'))).toBe(false);
 });
 
-it('marks each difference as a conflict if the base is unknown', async () => {
+it('marks each difference as a conflict only where the released text is missing', async () => {
   const [ours, theirs] = checkouts();
   edit(theirs, SOLUTION, /$/, '// Ours.\n');
-  const course = await courseOf(theirs, tarballOf(theirs));
-  edit(course, 'vendor/origin.json', /"commits": \[[^\]]*\]/, '"commits": []');
-  expect(await update(course, ours)).toBe(1);
-  expect(printed()).toContain('The history of our files is missing');
-  expect(read(course, SOLUTION)).toContain('<<<<<<< course\n// Ours.\n=======\n>>>>>>> tool');
-});
-
-it('starts from the tarball if no commit is shared, but not from the edits that were packed into it', async () => {
-  const [ours, theirs] = checkouts();
+  edit(theirs, HANDOUT, /$/, 'Office hours.\n');
   writeInto(theirs, { 'labs/lab7-own/lab.ts': 'own' });
-  commit(theirs);
-  edit(theirs, HANDOUT, /$/, 'Not committed.\n');
-  const course = await courseOf(theirs, tarballOf(theirs));
-  edit(course, 'vendor/origin.json', /"commits": \[[^\]]*\]/, '"commits": []');
-  edit(ours, MANIFEST, /seed: \d+/, 'seed: 200');
+  rmSync(join(theirs, 'labs/lab6-raft'), { recursive: true });
+  const course = await courseOf(theirs);
+  for (const path of [SOLUTION, MANIFEST, 'labs/lab6-raft/lab.ts']) edit(ours, path, /^/, '// New.\n');
+  rmSync(join(ours, '.git'), { recursive: true });
 
   expect(await update(course, ours)).toBe(1);
-  expect(read(course, HANDOUT)).toContain('<<<<<<< course\nNot committed.\n=======');
-  expect(read(course, 'labs/lab7-own/lab.ts')).toBe('own');
+  expect(printed()).toContain(
+    `are kept:\n  ${HANDOUT}\n  labs/lab7-own/\n  ${SOLUTION}\nThe released text of some`,
+  );
+  expect(read(course, SOLUTION)).toContain('<<<<<<< course\n// Ours.\n=======\n>>>>>>> tool');
+  expect(read(course, HANDOUT)).toBe(read(theirs, HANDOUT));
   expect(read(course, MANIFEST)).toBe(read(ours, MANIFEST));
+  expect(existsSync(join(course, 'labs/lab6-raft'))).toBe(false);
+  expect(Object.keys(unzipSync(readFileSync(join(course, 'vendor/before-update-1.zip'))))).toContain(TARBALL);
 
   rmSync(join(course, 'vendor/origin.json'));
   await expect(update(course, ours)).rejects.toThrow(/origin\.json is missing/);
+});
+
+it.each(['our clone', 'a copy without history', 'the fork, reset to our files'])(
+  "never loses text that we didn't release, in an update from %s",
+  async (source) => {
+    const file = fc.record({
+      folder: fc.constantFrom(`labs/${LAB}`, `skeletons/${LAB}`, `solutions-private/${LAB}`),
+      isReleased: fc.boolean(),
+      editor: fc.constantFrom('none', 'committed', 'uncommitted', 'course'),
+      change: fc.constantFrom('none', 'start', 'end', 'delete', 'move'),
+    });
+    // Files are independent, so one update tries them all.
+    const files = fc.sample(file, { seed: 1, numRuns: 200 }).map((one, i) => {
+      const text = [1, 2, 3, 4, 5].map((line) => `line ${line} of ${i}\n`).join('');
+      const path = `${one.folder}/${i}.md`;
+      const place = one.change === 'move' ? `${one.folder}/moved/${i}.md` : path;
+      const next = { start: `new\n${text}`, end: `${text}new\n`, delete: '' }[one.change] ?? text;
+      return { ...one, text, path, place, next, own: `own ${i}\n` };
+    });
+    const [ours, fork] = checkouts();
+    for (const { isReleased, path, text } of files) if (isReleased) writeInto(ours, { [path]: text });
+    release(ours);
+    git(fork, ['pull', '-q']);
+    const editIn = (folder, who) => {
+      for (const { editor, path, text, own } of files)
+        if (editor === who) writeInto(folder, { [path]: text + own });
+    };
+    editIn(fork, 'committed');
+    commit(fork);
+    editIn(fork, 'uncommitted');
+    const course = await courseOf(fork);
+    editIn(course, 'course');
+    const staff = source.startsWith('the fork') ? fork : ours;
+    for (const { path, place, next } of files) {
+      rmSync(join(staff, path), { force: true });
+      if (next !== '') writeInto(staff, { [place]: next });
+    }
+    commit(staff);
+    if (source.startsWith('a copy')) rmSync(join(staff, '.git'), { recursive: true });
+
+    await update(course, staff);
+    for (const { editor, path, place, next, own } of files) {
+      const text = [...new Set([path, place])]
+        .filter((one) => existsSync(join(course, one)))
+        .map((one) => read(course, one))
+        .join('');
+      if (editor === 'none') expect(text, path).toBe(next);
+      else expect(text, path).toContain(own);
+    }
+  },
+);
+
+it('knows the files of each release with `init`, and the private ones only with a staff checkout', () => {
+  for (const version of ['0.1.0', '4.0.0', '5.0.0', TOOL.version]) {
+    const has = (staff) => [HANDOUT, SOLUTION].map((path) => releasedIds(version, staff).has(path));
+    expect([has(undefined), has(toolRoot())], version).toEqual([
+      [true, false],
+      [true, true],
+    ]);
+  }
 });
 
 it("doesn't bring back a lab whose number the course has given to one of its own", async () => {
@@ -190,7 +253,7 @@ it('follows a file that we moved and rewrote, and keeps the bytes of those that 
     (name) => `labs/${LAB}/checks/${name}`,
   );
   writeInto(staff, { [before]: 'a\nb\nc\n' });
-  commit(staff);
+  release(staff);
   const course = await courseOf(staff);
   edit(course, before, 'a', 'edited');
   writeFileSync(join(course, own), "import './old.ts'; // blå", 'latin1');

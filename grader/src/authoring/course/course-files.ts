@@ -7,6 +7,7 @@ import { byLabNumber } from '../../course/policy/lab-id.ts';
 import { TOOL } from '../../course/tool.ts';
 import { formatJson } from '../../files/json.ts';
 import { UsageError } from '../../usage-error.ts';
+import type { Tree } from './merge-trees.ts';
 import type { PolicyName } from './policies.ts';
 
 export type CourseFiles = Map<string, Buffer | string>;
@@ -26,6 +27,8 @@ const COPIED = [
   'labs/course.schema.json',
   'labs/vitest.config.ts',
 ];
+/** A course's rules never change, and its packages are merged by name. */
+const NOT_MERGED = ['labs/course.json', 'package.json'];
 const GENERATED = /^(node_modules|\.git|\.lab|\.DS_Store)$|\.log$/;
 /** They test the tool, and import its sources. */
 const TOOL_TESTS = /^solutions-private\/[^/]+\/test\//;
@@ -82,6 +85,29 @@ export function readAll(root: string, path: string): [string, Buffer][] {
   return readdirSync(join(root, path))
     .filter((name) => !GENERATED.test(name) && existsSync(join(root, path, name)))
     .flatMap((name) => readAll(root, `${path}/${name}`));
+}
+
+/** All files of the course `root` in the top folders of `paths`. */
+export function readTree(root: string, paths: readonly string[]): Tree {
+  const tops = new Set(paths.map((path) => path.replace(/\/.*/, '')));
+  return treeOf([...tops].flatMap((top) => (existsSync(join(root, top)) ? readAll(root, top) : [])));
+}
+
+/** The files as an update compares them. A checkout on Windows has other line ends. */
+export function treeOf(files: readonly (readonly [string, Buffer | string])[]): Tree {
+  return new Map(
+    files
+      .filter(([path]) => !NOT_MERGED.includes(path))
+      .map(([path, content]) => {
+        const bytes = Buffer.from(content);
+        return [
+          path,
+          bytes.includes(0)
+            ? bytes
+            : Buffer.from(bytes.toString('latin1').replaceAll('\r\n', '\n'), 'latin1'),
+        ];
+      }),
+  );
 }
 
 function packageJson(ofTool: string, labs: readonly string[]): string {

@@ -1,76 +1,106 @@
 /**
- * What an update merges from: our files as the course last got them. It must contain no edit of the course's staff, because the update
- * would revert it. So it never comes from the course's files, and a file whose base is unknown has none.
+ * What an update merges from: our files as we released them. An edit of the course's staff in it would be reverted, so a file counts
+ * only if it has the id in our list, or if the update doesn't change it.
  */
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execaSync } from 'execa';
 import { toolRoot } from 'harness/runtime';
 import * as z from 'zod';
-import { FILE as COURSE } from '../../course/course-here.ts';
 import { TOOL } from '../../course/tool.ts';
-import { sha256 } from '../../files/hash.ts';
 import { formatJson, readJson } from '../../files/json.ts';
 import { withScratch } from '../../files/scratch.ts';
 import { GitError, git, line } from '../../git.ts';
 import { UsageError } from '../../usage-error.ts';
-import { type CourseFiles, courseFiles, tarballOf } from './course-files.ts';
+import { type CourseFiles, courseFiles, readTree, tarballOf, treeOf } from './course-files.ts';
 import { namedTool } from './installed-tool.ts';
+import { blobId, releasedIds } from './released.ts';
 
 export const ORIGIN = 'vendor/origin.json';
 /** Version 4 stored the base itself, with the edits of the staff's checkout. */
 export const OLD_BASE = 'vendor/base.zip';
 const SCHEMA = 'lab-origin/5';
-const MAX_COMMITS = 300;
 const RESTORE = 'Restore it from git or a backup.';
-/** `prepare.mjs` lists here what the checkout of a tarball had changed. Without git, that is unknown. */
-const EDITS = 'dist/edits.json';
 
 const Origin = z.object({
   schema: z.literal(SCHEMA),
   version: z.string().regex(/^\d+\.\d+\.\d+$/),
-  /** The last commits of the checkout that the files came from, newest first. */
+  /** The commit that the files came from, if any. Version 5 also listed its ancestors. */
   commits: z.array(z.string().regex(/^[0-9a-f]{12,}$/)),
 });
 type Origin = z.infer<typeof Origin>;
 
-/** Earlier releases with `init`. `digest` is that of their public labs. */
-const RELEASES: Readonly<Record<string, { readonly commit: string; readonly digest: string }>> = {
-  '0.1.0': { commit: 'e4d50c40a1ca', digest: 'e8a62bedd200c344' },
-  '4.0.0': { commit: '1072e6eab370', digest: 'a7d4879e2d0c4012' },
-};
-
 /** The contents of `ORIGIN` for a course that gets its files now. */
 export function originText(staff: string | undefined): string {
-  const commits = historyOf(staff).commits.slice(0, MAX_COMMITS);
+  const commits = historyOf(staff).commits.slice(0, 1);
   return formatJson({ schema: SCHEMA, version: TOOL.version, commits } satisfies Origin);
 }
 
 export interface Base {
   readonly files: CourseFiles;
-  /** Otherwise some of our files have no base, and each difference in them is a conflict. */
-  readonly isComplete: boolean;
+  /** Files of the course that are neither as we released them, nor as in the new version. */
+  readonly unreleased: readonly string[];
+  /** Files whose released text is nowhere to be found. Their base is empty, so each difference is a conflict. */
+  readonly unavailable: readonly string[];
 }
 
-/** The base of the course `root`: the last commit that it shares with the new version, or else its tarball. Throws `UsageError`. */
-export function baseOf(root: string, staff: string | undefined): Base {
-  const { version, commits } = originOf(root);
-  const release = RELEASES[version];
-  const history = historyOf(staff);
-  const known = new Set(history.commits);
-  const shared = [...commits, release?.commit].find((id) => id !== undefined && known.has(id));
-  if (shared !== undefined) {
-    const archive = git(history.folder, ['archive', '--format=tgz', '--prefix=package/', shared]);
-    return { files: unpack(archive, staff !== undefined).files, isComplete: true };
+/** The base from which the course `root` gets the files `next`. Throws `UsageError`. */
+export function baseOf(root: string, staff: string | undefined, next: CourseFiles): Base {
+  const origin = originOf(root);
+  const ids = releasedIds(origin.version, staff);
+  const [before, after] = [treeOf([...receivedFiles(root, staff, origin)]), treeOf([...next])];
+  const own = readTree(root, [...ids.keys(), ...next.keys()]);
+  const contents = new Map([...before, ...after, ...own].map(([, content]) => [blobId(content), content]));
+  for (const folder of [root, staff ?? [], toolRoot()].flat()) {
+    const wanted = [...ids.values()].filter((id) => !contents.has(id));
+    for (const content of readBlobs(folder, wanted)) contents.set(blobId(content), content);
   }
+  const unchanged = new Map([...before].filter(([path, content]) => after.get(path)?.equals(content)));
+  const changed = [...ids].filter(([path]) => !unchanged.has(path));
+  return {
+    files: new Map([
+      ...unchanged,
+      ...changed.map(([path, id]) => [path, contents.get(id) ?? Buffer.alloc(0)] as const),
+    ]),
+    unreleased: [...own]
+      .filter(([path, content]) => ids.get(path) !== blobId(content) && !after.get(path)?.equals(content))
+      .map(([path]) => path),
+    unavailable: changed.filter(([, id]) => !contents.has(id)).map(([path]) => path),
+  };
+}
+
+/** What the course last got, as far as its tarball and its commit show. */
+function receivedFiles(
+  root: string,
+  staff: string | undefined,
+  { version, commits }: Omit<Origin, 'schema'>,
+): CourseFiles {
   const tarball = tarballOf(version);
   const path = join(root, tarball);
-  const archive = existsSync(path) ? readFileSync(path) : ifInGit(root, 'show', `HEAD:./${tarball}`);
-  if (archive === undefined) throw missing(path);
-  const { files, edits } = unpack(archive, false);
-  const isKnown = release === undefined ? edits !== undefined : digestOf(files) === release.digest;
-  const ours = [...files].filter(([path]) => isKnown && edits?.includes(path) !== true);
-  return { files: new Map(ours), isComplete: isKnown && staff === undefined };
+  const packed = existsSync(path) ? readFileSync(path) : ifInGit(root, 'show', `HEAD:./${tarball}`);
+  const history = historyOf(staff);
+  const [commit = ''] = commits;
+  const committed = history.commits.includes(commit)
+    ? unpack(
+        git(history.folder, ['archive', '--format=tgz', '--prefix=package/', commit]),
+        staff !== undefined,
+      )
+    : [];
+  return new Map([...(packed === undefined ? [] : unpack(packed, false)), ...committed]);
+}
+
+/** The contents with these ids that the repository of `folder` has. */
+function readBlobs(folder: string, ids: readonly string[]): Buffer[] {
+  if (ids.length === 0 || ifInGit(folder, 'rev-parse', '--git-dir') === undefined) return [];
+  const output = git(folder, ['cat-file', '--batch=%(objectsize)'], { input: `${ids.join('\n')}\n` });
+  const blobs: Buffer[] = [];
+  for (let at = 0; at < output.length; ) {
+    const start = output.indexOf('\n', at) + 1;
+    const size = Number(output.toString('latin1', at, start));
+    if (!Number.isNaN(size)) blobs.push(output.subarray(start, start + size));
+    at = Number.isNaN(size) ? start : start + size + 1;
+  }
+  return blobs;
 }
 
 /** The files of earlier versions come first: after `git restore`, they are back, and a new `ORIGIN` is still there. */
@@ -79,12 +109,9 @@ function originOf(root: string): Omit<Origin, 'schema'> {
   const hasOrigin = existsSync(join(root, ORIGIN));
   if (existsSync(join(root, tarballOf('0.1.0'))) || (!hasOrigin && namedTool(root)?.version === '0.1.0'))
     return { commits: [], version: '0.1.0' };
-  if (!hasOrigin) throw missing(join(root, ORIGIN));
+  if (!hasOrigin)
+    throw new UsageError(`Nothing was written, because ${join(root, ORIGIN)} is missing. ${RESTORE}`);
   return readJson(join(root, ORIGIN), Origin, { advice: RESTORE });
-}
-
-function missing(path: string): UsageError {
-  return new UsageError(`Nothing was written, because ${path} is missing. ${RESTORE}`);
 }
 
 /** The commits of the staff's checkout, or else of the tool's, newest first. */
@@ -93,8 +120,8 @@ function historyOf(staff: string | undefined): {
   readonly commits: readonly string[];
 } {
   for (const folder of [staff ?? [], toolRoot()].flat()) {
-    // An installed tool lies in the repository of a course.
-    const log = existsSync(join(folder, '.git'))
+    // An installed tool lies in the repository of a course, and a staff folder may have only solutions.
+    const log = ['.git', 'grader'].every((name) => existsSync(join(folder, name)))
       ? ifInGit(folder, 'rev-list', '--topo-order', 'HEAD')
       : undefined;
     if (log !== undefined)
@@ -109,7 +136,7 @@ function historyOf(staff: string | undefined): {
 }
 
 /** The files of a course that the tool in this archive would create. */
-function unpack(archive: Buffer, hasSolutions: boolean): { files: CourseFiles; edits: string[] | undefined } {
+function unpack(archive: Buffer, hasSolutions: boolean): CourseFiles {
   return withScratch('base', (scratch) => {
     const tool = join(scratch, 'package');
     mkdirSync(tool);
@@ -122,21 +149,8 @@ function unpack(archive: Buffer, hasSolutions: boolean): { files: CourseFiles; e
       throw new UsageError(
         `Nothing was written, because the course's earlier tool can't be unpacked: ${stderr || shortMessage}`,
       );
-    const edits = existsSync(join(tool, EDITS))
-      ? readJson(join(tool, EDITS), z.array(z.string()))
-      : undefined;
-    return { files: courseFiles(hasSolutions ? tool : undefined, undefined, tool), edits };
+    return courseFiles(hasSolutions ? tool : undefined, undefined, tool);
   });
-}
-
-function digestOf(files: CourseFiles): string {
-  const labs = [...files].filter(([path]) => /^(labs|skeletons)\//.test(path) && path !== COURSE);
-  return sha256(
-    labs
-      .map(([path, content]) => `${path} ${sha256(content)}`)
-      .sort()
-      .join(),
-  ).slice(0, 16);
 }
 
 export function ifInGit(folder: string, ...args: string[]): Buffer | undefined {

@@ -3,14 +3,13 @@ import { existsSync, readdirSync, readFileSync, rmdirSync, rmSync } from 'node:f
 import { dirname, join } from 'node:path';
 import { zipSync } from 'fflate';
 import * as z from 'zod';
-import { FILE as COURSE } from '../../course/course-here.ts';
 import { byLabNumber } from '../../course/policy/lab-id.ts';
 import { TOOL } from '../../course/tool.ts';
 import { formatJson, parseJson } from '../../files/json.ts';
 import { writeFile } from '../../files/write.ts';
 import { plainText } from '../../plain-text.ts';
 import { UsageError } from '../../usage-error.ts';
-import { type CourseFiles, readAll, TARBALL } from './course-files.ts';
+import { type CourseFiles, readTree, TARBALL, treeOf } from './course-files.ts';
 import { hasConflict, mergeTrees, type Tree } from './merge-trees.ts';
 import { withMovedImports } from './moved-imports.ts';
 import { ifInGit, OLD_BASE, ORIGIN } from './update-base.ts';
@@ -25,16 +24,13 @@ export interface FileUpdate {
 }
 
 const LAB_FOLDER = /^(labs|skeletons|solutions-private)\/(lab\d+)-[^/]+/;
-/** A course's rules never change, and its packages are merged by name. */
-const NOT_MERGED = [COURSE, 'package.json'];
 const MAX_LISTED = 10;
 const Names = z.record(z.string(), z.string()).optional();
 const Package = z.looseObject({ scripts: Names, dependencies: Names });
 
 /** What must change in the course `root`. Throws `UsageError` if an earlier update has left conflicts. */
 export function planUpdate(root: string, base: CourseFiles, next: CourseFiles): FileUpdate[] {
-  const tops = new Set([...base.keys(), ...next.keys()].map((path) => path.replace(/\/.*/, '')));
-  const own = treeOf([...tops].flatMap((top) => (existsSync(join(root, top)) ? readAll(root, top) : [])));
+  const own = readTree(root, [...base.keys(), ...next.keys()]);
   const open = [...own].filter(([, content]) => hasConflict(content)).map(([path]) => path);
   if (open.length > 0) throw refusal('these files still have conflict markers', open, 'Settle them');
   const deletedLabs = deletedParts(base, own);
@@ -77,23 +73,6 @@ function deletedParts(base: CourseFiles, own: Tree): ReadonlySet<string> {
 /** Such as `skeletons/lab3`, whatever the lab's folder is called. Empty for other files. */
 function partOfLab(path: string): string {
   return LAB_FOLDER.exec(path)?.slice(1).join('/') ?? '';
-}
-
-/** A checkout on Windows has other line ends. */
-function treeOf(files: readonly (readonly [string, Buffer | string])[]): Tree {
-  return new Map(
-    files
-      .filter(([path]) => !NOT_MERGED.includes(path))
-      .map(([path, content]) => {
-        const bytes = Buffer.from(content);
-        return [
-          path,
-          bytes.includes(0)
-            ? bytes
-            : Buffer.from(bytes.toString('latin1').replaceAll('\r\n', '\n'), 'latin1'),
-        ];
-      }),
-  );
 }
 
 function refusal(reason: string, paths: readonly string[], advice: string): UsageError {

@@ -24,8 +24,8 @@ interface UpdateOptions {
   readonly yes: boolean;
 }
 
-const WITHOUT_BASE = `The history of our files is missing, so each difference in some of them is a conflict, and our deletions are left out.
-To merge them properly, --staff must name a git clone of the tool with its whole history (git fetch --unshallow).`;
+const WITHOUT_BASE = `The released text of some edited files is missing, so each difference in them is a conflict.
+For fewer conflicts, --staff must name a git clone of the tool with its whole history (git fetch --unshallow).`;
 
 /** `ds-labs update`: moves the course `root` to the running tool. The exit code is 1 if something is left to do by hand. */
 export async function updateCommand(
@@ -59,11 +59,16 @@ export async function updateCommand(
     throw new UsageError(
       'Nothing was written, because git merges the files, and it is missing. Install it first.',
     );
-  const base = baseOf(root, staff);
+  const base = baseOf(root, staff, next);
   const updates = planUpdate(root, base.files, next);
   const isInGit = requireCommitted(root, updates);
   for (const line of describe(updates)) console.log(plainText(line));
-  if (!base.isComplete) console.log(WITHOUT_BASE);
+  if (base.unreleased.length > 0) {
+    console.log("These files and edits aren't from our release, so they are kept:");
+    for (const line of describeKept(base.unreleased, [...next.keys()])) console.log(`  ${plainText(line)}`);
+  }
+  if (updates.some(({ how, path, from }) => how === 'conflict' && base.unavailable.includes(from ?? path)))
+    console.log(WITHOUT_BASE);
   if (!hasSolutions && staff !== undefined)
     console.log('--staff adds our solutions, so keep the course private.');
   console.log(
@@ -77,8 +82,12 @@ export async function updateCommand(
   const tarball = await pack();
   if (!isDeepStrictEqual(planUpdate(root, base.files, next), updates))
     throw new UsageError('Nothing was written, because files changed in the meantime. Run it again.');
-  if (!isInGit && updates.length > 0)
-    console.log(`The course isn't in git, so the files as they were are in ${backUp(root, updates)}.`);
+  // The earlier tarball can have the staff's changes to the tool itself.
+  const replaced: FileUpdate = { path: namedTool(root)?.path ?? TARBALL, how: 'deleted' };
+  if (!isInGit)
+    console.log(
+      `The course isn't in git, so the files as they were are in ${backUp(root, [...updates, replaced])}.`,
+    );
   applyUpdate(root, updates, { files: next, tarball, origin: originText(staff) });
   const open = updates.filter(({ how }) => how === 'conflict').length;
   const todo = ` Settle the ${counted(open, 'conflict')} above: choose between <<<<<<< and >>>>>>>, or delete the file. A picture has no markers: keep the one that you want.`;
@@ -99,4 +108,11 @@ function describe(updates: readonly FileUpdate[]): string[] {
     having(how).map(({ path, from }) => `${how}: ${path}${from === undefined ? '' : ` (was ${from})`}`),
   );
   return [...counts, ...listed];
+}
+
+/** A lab that the tool lacks gets one line for each of its folders. */
+function describeKept(paths: readonly string[], ofTool: readonly string[]): string[] {
+  const folderOf = (path: string): string => /^[^/]+\/[^/]+\//.exec(path)?.[0] ?? path;
+  const folders = new Set(ofTool.map(folderOf));
+  return [...new Set(paths.map((path) => (folders.has(folderOf(path)) ? path : folderOf(path))))].sort();
 }
