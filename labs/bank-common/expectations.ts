@@ -1,5 +1,6 @@
 /** What the checks of a replicated bank expect, whatever protocol replicates it. */
 import {
+  type CalmEnding,
   type Claim,
   type Clients,
   type ClientsOptions,
@@ -11,7 +12,7 @@ import {
   type Scenario,
 } from 'harness/author';
 import { type Balances, bankFormat, type Order } from './bank-model.ts';
-import { serve } from './clients.ts';
+import { MS, serve } from './clients.ts';
 import { LINEARIZABILITY, PROGRESS } from './guarantees.ts';
 import type { Ledger } from './ledger.ts';
 import { balance } from './transactions.ts';
@@ -47,6 +48,19 @@ export function expectProgress(
   };
   const progress = { ...PROGRESS, title };
   bank.run.expectEventually(bank.claimOf?.(progress) ?? progress, holdsSafely, { ...bank.limits, within });
+}
+
+/** Without new requests, the waiting clients get their answers, and the replicas reach the goals. */
+export function expectCalmBank(bank: BankRun, ending: CalmEnding): void {
+  const progress = {
+    ...PROGRESS,
+    title: 'When faults and new requests have stopped, no client or replica is stuck',
+  };
+  bank.run.expectCalm(bank.claimOf?.(progress) ?? progress, {
+    every: MS / 2,
+    onStuck: () => expectOneBank(bank),
+    ...ending,
+  });
 }
 
 /** All clients get their answers within this time. */

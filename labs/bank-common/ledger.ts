@@ -48,6 +48,8 @@ const MAX_SLOTS_PER_SEND = 5;
 export class Ledger {
   /** The highest slot that any node has executed. */
   last = 0;
+  /** The highest of them with a client's request. Unlike `last`, it stops growing when clients stop asking. */
+  lastRequested = 0;
   protected crashCount = 0;
   /** The last crash of each node. */
   private readonly crashes = new Map<NodeId, Witness>();
@@ -92,9 +94,8 @@ export class Ledger {
     return this.positions.get(node) ?? 0;
   }
 
-  /** Whether these nodes execute every slot that any node has executed by now. A leader may keep adding no-ops, so the goal doesn't move. */
-  caughtUp(ids: () => readonly NodeId[]): Holds {
-    const { last } = this;
+  /** Whether these nodes execute the slots up to `last`: by default, all that any node has executed by now. A leader may keep adding no-ops, so the goal doesn't move. */
+  caughtUp(ids: () => readonly NodeId[], last: number = this.last): Holds {
     const { many, done = 'executed' } = this.nouns;
     return () => {
       const late = ids().filter((id) => this.position(id) < last);
@@ -237,6 +238,7 @@ export class Ledger {
   private countSlot(request: Request, slot: number): void {
     if (slot <= request.lastSlot) return;
     request.lastSlot = slot;
+    this.lastRequested = Math.max(this.lastRequested, slot);
     request.slotCount++;
     const { val, answers, sentCount, slotCount } = request;
     if (answers.length === 0 && slotCount > MAX_SLOTS + MAX_SLOTS_PER_SEND * sentCount)

@@ -31,6 +31,12 @@ export class SteeredLeaders {
     run.fireTimer(leader, 'timeout');
   }
 
+  /** The dissenters give in. The others keep their leader, unless it is down. Returns the leader. */
+  stabilize(run: Scenario): NodeId {
+    this.settle(run, run.up.includes(this.common) ? this.common : Math.max(...run.up));
+    return this.common;
+  }
+
   /** All nodes trust `leader` from now on. */
   settle(run: Scenario, leader: NodeId): void {
     const changed = run.ids.filter((id) => this.leaderOf(id) !== leader);

@@ -66,6 +66,8 @@ export class Clients<Input, Output> {
   readonly #options: ClientsOptions<Input, Output>;
   readonly #clients: readonly Client<Input, Output>[];
   readonly #pause: number;
+  /** During `hold`: the clients whose next operation is due. */
+  #held: Client<Input, Output>[] | undefined;
 
   constructor(simulation: Simulation, seed: number, options: ClientsOptions<Input, Output>) {
     this.#simulation = simulation;
@@ -124,13 +126,30 @@ export class Clients<Input, Output> {
     return client && { client: client.id, since: client.call };
   }
 
+  /** Until `release`, clients only repeat their open requests, and don't give up. `finished` is then about these requests. */
+  hold(): void {
+    this.#held ??= [];
+  }
+
+  release(): void {
+    const due = this.#held ?? [];
+    this.#held = undefined;
+    for (const client of due) this.#next(client);
+  }
+
   get #waiting(): readonly Client<Input, Output>[] {
-    return this.#clients.filter(({ isOpen, seq, inputs }) => isOpen || seq < inputs.length);
+    return this.#clients.filter(
+      ({ isOpen, seq, inputs }) => isOpen || (this.#held === undefined && seq < inputs.length),
+    );
   }
 
   #next(client: Client<Input, Output>): void {
     if (client.seq >= client.inputs.length) return;
     this.#simulation.at(this.#simulation.time + this.#random(client, this.#pause + 1), () => {
+      if (this.#held !== undefined) {
+        this.#held.push(client);
+        return;
+      }
       client.seq++;
       client.first = client.at;
       client.redirects = 0;
@@ -198,7 +217,7 @@ export class Clients<Input, Output> {
 
   #giveUp(client: Client<Input, Output>, seq: number): void {
     const input = client.inputs[seq - 1];
-    if (!client.isOpen || client.seq !== seq || input === undefined) return;
+    if (this.#held !== undefined || !client.isOpen || client.seq !== seq || input === undefined) return;
     client.done.push(operation(client, input));
     client.isOpen = false;
     this.#next(client);

@@ -23,6 +23,14 @@ export interface TimeLimit {
   readonly every?: number;
 }
 
+/** What nodes must reach on their own, besides answering the waiting clients. */
+export interface CalmEnding extends TimeLimit {
+  /** They must all hold at once. A failure names the first one that doesn't. */
+  readonly goals: readonly Holds[];
+  /** Called before the ending fails, to look for a worse failure. */
+  readonly onStuck?: () => void;
+}
+
 /** How many messages a check expects. */
 export type SentCount = ({ readonly atMost: number } | { readonly exactly: number }) & {
   /** By default, all types count. */
@@ -49,6 +57,7 @@ export class Scenario {
   readonly #seed: number;
   readonly #findings: Findings;
   readonly #always: { readonly property: Claim; readonly holds: Holds }[] = [];
+  readonly #clients: Pick<Clients<unknown, unknown>, 'hold' | 'release' | 'finished'>[] = [];
   #strict: { readonly property: string; readonly rules: readonly string[] } | undefined;
 
   constructor(
@@ -241,7 +250,9 @@ export class Scenario {
 
   /** Starts clients that send requests from now on, and record their history. */
   clients<Input, Output>(options: ClientsOptions<Input, Output>): Clients<Input, Output> {
-    return new Clients(this.#simulation, this.#seed, options);
+    const clients = new Clients(this.#simulation, this.#seed, options);
+    this.#clients.push(clients);
+    return clients;
   }
 
   /** The current value of a field of a node. Don't trust its type: it comes from the submission. */
@@ -318,6 +329,33 @@ export class Scenario {
   /** Like `expectEventually`, for one of the run's `guarantees`. */
   expectReached(guarantee: Guarantee, limit: TimeLimit): void {
     this.expectEventually(guarantee, () => this.holds(guarantee), limit);
+  }
+
+  /**
+   * Call it when faults have stopped. A new request often rescues a system that is stuck, so clients only repeat their open ones
+   * until these are answered and the goals hold. Afterwards, they go on.
+   */
+  expectCalm(property: Claim, ending: CalmEnding): void {
+    const deadline = this.time + ending.within;
+    const goals = this.#clients
+      .map(
+        (clients): Holds =>
+          () =>
+            clients.finished,
+      )
+      .concat(ending.goals);
+    const isCalm: Holds = () => {
+      for (const goal of goals) {
+        const mistake = goal();
+        if (mistake === true) continue;
+        if (this.time >= deadline) ending.onStuck?.();
+        return mistake;
+      }
+      return true;
+    };
+    for (const clients of this.#clients) clients.hold();
+    this.expectEventually(property, isCalm, ending);
+    for (const clients of this.#clients) clients.release();
   }
 
   /** Checks a property now. */

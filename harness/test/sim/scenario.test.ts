@@ -260,3 +260,52 @@ it('advances the clock of one node, but not its timers', () => {
   expect(run.ids.map((id) => run.last(id, 'time')?.now)).toEqual([20, 520]);
   expect(() => run.advanceClock(1, -1)).toThrow('from 0');
 });
+
+describe('the calm ending', () => {
+  const ending = { goals: [], within: 1000, stays: 100, every: 10 };
+
+  /** A client has sent the first of two requests. The node answers those that `isServed`. */
+  function ask(isServed: (seq: number, time: number) => boolean) {
+    const run = start(1, (env) => ({
+      onRequest(_client, { seq }) {
+        if (isServed(Number(seq), env.now())) env.emit({ type: 'reply', seq });
+      },
+    }));
+    const clients = run.clients({
+      operations: [['a', 'b']],
+      request: (_input, _id, seq) => ({ type: 'request', seq }),
+      answer: ({ seq }) => ({ kind: 'done', clientId: 100, clientSeq: Number(seq), output: 0 }),
+      retryAfter: 50,
+      giveUpAfter: 120,
+      pause: 0,
+    });
+    run.runFor(1);
+    return { run, clients };
+  }
+
+  it('repeats the open request, and starts the next one only afterwards', () => {
+    const { run, clients } = ask((_seq, time) => time > 300);
+    run.expectCalm('Progress', ending);
+    expect(clients.history).toMatchObject([{ input: 'a', return: 320 }]);
+    expect(run.time).toBe(421);
+    run.runFor(50);
+    expect(clients.answered).toBe(2);
+  });
+
+  it('names a client that only its next request would rescue', () => {
+    const { run } = ask((seq) => seq === 2);
+    expect(() => run.expectCalm('Progress', ending)).toThrow('client 100 sent request 1 at 0 ms');
+  });
+
+  it('names a goal that never holds for long enough', () => {
+    const { run } = ask(() => true);
+    const goals: Holds[] = [() => true, () => run.time % 100 < 50 || 'another election'];
+    expect(() => run.expectCalm('Progress', { ...ending, goals })).toThrow('another election');
+  });
+
+  it('looks for a worse failure only when the time is up', () => {
+    const { run } = ask(() => false);
+    const onStuck = () => run.expectNow('Safety', () => `broken at ${run.time}`);
+    expect(() => run.expectCalm('Progress', { ...ending, onStuck })).toThrow('Safety: broken at 1001');
+  });
+});

@@ -22,6 +22,7 @@ import {
 import { FixedElection } from '../../paxos-common/scripted-elections.ts';
 import { ALPHA, type Lab5, request } from './interface.ts';
 import { fixed, MS, runBank, SOON, send, serve, settingFor, waitFor } from './runs.ts';
+import { expectCalm } from './support/calm.ts';
 import {
   expectAnswer,
   expectCaughtUp,
@@ -336,6 +337,7 @@ check(
       run.start();
       const clients = serve(run, [reconfigurations(sets, schedule.nodes), ...wanted]);
       run.play();
+      expectCalm(bank);
       expectServed(bank, 'When faults have stopped', clients, 200 * MS);
       expectCaughtUp(
         bank,

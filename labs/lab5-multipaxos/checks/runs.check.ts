@@ -3,6 +3,7 @@ import { deposits, orders, overdrafts } from '../../bank-common/transactions.ts'
 import type { Lab5 } from './interface.ts';
 import { MS, runBank, serve } from './runs.ts';
 import { attack } from './support/attack.ts';
+import { expectCalm } from './support/calm.ts';
 import { expectCaughtUp, expectNextLeader, expectServed } from './support/expectations.ts';
 import { lagBy, playReigns, reigns, reignsWithOldLeaders } from './support/reigns.ts';
 
@@ -87,6 +88,7 @@ check(
       run.start();
       const clients = serve(run, wanted);
       run.play();
+      expectCalm(bank);
       expectServed(bank, 'When faults have stopped', clients, 150 * MS);
       expectCaughtUp(bank, 'When faults have stopped', () => run.up);
       expectNextLeader(bank, 150 * MS);
@@ -117,6 +119,7 @@ check(
         run.heal();
         run.runFor(length * MS);
       }
+      expectCalm(bank);
       expectServed(bank, 'When the partitions are over', clients, 300 * MS);
       run.expectNow('Short partitions only cause short waits', () => {
         const longest = Math.max(...clients.history.map((one) => (one.return ?? run.time) - one.call));

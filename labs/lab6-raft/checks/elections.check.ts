@@ -3,6 +3,7 @@ import { MS } from '../../bank-common/clients.ts';
 import type { Lab6 } from './interface.ts';
 import { Raft } from './runs.ts';
 import { attack } from './support/attack.ts';
+import { expectCalm } from './support/calm.ts';
 import { electSoon, expectLeader } from './support/expectations.ts';
 import { play, reigns } from './support/reigns.ts';
 
@@ -157,7 +158,7 @@ check(
     (_student, all) => {
       const raft = new Raft({ nodes: nodeCountOf(all), delay: 1 });
       play(raft, all);
-      electSoon(raft, 'When faults have stopped');
+      expectCalm(raft, { hasLog: false });
     },
     { runs: 60 },
   ),
@@ -183,7 +184,7 @@ check(
     (_student, schedule) => {
       const raft = new Raft({ schedule });
       attack(raft, { withRequests: false });
-      expectLeader(raft, 'When faults have stopped');
+      expectCalm(raft, { hasLog: false });
     },
     { runs: 30 },
   ),

@@ -3,6 +3,7 @@ import { MS } from '../../bank-common/clients.ts';
 import type { Lab6 } from './interface.ts';
 import { Raft } from './runs.ts';
 import { attack } from './support/attack.ts';
+import { expectCalm } from './support/calm.ts';
 import { campaign, holdCampaign } from './support/campaigns.ts';
 import {
   electSoon,
@@ -112,7 +113,7 @@ check(
       run.restart(2);
       release();
       run.dropNothing();
-      electSoon(raft, 'When faults have stopped');
+      expectCalm(raft, { hasLog: false });
     }
   },
 );
@@ -183,6 +184,7 @@ check(
     (_student, schedule) => {
       const raft = new Raft({ schedule, hasDisk: true });
       attack(raft);
+      expectCalm(raft);
       expectAgreement(raft, 'When faults have stopped');
     },
     { runs: 40 },

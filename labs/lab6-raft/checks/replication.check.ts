@@ -3,6 +3,7 @@ import { MS } from '../../bank-common/clients.ts';
 import type { Lab6 } from './interface.ts';
 import { Raft } from './runs.ts';
 import { attack } from './support/attack.ts';
+import { expectCalm } from './support/calm.ts';
 import { campaign } from './support/campaigns.ts';
 import {
   electSoon,
@@ -315,6 +316,7 @@ check(
       const raft = new Raft({ delay: 1 });
       play(raft, all);
       raft.run.crash(down);
+      expectCalm(raft);
       expectAgreement(raft, 'When faults have stopped');
     },
     { runs: 30 },
@@ -341,6 +343,7 @@ check(
     (_student, schedule) => {
       const raft = new Raft({ schedule });
       attack(raft);
+      expectCalm(raft);
       expectAgreement(raft, 'When faults have stopped');
     },
     { runs: 40 },

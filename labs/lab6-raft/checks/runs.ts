@@ -61,6 +61,8 @@ export class Raft implements BankRun {
   readonly outcomes = new Outcomes();
   /** All messages so far, also lost ones. */
   readonly sent: SentMessage[] = [];
+  /** The requests of `send` that went to a leader, with its term. */
+  readonly asked: { readonly val: Value; readonly term: number }[] = [];
   submittedCount = 0;
 
   constructor({
@@ -124,7 +126,10 @@ export class Raft implements BankRun {
     return val;
   }
 
-  send(to: NodeId, { clientId, clientSeq, account, transaction }: Value): void {
+  send(to: NodeId, val: Value): void {
+    const { clientId, clientSeq, account, transaction } = val;
+    const { isLeader, term } = this.history.of(to);
+    if (isLeader) this.asked.push({ val, term });
     this.run.request(clientId, to, requestOf(clientId, clientSeq, account, transaction));
   }
 }

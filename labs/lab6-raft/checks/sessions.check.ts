@@ -6,6 +6,7 @@ import { fieldsOf, toResult } from '../../bank-common/values.ts';
 import type { Lab6 } from './interface.ts';
 import { MAX_TIMEOUT, Raft } from './runs.ts';
 import { attack } from './support/attack.ts';
+import { expectCalm } from './support/calm.ts';
 import { campaign } from './support/campaigns.ts';
 import {
   electSoon,
@@ -257,6 +258,7 @@ check(
       const raft = new Raft({ schedule, hasDisk: true });
       serve(raft.run, wanted, { retryAfter: MS / 2, giveUpAfter: 3 * MS, pause: MS / 2 });
       attack(raft, { withRequests: false });
+      expectCalm(raft);
       expectReads(raft, 'When faults have stopped');
     },
     { runs: 30 },

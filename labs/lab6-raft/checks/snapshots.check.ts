@@ -13,6 +13,7 @@ import { request } from '../../bank-common/types.ts';
 import type { Lab6 } from './interface.ts';
 import { NEVER, Raft, snapshotDistances } from './runs.ts';
 import { attack } from './support/attack.ts';
+import { expectCalm } from './support/calm.ts';
 import { campaign } from './support/campaigns.ts';
 import { expectDiscardedLog } from './support/discarded-log.ts';
 import {
@@ -252,6 +253,7 @@ check(
     (_student, all, snapshotEvery) => {
       const raft = new Raft({ delay: 1, hasDisk: true, snapshotEvery });
       play(raft, all);
+      expectCalm(raft);
       expectAgreement(raft, 'When faults have stopped');
       expectSnapshots(snapshotEvery);
     },
@@ -292,6 +294,7 @@ check(
       const raft = new Raft({ schedule, hasDisk: true, snapshotEvery });
       serve(raft.run, wanted, { retryAfter: MS / 2, giveUpAfter: 3 * MS, pause: MS / 4 });
       attack(raft, { withRequests: false });
+      expectCalm(raft);
       expectReads(raft, 'When faults have stopped');
       expectCaughtUp(raft, 'When faults have stopped');
       expectSnapshots(snapshotEvery);

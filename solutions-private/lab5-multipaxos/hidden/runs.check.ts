@@ -23,6 +23,7 @@ import {
   settingFor,
   trusting,
 } from '../../../labs/lab5-multipaxos/checks/runs.ts';
+import { expectCalm } from '../../../labs/lab5-multipaxos/checks/support/calm.ts';
 import {
   expectCaughtUp,
   expectNextLeader,
@@ -249,7 +250,9 @@ check(
       run.start();
       serve(run, wanted, { giveUpAfter: 10 * MS, retryAfter: isRestless ? MS : 3 * MS });
       run.play();
-      run.runFor(20 * MS);
+      // A restless election never settles, so it promises no progress.
+      if (isRestless) run.runFor(20 * MS);
+      else expectCalm(bank);
       expectOneBank(bank);
       if (isRestless) return;
       expectReads(bank, 'When faults have stopped', 200 * MS);
@@ -289,6 +292,7 @@ check(
       run.runFor(MS);
       for (const id of run.ids) run.crash(id);
       run.start();
+      expectCalm(bank, { catchesUp: false });
       expectServed(bank, 'When all replicas are back', clients, 150 * MS);
       expectNextLeader(bank, 150 * MS);
     },
@@ -327,6 +331,7 @@ reconfiguration(
       run.start();
       const clients = serve(run, [reconfigurations(sets, schedule.nodes), ...wanted]);
       run.play();
+      expectCalm(bank);
       expectServed(bank, 'When faults have stopped', clients, 250 * MS);
       expectCaughtUp(
         bank,

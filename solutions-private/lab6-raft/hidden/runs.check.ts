@@ -4,16 +4,18 @@ import { orders } from '../../../labs/bank-common/transactions.ts';
 import type { Lab6 } from '../../../labs/lab6-raft/checks/interface.ts';
 import { Raft, snapshotDistances } from '../../../labs/lab6-raft/checks/runs.ts';
 import { attack } from '../../../labs/lab6-raft/checks/support/attack.ts';
+import { expectCalm } from '../../../labs/lab6-raft/checks/support/calm.ts';
 import {
   expectAgreement,
   expectCaughtUp,
-  expectLeader,
+  expectOneBank,
   expectReads,
-  expectRecovery,
   expectServed,
   expectSnapshots,
+  restartAll,
 } from '../../../labs/lab6-raft/checks/support/expectations.ts';
 import { play, reigns } from '../../../labs/lab6-raft/checks/support/reigns.ts';
+import { DURABILITY } from '../../../labs/lab6-raft/guarantees.ts';
 
 const check = checksOf<Lab6>('raft');
 const LINKS = [
@@ -44,7 +46,7 @@ check(
     (_student, schedule) => {
       const raft = new Raft({ schedule });
       raft.run.play();
-      expectLeader(raft, 'When faults have stopped');
+      expectCalm(raft, { hasLog: false });
     },
     { runs: 20 },
   ),
@@ -64,6 +66,7 @@ check(
     (_student, all) => {
       const raft = new Raft({ nodes: 5, delay: 1 });
       play(raft, all);
+      expectCalm(raft);
       expectAgreement(raft, 'When faults have stopped');
     },
     { runs: 50 },
@@ -91,6 +94,7 @@ check(
     (_student, schedule) => {
       const raft = new Raft({ schedule });
       attack(raft);
+      expectCalm(raft);
       expectAgreement(raft, 'When faults have stopped');
     },
     { runs: 20 },
@@ -111,7 +115,10 @@ check(
     (_student, all, down) => {
       const raft = new Raft({ delay: 1, hasDisk: true });
       play(raft, all);
-      expectRecovery(raft, down);
+      expectOneBank(raft);
+      restartAll(raft, down);
+      expectCalm(raft);
+      expectReads(raft, 'After a crash of all nodes', DURABILITY);
     },
     { runs: 50 },
   ),
@@ -135,6 +142,7 @@ check(
       const raft = new Raft({ schedule, hasDisk: true });
       const clients = serve(raft.run, wanted, { pause: 2 * MS });
       raft.run.play();
+      expectCalm(raft);
       expectServed(raft, 'When faults have stopped', clients);
       expectAgreement(raft, 'When faults have stopped');
     },
@@ -161,6 +169,7 @@ checksOf<Lab6>('snapshots')(
       const raft = new Raft({ schedule, hasDisk: true, snapshotEvery });
       const clients = serve(raft.run, wanted, { pause: 2 * MS });
       raft.run.play();
+      expectCalm(raft);
       expectServed(raft, 'When faults have stopped', clients);
       expectReads(raft, 'When faults have stopped');
       expectCaughtUp(raft, 'When faults have stopped');

@@ -30,8 +30,10 @@ export function playWithLeaders(draw: Draw, schedule: Schedule, isRestless: bool
     run.start();
     propose(run, draw, run.ids.slice(-clients));
     run.play();
-    propose(run, draw);
-    run.runFor(10 * MS);
+    propose(run, draw, isRestless ? run.ids : run.up.slice(-1));
+    // A restless election never settles, so it promises no progress.
+    if (isRestless) run.runFor(10 * MS);
+    else expectTermination(run);
     return;
   }
   const first = draw.crashAt % schedule.nodes;
@@ -61,8 +63,8 @@ export function playWithLeaders(draw: Draw, schedule: Schedule, isRestless: bool
     },
   });
   if (isRestless) run.dropNothing();
-  leaders.settle(run, (first + 1) % schedule.nodes);
-  proposeAgain();
+  const leader = leaders.stabilize(run);
+  if (withoutValue.has(leader)) propose(run, draw, [leader], ++edition);
   expectTermination(run);
 }
 
@@ -72,19 +74,19 @@ export function playWithHeartbeats(draw: Draw, schedule: Schedule): void {
   run.start();
   propose(run, draw);
   run.play();
-  propose(run, draw);
+  // The eventual leader may have lost its value in a crash.
+  propose(run, draw, run.up.slice(-1));
   expectTermination(run);
 }
 
-/** A leader that is far behind may need a retry for each round that it has missed. */
-export function expectTermination(run: Scenario): void {
-  run.expectEventually(
-    progress('when the faults stop, all nodes that are up decide'),
-    () => allDecided(run),
-    {
-      within: 400 * MS,
-    },
-  );
+/** The calm ending. A leader that is far behind may need a retry for each round that it has missed. */
+export function expectTermination(run: Scenario, ids: readonly NodeId[] = run.up): void {
+  run.expectCalm(progress('when the faults stop, the nodes decide'), {
+    goals: [() => allDecided(run, ids)],
+    within: 400 * MS,
+    stays: 2 * MS,
+    every: MS,
+  });
 }
 
 /** A value is chosen, no node learns that, all nodes crash, and two restart. Nodes that forget or give up fail here. */

@@ -9,9 +9,9 @@ import {
 import { ManualLeaders } from '../../../paxos-common/manual-leaders.ts';
 import { Director, MAX_STEPS } from '../../../paxos-common/reigns/director.ts';
 import { drawReign, isTidy, lastReign, type PaxosReign } from '../../../paxos-common/reigns/reign.ts';
-import { progress } from '../../guarantees.ts';
 import type { RuleGroup } from '../rules.ts';
-import { allDecided, type Draw, decisions, MS, propose, runPaxos, SOON } from '../runs.ts';
+import { type Draw, decisions, MS, propose, runPaxos } from '../runs.ts';
+import { expectTermination } from './fault-runs.ts';
 
 /** The early rounds leave votes on minorities, and the later ones mostly reach a quorum. A node that decides stops, so few nodes learn. */
 export function reigns(hasDisk: boolean): fc.Arbitrary<readonly PaxosReign[]> {
@@ -81,9 +81,8 @@ export function playReigns(draw: Draw, stage: RuleGroup, all: readonly PaxosReig
   );
   if (decidedCount() > 0) return;
   run.dropNothing();
-  leaders.trust(run, 0);
-  onLead(0);
-  run.expectEventually(progress('when the faults stop, the leader decides'), () => allDecided(run, [0]), {
-    within: 4 * SOON,
-  });
+  const leader = run.ids.find((id) => leaders.trustsItself(id)) ?? 0;
+  leaders.trust(run, leader);
+  onLead(leader);
+  expectTermination(run, [leader]);
 }

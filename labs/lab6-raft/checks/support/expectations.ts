@@ -15,22 +15,25 @@ import { isAhead } from './entries.ts';
 
 export { expectOneBank, expectProgress, expectServed, LONG, restartAll };
 
+/** The one of these nodes that leads while the others follow it, or why there is none. */
+export function leaderAmong({ history, leaders }: Raft, ids: readonly NodeId[]): NodeId | string {
+  const term = Math.max(...ids.map((id) => history.of(id).term));
+  const leader = leaders.find((id) => ids.includes(id) && history.of(id).term === term);
+  if (leader === undefined)
+    return `${ids.length === 1 ? `${formatNodes(ids)} is not the leader` : `there is no leader among ${formatNodes(ids)}`} in term ${term}. A leader emits “leader” or sends append-entries`;
+  const strays = ids.filter((id) => history.of(id).followedTerm !== term);
+  return strays.length === 0
+    ? leader
+    : `node ${leader} leads term ${term}, but its append-entries didn't reach ${formatNodes(strays)}`;
+}
+
 /** Runs until one of these nodes leads, and the others follow it. */
 export function expectLeader(raft: Raft, when: string, ids: readonly NodeId[] = raft.run.up): NodeId {
-  const { history } = raft;
-  let leader: NodeId | undefined;
   expectProgress(raft, `${when}, the nodes follow a leader`, () => {
-    const term = Math.max(...ids.map((id) => history.of(id).term));
-    leader = raft.leaders.find((id) => ids.includes(id) && history.of(id).term === term);
-    if (leader === undefined)
-      return `${ids.length === 1 ? `${formatNodes(ids)} is not the leader` : `there is no leader among ${formatNodes(ids)}`} in term ${term}. A leader emits “leader” or sends append-entries`;
-    const strays = ids.filter((id) => history.of(id).followedTerm !== term);
-    return (
-      strays.length === 0 ||
-      `node ${leader} leads term ${term}, but its append-entries didn't reach ${formatNodes(strays)}`
-    );
+    const leader = leaderAmong(raft, ids);
+    return typeof leader === 'number' || leader;
   });
-  return leader as NodeId;
+  return leaderAmong(raft, ids) as NodeId;
 }
 
 /** Like `expectLeader`, with fewer steps: a node that can win times out at once. */
