@@ -1,58 +1,89 @@
 import type { AnyNode, Expression } from 'acorn';
 import { childrenOf } from './bundle-tree.ts';
+import { type Constant, constantValue } from './constant-value.ts';
 
 /**
- * Returns the names of all module variables, functions and classes in a bundle, or `undefined` if its modules may have state: a variable
- * that changes, or a value that can't be frozen, such as a Map. Once all these values are frozen, nodes can use the same modules and
- * still share nothing.
+ * Returns the names of all module variables, functions and classes in a bundle, if it is proven that they have no state once they are
+ * frozen. Nodes can then use the same modules and still share nothing. The proof has two parts:
+ *
+ * 1. Loading only imports modules, without cycles, and gives each variable one constant value. No function of the submission runs, so
+ *    there is no closure, collection or iterator, whose state freezing would miss.
+ * 2. Code that runs later can't get around the freezing.
  */
 export function findConstants(bundle: Expression): readonly string[] | undefined {
   if (bundle.type !== 'FunctionExpression') return undefined;
-  const names = new Set<string>();
-  const moduleNames = new Set<string>();
-  const moduleCode: AnyNode[] = [];
-  for (const statement of bundle.body.body) {
-    if (statement.type === 'FunctionDeclaration') names.add(statement.id.name);
-    if (statement.type !== 'VariableDeclaration') continue;
-    for (const { id, init } of statement.declarations) {
-      if (id.type !== 'Identifier') return undefined;
-      names.add(id.name);
-      const body = moduleBody(init);
-      if (body === undefined && !isConstant(init)) return undefined;
-      if (body === undefined) continue;
-      moduleNames.add(id.name);
-      moduleCode.push(...body);
-    }
+  const statements = bundle.body.body.filter((statement) => !isGlue(statement));
+  const scope = new Map<string, Constant | undefined>();
+  const variables = new Map<string, Expression | null | undefined>();
+  const values: AnyNode[] = [];
+  for (const statement of statements) {
+    if (statement.type === 'FunctionDeclaration') {
+      scope.set(statement.id.name, new Map());
+      values.push(statement);
+    } else if (statement.type === 'VariableDeclaration') {
+      for (const { id, init } of statement.declarations) {
+        if (id.type !== 'Identifier' || scope.has(id.name)) return undefined;
+        scope.set(id.name, undefined);
+        variables.set(id.name, init);
+      }
+    } else return undefined;
   }
-  const definitions = new Set<AnyNode>();
-  for (const statement of moduleCode) {
-    if (statement.type !== 'ExpressionStatement') return undefined;
-    const { expression } = statement;
-    if (expression.type === 'AssignmentExpression' && isConstant(expression.right))
-      definitions.add(expression);
-    else if (!isImport(expression, moduleNames)) return undefined;
-  }
-  const isChange = (node: AnyNode): boolean => {
-    switch (node.type) {
-      case 'AssignmentExpression':
-        return !definitions.has(node) && assigns(node.left, names);
-      case 'UpdateExpression':
-        return assigns(node.argument, names);
-      case 'ForInStatement':
-      case 'ForOfStatement':
-        return assigns(node.left, names);
-      default:
-        return false;
-    }
+
+  const modules = new Set<string>();
+  const define = (name: string, value: Expression): boolean => {
+    if (!scope.has(name) || scope.get(name) !== undefined) return false;
+    values.push(value);
+    scope.set(name, constantValue(value, scope));
+    return scope.get(name) !== undefined;
   };
-  return contains(bundle.body, isChange) ? undefined : [...names];
+  const load = (statement: AnyNode): boolean => {
+    if (statement.type !== 'ExpressionStatement') return false;
+    const { expression: step } = statement;
+    if (step.type === 'AssignmentExpression')
+      return step.operator === '=' && step.left.type === 'Identifier' && define(step.left.name, step.right);
+    return (
+      step.type === 'CallExpression' && step.callee.type === 'Identifier' && modules.has(step.callee.name)
+    );
+  };
+  // esbuild puts a module after those that it imports.
+  for (const [name, init] of variables) {
+    if (!init) continue;
+    const body = isTextFile(init) ? [] : moduleBody(init, '__esm');
+    if (!(body === undefined ? define(name, init) : body.every(load))) return undefined;
+    if (body !== undefined) modules.add(name);
+  }
+
+  const names = new Set(scope.keys());
+  const hasState = values.some((value) => contains(value, (node) => evadesFreezing(node, names, modules)));
+  return hasState ? undefined : [...names];
 }
 
-/** The statements of a module, which esbuild wraps in `__esm({ "path"() { … } })`. */
-function moduleBody(init: Expression | null | undefined): readonly AnyNode[] | undefined {
-  if (init?.type !== 'CallExpression' || init.callee.type !== 'Identifier') return undefined;
+/** Whether a statement outside the modules only lists exports. esbuild moves nothing but declarations of a submission there. */
+function isGlue(statement: AnyNode): boolean {
+  return statement.type === 'ExpressionStatement' || statement.type === 'ReturnStatement';
+}
+
+/** Freezing doesn't cover variables, private fields, the `arguments` of a module, or a module that a function loads later. */
+function evadesFreezing(node: AnyNode, names: ReadonlySet<string>, modules: ReadonlySet<string>): boolean {
+  switch (node.type) {
+    case 'AssignmentExpression':
+    case 'ForInStatement':
+    case 'ForOfStatement':
+      return assigns(node.left, names);
+    case 'UpdateExpression':
+      return assigns(node.argument, names);
+    case 'Identifier':
+      return node.name === 'arguments' || modules.has(node.name);
+    default:
+      return node.type === 'PrivateIdentifier';
+  }
+}
+
+/** The statements of a module, which esbuild wraps in `wrapper({ "path"() { … } })`. */
+function moduleBody(init: Expression, wrapper: string): readonly AnyNode[] | undefined {
+  if (init.type !== 'CallExpression' || init.callee.type !== 'Identifier') return undefined;
   const [modules] = init.arguments;
-  if (init.callee.name !== '__esm' || modules?.type !== 'ObjectExpression') return undefined;
+  if (init.callee.name !== wrapper || modules?.type !== 'ObjectExpression') return undefined;
   return modules.properties.flatMap((property): readonly AnyNode[] =>
     property.type === 'Property' && property.value.type === 'FunctionExpression'
       ? property.value.body.body
@@ -60,49 +91,14 @@ function moduleBody(init: Expression | null | undefined): readonly AnyNode[] | u
   );
 }
 
-/** Whether a statement of a module only runs another module, as in `init_messages()`. */
-function isImport(expression: Expression, moduleNames: ReadonlySet<string>): boolean {
-  return (
-    expression.type === 'CallExpression' &&
-    expression.callee.type === 'Identifier' &&
-    moduleNames.has(expression.callee.name)
-  );
-}
-
-/** Whether an expression runs no function, and its value has no state once it is frozen. */
-function isConstant(node: AnyNode | null | undefined): boolean {
-  switch (node?.type) {
-    case undefined:
-    case 'Identifier':
-    case 'FunctionExpression':
-    case 'ArrowFunctionExpression':
-      return true;
-    case 'Literal':
-      return node.regex === undefined;
-    case 'ClassExpression':
-      return isConstant(node.superClass) && node.body.body.every(isConstantMember);
-    case 'MemberExpression':
-    case 'TemplateLiteral':
-    case 'UnaryExpression':
-    case 'BinaryExpression':
-    case 'LogicalExpression':
-    case 'ConditionalExpression':
-    case 'ArrayExpression':
-    case 'ObjectExpression':
-    case 'SpreadElement':
-    case 'Property':
-    case 'TemplateElement':
-      return childrenOf(node).every(isConstant);
-    default:
-      return false;
-  }
-}
-
-function isConstantMember(member: AnyNode): boolean {
-  if (member.type === 'MethodDefinition') return !member.computed || isConstant(member.key);
-  return (
-    member.type === 'PropertyDefinition' && !member.computed && (!member.static || isConstant(member.value))
-  );
+/** esbuild turns a text file into the module `module.exports = "…"`. */
+function isTextFile(init: Expression): boolean {
+  const [only, ...others] = moduleBody(init, '__commonJS') ?? [];
+  if (only?.type !== 'ExpressionStatement' || only.expression.type !== 'AssignmentExpression') return false;
+  const { left, right } = only.expression;
+  const isExport =
+    left.type === 'MemberExpression' && childrenOf(left).every(({ type }) => type === 'Identifier');
+  return others.length === 0 && isExport && right.type === 'Literal' && typeof right.value === 'string';
 }
 
 /** Whether the left side of an assignment contains one of these variables. */

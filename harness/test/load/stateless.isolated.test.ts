@@ -1,18 +1,21 @@
+import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { bundleSubmission } from '../../src/load/bundle.ts';
 import { loadFactory } from '../../src/load/realm.ts';
 
 const exports = { Counter: 'counter.ts' };
 
-/** The modules that all nodes share, if they have no state. */
-async function sharedModules(text: string, helper = '') {
+async function factoryOf(text: string, helper = '') {
   const files = [
     { path: 'counter.ts', text },
     { path: 'helper.ts', text: helper },
   ];
   const { code } = await bundleSubmission(files, exports);
-  return loadFactory(code, exports, { locked: true, promises: false }).share?.({});
+  return loadFactory(code, exports, { locked: true, promises: false });
 }
+
+/** The modules that all nodes share, if they have no state. */
+const sharedModules = async (text: string, helper = '') => (await factoryOf(text, helper)).share?.({});
 
 const counter = 'export class Counter { count = 0; }';
 
@@ -21,6 +24,10 @@ it.each([
   ['functions', 'function add(a: number) { return a + 1; } const twice = (a: number) => 2 * a;'],
   ['classes', 'class Base { static readonly MAX = 3; #n = new Map(); get size() { return this.#n.size; } }'],
   ['enums that are objects', 'const Kind = { a: 1, b: [2] };'],
+  [
+    'derived constants',
+    'const MS = { tick: 5 }; export class A { static B = MS.tick * Math.PI; static C = -A.B; }',
+  ],
   ['output', 'const print = console.log; const log = (text: string) => print(text, console);'],
   ['local variables', 'function f() { let n = 0; for (n of [1]) n++; return n; }'],
 ])('shares modules with %s', async (_name, text) => {
@@ -37,6 +44,8 @@ it.each([
   ['a closure with state', 'export const next = ((n) => () => n++)(0);'],
   ['a regular expression', 'export const WORD = /a/g;'],
   ['a static collection', 'export class Base { static all = new Map(); }'],
+  ['an enum', 'export enum Kind { A, B }'],
+  ['a function that loads a module', 'export const load = () => require("./counter.ts");'],
   ['a static block', 'class Base { static all: number[]; static { this.all = []; } }'],
   ['code that runs when the file is loaded', 'const list: number[] = []; list.push(1);'],
 ])('does not share modules with %s', async (_name, text) => {
@@ -47,6 +56,14 @@ it('does not share modules if an imported one has state', async () => {
   const text = `import { next } from './helper.ts';\nexport class Counter { count = next(); }`;
   expect(await sharedModules(text, 'let last = 0; export const next = () => last++;')).toBeUndefined();
   expect(await sharedModules(text, 'export const next = () => 1;')).toBeDefined();
+});
+
+it.each([
+  ['questions.md', '- [x] yes', true],
+  ['old.ts', 'module.exports = new Set();', false],
+])('shares a file without exports only if it is text: %s', async (path, text, isShared) => {
+  const { code } = await bundleSubmission([{ path, text }], { file: path });
+  expect('share' in loadFactory(code, { file: path }, { locked: true, promises: false })).toBe(isShared);
 });
 
 it('returns the same class at each call', async () => {
@@ -71,4 +88,74 @@ it.each([
     }`);
   const Counter = shared?.('Counter') as new () => { change(): void };
   expect(() => new Counter().change()).toThrow(TypeError);
+});
+
+it('does not share modules that import each other, because their values depend on which is loaded first', async () => {
+  const text = `import { B } from './helper.ts'; export const A = B; ${counter}`;
+  expect(await sharedModules(text, `import './counter.ts'; export const B = 1;`)).toBeUndefined();
+});
+
+/** A value with state, and how to count with it. */
+const STATES = [
+  ['new Set()', 'it.add(it.size).size'],
+  ['Object.freeze(new Map())', 'it.set(it.size, 0).size'],
+  ['((n) => () => ++n)(0)', 'it()'],
+  ['[1, 2, 3].values()', 'it.next().value'],
+  ['/a/g', 'it.test("aaa") && it.lastIndex'],
+  ['{ deep: [[]] }', 'it.deep[0].push(0)'],
+  ['function () {}', 'it.n = (it.n ?? 0) + 1'],
+  ['() => arguments', 'it().n = (it().n ?? 0) + 1'],
+  ['class { static #\\u006e = 0; static next() { return ++this.#\\u006e; } }', 'it.next()'],
+  ['(class Lost { static n = 0; static next = () => ++Lost.n; }).next', 'it()'],
+];
+const CONVERTS = 'const box = {}; const o = { toString() { box.it = VALUE; return "a"; } };';
+/** How a module gets `VALUE` into `box.it`. */
+const ROUTES = [
+  'const box = { it: VALUE };',
+  'class box { static it = VALUE; }',
+  'function box() {} box.it = VALUE;',
+  'class A { static get it() { return VALUE; } } const box = { it: A.it };',
+  'class box { static get a() { return VALUE; } static it = box.a; }',
+  'const o = { it: 1, get ["i" + "t"]() { return VALUE; } }; const box = { it: o.it };',
+  'const o = { __proto__: { get it() { return VALUE; } } }; const box = { it: o.it };',
+  'const o = { get it() { return VALUE; } }; const box = { ...o };',
+  'const o = { get a() { return VALUE; } }; const { a } = o; const box = { it: a };',
+  'const box = { set a(_) { this.it = VALUE; } }; box.a = 1;',
+  'const tag = () => (VALUE); const box = { it: tag`` };',
+  'const o = { *[Symbol.iterator]() { yield (VALUE); } }; const all = [...o]; const box = { it: all[0] };',
+  'const box = { [Symbol.hasInstance]() { box.it = VALUE; } }; export const a = 1 instanceof box;',
+  ...['o + 1', '-o', `\`\${o}\``, '{ [o]: 1 }', 'Math[o]', 'class { [o]() {} }'].map(
+    (use) => `${CONVERTS} export const a = ${use};`,
+  ),
+];
+
+it('a node counts with shared modules as with its own, or throws so that its run is repeated', async () => {
+  let sharedCount = 0;
+  const law = fc.asyncProperty(
+    fc.constantFrom(...ROUTES),
+    fc.constantFrom(...STATES),
+    async (route, [value, count]) => {
+      const factory = await factoryOf(
+        `${route.replace('VALUE', value ?? '')} export function Counter() { const { it } = box; return ${count}; }`,
+      );
+      const next = (modules = factory({})) => {
+        try {
+          return (modules('Counter') as () => number)();
+        } catch (error) {
+          return (error as Error).name;
+        }
+      };
+      expect([next(), next()]).toEqual([1, 1]);
+      const shared = factory.share?.({});
+      if (shared === undefined) return;
+      sharedCount++;
+      for (const result of [next(shared), next(shared)]) expect([1, 'TypeError']).toContain(result);
+    },
+  );
+  const examples = [
+    ...ROUTES.map((route) => [route, STATES[0]]),
+    ...STATES.map((state) => [ROUTES[0], state]),
+  ];
+  await fc.assert(law, { seed: 1, numRuns: 60, examples: examples as [string, string[]][] });
+  expect(sharedCount).toBeGreaterThan(0);
 });
