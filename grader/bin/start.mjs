@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
-import module from 'node:module';
-import { join, sep } from 'node:path';
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
 
 const root = join(import.meta.dirname, '..', '..');
 const dist = join(root, 'dist');
@@ -8,10 +8,10 @@ const dist = join(root, 'dist');
 /** Loads the built command line. A checkout is rebuilt first if a source is newer; a package comes built, and has no grader/src. */
 export async function loadCli() {
   if (existsSync(join(root, 'grader', 'src', 'cli'))) await buildIfStale();
-  // Node 22 and later. V8 runs cached code unchecked, so it is kept with the packages, not in the shared temporary folder.
-  const [project] = root.split(`${sep}node_modules${sep}`);
-  module.enableCompileCache?.(join(project || sep, 'node_modules', '.cache', 'ds-labs'));
-  const cli = module.createRequire(import.meta.url)(join(dist, 'cli.cjs'));
+  const require = createRequire(import.meta.url);
+  require(join(dist, 'code-cache.cjs'));
+  // Without the staff commands, there is a third as much to load.
+  const cli = require(join(dist, /^lab\d+$/.test(process.argv[2]) ? 'student-cli.cjs' : 'cli.cjs'));
   if (['report', 'deadline'].includes(process.argv[2])) await optimizeLess();
   return cli;
 }

@@ -8,6 +8,7 @@ const PROGRAMS: readonly (readonly [name: string, entry: string, options: BuildO
   ['lab-builder.cjs', 'grader/src/course/builder/main.ts', COMMON_JS],
   ['describe-checks.cjs', 'harness/src/programs/describe-checks.ts', COMMON_JS],
   ['judge.cjs', 'harness/src/programs/judge.ts', COMMON_JS],
+  ['code-cache.cjs', 'harness/src/programs/code-cache.ts', COMMON_JS],
   ['stepper.mjs', 'harness/src/programs/interactive.ts', ES_MODULE],
   ['cluster.mjs', 'harness/src/programs/cluster.ts', ES_MODULE],
   // CommonJS, because loading an ES module starts the thread pool in each process of a student.

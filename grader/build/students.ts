@@ -3,13 +3,13 @@ import { join } from 'node:path';
 import type { Plugin } from 'esbuild';
 import type { Prepared } from '../src/authoring/handout/tool-files.ts';
 import { NOTICES } from '../src/course/tool.ts';
-import { type BuiltFile, bundle, COMMON_JS, ROOT } from './bundle.ts';
+import { type BuiltFile, bundle, COMMON_JS, contentsOf, ROOT } from './bundle.ts';
 import { declarationsOf } from './declarations.ts';
 import { noticesOf } from './notices.ts';
 import { studentStarters } from './student-starters.ts';
 
 /** The files of dist/ that students get unchanged. */
-const SHARED = ['picture.html', 'runner.cjs', 'stepper.html', 'student.js'];
+const SHARED = ['code-cache.cjs', 'picture.html', 'runner.cjs', 'stepper.html', 'student.js'];
 
 const LINK_TO_MAP = /\/\/# sourceMappingURL=\S+\n$/;
 
@@ -34,7 +34,10 @@ const withoutStaffCommands: Plugin = {
   },
 };
 
-/** Everything for an assignment repository that an installed tool couldn't make. It is one file, because npm drops some names from a package. */
+/**
+ * Everything for an assignment repository that an installed tool couldn't make. It is one file, because npm drops some names from a package.
+ * Staff also get the students' command line, for the commands of labs.
+ */
 export async function buildForStudents(built: readonly BuiltFile[]): Promise<BuiltFile[]> {
   const options = { ...COMMON_JS, sourcemap: false };
   const [cli, harness, starters] = await Promise.all([
@@ -62,5 +65,8 @@ export async function buildForStudents(built: readonly BuiltFile[]): Promise<Bui
     packages: [...new Set(programs.flatMap(([, , packages = []]) => packages))].sort(),
     versions: { manifest: read('package.json'), lock: read('package-lock.json') },
   };
-  return [['students.json', JSON.stringify(prepared)]];
+  return [
+    ['students.json', JSON.stringify(prepared)],
+    ['student-cli.cjs', contentsOf(cli, 'cli.cjs')],
+  ];
 }

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Diagnosis, Mutation, Planting } from '../diagnose/records.ts';
 import type { Frame } from '../load/stack.ts';
@@ -111,7 +112,10 @@ export function prepareJudgeProcesses(count: number, options: JudgeProcessOption
 
 function start({ inspect, heapMiB, program }: JudgeProcessOptions): Child {
   const debugging = inspect === undefined ? [] : [`--inspect-brk=${inspect}`];
-  return new Child([process.execPath, ...debugging, ...nodeOptions(heapMiB), resolve(program)], {
+  // The copy of the programs that official grading runs has no such file.
+  const cache = resolve(program, '..', 'code-cache.cjs');
+  const caching = inspect === undefined && existsSync(cache) ? ['--require', cache] : [];
+  return new Child([process.execPath, ...debugging, ...caching, ...nodeOptions(heapMiB), resolve(program)], {
     env: BARE_ENV,
     // Node prints the address of the debugger there.
     ...(inspect !== undefined && { onStderr: (text) => process.stderr.write(text) }),

@@ -57,7 +57,8 @@ export async function judge(job: Job, author: object, nextId: () => string | und
     if (job.locked) lockRealm(realmOptions(job));
     await judgeChecks(job, bodies, nextId);
   }
-  write({ type: 'finished' });
+  // The parent kills the process at this record, so the code cache must be saved first.
+  process.once('exit', () => write({ type: 'finished' }));
   process.exit(0);
 }
 

@@ -6,7 +6,7 @@ export const JUDGE_HEAP_MIB = 512;
  * start with an option that it doesn't know, so later versions keep their defaults.
  */
 const SHORT_RUN = process.version.startsWith('v20.')
-  ? ['--max-inlined-bytecode-size-cumulative=200', '--no-turbo-loop-peeling', '--always-sparkplug']
+  ? ['--max-inlined-bytecode-size-cumulative=200', '--no-turbo-loop-peeling']
   : [];
 
 /** The options that Node starts a judge process with. */
@@ -14,7 +14,7 @@ export function nodeOptions(heapMiB: number): string[] {
   return [
     `--max-old-space-size=${heapMiB}`,
     // Simulations allocate much and keep little: with room for more short-lived objects, garbage collection takes half the time.
-    '--min-semi-space-size=32',
+    '--min-semi-space-size=8',
     '--max-semi-space-size=32',
     // Once a few long runs have survived a collection, V8 would allocate all later ones as old objects, which keep the rest alive.
     '--no-allocation-site-pretenuring',

@@ -39,6 +39,8 @@ export function startWatchdog(options: WatchdogOptions): Promise<void> {
   const worker = new Worker(`(${watch})(require)`, {
     eval: true,
     workerData,
+    // It needs no code cache.
+    execArgv: [],
     // Otherwise, the streams of the process would lead to the worker.
     stdout: true,
     stderr: true,

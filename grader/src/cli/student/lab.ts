@@ -26,11 +26,9 @@ import { readStudentFiles } from '../../submissions/student-files.ts';
 import { terminalOf } from '../../terminal-text.ts';
 import { UsageError } from '../../usage-error.ts';
 import { type Command, command, flag, flagOrText, integer, text } from '../parsing/command.ts';
-import { runAsCluster } from './cluster.ts';
 import { describeLab } from './describe.ts';
 import { showExample } from './example.ts';
 import { findNamed } from './failure-names.ts';
-import { serve } from './serve.ts';
 import { formatContextOf } from './surroundings.ts';
 import { atEachChange, type Check, watchChecks } from './watch.ts';
 
@@ -147,8 +145,8 @@ async function labCommand(lab: Lab, course: Course, options: LabOptions): Promis
     return runOwnTests(lab, course, { ...options, folder, command, source: sourceOf(folder, lab) });
   }
   if (mode === 'quiz') return (await import('./quiz.ts')).quiz(lab, folder, options.seed);
-  if (mode === 'cluster') return runAsCluster(lab, folder, options);
-  if (mode === 'serve') return serve(lab, folder, options.serve ?? []);
+  if (mode === 'cluster') return (await import('./cluster.ts')).runAsCluster(lab, folder, options);
+  if (mode === 'serve') return (await import('./serve.ts')).serve(lab, folder, options.serve ?? []);
   if (mode === 'explore') return explore(lab, course, folder, options);
   if (options.replay !== undefined && options.export !== undefined) {
     const saved = await requireShrunk(lab, course, folder, options, options.replay);

@@ -6,7 +6,10 @@ let program: Ts.Program | undefined;
 
 /** The TypeScript compiler in ts-morph, because the native compiler has no API. It is loaded at the first call. */
 export function loadParser(): typeof Ts {
-  loaded ??= (createRequire(import.meta.url)('ts-morph') as typeof import('ts-morph')).ts;
+  if (loaded !== undefined) return loaded;
+  // The rest of ts-morph takes as long to load, and only hints need it.
+  const require = createRequire(createRequire(import.meta.url).resolve('ts-morph'));
+  loaded = require('@ts-morph/common/dist/typescript.js') as typeof Ts;
   return loaded;
 }
 

@@ -1,6 +1,6 @@
 // The way into every command: hands over to dist/, which comes built.
 import { existsSync } from 'node:fs';
-import module from 'node:module';
+import { createRequire } from 'node:module';
 import { join } from 'node:path';
 
 const root = join(import.meta.dirname, '..', '..');
@@ -10,7 +10,7 @@ if (!existsSync(join(root, 'node_modules', 'esbuild'))) {
 }
 // This repository is the course, also if a command of another one started this.
 delete process.env.DS_LABS_COURSE;
-// Node 22 and later start sooner with this.
-module.enableCompileCache?.(join(root, 'node_modules', '.cache', 'ds-labs'));
-const { runCli } = module.createRequire(import.meta.url)(join(root, 'dist', 'cli.cjs'));
+const require = createRequire(import.meta.url);
+require(join(root, 'dist', 'code-cache.cjs'));
+const { runCli } = require(join(root, 'dist', 'cli.cjs'));
 process.exitCode = await runCli(process.argv.slice(2));
