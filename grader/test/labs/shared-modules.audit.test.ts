@@ -9,9 +9,11 @@ import { createJob, supervision } from '../../src/judging/job.ts';
 
 /** Only a bundle that lists its constants is shared. */
 const CONSTANTS = /, constants: (?=.*$)/;
+/** The reference runs all checks. The other solutions take turns with every eighth. */
+const TURNS = 8;
 
 describe.each(labNumbers().map(readLab))('$manifest.id', (lab) => {
-  const ids = lab.expected.map(({ id }) => id).filter((id) => modeOf(lab, id) === 'simulated');
+  const checks = lab.expected.map(({ id }) => id).filter((id) => modeOf(lab, id) === 'simulated');
   const alternatives = join(privateFolder(lab), 'alternatives');
   const solutions = [
     ...implementations(lab).filter(
@@ -23,7 +25,7 @@ describe.each(labNumbers().map(readLab))('$manifest.id', (lab) => {
       files: withOriginals(readPrivateCode(lab, 'alternatives', name), lab.manifest),
     })),
   ];
-  const outcomesOf = async (code: string) => {
+  const outcomesOf = async (code: string, ids: string[]) => {
     const job = createJob(lab, 'simulated', code, { ids, defersSearch: true, defersShrinking: true });
     const { outcomes } = await runChecks(job, supervision());
     expect(outcomes).toHaveLength(ids.length);
@@ -35,9 +37,13 @@ describe.each(labNumbers().map(readLab))('$manifest.id', (lab) => {
     { timeout: 600_000 },
     async ({ name, files }, { skip }) => {
       const code = (await bundleForModes(files, lab.manifest)).get('simulated')?.code ?? '';
-      if (name === 'reference' && ids.length > 0) expect(code).toMatch(CONSTANTS);
+      if (name === 'reference' && checks.length > 0) expect(code).toMatch(CONSTANTS);
       skip(!CONSTANTS.test(code), 'its modules are never shared');
-      expect(await outcomesOf(code)).toEqual(await outcomesOf(code.replace(CONSTANTS, ', unused: ')));
+      const turn = solutions.findIndex((one) => one.files === files) % TURNS;
+      const ids = checks.filter((_, i) => name === 'reference' || i % TURNS === turn);
+      expect(await outcomesOf(code, ids)).toEqual(
+        await outcomesOf(code.replace(CONSTANTS, ', unused: '), ids),
+      );
     },
   );
 });

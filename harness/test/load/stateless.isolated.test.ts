@@ -122,7 +122,7 @@ const ROUTES = [
   'const o = { get a() { return VALUE; } }; const { a } = o; const box = { it: a };',
   'const box = { set a(_) { this.it = VALUE; } }; box.a = 1;',
   'const tag = () => (VALUE); const box = { it: tag`` };',
-  'const o = { *[Symbol.iterator]() { yield (VALUE); } }; const all = [...o]; const box = { it: all[0] };',
+  'const o = { *[Symbol.iterator]() { const it = VALUE; yield it; } }; const all = [...o]; const box = { it: all[0] };',
   'const box = { [Symbol.hasInstance]() { box.it = VALUE; } }; export const a = 1 instanceof box;',
   ...['o + 1', '-o', `\`\${o}\``, '{ [o]: 1 }', 'Math[o]', 'class { [o]() {} }'].map(
     (use) => `${CONVERTS} export const a = ${use};`,
