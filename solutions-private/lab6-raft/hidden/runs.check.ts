@@ -1,6 +1,6 @@
 import { adversaries, checksOf, fc, property, schedules } from 'harness/author';
 import { MS, serve } from '../../../labs/bank-common/clients.ts';
-import { orders } from '../../../labs/bank-common/transactions.ts';
+import { deposits, orders } from '../../../labs/bank-common/transactions.ts';
 import type { Lab6 } from '../../../labs/lab6-raft/checks/interface.ts';
 import { Raft, snapshotDistances } from '../../../labs/lab6-raft/checks/runs.ts';
 import { attack } from '../../../labs/lab6-raft/checks/support/attack.ts';
@@ -145,6 +145,12 @@ check(
       expectCalm(raft);
       expectServed(raft, 'When faults have stopped', clients);
       expectAgreement(raft, 'When faults have stopped');
+      // Most schedules are quiet long before they end. This last fault comes while a client waits.
+      const crashAt = raft.run.time + MS;
+      serve(raft.run, [deposits(1)], { firstId: 800, isLost: () => raft.run.time <= crashAt });
+      raft.run.runFor(MS);
+      restartAll(raft);
+      expectCalm(raft);
     },
     { runs: 20 },
   ),
