@@ -1,4 +1,4 @@
-import type { NodeId, Scenario, Schedule } from 'harness/author';
+import type { NodeId, ObservedStep, Scenario, Schedule } from 'harness/author';
 import { SteeredLeaders } from '../../../paxos-common/steered-leaders.ts';
 import { progress } from '../../guarantees.ts';
 import {
@@ -21,11 +21,13 @@ export const MAX_LEADER_CHANGES = 10;
  * tries to prevent it: more rounds are more chances to choose a second value.
  */
 export function playWithLeaders(draw: Draw, schedule: Schedule, isRestless: boolean, clients: number): void {
+  const ending = new Ending(draw);
   if (schedule.adversary === undefined) {
     const run = runPaxos(draw, {
       stage: 'restarts',
       schedule,
       elections: isRestless ? restless : heartbeats,
+      onStep: ending.onStep,
     });
     run.start();
     propose(run, draw, run.ids.slice(-clients));
@@ -33,7 +35,7 @@ export function playWithLeaders(draw: Draw, schedule: Schedule, isRestless: bool
     propose(run, draw, isRestless ? run.ids : run.up.slice(-1));
     // A restless election never settles, so it promises no progress.
     if (isRestless) run.runFor(10 * MS);
-    else expectTermination(run);
+    else ending.expect(run);
     return;
   }
   const first = draw.crashAt % schedule.nodes;
@@ -43,7 +45,9 @@ export function playWithLeaders(draw: Draw, schedule: Schedule, isRestless: bool
     stage: 'restarts',
     schedule,
     elections: (env) => leaders.election(env),
-    onStep: ({ node, event }) => {
+    onStep: (step) => {
+      const { node, event } = step;
+      ending.onStep(step);
       if (event.type === 'start') withoutValue.add(node);
       if (event.type === 'request') withoutValue.delete(node);
     },
@@ -65,18 +69,45 @@ export function playWithLeaders(draw: Draw, schedule: Schedule, isRestless: bool
   if (isRestless) run.dropNothing();
   const leader = leaders.stabilize(run);
   if (withoutValue.has(leader)) propose(run, draw, [leader], ++edition);
-  expectTermination(run);
+  ending.expect(run);
 }
 
 /** Runs a schedule with the election of Lab 3. */
 export function playWithHeartbeats(draw: Draw, schedule: Schedule): void {
-  const run = runPaxos(draw, { stage: 'restarts', schedule });
+  const ending = new Ending(draw);
+  const run = runPaxos(draw, { stage: 'restarts', schedule, onStep: ending.onStep });
   run.start();
   propose(run, draw);
   run.play();
   // The eventual leader may have lost its value in a crash.
   propose(run, draw, run.up.slice(-1));
-  expectTermination(run);
+  ending.expect(run);
+}
+
+/** A node that has heard of no value or round since it started needn't ask (4.22). It gets a closing request once the others have decided. */
+class Ending {
+  readonly #involved = new Set<NodeId>();
+
+  constructor(private readonly draw: Draw) {}
+
+  readonly onStep = ({ node, event }: ObservedStep): void => {
+    if (event.type === 'start') this.#involved.delete(node);
+    if (
+      event.type === 'request' ||
+      (event.type === 'deliver' && /^(prepare|accept|learn)$/.test(event.message.type))
+    )
+      this.#involved.add(node);
+  };
+
+  expect(run: Scenario): void {
+    expectTermination(
+      run,
+      run.up.filter((id) => this.#involved.has(id)),
+    );
+    const rest = run.up.filter((id) => allDecided(run, [id]) !== true);
+    propose(run, this.draw, rest);
+    if (rest.length > 0) expectTermination(run);
+  }
 }
 
 /** The calm ending. A leader that is far behind may need a retry for each round that it has missed. */

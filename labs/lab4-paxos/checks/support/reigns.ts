@@ -34,7 +34,7 @@ export function reigns(hasDisk: boolean): fc.Arbitrary<readonly PaxosReign[]> {
   });
 }
 
-/** Plays the reigns. Nodes that do nothing are safe, so a leader has to decide in the end, and in the last stage all nodes. */
+/** Plays the reigns. Nodes that do nothing are safe, so a leader has to decide in the end. */
 export function playReigns(draw: Draw, stage: RuleGroup, all: readonly PaxosReign[]): void {
   const sent: SentMessage[] = [];
   const recorder = recordSent(sent);
@@ -79,11 +79,10 @@ export function playReigns(draw: Draw, stage: RuleGroup, all: readonly PaxosReig
       return decidedCount() > before;
     },
   );
-  const catchesUp = stage === 'restarts';
-  if (decidedCount() >= (catchesUp ? run.ids.length : 1)) return;
+  if (decidedCount() > 0) return;
   run.dropNothing();
   const leader = run.ids.find((id) => leaders.trustsItself(id)) ?? 0;
   leaders.trust(run, leader);
   onLead(leader);
-  expectTermination(run, catchesUp ? run.up : [leader]);
+  expectTermination(run, [leader]);
 }
