@@ -92,19 +92,24 @@ function touchedBy(root: string, updates: readonly FileUpdate[]): string[] {
 
 /** Whether git can undo the update. Throws `UsageError` if the course is in a repository, but files that it touches aren't committed. */
 export function requireCommitted(root: string, updates: readonly FileUpdate[]): boolean {
+  const open = uncommitted(root, updates);
+  if (open?.length) throw refusal('it would change files with uncommitted edits', open, 'Commit them');
+  return open !== undefined;
+}
+
+/** The files that these updates touch, and that git couldn't bring back. Undefined if the course isn't in git. */
+export function uncommitted(root: string, updates: readonly FileUpdate[]): string[] | undefined {
   const list = (...args: string[]): string[] | undefined =>
     ifInGit(root, ...args, '-z')
       ?.toString()
       .split('\0');
   const tracked = list('ls-files');
-  if (tracked?.includes('package.json') !== true) return false;
+  if (tracked?.includes('package.json') !== true) return undefined;
   const changed = list('diff', 'HEAD', '--name-only', '--no-renames', '--relative') ?? tracked;
-  const open = touchedBy(root, updates).filter((path) => changed.includes(path) || !tracked.includes(path));
-  if (open.length > 0) throw refusal('it would change files with uncommitted edits', open, 'Commit them');
-  return true;
+  return touchedBy(root, updates).filter((path) => changed.includes(path) || !tracked.includes(path));
 }
 
-/** Saves the files that these updates touch, for a course that isn't in git. Returns the path of the archive. */
+/** Saves the files that these updates touch. Returns the path of the archive. */
 export function backUp(root: string, updates: readonly FileUpdate[]): string {
   const files = touchedBy(root, updates).map((path) => [path, readFileSync(join(root, path))]);
   let count = 1;

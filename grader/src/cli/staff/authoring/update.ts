@@ -12,6 +12,7 @@ import {
   type FileUpdate,
   planUpdate,
   requireCommitted,
+  uncommitted,
 } from '../../../authoring/course/update.ts';
 import { baseOf, ifInGit, originText } from '../../../authoring/course/update-base.ts';
 import { TOOL } from '../../../course/tool.ts';
@@ -88,6 +89,8 @@ export async function updateCommand(
     console.log(
       `The course isn't in git, so the files as they were are in ${backUp(root, [...updates, replaced])}.`,
     );
+  else if (uncommitted(root, [replaced])?.length)
+    console.log(`The earlier tarball isn't committed, so it is saved in ${backUp(root, [replaced])}.`);
   applyUpdate(root, updates, { files: next, tarball, origin: originText(staff) });
   const open = updates.filter(({ how }) => how === 'conflict').length;
   const todo = ` Settle the ${counted(open, 'conflict')} above: choose between <<<<<<< and >>>>>>>, or delete the file. A picture has no markers: keep the one that you want.`;
