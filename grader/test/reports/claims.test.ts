@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { explain } from '../../src/feedback/explanation/explanation.ts';
-import { storyOf } from '../../src/feedback/questions/story.ts';
+import { storyOfFailure } from '../../src/feedback/questions/story.ts';
 import { withRequirements } from '../../src/judging/points/score.ts';
 
 const requirements = ['1.1', '1.2'].map((id) => ({ id, text: `text of ${id}` }));
@@ -40,6 +40,6 @@ it("names no variable of the student in an exam's story", () => {
     evidence: { steps: [{ step: 1, role: 'context', changes: ['myCount = 1'] }] },
   };
   expect(explained({ run }).steps).toMatchObject([{ does: 'myCount = 1' }]);
-  const story = storyOf({ kind: 'property', message: 'x', counterexample: [], run }, { id: 'lab' });
+  const story = storyOfFailure({ kind: 'property', message: 'x', counterexample: [], run }, { id: 'lab' });
   expect(story?.steps).toMatchObject([{ does: 'changes its state' }]);
 });

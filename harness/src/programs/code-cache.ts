@@ -16,4 +16,6 @@ if (existsSync(packages)) {
   const enable: ((folder: string) => void) | undefined = Reflect.get(module, 'enableCompileCache');
   if (enable !== undefined) enable(folder);
   else cacheCompiledCode(folder, (file) => dirname(file) === dist || PARSER.test(file));
+  // Node would save its cache only after the listeners, when a judge may have been killed.
+  process.once('exit', () => Reflect.get(module, 'flushCompileCache')?.());
 }

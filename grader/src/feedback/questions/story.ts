@@ -5,7 +5,7 @@ import type { PlantedBug } from '../../judging/planted-bugs.ts';
 import type { CheckFailure } from '../../judging/result/schema.ts';
 import { type Explanation, sentenceOf } from '../explanation/explanation.ts';
 import { labelIn } from '../explanation/message-labels.ts';
-import { type StepRow, stepRows } from '../explanation/step-rows.ts';
+import { type StepRow, stepRows, withoutVariables } from '../explanation/step-rows.ts';
 
 export const Story = z.object({
   /** What goes wrong first. */
@@ -36,7 +36,7 @@ type Lab = { readonly id: string };
 
 /** The run of a student's own failure, if it has one that is short enough. */
 export function storyOfFailure(failure: CheckFailure, lab: Lab): Story | undefined {
-  const { trace, evidence } = failure.run ?? {};
+  const { trace, evidence } = withoutVariables(failure).run ?? {};
   if (trace === undefined || evidence === undefined) return undefined;
   const neededCount = 1 + evidence.steps.findLastIndex(({ role }) => role !== 'context');
   const blamed = evidence.steps
