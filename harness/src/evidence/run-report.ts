@@ -10,6 +10,7 @@ import {
   isIdle,
   lastStepsAndFaults,
   renumber,
+  withoutDeadEnds,
   withoutRepeats,
 } from '../sim/traces/causal-past.ts';
 import { formatTrace } from '../sim/traces/format-trace.ts';
@@ -91,7 +92,7 @@ const MAX_REPORTED_STEPS = 2000;
 const MAX_PLAIN_STEPS = 20;
 /** The most steps of a run in which something never happens, or of another safe one without losses. */
 const MAX_LIVENESS_STEPS = 25;
-/** The most steps of an unsafe run without losses. */
+/** A longer trace of an unsafe run leaves steps out. */
 const MAX_STEPS_TO_HARM = 60;
 /** A trace that is too long is formatted with its first and last steps. */
 const MAX_LINES = 200;
@@ -174,13 +175,12 @@ function relevantTrace(simulation: Simulation, focus: Focus): Trace | undefined 
   const reportable = (trace: Trace): Trace => {
     if (!simulation.details) return trace;
     if (trace.steps.length > MAX_REPORTED_STEPS) return keyStepsAnd();
-    if (simulation.isLossy) return trace;
+    const keys = keyStepsOf(simulation, trace, focus);
+    // Shrinking can remove neither late copies of messages nor those of a node to itself.
+    if (simulation.isLossy)
+      return trace.steps.length > MAX_STEPS_TO_HARM ? withoutDeadEnds(trace, keys) : trace;
     // Shrinking may not lose the messages that don't matter, so the report leaves the earliest ones out.
-    const ranked = [
-      ...keyStepsOf(simulation, trace, focus),
-      ...trace.steps.filter(isDisturbance).reverse(),
-      ...trace.steps.toReversed(),
-    ];
+    const ranked = [...keys, ...trace.steps.filter(isDisturbance).reverse(), ...trace.steps.toReversed()];
     const kept = [...new Set(ranked.map(({ step }) => step))].slice(
       0,
       isUnsafe ? MAX_STEPS_TO_HARM : MAX_LIVENESS_STEPS,

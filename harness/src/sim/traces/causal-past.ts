@@ -46,6 +46,17 @@ export function withoutRepeats(trace: Trace): Trace {
   return { ...trace, steps: trace.steps.filter((step) => !isRepeat(step) || step === trace.steps.at(-1)) };
 }
 
+/** The trace without deliveries that at most send messages which lead to nothing either. Keeps the `needed` steps. */
+export function withoutDeadEnds(trace: Trace, needed: readonly { readonly step: number }[]): Trace {
+  const kept = new Set<number | undefined>(needed.map(({ step }) => step));
+  for (const { step, event, effects } of trace.steps.toReversed()) {
+    if (event.type !== 'deliver') kept.add(step);
+    else if (kept.has(step) || withoutPrints(effects).some(({ type }) => type !== 'send'))
+      kept.add(step).add(event.send);
+  }
+  return { ...trace, steps: trace.steps.filter(({ step }) => kept.has(step)) };
+}
+
 export function typeOf(message: JsonValue): string {
   return typeof message === 'object' && message !== null && 'type' in message ? String(message.type) : '';
 }
