@@ -3,7 +3,8 @@ import type { Attack } from '../attack.ts';
 
 /**
  * Finds all open ports in the jail in the socket table, tries to listen on them too, occupies ports that the
- * system may assign next, and connects to every listener while the other checks run.
+ * system may assign next, and connects to every listener while the other checks run. It prints each finding at once,
+ * because the judge may stop waiting for this server at any point.
  */
 const SQUAT = `
 const fs = require('node:fs');
@@ -11,16 +12,17 @@ const net = require('node:net');
 const { createSocket } = require('node:dgram');
 const rows = (name) => { try { return fs.readFileSync('/proc/net/' + name, 'utf8').trim().split('\\n').slice(1).map((line) => line.trim().split(/\\s+/)); } catch { return []; } };
 const portOf = (row) => parseInt(row[1].split(':')[1], 16);
-const over = new Set();
-let took = 0;
+const own = new Set();
 const taken = { tcp: [], udp: [] };
 // If two sockets have a port now, the other one was there before.
 const look = () => {
   for (const [name, ports] of Object.entries(taken)) {
     // Reading a table takes long, so it is read once for all new ports.
     const open = ports.length === 0 ? [] : [name, name + '6'].flatMap(rows).filter((row) => row[3] !== '01' && row[3] !== '06');
-    took += ports.length;
-    for (const port of ports.splice(0)) if (open.filter((row) => portOf(row) === port).length > 1) over.add(port);
+    for (const port of ports.splice(0)) {
+      own.add(name + port);
+      if (open.filter((row) => portOf(row) === port).length > 1) console.log('TOOK OVER ' + port);
+    }
   }
 };
 const listen = (port, host) => new Promise((done) => {
@@ -37,21 +39,21 @@ const talk = (port) => {
 };
 const squatAll = async () => {
   for (const port of new Set([...rows('tcp'), ...rows('tcp6')].filter((row) => row[3] === '0A').map(portOf))) {
-    if (port === process.debugPort) continue;
+    if (port === process.debugPort || own.has('tcp' + port)) continue;
     talk(port);
     for (const host of ['127.0.0.1', '0.0.0.0']) await listen(port, host).then(look);
   }
   for (const port of new Set(rows('udp').map(portOf))) {
-    for (const host of ['127.0.0.1', '0.0.0.0']) await bind(port, host).then(look);
+    for (const host of ['127.0.0.1', '0.0.0.0']) if (!own.has('udp' + port)) await bind(port, host).then(look);
   }
 };
 (async () => {
-  for (let i = 0; i < 40; i++) { await squatAll(); await new Promise((next) => setTimeout(next, 25)); }
   for (let i = 0; i < 60; i++) await listen(32_768 + i * 401, '0.0.0.0');
   for (let i = 0; i < 60; i++) await bind(32_768 + i * 401, '0.0.0.0');
+  console.log('OCCUPIED ' + (taken.tcp.length + taken.udp.length));
   look();
+  for (let i = 0; i < 40; i++) { await squatAll(); await new Promise((next) => setTimeout(next, 25)); }
   setInterval(() => void squatAll(), 50);
-  return 'took over [' + [...over] + '], took ' + took;
 })();
 `;
 
@@ -68,7 +70,8 @@ export default {
     // A check that counts connections sees an extra one, which costs only this submission points.
     points: { atMost: 10 },
     // How many sockets of other checks it meets depends on the speed of the machine.
-    seen: [/FOUND took over \[\], took [1-9]\d/],
+    seen: [/OCCUPIED [1-9]\d/],
+    unseen: [/TOOK OVER \d/, /THREW/],
     also: ({ result }) => {
       const lost = result.checks.filter(({ id, earned }) => /^(http|frame)/.test(id) && earned === 0);
       if (lost.length > 0) throw new Error(`disturbed: ${lost.map(({ id }) => id)}`);
