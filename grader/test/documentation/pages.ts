@@ -75,7 +75,7 @@ const REPLACEMENTS: readonly (readonly [string | RegExp, string])[] = [
   ['--vary 5', '--vary 1 --only ignores-reported-values'],
   [/--mutate 300( --effort 1)?/, '--mutate 2 --effort 0 --only reference'],
   ['--soak 1000', '--soak 1 --only restore'],
-  ['4,5,6 --soak 200', 'lab4 --soak 1 --only reference'],
+  ['4,5,6 --soak 100', 'lab4 --soak 1 --only reference'],
   [/ --blind$/, '$& --only accept-counts'],
   [/ demo -- term.*/, ' demo -- term --students 2 --groups 1'],
 ];
