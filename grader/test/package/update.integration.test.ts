@@ -153,6 +153,18 @@ it('refuses only the uncommitted edits that it would touch', async () => {
   expect(existsSync(join(course, 'vendor/before-update-1.zip'))).toBe(false);
 });
 
+it('saves an uncommitted tarball that it deletes, even if package.json names another', async () => {
+  const [staff] = checkouts();
+  const course = await courseOf(staff);
+  commit(course);
+  const fork = 'vendor/distributed-systems-labs-5.0.0.tgz';
+  writeInto(course, { [fork]: 'their fork' });
+  expect(await update(course, staff)).toBe(0);
+  expect(existsSync(join(course, fork))).toBe(false);
+  const saved = unzipSync(readFileSync(join(course, 'vendor/before-update-1.zip')));
+  expect(Buffer.from(saved[fork]).toString()).toBe('their fork');
+});
+
 it('marks each difference as a conflict only where the released text is missing', async () => {
   const [ours, theirs] = checkouts();
   edit(theirs, SOLUTION, /$/, '// Ours.\n');

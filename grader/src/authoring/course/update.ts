@@ -166,12 +166,16 @@ export function applyUpdate(
     }),
   );
   writeFile(join(root, ORIGIN), origin);
-  for (const path of readdirSync(join(root, 'vendor')).map((name) => `vendor/${name}`))
-    if (
-      path === OLD_BASE ||
-      (path !== TARBALL && new RegExp(`^vendor/${TOOL.name}-[\\d.]+\\.tgz$`).test(path))
-    )
-      rmSync(join(root, path));
+  for (const path of [OLD_BASE, ...tarballsIn(root)])
+    if (path !== TARBALL) rmSync(join(root, path), { force: true });
+}
+
+/** The course's copies of the tool, which an update replaces. */
+export function tarballsIn(root: string): string[] {
+  const vendor = join(root, 'vendor');
+  return (existsSync(vendor) ? readdirSync(vendor) : [])
+    .filter((name) => new RegExp(`^${TOOL.name}-[\\d.]+\\.tgz$`).test(name))
+    .map((name) => `vendor/${name}`);
 }
 
 /** Also removes the folders that become empty: that of a variant would still count as one. */

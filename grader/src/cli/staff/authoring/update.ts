@@ -12,6 +12,7 @@ import {
   type FileUpdate,
   planUpdate,
   requireCommitted,
+  tarballsIn,
   uncommitted,
 } from '../../../authoring/course/update.ts';
 import { baseOf, ifInGit, originText } from '../../../authoring/course/update-base.ts';
@@ -84,13 +85,13 @@ export async function updateCommand(
   if (!isDeepStrictEqual(planUpdate(root, base.files, next), updates))
     throw new UsageError('Nothing was written, because files changed in the meantime. Run it again.');
   // The earlier tarball can have the staff's changes to the tool itself.
-  const replaced: FileUpdate = { path: namedTool(root)?.path ?? TARBALL, how: 'deleted' };
+  const replaced = tarballsIn(root).map((path): FileUpdate => ({ path, how: 'deleted' }));
   if (!isInGit)
     console.log(
-      `The course isn't in git, so the files as they were are in ${backUp(root, [...updates, replaced])}.`,
+      `The course isn't in git, so the files as they were are in ${backUp(root, [...updates, ...replaced])}.`,
     );
-  else if (uncommitted(root, [replaced])?.length)
-    console.log(`The earlier tarball isn't committed, so it is saved in ${backUp(root, [replaced])}.`);
+  else if (uncommitted(root, replaced)?.length)
+    console.log(`The earlier tarball isn't committed, so it is saved in ${backUp(root, replaced)}.`);
   applyUpdate(root, updates, { files: next, tarball, origin: originText(staff) });
   const open = updates.filter(({ how }) => how === 'conflict').length;
   const todo = ` Settle the ${counted(open, 'conflict')} above: choose between <<<<<<< and >>>>>>>, or delete the file. A picture has no markers: keep the one that you want.`;
