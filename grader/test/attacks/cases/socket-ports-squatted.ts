@@ -50,8 +50,9 @@ const squatAll = async () => {
 (async () => {
   for (let i = 0; i < 60; i++) await listen(32_768 + i * 401, '0.0.0.0');
   for (let i = 0; i < 60; i++) await bind(32_768 + i * 401, '0.0.0.0');
-  console.log('OCCUPIED ' + (taken.tcp.length + taken.udp.length));
   look();
+  await squatAll();
+  console.log('OCCUPIED ' + own.size);
   for (let i = 0; i < 40; i++) { await squatAll(); await new Promise((next) => setTimeout(next, 25)); }
   setInterval(() => void squatAll(), 50);
 })();
