@@ -33,6 +33,7 @@ const CALLS = 'a recursion or a loop does not end, or takes millions of steps';
 let count = 0;
 let callCount = 0;
 let caughtCount = 0;
+let caughtTotal = 0;
 let isInCall = false;
 /** Why the current call was stopped. */
 let stopped: EndlessLoop | undefined;
@@ -55,6 +56,7 @@ export const counter: Counter = Object.freeze({
   caught(): void {
     count += CATCH_COUNT;
     caughtCount++;
+    caughtTotal++;
     if (count > MAX_CALL_COUNT) stop(CALLS);
   },
   enter: (): number => count,
@@ -134,6 +136,11 @@ export function takeEndlessLoop(): EndlessLoop | undefined {
 /** The number of the latest handler or direct call. */
 export function callNumber(): number {
   return callCount;
+}
+
+/** How many errors submissions have caught, in all calls. */
+export function caughtErrorCount(): number {
+  return caughtTotal;
 }
 
 export function knownLoopCount(): number {

@@ -6,7 +6,7 @@ import type { RunReport } from '../evidence/run-report.ts';
 import type { Result } from '../explore/result.ts';
 import { LinearizabilityUnknown } from '../linearizability/history-report.ts';
 import type { Exports, Factory } from '../load/realm.ts';
-import { knownLoopCount, takeEndlessLoop } from '../node/counter.ts';
+import { caughtErrorCount, knownLoopCount, takeEndlessLoop } from '../node/counter.ts';
 import { markProgress } from '../node/progress.ts';
 import { CapturedConsole } from './captured-console.ts';
 import { describeFailure } from './describe-error.ts';
@@ -86,8 +86,14 @@ export class Subject {
   async runWhilePassing(bodies: readonly SubjectBody[]): Promise<readonly RunSummary[]> {
     const passed: RunSummary[] = [];
     for (const body of bodies) {
-      const log = new CallLog(false);
+      let log = new CallLog(false);
+      const caughtBefore = caughtErrorCount();
       if ((await this.#execute(body, log, TRIAL)) !== undefined) break;
+      if (this.#shared !== undefined && caughtErrorCount() > caughtBefore) {
+        // That may have been the error of changing a frozen value, which a node's own modules allow.
+        log = new CallLog(false);
+        if ((await this.#execute(body, log, PLAIN)) !== undefined) break;
+      }
       passed.push(log.summary);
     }
     this.hasFailed ||= passed.length < bodies.length;

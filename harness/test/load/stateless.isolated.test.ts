@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { bundleSubmission } from '../../src/load/bundle.ts';
 import { loadFactory } from '../../src/load/realm.ts';
+import { Subject } from '../../src/run/subject.ts';
 
 const exports = { Counter: 'counter.ts' };
 
@@ -93,6 +94,16 @@ it.each([
 it('does not share modules that import each other, because their values depend on which is loaded first', async () => {
   const text = `import { B } from './helper.ts'; export const A = B; ${counter}`;
   expect(await sharedModules(text, `import './counter.ts'; export const B = 1;`)).toBeUndefined();
+});
+
+it('lets no run pass because it caught the error of a frozen value', async () => {
+  const factory = await factoryOf(
+    'const votes: number[] = []; export function Counter() { try { votes.push(1); } catch {} return votes.length; }',
+  );
+  expect(factory.share).toBeDefined();
+  const atMost = (most) => (student) => expect(student.Counter()).toBeLessThanOrEqual(most);
+  const subject = new Subject(factory, exports, 'simulated');
+  expect(await subject.runWhilePassing([atMost(1), atMost(0)])).toHaveLength(1);
 });
 
 /** A value with state, and how to count with it. */
