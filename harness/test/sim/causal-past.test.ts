@@ -1,6 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { causalPast, isFault, renumber, withoutRepeats } from '../../src/sim/traces/causal-past.ts';
+import {
+  causalPast,
+  isFault,
+  renumber,
+  withoutDeadEnds,
+  withoutRepeats,
+} from '../../src/sim/traces/causal-past.ts';
 import { formatTrace } from '../../src/sim/traces/format-trace.ts';
 import type { Trace, TraceStep } from '../../src/sim/traces/trace.ts';
 import { FEW_RUNS, randomTraces } from './random-traces.ts';
@@ -24,6 +30,20 @@ function relay(): Trace {
   run.at(40, () => run.crash(0));
   return traceOf(startAndRun(run, 50));
 }
+
+it('leaves out dead ends, but no vote of a quorum', () => {
+  const run = simulate(3, (env) => ({
+    onStart() {
+      if (env.id === 1) for (const type of ['noise', 'vote', 'vote']) env.send(0, { type });
+      if (env.id === 2) env.send(0, { type: 'vote' });
+    },
+    onMessage(from) {
+      if (from === 2) env.emit({ type: 'decide' });
+    },
+  }));
+  const lines = formatTrace(withoutDeadEnds(traceOf(startAndRun(run, 50)), []));
+  expect(lines.join('\n').match(/gets \w+ from \d/g)).toEqual(['gets vote from 1', 'gets vote from 2']);
+});
 
 describe('causalPast()', () => {
   it('keeps the steps that could have led to a step, and earlier faults, with new numbers', () => {

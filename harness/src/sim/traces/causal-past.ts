@@ -46,13 +46,26 @@ export function withoutRepeats(trace: Trace): Trace {
   return { ...trace, steps: trace.steps.filter((step) => !isRepeat(step) || step === trace.steps.at(-1)) };
 }
 
-/** The trace without deliveries that at most send messages which lead to nothing either. Keeps the `needed` steps. */
+/**
+ * The trace without deliveries that at most send messages which lead to nothing either. Keeps the `needed` steps, and the quorum that a
+ * kept delivery may complete: the node's latest message of that type from each other sender.
+ */
 export function withoutDeadEnds(trace: Trace, needed: readonly { readonly step: number }[]): Trace {
   const kept = new Set<number | undefined>(needed.map(({ step }) => step));
-  for (const { step, event, effects } of trace.steps.toReversed()) {
-    if (event.type !== 'deliver') kept.add(step);
-    else if (kept.has(step) || withoutPrints(effects).some(({ type }) => type !== 'send'))
-      kept.add(step).add(event.send);
+  const quorums = new Map<string, Set<number>>();
+  for (const { step, node, event, effects: all } of trace.steps.toReversed()) {
+    if (event.type !== 'deliver') {
+      kept.add(step);
+      continue;
+    }
+    const effects = withoutPrints(all);
+    const key = `${node} ${typeOf(event.message)}`;
+    const voters = quorums.get(key);
+    if (kept.has(step) || effects.some(({ type }) => type !== 'send'))
+      quorums.set(key, new Set([event.from]));
+    else if (effects.length === 0 && voters?.has(event.from) === false) voters.add(event.from);
+    else continue;
+    kept.add(step).add(event.send);
   }
   return { ...trace, steps: trace.steps.filter(({ step }) => kept.has(step)) };
 }
