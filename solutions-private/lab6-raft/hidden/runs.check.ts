@@ -151,6 +151,7 @@ check(
       raft.run.runFor(MS);
       restartAll(raft);
       expectCalm(raft);
+      expectOneBank(raft);
     },
     { runs: 20 },
   ),

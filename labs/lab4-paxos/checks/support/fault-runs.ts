@@ -32,29 +32,24 @@ export function playWithLeaders(draw: Draw, schedule: Schedule, isRestless: bool
     run.start();
     propose(run, draw, run.ids.slice(-clients));
     run.play();
-    propose(run, draw, isRestless ? run.ids : run.up.slice(-1));
     // A restless election never settles, so it promises no progress.
-    if (isRestless) run.runFor(10 * MS);
-    else ending.expect(run);
+    if (isRestless) {
+      propose(run, draw);
+      run.runFor(10 * MS);
+    } else ending.expect(run);
     return;
   }
   const first = draw.crashAt % schedule.nodes;
   const leaders = new SteeredLeaders(first, MS);
-  const withoutValue = new Set<NodeId>();
   const run = runPaxos(draw, {
     stage: 'restarts',
     schedule,
     elections: (env) => leaders.election(env),
-    onStep: (step) => {
-      const { node, event } = step;
-      ending.onStep(step);
-      if (event.type === 'start') withoutValue.add(node);
-      if (event.type === 'request') withoutValue.delete(node);
-    },
+    onStep: ending.onStep,
   });
   // Each request has another value, so that it shows if a restarted node proposes again in an old round.
   let edition = 0;
-  const proposeAgain = (): void => propose(run, draw, [...withoutValue], ++edition);
+  const proposeAgain = (): void => propose(run, draw, [...ending.withoutValue], ++edition);
   run.start();
   if (isRestless) run.drop('every learn', (_from, _to, { type }) => type === 'learn');
   propose(run, draw, [...run.ids.slice(first), ...run.ids.slice(0, first)].slice(0, clients));
@@ -67,9 +62,7 @@ export function playWithLeaders(draw: Draw, schedule: Schedule, isRestless: bool
     },
   });
   if (isRestless) run.dropNothing();
-  const leader = leaders.stabilize(run);
-  if (withoutValue.has(leader)) propose(run, draw, [leader], ++edition);
-  ending.expect(run);
+  ending.expect(run, leaders.stabilize(run), edition + 1);
 }
 
 /** Runs a schedule with the election of Lab 3. */
@@ -79,19 +72,22 @@ export function playWithHeartbeats(draw: Draw, schedule: Schedule): void {
   run.start();
   propose(run, draw);
   run.play();
-  // The eventual leader may have lost its value in a crash.
-  propose(run, draw, run.up.slice(-1));
   ending.expect(run);
 }
 
 /** A node that has heard of no value or round since it started needn't ask (4.22). It gets a closing request once the others have decided. */
 class Ending {
+  readonly withoutValue = new Set<NodeId>();
   readonly #involved = new Set<NodeId>();
 
   constructor(private readonly draw: Draw) {}
 
   readonly onStep = ({ node, event }: ObservedStep): void => {
-    if (event.type === 'start') this.#involved.delete(node);
+    if (event.type === 'start') {
+      this.withoutValue.add(node);
+      this.#involved.delete(node);
+    }
+    if (event.type === 'request') this.withoutValue.delete(node);
     if (
       event.type === 'request' ||
       (event.type === 'deliver' && /^(prepare|accept|learn)$/.test(event.message.type))
@@ -99,7 +95,9 @@ class Ending {
       this.#involved.add(node);
   };
 
-  expect(run: Scenario): void {
+  expect(run: Scenario, leader: NodeId = Math.max(...run.up), edition = 0): void {
+    // The leader may have lost its value in a crash.
+    if (this.withoutValue.has(leader)) propose(run, this.draw, [leader], edition);
     expectTermination(
       run,
       run.up.filter((id) => this.#involved.has(id)),
