@@ -92,7 +92,9 @@ export class Subject {
       if (this.#shared !== undefined && caughtErrorCount() > caughtBefore) {
         // That may have been the error of changing a frozen value, which a node's own modules allow.
         log = new CallLog(false);
+        const output = this.console.take();
         if ((await this.#execute(body, log, PLAIN)) !== undefined) break;
+        this.console.restore(output);
       }
       passed.push(log.summary);
     }

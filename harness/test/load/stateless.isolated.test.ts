@@ -98,12 +98,14 @@ it('does not share modules that import each other, because their values depend o
 
 it('lets no run pass because it caught the error of a frozen value', async () => {
   const factory = await factoryOf(
-    'const votes: number[] = []; export function Counter() { try { votes.push(1); } catch {} return votes.length; }',
+    'const votes: number[] = []; export function Counter() { console.log(1); try { votes.push(1); } catch {} return votes.length; }',
   );
   expect(factory.share).toBeDefined();
   const atMost = (most) => (student) => expect(student.Counter()).toBeLessThanOrEqual(most);
   const subject = new Subject(factory, exports, 'simulated');
-  expect(await subject.runWhilePassing([atMost(1), atMost(0)])).toHaveLength(1);
+  expect(await subject.runWhilePassing([atMost(1)])).toHaveLength(1);
+  expect(subject.console.take().text).toBe('1\n');
+  expect(await subject.runWhilePassing([atMost(0)])).toHaveLength(0);
 });
 
 /** A value with state, and how to count with it. */
