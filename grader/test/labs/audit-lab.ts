@@ -80,7 +80,9 @@ export function auditLab(number: number, mutantNames: readonly string[]): void {
         failures.push(...(result.deductions ?? []).flatMap(({ failure }) => failure ?? []));
         expect(failures.map(({ kind }) => kind)).not.toContain('check');
         const steps = failures.map(({ run: simulated }) => simulated?.trace?.steps.length ?? 0);
-        expect(failures.every(({ counterexample }) => counterexample.length > 0)).toBe(true);
+        expect(
+          failures.every(({ counterexample, wire = [] }) => counterexample.length + wire.length > 0),
+        ).toBe(true);
         expect(Math.min(...steps)).toBeLessThanOrEqual(25);
         // From Lab 5 on, some checks run whole replicas with clients. The run of a guarantee goes on to the harm.
         const untilWrongStep = steps.filter((_, i) => failures[i].guarantee === undefined);
