@@ -103,7 +103,10 @@ check(
     if (a === undefined || b === undefined) throw new Error('two nodes');
     // If the waits were not reset, the last one would take more than 20 s, which is too long even on a busy machine.
     for (let round = 1; round <= 12; round++) {
-      await interrupt(student, a, 1, { link: link(0, 1), name: `${round}-`, failures: 1 });
+      student.tell(
+        `break ${round}: node 1 refuses connections for a moment, while node 0 sends it 6 messages`,
+      );
+      await interrupt({ tell: () => {} }, a, 1, { link: link(0, 1), name: `${round}-`, failures: 1 });
       await receiveUntil(b, `${round}-5`);
     }
   },

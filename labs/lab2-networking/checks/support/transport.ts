@@ -97,7 +97,7 @@ export async function send(
 
 /** Calls `send` for each message without waiting. */
 export async function startSending(
-  student: Lab2Check,
+  student: Pick<Lab2Check, 'tell'>,
   from: Lab2Process,
   to: number,
   messages: readonly unknown[],
@@ -146,7 +146,7 @@ export async function receiveUntil(node: Lab2Process, last: string): Promise<unk
  * the messages that the node sends in the meantime. The first ones may be lost.
  */
 export async function interrupt(
-  student: Lab2Check,
+  student: Pick<Lab2Check, 'tell'>,
   from: Lab2Process,
   to: number,
   { link, name, failures }: { readonly link: TcpProxy; readonly name: string; readonly failures: number },
