@@ -104,7 +104,6 @@ describe('npm run handout', () => {
     expect(text('README.md')).toContain('npm run lab3 -- --check');
     expect(text('RULES.md')).toContain('week 8, Thursday 23:59');
     expect(JSON.parse(text('handout.json')).files).toHaveProperty(['RULES.md']);
-    expect(JSON.parse(text('.vscode/tasks.json')).inputs[0].options).toEqual(['lab3']);
   });
 
   it('locks packages by version and hash, without URLs', () => {

@@ -62,9 +62,6 @@ export async function handoutTree(root: string, labs: readonly Lab[]): Promise<T
     formatJson({ compilerOptions, include: ['labs/**/*.ts', 'skeletons/**/*.ts', '*.ts'] }),
   );
   set('README.md', fillReadme(text('README.md'), labs));
-  const tasks = JSON.parse(text('.vscode/tasks.json'));
-  tasks.inputs[0].options = labs.map(({ manifest }) => manifest.id);
-  set('.vscode/tasks.json', formatJson(tasks));
   const manifest: HandoutManifest = {
     schema: 'lab-handout/1',
     tool: { name: TOOL.name, version: TOOL.version },
