@@ -7,6 +7,7 @@ import type { Course } from '../../course/policy/course.ts';
 import { resultText } from '../../feedback/terminal/result-text.ts';
 import { pageOf } from '../../feedback/viewer/draw-failures.ts';
 import { writePicturePage } from '../../feedback/viewer/failure-page/write.ts';
+import { openPage, shouldOpenUnasked } from '../../feedback/viewer/page/open-browser.ts';
 import { readJson } from '../../files/json.ts';
 import { withScratch } from '../../files/scratch.ts';
 import type { Judged } from '../../judging/judges.ts';
@@ -63,6 +64,7 @@ export async function demo(course: Course): Promise<number> {
 
     const reference = await check('The reference solution', join(privateFolder(lab), 'solution'));
     console.log(`See the bug in your browser:  ${page}`);
+    if (shouldOpenUnasked()) await openPage(page);
     return reference.points === FULL_POINTS ? 0 : 1;
   });
 }

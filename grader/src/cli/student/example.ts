@@ -1,5 +1,4 @@
 import { existsSync } from 'node:fs';
-import { pathToFileURL } from 'node:url';
 import { Trace } from 'harness/runtime';
 import { exampleFile, type Lab } from '../../course/catalogue.ts';
 import { commandLine } from '../../course/command-line.ts';
@@ -10,7 +9,7 @@ import { exampleText } from '../../feedback/examples/example-text.ts';
 import { messageLabels, messagesIn } from '../../feedback/explanation/message-labels.ts';
 import type { PageData } from '../../feedback/viewer/failure-page/page-data.ts';
 import { writePicturePage } from '../../feedback/viewer/failure-page/write.ts';
-import { openBrowser } from '../../feedback/viewer/page/open-browser.ts';
+import { openPage, shouldOpenUnasked } from '../../feedback/viewer/page/open-browser.ts';
 import { readJson } from '../../files/json.ts';
 import { SavedFailures } from '../../judging/result/saved-failures.ts';
 import { plainText } from '../../plain-text.ts';
@@ -21,7 +20,7 @@ import { UsageError } from '../../usage-error.ts';
  * `npm run labN -- --example [requirement]`: writes a page with all recorded runs. It opens with that of `requirement`, or with the
  * correct run if that is empty. Returns the exit code.
  */
-export function showExample(lab: Lab, requirement: string): number {
+export async function showExample(lab: Lab, requirement: string): Promise<number> {
   const { id } = lab.manifest;
   const rules = readRuleExamples(lab).map((one) => examplePage(lab, one));
   const chosen = rules.find(({ lesson }) => lesson.requirements.some((one) => one.id === requirement));
@@ -53,7 +52,7 @@ export function showExample(lab: Lab, requirement: string): number {
     }
   }
   console.log(`Open this page in a browser:  ${path}`);
-  openBrowser(pathToFileURL(path).href);
+  if (shouldOpenUnasked()) await openPage(path);
   return 0;
 }
 

@@ -15,7 +15,13 @@ const MAX_FORM = 100_000;
 
 /** A page, a file, or the address of the page to show next. */
 export type Answer =
-  | { readonly type: string; readonly body: string | Buffer; readonly status?: number }
+  | {
+      readonly type: string;
+      readonly body: string | Buffer;
+      readonly status?: number;
+      /** Called when the whole body has been sent. */
+      readonly onSent?: () => void;
+    }
   | { readonly location: string };
 
 export interface Handlers {
@@ -62,7 +68,7 @@ export async function serveLocally({ answer, connect }: Handlers): Promise<Local
             'x-content-type-options': 'nosniff',
             'x-frame-options': 'DENY',
           })
-          .end(answered.body);
+          .end(answered.body, request.method === 'HEAD' ? undefined : answered.onSent);
       }
     } catch (error) {
       const message = error instanceof Error ? error.message : String(error);
