@@ -8,6 +8,7 @@ import { readLab } from '../../src/course/catalogue.ts';
 import type { Explanation } from '../../src/feedback/explanation/explanation.ts';
 import type { PageData } from '../../src/feedback/viewer/failure-page/page-data.ts';
 import { writePicturePage } from '../../src/feedback/viewer/failure-page/write.ts';
+import { serveLocally } from '../../src/feedback/viewer/page/local-server.ts';
 import { runCommand } from '../run-command.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 import { launch, type Opened, open, poll, violationsOf } from './chromium.ts';
@@ -461,4 +462,13 @@ it('has all examples of a lab in the page of one', async () => {
   await page.getByRole('link', { name: '4.14' }).click();
   await page.waitForURL(/example=4.14/);
   expect(await page.textContent('.lesson')).toContain('which no client proposed');
+
+  const body = readFileSync(join(home, '.lab/lab4-example-4.20.html'));
+  const server = await serveLocally({ answer: async () => ({ type: 'text/html', body }) });
+  const served = await openPage(server.address).finally(server.close);
+  await served.click('.examples summary');
+  await served.getByRole('link', { name: '4.14' }).click();
+  expect(await served.textContent('.lesson')).toContain('which no client proposed');
+  await served.goBack();
+  await poll(() => served.textContent('h1')).toMatch(/^Without 4.8, 4.20/);
 });

@@ -1,4 +1,4 @@
-import type { JSX } from 'preact';
+import type { JSX, TargetedMouseEvent } from 'preact';
 import type { PageData } from '../page-data.ts';
 
 /** The example that the address names, as in `?example=4.7`. Otherwise, the run that the page was written for. */
@@ -20,6 +20,7 @@ export function ExampleMenu({ data: { examples, check } }: { readonly data: Page
           <a
             key={page.check}
             href={`?example=${idsOf(page)[0]}`}
+            onClick={followInPlace}
             aria-current={page.check === check ? 'page' : undefined}
           >
             <b>{page.lesson ? page.check : 'Correct run'}</b> {page.title}
@@ -28,6 +29,15 @@ export function ExampleMenu({ data: { examples, check } }: { readonly data: Page
       </nav>
     </details>
   );
+}
+
+/** Changes the address without loading the page again: the command that served it may have ended. */
+function followInPlace(event: TargetedMouseEvent<HTMLAnchorElement>): void {
+  if (location.protocol === 'file:' || event.ctrlKey || event.metaKey || event.shiftKey) return;
+  event.preventDefault();
+  history.pushState(null, '', event.currentTarget.href);
+  window.dispatchEvent(new PopStateEvent('popstate'));
+  window.scrollTo(0, 0);
 }
 
 function idsOf({ lesson }: PageData): readonly string[] {

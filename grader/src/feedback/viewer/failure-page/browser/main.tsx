@@ -10,11 +10,20 @@ import { PAGE_STYLE } from '../page-style.ts';
 import { App } from './app.tsx';
 import { chosenPage } from './example-menu.tsx';
 
-const data = chosenPage(JSON.parse(document.getElementById('data')?.textContent ?? '') as PageData);
-if (data.examples) document.title = `${data.check} – ${data.lab}`;
+const written = JSON.parse(document.getElementById('data')?.textContent ?? '') as PageData;
 const style = document.createElement('style');
 style.textContent =
   THEME + DIAGRAM_STYLE + CODE_STYLE + EXPLANATION_STYLE + HISTORY_STYLE + PAGE_STYLE + DEBUGGER_STYLE;
 document.head.append(style);
 const root = document.getElementById('root');
-if (root !== null) render(<App data={data} />, root);
+let shownQuery: string | undefined;
+showChosenPage();
+window.addEventListener('popstate', showChosenPage);
+
+function showChosenPage(): void {
+  if (root === null || location.search === shownQuery) return;
+  shownQuery = location.search;
+  const data = chosenPage(written);
+  if (data.examples) document.title = `${data.check} – ${data.lab}`;
+  render(<App key={shownQuery} data={data} />, root);
+}
