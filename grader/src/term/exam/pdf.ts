@@ -23,11 +23,25 @@ export interface Printer {
   close(): Promise<void>;
 }
 
+/** The pages contain students' text, so a missing sandbox is no reason to run without one. */
+function launchError(path: string, { message }: Error): UsageError {
+  // Playwright reports the cause only as a part of Chromium's log.
+  const problem = /sandboxing failed|No usable sandbox|SUID sandbox/.test(message)
+    ? `${path} can't start its sandbox, which needs user namespaces. On Ubuntu, allow them for all programs until the next restart:\n  sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0`
+    : `${path} did not start. Run it in a terminal to see why.`;
+  return new UsageError(`${problem}\nYou can also leave out --pdf, and print the HTML pages in any browser.`);
+}
+
+/** Throws `UsageError` if Chromium is missing or doesn't start. */
 export async function openPrinter(): Promise<Printer> {
   const executablePath = await requireChromium();
   const playwright = await import('playwright-core');
   const isRoot = process.getuid?.() === 0;
-  const browser = await playwright.chromium.launch({ executablePath, chromiumSandbox: !isRoot });
+  const browser = await playwright.chromium
+    .launch({ executablePath, chromiumSandbox: !isRoot })
+    .catch((error: Error) => {
+      throw launchError(executablePath, error);
+    });
   const context = await browser.newContext({ javaScriptEnabled: false, offline: true });
   return {
     print: async (html) => {
