@@ -19,7 +19,7 @@ export async function benchPush(changed: readonly number[] | undefined): Promise
       cpSync(join(privateFolder(lab), 'solution'), join(root, 'skeletons', lab.manifest.folder), {
         recursive: true,
       });
-    const push = [program(root), 'feedback', '--total'];
+    const push = [program(root), 'feedback'];
     compare(1, { 'the first push of all labs': push });
     for (const { manifest } of labs.filter(
       ({ manifest }) => changed?.some((n) => manifest.id === `lab${n}`) ?? true,

@@ -67,6 +67,22 @@ describe('the result of the last push', () => {
     expect(afterEditing('README.md', result, { ...lab, hash: 'other' })).toBeUndefined();
   });
 
+  it('brings its saved runs and pages to a new runner, without those of earlier results', () => {
+    const [first, second] = [assignment(), assignment()];
+    const names = ['lab4-a.html', 'lab4-a.json', 'lab4-b.json', 'lab4-fixed.json', 'lab3-a.json'];
+    writeTree(
+      join(first, '.lab'),
+      names.map((name) => [name, name]),
+    );
+    const kept = new PushResults(first, first);
+    kept.write(lab, 'earlier', result);
+    rmSync(join(first, '.lab/lab4-fixed.json'));
+    kept.write(lab, 'last', result);
+    cpSync(join(first, '.lab/pushes'), join(second, '.lab/pushes'), { recursive: true });
+    new PushResults(second, second).restoreFailures(lab);
+    expect(listFiles(join(second, '.lab')).filter((path) => !path.includes('/'))).toEqual(names.slice(0, 3));
+  });
+
   it.each([...SHARED, `${LAB}/acceptor.ts`, '.lab/pushes/lab4.json'])(
     'is dropped after an edit of %s',
     (path) => {

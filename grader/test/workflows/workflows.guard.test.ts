@@ -4,6 +4,7 @@ import {
   mkdirSync,
   readdirSync,
   readFileSync,
+  rmSync,
   symlinkSync,
   writeFileSync,
 } from 'node:fs';
@@ -249,14 +250,17 @@ describe('classroom.yml', () => {
     );
     const annotations = commands.filter((i) => i > resumed).map((i) => lines[i] ?? '');
     const points = /(\d+) of 70 points/.exec(done.summary)?.[1];
-    const total = annotations.splice(-2);
-    expect(total).toEqual([
+    const total = [
       `::notice title=Autograding complete::Points ${points}/70`,
       `::notice title=Autograding report::{"totalPoints":${points},"maxPoints":70}`,
-    ]);
+    ];
+    const saved = readdirSync(join(clone, '.lab')).filter((name) => name.startsWith('lab3-'));
+    for (const name of saved) rmSync(join(clone, '.lab', name));
     writeFileSync(event, JSON.stringify({ before: await git(clone, 'rev-parse', 'HEAD') }));
-    const unchanged = await runStep(feedback(), clone, { LABS: '', GITHUB_EVENT_PATH: event });
+    const withTotal = { run: `${feedback().run} --total` };
+    const unchanged = await runStep(withTotal, clone, { LABS: '', GITHUB_EVENT_PATH: event });
     expect(unchanged.stdout).toContain('its last result stands');
+    expect(readdirSync(join(clone, '.lab'))).toEqual(expect.arrayContaining(saved));
     expect(unchanged.stdout).toContain([...annotations, ...total].join('\n'));
     expect([unchanged.exitCode, unchanged.output]).toEqual([1, done.output]);
     expect(annotations.length).toBeGreaterThan(0);

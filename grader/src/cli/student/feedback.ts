@@ -50,8 +50,10 @@ export async function feedback(
     const key = kept.keyOf(lab);
     const earlier = fresh.includes(lab) ? undefined : kept.read(lab, key);
     const result = earlier ? { ...earlier, ...latenessNow(course, id) } : await checkLab(lab, course);
-    if (earlier) console.log(`\nThe files and checks of ${id} haven't changed, so its last result stands.`);
-    else kept.write(lab, key, result);
+    if (earlier) {
+      kept.restoreFailures(lab);
+      console.log(`\nThe files and checks of ${id} haven't changed, so its last result stands.`);
+    } else kept.write(lab, key, result);
     printReport(lab, result);
     results.push(result);
   }

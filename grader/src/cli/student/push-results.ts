@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { cpSync, existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { toolRoot } from 'harness/runtime';
 import * as z from 'zod';
@@ -7,7 +7,7 @@ import { FILE as COURSE } from '../../course/course-here.ts';
 import { sha256 } from '../../files/hash.ts';
 import { parseValidJson } from '../../files/json.ts';
 import { listFiles } from '../../files/list.ts';
-import { writeFile } from '../../files/write.ts';
+import { writeFile, writeFolder } from '../../files/write.ts';
 import { isFinal } from '../../judging/result/final.ts';
 import { Result } from '../../judging/result/schema.ts';
 import { readStudentFiles } from '../../submissions/student-files.ts';
@@ -50,8 +50,28 @@ export class PushResults {
     return entry?.key === key && isFinal(entry.result) ? entry.result : undefined;
   }
 
+  /** Puts the saved runs and pages of the last result back in `.lab/`. Files that are there may be newer, and stay. */
+  restoreFailures(lab: Lab): void {
+    const kept = this.#failuresOf(lab);
+    for (const name of listFiles(kept))
+      cpSync(join(kept, name), join(this.#root, '.lab', name), { force: false });
+  }
+
+  /** Keeps the result, with the lab's saved runs and their pages. */
   write(lab: Lab, key: string, result: Result): void {
+    const saved = join(this.#root, '.lab');
+    writeFolder(this.#failuresOf(lab), (kept) => {
+      const names = readdirSync(saved)
+        .filter((name) => name.startsWith(`${lab.manifest.id}-`) && name.endsWith('.json'))
+        .flatMap((name) => [name, name.replace(/json$/, 'html')])
+        .filter((name) => existsSync(join(saved, name)));
+      for (const name of names) cpSync(join(saved, name), join(kept, name), { recursive: true });
+    });
     writeFile(this.#pathOf(lab), JSON.stringify({ key, result }));
+  }
+
+  #failuresOf({ manifest }: Lab): string {
+    return join(this.#root, '.lab', 'pushes', manifest.id);
   }
 
   #pathOf({ manifest }: Lab): string {

@@ -1,5 +1,4 @@
 # Runs the public checks on each push. Staff compute the official score.
-# GitHub Classroom reads a score only from a workflow and a job with these names.
 name: Autograding Tests
 on:
   push:
@@ -52,7 +51,7 @@ jobs:
         id: check
         env:
           LABS: ${{ inputs.labs }}
-        run: npm run --silent feedback -- --lab "$LABS" --total
+        run: npm run --silent feedback -- --lab "$LABS"
       - name: Save the results for the next push
         if: ${{ !cancelled() && steps.check.outputs.labs != '' }}
         uses: actions/cache/save@v5
@@ -66,7 +65,9 @@ jobs:
         uses: actions/upload-artifact@v6
         with:
           name: labs-${{ github.run_attempt }}
-          path: .lab
+          path: |
+            .lab
+            !.lab/pushes
           include-hidden-files: true
           if-no-files-found: ignore
           retention-days: 3
