@@ -78,7 +78,7 @@ export function readLabOf(course: Pick<Course, 'labs'> | undefined, number: numb
   if (other !== undefined)
     throw new BrokenLab(
       folder,
-      `labs/${folder} and labs/${other} have the same number. Renumber or remove one.`,
+      `labs/${folder} and labs/${other} have the same number. Renumber one, or move it out of labs/.`,
     );
   const stages = course?.labs.find(({ id }) => id === `lab${number}`)?.stages;
   const text = builtPart(folder, 'lab');

@@ -215,7 +215,7 @@ export function formatTable(
 ): string {
   if (workbook !== undefined)
     throw new UsageError(
-      `This command must change ${workbook}, which would lose its formulas and formatting. Save it as ${workbook.replace(/\.xlsx$/, '.csv')} ("CSV UTF-8"), remove the workbook from the folder, and try again.`,
+      `This command must change ${workbook}, which would lose its formulas and formatting. Save it as ${workbook.replace(/\.xlsx$/, '.csv')} ("CSV UTF-8"), move the workbook to another folder, and try again.`,
     );
   return formatCsv([...titles, header, ...rows.map(({ cells }) => cells)], style);
 }

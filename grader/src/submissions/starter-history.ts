@@ -52,7 +52,9 @@ function stored(folder: string, lab: Lab): SourceFile[][] {
   const place = placeIn(folder, lab);
   return listFiles(place)
     .filter((name) => /^\w+\.json$/.test(name))
-    .map((name) => readJson(join(place, name), Version, { advice: 'Restore the file, or delete it.' }));
+    .map((name) =>
+      readJson(join(place, name), Version, { advice: 'Restore the file, or move it out of this folder.' }),
+    );
 }
 
 function placeIn(folder: string, { manifest }: Lab): string {

@@ -31,7 +31,7 @@ export function writeMarkingSheet(path: string, packets: readonly MarkedPacket[]
   const errors: ValidationErrors = [];
   const { columns, rows } = readExactFile(path, errors);
   if (errors.length === 0 && columns.length > 0 && !columns.includes('packet'))
-    errors.push(`${path}, row 1: missing column "packet"; rename or delete this file`);
+    errors.push(`${path}, row 1: missing column "packet"; add it, or rename this file`);
   if (errors.length > 0) throw new UsageError(errors.join('\n'));
   const known = new Set(rows.map((row) => row.cell('packet')));
   const added = packets.filter(({ id }) => !known.has(id));

@@ -57,7 +57,7 @@ export function readOccasion(file: string): Occasion | undefined {
 function readFields(file: string): Record<string, unknown> {
   const json = readJson(file, z.looseObject({}), {
     limit: 'result',
-    advice: 'Delete it, and write the packet again.',
+    advice: 'Move it out of this folder, and write the packet again.',
   });
   requireKnownVersion(json.schema, file);
   return json;

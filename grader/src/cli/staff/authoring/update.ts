@@ -94,7 +94,7 @@ export async function updateCommand(
     console.log(`The earlier tarball isn't committed, so it is saved in ${backUp(root, replaced)}.`);
   applyUpdate(root, updates, { files: next, tarball, origin: originText(staff) });
   const open = updates.filter(({ how }) => how === 'conflict').length;
-  const todo = ` Settle the ${counted(open, 'conflict')} above: choose between <<<<<<< and >>>>>>>, or delete the file. A picture has no markers: keep the one that you want.`;
+  const todo = ` Settle the ${counted(open, 'conflict')} above: choose between <<<<<<< and >>>>>>>, or move the file out of the course. A picture has no markers: keep the one that you want.`;
   console.log(
     `Updated.${open === 0 ? '' : todo} Then run this, and commit the result:\n  npm install ./${TARBALL}`,
   );

@@ -74,7 +74,9 @@ export function draftsOf(folder: string, login: string): readonly Draft[] {
 }
 
 function readFile(file: string): Draft {
-  return readJson(file, anyVersion(SCHEMA, Draft), { advice: 'Delete it to start the exam again.' });
+  return readJson(file, anyVersion(SCHEMA, Draft), {
+    advice: 'Move it out of this folder to start the exam again.',
+  });
 }
 
 function folderOf(folder: string, login: string): string {

@@ -148,6 +148,6 @@ export function leftoverNotes(rows: readonly DecidedRow[]): string[] {
     .filter(({ state }) => state === 'leftover')
     .map(
       ({ source, removed }) =>
-        `${source} is ignored: ${removed?.by} removed it, and a merge can bring such a row back. Delete it. If it should count, enter it again with its command or button.`,
+        `${source} is ignored: ${removed?.by} removed it, and a merge can bring such a row back. Delete the row. If it should count, enter it again with its command or button.`,
     );
 }
