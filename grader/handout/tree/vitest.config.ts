@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
+import { hasScenarios, listTests } from './grader/vitest/list-tests.ts';
 
 const root = import.meta.dirname;
 
@@ -7,8 +8,7 @@ const root = import.meta.dirname;
 const scenarios = {
   name: 'scenarios',
   transform(code: string, path: string) {
-    if (!path.endsWith('.test.ts') || !/from ['"]((\.\.\/)+labs\/|harness\/author)/.test(code))
-      return undefined;
+    if (!hasScenarios(code, path)) return undefined;
     const setup = join(root, 'harness', 'vitest-setup.mjs');
     return { code: `import ${JSON.stringify(setup)}; ${code}`, map: null };
   },
@@ -20,7 +20,7 @@ export default defineConfig({
     projects: [
       join(root, 'labs', 'vitest.config.ts'),
       {
-        plugins: [scenarios],
+        plugins: [scenarios, listTests],
         resolve: {
           alias: {
             'harness/student': join(root, 'harness', 'src', 'student.ts'),

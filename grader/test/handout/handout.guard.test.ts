@@ -106,6 +106,12 @@ describe('npm run handout', () => {
     expect(JSON.parse(text('handout.json')).files).toHaveProperty(['RULES.md']);
   });
 
+  it("derives the editor's settings from the labs", () => {
+    const settings = JSON.parse(readFileSync(join(first, '.vscode/settings.json'), 'utf8'));
+    expect(settings['files.readonlyInclude']).toHaveProperty(['skeletons/lab4-paxos/messages.ts'], true);
+    expect(settings['files.exclude']).toMatchObject({ 'handout.json': true, 'labs/paxos-common': true });
+  });
+
   it('locks packages by version and hash, without URLs', () => {
     const lock = readFileSync(join(first, 'package-lock.json'), 'utf8');
     expect(lock).not.toMatch(/https?:/);
@@ -195,6 +201,37 @@ it('finds the harness', () => expect(NotImplemented.name).toBe('NotImplemented')
       },
     );
     expect(JSON.parse(stdout).testResults.map(({ status }) => status)).toEqual(['passed', 'passed']);
+  });
+
+  it('lists checks and scenarios for the editor, by the names under which they run', async () => {
+    writeFileSync(
+      join(clone, 'skeletons', 'lab3-failure-detector', 'own.test.ts'),
+      `import { scenariosOf } from 'harness/author';
+import { scenario as story } from '../../labs/lab3-failure-detector/testing.ts';
+const exported = scenariosOf('node');
+// story('a comment', () => {});
+story("Åse's node: ${'very '.repeat(20)}slow", () => {})
+exported('exported', () => {});
+for (const count of [1, 3, 5]) count > 1 && story(count + ' nodes', () => {});`,
+    );
+    const input = `import { createVitest } from 'vitest/node';
+const vitest = await createVitest('test', { watch: false, reporters: [{}] });
+const namesIn = (module) => [...module.children.allTests()].map(({ name }) => name);
+const modules = await vitest.experimental_parseSpecifications(await vitest.globTestSpecifications());
+const errors = modules.flatMap((module) => module.errors());
+const checks = modules.filter(({ moduleId }) => moduleId.endsWith('.check.ts')).flatMap(namesIn);
+const isOwn = ({ moduleId }) => moduleId.endsWith('/own.test.ts');
+const listed = namesIn(modules.find(isOwn));
+const real = namesIn((await vitest.collect(['own.test.ts'])).testModules.find(isOwn));
+console.log(JSON.stringify({ errors, checks, listed, real }));
+await vitest.close();`;
+    const { stdout } = await execa(process.execPath, ['--input-type=module'], { cwd: clone, input });
+    const { errors, checks, listed, real } = JSON.parse(stdout);
+    const scored = listedLabNumbers(readCourseHere()).flatMap((number) => readLab(number).expected);
+    expect(errors).toEqual([]);
+    expect(scored.filter(({ id, hidden }) => !hidden && !checks.includes(id))).toEqual([]);
+    expect(listed).toEqual([real[0], 'test-exported', '%s']);
+    expect(real.slice(1)).toEqual(['test-exported', 'test-3-nodes', 'test-5-nodes']);
   });
 
   it.each([['audit lab3'], ['lab3 --check --solution']])('rejects the staff command %s', async (line) => {

@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
+import { listTests } from '../grader/vitest/list-tests.ts';
 
 const root = join(import.meta.dirname, '..');
 
@@ -8,6 +9,7 @@ const root = join(import.meta.dirname, '..');
  * folder of its lab or the folder that LAB_IMPL names. Points come from `npm run labN -- --check` alone.
  */
 export default defineConfig({
+  plugins: [listTests],
   resolve: { alias: { 'harness/author': join(root, 'harness/author.mjs') } },
   test: {
     root,

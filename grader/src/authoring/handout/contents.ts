@@ -15,6 +15,7 @@ import { formatJson } from '../../files/json.ts';
 import { listFiles } from '../../files/list.ts';
 import { readText } from '../../files/text.ts';
 import { keepHandedOut } from '../../submissions/starter-history.ts';
+import { editorSettings } from './editor-settings.ts';
 import { folderFiles } from './folder-files.ts';
 import { importedPackages } from './imports.ts';
 import { labFiles } from './lab-files.ts';
@@ -62,14 +63,19 @@ export async function handoutTree(root: string, labs: readonly Lab[]): Promise<T
     formatJson({ compilerOptions, include: ['labs/**/*.ts', 'skeletons/**/*.ts', '*.ts'] }),
   );
   set('README.md', fillReadme(text('README.md'), labs));
+  const given = manifests.flatMap((lab) => lab.given.map((path) => `skeletons/${lab.folder}/${path}`));
+  const settings = editorSettings({
+    paths: [...tree.keys(), MANIFEST],
+    given,
+    packages: Object.keys(JSON.parse(packages.manifest).devDependencies),
+  });
+  set('.vscode/settings.json', formatJson(settings));
   const manifest: HandoutManifest = {
     schema: 'lab-handout/1',
     tool: { name: TOOL.name, version: TOOL.version },
     labs: labs.map(({ manifest: { id } }) => id),
     student: ['skeletons'],
-    given: labs.flatMap(({ manifest: { folder, given } }) =>
-      given.map((path) => `skeletons/${folder}/${path}`),
-    ),
+    given,
     files: hashesOf(tree),
   };
   set(MANIFEST, formatJson(HandoutManifest.parse(manifest)));

@@ -1,0 +1,59 @@
+import type { HandoutManifest } from '../../course/assignment-manifest.ts';
+
+/** Folders that appear when students install and run the tools. */
+const GENERATED = ['node_modules', '.lab'];
+const READ_ONLY = ['labs/**', 'harness/**', 'grader/**', 'dist/**', 'docs/for-students/**', 'RULES.md'];
+/** Students import from these packages. All others are for the tools. */
+const STUDENT_PACKAGES = ['vitest', '@types/node'];
+
+interface Repository extends Pick<HandoutManifest, 'given'> {
+  readonly paths: readonly string[];
+  readonly packages: readonly string[];
+}
+
+/** The settings of VS Code for an assignment repository. */
+export function editorSettings({ paths, given, packages }: Repository): Record<string, unknown> {
+  const toolPackages = packages.filter((name) => !STUDENT_PACKAGES.includes(name));
+  return {
+    'workbench.startupEditor': 'readme',
+    'editor.formatOnSave': false,
+    'files.eol': '\n',
+    'files.exclude': enabled([...GENERATED, ...hiddenPaths(paths)]),
+    'files.readonlyInclude': enabled([...READ_ONLY, ...given]),
+    'typescript.preferences.autoImportFileExcludePatterns': [
+      './labs',
+      './grader',
+      './vitest.config.ts',
+      './harness/**/*.d.ts',
+      ...toolPackages.map((name) => `./node_modules/${name}`),
+    ],
+    // A submission can't import by a path that leaves its folder.
+    'typescript.preferences.autoImportSpecifierExcludeRegexes': [
+      '^(\\.\\./)+(lab\\d+-|harness/)',
+      '^vitest/',
+    ],
+    'vitest.rootConfig': 'vitest.config.ts',
+    'debug.javascript.autoAttachFilter': 'disabled',
+  };
+}
+
+/** Students see their files, the documents with their attachments, and the public checks. */
+function isShown(path: string): boolean {
+  if (path.startsWith('labs/')) return path.endsWith('.check.ts') || !/\.([cm]?[jt]sx?|json)$/.test(path);
+  return /^(skeletons\/|docs\/|[^/]+\.md$)/.test(path);
+}
+
+/** The outermost files and folders with nothing to show. A pattern could also hide a file that a student adds. */
+function hiddenPaths(paths: readonly string[]): string[] {
+  const shown = new Set(paths.filter(isShown).flatMap(withFolders));
+  return paths.flatMap((path) => withFolders(path).find((outer) => !shown.has(outer)) ?? []).sort();
+}
+
+/** `a/b/c` gives `a`, `a/b` and `a/b/c`. */
+function withFolders(path: string): string[] {
+  return path.split('/').map((_, i, names) => names.slice(0, i + 1).join('/'));
+}
+
+function enabled(patterns: readonly string[]): Record<string, true> {
+  return Object.fromEntries(patterns.map((pattern) => [pattern, true]));
+}
