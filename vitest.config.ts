@@ -1,14 +1,17 @@
-import { rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
 import { Progress } from './grader/test/progress.ts';
 import { LongestFirst } from './grader/test/sequencer.ts';
+import { findObstacles } from './grader/test/system/needs.ts';
+import { removeFolder } from './grader/test/system/remove-folder.ts';
+import { SkippedTests } from './grader/test/system/skipped-tests.ts';
 
 /** The options of `npm run test:full`, if that is the command. */
 const full: string[] | null = JSON.parse(process.env.LAB_FULL_TEST ?? 'null');
 const progress = full && new Progress(import.meta.dirname, full.includes('--continue'));
 const audits = full?.includes('--without-labs') ? ['grader/test/labs/lab[0-9]*'] : [];
+const skipped = new SkippedTests(findObstacles());
 
 const tests = (suffix: string) => [
   `{harness,grader}/test/**/*${suffix}`,
@@ -37,15 +40,20 @@ const V8_OPTIONS = process.version.startsWith('v20.')
   : [];
 
 // The folders that `grader/test/scratch-folder.ts` created.
-process.once('exit', () =>
-  rmSync(join(tmpdir(), `lab-tests-${process.pid}`), { recursive: true, force: true }),
-);
+process.once('exit', () => removeFolder(join(tmpdir(), `lab-tests-${process.pid}`)));
 
 /** The tests of this repository. `grader/bin/test.mjs` says which command runs which projects. */
 export default defineConfig({
   test: {
     setupFiles: ['grader/test/fixed-seed.ts', 'grader/test/undo-stubs.ts'],
-    ...(progress && { reporters: ['default', progress], exclude: [...progress.passed, ...audits] }),
+    tags: skipped.tags,
+    reporters: [
+      'default',
+      ...(process.env.GITHUB_ACTIONS === 'true' ? ['github-actions'] : []),
+      ...(progress ? [progress] : []),
+      skipped,
+    ],
+    ...(progress && { exclude: [...progress.passed, ...audits] }),
     // Otherwise each project transforms the same sources again. Some are private, and the jail can read the default folder in node_modules.
     experimental: { fsModuleCache: true, fsModuleCachePath: join(import.meta.dirname, '.lab', 'vitest') },
     unstubEnvs: true,

@@ -26,8 +26,11 @@ jobs:
       - name: Allow jails
         run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - name: Test
+        env:
+          LAB_NO_SKIPS: '1'
         run: |
           npm ci
+          npm run setup
           npm test
   guard:
     name: The guard, shard ${{ matrix.shard }}
@@ -49,6 +52,7 @@ jobs:
         run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - name: Test
         env:
+          LAB_NO_SKIPS: '1'
           SHARD: ${{ matrix.shard }}
         run: |
           npm ci
@@ -73,6 +77,7 @@ jobs:
         run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - name: Test
         env:
+          LAB_NO_SKIPS: '1'
           LAB: ${{ matrix.lab }}
         run: |
           npm ci

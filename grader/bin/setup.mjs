@@ -13,7 +13,7 @@ const PROGRAMS = [
     program: 'chromium',
     isInstalled: () => findChromium() !== undefined,
     apt: 'chromium',
-    manually: { linux: 'sudo apt-get install chromium', darwin: 'brew install --cask chromium' },
+    brew: '--cask chromium',
     /** For machines without apt, or without the right to use it. */
     installForUser: () => run(process.execPath, join(PLAYWRIGHT, 'cli.js'), 'install', 'chromium'),
   },
@@ -22,7 +22,6 @@ const PROGRAMS = [
     program: 'bwrap',
     isInstalled: () => isOnPath('bwrap'),
     apt: 'bubblewrap',
-    manually: { linux: 'sudo apt-get install bubblewrap' },
     onlyLinux: true,
   },
   ...[
@@ -33,7 +32,6 @@ const PROGRAMS = [
     program,
     isInstalled: () => isOnPath(program),
     apt: program,
-    manually: { linux: `sudo apt-get install ${program}` },
     onlyLinux: true,
   })),
 ];
@@ -59,11 +57,15 @@ export function installPrograms() {
     installForUser();
   }
   const missing = missingPrograms();
-  for (const { name, program, manually } of missing) {
-    const how = manually[process.platform] ?? `add the program ${program} to the PATH`;
-    console.error(`Missing: ${name}. To install it: ${how}`);
-  }
+  for (const one of missing) console.error(`Missing: ${one.name}. To install it: ${howToInstall(one)}`);
   return missing.length === 0;
+}
+
+function howToInstall({ program, apt, brew }) {
+  if (process.platform === 'darwin') return `brew install ${brew}`;
+  // These packages have the same names in Debian and Fedora.
+  const manager = ['apt-get', 'dnf'].find(isOnPath);
+  return manager ? `sudo ${manager} install ${apt}` : `add the program ${program} to the PATH`;
 }
 
 function installWithApt(packages) {

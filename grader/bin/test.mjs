@@ -2,7 +2,6 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { buildAll, isStale, root } from './build.mjs';
-import { installPrograms } from './setup.mjs';
 
 const [command, ...words] = process.argv.slice(2);
 const fullOptions = words.filter((word) => ['--continue', '--without-labs'].includes(word));
@@ -42,10 +41,12 @@ if (command !== 'full' && fullOptions.length > 0) {
   process.exit(2);
 }
 const steps = COMMANDS[command]();
-if (command !== 'unit') {
+// The quick tests install nothing: the few that need another program are skipped without it.
+if (command !== 'unit' && command !== 'all') {
+  const { installPrograms } = await import('./setup.mjs');
   if (!installPrograms()) process.exit(1);
-  if (isStale()) await buildAll();
 }
+if (command !== 'unit' && isStale()) await buildAll();
 const failed = steps.filter(([title, ...step]) => {
   console.log(`\n— ${title}`);
   const { status, error } = spawnSync(process.execPath, step, { cwd: root, stdio: 'inherit' });

@@ -30,19 +30,16 @@ export async function testAttacks(testFile: string): Promise<void> {
     names.map((name) => import(join(CASES, `${name}.ts`))),
   );
 
-  describe.skipIf(process.platform !== 'linux' || names.length === 0)(
-    'a hostile submission gains nothing:',
-    () => {
-      let frame: Frame;
-      beforeAll(() => {
-        frame = new Frame();
-      });
-      afterAll(() => frame.close());
+  describe.skipIf(names.length === 0)('a hostile submission gains nothing:', { tags: ['jail'] }, () => {
+    let frame: Frame;
+    beforeAll(() => {
+      frame = new Frame();
+    });
+    afterAll(() => frame.close());
 
-      for (const [i, { default: attack }] of attacks.entries())
-        it(`${names[i]}: ${attack.tries}`, () => frame.run(attack));
+    for (const [i, { default: attack }] of attacks.entries())
+      it(`${names[i]}: ${attack.tries}`, () => frame.run(attack));
 
-      it('the reference solution still gets all points afterwards', () => frame.isUndisturbed('lab3'));
-    },
-  );
+    it('the reference solution still gets all points afterwards', () => frame.isUndisturbed('lab3'));
+  });
 }

@@ -1,19 +1,15 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { JUDGING_LIMITS } from '../../src/jail/recipe.ts';
-import { openJail, type Sandbox } from '../../src/jail/sandbox.ts';
+import { openJail } from '../../src/jail/sandbox.ts';
 import { atLast, leftBehind, listeners, newListeners } from './left-behind.ts';
 
-describe.skipIf(process.platform !== 'linux')('the frame finds', () => {
-  let sandbox: Sandbox;
-  beforeAll(() => {
-    sandbox = openJail();
-  });
-  afterAll(() => sandbox.remove());
-
-  it('a process in a jail until it ends', async () => {
+describe('the frame finds', { tags: ['linux'] }, () => {
+  it('a process in a jail until it ends', { tags: ['jail'] }, async () => {
+    const sandbox = openJail();
+    onTestFinished(() => sandbox.remove());
     const stop = new AbortController();
     let seen: string[] = [];
     await sandbox.run(
@@ -52,10 +48,10 @@ describe.skipIf(process.platform !== 'linux')('the frame finds', () => {
 
   it('a port on which a child process listens as the user of the jail', async () => {
     const before = listeners();
-    // If the grader runs as root, the jail uses another user.
-    const uid = process.getuid?.() === 0 ? { uid: 65534 } : {};
+    // If the grader runs as root, the jail uses another user, who may be unable to start root's Node.
+    const leaveRoot = 'if (process.getuid() === 0) process.setuid(65534);';
     const text = "require('net').createServer().listen(0, '127.0.0.1', () => console.log('listens'))";
-    const child = spawn(process.execPath, ['-e', text], { ...uid, stdio: ['ignore', 'pipe', 'ignore'] });
+    const child = spawn(process.execPath, ['-e', leaveRoot + text], { stdio: ['ignore', 'pipe', 'ignore'] });
     await once(child.stdout, 'data');
     expect(newListeners(before)).toEqual([expect.stringMatching(/^tcp 0100007F:/)]);
     child.kill();

@@ -5,7 +5,7 @@ import { scratchFolder } from '../scratch-folder.ts';
 
 const PROGRAM = join(import.meta.dirname, '..', '..', 'bin', 'run.mjs');
 
-it.runIf(process.platform === 'linux')('--check names the shortage of file descriptors', async () => {
+it('--check names the shortage of file descriptors', { tags: ['prlimit'] }, async () => {
   const command = [process.execPath, PROGRAM, 'lab3', '--check', '--solution', '--only', 'fd-timer'];
   const cwd = scratchFolder();
   // The first run builds the lab, so that the second one gets as far as the bundler.

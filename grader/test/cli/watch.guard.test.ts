@@ -54,31 +54,28 @@ it('--watch checks again after each change, until it is interrupted', async () =
   expect((await child).signal).toBe('SIGINT');
 });
 
-it.runIf(existsSync('/proc/self/stat'))(
-  'an interrupt also ends judge processes that are in an endless loop',
-  async () => {
-    editDetector('return this.trusted;', 'for (;;);');
-    const { child } = start();
-    const judges = () =>
-      readdirSync('/proc').filter((pid) => {
-        try {
-          return (
-            /\) \S (\d+) /.exec(readFileSync(`/proc/${pid}/stat`, 'utf8'))?.[1] === String(child.pid) &&
-            readFileSync(`/proc/${pid}/cmdline`, 'utf8').includes('judge.cjs')
-          );
-        } catch {
-          return false;
-        }
-      });
-    let found = judges();
-    while (found.length === 0) {
-      await new Promise((resolve) => setImmediate(resolve));
-      found = judges();
-    }
-    child.kill('SIGINT');
-    await child;
-    const left = () => found.filter((pid) => existsSync(`/proc/${pid}`));
-    while (left().length > 0) await new Promise((resolve) => setImmediate(resolve));
-    expect(left()).toEqual([]);
-  },
-);
+it('an interrupt also ends judge processes that are in an endless loop', { tags: ['linux'] }, async () => {
+  editDetector('return this.trusted;', 'for (;;);');
+  const { child } = start();
+  const judges = () =>
+    readdirSync('/proc').filter((pid) => {
+      try {
+        return (
+          /\) \S (\d+) /.exec(readFileSync(`/proc/${pid}/stat`, 'utf8'))?.[1] === String(child.pid) &&
+          readFileSync(`/proc/${pid}/cmdline`, 'utf8').includes('judge.cjs')
+        );
+      } catch {
+        return false;
+      }
+    });
+  let found = judges();
+  while (found.length === 0) {
+    await new Promise((resolve) => setImmediate(resolve));
+    found = judges();
+  }
+  child.kill('SIGINT');
+  await child;
+  const left = () => found.filter((pid) => existsSync(`/proc/${pid}`));
+  while (left().length > 0) await new Promise((resolve) => setImmediate(resolve));
+  expect(left()).toEqual([]);
+});

@@ -9,8 +9,9 @@ import { batch } from '../../src/term/grading/batch.ts';
 import { course2020 } from '../gradebook/records.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 
-it.skipIf(process.platform !== 'linux')(
+it(
   'a synthetic term graded in the jail has official results and can be released',
+  { tags: ['jail'] },
   { timeout: 600_000 },
   async () => {
     const folder = scratchFolder();

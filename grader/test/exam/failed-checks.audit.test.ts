@@ -1,3 +1,4 @@
+// @module-tag jail
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { formatTrace } from 'harness/trace';

@@ -1,3 +1,4 @@
+// @module-tag openssl
 import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';

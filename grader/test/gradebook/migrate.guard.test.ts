@@ -24,8 +24,9 @@ function resultsOf(folder: string) {
   return [readResults(folder, ['lab3'], errors).map(({ digest, load }) => [digest, load()]), errors];
 }
 
-it.skipIf(process.platform === 'win32').each(Array.from({ length: 20 }, (_, index) => index + 1))(
+it.each(Array.from({ length: 20 }, (_, index) => index + 1))(
   'a migration that is killed at moment %i loses and doubles nothing',
+  { tags: ['unix'] },
   async (moment) => {
     const [killed, undisturbed] = [folderWith(TERM), folderWith(TERM)];
     const before = resultsOf(killed);

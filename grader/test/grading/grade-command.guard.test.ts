@@ -53,7 +53,7 @@ function jailsOf(command: number): string[] {
   });
 }
 
-describe.skipIf(process.platform !== 'linux')('a batch', () => {
+describe('a batch', { tags: ['jail'] }, () => {
   it('grades readable submissions, reports the others, and reuses results', async () => {
     const rows = [
       `lab3,anna,one,${good},2026-02-01T10:00:00Z,push,1`,
@@ -245,7 +245,7 @@ describe.skipIf(process.platform !== 'linux')('a batch', () => {
   });
 });
 
-describe.skipIf(process.platform !== 'linux')('one submission', () => {
+describe('one submission', { tags: ['jail'] }, () => {
   beforeEach(() => {
     new Repository(join(folder, 'begun')).commit(skeleton('lab3'));
   });

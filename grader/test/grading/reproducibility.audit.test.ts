@@ -48,7 +48,7 @@ const comparable = ({ checks, points }: Result) => ({
   checks: checks.map((check) => ({ ...check, ms: 0 })),
 });
 
-describe.skipIf(process.platform !== 'linux')('a submission', () => {
+describe('a submission', { tags: ['jail'] }, () => {
   const sandboxes: Sandbox[] = [];
   beforeAll(() => {
     sandboxes.push(openJail(), openWithoutJail());

@@ -59,7 +59,7 @@ async function flags(folder: string): Promise<readonly (readonly string[])[]> {
   return committed;
 }
 
-describe.skipIf(process.platform !== 'linux')('an assignment repository', () => {
+describe('an assignment repository', { tags: ['jail'] }, () => {
   beforeAll(async () => {
     sandbox = openJail();
     current = await handoutTree(root, labs);

@@ -26,7 +26,7 @@ const damages: fc.Arbitrary<Damage> = fc.oneof(
   fc.constant<Damage>(() => undefined),
 );
 
-describe.skipIf(process.platform !== 'linux')('a damaged repository', () => {
+describe('a damaged repository', { tags: ['jail'] }, () => {
   const scratch = scratchFolder();
   let sandbox: Sandbox;
   beforeAll(() => {

@@ -16,7 +16,7 @@ const LIMITS = { processes: 64, memory: 2 ** 30, file: 2 ** 20, tmpfs: 2 ** 20, 
 const withoutReadOnlyMounts = (command: Command) =>
   command.filter((word, i) => word !== '--remount-ro' && command[i - 1] !== '--remount-ro');
 
-describe.skipIf(process.platform !== 'linux')('the jail', () => {
+describe('the jail', { tags: ['jail'] }, () => {
   let stage: StagedFiles;
   let programs: Programs;
   const scratch = scratchFolder();

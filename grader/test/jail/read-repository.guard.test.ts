@@ -17,7 +17,7 @@ let sandbox: Sandbox;
 let first = '';
 let second = '';
 
-describe.skipIf(process.platform !== 'linux')('a repository', () => {
+describe('a repository', { tags: ['jail'] }, () => {
   beforeAll(() => {
     sandbox = openJail();
     const repository = new Repository(join(scratch, 'whole'));

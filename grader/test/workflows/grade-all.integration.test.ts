@@ -1,3 +1,4 @@
+// @module-tag bash
 import { chmodSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';

@@ -144,6 +144,7 @@ describe('ci.yml', () => {
     expect(log).toEqual([
       'sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0',
       'npm ci',
+      'npm run setup',
       'npm test',
       'sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0',
       'npm ci',
@@ -166,6 +167,11 @@ describe('ci.yml', () => {
     const { matrix } = jobs.guard.strategy;
     expect(matrix).toEqual({ shard: matrix.shard.map((_, i, all) => `${i + 1}/${all.length}`) });
     expect(jobs.guard.steps.at(-1).env.SHARD).toContain('matrix.shard');
+  });
+
+  it.each(['quick', 'guard', 'audits'])("fails the job %s if its machine can't run a test", (job) => {
+    const { jobs } = parse(readFileSync(join(root, path), 'utf8'));
+    expect(jobs[job].steps.at(-1).env.LAB_NO_SKIPS).toBe('1');
   });
 
   it('runs the complete audit of each lab in a job of its own', async () => {

@@ -204,21 +204,18 @@ describe("a student's process that fails", () => {
 });
 
 // Only Linux shows the environment of other processes.
-it.runIf(existsSync('/proc/self/environ'))(
-  "a student's process ends with its judge, even in a loop",
-  async () => {
-    const stop: Stop = { controller: new AbortController(), processCount: 0 };
-    const judged = await judge(
-      'export const serve = () => { for (;;); };',
-      `labTest('loop', async (student) => { await (await student.start()).run(({ lab }) => lab.serve()); });`,
-      {},
-      stop,
-    );
-    expect(stop.processCount).toBeGreaterThan(0);
-    // The system removes killed processes a moment later.
-    await expect.poll(() => processesWith(judged.mark), { timeout: 60_000 }).toEqual([]);
-  },
-);
+it("a student's process ends with its judge, even in a loop", { tags: ['linux'] }, async () => {
+  const stop: Stop = { controller: new AbortController(), processCount: 0 };
+  const judged = await judge(
+    'export const serve = () => { for (;;); };',
+    `labTest('loop', async (student) => { await (await student.start()).run(({ lab }) => lab.serve()); });`,
+    {},
+    stop,
+  );
+  expect(stop.processCount).toBeGreaterThan(0);
+  // The system removes killed processes a moment later.
+  await expect.poll(() => processesWith(judged.mark), { timeout: 60_000 }).toEqual([]);
+});
 
 it('the runs of a property share a process until one fails', async () => {
   const judged = await judge(

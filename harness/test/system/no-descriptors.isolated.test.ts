@@ -24,7 +24,7 @@ function forbidDescriptors(): void {
   execFileSync('prlimit', limit(3).split(' '));
 }
 
-describe.runIf(process.platform === 'linux')('without free file descriptors', () => {
+describe('without free file descriptors', { tags: ['prlimit'] }, () => {
   it('a child ends, and accepts all calls', async () => {
     forbidDescriptors();
     const child = new Child([process.execPath], { env: BARE_ENV });

@@ -1,20 +1,5 @@
-/**
- * `npx vitest run term-model/transcripts -u` rewrites the output in the text files. In all of them, Lab 3 is due on 6 February 2020, and the
- * group Lab 4 on the 8th. There are five free slip days, and late work is accepted until the 14th.
- */
+/** `npx vitest run term-model/transcripts -u` rewrites the output in the text files. */
 import '../mocks.ts';
-import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { afterAll, expect, test, vi } from 'vitest';
-import { replay } from './transcript.ts';
+import { testTranscripts } from './transcript-tests.ts';
 
-afterAll(() => {
-  vi.useRealTimers();
-});
-
-test.each(readdirSync(import.meta.dirname).filter((name) => name.endsWith('.txt')))('%s', async (name) => {
-  for (const [key, value] of Object.entries({ COUNT: '1', KEY_0: 'user.name', VALUE_0: 'ta' }))
-    vi.stubEnv(`GIT_CONFIG_${key}`, value);
-  const path = join(import.meta.dirname, name);
-  await expect(await replay(readFileSync(path, 'utf8'))).toMatchFileSnapshot(path);
-});
+testTranscripts(import.meta.dirname);
