@@ -1,3 +1,4 @@
+// @module-tag jail
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { openJail, type Sandbox } from '../../src/jail/sandbox.ts';
 import { tokensOf } from '../../src/term/similarity/tokens.ts';
