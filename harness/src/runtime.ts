@@ -84,6 +84,7 @@ export { fromJson, Trace, TraceStep } from './sim/traces/trace.ts';
 export { StallSchema } from './sockets/reply-schema.ts';
 export { Wire } from './sockets/wire/records.ts';
 export { BARE_ENV, Child, type ChildEnd } from './system/child.ts';
+export { editorDebuggerEnv } from './system/editor-debugger.ts';
 export { cleanUpAtExit } from './system/interrupts.ts';
 export { formatSilence, waitPatiently } from './system/machine-load.ts';
 export { killGroup } from './system/process-tree.ts';

@@ -90,13 +90,26 @@ function nameOf({ name }: Command): string {
 }
 
 /** Runs a command and prints any error. Returns the exit code. */
-export async function runCli(args: readonly string[]): Promise<number> {
+export function runCli(args: readonly string[]): Promise<number> {
+  return printingErrors(() => execute(args));
+}
+
+/** Runs the build task or F5 for the open file. A failed check exits with 0, because the editor would print its own error below the report. */
+export function runForEditor(action: 'check' | 'debug', file: string): Promise<number> {
+  return printingErrors(async () => {
+    const { checkLabOf, debugLabOf } = await import('./student/editor.ts');
+    await (action === 'debug' ? debugLabOf : checkLabOf)(file);
+    return 0;
+  });
+}
+
+async function printingErrors(run: () => Promise<number>): Promise<number> {
   process.stdout.off('error', ignoreClosedPipe).on('error', ignoreClosedPipe);
   process
     .off('uncaughtExceptionMonitor', exitIfOutOfDescriptors)
     .on('uncaughtExceptionMonitor', exitIfOutOfDescriptors);
   try {
-    return await execute(args);
+    return await run();
   } catch (error) {
     // If a program could not be started, this error is only a consequence, and the cause follows in the next tick.
     await new Promise((resolve) => process.nextTick(resolve));

@@ -163,7 +163,7 @@ function jobFor(judging: Judging, mode: Mode, submission: string): Job {
       failsSilence: true,
       prints: judging.showsPrints ? 'all' : 'failures',
     }),
-    ...(inspect !== undefined && { limitMs: 2 ** 31 - 1, locked: false, prints: undefined }),
+    ...(inspect !== undefined && { locked: false, prints: undefined }),
   });
 }
 

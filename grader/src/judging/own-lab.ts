@@ -3,6 +3,7 @@ import { inspectStructure, type Problem, type SourceFile } from 'harness/runtime
 import { type Lab, readLab, skeletonFolder } from '../course/catalogue.ts';
 import { commandLine } from '../course/command-line.ts';
 import { labNumber } from '../course/policy/lab-id.ts';
+import { shownPath } from '../submissions/shown-path.ts';
 import { readStudentFiles } from '../submissions/student-files.ts';
 import { UsageError } from '../usage-error.ts';
 import { findTypeErrors } from './type-errors.ts';
@@ -52,5 +53,5 @@ function unfit(
   lab: string,
   folder: string,
 ) {
-  return `Your ${lab} in ${folder} has an error: ${path}:${line} ${message}\nFix it first:  ${commandLine(lab, '--check')}`;
+  return `Your ${lab} has an error: ${shownPath(folder, path)}:${line} ${message}\nFix it first:  ${commandLine(lab, '--check')}`;
 }

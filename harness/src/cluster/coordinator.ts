@@ -1,5 +1,5 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { SourceMap } from '../load/source-map.ts';
 import { submissionFrames } from '../load/stack.ts';
@@ -195,7 +195,10 @@ export class Coordinator {
   #printError(node: NodeId, { call, message, stack }: Extract<NodeRecord, { type: 'threw' }>): void {
     this.#hasFailed = true;
     const place = this.#map.place(submissionFrames(stack));
-    const where = place === undefined ? '' : `  ${place.path}:${place.line}:${place.column}`;
+    const where =
+      place === undefined
+        ? ''
+        : `  ${join(this.#job.sourceFolder ?? '', place.path)}:${place.line}:${place.column}`;
     this.#print(`node ${node} is down: ${call} threw ${message}${where}`);
   }
 }

@@ -12,6 +12,8 @@ export const ClusterJob = z.object({
   /** The bundled submission and its source map. */
   submission: z.string(),
   map: z.string(),
+  /** The folder of the student's files, for messages. */
+  sourceFolder: z.string().optional(),
   /** The exports that the lab uses, and the student file of each. */
   exports: z.record(z.string(), z.string()),
   /** The lab's bundled `cluster.ts`, as CommonJS. */

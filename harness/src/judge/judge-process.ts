@@ -5,6 +5,7 @@ import type { Frame } from '../load/stack.ts';
 import { formatStall, type Stall } from '../load/watchdog.ts';
 import type { Failure, StopCause } from '../run/failure.ts';
 import { BARE_ENV, Child, type ChildEnd } from '../system/child.ts';
+import { editorDebuggerEnv } from '../system/editor-debugger.ts';
 import { nodeOptions } from './node-options.ts';
 import { type Job, JudgeRecord, type Outcome } from './records.ts';
 
@@ -111,14 +112,16 @@ export function prepareJudgeProcesses(count: number, options: JudgeProcessOption
 }
 
 function start({ inspect, heapMiB, program }: JudgeProcessOptions): Child {
-  const debugging = inspect === undefined ? [] : [`--inspect-brk=${inspect}`];
+  const editorEnv = inspect === undefined ? undefined : editorDebuggerEnv();
+  const listens = inspect !== undefined && editorEnv === undefined;
+  const debugging = listens ? [`--inspect-brk=${inspect}`] : [];
   // The copy of the programs that official grading runs has no such file.
   const cache = resolve(program, '..', 'code-cache.cjs');
   const caching = inspect === undefined && existsSync(cache) ? ['--require', cache] : [];
   return new Child([process.execPath, ...debugging, ...caching, ...nodeOptions(heapMiB), resolve(program)], {
-    env: BARE_ENV,
+    env: { ...BARE_ENV, ...editorEnv },
     // Node prints the address of the debugger there.
-    ...(inspect !== undefined && { onStderr: (text) => process.stderr.write(text) }),
+    ...(listens && { onStderr: (text) => process.stderr.write(text) }),
   });
 }
 

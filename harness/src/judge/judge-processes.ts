@@ -8,6 +8,7 @@ import { type Output, truncated } from '../run/captured-console.ts';
 import { describeFailure } from '../run/describe-error.ts';
 import type { Failure } from '../run/failure.ts';
 import { MachineError, StudentError, WaitTimeout } from '../sockets/errors.ts';
+import { PingRounds } from '../sockets/pauses.ts';
 import type { RunnerProcess } from '../sockets/runner-process.ts';
 import { Scope } from '../sockets/scope.ts';
 import type { Program } from '../sockets/student-process.ts';
@@ -59,18 +60,20 @@ export async function judgeProcesses(
   isBusy = isMachineBusy,
 ): Promise<void> {
   const pool: RunnerProcess[] = [];
+  const isDebugged = job.locked === false;
+  const options: TaskOptions = isDebugged ? { ...job, pings: new PingRounds() } : job;
   let hangingCount = 0;
   const judge = async (task: Task): Promise<Outcome> => {
     const body = bodies.get(task.check);
     if (body === undefined) throw new Error(`there is no check ${task.check}`);
     // A seeded bug that times out is caught.
-    const isTimeoutFinal = job.isAlone === true || job.stopAt?.[task.id] !== undefined;
+    const isTimeoutFinal = isDebugged || job.isAlone === true || job.stopAt?.[task.id] !== undefined;
     const isRepeatable = !isTimeoutFinal && hangingCount < MAX_HANGING;
     const limitMs = job.limitMs * (isRepeatable ? FIRST_LIMIT : 1);
     let { outcome, timedOut, isStuck, hasUsedProcess } = await judgeTask(
       task,
       body,
-      job,
+      options,
       program,
       limitMs,
       pool,
@@ -79,7 +82,13 @@ export async function judgeProcesses(
     const mayBeLate = timedOut && isRepeatable;
     if (hasUsedProcess || mayBeLate) {
       const patience = mayBeLate && !isStuck && isBusy() ? BUSY_PATIENCE : 1;
-      ({ outcome, timedOut, isStuck } = await judgeTask(task, body, job, program, job.limitMs * patience));
+      ({ outcome, timedOut, isStuck } = await judgeTask(
+        task,
+        body,
+        options,
+        program,
+        job.limitMs * patience,
+      ));
       if (timedOut) hangingCount++;
     }
     if (!timedOut || isStuck || isTimeoutFinal || !isBusy()) return outcome;
@@ -99,7 +108,7 @@ export async function judgeProcesses(
     for (let group = groups.shift(); group !== undefined; group = groups.shift()) await runGroup(group);
   };
   const concurrent = job.isAlone === true ? MAX_CONCURRENT_ALONE : MAX_CONCURRENT;
-  await Promise.all(Array.from({ length: concurrent }, runGroups));
+  await Promise.all(Array.from({ length: isDebugged ? 1 : concurrent }, runGroups));
   await Promise.all(pool.map((process) => process.kill()));
 }
 
@@ -115,7 +124,8 @@ function groupTasks(job: Job, bodies: ReadonlyMap<string, unknown>): (readonly T
 type TaskOptions = Pick<
   Job,
   'exports' | 'launcher' | 'seeds' | 'seedsOf' | 'replays' | 'maxRuns' | 'skipsExplaining' | 'failsSilence'
->;
+> &
+  Pick<Program, 'pings'>;
 
 /** Runs one check. `limitMs` is the limit of each wait. Processes are new unless there is a `pool`. Never throws. */
 export async function judgeTask(
@@ -133,6 +143,7 @@ export async function judgeTask(
     files: job.exports,
     launcher: job.launcher,
     pool,
+    pings: job.pings,
   };
   const runner = new ProcessRunner(program, limitMs);
   let runs = 0;

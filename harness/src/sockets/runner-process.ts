@@ -1,12 +1,18 @@
 import { randomBytes } from 'node:crypto';
 import type { Stall } from '../load/watchdog.ts';
 import { BARE_ENV, Child } from '../system/child.ts';
+import { editorDebuggerEnv } from '../system/editor-debugger.ts';
 import { createLineCodec } from './line-codec.ts';
+import { DEBUGGED_FLAG, type PingRounds } from './pauses.ts';
 import type { Reply, Request } from './protocol.ts';
 import { ReplySchema, SignedLine, StallSchema } from './reply-schema.ts';
 
 const HEAP_MIB = 256;
+/** The requests of checks count from 1. */
+const PING_ID = 0;
 const MAX_LINE = 8 * 1024 * 1024;
+/** Node prints this, not the student. */
+const INSPECTOR_NOTICE = /^(Debugger (listening|attached|ending)|For help, see: |Waiting for the debugger).*\r?\n/gm;
 
 const codec = createLineCodec(JSON.parse, (length) => Buffer.alloc(length));
 
@@ -30,9 +36,10 @@ export class RunnerProcess {
   readonly #token = randomBytes(16).toString('hex');
   #hasLoaded = false;
   readonly #child: Child;
+  #onPong: (() => void) | undefined;
 
-  /** `launcher` is the command line of a jail, which goes before `node …`. */
-  constructor(runner: string, launcher: readonly string[] = []) {
+  /** `launcher` is the command line of a jail, which goes before `node …`. There are `pings` only under a debugger. */
+  constructor(runner: string, launcher: readonly string[] = [], pings?: PingRounds) {
     const command = [
       ...launcher,
       process.execPath,
@@ -41,17 +48,21 @@ export class RunnerProcess {
       '--v8-pool-size=1',
       '--no-warnings',
       runner,
+      ...(pings ? [DEBUGGED_FLAG] : []),
     ];
     this.#child = new Child(command, {
-      env: BARE_ENV,
+      env: { ...BARE_ENV, ...(pings && editorDebuggerEnv()) },
       usesStdout: true,
       group: 'shared',
       maxLine: MAX_LINE,
       parse: codec.decode,
-      onStderr: (text) => this.listener?.onOutput(text),
+      onStderr: (text) => this.listener?.onOutput(pings ? text.replace(INSPECTOR_NOTICE, '') : text),
     });
     this.#child.onRecord = (record) => this.#handle(record);
+    pings?.processes.add(this);
     this.exit = this.#child.ended.then(({ ending, exit, exitCode, signal }) => {
+      pings?.processes.delete(this);
+      this.#onPong?.();
       if (ending === 'flood') this.#reportMisuse('sent too much data to the check');
       if (signal !== undefined) return `was killed by ${signal}`;
       return exitCode === undefined ? exit : `exited with code ${exitCode}`;
@@ -72,6 +83,13 @@ export class RunnerProcess {
 
   send(request: Request): void {
     this.#child.write(codec.encode(request));
+  }
+
+  ping(): Promise<void> {
+    return new Promise((resolve) => {
+      this.#onPong = resolve;
+      this.send({ type: 'drain', id: PING_ID });
+    });
   }
 
   /** Kills the process and waits until it has ended. */
@@ -95,7 +113,8 @@ export class RunnerProcess {
       this.#reportMisuse("wrote to the judge's pipe");
       return;
     }
-    this.listener?.onReply(reply);
+    if (reply.type === 'returned' && reply.id === PING_ID) this.#onPong?.();
+    else this.listener?.onReply(reply);
   }
 
   #reportMisuse(reason: string): void {

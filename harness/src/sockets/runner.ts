@@ -14,6 +14,7 @@ import { CPU_LIMIT_MS, startWatchdog } from '../load/watchdog.ts';
 import { markProgress, setInSubmission } from '../node/progress.ts';
 import { createCheckRealm } from './check-realm.ts';
 import { createLineCodec } from './line-codec.ts';
+import { DEBUGGED_FLAG, holdTimersDuringPauses } from './pauses.ts';
 import { createRequestHandler, type Platform, type RequestHandler } from './request-handler.ts';
 import { installTap } from './wire/tap.ts';
 
@@ -49,6 +50,8 @@ const output = new Writable({
   },
 });
 
+const isDebugged = process.argv.includes(DEBUGGED_FLAG);
+const onPing = isDebugged ? holdTimersDuringPauses() : undefined;
 const evaluateInCheckRealm = createCheckRealm();
 const createHandler = evaluateInCheckRealm(createRequestHandler.toString()) as typeof createRequestHandler;
 const { receive, reportCrash, reportActivity } = createHandler(createPlatform());
@@ -64,6 +67,7 @@ process.on('uncaughtExceptionMonitor', (error) => {
 
 /** Here, progress is a turn of the event loop. */
 function watchEventLoop(): Promise<void> {
+  if (isDebugged) return Promise.resolve();
   setInSubmission(true);
   markProgress();
   setInterval(markProgress, PROGRESS_INTERVAL_MS).unref();
@@ -88,6 +92,7 @@ function createPlatform(): Platform {
     write: (text) => write(STDOUT, text),
     // Input that arrives before the first turn is handled before the second.
     afterInput: (callback) => {
+      onPing?.();
       nextTurn(() => nextTurn(callback));
     },
     activeResources: process.getActiveResourcesInfo.bind(process),

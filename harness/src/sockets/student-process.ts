@@ -2,6 +2,7 @@ import { CPU_LIMIT_MS, formatStall } from '../load/watchdog.ts';
 import { waitPatiently } from '../system/machine-load.ts';
 import { MachineError, ProcessDied, ProcessStalled, StudentError } from './errors.ts';
 import { Notifier } from './notifier.ts';
+import type { PingRounds } from './pauses.ts';
 import type { RemoteError, Reply, Request } from './protocol.ts';
 import { type ProcessListener, RunnerProcess } from './runner-process.ts';
 import type { Scope } from './scope.ts';
@@ -20,6 +21,8 @@ export interface Program {
    * later one, so a failure counts only in new processes. Without a pool, each process is new.
    */
   readonly pool?: RunnerProcess[] | undefined;
+  /** Set under a debugger. */
+  readonly pings?: PingRounds | undefined;
 }
 
 /** What the code of a check gets in a student's process. */
@@ -96,7 +99,7 @@ export class StudentProcess<S, State = Record<string, unknown>> implements Proce
     this.#pool = program.pool;
     const used = program.pool?.pop();
     if (used !== undefined) scope.hasUsedProcess = true;
-    this.#process = used ?? new RunnerProcess(program.runner, program.launcher);
+    this.#process = used ?? new RunnerProcess(program.runner, program.launcher, program.pings);
     this.#process.listener = this;
     void this.#process.exit.then((reason) => this.#handleExit(reason));
     scope.onClose((isReusable) => (isReusable ? this.#release() : this.kill()));

@@ -15,7 +15,7 @@ import { judgeSubmission } from '../../judging/judging.ts';
 import type { Result } from '../../judging/result/schema.ts';
 import { terminalOf } from '../../terminal-text.ts';
 import { UsageError } from '../../usage-error.ts';
-import { sourceOf } from '../student/lab.ts';
+import { sourceOf } from '../student/check.ts';
 
 const LAB = 4;
 /**

@@ -21,6 +21,7 @@ import { renderLoadPage } from '../../feedback/viewer/load/load-page.tsx';
 import { readJson } from '../../files/json.ts';
 import { writeFile } from '../../files/write.ts';
 import { counted, plainText } from '../../plain-text.ts';
+import { shownPath } from '../../submissions/shown-path.ts';
 import { readWithNotices } from '../../submissions/student-files.ts';
 import { UsageError } from '../../usage-error.ts';
 
@@ -40,13 +41,14 @@ export async function runAsCluster(
   const [problem] = bundle.problems;
   if (problem !== undefined) {
     throw new UsageError(
-      `${problem.path}:${problem.line} ${plainText(problem.message)}\nFix it first:  ${commandLine(manifest.id, '--check')}`,
+      `${shownPath(folder, problem.path)}:${problem.line} ${plainText(problem.message)}\nFix it first:  ${commandLine(manifest.id, '--check')}`,
     );
   }
   const home = mkdtempSync(join(tmpdir(), 'lab-cluster-'));
   const job: ClusterJob = {
     submission: bundle.code,
     map: bundle.map,
+    sourceFolder: shownPath(folder, ''),
     exports: manifest.exports,
     definition: cluster,
     ...(nodes === undefined ? {} : { nodes }),

@@ -19,7 +19,8 @@ import type { Result } from '../../judging/result/schema.ts';
 import { terminalOf } from '../../terminal-text.ts';
 import { OLD_FEEDBACK_FILES } from '../deprecated/command-line.ts';
 import { begunLabs } from './changed-labs.ts';
-import { exitCode, sourceOf } from './lab.ts';
+import { sourceOf } from './check.ts';
+import { exitCode } from './lab.ts';
 import { PushResults } from './push-results.ts';
 import { formatContextOf } from './surroundings.ts';
 

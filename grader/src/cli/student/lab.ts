@@ -1,36 +1,25 @@
-import { existsSync, readFileSync } from 'node:fs';
-import { createServer } from 'node:net';
+import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { readOriginals } from 'harness/runtime';
 import type { ArgumentsCamelCase, InferredOptionTypes } from 'yargs';
 import * as z from 'zod';
 import { builtPart } from '../../course/built-labs.ts';
 import { type Lab, labNumbers, privateFolder, readLab, skeletonFolder } from '../../course/catalogue.ts';
-import { commandLine } from '../../course/command-line.ts';
 import { readCourseHere } from '../../course/course-here.ts';
 import type { Course } from '../../course/policy/course.ts';
-import { quote, separator } from '../../course/shell-text.ts';
-import { formatResult, FORMATS as RESULT_FORMATS } from '../../feedback/formats/index.ts';
-import { formatPrints, withoutOutput } from '../../feedback/terminal/prints.ts';
-import { ProgressLine } from '../../feedback/terminal/progress.ts';
-import { resultHead, resultText } from '../../feedback/terminal/result-text.ts';
-import { drawFailures } from '../../feedback/viewer/draw-failures.ts';
+import { quote } from '../../course/shell-text.ts';
+import { FORMATS as RESULT_FORMATS } from '../../feedback/formats/index.ts';
 import { formatRun, FORMATS as RUN_FORMATS } from '../../feedback/viewer/export/export.ts';
-import { type CheckOptions, judgeSubmission } from '../../judging/judging.ts';
-import { LastChecks } from '../../judging/last-checks.ts';
-import { readOwnLab } from '../../judging/own-lab.ts';
 import { wasJudged } from '../../judging/result/final.ts';
-import { type SavedFailure, SavedFailures } from '../../judging/result/saved-failures.ts';
+import type { SavedFailure } from '../../judging/result/saved-failures.ts';
 import type { Result } from '../../judging/result/schema.ts';
-import { readStudentFiles } from '../../submissions/student-files.ts';
 import { terminalOf } from '../../terminal-text.ts';
 import { UsageError } from '../../usage-error.ts';
 import { type Command, command, flag, flagOrText, integer, text } from '../parsing/command.ts';
+import { checkOf, checkOnce, commandFor, formatOf, openFailure, sourceOf } from './check.ts';
 import { describeLab } from './describe.ts';
 import { showExample } from './example.ts';
 import { findNamed } from './failure-names.ts';
-import { formatContextOf } from './surroundings.ts';
-import { atEachChange, type Check, watchChecks } from './watch.ts';
+import { atEachChange, watchChecks } from './watch.ts';
 
 const CHECK = ['check'];
 const CHECK_OR_REPLAY = ['check', 'replay'];
@@ -60,6 +49,7 @@ const OPTIONS = {
     ...flag('make the public half of grading’s longer search, which can take minutes (unofficial result)'),
     needs: CHECK,
   },
+  open: { ...flag('show the failure in your browser'), needs: CHECK_OR_REPLAY },
   debug: { ...flag('wait for a debugger (unofficial result)'), needs: CHECK_OR_REPLAY },
   json: { ...flag('print the result as JSON'), needs: CHECK_OR_REPLAY },
   format: {
@@ -88,6 +78,8 @@ const OPTIONS = {
 } as const;
 /** Only one of these can be given. */
 const MODES = ['example', 'check', 'replay', 'explore', 'cluster', 'serve', 'test', 'quiz'] as const;
+/** These end without a page to open. */
+const WITHOUT_PAGE = ['watch', 'debug', 'export'] as const;
 
 type LabOptions = ArgumentsCamelCase<InferredOptionTypes<typeof OPTIONS>> & {
   /** The folder with the group's own version of the lab that this one builds on; '' is its folder in skeletons/. */
@@ -120,7 +112,7 @@ export function labCommands(): Command[] {
         return labCommand(lab, readCourseHere(), {
           ...args,
           own: typeof own === 'string' ? own : undefined,
-          // The task of the editor passes an empty text by default.
+          // The editor's tasks of earlier versions pass an empty text.
           only: args.only === '' ? undefined : args.only,
         });
       },
@@ -128,15 +120,12 @@ export function labCommands(): Command[] {
   );
 }
 
-/** The default port of the Node inspector. */
-const DEBUG_PORT = 9229;
-const WAITING =
-  'Waiting for a debugger (VS Code: "Debug: Attach to Node Process"; Chrome: chrome://inspect). Set a breakpoint, then continue.';
-
 /** Returns the exit code. */
 async function labCommand(lab: Lab, course: Course, options: LabOptions): Promise<number> {
   const [mode, other] = MODES.filter((name) => options[name] !== undefined && options[name] !== false);
   if (other !== undefined) throw new UsageError(`--${mode} and --${other} exclude each other.`);
+  const pageless = WITHOUT_PAGE.find((name) => options[name]);
+  if (options.open && pageless) throw new UsageError(`--open and --${pageless} exclude each other.`);
   const folder = submissionFolder(lab, options);
   if (mode === 'example') return showExample(lab, options.example ?? '');
   if (mode === 'test') {
@@ -164,7 +153,11 @@ async function labCommand(lab: Lab, course: Course, options: LabOptions): Promis
   }
   if (options.replay !== undefined) await prepareReplay(lab, course, folder, options, options.replay);
   const check = checkOf(lab, course, folder, options);
-  if (!options.watch) return exitCode(await checkOnce(check, options));
+  if (!options.watch) {
+    const result = await checkOnce(check, options);
+    if (options.open) await openFailure(lab, result);
+    return exitCode(result);
+  }
   if (formatOf(options) !== undefined || options.debug)
     return atEachChange(folder, () => checkOnce(check, options));
   return watchChecks(lab, { folder, deep: options.deep }, check);
@@ -227,152 +220,4 @@ async function prepareReplay(...args: Parameters<typeof findShrunk>): Promise<vo
   const { saved, check } = findNamed(lab, name);
   if (saved === undefined && check === undefined) await requireShrunk(...args);
   else if (options.debug) await findShrunk(...args);
-}
-
-function formatOf({ json, format }: LabOptions): LabOptions['format'] {
-  return json ? 'json' : format;
-}
-
-async function checkOnce(check: Check, options: LabOptions): Promise<Result> {
-  const terminal = terminalOf(process.stdout);
-  const progress =
-    formatOf(options) === undefined ? new ProgressLine(process.stdout, process.stderr, terminal) : undefined;
-  if (options.debug && progress !== undefined) console.log(WAITING);
-  let printed = '';
-  const { result, view } = await check({}, (step, head) => {
-    if (head !== undefined) {
-      progress?.clear();
-      printed = `${head(terminal)}\n`.trimStart();
-      process.stdout.write(printed);
-    }
-    progress?.take(step);
-  });
-  progress?.clear();
-  const text = view(terminal);
-  process.stdout.write(text === '' ? '' : `${text}\n`.replace(printed, ''));
-  return result;
-}
-
-function checkOf(lab: Lab, course: Course, folder: string, options: LabOptions): Check {
-  return async (round, onProgress) => {
-    const inspect = options.debug ? { inspect: `127.0.0.1:${await debugPort()}` } : {};
-    const saved = new SavedFailures(lab.manifest.id);
-    const own =
-      options.own === undefined
-        ? undefined
-        : await readOwnLab(lab, folder, options.own === '' ? undefined : resolve(options.own));
-    const memory = !options.debug;
-    const seed = options.seed === undefined ? '' : ` --seed ${options.seed}`;
-    const again = (check: string, isSaved = true, name = check) =>
-      isSaved && memory
-        ? commandFor(lab, options, `--replay ${name}`)
-        : `${commandFor(lab, options, '--check')} --only ${check}${seed}`;
-    const draw: CheckOptions['draw'] = (result, judged, memory, recording) =>
-      drawFailures(lab, result, judged, memory, again, folder, recording);
-    const named = options.replay === undefined ? undefined : findNamed(lab, options.replay);
-    if (named !== undefined && named.saved === undefined)
-      console.error(
-        `Note: no failure is saved for ${options.replay}. Running ${named.check ? 'the check' : 'all checks'}.`,
-      );
-    const chosen =
-      named?.check === undefined ? { replay: named?.saved } : { ids: [named.check], only: named.check };
-    const showsPrints = (named?.saved ?? named?.check ?? options.only) !== undefined && !options.watch;
-    // With other runs than last time, a new failure need not come from the edit.
-    const isPlain = memory && !options.deep && (named ?? own ?? options.seed) === undefined;
-    const last = isPlain
-      ? new LastChecks(
-          '.lab',
-          { id: lab.manifest.id, hash: lab.hash },
-          folder,
-          readStudentFiles(folder, lab).files,
-        )
-      : undefined;
-    const judging = {
-      ...options,
-      last,
-      showsPrints,
-      draw,
-      ...inspect,
-      replay: undefined,
-      ...chosen,
-      folder,
-      memory,
-      own,
-    };
-    const format = formatOf(options);
-    const shrinksOnlyNext = format === undefined && memory && !options.verbose && !options.deep;
-    const start = performance.now();
-    let ms: number | undefined;
-    const shown = {
-      again,
-      source: sourceOf(folder, lab),
-      example: lab.manifest.example && commandLine(lab.manifest.id, '--example'),
-      hasOtherRuns: options.deep === true || (options.seed ?? lab.manifest.seed) !== lab.manifest.seed,
-      verbose: options.verbose || options.replay !== undefined,
-      showsRun: options.replay !== undefined,
-      ...(memory ? { picture: (check: string) => saved.pictureOf(check) } : {}),
-    };
-    const result = await judgeSubmission(
-      lab,
-      course,
-      { ...judging, ...round, shrinksOnlyNext },
-      (progress) => {
-        if (progress.type !== 'scored' || format !== undefined) return onProgress(progress);
-        ms = performance.now() - start;
-        // Prints come before the result.
-        onProgress(
-          progress,
-          showsPrints ? undefined : (terminal) => resultHead(progress.result, { ...shown, ms, terminal }),
-        );
-      },
-    );
-    if (last !== undefined && wasJudged(result)) last.save(result.checks);
-    const passedBefore = last?.brokenByEdit(result.checks);
-    if (format !== undefined)
-      return { result, view: () => formatResult(result, format, formatContextOf(folder)) };
-    if (showsPrints)
-      return {
-        result,
-        view: (terminal) =>
-          formatPrints(result.checks, terminal) +
-          resultText(withoutOutput(result), { ...shown, passedBefore, ms, terminal }),
-      };
-    return {
-      result,
-      view: (terminal, maxHeight) => resultText(result, { ...shown, passedBefore, ms, terminal, maxHeight }),
-    };
-  };
-}
-
-/** Reads the student's files, to show the code of failures. */
-export function sourceOf(folder: string, lab: Lab): (path: string) => string | undefined {
-  return (path) => {
-    const original = readOriginals(lab.manifest).find((given) => given.path === path);
-    if (original !== undefined) return original.text;
-    const file = join(folder, path);
-    return existsSync(file) ? readFileSync(file, 'utf8') : undefined;
-  };
-}
-
-/** The default inspector port if it is free, otherwise 0, so that Node picks a port and prints it. */
-function debugPort(): Promise<number> {
-  return new Promise((done) => {
-    const server = createServer();
-    server.once('error', () => done(0));
-    server.listen(DEBUG_PORT, '127.0.0.1', () => server.close(() => done(DEBUG_PORT)));
-  });
-}
-
-/** A command like the current one, without options for other seeds or single checks. */
-function commandFor(lab: Lab, options: LabOptions, mode: string): string {
-  const impl = options.solution
-    ? ' --solution'
-    : options.impl === undefined
-      ? ''
-      : ` --impl ${quote(options.impl)}`;
-  const own =
-    options.own === undefined
-      ? ''
-      : ` --own-${lab.manifest.builtOn?.lab}${options.own && ` ${quote(options.own)}`}`;
-  return commandLine(lab.manifest.id, `${mode}${impl}${own}`, separator());
 }

@@ -5,6 +5,7 @@ import type { Lab } from '../../course/catalogue.ts';
 import { commandLine } from '../../course/command-line.ts';
 import { untilInterrupted } from '../../feedback/viewer/page/local-server.ts';
 import { plainText } from '../../plain-text.ts';
+import { shownPath } from '../../submissions/shown-path.ts';
 import { readWithNotices } from '../../submissions/student-files.ts';
 import { UsageError } from '../../usage-error.ts';
 
@@ -37,11 +38,11 @@ export async function serve(
   );
   const [problem] = bundle.problems;
   if (problem !== undefined)
-    throw new UsageError(`${problem.path}:${problem.line} ${plainText(problem.message)}`);
+    throw new UsageError(`${shownPath(folder, problem.path)}:${problem.line} ${plainText(problem.message)}`);
   const map = new SourceMap(bundle.map);
   const fail = (error: unknown): never => {
     const place = error instanceof Error ? map.place(submissionFrames(error.stack ?? '')) : undefined;
-    const where = place === undefined ? '' : ` (${place.path}:${place.line})`;
+    const where = place === undefined ? '' : ` (${shownPath(folder, place.path)}:${place.line})`;
     console.error(`Your server failed: ${plainText(String(error))}${where}`);
     process.exit(1);
   };

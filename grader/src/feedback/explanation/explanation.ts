@@ -6,7 +6,7 @@ import { type Mark, marksOf } from '../../judging/result/marks.ts';
 import type { CheckFailure, CheckResult, Result } from '../../judging/result/schema.ts';
 import { counted, plainText } from '../../plain-text.ts';
 import { labelIn } from './message-labels.ts';
-import { nodeRows, type StepRow, stepRows } from './step-rows.ts';
+import { nodeRows, type PathOf, type StepRow, stepRows } from './step-rows.ts';
 
 /** All texts are safe to print. */
 export interface Explanation {
@@ -43,6 +43,8 @@ export interface Circumstances {
   readonly limit?: Result['limit'];
   /** Messages are shown with all values that may matter. */
   readonly isDetailed?: boolean;
+  /** How sentences name a file of the submission. */
+  readonly pathOf?: PathOf;
 }
 
 /** In characters. */
@@ -53,7 +55,7 @@ const MAX_NESTED = 24;
 export function explain(
   failure: CheckFailure,
   check: Pick<CheckResult, 'title' | 'hint'> | undefined,
-  { lab, hints, limit, isDetailed = false }: Circumstances,
+  { lab, hints, limit, isDetailed = false, pathOf = plainText }: Circumstances,
 ): Explanation {
   const format = (message: JsonValue): string =>
     labelIn(lab.id, message, isDetailed) ?? (isDetailed ? formatMessage(message) : formatBriefly(message));
@@ -61,7 +63,7 @@ export function explain(
   const chain = (failure.chain ?? []).map(printable);
   const { run, counterexample, expected, received = '' } = failure;
   const requirement = requirementOf(failure);
-  const steps = stepRows(failure, format, isDetailed);
+  const steps = stepRows(failure, format, isDetailed, pathOf);
   const namesPlace =
     run !== undefined &&
     (failure.place === undefined || run.evidence?.steps.some(({ role }) => role === 'threw'));
@@ -85,7 +87,7 @@ export function explain(
     nodes: nodeRows(failure, format),
     chain,
     marks: marks.map((mark) => ({ ...mark, fn: plainText(mark.fn), note: plainText(mark.note) })),
-    ...(marks.length + chain.length === 0 && !namesPlace && whereOf(failure)),
+    ...(marks.length + chain.length === 0 && !namesPlace && whereOf(failure, pathOf)),
     ...(requirement && { requirement }),
     ...(requirement && hasExample(lab.id, requirement.id) && { why: `--example ${requirement.id}` }),
     ...(needsHint && hint && { hint }),
@@ -158,12 +160,14 @@ function isComparison({ kind, expected, run }: CheckFailure): boolean {
   return kind === 'expectation' && expected !== undefined && run?.firstViolation === undefined;
 }
 
-function whereOf({ place, lastCall }: CheckFailure): Pick<Explanation, 'where'> {
+function whereOf({ place, lastCall }: CheckFailure, pathOf: PathOf): Pick<Explanation, 'where'> {
   const at = place ?? lastCall;
   if (at === undefined) return {};
   const fn = at.fn === '' ? '' : ` ${place ? 'in ' : ''}${at.fn}`;
   return {
-    where: plainText(`${place ? 'It stopped' : 'The check last called'}${fn} (${at.path}:${at.line}).`),
+    where: plainText(
+      `${place ? 'It stopped' : 'The check last called'}${fn} (${pathOf(at.path)}:${at.line}).`,
+    ),
   };
 }
 

@@ -43,6 +43,8 @@ interface Item extends Omit<KeyStep, 'step' | 'role'> {
   readonly step: TraceStep;
 }
 
+export type PathOf = (path: string) => string;
+
 type Group = readonly [Item, ...Item[]];
 
 const LAST_STEPS = 6;
@@ -53,7 +55,12 @@ const IN_FULL: readonly Item['role'][] = ['wrong', 'cause', 'threw'];
 /** The events that run code of the node. */
 const HANDLED: readonly TraceStep['event']['type'][] = ['start', 'deliver', 'timer', 'request', 'scenario'];
 
-export function stepRows(failure: CheckFailure, format: Format, isDetailed: boolean): readonly StepRow[] {
+export function stepRows(
+  failure: CheckFailure,
+  format: Format,
+  isDetailed: boolean,
+  pathOf: PathOf = plainText,
+): readonly StepRow[] {
   const { trace, evidence } = failure.run ?? {};
   if (trace === undefined) return [];
   const items = itemsOf(failure, trace, evidence);
@@ -77,7 +84,7 @@ export function stepRows(failure: CheckFailure, format: Format, isDetailed: bool
         does,
         // A question about a run may depend on any effect.
         ...(!isDetailed && { briefs }),
-        note: shortened(noteOf(first, failure)),
+        note: shortened(noteOf(first, failure, pathOf)),
         isKey: first.role !== 'context',
         rank,
       };
@@ -233,23 +240,27 @@ export function timeOf(steps: readonly TraceStep[], { untimed }: Trace): string 
 }
 
 /** A helper that only sends says little without its caller. */
-function placesText([place, caller]: readonly { readonly path: string; readonly line: number }[]): string {
+function placesText(
+  [place, caller]: readonly { readonly path: string; readonly line: number }[],
+  pathOf: PathOf,
+): string {
   if (place === undefined) return '';
   const from =
-    caller && `, called from ${caller.path === place.path ? 'line ' : `${caller.path}:`}${caller.line}`;
-  return ` (${place.path}:${place.line}${from ?? ''})`;
+    caller &&
+    `, called from ${caller.path === place.path ? 'line ' : `${pathOf(caller.path)}:`}${caller.line}`;
+  return ` (${pathOf(place.path)}:${place.line}${from ?? ''})`;
 }
 
-function noteOf({ role, count = 1, step, effect = 0 }: Item, failure: CheckFailure): string {
+function noteOf({ role, count = 1, step, effect = 0 }: Item, failure: CheckFailure, pathOf: PathOf): string {
   const { run, guarantee, place, ignored, chain } = failure;
   const lineOf = (at: { path?: string | undefined; line: number } | null | undefined): string =>
-    at?.path === undefined ? '' : ` (${at.path}:${at.line})`;
+    at?.path === undefined ? '' : ` (${pathOf(at.path)}:${at.line})`;
   switch (role) {
     case 'wrong': {
       const { text, places } = run?.firstViolation ?? {};
       const isInSentence = guarantee?.kind !== 'safety' && failure.kind !== 'thrown';
       const showsCode = chain?.some(({ lines }) => lines.length > 0);
-      return `${isInSentence ? 'wrong step' : `wrong: it ${text}`}${showsCode ? '' : placesText(places ?? [])}`;
+      return `${isInSentence ? 'wrong step' : `wrong: it ${text}`}${showsCode ? '' : placesText(places ?? [], pathOf)}`;
     }
     case 'cause':
       return 'leads to the wrong step';

@@ -12,10 +12,15 @@ const MIN_CODE = 24;
 const MAX_WRAPPED = 4;
 
 /** Shows the `count` lines with the lowest ranks. */
-export function chainLines(chain: Chain, terminal: Terminal, count: number): readonly string[] {
+export function chainLines(
+  chain: Chain,
+  terminal: Terminal,
+  count: number,
+  pathOf: (path: string) => string = String,
+): readonly string[] {
   if (count === 0) return [];
   const isShown = ({ rank }: Line): boolean => rank < count;
-  const placeOf = ({ path, line }: Line): string => `${path.split('/').at(-1)}:${line}`;
+  const placeOf = ({ line }: Line): string => String(line);
   const places = chain.flatMap(({ lines }) => lines.filter(isShown).map(placeOf));
   const width = INDENT.length + 1 + Math.max(0, ...places.map((place) => stringWidth(place)));
   const { dim, cyan } = terminal.colour;
@@ -33,9 +38,15 @@ export function chainLines(chain: Chain, terminal: Terminal, count: number): rea
       (row, i) => dim(`${(i === 0 ? placeOf(line) : '').padStart(width)} ${i === 0 ? '│' : ' '} `) + row,
     );
   };
+  let lastPath = '';
+  const withPath = (line: Line): readonly string[] => {
+    const heading = line.path === lastPath ? [] : [`${INDENT}${pathOf(line.path)}:${line.line}`];
+    lastPath = line.path;
+    return [...heading, ...rowsOf(line)];
+  };
   return chain.flatMap(({ text, lines }) =>
     lines.length > 0 && !lines.some(isShown)
       ? []
-      : [paragraph(terminal, text, INDENT), ...lines.filter(isShown).flatMap(rowsOf)],
+      : [paragraph(terminal, text, INDENT), ...lines.filter(isShown).flatMap(withPath)],
   );
 }

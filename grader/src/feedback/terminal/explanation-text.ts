@@ -63,7 +63,7 @@ export function explanationText(
     room.hasNodes ? nodeLines(nodes, terminal) : [],
     [
       ...marks.flatMap((mark) => markLines(mark, options, chain.length > 0 ? { ...room, context: 0 } : room)),
-      ...chainLines(chain, terminal, Math.max(0, room.code - marks.length)),
+      ...chainLines(chain, terminal, Math.max(0, room.code - marks.length), options.pathOf),
       ...(where === undefined ? [] : [text(where)]),
     ],
     [

@@ -1,5 +1,5 @@
 import { gravestChecks, isUnfinished, isUnsafe } from '../../judging/points/limit.ts';
-import { failuresInOrder } from '../../judging/points/next-failure.ts';
+import { failuresInOrder, nextFailure } from '../../judging/points/next-failure.ts';
 import { causesOf } from '../../judging/result/same-cause.ts';
 import { nameOfWrongStep } from '../../judging/result/saved-failures.ts';
 import type { CheckFailure, CheckResult, Result } from '../../judging/result/schema.ts';
@@ -15,6 +15,13 @@ export interface ReportItem {
   readonly cost: string;
   /** The checks with this cause. The first one explains it. */
   readonly checks: readonly CheckResult[];
+}
+
+/** The one that a plain report explains. There is none if the next step is to write code, or to make it compile. */
+export function currentFinding(result: Result): ReportItem | undefined {
+  const next = nextFailure(result);
+  const hasOnlyUnscored = result.problems.length + failuresInOrder(result).length === 0;
+  return next !== undefined || hasOnlyUnscored ? findingsOf(result, next?.name)[0] : undefined;
 }
 
 /** The next failure comes first, then those that limit the score, then the others by stage. */

@@ -25,13 +25,13 @@ const KINDS: Readonly<Record<ResultProblem['kind'], string>> = {
 
 /** The errors that block checks: the first ones with their code and fix, and a line for each of the next. */
 export function problemBlocks(problems: readonly ResultProblem[], options: ProblemOptions): string[] {
-  const { terminal, verbose, isBrief } = options;
+  const { terminal, verbose, isBrief, pathOf } = options;
   const explained = verbose === true ? problems : problems.slice(0, isBrief ? 1 : MAX_EXPLAINED);
   const rest = problems.slice(explained.length);
   const blocks = explained.map((problem) => problemBlock(problem, options));
   if (rest.length === 0) return blocks;
   const lines = rest.slice(0, isBrief ? 1 : MAX_LISTED).map(({ path, line, message }) => {
-    const place = line > 0 ? `${path}:${line}` : path;
+    const place = line > 0 ? `${pathOf(path)}:${line}` : path;
     return truncated(
       terminal,
       `${terminal.colour.red('✗')} ${plainText(`${place}  ${message}`).split('\n')[0]}`,

@@ -1,10 +1,10 @@
-import { join, relative } from 'node:path';
 import { labName } from '../../course/policy/lab-id.ts';
 import { isUnfinished, isUnwritten } from '../../judging/points/limit.ts';
-import { failuresInOrder, nextFailure } from '../../judging/points/next-failure.ts';
+import { nextFailure } from '../../judging/points/next-failure.ts';
 import { wasJudged } from '../../judging/result/final.ts';
 import type { CheckResult, Result } from '../../judging/result/schema.ts';
 import { counted, plainText } from '../../plain-text.ts';
+import { shownPath } from '../../submissions/shown-path.ts';
 import {
   firstLines,
   heightOf,
@@ -17,7 +17,7 @@ import {
 } from '../../terminal-text.ts';
 import { explain } from '../explanation/explanation.ts';
 import { explanationText, type TextOptions } from './explanation-text.ts';
-import { findingsOf, lost, newFailures, type ReportItem } from './findings.ts';
+import { currentFinding, findingsOf, lost, newFailures, type ReportItem } from './findings.ts';
 import { type Layout, layoutsFor, MAX_HEIGHT, ROOMIEST } from './layouts.ts';
 import { checkList, checkRow, colouredMark, isInScope, stageLine, stageList, verdictOf } from './overview.ts';
 import { problemBlocks } from './problem-block.ts';
@@ -101,7 +101,7 @@ function blocksOf(result: Result, options: ResultOptions, layout: Layout): reado
     terminal,
     verbose: verbose || isReport,
     isBrief: layout.isDense,
-    pathOf: (path) => pathOf(result, path),
+    pathOf: (path) => shownPath(result.submission.folder, path),
   });
   if (!wasJudged(result)) {
     const advice = `Not checked yet: fix ${result.problems.length === 1 ? 'this problem' : 'these problems'} first.`;
@@ -167,7 +167,9 @@ function toDo(result: Result, { terminal, example }: ResultOptions): string {
     const { message, place } = failure;
     unwritten.set(
       message,
-      place === undefined ? [plainText(message)] : [place.fn, `${pathOf(result, place.path)}:${place.line}`],
+      place === undefined
+        ? [plainText(message)]
+        : [place.fn, `${shownPath(result.submission.folder, place.path)}:${place.line}`],
     );
   }
   if (unwritten.size === 0) return '';
@@ -186,8 +188,7 @@ function toDo(result: Result, { terminal, example }: ResultOptions): string {
 function explainedCount(result: Result, { verbose, isReport }: ResultOptions): number {
   if (verbose) return Number.POSITIVE_INFINITY;
   if (isReport) return MAX_IN_REPORT;
-  const hasOnlyUnscored = result.problems.length + failuresInOrder(result).length === 0;
-  return nextFailure(result) !== undefined || hasOnlyUnscored ? 1 : 0;
+  return currentFinding(result) === undefined ? 0 : 1;
 }
 
 function nameWithCost({ name, cost, failure }: ReportItem, { limit }: Result): string {
@@ -231,9 +232,10 @@ function findingBlocks(
   const right = checks.length > 1 ? `${counted(checks.length, 'check')}  ${cost}`.trimEnd() : cost;
   const title = row(terminal, `${head}${checks[0]?.hidden ? dim(' (hidden)') : ''}`, right, '  ');
   if (failure === undefined) return [title];
+  const pathOf = (path: string): string => shownPath(result.submission.folder, path);
   const [first = '', ...paragraphs] = explanationText(
-    explain(failure, check, result),
-    { terminal, source, pathOf: (path) => pathOf(result, path) },
+    explain(failure, check, { ...result, pathOf }),
+    { terminal, source, pathOf },
     layout,
   );
   const others = verbose || isReport ? checks.slice(1).map(({ id }) => id) : [];
@@ -337,10 +339,4 @@ function closing(
     ...(run === undefined ? [] : [paragraph(terminal, `See that run: ${run}`, '')]),
     ...(deadline === '' ? [] : [paragraph(terminal, deadline, '')]),
   ].join('\n');
-}
-
-/** A path in the submission, relative to the current folder. */
-function pathOf({ submission: { folder } }: Result, path: string): string {
-  const short = relative(process.cwd(), folder);
-  return join(short.startsWith('..') ? folder : short, plainText(path));
 }

@@ -46,7 +46,8 @@ export function readFailure(path: string): SavedFailure {
     throw new UsageError(`File not found: ${path}. --check saves the failures that it finds.`);
   return readJson(path, anyVersion(SCHEMA, SavedFailure, upgradeSavedFailure), {
     limit: 'result',
-    advice: "The file is damaged or isn't a saved failure. Delete it and run --check again.",
+    advice:
+      "The file is damaged or isn't a saved failure. Run --check, which saves the failures that it finds.",
   });
 }
 

@@ -4,6 +4,7 @@ import type { Lab } from '../../../course/catalogue.ts';
 import { inspect, loadingProblems } from '../../../judging/examine.ts';
 import { explainer } from '../../../judging/explain.ts';
 import { createJob } from '../../../judging/job.ts';
+import { shownPath } from '../../../submissions/shown-path.ts';
 import { readWithNotices } from '../../../submissions/student-files.ts';
 import { UsageError } from '../../../usage-error.ts';
 import type { StudentCode } from '../draw-failures.ts';
@@ -23,7 +24,8 @@ export async function loadForStepping(lab: Lab, folder: string): Promise<Loaded 
   const structure = await inspect(submission, lab);
   const bundles = await bundleForModes(submission.files, lab.manifest);
   const problems = loadingProblems(structure, bundles.values());
-  if (problems.length > 0) return problems.map(({ path, line, message }) => `${path}:${line}  ${message}`);
+  if (problems.length > 0)
+    return problems.map(({ path, line, message }) => `${shownPath(folder, path)}:${line}  ${message}`);
   const bundle = bundles.get('simulated');
   if (bundle === undefined) throw new UsageError('This lab has no nodes to step through.');
   const map = new SourceMap(bundle.map);

@@ -1,0 +1,53 @@
+/** What the build task and F5 run. They know only the open file. */
+import { join, relative, sep } from 'node:path';
+import { courseRoot } from 'harness/runtime';
+import { type Lab, labNumbers, readLab, skeletonFolder } from '../../course/catalogue.ts';
+import { readCourseHere } from '../../course/course-here.ts';
+import { labName } from '../../course/policy/lab-id.ts';
+import { editorProblems } from '../../feedback/formats/editor-problems.ts';
+import { currentFinding } from '../../feedback/terminal/findings.ts';
+import { ProgressLine } from '../../feedback/terminal/progress.ts';
+import { plainText } from '../../plain-text.ts';
+import { terminalOf } from '../../terminal-text.ts';
+import { UsageError } from '../../usage-error.ts';
+import { type CheckFlags, checkOf, checkOnce } from './check.ts';
+import type { Check } from './watch.ts';
+
+/** The problems come first, so that the report stays in view. */
+export async function checkLabOf(file: string): Promise<void> {
+  const lab = labOf(file);
+  const { result, view } = await checkQuietly(lab, {});
+  const handout = relative('', join(courseRoot(), 'labs', lab.manifest.folder, 'README.md'));
+  console.log([...editorProblems(result, handout), '', view(terminalOf(process.stdout))].join('\n').trim());
+}
+
+/** A saved failure may be older than the code, so a check without the debugger finds the current one. */
+export async function debugLabOf(file: string): Promise<void> {
+  const lab = labOf(file);
+  const { result } = await checkQuietly(lab, { skipsSuspects: true });
+  const finding = currentFinding(result);
+  const replay = finding?.checks[0]?.verdict === 'inconclusive' ? undefined : finding?.name;
+  console.log(`${replay ? `Replaying ${replay}` : `Checking ${labName(lab.manifest.id)}`} in the debugger.`);
+  const flags = { debug: true, replay };
+  await checkOnce(checkWith(lab, flags), flags);
+}
+
+function checkWith(lab: Lab, flags: CheckFlags): Check {
+  return checkOf(lab, readCourseHere(), skeletonFolder(lab), flags);
+}
+
+function checkQuietly(lab: Lab, options: Parameters<Check>[0]): ReturnType<Check> {
+  const progress = new ProgressLine(process.stdout, process.stderr, terminalOf(process.stdout));
+  return checkWith(lab, {})(options, (step) => progress.take(step)).finally(() => progress.clear());
+}
+
+/** The folders in `skeletons/` and `labs/`, and the files in `.lab/`, begin with the id of their lab. */
+function labOf(file: string): Lab {
+  const numbers = labNumbers();
+  const [, name = ''] = relative('', file).split(sep);
+  const number = numbers.find((one) => numbers.length === 1 || name.startsWith(`lab${one}-`));
+  if (number !== undefined) return readLab(number);
+  throw new UsageError(
+    `${plainText(file)} is not part of a lab. Open one of your files in skeletons/, and try again.`,
+  );
+}

@@ -1,0 +1,31 @@
+import { placeOf } from '../../judging/result/failure-text.ts';
+import type { Result } from '../../judging/result/schema.ts';
+import { plainText } from '../../plain-text.ts';
+import { shownPath } from '../../submissions/shown-path.ts';
+import { sentenceOf } from '../explanation/explanation.ts';
+import { currentFinding } from '../terminal/findings.ts';
+import { shownPlace } from './check-text.ts';
+
+interface Place {
+  readonly path: string;
+  readonly line: number;
+  readonly column: number;
+}
+
+/**
+ * The errors and the failure that the report explains, as lines for the problem matcher in `.vscode/tasks.json`. The editor needs a file for
+ * each, so one without a known line goes to `handout`.
+ */
+export function editorProblems(result: Result, handout: string): readonly string[] {
+  const format = (place: Place | undefined, text: string): string => {
+    const at = place?.line
+      ? `${shownPath(result.submission.folder, place.path)}:${place.line}:${place.column}`
+      : `${handout}:1:1`;
+    return `${at}: error: ${plainText(text).replace(/\s+/g, ' ')}`;
+  };
+  const errors = result.problems.map((problem) => format(problem, problem.message));
+  const { name, check, failure } = currentFinding(result) ?? {};
+  if (failure === undefined) return errors;
+  const place = shownPlace(failure, result) ?? placeOf(failure);
+  return [...errors, format(place, `${sentenceOf(failure, check?.title)} [${name}]`)];
+}
