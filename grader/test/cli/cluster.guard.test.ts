@@ -91,7 +91,7 @@ it('reports the first wrong step', async () => {
 it('reports where a node threw', async () => {
   const impl = brokenPaxos('    this.election.onStart();', "    throw new Error('mine');");
   const { stdout, exitCode } = await cluster('lab4', ['stop'], '--impl', impl);
-  expect(stdout).toMatch(/Error: mine {2}paxos-node\.ts:\d+:\d+/);
+  expect(stdout).toMatch(/Error: mine {2}\S+\/paxos-node\.ts:\d+:\d+/);
   expect(exitCode).toBe(1);
 });
 

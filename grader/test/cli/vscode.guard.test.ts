@@ -30,7 +30,10 @@ if (require('node:worker_threads').isMainThread) {
 }`;
 
 const read = (path) => readFileSync(join(repository, path), 'utf8');
-const lineOf = (path, code) => read(path).split('\n').findIndex((line) => line.includes(code)) + 1;
+const lineOf = (path, code) =>
+  read(path)
+    .split('\n')
+    .findIndex((line) => line.includes(code)) + 1;
 
 function start(args, file, env = {}) {
   const variables = { workspaceFolder: repository, relativeFile: file };
@@ -65,7 +68,8 @@ function attach(address, breakpoint, onStop) {
     if (method === 'Debugger.scriptParsed' && params.url === 'submission.js') {
       const map = new TraceMap(Buffer.from(params.sourceMapURL.split('base64,')[1], 'base64').toString());
       const { line } = generatedPositionFor(map, { ...breakpoint, column: 0, bias: LEAST_UPPER_BOUND });
-      if (line) post('Debugger.setBreakpoint', { location: { scriptId: params.scriptId, lineNumber: line - 1 } });
+      if (line)
+        post('Debugger.setBreakpoint', { location: { scriptId: params.scriptId, lineNumber: line - 1 } });
     }
     if (method !== 'Debugger.paused') return;
     for (const breakpointId of params.hitBreakpoints ?? []) {

@@ -4,6 +4,7 @@ import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { serveLocally } from '../../src/feedback/viewer/page/local-server.ts';
 import { openPage } from '../../src/feedback/viewer/page/open-browser.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 
@@ -48,6 +49,13 @@ it('serves the page until a browser elsewhere has all of it', async () => {
   await opened;
   expect(printed).not.toContain('No browser');
   await expect(fetch(address)).rejects.toThrow();
+});
+
+it('gives the address at the proxy of an editor in a browser', async () => {
+  vi.stubEnv('VSCODE_PROXY_URI', 'https://editor.invalid/proxy/{{port}}/');
+  const { address, close } = await serveLocally({ answer: async () => undefined });
+  await close();
+  expect(address).toMatch(/^https:\/\/editor\.invalid\/proxy\/\d+\/[\w-]{32}\/$/);
 });
 
 it.each([

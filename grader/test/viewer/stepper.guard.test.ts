@@ -206,7 +206,9 @@ describe('--explore', () => {
       const changed = readFileSync(file, 'utf8').replace(/constructor\(.*\{/, (head) => `${head}\n${code}`);
       writeFileSync(file, changed);
       const { stderr } = await lab4('--explore', '--impl', impl);
-      expect(stderr).toContain(`does not end (acceptor.ts:${changed.split('\n').indexOf(code) + 1})`);
+      expect(stderr).toMatch(
+        new RegExp(`does not end \\(\\S+/acceptor.ts:${changed.split('\n').indexOf(code) + 1}\\)`),
+      );
     },
   );
 

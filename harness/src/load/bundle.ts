@@ -193,7 +193,8 @@ function inlineMap(code: string, map: string, folder: string): string {
       : source,
   );
   const inline = Buffer.from(JSON.stringify({ ...rest, sources: onDisk })).toString('base64');
-  return `${code}\n//# sourceMappingURL=data:application/json;base64,${inline}`;
+  // At the start of a line in our own bundle, Vitest would take this text for its source map.
+  return [code, `//# sourceMappingURL=data:application/json;base64,${inline}`].join('\n');
 }
 
 function missingFile(path: string, paths: Iterable<string>): Problem {

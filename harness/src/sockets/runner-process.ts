@@ -12,7 +12,8 @@ const HEAP_MIB = 256;
 const PING_ID = 0;
 const MAX_LINE = 8 * 1024 * 1024;
 /** Node prints this, not the student. */
-const INSPECTOR_NOTICE = /^(Debugger (listening|attached|ending)|For help, see: |Waiting for the debugger).*\r?\n/gm;
+const INSPECTOR_NOTICE =
+  /^(Debugger (listening|attached|ending)|For help, see: |Waiting for the debugger).*\r?\n/gm;
 
 const codec = createLineCodec(JSON.parse, (length) => Buffer.alloc(length));
 
@@ -113,7 +114,7 @@ export class RunnerProcess {
       this.#reportMisuse("wrote to the judge's pipe");
       return;
     }
-    if (reply.type === 'returned' && reply.id === PING_ID) this.#onPong?.();
+    if (this.#onPong && reply.type === 'returned' && reply.id === PING_ID) this.#onPong();
     else this.listener?.onReply(reply);
   }
 

@@ -17,6 +17,8 @@ export function editorSettings({ paths, given, packages }: Repository): Record<s
   return {
     'workbench.startupEditor': 'readme',
     'editor.formatOnSave': false,
+    // It would cover the first row of a report.
+    'terminal.integrated.stickyScroll.enabled': false,
     'files.eol': '\n',
     'files.exclude': enabled([...GENERATED, ...hiddenPaths(paths)]),
     'files.readonlyInclude': enabled([...READ_ONLY, ...given]),

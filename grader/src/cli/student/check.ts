@@ -42,7 +42,7 @@ export interface CheckFlags extends Pick<CheckOptions, 'only' | 'runs' | 'seed' 
 /** The default port of the Node inspector. */
 const DEBUG_PORT = 9229;
 const WAITING =
-  'Waiting for a debugger (VS Code: "Debug: Attach to Node Process"; Chrome: chrome://inspect). Set a breakpoint, then continue.';
+  'Waiting for a debugger such as chrome://inspect. In VS Code, stop this, and press F5 in your file instead.';
 
 export function formatOf({ json, format }: CheckFlags): CheckFlags['format'] {
   return json ? 'json' : format;
@@ -71,7 +71,6 @@ export async function checkOnce(check: Check, options: CheckFlags): Promise<Resu
 export function checkOf(lab: Lab, course: Course, folder: string, options: CheckFlags): Check {
   return async (round, onProgress) => {
     const inspect = options.debug ? { inspect: `127.0.0.1:${await debugPort()}` } : {};
-    const saved = new SavedFailures(lab.manifest.id);
     const own =
       options.own === undefined
         ? undefined
@@ -125,7 +124,7 @@ export function checkOf(lab: Lab, course: Course, folder: string, options: Check
       hasOtherRuns: options.deep === true || (options.seed ?? lab.manifest.seed) !== lab.manifest.seed,
       verbose: options.verbose || options.replay !== undefined,
       showsRun: options.replay !== undefined,
-      ...(memory ? { picture: (check: string) => saved.pictureOf(check) } : {}),
+      hasPages: memory,
     };
     const result = await judgeSubmission(
       lab,

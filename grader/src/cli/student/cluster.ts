@@ -18,6 +18,7 @@ import { labName } from '../../course/policy/lab-id.ts';
 import { messageLabels, messagesIn } from '../../feedback/explanation/message-labels.ts';
 import { writePicturePage } from '../../feedback/viewer/failure-page/write.ts';
 import { renderLoadPage } from '../../feedback/viewer/load/load-page.tsx';
+import { openPage } from '../../feedback/viewer/page/open-browser.ts';
 import { readJson } from '../../files/json.ts';
 import { writeFile } from '../../files/write.ts';
 import { counted, plainText } from '../../plain-text.ts';
@@ -33,7 +34,11 @@ import { UsageError } from '../../usage-error.ts';
 export async function runAsCluster(
   lab: Lab,
   folder: string,
-  { nodes, load }: { readonly nodes?: number | undefined; readonly load: boolean },
+  {
+    nodes,
+    load,
+    open,
+  }: { readonly nodes?: number | undefined; readonly load: boolean; readonly open?: boolean },
 ): Promise<number> {
   const { manifest, cluster } = lab;
   if (cluster === undefined) throw new UsageError(`${manifest.id} can't run as a cluster.`);
@@ -59,16 +64,17 @@ export async function runAsCluster(
   if (process.stdin.isTTY && !load) console.log(`${CLUSTER_COMMANDS}\n`);
   try {
     const exitCode = await coordinate(job);
-    if (!load) writeRunPage(lab, job.output);
-    else if (exitCode === 0) writeLoadPage(lab, job.output);
+    if (load && exitCode !== 0) return exitCode;
+    const page = (load ? writeLoadPage : writeRunPage)(lab, job.output);
+    if (open && page !== undefined) await openPage(page);
     return exitCode;
   } finally {
     deleteFolder(home);
   }
 }
 
-function writeRunPage({ manifest }: Lab, file: string): void {
-  if (!existsSync(file)) return;
+function writeRunPage({ manifest }: Lab, file: string): string | undefined {
+  if (!existsSync(file)) return undefined;
   const { trace, firstViolation } = readJson(file, ClusterRecording, { limit: 'result' });
   const page = file.replace(/json$/, 'html');
   writePicturePage(page, {
@@ -82,14 +88,16 @@ function writeRunPage({ manifest }: Lab, file: string): void {
     labels: messageLabels(manifest, messagesIn(trace)),
   });
   console.log(`Picture for your browser: ${page}`);
+  return page;
 }
 
-function writeLoadPage({ manifest }: Lab, file: string): void {
+function writeLoadPage({ manifest }: Lab, file: string): string {
   const measurements = readJson(file, z.array(Measurement));
   const page = file.replace(/json$/, 'html');
   const title = `${labName(manifest.id)}: throughput and latency`;
   writeFile(page, renderLoadPage(title, measurements));
   console.log(`\nPlots for your browser: ${page}`);
+  return page;
 }
 
 /** The coordinator takes over the terminal, so it gets its job on another descriptor. */

@@ -23,11 +23,14 @@ export async function checkLabOf(file: string): Promise<void> {
 
 /** A saved failure may be older than the code, so a check without the debugger finds the current one. */
 export async function debugLabOf(file: string): Promise<void> {
+  // The editor has typed several rows of its own options.
+  console.clear();
   const lab = labOf(file);
   const { result } = await checkQuietly(lab, { skipsSuspects: true });
   const finding = currentFinding(result);
   const replay = finding?.checks[0]?.verdict === 'inconclusive' ? undefined : finding?.name;
   console.log(`${replay ? `Replaying ${replay}` : `Checking ${labName(lab.manifest.id)}`} in the debugger.`);
+  if (finding?.failure?.cause === 'loop') console.log('This run does not end. Press F6 to pause it.');
   const flags = { debug: true, replay };
   await checkOnce(checkWith(lab, flags), flags);
 }

@@ -49,7 +49,10 @@ const OPTIONS = {
     ...flag('make the public half of grading’s longer search, which can take minutes (unofficial result)'),
     needs: CHECK,
   },
-  open: { ...flag('show the failure in your browser'), needs: CHECK_OR_REPLAY },
+  open: {
+    ...flag('show the failure or the run in your browser'),
+    needs: [...CHECK_OR_REPLAY, 'test', 'cluster'],
+  },
   debug: { ...flag('wait for a debugger (unofficial result)'), needs: CHECK_OR_REPLAY },
   json: { ...flag('print the result as JSON'), needs: CHECK_OR_REPLAY },
   format: {

@@ -13,7 +13,7 @@ interface Place {
 }
 
 /**
- * The errors and the failure that the report explains, as lines for the problem matcher in `.vscode/tasks.json`. The editor needs a file for
+ * What to fix or write next, as lines for the problem matcher in `.vscode/tasks.json`. The editor needs a file for
  * each, so one without a known line goes to `handout`.
  */
 export function editorProblems(result: Result, handout: string): readonly string[] {
@@ -25,7 +25,10 @@ export function editorProblems(result: Result, handout: string): readonly string
   };
   const errors = result.problems.map((problem) => format(problem, problem.message));
   const { name, check, failure } = currentFinding(result) ?? {};
-  if (failure === undefined) return errors;
+  if (failure === undefined) {
+    const toDo = result.checks.find((one) => one.failure?.kind === 'not-implemented')?.failure;
+    return toDo && errors.length === 0 ? [format(toDo.place, toDo.message)] : errors;
+  }
   const place = shownPlace(failure, result) ?? placeOf(failure);
   return [...errors, format(place, `${sentenceOf(failure, check?.title)} [${name}]`)];
 }

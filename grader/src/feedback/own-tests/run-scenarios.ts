@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import type { Outcome } from 'harness/runtime';
 import type { Lab } from '../../course/catalogue.ts';
@@ -13,10 +14,12 @@ import { explanationText, type TextOptions } from '../terminal/explanation-text.
 import { formatPrints } from '../terminal/prints.ts';
 import { problemBlocks } from '../terminal/problem-block.ts';
 import { drawFailures } from '../viewer/draw-failures.ts';
+import { openPage } from '../viewer/page/open-browser.ts';
 import type { ScenarioFile } from './scenario-file.ts';
 
 export interface TestOptions extends Pick<TextOptions, 'source'> {
   readonly verbose?: boolean | undefined;
+  readonly open?: boolean | undefined;
   readonly folder: string;
   readonly only?: string | undefined;
   readonly seed?: number | undefined;
@@ -62,13 +65,13 @@ export async function runScenarios(
     if (failure.kind === 'blocked' || failure.kind === 'not-implemented') return brief(failure.message);
     const file = files.find(({ scenarios }) => scenarios.some((one) => one.id === id));
     if (failure.kind === 'check' && file !== undefined) return brief(file.formatError(failure.message));
-    const labels = [
-      labelled(terminal, 'Picture', memory.pictureOf(id)),
-      labelled(terminal, 'Again', again(id)),
-    ];
     const run =
       options.verbose && failure.run ? failure.counterexample.map((line) => `  ${plainText(line)}`) : [];
-    return [...explanationText(explain(failure, check, result), view), run.join('\n'), labels.join('\n')];
+    return [
+      ...explanationText(explain(failure, check, { ...result, pathOf: view.pathOf }), view),
+      run.join('\n'),
+      labelled(terminal, 'See it', `${again(id)} --open`),
+    ];
   };
   const checks = result.checks.filter(({ id }) => ids.includes(id));
   const passed = checks.filter(({ verdict }) => verdict === 'pass');
@@ -86,6 +89,8 @@ export async function runScenarios(
     formatPrints(only === undefined ? failed : checks, terminal) +
       blocks.filter((block) => block !== '').join('\n\n'),
   );
+  const page = failed.map(({ id }) => memory.pictureOf(id)).find(existsSync);
+  if (options.open && page !== undefined) await openPage(page);
   return failed.length === 0;
 }
 

@@ -41,8 +41,8 @@ interface ResultOptions extends Pick<TextOptions, 'terminal' | 'source'> {
   readonly passedBefore?: readonly string[] | undefined;
   /** Returns the command that repeats a check. `isSaved`: its failure was saved, by default with its id as `name`. */
   readonly again?: (check: string, isSaved: boolean, name?: string) => string;
-  /** Returns the path of the page for a check's failure. */
-  readonly picture?: (check: string) => string;
+  /** The commands of `again` write a page, which `--open` shows. */
+  readonly hasPages?: boolean;
   /** The command that shows a correct run, for students who haven't started. */
   readonly example?: string | undefined;
   /** Whether the checks tried other runs than a plain `--check`. */
@@ -225,7 +225,7 @@ function findingBlocks(
   layout: Layout,
 ): readonly string[] {
   const { name, check, failure, checks, cost, isWrongStep } = finding;
-  const { terminal, picture, again, source, verbose, isReport, showsRun } = options;
+  const { terminal, hasPages, again, source, verbose, isReport, showsRun } = options;
   const { bold, dim } = terminal.colour;
   const mark = colouredMark(terminal, isWrongStep ? 'warning' : (checks[0]?.verdict ?? 'fail'));
   const head = `${mark} ${bold(name)}  ${isWrongStep ? `A wrong step in ${check.id}` : check.title}`;
@@ -242,8 +242,7 @@ function findingBlocks(
   const labels: Readonly<Record<string, string | false | undefined>> = {
     Printed: layout.prints > 0 && shortened(check.output, layout.prints),
     'Same bug': others.join(', '),
-    Picture: !layout.hasStageLine && !failure.run?.isUnshrunk && picture?.(name),
-    Again: again?.(check.id, true, name),
+    [hasPages ? 'See it' : 'Again']: again && `${again(check.id, true, name)}${hasPages ? ' --open' : ''}`,
   };
   const run = showsRun && failure.run?.trace ? failure.counterexample : [];
   return [

@@ -8,6 +8,7 @@ const LOOPBACK = '127.0.0.1';
 const MAX_PORT = 65_535;
 /** With any port, because an editor may forward ours to another one. */
 const OWN_HOST = /^(127\.0\.0\.1|localhost|\[::1\])(:\d+)?$/;
+const PROXY_URL = /^https?:\/\/[^?#{}]*\{port\}[^?#{}]*$/;
 const NOT_FOUND =
   'Not found. Open the whole address that the command printed, with 127.0.0.1 or localhost as its host. Behind a proxy, set LAB_PROXY_URL.\n';
 /** The maximum size of a form in bytes. */
@@ -123,9 +124,12 @@ function portOf(server: Server): number {
 
 /** Where a browser finds each port of this machine. Throws `UsageError`. */
 function readBase(): (port: number) => URL {
-  const pattern = process.env.LAB_PROXY_URL || `http://${LOOPBACK}:{port}`;
+  // code-server would send the browser to this proxy anyway, but without the path that has our token.
+  const ofEditor = process.env.VSCODE_PROXY_URI?.replaceAll('{{port}}', '{port}') ?? '';
+  const pattern =
+    process.env.LAB_PROXY_URL || (PROXY_URL.test(ofEditor) ? ofEditor : `http://${LOOPBACK}:{port}`);
   const at = (port: number): string => pattern.replaceAll('{port}', String(port)).replace(/\/?$/, '/');
-  if (!/^https?:\/\/[^?#{}]*\{port\}[^?#{}]*$/.test(pattern) || !URL.canParse(at(MAX_PORT)))
+  if (!PROXY_URL.test(pattern) || !URL.canParse(at(MAX_PORT)))
     throw new UsageError(
       '$LAB_PROXY_URL must be an address that contains {port}, such as https://{port}.example.org.',
     );

@@ -9,7 +9,7 @@ import { serveLocally } from './local-server.ts';
 /** After this time, the user is told why the command hasn't ended. */
 const QUIET_MS = 3000;
 /** An editor may first ask whether to open the address. */
-const MAX_WAIT_MS = 120_000;
+const MAX_WAIT_MS = 30_000;
 
 /** Whether to open a page that the user didn't ask for: a person is watching, and there is a browser to try. */
 export function shouldOpenUnasked(): boolean {

@@ -2,6 +2,7 @@ import type { Choice, Replay, StepAnswer, Trace } from 'harness/runtime';
 import type { Lab } from '../../../course/catalogue.ts';
 import { SavedFailures } from '../../../judging/result/saved-failures.ts';
 import type { CheckFailure } from '../../../judging/result/schema.ts';
+import { shownPath } from '../../../submissions/shown-path.ts';
 import { messageLabels } from '../../explanation/message-labels.ts';
 import { pageOf } from '../draw-failures.ts';
 import { writePicturePage } from '../failure-page/write.ts';
@@ -87,7 +88,9 @@ export class Stepping {
   }
 
   #errorOf({ error, frames = [] }: StepAnswer): string | undefined {
-    return error === undefined ? undefined : withPlace(error, this.#loaded.map.place(frames));
+    return error === undefined
+      ? undefined
+      : withPlace(this.#loaded.code.folder, error, this.#loaded.map.place(frames));
   }
 
   #newsOf(answer: StepAnswer, check: string | undefined): PageNews {
@@ -100,7 +103,7 @@ export class Stepping {
     const trace = failure?.run?.trace;
     if (failure === undefined || trace === undefined)
       throw new Error('Internal error: a run without a trace');
-    const message = withPlace(failure.message, failure.place);
+    const message = withPlace(this.#loaded.code.folder, failure.message, failure.place);
     const page = pageOf(this.#lab, check, { ...failure, message }, { replay: '', code });
     const requests = view.position.events.flatMap((event) =>
       event.type === 'request' ? [event.request] : [],
@@ -127,6 +130,6 @@ export class Stepping {
   }
 }
 
-function withPlace(message: string, place: CheckFailure['place']): string {
-  return place === undefined ? message : `${message} (${place.path}:${place.line})`;
+function withPlace(folder: string, message: string, place: CheckFailure['place']): string {
+  return place === undefined ? message : `${message} (${shownPath(folder, place.path)}:${place.line})`;
 }
