@@ -307,7 +307,7 @@ describe('the step summary', () => {
     expect(text).toContain('| Part first-part | 2 | 5 |');
     expect(text).toContain('Submitting now would be 2 days late');
     expect(text).toContain(
-      '### ✗ Check 0 (0 of 3)\n\n```text\nWrong 0.\n\n  a\n  b\n\nIt stopped in A.b (a.ts:1).\n\nHint      Look again.\n```',
+      '### ✗ Check 0 (0 of 3)\n\n```text\nWrong 0.\n\na\nb\n\nIt stopped in A.b (a.ts:1).\n```',
     );
   });
 

@@ -31,7 +31,7 @@ describe('the sheet', () => {
   it('explains only the simplest failure of the first stage, and keeps the limit visible', () => {
     const text = print(staged());
     expect(text).toMatch(
-      /1\. first.*2\. second.*Short run.*▸ +7 │ code\(7\).*Is odd.*c1 \(−10\), c2.*limited to 60.*--replay c1/s,
+      /1\. first.*2\. second.*c1 \(−10\), c2.*▸ +7 │ code\(7\).*Is odd.*Short run.*limited to 60 until c1 passes/s,
     );
     expect(text).not.toContain('Long run');
     expect(print(staged(), { verbose: true })).toContain('Long run');
@@ -39,15 +39,16 @@ describe('the sheet', () => {
 
   it('explains the run that cuts the score before an earlier failure', () => {
     expect(print(staged([], 70))).toMatch(
-      /2\. second.*fix this first.*different values.*until this is fixed: c1\./s,
+      /2\. second.*fix this first.*different values.*until this is fixed\./s,
     );
   });
 
   it.each([
     ['breaks the same requirement', broken('3.1', { run: { steps: 1 } }), UNSAFE, 'c1'],
-    ['breaks another requirement', broken('3.2'), UNSAFE, 'c2'],
+    ['breaks another requirement', broken('3.2', { run: { steps: 1 } }), UNSAFE, 'c2'],
+    ['calls a role directly', broken('3.2'), UNSAFE, 'c1'],
     ['calls a class that the stalled run uses', broken('3.2'), STUCK, 'c1'],
-    ['throws elsewhere', broken('3.2', { kind: 'thrown' }), STUCK, 'c2'],
+    ['throws elsewhere', broken('3.2', { kind: 'thrown', run: { steps: 1 } }), STUCK, 'c2'],
   ])('chooses between that run and an earlier check that %s', (_what, earlier, later, name) => {
     const failure = { ...later, requirement: '3.1', run: { steps: 9 } };
     const result = scored([
@@ -87,7 +88,7 @@ describe('the sheet', () => {
     expect(nextFailure({ ...result, stages: undefined })?.name).toBe('c1');
   });
 
-  it('has at most 40 lines and two marks, and keeps its head, its first mark and the score', () => {
+  it('keeps its head, and has the code, the sentence, the rule, one command and the score in its last 12 rows', () => {
     const text = fc.string({ unit: fc.constantFrom('word ', '\n'), maxLength: 200, size: 'max' });
     const lines = fc.uniqueArray(fc.integer({ min: 1, max: 99 }), { minLength: 1 });
     const terminal = { width: 100, colour: new Chalk({ level: 0 }) };
@@ -102,11 +103,12 @@ describe('the sheet', () => {
           const others = Array.from({ length: 30 }, () => ({ points: 1, stage: 'second', failure: STUCK }));
           const result = scored([{ points: 1, failure, output }, ...others]);
           const sheet = print(result, { terminal, passedBefore: ['c0'] });
-          expect(sheet.split('\n').length).toBeLessThanOrEqual(40);
-          expect(sheet.match(/▸ +\d+ │/g).length).toBeLessThanOrEqual(2);
+          expect(sheet.split('\n').length).toBeLessThanOrEqual(48);
+          expect(sheet.match(/▸ +\d+ │/g)).toHaveLength(1);
           expect(sheet.startsWith(`${resultHead(result, { terminal })}\n`)).toBe(true);
-          expect(sheet).toMatch(
-            new RegExp(`▸ +${marked[0]} │.*c0 passed before your last edit.* of 31 points`, 's'),
+          expect(sheet).toContain('c0 passed before your last edit');
+          expect(sheet.split('\n').slice(-12).join('\n')).toMatch(
+            new RegExp(`▸ +${marked[0]} │.*\n\n✗ c0 .*Text of 3.1.*--replay c0\n\n0 of 31 points`, 's'),
           );
         },
       ),
@@ -138,7 +140,7 @@ describe('the sheet', () => {
     );
   });
 
-  it('shows a chain of 8 lines within 40 lines, and no mark for it', () => {
+  it('shows the whole excerpt below many calls, and no mark for it', () => {
     const lines = Array.from({ length: 8 }, (_, rank) => ({
       ...{ path: 'a.ts', line: rank + 1, rank },
       ...{ code: `code(${rank + 1});`, values: ['x = 1'] },
@@ -147,24 +149,21 @@ describe('the sheet', () => {
     const counterexample = Array.from({ length: 60 }, (_, i) => `call(${i})`);
     const failure = broken('3.1', { counterexample, suspects, chain: [{ text: 'It ran this:', lines }] });
     const sheet = print(scored([{ points: 1, failure }]));
-    expect(sheet.match(/a\.ts:\d │ code\(\d\); +x = 1/g)).toHaveLength(8);
+    expect(sheet.match(/ \d │ code\(\d\); +x = 1/g)).toHaveLength(8);
     expect(sheet.split('\n').length).toBeLessThanOrEqual(40);
     expect(sheet).not.toContain('▸');
   });
 
   it('marks nothing without evidence', () => expect(print(staged([]))).not.toContain('▸'));
 
-  it('gives a hint only if no line is marked', () => {
-    const text = (suspects) =>
-      print(scored([{ points: 1, hint: 'Count.', failure: broken('3.1', { suspects }) }]));
-    expect(text([])).toContain('Count.');
-    expect(text([suspect(7)])).not.toContain('Count.');
+  it("doesn't guess with the hint of the check", () => {
+    expect(print(scored([{ points: 1, hint: 'Count.', failure: broken('3.1') }]))).not.toContain('Count.');
   });
 
   it("doesn't explain an exception with the hint and requirement of its check", () => {
     const text = (kind) =>
       print(scored([{ points: 1, hint: 'Count.', requires: ['3.1'], failure: broken(undefined, { kind }) }]));
-    expect(text('expectation')).toMatch(/Text of 3\.1.*Count\./s);
+    expect(text('expectation')).toMatch(/Text of 3\.1/);
     expect(text('thrown')).not.toMatch(/Text of 3\.1|Count\./);
   });
 });
@@ -187,6 +186,6 @@ it('fits the screen of --watch to the terminal after each resize', () => {
     Object.assign(stream, { columns, rows }).emit('resize');
     expect(text.split('\n').length).toBeLessThanOrEqual(rows);
     expect(text.split('\n').filter((line) => line.length > columns)).toEqual([]);
-    if (rows >= 16) expect(text).toMatch(/code\(7\).*limited to 60.*--replay c1\nWaiting/s);
+    if (rows >= 16) expect(text).toMatch(/code\(7\).*✗ c3.*--replay c3.*limited to 60.*\nWaiting/s);
   }
 });

@@ -66,17 +66,15 @@ describe('the output of --check', () => {
         '',
         '  ✗ Part   0 of  7  ← fix this first',
         '',
-        '✗ notified-once  Subscribers are notified once for each change                −7',
-        '  Subscriber A after suspect(2): expected [1], was [].',
+        'Check: Subscribers are notified once for each change                          −7',
         '',
-        '    const detector = new MonLeaderDetector([0, 1, 2])',
-        '    detector.suspect(2)',
+        '  const detector = new MonLeaderDetector([0, 1, 2])',
+        '  detector.suspect(2)',
         '',
-        '  The check last called MonLeaderDetector.suspect (a.ts:2).',
+        '  The check last called MonLeaderDetector.suspect (sub/a.ts:2).',
         '',
-        '  Hint      Compare before and after.',
-        '',
-        '  Again     --replay notified-once',
+        '✗ notified-once  Subscriber A after suspect(2): expected [1], was [].',
+        '  Again: --replay notified-once',
         '',
         '0 of 7 points. You need more than 60 of 100 to pass.',
       ].join('\n'),
@@ -132,7 +130,7 @@ describe('the output of --check', () => {
     const text = print({
       checks: [check({ failure: { kind: 'expectation', message: 'm', counterexample } })],
     });
-    expect(text).toContain('    step(3)\n    … 88 more lines …\n    step(92)');
+    expect(text).toContain('  step(4)\n  … 85 more lines …\n  step(90)');
   });
 
   it('lists functions without a body once', () => {
@@ -191,7 +189,7 @@ describe('the output of --check', () => {
 
     it('and counts the other checks', () => {
       const checks = ['a', 'b', 'c'].map((id) => check({ id, failure: thrown }));
-      expect(print({ checks })).toMatch(/\n✗ a .* 3 checks {2}−21\n/);
+      expect(print({ checks })).toMatch(/ 3 checks {2}−21\n.*\n✗ a /s);
       expect(print({ checks }, 80, true)).toContain('Same bug  b, c\n');
     });
   });
@@ -209,7 +207,10 @@ describe('the output of --check', () => {
 
   it('truncates output of the submission and escapes control characters', () => {
     const output = 'line\n'.repeat(20);
-    const text = print({ checks: [{ ...failing, output: `${output}\u001b[31mred\u001b[0m\u202e\n` }] });
+    const checks = [{ ...failing, output: `${output}\u001b[31mred\u001b[0m\u202e\n` }];
+    expect(print({ checks })).toContain('\n  --replay shows what your code printed.\n');
+    expect(print({ checks })).not.toContain('line');
+    const text = print({ checks }, 80, true);
     expect(text).toContain('\\u{1b}[31mred\\u{1b}[0m\\u{202e}');
     expect(text).toContain('Printed   … 13 earlier lines');
     expect(text).not.toContain('\u001b');
@@ -238,7 +239,7 @@ describe('the output of --check', () => {
       ],
     });
     expect(text).toContain(
-      "✗ sub/a.ts:3:7  not allowed here\n  'Date' can't be used.\n  Use env.now().\n  ▸ 3 │ new Date()",
+      "▸ 3 │ new Date()\n\n✗ sub/a.ts:3:7  not allowed here\n  'Date' can't be used.\n  Use env.now().",
     );
     expect(text).toContain('fix this problem first');
     expect(text).not.toContain('points');
@@ -253,7 +254,7 @@ describe('the output of --check', () => {
       failures: [{ id: 'a', title: 'A property', saved: false, failure }],
     };
     const text = print({ extra });
-    expect(text).toMatch(/✗ a {2}A property +not scored/);
+    expect(text).toMatch(/A property +not scored.*✗ a /s);
     expect(text).toContain('--replay a');
     expect(text).toContain('100 new seeds, for no points: 1 new failure, 2 checks unfinished.');
   });

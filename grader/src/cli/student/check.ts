@@ -123,7 +123,6 @@ export function checkOf(lab: Lab, course: Course, folder: string, options: Check
       example: lab.manifest.example && commandLine(lab.manifest.id, '--example'),
       hasOtherRuns: options.deep === true || (options.seed ?? lab.manifest.seed) !== lab.manifest.seed,
       verbose: options.verbose || options.replay !== undefined,
-      showsRun: options.replay !== undefined,
       hasPages: memory,
     };
     const result = await judgeSubmission(

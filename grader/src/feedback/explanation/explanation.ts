@@ -1,10 +1,12 @@
 /** A failure as plain data. The terminal, CI feedback and all pages render this, and add nothing of their own. */
+
 import { type Chain, formatMessage, formatValue, type JsonValue, type Wire } from 'harness/trace';
 import { hasExample } from '../../course/rule-examples.ts';
 import { formatFailure } from '../../judging/result/failure-text.ts';
 import { type Mark, marksOf } from '../../judging/result/marks.ts';
 import type { CheckFailure, CheckResult, Result } from '../../judging/result/schema.ts';
 import { counted, plainText } from '../../plain-text.ts';
+import { type Compared, describeComparison, withBareKeys } from './comparison.ts';
 import { labelIn } from './message-labels.ts';
 import { nodeRows, type PathOf, type StepRow, stepRows } from './step-rows.ts';
 
@@ -13,7 +15,9 @@ export interface Explanation {
   /** What went wrong. */
   readonly sentence: string;
   /** The values of a comparison, if they are too long for the sentence. */
-  readonly values?: { readonly expected: string; readonly received: string } | undefined;
+  readonly values?: Compared | undefined;
+  /** The line below the sentence: the wrong step that led to the harm, or else what should have held. */
+  readonly rule?: string | undefined;
   /** The steps that show it, in the order of the run. */
   readonly steps: readonly StepRow[];
   /** The calls of a check that simulates no nodes. */
@@ -31,6 +35,7 @@ export interface Explanation {
   readonly requirement?: { readonly id: string; readonly text: string } | undefined;
   /** How to see the run that needs the requirement. */
   readonly why?: string | undefined;
+  /** The advice of a rule that the run broke, if that rule names no requirement. */
   readonly hint?: string | undefined;
 }
 
@@ -48,29 +53,25 @@ export interface Circumstances {
 }
 
 /** In characters. */
-const MAX_INLINE_VALUES = 60;
 const MAX_MESSAGE = 60;
 const MAX_NESTED = 24;
 
 export function explain(
   failure: CheckFailure,
-  check: Pick<CheckResult, 'title' | 'hint'> | undefined,
+  check: Pick<CheckResult, 'title'> | undefined,
   { lab, hints, limit, isDetailed = false, pathOf = plainText }: Circumstances,
 ): Explanation {
   const format = (message: JsonValue): string =>
     labelIn(lab.id, message, isDetailed) ?? (isDetailed ? formatMessage(message) : formatBriefly(message));
   const marks = marksOf(failure, hints);
   const chain = (failure.chain ?? []).map(printable);
-  const { run, counterexample, expected, received = '' } = failure;
+  const { run, counterexample } = failure;
   const requirement = requirementOf(failure);
   const steps = stepRows(failure, format, isDetailed, pathOf);
   const namesPlace =
     run !== undefined &&
     (failure.place === undefined || run.evidence?.steps.some(({ role }) => role === 'threw'));
-  const isLong = isComparison(failure) && `${expected}${received}`.length > MAX_INLINE_VALUES;
-  // A run can fail for many reasons, so there a hint is only a guess. It is for checks that give nothing better.
-  const needsHint = marks.length === 0 && (run === undefined || requirement === undefined);
-  const hint = failure.hint ?? (isWhatCheckTests(failure) ? check?.hint : undefined);
+  const { text, values } = comparisonOf(failure) ?? {};
   const gravity = failure.isWithoutPart
     ? " This run doesn't use the optional part."
     : failure.isDangerous && limit === undefined
@@ -78,39 +79,61 @@ export function explain(
       : '';
   return {
     sentence: plainText(
-      isLong ? `${capitalized(failure.message)}:` : sentenceOf(failure, check?.title) + gravity,
+      text && values ? `${capitalized(text)}:` : problemOf(failure, check?.title) + gravity,
     ),
-    ...(isLong && { values: fromDifference(plainText(expected ?? ''), plainText(received)) }),
+    ...(values && { values: { expected: plainText(values.expected), received: plainText(values.received) } }),
+    rule: ruleOf(failure, check?.title),
     steps,
-    calls: run?.trace === undefined ? counterexample.map(plainText) : [],
+    calls: run?.trace === undefined ? counterexample.map(plainText).map(withBareKeys) : [],
     ...(failure.wire && { wire: failure.wire.map(printableRow) }),
     nodes: nodeRows(failure, format),
     chain,
     marks: marks.map((mark) => ({ ...mark, fn: plainText(mark.fn), note: plainText(mark.note) })),
     ...(marks.length + chain.length === 0 && !namesPlace && whereOf(failure, pathOf)),
-    ...(requirement && { requirement }),
+    ...(requirement ? { requirement } : { hint: failure.hint }),
     ...(requirement && hasExample(lab.id, requirement.id) && { why: `--example ${requirement.id}` }),
-    ...(needsHint && hint && { hint }),
   };
 }
 
-/** What went wrong. Unless a safety guarantee broke, how the check failed in the end matters less than the first wrong step. */
+/** What went wrong, for places that have no room for the rule. */
 export function sentenceOf(failure: CheckFailure, title?: string): string {
-  const { run, guarantee, property, history, message } = failure;
+  const { property = title, guarantee, history } = failure;
+  const isGuarantee = !isAboutWrongStep(failure) && (guarantee?.text || history?.blocked !== undefined);
+  return problemOf(failure, title) + (isGuarantee && property !== title ? ` This breaks “${property}”.` : '');
+}
+
+/** Unless a safety guarantee broke, how the check failed in the end matters less than the first wrong step. */
+function isAboutWrongStep({ run, guarantee, kind }: CheckFailure): boolean {
+  return run?.firstViolation !== undefined && guarantee?.kind !== 'safety' && kind !== 'thrown';
+}
+
+function problemOf(failure: CheckFailure, title?: string): string {
+  const { run, guarantee, history, message } = failure;
   const wrong = run?.firstViolation;
-  if (wrong !== undefined && guarantee?.kind !== 'safety' && failure.kind !== 'thrown')
-    return sentence(`node ${wrong.node} ${wrong.text}`);
-  const breaks = property === undefined || property === title ? '' : ` This breaks “${property}”.`;
+  if (wrong !== undefined && isAboutWrongStep(failure)) return sentence(`node ${wrong.node} ${wrong.text}`);
   const blocked = history?.operations.find(({ id }) => id === history.blocked);
   if (blocked !== undefined) {
     const text = `no order of all operations explains what client ${blocked.client} got: ${blocked.text}`;
-    return `${sentence(text)} ${sentence(`before it, ${history?.state}`)}${breaks}`;
+    return `${sentence(text)} ${sentence(`before it, ${history?.state}`)}`;
   }
-  if (guarantee !== undefined && guarantee.text !== '') return sentence(guarantee.text) + breaks;
+  if (guarantee !== undefined && guarantee.text !== '') return sentence(guarantee.text);
+  const comparison = comparisonOf(failure);
+  if (comparison !== undefined && comparison.values === undefined) return sentence(comparison.text);
   // The message starts with the property, which is often the title of the check.
   const own =
     title !== undefined && message.startsWith(`${title}: `) ? message.slice(title.length + 2) : message;
   return sentence(formatFailure({ ...failure, message: own }));
+}
+
+function ruleOf(failure: CheckFailure, title: string | undefined): string | undefined {
+  const { run, guarantee, property } = failure;
+  const [wrong, requirement] = [run?.firstViolation, requirementOf(failure)];
+  const isHarm = wrong !== undefined && guarantee?.kind === 'safety';
+  const tested = guarantee && property !== title ? property : undefined;
+  const text = isHarm
+    ? `node ${wrong.node} ${wrong.text}`
+    : (requirement?.text ?? (tested && `This breaks “${tested}”`));
+  return text && plainText(sentence(requirement ? `${text.replace(/[.:]$/, '')} (${requirement.id})` : text));
 }
 
 function printable({ text, lines, ...link }: Chain[number]): Chain[number] {
@@ -145,19 +168,10 @@ function formatBriefly(message: JsonValue): string {
   return 'type' in message ? `${message.type}(${fields.join(', ')})` : text;
 }
 
-/** Long values around their first difference. */
-function fromDifference(expected: string, received: string): NonNullable<Explanation['values']> {
-  let same = 0;
-  while (same < expected.length && expected[same] === received[same]) same++;
-  const start = same <= MAX_INLINE_VALUES ? -1 : expected.lastIndexOf(' ', same - MAX_NESTED);
-  const end = same + 2 * MAX_INLINE_VALUES;
-  const cut = (text: string): string =>
-    `${start < 0 ? '' : '…'}${text.slice(Math.max(0, start), end)}${text.length > end ? ' …' : ''}`;
-  return { expected: cut(expected), received: cut(received) };
-}
-
-function isComparison({ kind, expected, run }: CheckFailure): boolean {
-  return kind === 'expectation' && expected !== undefined && run?.firstViolation === undefined;
+function comparisonOf(failure: CheckFailure): ReturnType<typeof describeComparison> | undefined {
+  const { kind, message, expected, received = '', run } = failure;
+  const isComparison = kind === 'expectation' && expected !== undefined && run?.firstViolation === undefined;
+  return isComparison ? describeComparison(message, { expected, received }) : undefined;
 }
 
 function whereOf({ place, lastCall }: CheckFailure, pathOf: PathOf): Pick<Explanation, 'where'> {

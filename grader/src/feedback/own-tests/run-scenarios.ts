@@ -7,10 +7,11 @@ import { judgeSubmission } from '../../judging/judging.ts';
 import { SavedFailures } from '../../judging/result/saved-failures.ts';
 import type { CheckResult } from '../../judging/result/schema.ts';
 import { plainText } from '../../plain-text.ts';
-import { labelled, paragraph, terminalOf } from '../../terminal-text.ts';
+import { paragraph, terminalOf } from '../../terminal-text.ts';
 import { UsageError } from '../../usage-error.ts';
 import { explain } from '../explanation/explanation.ts';
-import { explanationText, type TextOptions } from '../terminal/explanation-text.ts';
+import type { TextOptions } from '../terminal/excerpt-text.ts';
+import { failureText } from '../terminal/explanation-text.ts';
 import { formatPrints } from '../terminal/prints.ts';
 import { problemBlocks } from '../terminal/problem-block.ts';
 import { drawFailures } from '../viewer/draw-failures.ts';
@@ -60,17 +61,20 @@ export async function runScenarios(
   };
   const detailsOf = (check: CheckResult): readonly string[] => {
     const { id, failure, reason } = check;
-    const brief = (text: string): readonly string[] => [paragraph(terminal, plainText(text), '  ')];
+    const label = `${terminal.colour.red('✗')} ${terminal.colour.bold(plainText(check.title))}`;
+    const brief = (text: string): readonly string[] => [
+      `${label}\n${paragraph(terminal, plainText(text), '  ')}`,
+    ];
     if (failure === undefined) return brief(`No verdict: ${reason}.`);
     if (failure.kind === 'blocked' || failure.kind === 'not-implemented') return brief(failure.message);
     const file = files.find(({ scenarios }) => scenarios.some((one) => one.id === id));
     if (failure.kind === 'check' && file !== undefined) return brief(file.formatError(failure.message));
     const run =
       options.verbose && failure.run ? failure.counterexample.map((line) => `  ${plainText(line)}`) : [];
+    const explanation = explain(failure, undefined, { ...result, pathOf: view.pathOf });
     return [
-      ...explanationText(explain(failure, check, { ...result, pathOf: view.pathOf }), view),
       run.join('\n'),
-      labelled(terminal, 'See it', `${again(id)} --open`),
+      ...failureText(explanation, { label, command: `See it: ${again(id)} --open` }, view),
     ];
   };
   const checks = result.checks.filter(({ id }) => ids.includes(id));
@@ -79,10 +83,7 @@ export async function runScenarios(
   const blocks = [
     ...problemBlocks(result.problems, view),
     passed.map(({ title }) => `${terminal.colour.green('✓')} ${plainText(title)}`).join('\n'),
-    ...failed.flatMap((check) => [
-      `${terminal.colour.red('✗')} ${terminal.colour.bold(plainText(check.title))}`,
-      ...detailsOf(check),
-    ]),
+    ...failed.flatMap(detailsOf),
     `Scenarios: ${passed.length} passed, ${failed.length} failed.`,
   ];
   console.log(

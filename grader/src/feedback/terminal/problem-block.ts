@@ -1,17 +1,14 @@
 import type { ResultProblem } from '../../judging/result/schema.ts';
 import { counted, plainText } from '../../plain-text.ts';
-import { paragraph, type Terminal, truncated } from '../../terminal-text.ts';
-import { frameLines } from './explanation-text.ts';
+import { firstLines, paragraph, type Terminal, truncated } from '../../terminal-text.ts';
 
 interface ProblemOptions {
   readonly terminal: Terminal;
   readonly pathOf: (path: string) => string;
   readonly verbose?: boolean | undefined;
-  /** Explain only the first one. */
-  readonly isBrief?: boolean | undefined;
 }
 
-const MAX_EXPLAINED = 2;
+const MAX_MESSAGE_ROWS = 3;
 const MAX_LISTED = 5;
 
 const KINDS: Readonly<Record<ResultProblem['kind'], string>> = {
@@ -23,14 +20,14 @@ const KINDS: Readonly<Record<ResultProblem['kind'], string>> = {
   submission: 'unreadable submission',
 };
 
-/** The errors that block checks: the first ones with their code and fix, and a line for each of the next. */
+/** The errors that block checks: a line for each later one, and then the first with its code and fix. */
 export function problemBlocks(problems: readonly ResultProblem[], options: ProblemOptions): string[] {
-  const { terminal, verbose, isBrief, pathOf } = options;
-  const explained = verbose === true ? problems : problems.slice(0, isBrief ? 1 : MAX_EXPLAINED);
+  const { terminal, verbose, pathOf } = options;
+  const explained = verbose === true ? problems : problems.slice(0, 1);
   const rest = problems.slice(explained.length);
-  const blocks = explained.map((problem) => problemBlock(problem, options));
+  const blocks = explained.map((problem) => problemBlock(problem, options)).reverse();
   if (rest.length === 0) return blocks;
-  const lines = rest.slice(0, isBrief ? 1 : MAX_LISTED).map(({ path, line, message }) => {
+  const lines = rest.slice(0, MAX_LISTED).map(({ path, line, message }) => {
     const place = line > 0 ? `${pathOf(path)}:${line}` : path;
     return truncated(
       terminal,
@@ -40,17 +37,23 @@ export function problemBlocks(problems: readonly ResultProblem[], options: Probl
   const more = terminal.colour.dim(
     `  Use --verbose for the details of ${counted(rest.length, 'more error')}.`,
   );
-  return [...blocks, [...lines, more].join('\n')];
+  return [[...lines, more].join('\n'), ...blocks];
 }
 
-function problemBlock(problem: ResultProblem, { terminal, pathOf }: ProblemOptions): string {
+function problemBlock(problem: ResultProblem, { terminal, pathOf, verbose }: ProblemOptions): string {
   const { colour } = terminal;
   const at = problem.line > 0 ? `:${problem.line}:${problem.column}` : '';
   const where = problem.path === '' ? '' : `${colour.bold(`${pathOf(problem.path)}${at}`)}  `;
   return [
+    ...(problem.frame === undefined ? [] : [...frameLines(terminal, problem.frame), '']),
     `${colour.red('✗')} ${where}${KINDS[problem.kind]}`,
-    paragraph(terminal, plainText(problem.message), '  '),
+    firstLines(paragraph(terminal, plainText(problem.message), '  '), verbose ? undefined : MAX_MESSAGE_ROWS),
     ...(problem.instead === undefined ? [] : [paragraph(terminal, plainText(problem.instead), '  ')]),
-    ...(problem.frame === undefined ? [] : frameLines(terminal, problem.frame)),
   ].join('\n');
+}
+
+function frameLines(terminal: Terminal, frame: string): readonly string[] {
+  return plainText(frame)
+    .split('\n')
+    .map((line) => truncated(terminal, line.startsWith('▸') ? terminal.colour.bold(line) : line));
 }

@@ -1,24 +1,15 @@
 import { labName } from '../../course/policy/lab-id.ts';
-import { isUnfinished, isUnwritten } from '../../judging/points/limit.ts';
+import { isUnfinished } from '../../judging/points/limit.ts';
 import { nextFailure } from '../../judging/points/next-failure.ts';
 import { wasJudged } from '../../judging/result/final.ts';
 import type { CheckResult, Result } from '../../judging/result/schema.ts';
 import { counted, plainText } from '../../plain-text.ts';
 import { shownPath } from '../../submissions/shown-path.ts';
-import {
-  firstLines,
-  heightOf,
-  labelled,
-  paragraph,
-  row,
-  type Terminal,
-  table,
-  truncated,
-} from '../../terminal-text.ts';
+import { heightOf, labelled, paragraph, row, type Terminal, table } from '../../terminal-text.ts';
 import { explain } from '../explanation/explanation.ts';
-import { explanationText, type TextOptions } from './explanation-text.ts';
+import type { TextOptions } from './excerpt-text.ts';
+import { failureText, ROOMY, type Room } from './explanation-text.ts';
 import { currentFinding, findingsOf, lost, newFailures, type ReportItem } from './findings.ts';
-import { type Layout, layoutsFor, MAX_HEIGHT, ROOMIEST } from './layouts.ts';
 import { checkList, checkRow, colouredMark, isInScope, stageLine, stageList, verdictOf } from './overview.ts';
 import { problemBlocks } from './problem-block.ts';
 import {
@@ -28,15 +19,13 @@ import {
   formatLimit,
   formatScore,
   formatSearches,
-  sentence,
+  formatShortScore,
 } from './score-text.ts';
 
 /** Options that depend on where a result is shown. */
 interface ResultOptions extends Pick<TextOptions, 'terminal' | 'source'> {
   /** List all checks, and explain all failures. */
   readonly verbose?: boolean | undefined;
-  /** List the steps of a run below its explanation. */
-  readonly showsRun?: boolean | undefined;
   /** The checks that fail now, and passed before the last edit. */
   readonly passedBefore?: readonly string[] | undefined;
   /** Returns the command that repeats a check. `isSaved`: its failure was saved, by default with its id as `name`. */
@@ -51,42 +40,60 @@ interface ResultOptions extends Pick<TextOptions, 'terminal' | 'source'> {
   readonly ms?: number | undefined;
   /** Explain several causes, because the reader can't ask for the next one. */
   readonly isReport?: boolean;
-  /** Leave out details until the result has at most so many lines; by default, one screen. */
+  /** The rows of a screen that is redrawn, and so can't be scrolled. */
   readonly maxHeight?: number | undefined;
 }
 
 const MAX_IN_REPORT = 6;
 const MAX_NAMED = 4;
 const MAX_TO_DO = 4;
-/** In characters. A longer reason for a limit gives way to the name of its check. */
-const MAX_REASON = 90;
+const MAX_HEIGHT = 46;
+/** With a longer list, the stages stand for the checks. */
+const MAX_LIST_ROWS = { alone: 30, aboveFailure: 13 };
+/** A smaller picture says nothing. */
+const MIN_PICTURE_ROWS = 4;
+const MAX_SENTENCE_ROWS = 3;
+const MAX_PRINTS = 8;
 
 /**
- * Formats a result for students: a line for each stage, the failure to fix next, the names of the other causes, and the score. Lists all
- * checks with `verbose`, and if only some were chosen.
+ * Formats a result for students. A small terminal shows only the last rows, so the most important part comes last: the stages, other
+ * causes and notes, the failure to fix next, and the score.
  */
 export function resultText(result: Result, options: ResultOptions): string {
-  const { verbose, isReport, maxHeight: rows = Number.POSITIVE_INFINITY } = options;
-  const maxHeight = verbose || isReport ? rows : Math.min(rows, MAX_HEIGHT);
-  let blocks: readonly string[] = [];
-  for (const layout of layoutsFor(options.maxHeight !== undefined)) {
-    blocks = blocksOf(result, options, layout).filter((block) => block !== '');
-    const text = blocks.join(layout.isDense ? '\n' : '\n\n');
-    if (heightOf(text) <= maxHeight) return text;
+  const { terminal, verbose, isReport, maxHeight } = options;
+  const isFull = verbose || isReport;
+  const limit = Math.min(maxHeight ?? Infinity, isFull ? Infinity : MAX_HEIGHT);
+  const lines = isFull ? ROOMY.lines : MAX_SENTENCE_ROWS;
+  const body = bodyOf(result, options);
+  let head = resultHead(result, options) || headerOf(result, options);
+  let text = '';
+  for (let rows = ROOMY.rows; rows >= MIN_PICTURE_ROWS; rows--) {
+    text = joined([
+      head,
+      ...body({ rows, lines, hasAllTraffic: verbose === true && maxHeight === undefined }),
+    ]);
+    if (heightOf(text) <= limit) return text;
+    // Otherwise, the head has already been printed.
+    if (maxHeight !== undefined && wasJudged(result)) head = stageLine(result, terminal);
   }
-  const score = firstLines(blocks.at(-1) ?? '', Math.ceil(maxHeight / 2));
-  return `${firstLines(blocks.slice(0, -1).join('\n'), maxHeight - heightOf(score))}\n${score}`.trim();
+  return maxHeight === undefined ? text : lastBlocks([head, ...body({ rows: 0, lines })], maxHeight);
+}
+
+function joined(blocks: readonly string[]): string {
+  return blocks.filter((block) => block !== '').join('\n\n');
+}
+
+/** Leaves out whole blocks from the top, but never the sentence or the excerpt before it while a part of them fits. */
+function lastBlocks(blocks: readonly string[], height: number): string {
+  const rest = blocks.filter((block) => block !== '');
+  while (rest.length > 3 && heightOf(joined(rest)) > height) rest.shift();
+  const rows = joined(rest).split('\n');
+  return rows.slice(Math.max(0, rows.length - height)).join('\n');
 }
 
 /** The beginning of `resultText`, which the explanation of a failure doesn't change: the points and the stages. */
 export function resultHead(result: Result, options: ResultOptions): string {
-  return wasJudged(result) ? headOf(result, options, ROOMIEST) : '';
-}
-
-function headOf(result: Result, options: ResultOptions, layout: Layout): string {
-  return [headerOf(result, options), overviewOf(result, options, layout)]
-    .filter((block) => block !== '')
-    .join(layout.hasStageLine ? '\n' : '\n\n');
+  return wasJudged(result) ? joined([headerOf(result, options), overviewOf(result, options)]) : '';
 }
 
 function headerOf(result: Result, { terminal, ms }: ResultOptions): string {
@@ -95,67 +102,74 @@ function headerOf(result: Result, { terminal, ms }: ResultOptions): string {
   return row(terminal, title, ms === undefined ? '' : `${points}${(ms / 1000).toFixed(1)} s`, '');
 }
 
-function blocksOf(result: Result, options: ResultOptions, layout: Layout): readonly string[] {
+/** The blocks below the head, with as much of each failure as there is room for. */
+function bodyOf(result: Result, options: ResultOptions): (room: Room) => readonly string[] {
   const { terminal, verbose, isReport } = options;
   const problems = problemBlocks(result.problems, {
     terminal,
     verbose: verbose || isReport,
-    isBrief: layout.isDense,
     pathOf: (path) => shownPath(result.submission.folder, path),
   });
   if (!wasJudged(result)) {
     const advice = `Not checked yet: fix ${result.problems.length === 1 ? 'this problem' : 'these problems'} first.`;
-    return [
-      headerOf(result, options),
-      ...problems,
-      [advice, ...notices(result), ...unofficial(result)].join('\n'),
-    ];
+    return () => [[...notices(result), ...unofficial(result)].join('\n'), ...problems, advice];
   }
-  const blocked = result.checks.filter(({ failure }) => failure?.kind === 'blocked');
   const findings = findingsOf(result, nextFailure(result)?.name);
   const explained = findings.slice(0, explainedCount(result, options));
-  const open = result.checks.filter(
-    ({ verdict, failure }) => !failure && (verdict === 'fail' || verdict === 'inconclusive'),
+  const above = [...othersOf(result, findings.slice(explained.length), options), notesOf(result, options)];
+  // A report is read from the top.
+  const failures = (isReport ? explained : explained.toReversed()).map((one) =>
+    findingBlocks(one, result, options),
   );
-  const isBrief = !verbose && !isReport && explained.length > 0;
-  const blocks = explained.flatMap((finding) => findingBlocks(finding, result, options, layout));
-  const undecided = isBrief ? open.filter(({ verdict }) => verdict !== 'fail') : [];
-  const names = [
-    ...namesLine(
-      explained.length > 0 ? 'Also' : 'Failed',
-      findings.slice(explained.length).map((finding) => nameWithCost(finding, result)),
-      options,
-      verbose || isReport ? '' : '· details: --verbose',
-    ),
-    ...namesLine(
-      'Undecided',
-      undecided.map(({ id }) => id),
-      options,
-    ),
-    ...namesLine('New', options.passedBefore ?? [], options, 'passed before your last edit'),
-  ].join('\n');
-  return [
-    headOf(result, options, layout),
+  const score =
+    isReport && result.only === undefined
+      ? formatScore(result)
+      : formatShortScore(result, explained[0]?.name);
+  return (room) => [
+    ...above,
+    ...failures.flatMap((blocks) => blocks(room)),
     ...problems,
-    groupLine(
-      terminal,
-      blocked,
-      `${counted(blocked.length, 'check')} blocked by the errors above, in a task's file or a file that it imports`,
-    ),
-    ...(isBrief ? [...blocks.slice(0, -1), [blocks.at(-1), names].filter(Boolean).join('\n')] : blocks),
-    layout.isDense && explained.length > 0 ? '' : toDo(result, options),
-    ...(isBrief ? [] : open.map((check) => unexplained(check, options))),
-    isBrief ? '' : names,
-    formatNewSeeds(result),
-    closing(result, options, layout, explained),
+    terminal.colour.bold(paragraph(terminal, score, '')),
   ];
 }
 
-function overviewOf(result: Result, { terminal, verbose }: ResultOptions, { hasStageLine }: Layout): string {
-  if (hasStageLine) return stageLine(result, terminal);
+/** What is left to do, apart from the failures that are explained. */
+function othersOf(result: Result, findings: readonly ReportItem[], options: ResultOptions): string[] {
+  const { terminal, verbose, isReport, passedBefore = [] } = options;
+  const isExplained = explainedCount(result, options) > 0;
+  const isBrief = !verbose && !isReport && isExplained;
+  const blocked = result.checks.filter(({ failure }) => failure?.kind === 'blocked');
+  const open = result.checks.filter(
+    ({ verdict, failure }) => !failure && (verdict === 'fail' || verdict === 'inconclusive'),
+  );
+  const undecided = open.filter(({ verdict }) => isBrief && verdict !== 'fail').map(({ id }) => id);
+  const names = findings.map((finding) => nameWithCost(finding, result));
+  const lines = [
+    ...namesLine(
+      isExplained ? 'Later' : 'Failed',
+      names,
+      options,
+      verbose || isReport ? '' : '· details: --verbose',
+    ),
+    ...namesLine('Undecided', undecided, options),
+    ...namesLine('New', passedBefore, options, 'passed before your last edit'),
+    toDo(result, options),
+  ];
+  return [
+    ...(isBrief ? [] : open.map((check) => unexplained(check, options))),
+    lines.filter((line) => line !== '').join('\n'),
+    groupLine(
+      terminal,
+      blocked,
+      `${counted(blocked.length, 'check')} blocked by errors in a task's file, or in a file that it imports`,
+    ),
+  ];
+}
+
+function overviewOf(result: Result, { terminal, verbose }: ResultOptions): string {
   if (!verbose && result.only === undefined) return stageList(result, terminal);
   const list = checkList(result, terminal);
-  const isLong = heightOf(list) > (nextFailure(result) === undefined ? MAX_HEIGHT * 0.75 : MAX_HEIGHT / 3);
+  const isLong = heightOf(list) > MAX_LIST_ROWS[nextFailure(result) === undefined ? 'alone' : 'aboveFailure'];
   return !verbose && isLong ? stageLine(result, terminal) : list;
 }
 
@@ -222,36 +236,29 @@ function findingBlocks(
   finding: ReportItem,
   result: Result,
   options: ResultOptions,
-  layout: Layout,
-): readonly string[] {
+): (room: Room) => readonly string[] {
   const { name, check, failure, checks, cost, isWrongStep } = finding;
-  const { terminal, hasPages, again, source, verbose, isReport, showsRun } = options;
+  const { terminal, hasPages, again, source, verbose, isReport } = options;
   const { bold, dim } = terminal.colour;
-  const mark = colouredMark(terminal, isWrongStep ? 'warning' : (checks[0]?.verdict ?? 'fail'));
-  const head = `${mark} ${bold(name)}  ${isWrongStep ? `A wrong step in ${check.id}` : check.title}`;
+  const label = `${colouredMark(terminal, isWrongStep ? 'warning' : (checks[0]?.verdict ?? 'fail'))} ${bold(name)}`;
+  const title = isWrongStep
+    ? `A wrong step in ${check.id}`
+    : `Check: ${check.title}${checks[0]?.hidden ? dim(' (hidden)') : ''}`;
   const right = checks.length > 1 ? `${counted(checks.length, 'check')}  ${cost}`.trimEnd() : cost;
-  const title = row(terminal, `${head}${checks[0]?.hidden ? dim(' (hidden)') : ''}`, right, '  ');
-  if (failure === undefined) return [title];
-  const pathOf = (path: string): string => shownPath(result.submission.folder, path);
-  const [first = '', ...paragraphs] = explanationText(
-    explain(failure, check, { ...result, pathOf }),
-    { terminal, source, pathOf },
-    layout,
-  );
+  if (failure === undefined) return () => [row(terminal, `${label}  ${title}`, right, '  ')];
   const others = verbose || isReport ? checks.slice(1).map(({ id }) => id) : [];
-  const labels: Readonly<Record<string, string | false | undefined>> = {
-    Printed: layout.prints > 0 && shortened(check.output, layout.prints),
-    'Same bug': others.join(', '),
-    [hasPages ? 'See it' : 'Again']: again && `${again(check.id, true, name)}${hasPages ? ' --open' : ''}`,
-  };
-  const run = showsRun && failure.run?.trace ? failure.counterexample : [];
-  return [
-    `${title}\n${first}`,
-    ...paragraphs,
-    run.length > layout.rows ? run.map((line) => truncated(terminal, `  ${plainText(line)}`)).join('\n') : '',
-    Object.entries(labels)
-      .flatMap(([label, text]) => (text ? [labelled(terminal, label, text)] : []))
-      .join('\n'),
+  const heading = [
+    row(terminal, bold(title), right, '  '),
+    ...(others.length > 0 ? [labelled(terminal, 'Same bug', others.join(', '))] : []),
+    ...(check.output === '' ? [] : [printsOf(check.output, options)]),
+  ].join('\n');
+  const pathOf = (path: string): string => shownPath(result.submission.folder, path);
+  const explanation = explain(failure, check, { ...result, pathOf });
+  const repeat = again?.(check.id, true, name);
+  const command = repeat && (hasPages ? `See it: ${repeat} --open` : `Again: ${repeat}`);
+  return (room) => [
+    heading,
+    ...failureText(explanation, { label, command }, { terminal, source, pathOf }, room),
   ];
 }
 
@@ -262,19 +269,18 @@ function unexplained(check: CheckResult, { terminal, again }: ResultOptions): st
   return [
     checkRow(terminal, check, lost([check])),
     ...(isHidden ? [] : [paragraph(terminal, `No verdict: ${plainText(check.reason ?? 'not run')}.`, '  ')]),
-    ...(check.hint === '' ? [] : [labelled(terminal, 'Hint', check.hint)]),
+    ...(check.hint === '' || !isHidden ? [] : [labelled(terminal, 'Hint', check.hint)]),
     ...(command === undefined ? [] : [labelled(terminal, 'Again', command)]),
   ].join('\n');
 }
 
 /** The last prints are closest to the failure. */
-function shortened(output: string, maxLines: number): string {
+function printsOf(output: string, { terminal, verbose }: ResultOptions): string {
+  if (!verbose) return terminal.colour.dim('  --replay shows what your code printed.');
   const lines = plainText(output.trimEnd()).split('\n');
-  if (lines.length <= maxLines) return lines.join('\n');
-  return [
-    `… ${counted(lines.length - maxLines, 'earlier line')}; --replay shows all`,
-    ...lines.slice(-maxLines),
-  ].join('\n');
+  const earlierCount = lines.length - MAX_PRINTS;
+  const earlier = earlierCount > 0 ? [`… ${counted(earlierCount, 'earlier line')}; --replay shows all`] : [];
+  return labelled(terminal, 'Printed', [...earlier, ...lines.slice(-MAX_PRINTS)].join('\n'));
 }
 
 function formatNewSeeds(result: Result): string {
@@ -292,26 +298,7 @@ function unofficial({ unofficial }: Result): readonly string[] {
   return unofficial.length === 0 ? [] : [`Unofficial result: ${unofficial.join('; ')}.`];
 }
 
-function closing(
-  result: Result,
-  { terminal, hasOtherRuns, again, verbose, isReport }: ResultOptions,
-  { hasNotes }: Layout,
-  explained: readonly ReportItem[],
-): string {
-  const { colour } = terminal;
-  const isExplained = (id: string | undefined): boolean => explained.some(({ name }) => name === id);
-  const isPartial = result.only !== undefined;
-  const limiting = result.checks.find((check) => check.id === result.limit?.check && !isUnwritten(check));
-  // The run that is shown may be a smaller one, with other nodes and values.
-  const named =
-    result.limit &&
-    limiting &&
-    (isExplained(limiting.id) || result.limit.text.length > MAX_REASON) &&
-    !isReport;
-  const scored =
-    named && result.limit ? { ...result, limit: { ...result.limit, text: limiting.id } } : result;
-  const limit = formatLimit(scored);
-  const partial = limit === '' ? `${result.points} of ${result.of} points of these checks.` : sentence(limit);
+function notesOf(result: Result, { terminal, hasOtherRuns, verbose, isReport }: ResultOptions): string {
   const isShared = (id: string): boolean =>
     result.checks.some(
       ({ verdict, chargedFor, earned }) => verdict === 'fail' && earned > 0 && chargedFor?.includes(id),
@@ -323,19 +310,16 @@ function closing(
   const notes = [
     ...(verbose || isReport ? details : []),
     ...formatSearches(result),
-    ...(limit !== '' && hasOtherRuns === true
+    ...(formatLimit(result) !== '' && hasOtherRuns === true
       ? ['In grading, only the runs of a plain --check can limit the score.']
       : []),
     ...notices(result),
     ...unofficial(result),
     ...(result.provisional ? ['Provisional: a check was inconclusive and needs attention.'] : []),
   ];
-  const run = limiting && limit !== '' && !isExplained(limiting.id) ? again?.(limiting.id, true) : undefined;
-  const deadline = isPartial || !hasNotes ? '' : formatDeadline(result);
-  return [
-    ...(hasNotes ? notes : []).map((note) => colour.yellow(paragraph(terminal, note, ''))),
-    colour.bold(paragraph(terminal, isPartial ? partial : formatScore(scored), '')),
-    ...(run === undefined ? [] : [paragraph(terminal, `See that run: ${run}`, '')]),
-    ...(deadline === '' ? [] : [paragraph(terminal, deadline, '')]),
-  ].join('\n');
+  const deadline = result.only === undefined ? formatDeadline(result) : '';
+  return [formatNewSeeds(result), ...notes.map((note) => terminal.colour.yellow(note)), deadline]
+    .filter((text) => text !== '')
+    .map((text) => paragraph(terminal, text, ''))
+    .join('\n');
 }

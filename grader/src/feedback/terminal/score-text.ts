@@ -105,6 +105,19 @@ export function formatScore(result: Score): string {
   return `${score}. ${needed}${hidden}`;
 }
 
+/** The last line of a screen, which explains the failure `explained`. A limit names its check instead of its reason. */
+export function formatShortScore(result: Result, explained: string | undefined): string {
+  const { points, of, limit, pointsBeforeLimit = points } = result;
+  const isPartial = result.only !== undefined;
+  const ofChosen = `${points} of ${of} points of these checks.`;
+  if (limit === undefined || formatLimit(result) === '') return isPartial ? ofChosen : formatScore(result);
+  const until = `limited to ${limit.points} until ${limit.check === explained ? 'this is fixed' : `${limit.check} passes`}`;
+  if (isPartial) return `${ofChosen} The lab is ${until}.`;
+  const score =
+    pointsBeforeLimit > points ? `${pointsBeforeLimit} points,` : `${points} of ${of} points, and`;
+  return `${score} ${until}. You need ${markText(result)}.`;
+}
+
 /** When the lab is due, or how late a submission would be now; '' if the deadline is not known. */
 export function formatDeadline({ lateness }: Pick<Result, 'lateness'>): string {
   if (lateness === undefined) return '';

@@ -30,7 +30,7 @@ export function nextFailure(result: Scored): NextFailure | undefined {
   return [limitingCause(result, failures), failures[0]].find((one) => one !== undefined && !isTooEarly(one));
 }
 
-/** The run that cuts the score, or an earlier and simpler failure with the same cause. */
+/** The run that cuts the score, or an earlier and simpler failure: a direct call, or a run with the same cause. */
 function limitingCause(
   { limit, pointsBeforeLimit = 0 }: Scored,
   failures: readonly NextFailure[],
@@ -39,8 +39,15 @@ function limitingCause(
   if (limiting === undefined || pointsBeforeLimit <= (limit?.points ?? 0)) return undefined;
   const { check, failure } = limiting;
   return failures.find(
-    (one) => one === limiting || (one.check.stage !== check.stage && mayCause(one.failure, failure)),
+    (one) =>
+      one === limiting ||
+      isDirectCall(one) ||
+      (one.check.stage !== check.stage && mayCause(one.failure, failure)),
   );
+}
+
+function isDirectCall({ check, failure }: NextFailure): boolean {
+  return check.verdict === 'fail' && !check.hidden && failure.run === undefined && failure.wire === undefined;
 }
 
 /** All failures of written code and all wrong steps that cost points, in the order in which to fix them. */

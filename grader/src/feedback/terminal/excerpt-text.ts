@@ -1,0 +1,93 @@
+/** Renders the student's code behind a failure: a few lines with their values, from at most two places. */
+import stringWidth from 'string-width';
+import wrapAnsi from 'wrap-ansi';
+import { plainText } from '../../plain-text.ts';
+import { abridged, paragraph, type Terminal } from '../../terminal-text.ts';
+import type { Explanation } from '../explanation/explanation.ts';
+
+export interface TextOptions {
+  readonly terminal: Terminal;
+  /** Returns a path that students can open, for a path in the submission. */
+  readonly pathOf?: ((path: string) => string) | undefined;
+  /** Returns the text of a student's file, if its code should be shown. */
+  readonly source?: ((path: string) => string | undefined) | undefined;
+}
+
+type Place = Explanation['chain'][number];
+type Line = Place['lines'][number];
+type Mark = Explanation['marks'][number];
+
+const INDENT = '  ';
+const GAP = 3;
+const MAX_PLACES = 2;
+const MAX_VALUE_ROWS = 3;
+
+/** A paragraph for each place. The one that matters most comes last, next to the sentence. */
+export function excerptText(
+  { chain, marks: [mark] }: Pick<Explanation, 'chain' | 'marks'>,
+  options: TextOptions,
+): string[] {
+  if (mark === undefined)
+    return chain
+      .slice(0, MAX_PLACES)
+      .reverse()
+      .map((place) => placeText(place, mark, options));
+  // A mark has better evidence than any other place.
+  const around = chain.find(({ lines }) => lines.some((line) => isAt(line, mark)));
+  return [placeText(around ?? placeOf(mark, options), mark, options)];
+}
+
+function isAt({ path, line }: Line, mark: Mark | undefined): boolean {
+  return path === mark?.path && line === mark.line;
+}
+
+function placeOf({ path, line, fn }: Mark, { source }: TextOptions): Place {
+  const code = plainText(source?.(path)?.split(/\r?\n/)[line - 1]?.trim() ?? '');
+  return { text: fn && `in ${fn}`, lines: [{ path, line, code, values: [], rank: 0 }] };
+}
+
+function placeText(
+  place: Place,
+  mark: Mark | undefined,
+  { terminal, pathOf = plainText }: TextOptions,
+): string {
+  const { dim, yellow } = terminal.colour;
+  const main = mark ?? place.lines.toSorted((a, b) => a.rank - b.rank)[0];
+  if (main === undefined) return paragraph(terminal, place.text, INDENT);
+  const location = `${INDENT}${pathOf(main.path)}:${main.line}`;
+  const heading = location + dim(place.text && `, ${place.text}`);
+  // In results of earlier versions, a place can have lines of several files.
+  const lines = place.lines.filter(({ path, code }) => path === main.path && code !== '');
+  return [
+    // A path that we wrap can't be clicked.
+    ...(stringWidth(heading) <= terminal.width
+      ? [heading]
+      : [dim(paragraph(terminal, place.text, INDENT)), location]),
+    ...codeRows(lines, mark, terminal),
+    ...(mark ? [yellow(paragraph(terminal, mark.note, INDENT))] : []),
+  ].join('\n');
+}
+
+/** The values line up beside the code, or stand below a line that leaves no room. */
+function codeRows(lines: readonly Line[], mark: Mark | undefined, { width, colour }: Terminal): string[] {
+  const digits = Math.max(...lines.map(({ line }) => String(line).length));
+  const blank = ' '.repeat(INDENT.length + digits + ' │ '.length);
+  const room = width - blank.length;
+  const wrap = ({ code }: Line): string[] =>
+    wrapAnsi(code.replaceAll('\t', INDENT), room, { hard: true, trim: false }).split('\n');
+  const column = Math.max(...lines.flatMap(wrap).map((row) => stringWidth(row))) + GAP;
+  return lines.flatMap((line) => {
+    const rows = wrap(line);
+    const values = line.values.join(', ');
+    const startOf = (text: string): number => Math.min(column, room - stringWidth(text));
+    const gap = startOf(values) - stringWidth(rows.at(-1) ?? '');
+    if (values !== '' && gap >= GAP) rows.push(rows.pop() + ' '.repeat(gap) + colour.cyan(values));
+    else if (values !== '')
+      rows.push(
+        ...abridged(values, room, MAX_VALUE_ROWS).map((row) => ' '.repeat(startOf(row)) + colour.cyan(row)),
+      );
+    const gutter =
+      (isAt(line, mark) ? '▸ ' : INDENT) + colour.dim(`${String(line.line).padStart(digits)} │ `);
+    return rows.map((row, i) => ((i === 0 ? gutter : blank) + row).trimEnd());
+  });
+}
