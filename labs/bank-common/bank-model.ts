@@ -1,4 +1,5 @@
 import { type HistoryFormat, IMPOSSIBLE, type Model } from 'harness/author';
+import { formatOrder } from './format-order.ts';
 import type { Result, Transaction } from './types.ts';
 
 export type Order = { readonly account: string; readonly transaction: Transaction };
@@ -55,29 +56,12 @@ export const bankByAccount: Model<Order, Result, Balances> = {
 
 export const bankFormat: HistoryFormat<Order, Result, Balances> = {
   operation: (order, result) =>
-    `${formatOrder(order)}${result === undefined ? ', unanswered' : ` → ${formatResult(result)}`}`,
+    `${formatOrder(order)}${result === undefined ? ', unanswered' : `, answer ${formatResult(result)}`}`,
   state: (balances) =>
     balances.size === 0
       ? 'all accounts are empty'
       : `balances: ${[...balances].map(([account, balance]) => `${account} ${balance}`).join(', ')}`,
 };
-
-function formatOrder({ account, transaction }: Order): string {
-  switch (transaction.type) {
-    case 'deposit':
-      return `deposit ${transaction.amount} to "${account}"`;
-    case 'withdrawal':
-      return `withdraw ${transaction.amount} from "${account}"`;
-    case 'transfer':
-      return `transfer ${transaction.amount} from "${account}" to "${transaction.to}"`;
-    case 'balance':
-      return `balance of "${account}"`;
-    case 'reconfigure':
-      return `reconfigure to ${transaction.replicas.join(', ')}`;
-    case 'none':
-      return 'nothing';
-  }
-}
 
 /** `12`, or `refused (overdraft), balance 3`. */
 export function formatResult(result: Result | undefined): string {

@@ -10,6 +10,7 @@ import type {
   Scenario,
 } from 'harness/author';
 import type { Order } from './bank-model.ts';
+import { formatEntry } from './format-order.ts';
 import type { Result, Transaction } from './types.ts';
 import { fieldsOf, toResult } from './values.ts';
 
@@ -35,6 +36,8 @@ export function serve(
     operations,
     request: ({ account, transaction }, clientId, clientSeq) =>
       requestOf(clientId, clientSeq, account, transaction),
+    format: ({ account, transaction }, clientId, clientSeq) =>
+      formatEntry({ clientId, clientSeq, noop: false, account, transaction }),
     answer: answerOf,
     retryAfter: 3 * MS,
     ...options,

@@ -9,9 +9,10 @@ import type {
   Witness,
 } from 'harness/author';
 import { formatResult, isSameResult, type Order } from './bank-model.ts';
+import { formatRequest } from './format-order.ts';
 import { DURABILITY, EXACTLY_ONCE, VALIDITY } from './guarantees.ts';
 import type { Result, Value } from './types.ts';
-import { formatRequest, isSameValue, isValue, toResult } from './values.ts';
+import { isSameValue, isValue, toResult } from './values.ts';
 
 /** A request that has reached a replica. */
 interface Request {
@@ -96,12 +97,12 @@ export class Ledger {
 
   /** Whether these nodes execute the slots up to `last`: by default, all that any node has executed by now. A leader may keep adding no-ops, so the goal doesn't move. */
   caughtUp(ids: () => readonly NodeId[], last: number = this.last): Holds {
-    const { many, done = 'executed' } = this.nouns;
+    const { many } = this.nouns;
     return () => {
       const late = ids().filter((id) => this.position(id) < last);
       return (
         late.length === 0 ||
-        late.map((id) => `node ${id} has ${done} ${this.position(id)} of ${last} ${many}`).join(', ')
+        late.map((id) => `node ${id} has ${this.done} ${this.position(id)} of ${last} ${many}`).join(', ')
       );
     };
   }
@@ -168,7 +169,12 @@ export class Ledger {
       return;
     }
     const both = `${formatResult(first.result)}, and then ${formatResult(result)}`;
-    this.report(EXACTLY_ONCE, `${formatRequest(val)} got two different answers: ${both}`, first.at, at);
+    this.report(
+      EXACTLY_ONCE,
+      `request ${formatRequest(val)} got two different answers: ${both}`,
+      first.at,
+      at,
+    );
   }
 
   protected addCrash(step: ObservedStep): void {
@@ -189,13 +195,13 @@ export class Ledger {
     const [one, other] = [formatRequest(first.val), formatRequest(val)];
     const answer = this.requestOf(first.val)?.answers[0];
     if (first.node === node && answer !== undefined && answer.crashCount < this.crashCount) {
-      const text = `${one} was executed in ${this.nouns.one} ${slot} and answered, but after a crash node ${node} executed ${other} there`;
+      const text = `request ${one} was ${this.done} in ${this.nouns.one} ${slot} and answered, but after a crash node ${node} ${this.done} ${other} there`;
       const crash = this.crashes.get(node);
       this.report(DURABILITY, text, first.at, answer.at, ...(crash ? [crash] : []), at);
     } else {
       this.report(
         this.agreement,
-        `node ${first.node} executed ${one} in ${this.nouns.one} ${slot}, and then node ${node} executed ${other} there`,
+        `node ${first.node} ${this.done} ${one} in ${this.nouns.one} ${slot}, and then node ${node} ${this.done} ${other} there`,
         first.at,
         at,
       );
@@ -210,7 +216,7 @@ export class Ledger {
       if ('amount' in val.transaction)
         this.report(
           VALIDITY,
-          `node ${node} executed ${formatRequest(val)} in ${this.nouns.one} ${slot}, but no client sent this transaction`,
+          `node ${node} ${this.done} ${formatRequest(val)} in ${this.nouns.one} ${slot}, but no client sent this transaction`,
           at,
         );
       return;
@@ -230,9 +236,13 @@ export class Ledger {
         at,
       );
     } else if (first.result.ok && result.ok && this.latest.get(val.clientId) === val.clientSeq) {
-      const text = `${formatRequest(val)} was executed twice, in ${this.nouns.many} ${first.slot} and ${slot}: its balance was ${both}`;
+      const text = `request ${formatRequest(val)} was executed twice, in ${this.nouns.many} ${first.slot} and ${slot}: its balance was ${both}`;
       this.report(EXACTLY_ONCE, text, first.at, at);
     }
+  }
+
+  private get done(): string {
+    return this.nouns.done ?? 'executed';
   }
 
   private countSlot(request: Request, slot: number): void {
@@ -242,7 +252,7 @@ export class Ledger {
     request.slotCount++;
     const { val, answers, sentCount, slotCount } = request;
     if (answers.length === 0 && slotCount > MAX_SLOTS + MAX_SLOTS_PER_SEND * sentCount)
-      this.livelock ??= `${formatRequest(val)} is in ${slotCount} ${this.nouns.many} of the log, and still has no answer`;
+      this.livelock ??= `request ${formatRequest(val)} is in ${slotCount} ${this.nouns.many} of the log, and still has no answer`;
   }
 
   private requestOf({ clientId, clientSeq }: Pick<Value, 'clientId' | 'clientSeq'>): Request | undefined {

@@ -1,4 +1,3 @@
-import { formatValue } from 'harness/author';
 import type { Result, Transaction, Value } from './types.ts';
 
 type Fields = { readonly [field: string]: unknown };
@@ -48,12 +47,6 @@ export function toResult(value: unknown): Result | undefined {
   const { ok, balance, reason } = value as Fields;
   if (typeof ok !== 'boolean' || typeof balance !== 'number' || typeof reason !== 'string') return undefined;
   return { ok, balance, reason };
-}
-
-/** `request 2 of client 100`, or `a no-op`. */
-export function formatRequest(value: unknown): string {
-  if (!isValue(value)) return formatValue(value);
-  return value.noop ? 'a no-op' : `request ${value.clientSeq} of client ${value.clientId}`;
 }
 
 export function fieldsOf(value: unknown): Readonly<Record<string, unknown>> {

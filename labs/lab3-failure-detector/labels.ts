@@ -10,7 +10,7 @@ export default function labelOf(message: Labeled): string | undefined {
     case 'heartbeat-reply':
       return 'reply';
     case 'trust':
-      return message.leader < 0 ? 'trusts no node' : `trusts ${message.leader}`;
+      return message.leader === -1 ? 'trusts no node' : `trusts ${message.leader}`;
     default:
       return undefined;
   }

@@ -1,4 +1,4 @@
-import { formatEntry, formatOrder } from '../bank-common/format-order.ts';
+import { formatEntry, formatRequestId } from '../bank-common/format-order.ts';
 import type { Accept, Decision, Prepare, PromiseReport, Result, Value } from './checks/interface.ts';
 
 type Labeled =
@@ -8,31 +8,36 @@ type Labeled =
   | ({ readonly type: 'apply' } & Decision)
   | ({ readonly type: 'request' } & Value)
   | { readonly type: 'reply'; readonly clientId: number; readonly clientSeq: number; readonly result: Result }
-  | { readonly type: 'redirect'; readonly clientId: number; readonly leader: number };
+  | {
+      readonly type: 'redirect';
+      readonly clientId: number;
+      readonly clientSeq: number;
+      readonly leader: number;
+    };
 
 /** Labels of messages, requests and indications in diagrams. A question about a run needs the details. */
 export default function labelOf(message: Labeled, isDetailed = false): string | undefined {
-  const orderOf = isDetailed ? formatEntry : formatOrder;
   switch (message.type) {
     case 'prepare':
       return `prepare(round ${message.crnd}, from slot ${message.slot})`;
     case 'promise': {
       const votes = message.slots.map(
-        ({ slot, vrnd, vval }) => `slot ${slot} in round ${vrnd}${isDetailed ? `: ${orderOf(vval)}` : ''}`,
+        ({ slot, vrnd, vval }) =>
+          `slot ${slot} in round ${vrnd}${isDetailed ? `: ${formatEntry(vval)}` : ''}`,
       );
       return `promise(round ${message.rnd}, ${votes.join(', ') || 'nothing accepted'})`;
     }
     case 'accept':
     case 'learn':
-      return `${message.type}(round ${message.rnd}, slot ${message.slot}, ${orderOf(message.val)})`;
+      return `${message.type}(round ${message.rnd}, slot ${message.slot}, ${formatEntry(message.val)})`;
     case 'apply':
-      return `apply(slot ${message.slot}, ${orderOf(message.val)})`;
+      return `apply(slot ${message.slot}, ${formatEntry(message.val)})`;
     case 'request':
-      return orderOf({ ...message, noop: false });
+      return formatEntry({ ...message, noop: false });
     case 'reply':
-      return `reply to ${message.clientId}: ${message.result.ok ? message.result.balance : message.result.reason}`;
+      return `reply to ${formatRequestId(message.clientId, message.clientSeq)}: ${message.result.ok ? message.result.balance : message.result.reason}`;
     case 'redirect':
-      return `redirect ${message.clientId} to ${message.leader}`;
+      return `redirect ${formatRequestId(message.clientId, message.clientSeq)} to ${message.leader}`;
     default:
       return undefined;
   }

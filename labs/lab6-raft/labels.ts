@@ -1,9 +1,9 @@
 import type { Message } from 'harness/author';
-import { formatEntry, formatOrder } from '../bank-common/format-order.ts';
+import { formatEntry, formatRequestId } from '../bank-common/format-order.ts';
 import { toResult } from '../bank-common/values.ts';
 import { type RaftMessage, toRaftMessage, toValue } from './checks/interface.ts';
 
-/** Arrows have little room. */
+/** Rows have little room. */
 const NAMES = {
   'request-vote': 'request-vote',
   vote: 'vote',
@@ -19,21 +19,23 @@ export default function labelOf(message: Message, isDetailed = false): string | 
     const fields = [`term ${known.term}`, contentOf(known, isDetailed)].filter((text) => text !== '');
     return `${NAMES[known.type]}(${fields.join(', ')})`;
   }
-  const orderOf = isDetailed ? formatEntry : formatOrder;
   const result = toResult(message.result);
   switch (message.type) {
     case 'leader':
       return `leads term ${message.term}`;
     case 'request':
-      return orderOf(toValue(message));
+      return formatEntry(toValue(message));
     case 'apply':
-      return `apply(entry ${message.index}, ${orderOf(toValue(message.command))})`;
+      return `apply(entry ${message.index}, ${formatEntry(toValue(message.command))})`;
     case 'restore':
       return `restore up to entry ${message.index}`;
     case 'reply':
-      return result && `reply to ${message.clientId}: ${result.ok ? result.balance : result.reason}`;
+      return (
+        result &&
+        `reply to ${formatRequestId(message.clientId, message.clientSeq)}: ${result.ok ? result.balance : result.reason}`
+      );
     case 'redirect':
-      return `redirect ${message.clientId} to ${message.leader}`;
+      return `redirect ${formatRequestId(message.clientId, message.clientSeq)} to ${message.leader}`;
     default:
       return undefined;
   }

@@ -48,5 +48,5 @@ hardenClass(TrustedLeader);
 /** What a node is, by the leader that it trusts. */
 export function formatRole(id: NodeId, leader: NodeId = -1): string {
   if (leader === id) return 'leader';
-  return leader < 0 ? 'trusts no leader' : `trusts ${leader}`;
+  return leader < 0 ? 'trusts no node' : `trusts ${leader}`;
 }

@@ -21,6 +21,8 @@ export interface ClientsOptions<Input, Output> {
   readonly operations: readonly (readonly Input[])[];
   /** Makes the request for an operation; a retry sends an equal one. `clientSeq` counts from 1. */
   readonly request: (input: Input, clientId: number, clientSeq: number) => Message;
+  /** Names a request in reports, as its label does. Default: `request 2`. */
+  readonly format?: (input: Input, clientId: number, clientSeq: number) => string;
   /** Parses the answer to a client in an indication, which may be anything; `undefined` if there is none. */
   readonly answer: (indication: Message) => Answer<Output> | undefined;
   /** Retries at the next node after so many ms without an answer. */
@@ -113,7 +115,10 @@ export class Clients<Input, Output> {
       others.length === 0
         ? ''
         : `, nor did ${others.length === 1 ? 'another client' : `${others.length} other clients`}`;
-    return `client ${first.id} sent request ${Math.max(1, first.seq)} at ${first.call} ms and got no answer${more}`;
+    const seq = Math.max(1, first.seq);
+    const input = first.inputs[seq - 1];
+    const name = input === undefined ? undefined : this.#options.format?.(input, first.id, seq);
+    return `client ${first.id} sent ${name ?? `request ${seq}`} at ${first.call} ms and got no answer${more}`;
   }
 
   /** The clients that got no answer. */

@@ -35,6 +35,7 @@ import {
   requireSet,
   requireSuspected,
 } from './support/mistakes.ts';
+import { TRUST_VIEW } from './support/view.ts';
 
 const ALL = [COMPLETENESS.id, ACCURACY.id, AGREEMENT.id];
 
@@ -237,11 +238,12 @@ export function leaderRules(
   delta: number,
   submissions: Submissions = new Map(),
 ): Monitor {
-  return monitor(new History('LeaderNode', nodes, delta, submissions), [
+  const { step } = monitor(new History('LeaderNode', nodes, delta, submissions), [
     INNER_DETECTOR_RULES,
     LEADER_RULES,
     [NO_OTHER_MESSAGES],
   ]);
+  return { step, view: TRUST_VIEW };
 }
 
 /**

@@ -3,6 +3,7 @@ import { AGREEMENT } from '../guarantees.ts';
 import type { Lab3, SuspectRestorer } from './interface.ts';
 import { detectorRules, leaderRules } from './rules.ts';
 import { Outputs } from './support/outputs.ts';
+import { formatTrust, TRUST_VIEW } from './support/view.ts';
 
 /** The default `delta`, in virtual ms. */
 export const DELTA = 100;
@@ -20,11 +21,13 @@ type Setting = { readonly delta?: number; readonly maxSteps?: number; readonly s
 /** Runs an `EvtFailureDetector` on each node. */
 export function runDetectors({ delta = DELTA, ...setting }: Setting): Run {
   const outputs = new Outputs();
+  const statusOf = (id: NodeId): string =>
+    `suspects ${[...outputs.of(id).suspected].map(formatValue).join(', ') || 'no node'}`;
   const run = simulate<Lab3>({
     shownSteps: SHOWN_STEPS,
     ...setting,
     node: (student, env) => new student.EvtFailureDetector(env, delta, emitCalls(env)),
-    monitors: [detectorRules(nodesOf(setting), delta), outputs],
+    monitors: [{ view: { statusOf }, step: detectorRules(nodesOf(setting), delta).step }, outputs],
   });
   return Object.assign(run, { outputs });
 }
@@ -33,6 +36,11 @@ export function runDetectors({ delta = DELTA, ...setting }: Setting): Run {
 export function runLeaders({ delta = DELTA, ...setting }: Setting): Run {
   const submissions = new Map<NodeId, Lab3>();
   const outputs = new Outputs();
+  const { step } = leaderRules(nodesOf(setting), delta, submissions);
+  const statusOf = (id: NodeId): string => {
+    const last = outputs.of(id).trusts.at(-1);
+    return last === undefined ? 'no leader announced' : formatTrust(last.leader);
+  };
   const run = simulate<Lab3>({
     shownSteps: SHOWN_STEPS,
     ...setting,
@@ -41,7 +49,7 @@ export function runLeaders({ delta = DELTA, ...setting }: Setting): Run {
       return new student.LeaderNode(env, delta);
     },
     guarantees: [AGREEMENT],
-    monitors: [leaderRules(nodesOf(setting), delta, submissions), outputs],
+    monitors: [{ view: { statusOf, ...TRUST_VIEW }, step }, outputs],
   });
   return Object.assign(run, { outputs });
 }

@@ -11,6 +11,7 @@ import { ELECTION_RULES, MESSAGE_RULES, RETRY_RULES, ROUND_RULES } from './rules
 import { advanceWaits } from './rules/progress.ts';
 import { PROPOSER_RULES, ROUND_STORAGE_RULES } from './rules/proposer-rules.ts';
 import { isDecide, isOfRoles } from './support/messages.ts';
+import { VOTE_VIEW } from './support/view.ts';
 
 export type Rules = readonly Rule<History>[];
 
@@ -44,10 +45,11 @@ export type RuleGroup = keyof typeof RULES_OF;
 
 /** For runs without a clock. `rules` must be among those of `SAFETY`. */
 export function safetyRules(nodes: readonly NodeId[], rules: Rules = SAFETY): Monitor {
-  return paxosRules(
+  const { step } = paxosRules(
     { nodeCount: nodes.length, ms: 0, leaderOf: () => undefined, hasHeartbeats: false },
     rules,
   );
+  return { step, view: VOTE_VIEW };
 }
 
 /** Compares each step with the requirements. It sees only events and effects: how a node works inside is up to the student. */

@@ -18,6 +18,7 @@ import { clientWord } from './support/client-values.ts';
 import { safetyOf } from './support/outcomes.ts';
 import { OwnElection } from './support/own-election.ts';
 import { situations } from './support/situations.ts';
+import { VOTE_VIEW } from './support/view.ts';
 
 /** The `ms` of all nodes, and the `delta` of their failure detectors, in virtual ms. */
 export const MS = 100;
@@ -133,7 +134,8 @@ export function runPaxos(
         view: {
           background: ELECTION_EVENTS,
           statusOf: (id): string =>
-            `${formatRole(id, elected.get(id)?.leader())}, ${decisions(run, id).length > 0 ? 'has' : 'has not'} decided`,
+            `${decisions(run, id).length > 0 ? 'decided' : 'undecided'}, ${formatRole(id, elected.get(id)?.leader())}`,
+          ...VOTE_VIEW,
         },
         step: (step) => {
           onStep(step);

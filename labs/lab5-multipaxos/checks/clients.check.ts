@@ -1,6 +1,6 @@
 import { checksOf, type NodeId, requirement } from 'harness/author';
+import { formatRequest } from '../../bank-common/format-order.ts';
 import { balance, deposit, refused, withdrawal } from '../../bank-common/transactions.ts';
-import { formatRequest } from '../../bank-common/values.ts';
 import { expectFields } from '../../paxos-common/expect-fields.ts';
 import { type Lab5, request, type Value } from './interface.ts';
 import { answers, type Bank, SOON, send, waitFor } from './runs.ts';

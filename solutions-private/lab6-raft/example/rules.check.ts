@@ -1,9 +1,9 @@
 /** The runs of `rules.json`. Each does harm with its bug, and none with the reference solution. */
 import { labTest } from 'harness/author';
 import { MS } from '../../../labs/bank-common/clients.ts';
+import { formatRequest } from '../../../labs/bank-common/format-order.ts';
 import { deposit, withdrawal } from '../../../labs/bank-common/transactions.ts';
 import { request, type Value } from '../../../labs/bank-common/types.ts';
-import { formatRequest } from '../../../labs/bank-common/values.ts';
 import type { Lab6 } from '../../../labs/lab6-raft/checks/interface.ts';
 import { MAX_TIMEOUT, Raft, type Setting } from '../../../labs/lab6-raft/checks/runs.ts';
 import { expectProgress } from '../../../labs/lab6-raft/checks/support/expectations.ts';
@@ -16,7 +16,7 @@ function example(name: string, play: (raft: Script) => void, setting?: Setting):
 /** Waits for two heartbeats, which is enough to see that a run repeats itself. */
 function expectAnswer(raft: Raft, val: Value): void {
   const holds = (): true | string =>
-    raft.outcomes.answerTo(val) !== undefined || `${formatRequest(val)} has no answer`;
+    raft.outcomes.answerTo(val) !== undefined || `request ${formatRequest(val)} has no answer`;
   expectProgress(raft, 'Progress', holds, 2 * MS);
 }
 

@@ -3,6 +3,7 @@ import { formatValue, type Mistake, type ObservedStep, type Rule } from 'harness
 import { ACCURACY, AGREEMENT, COMPLETENESS } from '../../guarantees.ts';
 import { type History, isTimeout, isTrust } from '../support/history.ts';
 import { forbid, mistake } from '../support/mistakes.ts';
+import { formatTrust } from '../support/view.ts';
 
 const ALL = [COMPLETENESS.id, ACCURACY.id, AGREEMENT.id];
 
@@ -100,7 +101,7 @@ function checkChanges(step: ObservedStep, history: History): Mistake | undefined
   if (repeated !== undefined) return { ...repeated, named: [history.lastAnnouncement(step)] };
   if (leader === expected) return undefined;
   const effect = step.effects.findLastIndex(isTrust);
-  const wrong = mistake(step, history, `trusts ${formatValue(leader)}; expected ${expected}`, effect);
+  const wrong = mistake(step, history, `${formatTrust(leader)}; expected ${expected}`, effect);
   if (effect < 0) return { ...wrong, due: 'trust', named: [history.lastAnnouncement(step)] };
   return expected === history.leaderIn(history.before(step)) ? wrong : { ...wrong, field: 'leader' };
 }

@@ -166,7 +166,7 @@ export const SPREADING_RULES: readonly Rule<History>[] = [
       if (question === undefined) return undefined;
       const waited = step.time - (history.of(question.from).ignoredSince ?? step.time);
       if (waited <= MAX_WAIT * history.setting.ms) return undefined;
-      const text = `has decided, but did not answer node ${question.from}, which has got no answer for ${waited} ms`;
+      const text = `has decided, but did not answer node ${question.from}, which has waited for ${waited} ms`;
       return { text, handlers: ['PaxosNode.onMessage'], ...LIVENESS };
     },
   },

@@ -243,7 +243,7 @@ export const RETRY_RULES: readonly Rule<History>[] = [
       const maxIdle = MAX_WAIT * history.setting.ms;
       const idle = idleAfter(step, history);
       if (idle <= maxIdle) return undefined;
-      const text = `has started no round for ${idle} ms, although it trusts itself, has a client value and is undecided`;
+      const text = `leads, has a client value and is undecided, but has started no round for ${idle} ms`;
       const timer = lastTimer(step, history.of(step.node).timer);
       return { text, handlers: ['PaxosNode.onTimer'], due: 'prepare', ...timer, ...LIVENESS };
     },

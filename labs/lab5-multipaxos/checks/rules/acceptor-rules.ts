@@ -1,5 +1,6 @@
 import { formatValue, type Message, type Mistake, type Rule } from 'harness/author';
-import { formatRequest, isSameValue, isValue } from '../../../bank-common/values.ts';
+import { formatRequest } from '../../../bank-common/format-order.ts';
+import { isSameValue, isValue } from '../../../bank-common/values.ts';
 import { placeIn } from '../../../paxos-common/messages.ts';
 import { NO_PROGRESS, WRONG_LOG } from '../../guarantees.ts';
 import { placeOf, type RunHistory, type Sent, type Step } from '../support/history.ts';

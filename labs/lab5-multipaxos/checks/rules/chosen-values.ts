@@ -1,5 +1,6 @@
 import type { Effect, NodeId, ObservedStep, Witness } from 'harness/author';
-import { formatRequest, isSameValue, isValue } from '../../../bank-common/values.ts';
+import { formatRequest } from '../../../bank-common/format-order.ts';
+import { isSameValue, isValue } from '../../../bank-common/values.ts';
 import { quorumOf, type Value } from '../interface.ts';
 
 interface Tally {

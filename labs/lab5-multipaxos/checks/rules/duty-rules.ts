@@ -1,4 +1,5 @@
 import { type Effect, formatNodes, type Message, type Rule } from 'harness/author';
+import { formatRequest } from '../../../bank-common/format-order.ts';
 import { isSameValue, isValue } from '../../../bank-common/values.ts';
 import type { Duty } from '../../../paxos-common/duties.ts';
 import { placeIn, roundOf } from '../../../paxos-common/messages.ts';
@@ -36,7 +37,7 @@ export const DUTIES: readonly Rule<RunHistory>[] = [
       if (node.leader !== id || leader === id) return undefined;
       const waiting = history.waitingClient();
       if (waiting === undefined) return undefined;
-      const text = `lost the lead, and did not redirect client ${waiting[0]}, which waits for the answer to request ${waiting[1]}`;
+      const text = `lost the lead, and did not redirect ${formatRequest(history.requestOf(...waiting))}, which waits for an answer`;
       const [clientId, clientSeq] = waiting;
       const isOtherRedirected = emitted.some(
         ({ indication }) => indication.type === 'redirect' && indication.clientId === clientId,
@@ -144,7 +145,7 @@ export const DUTIES: readonly Rule<RunHistory>[] = [
       if (log.resultOf(clientId, clientSeq, node.executed) === undefined) return undefined;
       if (emitted.some(({ indication }) => indication.type === 'reply' && indication.clientId === clientId))
         return undefined;
-      const text = `did not answer request ${clientSeq} of client ${clientId}, which it had executed`;
+      const text = `did not answer ${formatRequest(history.requestOf(clientId, clientSeq))}, which it had executed`;
       const named = [node.executedIn.get(log.session(clientId)?.slot ?? 0)];
       const isEndedBy = inRound(history, () => isServed(history, clientId, clientSeq));
       return { text, isEndedBy, handlers: [], due: 'reply', named };
@@ -188,8 +189,8 @@ export const DUTIES: readonly Rule<RunHistory>[] = [
       const lost = node.proposals.findLast(({ val }) => isSameValue(val, request));
       const text =
         lost === undefined
-          ? `did not propose request ${clientSeq} of client ${clientId}, although slot ${last + 1} is free`
-          : `did not propose request ${clientSeq} of client ${clientId} again, which it had proposed for slot ${lost.slot}`;
+          ? `did not propose ${formatRequest(request)}, although slot ${last + 1} is free`
+          : `did not propose ${formatRequest(request)} again, which it had proposed for slot ${lost.slot}`;
       return { text, isEndedBy, handlers: [], due: 'accept', named: [lost?.step] };
     }),
   },
@@ -213,7 +214,7 @@ export const DUTIES: readonly Rule<RunHistory>[] = [
           (one) => one.indication.type === 'reply' && one.indication.clientId === clientId,
         );
         if (!isWaiting || isAnswered) continue;
-        const text = `executed request ${clientSeq} of client ${clientId} in slot ${String(slot)}, and did not answer it`;
+        const text = `executed ${formatRequest(val)} in slot ${String(slot)}, and did not answer it`;
         return {
           text,
           isEndedBy: () => history.now.leader !== id || isServed(history, clientId, clientSeq),

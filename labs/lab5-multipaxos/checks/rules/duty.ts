@@ -19,7 +19,6 @@ export const inTime = withDeadline<RunHistory>(
       liveness: true,
       ...mistake,
       handlers: [...mistake.handlers, handlerOf(cause)],
-      text: `${mistake.text} (due since ${cause.time} ms)`,
     };
   },
 );

@@ -1,6 +1,7 @@
 import { formatValue, type Message, type Mistake, type ObservedStep, type Rule } from 'harness/author';
 import { formatResult, isSameResult } from '../../../bank-common/bank-model.ts';
-import { formatRequest, isSameValue, isValue, toResult } from '../../../bank-common/values.ts';
+import { formatRequest, formatRequestId } from '../../../bank-common/format-order.ts';
+import { isSameValue, isValue, toResult } from '../../../bank-common/values.ts';
 import { LINEARIZABILITY, NO_PROGRESS, WRONG_LOG, WRONG_STATE } from '../../guarantees.ts';
 import type { Value } from '../interface.ts';
 import type { RunHistory, Step } from '../support/history.ts';
@@ -205,7 +206,7 @@ export const EXECUTION_RULES: readonly Rule<RunHistory>[] = [
         log.resultOf(client, seq, log.last) !== undefined
       )
         return undefined;
-      const text = `answered request ${seq} of client ${client} from its state after slot ${now.executed}, but the request in slot ${needed} had been answered before`;
+      const text = `answered request ${formatRequestId(client, seq)} from its state after slot ${now.executed}, but the request in slot ${needed} had been answered before`;
       return { text, named: [answer?.step] };
     }),
   },
@@ -220,7 +221,7 @@ export const EXECUTION_RULES: readonly Rule<RunHistory>[] = [
       const isRead = history.requestOf(Number(clientId), Number(clientSeq))?.transaction.type === 'balance';
       if (isRead || Number(clientSeq) < (history.latest.get(Number(clientId)) ?? 0)) return undefined;
       const due = log.resultOf(Number(clientId), Number(clientSeq), log.last);
-      const request = `request ${formatValue(clientSeq)} of client ${formatValue(clientId)}`;
+      const request = `request ${formatRequestId(clientId, clientSeq)}`;
       if (due === undefined) return `answered ${request} before its slot and all earlier ones were decided`;
       return wrongResult(due, result, `answered ${request}`);
     }),

@@ -1,5 +1,6 @@
 import { formatNodes, formatValue, type Message, type Mistake, type Rule } from 'harness/author';
-import { formatRequest, isSameValue, isValue } from '../../../bank-common/values.ts';
+import { formatRequest } from '../../../bank-common/format-order.ts';
+import { isSameValue, isValue } from '../../../bank-common/values.ts';
 import { LINEARIZABILITY, NO_PROGRESS, VALIDITY, WRONG_LOG } from '../../guarantees.ts';
 import { ALPHA, quorumOf } from '../interface.ts';
 import { placeOf, type RunHistory, type Sent } from '../support/history.ts';

@@ -6,8 +6,8 @@ import {
   expectServed,
   restartAll,
 } from '../../../bank-common/expectations.ts';
+import { formatRequest } from '../../../bank-common/format-order.ts';
 import { deposits } from '../../../bank-common/transactions.ts';
-import { formatRequest } from '../../../bank-common/values.ts';
 import { DURABILITY } from '../../guarantees.ts';
 import { ALPHA, quorumOf, type Value } from '../interface.ts';
 import { type Bank, fixed, MS, runBank, SOON, send, serve, waitFor } from '../runs.ts';

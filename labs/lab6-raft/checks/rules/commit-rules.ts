@@ -1,4 +1,5 @@
-import { formatRequest, isSameValue } from '../../../bank-common/values.ts';
+import { formatRequest } from '../../../bank-common/format-order.ts';
+import { isSameValue } from '../../../bank-common/values.ts';
 import { WRONG_LOG } from '../../guarantees.ts';
 import { isCount, toValue } from '../interface.ts';
 import { formatPosition, START } from '../support/entries.ts';
@@ -141,9 +142,7 @@ export const COMMIT_RULES: readonly RaftRule[] = [
       const isAppliedNow = step.effects.some(
         (one) => one.type === 'emit' && commandName(toValue(one.indication.command)) === name,
       );
-      return isAppliedNow
-        ? undefined
-        : `answered request ${indication.clientSeq} of client ${indication.clientId}, which no node has applied`;
+      return isAppliedNow ? undefined : `answered request ${name}, which no node has applied`;
     }),
   },
 ];

@@ -1,4 +1,5 @@
-import { formatRequest, isSameValue } from '../../../bank-common/values.ts';
+import { formatRequest } from '../../../bank-common/format-order.ts';
+import { isSameValue } from '../../../bank-common/values.ts';
 import { PROGRESS, WRONG_LOG } from '../../guarantees.ts';
 import type { Position } from '../interface.ts';
 import { toValue } from '../interface.ts';

@@ -2,7 +2,7 @@
 import { formatNodes, type Holds, type NodeId } from 'harness/author';
 import { MS } from '../../../bank-common/clients.ts';
 import { expectCalmBank } from '../../../bank-common/expectations.ts';
-import { formatRequest } from '../../../bank-common/values.ts';
+import { formatRequest } from '../../../bank-common/format-order.ts';
 import { isCount } from '../interface.ts';
 import { commandName } from '../rules/history.ts';
 import { LONG, MAX_TIMEOUT, type Raft } from '../runs.ts';

@@ -7,8 +7,8 @@ import {
   expectServed,
   restartAll,
 } from '../../../bank-common/expectations.ts';
+import { formatRequest } from '../../../bank-common/format-order.ts';
 import type { Result, Value } from '../../../bank-common/types.ts';
-import { formatRequest } from '../../../bank-common/values.ts';
 import { DURABILITY, LINEARIZABILITY, PROGRESS } from '../../guarantees.ts';
 import { LONG, NEVER, Raft } from '../runs.ts';
 import { isAhead } from './entries.ts';
@@ -53,7 +53,7 @@ export function expectAnswer(raft: Raft, when: string, val: Value): Result {
   expectProgress(
     raft,
     `${when}, the leader answers`,
-    () => answer() !== undefined || `${formatRequest(val)} has no answer`,
+    () => answer() !== undefined || `request ${formatRequest(val)} has no answer`,
     20 * MS,
   );
   return answer() as Result;
@@ -76,7 +76,7 @@ export function expectRepeatedAnswer(raft: Raft, when: string, val: Value): void
       askedAt = run.time;
       for (const id of raft.leaders) raft.send(id, val);
     }
-    return `${formatRequest(val)} has no answer`;
+    return `request ${formatRequest(val)} has no answer`;
   });
 }
 
@@ -90,7 +90,7 @@ export function expectCommit(raft: Raft, when: string, ids: readonly NodeId[] = 
       askedAt = raft.run.time;
       for (const id of raft.leaders) if (ids.includes(id)) asked.push(raft.submit(id));
     }
-    return `${formatRequest(asked[0])} has no answer`;
+    return `request ${formatRequest(asked[0])} has no answer`;
   });
 }
 

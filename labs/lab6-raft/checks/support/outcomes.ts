@@ -1,7 +1,8 @@
 import type { Message, Monitor, ObservedStep, Witness } from 'harness/author';
+import { formatRequest } from '../../../bank-common/format-order.ts';
 import { Ledger } from '../../../bank-common/ledger.ts';
 import type { Value } from '../../../bank-common/types.ts';
-import { formatRequest, isSameValue, toResult } from '../../../bank-common/values.ts';
+import { isSameValue, toResult } from '../../../bank-common/values.ts';
 import { ELECTION_SAFETY, LEADER_COMPLETENESS, STATE_MACHINE_SAFETY } from '../../guarantees.ts';
 import { type AppendEntries, isCount, isFromLeader, toRaftMessage, toValue } from '../interface.ts';
 

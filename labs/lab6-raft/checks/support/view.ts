@@ -4,15 +4,15 @@ import { formatEntry } from '../../../bank-common/format-order.ts';
 import { fieldsOf } from '../../../bank-common/values.ts';
 import { type AppendEntries, isCount, type RaftMessage, toRaftMessage, toValue } from '../interface.ts';
 
+const APPLIED = ', applied';
+
 /** Clients and logs in pictures. A log shows what its replica has sent, accepted and applied, so it fits every design. */
 export const RAFT_VIEW: RunView = {
   clientOf,
   isProgress: (indication) => fieldsOf(indication).type === 'apply',
 
   updateLog({ event, effects }, log) {
-    if (event.type === 'crash' && event.lost.length > 0)
-      for (const [index, entry] of log.entries)
-        if (entry.state === 'open') log.set(index, { ...entry, state: 'stale' });
+    if (event.type === 'crash') markStale(log);
     const sent = effects.flatMap((effect) => (effect.type === 'send' ? (parse(effect.message) ?? []) : []));
     const received = event.type === 'deliver' ? parse(event.message) : undefined;
     const reply = sent.find((message) => message.type === 'append-reply');
@@ -21,7 +21,9 @@ export const RAFT_VIEW: RunView = {
     if (received?.type === 'append-entries' && isAccepted) addEntries(log, received);
     for (const message of sent) {
       if (message.type === 'append-entries') addEntries(log, message);
-      if (message.type === 'request-vote') deleteFrom(log, message.lastLogIndex + 1);
+      if (message.type !== 'request-vote') continue;
+      deleteFrom(log, message.lastLogIndex + 1);
+      confirm(log, message.lastLogIndex, message.lastLogTerm);
     }
     for (const effect of effects) {
       const { type, index, command } = fieldsOf(effect.type === 'emit' && effect.indication);
@@ -36,7 +38,23 @@ function parse(message: unknown): RaftMessage | undefined {
   return toRaftMessage(fieldsOf(message) as Message);
 }
 
-function addEntries(log: ShownLog, { prevLogIndex, entries }: AppendEntries): void {
+/** Only its later steps show what a replica remembers. It applies its entries again. */
+function markStale(log: ShownLog): void {
+  log.setSnapshot(0);
+  for (const [index, { text, note }] of log.entries)
+    log.set(index, { text, note: note.replace(APPLIED, ''), state: 'stale' });
+}
+
+/** A replica that still has an entry after a crash also has those before it. */
+function confirm(log: ShownLog, last: number, term: number): void {
+  const known = log.entries.get(last);
+  if (known?.state !== 'stale' || known.note !== `term ${term}`) return;
+  for (const [index, entry] of log.entries)
+    if (index <= last && entry.state === 'stale') log.set(index, { ...entry, state: 'open' });
+}
+
+function addEntries(log: ShownLog, { prevLogIndex, prevLogTerm, entries }: AppendEntries): void {
+  confirm(log, prevLogIndex, prevLogTerm);
   let index = prevLogIndex;
   for (const { term, command } of entries) {
     index++;
@@ -57,7 +75,7 @@ function addApplied(log: ShownLog, index: number, text: string): void {
   if (known?.state !== 'final')
     log.set(index, {
       text,
-      note: known?.text === text ? `${known.note}, applied` : 'applied',
+      note: known?.text === text ? known.note + APPLIED : 'applied',
       state: 'final',
     });
 }
