@@ -1,6 +1,6 @@
 /** Chooses the evidence of a failure by what the failed expectation is about. */
 
-import type { ClientOperation, Topic, Waiting } from '../sim/engine/topic.ts';
+import type { ClientOperation, Topic } from '../sim/engine/topic.ts';
 import type { FirstViolation } from '../sim/monitors/monitor-set.ts';
 import { isFault } from '../sim/traces/causal-past.ts';
 import type { RunView } from '../sim/traces/run-view.ts';
@@ -8,7 +8,7 @@ import type { Trace, TraceStep } from '../sim/traces/trace.ts';
 import { withCauses } from './causes.ts';
 import { countedSteps } from './counted.ts';
 import type { KeyStep } from './evidence.ts';
-import { stallSteps } from './stall.ts';
+import { lostTimer, missedRetry, type Stall, stallSteps } from './stall.ts';
 import { asContext, distinct, foreground, outputsOf } from './steps.ts';
 
 /** The steps of `trace` that show a failure, the most important first. */
@@ -22,14 +22,10 @@ export function chooseSteps(
   const keys = keysOf(trace.steps, topic, wrong);
   const front = new Set(foreground(trace.steps, background));
   const steps = trace.steps.filter((one) => front.has(one) || keys.some(({ step }) => step === one.step));
-  const stall = (until: number, waiting?: Waiting): readonly KeyStep[] =>
-    stallSteps(
-      steps.filter(({ step }) => step <= until),
-      {
-        waiting: waiting ?? (trace.hasClients ? neverAnswered(steps) : undefined),
-        isProgress: view.isProgress ?? (() => true),
-      },
-    );
+  const stall: Stall = {
+    waiting: topic.type === 'stall' ? topic.waiting : undefined,
+    isProgress: view.isProgress ?? (() => true),
+  };
   const end = (): readonly KeyStep[] => {
     const last = steps.findLast((step) => outputsOf(step).length > 0);
     return withCauses([...steps.slice(-1), ...(last ? [last] : [])].map(asContext), steps);
@@ -39,24 +35,26 @@ export function chooseSteps(
     // Missing messages have no step.
     return distinct([...keys, ...counted, ...(counted.some(({ role }) => role === 'excess') ? [] : end())]);
   }
-  if (wrong?.violation.liveness && topic.type !== 'conflict') {
-    // The time that passes breaks such a rule, so its step is only the next one. Its cause is where the wait began.
-    const cause = steps.filter(
-      (one) => one.step === wrong.causeStep && one.step !== wrong.step && front.has(one),
-    );
-    const last = steps.filter((one) => one.step === wrong.step && front.has(one));
-    return distinct([...stall(wrong.step), ...cause.map(asContext), ...last.map(asContext)]);
+  if (wrong?.violation.liveness && wrong.violation.cause === undefined && topic.type !== 'conflict') {
+    const { due } = wrong.violation;
+    const before = steps.filter(({ step }) => step <= wrong.step);
+    const retry = due === undefined ? [] : missedRetry(before, wrong.node, due, background);
+    if (retry.length > 0) return withCauses([...retry, ...keys], before);
+    return distinct([...(due === undefined ? lostTimer(before) : []), ...keys, ...stallSteps(before, stall)]);
   }
   if (keys.length > 0) return withCauses(keys, steps);
-  return topic.type === 'stall' ? stall(Number.POSITIVE_INFINITY, topic.waiting) : end();
+  return topic.type === 'stall' ? distinct([...lostTimer(steps), ...stallSteps(steps, stall)]) : end();
 }
 
 function keysOf(steps: readonly TraceStep[], topic: Topic, wrong: FirstViolation | undefined): KeyStep[] {
   const last = steps.at(-1)?.step ?? 0;
   const keys: KeyStep[] = [];
-  const { effect, cause } = wrong?.violation ?? {};
+  const { effect, cause, due, liveness } = wrong?.violation ?? {};
   const about = effect === undefined ? {} : { effect };
-  if (wrong !== undefined) keys.push({ step: wrong.step, role: 'wrong', ...(cause === undefined && about) });
+  // The time that passes breaks such a rule, and its step is only the next one.
+  const isOverdue = liveness || (cause !== undefined && due !== undefined);
+  if (wrong !== undefined && !isOverdue)
+    keys.push({ step: wrong.step, role: 'wrong', ...(cause === undefined && about) });
   if (topic.type === 'thrown') keys.push({ step: last, role: 'threw' });
   if (topic.type === 'conflict') {
     const crashes = new Set(steps.filter(isFault).map(({ step }) => step));
@@ -70,7 +68,8 @@ function keysOf(steps: readonly TraceStep[], topic: Topic, wrong: FirstViolation
     );
   }
   if (topic.type === 'history') keys.push(...answersTo(topic.operations, steps));
-  if (wrong?.causeStep !== undefined) keys.push({ step: wrong.causeStep, role: 'cause', ...about });
+  if (cause !== undefined && wrong?.causeStep !== undefined)
+    keys.push({ step: wrong.causeStep, role: 'cause', ...about });
   return [...keys, ...(wrong?.namedSteps ?? []).map((step): KeyStep => ({ step, role: 'context' }))];
 }
 
@@ -92,18 +91,4 @@ function answersTo(operations: readonly ClientOperation[], steps: readonly Trace
       ...(request && (i === 0 || answer === undefined) ? [asContext(request)] : []),
     ];
   });
-}
-
-/** A client that no node has ever reacted to with an indication: the first one since the last indication, or else the last one. */
-function neverAnswered(steps: readonly TraceStep[]): Waiting | undefined {
-  const answered = new Set(
-    steps.flatMap(outputsOf).map((effect) => ('client' in effect ? effect.client : undefined)),
-  );
-  const lastIndication = steps.findLastIndex(({ effects }) => effects.some(({ type }) => type === 'emit'));
-  const clientsIn = (part: readonly TraceStep[]): number[] =>
-    part.flatMap(({ event }) =>
-      event.type === 'request' && !answered.has(event.client) ? event.client : [],
-    );
-  const client = clientsIn(steps.slice(lastIndication + 1))[0] ?? clientsIn(steps).at(-1);
-  return client === undefined ? undefined : { client, since: 0 };
 }

@@ -3,7 +3,7 @@ import { JsonValue } from '../sim/traces/trace.ts';
 
 /**
  * Why a step is shown.
- * - `wrong`: it broke a rule first. `cause`: the earlier step that the rule blames.
+ * - `wrong`: it broke a rule first. `cause`: the earlier step that the rule blames, or the one that should have made progress.
  * - `conflict`: an event that a broken guarantee is about. `harm`: the last of these.
  * - `progress`: the last one before a stall. `unanswered`: a request that waits. `repeated`: it begins a turn that repeats. `last-timer`: a timer
  *   that was never set again.

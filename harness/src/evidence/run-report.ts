@@ -3,6 +3,7 @@ import { submissionFrames } from '../load/stack.ts';
 import type { Simulation } from '../sim/engine/simulation.ts';
 import type { Topic } from '../sim/engine/topic.ts';
 import { Move } from '../sim/faults/adversary-plan.ts';
+import type { Violation } from '../sim/monitors/monitor.ts';
 import type { FirstViolation } from '../sim/monitors/monitor-set.ts';
 import {
   causalPast,
@@ -17,7 +18,7 @@ import { formatTrace } from '../sim/traces/format-trace.ts';
 import { Trace, type TraceStep, toJson } from '../sim/traces/trace.ts';
 import { chooseSteps } from './choose.ts';
 import { Evidence, type KeyStep, type NodeStatus } from './evidence.ts';
-import { foreground } from './steps.ts';
+import { foreground, nameOf } from './steps.ts';
 import { wholeRun } from './whole-run.ts';
 
 export const Frame = z.object({
@@ -142,10 +143,21 @@ export function reportRun(simulation: Simulation, focus: Focus): RunReport {
     ...(firstViolation && {
       firstViolation: reportViolation({
         ...firstViolation,
+        violation: withOrigin(firstViolation, shown),
         step: shown?.steps.filter(({ step }) => step <= firstViolation.step).length ?? firstViolation.step,
       }),
     }),
   };
+}
+
+/** Says so if the check made up the message of the wrong step: students would look for its sender in their code. */
+function withOrigin(
+  { violation, step, causeStep = step }: FirstViolation,
+  trace: Trace | undefined,
+): Violation {
+  const event = trace?.steps.find((one) => one.step === causeStep)?.event;
+  if (event?.type !== 'deliver' || event.send !== undefined) return violation;
+  return { ...violation, text: `${violation.text}; the check itself sent the ${nameOf(event)}` };
 }
 
 /** Reports a violation, with the stack at the wrong effect. */
@@ -198,15 +210,22 @@ function relevantTrace(simulation: Simulation, focus: Focus): Trace | undefined 
     return keyStepsAnd(fits && maxSteps > MAX_LIVENESS_STEPS ? rest.steps : []);
   }
   if (firstViolation.violation.liveness || topic?.type === 'count') return keyStepsAnd();
+  // A step that the rule names may be a heartbeat, or unknown to the node.
+  const withNamed = (trace: Trace): Trace => {
+    if (!simulation.details) return trace;
+    const { causeStep, namedSteps = [] } = firstViolation;
+    const kept = new Set([causeStep, ...namedSteps, ...trace.steps.map(({ step }) => step)]);
+    return { ...whole, steps: whole.steps.filter(({ step }) => kept.has(step)) };
+  };
   const past = causalPast(whole, firstViolation.step);
-  if (past.steps.length <= MAX_PLAIN_STEPS) return past;
+  if (past.steps.length <= MAX_PLAIN_STEPS) return withNamed(past);
   const front = new Set(foreground(past.steps, simulation.monitors.view?.background ?? []));
   const isQuietStart = (one: TraceStep): boolean =>
     one.event.type === 'start' && one.time === 0 && one.effects.every(({ type }) => type === 'setTimer');
   const steps = past.steps.filter(
     (one) => (front.has(one) && !isQuietStart(one)) || one.step === firstViolation.step,
   );
-  return reportable(withoutRepeats(withoutIdle({ ...past, steps }, firstViolation.step)));
+  return reportable(withNamed(withoutRepeats(withoutIdle({ ...past, steps }, firstViolation.step))));
 }
 
 function keyStepsOf(

@@ -1,8 +1,9 @@
 /** The evidence of a run in which something never happens. */
 
+import { withoutPrints } from '../node/effect.ts';
 import type { Waiting } from '../sim/engine/topic.ts';
 import { isDisturbance } from '../sim/traces/causal-past.ts';
-import type { JsonValue, TraceEffect, TraceStep } from '../sim/traces/trace.ts';
+import type { JsonValue, TraceStep } from '../sim/traces/trace.ts';
 import type { KeyStep } from './evidence.ts';
 import { asContext, distinct, groupBy, kindOf, nameOf, outputsOf, siblingsOf } from './steps.ts';
 
@@ -16,30 +17,95 @@ export interface Stall {
 
 const MAX_TURNS = 2;
 const MAX_KINDS_IN_TURN = 4;
-const MAX_LOST_TIMERS = 2;
+const MAX_FAULTS = 3;
 
-/** The last progress, timers that stopped, the request that waits, one turn of what repeats, and the last faults. */
-export function stallSteps(
-  steps: readonly TraceStep[],
-  { waiting: client, isProgress }: Stall,
-): readonly KeyStep[] {
+/** The first step that should have made progress, if the evidence of a stall shows it. */
+export function stuckStep([first]: readonly KeyStep[]): KeyStep | undefined {
+  return first?.role === 'cause' || first?.role === 'last-timer' ? first : undefined;
+}
+
+/** The last progress, the request that waits, one turn of what repeats, and the last faults. */
+export function stallSteps(steps: readonly TraceStep[], { waiting, isProgress }: Stall): readonly KeyStep[] {
   const effectOf = ({ effects }: TraceStep): number =>
-    effects
-      .filter(({ type }) => type !== 'log')
-      .findLastIndex((effect) => effect.type === 'emit' && isProgress(effect.indication));
-  const progress = steps.findLast((step) => effectOf(step) >= 0);
+    withoutPrints(effects).findLastIndex((effect) => effect.type === 'emit' && isProgress(effect.indication));
+  const advances = steps.filter((step) => effectOf(step) >= 0);
+  const progress = advances.at(-1);
+  const faults = steps.filter((one) => isDisturbance(one) || (one.event.type === 'start' && one.time > 0));
+  const since = Math.max(progress?.step ?? 0, faults.at(-1)?.step ?? 0);
   const turns = turnsOf(steps);
-  const lastFault = steps.findLast(isDisturbance)?.step ?? 0;
-  const since = Math.max(progress?.step ?? 0, lastFault);
-  const waiting = client === undefined ? lastRequest(turns, steps) : unanswered(turns, client);
-  const rows = [...waiting, ...laterTurns(turns, since)].slice(0, MAX_TURNS);
+  // Without a waiting client, a request that led to progress explains nothing.
+  const arrivals = arrivalsOf(turns, waiting).filter(
+    ([root]) => waiting || root.step > (progress?.step ?? 0),
+  );
+  const [request] = arrivals;
+  // The node that has the request comes first, and then those that have stood still the longest.
+  const ranks = new Map(advances.map(({ node, step }) => [node, step])).set(request?.[0].node, -1);
+  const later = turns
+    .filter(([root]) => root.step >= since && root.event.type === 'timer' && outputsOf(root).length > 0)
+    .sort(([a], [b]) => (ranks.get(a.node) ?? 0) - (ranks.get(b.node) ?? 0));
+  const shown = [
+    ...(request ? [turnSteps(request, waiting && { role: 'unanswered', count: arrivals.length })] : []),
+    ...groupBy(later, ([root]) => kindOf(root))
+      .slice(0, MAX_TURNS)
+      .map(repeatedSteps),
+  ];
   return distinct([
     ...(progress ? [{ step: progress.step, role: 'progress', effect: effectOf(progress) } as const] : []),
-    ...lostTimers(steps),
-    ...rows.flatMap(([root = []]) => root),
-    ...rows.flat(2),
-    ...lastFaults(steps).map(asContext),
+    ...shown.flatMap(([root]) => root ?? []),
+    ...faults.slice(-MAX_FAULTS).reverse().map(asContext),
+    ...shown.flat(),
   ]);
+}
+
+/**
+ * For a node that stopped sending messages of the type `due`: the last step with the timer of its last attempt, and then that attempt.
+ * Empty unless the run shows which timer that is.
+ */
+export function missedRetry(
+  steps: readonly TraceStep[],
+  node: number,
+  due: string,
+  background: readonly string[],
+): readonly KeyStep[] {
+  const own = steps.filter((one) => one.node === node);
+  const life = own.slice(own.findLastIndex(({ event }) => event.type === 'crash') + 1);
+  const attempt = life.findLast((one) => outputsOf(one).some((effect) => nameOf(effect) === due));
+  if (attempt === undefined) return [];
+  const ends = timersOf(attempt)
+    .filter((name) => !background.includes(name))
+    .map((name): KeyStep => {
+      const last = life.findLast((one) => timersOf(one).includes(name)) ?? attempt;
+      const effect = withoutPrints(last.effects).findLastIndex((one) => 'name' in one && one.name === name);
+      if (effect < 0) return { step: last.step, role: 'last-timer' };
+      const hasSkipped = last !== attempt && last.event.type === 'timer' && last.event.name === name;
+      return { step: last.step, role: 'cause', ...(!hasSkipped && { effect }) };
+    });
+  const known = ends.length > 1 ? ends.filter(({ role }) => role === 'last-timer') : ends;
+  if (known.length !== 1) return [];
+  const [turn = [attempt] as const] = turnsOf(steps.slice(steps.indexOf(attempt)));
+  return [...known, ...turnSteps(turn)];
+}
+
+/** The last firing of a timer that still sent messages, if no node ever sets that timer a second time. */
+export function lostTimer(steps: readonly TraceStep[]): readonly KeyStep[] {
+  const fired = new Map<string, TraceStep>();
+  const renewed = new Set<string>();
+  for (const step of steps) {
+    const { node, event, effects } = step;
+    if (event.type === 'crash') for (const [key, one] of fired) if (one.node === node) fired.delete(key);
+    if (event.type === 'timer') fired.set(`${node} ${event.name}`, step);
+    for (const one of effects) if ('name' in one && fired.has(`${node} ${one.name}`)) renewed.add(one.name);
+  }
+  return [...fired.values()]
+    .filter((one) => !renewed.has(nameOf(one.event)) && outputsOf(one).length > 0)
+    .slice(-1)
+    .map(({ step }) => ({ step, role: 'last-timer' }));
+}
+
+/** The timers that fire in a step, or that it sets or cancels. */
+function timersOf({ event, effects }: TraceStep): readonly string[] {
+  const names = effects.flatMap((one) => ('name' in one ? one.name : []));
+  return [...new Set(event.type === 'timer' ? [event.name, ...names] : names)];
 }
 
 function turnsOf(steps: readonly TraceStep[]): readonly Turn[] {
@@ -52,92 +118,44 @@ function turnsOf(steps: readonly TraceStep[]): readonly Turn[] {
   return [...new Set(turnOf.values())];
 }
 
-/** The first arrival of a waiting request that its node didn't turn away. */
-function unanswered(turns: readonly Turn[], { client, since }: Waiting): readonly KeyStep[][][] {
-  const keyOf = ([{ event, time }]: Turn): string | undefined =>
-    event.type === 'request' && event.client === client && time >= since ? JSON.stringify(event) : undefined;
-  const key = turns.map(keyOf).findLast((one) => one !== undefined);
-  const arrivals = turns.filter((turn) => key !== undefined && keyOf(turn) === key);
-  const kept = arrivals.filter(([root]) => root.effects.every(({ type }) => type !== 'emit'));
-  return groupBy(kept.length > 0 ? kept : arrivals, ([root]) => kindOf(root))
-    .slice(0, 1)
-    .map((group) => rowsOf(group[0], { role: 'unanswered', count: group.length }));
-}
-
-/** The last request, unless an indication for its client follows it. The client may have had an answer before, so this claims nothing. */
-function lastRequest(turns: readonly Turn[], steps: readonly TraceStep[]): readonly KeyStep[][][] {
-  const turn = turns.findLast(([{ event }]) => event.type === 'request');
-  const { step: start = 0, event } = turn?.[0] ?? {};
-  if (turn === undefined || event?.type !== 'request') return [];
-  const isAnswer = (effect: TraceEffect): boolean => effect.type === 'emit' && effect.client === event.client;
-  const isAnswered = steps.some(({ step, effects }) => step >= start && effects.some(isAnswer));
-  return isAnswered ? [] : [rowsOf(turn, { role: 'context' })];
-}
-
-/** One turn of each timer that sends something after the step `since`. Those that lead to the most kinds of step come first. */
-function laterTurns(turns: readonly Turn[], since: number): readonly KeyStep[][][] {
-  const later = turns.filter(
-    ([root]) => root.step >= since && root.event.type === 'timer' && outputsOf(root).length > 0,
+/** The arrivals of the request that waits, or else of the last request. Those that a node turned away count only if all were. */
+function arrivalsOf(turns: readonly Turn[], waiting: Waiting | undefined): readonly Turn[] {
+  const requests = turns.filter(
+    ([{ event, time }]) =>
+      event.type === 'request' && (!waiting || (event.client === waiting.client && time >= waiting.since)),
   );
-  const byNode = groupBy(later, ([root]) => `${root.node} ${kindOf(root)}`);
-  return groupBy(byNode, ([[root]]) => kindOf(root))
-    .map(([all]) =>
-      rowsOf(all[0], all.length > 1 ? { role: 'repeated', count: all.length } : { role: 'context' }),
-    )
-    .sort((a, b) => b.length - a.length);
+  const last = JSON.stringify(requests.at(-1)?.[0].event);
+  const arrivals = requests.filter(([{ event }]) => JSON.stringify(event) === last);
+  const kept = arrivals.filter(([root]) => root.effects.every(({ type }) => type !== 'emit'));
+  return kept.length > 0 ? kept : arrivals;
+}
+
+/** The first of some alike turns. If its node sends other values in the end, such as a higher round, also that step. */
+function repeatedSteps([first, ...others]: readonly [Turn, ...Turn[]]): readonly KeyStep[] {
+  const repeats = others.map(([root]) => root).filter(({ node }) => node === first[0].node);
+  const sentIn = (one: TraceStep): string =>
+    JSON.stringify(outputsOf(one).map((effect) => 'message' in effect && effect.message));
+  return [
+    ...turnSteps(first, repeats.length > 0 ? { role: 'repeated', count: 1 + repeats.length } : undefined),
+    ...repeats
+      .slice(-1)
+      .filter((last) => sentIn(last) !== sentIn(first[0]))
+      .map(asContext),
+  ];
 }
 
 /** The first step of each kind in a turn, with the equal steps of other nodes and the equal answers to the same node. */
-function rowsOf(turn: Turn, first: Omit<KeyStep, 'step'>): KeyStep[][] {
-  const [root, ...rest] = turn;
-  const kinds = groupBy(rest, kindOf).map((group) => {
-    const [one] = group;
-    const answers = groupBy(
-      group.filter(({ node }) => node === one.node),
-      ({ event }) => String('from' in event && event.from),
-    ).map(([answer]) => answer);
-    const siblings = siblingsOf(one, group);
-    return (siblings.length > 0 ? [one, ...siblings] : answers).map(asContext);
-  });
-  return [[{ step: root.step, ...first }], ...kinds].slice(0, MAX_KINDS_IN_TURN);
-}
-
-/**
- * The last firing of timers that were never set again, if that is suspicious: the firing still sent messages, or no firing ever did
- * anything. A timer that nodes set only when they need it, such as one for a delayed sync, may well stop.
- */
-function lostTimers(steps: readonly TraceStep[]): readonly KeyStep[] {
-  const fired = new Map<string, TraceStep>();
-  const [fromStart, onDemand, active] = [new Set<string>(), new Set<string>(), new Set<string>()];
-  for (const step of steps) {
-    const { node, event, effects } = step;
-    if (event.type === 'crash') for (const [key, one] of fired) if (one.node === node) fired.delete(key);
-    if (event.type === 'timer') fired.set(`${node} ${event.name}`, step);
-    if (event.type === 'timer' && effects.length > 0) active.add(event.name);
-    for (const effect of effects) {
-      if (effect.type !== 'setTimer' && effect.type !== 'cancelTimer') continue;
-      const key = `${node} ${effect.name}`;
-      if (event.type === 'start') fromStart.add(effect.name);
-      if (effect.type === 'setTimer' && (fired.get(key) ?? step) !== step) onDemand.add(effect.name);
-      fired.delete(key);
-    }
-  }
-  const stopped = [...fired.values()].filter((step) => {
-    const name = nameOf(step.event);
-    return outputsOf(step).length > 0 && (fromStart.has(name) || !onDemand.has(name));
-  });
-  const lost =
-    stopped.length > 0 ? stopped : [...fired.values()].filter(({ event }) => !active.has(nameOf(event)));
-  return groupBy(lost, ({ event }) => nameOf(event))
-    .slice(0, MAX_LOST_TIMERS)
-    .flatMap((group) => group.map(({ step }): KeyStep => ({ step, role: 'last-timer' })));
-}
-
-/** The last fault of a node and the last one of the network. */
-function lastFaults(steps: readonly TraceStep[]): readonly TraceStep[] {
-  const faults = steps
-    .filter((one) => isDisturbance(one) || (one.event.type === 'start' && one.time > 0))
-    .reverse();
-  const ofNetwork = faults.find(({ event }) => event.type === 'network');
-  return [faults.find(({ event }) => event.type !== 'network'), ofNetwork].filter((one) => one !== undefined);
+function turnSteps([root, ...rest]: Turn, first?: Omit<KeyStep, 'step'>): readonly KeyStep[] {
+  const kinds = groupBy(rest, kindOf)
+    .slice(0, MAX_KINDS_IN_TURN)
+    .flatMap((group) => {
+      const [one] = group;
+      const answers = groupBy(
+        group.filter(({ node }) => node === one.node),
+        ({ event }) => String('from' in event && event.from),
+      ).map(([answer]) => answer);
+      const siblings = siblingsOf(one, group);
+      return siblings.length > 0 ? [one, ...siblings] : answers;
+    });
+  return [{ ...asContext(root), ...first }, ...kinds.map(asContext)];
 }

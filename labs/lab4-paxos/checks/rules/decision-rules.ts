@@ -6,7 +6,6 @@ import {
   type Rule,
   type Value,
 } from 'harness/author';
-import { lastTimer } from '../../../paxos-common/last-timer.ts';
 import { PROGRESS, SECOND_VALUE, VALIDITY } from '../../guarantees.ts';
 import { contains, isDecide, isOfRoles, received } from '../support/messages.ts';
 import { inTime } from './duties.ts';
@@ -151,7 +150,6 @@ export const SPREADING_RULES: readonly Rule<History>[] = [
       return {
         text,
         handlers: ['PaxosNode.onTimer'],
-        ...lastTimer(step, history.of(step.node).timer),
         ...LIVENESS,
       };
     },
@@ -167,7 +165,7 @@ export const SPREADING_RULES: readonly Rule<History>[] = [
       const waited = step.time - (history.of(question.from).ignoredSince ?? step.time);
       if (waited <= MAX_WAIT * history.setting.ms) return undefined;
       const text = `has decided, but did not answer node ${question.from}, which has waited for ${waited} ms`;
-      return { text, handlers: ['PaxosNode.onMessage'], ...LIVENESS };
+      return { text, handlers: ['PaxosNode.onMessage'], cause: step, ...LIVENESS };
     },
   },
 ];

@@ -1,9 +1,9 @@
 import type { Effect, Message, NodeId, ObservedStep } from 'harness/author';
 import type { OpenDuties } from '../../../paxos-common/duties.ts';
-import { type LastTimer, lastTimer } from '../../../paxos-common/last-timer.ts';
 import { NO_ROUND, quorumOf } from '../interface.ts';
 import { isHeartbeat, isOfRoles, keyOf, received, roundOf, sentIn } from '../support/messages.ts';
 import { includes, SingleSlotAcceptor, type Vote, voteIn } from './acceptor-history.ts';
+import { type LastTimer, lastTimer } from './last-timer.ts';
 
 /** What the rules must know about the run. */
 export interface RunFacts {
@@ -69,6 +69,10 @@ export class NodeHistory {
   mayProposeUntil = -1;
   /** Whether it has started a round since it last came to trust itself. */
   isRetrying = false;
+  /** Whether it had to start rounds after its last step. */
+  isDue = false;
+  /** The step since which it has to start rounds, until it starts one. */
+  untriedSince: ObservedStep | undefined;
   /** Its last retries in this life. */
   roundStarts: readonly ObservedStep[] = [];
   /** For how long it should have started a round, in ms. */
@@ -88,6 +92,7 @@ export class NodeHistory {
     this.acceptor.crash();
     this.mayProposeUntil = -1;
     this.idle = 0;
+    this.isDue = false;
     this.isRetrying = false;
     this.requestsInThisLife = 0;
     this.messagesInThisLife = 0;

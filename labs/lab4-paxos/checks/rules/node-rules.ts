@@ -6,7 +6,6 @@ import {
   type ObservedStep,
   type Rule,
 } from 'harness/author';
-import { lastTimer } from '../../../paxos-common/last-timer.ts';
 import { PROGRESS, SECOND_VALUE, VALIDITY } from '../../guarantees.ts';
 import { isDecide, isOfRoles, keyOf, received, sentIn } from '../support/messages.ts';
 import { inTime } from './duties.ts';
@@ -244,8 +243,16 @@ export const RETRY_RULES: readonly Rule<History>[] = [
       const idle = idleAfter(step, history);
       if (idle <= maxIdle) return undefined;
       const text = `leads, has a client value and is undecided, but has started no round for ${idle} ms`;
-      const timer = lastTimer(step, history.of(step.node).timer);
-      return { text, handlers: ['PaxosNode.onTimer'], due: 'prepare', ...timer, ...LIVENESS };
+      const { untriedSince: cause, requestSteps } = history.of(step.node);
+      const named = [...requestSteps.values()].slice(-1);
+      return {
+        text,
+        handlers: ['PaxosNode.onTimer'],
+        due: 'prepare',
+        named,
+        ...(cause && { cause }),
+        ...LIVENESS,
+      };
     },
   },
 ];

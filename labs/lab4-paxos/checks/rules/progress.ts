@@ -35,8 +35,7 @@ export function newPrepare({ node, effects }: ObservedStep, history: History): S
 
 /** For how long a node should have started a round, in ms. */
 export function idleAfter(step: ObservedStep, history: History): number {
-  const isTrying = sentIn(step.effects, 'prepare', 'accept').length > 0;
-  if (isTrying || step.effects.some(isDecide) || !shouldPropose(step, history)) return 0;
+  if (isTrying(step) || step.effects.some(isDecide) || !shouldPropose(step, history)) return 0;
   return history.of(step.node).idle + waited(step, history);
 }
 
@@ -70,6 +69,10 @@ export function roundStartsAfter(step: ObservedStep, history: History): readonly
 export function advanceWaits(history: History, step: ObservedStep): void {
   const node = history.of(step.node);
   const mayPropose = !step.effects.some(isDecide) && whyNotPropose(step, history) === undefined;
+  const isDue = shouldPropose(step, history);
+  if (isDue !== node.isDue) node.untriedSince = isDue ? step : undefined;
+  if (node.untriedSince !== undefined && isTrying(step)) node.untriedSince = undefined;
+  node.isDue = isDue;
   node.idle = idleAfter(step, history);
   node.uninformed = uninformedAfter(step, history);
   node.roundStarts = roundStartsAfter(step, history);
@@ -85,6 +88,10 @@ export function advanceWaits(history: History, step: ObservedStep): void {
   if (step.event.type === 'crash') for (const other of history.nodes.values()) endWait(other);
   if (node.decision === undefined) return;
   for (const { to, message } of sentIn(step.effects)) if (!isHeartbeat(message)) endWait(history.of(to));
+}
+
+function isTrying({ effects }: ObservedStep): boolean {
+  return sentIn(effects, 'prepare', 'accept').length > 0;
 }
 
 function endWait(node: NodeHistory): void {

@@ -1,5 +1,5 @@
 import { type Effect, formatNodes, type Message, type Rule } from 'harness/author';
-import { formatRequest } from '../../../bank-common/format-order.ts';
+import { formatRequest, formatRequestId } from '../../../bank-common/format-order.ts';
 import { isSameValue, isValue } from '../../../bank-common/values.ts';
 import type { Duty } from '../../../paxos-common/duties.ts';
 import { placeIn, roundOf } from '../../../paxos-common/messages.ts';
@@ -39,14 +39,23 @@ export const DUTIES: readonly Rule<RunHistory>[] = [
       if (waiting === undefined) return undefined;
       const text = `lost the lead, and did not redirect ${formatRequest(history.requestOf(...waiting))}, which waits for an answer`;
       const [clientId, clientSeq] = waiting;
-      const isOtherRedirected = emitted.some(
+      const other = emitted.find(
         ({ indication }) => indication.type === 'redirect' && indication.clientId === clientId,
       );
       const request = node.requestedIn.get(`${clientId}/${clientSeq}`);
       const isEndedBy = (): boolean => history.now.leader === id || isServed(history, clientId, clientSeq);
-      // It redirects an earlier request, so it has not kept this one.
-      const handler = isOtherRedirected && request !== undefined ? 'Replica.onRequest' : 'Replica.onTrust';
-      return { text, isEndedBy, handlers: [handler], due: 'redirect', named: [request] };
+      if (other === undefined || request === undefined)
+        return { text, isEndedBy, handlers: ['Replica.onTrust'], due: 'redirect', named: [request] };
+      // It redirects another request of the client, so it has not kept this one.
+      const otherId = formatRequestId(clientId, other.indication.clientSeq);
+      return {
+        text: `${text}; it redirected ${otherId} instead`,
+        isEndedBy,
+        handlers: ['Replica.onRequest'],
+        effect: other.effect,
+        field: 'clientSeq',
+        named: [request, node.requestedIn.get(otherId)],
+      };
     }),
   },
   {
@@ -248,13 +257,8 @@ export const RETRY_RULES: readonly Rule<RunHistory>[] = [
       if (ms === undefined || history.now.event.type !== 'timer') return undefined;
       if (history.idleMsAfter(time) <= MAX_WAIT * ms) return undefined;
       const text = `has not sent a prepare or accept for more than ${MAX_WAIT * ms} ms, although it leads and client ${history.waitingClient()?.[0]} waits`;
-      const { event, node } = history.now;
-      const isOwn = event.name !== 'timeout';
-      const named = [node.requestedIn.get(history.waitingClient()?.join('/') ?? '')];
-      return {
-        ...{ text, handlers: [], liveness: true, due: 'prepare', named },
-        ...(isOwn ? {} : node.timer),
-      };
+      const named = [history.now.node.requestedIn.get(history.waitingClient()?.join('/') ?? '')];
+      return { text, handlers: [], liveness: true, due: 'prepare', named };
     },
   },
   {

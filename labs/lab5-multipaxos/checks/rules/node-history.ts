@@ -1,7 +1,6 @@
 import type { Message, NodeId, ObservedStep } from 'harness/author';
 import { AcceptorHistory } from '../../../paxos-common/acceptor-history.ts';
 import type { OpenDuties } from '../../../paxos-common/duties.ts';
-import type { LastTimer } from '../../../paxos-common/last-timer.ts';
 import type { Place } from '../../../paxos-common/messages.ts';
 import { type Decision, NO_ROUND, type Value } from '../interface.ts';
 
@@ -75,7 +74,6 @@ export class NodeHistory {
 
   readonly duties: OpenDuties = new Map();
   lastStepTime = 0;
-  timer: LastTimer = {};
   /** How long it has led without an attempt while a client waits, in ms. */
   idleMs = 0;
 

@@ -1,6 +1,5 @@
 import type { Effect, Message, NodeEvent, NodeId, ObservedStep } from 'harness/author';
 import { isSameValue, isValue } from '../../../bank-common/values.ts';
-import { lastTimer } from '../../../paxos-common/last-timer.ts';
 import { isOfRoles, type Place, placeIn } from '../../../paxos-common/messages.ts';
 import { NO_ROUND, type Value } from '../interface.ts';
 import { NodeHistory, type Reports } from '../rules/node-history.ts';
@@ -194,7 +193,6 @@ export class RunHistory {
     if (event.type === 'request')
       node.requestedIn.set(`${event.request.clientId}/${event.request.clientSeq}`, step);
     if (node.leader === id && leader !== id) node.lostLeadIn = step;
-    node.timer = lastTimer(step, node.timer);
     node.idleMs = this.idleMsAfter(time);
     this.updateWaiting();
     node.leader = leader;

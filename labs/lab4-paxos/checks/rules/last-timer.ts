@@ -1,6 +1,6 @@
 import type { Mistake, ObservedStep } from 'harness/author';
 
-/** Where to look in the code if a node stops trying. */
+/** Where to look in the code if a node retries too early. */
 export type LastTimer = Pick<Mistake, 'cause' | 'effect'>;
 
 /** Returns the last effect on a timer of the node itself or, if such a timer fired later, the step in which it did. */
@@ -12,11 +12,6 @@ export function lastTimer(step: ObservedStep, before: LastTimer): LastTimer {
   if (effect >= 0) return { cause: step, effect };
   const hasNone = event.type === 'start' || (event.type === 'timer' && isOwn(event.name));
   return hasNone ? { cause: step } : before;
-}
-
-/** Whether the node has cancelled its last timer, or has not set it again. */
-export function isStopped({ cause, effect }: LastTimer): boolean {
-  return cause !== undefined && (effect === undefined || cause.effects[effect]?.type === 'cancelTimer');
 }
 
 /** The other one belongs to the election. */
