@@ -22,7 +22,7 @@ export interface JudgedCode {
   readonly outline: Outline;
 }
 
-/** Adds the chain to the next failure. Its run is recorded in a process of its own, and if that breaks down, the failure stays as it is. */
+/** Adds the excerpt to the next failure. Its run is recorded in a process of its own, and if that breaks down, the failure stays as it is. */
 export async function addSuspects(
   result: Parameters<typeof nextFailure>[0] & Pick<Result, 'seed'>,
   lab: JudgedLab,
@@ -52,8 +52,8 @@ export async function addSuspects(
     map: bundle.map,
     sources: Object.fromEntries(own.map(({ path, text }) => [path, text])),
     isDrawn: options.isDrawn === true,
+    suggestEdits: options.suggestEdits,
     ...checksToCompare(next, result, lab),
-    changed: options.changed,
   };
   const job = createJob({ ...lab, manifest: exporting(lab, options.own) }, mode, bundle.code, {
     seeds: [result.seed],

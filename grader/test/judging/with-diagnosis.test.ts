@@ -10,7 +10,7 @@ const repair = { path, line: 7, how: 'without this statement' };
 
 function diagnosed(diagnosis = {}, options = {}, run = undefined) {
   const failure = { kind: 'property', message: '', counterexample: [], run };
-  addDiagnosis(failure, { chain, keys: [], steps: [], ran: {}, ...diagnosis }, outline, options);
+  addDiagnosis(failure, { chain, steps: [], ran: {}, ...diagnosis }, outline, options);
   return failure;
 }
 
@@ -57,11 +57,7 @@ describe('the steps of a chain', () => {
       ],
     },
   };
-  const keys = [
-    { step: 40, role: 'context', changes: ['b = 2'] },
-    { step: 20, role: 'context', changes: ['a = 1'] },
-  ];
-  const { run } = diagnosed({ keys, steps: [stepOf(20, 20, 10), stepOf(40, 40, 30)] }, {}, shortened);
+  const { run } = diagnosed({ steps: [stepOf(20, 20, 10), stepOf(40, 40, 30)] }, {}, shortened);
 
   it('join those of a shortened run, which get new numbers', () => {
     expect(run.shownSteps).toEqual([10, 20, 30, 40]);
@@ -71,8 +67,8 @@ describe('the steps of a chain', () => {
 
   it('rank after the failure and before its context, and keep their roles', () => {
     expect(run.evidence.steps).toEqual([
-      { step: 4, role: 'wrong', changes: ['b = 2'] },
-      { step: 2, role: 'context', changes: ['a = 1'] },
+      { step: 4, role: 'wrong' },
+      { step: 2, role: 'context' },
       { step: 1, role: 'context' },
     ]);
   });

@@ -4,25 +4,25 @@ import * as z from 'zod';
 const ChainLine = z.object({
   path: z.string(),
   line: z.int(),
-  /** Without its indentation. In a long line, `…` stands for parts that don't matter. */
+  /** As written, without the indentation that all lines of its link share. */
   code: z.string(),
   /** Such as `this.votedFor = -1`. */
   values: z.array(z.string()).readonly(),
-  /** From 0. A short report leaves out the lines with the highest ranks. */
+  /** 0 for the deciding line, 1 for the write behind it, and more for the lines around them. */
   rank: z.int(),
 });
 
 const Link = z.object({
-  /** A fact of the run. If it has lines, it introduces them. */
+  /** Follows the location, such as `in onAccept`. */
   text: z.string(),
   step: z.int().optional(),
   /** A condition in it kept something from happening. */
   isStop: z.literal(true).optional(),
-  /** In the order in which they ran. */
+  /** Consecutive lines of one function, without empty lines and comments. */
   lines: z.array(ChainLine).readonly(),
 });
 
-/** Why the code did what it did. It begins at the failure, and goes back in time. */
+/** The excerpt: the code that decided, and perhaps the write that made a wrong value. Stored results can have more links. */
 export const Chain = z.array(Link).readonly();
 export type Chain = z.infer<typeof Chain>;
 
@@ -60,6 +60,6 @@ export interface Recording {
   /** Both are in the order in which they began. */
   readonly calls: readonly RecordedCall[];
   readonly visits: readonly Visit[];
-  /** For each link of the chain: the indexes of the visits of its lines. A line that was not reached has that of its test, or -1. */
+  /** For each link of the chain: the indexes of the visits of its lines. A line that was not reached has -1. */
   readonly chain: readonly (readonly number[])[];
 }

@@ -3,7 +3,7 @@ import type { Body } from '../checks/lab-test.ts';
 import { callNumber } from '../node/counter.ts';
 import type { Subject, SubjectBody } from '../run/subject.ts';
 import type { FailedCheck } from './records.ts';
-import type { Site, Sites } from './sites.ts';
+import type { Sites } from './sites.ts';
 import type { Load, Trial, Trials } from './trials.ts';
 import type { Values } from './vocabulary.ts';
 
@@ -15,27 +15,11 @@ export interface Observed extends Trial {
   readonly values: readonly unknown[];
   /** By site: in how many calls it ran. */
   readonly hits: Int32Array;
-  /** By site: the bits of `outcomeOf` for its values. */
-  readonly outcomes: Uint8Array;
 }
 
 export const MAX_VALUES = 400;
 /** For a survey: the runs of each check, and the most work for one. After the `total`, no further check begins. */
 const SURVEY = { runs: 2, cost: 1500, total: Number.POSITIVE_INFINITY };
-
-function outcomeOf(value: unknown): number {
-  return value ? 1 : 2;
-}
-
-/** From 0 to 1: the share of some runs in which a site ran, or in which a test had this outcome. */
-export type Commonness = (site: Site, outcome?: boolean) => number;
-
-export function commonnessIn(runs: readonly Observed[]): Commonness {
-  return ({ id }, outcome) => {
-    const mask = outcome === undefined ? ~0 : outcomeOf(outcome);
-    return runs.filter(({ outcomes }) => (outcomes[id] ?? 0) & mask).length / Math.max(1, runs.length);
-  };
-}
 
 /** Repeats runs with a bundle that notes which sites run, and their values. */
 export class Observer {
@@ -44,7 +28,6 @@ export class Observer {
   readonly #subject: Subject;
   readonly #hits: Int32Array;
   readonly #lastCalls: Int32Array;
-  readonly #outcomes: Uint8Array;
   readonly sites: Sites;
   #values: unknown[][] | undefined;
 
@@ -54,7 +37,6 @@ export class Observer {
     this.#bodies = bodies;
     this.#hits = new Int32Array(sites.all.length);
     this.#lastCalls = new Int32Array(sites.all.length);
-    this.#outcomes = new Uint8Array(sites.all.length);
     const counter = { ...trials.counter, see: this.#see };
     const code = sites.wrapped(({ id, isStatement, isEntry, locals, parent }) => {
       if (!isStatement) return [`${sites.counter}.see(${id},`, ')'];
@@ -69,7 +51,6 @@ export class Observer {
     const call = callNumber();
     if (this.#lastCalls[id] !== call) this.#hits[id] = (this.#hits[id] ?? 0) + 1;
     this.#lastCalls[id] = call;
-    this.#outcomes[id] = (this.#outcomes[id] ?? 0) | outcomeOf(value);
     if (this.#values !== undefined) {
       this.#values[id] ??= [];
       if (this.#values[id].length < MAX_VALUES) this.#values[id].push(value);
@@ -92,14 +73,12 @@ export class Observer {
       if (this.#trials.spent > end) break;
       for (const run of this.#runsOf(check, seed, count)) {
         this.#hits.fill(0);
-        this.#outcomes.fill(0);
         const trial = await this.#trials.run(this.#subject, run.body, cost);
         runs.push({
           ...trial,
           check: check.id,
           ...run,
           hits: this.#hits.slice(),
-          outcomes: this.#outcomes.slice(),
         });
       }
     }

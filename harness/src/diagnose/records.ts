@@ -33,18 +33,17 @@ export const DiagnosisRequest = z.object({
   sources: z.record(z.string(), z.string()),
   /** A page will show the run. */
   isDrawn: z.boolean(),
+  /** Reports will show the repair, so it is worth a longer search. */
+  suggestEdits: z.boolean().optional(),
   /** Further checks that failed in the same way, and checks that passed. */
   failed: z.array(FailedCheck),
   passed: z.array(z.string()),
-  /** The lines that were edited since the student's last check. */
-  changed: LineSet.optional(),
 });
 export type DiagnosisRequest = z.infer<typeof DiagnosisRequest>;
 
 export const Diagnosis = z.object({
   chain: Chain,
-  /** The steps that the chain is about, with their numbers in the whole run. */
-  keys: z.array(KeyStep).readonly(),
+  /** The steps that the excerpt is about, with their numbers in the whole run. */
   steps: z.array(TraceStep).readonly(),
   /** The lines that ran in the failing run. */
   ran: LineSet,

@@ -130,7 +130,9 @@ export class Sites {
     if (LOOP.test(node.type)) scope = { ...scope, isInLoop: true };
     if ('params' in node) {
       // esbuild wraps each module in a method that is named after its file.
-      const isModule = parent.type === 'Property' && parent.key.type === 'Literal';
+      const wrapper = parent.type === 'Property' ? this.parentOf(this.parentOf(parent) ?? parent) : undefined;
+      const isModule =
+        wrapper?.type === 'CallExpression' && /^__(esm|commonJS)/.test(this.textOf(wrapper.callee));
       const locals = [...scope.locals, ...node.params.flatMap(variablesIn)];
       scope = { ...scope, fn: scope.fn ?? (isModule ? undefined : node), locals, isInLoop: false };
       if (scope.fn !== undefined && this.placeOf(node)) this.functions.add(node);
@@ -207,7 +209,8 @@ function isValue(node: AnyNode, parent: AnyNode): boolean {
   }
 }
 
-function isInChain(node: AnyNode): boolean {
+/** Whether a `?.` in an access or a call can skip it. */
+export function isInChain(node: AnyNode): boolean {
   if (node.type === 'MemberExpression') return node.optional || isInChain(node.object);
   return node.type === 'CallExpression' && (node.optional || isInChain(node.callee));
 }

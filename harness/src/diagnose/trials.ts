@@ -89,8 +89,8 @@ export class Trials {
         const { steps, leads } = await subject.run(body, {
           ...PLAIN,
           stopAtViolation: true,
-          ...options,
           isTrial: true,
+          ...options,
         });
         return end('pass', steps, leads);
       } catch (error) {

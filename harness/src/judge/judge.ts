@@ -67,7 +67,7 @@ async function diagnoseFailure(
   request: DiagnosisRequest,
   bodies: ReadonlyMap<string, Body<unknown>>,
 ): Promise<void> {
-  const { diagnose } = await import('../diagnose/chain/diagnose.ts');
+  const { diagnose } = await import('../diagnose/excerpt/diagnose.ts');
   await watch(job);
   const diagnosis = await diagnose(request, job.submission, bodies, job.seeds[0] ?? 0, loaderFor(job));
   if (diagnosis !== undefined) write({ type: 'diagnosed', diagnosis });

@@ -95,7 +95,7 @@ const withRules: Check = () => playRegister({ monitors: [comparedWith(correct)] 
 const withoutRules: Check = () => playRegister({}, false);
 
 /** Returns the false statements, or `undefined` if the text fails no check within a bounded run. */
-async function falseStatements(text: string, check: Check, edited: number[], kinds = new Set<string>()) {
+async function falseStatements(text: string, check: Check, kinds = new Set<string>()) {
   const { code, map } = await bundle(text);
   const plain = await runPlainly(code, check);
   if (plain.verdict !== 'fail') return undefined;
@@ -105,12 +105,11 @@ async function falseStatements(text: string, check: Check, edited: number[], kin
   expect(recorded.steps).toEqual(plain.steps);
   expect(recorded.hasThrown).toBe(plain.failure.kind === 'thrown');
   expect(probed.steps).toEqual(plain.steps);
-  const truth = { ...probed, hasThrown: recorded.hasThrown };
-  // Only the recorded run fails, which saves the search for a repair. An edited line gets into the chain as a repaired one does.
+  // Only the recorded run fails, which saves the search for a repair.
   const checks = [check];
   const once: Check = (student) => checks.pop()?.(student);
-  const { chain, recording } = await diagnoseText(text, once, { isDrawn: true, changed: { 'a.ts': edited } });
-  return [...falseInChain(chain, truth, kinds), ...falseInRecording(recording, truth)];
+  const { chain, recording } = await diagnoseText(text, once, { isDrawn: true });
+  return [...falseInChain(chain, probed, kinds), ...falseInRecording(recording, probed)];
 }
 
 describe('a report says only what happened, and recording changes no run', () => {
@@ -125,13 +124,12 @@ describe('a report says only what happened, and recording changes no run', () =>
       fc.asyncProperty(
         fc.noBias(likely),
         fc.noBias(fc.constantFrom(...checks)),
-        fc.boolean(),
-        async ({ line, code }, check, isEdited) => {
+        async ({ line, code }, check) => {
           const text = program
             .split('\n')
             .with(line - 1, code)
             .join('\n');
-          const wrong = await falseStatements(text, check, isEdited ? [line] : []);
+          const wrong = await falseStatements(text, check);
           fc.pre(wrong !== undefined);
           expect(wrong).toEqual([]);
         },
@@ -141,18 +139,19 @@ describe('a report says only what happened, and recording changes no run', () =>
   });
 
   it.each([
-    ['lastWritten', 'this.sum + value', 'this.sum + value + this.sum', withRules],
+    ['ran', 'this.sum + value', 'this.sum + value + this.sum', withRules],
     ['notReached', 'round < this.stored', 'round <= this.stored + 1', withRules],
-    ['neverRan', 'if (message.type === "ack") this.onAck(from, message.round);', '', withRules],
-    ['unknownLabel', '=== "ack"', '=== "Ack"', withoutRules],
-    ['silent', 'size * 2 <=', 'size <=', withoutRules],
-    ['deadTimer', 'this.propose();\n    this.env.setTimer("retry", 20);', 'this.propose();', withoutRules],
-    ['effect', 'if (this.current) this.propose();', 'if ((this.current, false)) this.propose();', withRules],
-    ['lost', 'this.round = round;', 'this.round = 0;', withRules],
+    ['ran', 'if (message.type === "ack") this.onAck(from, message.round);', '', withRules],
+    [undefined, '=== "ack"', '=== "Ack"', withoutRules],
+    [undefined, 'size * 2 <=', 'size <=', withoutRules],
+    ['ran', 'this.propose();\n    this.env.setTimer("retry", 20);', 'this.propose();', withoutRules],
+    ['ran', 'if (this.current) this.propose();', 'if ((this.current, false)) this.propose();', withRules],
+    ['wrote', 'this.round = round;', 'this.round = 0;', withRules],
     ['unsynced', 'this.env.storage.sync();', '', withRules],
-  ])('for a statement of the kind %s', async (kind, right, wrong, check) => {
+  ])('for a statement of the kind %s, without `%s`', async (kind, right, wrong, check) => {
     const kinds = new Set<string>();
-    expect(await falseStatements(REGISTER.replace(right, wrong), check, [], kinds)).toEqual([]);
-    expect([...kinds]).toContain(kind);
+    expect(await falseStatements(REGISTER.replace(right, wrong), check, kinds)).toEqual([]);
+    if (kind === undefined) expect([...kinds]).toEqual([]);
+    else expect([...kinds]).toContain(kind);
   });
 });

@@ -1,6 +1,6 @@
 import type { Body } from '../../src/checks/lab-test.ts';
 import { type ScenarioOptions, simulate } from '../../src/checks/simulate.ts';
-import { diagnose } from '../../src/diagnose/chain/diagnose.ts';
+import { diagnose } from '../../src/diagnose/excerpt/diagnose.ts';
 import type { Diagnosis, DiagnosisRequest } from '../../src/diagnose/records.ts';
 import type { Load } from '../../src/diagnose/trials.ts';
 import { bundleSubmission } from '../../src/load/bundle.ts';
@@ -44,7 +44,7 @@ export async function diagnoseText(
   return diagnose(request, code, new Map([['failing', failing], ...others]), 1, load);
 }
 
-/** The rows of the chain: its sentences, and its lines as `7 │ code │ values`. */
+/** The rows of the excerpt: its captions, and its lines as `7 │ code │ values`. */
 export async function chainOf(...args: Parameters<typeof diagnoseText>): Promise<string | undefined> {
   return (await diagnoseText(...args))?.chain
     .flatMap(({ text, lines }) => [

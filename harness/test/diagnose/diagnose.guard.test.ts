@@ -32,37 +32,13 @@ describe('a diagnosis', () => {
     expect(ran['a.ts']).not.toContain(10);
   });
 
-  it('has the steps of its chain, with the state that they changed', async () => {
+  it('has the steps of its excerpt', async () => {
     const text = nodeWith(`onRequest(client, { n }) {
       if (n === 1) this.total = n + 4;
       if (n === 3) this.env.emit({ type: 'is', value: this.total });
     }`);
-    const { keys, steps } = await diagnoseText(text, answers([1, 2, 3], 0));
-    expect(keys).toContainEqual({ step: 2, role: 'context', changes: ['total = 5'] });
+    const { steps } = await diagnoseText(text, answers([1, 2, 3], 0));
     expect(steps.map(({ time }) => time)).toEqual([10, 30]);
-  });
-
-  describe('of a value with many causes', () => {
-    const numbers = Array.from({ length: 12 }, (_, i) => i + 1);
-    const text = nodeWith(`onRequest(client, { n: x0 }) {
-      ${numbers.map((i) => `const x${i} = x${i - 1} * x${i - 1} % 97;`).join('\n')}
-      this.env.emit({ type: 'is', value: x12 });
-    }`);
-    const linesOf = async (changed = {}) =>
-      (await diagnoseText(text, answers([5], 'none'), { changed })).chain[0].lines.map(({ line }) => line);
-
-    it('has the nearest lines', async () => {
-      expect((await linesOf()).slice(-3)).toEqual([13, 14, 15]);
-    });
-
-    it('has at most 8 lines', async () => {
-      expect(await linesOf({ 'a.ts': [3, 4, 5, 6, 7] })).toHaveLength(8);
-    });
-
-    it('keeps a line that was just edited, unless many were', async () => {
-      expect(await linesOf({ 'a.ts': [3] })).toContain(3);
-      expect(await linesOf({ 'a.ts': [3, 20, 21, 22, 23, 24] })).not.toContain(3);
-    });
   });
 });
 
@@ -75,6 +51,15 @@ describe('a repair', () => {
   ])('is found for %s', async (_, right, wrong, line) => {
     const { repair } = await diagnoseText(TALLY.replace(right, wrong), THREE, { passing });
     expect(repair).toMatchObject({ path: 'a.ts', line });
+  });
+
+  it('moves the excerpt to its line', async () => {
+    const text = TALLY.replace('this.voters.add(id);', 'this.note(id);').replace(
+      'reset()',
+      'note(id) { if (id > 0) this.voters.add(id); }\nreset()',
+    );
+    const { chain } = await diagnoseText(text, THREE, { passing });
+    expect(chain).toMatchObject([{ text: 'in note', lines: [{ line: 10 }] }]);
   });
 
   it('is missing if no change helps', async () => {

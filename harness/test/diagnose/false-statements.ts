@@ -7,144 +7,59 @@ export interface Truth {
   /** None for direct calls. */
   readonly steps: readonly TraceStep[];
   readonly seen: readonly Seen[];
-  readonly hasThrown: boolean;
 }
 
 interface Context extends Truth {
   readonly link: Chain[number];
-  /** The links before it, which are nearer to the failure. */
-  readonly readers: Chain;
   readonly step: TraceStep | undefined;
   /** What was seen in its step. */
   readonly own: readonly Seen[];
 }
 
-const EFFECTS = { sent: 'send', emitted: 'emit', stored: 'put', 'set the timer': 'setTimer' };
-const labelOf = (part): string => part.name ?? part.key ?? (part.message ?? part.indication)?.type;
-const has = (step: TraceStep | undefined, type: RegExp | string, label: string): boolean =>
-  step?.effects.some((one) => one.type.match(type) && labelOf(one) === label) === true;
-const stepsAfter = ({ steps, step }: Context, end = steps.length + 1): readonly TraceStep[] =>
-  steps.slice(step.step, end - 1).filter(({ node }) => node === step.node);
-const changes = ({ wrote, changed }: Seen, field: string): boolean => (wrote?.key ?? changed) === field;
-
-/** The reads of a field whose last assignment was in the link's step. */
-function readsOf({ seen, link }: Context, name: string): readonly Seen[] {
-  return seen.filter((one) => isNamed(one, name) && one.writes?.at(-1).step === link.step);
-}
-
-function hasReached({ own, step }: Context, kind: string, label: string): boolean {
-  if (kind === 'a change of ') return own.some((one) => changes(one, label) && !one.isInitial);
-  return has(step, kind === '' ? /send|emit/ : 'setTimer', label);
-}
-
-/** Whether one of the link's lines ran more than once in its step. */
-function isRepeated({ own, link }: Context): boolean {
-  const ran = own.filter((one) => one.name && link.lines.some(({ line }) => line === one.line));
-  return new Set(ran.map(({ at, name }) => `${at} ${name}`)).size < ran.length;
-}
-
-/** Each kind of sentence, without its node and time, and what makes it true. */
+/** Each kind of caption, without its function and time, and what makes it true. */
 const SENTENCES: Record<string, [RegExp, (context: Context, ...words: string[]) => boolean]> = {
-  ran: [/^WHEN, WHO ran this$/, ({ own }) => own.length > 0],
-  effect: [
-    /^WHO (sent|emitted|stored|set the timer) [`"](.*)[`"] WHEN$/,
-    ({ step }, verb, label) => has(step, EFFECTS[verb], label),
+  ran: [/^$/, ({ own }) => own.length > 0],
+  wrote: [
+    /^, which wrote (.*)$/,
+    ({ seen, own, link }, name) =>
+      seen.some((one) => isNamed(one, name) && one.writes?.at(-1).step === link.step) ||
+      own.some(({ changed }) => changed !== undefined && name.includes(changed)),
   ],
-  synced: [/^WHO synced WHEN$/, ({ step }) => has(step, 'sync', undefined)],
-  cancelled: [/^WHO cancelled the timer "(.*)" WHEN$/, ({ step }, name) => has(step, 'cancelTimer', name)],
-  lastEffect: [
-    /^WHO last (sent|emitted|set the timer|cancelled the timer) [`"](.*)[`"] WHEN$/,
-    (context, verb, label) => {
-      const { step, steps, readers } = context;
-      const isIt = (one: TraceStep): boolean => has(one, EFFECTS[verb] ?? 'cancelTimer', label);
-      const ends = readers.flatMap((one) => (one.step > step.step ? one.step : []));
-      return isIt(step) && !stepsAfter(context, Math.min(steps.length + 1, ...ends)).some(isIt);
-    },
-  ],
-  threw: [/^WHO threw WHEN$/, ({ hasThrown, seen, link }) => hasThrown && seen.at(-1).step === link.step],
-  lastWritten: [
-    /^`(.*)` was last written WHEN$/,
-    (context, name) => readsOf(context, name).some(({ step }) => step === context.readers[0].step),
-  ],
-  written: [/^WHO had written `(.*)` WHEN$/, (context, name) => readsOf(context, name).length > 0],
-  origin: [
-    /^`(.*)` (?:comes from|depends on) (?:this code|WHO), WHEN$/,
+  supplied: [
+    /^, which supplied (.*)$/,
     ({ seen, link }, name) => seen.some((one) => isNamed(one, name) && one.step >= link.step),
   ],
-  stopped: [
-    /^WHEN, WHO stopped on its way to (a change of |the timer |)[`"](.*)[`"]$/,
-    // Another turn of a loop may have got there.
-    (context, kind, label) => isRepeated(context) || !hasReached(context, kind, label),
-  ],
-  partlyStopped: [
-    /^WHEN, WHO got to (a change of |the timer |)[`"](.*)[`"], but also stopped on a way there$/,
-    hasReached,
-  ],
-  silent: [
-    /^WHEN, WHO ran this, and sent nothing$/,
-    ({ step }) => step.effects.every(({ type }) => type !== 'send' && type !== 'emit'),
-  ],
-  neverRan: [
-    /^`(\w+)` leads to .*, but never ran(?: on node (\d+))?$/,
-    ({ seen, steps }, name, node) =>
-      !seen.some(({ method, step }) => method === name && (!node || steps[step - 1].node === Number(node))),
-  ],
-  unknownLabel: [
-    /^This waits for (?:the timer )?[`"](.*)[`"], but the run has none$/,
-    ({ steps }, label) =>
-      steps.every(({ event, effects }) =>
-        [event, ...effects].every((one) => one.type === 'put' || labelOf(one) !== label),
-      ),
-  ],
-  deadTimer: [
-    /^WHEN, the timer "(.*)" of WHO fired for the last time, and nothing set it again$/,
-    (context, name) =>
-      labelOf(context.step.event) === name &&
-      ![context.step, ...stepsAfter(context)].some((one) => has(one, 'setTimer', name)),
-  ],
-  lost: [
-    /^before its crash, WHO last wrote to `(.*)` WHEN$/i,
-    (context, field) => {
-      const crash = stepsAfter(context).find(({ event }) => event.type === 'crash');
-      const steps = stepsAfter(context, crash?.step).map(({ step }) => step);
-      const later = context.seen.filter((one) => steps.includes(one.step) && changes(one, field));
-      const isLast = (one: Seen): boolean => later.every(({ wrote }) => wrote?.holder !== one.wrote?.holder);
-      return crash !== undefined && context.own.some((one) => changes(one, field) && isLast(one));
-    },
-  ],
   unsynced: [
-    /^WHO stored "(.*)" WHEN, but crashed without a sync after that$/,
-    (context, key) => {
-      const crash = stepsAfter(context).find(({ event }) => event.type === 'crash');
-      const effects = [context.step, ...stepsAfter(context, crash?.step)].flatMap((one) => one.effects);
-      const last = effects.findLast((one) => one.type === 'sync' || labelOf(one) === key);
-      return crash !== undefined && has(context.step, 'put', key) && last.type === 'put';
+    /^, whose put was lost in the crash$/,
+    ({ steps, step }) => {
+      const crash = steps
+        .slice(step.step)
+        .find(({ node, event }) => node === step.node && event.type === 'crash');
+      return step.effects.some(({ type, key }) => type === 'put' && crash?.event.lost.includes(key));
     },
   ],
 };
 
 /** Adds the kinds of statements that it checked to `kinds`. A sentence of an unknown kind counts as false. */
 export function falseInChain(chain: Chain, truth: Truth, kinds: Set<string>): readonly string[] {
-  return chain.flatMap((link, i) => {
+  return chain.flatMap((link) => {
     const own = truth.seen.filter(({ step }) => step === link.step);
     const step = truth.steps[link.step - 1];
-    const isLast = link.step === truth.seen.at(-1).step;
-    const when = step ? `at ${step.time} ms` : isLast ? 'in the last call' : 'in an earlier call';
     const sentence = link.text
-      .replace(/( \(in [\w, ]+\))?:$/, '')
-      .replace(new RegExp(when, 'i'), 'WHEN')
-      .replace(new RegExp(step ? `node ${step.node}` : 'your code', 'i'), 'WHO');
+      .replace(/^in \w+/, '')
+      .replace(` on node ${step?.node}`, '')
+      .replace(` at ${step?.time} ms`, '');
     const [kind, [pattern, isTrue] = []] =
       Object.entries(SENTENCES).find(([, [one]]) => one.test(sentence)) ?? [];
     kinds.add(kind);
-    const context = { ...truth, link, step, own, readers: chain.slice(0, i) };
-    const wrong = link.lines.flatMap(({ line, values }) => {
+    const context = { ...truth, link, step, own };
+    const wrong = link.lines.flatMap(({ line, values, rank }) => {
       const here = own.filter((one) => one.line === line);
       if (values[0] === 'not reached') {
         kinds.add('notReached');
         return here.length > 0 ? `line ${line} was reached` : [];
       }
-      if (link.step !== undefined && here.length === 0) return `line ${line} did not run`;
+      if (rank < 2 && here.length === 0) return `line ${line} did not run`;
       return values.filter((value) => !here.some((one) => shows(value, one))).map((one) => `${line}: ${one}`);
     });
     return isTrue?.(context, ...pattern.exec(sentence).slice(1)) ? wrong : [link.text, ...wrong];
@@ -178,14 +93,12 @@ export function falseInRecording({ calls, visits }: Recording, { seen }: Truth):
 }
 
 function shows(value: string, one: Seen): boolean {
-  const [, result] = /^(?:new value|result) (?!=)(.*)$/.exec(value) ?? [];
-  if (result !== undefined) return [one.text, one.wrote?.text].some((text) => fits(result, text));
   const [, name, text] = /^(.*?) = (.*)$/.exec(value) ?? [];
-  if (name !== undefined) return isNamed(one, name) && fits(text, one.text);
-  return fits(value.replace(/[()]/g, ''), one.formula);
+  return name !== undefined && isNamed(one, name) && fits(text, one.text);
 }
 
 function isNamed(one: Seen, name: string): boolean {
+  if (name.startsWith('….')) return one.name?.endsWith(name.slice(1)) === true;
   return name.endsWith('(…)') ? one.name?.includes(name.slice(0, -3)) === true : one.name === bare(name);
 }
 

@@ -19,7 +19,7 @@ const BACKGROUND: readonly KeyStep['role'][] = ['context', 'progress', 'repeated
 /** A repair often gives the solution away, so it needs `suggestEdits`. */
 export function addDiagnosis(
   failure: CheckFailure,
-  { chain, keys, steps, repair }: Diagnosis,
+  { chain, steps, repair }: Diagnosis,
   outline: Outline,
   { changed = {}, suggestEdits }: Options,
 ): void {
@@ -39,11 +39,11 @@ export function addDiagnosis(
   const step = steps.find((one) => one.step === first?.step);
   if (first?.isStop && step !== undefined && lines[0] !== undefined)
     failure.ignored = { step, text: `${lines[0].path}:${lines[0].line} stopped it` };
-  if (failure.run !== undefined) failure.run = withSteps(failure.run, keys, steps);
+  if (failure.run !== undefined) failure.run = withSteps(failure.run, steps);
 }
 
 /** Adds steps with their numbers in the whole run. They rank after the steps that the failure consists of. */
-function withSteps(run: Run, keys: readonly KeyStep[], added: readonly TraceStep[]): Run {
+function withSteps(run: Run, added: readonly TraceStep[]): Run {
   const { trace, evidence, firstViolation, shownSteps } = run;
   if (trace === undefined || evidence === undefined) return run;
   const inWhole = (step: number): number => shownSteps?.[step - 1] ?? step;
@@ -61,12 +61,12 @@ function withSteps(run: Run, keys: readonly KeyStep[], added: readonly TraceStep
   );
   const numberOf = (step: number): number => all.findIndex((one) => one.step === step) + 1;
   const known = evidence.steps.map((key) => ({ ...key, step: inWhole(key.step) }));
+  const keys = added.map(({ step }): KeyStep => ({ step, role: 'context' }));
   const roles = new Map(known.map((key) => [key.step, key]));
   const merged = new Map<number, KeyStep>();
   for (const key of [...known.filter(({ role }) => !BACKGROUND.includes(role)), ...keys, ...known])
     merged.set(key.step, {
       ...key,
-      ...merged.get(key.step),
       ...roles.get(key.step),
       step: numberOf(key.step),
     });

@@ -25,7 +25,7 @@ export function brief(value: unknown, room: number = MAX_LENGTH): string {
   if (typeof value === 'string')
     return JSON.stringify(value.length > room ? `${value.slice(0, Math.max(8, room))}…` : value);
   if (typeof value === 'bigint') return `${value}n`.slice(0, MAX_LENGTH);
-  if (typeof value === 'number' && /\.\d{4}/.test(String(value))) return `${value.toFixed(2)}…`;
+  if (typeof value === 'number') return String(value).replace(/(\.0*\d\d)\d{2,}$/, '$1…');
   if (Object(value) !== value) return String(value);
   if (!isData(value)) return '…';
   const [open, close] = Array.isArray(value) ? '[]' : '{}';

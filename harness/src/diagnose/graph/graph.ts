@@ -6,8 +6,8 @@ import type { AnyNode } from 'acorn';
 import type { TraceStep } from '../../sim/traces/trace.ts';
 import { type Sites, variablesIn } from '../sites.ts';
 import { isCollection, isData } from './brief.ts';
-import { type Asked, type Call, type Evaluation, labelOf, payloadOf, type Recorder } from './recorder.ts';
-import { lastName, nameOfRoutine, targetOf, testsOf, withoutChain } from './syntax.ts';
+import type { Asked, Call, Evaluation, Recorder } from './recorder.ts';
+import { isRoutine, lastName, nameOfRoutine, targetOf, testsOf, withoutChain } from './syntax.ts';
 import { ALL, append, GONE, keyOf, PART, parametersOf, partAt, type Write, Writes } from './writes.ts';
 
 export class Graph {
@@ -43,36 +43,6 @@ export class Graph {
 
   effectsIn(step: number): readonly Asked[] {
     return this.#effects.get(step) ?? [];
-  }
-
-  /** The literal that gave a message or an indication its type, or else the call of the `Env`. A helper that only sends it says little. */
-  makerOf(asked: Asked): Evaluation | undefined {
-    const type = this.writerOf(payloadOf(asked.effect), 'type', labelOf(asked), Number.POSITIVE_INFINITY);
-    const literal = type?.site.parent.type === 'Property' ? type.parent : undefined;
-    return literal === undefined || literal.parent === asked.by ? asked.by : literal;
-  }
-
-  /** The field of an instance that a read is about, such as `votes` in `this.acceptor.votes.get(1)`, and the classes of that instance. */
-  fieldOf(read: Evaluation): { readonly name: string; readonly classes: ReadonlySet<unknown> } | undefined {
-    const node = withoutChain(read.site.node);
-    const access = node.type === 'CallExpression' ? node.callee : node;
-    const holder = access.type === 'MemberExpression' ? partAt(read, access.object) : undefined;
-    const [classes, name] = [this.writes.classes.get(holder?.value), lastName(node)];
-    if (classes === undefined) return holder && this.fieldOf(holder);
-    return node === access && name !== undefined ? { name, classes } : undefined;
-  }
-
-  /** Whether a read of a field or an entry got just what `by` wrote there. */
-  isLastWrite(by: Evaluation, read: Evaluation): boolean {
-    const write = this.writes.ofState.get(by);
-    const node = withoutChain(read.site.node);
-    return (
-      write !== undefined &&
-      write.key !== ALL &&
-      this.writes.before(read.value, read.begin).length === 0 &&
-      node.type === 'MemberExpression' &&
-      this.writes.last(partAt(read, node.object)?.value, keyOf(read, node), read.end) === write
-    );
   }
 
   /** The variables, fields, entries and results that decided the value of an expression. `isWhole`: also the others that it read. */
@@ -253,23 +223,23 @@ export class Graph {
     return one.callees?.findLast(({ routine }) => this.#isCallee(one, routine));
   }
 
-  #isCallee({ site }: Evaluation, routine: AnyNode): boolean {
+  #isCallee({ site, parts = [], callees = [], value }: Evaluation, routine: AnyNode): boolean {
     const node = withoutChain(site.node);
     const name = nameOfRoutine(routine, this.sites);
     if (node.type === 'NewExpression') return name === 'constructor';
-    return (
-      (node.type === 'CallExpression' && node.callee.type !== 'MemberExpression') ||
-      (name ?? '') === lastName(node)
-    );
+    if ((name ?? '') === lastName(node)) return true;
+    if (node.type !== 'CallExpression') return false;
+    if (node.callee.type !== 'MemberExpression') return true;
+    // A bound method or an entry of a table runs under another name.
+    const hasCallback =
+      node.arguments.some(isRoutine) || parts.some((one) => typeof one.value === 'function');
+    const result = callees[0] && this.resultOf(callees[0]);
+    return !hasCallback && callees.length === 1 && (value === undefined || Object.is(value, result?.value));
   }
 }
 
 /** Of `a && b` that is false, or `a || b` that is true, only the last operand matters. Of a maximum, only the largest does. */
-export function decidingParts({
-  site: { node, text },
-  parts = [],
-  value,
-}: Evaluation): readonly Evaluation[] {
+function decidingParts({ site: { node, text }, parts = [], value }: Evaluation): readonly Evaluation[] {
   if (node.type === 'LogicalExpression' && node.operator === (value ? '||' : '&&')) return parts.slice(-1);
   const isExtreme =
     node.type === 'CallExpression' &&

@@ -1,6 +1,7 @@
 /** Repeats the run of a failure once, and records it as a graph. */
 import type { CallLog } from '../../checks/call-log.ts';
 import { currentRun } from '../../checks/current-run.ts';
+import { type FailedExpectation, failedExpectation } from '../../checks/expect.ts';
 import { captureSearch, type Exploration } from '../../checks/exploration.ts';
 import type { Body } from '../../checks/lab-test.ts';
 import { chooseSteps } from '../../evidence/choose.ts';
@@ -14,7 +15,6 @@ import type { Subject, SubjectBody } from '../../run/subject.ts';
 import type { Simulation } from '../../sim/engine/simulation.ts';
 import type { Findings } from '../../sim/findings.ts';
 import type { FirstViolation } from '../../sim/monitors/monitor-set.ts';
-import { type RunView, viewOf } from '../../sim/traces/run-view.ts';
 import type { TraceStep } from '../../sim/traces/trace.ts';
 import type { FailedCheck } from '../records.ts';
 import type { Sites } from '../sites.ts';
@@ -32,7 +32,8 @@ export interface RecordedRun {
   /** The steps that the failure consists of. */
   readonly keys: readonly KeyStep[];
   readonly wrong?: FirstViolation | undefined;
-  readonly view?: RunView | undefined;
+  /** What the check expected, if it failed at an `expect`. */
+  readonly compared?: FailedExpectation | undefined;
   readonly hasThrown: boolean;
   readonly isStall: boolean;
   readonly measured?: Findings['measured'] | undefined;
@@ -89,11 +90,25 @@ async function recordCheck(
   if (typeof check === 'object' && replay === undefined) return undefined;
   const { values = [], lost = [], stopAtViolation = false, rule } = replay ?? {};
   let log: CallLog | undefined;
+  let compared: FailedExpectation | undefined;
   const body: SubjectBody = (student) => {
     ({ log } = currentRun());
-    return typeof check === 'function' ? check(student) : check.run(student, ...values);
+    try {
+      return typeof check === 'function' ? check(student) : check.run(student, ...values);
+    } catch (error) {
+      compared = failedExpectation(Object(error));
+      throw error;
+    }
   };
-  const options = { tracing: 'steps', lost, stopAtViolation, rule, onSimulation: clock.follow } as const;
+  // A trial would run on frozen modules that all nodes share, and the judged run did not.
+  const options = {
+    isTrial: false,
+    tracing: 'steps',
+    lost,
+    stopAtViolation,
+    rule,
+    onSimulation: clock.follow,
+  } as const;
   const { verdict, failure } = await trials.run(subject, body, MAX_COST, options);
   if (verdict !== 'fail' || log === undefined || failure === undefined) return undefined;
   // Recording has tighter limits, and a run that they end fails for another reason.
@@ -106,7 +121,7 @@ async function recordCheck(
   const [trace, view] = [simulation?.trace?.trace(), simulation?.monitors.view];
   const wrong = findings?.causeOf(log.ending);
   return {
-    ...{ wrong, view, run: simulation, measured: findings?.measured, isTimed: true },
+    ...{ wrong, compared, run: simulation, measured: findings?.measured, isTimed: true },
     steps: trace?.steps ?? [],
     keys: trace === undefined ? [] : chooseSteps(trace, log.ending.topic ?? { type: 'other' }, wrong, view),
     isStall: isStall({ failure }),
@@ -134,7 +149,6 @@ async function recordPath(
       keys,
       wrong,
       run: path,
-      view: viewOf(monitors()),
       isTimed: false,
       hasThrown: false,
       isStall: false,

@@ -5,7 +5,7 @@ import { callNumber } from '../../node/counter.ts';
 import type { Effect } from '../../node/effect.ts';
 import { ownValue } from '../../sim/engine/own-value.ts';
 import type { Insertion } from '../records.ts';
-import { isExit, type Site, type Sites, withInsertions } from '../sites.ts';
+import { isExit, isInChain, isInside, type Site, type Sites, withInsertions } from '../sites.ts';
 import { brief, isData } from './brief.ts';
 import { lastName } from './syntax.ts';
 
@@ -49,6 +49,8 @@ export interface Evaluation {
 export interface Asked extends Moment {
   readonly effect: Effect;
   readonly by: Evaluation | undefined;
+  /** The student's call during which it happened, also one of given code or of a callback of the check. */
+  readonly during: Evaluation | undefined;
 }
 
 /** A part of a message or of a stored value, which the `Env` has copied. */
@@ -60,6 +62,7 @@ export interface Copy {
 /** More would fill the heap of a judge process. */
 const MAX_EVALUATIONS = 1_000_000;
 const TOO_LONG = Object.freeze(new Error('the run is too long to record'));
+const COMMENT = /\/\/.*|\/\*[\s\S]*?\*\//g;
 const CAN_CALL = /^(Call|New|Member|Chain)Expression$/;
 
 export class Recorder {
@@ -74,12 +77,15 @@ export class Recorder {
   open: Evaluation | undefined;
   readonly #sites: Sites;
   readonly #routines: AnyNode[] = [];
+  /** The sites, and then the holders that `#holderSite` adds. */
+  readonly #recorded: Site[];
   readonly #now: () => Moment;
   #clock = 0;
   #callNumber = 0;
 
   constructor(sites: Sites, now: () => Moment) {
     this.#sites = sites;
+    this.#recorded = [...sites.all];
     this.#now = now;
     const insertions: Insertion[] = [];
     this.#instrument(sites.tree, 0, (at, text) => insertions.push({ at, text, order: insertions.length }));
@@ -107,7 +113,7 @@ export class Recorder {
       return call;
     },
     begin: (call: Call, id: number): Evaluation => {
-      const site = this.#sites.all[id] as Site;
+      const site = this.#recorded[id] as Site;
       let parent = call.evaluations.at(-1);
       while (parent !== undefined && !isAround(parent, site)) parent = parent.parent;
       const [begin, end] = [this.#clock++, Number.POSITIVE_INFINITY];
@@ -135,13 +141,20 @@ export class Recorder {
       this.open = one.parent ?? one.call.caller;
       return value;
     },
+    /** `a?.b.c` runs as `link(a?.b)?.c`. It must still throw if `a` exists and `b` doesn't. */
+    link: (one: Evaluation, value: unknown): unknown => {
+      this.hooks.end(one, value);
+      const isMissing = (part: unknown): boolean => part === undefined || part === null;
+      if (isMissing(value) && !isMissing(one.parts?.[0]?.value))
+        throw new TypeError(`Cannot read properties of ${value}`);
+      return value;
+    },
   };
 
   readonly noteEffect = (effect: Effect): void => {
     const { open } = this;
-    const method = open && lastName(open.site.node);
-    const by = method === effect.type || method === 'broadcast' ? open : undefined;
-    this.effects.push({ ...this.#now(), effect, by });
+    const by = open !== undefined && asksFor(open, effect) ? open : undefined;
+    this.effects.push({ ...this.#now(), effect, by, during: open });
     if (by !== undefined) this.#noteCopy(payloadOf(effect), by.parts?.at(-1)?.value, by);
   };
 
@@ -152,13 +165,34 @@ export class Recorder {
       if (isData(part)) this.#noteCopy(part, ownValue(original, key), by);
   }
 
+  /** Optional chains and the targets of a pattern have no sites in them, but the graph needs the objects that they access. */
+  #holderSite(node: AnyNode, parent: AnyNode, around: Site | undefined): Site | undefined {
+    if (around === undefined || parent.type !== 'MemberExpression' || node.type === 'Super') return undefined;
+    const text = this.#sites.textOf(node);
+    const isInPattern = this.#sites.parentOf(node) === undefined && !text.startsWith(this.#sites.counter);
+    const isNeeded = isInPattern
+      ? (parent.object === node || parent.computed) && !isInChain(node)
+      : parent.object === node && isInChain(node) && !text.includes('?.(');
+    if (!isNeeded) return undefined;
+    const site = { ...around, id: this.#recorded.length, node, parent, text };
+    this.#recorded.push(site);
+    return site;
+  }
+
   /** Each routine keeps its call in a variable, which is named after its `depth`. */
-  #instrument(node: AnyNode, depth: number, insert: (at: number, text: string) => void): void {
+  #instrument(
+    node: AnyNode,
+    depth: number,
+    insert: (at: number, text: string) => void,
+    parent = node,
+    around?: Site,
+  ): void {
     const sites = this.#sites;
     const { counter } = sites;
-    const site = depth === 0 ? undefined : sites.at(node);
+    const site = depth === 0 ? undefined : (sites.at(node) ?? this.#holderSite(node, parent, around));
     const variable = (level: number): string => (level === 0 ? 'void 0' : `${counter}f${level}`);
-    const begin = `${counter}.end(${counter}.begin(${variable(depth)},${site?.id})`;
+    const isLink = parent.type === 'MemberExpression' && !parent.optional && isInChain(node);
+    const begin = `${counter}.${isLink ? 'link' : 'end'}(${counter}.begin(${variable(depth)},${site?.id})`;
     let [inner, closing] = [depth, ''];
     const wrap = (at: number, before: string, after: string): void => {
       insert(at, before);
@@ -173,17 +207,22 @@ export class Recorder {
         insert(node.value.end, `)(${frame},this))`);
         return;
       }
-      const { body } = node as { body: AnyNode };
-      const arrow = node.start + sites.textOf({ start: node.start, end: body.start }).lastIndexOf('=>');
+      const { body, params } = node as { body: AnyNode; params: AnyNode[] };
+      const start = params.at(-1)?.end ?? node.start;
+      const gap = sites
+        .textOf({ start, end: body.start })
+        .replace(COMMENT, (text) => ' '.repeat(text.length));
       if (body.type === 'BlockStatement') insert(body.start + 1, declaration);
-      else wrap(arrow + 2, `{${declaration}return(`, ')}');
+      else wrap(start + gap.indexOf('=>') + 2, `{${declaration}return(`, ')}');
     } else if (site !== undefined && !site.isStatement) {
       const key = site.parent.type === 'Property' && site.parent.shorthand ? `${site.text}:` : '';
-      wrap(node.start, `${key}${begin},`, ')');
+      wrap(node.start, `${key}${begin},`, isLink ? (parent.computed ? ')?.' : ')?') : ')');
     } else if (site !== undefined && isExit(node) && !Reflect.get(node, 'argument')) {
       wrap(node.start, `{${begin});`, '}');
     }
-    for (const child of childrenOf(node)) this.#instrument(child, inner, insert);
+    const isApart = inner > depth || site?.isStatement || node.type === 'NewExpression';
+    for (const child of childrenOf(node))
+      this.#instrument(child, inner, insert, node, isApart ? undefined : (site ?? around));
     if (closing !== '') insert(node.end, closing);
   }
 }
@@ -193,8 +232,18 @@ export function payloadOf(effect: Effect): unknown {
   return effect.type === 'send' ? effect.message : effect.type === 'emit' ? effect.indication : undefined;
 }
 
+/** Whether this call is the one of the `Env`, under any name. Otherwise it is a call of given code, which has effects of its own. */
+function asksFor({ site, parts = [] }: Evaluation, effect: Effect): boolean {
+  if (lastName(site.node) === effect.type) return true;
+  const [last, previous] = [parts.at(-1)?.value, parts.at(-2)?.value];
+  if (effect.type === 'put') return previous === effect.key;
+  if (effect.type === 'setTimer') return previous === effect.name;
+  const type = ownValue(payloadOf(effect), 'type');
+  return type !== undefined && ownValue(last, 'type') === type;
+}
+
 function isAround({ site: outer, end }: Evaluation, site: Site): boolean {
-  return end === Number.POSITIVE_INFINITY && outer.id < site.id && site.node.end <= outer.node.end;
+  return end === Number.POSITIVE_INFINITY && outer !== site && isInside(site.node, outer.node);
 }
 
 function appended<T>(list: T[] | undefined, item: T): T[] {

@@ -27,6 +27,7 @@ export function lastName(node: AnyNode): string | undefined {
   if (node.type === 'CallExpression') return lastName(node.callee);
   if (node.type === 'MemberExpression') return node.computed ? undefined : lastName(node.property);
   if (node.type === 'PrivateIdentifier') return `#${node.name}`;
+  if (node.type === 'Literal') return String(node.value);
   return node.type === 'Identifier' ? node.name : undefined;
 }
 
@@ -79,31 +80,7 @@ function leaves(node: AnyNode, statement: AnyNode, sites: Sites): boolean {
   return true;
 }
 
-/** `a` for `this.a`, `this.a.b` and `this.a.get(c)`. */
-function fieldOf(node: AnyNode): string | undefined {
-  if (node.type === 'ChainExpression') return fieldOf(node.expression);
-  if (node.type === 'CallExpression')
-    return node.callee.type === 'MemberExpression' ? fieldOf(node.callee.object) : undefined;
-  if (node.type !== 'MemberExpression') return undefined;
-  return node.object.type === 'ThisExpression' ? lastName(node) : fieldOf(node.object);
-}
-
-/** The field of `this` that an expression assigns, or whose contents it changes. */
-export function writtenField(node: AnyNode): string | undefined {
-  const isChange =
-    node.type === 'CallExpression' &&
-    /^(set|add|delete|clear|push|pop|shift|splice)$/.test(lastName(node) ?? '');
-  const target = isChange ? node : targetOf(node);
-  return target && fieldOf(target);
-}
-
 export function targetOf(node: AnyNode): AnyNode | undefined {
   if (node.type === 'AssignmentExpression') return node.left;
   return node.type === 'UpdateExpression' ? node.argument : undefined;
-}
-
-/** Whether an expression only passes on one value that exists already. */
-export function isCopy(node: AnyNode): boolean {
-  if (node.type === 'AssignmentExpression') return node.operator === '=' && isCopy(node.right);
-  return /^(Identifier|MemberExpression|ChainExpression)$/.test(node.type);
 }

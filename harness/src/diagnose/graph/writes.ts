@@ -1,5 +1,6 @@
 /** The history of each variable, field and entry of a run. */
-import type { AnyNode } from 'acorn';
+import type { AnyNode, ArrayPattern, ObjectPattern } from 'acorn';
+import { ownValue } from '../../sim/engine/own-value.ts';
 import { type Sites, variablesIn } from '../sites.ts';
 import { isCollection } from './brief.ts';
 import type { Call, Evaluation, Recorder } from './recorder.ts';
@@ -30,8 +31,8 @@ export class Writes {
   readonly #variables = new Map<AnyNode, ReadonlySet<string>>();
   /** By object: the literal that created it. */
   readonly literals = new Map<unknown, Evaluation>();
-  /** By instance: the classes whose code ran for it. */
-  readonly classes = new Map<unknown, Set<unknown>>();
+  /** The objects whose methods ran. */
+  readonly instances = new Set<unknown>();
   /** The writes of fields and entries. */
   readonly ofState = new Map<Evaluation, Write>();
   readonly #sites: Sites;
@@ -67,8 +68,7 @@ export class Writes {
     const { site, call, value } = one;
     const { parent } = site;
     const node = withoutChain(site.node);
-    if (node.type === 'ThisExpression')
-      this.classes.set(value, (this.classes.get(value) ?? new Set()).add(site.owner));
+    if (node.type === 'ThisExpression') this.instances.add(value);
     if (parent.type === 'PropertyDefinition') this.#add(one, call.self, lastName(parent.key), value);
     if (parent.type === 'VariableDeclarator') this.#assign(one, parent.id, value);
     if (parent.type === 'ForOfStatement' || parent.type === 'ForInStatement')
@@ -86,9 +86,11 @@ export class Writes {
         typeof value === 'bigint' ? value + BigInt(change) : Number(value) + change,
       );
     } else if (node.type === 'UnaryExpression' && node.operator === 'delete')
-      this.#assign(one, node.argument, GONE);
+      this.#assign(one, withoutChain(node.argument), GONE);
     else if (node.type === 'CallExpression' && site.text.startsWith('Object.assign('))
-      this.#add(one, value, ALL, undefined);
+      for (const source of one.parts?.slice(2) ?? [])
+        for (const key of Object.keys(Object(source.value)))
+          this.#add(one, value, key, ownValue(source.value, key));
     else if (node.type === 'CallExpression' && node.callee.type === 'MemberExpression') {
       const holder = partAt(one, node.callee.object)?.value;
       if (isCollection(holder)) this.#change(one, holder, lastName(node) ?? '', node.arguments);
@@ -100,7 +102,11 @@ export class Writes {
       const [holder, key] = [partAt(by, target.object)?.value, keyOf(by, target)];
       if (key === 'length' && Array.isArray(holder)) this.#add(by, holder, ALL, GONE);
       else this.#add(by, holder, key, value);
-    } else
+    } else if (target.type === 'ArrayPattern' || target.type === 'ObjectPattern') {
+      for (const [key, part] of partsOfPattern(target))
+        this.#assign(by, part, part.type === 'Identifier' || key === undefined ? PART : ownValue(value, key));
+    } else if (target.type === 'AssignmentPattern') this.#assign(by, target.left, PART);
+    else
       for (const name of variablesIn(target))
         this.#add(by, this.scopeOf(name, by.call), name, target.type === 'Identifier' ? value : PART, false);
   }
@@ -128,6 +134,18 @@ export class Writes {
     append(this.#all, holder, write);
     this.ofState.set(by, write);
   }
+}
+
+/** The targets of a pattern, each with the key that it takes. */
+function partsOfPattern(
+  pattern: ArrayPattern | ObjectPattern,
+): readonly (readonly [string | undefined, AnyNode])[] {
+  const parts = pattern.type === 'ArrayPattern' ? pattern.elements : pattern.properties;
+  return parts.flatMap((part, i): [string | undefined, AnyNode][] => {
+    if (part?.type === 'RestElement') return [[undefined, part.argument]];
+    if (part?.type === 'Property') return [[part.computed ? undefined : lastName(part.key), part.value]];
+    return part === null ? [] : [[String(i), part]];
+  });
 }
 
 export function parametersOf(routine: AnyNode): readonly AnyNode[] {

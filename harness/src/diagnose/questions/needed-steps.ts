@@ -1,6 +1,6 @@
 /** The steps without which a mistake can't be found: those that made the values of its line, and those that carried its effect on. */
 import type { TraceStep } from '../../sim/traces/trace.ts';
-import { textOf } from '../chain/words.ts';
+import { textOf } from '../excerpt/words.ts';
 import type { Graph } from '../graph/graph.ts';
 import type { Evaluation } from '../graph/recorder.ts';
 import { ALL, GONE } from '../graph/writes.ts';

@@ -123,7 +123,7 @@ function isForeign(value: unknown, { writes }: Graph): boolean {
     typeof value !== 'object' ||
     value === null ||
     isCollection(value) ||
-    writes.classes.has(value) ||
+    writes.instances.has(value) ||
     writes.literals.has(value)
   )
     return false;

@@ -9,7 +9,7 @@ it('keeps fields of one name in different objects apart', async () => {
       if (n === 3) this.env.emit({ type: 'is', value: this.own.round });
     }`);
   const chain = await chainOf(text, answers([1, 2, 3], 0));
-  expect(chain).toMatch(/`own.round` was last written at 10 ms.*\n4 │/);
+  expect(chain).toMatch(/wrote this.own.round at 10 ms.*\n4 │/);
   expect(chain).not.toContain('other.round');
 });
 
@@ -42,6 +42,6 @@ it('follows a value through a message, to the node that made it', async () => {
     run.runFor(50);
   };
   expect(await chainOf(text, survives)).toMatch(
-    /^Node 1 threw at 1 ms.*`message.page.text` comes from node 0, at 0 ms \(in onRequest\):\n3 │ const page/s,
+    /^in onMessage.*in onRequest, which supplied message.page.text on node 0 at 0 ms\n3 │ const page/s,
   );
 });

@@ -12,6 +12,11 @@ it('keeps the meaning of unusual syntax', async () => {
     do x--; while (x > 0);
     switch (typeof unknown) { case 'undefined': o.z = String.raw\`a\${x}\`; default: y = (x++, /a/.test('a') ? 1n : null); }
     try { throw new B(); } catch ({ p, r }) { o.p = [p, r]; } finally { o.v = [1].map((v) => ({ v })); }
+    o.q = [o.none?.a.b[0].c, o?.p[1].length, o?.v.at(0).v]; try { o?.none.a; } catch { o.threw = true; }
+    [o.v[0].v, o[x] = 4] = [5]; ({ length: o.l, ...o.rest } = 'ab'); delete o?.rest[0];
+    o.w = ((n) =>
+      // old => new
+      n + 1)(1);
     const kinds = { B }; o.b = new kinds.B({ a: 3 }).r;
     return JSON.stringify([o, x, String(y), C.k]);
   } }`;

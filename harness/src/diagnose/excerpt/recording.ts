@@ -8,7 +8,6 @@ import type { RecordedRun } from '../graph/record.ts';
 import type { Call, Evaluation } from '../graph/recorder.ts';
 import { lastName, targetOf } from '../graph/syntax.ts';
 import type { Sites } from '../sites.ts';
-import type { Lead } from './lead.ts';
 import type { Words } from './words.ts';
 
 /** The outermost expressions of a visit. */
@@ -20,10 +19,9 @@ const MAX_VISITS = 2500;
 /** A loop is shown with its first and last turns. */
 const MAX_VISITS_OF_STEP = 400;
 
-/** Keeps the steps of `leads`, then those that their values came from, and then the last ones. */
+/** Keeps the steps of the excerpt and of the failure, then those that their values came from, and then the last ones. */
 export function recordingOf(
   recorded: RecordedRun,
-  leads: readonly Lead[],
   chain: readonly (readonly (Evaluation | undefined)[])[],
   words: Words,
 ): Recording {
@@ -35,15 +33,19 @@ export function recordingOf(
   const callsByStep = new Map(
     groupBy(own, ({ step }) => String(step)).map((calls) => [calls[0].step, calls]),
   );
-  const needed = new Set(leads.flatMap(({ at }) => (at ? rootOf(at) : [])));
+  const quoted = chain.flat().filter((one) => one !== undefined);
+  const needed = new Set(quoted.map(rootOf));
   const kept: { readonly roots: Roots; readonly values: readonly Value[] }[] = [];
-  const steps = new Set(leads.flatMap(({ at }) => (at && at.call.run === run ? at.call.step : [])));
+  const steps = new Set([
+    ...quoted.flatMap(({ call }) => (call.run === run ? call.step : [])),
+    ...recorded.keys.map(({ step }) => step),
+  ]);
   const latest = [...callsByStep.keys()];
   const senderOf = sendersOf(recorded, own);
   const valuesOf = (root: Evaluation): readonly Value[] => {
     const values = words.valuesOf(root, true).map(({ read, name, text }): Value => {
       return {
-        name: withThis(name, read.site.text),
+        name,
         text,
         line: read.site.line,
         origin: senderOf(read) ?? graph.originsOf(read)[0],
@@ -58,7 +60,7 @@ export function recordingOf(
     )
       return values;
     const text = sites.textOf(node);
-    const name = withThis(words.nameOf({ ...root.site, node, text }), text);
+    const name = words.nameOf({ ...root.site, node, text });
     return [{ name, text: brief(before.value), line: root.site.line, origin: before.by }, ...values];
   };
   const add = (step: number): void => {
@@ -158,11 +160,6 @@ function nameOfClass(body: AnyNode, sites: Sites): string | undefined {
   const holder = sites.parentOf(value) ?? value;
   const id: AnyNode | undefined = targetOf(holder) ?? Reflect.get(holder, 'id') ?? Reflect.get(value, 'id');
   return id ? lastName(id)?.replace(/\d+$/, '') : undefined;
-}
-
-/** A field and a parameter can have the same name. */
-function withThis(name: string, text: string): string {
-  return text.startsWith('this.') && !name.endsWith('(…)') ? `this.${name}` : name;
 }
 
 function rootOf(one: Evaluation): Evaluation {

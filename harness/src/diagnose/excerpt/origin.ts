@@ -1,0 +1,90 @@
+/** Finds the second place of an excerpt: the write that made a value of the first. */
+
+import type { Graph } from '../graph/graph.ts';
+import type { RecordedRun } from '../graph/record.ts';
+import type { Evaluation } from '../graph/recorder.ts';
+import { nameOfRoutine } from '../graph/syntax.ts';
+import { isDecision } from './conditions.ts';
+import type { Focus } from './focus.ts';
+import { causesOf, isComputation, passedRead, stackOf, trailOf } from './trail.ts';
+
+export interface Origin {
+  readonly at: Evaluation;
+  /** The value as the first place read it. */
+  readonly read: Evaluation;
+  /** It is a `put` that a crash lost. */
+  readonly isLost?: boolean;
+}
+
+export function originOf({ at, kind, guard }: Focus, run: RecordedRun): Origin | undefined {
+  const { graph } = run;
+  const hasThrown = at.end === Number.POSITIVE_INFINITY;
+  const passed = hasThrown ? graph.readsOf(at)[0] : kind === 'value' ? passedRead(at, graph) : undefined;
+  if (passed !== undefined) return makerOf(passed, run);
+  const deciding = kind === 'action' ? (guard ?? at) : at;
+  return (
+    restoredFor(deciding, run) ?? graph.readsOf(deciding).flatMap((read) => formulaOf(read, run) ?? [])[0]
+  );
+}
+
+/** For a wrong value that the first place only passed on: the line that computed it, or else its last write. */
+function makerOf(read: Evaluation, run: RecordedRun): Origin | undefined {
+  const { graph } = run;
+  const trail = trailOf(read, graph).slice(1);
+  const [lost] = trail.flatMap((one) => lostPut(one, run) ?? []);
+  if (lost !== undefined) return { at: lost, read, isLost: true };
+  const end = trail.at(-1);
+  const write = trail.find((one) => graph.writes.ofState.has(one));
+  // The rules have seen the messages that a node got, and found nothing wrong.
+  const isOwn = trail.every(({ call }) => call.node === read.call.node);
+  const at = end && isOwn && isComputation(end) ? end : (write ?? end);
+  return at && { at, read };
+}
+
+/** For an operand such as the size of a quorum: its formula. A counter has none. */
+function formulaOf(read: Evaluation, { graph }: RecordedRun): Origin | undefined {
+  const hasOperator = ({ site, parts = [] }: Evaluation): boolean =>
+    site.node.type === 'BinaryExpression' || parts.some(hasOperator);
+  const trail = trailOf(read, graph).slice(1);
+  const at = trail.at(-1);
+  if (at === undefined || typeof read.value !== 'number' || !isComputation(at) || !hasOperator(at))
+    return undefined;
+  const isFixed = trail.every((one) => one.call.step === read.call.step || isInConstructor(one, graph));
+  return isFixed ? { at, read } : undefined;
+}
+
+/** The nearest value behind an expression that the node has not changed since it restored it after a crash. */
+function restoredFor(deciding: Evaluation, run: RecordedRun): Origin | undefined {
+  const { graph, steps } = run;
+  const own = causesOf([deciding], graph).filter(
+    (one) => one.call.step === deciding.call.step && (one === deciding || isDecision(one, run)),
+  );
+  for (const read of own.flatMap((one) => graph.readsOf(one))) {
+    const at = trailOf(read, graph).find((one) => graph.writes.ofState.has(one));
+    const event = at?.call.run && at.call.node === read.call.node && steps[at.call.step - 1]?.event;
+    if (!event || event.type !== 'start' || !event.again || isInConstructor(at, graph)) continue;
+    const lost = lostPut(at, run);
+    return lost === undefined ? { at, read } : { at: lost, read, isLost: true };
+  }
+  return undefined;
+}
+
+function isInConstructor(one: Evaluation, { sites }: Graph): boolean {
+  return stackOf(one).some(
+    ({ call }) => call.self !== undefined || nameOfRoutine(call.routine, sites) === 'constructor',
+  );
+}
+
+/** For an expression that read the storage: the last put under its key, if a crash lost it. */
+function lostPut(reader: Evaluation, { graph, steps }: RecordedRun): Evaluation | undefined {
+  for (const { parts, call, begin } of graph.readsOf(reader, true)) {
+    const key = parts?.at(-1)?.value;
+    const put = graph.putsOf(call, key, begin).at(-1);
+    if (put?.by === undefined) continue;
+    const crash = steps
+      .slice(put.step, call.step)
+      .find(({ node, event }) => node === put.node && event.type === 'crash');
+    if (crash?.event.type === 'crash' && crash.event.lost.includes(String(key))) return put.by;
+  }
+  return undefined;
+}

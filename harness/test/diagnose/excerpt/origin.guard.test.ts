@@ -1,0 +1,38 @@
+import { describe, expect, it } from 'vitest';
+import { answers, chainOf, nodeWith } from '../diagnose-text.ts';
+
+describe('after a crash', () => {
+  const text = nodeWith(`onStart() { this.total = this.env.storage.get('sum') ?? 0; }
+    onRequest(client, { n }) {
+      if (n === 0) return this.env.emit({ type: 'is', value: this.total });
+      this.total += n;
+      this.env.storage.put('sum', this.total);
+      this.env.storage.sync();
+    }`);
+  const keeps = answers([20, 30, 'restart', 0], 'none');
+
+  it('a value that was not stored shows the line that restored it', async () => {
+    expect(await chainOf(text.replace(/this.env.storage.put.*/, ''), keeps)).toMatch(
+      /in onStart, which wrote this.total at 30 ms\n2 │ .* = undefined$/,
+    );
+  });
+
+  it('a condition shows the line that restored its value', async () => {
+    const guarded = text.replace('n === 0', 'this.total === 50');
+    expect(await chainOf(guarded, answers([20, 30, 'restart', 0], 'none', {}))).toContain(
+      'in onStart, which wrote this.total at 30 ms',
+    );
+  });
+
+  it('a put without a sync is named', async () => {
+    expect(await chainOf(text.replace('this.env.storage.sync();', ''), keeps)).toMatch(
+      /whose put at 20 ms was lost in the crash\n6 │ this.env.storage.put/,
+    );
+  });
+
+  it('a wrong value that was stored is followed through the storage', async () => {
+    expect(await chainOf(text.replace('this.total += n', 'this.total += n - 1'), keeps)).toMatch(
+      /which supplied this.total at 20 ms\n5 │ this.total \+= n - 1; │ n = 30/,
+    );
+  });
+});
