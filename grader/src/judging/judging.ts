@@ -34,6 +34,8 @@ export interface CheckOptions extends JudgingOptions {
   readonly draw?:
     | ((result: Result, judged: Judged, memory: SavedFailures, recording: Recording | undefined) => void)
     | undefined;
+  /** Called with the recording of the next failure, for a caller that draws it itself. */
+  readonly onRecorded?: ((recording: Recording) => void) | undefined;
   /** Called with the outcomes of the judge, which have the whole runs. */
   readonly onJudged?: ((judged: Judged) => void) | undefined;
 }
@@ -130,7 +132,7 @@ export async function judgeSubmission(
     ...options,
     changed,
     suggestEdits: course.suggestEdits,
-    isDrawn: memory !== undefined && options.draw !== undefined,
+    isDrawn: (memory !== undefined && options.draw !== undefined) || options.onRecorded !== undefined,
   };
   const diagnosis = options.skipsSuspects
     ? undefined
@@ -150,6 +152,7 @@ export async function judgeSubmission(
     changed,
   });
   if (memory !== undefined) options.draw?.(hinted, judged, memory, diagnosis?.recording);
+  if (diagnosis?.recording !== undefined) options.onRecorded?.(diagnosis.recording);
   options.onJudged?.(judged);
   return hinted;
 }

@@ -45,8 +45,8 @@ test.each([
 test('counts shown faults, right marks and long reports', () => {
   expect(
     countMarks([
-      { name: 'a', text: '\n'.repeat(39), isShown: true, marks: [true, false] },
-      { name: 'b', text: '\n'.repeat(40), isShown: false, marks: [false, true] },
+      { name: 'a', text: '\n'.repeat(47), isShown: true, marks: [true, false] },
+      { name: 'b', text: '\n'.repeat(48), isShown: false, marks: [false, true] },
       { name: 'c', text: '', isShown: false, marks: [] },
     ]),
   ).toEqual({ reportCount: 3, shownCount: 1, markCount: 4, rightMarkCount: 2, tooLong: ['b'] });

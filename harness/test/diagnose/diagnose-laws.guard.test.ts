@@ -144,7 +144,7 @@ describe('a report says only what happened, and recording changes no run', () =>
     ['ran', 'if (message.type === "ack") this.onAck(from, message.round);', '', withRules],
     [undefined, '=== "ack"', '=== "Ack"', withoutRules],
     [undefined, 'size * 2 <=', 'size <=', withoutRules],
-    ['ran', 'this.propose();\n    this.env.setTimer("retry", 20);', 'this.propose();', withoutRules],
+    [undefined, 'this.propose();\n    this.env.setTimer("retry", 20);', 'this.propose();', withoutRules],
     ['ran', 'if (this.current) this.propose();', 'if ((this.current, false)) this.propose();', withRules],
     ['wrote', 'this.round = round;', 'this.round = 0;', withRules],
     ['unsynced', 'this.env.storage.sync();', '', withRules],

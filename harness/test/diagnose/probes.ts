@@ -11,8 +11,6 @@ export interface Seen {
   /** The `bare` expression. */
   readonly name?: string;
   readonly text?: string;
-  /** Such as `1 <= 1 || …`. */
-  readonly formula?: string;
   /** The field that it assigned, and its new value. */
   readonly wrote?: { readonly holder: unknown; readonly key: string; readonly text: string };
   /** It is the initial value in the declaration of that field. */
@@ -34,7 +32,7 @@ export function withProbes(text: string, now: () => number, giveUp: () => never)
   const source = text.replace('export ', '');
   const nodes = [];
   const seen: Seen[] = [];
-  const last = new Map<object, { value: unknown; at: number; formula: string }>();
+  const last = new Map<object, { value: unknown }>();
   const writes = new Map<unknown, Record<string, readonly Seen[]>>();
   const nameOf = (node): string => bare(source.slice(node.start, node.end));
   const fieldOf = ({ object, property, computed }): [unknown, string] => [
@@ -54,10 +52,6 @@ export function withProbes(text: string, now: () => number, giveUp: () => never)
     });
     writes.set(holder, Object.assign(known, { [key]: [...(known[key] ?? []), one] }));
   };
-  const formulaOf = ({ left, operator, right }): string => {
-    const [a, b] = [last.get(left), last.get(right)];
-    return `${a?.formula} ${operator} ${b?.at > a?.at ? b.formula : '…'}`;
-  };
   const probe = {
     ran: (id: number) => note(nodes[id], { method: nodes[id].key?.name }),
     init: (id: number, self: object, value: unknown) => {
@@ -66,14 +60,13 @@ export function withProbes(text: string, now: () => number, giveUp: () => never)
     },
     see: (id: number, value: unknown) => {
       const node = nodes[id].type === 'ChainExpression' ? nodes[id].expression : nodes[id];
-      const formula = /^(Binary|Logical)/.test(node.type) ? formulaOf(node) : format(value);
       const [holder, key] = node.type === 'MemberExpression' ? fieldOf(node) : [];
       const isChange = /^(set|add|delete|clear|push|pop|shift)$/.test(node.callee?.property?.name);
       note(node, {
-        ...{ name: nameOf(node), text: format(value), formula, writes: writes.get(holder)?.[key] },
+        ...{ name: nameOf(node), text: format(value), writes: writes.get(holder)?.[key] },
         ...(isChange && { changed: nameOf(node.callee.object) }),
       });
-      last.set(nodes[id], { value, formula, at: seen.length });
+      last.set(nodes[id], { value });
       const target = targetOf(node);
       if (target?.type === 'MemberExpression') {
         const [object, field] = fieldOf(target);

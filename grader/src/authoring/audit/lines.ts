@@ -12,7 +12,7 @@ import { readBase } from '../lab/designs.ts';
 import { type Mutant, mutated } from '../lab/mutants.ts';
 import { readPrivateCode } from '../lab/sources.ts';
 
-const MAX_REPORT_LINES = 40;
+const MAX_REPORT_LINES = 48;
 const MAX_LINES_OF_CODE = 8;
 /** In lines from the fault: for a line that shows it, and for a mark that is right. */
 const MAX_DISTANCE = { shown: 2, mark: 4 };

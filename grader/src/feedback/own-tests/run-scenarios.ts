@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import type { Outcome } from 'harness/runtime';
+import type { Recording } from 'harness/trace';
 import type { Lab } from '../../course/catalogue.ts';
 import type { Course } from '../../course/policy/course.ts';
 import { judgeSubmission } from '../../judging/judging.ts';
@@ -39,10 +40,11 @@ export async function runScenarios(
   const { folder, seed, only, command } = options;
   const extended = withScenarios(lab, files);
   const outcomes: Outcome[] = [];
+  const recordings: Recording[] = [];
   const result = await judgeSubmission(
     extended,
     course,
-    { folder, seed, ids, showsPrints: only !== undefined },
+    { folder, seed, ids, showsPrints: only !== undefined, onRecorded: (one) => recordings.push(one) },
     (progress) => {
       if (progress.type === 'ended') outcomes.push(progress.outcome);
     },
@@ -51,7 +53,7 @@ export async function runScenarios(
   const again = (id: string): string =>
     `${command} --only ${id}${seed === undefined ? '' : ` --seed ${seed}`}`;
   for (const id of ids) memory.forget(id);
-  drawFailures(extended, result, { outcomes }, memory, again, folder);
+  drawFailures(extended, result, { outcomes }, memory, again, folder, recordings[0]);
 
   const terminal = terminalOf(process.stdout);
   const view = {

@@ -20,7 +20,8 @@ export function excerptOf(
     if (one === undefined) return [];
     const origin = originOf(one, run);
     const alone = [quoter.first(one, 'alone')];
-    if (origin === undefined || hasLine(alone, origin.at.site)) return alone;
+    if (origin === undefined) return alone;
+    if (origin.at.call.step === one.at.call.step && hasLine(alone, origin.at.site)) return alone;
     return [quoter.first(one, 'withSecond'), quoter.second(origin)];
   };
   const quotes = quotesAt(focus);

@@ -1,6 +1,7 @@
 /** Finds the expression that decided a failure. Each kind of failure has one rule, and without a rule there is no excerpt. */
 import { isDeepStrictEqual } from 'node:util';
 import type { KeyStep } from '../../evidence/evidence.ts';
+import { stuckStep } from '../../evidence/stall.ts';
 import { ownValue } from '../../sim/engine/own-value.ts';
 import { isData } from '../graph/brief.ts';
 import type { RecordedRun } from '../graph/record.ts';
@@ -19,6 +20,8 @@ export interface Focus {
   readonly guard?: Evaluation | undefined;
 }
 
+/** The most telling first. */
+const BLAMED: readonly KeyStep['role'][] = ['cause', 'wrong', 'harm', 'excess'];
 const END = Number.POSITIVE_INFINITY;
 
 export function focusOf(run: RecordedRun): Focus | undefined {
@@ -28,14 +31,12 @@ export function focusOf(run: RecordedRun): Focus | undefined {
   if (run.run === undefined) return atResult(graph.recorder.calls.at(-1)?.step ?? 0, run);
   const grown = wrong === undefined ? growingWrite(run) : undefined;
   if (grown !== undefined) return { at: grown, kind: 'action' };
-  const withRole = (...roles: KeyStep['role'][]): KeyStep | undefined =>
-    roles.flatMap((role) => keys.filter((key) => key.role === role))[0];
   const { due, field, liveness } = wrong?.violation ?? {};
   if (wrong === undefined ? run.isStall : liveness) {
-    const step = withRole('cause', 'last-timer')?.step;
+    const step = stuckStep(keys)?.step;
     return step === undefined ? undefined : atOmission(step, due, run);
   }
-  const key = withRole('cause', 'wrong', 'harm', 'excess');
+  const [key] = BLAMED.flatMap((role) => keys.filter((one) => one.role === role));
   if (key === undefined) return undefined;
   const effects = graph.effectsIn(key.step);
   const asked = effects[key.effect ?? -1] ?? (wrong === undefined ? effects.findLast(isOutput) : undefined);

@@ -3,7 +3,7 @@
 import type { Graph } from '../graph/graph.ts';
 import type { RecordedRun } from '../graph/record.ts';
 import type { Evaluation } from '../graph/recorder.ts';
-import { nameOfRoutine } from '../graph/syntax.ts';
+import { lastName, nameOfRoutine } from '../graph/syntax.ts';
 import { isDecision } from './conditions.ts';
 import type { Focus } from './focus.ts';
 import { causesOf, isComputation, passedRead, stackOf, trailOf } from './trail.ts';
@@ -61,10 +61,12 @@ function restoredFor(deciding: Evaluation, run: RecordedRun): Origin | undefined
   );
   for (const read of own.flatMap((one) => graph.readsOf(one))) {
     const at = trailOf(read, graph).find((one) => graph.writes.ofState.has(one));
-    const event = at?.call.run && at.call.node === read.call.node && steps[at.call.step - 1]?.event;
-    if (!event || event.type !== 'start' || !event.again || isInConstructor(at, graph)) continue;
+    if (at === undefined || at.call.node !== read.call.node) continue;
+    const event = at.call.run && steps[at.call.step - 1]?.event;
+    if (event?.type !== 'start' || !event.again) continue;
     const lost = lostPut(at, run);
-    return lost === undefined ? { at, read } : { at: lost, read, isLost: true };
+    if (lost !== undefined) return { at: lost, read, isLost: true };
+    if (!isInConstructor(at, graph)) return { at, read };
   }
   return undefined;
 }
@@ -75,16 +77,18 @@ function isInConstructor(one: Evaluation, { sites }: Graph): boolean {
   );
 }
 
-/** For an expression that read the storage: the last put under its key, if a crash lost it. */
-function lostPut(reader: Evaluation, { graph, steps }: RecordedRun): Evaluation | undefined {
-  for (const { parts, call, begin } of graph.readsOf(reader, true)) {
-    const key = parts?.at(-1)?.value;
-    const put = graph.putsOf(call, key, begin).at(-1);
-    if (put?.by === undefined) continue;
-    const crash = steps
-      .slice(put.step, call.step)
-      .find(({ node, event }) => node === put.node && event.type === 'crash');
-    if (crash?.event.type === 'crash' && crash.event.lost.includes(String(key))) return put.by;
-  }
-  return undefined;
+/** For a write in a restart: the put of the same field that the crash lost. */
+function lostPut(write: Evaluation, { graph, steps }: RecordedRun): Evaluation | undefined {
+  const { call, begin } = write;
+  const field = graph.writes.ofState.get(write)?.key;
+  if (field === undefined || steps[call.step - 1]?.event.type !== 'start') return undefined;
+  const crash = steps
+    .slice(0, call.step)
+    .findLast(({ node, event }) => node === call.node && event.type === 'crash');
+  const keys = crash?.event.type === 'crash' ? crash.event.lost : [];
+  const hasField = (one: Evaluation): boolean =>
+    graph.readsOf(one).some(({ site }) => lastName(site.node) === field);
+  return keys
+    .flatMap((key) => graph.putsOf(call, key, begin).findLast(({ step }) => step < call.step)?.by ?? [])
+    .find((put) => stackOf(put).some(hasField));
 }

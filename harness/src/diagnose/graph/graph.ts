@@ -2,8 +2,10 @@
  * What each value of a recorded run depends on: a dynamic slice (Korel and Laski 1988) through calls, collections, messages, storage and
  * restarts. A write counts as the origin of a value only if it wrote that very value.
  */
+
+import { isDeepStrictEqual } from 'node:util';
 import type { AnyNode } from 'acorn';
-import type { TraceStep } from '../../sim/traces/trace.ts';
+import { type TraceStep, toJson } from '../../sim/traces/trace.ts';
 import { type Sites, variablesIn } from '../sites.ts';
 import { isCollection, isData } from './brief.ts';
 import type { Asked, Call, Evaluation, Recorder } from './recorder.ts';
@@ -16,6 +18,7 @@ export class Graph {
   readonly writes: Writes;
   /** Those of `run` that no crash prevented. */
   readonly effects: readonly Asked[];
+  readonly #steps: readonly TraceStep[];
   readonly #puts = new Map<unknown, Asked[]>();
   readonly #calls = new Map<number, Call[]>();
   readonly #effects = new Map<number, Asked[]>();
@@ -24,6 +27,7 @@ export class Graph {
   constructor(recorder: Recorder, sites: Sites, run: object | undefined, steps: readonly TraceStep[]) {
     this.recorder = recorder;
     this.sites = sites;
+    this.#steps = steps;
     this.writes = new Writes(recorder, sites);
     for (const call of recorder.calls) if (call.run === run) append(this.#calls, call.step, call);
     for (const asked of recorder.effects) if (asked.run === run) append(this.#effects, asked.step, asked);
@@ -54,6 +58,8 @@ export class Graph {
       );
     const target = targetOf(node);
     if (target?.type === 'MemberExpression') return within(target.object);
+    if (target?.type.endsWith('Pattern'))
+      return one.parts?.slice(0, 1).flatMap((part) => this.readsOf(part, isWhole)) ?? [];
     if (one.end === Number.POSITIVE_INFINITY) return within();
     if (node.type === 'Identifier') return /^(Math|JSON)$/.test(node.name) ? [] : [one];
     if (node.type === 'MemberExpression') return [one, ...within(node.object)];
@@ -183,7 +189,7 @@ export class Graph {
     const { caller, routine } = scope ?? {};
     const node = caller && withoutChain(caller.site.node);
     if (caller === undefined || routine === undefined || node === undefined || !('arguments' in node))
-      return this.recorder.copies.get(value)?.by;
+      return (scope && this.#inMessage(scope, name, value)) ?? this.recorder.copies.get(value)?.by;
     if (!this.#isCallee(caller, routine)) {
       const holder = caller.parts?.[0];
       return isCollection(holder?.value) ? (this.#entryOf(holder.value, value, begin) ?? holder) : undefined;
@@ -196,7 +202,26 @@ export class Graph {
       : undefined;
   }
 
-  #inPattern(pattern: AnyNode, name: string, whole: Evaluation, value: unknown): Evaluation | undefined {
+  /** For a handler that destructures its message: the expression that the sender wrote this field with. */
+  #inMessage(
+    { routine, run, step, node, begin }: Call,
+    name: string,
+    value: unknown,
+  ): Evaluation | undefined {
+    const [event, pattern] = [run && this.#steps[step - 1]?.event, parametersOf(routine).at(-1)];
+    if (event?.type !== 'deliver' || pattern === undefined) return undefined;
+    const message = this.effectsIn(event.send ?? 0)
+      .flatMap(({ effect }) => (effect.type === 'send' && effect.to === node ? effect.message : []))
+      .find((one) => isDeepStrictEqual(toJson(one), event.message));
+    return this.#inPattern(pattern, name, { value: message, end: begin }, value);
+  }
+
+  #inPattern(
+    pattern: AnyNode,
+    name: string,
+    whole: Pick<Evaluation, 'value' | 'end'>,
+    value: unknown,
+  ): Evaluation | undefined {
     const property =
       pattern.type === 'ObjectPattern'
         ? pattern.properties.find((one) => one.type === 'Property' && lastName(one.value) === name)

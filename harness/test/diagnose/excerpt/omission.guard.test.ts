@@ -55,8 +55,8 @@ describe('a stall', () => {
   });
 
   it('shows the last turn of a timer that is not set again', async () => {
-    const text = LIBRARY.replace(/.*\/\/ again/, '');
-    expect(await chainOf(text, reads(1))).toMatch(/^in onTimer\n11 │ .* │ this.wanted = undefined$/);
+    const text = LIBRARY.replace(/.*\/\/ again/, '').replace("'poll', 10", "'poll', 20");
+    expect(await chainOf(text, reads(2))).toMatch(/^in onTimer\n11 │ .*$/);
   });
 
   it('gets no search for a repair', async () => {

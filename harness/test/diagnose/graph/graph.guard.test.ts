@@ -10,7 +10,7 @@ it('keeps fields of one name in different objects apart', async () => {
     }`);
   const chain = await chainOf(text, answers([1, 2, 3], 0));
   expect(chain).toMatch(/wrote this.own.round at 10 ms.*\n4 │/);
-  expect(chain).not.toContain('other.round');
+  expect(chain).not.toContain('at 20 ms');
 });
 
 it.each([
