@@ -13,7 +13,7 @@ import type { RuleExample } from '../../course/rule-examples.ts';
 import { mapMessages } from '../../feedback/examples/example-page.ts';
 import { sentenceOf } from '../../feedback/explanation/explanation.ts';
 import { labelIn } from '../../feedback/explanation/message-labels.ts';
-import { typeOf } from '../../feedback/viewer/diagram/picture.ts';
+import { typeOf } from '../../feedback/picture/run.ts';
 import { invalid, type Words } from './plan.ts';
 import type { Failure, Played } from './play.ts';
 

@@ -1,15 +1,17 @@
 /** Puts a recorded example into words, for the terminal and the viewer. */
+
 import type { JsonValue, Trace, TraceEffect, TraceEvent } from 'harness/trace';
 import type { Lab } from '../../course/catalogue.ts';
 import { labName } from '../../course/policy/lab-id.ts';
 import { idsOf, type RuleExample } from '../../course/rule-examples.ts';
 import type { Explanation } from '../explanation/explanation.ts';
-import { labelOf } from '../viewer/diagram/picture.ts';
+import { keyPicture } from '../picture/picture.ts';
+import type { Picture } from '../picture/row.ts';
+import { type Key, labelOf } from '../picture/run.ts';
 import type { PageData } from '../viewer/failure-page/page-data.ts';
-import { exampleRows } from './example-rows.ts';
 
 export type ExamplePage = PageData &
-  Required<Pick<PageData, 'lesson'>> & { readonly explanation: Explanation };
+  Required<Pick<PageData, 'lesson'>> & { readonly explanation: Explanation & { readonly picture: Picture } };
 
 export function examplePage(
   { manifest, requirements }: Pick<Lab, 'manifest' | 'requirements'>,
@@ -19,10 +21,19 @@ export function examplePage(
   const ids = idsOf(example);
   const trace = mapMessages(example.trace, (index) => messages[Number(index)] ?? null);
   const labels = Object.fromEntries(messages.map((message) => [JSON.stringify(message), message.label]));
-  const steps = exampleRows(trace, example, (message) => labelOf(message, labels));
-  const [wrong, last] = ['wrong', 'harm'].map((role) =>
-    trace.steps.find(({ step }) => step === keySteps.find((key) => key.role === role)?.step),
-  );
+  // The picture is about the end of the story.
+  const keys = keySteps
+    .toReversed()
+    .map(
+      ({ step, role, note }): Key => ({
+        step,
+        note,
+        isWrong: role !== undefined,
+        isBlamed: role === 'wrong',
+      }),
+    );
+  const picture = keyPicture({ trace, keys, background, format: (message) => labelOf(message, labels) });
+  const wrong = trace.steps.find(({ step }) => step === keys.find(({ isBlamed }) => isBlamed)?.step);
   return {
     ...{ trace, labels, title, description: text },
     lab: `${labName(manifest.id)}: ${manifest.title}`,
@@ -31,15 +42,13 @@ export function examplePage(
     lesson: { harm, requirements: requirements.filter(({ id }) => ids.includes(id)) },
     explanation: {
       sentence: `Without ${ids.join(', ')}: ${title}`,
-      steps,
+      picture,
       calls: [],
-      nodes: [],
       chain: [],
       marks: [],
     },
-    excerpt: { steps: keySteps, background },
+    keys,
     wrong: wrong?.node === undefined ? undefined : { step: wrong.step, node: wrong.node, text: '' },
-    harm: last && { step: last.step, text: 'breaks the guarantee' },
   };
 }
 

@@ -6,9 +6,10 @@ import { formatFailure } from '../../judging/result/failure-text.ts';
 import { type Mark, marksOf } from '../../judging/result/marks.ts';
 import type { CheckFailure, CheckResult, Result } from '../../judging/result/schema.ts';
 import { counted, plainText } from '../../plain-text.ts';
+import type { Picture } from '../picture/row.ts';
 import { type Compared, describeComparison, withBareKeys } from './comparison.ts';
+import { endingOf, failurePicture, type PathOf } from './failure-run.ts';
 import { labelIn } from './message-labels.ts';
-import { nodeRows, type PathOf, type StepRow, stepRows } from './step-rows.ts';
 
 /** All texts are safe to print. */
 export interface Explanation {
@@ -19,13 +20,13 @@ export interface Explanation {
   /** The line below the sentence: the wrong step that led to the harm, or else what should have held. */
   readonly rule?: string | undefined;
   /** The steps that show it, in the order of the run. */
-  readonly steps: readonly StepRow[];
+  readonly picture?: Picture | undefined;
   /** The calls of a check that simulates no nodes. */
   readonly calls: readonly string[];
   /** What went over real sockets. */
   readonly wire?: Wire | undefined;
-  /** After a stall: each node, its role and position, and its pending timers. */
-  readonly nodes: readonly (readonly [node: string, status: string, timers: string])[];
+  /** After a stall: the state of each node. */
+  readonly ending?: string | undefined;
   /** Why the code did it. */
   readonly chain: Chain;
   /** At most two places to look. */
@@ -67,7 +68,6 @@ export function explain(
   const chain = (failure.chain ?? []).map(printable);
   const { run, counterexample } = failure;
   const requirement = requirementOf(failure);
-  const steps = stepRows(failure, format, isDetailed, pathOf);
   const namesPlace =
     run !== undefined &&
     (failure.place === undefined || run.evidence?.steps.some(({ role }) => role === 'threw'));
@@ -83,10 +83,10 @@ export function explain(
     ),
     ...(values && { values: { expected: plainText(values.expected), received: plainText(values.received) } }),
     rule: ruleOf(failure, check?.title),
-    steps,
+    picture: failurePicture(failure, format, pathOf),
     calls: run?.trace === undefined ? counterexample.map(plainText).map(withBareKeys) : [],
     ...(failure.wire && { wire: failure.wire.map(printableRow) }),
-    nodes: nodeRows(failure, format),
+    ending: endingOf(failure, format),
     chain,
     marks: marks.map((mark) => ({ ...mark, fn: plainText(mark.fn), note: plainText(mark.note) })),
     ...(marks.length + chain.length === 0 && !namesPlace && whereOf(failure, pathOf)),

@@ -52,7 +52,14 @@ function aboutBug(bug: PlantedBug, { lab, files }: Code): readonly Question[] {
   if (story === undefined || trace === undefined) return [];
   const { path, line, before, after } = change;
   const setting = lab.expected.find(({ id }) => id === check)?.title ?? check;
-  const run = { scenario: check, setting, trace, change: {}, failing: { replay } };
+  // The story is drawn from these steps.
+  const run = {
+    scenario: check,
+    setting,
+    trace: { ...trace, logChanges: undefined, steps },
+    change: {},
+    failing: { replay },
+  };
   const about =
     requirement === undefined ? (failure.guarantee?.id.replaceAll('-', ' ') ?? 'progress') : topic;
   const common = { subject: before, topic: about, change, story, run };

@@ -114,6 +114,6 @@ export function forStudent(all: Question, hints: readonly Hint[] = []): Asked {
   return {
     ...{ kind, question, given, snippet, snippets, marked },
     start: marked ?? start,
-    story: story && !isHidden ? shownStory(story, hints.includes('step')) : undefined,
+    story: story && !isHidden ? shownStory(story, all.run?.trace, hints.includes('step')) : undefined,
   };
 }

@@ -1,30 +1,26 @@
 /** The explanation of a failure as a question tells it: without a line of code, and at first without its wrong step. */
-import { type Evidence, formatMessage, type JsonValue, type KeyStep, type TraceStep } from 'harness/trace';
+
+import {
+  type Evidence,
+  formatMessage,
+  type JsonValue,
+  type KeyStep,
+  type Trace,
+  type TraceStep,
+} from 'harness/trace';
 import * as z from 'zod';
 import type { PlantedBug } from '../../judging/planted-bugs.ts';
 import type { CheckFailure } from '../../judging/result/schema.ts';
 import { type Explanation, sentenceOf } from '../explanation/explanation.ts';
+import { keysOf } from '../explanation/failure-run.ts';
 import { labelIn } from '../explanation/message-labels.ts';
-import { type StepRow, stepRows, withoutVariables } from '../explanation/step-rows.ts';
+import { questionPicture } from '../picture/picture.ts';
+import { StoredRow, storedPicture, storedRows } from './stored-rows.ts';
 
 export const Story = z.object({
   /** What goes wrong first. */
   sentence: z.string(),
-  steps: z
-    .array(
-      z.object({
-        steps: z.array(z.int()).readonly(),
-        at: z.string(),
-        unit: z.enum(['ms', 'step']).optional(),
-        node: z.string(),
-        gets: z.string(),
-        does: z.string(),
-        note: z.string(),
-        isKey: z.boolean(),
-        rank: z.int(),
-      }),
-    )
-    .readonly(),
+  steps: z.array(StoredRow).readonly(),
 });
 export type Story = z.infer<typeof Story>;
 
@@ -36,7 +32,7 @@ type Lab = { readonly id: string };
 
 /** The run of a student's own failure, if it has one that is short enough. */
 export function storyOfFailure(failure: CheckFailure, lab: Lab): Story | undefined {
-  const { trace, evidence } = withoutVariables(failure).run ?? {};
+  const { trace, evidence } = failure.run ?? {};
   if (trace === undefined || evidence === undefined) return undefined;
   const neededCount = 1 + evidence.steps.findLastIndex(({ role }) => role !== 'context');
   const blamed = evidence.steps
@@ -92,7 +88,7 @@ function withoutTimers(step: TraceStep): TraceStep {
 }
 
 function withoutFates(does: string): string {
-  return does.replace(/ \([^()]*\b(lost|twice|down)\b[^()]*\)/g, '');
+  return does.replace(/ \(lost\b[^()]*\)/g, '');
 }
 
 /** Without prints and places in the code. */
@@ -101,19 +97,17 @@ function rowsOf(
   all: readonly TraceStep[],
   evidence: Evidence,
   lab: Lab,
-): readonly StepRow[] {
-  const { run, place: _, ignored: __, ...unplaced } = failure;
+): readonly StoredRow[] {
+  const { run, place: _, ...unplaced } = failure;
   if (run?.trace === undefined) return [];
   const steps = all.map(({ details: _details, effects, ...step }) => ({
     ...step,
     effects: effects.filter(({ type }) => type !== 'log'),
   }));
   const format = (message: JsonValue): string => labelIn(lab.id, message, true) ?? formatMessage(message);
-  return stepRows(
-    { ...unplaced, run: { ...run, trace: { ...run.trace, steps }, evidence } },
-    format,
-    true,
-  ).map((row) => (row.does === 'nothing' ? { ...row, does: 'sends nothing' } : row));
+  const trace = { ...run.trace, steps };
+  const keys = keysOf({ ...unplaced, run: { ...run, trace, evidence } });
+  return storedRows(questionPicture({ trace, format, keys, background: evidence.background }));
 }
 
 /** The rows of as many keys as fit, but at least of the first `neededCount`. */
@@ -121,7 +115,7 @@ function fitted(
   keys: readonly KeyStep[],
   neededCount: number,
   blamed: readonly number[],
-  rowsFor: (keys: readonly KeyStep[]) => readonly StepRow[],
+  rowsFor: (keys: readonly KeyStep[]) => readonly StoredRow[],
 ): Story['steps'] | undefined {
   for (let count = keys.length; count >= Math.max(1, neededCount); count--) {
     const rows = rowsFor(keys.slice(0, count)).map((row) => {
@@ -143,10 +137,14 @@ export function isShort(story: Story | undefined): boolean {
   return (story?.steps.length ?? 0) < MIN_ROWS;
 }
 
-export function shownStory({ sentence, steps }: Story, showsWrongStep: boolean): Explanation {
+export function shownStory(
+  { sentence, steps }: Story,
+  trace: Trace | undefined,
+  showsWrongStep: boolean,
+): Explanation {
   return {
     sentence: showsWrongStep ? sentence : '',
-    steps: steps.map((row) => ({ ...row, isKey: row.isKey && showsWrongStep })),
-    ...{ calls: [], nodes: [], chain: [], marks: [] },
+    picture: storedPicture(steps, trace, showsWrongStep),
+    ...{ calls: [], chain: [], marks: [] },
   };
 }

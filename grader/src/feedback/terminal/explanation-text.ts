@@ -1,17 +1,10 @@
 /** Renders the explanation of a failure as text: one picture, one excerpt, and one sentence with its rule. */
-import {
-  abridged,
-  heightOf,
-  labelled,
-  paragraph,
-  type Terminal,
-  table,
-  truncated,
-} from '../../terminal-text.ts';
+
+import { abridged, heightOf, labelled, paragraph, type Terminal } from '../../terminal-text.ts';
 import type { Explanation } from '../explanation/explanation.ts';
+import { pictureLines } from '../picture/draw/text.ts';
 import { callLines } from './calls-text.ts';
 import { excerptText, type TextOptions } from './excerpt-text.ts';
-import { stepLines } from './steps-text.ts';
 import { wireLines } from './wire-text.ts';
 
 /** How much of an explanation is shown. */
@@ -82,23 +75,16 @@ function evidenceText(explanation: Explanation, options: TextOptions, room: Room
 }
 
 function runText(explanation: Explanation, terminal: Terminal, room: Room): string[] {
-  const { steps, calls, nodes, wire = [] } = explanation;
+  const { picture, calls, ending = '', wire = [] } = explanation;
   const callCount = Math.max(room.rows - wire.length, Math.floor(room.rows / 3));
   return [
-    stepLines(steps, terminal, room),
+    picture ? pictureLines(picture, terminal, room.rows) : [],
     callLines(calls, terminal, { ...room, rows: callCount }),
     wireLines(
       wire,
       terminal,
       room.hasAllTraffic ? wire.length : room.rows - Math.min(callCount, calls.length),
     ),
-    nodeLines(nodes, terminal),
+    [paragraph(terminal, ending, INDENT)],
   ].map((lines) => lines.join('\n'));
-}
-
-function nodeLines(nodes: Explanation['nodes'], terminal: Terminal): string[] {
-  if (nodes.length === 0) return [];
-  return table([['At the end', '', 'timers'], ...nodes])
-    .split('\n')
-    .map((line, i) => truncated(terminal, INDENT + (i === 0 ? terminal.colour.dim(line) : line)));
 }

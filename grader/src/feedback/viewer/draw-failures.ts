@@ -1,7 +1,7 @@
 import { rmSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import type { Recording } from 'harness/trace';
+import type { Recording, Trace } from 'harness/trace';
 import type { Lab } from '../../course/catalogue.ts';
 import { labName } from '../../course/policy/lab-id.ts';
 import type { Judged } from '../../judging/judges.ts';
@@ -11,8 +11,8 @@ import { nameOfWrongStep, type SavedFailures } from '../../judging/result/saved-
 import type { CheckFailure, Result } from '../../judging/result/schema.ts';
 import { readStudentFiles } from '../../submissions/student-files.ts';
 import { explain } from '../explanation/explanation.ts';
+import { keysOf } from '../explanation/failure-run.ts';
 import { messageLabels, messagesIn } from '../explanation/message-labels.ts';
-import { failurePicture } from './diagram/failure-picture.ts';
 import type { PageData } from './failure-page/page-data.ts';
 import { type RecordedRun, withWholeRun } from './failure-page/whole-run.ts';
 import { writePicturePage } from './failure-page/write.ts';
@@ -86,7 +86,7 @@ export function pageOf(
     explanation,
     replay,
     ...(trace && { trace }),
-    ...(explanation && failurePicture(manifest, failure, explanation)),
+    keys: explanation && keysOf(failure),
     wrong: wrong && { step: wrong.step, node: wrong.node, text: wrong.text },
     history: failure.history,
     message: formatFailure(failure),
@@ -104,10 +104,21 @@ export function pageOf(
   return {
     ...whole,
     recording,
+    prints: printsOf(whole.trace, judged?.outcomes.find((outcome) => outcome.id === id)?.output),
     labels: messageLabels(manifest, messagesIn(whole.trace)),
     folder: code?.folder,
     files: Object.fromEntries(files.map(({ path, text }) => [path, text])),
   };
+}
+
+/** What the code printed in the run, or else in its check. */
+function printsOf(trace: Trace | undefined, output = ''): readonly string[] {
+  if (trace === undefined) return output.split('\n').filter((line) => line !== '');
+  return trace.steps.flatMap(({ step, time, node, effects }) =>
+    effects
+      .filter((effect) => effect.type === 'log')
+      .map(({ text }) => `${trace.untimed ? `step ${step}` : `${time} ms`}, node ${node}: ${text.trimEnd()}`),
+  );
 }
 
 /** The judge's report of the same run. A check can have several: wrong steps, saved failures, and those of other seeds. */

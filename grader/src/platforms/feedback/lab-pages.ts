@@ -8,8 +8,7 @@ import { explain } from '../../feedback/explanation/explanation.ts';
 import { markdown } from '../../feedback/formats/markdown.ts';
 import { escapeInline } from '../../feedback/formats/markdown-text.ts';
 import { formatReview } from '../../feedback/terminal/score-text.ts';
-import { failurePicture } from '../../feedback/viewer/diagram/failure-picture.ts';
-import { diagramSvg } from '../../feedback/viewer/diagram/index.ts';
+import { pictureSvg } from '../../feedback/viewer/export/svg.tsx';
 import { forStudent, revealed } from '../../judging/result/audience.ts';
 import type { CheckResult, Result } from '../../judging/result/schema.ts';
 import { counted } from '../../plain-text.ts';
@@ -82,9 +81,9 @@ export function labPages(
     const after = (check: CheckResult, others: readonly CheckResult[]) => {
       const drawn = [check, ...others].find(({ failure }) => failure?.run?.trace !== undefined) ?? check;
       const explanation = drawn.failure && explain(drawn.failure, drawn, result);
-      const picture = drawn.failure && explanation && failurePicture(lab, drawn.failure, explanation);
+      const picture = explanation?.picture;
       const path = `pictures/${lab.id}/${drawn.id}.svg`;
-      if (picture !== undefined) pages.set(path, diagramSvg(picture));
+      if (picture !== undefined) pages.set(path, pictureSvg(picture));
       const caption =
         drawn === check
           ? ''

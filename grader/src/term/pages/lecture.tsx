@@ -2,10 +2,7 @@
 import type { JSX } from 'preact';
 import { labName } from '../../course/policy/lab-id.ts';
 import { explain } from '../../feedback/explanation/explanation.ts';
-import { withoutVariables } from '../../feedback/explanation/step-rows.ts';
 import { Prose } from '../../feedback/viewer/code/prose.tsx';
-import { failurePicture } from '../../feedback/viewer/diagram/failure-picture.ts';
-import { DiagramFigure } from '../../feedback/viewer/diagram/index.ts';
 import { ExplanationView } from '../../feedback/viewer/explanation/explanation-view.tsx';
 import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
 import { failuresInOrder } from '../../judging/points/next-failure.ts';
@@ -116,8 +113,7 @@ function Example({
 }): JSX.Element {
   const result = example.graded.load();
   const { check, failure } = failuresInOrder(result).find(({ name }) => name === example.name) ?? {};
-  const explanation = failure && explain(withoutVariables(failure), check, result);
-  const picture = failure && explanation && failurePicture(result.lab, failure, explanation);
+  const explanation = failure && explain(failure, check, result);
   return (
     <section class="lecture">
       <h2>
@@ -130,10 +126,9 @@ function Example({
       {/* The class sees no student's code, and the heading has the requirement. */}
       {explanation && (
         <ExplanationView
-          explanation={{ ...explanation, chain: [], marks: [], where: undefined, requirement: undefined }}
+          explanation={{ ...explanation, chain: [], marks: [], where: undefined, rule: undefined }}
         />
       )}
-      {picture && <DiagramFigure picture={picture} />}
     </section>
   );
 }

@@ -1,6 +1,5 @@
 import type { ComponentChildren } from 'preact';
 import { labName } from '../../course/policy/lab-id.ts';
-import { DIAGRAM_STYLE } from '../../feedback/viewer/diagram/index.ts';
 import { renderFile } from '../../feedback/viewer/page/document.tsx';
 import { SCRIPT } from '../../feedback/viewer/page/script.ts';
 import { STYLE } from '../../feedback/viewer/page/style.ts';
@@ -61,7 +60,7 @@ export function pageHtml(
     </>
   );
   return renderFile(`${title} – ${course}`, content, {
-    style: isAnonymous ? STYLE + DIAGRAM_STYLE : STYLE,
+    style: STYLE,
     script: SCRIPT,
   });
 }

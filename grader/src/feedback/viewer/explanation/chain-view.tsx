@@ -1,6 +1,6 @@
 import type { Chain, Recording } from 'harness/trace';
 import type { JSX } from 'preact';
-import { label } from '../../../plain-text.ts';
+import { label, plainText } from '../../../plain-text.ts';
 import { Highlighted } from '../code/code-view.tsx';
 import { Prose } from '../code/prose.tsx';
 
@@ -22,20 +22,20 @@ type Line = Chain[number]['lines'][number];
 /** In characters. */
 const MAX_TEXT = 300;
 
-/** Why the code did what it did: each fact, with its lines and their values. */
+/** The excerpt of the code, with the values that decided. */
 export function ChainView({ chain, selection }: ChainProps): JSX.Element {
   return (
     <ol class="chain" aria-label="Why the code did this">
       {chain.map(({ text, lines }, i) => (
         <li key={i}>
           <span>
-            <Prose text={text} />
+            <Prose text={[placeOf(lines), text].filter(Boolean).join(', ')} />
           </span>
           {lines.map((line, k) => {
             const visit = selection?.visits[i]?.[k] ?? -1;
             return !selection?.canOpen(visit) ? (
               <div key={k} class="code">
-                <Cells line={line} />
+                <Cells line={line} path={deciding(lines)?.path} />
               </div>
             ) : (
               <button
@@ -45,7 +45,7 @@ export function ChainView({ chain, selection }: ChainProps): JSX.Element {
                 aria-current={visit === selection.selected && isReached(line) ? 'location' : undefined}
                 onClick={() => selection.onOpen(visit)}
               >
-                <Cells line={line} />
+                <Cells line={line} path={deciding(lines)?.path} />
               </button>
             );
           })}
@@ -55,16 +55,26 @@ export function ChainView({ chain, selection }: ChainProps): JSX.Element {
   );
 }
 
+function deciding(lines: readonly Line[]): Line | undefined {
+  return lines.toSorted((a, b) => a.rank - b.rank)[0];
+}
+
+function placeOf(lines: readonly Line[]): string | undefined {
+  const line = deciding(lines);
+  return line && `${label(line.path, MAX_TEXT)}:${line.line}`;
+}
+
 function isReached({ values }: Line): boolean {
   return !values.includes('not reached');
 }
 
-function Cells({ line }: { readonly line: Line }): JSX.Element {
+/** Results of earlier versions have lines of several files under one heading. */
+function Cells({ line, path }: { readonly line: Line; readonly path: string | undefined }): JSX.Element {
   return (
     <>
-      <span class="place">{`${label(line.path, MAX_TEXT)}:${line.line}`}</span>{' '}
+      <span class="place">{line.path === path ? line.line : placeOf([line])}</span>{' '}
       <span class={isReached(line) ? 'text' : 'text unreached'}>
-        <Highlighted text={label(line.code, MAX_TEXT)} />{' '}
+        <Highlighted text={plainText(line.code.slice(0, MAX_TEXT))} />{' '}
         <span class="read">{label(line.values.join(', '), MAX_TEXT)}</span>
       </span>
     </>

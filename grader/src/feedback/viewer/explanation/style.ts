@@ -1,25 +1,16 @@
-/** The styles of `ExplanationView`. Their colors are those of `THEME`. With enough room, the code is beside the steps. */
-export const EXPLANATION_STYLE = `
-.explanation{display:grid;grid-template-columns:repeat(auto-fit,minmax(min(520px,100%),1fr));gap:10px 28px;font-size:14px;line-height:1.35;overflow-wrap:anywhere}
-.explanation>div{display:flex;flex-direction:column;gap:10px;min-width:0}.explanation>div:empty{display:none}
-.explanation.explanation>div>*{margin:0;max-width:none}
+import { PICTURE_STYLE } from '../../picture/draw/style.ts';
+
+/** The styles of `ExplanationView`. Their colors are those of `THEME`. */
+export const EXPLANATION_STYLE = `${PICTURE_STYLE}
+.explanation{display:flex;flex-direction:column;min-width:0;gap:10px;font-size:14px;line-height:1.35;overflow-wrap:anywhere}
+.explanation.explanation>*{margin:0;max-width:100%}.explanation .picture{height:auto}
 .explanation .sentence{font-size:15px}
 .values{display:grid;grid-template-columns:auto 1fr;gap:4px 14px;align-items:baseline}.values dt{color:var(--soft);white-space:nowrap}.values dd{margin:0;font:13px/1.5 var(--mono);white-space:pre-wrap}
-.rows{display:grid;grid-template-columns:max-content max-content fit-content(46%) 1fr;padding:0;list-style:none;font-size:13.5px}
-.rows li,.rows li>*{display:grid;grid-template-columns:subgrid;grid-column:1/-1}
-.rows li>*{column-gap:12px;padding:3px 8px;border:0;border-radius:6px;background:none;text-align:left}
-.rows button:hover{background:var(--panel)}.rows [aria-current]{background:var(--panel);box-shadow:inset 0 0 0 1px var(--link)}
-.rows .at{color:var(--soft);text-align:right;font-weight:400;font-variant-numeric:tabular-nums}
-.rows .who{white-space:nowrap}.rows .wide{grid-column:3/-1}
-.rows .heading{color:var(--soft);font-size:13px}
-.rows .key-row{font-weight:600}
-.chain{display:grid;grid-template-columns:fit-content(35%) 1fr;padding:0;list-style:none}.chain li+li{margin-top:6px}
-.chain li,.chain .code{display:grid;grid-template-columns:subgrid;grid-column:1/-1}.chain li>span{grid-column:1/-1;margin-bottom:2px}
-.chain .code{column-gap:12px;padding:1px 8px;border:0;border-radius:0;background:var(--panel);font:12.5px/1.5 var(--mono);text-align:left}
-.chain .text{display:flex;flex-wrap:wrap;gap:0 12px}.chain .unreached *{color:var(--soft);font-style:italic}
-.chain .place{color:var(--soft);text-align:right}.chain .read{margin-left:auto;font-weight:600}
+.chain{padding:0;list-style:none}.chain li+li{margin-top:10px}.chain li>span{display:block;margin-bottom:4px;color:var(--soft)}
+.chain .code{display:flex;gap:12px;width:100%;padding:2px 8px;border:0;border-radius:0;background:var(--panel);font:12.5px/1.5 var(--mono);text-align:left}
+.chain .text{display:flex;flex:1;flex-wrap:wrap;gap:0 12px;white-space:pre-wrap}.chain .unreached *{color:var(--soft);font-style:italic}
+.chain .place{flex:none;min-width:3ch;color:var(--soft);text-align:right}.chain .read{margin-left:auto;font-weight:600}
 .chain button .place{color:var(--link)}.chain button:hover .place{text-decoration:underline}.chain .code[aria-current]{background:var(--warn-bg)}
-.rows em{display:inline-block;color:var(--bad);font-style:normal;font-weight:400}.rows em::before{content:'← '}.rows .below em::before{content:'↑ '}
 pre.calls{padding:10px 12px;background:var(--panel);border:1px solid var(--line);border-radius:8px;white-space:pre-wrap}
 .calls span{display:block;padding:2px 0 2px 3ch;text-indent:-3ch}
 .wire{width:100%;table-layout:fixed;border-collapse:collapse}.wire th{padding:0 0 4px;border:0;text-align:left}.wire th span{float:right}
@@ -28,6 +19,4 @@ pre.calls{padding:10px 12px;background:var(--panel);border:1px solid var(--line)
 .wire-left::after,.wire-right::after{content:'';position:absolute;bottom:-5.5px;border:5px solid transparent}
 .wire-right::after{right:-5px;border-left:10px solid var(--link)}.wire-left::after{left:-5px;border-right:10px solid var(--link)}
 .wire .wire-broken{border-bottom:1.5px dashed;color:var(--bad)}.wire .wire-remark{border:0;color:var(--soft);font:inherit}
-.nodes{align-self:start;border-collapse:collapse;font-size:13.5px}
-.nodes th,.nodes td{padding:1px 16px 1px 8px;border:0;text-align:left;vertical-align:top}.nodes th{color:var(--soft);font-size:13px;font-weight:400}.nodes td:first-child{white-space:nowrap}
 `;

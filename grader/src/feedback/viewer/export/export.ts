@@ -1,10 +1,12 @@
-import { harmOf } from '../../../judging/result/failure-text.ts';
 import type { SavedFailure } from '../../../judging/result/saved-failures.ts';
 import { UsageError } from '../../../usage-error.ts';
+import { failurePicture, keysOf } from '../../explanation/failure-run.ts';
 import { messageLabels, messagesIn } from '../../explanation/message-labels.ts';
-import { diagramSvg } from '../diagram/index.ts';
+import { wholePicture } from '../../picture/picture.ts';
+import { labelOf, type Format as MessageFormat } from '../../picture/run.ts';
 import { mermaidDiagram } from './mermaid.ts';
 import { shivizLog } from './shiviz.ts';
+import { pictureSvg } from './svg.tsx';
 
 export const FORMATS = ['shiviz', 'mermaid', 'svg'] as const;
 export type Format = (typeof FORMATS)[number];
@@ -20,13 +22,18 @@ export function formatRun({ lab, check, failure }: SavedFailure, format: Format)
     throw new UsageError(`${check} can't be exported: the check failed without running any nodes.`);
   }
   const labels = messageLabels({ id: lab }, messagesIn(run.trace));
-  const picture = { trace: run.trace, wrong: run.firstViolation, harm: harmOf(failure), labels };
   switch (format) {
     case 'shiviz':
       return shivizLog(run.trace);
     case 'mermaid':
-      return mermaidDiagram(picture, message);
-    case 'svg':
-      return `${diagramSvg(picture, Number.POSITIVE_INFINITY)}\n`;
+      return mermaidDiagram({ trace: run.trace, wrong: run.firstViolation, labels }, message);
+    case 'svg': {
+      const labeled: MessageFormat = (one) => labelOf(one, labels);
+      // A run that the stepper saved may have no failure.
+      const picture =
+        (message !== '' && run.evidence && failurePicture(failure, labeled)) ||
+        wholePicture({ trace: run.trace, format: labeled, keys: keysOf(failure) });
+      return `${pictureSvg(picture)}\n`;
+    }
   }
 }

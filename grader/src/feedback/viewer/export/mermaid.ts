@@ -1,7 +1,14 @@
-import { FATES, formatStep } from 'harness/trace';
-import { clientsOf, exchangesOf } from '../diagram/clients.ts';
-import { label, labelOf, type Picture } from '../diagram/index.ts';
-import { type Journey, journeysOf } from '../diagram/messages.ts';
+import { FATES, formatStep, type Trace } from 'harness/trace';
+import { label } from '../../../plain-text.ts';
+import { labelOf, type MessageLabels } from '../../picture/run.ts';
+import { clientsOf, exchangesOf } from './clients.ts';
+import { type Journey, journeysOf } from './messages.ts';
+
+interface LabeledRun {
+  readonly trace: Trace;
+  readonly wrong?: { readonly step: number; readonly text: string } | undefined;
+  readonly labels?: MessageLabels;
+}
 
 const MAX_LABEL_LENGTH = 60;
 
@@ -9,7 +16,7 @@ const MAX_LABEL_LENGTH = 60;
  * Formats a run as a Mermaid sequence diagram. Arrows are horizontal, so a message is drawn where it arrives, and a lost message
  * where it was sent.
  */
-export function mermaidDiagram({ trace, wrong, labels }: Picture, violated?: string): string {
+export function mermaidDiagram({ trace, wrong, labels }: LabeledRun, violated?: string): string {
   const lines = [
     'sequenceDiagram',
     ...clientsOf(trace).map((client) => `  actor c${client} as client ${client}`),

@@ -1,6 +1,6 @@
 import { formatMessage, formatTrace, type Trace } from 'harness/trace';
-import { clientsOf, exchangesOf } from '../diagram/clients.ts';
-import { label } from '../diagram/index.ts';
+import { label } from '../../../plain-text.ts';
+import { clientsOf, exchangesOf } from './clients.ts';
 
 /** A vector clock, in the order of the hosts. */
 type Clock = readonly number[];

@@ -9,6 +9,7 @@ const MAX_CALLS = 100;
 
 /** What a page gives up, one after the other, if even its key steps don't fit. */
 const REDUCTIONS: readonly ((page: PageData) => PageData)[] = [
+  (page) => ({ ...page, prints: page.prints?.slice(-MAX_CALLS) ?? [] }),
   (page) => ({ ...page, recording: undefined }),
   (page) => ({ ...page, files: undefined }),
   (page) => withShortTexts(page),
@@ -35,14 +36,13 @@ export function jsonWithin(data: PageData, maxBytes: number): string {
 }
 
 /** The steps that the explanation names, and the others: first those with recorded code, and of those the nearest to the failure. */
-function stepsByNeed({ trace, explanation, wrong, harm, recording }: PageData): {
+function stepsByNeed({ trace, explanation, wrong, recording }: PageData): {
   readonly keys: ReadonlySet<number>;
   readonly others: readonly number[];
 } {
-  const keys = new Set([
-    ...(explanation?.steps.toSorted((a, b) => a.rank - b.rank).flatMap(({ steps }) => steps) ?? []),
-    ...[wrong, harm, ...(explanation?.chain ?? [])].flatMap((one) => one?.step ?? []),
-  ]);
+  const drawn =
+    explanation?.picture?.rows.toSorted((a, b) => a.rank - b.rank).flatMap(({ steps }) => steps) ?? [];
+  const keys = new Set([...drawn, wrong, ...(explanation?.chain ?? [])].flatMap((one) => one?.step ?? []));
   const [moment = trace?.length ?? 0] = keys;
   const recorded = new Set(recording?.calls.map(({ step }) => step));
   const others = (trace?.steps ?? [])

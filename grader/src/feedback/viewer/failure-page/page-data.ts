@@ -1,13 +1,18 @@
-import type { HistoryReport, Recording } from 'harness/trace';
+import type { HistoryReport, Recording, Trace } from 'harness/trace';
 import type { Explanation } from '../../explanation/explanation.ts';
+import { type Key, labelOf, type MessageLabels, type Run } from '../../picture/run.ts';
 import type { StudentFiles } from '../code/code-view.tsx';
-import type { Picture } from '../diagram/index.ts';
 
 /** The data of the page for one run, embedded as JSON. */
-export interface PageData extends StudentFiles, Partial<Omit<Picture, 'wrong'>> {
+export interface PageData extends StudentFiles {
   readonly lab: string;
   readonly check: string;
   readonly title: string;
+  readonly trace?: Trace;
+  readonly labels?: MessageLabels | undefined;
+  /** The steps of `trace` that the explanation is about. */
+  readonly keys?: readonly Key[] | undefined;
+  readonly prints?: readonly string[];
   /** What a run without a failure shows. */
   readonly description?: string | undefined;
   /** In the example of some requirements: how the run ends without them. */
@@ -29,4 +34,14 @@ export interface PageData extends StudentFiles, Partial<Omit<Picture, 'wrong'>> 
   /** For the stepper: what went wrong, and where the code threw or requested the wrong effect. */
   readonly message: string;
   readonly place?: { readonly path: string; readonly line: number } | undefined;
+}
+
+export type RunPage = PageData & { readonly trace: Trace };
+
+export function runOf({ trace, labels, keys, wrong }: RunPage): Run {
+  return {
+    trace,
+    format: (message) => labelOf(message, labels),
+    keys: keys ?? (wrong ? [{ step: wrong.step, note: 'wrong step', isBlamed: true, isWrong: true }] : []),
+  };
 }

@@ -1,4 +1,5 @@
 import type { Outcome } from 'harness/runtime';
+import type { Picture } from '../../picture/row.ts';
 import type { PageData } from './page-data.ts';
 
 export type RecordedRun = NonNullable<NonNullable<Outcome['failure']>['run']>;
@@ -10,7 +11,7 @@ export function withWholeRun(
   shownSteps: readonly number[] = [],
 ): PageData {
   if (original === undefined) return page;
-  const { trace, harm, excerpt, explanation } = page;
+  const { trace, keys, explanation } = page;
   const numberOf = (step: number): number => shownSteps[step - 1] ?? step;
   const details = new Map(trace?.steps.map(({ step, details }) => [numberOf(step), details]));
   const steps = original.steps.map((step) => {
@@ -21,14 +22,19 @@ export function withWholeRun(
     ...page,
     trace: { ...original, steps },
     wrong: originalViolation,
-    harm: harm && { ...harm, step: numberOf(harm.step) },
-    excerpt: excerpt && {
-      ...excerpt,
-      steps: excerpt.steps.map((one) => ({ ...one, step: numberOf(one.step) })),
-    },
+    keys: keys?.map((key) => ({ ...key, step: numberOf(key.step) })),
     explanation: explanation && {
       ...explanation,
-      steps: explanation.steps.map((row) => ({ ...row, steps: row.steps.map(numberOf) })),
+      picture: explanation.picture && renumbered(explanation.picture, numberOf),
     },
   };
+}
+
+function renumbered(picture: Picture, numberOf: (step: number) => number): Picture {
+  const rows = picture.rows.map((row) => ({
+    ...row,
+    steps: row.steps.map((one) => ({ ...one, step: numberOf(one.step) })),
+    arrows: row.arrows.map((one) => ({ ...one, since: one.since && numberOf(one.since) })),
+  }));
+  return { ...picture, rows };
 }

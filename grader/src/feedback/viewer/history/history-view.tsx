@@ -2,8 +2,7 @@ import { line } from 'd3-shape';
 import type { HistoryReport } from 'harness/trace';
 import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
-import { counted } from '../../../plain-text.ts';
-import { label } from '../diagram/index.ts';
+import { counted, label } from '../../../plain-text.ts';
 import { BOX, layOutHistory } from './layout.ts';
 
 /** Shows a history that is not linearizable: as a diagram, and as a list of the longest valid order. */
@@ -51,7 +50,7 @@ export function HistoryView({ history }: { readonly history: HistoryReport }): J
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users must be able to scroll the diagram */}
       <section class="scroller" tabIndex={0} aria-label="Operations">
         <svg
-          class="diagram history-diagram"
+          class="history-diagram"
           width={layout.width}
           height={layout.height}
           role="img"

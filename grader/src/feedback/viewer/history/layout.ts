@@ -1,6 +1,6 @@
 import { scalePoint } from 'd3-scale';
 import type { HistoryReport } from 'harness/trace';
-import { label } from '../diagram/index.ts';
+import { label } from '../../../plain-text.ts';
 
 /** The box of an operation, in px. */
 interface BoxShape {

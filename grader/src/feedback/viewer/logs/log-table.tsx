@@ -1,7 +1,7 @@
 import { logsAt, type NodeLog, type Trace, type TraceStep } from 'harness/trace';
 import type { JSX } from 'preact';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
-import { label } from '../diagram/index.ts';
+import { label } from '../../../plain-text.ts';
 
 const MAX_COLUMNS = 100;
 
@@ -20,7 +20,8 @@ export function LogTable({ trace, step }: LogTableProps): JSX.Element | null {
       pane?.querySelector<HTMLElement>('td.changed') ?? pane?.querySelector<HTMLElement>('td.conflict');
     if (pane && cell) pane.scrollLeft = cell.offsetLeft - pane.clientWidth / 2;
   }, [step]);
-  if (step === undefined || all.length === 0) return null;
+  // The lanes show a single value.
+  if (step === undefined || all.length <= (trace.hasClients ? 0 : 1)) return null;
   const logs = logsAt(trace, step);
   const latest = trace.logChanges?.slice(0, step.logRange?.[1]).findLast((change) => 'slot' in change);
   const middle = all.indexOf(latest?.slot ?? 0);

@@ -1,14 +1,12 @@
-/** Colors by name, for screens. The message colors `--c0` to `--c6` work for color-blind readers (Okabe and Ito 2008). */
+/** Colors by name, for screens. The value colors `--c0` to `--c6` work for color-blind readers (Okabe and Ito 2008). */
 const LIGHT = `
 --ink:#16202b;--soft:#5b6876;--faint:#c9d1d9;--line:#e3e8ed;--paper:#fff;--panel:#f6f8fa;--link:#0b5cad;
 --bad:#c0262d;--bad-bg:#fdecec;--warn:#8a5200;--warn-bg:#fff4d6;--ok:#0f7b5f;--bar:#8fb4dc;
---c0:#0b6bcb;--c1:#a34a07;--c2:#0f7b5f;--c3:#8b3fa8;--c4:#2f7ba8;--c5:#6b5d00;--c6:#4b4b4b;
---side0:#f3efe2;--side1:#e3eaf3;--side2:#ece4f1;`;
+--c0:#0b6bcb;--c1:#a34a07;--c2:#0f7b5f;--c3:#8b3fa8;--c4:#2f7ba8;--c5:#6b5d00;--c6:#4b4b4b;`;
 const DARK = `
 --ink:#e6edf3;--soft:#9aa7b4;--faint:#48525d;--line:#2b333c;--paper:#0e1319;--panel:#161c24;--link:#6cb2ff;
 --bad:#ff7b72;--bad-bg:#3a1a1c;--warn:#e3b341;--warn-bg:#33290f;--ok:#4ccba4;--bar:#2f5f94;
---c0:#5fb0ff;--c1:#f0a35e;--c2:#4ccba4;--c3:#d08be8;--c4:#9fd2f5;--c5:#e0d265;--c6:#bdbdbd;
---side0:#26241b;--side1:#1a2431;--side2:#251d2c;`;
+--c0:#5fb0ff;--c1:#f0a35e;--c2:#4ccba4;--c3:#d08be8;--c4:#9fd2f5;--c5:#e0d265;--c6:#bdbdbd;`;
 
 /**
  * The start of every style sheet: one set of colors and fonts for all pages, and the look of text, links, buttons and code.

@@ -1,17 +1,20 @@
+import { formatStep } from 'harness/trace';
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { counted, plainText } from '../../../../plain-text.ts';
+import { counted, label, plainText } from '../../../../plain-text.ts';
 import { Prose } from '../../code/prose.tsx';
-import type { Debugging } from '../../debugger/debugger-view.tsx';
+import { DebuggerView, type Debugging } from '../../debugger/debugger-view.tsx';
 import { framesOf, openingVisit } from '../../debugger/frames.ts';
-import { label, type Picture } from '../../diagram/index.ts';
 import { ExplanationView, MAX_SENTENCE } from '../../explanation/explanation-view.tsx';
 import { HistoryView } from '../../history/history-view.tsx';
-import type { PageData } from '../page-data.ts';
+import { LogTable } from '../../logs/log-table.tsx';
+import type { PageData, RunPage } from '../page-data.ts';
+import { statesOf } from '../state-changes.ts';
 import { CallDetails } from './call-details.tsx';
 import { ExampleMenu } from './example-menu.tsx';
 import { type Part, usePosition } from './position.ts';
-import { RunView } from './run-view.tsx';
+import { KeySteps, WholeRun } from './run-view.tsx';
+import { StepDetailsView } from './step-details.tsx';
 import { Choice } from './toolbar.tsx';
 
 /** Of a run without a failure, only the last events are drawn, at most this many. */
@@ -19,39 +22,36 @@ const MAX_EVENTS = 10_000;
 
 /** The page for one run. */
 export function App({ data }: { readonly data: PageData }): JSX.Element {
-  const { explanation, trace, wrong, harm, labels, excerpt, files, folder, recording } = data;
-  const { position, move, jump, back } = usePosition(excerpt);
+  const { explanation, trace, wrong, files, folder, recording, prints = [] } = data;
+  const picture = explanation?.picture;
+  const keySteps = (picture?.rows ?? [])
+    .toSorted((a, b) => a.rank - b.rank)
+    .flatMap(({ steps }) => steps.map(({ step }) => step).reverse());
+  const { position, move, jump, back } = usePosition(keySteps);
   const frames = useMemo(() => {
     const all = recording && framesOf(recording, files ?? {}, explanation?.chain);
     return all?.byVisit.size ? all : undefined;
   }, [data]);
-  const picture = useMemo((): Picture | undefined => {
+  const page = useMemo((): RunPage | undefined => {
     if (trace === undefined) return undefined;
-    const steps = explanation ? trace.steps : trace.steps.slice(-MAX_EVENTS);
-    return {
-      trace: { ...trace, steps },
-      wrong: wrong && { step: wrong.step },
-      harm,
-      labels,
-      excerpt,
-      hasOnlyLabels: data.lesson !== undefined,
-    };
+    return { ...data, trace: explanation ? trace : { ...trace, steps: trace.steps.slice(-MAX_EVENTS) } };
   }, [data]);
-  const first = explanation
-    ? explanation.steps.toSorted((a, b) => a.rank - b.rank).flatMap(({ steps }) => steps)[0]
-    : undefined;
+  const states = useMemo(() => statesOf(page?.trace.steps ?? []), [page]);
   const stepOf = (visit: number | undefined): number | undefined =>
     frames?.byVisit.get(visit ?? -1)?.call.step;
   const selected =
     position.step ??
     stepOf(frames?.leads[0]) ??
-    first ??
+    keySteps[0] ??
     wrong?.step ??
-    picture?.trace.steps.at(explanation ? -1 : 0)?.step ??
+    page?.trace.steps.at(explanation ? -1 : 0)?.step ??
     [...(frames?.byStep.keys() ?? [])].at(-1);
-  const isInExcerpt = (step: number | undefined): boolean =>
-    excerpt?.steps.some((one) => one.step === step) === true;
-  const part = position.part === 'excerpt' && !isInExcerpt(selected) ? 'whole' : position.part;
+  const isInExcerpt = (step: number | undefined): boolean => keySteps.includes(step ?? -1);
+  const part =
+    position.part === 'excerpt' && !(picture && (position.step === undefined || isInExcerpt(selected)))
+      ? 'whole'
+      : position.part;
+  const chosen = page?.trace.steps.find(({ step }) => step === selected);
   const runPart = part === 'history' ? 'excerpt' : part;
   const select = (step: number): void => move({ part: runPart, step });
   // The address may be that of an earlier page of the same check.
@@ -67,13 +67,12 @@ export function App({ data }: { readonly data: PageData }): JSX.Element {
     onBack: back,
   };
   const explained = explanation && (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users must be able to scroll it
-    <section class="explained" aria-label="Explanation" tabIndex={0}>
+    <section class="explained" aria-label="Explanation">
       <ExplanationView
-        {...{ explanation, files, folder, selected }}
+        {...{ files, folder }}
+        explanation={page ? { ...explanation, picture: undefined } : explanation}
         omitsSentence
-        context={picture || frames ? 0 : undefined}
-        onSelect={picture && select}
+        context={page || frames ? 1 : undefined}
         chainSelection={
           frames && {
             visits: frames.recording.chain,
@@ -121,27 +120,51 @@ export function App({ data }: { readonly data: PageData }): JSX.Element {
         <Heading data={data} />
         <ExampleMenu data={data} />
       </header>
-      {picture === undefined ? (
-        <div class={historyView || debugging ? 'panes explains' : 'alone'}>
+      {(page === undefined || part === 'history') && historyView}
+      {page && picture && part === 'excerpt' && <KeySteps {...{ page, picture, chosen }} onSelect={select} />}
+      {page && part === 'whole' && <WholeRun {...{ page, chosen }} onSelect={select} />}
+      <div class="below">
+        <div>
           {explained}
-          {historyView ??
-            (debugging && <CallDetails debugging={debugging} step={selected ?? 0} onSelect={select} />)}
+          {page && <LogTable trace={page.trace} step={chosen} />}
+          {prints.length > 0 && <Prints lines={prints} />}
         </div>
-      ) : (
-        <RunView
-          {...{ picture, selected, files, folder, explained, debugging }}
-          isExcerpt={part !== 'whole'}
-          hasSelected={position.step !== undefined}
-          onSelect={select}
-        >
-          {part === 'history' ? historyView : undefined}
-        </RunView>
-      )}
+        {page === undefined ? (
+          debugging && <CallDetails debugging={debugging} step={selected ?? 0} onSelect={select} />
+        ) : (
+          <aside class="side" aria-label="Selected step">
+            {chosen === undefined ? (
+              debugging && <DebuggerView debugging={debugging} />
+            ) : (
+              <StepDetailsView
+                key={chosen.step}
+                {...{ page, debugging }}
+                step={chosen}
+                states={states.get(chosen.step)}
+                onSelect={select}
+              />
+            )}
+          </aside>
+        )}
+      </div>
+      <p class="unseen" role="status">
+        {chosen && `Step ${chosen.step}: ${label(formatStep(chosen), 200)}`}
+      </p>
     </main>
   );
 }
 
-function partsOf({ trace, excerpt, history }: PageData): readonly (readonly [Part, string])[] {
+function Prints({ lines }: { readonly lines: readonly string[] }): JSX.Element {
+  const text = useMemo(() => plainText(lines.join('\n')), [lines]);
+  return (
+    <details class="prints" open>
+      <summary>Your code printed</summary>
+      <pre>{text}</pre>
+    </details>
+  );
+}
+
+function partsOf({ trace, explanation, history }: PageData): readonly (readonly [Part, string])[] {
   if (trace === undefined) return [];
   const { length, steps } = trace;
   const whole =
@@ -149,7 +172,7 @@ function partsOf({ trace, excerpt, history }: PageData): readonly (readonly [Par
       ? `${steps.length.toLocaleString('en-US')} of ${counted(length, 'step')}`
       : `Whole run: ${counted(length, 'step')}`;
   return [
-    ...(excerpt ? [['excerpt', 'Key steps'] as const] : []),
+    ...(explanation?.picture ? [['excerpt', 'Key steps'] as const] : []),
     ['whole', whole],
     ...(history ? [['history', 'Client history'] as const] : []),
   ];

@@ -14,15 +14,14 @@ export function CallDetails({ debugging, step, onSelect }: CallProps): JSX.Eleme
   const { byStep } = debugging.frames;
   const events = useMemo(() => [...byStep.keys()].sort((a, b) => a - b).map((step) => ({ step })), [byStep]);
   const at = events.findIndex((one) => one.step === step);
-  useStepKeys(events[at], { events }, undefined, onSelect);
+  useStepKeys(events[at], events, undefined, onSelect);
   const button = (name: string, text: string, to: number | undefined): JSX.Element => (
     <button type="button" aria-label={name} disabled={to === undefined} onClick={() => onSelect(to ?? step)}>
       {text}
     </button>
   );
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users must be able to scroll it
-    <aside class="side" aria-label="Selected step" tabIndex={0}>
+    <aside class="side" aria-label="Selected step">
       <h2 class="step-title">
         {at === events.length - 1
           ? 'The last call of the check'

@@ -1,7 +1,6 @@
 import { render } from 'preact';
 import { CODE_STYLE } from '../../code/style.ts';
 import { DEBUGGER_STYLE } from '../../debugger/style.ts';
-import { DIAGRAM_STYLE } from '../../diagram/index.ts';
 import { EXPLANATION_STYLE } from '../../explanation/style.ts';
 import { HISTORY_STYLE } from '../../history/style.ts';
 import { THEME } from '../../page/theme.ts';
@@ -12,8 +11,7 @@ import { chosenPage } from './example-menu.tsx';
 
 const written = JSON.parse(document.getElementById('data')?.textContent ?? '') as PageData;
 const style = document.createElement('style');
-style.textContent =
-  THEME + DIAGRAM_STYLE + CODE_STYLE + EXPLANATION_STYLE + HISTORY_STYLE + PAGE_STYLE + DEBUGGER_STYLE;
+style.textContent = THEME + CODE_STYLE + EXPLANATION_STYLE + HISTORY_STYLE + PAGE_STYLE + DEBUGGER_STYLE;
 document.head.append(style);
 const root = document.getElementById('root');
 let shownQuery: string | undefined;

@@ -1,5 +1,4 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
-import type { PageData } from '../page-data.ts';
 
 /** Browsers limit how often a page may change its address. */
 const ADDRESS_MS = 300;
@@ -26,10 +25,10 @@ interface Navigation {
 }
 
 /** The position of the reader. The address keeps it, such as `#12`, `#whole-12`, or with a visit `#12-340`. */
-export function usePosition(excerpt: PageData['excerpt']): Navigation {
+export function usePosition(keySteps: readonly number[]): Navigation {
   const [position, move] = useState(readAddress);
   const isWhole = (part: Part, step: number): boolean =>
-    excerpt !== undefined && (part === 'whole' || !excerpt.steps.some((one) => one.step === step));
+    keySteps.length > 0 && (part === 'whole' || !keySteps.includes(step));
   const addressOf = ({ part, step, visit }: Position): string =>
     step === undefined
       ? '#'

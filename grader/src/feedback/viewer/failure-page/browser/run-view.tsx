@@ -1,166 +1,85 @@
-import { formatStep, formatTrace } from 'harness/trace';
-import type { ComponentChildren, JSX } from 'preact';
+import { formatStepWithEffects, type Trace, type TraceStep } from 'harness/trace';
+import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
-import type { StudentFiles } from '../../code/code-view.tsx';
-import { DebuggerView, type Debugging } from '../../debugger/debugger-view.tsx';
-import { excerptFilter, label, layOut, messageTypes, type Picture } from '../../diagram/index.ts';
-import { LogTable } from '../../logs/log-table.tsx';
+import { wholePicture } from '../../../picture/picture.ts';
+import type { Picture } from '../../../picture/row.ts';
+import { typeOf } from '../../../picture/run.ts';
+import { type RunPage, runOf } from '../page-data.ts';
 import { causesOf } from '../related-steps.ts';
-import { statesOf } from '../state-changes.ts';
-import { DiagramPane } from './diagram-pane.tsx';
-import { EventList } from './event-list.tsx';
-import { StepDetailsView } from './step-details.tsx';
+import { PicturePane } from './picture-pane.tsx';
 import { useStepKeys } from './step-keys.ts';
 import { Timeline } from './timeline.tsx';
-import { Toolbar, type View } from './toolbar.tsx';
+import { Toolbar } from './toolbar.tsx';
 
-interface RunViewProps extends StudentFiles {
-  readonly picture: Picture;
-  /** Show only the excerpt of the picture. */
-  readonly isExcerpt: boolean;
-  readonly selected: number | undefined;
-  /** The reader chose this step, so its details get more room. */
-  readonly hasSelected: boolean;
+interface RunProps {
+  readonly page: RunPage;
+  readonly chosen: TraceStep | undefined;
   readonly onSelect: (step: number) => void;
-  /** The explanation of a failure. It comes before the details of the selected step. */
-  readonly explained: ComponentChildren;
-  /** With it, the explanation is above the run, so that the code is beside the diagram. */
-  readonly debugging: Debugging | undefined;
-  /** Shown instead of the diagram. */
-  readonly children?: ComponentChildren;
 }
 
-/** A run as a diagram or a list, with the code and the changes of the selected step beside it. */
-export function RunView(props: RunViewProps): JSX.Element {
-  const { picture, isExcerpt, selected, onSelect: select, explained, files, folder, debugging } = props;
-  const { trace, wrong } = picture;
-  const [hiddenTypes, setHiddenTypes] = useState<ReadonlySet<string>>(new Set());
-  const [width, setWidth] = useState(820);
-  /** Set while only this step and its causes are shown. */
-  const [anchor, setAnchor] = useState<number | undefined>(undefined);
-
-  const byStep = useMemo(() => new Map(trace.steps.map((step) => [step.step, step])), [trace]);
-  const chosen = byStep.get(selected ?? -1);
-  const types = useMemo(() => messageTypes(trace), [trace]);
-  const [view, setView] = useState<View>('rank');
-  // A single node without messages has nothing to draw.
-  const hasDiagram = types.length > 0 || trace.steps.some(({ node }) => node !== trace.steps[0]?.node);
-  const states = useMemo(() => statesOf(trace.steps), [trace]);
-  const related = useMemo(() => {
-    const causes = chosen === undefined || isExcerpt ? undefined : causesOf(chosen, trace);
-    // At the start of a run, nothing is dimmed.
-    return causes?.size === 0 ? undefined : causes;
-  }, [chosen, trace, isExcerpt]);
-  const filter = useMemo(() => {
-    if (isExcerpt) return excerptFilter(picture);
-    const step = byStep.get(anchor ?? -1);
-    return {
-      hiddenTypes,
-      only: step === undefined ? undefined : new Set([...causesOf(step, trace), step.step]),
-    };
-  }, [hiddenTypes, anchor, byStep, picture, isExcerpt]);
-  const axis = view === 'time' && !isExcerpt ? 'time' : 'rank';
-  const layout = useMemo(() => layOut(picture, axis, filter, width), [picture, axis, filter, width]);
-  const steps = useMemo(() => trace.steps.filter(({ step }) => layout.byStep.has(step)), [trace, layout]);
-
-  useStepKeys(chosen, layout, wrong?.step, select);
-
-  const find = (text: string) => {
-    const lines = formatTrace({ ...trace, steps });
-    const at = chosen === undefined ? -1 : steps.indexOf(chosen);
-    const order = [...steps.keys()].map((i) => (at + 1 + i) % steps.length);
-    const found = order.find((i) => lines[i]?.toLowerCase().includes(text.toLowerCase()));
-    if (found !== undefined) select(steps[found]?.step ?? 0);
-  };
-  const timeline = (
-    <Timeline
-      steps={steps}
-      selected={chosen}
-      wrong={wrong?.step}
-      related={related}
-      onSelect={select}
-      onFind={find}
-    />
+export function KeySteps({
+  page,
+  picture,
+  chosen,
+  onSelect,
+}: RunProps & { readonly picture: Picture }): JSX.Element {
+  const steps = useMemo(
+    () => picture.rows.flatMap((row) => row.steps).sort((a, b) => a.step - b.step),
+    [picture],
   );
-  const side = (
-    <div class={props.hasSelected ? 'column has-selected' : 'column'}>
-      {debugging ? null : explained}
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users must be able to scroll it */}
-      <aside class="side" aria-label="Selected step" tabIndex={0}>
-        {chosen === undefined ? (
-          debugging && <DebuggerView debugging={debugging} />
-        ) : (
-          <StepDetailsView
-            key={chosen.step}
-            {...{ picture, files, folder, debugging }}
-            step={chosen}
-            states={states.get(chosen.step)}
-            onSelect={select}
-          />
-        )}
-      </aside>
-    </div>
-  );
+  useStepKeys(chosen, steps, page.wrong?.step, onSelect);
   return (
-    <div class="run">
-      {debugging && explained}
-      <div
-        class={
-          debugging
-            ? 'panes debugs'
-            : explained
-              ? 'panes explains'
-              : trace.hasClients
-                ? 'panes wide'
-                : 'panes'
-        }
-      >
-        {explained && side}
-        {props.children ?? (
-          <section class="pane" aria-label="Run">
-            {hasDiagram && !isExcerpt ? (
-              <Toolbar
-                view={view}
-                isUntimed={trace.untimed === true}
-                onView={setView}
-                types={types}
-                hiddenTypes={hiddenTypes}
-                onType={(type) => {
-                  const next = new Set(hiddenTypes);
-                  if (!next.delete(type)) next.add(type);
-                  setHiddenTypes(next);
-                }}
-                hasOnlyCauses={anchor !== undefined}
-                onOnlyCauses={() => setAnchor(anchor === undefined ? selected : undefined)}
-              />
-            ) : null}
-            {(view === 'list' && !isExcerpt) || !hasDiagram ? (
-              <EventList
-                trace={trace}
-                steps={steps}
-                wrong={wrong?.step}
-                selected={selected}
-                onSelect={select}
-              />
-            ) : (
-              <DiagramPane
-                layout={layout}
-                selected={selected}
-                related={related}
-                onSelect={select}
-                onWidth={setWidth}
-              />
-            )}
-            <LogTable trace={trace} step={chosen} />
-            {explained && timeline}
-          </section>
-        )}
-        {explained ? null : side}
-      </div>
-      {explained ? null : timeline}
-      <p class="unseen" role="status">
-        {chosen === undefined ? '' : `Step ${chosen.step}: ${label(formatStep(chosen), 200)}`}
-      </p>
-    </div>
+    <section class="pane" aria-label="Run">
+      <PicturePane picture={picture} selected={chosen?.step} onSelect={onSelect} />
+    </section>
   );
+}
+
+/** All steps, with filters and a timeline. */
+export function WholeRun({ page, chosen, onSelect }: RunProps): JSX.Element {
+  const { trace, wrong } = page;
+  const [hidden, setHidden] = useState<readonly string[]>([]);
+  /** Set while only this step and its causes are shown. */
+  const [anchor, setAnchor] = useState<TraceStep | undefined>(undefined);
+  const run = useMemo(() => runOf(page), [page]);
+  const types = useMemo(() => messageTypes(trace), [trace]);
+  const related = useMemo(() => chosen && causesOf(chosen, trace), [chosen, trace]);
+  const steps = useMemo(() => {
+    const causes = anchor && causesOf(anchor, trace);
+    return trace.steps
+      .filter((one) => causes === undefined || one === anchor || causes.has(one.step))
+      .filter(({ event }) => !('message' in event && hidden.includes(typeOf(event.message))));
+  }, [trace, hidden, anchor]);
+  const picture = useMemo(() => wholePicture({ ...run, background: hidden }, steps), [run, hidden, steps]);
+  useStepKeys(chosen, steps, wrong?.step, onSelect);
+  const find = (text: string): void => {
+    const matches = steps.filter((one) =>
+      `${formatStepWithEffects(one, run.format)}\n${formatStepWithEffects(one)}`
+        .toLowerCase()
+        .includes(text.toLowerCase()),
+    );
+    const found = matches.find(({ step }) => step > (chosen?.step ?? 0)) ?? matches[0];
+    if (found !== undefined) onSelect(found.step);
+  };
+  return (
+    <section class="pane whole" aria-label="Run">
+      <Toolbar
+        types={types}
+        hiddenTypes={hidden}
+        onType={(type) =>
+          setHidden(hidden.includes(type) ? hidden.filter((one) => one !== type) : [...hidden, type])
+        }
+        hasOnlyCauses={anchor !== undefined}
+        onOnlyCauses={() => setAnchor(anchor === undefined ? chosen : undefined)}
+      />
+      <PicturePane picture={picture} selected={chosen?.step} onSelect={onSelect} />
+      <Timeline {...{ steps, related, onSelect }} selected={chosen} wrong={wrong?.step} onFind={find} />
+    </section>
+  );
+}
+
+/** In order of first appearance. */
+function messageTypes({ steps }: Trace): readonly string[] {
+  const parts = steps.flatMap(({ event, effects }) => [event, ...effects]);
+  return [...new Set(parts.flatMap((part) => ('message' in part ? typeOf(part.message) : [])))];
 }

@@ -1,12 +1,12 @@
-import { FATES, formatEffect, formatMessage, formatStep, type TraceStep } from 'harness/trace';
+import { FATES, formatEffect, formatMessage, formatStep, groupBy, type TraceStep } from 'harness/trace';
 import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
-import { plainText } from '../../../../plain-text.ts';
-import { CodeView, type StudentFiles } from '../../code/code-view.tsx';
+import { label, plainText } from '../../../../plain-text.ts';
+import { labelOf } from '../../../picture/run.ts';
+import { CodeView } from '../../code/code-view.tsx';
 import type { CodeMark } from '../../code/excerpts.ts';
 import { DebuggerView, type Debugging } from '../../debugger/debugger-view.tsx';
-import { label, labelOf, type Picture, sentBy } from '../../diagram/index.ts';
-import type { PageData } from '../page-data.ts';
+import type { PageData, RunPage } from '../page-data.ts';
 import { changesBetween, type State, type States } from '../state-changes.ts';
 
 /** The line where the code threw, or requested the wrong effect. */
@@ -14,12 +14,12 @@ export function bugOf({ place }: PageData): CodeMark | undefined {
   return place && { ...place, isWrong: true };
 }
 
-interface DetailsProps extends StudentFiles {
+interface DetailsProps {
   /** The line to mark in the wrong step. */
   readonly bug?: CodeMark | undefined;
   /** Absent if the page has no recording. */
   readonly debugging?: Debugging | undefined;
-  readonly picture: Picture;
+  readonly page: RunPage;
   readonly step: TraceStep;
   readonly states: States | undefined;
   readonly onSelect: (step: number) => void;
@@ -36,22 +36,23 @@ const RUNS_CODE: ReadonlySet<TraceStep['event']['type']> = new Set([
 
 /** What happened in a step: the code that ran, with its effects, and the changes of the node's state. */
 export function StepDetailsView(props: DetailsProps): JSX.Element {
-  const { picture, step, states, onSelect, files = NO_FILES, folder, bug, debugging } = props;
+  const { page, step, states, onSelect, bug, debugging } = props;
+  const { files = NO_FILES, folder } = page;
   const { event, node, time } = step;
-  const isWrong = picture.wrong?.step === step.step;
+  const isWrong = page.wrong?.step === step.step;
   const marks = useMemo(
-    () => (isWrong && bug !== undefined ? [bug, ...effectMarks(step, picture)] : marksOf(step, picture)),
-    [step, picture, isWrong, bug],
+    () => (isWrong && bug !== undefined ? [bug, ...effectMarks(step, page)] : marksOf(step, page)),
+    [step, page, isWrong, bug],
   );
   const isRecorded = debugging?.visit !== undefined;
   const hasCode = !isRecorded && marks.some(({ path }) => Object.hasOwn(files, path));
   const message = 'message' in event ? event.message : 'request' in event ? event.request : undefined;
   const unplaced = hasCode ? (effectsByPlace(step).get(undefined) ?? []) : step.effects;
-  const effects = effectsOf({ ...step, effects: unplaced }, picture);
+  const effects = effectsOf({ ...step, effects: unplaced }, page);
   const title = (
     <h2 class="step-title">
-      <span>{titleOf(step, picture)}</span>
-      <small>{`step ${step.step}${picture.trace.untimed === true ? '' : ` · ${time} ms`}`}</small>
+      <span>{titleOf(step, page)}</span>
+      <small>{`step ${step.step}${page.trace.untimed === true ? '' : ` · ${time} ms`}`}</small>
     </h2>
   );
   return (
@@ -60,8 +61,8 @@ export function StepDetailsView(props: DetailsProps): JSX.Element {
       <section class="event-details">
         {!debugging && title}
         {message === undefined ||
-        picture.hasOnlyLabels ||
-        labelOf(message, picture.labels) === formatMessage(message) ? null : (
+        page.lesson ||
+        labelOf(message, page.labels) === formatMessage(message) ? null : (
           <p class="message">
             <code>{label(formatMessage(message), 1000)}</code>
           </p>
@@ -104,7 +105,7 @@ export function StepDetailsView(props: DetailsProps): JSX.Element {
   );
 }
 
-function titleOf(step: TraceStep, { labels }: Picture): string {
+function titleOf(step: TraceStep, { labels }: RunPage): string {
   const { event, node } = step;
   if (event.type === 'deliver')
     return label(`Node ${node} receives ${labelOf(event.message, labels)} from node ${event.from}`, 300);
@@ -117,17 +118,17 @@ function titleOf(step: TraceStep, { labels }: Picture): string {
 type Effects = TraceStep['effects'];
 
 /** The lines that requested effects; without effects, the handler. */
-function marksOf(step: TraceStep, picture: Picture): CodeMark[] {
-  const marks = effectMarks(step, picture);
+function marksOf(step: TraceStep, page: RunPage): CodeMark[] {
+  const marks = effectMarks(step, page);
   const at = step.details?.entered;
   return marks.length > 0 || at?.path === undefined ? marks : [{ path: at.path, line: at.line }];
 }
 
-function effectMarks(step: TraceStep, picture: Picture): CodeMark[] {
+function effectMarks(step: TraceStep, page: RunPage): CodeMark[] {
   return [...effectsByPlace(step)].flatMap(([key, effects]) => {
     if (key === undefined) return [];
     const [path = '', line] = key.split('\n');
-    const notes = effectsOf({ ...step, effects }, picture);
+    const notes = effectsOf({ ...step, effects }, page);
     return notes.map((note) => ({ path, line: Number(line), note: label(note, 300) }));
   });
 }
@@ -150,17 +151,20 @@ function effectsByPlace({
   return places;
 }
 
-function effectsOf(step: TraceStep, { labels }: Picture): string[] {
-  const unlisted = new Map(sentBy(step, labels).map(({ message, receivers }) => [message, receivers]));
+function effectsOf(step: TraceStep, { labels }: RunPage): string[] {
+  const sent = groupBy(
+    step.effects.filter((one) => one.type === 'send'),
+    ({ message }) => labelOf(message, labels),
+  );
   return step.effects.flatMap((effect) => {
     if (effect.type === 'emit')
       return `emits ${labelOf(effect.indication, labels)}${effect.isLost ? FATES.lost : ''}`;
     if (effect.type !== 'send') return formatEffect(effect);
     // All copies are listed at the first one, so that a reader sees what was synced before.
-    const message = labelOf(effect.message, labels);
-    const receivers = unlisted.get(message);
-    unlisted.delete(message);
-    return receivers === undefined ? [] : `sends ${message} to ${receivers.join(', ')}`;
+    const receivers = sent.find(([first]) => first === effect)?.map(({ to, fate }) => `${to}${FATES[fate]}`);
+    return receivers === undefined
+      ? []
+      : `sends ${labelOf(effect.message, labels)} to ${receivers.join(', ')}`;
   });
 }
 

@@ -4,7 +4,7 @@ import { type ChosenStep, stepAfterKey } from '../related-steps.ts';
 /** Selects steps with the keyboard. `/` goes to the search field, if the page has one. */
 export function useStepKeys(
   chosen: ChosenStep | undefined,
-  { events }: { readonly events: readonly { readonly step: number }[] },
+  events: readonly { readonly step: number }[],
   wrong: number | undefined,
   select: (step: number) => void,
 ): void {

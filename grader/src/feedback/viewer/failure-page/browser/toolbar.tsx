@@ -1,40 +1,24 @@
 import type { JSX } from 'preact';
-import { type Axis, COLORS, label } from '../../diagram/index.ts';
-
-export type View = Axis | 'list';
+import { label } from '../../../../plain-text.ts';
 
 interface ToolbarProps {
-  readonly view: View;
-  readonly isUntimed: boolean;
-  readonly onView: (view: View) => void;
   readonly types: readonly string[];
-  readonly hiddenTypes: ReadonlySet<string>;
+  readonly hiddenTypes: readonly string[];
   readonly onType: (type: string) => void;
   readonly hasOnlyCauses: boolean;
   readonly onOnlyCauses: () => void;
 }
 
-/** Controls for the view. The message types are also the legend of the colors. */
+/** The filters of a whole run. */
 export function Toolbar(props: ToolbarProps): JSX.Element {
-  const { view, onView, types, hiddenTypes, onType } = props;
+  const { types, hiddenTypes, onType } = props;
   return (
     <div class="toolbar">
-      <Choice
-        name="View"
-        options={[
-          ['rank', 'Steps'],
-          ...(props.isUntimed ? [] : [['time', 'Time'] as const]),
-          ['list', 'List'],
-        ]}
-        chosen={view}
-        onChoose={onView}
-      />
       <fieldset class="types">
         <legend class="unseen">Messages</legend>
-        {types.map((type, i) => (
+        {types.map((type) => (
           <label key={type}>
-            <input type="checkbox" checked={!hiddenTypes.has(type)} onChange={() => onType(type)} />
-            <i class={`chip c${i % COLORS}`} />
+            <input type="checkbox" checked={!hiddenTypes.includes(type)} onChange={() => onType(type)} />
             {label(type, 30)}
           </label>
         ))}

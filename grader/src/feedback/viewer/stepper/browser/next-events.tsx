@@ -1,7 +1,9 @@
 import { type Choice, formatMessage, type JsonValue, type PositionView } from 'harness/trace';
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { COLORS, type Layout, label, labelOf, type MessageLabels } from '../../diagram/index.ts';
+import { label } from '../../../../plain-text.ts';
+import type { Layout } from '../../../picture/draw/layout.ts';
+import { labelOf, type MessageLabels } from '../../../picture/run.ts';
 
 interface NextProps {
   readonly position: PositionView;
@@ -12,21 +14,19 @@ interface NextProps {
 
 type Message = Extract<Choice, { type: 'deliver' }>['message'];
 
-/** Everything that can happen next, in the columns of the diagram: messages in flight as arrows, and the events of each node. */
+/** Everything that can happen next, in the columns of the picture: messages in flight as arrows, and the events of each node. */
 export function NextEvents({ position, layout, labels, onChoose }: NextProps): JSX.Element {
-  const { columns, width } = layout;
+  const { picture, width, pitch, textEnd, xOf } = layout;
   const section = useRef<HTMLElement>(null);
   useLayoutEffect(() => {
     const pane = section.current?.parentElement;
-    // The diagram then scrolls back if the selected step is hidden.
+    // The picture then scrolls back if the selected step is hidden.
     if (pane) pane.scrollTop = pane.scrollHeight;
   }, [position]);
-  const [first, second] = columns;
-  const column = first === undefined || second === undefined ? 220 : second.x - first.x;
   return (
-    <section ref={section} class="next" style={{ width: `${width}px` }} aria-label="What can happen next">
-      {columns.map(({ node, x }) => (
-        <i key={node} class="line" style={{ left: `${x}px` }} />
+    <section ref={section} class="next" style={{ minWidth: `${width}px` }} aria-label="What can happen next">
+      {picture.nodes.map((node) => (
+        <i key={node} class="line" style={{ left: `${xOf(node)}px` }} />
       ))}
       {position.inFlight.map((flight) => (
         <Flight
@@ -41,8 +41,8 @@ export function NextEvents({ position, layout, labels, onChoose }: NextProps): J
       <div
         class="local"
         style={{
-          marginLeft: `${(first?.x ?? 0) - column / 2}px`,
-          gridTemplateColumns: `repeat(${columns.length}, ${column}px)`,
+          marginLeft: `${textEnd}px`,
+          gridTemplateColumns: `repeat(${picture.nodes.length}, ${pitch}px)`,
         }}
       >
         {position.nodes.map(({ id, isUp, timers }) => (
@@ -105,24 +105,23 @@ interface FlightProps extends Pick<NextProps, 'layout' | 'onChoose'> {
 function Flight({ flight, isUp, layout, text, onChoose }: FlightProps): JSX.Element {
   const { from, to, count } = flight;
   const message = flight.message as Message;
-  const xOf = (node: number) => layout.columns.find((one) => one.node === node)?.x ?? 0;
+  const { xOf, textEnd, doesStart } = layout;
   const [left, right] = [Math.min(xOf(from), xOf(to)), Math.max(xOf(from), xOf(to))];
-  const type = typeof message === 'object' && message !== null ? Reflect.get(message, 'type') : undefined;
-  const color = Math.max(0, layout.types.indexOf(String(type))) % COLORS;
   const direction = from === to ? 'loop' : from < to ? 'right' : 'left';
   const name = `${label(text, 80)} from ${from} to ${to}`;
   return (
-    <div class={`flight ${direction} c${color}`} style={{ paddingLeft: `${left}px` }}>
+    <div class={`flight ${direction}`}>
       <button
         type="button"
         class="deliver"
-        style={from === to ? {} : { width: `${right - left}px` }}
+        style={{ width: `${doesStart}px` }}
         aria-label={`Deliver ${name}`}
         title={isUp ? text : `Node ${to} is down`}
         disabled={!isUp}
         onClick={() => onChoose({ type: 'deliver', from, to, message })}
       >
-        <span>{`${from === to ? '↻ ' : ''}${label(text, 80)}${count > 1 ? ` ×${count}` : ''}`}</span>
+        <i style={{ left: `${left}px`, width: `${right - left}px` }}>{from === to && '↻'}</i>
+        <span style={{ width: `${textEnd}px` }}>{`${label(text, 80)}${count > 1 ? ` ×${count}` : ''}`}</span>
       </button>
       {FAULTS.map(([fault, verb, icon]) => (
         <button

@@ -1,13 +1,14 @@
 import { type Choice, formatEffect, type TraceStep } from 'harness/trace';
 import type { JSX } from 'preact';
 import { useEffect, useLayoutEffect, useMemo, useState } from 'preact/hooks';
-import { plainText } from '../../../../plain-text.ts';
+import { label, plainText } from '../../../../plain-text.ts';
+import { wholePicture } from '../../../picture/picture.ts';
+import { labelOf } from '../../../picture/run.ts';
 import { CodeView } from '../../code/code-view.tsx';
-import { label, labelOf, layOut, type Picture } from '../../diagram/index.ts';
-import { DiagramPane } from '../../failure-page/browser/diagram-pane.tsx';
+import { PicturePane } from '../../failure-page/browser/picture-pane.tsx';
 import { bugOf, StepDetailsView } from '../../failure-page/browser/step-details.tsx';
 import { useStepKeys } from '../../failure-page/browser/step-keys.ts';
-import { causesOf } from '../../failure-page/related-steps.ts';
+import { runOf } from '../../failure-page/page-data.ts';
 import { statesOf } from '../../failure-page/state-changes.ts';
 import { LogTable } from '../../logs/log-table.tsx';
 import type { PageRun } from '../messages.ts';
@@ -148,39 +149,33 @@ function Run({ run, act }: PartProps): JSX.Element {
   const { steps } = trace;
   const last = steps.at(-1)?.step;
   const [selected, setSelected] = useState(last);
-  const [width, setWidth] = useState(820);
   useLayoutEffect(() => {
     const isNew = wrong !== undefined && wrong.step > (view.positions.at(-2)?.step ?? 0);
     setSelected(isNew ? wrong.step : last);
   }, [view, wrong, last]);
   const bug = useMemo(() => bugOf(page), [page]);
-  const picture = useMemo(
-    (): Picture => ({ trace, wrong: wrong && { step: wrong.step }, labels }),
-    [trace, wrong, labels],
-  );
-  const layout = useMemo(() => layOut(picture, 'rank', undefined, width), [picture, width]);
+  const picture = useMemo(() => wholePicture(runOf(page)), [page]);
   const states = useMemo(() => statesOf(steps), [steps]);
   const chosen = steps.find(({ step }) => step === selected);
-  useStepKeys(chosen, layout, wrong?.step, setSelected);
+  useStepKeys(chosen, steps, wrong?.step, setSelected);
   return (
-    <div class={trace.hasClients ? 'panes wide' : 'panes'}>
+    <div class="panes">
       <section class="pane" aria-label="Run">
-        <DiagramPane
-          layout={layout}
+        <PicturePane
+          picture={picture}
           selected={selected}
-          related={chosen === undefined ? undefined : causesOf(chosen, trace)}
           onSelect={setSelected}
-          onWidth={setWidth}
-        >
-          {view.hasThrown ? null : (
-            <NextEvents
-              position={view.position}
-              layout={layout}
-              labels={labels}
-              onChoose={(choice) => act({ type: 'choose', at: view.at, choice })}
-            />
-          )}
-        </DiagramPane>
+          below={(layout) =>
+            view.hasThrown ? null : (
+              <NextEvents
+                position={view.position}
+                layout={layout}
+                labels={labels}
+                onChoose={(choice) => act({ type: 'choose', at: view.at, choice })}
+              />
+            )
+          }
+        />
         <LogTable trace={trace} step={chosen} />
       </section>
       <aside class="side" aria-label="Selected step">
@@ -191,12 +186,10 @@ function Run({ run, act }: PartProps): JSX.Element {
           <>
             <StepDetailsView
               key={`${view.at}.${chosen.step}`}
-              picture={picture}
+              page={page}
               step={chosen}
               states={states.get(chosen.step)}
               onSelect={setSelected}
-              files={page.files}
-              folder={page.folder}
               bug={bug}
             />
             <Alternatives step={chosen} run={run} act={act} />

@@ -14,3 +14,8 @@ export function formatIds(ids: readonly number[], nodes: readonly number[], conj
   const texts = runs.flatMap((run) => (run.length < MIN_RANGE ? run.map(String) : `${run[0]}–${run.at(-1)}`));
   return texts.length > 1 ? `${texts.slice(0, -1).join(', ')}${conjunction}${texts.at(-1)}` : texts.join('');
 }
+
+/** Such as `node 0` or `nodes 0 and 2`. */
+export function formatNodes(ids: readonly number[]): string {
+  return `${ids.length === 1 ? 'node' : 'nodes'} ${formatIds(ids, [])}`;
+}

@@ -8,16 +8,6 @@ export interface Exchange {
   readonly isLost: boolean;
 }
 
-/** The line of one or more clients. */
-export interface Lane {
-  readonly name: string;
-  readonly clients: readonly number[];
-  readonly x: number;
-}
-
-const MAX_LANES = 4;
-const LANE = 70;
-
 /** The request and the answers of a step; none if the lab gives clients no lanes. */
 export function exchangesOf({ event, effects }: TraceStep, { hasClients }: Trace): Exchange[] {
   if (hasClients !== true) return [];
@@ -40,14 +30,4 @@ export function exchangesOf({ event, effects }: TraceStep, { hasClients }: Trace
 /** The clients of a run, in order of first appearance. */
 export function clientsOf(trace: Trace): number[] {
   return [...new Set(trace.steps.flatMap((step) => exchangesOf(step, trace).map(({ client }) => client)))];
-}
-
-/** A lane for each client, from `left` on. If there are too many, the earliest clients share one. */
-export function lanesOf(trace: Trace, left: number): Lane[] {
-  const own = clientsOf(trace);
-  const shared = own.length > MAX_LANES ? own.splice(0, own.length - MAX_LANES + 1) : [];
-  return [
-    ...(shared.length === 0 ? [] : [{ name: `${shared.length} clients`, clients: shared }]),
-    ...own.sort((a, b) => a - b).map((client) => ({ name: `client ${client}`, clients: [client] })),
-  ].map((lane, i) => ({ ...lane, x: left + i * LANE }));
 }

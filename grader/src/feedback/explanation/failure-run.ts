@@ -1,0 +1,119 @@
+/** Puts the evidence of a run into words: why each key step matters, and how a stall ends. */
+import { groupBy, type KeyStep, type TraceStep } from 'harness/trace';
+import { harmOf } from '../../judging/result/failure-text.ts';
+import type { CheckFailure } from '../../judging/result/schema.ts';
+import { counted, label, plainText } from '../../plain-text.ts';
+import { formatNodes } from '../picture/node-ids.ts';
+import { keyPicture } from '../picture/picture.ts';
+import { type Picture, shrunk } from '../picture/row.ts';
+import { type Format, isOutput, type Key } from '../picture/run.ts';
+import { MAX_ROWS } from '../picture/select.ts';
+
+export type PathOf = (path: string) => string;
+
+const LAST_STEPS = 6;
+const MAX_STATUS = 120;
+
+export function failurePicture(failure: CheckFailure, format: Format, pathOf?: PathOf): Picture | undefined {
+  const { trace, evidence } = failure.run ?? {};
+  const keys = keysOf(failure, pathOf);
+  if (trace === undefined || keys.length === 0) return undefined;
+  return shrunk(keyPicture({ trace, format, keys, background: evidence?.background }), MAX_ROWS);
+}
+
+export function keysOf(failure: CheckFailure, pathOf: PathOf = plainText): readonly Key[] {
+  const { trace, evidence } = failure.run ?? {};
+  const all = evidence?.steps ?? lastSteps(failure, trace?.steps ?? []);
+  return all.flatMap((key, i): Key[] => {
+    const { role, effect } = key;
+    const step = trace?.steps.find((one) => one.step === key.step);
+    if (step === undefined || (role === 'context' && i > 0 && isSetUp(step))) return [];
+    const isBlamed = role === 'wrong' || role === 'cause' || role === 'threw';
+    // A missed duty has only a cause.
+    const shownRole = role === 'cause' && i === 0 ? 'wrong' : role;
+    return [
+      {
+        step: key.step,
+        effect,
+        note: noteOf({ ...key, role: shownRole }, step, failure, pathOf),
+        isBlamed,
+        isWrong: ['wrong', 'threw', 'harm', 'excess'].includes(shownRole),
+        isUnfinished: role === 'threw',
+      },
+    ];
+  });
+}
+
+/** Nodes start in every run, and the arrows show what a lossy network does. */
+function isSetUp({ event, effects, time }: TraceStep): boolean {
+  if (time > 0) return false;
+  if (event.type === 'network') return event.change.type === 'other' || event.change.type === 'drop';
+  return event.type === 'start' && !event.again && !effects.some(isOutput);
+}
+
+/** Results of earlier versions have no evidence. */
+function lastSteps(failure: CheckFailure, steps: readonly TraceStep[]): readonly KeyStep[] {
+  const [wrong, harm] = [failure.run?.firstViolation?.step, harmOf(failure)?.step];
+  const keys = steps
+    .filter(({ step }) => step <= (wrong ?? step))
+    .slice(-LAST_STEPS)
+    .reverse()
+    .map(
+      ({ step }): KeyStep => ({ step, role: step === wrong ? 'wrong' : step === harm ? 'harm' : 'context' }),
+    );
+  return harm === undefined || keys[0]?.step === harm
+    ? keys
+    : keys.toSpliced(1, 0, { step: harm, role: 'harm' });
+}
+
+function noteOf(
+  { role, count = 1, effect = 0 }: KeyStep,
+  step: TraceStep,
+  failure: CheckFailure,
+  pathOf: PathOf,
+): string {
+  const { run, guarantee, place, chain } = failure;
+  const hasExcerpt = chain?.some(({ lines }) => lines.length > 0);
+  const lineOf = (at: { path?: string | undefined; line: number } | null | undefined): string =>
+    hasExcerpt || at?.path === undefined ? '' : ` (${pathOf(at.path)}:${at.line})`;
+  switch (role) {
+    case 'wrong':
+      return `wrong step${lineOf(run?.firstViolation?.places?.[0])}`;
+    case 'cause':
+      return 'leads to the wrong step';
+    case 'harm':
+      return guarantee === undefined ? 'the check fails' : 'breaks the guarantee';
+    case 'progress':
+      return 'last progress';
+    case 'unanswered':
+      return count > 1 ? `never answered, ${count} times` : 'never answered';
+    case 'repeated':
+      return `repeats ${count} times`;
+    case 'last-timer':
+      return 'is not set again';
+    case 'counted':
+      return count > 1 ? `${counted(count, 'message')} like this` : 'counted';
+    case 'excess': {
+      const places = step.details?.asked?.filter((_, i) => step.effects[i]?.type !== 'log');
+      return `too many from here on${lineOf(places?.[effect])}`;
+    }
+    case 'threw':
+      return `stops here${lineOf(place)}`;
+    case 'conflict':
+    case 'context':
+      return '';
+  }
+}
+
+/** After a stall: the state of each node. */
+export function endingOf({ run }: CheckFailure, format: Format): string | undefined {
+  const states = (run?.evidence?.nodes ?? []).map(({ node, isUp, text, last }) => {
+    const emitted = last === undefined ? 'emitted nothing' : `last emitted ${format(last)}`;
+    return { node, text: label(isUp ? (text ?? emitted) : 'down', MAX_STATUS) };
+  });
+  const parts = groupBy(states, ({ text }) => text).map((same) => {
+    const isAll = same.length > 1 && same.length === states.length;
+    return `${isAll ? 'each node' : formatNodes(same.map(({ node }) => node))}: ${same[0].text}`;
+  });
+  return parts.length === 0 ? undefined : `At the end, ${parts.join('; ')}.`;
+}

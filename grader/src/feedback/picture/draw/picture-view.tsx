@@ -1,0 +1,138 @@
+/** Draws a picture as SVG. The page must include `THEME` and `PICTURE_STYLE`. */
+import type { ComponentChildren, JSX, SVGAttributes } from 'preact';
+import { coloredPieces, type Row } from '../row.ts';
+import { HEADING, type Layout, LINE, NOTE_GAP } from './layout.ts';
+import { Arrows, Lanes, Marks, type RowProps } from './shapes.tsx';
+import { colorClass } from './style.ts';
+
+interface Selection {
+  readonly selected?: number | undefined;
+  /** With it, the rows are buttons. */
+  readonly onSelect?: ((step: number) => void) | undefined;
+}
+
+interface PictureProps extends Selection {
+  readonly layout: Layout;
+  /** Only this range is drawn, in px, and without the heading. */
+  readonly sight?: { readonly from: number; readonly to: number };
+}
+
+export function PictureView({ layout, sight, selected, onSelect }: PictureProps): JSX.Element {
+  const { from = 0, to = layout.height } = sight ?? {};
+  const rows = layout.rows.filter(({ y }) => y >= from && y <= to);
+  const passing = layout.rows.filter(
+    ({ y, row }) => y > to && row.arrows.some(({ since }) => (layout.rowOf(since)?.y ?? y) <= to),
+  );
+  const top = sight ? 0 : HEADING;
+  return (
+    // biome-ignore lint/a11y/useSemanticElements: SVG has no such elements
+    <svg
+      xmlns="http://www.w3.org/2000/svg"
+      class="picture"
+      width={layout.width}
+      height={layout.height + top}
+      viewBox={`0 ${-top} ${layout.width} ${layout.height + top}`}
+      role="group"
+      aria-label="The steps of the run"
+    >
+      {!sight && <Heading layout={layout} />}
+      {rows.map((placed) => (
+        <Texts key={placed.index} {...{ layout, placed, selected, onSelect }} />
+      ))}
+      <g class="shapes">
+        {rows.map((placed) => (
+          <Lanes key={placed.index} {...{ layout, placed }} />
+        ))}
+        {[...rows, ...passing].map((placed) => (
+          <Arrows key={placed.index} {...{ layout, placed }} />
+        ))}
+        {rows.map((placed) => (
+          <Marks key={placed.index} {...{ layout, placed, selected }} />
+        ))}
+      </g>
+    </svg>
+  );
+}
+
+/** It stands above y = 0. */
+export function Heading({ layout }: { readonly layout: Layout }): JSX.Element {
+  const { nodes, unit, slot } = layout.picture;
+  return (
+    <g transform="translate(0 -10)">
+      <text class="time" x={layout.timeEnd}>
+        {unit}
+      </text>
+      {nodes.map((node) => (
+        <text key={node} class="name" x={layout.xOf(node)}>{`node ${node}`}</text>
+      ))}
+      {slot !== undefined && <text class="caption" x={layout.doesStart}>{`lanes show slot ${slot}`}</text>}
+    </g>
+  );
+}
+
+function Texts({ layout, placed, selected, onSelect }: RowProps & Selection): JSX.Element {
+  const { row, y, height, text, remarks, index } = placed;
+  const baseline = (i: number, count: number): number => y + 5 + (i - (count - 1) / 2) * LINE;
+  const colored = (line: string): ComponentChildren =>
+    coloredPieces(line, layout.picture.values).map((piece, i) =>
+      piece.color < 0 ? (
+        piece.text
+      ) : (
+        <tspan key={i} class={colorClass(piece.color)}>
+          {piece.text}
+        </tspan>
+      ),
+    );
+  const at = row.steps.findIndex(({ step }) => step === selected);
+  // The last step completes a quorum. Further clicks select the others.
+  const next = row.steps.at(at < 0 ? -1 : at - 1)?.step;
+  const button: SVGAttributes<SVGGElement> =
+    onSelect === undefined || next === undefined
+      ? { role: 'img' }
+      : {
+          role: 'button',
+          tabindex: 0,
+          onClick: () => onSelect(next),
+          onKeyDown: ({ key }) => (key === 'Enter' || key === ' ') && onSelect(next),
+        };
+  return (
+    <g
+      class={`event event-${row.kind}${row.isWrong ? ' wrong' : ''}${at < 0 ? '' : ' selected'}`}
+      data-step={at < 0 ? next : selected}
+      aria-label={spoken(row)}
+      aria-current={at < 0 ? undefined : 'step'}
+      {...button}
+    >
+      <rect x={1} y={y - height / 2 + 1} width={layout.width - 2} height={height - 2} rx={6} />
+      {row.at !== layout.rows[index - 1]?.row.at && (
+        <text class="time" x={layout.timeEnd} y={y + 4}>
+          {row.at}
+        </text>
+      )}
+      {text.map((line, i) => (
+        <text key={i} class="what" x={layout.textEnd} y={baseline(i, text.length)}>
+          {colored(line)}
+        </text>
+      ))}
+      {remarks.map(({ does, note }, i) => (
+        <text key={i} x={layout.doesStart} y={baseline(i, remarks.length)}>
+          {colored(does)}
+          {note && (
+            <tspan class="remark" dx={does ? NOTE_GAP : 0}>
+              {note}
+            </tspan>
+          )}
+        </text>
+      ))}
+    </g>
+  );
+}
+
+/** A row for a screen reader. */
+function spoken({ text, arrows, steps, does, note }: Row): string {
+  const places =
+    arrows.length > 0
+      ? arrows.map(({ from, to, isLost }) => `${isLost ? 'lost ' : ''}from ${from} to ${to}`)
+      : steps.map(({ node }) => (node === undefined ? '' : `at node ${node}`));
+  return [text, ...places, does, note].filter(Boolean).join(', ');
+}

@@ -1,0 +1,78 @@
+/** What each node holds in the one slot that a picture is about. */
+import type { Trace, TraceStep } from 'harness/trace';
+import { label } from '../../plain-text.ts';
+import type { Lane } from './row.ts';
+import type { Run } from './run.ts';
+
+export interface Lanes {
+  /** Absent if the nodes hold a single value, and not a log. */
+  readonly slot: number | undefined;
+  readonly values: readonly string[];
+  /** By step, in the order of the nodes. */
+  readonly after: ReadonlyMap<number, readonly Lane[]>;
+  /** The steps that give their node another value. */
+  readonly changing: ReadonlySet<TraceStep>;
+}
+
+const MAX_VALUE = 40;
+
+export function lanesOf(run: Run): Lanes {
+  const { trace } = run;
+  const { nodes, steps, logChanges = [] } = trace;
+  const slot = slotOf(run);
+  const values = new Set<string>();
+  const after = new Map<number, readonly Lane[]>();
+  const changing = new Set<TraceStep>();
+  const lanes = nodes.map((): Lane => ({}));
+  let appliedCount = 0;
+  const applyUpTo = (count = 0): void => {
+    for (; appliedCount < count; appliedCount++) {
+      const change = logChanges[appliedCount];
+      if (change === undefined || !('slot' in change) || change.slot !== slot) continue;
+      const { node, entry } = change;
+      const value = entry && entry.state !== 'stale' ? label(entry.text, MAX_VALUE) : undefined;
+      if (value !== undefined) values.add(value);
+      lanes[nodes.indexOf(node)] = value === undefined ? {} : { value, isFinal: entry?.state === 'final' };
+    }
+  };
+  for (const step of steps) {
+    const own = nodes.indexOf(step.node ?? -1);
+    // The trace also has the changes of steps that it leaves out.
+    applyUpTo(step.logRange?.[0]);
+    if (step.event.type === 'start' && lanes[own]?.isDown) lanes[own] = {};
+    const before = lanes[own]?.value;
+    applyUpTo(step.logRange?.[1]);
+    if (step.event.type === 'crash') lanes[own] = { isDown: !hasHiddenRestart(step, trace) };
+    if (![undefined, before].includes(lanes[own]?.value)) changing.add(step);
+    after.set(step.step, [...lanes]);
+  }
+  const isLog = trace.hasClients || logChanges.some((one) => 'slot' in one && one.slot !== 1);
+  return { slot: isLog ? slot : undefined, values: [...values], after, changing };
+}
+
+/** Whether the node runs again, but the trace doesn't say since when. */
+function hasHiddenRestart(crash: TraceStep, { nodes, steps }: Trace): boolean {
+  const own = nodes.indexOf(crash.node ?? -1);
+  const next = steps.find(
+    ({ step, node, event, clock }) =>
+      step > crash.step &&
+      event.type !== 'lose' &&
+      (node === crash.node || (clock[own] ?? 0) > (crash.clock[own] ?? 0)),
+  );
+  return next !== undefined && next.event.type !== 'start';
+}
+
+/** The first slot that the key steps change, preferably one with rival values. If they change none, a slot with rivals, or the only one. */
+function slotOf({ trace: { steps, logChanges = [] }, keys }: Run): number | undefined {
+  const texts = new Map<number, Set<string>>();
+  for (const change of logChanges)
+    if ('slot' in change && change.entry)
+      texts.set(change.slot, (texts.get(change.slot) ?? new Set<string>()).add(change.entry.text));
+  const hasRivals = (slot: number): boolean => (texts.get(slot)?.size ?? 0) > 1;
+  const changed = keys
+    .flatMap((key) => steps.find(({ step, event }) => step === key.step && event.type !== 'crash') ?? [])
+    .flatMap(({ logRange = [0, 0] }) => logChanges.slice(...logRange))
+    .flatMap((change) => ('slot' in change ? change.slot : []));
+  const all = [...texts.keys()];
+  return changed.find(hasRivals) ?? changed[0] ?? (all.length === 1 ? all[0] : all.find(hasRivals));
+}

@@ -1,0 +1,72 @@
+/** A run as plain data. All texts are one line, and safe to print. */
+export interface Picture {
+  readonly nodes: readonly number[];
+  /** Of `Row.at`: `step` in a run without a clock. */
+  readonly unit: 'ms' | 'step';
+  /** Whether a reader needs the times. A terminal has no room for them otherwise. */
+  readonly needsTimes: boolean;
+  /** The slot that the lanes show, if the nodes have logs. */
+  readonly slot?: number | undefined;
+  /** What lanes can hold. The index of a value is its color. */
+  readonly values: readonly string[];
+  readonly rows: readonly Row[];
+}
+
+/** A message with all its receivers or all its senders, or another event. */
+export interface Row {
+  readonly kind: 'message' | 'timer' | 'crash' | 'network' | 'local';
+  /** None if the message was lost everywhere. A change of the network has no node. */
+  readonly steps: readonly { readonly step: number; readonly node?: number | undefined }[];
+  /** Such as `410` or `101–103`. */
+  readonly at: string;
+  readonly text: string;
+  readonly arrows: readonly Arrow[];
+  /** What the nodes did, beyond what other rows show. */
+  readonly does: string;
+  /** Why it is shown. */
+  readonly note: string;
+  readonly isWrong: boolean;
+  /** After the row, in the order of the nodes. */
+  readonly lanes: readonly Lane[];
+  /** A short picture leaves out the rows with the highest ranks. */
+  readonly rank: number;
+}
+
+export interface Arrow {
+  readonly from: number;
+  readonly to: number;
+  readonly isLost?: boolean;
+  /** The step that sent it, if its delay matters. */
+  readonly since?: number | undefined;
+}
+
+export interface Lane {
+  readonly value?: string;
+  /** The value must never change. */
+  readonly isFinal?: boolean;
+  readonly isDown?: boolean;
+}
+
+/** Keeps the most important rows. */
+export function shrunk(picture: Picture, maxRows: number): Picture {
+  const kept = new Set(picture.rows.toSorted((a, b) => a.rank - b.rank).slice(0, Math.max(0, maxRows)));
+  return { ...picture, rows: picture.rows.filter((row) => kept.has(row)) };
+}
+
+/** The index of each step's row. */
+export function rowsByStep(rows: readonly Row[]): ReadonlyMap<number | undefined, number> {
+  return new Map(rows.flatMap(({ steps }, i) => steps.map(({ step }) => [step, i] as const)));
+}
+
+/** Splits a text at the values in it. Other pieces have the color -1. */
+export function coloredPieces(
+  text: string,
+  values: readonly string[],
+): readonly { readonly text: string; readonly color: number }[] {
+  const found = values.filter((value) => value !== '' && text.includes(value));
+  if (found.length === 0) return [{ text, color: -1 }];
+  const patterns = found.sort((a, b) => b.length - a.length).map((value) => value.replace(/\W/g, '\\$&'));
+  return text
+    .split(new RegExp(`(?<!\\w)(${patterns.join('|')})(?!\\w)`))
+    .map((piece) => ({ text: piece, color: values.indexOf(piece) }));
+}

@@ -1,0 +1,58 @@
+import { formatMessage, type JsonValue, type Trace, type TraceEffect, type TraceStep } from 'harness/trace';
+
+/** Formats a message, request or indication. */
+export type Format = (message: JsonValue) => string;
+
+/** Short labels of messages, requests and indications, by their JSON. A lab supplies them. */
+export type MessageLabels = Readonly<Record<string, string>>;
+
+/** A step that a picture must show. */
+export interface Key {
+  readonly step: number;
+  /** Why it is shown. */
+  readonly note?: string | undefined;
+  /** The index of the effect that matters, without counting prints. */
+  readonly effect?: number | undefined;
+  /** It has the mistake, so its row says what it did. */
+  readonly isBlamed?: boolean | undefined;
+  /** It broke a rule or a guarantee. */
+  readonly isWrong?: boolean | undefined;
+  /** Its handler threw. */
+  readonly isUnfinished?: boolean | undefined;
+}
+
+/** A run to draw. */
+export interface Run {
+  readonly trace: Trace;
+  readonly format: Format;
+  /** The most important first. */
+  readonly keys: readonly Key[];
+  /** The messages and timers that don't matter. */
+  readonly background?: readonly string[] | undefined;
+}
+
+export type Send = Extract<TraceEffect, { readonly type: 'send' }>;
+
+export function labelOf(message: JsonValue, labels: MessageLabels | undefined): string {
+  return labels?.[JSON.stringify(message)] ?? formatMessage(message);
+}
+
+/** The `type` of a message, or `?` if it has none. */
+export function typeOf(message: JsonValue): string {
+  const type: unknown = Object(message).type;
+  return typeof type === 'string' ? type : '?';
+}
+
+/** Shrinking withholds messages that don't matter. To the nodes, that is a loss. */
+export function isLost({ fate }: Send): boolean {
+  return fate !== 'sent' && fate !== 'duplicated';
+}
+
+export function isOutput({ type }: TraceEffect): boolean {
+  return type === 'send' || type === 'emit';
+}
+
+/** The number of the step that sent the message of this one. */
+export function sendOf({ event }: TraceStep): number | undefined {
+  return event.type === 'deliver' ? event.send : undefined;
+}
