@@ -29,7 +29,7 @@ export class Subject extends Node {
       this.env.broadcast({ type: 'beat' });
       this.env.setTimer('beat', 7);
     } else if (this.bug === 'retries-once') this.env.broadcast({ type: 'ask', value: this.value });
-    else this.ask();
+    else if (this.bug !== 'never-retries') this.ask();
   }
   override onMessage(from, { type, value }) {
     if (type === 'ask' && value === 'boom') throw new Error('boom');
@@ -43,8 +43,8 @@ export class Subject extends Node {
 
 const checks = `
   import { agreement, emittedValues, labTest, simulate } from 'harness/author';
-  function start(bug, guarantees = []) {
-    const monitors = [{ step: () => undefined, view: { background: ['beat'] } }];
+  function start(bug, guarantees = [], step = () => undefined) {
+    const monitors = [{ step, view: { background: ['beat'] } }];
     const run = simulate({ nodes: 3, node: (student, env) => new student.Subject(env, bug), guarantees, monitors, shownSteps: 24 });
     run.start();
     return Object.assign(run, { propose(to, value) { run.request(9, to, { type: 'propose', value }); run.runFor(50); } });
@@ -67,6 +67,32 @@ const checks = `
     const run = start('retries-once');
     run.propose(0, 'unwanted');
     never(run);
+  });
+  const wrong = { rule: 'rule', text: 'is wrong', handlers: [] };
+  labTest('missed-retry', () => {
+    const run = start('never-retries', [], ({ node, time }) => (node === 0 && time > 300 ? { ...wrong, due: 'ask', liveness: true } : undefined));
+    run.isolate(2);
+    run.propose(0, 'unwanted');
+    never(run);
+  });
+  labTest('missed-duty', () => {
+    let cause;
+    const run = start('', [], (step) => {
+      if (step.event.type === 'request') cause = step;
+      return step.node === 0 && step.time > 60 ? { ...wrong, due: 'decide', cause } : undefined;
+    });
+    run.propose(0, 'unwanted');
+    never(run);
+  });
+  labTest('idle-timer', () => {
+    const run = start('never-retries');
+    run.propose(0, 'unwanted');
+    never(run);
+  });
+  labTest('forged', () => {
+    const run = start('', [], ({ event }) => (event.message?.type === 'ask' ? wrong : undefined));
+    run.expectRules('Rules');
+    run.deliver(2, 1, { type: 'ask' });
   });
   labTest('count', () => {
     const run = start('keeps-asking');
@@ -140,6 +166,27 @@ it('shows the last progress of a stall, one turn of what repeats, and the nodes 
 it('shows a timer that was never set again, but none that is pending or cancelled', () => {
   expect(stepsOf('lost-timer', 'last-timer')).toEqual([expect.stringMatching(/^100 node 0's timer "retry"/)]);
   expect(stepsOf('stall', 'last-timer')).toEqual([]);
+});
+
+it('starts at the timer of the last attempt, and shows that attempt with its partition', () => {
+  const [first, ...others] = stepsOf('missed-retry');
+  expect(first).toMatch(/^100 node 0's timer "retry"/);
+  expect(others.join()).toMatch(/gets the request.*node 2 is isolated/);
+});
+
+it('blames the step that made something due, and not the one at which the time ran out', () => {
+  expect(stepsOf('missed-duty', 'cause')).toEqual([expect.stringContaining('gets the request')]);
+  expect(stepsOf('missed-duty', 'wrong')).toEqual([]);
+});
+
+it("doesn't blame a timer that nothing connects with the stall", () => {
+  expect(stepsOf('idle-timer', 'last-timer')).toEqual([]);
+});
+
+it('says that the check sent the message of a wrong step', () => {
+  expect(judged.outcome('forged').failure.run.firstViolation.text).toBe(
+    'is wrong; the check itself sent the ask',
+  );
 });
 
 it('shows the counted messages, and the first that is too many', () => {

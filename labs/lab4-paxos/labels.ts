@@ -19,8 +19,9 @@ export default function labelOf(message: Labeled): string | undefined {
     case 'learn':
       return `${message.type}(round ${message.rnd}, "${message.val}")`;
     case 'propose':
+      return `propose "${message.value}"`;
     case 'decide':
-      return `${message.type} "${message.value}"`;
+      return `decides "${message.value}"`;
     default:
       return undefined;
   }

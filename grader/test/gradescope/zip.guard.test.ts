@@ -23,5 +23,5 @@ it('has all that it needs to grade wrong code and to show its steps', async () =
   await execa(process.execPath, ['tool/dist/gradescope.cjs', root], { cwd: root });
   const results = readFileSync(join(root, 'results/results.json'), 'utf8');
   expect(JSON.parse(results)).toMatchObject({ score: 60, extra_data: { state: 'graded' } });
-  expect(results).toContain('accept(round 2, slot 1, a + 1)');
+  expect(results).toContain('accept(round 2, slot 1, a + 1 (');
 });

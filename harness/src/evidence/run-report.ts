@@ -187,7 +187,7 @@ function relevantTrace(simulation: Simulation, focus: Focus): Trace | undefined 
   const reportable = (trace: Trace): Trace => {
     if (!simulation.details) return trace;
     if (trace.steps.length > MAX_REPORTED_STEPS) return keyStepsAnd();
-    const keys = keyStepsOf(simulation, trace, focus);
+    const keys = [...(firstViolation ? [firstViolation] : []), ...keyStepsOf(simulation, trace, focus)];
     // Shrinking can remove neither late copies of messages nor those of a node to itself.
     if (simulation.isLossy)
       return trace.steps.length > MAX_STEPS_TO_HARM ? withoutDeadEnds(trace, keys) : trace;

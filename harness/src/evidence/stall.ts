@@ -33,18 +33,21 @@ export function stallSteps(steps: readonly TraceStep[], { waiting, isProgress }:
   const faults = steps.filter((one) => isDisturbance(one) || (one.event.type === 'start' && one.time > 0));
   const since = Math.max(progress?.step ?? 0, faults.at(-1)?.step ?? 0);
   const turns = turnsOf(steps);
-  // Without a waiting client, a request that led to progress explains nothing.
-  const arrivals = arrivalsOf(turns, waiting).filter(
-    ([root]) => waiting || root.step > (progress?.step ?? 0),
-  );
-  const [request] = arrivals;
+  const arrivals = arrivalsOf(turns, waiting);
+  const kept = arrivals.find(([root]) => root.effects.every(({ type }) => type !== 'emit'));
+  // If all nodes turn the request away, each one shows where it sends the client.
+  const requests = kept
+    ? [kept]
+    : groupBy(arrivals.toReversed(), ([{ node }]) => String(node)).map(([last]) => last);
   // The node that has the request comes first, and then those that have stood still the longest.
-  const ranks = new Map(advances.map(({ node, step }) => [node, step])).set(request?.[0].node, -1);
+  const ranks = new Map(advances.map(({ node, step }) => [node, step])).set(kept?.[0].node, -1);
   const later = turns
     .filter(([root]) => root.step >= since && root.event.type === 'timer' && outputsOf(root).length > 0)
     .sort(([a], [b]) => (ranks.get(a.node) ?? 0) - (ranks.get(b.node) ?? 0));
   const shown = [
-    ...(request ? [turnSteps(request, waiting && { role: 'unanswered', count: arrivals.length })] : []),
+    ...requests.map((turn, i) =>
+      turnSteps(turn, waiting && i === 0 ? { role: 'unanswered', count: arrivals.length } : undefined),
+    ),
     ...groupBy(later, ([root]) => kindOf(root))
       .slice(0, MAX_TURNS)
       .map(repeatedSteps),
@@ -118,16 +121,18 @@ function turnsOf(steps: readonly TraceStep[]): readonly Turn[] {
   return [...new Set(turnOf.values())];
 }
 
-/** The arrivals of the request that waits, or else of the last request. Those that a node turned away count only if all were. */
+/** The arrivals of the request that waits, or else of the last one that no answer to its client follows. */
 function arrivalsOf(turns: readonly Turn[], waiting: Waiting | undefined): readonly Turn[] {
-  const requests = turns.filter(
-    ([{ event, time }]) =>
-      event.type === 'request' && (!waiting || (event.client === waiting.client && time >= waiting.since)),
-  );
+  const lastAnswers = new Map<number | undefined, number>();
+  for (const { step, effects } of turns.flat().sort((a, b) => a.step - b.step))
+    for (const effect of effects) if (effect.type === 'emit') lastAnswers.set(effect.client, step);
+  const requests = turns.filter(([{ step, event, time }]) => {
+    if (event.type !== 'request') return false;
+    if (waiting === undefined) return step > (lastAnswers.get(event.client) ?? 0);
+    return event.client === waiting.client && time >= waiting.since;
+  });
   const last = JSON.stringify(requests.at(-1)?.[0].event);
-  const arrivals = requests.filter(([{ event }]) => JSON.stringify(event) === last);
-  const kept = arrivals.filter(([root]) => root.effects.every(({ type }) => type !== 'emit'));
-  return kept.length > 0 ? kept : arrivals;
+  return requests.filter(([{ event }]) => JSON.stringify(event) === last);
 }
 
 /** The first of some alike turns. If its node sends other values in the end, such as a higher round, also that step. */

@@ -1,6 +1,6 @@
 import type { Effect, Message, NodeEvent, NodeId, Violation } from 'harness/author';
 import { describe, expect, it } from 'vitest';
-import { paxosRules } from '../../../labs/lab4-paxos/checks/rules.ts';
+import { paxosRules, safetyRules } from '../../../labs/lab4-paxos/checks/rules.ts';
 
 const MS = 100;
 
@@ -207,4 +207,25 @@ describe('a violation', () => {
       { due: 'decide', cause: { time: 2 }, named: [{ time: 2 }, { time: 1 }] },
     ]);
   });
+});
+
+it('shows a vote in its lane, and after a crash only what the node still reports', () => {
+  const entries = new Map();
+  const log = {
+    entries,
+    set: (slot, entry) => entries.set(slot, entry),
+    delete: (slot) => entries.delete(slot),
+  };
+  const after = (type, ...effects) => {
+    safetyRules([0, 1, 2]).view.updateLog({ node: 0, event: { type }, effects }, log);
+    return entries.get(1);
+  };
+  const vote = { text: '"a"', note: 'accepted in round 2', state: 'open' };
+  const promise = (vrnd, vval) => send(1, { type: 'promise', from: 0, rnd: 4, vrnd, vval });
+  expect(after('deliver', send(1, { type: 'learn', from: 0, rnd: 2, val: 'a' }))).toEqual(vote);
+  expect(after('crash').state).toBe('stale');
+  expect(after('deliver', promise(2, 'a'))).toEqual(vote);
+  expect(after('deliver', decide).state).toBe('final');
+  after('crash');
+  expect(after('deliver', promise(-1, ''))).toBeUndefined();
 });

@@ -136,7 +136,7 @@ it('tells a log that fills up with one unanswered request from retries', () => {
   };
   expect(fill(start(), 105)).toBe(true);
   expect(fill(start(), 200)).toBe(
-    'request 1 of client 100 is in 106 slots of the log, and still has no answer',
+    'request a + 1 (100/1) is in 106 slots of the log, and still has no answer',
   );
   expect(fill(start().ask(...Array(20).fill(a)), 200)).toBe(true);
   expect(fill(start().step(0, [reply(a, 1)]), 200)).toBe(true);

@@ -129,6 +129,17 @@ it('shows the entries that a follower has accepted, and keeps an applied one tha
   });
 });
 
+it('claims no entry after a crash, until a message confirms it', () => {
+  const entries = new Map();
+  const log = { entries, set: (index, entry) => entries.set(index, entry), setSnapshot: () => {} };
+  const step = (event, ...effects) => RAFT_VIEW.updateLog({ event, effects }, log);
+  step(deliver(0, append(2, 2, 100)), send(0, confirm(2, 1)), apply(1, 100));
+  step({ type: 'crash', lost: [] });
+  expect(entries.get(1).state).toBe('stale');
+  step(TIMER, send(0, { type: 'request-vote', term: 3, lastLogIndex: 1, lastLogTerm: 2 }));
+  expect(entries.get(1)).toEqual({ text: 'a + 1 (100/1)', note: 'term 2', state: 'open' });
+});
+
 it('the witnesses of a lost transaction include its answer and the crash', () => {
   const outcomes = new Outcomes();
   const reply = emit({ type: 'reply', ...command(100), result: { ok: true, balance: 1, reason: '' } });
