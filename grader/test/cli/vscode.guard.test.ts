@@ -60,10 +60,12 @@ function attach(address, breakpoint, onStop) {
     post('Debugger.enable');
     post('Debugger.setInstrumentationBreakpoint', { instrumentation: 'beforeScriptWithSourceMapExecution' });
     post('NodeRuntime.notifyWhenWaitingForDisconnect', { enabled: true });
-    post('Runtime.runIfWaitingForDebugger');
+    post('NodeRuntime.enable');
   });
   socket.on('message', (data) => {
     const { method, params } = JSON.parse(String(data));
+    // We may be attached before the process waits.
+    if (method === 'NodeRuntime.waitingForDebugger') post('Runtime.runIfWaitingForDebugger');
     if (method === 'NodeRuntime.waitingForDisconnect') socket.close();
     if (method === 'Debugger.scriptParsed' && params.url === 'submission.js') {
       const map = new TraceMap(Buffer.from(params.sourceMapURL.split('base64,')[1], 'base64').toString());

@@ -130,7 +130,7 @@ describe('the output of --check', () => {
     const text = print({
       checks: [check({ failure: { kind: 'expectation', message: 'm', counterexample } })],
     });
-    expect(text).toContain('  step(4)\n  … 85 more lines …\n  step(90)');
+    expect(text).toContain('  step(3)\n  … 88 more lines …\n  step(92)');
   });
 
   it('lists functions without a body once', () => {

@@ -3,6 +3,7 @@ import { counted } from '../../plain-text.ts';
 import { abridged, type Terminal } from '../../terminal-text.ts';
 
 const INDENT = '  ';
+const MAX_CALLS = 12;
 const MAX_CALL_LINES = 4;
 
 /** The first calls make the objects, and the last ones fail. `lines` is the limit for one call. */
@@ -12,10 +13,11 @@ export function callLines(
   { rows, lines }: { readonly rows: number; readonly lines: number },
 ): readonly string[] {
   if (rows === 0) return [];
-  const omittedCount = calls.length - rows;
+  const count = Math.min(rows, MAX_CALLS);
+  const omittedCount = calls.length - count;
   const shown =
     omittedCount > 1
-      ? calls.toSpliced(Math.floor(rows / 3), omittedCount, `… ${counted(omittedCount, 'more line')} …`)
+      ? calls.toSpliced(Math.floor(count / 3), omittedCount, `… ${counted(omittedCount, 'more line')} …`)
       : calls;
   return shown.flatMap((call, i) => {
     // The last call has the wrong value.
