@@ -108,7 +108,7 @@ export function explainer(
     const isPlaced = place !== undefined || run?.firstViolation !== undefined;
     const lastCall = isPlaced ? undefined : declared(failure.call);
     const { quotes, wire, sites = [] } = failure;
-    const chain = chainOfSites(sites, map, code);
+    const chain = chainOfSites(sites, map, code, outline);
     const hint = failure.run?.firstViolation?.hint;
     const requirement = failure.requirement ?? failure.run?.firstViolation?.requirement;
     return {

@@ -9,18 +9,18 @@ import { runCommand } from '../run-command.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 
 it.each([
-  ['http-no-end', 'http-server.ts', 'http', /GET \/github\n.*`end\(\)`.*:15 │.*--replay http-github/s],
-  ['rpc-lost-this', 'rpc-server.ts', 'rpc-slow-call', /▸ 26 │.*loses its `this`.*:35 │/s],
-  ['rpc-timer-not-cleared', 'rpc-client.ts', 'rpc-close', /timer that was started here.*│.*setTimeout/s],
+  ['http-no-end', 'http-server.ts', 'http', /GET \/github\n.*`end\(\)`.* 15 │.*--replay http-github/s],
+  ['rpc-lost-this', 'rpc-server.ts', 'rpc-slow-call', /▸ 26 │.*loses its `this`/s],
+  ['rpc-timer-not-cleared', 'rpc-client.ts', 'rpc-close', /timer is still open.*│.*setTimeout/s],
   ['rpc-union-field', 'rpc-client.ts', 'rpc-call', /rpc-client.ts:37/],
   [
     'transport-no-error-listener',
     'transport.ts',
     'tp-dead-peer',
-    /no 'error' listener.*:109 │.*ECONN\w+ means/s,
+    / 109 │.*ECONN\w+\s+means.*no\s+'error'\s+listener/s,
   ],
-  ['transport-zero-falsy', 'transport.ts', 'tp-delivers', /node 0 ◀── node 1 +closes.*▸ 58 │.*:60 │/s],
-  ['udp-bind-not-awaited', 'udp-server.ts', 'udp-upper-lower', /:14 │.*'listening' event/s],
+  ['transport-zero-falsy', 'transport.ts', 'tp-delivers', /node 0 ◀── node 1 +closes.*▸ 58 │/s],
+  ['udp-bind-not-awaited', 'udp-server.ts', 'udp-upper-lower', / 14 │.*'listening'\s+event/s],
   ['udp-first-draft', 'udp-server.ts', 'udp-upper-lower', /its port is 0/],
 ])('explains %s on one screen', async (name, file, only, explanation) => {
   const home = scratchFolder();

@@ -271,7 +271,7 @@ class ProcessRunner {
       const hasRun = failure.kind !== 'not-implemented' && failure.kind !== 'missing-export';
       const timedOut = error instanceof WaitTimeout;
       const isStuck = timedOut && scope.wire.isSilentFor(this.#limitMs * MIN_SILENCE);
-      const explanation = hasRun && explainRun(error, scope.wire, startedAt);
+      const explanation = hasRun && explainRun(error, failure.message, scope.wire, startedAt);
       failed = new ProcessRunFailed({ ...failure, ...explanation }, timedOut, isStuck);
     }
     this.hasUsedProcess ||= scope.hasUsedProcess || this.#sharedScope.hasUsedProcess;

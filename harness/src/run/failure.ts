@@ -68,7 +68,7 @@ export const Failure = z.object({
   counterexample: z.array(z.string()).readonly(),
   /** Of a run with sockets. */
   wire: Wire.optional(),
-  /** Facts about the end of such a run. One with frames introduces their line of code. */
+  /** The code behind the end of such a run, with captions. The most telling place comes first. */
   sites: z
     .array(z.object({ text: z.string(), frames: z.array(Frame).readonly().optional() }))
     .readonly()

@@ -28,7 +28,7 @@ it('explains a crash by the traffic and the line that threw, and prints no stack
   const { wire, sites } = outcome.failure;
   expect(wire).toEqual([{ ends: ['the check', 'your process'], actor: 0, text: '"ping"' }]);
   expect(new SourceMap(map).place(sites[0].frames).line).toBe(4);
-  expect(sites[1].text).toBe('The socket was already closed.');
+  expect(outcome.failure.message).toMatch(/\. The socket was already closed\.$/);
   expect(outcome.output.trim()).toBe('Error: mine');
 });
 

@@ -12,7 +12,7 @@ const ACCEPTS = [b, 'accepts', { localPort: 20, remotePort: 31 }];
 function explained(events, log = new WireLog(), error = new WaitTimeout()) {
   for (const [at, [source, kind, details]] of events.entries())
     log.add(source, JSON.stringify({ kind, at, id: 1, ...details }));
-  const { wire, sites } = explainRun(error, log, 0);
+  const { wire, sites } = explainRun(error, '', log, 0);
   return { rows: wire.map(({ ends, actor, text }) => `${ends?.[actor] ?? '-'}: ${text}`), sites };
 }
 
@@ -49,8 +49,8 @@ it('shows a connection through a proxy once, with the side that closed it first'
   expect(explained(events, log)).toMatchObject({
     rows: ['node 0: connects', 'node 0: 1', 'node 1: closes the connection'],
     sites: [
-      { text: 'Node 1 closed the connection here:', frames: [{ line: 7 }] },
-      { text: 'Node 0 sent the last message before the close here:' },
+      { text: 'which closed the connection', frames: [{ line: 7 }] },
+      { text: 'which sent the last message' },
     ],
   });
 });
@@ -63,13 +63,41 @@ it.each([
       [a, 'closes'],
     ],
     undefined,
-    /without a valid frame header/,
+    /no valid frame header/,
   ],
-  ['a repeat', Array(2).fill([a, 'writes', data(frame('1'))]), new Error(), /again after 1 ms here:$/],
-  ['a reset', [[a, 'loses', { text: 'ECONNRESET' }]], undefined, /opened no connection.*not 'end'/],
+  ['a repeat', Array(2).fill([a, 'writes', data(frame('1'))]), new Error(), /again after 1 ms/],
+  ['a reset', [[a, 'loses', { text: 'ECONNRESET' }]], undefined, /opened the lost connection/],
 ])('explains %s', (_what, events, error, text) => {
   const { sites } = explained([[a, 'connects'], [a, 'connected'], ...events], undefined, error);
   expect(sites.map((site) => site.text).join()).toMatch(text);
+});
+
+it('numbers connections that are open at the same time', () => {
+  const opens = (id) => [
+    [a, 'connects', { id }],
+    [a, 'connected', { id }],
+  ];
+  expect(explained([...opens(1), ...opens(2), [a, 'writes', data(frame('7'))]]).rows).toEqual([
+    'node 0: connection 1: connects',
+    'node 0: connection 2: connects',
+    'node 0: connection 1: 7',
+  ]);
+  expect(explained([...opens(1), [a, 'closes'], ...opens(2)]).rows.at(-1)).toBe('node 0: connects');
+});
+
+it('shows the real sender and receiver of each datagram', () => {
+  const log = new WireLog();
+  const gets = (remotePort) => [b, 'receives-datagram', { localPort: 20, remotePort }];
+  const sends = (remotePort) => [b, 'sends-datagram', { remotePort }];
+  const { sites } = explained([gets(31), gets(32), sends(31), sends(20), gets(20), sends(99)], log);
+  expect(explainRun(new Error(), '', log, 0).wire.map(({ ends, actor }) => [ends[0], actor])).toEqual([
+    ['client 1', 0],
+    ['client 2', 0],
+    ['client 1', 1],
+    ['its own port', 1],
+    ['port 99', 1],
+  ]);
+  expect(sites).toMatchObject([{ text: "which didn't send to the check's port" }]);
 });
 
 it('counts repeats, and names no line if the end was not recorded', () => {

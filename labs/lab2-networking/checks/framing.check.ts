@@ -1,7 +1,16 @@
 import { checksOf, expect, property } from 'harness/author';
 import type { Lab2Check } from './interface.ts';
 import { frame, frameOf } from './support/frames.ts';
-import { decode, framingProcess, messages, split, splits, streamOf } from './support/framing.ts';
+import {
+  decode,
+  expectMessages,
+  expectNoError,
+  framingProcess,
+  messages,
+  split,
+  splits,
+  streamOf,
+} from './support/framing.ts';
 
 const check = checksOf<Lab2Check>('framing');
 
@@ -65,18 +74,17 @@ check(
     hint: 'Store each chunk with the bytes that are left over. Then pass on every complete frame in them.',
   },
   async (student) => {
-    const whole = await decode(student, [frame('one'), frame({ two: [2] }), frame(null)]);
-    expect(whole.messages, 'the messages from three chunks with one frame each').toEqual([
+    const whole = [frame('one'), frame({ two: [2] }), frame(null)];
+    await expectMessages(student, whole, 'the messages from three chunks with one frame each', [
       ['one'],
       [{ two: [2] }],
       [null],
     ]);
-    const merged = await decode(student, [streamOf(['one', 'two', 3])]);
-    expect(merged.messages, 'the messages from a chunk with three frames').toEqual([['one', 'two', 3]]);
+    const merged = [streamOf(['one', 'two', 3])];
+    await expectMessages(student, merged, 'the messages from a chunk with three frames', [['one', 'two', 3]]);
     const [a, b] = [frame('first'), frame('second')];
     const chunks = [a.subarray(0, 3), Buffer.concat([a.subarray(3), b.subarray(0, 6)]), b.subarray(6)];
-    const across = await decode(student, chunks);
-    expect(across.messages, 'the messages from chunks that end inside frames').toEqual([
+    await expectMessages(student, chunks, 'the messages from chunks that end inside frames', [
       [],
       ['first'],
       ['second'],
@@ -96,7 +104,7 @@ check(
     [messages, splits],
     async (student, all, where) => {
       const decoded = await decode(student, split(streamOf(all), where), { isEnd: true });
-      expect(decoded.errors, 'the errors for a valid stream').toEqual([]);
+      await expectNoError(student, decoded);
       expect(decoded.messages.flat(), 'the messages').toEqual(all);
     },
     { runs: 100 },

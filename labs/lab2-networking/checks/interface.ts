@@ -70,6 +70,8 @@ export interface ProcessState {
   opened: { address(): { readonly address: string } }[];
   /** Set by `recordAttempts`. */
   attempts: WrittenSocket[];
+  /** The first error of the latest `decode`. */
+  frameError: unknown;
   server: { close(): Promise<void> };
   client: RpcClient;
   transport: Transport;

@@ -96,7 +96,10 @@ check(
     await second.write(frame({ type: 'welcome', from: 1 }));
     student.tell('node 0 connects again, and node 1 sends its welcome');
     for (const message of messages) {
-      const next = await nextFrame(second, `message ${message} did not arrive`);
+      const next = await nextFrame(
+        second,
+        `on the connection that got the welcome, message ${message} did not arrive`,
+      );
       expect(next, 'the next message').toEqual({ type: 'message', message });
     }
   },

@@ -11,7 +11,7 @@ check(
   async (student) => {
     const port = await startUdpServer(student);
     const requests = ['UPPER|:|Hello, World', 'LOWER|:|Hello, World', 'UPPER|:|smörgås', 'UPPER|:|'];
-    expect(await ask(student, port, requests), 'the answers').toEqual([
+    expect(await ask(student, port, requests, '2.6'), 'the answers').toEqual([
       'HELLO, WORLD',
       'hello, world',
       'SMÖRGÅS',

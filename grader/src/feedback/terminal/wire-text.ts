@@ -5,11 +5,10 @@ import { type Terminal, truncated } from '../../terminal-text.ts';
 const ARROWS = ['──▶', '◀──'] as const;
 const BROKEN = '─×─';
 
-/** Shows about `count` rows: the first ones open the conversation, and the last ones fail. */
+/** Shows about `count` rows. */
 export function wireLines(wire: Wire, terminal: Terminal, count: number): readonly string[] {
   if (count === 0) return [];
-  const omittedCount = wire.length - count;
-  const shown = omittedCount > 1 ? wire.toSpliced(Math.floor(count / 3), omittedCount, { text: '' }) : wire;
+  const shown = shortened(wire, count);
   const widthOf = (side: 0 | 1): number => Math.max(...shown.map(({ ends }) => ends?.[side].length ?? 0));
   return shown.map(({ ends, actor, text }) => {
     if (ends === undefined) return terminal.colour.dim(truncated(terminal, `  … ${text}`.trimEnd()));
@@ -19,4 +18,18 @@ export function wireLines(wire: Wire, terminal: Terminal, count: number): readon
       `  ${ends[0].padEnd(widthOf(0))} ${arrow} ${ends[1].padEnd(widthOf(1))}   ${text}`,
     );
   });
+}
+
+/** The first rows open the conversation, and the last ones fail. Of a last burst in one direction, its start says most. */
+function shortened(wire: Wire, count: number): Wire {
+  const omittedCount = wire.length - count + 1;
+  if (omittedCount <= 2) return wire;
+  const directions = wire.map(({ ends, actor }) => JSON.stringify([ends, actor]));
+  const burstStart = directions.findLastIndex((one) => one !== directions.at(-1)) + 1;
+  const start = burstStart < count - 2 ? burstStart + 1 : Math.floor(count / 3);
+  // A remark is about the rows before it, so it can't follow the gap, and a count would ignore what it stands for.
+  const end = wire.findIndex(({ ends }, i) => i >= start + omittedCount && ends !== undefined);
+  const omitted = wire.slice(start, end < 0 ? undefined : end);
+  const text = omitted.every(({ ends }) => ends) ? `${omitted.length} more lines` : 'more lines';
+  return wire.toSpliced(start, omitted.length, { text });
 }

@@ -1,5 +1,6 @@
-/** Quotes the lines of code that a run with sockets points to. */
+/** Quotes the code that a run with sockets points to. */
 import type { Chain, Outcome, SourceFile, SourceMap } from 'harness/runtime';
+import { functionAt, type Outline } from './outline.ts';
 
 type Sites = NonNullable<NonNullable<Outcome['failure']>['sites']>;
 
@@ -9,30 +10,46 @@ export interface QuotedCode {
   readonly given: readonly string[];
 }
 
-const MAX_CONDITIONS = 2;
+const LINES_ABOVE = 2;
 const MAX_CODE = 200;
-const CONDITION = /^\s*(\}\s*)?(if|else|catch|case)\b/;
 
-/** Each line comes with the conditions directly above it. A site outside the student's code is left out. */
-export function chainOfSites(sites: Sites, map: SourceMap | undefined, { files, given }: QuotedCode): Chain {
-  return sites.flatMap(({ text, frames }, index): Chain => {
-    if (frames === undefined) return [{ text, lines: [] }];
-    const places = map?.places(frames) ?? [];
-    const place = places.find(({ path }) => !given.includes(path));
-    const source = files.find(({ path }) => path === place?.path)?.text.split(/\r?\n/);
-    if (place === undefined || source === undefined) return [];
-    let first = place.line;
-    while (place.line - first < MAX_CONDITIONS && CONDITION.test(source[first - 2] ?? '')) first--;
-    const lines = source.slice(first - 1, place.line).map((whole, i) => {
-      const code = whole.trim();
-      return {
-        path: place.path,
-        line: first + i,
-        code: code.length > MAX_CODE ? `${code.slice(0, MAX_CODE)}…` : code,
-        values: [],
-        rank: index + (place.line - first - i) * sites.length,
-      };
+/** The excerpt at the first of `sites` that is in the student's code. */
+export function chainOfSites(
+  sites: Sites,
+  map: SourceMap | undefined,
+  { files, given }: QuotedCode,
+  outline: Outline,
+): Chain {
+  for (const { text, frames = [] } of sites) {
+    const callers = (map?.places(frames) ?? []).flatMap(({ path, line }) => {
+      const source = files.find((file) => file.path === path)?.text.split(/\r?\n/);
+      if (source === undefined || given.includes(path)) return [];
+      const fn = functionAt({ path, line }, outline);
+      return [{ path, line, fn, soFar: source.slice((fn?.line ?? line) - 1, line) }];
     });
-    return [{ text, lines }];
-  });
+    const place = callers.find(({ soFar }) => !alwaysThrows(soFar)) ?? callers[0];
+    if (place === undefined) continue;
+    const { path, line, fn, soFar } = place;
+    const lines = dedented(soFar.slice(-1 - LINES_ABOVE)).map((code, i, { length }) => {
+      const rank = length - 1 - i;
+      return { path, line: line - rank, code, values: [], rank };
+    });
+    return [{ text: fn === undefined ? text : `in ${fn.name.split('.').at(-1)}, ${text}`, lines }];
+  }
+  return [];
+}
+
+/** Whether a function creates an error without any test, so that its caller made the decision. */
+function alwaysThrows(lines: readonly string[]): boolean {
+  return (
+    /\bnew \w*Error\(/.test(lines.at(-1) ?? '') && !/\b(if|case|catch|while|for)\b/.test(lines.join('\n'))
+  );
+}
+
+function dedented(lines: readonly string[]): string[] {
+  const shown = lines.slice(lines.findIndex((code) => code.trim() !== ''));
+  const indent = Math.min(...shown.map((code) => code.search(/\S/)).filter((column) => column >= 0));
+  return shown
+    .map((code) => code.slice(indent).trimEnd())
+    .map((code) => (code.length > MAX_CODE ? `${code.slice(0, MAX_CODE)}…` : code));
 }

@@ -167,7 +167,12 @@ function tapDatagrams(recorder: Recorder): void {
   before(prototype, 'close', (socket) => closed.add(socket));
   before(prototype, 'emit', (socket, [event, data, sender]) => {
     if (event === 'message')
-      recorder.record('receives-datagram', socket, () => ({ remotePort: Object(sender).port }), data);
+      recorder.record(
+        'receives-datagram',
+        socket,
+        () => ({ localPort: socket.address().port, remotePort: Object(sender).port }),
+        data,
+      );
   });
   before(prototype, 'send', (socket, [data, ...rest]) => {
     // Node queues the data of an unbound socket as a list, and calls `send` again.

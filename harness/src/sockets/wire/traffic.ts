@@ -5,6 +5,7 @@ import { cut, formatBytes, formatIncomplete, takeFrames } from './payload.ts';
 import type { Wire } from './records.ts';
 
 const CHECK = 'the check';
+const MAX_DATAGRAM_BYTES = 65_507;
 const MAX_PERIOD = 8;
 const MIN_TURNS = 3;
 
@@ -13,6 +14,8 @@ export type Row = Wire[number] & {
   readonly event?: WireEvent;
   readonly connection?: string;
   readonly isUnframed?: boolean;
+  /** A datagram for another port than those that the check sent from. */
+  readonly isMisdirected?: boolean;
 };
 
 /** The events of one socket. */
@@ -44,7 +47,7 @@ export function trafficOf(events: readonly WireEvent[], log: WireLog, since: num
   };
   const fullAt = events.find(({ kind }) => kind === 'full')?.at;
   const closed = new Set<string | undefined>();
-  const rows = [...ends.flatMap((end) => rowsOf(end, peerOf(end))), ...datagramRows(events)]
+  const rows = [...ends.flatMap((end) => rowsOf(end, peerOf(end))), ...datagramRows(events, since)]
     .sort((a, b) => a.event.at - b.event.at)
     .filter(({ event: { kind, at }, connection }) => {
       // The other side only follows, or hasn't noticed yet.
@@ -53,7 +56,7 @@ export function trafficOf(events: readonly WireEvent[], log: WireLog, since: num
       return at >= since && at <= (fullAt ?? at);
     });
   const end = fullAt === undefined || rows.length === 0 ? [] : [{ text: 'the rest was too much to record' }];
-  return [...foldRepeats(rows), ...end];
+  return [...foldRepeats(withConnectionNumbers(rows)), ...end];
 }
 
 function bySocket(events: readonly WireEvent[]): WireEvent[][] {
@@ -124,17 +127,54 @@ function rowsOf({ events, opening, connection }: End, peer: string | undefined):
   ];
 }
 
-function datagramRows(events: readonly WireEvent[]): EventRow[] {
-  const datagrams = events.filter(({ kind }) => kind === 'sends-datagram' || kind === 'receives-datagram');
-  return datagrams.map((event) => {
-    const { kind, source, remotePort } = event;
-    const hasSent = datagrams.some(
-      (one) => one.kind === 'receives-datagram' && one.remotePort === remotePort,
-    );
-    const peer = hasSent || remotePort === undefined ? CHECK : `port ${remotePort}`;
-    const actor = kind === 'sends-datagram' ? 1 : 0;
-    return { ends: [peer, source.name], actor, text: formatBytes(bytesOf(event)), event };
+/** Tells connections apart if the same two ends have several at a time. HTTP has one for each request. */
+function withConnectionNumbers(rows: readonly EventRow[]): readonly Row[] {
+  if (rows.some(({ event }) => event.kind === 'request')) return rows;
+  const links = new Map<string, { numbers: Map<string, number>; open: Set<string>; hasSeveral: boolean }>();
+  for (const { ends, connection, event } of rows) {
+    if (connection === undefined) continue;
+    const link = links.get(String(ends)) ?? { numbers: new Map(), open: new Set(), hasSeveral: false };
+    links.set(String(ends), link);
+    if (!link.numbers.has(connection)) link.numbers.set(connection, link.numbers.size + 1);
+    link.hasSeveral ||= link.open.add(connection).size > 1;
+    if (event.kind === 'closes' || event.kind === 'loses') link.open.delete(connection);
+  }
+  return rows.map((row) => {
+    const link = links.get(String(row.ends));
+    const number = link?.hasSeveral && link.numbers.get(row.connection ?? '');
+    return number ? { ...row, text: `connection ${number}: ${row.text}` } : row;
   });
+}
+
+function datagramRows(events: readonly WireEvent[], since: number): EventRow[] {
+  const received = events.filter(({ kind }) => kind === 'receives-datagram');
+  const owners = new Map(received.map(({ localPort, source }) => [localPort, source.name]));
+  // A datagram from a student's process has its row where it was sent.
+  const requests = received.filter(({ remotePort }) => !owners.has(remotePort));
+  const everAsked = new Set(requests.map(({ remotePort }) => remotePort));
+  const clients = [...new Set(requests.filter(({ at }) => at >= since).map(({ remotePort }) => remotePort))];
+  const nameOf = (port: number | undefined): string => {
+    if (clients.includes(port)) return clients.length === 1 ? CHECK : `client ${clients.indexOf(port) + 1}`;
+    if (everAsked.has(port)) return 'an earlier client';
+    return owners.get(port) ?? (port === undefined ? 'its peer' : `port ${port}`);
+  };
+  const row = (event: WireEvent, actor: Row['actor']): EventRow => {
+    const peer = nameOf(event.remotePort);
+    const { name } = event.source;
+    return {
+      ends: [peer === name ? 'its own port' : peer, name],
+      actor,
+      text: formatBytes(bytesOf(event)),
+      event,
+    };
+  };
+  const answers = events
+    .filter(({ kind }) => kind === 'sends-datagram')
+    .map((event) => ({
+      ...row(event, bytesOf(event).length > MAX_DATAGRAM_BYTES ? undefined : 1),
+      isMisdirected: clients.length > 0 && event.remotePort !== undefined && !everAsked.has(event.remotePort),
+    }));
+  return [...requests.map((event) => row(event, 0)), ...answers];
 }
 
 function bytesOf({ bytes = '' }: WireEvent): Buffer {

@@ -1,4 +1,4 @@
-import { nameInLog, note } from 'harness/author';
+import { expect, nameInLog, note } from 'harness/author';
 import type { Lab1Async } from '../interface.ts';
 import { errorName } from './promise-states.ts';
 
@@ -6,6 +6,8 @@ import { errorName } from './promise-states.ts';
 export const ATTEMPT_MS = 100;
 /** A pause ends after so many turns. A `retry` that doesn't wait starts its next attempt earlier. */
 const TURNS_PER_PAUSE = 20;
+/** More pauses in a row would use up the budget of a loop that does end at the deadline. */
+const MAX_IDLE_PAUSES = 1000;
 
 export interface RetryPlan {
   /** How many attempts fail before one succeeds. */
@@ -42,9 +44,11 @@ export async function runRetry(student: Lab1Async, plan: RetryPlan): Promise<Ret
   let now = start;
   let randomCalls = 0;
   let isBusy = false;
+  let idlePauseCount = 0;
   const clock = Object.freeze({
     now: () => now,
     sleep: async (ms: number) => {
+      if (++idlePauseCount > MAX_IDLE_PAUSES) throw new Error('too many pauses without an attempt');
       note(`pause of ${ms} ms`);
       pauses.push(ms);
       isBusy = true;
@@ -56,6 +60,7 @@ export async function runRetry(student: Lab1Async, plan: RetryPlan): Promise<Ret
   const attempt = async (number: number) => {
     if (isBusy) earlyAttempts.push(number);
     attempts.push(number);
+    idlePauseCount = 0;
     const fails = attempts.length <= failures;
     isBusy = true;
     await null;
@@ -79,5 +84,8 @@ export async function runRetry(student: Lab1Async, plan: RetryPlan): Promise<Ret
     if (error instanceof Error && error.cause instanceof Error) cause = error.cause.message;
     return errorName(error);
   });
+  // No check expects more pauses than failures.
+  if (idlePauseCount > Math.max(1, failures) && attempts.length <= failures)
+    expect.fail(`\`retry\` paused again and again, but never called \`attempt(${attempts.length + 1})\``);
   return { outcome, cause, attempts, earlyAttempts, pauses, endTime: now - start };
 }

@@ -1,6 +1,8 @@
-import { fc } from 'harness/author';
+import { expect, fc } from 'harness/author';
 import type { Lab2Check, Lab2Process, ProcessState } from '../interface.ts';
 import { frame } from './frames.ts';
+
+const MAX_SHOWN_CALLS = 12;
 
 export interface Decoded {
   /** The messages from each piece. */
@@ -33,10 +35,11 @@ export async function decode(
     options.isEnd === true && options.continues !== true ? 'FrameDecoder.end' : 'FrameDecoder.push',
   );
   const decoded = await process.run(
-    ({ lab }, { pieces, maxBytes, isEnd, continues }) => {
+    ({ lab, state }, { pieces, maxBytes, isEnd, continues }) => {
       const { FrameError, FrameDecoder } = lab;
       const messages: unknown[][] = [];
       const errors: string[] = [];
+      const failedSteps: number[] = [];
       const decoder = new FrameDecoder((message) => messages.at(-1)?.push(message), maxBytes);
       const steps = pieces.map((piece) => () => decoder.push(piece));
       if (isEnd === true) steps.push(() => decoder.end());
@@ -46,21 +49,60 @@ export async function decode(
           step();
         } catch (error) {
           if (!(error instanceof FrameError)) throw error;
+          if (errors.length === 0) state.frameError = error;
           errors.push(error.code);
+          failedSteps.push(messages.length - 1);
           if (continues !== true) break;
         }
       }
-      return { messages, errors };
+      return { messages, errors, failedSteps };
     },
     { pieces, ...options },
   );
   const limit = options.maxBytes === undefined ? '' : `, ${options.maxBytes}`;
   student.tell(`new FrameDecoder(onMessage${limit})`);
-  for (const [i, piece] of pieces.slice(0, 12).entries()) {
-    student.tell(`  push(${format(piece)}) → ${JSON.stringify(decoded.messages[i] ?? [])}`);
-  }
-  if (pieces.length > 12) student.tell(`  … ${pieces.length} pieces in total`);
+  const calls = decoded.messages.map((passed, i) => {
+    const [piece, error] = [pieces[i], decoded.errors[decoded.failedSteps.indexOf(i)]];
+    const effects = [
+      ...passed.map((message) => `onMessage(${JSON.stringify(message)})`),
+      ...(decoded.failedSteps.includes(i) ? [`throws FrameError ${JSON.stringify(error)}`] : []),
+    ];
+    return `  ${piece === undefined ? 'end()' : `push(${format(piece)})`} → ${effects.join(', ') || 'no message'}`;
+  });
+  const omittedCount = calls.length - MAX_SHOWN_CALLS;
+  if (omittedCount > 1) calls.splice(MAX_SHOWN_CALLS / 2, omittedCount, `  … ${omittedCount} more calls`);
+  for (const call of calls) student.tell(call);
   return decoded;
+}
+
+/** Expects these messages from each piece of a valid stream. */
+export async function expectMessages(
+  student: Lab2Check,
+  pieces: readonly Uint8Array[],
+  note: string,
+  expected: Decoded['messages'],
+): Promise<void> {
+  const decoded = await decode(student, pieces);
+  try {
+    expect(decoded.messages, note).toEqual(expected);
+  } catch (mismatch) {
+    await expectNoError(student, decoded);
+    throw mismatch;
+  }
+}
+
+/** Throws the decoder's own error, so that the report shows where it came from. */
+export async function expectNoError(student: Lab2Check, { errors }: Decoded): Promise<void> {
+  if (errors.length === 0) return;
+  const process = await framingProcess(student);
+  await process
+    .run(({ state }) => {
+      throw state.frameError;
+    })
+    .catch((error: Error) => {
+      error.message += ', although the stream is valid';
+      throw error;
+    });
 }
 
 function format(piece: Uint8Array): string {

@@ -1,3 +1,4 @@
+import { requirement } from 'harness/author';
 import type { Lab2Check, ProcessState } from '../interface.ts';
 
 /** Starts the student's UDP server in its own process. Returns its port. */
@@ -14,17 +15,24 @@ export async function startUdpServer(student: Lab2Check): Promise<number> {
   );
 }
 
-/** Sends each datagram after the answer to the one before. Returns the answers. */
+/** Sends each datagram after the answer to the one before. Returns the answers. No answer at all breaks the requirement `silence`. */
 export async function ask(
   student: Lab2Check,
   port: number,
   datagrams: readonly (string | Buffer)[],
+  silence?: string,
 ): Promise<readonly string[]> {
   const peer = await student.udp();
   const answers: string[] = [];
   for (const datagram of datagrams) {
     await peer.send(port, datagram);
-    answers.push(String(await peer.next(`no answer to ${format(datagram)} arrived`)));
+    const answer = await peer.next(`no answer to ${format(datagram)} arrived`).catch((error: Error) => {
+      if (silence === undefined || answers.length > 0 || error.name !== 'WaitTimeout') throw error;
+      return requirement(silence, () => {
+        throw error;
+      });
+    });
+    answers.push(String(answer));
   }
   return answers;
 }
