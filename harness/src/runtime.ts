@@ -50,7 +50,7 @@ export { HistoryReport } from './linearizability/history-report.ts';
 export { keyValue } from './linearizability/key-value.ts';
 export { parseKeyValueLog } from './linearizability/key-value-log.ts';
 export { casRegister } from './linearizability/register.ts';
-export type { Bundle } from './load/bundle.ts';
+export { type Bundle, bundleSubmission } from './load/bundle.ts';
 export type { Structure } from './load/inspect-structure.ts';
 export { NotExamined, type Problem } from './load/problem.ts';
 export { originalsPath, readOriginals, withOriginals } from './load/source/given.ts';

@@ -117,7 +117,7 @@ function asShown(saved: SavedFailure): SavedFailure | undefined {
  * A saved failure with the original run instead of the shrunk one. Scripted checks always run the same way,
  * so they need no values.
  */
-export function asDrawn(saved: SavedFailure): SavedFailure {
+export function asDrawn<T extends Pick<SavedFailure, 'failure'>>(saved: T): T {
   const { replay, ...failure } = saved.failure;
   if (replay === undefined || replay.path !== undefined) return saved;
   const values = replay.drawn ?? replay.values;

@@ -147,9 +147,9 @@ export async function judgeSubmission(
     if (options.replay !== undefined) rememberShrunk(memory, options.replay, shrunk);
   }
   const hinted = await withHints(result, submission.files, lab, {
+    ...search,
     outline: code.outline,
     ran: diagnosis?.ran,
-    changed,
   });
   if (memory !== undefined) options.draw?.(hinted, judged, memory, diagnosis?.recording);
   if (diagnosis?.recording !== undefined) options.onRecorded?.(diagnosis.recording);

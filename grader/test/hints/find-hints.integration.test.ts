@@ -2,7 +2,7 @@ import { readOriginals } from 'harness/runtime';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { readLab } from '../../src/course/catalogue.ts';
 import { findHints } from '../../src/judging/hints/find-hints.ts';
-import { outlineOf, withHints } from '../../src/judging/hints/with-hints.ts';
+import { withHints } from '../../src/judging/hints/with-hints.ts';
 import { findTypeErrors } from '../../src/judging/type-errors.ts';
 
 const GIVEN = {
@@ -23,14 +23,15 @@ const find = (files, errors) =>
     errors,
   );
 
-/** Code, and a part of its one hint. Without that, the code is correct. */
+/** Code, and a part of its one hint. Without that, there is nothing to try. */
 const STATEMENTS = [
   ['class Closed extends Error {} throw Closed;', 'new Closed('],
   ['void Promise.reject(RangeError);', 'new RangeError('],
   ['throw new RangeError();'],
+  ['void new Promise((resolve) => { if (k > 0) return k; resolve(0); });', 'return resolve(k)'],
   ['const seen = new Set(); const key = [k, k]; if (seen.has(key)) return;', 'string as the key'],
-  ['const seen = new Set(); const key = [k, k]; seen.add(key); seen.delete(key);'],
-  ['const seen = new Set(); const key = [k, k]; while (!seen.has(key)) seen.add(key);'],
+  ['const seen = new Set(); const key = [k, k]; seen.add(key); seen.delete(key);', 'string as the key'],
+  ['const seen = new Set(); const key = [k, k]; while (!seen.has(key)) seen.add(key);', 'string as the key'],
   ['for (const x in this.list) {\nthis.add(x);\nthis.set.add(x); }', 'const x of this.list'],
   ['for (const x in this.map) this.add(Number(x));', 'of this.map.keys()'],
   ['for (const i in this.list) this.add(this.list[i] ?? 0);'],
@@ -107,34 +108,21 @@ describe('a statement', () => {
 
 const onTimer = (name) => `onTimer(t: string) { if (t === '${name}') this.add(1); }`;
 const onMessage = "onMessage(_: NodeId, m: Message) { switch (m.type) { case 'hello': this.add(1); } }";
-const onFinishes = onMessage.replace('hello', 'finishes');
 const call = (code) => `f() { this.env.${code}; }`;
-const EMIT = "emit({ type: 'finished' })";
 
 it.each([
   ['onMesage() {}', '`onMessage`'],
   ['onTimeout() {}', '`onTimer`'],
-  [`${onTimer('Tick')}\n${call("setTimer('tick', 1)")}`, "a.ts:5 has 'tick'"],
-  [onTimer('tick'), 'never set'],
-  [call("setTimer('tick', 1)"), 'never handled'],
-  [`${call("setTimer('tick', 1)")} onTimer() { this.add(1); }`, undefined],
-  [`${call('setTimer(String(1), 1)')} ${onTimer('1')}`, undefined],
-  [`${call("broadcast({ type: 'helo' })")}\n${onMessage}`, "has 'hello'"],
-  [onMessage, 'never sent'],
-  [`f(m: { type: string }) { m.type = 'hello'; this.env.send(0, m); }\n${onMessage}`, undefined],
-  [`${call("setTimer('tick', 1)")} onTimer = (name: string) => name === 'tick' && this.add(1);`, undefined],
-  [call("emit({ type: 'Finished' })"), "The lab calls this indication 'finished', not 'Finished'."],
-  [call("storage.put('count', 1); this.env.storage.get('cuont')"), "has 'cuont'"],
-  [call("storage.put('k' + 1, 1); this.env.storage.get('k1')"), 'sync'],
+  [`${onTimer('Tick')}\n${call("setTimer('tick', 1)")}`, "'Tick' doesn't match 'tick'"],
+  [`${call("broadcast({ type: 'helo' })")}\n${onMessage}`, "'helo' doesn't match 'hello'"],
+  [call("emit({ type: 'Finished' })"), "The lab calls this 'finished', not 'Finished'."],
+  ["f() { const done = { type: 'Finished' }; this.env.emit(done); }", "The lab calls this 'finished'"],
+  [call("storage.put('count', 1); this.env.storage.get('cuont')"), "'cuont'"],
   ['f(m: Message) { return { count: m.cuont }; }', 'm.count'],
-  [`${onFinishes}\n${call(EMIT)}`, 'never sent. Send it'],
-  [`${onMessage}\n${call("emit({ type: 'hellos' })")}`, 'never sent. Send it'],
-  [`${call(`send(0, { type: 'finishes' }); this.env.${EMIT}`)}\n${onMessage}`, 'never handled. Handle it'],
-  [`${onFinishes}\n${call(`${EMIT};\nthis.env.send(0, { type: 'finished' })`)}`, "a.ts:6 has 'finished'"],
-  [onFinishes, 'never sent. Send it'],
-  [`${onFinishes}\nf() { const done = { type: 'finished' }; this.env.emit(done); }`, 'never sent. Send it'],
-  [`${onMessage}\n${call("emit({ type: 'hello' })")}`, 'never sent. Send it'],
-  ["f() { const done = { type: 'Finished' }; this.env.emit(done); }", "The lab calls it 'finished'"],
+  [onTimer('tick'), undefined],
+  [call("setTimer('tick', 1)"), undefined],
+  [onMessage, undefined],
+  [call("storage.put('count', 1)"), undefined],
 ])('the members %s get the hint %s', (members, fix) => {
   const [first] = find([{ path: 'a.ts', text: node(members) }]).hints;
   expect(first).toEqual(
@@ -142,56 +130,16 @@ it.each([
   );
 });
 
-it.each([
-  [1, 'delivers'],
-  [3, 'trusts'],
-  [4, 'decided'],
-  [5, 'redirects'],
-  [6, 'restored'],
-])("doesn't suggest an indication of Lab %i as the name of the message %s", (number, type) => {
-  const files = [{ path: 'a.ts', text: node(onMessage.replace('hello', type)) }, GIVEN];
-  const { hints } = findHints(files, {
-    ...outlineOf(readLab(number)),
-    entries: ['a.ts'],
-    given: [GIVEN.path],
-  });
-  expect(hints.map(({ message }) => message)).toEqual([
-    `The message type '${type}' is handled but never sent. Send it, or correct the name.`,
-  ]);
+it("doesn't blame a slip for another type error at its place", () => {
+  const error = { path: 'a.ts', line: 2, column: 1, code: 18048, message: "'n' is possibly 'undefined'." };
+  const text = 'export const f = (n?: number) =>\nn / 2 + 1;';
+  expect(find([{ path: 'a.ts', text }], [error]).errors).toMatchObject([error]);
 });
 
-it('adds hints only beside a failure, and changes nothing else', async () => {
-  const lab = { manifest: { exports: { A: 'a.ts' }, given: [] }, requirements: [] };
-  const files = ['a.ts', 'unused.ts'].map((path) => ({ path, text: 'export const A = [1].sort();' }));
-  const result = (verdict, kind) => ({
-    problems: [],
-    points: 3,
-    checks: [{ verdict, failure: kind && { kind } }],
-  });
-  for (const quiet of [result('pass'), result('fail', 'not-implemented')])
-    expect(await withHints(quiet, files, lab)).toBe(quiet);
-  const failed = result('fail', 'expectation');
-  expect(await withHints(failed, files, lab)).toEqual({
-    ...failed,
-    hints: [{ path: 'a.ts', line: 1, message: expect.any(String) }],
-  });
-});
-
-it('notes the evidence for each slip, and whether its line was edited', async () => {
-  const lab = { manifest: { exports: { A: 'a.ts' }, given: [] }, requirements: [] };
-  const members = `ran() { return this.list
-    .toSorted(); }
-  idle(k: number) { return k in this.set; }
-  override onStart() { this.env.storage.get('word'); }`;
-  const failed = { problems: [], checks: [{ verdict: 'fail', failure: { kind: 'expectation' } }] };
-  const facts = { ran: { 'a.ts': [LINE] }, changed: { 'a.ts': [LINE + 2] } };
-  const { hints } = await withHints(failed, [{ path: 'a.ts', text: node(members) }, GIVEN], lab, facts);
-  const rows = hints.map(({ line, evidence, isChanged }) => [line - LINE, evidence, isChanged]);
-  expect(rows.sort()).toEqual([
-    [1, 'ran', undefined],
-    [2, undefined, true],
-    [3, 'unmatched', undefined],
-  ]);
+it.each([['pass'], ['fail', 'not-implemented']])('adds no hints after %s %s', async (verdict, kind) => {
+  const result = { problems: [], checks: [{ verdict, failure: kind && { kind } }] };
+  const files = [{ path: 'fibonacci.ts', text: 'export const A = [1].sort();' }];
+  expect(await withHints(result, files, readLab(1), {})).toBe(result);
 });
 
 it.each([4, 5])('compiles the switch that messages.ts of Lab %i recommends', async (number) => {
@@ -207,7 +155,6 @@ it.each([
   ['s.replace(/[a-z]/i, (c) => c + c)', [expect.stringContaining('/[a-z]/ig')]],
   ['s.replace(/[a-z]/g, (c) => c + c)', []],
   ['s.replace(/^[a-z]/, (c) => c + c)', []],
-  ['[...s].map((one) => one.replace(/[a-z]/, (c) => c + c))', []],
 ])('asks for the flag g only if it is missing: %s', (code, messages) => {
   const { hints } = find([{ path: 'a.ts', text: `export function f(s: string) { return ${code}; }` }], []);
   expect(hints.map(({ message }) => message)).toEqual(messages);

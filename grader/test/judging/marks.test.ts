@@ -31,37 +31,23 @@ describe('suspects', () => {
     expect(linesOf(failure({ suspects: [repair(7), { ...repair(20), evidence: 'missing' }] }))).toEqual([7]);
   });
 
-  it('give at most two marks, an edited line first', () => {
-    const suspects = [repair(7), repair(20), { ...repair(40), isChanged: true as const }];
-    expect(marksOf(failure({ suspects }))).toMatchObject([{ line: 40, isChanged: true }, { line: 7 }]);
+  it('give at most one mark', () => {
+    expect(linesOf(failure({ suspects: [repair(7), repair(20)] }))).toEqual([7]);
   });
 });
 
 describe('a slip', () => {
-  it('counts only if its line ran in the failing run', () => {
-    expect(linesOf(failure({ suspects: [] }), [slip(3), slip(9, 'ran')])).toEqual([9]);
-  });
-
-  it('that ran in one failure says nothing about another', () => {
-    expect(linesOf(failure({}), [slip(9, 'ran')])).toEqual([]);
-  });
-
-  it('counts without running if it waits for a name that nothing writes', () => {
-    expect(linesOf(failure({}), [slip(9, 'unmatched')])).toEqual([9]);
-    expect(linesOf(failure({ kind: 'not-implemented' }), [slip(9, 'unmatched')])).toEqual([]);
-  });
-
-  it('counts without a search in the function that threw', () => {
-    const other = { ...slip(3), fn: 'A.h' };
-    expect(linesOf(failure({ kind: 'thrown', place }), [other, slip(28)])).toEqual([28]);
-  });
-
-  it('explains a repair at its line, and gives way to one elsewhere', () => {
-    const hints = [slip(3, 'ran'), slip(20, 'ran')];
-    expect(marksOf(failure({ suspects: [repair(20)] }), hints)).toMatchObject([
-      { line: 20, note: 'A slip.' },
+  it('is marked in the failure that confirmed it', () => {
+    const suspects = [{ path: 'a.ts', line: 9, fn: 'A.g', reason: '' }];
+    expect(marksOf(failure({ suspects }), [slip(3), slip(9, 'ran')])).toMatchObject([
+      { line: 9, note: 'A slip.' },
     ]);
-    expect(linesOf(failure({ suspects: [repair(40)] }), hints)).toEqual([40]);
+  });
+
+  it('is marked in no other failure', () => {
+    const hints = [slip(9, 'ran'), slip(9, 'unmatched'), slip(30)];
+    for (const fields of [{}, { suspects: [] }, { kind: 'thrown', place } as const])
+      expect(linesOf(failure(fields), hints)).toEqual([]);
   });
 });
 

@@ -1,10 +1,10 @@
 import { ts } from 'ts-morph';
-import { descendants, type Rule } from './code.ts';
+import { descendants, replace, type SlipRule } from './code.ts';
 import { isTypo } from './similar.ts';
 import { binary, contains, EQUALITIES, isCondition, methodCall, ORDERINGS, outer, text } from './syntax.ts';
 import { declarationOf, kindOf, mayBeMissing } from './types.ts';
 
-const notCalled: Rule = (node, code) => {
+const notCalled: SlipRule = (node, code) => {
   if (!ts.isPropertyAccessExpression(node)) return undefined;
   const { parent } = outer(node);
   const operation = binary(parent, ...EQUALITIES, ...ORDERINGS, '+', '-', '*', '/', '%');
@@ -15,13 +15,14 @@ const notCalled: Rule = (node, code) => {
     return undefined;
   if (kindOf(node, code) !== 'function' || mayBeMissing(node, code)) return undefined;
   return {
-    at: node,
     message: `Without parentheses, \`${node.name.text}\` is not called. Write \`${text(node)}()\`.`,
+    fix: replace(node, `${node.getText()}()`),
+    codes: [2774],
     causes: (error) => operation !== undefined && contains(operation, error),
   };
 };
 
-const unbound: Rule = (node, code) => {
+const unbound: SlipRule = (node, code) => {
   if (!ts.isPropertyAccessExpression(node)) return undefined;
   const { parent } = node;
   const args = ts.isCallExpression(parent) || ts.isNewExpression(parent) ? (parent.arguments ?? []) : [];
@@ -34,20 +35,23 @@ const unbound: Rule = (node, code) => {
   const needsThis = ts.isMethodDeclaration(method)
     ? descendants(method).some(({ kind }) => kind === ts.SyntaxKind.ThisKeyword)
     : ['Map', 'Set', 'array'].includes(kindOf(node.expression, code));
-  const isBoundElsewhere = code.nodes.some((one) => {
-    const call = methodCall(one, 'bind', 'call', 'apply');
-    return call !== undefined && (call.name !== 'bind' || declarationOf(call.target, code) === method);
-  });
-  if (!needsThis || isBoundElsewhere) return undefined;
-  return `A method that is passed as a value loses its \`this\`. Call it in an arrow function: \`(x) => ${text(node)}(x)\`.`;
+  if (!needsThis) return undefined;
+  return {
+    message: `A method that is passed as a value loses its \`this\`. Call it in an arrow function: \`(x) => ${text(node)}(x)\`.`,
+    fix: replace(node, `${node.getText()}.bind(${node.expression.getText()})`),
+  };
 };
 
-const misspelledHandler: Rule = (node, { checker, nodes }) => {
+const misspelledHandler: SlipRule = (node, { checker, nodes }) => {
   if (!ts.isMethodDeclaration(node) || !ts.isClassLike(node.parent)) return undefined;
   const { members, heritageClauses = [], name: className } = node.parent;
   const name = text(node.name);
   if (name === '__init__' || name === className?.text || isTypo(name, 'constructor'))
-    return { at: node.name, message: `\`new\` doesn't call \`${name}\`. Rename it to \`constructor\`.` };
+    return {
+      at: node.name,
+      message: `\`new\` doesn't call \`${name}\`. Rename it to \`constructor\`.`,
+      fix: replace(node.name, 'constructor'),
+    };
   const inherited = heritageClauses
     .flatMap(({ types }) => types.flatMap((base) => checker.getTypeAtLocation(base).getProperties()))
     .map((one) => one.name);
@@ -62,12 +66,14 @@ const misspelledHandler: Rule = (node, { checker, nodes }) => {
   return {
     at: node.name,
     message: `Nothing calls \`${name}\`. Rename it to \`${meant}\`.`,
+    fix: replace(node.name, meant),
+    codes: [4113, 4117],
     causes: (error) => error === className,
   };
 };
 
 /** A local variable or parameter with the name of a field gets a value that nothing reads. */
-const missingThis: Rule = (node, code) => {
+const missingThis: SlipRule = (node, code) => {
   const isLocal = ts.isVariableDeclaration(node) && node.initializer !== undefined;
   const variable = isLocal ? node.name : binary(node, '=', '+=')?.left;
   if (variable === undefined || !ts.isIdentifier(variable)) return undefined;
@@ -92,8 +98,11 @@ const missingThis: Rule = (node, code) => {
   return {
     at: variable,
     message: `This sets a local variable that nothing reads. To set the field, write \`this.${variable.text}\`.`,
+    fix: isLocal
+      ? replace(node.initializer, `this.${variable.text} = ${node.initializer.getText()}`)
+      : replace(variable, `this.${variable.text}`),
     causes: (error) => error === field.name,
   };
 };
 
-export const CLASS_RULES: readonly Rule[] = [misspelledHandler, notCalled, unbound, missingThis];
+export const CLASS_RULES: readonly SlipRule[] = [misspelledHandler, notCalled, unbound, missingThis];

@@ -20,18 +20,36 @@ export interface Code {
   readonly nodes: readonly ts.Node[];
 }
 
-/** A likely mistake. The message includes the fix. */
+export interface Replacement {
+  readonly node: ts.Node;
+  readonly code: string;
+}
+
+/** A possible mistake. It is reported only if it explains a type error, or if `fix` makes the failing run pass. */
 export interface Slip {
   readonly at: ts.Node;
+  /** The problem and what to do, in at most two rows. */
   readonly message: string;
-  /** It waits for a name that nothing writes, so it matters even if its line never runs. */
-  readonly isUnwritten?: boolean;
-  /** Whether it causes a type error outside of `at`. */
+  /** It is only run, never shown, and need not pass the type check. */
+  readonly fix?: readonly Replacement[] | undefined;
+  /** The compiler's errors that it causes at the start of `at`. */
+  readonly codes?: readonly number[];
+  /** Whether it causes a type error elsewhere. */
   readonly causes?: (error: ts.Node) => boolean;
 }
 
-/** Returns a message if `node` is a slip, or a whole slip to point elsewhere. */
-export type Rule = (node: ts.Node, code: Code) => string | Slip | undefined;
+/** Finds a slip, which is at `node` unless it names another place. */
+export type SlipRule = (
+  node: ts.Node,
+  code: Code,
+) => (Omit<Slip, 'at'> & { readonly at?: ts.Node }) | undefined;
+
+/** Explains a type error at `node`. A message alone is about that place. */
+export type Rule = (node: ts.Node, code: Code) => string | ReturnType<SlipRule>;
+
+export function replace(node: ts.Node, code: string): Replacement[] {
+  return [{ node, code }];
+}
 
 /** Kept, so that `--watch` parses the standard library only once. */
 let project: Project | undefined;

@@ -1,11 +1,11 @@
 import { ts } from 'ts-morph';
-import { type Code, descendants, type Rule } from './code.ts';
+import { type Code, descendants, replace, type SlipRule } from './code.ts';
 import {
   binary,
   contains,
   EQUALITIES,
   inner,
-  isDataLiteral,
+  loopFor,
   methodCall,
   ORDERINGS,
   outer,
@@ -14,7 +14,7 @@ import {
 } from './syntax.ts';
 import { declarationOf, elementType, envCall, isKeyed, kindOf, kindOfType, mayBe } from './types.ts';
 
-const forIn: Rule = (node, code) => {
+const forIn: SlipRule = (node, code) => {
   if (!ts.isForInStatement(node)) return undefined;
   const { expression, initializer, statement } = node;
   const kind = kindOf(expression, code);
@@ -29,28 +29,43 @@ const forIn: Rule = (node, code) => {
   const effect = isIndexed
     ? "visits the indexes as strings ('0', '1', …), not the elements"
     : 'visits nothing in a Map or Set';
+  const keys = kind === 'Map' ? '.keys()' : '';
   return {
     at: initializer,
-    message: `\`for…in\` ${effect}. Write \`for (${text(initializer)} of ${text(expression)}${kind === 'Map' ? '.keys()' : ''})\`.`,
+    message: `\`for…in\` ${effect}. Write \`for (${text(initializer)} of ${text(expression)}${keys})\`.`,
+    fix: replace(
+      node,
+      `for (${initializer.getText()} of ${expression.getText()}${keys}) ${statement.getText()}`,
+    ),
     causes: (error) =>
       contains(statement, error) &&
       descendants(ts.findAncestor(error, ts.isStatement) ?? error, ts.isBlock).some(isVariable),
   };
 };
 
-const inOperator: Rule = (node, code) => {
+const inOperator: SlipRule = (node, code) => {
   const test = binary(node, 'in');
   if (test === undefined) return undefined;
   const [item, collection, kind] = [text(test.left), text(test.right), kindOf(test.right, code)];
+  const fix = replace(
+    node,
+    `${test.right.getText()}.${isKeyed(kind) ? 'has' : 'includes'}(${test.left.getText()})`,
+  );
   if (isKeyed(kind))
-    return `\`in\` doesn't look at the contents of a ${kind}. Write \`${collection}.has(${item})\`.`;
+    return {
+      message: `\`in\` doesn't look at the contents of a ${kind}. Write \`${collection}.has(${item})\`.`,
+      fix,
+    };
   const isElement =
     kind === 'array' && kindOfType(elementType(test.right, code), code) === kindOf(test.left, code);
   if (!isElement && kind !== 'string') return undefined;
-  return `\`in\` looks for an index, not for an element. Write \`${collection}.includes(${item})\`.`;
+  return {
+    message: `\`in\` looks for an index, not for an element. Write \`${collection}.includes(${item})\`.`,
+    fix,
+  };
 };
 
-const sortOrder: Rule = (node, code) => {
+const sortOrder: SlipRule = (node, code) => {
   const call = methodCall(node, 'sort', 'toSorted');
   if (call === undefined || kindOf(call.target, code) !== 'array') return undefined;
   const [comparator] = call.args;
@@ -60,9 +75,12 @@ const sortOrder: Rule = (node, code) => {
     const isNeverNegative =
       ts.isConditionalExpression(body) && [body.whenTrue, body.whenFalse].every(ts.isNumericLiteral);
     if (!isNeverNegative && !binary(body, ...ORDERINGS)) return undefined;
+    const compare = `(${comparator.getText()})`;
     return {
       at: comparator,
       message: 'A comparator must return a negative number if `a` comes first. Subtract: `(a, b) => a - b`.',
+      fix: replace(comparator, `($a, $b) => ${compare}($a, $b) - ${compare}($b, $a)`),
+      codes: [2345],
       causes: (error) => startsWith(body, error),
     };
   }
@@ -71,15 +89,24 @@ const sortOrder: Rule = (node, code) => {
   const element = elementType(call.target, code);
   const first = element.getProperty('0');
   const kind = kindOfType(first === undefined ? element : code.checker.getTypeOfSymbol(first), code);
-  if (kind !== 'number' && kind !== 'object') return undefined;
-  const message =
+  const field =
     kind === 'object'
-      ? `\`${call.name}()\` can't order objects. Compare a field: \`${call.name}((a, b) => a.field - b.field)\`.`
-      : `\`${call.name}()\` compares numbers as text, so 10 comes before 9. Write \`${call.name}((a, b) => ${first ? 'a[0] - b[0]' : 'a - b'})\`.`;
-  return { at: call.target.parent.getLastToken() ?? node, message };
+      ? element
+          .getProperties()
+          .find((one) => kindOfType(code.checker.getTypeOfSymbol(one), code) === 'number')
+      : undefined;
+  if (kind === 'string') return undefined;
+  const key = first ? '[0]' : field ? `.${field.name}` : '';
+  const sorting = `${call.name}((a, b) => a${key} - b${key})`;
+  const problem = field ? "can't order objects" : 'compares numbers as text, so 10 comes before 9';
+  return {
+    at: call.target.parent.getLastToken() ?? node,
+    message: `\`${call.name}()\` ${problem}. Write \`${sorting}\`.`,
+    fix: replace(node, `${call.target.getText()}.${sorting}`),
+  };
 };
 
-const brackets: Rule = (node, code) => {
+const brackets: SlipRule = (node, code) => {
   if (!ts.isElementAccessExpression(node)) return undefined;
   const target = inner(node.expression);
   const [name, key, kind] = [text(target), text(node.argumentExpression), kindOf(target, code)];
@@ -87,87 +114,74 @@ const brackets: Rule = (node, code) => {
   const isWritten = binary(node.parent, '=')?.left === node;
   if (kind === 'Map') {
     const read = ts.isDeleteExpression(node.parent) ? 'delete' : 'get';
-    return `Brackets don't reach the entries of a Map. Write \`${name}.${isWritten ? `set(${key}, …)` : `${read}(${key})`}\`.`;
+    return {
+      message: `Brackets don't reach the entries of a Map. Write \`${name}.${isWritten ? `set(${key}, …)` : `${read}(${key})`}\`.`,
+      codes: [7052, 7053],
+    };
   }
   if (kind === 'Set')
-    return `A Set has no indexes. Use \`${name}.has(…)\` and \`add(…)\`, or the array \`[...${name}]\`.`;
+    return {
+      message: `A Set has no indexes. Use \`${name}.has(…)\` and \`add(…)\`, or the array \`[...${name}]\`.`,
+      codes: [7052, 7053],
+    };
   if ((kind !== 'array' && kind !== 'string') || isWritten) return undefined;
-  if (/^-\d+$/.test(key)) return `A negative index gives undefined. Write \`${name}.at(${key})\`.`;
-  return key === `${name}.length`
-    ? `This index is past the end. The last element is \`${name}.at(-1)\`.`
-    : undefined;
+  const isPastEnd = key === `${name}.length`;
+  if (!isPastEnd && !/^-\d+$/.test(key)) return undefined;
+  const read = `at(${isPastEnd ? -1 : key})`;
+  return {
+    message: `${isPastEnd ? 'An index past the end' : 'A negative index'} gives undefined. Write \`${name}.${read}\`.`,
+    fix: replace(node, `${node.expression.getText()}.${read}`),
+  };
 };
 
-const asPlainObject: Rule = (node, code) => {
+const asPlainObject: SlipRule = (node, code) => {
   const call = methodCall(node, 'keys', 'values', 'entries', 'stringify');
-  const isStatic = call?.args.length === 1 && ['Object', 'JSON'].includes(text(call.target));
-  const value = ts.isSpreadAssignment(node) ? node.expression : isStatic ? call.args[0] : undefined;
-  if (value === undefined || !isKeyed(kindOf(value, code))) return undefined;
-  const method = call === undefined || call.name === 'stringify' ? '' : `.${call.name}()`;
-  return `\`${text(node)}\` sees a ${kindOf(value, code)} as an empty object. Use \`[...${text(value)}${method}]\`.`;
-};
-
-/** Whether a value has a data type of a given file. Such values travel in messages, which are copied. */
-function isCopied(node: ts.Node, code: Code): boolean {
-  if (kindOf(node, code) !== 'object') return false;
-  const fields = code.checker.getTypeAtLocation(node).getNonNullableType().getProperties();
-  const isGivenData = ({ declarations = [] }: ts.Symbol): boolean =>
-    declarations.some((one) => ts.isPropertySignature(one) && code.given.has(one.getSourceFile()));
-  return fields.length > 0 && fields.every(isGivenData);
-}
-
-function isFresh(node: ts.Node, code: Code): boolean {
-  const isCopy = methodCall(inner(node), 'map', 'filter', 'slice', 'concat', 'toSorted', 'sort');
-  return (
-    isDataLiteral(node) ||
-    ts.isNewExpression(node) ||
-    (isCopy !== undefined && kindOf(node, code) === 'array')
-  );
-}
-
-const identity: Rule = (node, code) => {
-  const test = binary(node, ...EQUALITIES);
-  if (test === undefined) return undefined;
-  const sides = [test.left, test.right];
-  const isList = (side: ts.Node): boolean =>
-    kindOf(side, code) === 'array' &&
-    ['number', 'string'].includes(kindOfType(elementType(side, code), code));
-  if (
-    !sides.some((side) => isFresh(side, code)) &&
-    !sides.every((side) => isCopied(side, code) || isList(side))
-  )
+  const value = call?.args[0];
+  if (!value || !['Object', 'JSON'].includes(text(call.target)) || !isKeyed(kindOf(value, code)))
     return undefined;
-  const parts = sides.some((side) => kindOf(side, code) === 'array') ? 'lengths and elements' : 'fields';
-  return `\`${text(test.operatorToken)}\` compares objects and arrays by identity, so an equal copy counts as different. Compare their ${parts}.`;
+  const method = call.name === 'stringify' ? '' : `.${call.name}()`;
+  return {
+    message: `\`${text(call.target)}.${call.name}\` sees a ${kindOf(value, code)} as an empty object. Use \`[...${text(value)}${method}]\`.`,
+    fix: replace(method === '' ? value : node, `[...${value.getText()}${method}]`),
+  };
 };
 
-/** Whether this is the first use of a constant with a new object, which no collection can hold yet. */
-function isFreshConstant(node: ts.Node, code: Code): boolean {
-  const source = declarationOf(node, code);
-  if (!source || !ts.isVariableDeclaration(source) || !source.initializer) return false;
-  const scope = source.parent.parent.parent;
-  const mayRepeat = (one: ts.Node): boolean => ts.isFunctionLike(one) || ts.isIterationStatement(one, false);
+function isObject(node: ts.Node, code: Code): boolean {
   return (
-    isFresh(source.initializer, code) &&
-    ts.findAncestor(node, mayRepeat) === ts.findAncestor(source, mayRepeat) &&
-    descendants(scope).find(
-      (one) => one !== source.name && ts.isIdentifier(one) && one.text === node.getText(),
-    ) === node
+    ['array', 'object'].includes(kindOf(node, code)) &&
+    !code.checker.getTypeAtLocation(node).getNonNullableType().isClass()
   );
 }
 
-const objectKey: Rule = (node, code) => {
+function asJson(node: ts.Node): string {
+  return `JSON.stringify(${node.getText()})`;
+}
+
+const identity: SlipRule = (node, code) => {
+  const test = binary(node, ...EQUALITIES);
+  if (!test || !isObject(test.left, code) || !isObject(test.right, code)) return undefined;
+  const parts = kindOf(test.left, code) === 'array' ? 'lengths and elements' : 'fields';
+  return {
+    message: `\`${text(test.operatorToken)}\` compares objects and arrays by identity, so an equal copy counts as different. Compare their ${parts}.`,
+    fix: [test.left, test.right].flatMap((side) => replace(side, asJson(side))),
+    codes: [2839],
+  };
+};
+
+const objectKey: SlipRule = (node, code) => {
   const call = methodCall(node, 'get', 'has', 'delete', 'includes', 'indexOf');
   const key = call?.args[0];
-  if (call === undefined || key === undefined) return undefined;
+  if (!key || !isObject(key, code)) return undefined;
   const kind = kindOf(call.target, code);
-  const isTuple = code.checker.isTupleType(code.checker.getTypeAtLocation(key));
-  if (!isFresh(key, code) && !isFreshConstant(key, code) && !isCopied(key, code) && !isTuple)
-    return undefined;
-  if (kind === 'array')
-    return `\`${call.name}\` finds only the same object, not an equal copy. Compare fields with \`some\` or \`findIndex\`.`;
-  if (!isKeyed(kind)) return undefined;
-  return `A ${kind} finds only the same object or array, not an equal copy. Use a number or string as the key, such as \`[a, b].join()\`.`;
+  if (kind !== 'array' && !isKeyed(kind)) return undefined;
+  const keys = `[...${call.target.getText()}${kind === 'Map' ? '.keys()' : ''}]`;
+  return {
+    message:
+      kind === 'array'
+        ? `\`${call.name}\` finds only the same object, not an equal copy. Compare fields with \`some\` or \`findIndex\`.`
+        : `A ${kind} finds only the same object or array, not an equal copy. Use a number or string as the key, such as \`[a, b].join()\`.`,
+    fix: replace(key, `${keys}.findLast(($key) => JSON.stringify($key) === ${asJson(key)})`),
+  };
 };
 
 const PURE_METHODS =
@@ -175,16 +189,18 @@ const PURE_METHODS =
     ' ',
   );
 
-const discarded: Rule = (node, code) => {
-  const call = methodCall(node, ...PURE_METHODS, 'max', 'min', 'floor');
+const discarded: SlipRule = (node, code) => {
+  const call = methodCall(node, ...PURE_METHODS);
   if (call === undefined || !ts.isExpressionStatement(node.parent)) return undefined;
   const name = text(call.target);
-  if (name === 'Math') return `The result of \`Math.${call.name}\` is not used. Assign it.`;
   if (!['array', 'string'].includes(kindOf(call.target, code))) return undefined;
-  return `\`${call.name}\` returns a new value and changes nothing. Write \`${name} = ${name}.${call.name}(…)\`.`;
+  return {
+    message: `\`${call.name}\` returns a new value and changes nothing. Write \`${name} = ${name}.${call.name}(…)\`.`,
+    fix: replace(node, `${call.target.getText()} = ${node.getText()}`),
+  };
 };
 
-const callbackResult: Rule = (node, code) => {
+const callbackResult: SlipRule = (node, code) => {
   const call = methodCall(node, 'forEach', 'filter', 'some', 'every', 'find', 'findIndex');
   const callback = call?.args[0];
   if (!call || !callback || !(ts.isArrowFunction(callback) || ts.isFunctionExpression(callback)))
@@ -193,8 +209,12 @@ const callbackResult: Rule = (node, code) => {
   if (!ts.isBlock(body)) return undefined;
   const returns = descendants(body, ts.isFunctionLike).filter(ts.isReturnStatement);
   if (call.name !== 'forEach') {
-    if (returns.length > 0 || kindOf(call.target, code) !== 'array') return undefined;
-    return `The function passed to \`${call.name}\` returns nothing. With braces, it needs \`return\`.`;
+    const last = body.statements.at(-1);
+    if (!last || returns.length > 0 || kindOf(call.target, code) !== 'array') return undefined;
+    return {
+      message: `The function passed to \`${call.name}\` returns nothing. With braces, it needs \`return\`.`,
+      fix: replace(last, `return ${last.getText()}`),
+    };
   }
   // A bare `return` is a valid way to skip the rest of the body, if there is any.
   const isLast = (one: ts.Node): boolean =>
@@ -206,35 +226,60 @@ const callbackResult: Rule = (node, code) => {
   );
   const message =
     '`return` in `forEach` ends neither the loop nor the method around it. Use `for (const … of …)`.';
-  return at && { at, message, causes: (error) => startsWith(callback, error) };
+  const loop = loopFor(node);
+  const fix = loop === undefined ? undefined : replace(node, loop);
+  return at && { at, message, fix, causes: (error) => startsWith(callback, error) };
 };
 
-const sharedFill: Rule = (node, code) => {
+const sharedFill: SlipRule = (node, code) => {
   const value = methodCall(node, 'fill')?.args[0];
-  if (value === undefined || !isFresh(value, code)) return undefined;
-  return `\`fill\` puts the same object at every index. Write \`Array.from({ length: … }, () => (${text(value)}))\`.`;
+  if (value === undefined || !(isObject(value, code) || ts.isNewExpression(value))) return undefined;
+  return {
+    message: `\`fill\` puts the same object at every index. Write \`Array.from({ length: … }, () => (${text(value)}))\`.`,
+    fix: replace(node, `${node.getText()}.map(() => (${value.getText()}))`),
+  };
 };
 
-const removalInLoop: Rule = (node) => {
+const removalInLoop: SlipRule = (node) => {
   const call = methodCall(node, 'splice', 'shift');
   const loop = call && ts.findAncestor(node, ts.isForOfStatement);
   if (!call || !loop || loop.expression.getText() !== call.target.getText()) return undefined;
   if (descendants(loop).some((one) => ts.isBreakStatement(one) || ts.isReturnStatement(one)))
     return undefined;
-  return `Removing from an array in a loop over it skips elements. Loop over a copy: \`[...${text(call.target)}]\`.`;
+  return {
+    message: `Removing from an array in a loop over it skips elements. Loop over a copy: \`[...${text(call.target)}]\`.`,
+    fix: replace(loop.expression, `[...${loop.expression.getText()}]`),
+  };
 };
 
-const clearedAlias: Rule = (node, code) => {
+const clearedAlias: SlipRule = (node, code) => {
   const copy = binary(node, '=');
   if (!copy || !ts.isBlock(node.parent.parent) || !isKeyed(kindOf(copy.right, code))) return undefined;
   const { statements } = node.parent.parent;
   const source = copy.right.getText();
   const next = statements.find((one) => one.pos >= node.end && one.getText().startsWith(source));
   if (!next?.getText().startsWith(`${source}.clear()`)) return undefined;
-  return `Assigning doesn't copy, so the \`clear()\` below empties both. Write \`new ${kindOf(copy.right, code)}(${text(copy.right)})\`.`;
+  return {
+    message: `Assigning doesn't copy, so the \`clear()\` below empties both. Write \`new ${kindOf(copy.right, code)}(${text(copy.right)})\`.`,
+    fix: replace(copy.right, `new ${kindOf(copy.right, code)}(${source})`),
+  };
 };
 
-const notPlainData: Rule = (node, code) => {
+const wholeBuffer: SlipRule = (node) => {
+  const [buffer, ...rest] =
+    ts.isNewExpression(node) || ts.isCallExpression(node) ? (node.arguments ?? []) : [];
+  if (!buffer || rest.length > 0 || !ts.isPropertyAccessExpression(buffer) || buffer.name.text !== 'buffer')
+    return undefined;
+  if (!/^(new (DataView|Uint8Array)|Buffer\.from)\(/.test(node.getText()) || text(buffer) === 'this.buffer')
+    return undefined;
+  const bytes = buffer.expression.getText();
+  return {
+    message: `\`${text(buffer.expression)}\` is only a part of its \`.buffer\`. Also pass its \`byteOffset\` and \`byteLength\`.`,
+    fix: replace(buffer, `${bytes}.buffer, ${bytes}.byteOffset, ${bytes}.byteLength`),
+  };
+};
+
+const notPlainData: SlipRule = (node, code) => {
   const call = envCall(node, code, 'put', 'send', 'broadcast', 'emit');
   const value = call?.args.at(-1);
   if (call === undefined || value === undefined) return undefined;
@@ -261,7 +306,7 @@ const notPlainData: Rule = (node, code) => {
   };
 };
 
-export const COLLECTION_RULES: readonly Rule[] = [
+export const COLLECTION_RULES: readonly SlipRule[] = [
   forIn,
   inOperator,
   brackets,
@@ -275,4 +320,5 @@ export const COLLECTION_RULES: readonly Rule[] = [
   objectKey,
   identity,
   sharedFill,
+  wholeBuffer,
 ];

@@ -1,5 +1,5 @@
 import { ts } from 'ts-morph';
-import { descendants, type Rule } from './code.ts';
+import { descendants, type Replacement, replace, type SlipRule } from './code.ts';
 import {
   binary,
   EQUALITIES,
@@ -14,7 +14,7 @@ import {
 import { declarationOf, envCall, isKeyed, kindOf, mayBe, mayBeMissing } from './types.ts';
 
 /** `count > n / 2` and `ms / 2` are fine, so this looks only at uses that need a whole number. */
-const division: Rule = (node, code) => {
+const division: SlipRule = (node, code) => {
   const quotient = binary(node, '/');
   if (quotient === undefined || kindOf(node, code) !== 'number') return undefined;
   const mayBeFraction = (one: ts.Node): boolean =>
@@ -31,96 +31,135 @@ const division: Rule = (node, code) => {
     (product && text(product.right) === text(quotient.right)) ||
     binary(use, ...EQUALITIES) ||
     ts.isElementAccessExpression(use);
-  return needsInteger ? `\`/\` doesn't round: 3 / 2 is 1.5. Write \`Math.floor(${text(node)})\`.` : undefined;
+  if (!needsInteger) return undefined;
+  return {
+    message: `\`/\` doesn't round: 3 / 2 is 1.5. Write \`Math.floor(${text(node)})\`.`,
+    fix: replace(node, `Math.floor(${node.getText()})`),
+  };
 };
 
-const floorDivision: Rule = (node) => {
-  if (!ts.isExpressionStatement(node) && !ts.isVariableStatement(node) && !ts.isReturnStatement(node))
-    return undefined;
-  if (node.getText().endsWith(';')) return undefined;
-  const isDivisor = /^ *\/\/ *\d+( *[-+] *\d+)?;? *\r?\n/.test(node.getSourceFile().text.slice(node.end));
-  return isDivisor
-    ? '`//` starts a comment. To divide and round down, write `Math.floor(a / b)`.'
-    : undefined;
+const floorDivision: SlipRule = (node) => {
+  const value = ts.isVariableDeclaration(node)
+    ? node.initializer
+    : ts.isReturnStatement(node)
+      ? node.expression
+      : binary(node, '=')?.right;
+  const comment =
+    value && /^ *\/\/ *(\d+( *[-+] *\d+)?);? *\r?\n/.exec(node.getSourceFile().text.slice(value.end));
+  if (!comment) return undefined;
+  return {
+    message: '`//` starts a comment. To divide and round down, write `Math.floor(a / b)`.',
+    fix: replace(value, `Math.floor(${value.getText()} / ${comment[1]})`),
+  };
 };
 
-const power: Rule = (node) => {
+const power: SlipRule = (node) => {
   const xor = binary(node, '^');
-  return xor && /(^|\* ?)(2|10)$/.test(text(xor.left))
-    ? '`^` is exclusive or. For a power, write `**`.'
-    : undefined;
+  if (!xor || !/(^|\* ?)(2|10)$/.test(text(xor.left))) return undefined;
+  return { message: '`^` is exclusive or. For a power, write `**`.', fix: replace(xor.operatorToken, '**') };
 };
 
-const chainedComparison: Rule = (node) => {
+const chainedComparison: SlipRule = (node) => {
   const second = binary(node, ...ORDERINGS) ?? binary(node, ...EQUALITIES);
   const first = second && binary(second.left, ...(binary(node, ...ORDERINGS) ? ORDERINGS : EQUALITIES));
   if (!second || !first || ts.isParenthesizedExpression(second.right)) return undefined;
-  return `Comparisons can't be chained. Write \`${text(first)} && ${text(first.right)} ${text(second.operatorToken)} ${text(second.right)}\`.`;
+  return {
+    message: `Comparisons can't be chained. Write \`${text(first)} && ${text(first.right)} ${text(second.operatorToken)} ${text(second.right)}\`.`,
+    codes: [2365, 2367],
+  };
 };
 
-const bareAlternative: Rule = (node, code) => {
+const bareAlternative: SlipRule = (node, code) => {
   const either = binary(node, '||');
   const test = either && binary(either.left, ...EQUALITIES);
   if (!either || !test || !isCondition(node) || !code.checker.getTypeAtLocation(either.right).isLiteral())
     return undefined;
-  return `\`|| ${text(either.right)}\` compares nothing. Repeat the comparison: \`${text(test.left)} ${text(test.operatorToken)} ${text(either.right)}\`.`;
+  return {
+    message: `\`|| ${text(either.right)}\` compares nothing. Repeat the comparison: \`${text(test.left)} ${text(test.operatorToken)} ${text(either.right)}\`.`,
+    fix: replace(
+      either.right,
+      `${test.left.getText()} ${text(test.operatorToken)} ${either.right.getText()}`,
+    ),
+  };
 };
 
-const negatedOperand: Rule = (node, code) => {
+const negatedOperand: SlipRule = (node, code) => {
   const test = binary(node, 'in', 'instanceof', ...ORDERINGS, ...EQUALITIES);
   if (!test || !isNegation(test.left) || mayBe(test.right, ts.TypeFlags.BooleanLike, code)) return undefined;
-  return `\`!\` applies only to \`${text(test.left.operand)}\`. Put the whole test in parentheses: \`!(…)\`.`;
+  return {
+    message: `\`!\` applies only to \`${text(test.left.operand)}\`. Put the whole test in parentheses: \`!(…)\`.`,
+    fix: replace(node, `!(${node.getText().slice(1)})`),
+    codes: [2322, 2358, 2365, 2367],
+  };
 };
 
-const wrongEquals: Rule = (node) => {
-  if (binary(node, '==', '===') && ts.isExpressionStatement(node.parent))
-    return 'This comparison changes nothing. To assign, write `=`.';
+const wrongEquals: SlipRule = (node) => {
+  const test = binary(node, '==', '===');
+  if (test && ts.isExpressionStatement(node.parent))
+    return {
+      message: 'This comparison changes nothing. To assign, write `=`.',
+      fix: replace(test.operatorToken, '='),
+    };
   const assignment = binary(node, '=');
   if (assignment === undefined) return undefined;
-  if (ts.isIfStatement(node.parent)) return '`=` assigns. To compare, write `===`.';
+  if (ts.isIfStatement(node.parent))
+    return {
+      message: '`=` assigns. To compare, write `===`.',
+      fix: replace(assignment.operatorToken, '==='),
+    };
   const sign = /^([-+]) /.exec(assignment.right.getFullText())?.[1];
-  return sign && `\`=${sign}\` replaces the value. Write \`${sign}=\`.`;
+  if (sign === undefined) return undefined;
+  return {
+    message: `\`=${sign}\` replaces the value. Write \`${sign}=\`.`,
+    fix: replace(assignment.operatorToken, '+='),
+  };
 };
 
-const truthiness: Rule = (node, code) => {
+const truthiness: SlipRule = (node, code) => {
   if (!isCondition(node) || ts.isParenthesizedExpression(node) || ts.isBinaryExpression(node))
     return undefined;
   const [kind, name] = [kindOf(node, code), text(node)];
-  if (kind === 'array' || isKeyed(kind)) {
-    // A cast or `!` may hide that the value can be missing.
-    const source = declarationOf(node, code);
-    const isCast = (one: ts.Node): boolean =>
-      ts.isAssertionExpression(one) ||
-      ts.isNonNullExpression(one) ||
-      one.kind === ts.SyntaxKind.ExclamationToken;
-    if (mayBeMissing(node, code) || descendants(source ?? node).some(isCast)) return undefined;
-    return `An empty ${kind} counts as true. Test \`${name}.${kind === 'array' ? 'length' : 'size'}\`.`;
+  const tested = (test: string): Replacement[] => replace(node, `(${node.getText()}${test})`);
+  if ((kind === 'array' || isKeyed(kind)) && !mayBeMissing(node, code)) {
+    const size = kind === 'array' ? 'length' : 'size';
+    return { message: `An empty ${kind} counts as true. Test \`${name}.${size}\`.`, fix: tested(`.${size}`) };
   }
   if (kind !== 'number' || /\.(length|size)$/.test(node.getText())) return undefined;
   if (methodCall(node, 'indexOf', 'findIndex'))
-    return '"Not found" is -1, which counts as true, and index 0 counts as false. Compare with `>= 0`.';
+    return {
+      message: '"Not found" is -1, which counts as true, and index 0 counts as false. Compare with `>= 0`.',
+      fix: tested(' >= 0'),
+    };
   if (mayBeMissing(node, code)) {
     const missing = mayBe(node, ts.TypeFlags.Undefined, code) ? 'undefined' : 'null';
-    return `0 counts as false, just like ${missing}. If \`${name}\` can be 0, compare it with \`${missing}\`.`;
+    return {
+      message: `0 counts as false, just like ${missing}. Compare \`${name}\` with \`${missing}\`.`,
+      fix: tested(' != null'),
+    };
   }
   const source = declarationOf(ts.isCallExpression(node) ? node.expression : node, code);
   const isId = source?.getChildren().some((one) => ts.isTypeReferenceNode(one) && text(one) === 'NodeId');
-  return isId
-    ? `Node 0 counts as false, and -1 as true. Compare \`${name}\` with the value that you mean.`
-    : undefined;
+  if (!isId) return undefined;
+  return {
+    message: `Node 0 counts as false, and -1 as true. Compare \`${name}\` with the value that you mean.`,
+    fix: tested(' >= 0'),
+  };
 };
 
-const defaultForZero: Rule = (node, code) => {
+const defaultForZero: SlipRule = (node, code) => {
   const either = binary(node, '||');
   if (!either || isCondition(node) || kindOf(either.right, code) !== 'number') return undefined;
   const fallback = code.checker.getTypeAtLocation(either.right);
   if (fallback.isNumberLiteral() && fallback.value === 0) return undefined;
   const isStored = descendants(either.left).some((one) => envCall(one, code, 'get'));
   if (!isStored && !mayBeMissing(either.left, code)) return undefined;
-  return `\`||\` also replaces 0 with \`${text(either.right)}\`. Use \`??\` on the value that may be undefined.`;
+  return {
+    message: `\`||\` also replaces 0 with \`${text(either.right)}\`. Use \`??\` on the value that may be undefined.`,
+    fix: replace(node, `(${either.left.getText()} === 0 ? 0 : ${node.getText()})`),
+  };
 };
 
-const nullForUndefined: Rule = (node, code) => {
+const nullForUndefined: SlipRule = (node, code) => {
   const test = binary(node, '===', '!==');
   if (test?.right.kind !== ts.SyntaxKind.NullKeyword) return undefined;
   const source = declarationOf(test.left, code);
@@ -133,40 +172,29 @@ const nullForUndefined: Rule = (node, code) => {
   )
     return undefined;
   return {
-    at: node,
     message: `A missing value is undefined, not null. Write \`${text(test.left)} ${text(test.operatorToken)} undefined\`.`,
+    fix: replace(test.right, 'undefined'),
     causes: (error) => source !== undefined && error.pos > node.pos && declarationOf(error, code) === source,
   };
 };
 
-const emptyStorage: Rule = (node, code) => {
+const emptyStorage: SlipRule = (node, code) => {
   if (!envCall(node, code, 'get')) return undefined;
   const value = outer(node);
   const use = value.parent;
   const conversion = ts.isCallExpression(use) ? text(use.expression) : '';
   const isConverted = conversion === 'String' || conversion === 'Number';
-  if (!binary(isConverted ? outer(use).parent : use, '=') || (!isConverted && mayBeMissing(value, code)))
-    return undefined;
-  const method = ts.findAncestor(node, ts.isFunctionLike);
-  if (method === undefined) return undefined;
-  // After a test, here or in a caller, the key may be known to exist.
-  const followsTest = (at: ts.Node): boolean =>
-    descendants(ts.findAncestor(at, ts.isFunctionLike) ?? at).some(
-      (one) =>
-        ts.isIfStatement(one) &&
-        one.pos < at.pos &&
-        (one.end >= at.end || descendants(one).some(ts.isReturnStatement)),
-    );
-  const calls = code.nodes.filter(
-    (one) => ts.isCallExpression(one) && declarationOf(one.expression, code) === method,
-  );
-  if ([node, ...calls].some(followsTest)) return undefined;
+  const assignment = binary(isConverted ? outer(use).parent : use, '=');
+  if (!assignment || (!isConverted && mayBeMissing(value, code))) return undefined;
   const result = conversion === 'String' ? "the text 'undefined'" : 'NaN';
   const effect = isConverted ? `\`${conversion}\` turns that into ${result}` : "a cast doesn't change that";
-  return `On the first start, \`get\` returns undefined, and ${effect}. Add a default: \`${text(node)} ?? …\`.`;
+  return {
+    message: `On the first start, \`get\` returns undefined, and ${effect}. Add a default with \`??\`.`,
+    fix: replace(assignment, `${node.getText()} === undefined || (${assignment.getText()})`),
+  };
 };
 
-const missingBraces: Rule = (node) => {
+const missingBraces: SlipRule = (node) => {
   const isLoop = ts.isForOfStatement(node);
   const body = isLoop
     ? node.statement
@@ -178,6 +206,7 @@ const missingBraces: Rule = (node) => {
     return {
       at: body,
       message: 'This `;` is the whole body, so the code after it always runs once. Remove it.',
+      fix: replace(body, ''),
     };
   const indent = (one: ts.Node): number =>
     /\n([ \t]*)$/.exec(one.getFullText().slice(0, one.getLeadingTriviaWidth()))?.[1]?.length ?? -1;
@@ -186,40 +215,39 @@ const missingBraces: Rule = (node) => {
   return {
     at: next,
     message: `Despite its indentation, this line is not part of the \`${isLoop ? 'for' : 'if'}\` above. Put braces around the body.`,
+    fix: [...replace(body, `{ ${body.getText()}`), ...replace(next, `${next.getText()} }`)],
   };
 };
 
-const plainQuotes: Rule = (node) =>
+const plainQuotes: SlipRule = (node) =>
   ts.isStringLiteral(node) && /\$\{[\w.]+\}/.test(node.text)
-    ? 'Values are inserted only into strings in backticks. Replace the quotes with backticks.'
+    ? {
+        message: 'Values are inserted only into strings in backticks. Replace the quotes with backticks.',
+        fix: replace(node, `\`${node.getText().slice(1, -1)}\``),
+      }
     : undefined;
 
-const classAsError: Rule = (node, code) => {
+const classAsError: SlipRule = (node, code) => {
   const isRejection = ts.isCallExpression(node) && /(^|\.)reject$/.test(node.expression.getText());
   const value = ts.isThrowStatement(node) ? node.expression : isRejection ? node.arguments[0] : undefined;
   const made = value && code.checker.getTypeAtLocation(value).getConstructSignatures()[0];
   if (!value || !made) return undefined;
-  return `\`${text(value)}\` is the class, not an error. Create one: \`new ${text(value)}(${made.parameters.length > 0 ? '…' : ''})\`.`;
+  return {
+    message: `\`${text(value)}\` is the class, not an error. Create one: \`new ${text(value)}(${made.parameters.length > 0 ? '…' : ''})\`.`,
+    fix: replace(value, `new ${value.getText()}()`),
+  };
 };
 
-/** One replacement is often intended, so this looks only at an export that maps the characters of its input. */
-const firstMatchOnly: Rule = (node, code) => {
-  const call = methodCall(node, 'replace');
-  const [pattern, replacement] = call?.args ?? [];
-  if (!call || !pattern || !replacement || kindOf(replacement, code) !== 'function') return undefined;
-  if (!/^\/\(?(\[[^\]]+\]|\\\w|\.)\)?\/[isu]*$/.test(pattern.getText())) return undefined;
-  const input = declarationOf(call.target, code);
-  if (
-    !input ||
-    !ts.isParameter(input) ||
-    !(ts.getCombinedModifierFlags(input.parent) & ts.ModifierFlags.Export)
-  )
-    return undefined;
-  if (ts.findAncestor(node, (one) => ts.isIterationStatement(one, false))) return undefined;
-  return `\`replace\` changes only the first match. To change all, add the flag \`g\`: \`${text(pattern)}g\`.`;
+const firstMatchOnly: SlipRule = (node) => {
+  const pattern = methodCall(node, 'replace')?.args[0];
+  if (!pattern || !/^\/[^^].*\/[isu]*$/.test(pattern.getText())) return undefined;
+  return {
+    message: `\`replace\` changes only the first match. To change all, add the flag \`g\`: \`${text(pattern)}g\`.`,
+    fix: replace(pattern, `${pattern.getText()}g`),
+  };
 };
 
-export const EXPRESSION_RULES: readonly Rule[] = [
+export const EXPRESSION_RULES: readonly SlipRule[] = [
   chainedComparison,
   bareAlternative,
   negatedOperand,

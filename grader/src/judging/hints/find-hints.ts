@@ -1,24 +1,36 @@
 import type { SourceFile } from 'harness/runtime';
 import { ts } from 'ts-morph';
+import { ASYNC_RULES } from './asynchrony.ts';
 import { CLASS_RULES } from './classes.ts';
 import { type Code, type LabOutline, type Rule, readCode, type Slip } from './code.ts';
 import { COLLECTION_RULES } from './collections.ts';
 import { EXPRESSION_RULES } from './expressions.ts';
-import { unmatchedNames } from './names.ts';
+import { misspelledNames } from './names.ts';
 import { positionOf, startsWith } from './syntax.ts';
 import { FIXES, rulesFor } from './type-error-causes.ts';
 
-export interface Hint {
+interface Note {
   readonly path: string;
   readonly line: number;
   readonly column: number;
   readonly message: string;
-  readonly isUnwritten?: true;
-  /** Where its statement begins, if that is an earlier line. */
-  readonly firstLine?: number;
 }
 
-export interface CompilerError extends Hint {
+/** A slip that a run has yet to confirm. */
+export interface Hint extends Note {
+  /** The same for slips of one kind. */
+  readonly rule: number;
+  /** Where its statement begins, if it is in a function. */
+  readonly firstLine: number | undefined;
+  readonly fix: readonly {
+    readonly path: string;
+    readonly start: number;
+    readonly end: number;
+    readonly code: string;
+  }[];
+}
+
+export interface CompilerError extends Note {
   readonly code?: number | undefined;
   readonly instead?: string | undefined;
 }
@@ -30,7 +42,7 @@ export interface Findings {
   readonly hints: readonly Hint[];
 }
 
-const RULES: readonly Rule[] = [...CLASS_RULES, ...COLLECTION_RULES, ...EXPRESSION_RULES];
+const RULES: readonly Rule[] = [...ASYNC_RULES, ...CLASS_RULES, ...COLLECTION_RULES, ...EXPRESSION_RULES];
 
 /** Reads a submission for mistakes that are typical of newcomers to TypeScript, and explains its type `errors`. */
 export function findHints(
@@ -39,19 +51,16 @@ export function findHints(
   errors: readonly CompilerError[] = [],
 ): Findings {
   const code = readCode(files, lab);
-  const slips = [
-    ...RULES.flatMap((rule) => code.nodes.flatMap((node) => apply(rule, node, code))),
-    ...unmatchedNames(code, lab),
+  const byRule = [
+    ...RULES.map((rule) => code.nodes.flatMap((node) => apply(rule, node, code))),
+    misspelledNames(code, lab),
   ];
-  const toHint = ({ at, message, isUnwritten }: Slip): Hint => ({
-    path: code.own.get(at.getSourceFile()) ?? '',
-    ...positionOf(at),
-    message,
-    ...(isUnwritten && { isUnwritten }),
-  });
+  const slips = byRule.flat();
+  const pathOf = (node: ts.Node): string => code.own.get(node.getSourceFile()) ?? '';
+  const toNote = ({ at, message }: Slip): Note => ({ path: pathOf(at), ...positionOf(at), message });
   const causes = errors.map((error) => causeOf(error, slips, code));
   const explained = distinct(causes.filter((cause) => cause !== undefined)).map((cause): CompilerError => {
-    const { isUnwritten: _, ...hint } = toHint(cause);
+    const hint = toNote(cause);
     const effects = errors.filter((_, i) => isSame(cause, causes[i]));
     const lines = [...new Set(effects.map(({ line }) => line))].filter((line) => line !== hint.line);
     const also = effects.some(({ line }) => line === hint.line) ? 'also ' : '';
@@ -64,20 +73,31 @@ export function findHints(
       const instead = FIXES[error.code ?? 0];
       return instead === undefined ? error : { ...error, instead };
     });
-  return {
-    errors: [...explained, ...others],
-    hints: distinct(slips.filter((slip) => !causes.includes(slip))).map((slip) => {
-      const [hint, statement] = [toHint(slip), ts.findAncestor(slip.at, ts.isStatement)];
-      const firstLine = statement === undefined ? hint.line : positionOf(statement).line;
-      return { ...hint, ...(firstLine < hint.line && { firstLine }) };
-    }),
-  };
+  const hints = slips.flatMap((slip): Hint[] => {
+    if (slip.fix === undefined || causes.includes(slip)) return [];
+    const statement = ts.findAncestor(slip.at, ts.isStatement);
+    const isInFunction = statement && ts.findAncestor(statement, ts.isFunctionLike);
+    return [
+      {
+        ...toNote(slip),
+        rule: byRule.findIndex((found) => found.includes(slip)),
+        firstLine: isInFunction && positionOf(statement).line,
+        fix: slip.fix.map(({ node, code }) => ({
+          path: pathOf(node),
+          start: node.getStart(),
+          end: node.end,
+          code,
+        })),
+      },
+    ];
+  });
+  return { errors: [...explained, ...others], hints };
 }
 
 function apply(rule: Rule, node: ts.Node, code: Code): Slip[] {
   const found = rule(node, code);
   if (found === undefined) return [];
-  return [typeof found === 'string' ? { at: node, message: found } : found];
+  return [typeof found === 'string' ? { at: node, message: found } : { at: node, ...found }];
 }
 
 function causeOf(error: CompilerError, slips: readonly Slip[], code: Code): Slip | undefined {
@@ -90,7 +110,7 @@ function causeOf(error: CompilerError, slips: readonly Slip[], code: Code): Slip
   if (token === undefined) return undefined;
   return (
     slips.find(({ causes }) => causes?.(token)) ??
-    slips.find(({ at }) => startsWith(at, token)) ??
+    slips.find(({ at, codes }) => codes?.includes(error.code ?? 0) && startsWith(at, token)) ??
     rulesFor(error.code ?? 0).flatMap((rule) => apply(rule, token, code))[0]
   );
 }

@@ -16,9 +16,3 @@ export function isTypo(first: string, second: string): boolean {
   const isAnagram = [...a].sort().join('') === [...b].sort().join('');
   return distance(a, b) <= (isAnagram ? 2 : 1);
 }
-
-/** Looser than `isTypo`, for two names that both lack a counterpart. */
-export function isSimilar(first: string, second: string): boolean {
-  const [a, b] = [normalize(first), normalize(second)];
-  return a.includes(b) || b.includes(a) || distance(a, b) <= Math.max(a.length, b.length) / 2;
-}

@@ -47,10 +47,6 @@ export function isNegation(node: ts.Node): node is ts.PrefixUnaryExpression {
   return ts.isPrefixUnaryExpression(node) && node.operator === ts.SyntaxKind.ExclamationToken;
 }
 
-export function isDataLiteral(node: ts.Node): boolean {
-  return ts.isArrayLiteralExpression(inner(node)) || ts.isObjectLiteralExpression(inner(node));
-}
-
 export interface MethodCall {
   readonly target: ts.Expression;
   readonly name: string;
@@ -62,6 +58,15 @@ export function methodCall(node: ts.Node, ...names: readonly string[]): MethodCa
   if (!ts.isCallExpression(node) || !ts.isPropertyAccessExpression(node.expression)) return undefined;
   const { expression: target, name } = node.expression;
   return names.includes(name.text) ? { target, name: name.text, args: node.arguments } : undefined;
+}
+
+/** The `for` loop with the body of a statement `list.forEach((item) => …)`. */
+export function loopFor(node: ts.Node): string | undefined {
+  const call = methodCall(node, 'forEach');
+  const callback = call?.args[0];
+  if (!callback || !ts.isArrowFunction(callback) || !ts.isExpressionStatement(node.parent)) return undefined;
+  const [item = '', key = ''] = callback.parameters.map(({ name }) => name.getText());
+  return `for (const [${key}, ${item}] of ${call.target.getText()}.entries()) ${callback.body.getText()}`;
 }
 
 /** Whether only the truth of an expression is used. */

@@ -6,7 +6,16 @@ import { findImport, importedAsType } from './imports.ts';
 import { plainBytes, serverAddress, timerAsNumber } from './node-types.ts';
 import { isTypo } from './similar.ts';
 import { binary, inner, methodCall, outer, text } from './syntax.ts';
-import { alternatives, declarationOf, envCall, isKeyed, kindOf, kindOfType, mayBe } from './types.ts';
+import {
+  alternatives,
+  declarationOf,
+  envCall,
+  isKeyed,
+  isPromise,
+  kindOf,
+  kindOfType,
+  mayBe,
+} from './types.ts';
 import { ownerOf, valueAt } from './values.ts';
 
 // These rules get the token at which the compiler reports an error.
@@ -137,10 +146,6 @@ const wrongValue: Rule = (token, code) => {
   const key = ts.isShorthandPropertyAssignment(value.parent) ? `${name}: ` : '';
   return `\`${name}\` may be missing, but undefined can also be a valid \`${parameter}\`. Test the length or size first, and then write \`${key}${name} as ${parameter}\`.`;
 };
-
-function isPromise(type: ts.Type): boolean {
-  return type.getSymbol()?.name === 'Promise';
-}
 
 function notAwaited(value: ts.Node): string {
   return `\`${text(value)}\` is a promise. In an \`async\` function, \`await ${text(value)}\` gives its value.`;
@@ -324,7 +329,7 @@ export const FIXES: Readonly<Record<number, string>> = {
   7034: 'Write the type after the name, such as `counts: number[]`.',
   7053: 'For a dictionary, use a `Map`, such as `new Map<string, number>()`, with `get` and `set`. An array takes only numbers as indexes.',
   7029: 'End the case with `break` or `return`.',
-  7030: 'Write `return undefined;` where there is no result.',
+  7030: 'Some paths return a value, and others none. Return one on all paths, or on none.',
   18047: 'Compare it with `null` first.',
   18048: TEST_FIRST,
 };

@@ -26,6 +26,10 @@ export function kindOf(node: ts.Node, code: Code): Kind {
   return kindOfType(code.checker.getTypeAtLocation(node), code);
 }
 
+export function isPromise(type: ts.Type): boolean {
+  return type.getSymbol()?.name === 'Promise';
+}
+
 export function isKeyed(kind: Kind): boolean {
   return kind === 'Map' || kind === 'Set';
 }

@@ -1,17 +1,18 @@
 import type { Diagnosis, SourceFile } from 'harness/runtime';
 import type { Lab } from '../../course/catalogue.ts';
+import type { JudgingOptions } from '../options.ts';
+import { nextFailure } from '../points/next-failure.ts';
 import { codeFrame } from '../result/code-frame.ts';
 import { functionAt, type Outline } from '../result/outline.ts';
 import type { Result, ResultProblem } from '../result/schema.ts';
 import type { LabOutline } from './code.ts';
+import { confirmedHint } from './confirm.ts';
 import type { Hint } from './find-hints.ts';
 
-/** What else is known about a submission. Lines are listed by path. */
-interface Facts {
-  readonly outline?: Outline;
-  /** The lines that ran in the failure that was searched. */
-  readonly ran?: Diagnosis['ran'] | undefined;
-  readonly changed?: Diagnosis['ran'] | undefined;
+interface Options extends JudgingOptions {
+  readonly outline: Outline;
+  /** By path: the lines that ran in the next failure, if it was recorded. */
+  readonly ran: Diagnosis['ran'] | undefined;
 }
 
 const MAX_HINTS = 20;
@@ -24,15 +25,17 @@ export function outlineOf({ manifest, requirements }: Lab): LabOutline {
   };
 }
 
-/** Adds hints to a result with a failure, and moves its type errors to their causes. Verdicts and points stay. */
+/** Moves type errors to their causes, and adds the hint that the next failure confirms. Verdicts and points stay. */
 export async function withHints(
   result: Result,
   files: readonly SourceFile[],
   lab: Lab,
-  facts: Facts = {},
+  options: Options,
 ): Promise<Result> {
   // The types of a rejected file mean little, and finding them can take minutes.
-  if (!hasFailure(result) || result.problems.some(({ kind }) => kind !== 'types')) return result;
+  if (result.problems.some(({ kind }) => kind !== 'types')) return result;
+  const next = options.skipsSuspects || options.inspect !== undefined ? undefined : nextFailure(result);
+  if (next === undefined && result.problems.length === 0) return result;
   // The compiler takes a second to load.
   const { findHints } = await import('./find-hints.ts');
   try {
@@ -41,36 +44,30 @@ export async function withHints(
       const text = files.find(({ path }) => path === error.path)?.text ?? '';
       return { ...error, kind: 'types', frame: codeFrame(text, error.line, error.column) };
     });
-    const all = [
-      ...errors.map(({ path, line, message }) => ({ path, line, message })),
-      ...hints.map((hint) => withEvidence(hint, facts)),
-    ].slice(0, MAX_HINTS);
-    return all.length === 0 ? result : { ...result, problems, hints: all };
+    const all: Result['hints'] = errors.map(({ path, line, message }) => ({ path, line, message }));
+    const reached = hints.filter((hint) => mayHaveRun(hint, options));
+    const hint = next && (await confirmedHint(reached, next, files, lab, options));
+    if (next !== undefined && hint !== undefined) {
+      const { path, line, message } = hint;
+      const isChanged = options.changed?.[path]?.includes(line);
+      const place = {
+        path,
+        line,
+        fn: functionAt(hint, options.outline)?.name ?? '',
+        ...(isChanged && { isChanged }),
+      };
+      next.failure.suspects = [{ ...place, reason: 'the run passes with the fix of the hint' }];
+      all.unshift({ ...place, message, evidence: 'ran' });
+    }
+    return all.length === 0 ? result : { ...result, problems, hints: all.slice(0, MAX_HINTS) };
   } catch (error) {
+    options.signal?.throwIfAborted();
     // Deeply nested code overflows the compiler's stack. The student still needs the verdicts.
     return { ...result, flags: [...result.flags, `The search for hints failed: ${String(error)}`] };
   }
 }
 
-function withEvidence(
-  { path, line, message, isUnwritten, firstLine }: Hint,
-  { outline = [], ran, changed }: Facts,
-): NonNullable<Result['hints']>[number] {
-  const fn = functionAt({ path, line }, outline)?.name;
-  const evidence = ran?.[path]?.some((one) => one === line || one === firstLine)
-    ? 'ran'
-    : isUnwritten && 'unmatched';
-  return {
-    ...{ path, line, message },
-    ...(fn !== undefined && { fn }),
-    ...(evidence && { evidence }),
-    ...(changed?.[path]?.includes(line) && { isChanged: true }),
-  };
-}
-
-function hasFailure({ problems, checks, deductions = [], extra }: Result): boolean {
-  const isWrong = checks.some(
-    ({ verdict, failure }) => verdict === 'fail' && failure?.kind !== 'not-implemented',
-  );
-  return isWrong || [problems, deductions, extra?.failures ?? []].some(({ length }) => length > 0);
+function mayHaveRun({ path, line, firstLine }: Hint, { ran }: Options): boolean {
+  if (ran === undefined || firstLine === undefined) return true;
+  return ran[path]?.some((one) => firstLine <= one && one <= line) === true;
 }

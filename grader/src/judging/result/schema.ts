@@ -58,7 +58,7 @@ const Hint = z.object({
   message: z.string(),
   /** The function or method around it. */
   fn: z.string().optional(),
-  /** `unmatched`: it waits for a name that nothing writes. `ran`: its line ran in the failure that has `suspects`. */
+  /** `ran`: with its fix, the run of the failure that suspects this line passes. Only earlier versions write `unmatched`. */
   evidence: z.enum(['unmatched', 'ran']).optional(),
   isChanged: z.literal(true).optional(),
 });
@@ -274,7 +274,7 @@ export const Result = z.object({
   unofficial: z.array(z.string()),
   /** Errors in files that checks load, which block these checks; or why the submission can't be read. */
   problems: z.array(ResultProblem),
-  /** Likely slips that were found by reading the code, each with its fix. Only beside a failure; they never cost points. */
+  /** The slip that a failing run confirmed, and the causes of type errors. They never cost points. */
   hints: z.array(Hint).optional(),
   /** The score that counts. */
   points: z.int(),
