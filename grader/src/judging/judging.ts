@@ -12,7 +12,6 @@ import { UsageError } from '../usage-error.ts';
 import { examine } from './examine.ts';
 import { reportOutcome } from './explain.ts';
 import type { Extra } from './extra-runs.ts';
-import { withHints } from './hints/with-hints.ts';
 import type { Judged } from './judges.ts';
 import type { LastChecks } from './last-checks.ts';
 import { latenessNow } from './lateness-now.ts';
@@ -24,6 +23,7 @@ import { remember, rememberShrunk, rememberWrongSteps } from './remember.ts';
 import { type SavedFailure, SavedFailures } from './result/saved-failures.ts';
 import { type CheckFailure, Result } from './result/schema.ts';
 import { addSuspects } from './suspects.ts';
+import { withHints } from './with-hints.ts';
 
 export interface CheckOptions extends JudgingOptions {
   /** Run exactly these checks. */

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { readLab } from '../../src/course/catalogue.ts';
-import { withHints } from '../../src/judging/hints/with-hints.ts';
 import { marksOf } from '../../src/judging/result/marks.ts';
+import { withHints } from '../../src/judging/with-hints.ts';
 
 const lab = readLab(1);
 const PATH = 'concurrency/retry.ts';

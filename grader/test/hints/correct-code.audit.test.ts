@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import { implementations, isCorrect } from '../../src/authoring/audit/implementations.ts';
 import { privateFolder, readLab } from '../../src/course/catalogue.ts';
 import { findHints } from '../../src/judging/hints/find-hints.ts';
-import { outlineOf } from '../../src/judging/hints/with-hints.ts';
+import { outlineOf } from '../../src/judging/with-hints.ts';
 
 it.each([1, 2, 3, 4, 5, 6])(
   'finds no hint in the starter code and the correct solutions of Lab %i',

@@ -2,8 +2,8 @@ import { readOriginals } from 'harness/runtime';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { readLab } from '../../src/course/catalogue.ts';
 import { findHints } from '../../src/judging/hints/find-hints.ts';
-import { withHints } from '../../src/judging/hints/with-hints.ts';
 import { findTypeErrors } from '../../src/judging/type-errors.ts';
+import { withHints } from '../../src/judging/with-hints.ts';
 
 const GIVEN = {
   path: 'given.ts',
@@ -30,8 +30,8 @@ const STATEMENTS = [
   ['throw new RangeError();'],
   ['void new Promise((resolve) => { if (k > 0) return k; resolve(0); });', 'return resolve(k)'],
   ['const seen = new Set(); const key = [k, k]; if (seen.has(key)) return;', 'string as the key'],
-  ['const seen = new Set(); const key = [k, k]; seen.add(key); seen.delete(key);', 'string as the key'],
-  ['const seen = new Set(); const key = [k, k]; while (!seen.has(key)) seen.add(key);', 'string as the key'],
+  ['const seen = new Set(); const key = [k, k]; seen.add(key); seen.delete(key);'],
+  ['const seen = new Set(); const key = [k, k]; while (!seen.has(key)) seen.add(key);'],
   ['for (const x in this.list) {\nthis.add(x);\nthis.set.add(x); }', 'const x of this.list'],
   ['for (const x in this.map) this.add(Number(x));', 'of this.map.keys()'],
   ['for (const i in this.list) this.add(this.list[i] ?? 0);'],

@@ -1,7 +1,7 @@
 import { EventEmitter } from 'node:events';
 import { ts } from 'ts-morph';
 import { beforeAll, expect, it } from 'vitest';
-import { withFixes } from '../../src/judging/hints/confirm.ts';
+import { withFixes } from '../../src/judging/confirm-hint.ts';
 import { findHints } from '../../src/judging/hints/find-hints.ts';
 
 const HEAD = `async function run() {
@@ -22,7 +22,7 @@ const SLIPS = [
   ['return Object.keys(map);', [1]],
   ['return JSON.stringify(set);', '[5]'],
   ['return list === list.slice();', true],
-  ['return new Set([[1, 2]]).has([1, 2]);', true],
+  ['const seen = new Set([[1, 2]]); return seen.has([1, 2]);', true],
   ['list.slice(1); return list;', [9]],
   ['return list.filter((x) => { x > 9; });', [10]],
   ['list.forEach((x, i) => { if (x === 9) return i; });', 1],

@@ -5,6 +5,7 @@ import {
   contains,
   EQUALITIES,
   inner,
+  isDataLiteral,
   loopFor,
   methodCall,
   ORDERINGS,
@@ -146,10 +147,21 @@ const asPlainObject: SlipRule = (node, code) => {
   };
 };
 
-function isObject(node: ts.Node, code: Code): boolean {
+/** Whether a value has a data type of a given file. Such values travel in messages, which are copied. */
+function isCopied(node: ts.Node, code: Code): boolean {
+  if (kindOf(node, code) !== 'object') return false;
+  const fields = code.checker.getTypeAtLocation(node).getNonNullableType().getProperties();
+  const isGivenData = ({ declarations = [] }: ts.Symbol): boolean =>
+    declarations.some((one) => ts.isPropertySignature(one) && code.given.has(one.getSourceFile()));
+  return fields.length > 0 && fields.every(isGivenData);
+}
+
+function isFresh(node: ts.Node, code: Code): boolean {
+  const isCopy = methodCall(inner(node), 'map', 'filter', 'slice', 'concat', 'toSorted', 'sort');
   return (
-    ['array', 'object'].includes(kindOf(node, code)) &&
-    !code.checker.getTypeAtLocation(node).getNonNullableType().isClass()
+    isDataLiteral(node) ||
+    ts.isNewExpression(node) ||
+    (isCopy !== undefined && kindOf(node, code) === 'array')
   );
 }
 
@@ -159,19 +171,46 @@ function asJson(node: ts.Node): string {
 
 const identity: SlipRule = (node, code) => {
   const test = binary(node, ...EQUALITIES);
-  if (!test || !isObject(test.left, code) || !isObject(test.right, code)) return undefined;
+  if (test === undefined) return undefined;
+  const sides = [test.left, test.right];
+  const isList = (side: ts.Node): boolean =>
+    kindOf(side, code) === 'array' &&
+    ['number', 'string'].includes(kindOfType(elementType(side, code), code));
+  if (
+    !sides.some((side) => isFresh(side, code)) &&
+    !sides.every((side) => isCopied(side, code) || isList(side))
+  )
+    return undefined;
   const parts = kindOf(test.left, code) === 'array' ? 'lengths and elements' : 'fields';
   return {
     message: `\`${text(test.operatorToken)}\` compares objects and arrays by identity, so an equal copy counts as different. Compare their ${parts}.`,
-    fix: [test.left, test.right].flatMap((side) => replace(side, asJson(side))),
+    fix: sides.flatMap((side) => replace(side, asJson(side))),
     codes: [2839],
   };
 };
 
+/** Whether this is the first use of a constant with a new object, which no collection can hold yet. */
+function isFreshConstant(node: ts.Node, code: Code): boolean {
+  const source = declarationOf(node, code);
+  if (!source || !ts.isVariableDeclaration(source) || !source.initializer) return false;
+  const scope = source.parent.parent.parent;
+  const mayRepeat = (one: ts.Node): boolean => ts.isFunctionLike(one) || ts.isIterationStatement(one, false);
+  return (
+    isFresh(source.initializer, code) &&
+    ts.findAncestor(node, mayRepeat) === ts.findAncestor(source, mayRepeat) &&
+    descendants(scope).find(
+      (one) => one !== source.name && ts.isIdentifier(one) && one.text === node.getText(),
+    ) === node
+  );
+}
+
 const objectKey: SlipRule = (node, code) => {
   const call = methodCall(node, 'get', 'has', 'delete', 'includes', 'indexOf');
   const key = call?.args[0];
-  if (!key || !isObject(key, code)) return undefined;
+  if (call === undefined || key === undefined) return undefined;
+  const isTuple = code.checker.isTupleType(code.checker.getTypeAtLocation(key));
+  if (!isFresh(key, code) && !isFreshConstant(key, code) && !isCopied(key, code) && !isTuple)
+    return undefined;
   const kind = kindOf(call.target, code);
   if (kind !== 'array' && !isKeyed(kind)) return undefined;
   const keys = `[...${call.target.getText()}${kind === 'Map' ? '.keys()' : ''}]`;
@@ -233,7 +272,7 @@ const callbackResult: SlipRule = (node, code) => {
 
 const sharedFill: SlipRule = (node, code) => {
   const value = methodCall(node, 'fill')?.args[0];
-  if (value === undefined || !(isObject(value, code) || ts.isNewExpression(value))) return undefined;
+  if (value === undefined || !isFresh(value, code)) return undefined;
   return {
     message: `\`fill\` puts the same object at every index. Write \`Array.from({ length: … }, () => (${text(value)}))\`.`,
     fix: replace(node, `${node.getText()}.map(() => (${value.getText()}))`),

@@ -240,7 +240,7 @@ const classAsError: SlipRule = (node, code) => {
 
 const firstMatchOnly: SlipRule = (node) => {
   const pattern = methodCall(node, 'replace')?.args[0];
-  if (!pattern || !/^\/[^^].*\/[isu]*$/.test(pattern.getText())) return undefined;
+  if (!pattern || !/^\/\(?(\[[^\]]+\]|\\\w|.)\)?\/[isu]*$/.test(pattern.getText())) return undefined;
   return {
     message: `\`replace\` changes only the first match. To change all, add the flag \`g\`: \`${text(pattern)}g\`.`,
     fix: replace(pattern, `${pattern.getText()}g`),

@@ -19,7 +19,7 @@ function namesOfLab({ given }: Code, { requirements }: LabOutline): string[] {
 function misspelledStrings(known: readonly string[], { nodes }: Code): Slip[] {
   const strings = nodes
     .filter(ts.isStringLiteralLike)
-    .filter((one) => /^\w[\w:-]*$/.test(one.text) && !ts.isLiteralTypeNode(one.parent));
+    .filter((one) => /^[a-z_:-]{2,}$/i.test(one.text) && !ts.isLiteralTypeNode(one.parent));
   const usesOf = (name: string): ts.Node[] => strings.filter((one) => one.text === name);
   const hasCapital = (name: string): number => Number(name !== name.toLowerCase());
   // Either spelling can be changed. The rarer one is more likely the typo, and then the one with a capital.
@@ -32,8 +32,10 @@ function misspelledStrings(known: readonly string[], { nodes }: Code): Slip[] {
     const at = asType ?? uses[0];
     const meant = [...known, ...names.slice(i + 1)].find((one) => isTypo(one, name));
     if (at === undefined || meant === undefined || known.includes(name)) return [];
-    // A timer or a key with two uses has its counterpart.
-    if (uses.length > 1 && asType === undefined && name.toLowerCase() !== meant.toLowerCase()) return [];
+    // A constant, or a name with several uses, can serve both sides, like 'decided' beside 'decide'.
+    const isPaired = uses.length > 1 || ts.isVariableDeclaration(at.parent);
+    const replacesLabType = asType !== undefined && !names.includes(meant);
+    if (isPaired && !replacesLabType && name.toLowerCase() !== meant.toLowerCase()) return [];
     const message = names.includes(meant)
       ? `'${name}' doesn't match '${meant}' elsewhere in your code. Use the same name.`
       : `The lab calls this '${meant}', not '${name}'.`;

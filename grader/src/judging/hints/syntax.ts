@@ -47,6 +47,10 @@ export function isNegation(node: ts.Node): node is ts.PrefixUnaryExpression {
   return ts.isPrefixUnaryExpression(node) && node.operator === ts.SyntaxKind.ExclamationToken;
 }
 
+export function isDataLiteral(node: ts.Node): boolean {
+  return ts.isArrayLiteralExpression(inner(node)) || ts.isObjectLiteralExpression(inner(node));
+}
+
 export interface MethodCall {
   readonly target: ts.Expression;
   readonly name: string;

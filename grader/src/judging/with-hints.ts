@@ -1,13 +1,13 @@
 import type { Diagnosis, SourceFile } from 'harness/runtime';
-import type { Lab } from '../../course/catalogue.ts';
-import type { JudgingOptions } from '../options.ts';
-import { nextFailure } from '../points/next-failure.ts';
-import { codeFrame } from '../result/code-frame.ts';
-import { functionAt, type Outline } from '../result/outline.ts';
-import type { Result, ResultProblem } from '../result/schema.ts';
-import type { LabOutline } from './code.ts';
-import { confirmedHint } from './confirm.ts';
-import type { Hint } from './find-hints.ts';
+import type { Lab } from '../course/catalogue.ts';
+import { confirmedHint } from './confirm-hint.ts';
+import type { LabOutline } from './hints/code.ts';
+import type { Hint } from './hints/find-hints.ts';
+import type { JudgingOptions } from './options.ts';
+import { nextFailure } from './points/next-failure.ts';
+import { codeFrame } from './result/code-frame.ts';
+import { functionAt, type Outline } from './result/outline.ts';
+import type { Result, ResultProblem } from './result/schema.ts';
 
 interface Options extends JudgingOptions {
   readonly outline: Outline;
@@ -37,7 +37,7 @@ export async function withHints(
   const next = options.skipsSuspects || options.inspect !== undefined ? undefined : nextFailure(result);
   if (next === undefined && result.problems.length === 0) return result;
   // The compiler takes a second to load.
-  const { findHints } = await import('./find-hints.ts');
+  const { findHints } = await import('./hints/find-hints.ts');
   try {
     const { errors, hints } = findHints(files, outlineOf(lab), result.problems);
     const problems = errors.map((error): ResultProblem => {

@@ -6,14 +6,14 @@ import {
   runJudgeProcess,
   type SourceFile,
 } from 'harness/runtime';
-import { type JudgedLab, modeOf } from '../../course/catalogue.ts';
-import { asDrawn } from '../extra-runs.ts';
-import { createJob, GUARD_MS } from '../job.ts';
-import { supervisionFor } from '../judges.ts';
-import type { JudgingOptions } from '../options.ts';
-import { exporting } from '../own-lab.ts';
-import type { NextFailure } from '../points/next-failure.ts';
-import type { Hint } from './find-hints.ts';
+import { type JudgedLab, modeOf } from '../course/catalogue.ts';
+import { asDrawn } from './extra-runs.ts';
+import type { Hint } from './hints/find-hints.ts';
+import { createJob, GUARD_MS } from './job.ts';
+import { supervisionFor } from './judges.ts';
+import type { JudgingOptions } from './options.ts';
+import { exporting } from './own-lab.ts';
+import type { NextFailure } from './points/next-failure.ts';
 
 /** Each trial costs a bundle and a run. */
 const MAX_TRIALS = 8;
