@@ -1,5 +1,6 @@
 import { fc, labTest, property, simulate } from 'harness/author';
 import type { Lab4 } from '../../../labs/lab4-paxos/checks/interface.ts';
+import { VOTE_VIEW } from '../../../labs/lab4-paxos/checks/support/view.ts';
 import { ScriptedElection } from '../../../labs/paxos-common/scripted-elections.ts';
 
 /** So long that no node retries in this run. */
@@ -14,6 +15,7 @@ labTest<Lab4>(
       nodes: 3,
       node: (student, env) =>
         new student.PaxosNode(env, new ScriptedElection(env, () => leader, ELECTION_MS), MS),
+      monitors: [{ view: VOTE_VIEW, step: () => undefined }],
     });
     run.start();
     run.drop('every learn', (_from, _to, { type }) => type === 'learn');

@@ -32,7 +32,7 @@ export function focusOf(run: RecordedRun): Focus | undefined {
   const grown = wrong === undefined ? growingWrite(run) : undefined;
   if (grown !== undefined) return { at: grown, kind: 'action' };
   const { due, field, liveness } = wrong?.violation ?? {};
-  if (wrong === undefined ? run.isStall : liveness) {
+  if (wrong === undefined ? run.isStall : liveness && field === undefined) {
     const step = stuckStep(keys)?.step;
     return step === undefined ? undefined : atOmission(step, due, run);
   }

@@ -87,7 +87,8 @@ export function requireSet(
   const actual = readNodes(Reflect.get(detector, field));
   if (actual === undefined) return mistake(step, history, `has no Set of node ids in ${field}`);
   if (actual.length === nodes.size && actual.every((id) => nodes.has(id))) return undefined;
-  return mistake(step, history, `has ${field} = ${formatSet(actual)}; expected ${formatSet(nodes)}`);
+  const text = `has ${field} = ${formatSet(actual)}; expected ${formatSet(nodes)}`;
+  return { ...mistake(step, history, text), field };
 }
 
 export function requireDelay(step: ObservedStep, history: History): Mistake | undefined {
@@ -97,7 +98,11 @@ export function requireDelay(step: ObservedStep, history: History): Mistake | un
   if (actual === history.after(step).delay) return undefined;
   if (typeof actual !== 'number') return mistake(step, history, 'has no number in delay');
   const text = `has a delay of ${formatValue(actual)} ms; expected ${formatDelay(step, history)}`;
-  return { ...mistake(step, history, text), named: history.lastReplies(step, history.restored(step)) };
+  return {
+    ...mistake(step, history, text),
+    field: 'delay',
+    named: history.lastReplies(step, history.restored(step)),
+  };
 }
 
 /** Formats the correct delay after a step, and why it has changed. */
@@ -122,7 +127,11 @@ export function requireSuspected(
   const text = expected
     ? `does not have node ${wrong} in suspected, although it did not reply`
     : `has node ${wrong} in suspected, although it counts as alive`;
-  return { ...mistake(step, history, text), named: expected ? [] : history.lastReplies(step, [wrong]) };
+  return {
+    ...mistake(step, history, text),
+    field: 'suspected',
+    named: expected ? [] : history.lastReplies(step, [wrong]),
+  };
 }
 
 /** Reads a Set of node ids from the submission. Returns `undefined` for any other value. */
