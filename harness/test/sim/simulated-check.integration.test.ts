@@ -144,7 +144,7 @@ describe('a simulated check', () => {
       step: 2,
       node: 1,
       rule: 'one-effect',
-      text: 'emitted twice',
+      text: 'emitted twice; the check itself sent the go',
       handlers: ['Subject.onMessage'],
     });
     expect(judged.placeOf(failure?.run?.firstViolation?.frames)).toMatchObject({
