@@ -17,9 +17,11 @@ export function effectsToTell(
   const isInFull = isQuestion ? isBlamed || !front.some(isOutput) : isBlamed && chosen === undefined;
   if (isInFull) return front.length > 0 ? front : all;
   const showsStorage = needsStorage(step, facts);
+  // One drawn message is enough to follow a step that only leads to others.
+  const isFollowed = facts.detail === 'brief' && !note && !chosen && facts.sentBy(step).some(isDrawn);
   const sends = new Set(
     messagesToTell(step, facts)
-      .filter((message) => isQuestion || isBlamed || !isDrawn(message))
+      .filter((message) => isQuestion || isBlamed || !(isFollowed || isDrawn(message)))
       .flatMap(({ copies }) => copies),
   );
   return front.filter((one) => {
@@ -63,16 +65,16 @@ function isBackground(effect: TraceEffect, { background = [] }: Facts): boolean 
   return background.includes(nameOf(effect));
 }
 
-/** Storage matters if a crash loses what the step put, or if a blamed step may have stored too little or too late. */
+/** Storage matters if a crash loses what the step put, or if a blamed step may have sent what it hadn't stored. */
 function needsStorage(step: TraceStep, facts: Facts): boolean {
   const { effects, node, undone } = step;
   const crash = facts.crashes.find((one) => one.node === node && one.step > step.step)?.event;
   const lastSync = effects.findLastIndex(({ type }) => type === 'sync');
   const unsynced = effects.slice(lastSync + 1).filter((one) => one.type === 'put');
   if (undone !== undefined) return true;
-  if (!facts.keyOf(step)?.isBlamed)
-    return crash?.type === 'crash' && unsynced.some(({ key }) => crash.lost.includes(key));
   const chosen = chosenEffect(step, facts);
+  if (!facts.keyOf(step)?.isBlamed || chosen?.type === 'emit')
+    return crash?.type === 'crash' && unsynced.some(({ key }) => crash.lost.includes(key));
   if (chosen === undefined || crash !== undefined || chosen.type === 'put') return true;
   return unsynced.length > 0 || lastSync > effects.indexOf(chosen);
 }

@@ -18,6 +18,8 @@ import { effectsText, eventText } from './step-text.ts';
 
 /** A message can have thousands. */
 const MAX_CHARACTERS = 300;
+/** With more nodes, only those that take part get a lane. */
+const MAX_LANES = 7;
 const KINDS: Partial<Record<TraceStep['event']['type'], Row['kind']>> = {
   deliver: 'message',
   lose: 'message',
@@ -29,7 +31,17 @@ const KINDS: Partial<Record<TraceStep['event']['type'], Row['kind']>> = {
 /** The key steps, and what explains them. */
 export function keyPicture(run: Run): Picture {
   const facts = factsOf(run, 'brief');
-  return pictureOf(selectSteps(facts), facts);
+  const picture = pictureOf(selectSteps(facts), facts);
+  return picture.nodes.length > MAX_LANES ? withoutBystanders(picture) : picture;
+}
+
+function withoutBystanders(picture: Picture): Picture {
+  const involved = new Set(
+    picture.rows.flatMap(({ steps, arrows }) => [...steps.map(({ node }) => node), ...arrows.flatMap(({ from, to }) => [from, to])]),
+  );
+  const isKept = (_: unknown, i: number): boolean => involved.has(picture.nodes[i]);
+  const rows = picture.rows.map((row) => ({ ...row, lanes: row.lanes.filter(isKept) }));
+  return { ...picture, nodes: picture.nodes.filter(isKept), rows };
 }
 
 export function wholePicture(run: Run, steps: readonly TraceStep[] = run.trace.steps): Picture {
@@ -60,7 +72,7 @@ function pictureOf(shown: ReadonlySet<TraceStep>, facts: Facts, groups = groupsO
     const row: Row = {
       kind: KINDS[first.event.type] ?? 'local',
       steps: group.map(({ step, node }) => ({ step, node })),
-      at: [...new Set([first, group.at(-1)].map((one) => (trace.untimed ? one?.step : one?.time)))].join('–'),
+      at: timeOf(group, facts),
       text: oneLine(eventText(first, facts)),
       arrows,
       does: oneLine(doesText(group, isDrawn, facts)),
@@ -82,6 +94,12 @@ function pictureOf(shown: ReadonlySet<TraceStep>, facts: Facts, groups = groupsO
     values: lanes.values,
     rows,
   };
+}
+
+/** When a row begins, or when its noted step happens. A question must not single one out. */
+function timeOf(group: Group, { trace, detail, keyOf }: Facts): string {
+  const ends = detail === 'question' ? [group[0], group.at(-1)] : [group.find((one) => keyOf(one)?.note) ?? group[0]];
+  return [...new Set(ends.map((one) => (trace.untimed ? one?.step : one?.time)))].join('–');
 }
 
 /** By group: the lost messages that get a row of their own. Without room for that, the row of their sender names them. */

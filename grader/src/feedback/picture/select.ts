@@ -80,5 +80,6 @@ function companionsOf(
     .filter((one) => one.node === step.node && one.step < step.step)
     .slice(0, facts.trace.nodes.length)
     .filter((one) => receivedBy(one, facts)?.text === message.text);
-  return [...quorum, ...message.arrivals];
+  // A note is only about its own node.
+  return message.arrivals.some((one) => facts.keyOf(one)?.note) ? quorum : [...quorum, ...message.arrivals];
 }

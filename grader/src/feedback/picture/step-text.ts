@@ -14,8 +14,8 @@ import { type Facts, isMadeUp } from './facts.ts';
 import { formatIds } from './node-ids.ts';
 import { isLost, isOutput, type Send } from './run.ts';
 
-/** A step shows so many different messages or indications of a type. */
-const MAX_OF_TYPE = 2;
+/** Of more messages or indications of one type, a step shows only the first. */
+const MAX_OF_TYPE = 3;
 /** A question leaves out longer stored values. */
 const MAX_STORED = 30;
 
@@ -53,10 +53,10 @@ export function effectsText(step: TraceStep, effects: readonly TraceEffect[], fa
   const omitted = groupBy(
     parts.filter(([first]) => isOutput(first) && facts.detail !== 'question'),
     ([first]) => `${first.type} ${nameOf(first)}`,
-  ).flatMap((ofType) => ofType.slice(MAX_OF_TYPE));
+  ).flatMap((ofType) => ofType.length > MAX_OF_TYPE ? ofType.slice(1) : []);
   return [
     ...parts.filter((part) => !omitted.includes(part)).map((part) => partText(part, step, facts)),
-    ...(omitted.length > 0 ? [`and ${omitted.length} more like these`] : []),
+    ...(omitted.length > 0 ? [`and ${omitted.length} more`] : []),
     ...(step.undone === undefined ? [] : ['crashes within the step']),
   ].join('; ');
 }

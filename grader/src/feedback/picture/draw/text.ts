@@ -103,24 +103,25 @@ function textLines({ rows, values }: Picture, terminal: Terminal): readonly (rea
     coloredPieces(line, values)
       .map(({ text, color }) => painted(text, color, terminal))
       .join('');
-  const column = Math.max(
-    0,
-    ...rows.map((row) => stringWidth(eventOf(row)) + GAP).filter((end) => end < 0.6 * width),
-  );
+  const ranges = rows.map((row) => ({
+    first: stringWidth(eventOf(row)) + GAP,
+    last: width - stringWidth([row.does, row.note && `← ${row.note}`].filter(Boolean).join('  ')),
+  })).filter(({ first, last }) => first <= last);
+  const column = Math.min(Math.max(...ranges.map(({ first }) => first)), ...ranges.map(({ last }) => last));
   return rows.map((row) => {
     const lines = abridged(eventOf(row), width, MAX_TEXT_LINES).map(colored);
     const note = row.note && `← ${row.note}`;
-    const append = (text: string, paint: (line: string) => string, reserved: number): void => {
+    const append = (text: string, paint: (line: string) => string): void => {
       if (text === '') return;
       const end = stringWidth(lines.at(-1) ?? '');
       const latest = width - stringWidth(text);
       if (end + GAP <= latest) {
-        const gap = Math.max(GAP, Math.min(column, latest - reserved) - end);
+        const gap = Math.max(GAP, lines.length > 1 ? 0 : Math.min(column, latest) - end);
         lines.push(`${lines.pop()}${' '.repeat(gap)}${paint(text)}`);
       } else lines.push(...abridged(text, width - GAP, MAX_TEXT_LINES).map((line) => INDENT + paint(line)));
     };
-    append(row.does, colored, note === '' ? 0 : stringWidth(note) + GAP);
-    append(note, row.isWrong ? colour.red.bold : colour.yellow, 0);
+    append(row.does, colored);
+    append(note, row.isWrong ? colour.red.bold : colour.yellow);
     return lines;
   });
 }
