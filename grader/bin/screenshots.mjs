@@ -14,7 +14,7 @@ import { root } from './build.mjs';
 
 const PROGRAM = join(root, 'grader', 'bin', 'run.mjs');
 const INTO = join(root, 'docs', 'pictures');
-/** The pictures are public, and the chain of the demo's bug gives no task away. */
+/** The pictures are public, and the excerpt of the demo's bug gives no task away. */
 const MUTANT = JSON.parse(
   readFileSync(join(root, 'solutions-private', 'lab4-paxos', 'demo.json'), 'utf8'),
 ).mutant;
@@ -84,7 +84,12 @@ async function loadPicturedTerm() {
 
 async function shootRuns() {
   const [, demo] = /browser: +(.*)/.exec(run('demo'));
-  await shoot('wrong-step', pathToFileURL(demo).href, { width: 1366, height: 810 });
+  await shoot('wrong-step', pathToFileURL(demo).href, { width: 1140 }, async (page) => {
+    // The details of a step show what to store, which is a task.
+    await page.addStyleTag({ content: '.side,.replay{display:none}' });
+    const { y, height } = await page.locator('.explained').boundingBox();
+    await page.setViewportSize({ width: 1140, height: Math.ceil(y + height) });
+  });
   run('lab4', '--example');
   const example = pathToFileURL(join(home, '.lab', 'lab4-example.html')).href;
   // The step in which the new leader starts a round.

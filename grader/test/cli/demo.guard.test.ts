@@ -6,7 +6,7 @@ import { scratchFolder } from '../scratch-folder.ts';
 it('limits an unsafe submission, shows only known lines of it, and gives the reference solution all points', async () => {
   const { stdout, stderr, exitCode } = await runCommand(scratchFolder(), 'demo');
   expect(stderr).toBe('');
-  expect(stdout).toContain('wrong: it ');
+  expect(stdout).toContain('← wrong step');
   expect(stdout).toContain('100 of 100 points: passed');
   expect(stdout).toContain('points, limited to 60 until this is fixed');
   expect(stdout.match(/points: passed/g)).toHaveLength(1);

@@ -86,10 +86,12 @@ it('narrows the search to the step and then to the function, and names no line b
   const [question] = about(bugAt(40, 'wrong();'));
   expect(hintsOf(question)).toEqual(['step', 'function']);
   const plain = forStudent(question);
-  expect(JSON.stringify({ ...plain, snippet: undefined })).not.toMatch(/twice|wrong step|77|40|"isKey":true/);
-  expect(plain.story.steps[0].does).toContain('put rnd = 7');
+  expect(JSON.stringify({ ...plain, snippet: undefined })).not.toMatch(
+    /twice|wrong step|77|40|"isWrong":true/,
+  );
+  expect(plain.story.picture.rows[0].does).toContain('put rnd = 7');
   const { story, marked } = forStudent(question, ['step']);
-  expect([story.sentence, story.steps.map(({ isKey }) => isKey), marked]).toEqual([
+  expect([story.sentence, story.picture.rows.map(({ isWrong }) => isWrong), marked]).toEqual([
     'At 3 ms, your own code would do something else in node 0.',
     [false, false, true],
     undefined,
@@ -116,7 +118,7 @@ it('asks no question whose steps look right, or whose needed steps do not fit', 
 it('shows the run of a removed line only as a hint', () => {
   const [, question] = about(bugAt(40, ''));
   expect(question.good).toContain('9.1: Answer once.');
-  expect([forStudent(question).story, forStudent(question, ['run']).story?.steps.length]).toEqual([
+  expect([forStudent(question).story, forStudent(question, ['run']).story?.picture.rows.length]).toEqual([
     undefined,
     3,
   ]);
@@ -132,7 +134,7 @@ it('tells a story without the chain, which would show the line', () => {
   expect(questions).toHaveLength(2);
   for (const question of questions) {
     const shown = forStudent(question, hintsOf(question));
-    expect(shown.story.steps).toHaveLength(3);
+    expect(shown.story.picture.rows).toHaveLength(3);
     expect(JSON.stringify(shown)).not.toContain('culprit');
   }
 });
@@ -189,7 +191,18 @@ it('shows the rows of a packet of version 5, which have no columns', () => {
   expect(explanationText(explanation, { terminal: terminalOf({}) })).toContain(`  5 ms  ${text}`);
   const html = render(h(ExplanationView, { explanation }));
   expect(html).toContain(text);
-  expect(html).not.toContain('heading');
+  expect(html).not.toContain('class="lane');
+});
+
+it('draws the lanes of a stored story only from the run that it tells', () => {
+  const [question] = about(bugAt(40, 'wrong();'));
+  const firstRow = (steps) =>
+    forStudent({ ...question, run: { trace: { ...trace, steps } } }).story.picture.rows[0];
+  expect(firstRow(question.run.trace.steps)).toMatchObject({ text: 'timer "t1"', steps: [{ node: 0 }] });
+  expect(firstRow(trace.steps.map((one) => ({ ...one, time: 9 })))).toMatchObject({
+    text: 'at 0: timer "t1"',
+    steps: [],
+  });
 });
 
 const questionsOf = (labs) =>

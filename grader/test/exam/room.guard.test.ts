@@ -68,7 +68,7 @@ it('an exam goes from the queue to its outcome, and the student sees no answer',
       const countIn = (text) => text.split(change.before).length - 1;
       expect(countIn(shown)).toBe(countIn(code.map(({ text }) => text).join()) - 1);
       await click(page, 'button', 'Show the step');
-      await student.locator('.key-row').first().waitFor();
+      await student.locator('.event.wrong').first().waitFor();
       await click(page, 'button', 'Show the function');
       await student.locator(`.chosen[data-at="${fn.line} ${fn.path}"]`).waitFor();
       await student.locator(`[data-at="${change.line} ${change.path}"]`).click();

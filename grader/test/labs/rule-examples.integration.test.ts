@@ -31,10 +31,10 @@ describe.each(labNumbers())('the examples of the requirements of Lab %i', (numbe
     expect(lab.requirements.filter(({ text }) => text.includes('(example)'))).toEqual([]);
   });
 
-  it('have at most 14 rows', () => {
-    expect(examples.filter((one) => examplePage(lab, one).explanation.steps.length > 14).map(idsOf)).toEqual(
-      [],
-    );
+  it('have at most 15 rows', () => {
+    expect(
+      examples.filter((one) => examplePage(lab, one).explanation.picture.rows.length > 15).map(idsOf),
+    ).toEqual([]);
   });
 });
 

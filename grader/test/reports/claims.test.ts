@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { explain } from '../../src/feedback/explanation/explanation.ts';
+import { explain, sentenceOf } from '../../src/feedback/explanation/explanation.ts';
 import { storyOfFailure } from '../../src/feedback/questions/story.ts';
 import { withRequirements } from '../../src/judging/points/score.ts';
 
@@ -29,7 +29,7 @@ it("doesn't call a wrong step the first one, because an earlier step may break a
     firstViolation: { step: 1, node: 0, rule: 'a', text: 'slept', places: [] },
   };
   const failure = { guarantee: { id: 'g', kind: 'safety', text: 'harm' }, run };
-  expect(JSON.stringify(explained(failure).steps)).toContain('"wrong: it slept');
+  expect(explained(failure).picture.rows).toMatchObject([{ note: 'wrong step' }]);
 });
 
 it("names no variable of the student in an exam's story", () => {
@@ -39,7 +39,12 @@ it("names no variable of the student in an exam's story", () => {
     trace: { schema: 'trace/1', nodes: [0], length: 1, steps: [step] },
     evidence: { steps: [{ step: 1, role: 'context', changes: ['myCount = 1'] }] },
   };
-  expect(explained({ run }).steps).toMatchObject([{ does: 'myCount = 1' }]);
   const story = storyOfFailure({ kind: 'property', message: 'x', counterexample: [], run }, { id: 'lab' });
-  expect(story?.steps).toMatchObject([{ does: 'changes its state' }]);
+  expect(story?.steps).toMatchObject([{ does: 'sends nothing' }]);
+});
+
+it('keeps the whole text of an exception, also without the title of its check', () => {
+  expect(sentenceOf({ kind: 'thrown', message: 'threw TypeError: x', counterexample: [] })).toBe(
+    'Threw TypeError: x.',
+  );
 });

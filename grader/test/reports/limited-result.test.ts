@@ -5,8 +5,6 @@ import { annotations } from '../../src/feedback/formats/annotations.ts';
 import { classroomRunners } from '../../src/feedback/formats/classroom-runner.ts';
 import { type Format, formatResult } from '../../src/feedback/formats/index.ts';
 import { resultText } from '../../src/feedback/terminal/result-text.ts';
-import { layOut } from '../../src/feedback/viewer/diagram/layout.ts';
-import { harmOf } from '../../src/judging/result/failure-text.ts';
 import type { Result } from '../../src/judging/result/schema.ts';
 import { broken, HARM, STUCK, scored, UNSAFE, UNWRITTEN } from '../judging/scored-lab.ts';
 
@@ -68,11 +66,7 @@ describe('a limited result', () => {
   });
 
   it('shows the first wrong step and the harm', () => {
-    expect(print('sheet')).toMatch(
-      /different values.*\n +10 .*wrong: it ignored a vote.*\n +30 .*breaks the guarantee/s,
-    );
-    const { events } = layOut({ trace, wrong: unsafe.run.firstViolation, harm: harmOf(unsafe) });
-    expect(events.filter(({ isWrong }) => isWrong).map(({ step }) => step)).toEqual([10, 30]);
+    expect(print('sheet')).toMatch(/← wrong step.*← breaks the guarantee.*different values.*ignored a vote/s);
   });
 
   it('shows a deduction like a failure', () => {

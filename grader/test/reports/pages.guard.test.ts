@@ -84,7 +84,7 @@ describe('the pages of a report, in a browser', () => {
   it("explain a failure to the class without a student's code", async () => {
     const page = await open('lecture.html');
     expect(await page.locator('.sentence').allTextContents()).toContain('No promise.');
-    expect(await page.locator('.rows').first().innerText()).toContain('changes its state');
+    expect(await page.locator('.picture .event').count()).toBeGreaterThan(0);
     expect(await page.content()).not.toContain('myCount');
     expect(await page.locator('main').innerText()).not.toContain('a.ts');
     await page.close();

@@ -1,11 +1,13 @@
 import { readFileSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { formatMessage } from 'harness/trace';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { applyMutant, readMutants } from '../../src/authoring/lab/mutants.ts';
 import { readLab } from '../../src/course/catalogue.ts';
 import type { Explanation } from '../../src/feedback/explanation/explanation.ts';
+import { questionPicture } from '../../src/feedback/picture/picture.ts';
 import type { PageData } from '../../src/feedback/viewer/failure-page/page-data.ts';
 import { writePicturePage } from '../../src/feedback/viewer/failure-page/write.ts';
 import { serveLocally } from '../../src/feedback/viewer/page/local-server.ts';
@@ -39,12 +41,13 @@ async function openPage(url: string, size?: Parameters<typeof open>[2]): Promise
 const data: PageData = { lab: 'Lab 9: Test', check: 'pings', title: 'A ping is answered', message: '' };
 const explanation: Explanation = {
   sentence: 'Two values.',
-  steps: [],
   calls: [],
-  nodes: [],
   chain: [],
   marks: [],
 };
+
+const pictureOf = (steps: number[], trace = PINGED, note = '') =>
+  questionPicture({ trace, format: formatMessage, keys: steps.map((step) => ({ step, note })) });
 
 function written(name: string, more: Partial<PageData>): string {
   const path = join(home, `${name}.html`);
@@ -73,12 +76,12 @@ describe('the picture of a failed check', () => {
     const { recording } = JSON.parse((await page.locator('#data').textContent()) ?? '');
     expect(statSync(file).size).toBeLessThan(180_000 + trace.length + JSON.stringify(recording).length);
     expect(spaced(sheet)).toContain(await page.getByRole('heading', { level: 1 }).textContent());
-    const rows = await page.locator('.rows .key-row').allTextContents();
+    const rows = await page.locator('.event .what').allTextContents();
     expect(rows.length).toBeGreaterThan(1);
-    for (const row of rows) expect(spaced(sheet.replace(/[←↑]/g, ''))).toContain(spaced(row));
-    expect(await page.locator('.rows [aria-current]').textContent()).toContain('wrong: it ');
-    expect(await page.locator('.arrow', { hasText: /^promise\(round \d+, "/ }).count()).toBeGreaterThan(0);
-    expect(await page.locator('.explained').evaluate((one) => one.scrollHeight - one.clientHeight)).toBe(0);
+    for (const row of rows) expect(spaced(sheet)).toContain(spaced(row));
+    expect(await page.locator('.event.selected').textContent()).toContain('wrong step');
+    expect(await page.locator('.what', { hasText: /^promise\(round \d+, "/ }).count()).toBeGreaterThan(0);
+    expect(await page.locator('.scroller').evaluate((one) => one.scrollHeight - one.clientHeight)).toBe(0);
     const bottom = await page.locator('.explained').evaluate((one) => one.getBoundingClientRect().bottom);
     expect(bottom).toBeLessThan(768);
     expect(await violationsOf(page)).toEqual([]);
@@ -86,7 +89,8 @@ describe('the picture of a failed check', () => {
 
   it('shows the code, the effects and the changes of a step that is clicked', async () => {
     const page = await openPage(pathToFileURL(file).href);
-    await page.getByRole('button', { name: /wrong: it / }).click();
+    await page.keyboard.press('Home');
+    await page.getByRole('button', { name: /wrong step/ }).click();
     const side = page.getByRole('complementary', { name: 'Selected step' });
     expect(await side.locator('.listed.ran').count()).toBeGreaterThan(1);
     expect(await side.locator('.effects li').allTextContents()).toContainEqual(
@@ -101,10 +105,7 @@ describe('the picture of a failed check', () => {
     const page = await openPage(pathToFileURL(file).href);
     const title = () => page.locator('.step-title').textContent();
     const line = page.locator('.listed[aria-current]');
-    await page
-      .getByRole('button', { name: /^proposer\.ts:/ })
-      .first()
-      .click();
+    await page.locator('.chain li', { hasText: 'proposer.ts' }).getByRole('button').first().click();
     const first = await title();
     expect(await page.getByRole('navigation').textContent()).toMatch(/› Proposer\.handlePromise$/);
     await page
@@ -132,32 +133,25 @@ describe('the picture of a failed check', () => {
 });
 
 describe('an explanation', () => {
-  const row = { at: '20', unit: 'ms', node: '1', does: 'nothing', note: '', isKey: true };
   const stall: Partial<PageData> = {
     trace: PINGED,
-    excerpt: { steps: [{ step: 3 }, { step: 4 }, { step: 10 }], background: [] },
-    explanation: {
-      ...explanation,
-      steps: [
-        { ...row, steps: [3], gets: 'ping', rank: 0 },
-        { ...row, steps: [4, 10], gets: 'heartbeats', rank: 1 },
-      ],
-      nodes: [['node 0', 'leader', 'beat']],
-    },
+    prints: ['<b>here'],
+    explanation: { ...explanation, picture: pictureOf([3, 4, 10]), ending: 'At the end, node 0: leader.' },
   };
 
-  it('selects the steps of a row, and opens the whole run for a step that it leaves out', async () => {
+  it('selects the step of a row, and opens the whole run for a step that it leaves out', async () => {
     const url = written('rows', stall);
     const page = await openPage(url);
     const selected = () => page.locator('.event.selected').getAttribute('data-step');
     expect([await page.locator('.event').count(), await selected()]).toEqual([3, '3']);
-    expect(await page.locator('.nodes td').allTextContents()).toEqual(['node 0', 'leader', 'beat']);
-    for (const step of ['4', '10']) {
-      await page.getByRole('button', { name: /heartbeats nothing/ }).click();
-      expect(await selected()).toBe(step);
-    }
+    expect(await page.textContent('.below')).toMatch(/node 0: leader.*<b>here/);
+    await page
+      .getByRole('button', { name: /^heartbeat, from 0 to 1/ })
+      .last()
+      .press('Enter');
+    expect(await selected()).toBe('10');
     await page.keyboard.press('c');
-    expect([await page.locator('.event').count(), await selected()]).toEqual([11, '1']);
+    expect([await page.locator('.event').count(), await selected()]).toEqual([12, '1']);
     await poll(() => page.url()).toBe(`${url}#whole-1`);
     await page.getByRole('button', { name: 'Key steps' }).click();
     expect([await page.locator('.event').count(), await selected()]).toEqual([3, '3']);
@@ -184,8 +178,7 @@ describe('an explanation', () => {
 describe('the debugger', () => {
   const recorded: Partial<PageData> = {
     trace: PINGED,
-    excerpt: { steps: [{ step: 11 }], background: [] },
-    explanation: { ...explanation, chain: CHAIN },
+    explanation: { ...explanation, chain: CHAIN, picture: pictureOf([11]) },
     recording: RECORDING,
     files: FILES,
   };
@@ -238,7 +231,7 @@ describe('the debugger', () => {
 
   it('opens a line of the chain, and shows one pass of a loop at a time', async () => {
     const page = await openPage(written('passes', recorded), { width: 390, height: 700 });
-    await page.getByRole('button', { name: /^node.ts:74/ }).click();
+    await page.getByRole('button', { name: /^(node.ts:)?74/ }).click();
     const values = () => page.locator('.listed .value').allTextContents();
     expect(await values()).toEqual(['n 2', 'sum 1', 'sum 3']);
     await page.locator('.listed[aria-current]').getByRole('button', { name: 'Next pass' }).click();
@@ -255,7 +248,9 @@ describe('the debugger', () => {
   });
 
   it('works for the calls of a check without a run', async () => {
-    const page = await openPage(written('direct', { ...recorded, trace: undefined, excerpt: undefined }));
+    const page = await openPage(
+      written('direct', { ...recorded, trace: undefined, explanation: { ...explanation, chain: CHAIN } }),
+    );
     const title = () => page.getByRole('heading', { level: 2 }).textContent();
     await page.getByRole('button', { name: 'pong.sum 3' }).click();
     expect([await title(), await focused(page)]).toEqual([
@@ -315,26 +310,21 @@ describe('a page', () => {
 
   it('hides message types and steps that are no causes', async () => {
     const page = await openPage(written('filters', { trace: PINGED, explanation }));
-    expect(await page.locator('.event').count()).toBe(11);
+    expect(await page.locator('.event').count()).toBe(12);
     await page.getByLabel('heartbeat').uncheck();
     expect(await page.locator('.event').count()).toBe(9);
     await page.getByLabel('heartbeat').check();
     await page.getByLabel('only causes').check();
     // The step and its causes, with all faults.
     expect(await page.locator('.event').count()).toBe(8);
-    await page.getByRole('button', { name: 'Time' }).click();
-    expect(await page.locator('.tick').first().textContent()).toBe('0 ms');
   });
 
-  it('lists the same steps as the diagram', async () => {
+  it('reads its rows to a screen reader', async () => {
     const page = await openPage(written('list', { trace: PINGED }));
-    await page.getByRole('button', { name: 'List' }).click();
-    const lines = await page.getByRole('list', { name: 'All steps' }).getByRole('button').allTextContents();
-    expect(lines).toHaveLength(11);
-    expect(lines[2]).toMatch(
-      /^ *3\. 20 ms node 1 gets ping\(round: 1\) from 0 → pong to 0; trust\(leader: 1\)$/,
+    expect(await page.getAttribute('[data-step="3"]', 'aria-label')).toBe(
+      'ping(round: 1), from 0 to 1, trust(leader: 1)',
     );
-    await page.getByRole('button', { name: /node 1 crashes/ }).click();
+    await page.getByRole('button', { name: /^crash.*at node 1/ }).click();
     expect(await page.getByRole('complementary').textContent()).toContain(
       'Node 1 crashes and loses unsynced round',
     );
@@ -356,19 +346,7 @@ describe('a page', () => {
           ...explanation,
           sentence: text,
           hint: text,
-          steps: [
-            {
-              steps: [2],
-              at: '10',
-              unit: 'ms',
-              node: '0',
-              gets: text,
-              does: text,
-              note: text,
-              isKey: true,
-              rank: 0,
-            },
-          ],
+          picture: pictureOf([2], trace, text),
         },
         wrong: { step: 2, node: 1, text },
       }),
@@ -456,6 +434,7 @@ it('has all examples of a lab in the page of one', async () => {
   expect(stdout).toContain('decides after one vote');
   const page = await openPage(pathToFileURL(join(home, '.lab/lab4-example-4.20.html')).href);
   expect(await page.textContent('h1')).toMatch(/^Without 4.8, 4.20/);
+  await page.keyboard.press('Home');
   expect(await page.textContent('.effects')).toMatch(/^put .*sync.*sends prepare/);
   await page.click('.examples summary');
   expect(await violationsOf(page)).toEqual([]);

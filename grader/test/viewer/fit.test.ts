@@ -7,7 +7,12 @@ const MAX_BYTES = 20_000;
 const LONG = '<'.repeat(5000);
 const traceOf = (name: string) =>
   run(Array.from({ length: 100 }, () => ({ node: 0, event: { type: 'timer', name } })));
-const explanation = { sentence: '', steps: [{ steps: [50], rank: 0 }], calls: [], chain: CHAIN.slice(0, 1) };
+const explanation = {
+  sentence: '',
+  picture: { rows: [{ steps: [{ step: 50 }], rank: 0 }] },
+  calls: [],
+  chain: CHAIN.slice(0, 1),
+};
 const page = { explanation, trace: traceOf('tick'), recording: RECORDING, files: FILES };
 
 function fitted(more: object) {

@@ -37,8 +37,8 @@ it('has the whole run of a wrong step that only costs points, with its numbers',
   expect(page.trace?.steps.filter((step) => step.details).map(({ step }) => step)).toEqual(shownSteps);
   expect(page).toMatchObject({
     wrong: { step: 11 },
-    excerpt: { steps: [{ step: 11 }] },
-    explanation: { steps: [{ steps: [11] }] },
+    keys: [{ step: 11 }],
+    explanation: { picture: { rows: [{ steps: [{ step: 11 }] }] } },
   });
 });
 
@@ -59,5 +59,14 @@ it('explains a failure of an earlier version by its last steps', () => {
     { ...failure, run: { ...failure.run, evidence: undefined } },
     { replay: '' },
   );
-  expect(page.excerpt?.steps.map(({ step }) => step)).toEqual([1, 2]);
+  expect(page.explanation?.picture?.rows.map(({ steps }) => steps[0].step)).toEqual([1, 2]);
+});
+
+it('has the prints of its run', () => {
+  const printing = steps.map((one) => ({ ...one, effects: [{ type: 'log', text: 'here\n' }] }));
+  const run = { ...failure.run, trace: { ...PINGED, steps: printing } };
+  expect(pageOf(lab, 'pings', { ...failure, run }, { replay: '' }).prints).toEqual([
+    '20 ms, node 1: here',
+    '5000 ms, node 0: here',
+  ]);
 });

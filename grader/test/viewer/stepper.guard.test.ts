@@ -55,7 +55,7 @@ afterEach(async () => {
 });
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).first();
-const steps = (page: Page) => page.locator('.event').count();
+const steps = (page: Page) => page.locator('.event[data-step]').last().getAttribute('data-step').then(Number);
 const title = (page: Page) => page.getByRole('heading', { level: 1 }).textContent();
 const status = (page: Page) => page.locator('.status').textContent();
 
@@ -81,7 +81,7 @@ describe('the stepper', () => {
     expect(await violationsOf(page)).toEqual([]);
     // The promise arrives although the node crashes before it is durable.
     await page.getByLabel('Crash node 1 during this step').selectOption({ index: 2 });
-    await poll(() => page.locator('.event.crash').count()).toBe(1);
+    await poll(() => page.locator('.event-crash').count()).toBe(1);
     await button(page, 'restart node 1').click();
     await poll(() => steps(page)).toBe(8);
     await button(page, 'Save').click();
@@ -109,17 +109,17 @@ describe('the stepper', () => {
     await sendPrepares(page);
     await button(page, 'Deliver prepare(round 3) from 0 to 1').click();
     await poll(() => steps(page)).toBe(6);
-    await page.locator('.event[data-step="5"] .hit').click();
+    await page.locator('.event[data-step="5"]').click();
     await button(page, 'Go back to this step').click();
     await poll(() => steps(page)).toBe(5);
     await button(page, 'Duplicate prepare(round 3) from 0 to 2').click();
     await poll(() => button(page, 'Deliver prepare(round 3) from 0 to 2').textContent()).toContain('×2');
     await button(page, 'Lose prepare(round 3) from 0 to 2').click();
-    await poll(() => page.locator('.event.lose').count()).toBe(1);
+    await poll(() => page.locator('.event[data-step]', { hasText: /lost$/ }).count()).toBe(1);
     await button(page, 'Undo').click();
-    await poll(() => page.locator('.event.lose').count()).toBe(0);
+    await poll(() => page.locator('.event[data-step]', { hasText: /lost$/ }).count()).toBe(0);
     await button(page, 'Redo').click();
-    await poll(() => page.locator('.event.lose').count()).toBe(1);
+    await poll(() => page.locator('.event[data-step]', { hasText: /lost$/ }).count()).toBe(1);
     expect(complaints).toEqual([]);
     await page.close();
   });
@@ -129,7 +129,7 @@ describe('the stepper', () => {
     await sendPrepares(page);
     await button(page, 'Deliver prepare(round 3) from 0 to 1').click();
     await poll(() => steps(page)).toBe(6);
-    await page.locator('.event[data-step="5"] .hit').click();
+    await page.locator('.event[data-step="5"]').click();
     await button(page, 'Go back to this step').click();
     await poll(() => steps(page)).toBe(5);
     const file = join(impl, 'paxos-node.ts');
@@ -240,7 +240,7 @@ describe('the stepper of Lab 5', () => {
     expect(await cells()).toEqual(['final', 'stale changed', '']);
     await page.keyboard.press('ArrowUp');
     await poll(cells).toEqual(['final changed', 'open', '']);
-    expect(await page.locator('.arrow.client').count()).toBe(2);
+    expect(await page.locator('.event', { hasText: /client: |reply to/ }).count()).toBe(2);
     expect(await page.locator('h1.bad').count()).toBe(0);
     expect([...complaints, ...(await violationsOf(page))]).toEqual([]);
   });
@@ -257,7 +257,7 @@ it('steps through a timed run, and goes on from an earlier step', async () => {
   await button(page, 'Next step').click();
   await poll(() => steps(page)).toBe(3);
   await button(page, 'crash node 0').click();
-  await poll(() => page.locator('.event.crash').count()).toBe(1);
+  await poll(() => page.locator('.event-crash').count()).toBe(1);
   expect(complaints).toEqual([]);
   await page.close();
 });

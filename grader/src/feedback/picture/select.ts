@@ -3,7 +3,7 @@ import { nameOf, type TraceStep } from 'harness/trace';
 import { lostBy } from './effects.ts';
 import { type Facts, isLate, isMadeUp, receivedBy } from './facts.ts';
 import { groupsOf } from './groups.ts';
-import { sendOf } from './run.ts';
+import { isLost, sendOf } from './run.ts';
 
 /** What fits on a slide. */
 export const MAX_ROWS = 15;
@@ -44,6 +44,20 @@ export function selectSteps(facts: Facts): ReadonlySet<TraceStep> {
   addEach(past.filter((one) => lanes.changing.has(one) || isMadeUp(one, facts)));
   addEach(past.filter(({ event }) => event.type === 'crash' || (event.type === 'start' && event.again)));
   add(withSenders(shown, facts), MAX_ROWS_WITH_CAUSES);
+  // Crosses show a partial loss better than words.
+  for (const { step, copies, arrivals } of keys.flatMap(sentBy)) {
+    const isDrawn = arrivals.some((one) => shown.has(one));
+    if (
+      step.event.type !== 'deliver' &&
+      !isDrawn &&
+      copies.some(isLost) &&
+      !background.includes(nameOf(copies[0]))
+    )
+      add(
+        arrivals.filter((one) => one.step <= end),
+        MAX_ROWS,
+      );
+  }
   // These only complete rows.
   addEach(
     [...shown].flatMap((one) => companionsOf(one, past, facts)),

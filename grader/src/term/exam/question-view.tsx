@@ -12,7 +12,7 @@ import { label } from '../../plain-text.ts';
 export const QUESTION_STYLE = `${THEME}${CODE_STYLE}${EXPLANATION_STYLE}
 .asked{display:grid;gap:6px;overflow-wrap:anywhere}.asked h2{margin:0;font-size:17px;line-height:1.3}.asked h2 code{font-size:.9em}.asked p{margin:0}
 .given code{display:inline-block;margin:1px 0;padding:0 6px;border-radius:5px;background:var(--panel)}
-.asked .explanation{gap:4px}.asked .picture{max-height:380px}.asked .sentence{color:var(--bad);font-size:14px}
+.asked .explanation{gap:4px}.asked .picture{max-height:330px}.asked .sentence{color:var(--bad);font-size:14px}
 .key{margin:0;padding:8px 10px;border-radius:8px;background:var(--warn-bg);list-style:none;font-size:13.5px;line-height:1.35;overflow-wrap:anywhere}.key li+li{margin-top:6px}.key code{font-size:12px;line-height:1.35}
 .planted-bug li:nth-child(-n+2) code{display:block;color:var(--ok)}.planted-bug li:first-child code{color:var(--bad)}
 table{border-collapse:collapse;width:100%}th,td{padding:6px 12px 6px 0;text-align:left;border-bottom:1px solid var(--line)}`;
@@ -39,7 +39,7 @@ export function AskedView({
           <Prose text={line} />
         </p>
       ))}
-      {story && <ExplanationView explanation={story} omitsSentence={story.sentence === ''} />}
+      {story && <ExplanationView explanation={story} omitsSentence={story.sentence === ''} isCompact />}
     </div>
   );
 }

@@ -35,18 +35,22 @@ export const LINE = 17;
 export const BADGE_LINE = 13;
 /** Between what a node did and its note. */
 export const NOTE_GAP = 12;
-const ROW = 32;
+/** A growing picture leaves room for rows to come, and for buttons below its lanes. A compact one shares the screen with code. */
+const SPACINGS = {
+  roomy: { row: 32, minPitch: 64, maxPitch: 150 },
+  growing: { row: 32, minPitch: 124, maxPitch: 124 },
+  compact: { row: 22, minPitch: 58, maxPitch: 58 },
+};
 const PADDING = 12;
 const MIN_TEXT = 150;
 /** The room for an arrow between two badges. */
-const MIN_ARROW = 26;
-const MIN_PITCH = 64;
-const MAX_PITCH = 124;
+const MIN_ARROW = 28;
 /** The lanes take about this part of the width. */
 const LANES_SHARE = 0.38;
 
-/** The result is wider than `maxWidth` only if the texts would be unreadable otherwise. A growing picture leaves room for rows to come. */
-export function layOut(picture: Picture, maxWidth: number, isGrowing = false): Layout {
+/** The result is wider than `maxWidth` only if the texts would be unreadable otherwise. */
+export function layOut(picture: Picture, maxWidth: number, spacing: keyof typeof SPACINGS = 'roomy'): Layout {
+  const { row: minHeight, minPitch, maxPitch } = SPACINGS[spacing];
   const { nodes, rows } = picture;
   const widest = (widths: readonly number[]): number => widths.reduce((a, b) => Math.max(a, b), 0);
   const share = Math.floor((LANES_SHARE * maxWidth) / nodes.length);
@@ -58,15 +62,16 @@ export function layOut(picture: Picture, maxWidth: number, isGrowing = false): L
   );
   const badgeWidth = widest([...badges.values()].flat().map(widthOf)) + PADDING;
   const pitch = Math.max(
-    isGrowing ? MAX_PITCH : MIN_PITCH,
+    minPitch,
     badgeWidth + MIN_ARROW,
-    Math.min(MAX_PITCH, held.length > 0 ? share : 0.7 * share),
+    Math.min(maxPitch, held.length > 0 ? share : 0.7 * share),
   );
   const timeEnd = PADDING + widest([picture.unit, ...rows.map(({ at }) => at)].map(widthOf));
   const room = Math.max(2 * MIN_TEXT, maxWidth - timeEnd - pitch * nodes.length - 2 * PADDING);
   const textNeed = widest(rows.map(({ text }) => widthOf(text)));
   const doesNeed = Math.max(MIN_TEXT, widest(rows.map(remarkWidth)));
-  const textWidth = isGrowing ? room / 2 : Math.min(textNeed, Math.max(room / 2, room - doesNeed));
+  const textWidth =
+    spacing === 'growing' ? room / 2 : Math.min(textNeed, Math.max(room / 2, room - doesNeed));
   const doesWidth = Math.min(doesNeed, room - textWidth);
   const textEnd = Math.round(timeEnd + PADDING + textWidth);
   const doesStart = textEnd + Math.max(PADDING, pitch * nodes.length);
@@ -79,8 +84,8 @@ export function layOut(picture: Picture, maxWidth: number, isGrowing = false): L
     const text = wrap(row.text, textWidth);
     const badgeHeight = BADGE_LINE * widest(lanes.map(({ badge = [] }) => badge.length));
     const height = Math.max(
-      ROW,
-      LINE * Math.max(text.length, remarks.length) + 6,
+      minHeight,
+      LINE * Math.max(text.length, remarks.length) + 4,
       2 * Math.ceil(badgeHeight / 2) + 10,
     );
     placed.push({ row, index, y: bottom + height / 2, height, text, remarks, lanes });

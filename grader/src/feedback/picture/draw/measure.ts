@@ -26,7 +26,7 @@ export function widthOf(text: string): number {
   return Math.ceil(sum * FONT_SIZE);
 }
 
-/** Breaks after a comma or semicolon, unless that takes more lines than breaking at any space. */
+/** Breaks after a comma or semicolon, unless that takes more lines than breaking at any space, or leaves a stub. */
 export function wrap(text: string, width: number): readonly string[] {
   if (widthOf(text) <= width) return text === '' ? [] : [text];
   const split = (piece: string, [at, ...finer]: readonly RegExp[]): readonly string[] =>
@@ -34,7 +34,7 @@ export function wrap(text: string, width: number): readonly string[] {
   const words = [/(?<= )/, /(?=.)/u];
   const byWords = filled(split(text, words), width);
   const byClauses = filled(split(text, [/(?<=; )/, /(?<=, )/, ...words]), width);
-  return byClauses.length <= byWords.length ? byClauses : byWords;
+  return byClauses.length <= byWords.length && widthOf(byClauses[0] ?? '') > width / 2 ? byClauses : byWords;
 }
 
 function filled(pieces: readonly string[], width: number): readonly string[] {

@@ -32,6 +32,7 @@ export function PictureView({ layout, sight, selected, onSelect }: PictureProps)
       width={layout.width}
       height={layout.height + top}
       viewBox={`0 ${-top} ${layout.width} ${layout.height + top}`}
+      preserveAspectRatio="xMinYMin"
       role="group"
       aria-label="The steps of the run"
     >

@@ -44,16 +44,12 @@ export function Arrows({ layout, placed }: RowProps): JSX.Element {
   const { text, arrows } = placed.row;
   const [value, other] = coloredPieces(text, layout.picture.values).filter(({ color }) => color >= 0);
   const between = arrows.filter(({ from, to }) => from !== to);
-  const own = arrows.find(({ from, to }) => from === to);
   return (
     <g class={value && !other ? colorClass(value.color) : undefined}>
       {(between.length > 0 ? between : arrows).map(
         (arrow, i) => arrow.isLost && <Loss key={i} {...{ layout, placed, arrow }} />,
       )}
       {between.map((arrow, i) => !arrow.isLost && <Arrival key={i} {...{ layout, placed, arrow }} />)}
-      {own && !own.isLost && !hasBadge(layout, placed, own.to) && (
-        <path class="loop" d={`M${layout.xOf(own.to) - 4} ${placed.y - 4}a6 6 0 1 1 8 0`} />
-      )}
     </g>
   );
 }
@@ -69,11 +65,14 @@ function Arrival({ layout, placed, arrow: { from, to, since } }: ArrowProps): JS
   const end = xOf(to) - side * (hasBadge(layout, placed, to) ? badgeWidth / 2 + 1 : MARK + 1);
   // A slant that would cross a badge keeps to the gap beside its sender, where there are none.
   const isBent = origin !== placed && crossesBadge(layout, [origin, start], [placed, end]);
-  const [near, far] = [badgeWidth / 2 + 4, pitch - badgeWidth / 2 - 13].map((dx) => xOf(from) + side * dx);
+  const [near, far] = [badgeWidth / 2 + 4, pitch - badgeWidth / 2 - 16].map((dx) => xOf(from) + side * dx);
   const angle = (Math.atan2(isBent ? 0 : y - origin.y, end - start) * 180) / Math.PI;
   return (
     <g class="arrow">
-      <path class="shaft" d={`M${start} ${origin.y}${isBent ? `H${near}L${far} ${y}` : ''}L${end} ${y}`} />
+      <path
+        class="shaft"
+        d={`M${start} ${origin.y}${isBent ? `L${near} ${origin.y + origin.height / 2}L${far} ${y - 8}l${4 * side} 8` : ''}L${end} ${y}`}
+      />
       <path d="M1 0l-10 -4.5v9z" transform={`translate(${end} ${y}) rotate(${Math.round(angle)})`} />
       <circle cx={xOf(from)} cy={origin.y} r={4} />
     </g>
@@ -112,6 +111,7 @@ function Loss({ layout: { xOf }, placed: { y, row }, arrow: { from, to } }: Arro
   );
 }
 
+/** A ring receives and a dot sends, so a message to oneself is a dot in a ring. */
 export function Marks({
   layout,
   placed,
@@ -126,7 +126,15 @@ export function Marks({
     const state = steps.some(({ step }) => step === selected) ? ' current' : '';
     if (badge === undefined) {
       const acts = steps.length > 0 && !row.arrows.some(({ to, isLost }) => isLost && to === node);
-      return acts && <path key={node} class={`mark mark-${row.kind}${state}`} d={markPath(placed, x)} />;
+      const isOwn = row.arrows.some(({ from, to }) => from === node && to === node);
+      return (
+        acts && (
+          <g key={node}>
+            <path class={`mark mark-${row.kind}${state}`} d={markPath(placed, x)} />
+            {isOwn && <circle cx={x} cy={y} r={3} />}
+          </g>
+        )
+      );
     }
     const height = Math.max(22, badge.length * BADGE_LINE + 6);
     return (

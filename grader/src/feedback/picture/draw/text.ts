@@ -40,7 +40,7 @@ export function pictureLines(
           ? painted(cell, named.indexOf(value), terminal)
           : cell;
       });
-      return `${start(k === 0 ? times[i] : '')}${cells.join('')}${' '.repeat(GAP)}${text}`;
+      return `${start(k === 0 ? times[i] : '')}${cells.join('')}${' '.repeat(cells.length > 0 ? GAP : 0)}${text}`;
     }),
   );
   const names = nodes
@@ -103,10 +103,12 @@ function textLines({ rows, values }: Picture, terminal: Terminal): readonly (rea
     coloredPieces(line, values)
       .map(({ text, color }) => painted(text, color, terminal))
       .join('');
-  const ranges = rows.map((row) => ({
-    first: stringWidth(eventOf(row)) + GAP,
-    last: width - stringWidth([row.does, row.note && `← ${row.note}`].filter(Boolean).join('  ')),
-  })).filter(({ first, last }) => first <= last);
+  const ranges = rows
+    .map((row) => ({
+      first: stringWidth(eventOf(row)) + GAP,
+      last: width - stringWidth([row.does, row.note && `← ${row.note}`].filter(Boolean).join('  ')),
+    }))
+    .filter(({ first, last }) => first <= last);
   const column = Math.min(Math.max(...ranges.map(({ first }) => first)), ...ranges.map(({ last }) => last));
   return rows.map((row) => {
     const lines = abridged(eventOf(row), width, MAX_TEXT_LINES).map(colored);

@@ -13,6 +13,7 @@ interface ExplanationProps extends StudentFiles {
   readonly explanation: Explanation;
   /** The page has the sentence as its heading. */
   readonly omitsSentence?: boolean;
+  readonly isCompact?: boolean;
   /** Lines of code on each side of a mark. The default is its whole function. */
   readonly context?: number | undefined;
   readonly chainSelection?: ChainSelection | undefined;
@@ -23,6 +24,7 @@ export const MAX_SENTENCE = 800;
 const MAX_ROW = 300;
 /** In px. A narrower page scales the picture down. */
 const PICTURE_WIDTH = 1100;
+const COMPACT_WIDTH = 920;
 /** The last call has the wrong value, so earlier ones are folded. */
 const MAX_CALLS = 20;
 
@@ -43,7 +45,13 @@ export function ExplanationView(props: ExplanationProps): JSX.Element {
           <dd>{values.received}</dd>
         </dl>
       )}
-      {picture && <PictureView layout={layOut(picture, PICTURE_WIDTH)} />}
+      {picture && (
+        <PictureView
+          layout={
+            props.isCompact ? layOut(picture, COMPACT_WIDTH, 'compact') : layOut(picture, PICTURE_WIDTH)
+          }
+        />
+      )}
       {foldedCount > 0 && (
         <details>
           <summary>{counted(foldedCount, 'earlier line')}</summary>

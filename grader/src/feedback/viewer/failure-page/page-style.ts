@@ -27,6 +27,7 @@ button[aria-pressed=true]:not(.link){background:var(--ink);border-color:var(--in
 .names{position:sticky;top:0;z-index:1}
 .page h1{font-size:19px;margin-bottom:0}
 .page>.pane{flex:none;padding:4px 12px 8px}.page>.whole{max-height:max(62vh,380px);padding-bottom:0}
+.page>.pane .picture{margin:0 auto}
 .below{display:flex;flex:1;border-top:1px solid var(--line)}.below>*{flex:1 1 0;min-width:0}.below>:empty{display:none}
 .below .side{flex-grow:1.15;gap:8px;padding-top:12px}.below .side .step-title{margin:0}.below .logs{max-height:none;border:0}
 .below .event-details{display:flex;flex-wrap:wrap;gap:0 12px;align-items:baseline}.below .event-details h2{width:100%}.event-details:empty{display:none}
@@ -36,7 +37,7 @@ button[aria-pressed=true]:not(.link){background:var(--ink);border-color:var(--in
 .side .step-title{font-size:15px;color:var(--ink)}.step-title small{font-weight:400;color:var(--soft);white-space:nowrap}
 .side .code .marked{background:var(--panel)}
 .message code{color:var(--soft)}
-.effects{margin:0;padding-left:20px}
+.effects{font-size:14px;margin:0;padding-left:20px}
 .changes table{border-collapse:collapse;width:100%;font:12.5px/1.5 var(--mono)}
 .changes th,.changes td{text-align:left;vertical-align:top;font-weight:400;padding:4px 12px 4px 0;border-top:1px solid var(--line)}
 .changes th{width:38%}

@@ -27,8 +27,8 @@ export function PicturePane({ picture, selected, onSelect, below }: PaneProps): 
   const [top, setTop] = useState(0);
   const [width, setWidth] = useState(window.innerWidth);
   const [isPrinting, setPrinting] = useState(false);
-  const isGrowing = below !== undefined;
-  const layout = useMemo(() => layOut(picture, width, isGrowing), [picture, width, isGrowing]);
+  const spacing = below ? 'growing' : 'roomy';
+  const layout = useMemo(() => layOut(picture, width, spacing), [picture, width, spacing]);
   const onScroll = (): void => {
     const at = box.current?.scrollTop ?? 0;
     setTop((now) => (Math.abs(now - at) >= STRIDE || at === 0 ? at : now));
