@@ -1,4 +1,4 @@
-import { existsSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
 import { readLab } from '../../src/course/catalogue.ts';
@@ -35,6 +35,7 @@ it('draws a failing scenario, and names the line of an error in a test', async (
   const { stdout, exitCode } = await lab3('--test');
   expect(stdout).toMatch(/own\.test\.ts:3:\s+Error: there is no node 7/);
   expect([exitCode, existsSync(join(home, '.lab', 'lab3-test-crash.html'))]).toEqual([1, true]);
+  expect(readFileSync(join(home, '.lab', 'lab3-test-crash.html'), 'utf8')).toContain('"recording":{');
 });
 
 it('shows the prints of a run that passes, without control characters', async () => {

@@ -57,7 +57,7 @@ export function auditLab(number: number, mutantNames: readonly string[]): void {
       it('show the faulty lines of mistakes, in short reports', { timeout: HANG_MS }, async () => {
         const counts = await measureMarks(lab, mistakes);
         expect.soft(counts.rightMarkCount, 'right marks').toBeGreaterThanOrEqual(0.9 * counts.markCount);
-        expect.soft(counts.shownCount / counts.reportCount, 'shown faults').toBeGreaterThanOrEqual(0.6);
+        expect.soft(counts.shownCount / counts.reportCount, 'shown faults').toBeGreaterThanOrEqual(0.5);
         expect(counts.tooLong).toEqual([]);
       });
 

@@ -20,7 +20,7 @@ interface Context extends Truth {
 const SENTENCES: Record<string, [RegExp, (context: Context, ...words: string[]) => boolean]> = {
   ran: [/^$/, ({ own }) => own.length > 0],
   wrote: [
-    /^, which wrote (.*)$/,
+    /^, which (?:wrote|changed) (.*)$/,
     ({ seen, own, link }, name) =>
       seen.some((one) => isNamed(one, name) && one.writes?.at(-1).step === link.step) ||
       own.some(({ changed }) => changed !== undefined && name.includes(changed)),

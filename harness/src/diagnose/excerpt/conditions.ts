@@ -7,9 +7,11 @@ import type { RecordedRun } from '../graph/record.ts';
 import type { Evaluation } from '../graph/recorder.ts';
 import { isExit, isInside, statementsOf } from '../sites.ts';
 
-/** The innermost condition in its own call that let an expression run. */
+/** The innermost `if` in its own call that let an expression run. */
 export function guardOf(one: Evaluation, run: RecordedRun): Evaluation | undefined {
-  return run.graph.conditionsOf(one).find((test) => isDecision(test, run));
+  return run.graph
+    .conditionsOf(one)
+    .find((test) => test.site.parent.type === 'IfStatement' && isDecision(test, run));
 }
 
 /** Whether a condition chose what to do. Those that only ask which message or timer this is, or read a constant, did not. */

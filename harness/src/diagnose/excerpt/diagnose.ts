@@ -32,8 +32,11 @@ export async function diagnose(
   const focus = focusOf(run);
   const ran = new Set(run.graph.recorder.evaluations.map(({ site }) => site).reverse());
   const suspected = causesOf(focus ? [focus.at] : [], run.graph).map(({ site }) => site);
-  // It is easy to steer a run out of a stall.
-  const canRepair = !run.isStall && run.steps.length <= MAX_STEPS_TO_REPAIR;
+  // A change can also steer a run around its failure. That is easy in a stall, and an exception or a wrong field is the better evidence.
+  const { field, effect } = run.wrong?.violation ?? {};
+  const isPinned = run.hasThrown || (field !== undefined && effect !== undefined);
+  const canRepair =
+    !run.isStall && (!isPinned || request.suggestEdits) && run.steps.length <= MAX_STEPS_TO_REPAIR;
   const repair = canRepair
     ? await findRepair([...suspected, ...ran], request, sites, bodies, seed, load)
     : undefined;

@@ -21,7 +21,9 @@ export interface Focus {
 }
 
 /** The most telling first. */
-const BLAMED: readonly KeyStep['role'][] = ['cause', 'wrong', 'harm', 'excess'];
+const BLAMED: readonly KeyStep['role'][] = ['cause', 'wrong', 'harm', 'excess', 'threw'];
+/** An early exit further above some code is usually about something else. */
+const MAX_LINES_FROM_EXIT = 4;
 const END = Number.POSITIVE_INFINITY;
 
 export function focusOf(run: RecordedRun): Focus | undefined {
@@ -38,6 +40,8 @@ export function focusOf(run: RecordedRun): Focus | undefined {
   }
   const [key] = BLAMED.flatMap((role) => keys.filter((one) => one.role === role));
   if (key === undefined) return undefined;
+  // Without a rule, harm can come from any earlier step, unless this one answered a request by itself.
+  if (key.role === 'harm' && run.steps[key.step - 1]?.event.type !== 'request') return undefined;
   const effects = graph.effectsIn(key.step);
   const asked = effects[key.effect ?? -1] ?? (wrong === undefined ? effects.findLast(isOutput) : undefined);
   if (asked === undefined && field !== undefined) return atState(key.step, field, run);
@@ -182,7 +186,12 @@ function atEffect(asked: Asked, by: Evaluation, run: RecordedRun): Focus {
 
 /** The nearest condition on the way to some code. */
 function atAction(action: Evaluation, run: RecordedRun): Focus {
-  const at = stackOf(action).find((one) => guardOf(one, run)) ?? action;
+  const guarded = stackOf(action).filter((one) => guardOf(one, run));
+  const isAboutIt = (one: Evaluation): boolean => {
+    const { parent, line } = (guardOf(one, run) ?? one).site;
+    return isInside(one.site.node, parent) || one.site.line - line <= MAX_LINES_FROM_EXIT;
+  };
+  const at = guarded.find(isAboutIt) ?? guarded[0] ?? action;
   const guard = guardOf(at, run);
   const verdict = guard && verdictBehind(guard, run);
   if (verdict === undefined) return { at, kind: 'action', guard };
@@ -222,7 +231,7 @@ function atOmission(step: number, due: string | undefined, run: RecordedRun): Fo
   return { at: stackOf(last).findLast(isHandler) ?? last, kind: 'action' };
 }
 
-/** The last condition of a step that skipped code. If the run shows which code leads to what is `due`, a condition before that code wins. */
+/** The last condition of a step that skipped code. One that skipped the code for what is `due` comes first. */
 function atStop(step: number, due: string | undefined, run: RecordedRun): Focus | undefined {
   const { graph } = run;
   const all = graph.evaluationsIn(step).toSorted((a, b) => a.end - b.end);
@@ -234,6 +243,7 @@ function atStop(step: number, due: string | undefined, run: RecordedRun): Focus 
   const ways = [
     ...new Set(examples.flatMap(({ during }) => (during ? stackOf(during) : [])).map(({ site }) => site)),
   ];
+  ways.push(...graph.sites.all.filter(({ node }) => node.type === 'Literal' && node.value === due));
   const isOnWay = (test: Evaluation): boolean =>
     skippedBy(test, graph).some((skipped) => ways.some(({ node }) => isInside(node, skipped)));
   const test = stops.findLast(isOnWay) ?? stops.at(-1);

@@ -4,7 +4,7 @@ import type { Graph } from '../graph/graph.ts';
 import type { RecordedRun } from '../graph/record.ts';
 import type { Evaluation } from '../graph/recorder.ts';
 import { lastName, nameOfRoutine } from '../graph/syntax.ts';
-import { isDecision } from './conditions.ts';
+import { GONE, parametersOf } from '../graph/writes.ts';
 import type { Focus } from './focus.ts';
 import { causesOf, isComputation, passedRead, stackOf, trailOf } from './trail.ts';
 
@@ -22,9 +22,10 @@ export function originOf({ at, kind, guard }: Focus, run: RecordedRun): Origin |
   const passed = hasThrown ? graph.readsOf(at)[0] : kind === 'value' ? passedRead(at, graph) : undefined;
   if (passed !== undefined) return makerOf(passed, run);
   const deciding = kind === 'action' ? (guard ?? at) : at;
-  return (
-    restoredFor(deciding, run) ?? graph.readsOf(deciding).flatMap((read) => formulaOf(read, run) ?? [])[0]
-  );
+  const reads = graph.readsOf(deciding);
+  const [formula] = reads.flatMap((read) => formulaOf(read, kind, run) ?? []);
+  const [removal] = reads.flatMap((read) => removalOf(read, run) ?? []);
+  return restoredFor(deciding, run) ?? formula ?? removal;
 }
 
 /** For a wrong value that the first place only passed on: the line that computed it, or else its last write. */
@@ -41,24 +42,37 @@ function makerOf(read: Evaluation, run: RecordedRun): Origin | undefined {
   return at && { at, read };
 }
 
-/** For an operand such as the size of a quorum: its formula. A counter has none. */
-function formulaOf(read: Evaluation, { graph }: RecordedRun): Origin | undefined {
+/** For an operand that a helper or a constructor computed, such as the size of a quorum: its formula. */
+function formulaOf(read: Evaluation, kind: Focus['kind'], { graph }: RecordedRun): Origin | undefined {
   const hasOperator = ({ site, parts = [] }: Evaluation): boolean =>
     site.node.type === 'BinaryExpression' || parts.some(hasOperator);
-  const trail = trailOf(read, graph).slice(1);
-  const at = trail.at(-1);
-  if (at === undefined || typeof read.value !== 'number' || !isComputation(at) || !hasOperator(at))
-    return undefined;
-  const isFixed = trail.every((one) => one.call.step === read.call.step || isInConstructor(one, graph));
-  return isFixed ? { at, read } : undefined;
+  const trail = trailOf(read, graph);
+  const at = trail.at(-1) ?? read;
+  if (at.call === read.call || !isComputation(at)) return undefined;
+  // A bound from an earlier step can be why this one stopped. A counter has no formula.
+  const earlier = trail.find(({ call }) => call.step < read.call.step);
+  const isState = earlier !== undefined && graph.writes.ofState.has(earlier);
+  if (kind === 'stop' && isState && !graph.updatedBy(at)) return { at, read };
+  if (!hasOperator(at)) return undefined;
+  // A function without parameters only reads the state.
+  const isHelper =
+    parametersOf(at.call.routine).length > 0 &&
+    trail.every((one) => one.call.step === read.call.step && !graph.writes.ofState.has(one));
+  return isHelper || isInConstructor(at, graph) ? { at, read } : undefined;
 }
 
-/** The nearest value behind an expression that the node has not changed since it restored it after a crash. */
+/** For a missing entry, or the size of a collection that last shrank: the removal. */
+function removalOf(read: Evaluation, { graph }: RecordedRun): Origin | undefined {
+  const at = trailOf(read, graph).find(
+    (one) => one !== read && graph.writes.ofState.get(one)?.value === GONE,
+  );
+  return at && { at, read };
+}
+
+/** The nearest value behind an expression that is not the same since a restart. */
 function restoredFor(deciding: Evaluation, run: RecordedRun): Origin | undefined {
   const { graph, steps } = run;
-  const own = causesOf([deciding], graph).filter(
-    (one) => one.call.step === deciding.call.step && (one === deciding || isDecision(one, run)),
-  );
+  const own = causesOf([deciding], graph).filter(({ call }) => call.step === deciding.call.step);
   for (const read of own.flatMap((one) => graph.readsOf(one))) {
     const at = trailOf(read, graph).find((one) => graph.writes.ofState.has(one));
     if (at === undefined || at.call.node !== read.call.node) continue;
@@ -66,9 +80,19 @@ function restoredFor(deciding: Evaluation, run: RecordedRun): Origin | undefined
     if (event?.type !== 'start' || !event.again) continue;
     const lost = lostPut(at, run);
     if (lost !== undefined) return { at: lost, read, isLost: true };
-    if (!isInConstructor(at, graph)) return { at, read };
+    if (!isInConstructor(at, graph) && changesValue(at, graph)) return { at, read };
   }
   return undefined;
+}
+
+/** Whether a write in a restart gave a field another value than it had before the crash. */
+function changesValue(write: Evaluation, { writes }: Graph): boolean {
+  const { run, node, step } = write.call;
+  const own = writes.ofState.get(write);
+  const earlier = [...writes.ofState.values()].findLast(
+    ({ key, by: { call } }) => key === own?.key && call.run === run && call.node === node && call.step < step,
+  );
+  return Object(own?.value) !== own?.value && !Object.is(own?.value, earlier?.value);
 }
 
 function isInConstructor(one: Evaluation, { sites }: Graph): boolean {

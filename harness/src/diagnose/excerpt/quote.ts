@@ -3,6 +3,7 @@ import type { AnyNode } from 'acorn';
 import type { Chain } from '../chain-records.ts';
 import type { RecordedRun } from '../graph/record.ts';
 import type { Evaluation } from '../graph/recorder.ts';
+import { GONE } from '../graph/writes.ts';
 import { isConstant, skippedBy } from './conditions.ts';
 import type { Focus } from './focus.ts';
 import type { Origin } from './origin.ts';
@@ -82,12 +83,13 @@ export class Quoter {
     const { graph, steps, isTimed } = this.#run;
     const step = at.call.run === this.#run.run ? steps[at.call.step - 1] : undefined;
     const where = step === undefined || step.node === read.call.node ? '' : ` on node ${step.node}`;
-    const when = step !== undefined && isTimed ? ` at ${step.time} ms` : '';
+    const when = step !== undefined && isTimed && step.step !== read.call.step ? ` at ${step.time} ms` : '';
     const name = this.#words.nameOf(read.site);
     const isWrite = graph.originsOf(read)[0] === at && isWriteOf(at, read, graph);
+    const verb = graph.writes.ofState.get(at)?.value === GONE ? 'changed' : 'wrote';
     const fact = isLost
       ? `whose put${where}${when} was lost in the crash`
-      : `which ${isWrite ? 'wrote' : 'supplied'} ${name}${where}${when}`;
+      : `which ${isWrite ? verb : 'supplied'} ${name}${where}${when}`;
     return this.#quote([at], [at.site.line], 1, `, ${fact}`);
   }
 

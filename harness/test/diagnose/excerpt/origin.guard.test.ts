@@ -1,6 +1,28 @@
 import { describe, expect, it } from 'vitest';
 import { answers, chainOf, nodeWith } from '../diagnose-text.ts';
 
+it.each([
+  [
+    'the formula of a helper',
+    'n > 2 && this.isLarge(n)',
+    /in isLarge, which supplied this.isLarge\(n\)\n7 │/,
+  ],
+  [
+    'the removal of an entry',
+    'n > 2 && this.pages.get(2) === undefined',
+    /in drop, which changed this.pages.get\(2\) at 20 ms\n8 │/,
+  ],
+])('a condition shows %s', async (_, test, expected) => {
+  const text = nodeWith(`pages = new Map([[1, 'a'], [2, 'b']]);
+    onRequest(client, { n }) {
+      if (${test}) this.env.emit({ type: 'is' });
+      this.drop(n);
+    }
+    isLarge(n) { return n >= 3; }
+    drop(n) { this.pages.delete(n); }`);
+  expect(await chainOf(text, answers([1, 2, 3], 'none', {}))).toMatch(expected);
+});
+
 describe('after a crash', () => {
   const text = nodeWith(`onStart() { this.total = this.env.storage.get('sum') ?? 0; }
     onRequest(client, { n }) {
@@ -17,8 +39,8 @@ describe('after a crash', () => {
     );
   });
 
-  it('a condition shows the line that restored its value', async () => {
-    const guarded = text.replace('n === 0', 'this.total === 50');
+  it('a condition shows the line that restored another value', async () => {
+    const guarded = text.replace('n === 0', 'this.total === 30').replace("'sum', this.total", "'sum', n");
     expect(await chainOf(guarded, answers([20, 30, 'restart', 0], 'none', {}))).toContain(
       'in onStart, which wrote this.total at 30 ms',
     );
