@@ -1,6 +1,6 @@
 /** Each file in Lab 2's private `beginners/` replaces one file of the solution. */
 
-import { copyFileSync } from 'node:fs';
+import { copyFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { privateFolder, readLab } from '../../src/course/catalogue.ts';
@@ -30,4 +30,38 @@ it.each([
   expect(stdout).toMatch(explanation);
   expect(stdout).not.toMatch(/node:internal|submission\.js|runner\.cjs|Provisional/);
   expect(stdout.trimEnd().split('\n').length).toBeLessThanOrEqual(40);
+});
+
+it.each([
+  [
+    'only the pushes that were made, with their error',
+    [2, 'framing.ts', 'frame-messages'],
+    `export class FrameError extends Error { code = 'malformed'; }
+    export class FrameDecoder { push(): void { throw new FrameError('no'); } }`,
+    /onMessage\)\s+push\(<\w+>\) → throws FrameError "malformed"\s+\S*framing.ts:2/,
+  ],
+  [
+    'the missing attempt of a retry that only pauses',
+    [1, 'concurrency/retry.ts', 'retry-backs-off'],
+    `export async function retry(attempt: any, { clock }: any) {
+      await attempt(1).catch(() => {});
+      for (let i = 0; i < 5000; i++) await clock.sleep(1);
+    }`,
+    /never called `attempt\(2\)`/,
+  ],
+])('shows %s', async (_, [number, file, only], code, explanation) => {
+  const home = scratchFolder();
+  const folder = copySolution(home, number);
+  writeFileSync(join(folder, file), code);
+  const { stdout } = await runCommand(
+    home,
+    `lab${number}`,
+    '--check',
+    '--only',
+    only,
+    '--impl',
+    folder,
+    '--verbose',
+  );
+  expect(stdout).toMatch(explanation);
 });

@@ -2,7 +2,7 @@
 import { ts } from 'ts-morph';
 import { type Code, type LabOutline, replace, type Slip } from './code.ts';
 import { isTypo } from './similar.ts';
-import { text } from './syntax.ts';
+import { binary, text } from './syntax.ts';
 
 export function misspelledNames(code: Code, lab: LabOutline): Slip[] {
   const known = namesOfLab(code, lab);
@@ -19,7 +19,10 @@ function namesOfLab({ given }: Code, { requirements }: LabOutline): string[] {
 function misspelledStrings(known: readonly string[], { nodes }: Code): Slip[] {
   const strings = nodes
     .filter(ts.isStringLiteralLike)
-    .filter((one) => /^[a-z_:-]{2,}$/i.test(one.text) && !ts.isLiteralTypeNode(one.parent));
+    .filter(
+      (one) =>
+        /^[a-z_:-]{2,}$/i.test(one.text) && !ts.isLiteralTypeNode(one.parent) && !binary(one.parent, 'in'),
+    );
   const usesOf = (name: string): ts.Node[] => strings.filter((one) => one.text === name);
   const hasCapital = (name: string): number => Number(name !== name.toLowerCase());
   // Either spelling can be changed. The rarer one is more likely the typo, and then the one with a capital.

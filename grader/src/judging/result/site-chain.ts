@@ -21,10 +21,10 @@ export function chainOfSites(
   outline: Outline,
 ): Chain {
   for (const { text, frames = [] } of sites) {
-    const callers = (map?.places(frames) ?? []).flatMap(({ path, line }) => {
+    const callers = (map?.places(frames) ?? []).flatMap(({ path, line, column }) => {
       const source = files.find((file) => file.path === path)?.text.split(/\r?\n/);
       if (source === undefined || given.includes(path)) return [];
-      const fn = functionAt({ path, line }, outline);
+      const fn = functionAt({ path, line, column }, outline);
       return [{ path, line, fn, soFar: source.slice((fn?.line ?? line) - 1, line) }];
     });
     const place = callers.find(({ soFar }) => !alwaysThrows(soFar)) ?? callers[0];
