@@ -37,7 +37,9 @@ export function effectsToTell(
 export function lostBy(steps: readonly TraceStep[], facts: Facts): readonly (readonly [Sent, ...Sent[]])[] {
   const lost = steps
     .filter((step) => !facts.keyOf(step)?.isBlamed && chosenEffect(step, facts) === undefined)
-    .flatMap((step) => messagesToTell(step, facts))
+    .map((step) => messagesToTell(step, facts))
+    .filter((messages) => facts.detail === 'whole' || messages.every(({ copies }) => copies.every(isLost)))
+    .flat()
     .filter(({ copies, arrivals }) => copies.every(isLost) && arrivals.length === 0);
   return groupBy(lost, ({ text, copies }) => `${copies.map(({ to }) => to)} ${text}`);
 }
@@ -56,7 +58,8 @@ function messagesToTell(step: TraceStep, facts: Facts): readonly Sent[] {
   // An indication or a vote says more than the messages that announce it.
   if (step.effects.some(({ type }) => type === 'emit')) return [];
   if (step.event.type !== 'deliver') return front;
-  if (key === undefined || facts.lanes.changing.has(step)) return [];
+  const [logStart, logEnd] = step.logRange ?? [];
+  if (key === undefined || logStart !== logEnd) return [];
   // A reply that arrives is routine.
   return front.filter(({ copies }) => key.note || copies.length > 1 || copies.every(isLost));
 }

@@ -94,6 +94,7 @@ function companionsOf(
     .filter((one) => one.node === step.node && one.step < step.step)
     .slice(0, facts.trace.nodes.length)
     .filter((one) => receivedBy(one, facts)?.text === message.text);
-  // A note is only about its own node.
-  return message.arrivals.some((one) => facts.keyOf(one)?.note) ? quorum : [...quorum, ...message.arrivals];
+  // A note about a receiver must not seem to be about the sender.
+  const hasNote = message.arrivals.some((one) => facts.keyOf(one)?.note);
+  return [...quorum, ...message.arrivals.filter(({ node }) => !hasNote || node !== message.step.node)];
 }

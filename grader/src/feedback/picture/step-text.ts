@@ -15,7 +15,7 @@ import { formatIds } from './node-ids.ts';
 import { isLost, isOutput, type Send } from './run.ts';
 
 /** Of more messages or indications of one type, a step shows only the first. */
-const MAX_OF_TYPE = 3;
+const MAX_OF_TYPE = { minor: 2, noted: 3 };
 /** A question leaves out longer stored values. */
 const MAX_STORED = 30;
 
@@ -50,10 +50,12 @@ export function eventText(step: TraceStep, facts: Facts): string {
 /** Some of the effects of a step, such as `put vote; sync; sends promise to 2`. */
 export function effectsText(step: TraceStep, effects: readonly TraceEffect[], facts: Facts): string {
   const parts = partsOf(effects, facts);
+  const maxCount =
+    facts.detail === 'brief' && !facts.keyOf(step)?.note ? MAX_OF_TYPE.minor : MAX_OF_TYPE.noted;
   const omitted = groupBy(
     parts.filter(([first]) => isOutput(first) && facts.detail !== 'question'),
     ([first]) => `${first.type} ${nameOf(first)}`,
-  ).flatMap((ofType) => ofType.length > MAX_OF_TYPE ? ofType.slice(1) : []);
+  ).flatMap((ofType) => (ofType.length > maxCount ? ofType.slice(1) : []));
   return [
     ...parts.filter((part) => !omitted.includes(part)).map((part) => partText(part, step, facts)),
     ...(omitted.length > 0 ? [`and ${omitted.length} more`] : []),

@@ -53,6 +53,7 @@ export function layOut(picture: Picture, maxWidth: number, spacing: keyof typeof
   const { row: minHeight, minPitch, maxPitch } = SPACINGS[spacing];
   const { nodes, rows } = picture;
   const widest = (widths: readonly number[]): number => widths.reduce((a, b) => Math.max(a, b), 0);
+  const named = (row: Row): Row => (spacing === 'compact' ? row : withActor(row));
   const share = Math.floor((LANES_SHARE * maxWidth) / nodes.length);
   const held = picture.values.filter((value) =>
     rows.some(({ lanes }) => lanes.some((one) => one.value === value)),
@@ -69,7 +70,7 @@ export function layOut(picture: Picture, maxWidth: number, spacing: keyof typeof
   const timeEnd = PADDING + widest([picture.unit, ...rows.map(({ at }) => at)].map(widthOf));
   const room = Math.max(2 * MIN_TEXT, maxWidth - timeEnd - pitch * nodes.length - 2 * PADDING);
   const textNeed = widest(rows.map(({ text }) => widthOf(text)));
-  const doesNeed = Math.max(MIN_TEXT, widest(rows.map(remarkWidth)));
+  const doesNeed = Math.max(MIN_TEXT, widest(rows.map(named).map(remarkWidth)));
   const textWidth =
     spacing === 'growing' ? room / 2 : Math.min(textNeed, Math.max(room / 2, room - doesNeed));
   const doesWidth = Math.min(doesNeed, room - textWidth);
@@ -80,7 +81,7 @@ export function layOut(picture: Picture, maxWidth: number, spacing: keyof typeof
   for (const [index, row] of rows.entries()) {
     const lanes = lanesOf(row, placed.at(-1), nodes, badges);
     const isInBadge = !row.isWrong && lanes.some(({ value, badge }) => badge && value === row.does);
-    const remarks = remarksOf(isInBadge ? { ...row, does: '' } : row, doesWidth);
+    const remarks = remarksOf(isInBadge ? { ...row, does: '' } : named(row), doesWidth);
     const text = wrap(row.text, textWidth);
     const badgeHeight = BADGE_LINE * widest(lanes.map(({ badge = [] }) => badge.length));
     const height = Math.max(
@@ -102,7 +103,7 @@ export function layOut(picture: Picture, maxWidth: number, spacing: keyof typeof
   };
 }
 
-/** A color begins with a badge. A value from a step that is left out waits for a row in which no arrow seems to bring it. */
+/** A color begins with a badge. A value from a step that is left out waits for a row in which its node takes part. */
 function lanesOf(
   { lanes, steps, arrows }: Row,
   above: PlacedRow | undefined,
@@ -114,15 +115,22 @@ function lanesOf(
     const acts = steps.some(({ node }) => node === nodes[i]);
     const isNew = lane.value !== before?.value || (acts && lane.isFinal && !before?.isFinal);
     if (lane.value === undefined || !isNew) return lane;
-    const isInTheWay = arrows.some(
-      ({ from, to }) => to === nodes[i] || (nodes.indexOf(from) - i) * (nodes.indexOf(to) - i) < 0,
-    );
-    return isInTheWay && !acts ? {} : { ...lane, badge: badges.get(lane.value) ?? [] };
+    return !acts && !arrows.some(({ from }) => from === nodes[i])
+      ? {}
+      : { ...lane, badge: badges.get(lane.value) ?? [] };
   });
 }
 
+/** The text stands beside the last lane, so it names its node if the row has several. */
+function withActor(row: Row): Row {
+  const { steps, arrows, does } = row;
+  const [actor, other] = new Set(steps.map(({ node }) => node));
+  const isAmbiguous = arrows.some(({ from, isLost }) => !isLost && from !== actor);
+  return does !== '' && other === undefined && isAmbiguous ? { ...row, does: `node ${actor}: ${does}` } : row;
+}
+
 function remarkWidth({ does, note }: Pick<Row, 'does' | 'note'>): number {
-  return widthOf(does) + (does && note ? NOTE_GAP : 0) + BOLD * widthOf(note);
+  return widthOf(does) + (does && note ? NOTE_GAP : 0) + Math.ceil(BOLD * widthOf(note));
 }
 
 function remarksOf({ does, note }: Row, width: number): PlacedRow['remarks'] {

@@ -98,6 +98,8 @@ function crossesBadge(layout: Layout, [top, start]: End, [bottom, end]: End): bo
 /** It ends before its lane. The lost copy of a late message has no line, because it didn't start in this row. */
 function Loss({ layout: { xOf }, placed: { y, row }, arrow: { from, to } }: ArrowProps): JSX.Element {
   const end = xOf(to) - 16 * (Math.sign(xOf(to) - xOf(from)) || -1);
+  // On an arrow that passes by, the cross would seem to be about that one.
+  const isPassed = row.arrows.some((one) => !one.isLost && (xOf(one.from) - end) * (xOf(one.to) - end) < 0);
   return (
     <g class="loss">
       {row.arrows.every(({ since }) => since === undefined) && (
@@ -106,7 +108,7 @@ function Loss({ layout: { xOf }, placed: { y, row }, arrow: { from, to } }: Arro
           <circle cx={xOf(from)} cy={y} r={4} />
         </>
       )}
-      <path d={cross(end, y, 4)} />
+      <path d={cross(end, isPassed ? y + 8 : y, 4)} />
     </g>
   );
 }

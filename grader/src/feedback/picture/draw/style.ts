@@ -20,7 +20,7 @@ ${COLORS.map((i) => `.picture .c${i}{color:var(--c${i});fill:var(--c${i})}`).joi
 .picture .shapes{pointer-events:none}
 .picture .lane{stroke:var(--faint);stroke-width:2;shape-rendering:crispEdges}.picture .holds{stroke:currentColor;stroke-width:5}.picture .down{stroke-dasharray:2 6}
 .picture .fault{stroke:var(--soft);stroke-width:3;stroke-dasharray:9 5}
-.picture .shaft{fill:none;stroke:currentColor;stroke-width:1.6;stroke-linejoin:round}
+.picture .arrow circle{fill:var(--ink)}.picture .shaft{fill:none;stroke:currentColor;stroke-width:1.6;stroke-linejoin:round}
 .picture .loss{color:var(--soft);fill:var(--soft)}.picture .loss path{stroke:currentColor;stroke-width:1.6}.picture .loss .shaft{stroke:var(--faint);stroke-dasharray:3 4}
 .picture .mark{fill:var(--paper);stroke:var(--ink);stroke-width:1.8}.picture .mark.current{stroke:var(--link);stroke-width:3}.picture .mark-crash{stroke-width:3.5;stroke-linecap:round}
 .picture .badge rect{fill:var(--paper);fill:color-mix(in srgb,currentColor 9%,var(--paper));stroke:currentColor}.picture .badge.current rect{stroke-width:2}
