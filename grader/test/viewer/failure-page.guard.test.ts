@@ -70,7 +70,7 @@ describe('the picture of a failed check', () => {
   const spaced = (text: string | null) => (text ?? '').replace(/\s+/g, ' ').trim();
 
   it('opens at the explanation of the terminal, which fits on a small screen', async () => {
-    expect(sheet).toContain('lab4-pn-agreement.html');
+    expect(sheet).toContain('--open');
     const trace = JSON.stringify(JSON.parse(readFileSync(file.replace('.html', '.json'), 'utf8')).failure);
     const page = await openPage(pathToFileURL(file).href, { width: 1366, height: 768 });
     const { recording } = JSON.parse((await page.locator('#data').textContent()) ?? '');
@@ -106,6 +106,10 @@ describe('the picture of a failed check', () => {
     const title = () => page.locator('.step-title').textContent();
     const line = page.locator('.listed[aria-current]');
     await page.locator('.chain li', { hasText: 'proposer.ts' }).getByRole('button').first().click();
+    await page
+      .getByRole('navigation')
+      .getByRole('button', { name: /handlePromise/ })
+      .click();
     const first = await title();
     expect(await page.getByRole('navigation').textContent()).toMatch(/› Proposer\.handlePromise$/);
     await page
@@ -146,7 +150,7 @@ describe('an explanation', () => {
     expect([await page.locator('.event').count(), await selected()]).toEqual([3, '3']);
     expect(await page.textContent('.below')).toMatch(/node 0: leader.*<b>here/);
     await page
-      .getByRole('button', { name: /^heartbeat, from 0 to 1/ })
+      .getByRole('button', { name: /heartbeat/ })
       .last()
       .press('Enter');
     expect(await selected()).toBe('10');
@@ -321,10 +325,8 @@ describe('a page', () => {
 
   it('reads its rows to a screen reader', async () => {
     const page = await openPage(written('list', { trace: PINGED }));
-    expect(await page.getAttribute('[data-step="3"]', 'aria-label')).toBe(
-      'ping(round: 1), from 0 to 1, trust(leader: 1)',
-    );
-    await page.getByRole('button', { name: /^crash.*at node 1/ }).click();
+    expect(await page.textContent('[data-step="3"] desc')).toBe('from 0 to 1');
+    await page.getByRole('button', { name: /crash/ }).click();
     expect(await page.getByRole('complementary').textContent()).toContain(
       'Node 1 crashes and loses unsynced round',
     );

@@ -89,7 +89,7 @@ function Texts({ layout, placed, selected, onSelect }: RowProps & Selection): JS
   const next = row.steps.at(at < 0 ? -1 : at - 1)?.step;
   const button: SVGAttributes<SVGGElement> =
     onSelect === undefined || next === undefined
-      ? { role: 'img' }
+      ? { role: 'group' }
       : {
           role: 'button',
           tabindex: 0,
@@ -100,10 +100,10 @@ function Texts({ layout, placed, selected, onSelect }: RowProps & Selection): JS
     <g
       class={`event event-${row.kind}${row.isWrong ? ' wrong' : ''}${at < 0 ? '' : ' selected'}`}
       data-step={at < 0 ? next : selected}
-      aria-label={spoken(row)}
       aria-current={at < 0 ? undefined : 'step'}
       {...button}
     >
+      <desc>{spoken(row)}</desc>
       <rect x={1} y={y - height / 2 + 1} width={layout.width - 2} height={height - 2} rx={6} />
       {row.at !== layout.rows[index - 1]?.row.at && (
         <text class="time" x={layout.timeEnd} y={y + 4}>
@@ -129,11 +129,11 @@ function Texts({ layout, placed, selected, onSelect }: RowProps & Selection): JS
   );
 }
 
-/** A row for a screen reader. */
-function spoken({ text, arrows, steps, does, note }: Row): string {
+/** The shapes of a row, for a screen reader. */
+function spoken({ arrows, steps }: Row): string {
   const places =
     arrows.length > 0
       ? arrows.map(({ from, to, isLost }) => `${isLost ? 'lost ' : ''}from ${from} to ${to}`)
       : steps.map(({ node }) => (node === undefined ? '' : `at node ${node}`));
-  return [text, ...places, does, note].filter(Boolean).join(', ');
+  return places.join(', ');
 }
