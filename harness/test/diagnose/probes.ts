@@ -32,7 +32,7 @@ export function withProbes(text: string, now: () => number, giveUp: () => never)
   const source = text.replace('export ', '');
   const nodes = [];
   const seen: Seen[] = [];
-  const last = new Map<object, { value: unknown }>();
+  const last = new Map<object, { value: unknown; at: number }>();
   const writes = new Map<unknown, Record<string, readonly Seen[]>>();
   const nameOf = (node): string => bare(source.slice(node.start, node.end));
   const fieldOf = ({ object, property, computed }): [unknown, string] => [
@@ -66,7 +66,7 @@ export function withProbes(text: string, now: () => number, giveUp: () => never)
         ...{ name: nameOf(node), text: format(value), writes: writes.get(holder)?.[key] },
         ...(isChange && { changed: nameOf(node.callee.object) }),
       });
-      last.set(nodes[id], { value });
+      last.set(nodes[id], { value, at: seen.length });
       const target = targetOf(node);
       if (target?.type === 'MemberExpression') {
         const [object, field] = fieldOf(target);
