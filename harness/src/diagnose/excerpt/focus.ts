@@ -195,10 +195,18 @@ function atAction(action: Evaluation, run: RecordedRun): Focus {
   const guard = guardOf(at, run);
   const verdict = guard && verdictBehind(guard, run);
   if (verdict === undefined) return { at, kind: 'action', guard };
-  // Another class has checks of its own.
+  // With `if (value !== undefined) this.decide(value)`, the function that returned the value has chosen.
+  const { node } = at.site;
+  const passesItOn =
+    node.type === 'CallExpression' &&
+    node.arguments.length === 1 &&
+    at.parts?.at(-1)?.value === verdict.value;
+  const inner = guardOf(verdict, run);
+  if (passesItOn && inner !== undefined) return { at: verdict, kind: 'action', guard: inner };
+  // Otherwise another class is not the place to look: it has checks of its own.
   if (verdict.site.owner !== undefined && verdict.site.owner !== at.site.owner) return { at, kind: 'action' };
   return typeof verdict.value === 'boolean'
-    ? { at: verdict, kind: 'action', guard: guardOf(verdict, run) }
+    ? { at: verdict, kind: 'action', guard: inner }
     : { at, kind: 'action', guard };
 }
 
