@@ -14,10 +14,16 @@ it('limits an unsafe submission, shows only known lines of it, and gives the ref
 
   const html = readFileSync(/browser: +(.*)/.exec(stdout)?.[1] ?? '', 'utf8');
   const page = JSON.parse(/<script[^>]*application\/json[^>]*>(.*?)<\/script>/s.exec(html)?.[1] ?? '');
-  expect(page.excerpt.steps).not.toEqual([]);
+  expect(page.explanation.picture.rows.length).toBeGreaterThan(0);
   expect([page.files, page.recording]).toEqual([{}, undefined]);
   const lines = page.explanation.chain.flatMap(({ lines }) => lines);
-  expect(stdout.match(/\S+(?= │)/g)).toEqual(lines.map(({ path, line }) => `${path}:${line}`));
+  // The terminal shows the main place last, and names each file once, above its lines.
+  const quoted = [...stdout.matchAll(/([\w-]+\.ts):\d+.*\n((?:.+\n)+)/g)].flatMap(([, path, rows]) =>
+    [...rows.matchAll(/(\d+) │/g)].map(([, line]) => `${path}:${line}`),
+  );
+  const shown = page.explanation.chain.toReversed().flatMap(({ lines }) => lines);
+  expect(quoted).toEqual(shown.map(({ path, line }) => `${path}:${line}`));
+  expect(stdout.match(/\d+ │/g)).toHaveLength(lines.length);
   // Before you update this file, check that the handout states each of its lines.
   await expect(lines.map(({ code }) => `${code}\n`).join('')).toMatchFileSnapshot(
     '../../../solutions-private/lab4-paxos/demo-lines.txt',

@@ -62,8 +62,10 @@ describe('a failed check', () => {
 
   it('is repeated by --replay, which exits with 1', async () => {
     const { stdout, exitCode } = await lab3('--impl', broken, '--replay', 'ln-agreement');
-    expect(stdout).toContain(saved.failure.run?.firstViolation?.text);
-    expect(stdout).toContain(`${saved.failure.counterexample.at(-1)?.slice(0, 50)}`);
+    const wrong = saved.failure.run?.firstViolation;
+    expect(stdout.replace(/\s+/g, ' ')).toContain(`Node ${wrong?.node} ${wrong?.text}`);
+    const last = saved.failure.run?.trace?.steps.at(-1);
+    expect(stdout).toMatch(new RegExp(`●.*timer "${last?.event.name}".*(\\n[^●\\n]+)*← wrong step`));
     expect(exitCode).toBe(1);
   });
 

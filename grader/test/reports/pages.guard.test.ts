@@ -181,7 +181,11 @@ it('report --serve records points and a comment, and shows them at once', async 
     const card = page.locator('#store');
     expect(Object.keys(POINTS)).toContain(await card.locator('.line.wrong code').textContent());
     expect(await card.locator('.sentence').textContent()).toBe('No promise.');
-    expect(await card.locator('.chain').textContent()).toContain('a.ts:1 promise();');
+    // The marked line is the only excerpt.
+    expect(await card.locator('.explanation').textContent()).toMatch(
+      /a\.ts:1 +promise.*A change here repairs it/s,
+    );
+    expect(await card.locator('.chain').count()).toBe(0);
     await card.getByLabel('Points').fill('2.5');
     await card.getByLabel('Comment').fill('It is stored later');
     await card.getByRole('button', { name: 'Record' }).click();

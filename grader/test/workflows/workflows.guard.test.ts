@@ -230,9 +230,10 @@ describe('classroom.yml', () => {
     const target = join(clone, 'skeletons', 'lab3-failure-detector');
     for (const name of readdirSync(solution)) {
       const text = readFileSync(join(solution, name), 'utf8');
-      // The delay grows too fast, and observers are notified twice. The submission prints a workflow command.
+      // The delay grows too fast, and observers are notified twice. The submission prints and throws workflow commands.
       const wrong = text
         .replace('this.delay += this.delta;', 'this.delay += 2 * this.delta;')
+        .replace('this.trusted = leader;', "if (leader < 0) throw new Error('##[error]thrown'); $&")
         .replace(
           'observer.onTrust(leader);',
           "observer.onTrust(leader); observer.onTrust(leader); console.log('A line\\n::error::I was here');",
@@ -251,9 +252,10 @@ describe('classroom.yml', () => {
     const stopped = lines.findIndex((line) => line.startsWith('::stop-commands::'));
     const resumed = lines.indexOf(`::${lines[stopped]?.split('::')[2]}::`);
     const commands = lines.flatMap((line, i) => (/^\s*::|##\[/.test(line) ? [i] : []));
-    expect(commands.filter((i) => i > stopped && i < resumed).map((i) => lines[i]?.trim())).toContain(
-      '::error::I was here',
+    expect(commands.filter((i) => i > stopped && i < resumed).map((i) => lines[i])).toContainEqual(
+      expect.stringContaining('##[error]thrown'),
     );
+    expect(commands[0]).toBe(stopped);
     const annotations = commands.filter((i) => i > resumed).map((i) => lines[i] ?? '');
     const points = /(\d+) of 70 points/.exec(done.summary)?.[1];
     const total = [
