@@ -55,6 +55,8 @@ export async function confirmedHint(
   const isFixed = ({ verdict, wrongSteps = [] }: Outcome): boolean =>
     verdict === 'pass' &&
     !wrongSteps.some(({ run }) => run?.firstViolation?.rule === failure.run?.firstViolation?.rule);
+  const unchanged = outcomes.find(({ id }) => id === ids[0]);
+  if (unchanged === undefined || unchanged.verdict === 'inconclusive') return undefined;
   return trials.find((_, i) => outcomes.some((one) => one.id === ids[i] && isFixed(one)))?.at(-1);
 }
 

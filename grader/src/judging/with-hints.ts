@@ -56,7 +56,10 @@ export async function withHints(
         fn: functionAt(hint, options.outline)?.name ?? '',
         ...(isChanged && { isChanged }),
       };
-      next.failure.suspects = [{ ...place, reason: 'the run passes with the fix of the hint' }];
+      next.failure.suspects = [
+        { ...place, reason: 'the run passes with the fix of the hint' },
+        ...(next.failure.suspects ?? []).slice(0, 1),
+      ];
       all.unshift({ ...place, message, evidence: 'ran' });
     }
     return all.length === 0 ? result : { ...result, problems, hints: all.slice(0, MAX_HINTS) };

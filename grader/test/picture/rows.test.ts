@@ -104,7 +104,7 @@ it('names the place of a wrong step, unless an excerpt shows code', () => {
 it('names nodes with the same state together', () => {
   const states = nodes.map((node) => ({ node, isUp: node < 2, text: 'undecided' }));
   expect(endingOf({ run: { evidence: { nodes: states } } }, formatMessage)).toBe(
-    'At the end, nodes 0 and 1: undecided; node 2: down.',
+    'State at the end: nodes 0 and 1 (undecided), node 2 (down).',
   );
   expect([nodes, [4, 0, 1, 2], [0, 0, 1]].map((ids) => formatIds(ids, nodes))).toEqual([
     'all',

@@ -46,7 +46,7 @@ describe('the sheet', () => {
   it.each([
     ['breaks the same requirement', broken('3.1', { run: { steps: 1 } }), UNSAFE, 'c1'],
     ['breaks another requirement', broken('3.2', { run: { steps: 1 } }), UNSAFE, 'c2'],
-    ['calls a role directly', broken('3.2'), UNSAFE, 'c1'],
+    ['calls a role directly', broken('3.2', { counterexample: ['role.call()'] }), UNSAFE, 'c1'],
     ['calls a class that the stalled run uses', broken('3.2'), STUCK, 'c1'],
     ['throws elsewhere', broken('3.2', { kind: 'thrown', run: { steps: 1 } }), STUCK, 'c2'],
   ])('chooses between that run and an earlier check that %s', (_what, earlier, later, name) => {

@@ -208,7 +208,7 @@ describe('the output of --check', () => {
   it('truncates output of the submission and escapes control characters', () => {
     const output = 'line\n'.repeat(20);
     const checks = [{ ...failing, output: `${output}\u001b[31mred\u001b[0m\u202e\n` }];
-    expect(print({ checks })).toContain('\n  --replay shows what your code printed.\n');
+    expect(print({ checks })).toContain('\n  The command below shows what your code printed.\n');
     expect(print({ checks })).not.toContain('line');
     const text = print({ checks }, 80, true);
     expect(text).toContain('\\u{1b}[31mred\\u{1b}[0m\\u{202e}');

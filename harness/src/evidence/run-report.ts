@@ -155,6 +155,8 @@ function withOrigin(
   { violation, step, causeStep = step }: FirstViolation,
   trace: Trace | undefined,
 ): Violation {
+  // Time can run out at any step.
+  if (violation.liveness && violation.cause === undefined) return violation;
   const event = trace?.steps.find((one) => one.step === causeStep)?.event;
   if (event?.type !== 'deliver' || event.send !== undefined) return violation;
   return { ...violation, text: `${violation.text}; the check itself sent the ${nameOf(event)}` };

@@ -106,12 +106,12 @@ function lastSites(last: WireEvent, events: readonly WireEvent[], isTimeout: boo
     case 'request': {
       const begun = ofSocket.findLast(({ kind, at }) => kind === 'responds' && at > last.at);
       const handler = own.find(({ kind, text }) => kind === 'reads' && text === 'request');
-      return [site("which didn't `end()` the response", begun ?? handler)];
+      return [site(`${begun ? 'which' : 'whose handler'} didn't \`end()\` the response`, begun ?? handler)];
     }
     case 'receives':
     case 'receives-datagram': {
       const listener = ofSocket.findLast(({ kind }) => kind === 'reads');
-      return isTimeout ? [site('which got the last message', listener)] : [];
+      return isTimeout ? [site('whose listener got the last message', listener)] : [];
     }
     default:
       return [];

@@ -29,7 +29,7 @@ export interface Explanation {
   readonly ending?: string | undefined;
   /** Why the code did it. */
   readonly chain: Chain;
-  /** At most two places to look. */
+  /** At most one line, which the run has confirmed. */
   readonly marks: readonly Mark[];
   /** Where the failure showed, if nothing is marked and no step names a line. It need not be where the mistake is. */
   readonly where?: string | undefined;

@@ -90,7 +90,7 @@ function noteOf(
     case 'repeated':
       return `repeats ${count} times`;
     case 'last-timer':
-      return 'is not set again';
+      return 'never set again';
     case 'counted':
       return count > 1 ? `${counted(count, 'message')} like this` : 'counted';
     case 'excess': {
@@ -113,7 +113,7 @@ export function endingOf({ run }: CheckFailure, format: Format): string | undefi
   });
   const parts = groupBy(states, ({ text }) => text).map((same) => {
     const isAll = same.length > 1 && same.length === states.length;
-    return `${isAll ? 'each node' : formatNodes(same.map(({ node }) => node))}: ${same[0].text}`;
+    return `${isAll ? 'each node' : formatNodes(same.map(({ node }) => node))} (${same[0].text})`;
   });
-  return parts.length === 0 ? undefined : `At the end, ${parts.join('; ')}.`;
+  return parts.length === 0 ? undefined : `State at the end: ${parts.join(', ')}.`;
 }

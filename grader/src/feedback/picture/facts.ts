@@ -63,9 +63,12 @@ export function isMadeUp({ step, node, event, clock }: TraceStep, { trace }: Fac
   if (event.type !== 'deliver' || event.send !== undefined) return false;
   const sender = trace.nodes.indexOf(event.from);
   const lastTick = (clock[sender] ?? 0) - Number(node === event.from);
-  const ticks = trace.steps
-    .filter((one) => one.node === event.from && one.step < step)
-    .map((one) => one.clock[sender] ?? 0);
+  const earlier = trace.steps.filter((one) => one.node === event.from && one.step < step);
+  // A step that was added for the excerpt isn't linked to the arrivals of its messages.
+  const sends = earlier.flatMap(({ effects }) => effects).filter((one) => one.type === 'send');
+  const text = JSON.stringify(event.message);
+  if (sends.some(({ to, message }) => to === node && JSON.stringify(message) === text)) return false;
+  const ticks = earlier.map((one) => one.clock[sender] ?? 0);
   return new Set(ticks.filter((tick) => tick > 0 && tick <= lastTick)).size === lastTick;
 }
 

@@ -44,7 +44,7 @@ export function lanesOf(run: Run): Lanes {
     applyUpTo(step.logRange?.[1]);
     if (step.event.type === 'crash') lanes[own] = { isDown: !hasHiddenRestart(step, trace) };
     if (![undefined, before].includes(lanes[own]?.value)) changing.add(step);
-    after.set(step.step, [...lanes]);
+    after.set(step.step, step.logRange ? [...lanes] : lanes.map(({ isDown }) => (isDown ? { isDown } : {})));
   }
   const isLog = trace.hasClients || logChanges.some((one) => 'slot' in one && one.slot !== 1);
   return { slot: isLog ? slot : undefined, values: [...values], after, changing };

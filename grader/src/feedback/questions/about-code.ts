@@ -1,4 +1,5 @@
 /** Puts planted bugs, predictions and failed checks into questions, the best first. */
+
 import type { Prediction, SourceFile } from 'harness/runtime';
 import { formatMessage, groupBy, nameOf, type TraceStep } from 'harness/trace';
 import type { Lab } from '../../course/catalogue.ts';
@@ -7,6 +8,7 @@ import { type PlantedBug, type Plants, withChange } from '../../judging/planted-
 import { placesOf } from '../../judging/result/failure-text.ts';
 import { type Mark, marksOf } from '../../judging/result/marks.ts';
 import type { CheckFailure, CheckResult, Result } from '../../judging/result/schema.ts';
+import { decidingLines } from '../../judging/result/with-diagnosis.ts';
 import { counted, label } from '../../plain-text.ts';
 import { explain, sentenceOf } from '../explanation/explanation.ts';
 import { excerptsOf } from '../viewer/code/excerpts.ts';
@@ -159,10 +161,7 @@ function aboutFailure(
   const story = storyOfFailure(failure, lab.manifest);
   const { calls, requirement, chain } = explain(failure, undefined, { lab: lab.manifest, hints });
   const [mark] = marksOf(failure, hints);
-  const causes = chain
-    .flatMap(({ lines }) => lines)
-    .sort((a, b) => a.rank - b.rank)
-    .slice(0, MAX_CAUSES);
+  const causes = decidingLines(chain).slice(0, MAX_CAUSES);
   const place = mark ?? causes[0] ?? placesOf(failure)[0];
   const sentence = label(sentenceOf(failure, title), MAX_SENTENCE);
   return {

@@ -275,8 +275,9 @@ function unexplained(check: CheckResult, { terminal, again }: ResultOptions): st
 }
 
 /** The last prints are closest to the failure. */
-function printsOf(output: string, { terminal, verbose }: ResultOptions): string {
-  if (!verbose) return terminal.colour.dim('  --replay shows what your code printed.');
+function printsOf(output: string, { terminal, verbose, again }: ResultOptions): string {
+  if (!verbose && again)
+    return terminal.colour.dim(paragraph(terminal, 'The command below shows what your code printed.', '  '));
   const lines = plainText(output.trimEnd()).split('\n');
   const earlierCount = lines.length - MAX_PRINTS;
   const earlier = earlierCount > 0 ? [`… ${counted(earlierCount, 'earlier line')}; --replay shows all`] : [];

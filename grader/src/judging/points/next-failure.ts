@@ -47,7 +47,8 @@ function limitingCause(
 }
 
 function isDirectCall({ check, failure }: NextFailure): boolean {
-  return check.verdict === 'fail' && !check.hidden && failure.run === undefined && failure.wire === undefined;
+  const { run, wire, counterexample } = failure;
+  return check.verdict === 'fail' && !check.hidden && !run && !wire && counterexample.length > 0;
 }
 
 /** All failures of written code and all wrong steps that cost points, in the order in which to fix them. */

@@ -1,6 +1,6 @@
 /** Puts what the recording of a run found into its failure. */
 import type { Diagnosis } from 'harness/runtime';
-import { type KeyStep, renumber, type TraceStep } from 'harness/trace';
+import { type Chain, type KeyStep, renumber, type TraceStep } from 'harness/trace';
 import { functionAt, type Outline } from './outline.ts';
 import type { CheckFailure, Suspect } from './schema.ts';
 
@@ -16,6 +16,11 @@ const MAX_SUSPECTS = 2;
 /** Steps with these roles only describe the situation. */
 const BACKGROUND: readonly KeyStep['role'][] = ['context', 'progress', 'repeated', 'counted'];
 
+/** One line for each place of an excerpt. The others only surround it. */
+export function decidingLines(chain: Chain): Chain[number]['lines'] {
+  return chain.flatMap(({ lines }) => lines.toSorted((a, b) => a.rank - b.rank).slice(0, 1));
+}
+
 /** A repair often gives the solution away, so it needs `suggestEdits`. */
 export function addDiagnosis(
   failure: CheckFailure,
@@ -27,7 +32,7 @@ export function addDiagnosis(
     ...{ path, line, reason, fn: functionAt({ path, line }, outline)?.name ?? '' },
     ...(changed[path]?.includes(line) && { isChanged: true }),
   });
-  const lines = chain.flatMap((link) => link.lines).sort((a, b) => a.rank - b.rank);
+  const lines = decidingLines(chain);
   failure.suspects = [
     ...(repair && suggestEdits
       ? [{ ...suspect(repair, `the run passes ${repair.how}`), evidence: 'repair' as const }]
@@ -51,10 +56,11 @@ function withSteps(run: Run, added: readonly TraceStep[]): Run {
     const send = event.type === 'deliver' && event.send !== undefined ? { send: inWhole(event.send) } : {};
     return { ...rest, step: inWhole(step), event: { ...event, ...send } };
   });
-  // The trace may have only some changes of the logs.
-  const withLogs = (one: TraceStep): TraceStep => {
+  // The logs at an added step are known only if they are the same at the steps around it.
+  const withLogs = ({ logRange: _, ...one }: TraceStep): TraceStep => {
     const end = shown.findLast(({ step }) => step < one.step)?.logRange?.[1] ?? 0;
-    return one.logRange === undefined ? one : { ...one, logRange: [end, end] };
+    const next = shown.find(({ step }) => step > one.step)?.logRange?.[0];
+    return next === end ? { ...one, logRange: [end, end] } : one;
   };
   const all = [...new Map([...added.map(withLogs), ...shown].map((one) => [one.step, one])).values()].sort(
     (a, b) => a.step - b.step,

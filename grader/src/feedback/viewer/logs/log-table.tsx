@@ -21,7 +21,7 @@ export function LogTable({ trace, step }: LogTableProps): JSX.Element | null {
     if (pane && cell) pane.scrollLeft = cell.offsetLeft - pane.clientWidth / 2;
   }, [step]);
   // The lanes show a single value.
-  if (step === undefined || all.length <= (trace.hasClients ? 0 : 1)) return null;
+  if (step?.logRange === undefined || all.length <= (trace.hasClients ? 0 : 1)) return null;
   const logs = logsAt(trace, step);
   const latest = trace.logChanges?.slice(0, step.logRange?.[1]).findLast((change) => 'slot' in change);
   const middle = all.indexOf(latest?.slot ?? 0);
