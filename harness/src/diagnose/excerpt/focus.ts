@@ -210,12 +210,14 @@ function atAction(action: Evaluation, run: RecordedRun): Focus {
     : { at, kind: 'action', guard };
 }
 
-/** For a condition such as `if (isAllowed)` or `if (answer !== undefined)`: the expression of the same step that made its one value. */
+/** For a condition such as `if (isAllowed)` or `if (answer !== undefined)`: the expression of the same step that made or returned its one value. */
 function verdictBehind(test: Evaluation, { graph }: RecordedRun): Evaluation | undefined {
   const [read, other] = graph.readsOf(test).filter((one) => !isConstant(one, graph));
   if (read === undefined || other !== undefined) return undefined;
-  const end = trailOf(read, graph).at(-1);
-  return end !== read && end?.call.step === test.call.step ? end : undefined;
+  const trail = trailOf(read, graph).slice(1);
+  const own = trail.filter(({ call }) => call.step === test.call.step);
+  if (own.length === trail.length) return own.at(-1);
+  return own.findLast(({ site }) => site.parent.type === 'ReturnStatement');
 }
 
 /** For a step that left something out: the condition that stopped it, or else the last thing that it did. */
