@@ -319,8 +319,8 @@ describe('a page', () => {
     expect(await page.locator('.event').count()).toBe(9);
     await page.getByLabel('heartbeat').check();
     await page.getByLabel('only causes').check();
-    // The step and its causes, with all faults.
-    expect(await page.locator('.event').count()).toBe(8);
+    // The step and its causes, with all faults and a row for the lost heartbeat.
+    expect(await page.locator('.event').count()).toBe(9);
   });
 
   it('reads its rows to a screen reader', async () => {

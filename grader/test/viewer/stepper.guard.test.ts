@@ -220,7 +220,7 @@ describe('--explore', () => {
 });
 
 describe('the stepper of Lab 5', () => {
-  it('runs replicas, with a lane for the client and their logs at the selected step', async () => {
+  it('runs replicas, with rows for the client and their logs at the selected step', async () => {
     const { page, complaints } = await open(browser, await explore('lab5', '--solution'));
     const choices = [
       ...[
