@@ -1,6 +1,8 @@
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { withOriginals } from 'harness/runtime';
 import * as z from 'zod';
+import type { Fault } from '../../src/authoring/audit/lines.ts';
 import { Mutant } from '../../src/authoring/lab/mutants.ts';
 import { type Lab, privateFolder } from '../../src/course/catalogue.ts';
 import { readJson } from '../../src/files/json.ts';
@@ -20,4 +22,18 @@ export type Mistake = z.infer<typeof Mistake>;
 export function readMistakes(lab: Lab): readonly Mistake[] {
   const path = join(privateFolder(lab), 'mistakes.json');
   return existsSync(path) ? readJson(path, z.array(Mistake)) : [];
+}
+
+/** Their bases are untidy on purpose, so they are kept as `.txt`, which the formatter and the linter skip. */
+export function readHeldOutMistakes(lab: Lab): readonly Fault[] {
+  const folder = join(privateFolder(lab), 'held-out');
+  if (!existsSync(folder)) return [];
+  return readJson(join(folder, 'mistakes.json'), z.array(Mistake)).map((mistake) => {
+    const base = join(folder, mistake.base);
+    const files = readdirSync(base).map((name) => ({
+      path: basename(name, '.txt'),
+      text: readFileSync(join(base, name), 'utf8'),
+    }));
+    return { ...mistake, baseFiles: withOriginals(files, lab.manifest) };
+  });
 }

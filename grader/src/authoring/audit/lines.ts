@@ -25,6 +25,8 @@ const RUN_CLI =
 /** A mistake in one file of the reference solution, or of the variant or alternative `base`. */
 export interface Fault extends Pick<Mutant, 'name' | 'file' | 'edits' | 'source'> {
   readonly base?: string | undefined;
+  /** The code of a base that is neither a variant nor an alternative. */
+  readonly baseFiles?: readonly SourceFile[];
   /** The faulty lines after the edits. By default, those that differ. */
   readonly lines?: readonly number[];
 }
@@ -90,7 +92,8 @@ function lineCountOf({ text }: MarkedReport): number {
 
 /** An alternative, unlike a variant, need not solve the optional parts. */
 export function baseOf(lab: Lab, fault: Fault): readonly SourceFile[] {
-  const { base = '' } = fault;
+  const { base = '', baseFiles } = fault;
+  if (baseFiles !== undefined) return baseFiles;
   return base !== '' && existsSync(join(privateFolder(lab), 'alternatives', base))
     ? withOriginals(readPrivateCode(lab, 'alternatives', base), lab.manifest)
     : readBase(lab, fault);
