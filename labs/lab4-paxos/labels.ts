@@ -13,7 +13,7 @@ export default function labelOf(message: Labeled): string | undefined {
       return `prepare(round ${message.crnd})`;
     case 'promise': {
       const { rnd, vrnd, vval } = message;
-      return `promise(round ${rnd}, ${vrnd === NO_ROUND ? 'nothing accepted' : `"${vval}" in round ${vrnd}`})`;
+      return `promise(round ${rnd}, ${vrnd === NO_ROUND && !vval ? 'nothing accepted' : `"${vval}" in round ${vrnd}`})`;
     }
     case 'accept':
     case 'learn':

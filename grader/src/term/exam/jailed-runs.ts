@@ -1,11 +1,12 @@
 /** Runs in the jail: inspects one submission as grading does, runs scenarios and checks with it, plants bugs, and judges repairs. */
+
 import { bundleSubmission, exportsFor, type Outcome, type Replay, runChecks } from 'harness/runtime';
 import { readRequest, writeRecord } from '../../jail/records.ts';
 import { inspect, loadingProblems } from '../../judging/examine.ts';
 import { createJob, supervision } from '../../judging/job.ts';
 import { plantBugs } from '../../judging/planted-bugs.ts';
 import { newTypeErrors, writeComparisons } from './repair/jailed-repair.ts';
-import { type MadeRun, OralRequest, type WantedRun } from './run-records.ts';
+import { type MadeRun, OralRequest, stepKey, type WantedRun } from './run-records.ts';
 
 const NOT_REPORTED: MadeRun = { reason: 'the judge process did not report it' };
 
@@ -52,7 +53,9 @@ async function runScenarios(
   return new Map(
     outcomes.map(({ trace, ...outcome }) => [
       outcome.id,
-      trace && isScenario(outcome.id) ? { trace, verdict: outcome.verdict } : toMadeRun(outcome),
+      trace && isScenario(outcome.id)
+        ? { trace, verdict: outcome.verdict }
+        : toMadeRun(outcome, wanted.find(({ id }) => id === outcome.id)?.steps),
     ]),
   );
 }
@@ -65,11 +68,15 @@ function replayOf({ lost, crash, smaller }: WantedRun['change']): Replay {
   return { values: [value], lost: lost === undefined ? [] : [lost], stopAtViolation: false };
 }
 
-function toMadeRun({ verdict, failure, reason }: Outcome): MadeRun {
+function toMadeRun({ verdict, failure, reason }: Outcome, keys: readonly string[] = []): MadeRun {
   if (verdict === 'pass') return { reason: 'the check passes', verdict };
   if (failure === undefined) return reason === undefined ? NOT_REPORTED : { reason };
   const first = failure.message.split('\n')[0] ?? '';
-  const { trace } = failure.run ?? {};
+  const { trace: reported, original, shownSteps = [] } = failure.run ?? {};
+  const steps =
+    original?.steps.filter((one) => shownSteps.includes(one.step) || keys.includes(stepKey(one, original))) ??
+    [];
+  const trace = original && steps.length > shownSteps.length ? { ...original, steps } : reported;
   if (trace === undefined) return { reason: first, verdict };
   return { trace, verdict, ...(failure.kind === 'property' ? {} : { broken: first }) };
 }

@@ -6,7 +6,13 @@ import { ResultProblem } from '../../judging/result/schema.ts';
 import { Comparison, WantedComparison } from './repair/comparison.ts';
 
 /** A run to make: the scenario `id` with a change, or the failing run of the check `id`. */
-export const WantedRun = z.object({ id: z.string(), change: Change, failing: FailingRun.optional() });
+export const WantedRun = z.object({
+  id: z.string(),
+  change: Change,
+  failing: FailingRun.optional(),
+  /** The steps of a question, by `stepKey`. The trace has them even if a report would leave them out. */
+  steps: z.array(z.string()).optional(),
+});
 export type WantedRun = z.infer<typeof WantedRun>;
 
 /** Asks `oral-runs` to inspect one submission of one lab and to run scenarios with it. */
@@ -45,3 +51,9 @@ export const OralRecord = z.discriminatedUnion('type', [
   z.object({ type: z.literal('end') }),
 ]);
 export type OralRecord = z.infer<typeof OralRecord>;
+
+/** Identifies a step of a node in each trace of its run. Its number depends on which steps a trace leaves out. */
+export function stepKey({ node, event, clock, time }: Trace['steps'][number], { nodes }: Trace): string {
+  const isOwn = node !== undefined && !['lose', 'pause', 'resume'].includes(event.type);
+  return `${node} ${event.type} ${isOwn ? clock[nodes.indexOf(node)] : time}`;
+}

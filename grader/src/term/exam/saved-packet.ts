@@ -8,6 +8,7 @@ import { upgradePacket } from '../../files/formats/check-values.ts';
 import { anyVersion, requireKnownVersion } from '../../files/formats/versions.ts';
 import { readJson } from '../../files/json.ts';
 import { UsageError } from '../../usage-error.ts';
+import { stepKey } from './run-records.ts';
 
 export const SCHEMA = 'oral-packet/6';
 
@@ -114,9 +115,8 @@ export function readPacket(file: string): z.infer<typeof SavedPacket> {
 
 /** Whether a repeated run has the steps that the packet shows before the change. */
 export function startsAlike(shown: Trace, until: number, repeated: Trace): boolean {
-  const steps = new Map(repeated.steps.map((step) => [step.step, step]));
-  return shown.steps.every(({ step, time, node }) => {
-    const other = steps.get(step);
-    return step > until || other === undefined || (other.time === time && other.node === node);
-  });
+  const times = new Map(repeated.steps.map((one) => [stepKey(one, repeated), one.time]));
+  return shown.steps.every(
+    (one) => one.step > until || (times.get(stepKey(one, shown)) ?? one.time) === one.time,
+  );
 }

@@ -16,6 +16,7 @@ import { type Packet, packetOf } from '../../../term/exam/packet.ts';
 import { openPrinter, type Printer } from '../../../term/exam/pdf.ts';
 import { indexPage } from '../../../term/exam/print.tsx';
 import { examinedLabs } from '../../../term/exam/room/queue.ts';
+import { stepKey } from '../../../term/exam/run-records.ts';
 import { runInSandbox } from '../../../term/exam/runs.ts';
 import { readPacket, startsAlike } from '../../../term/exam/saved-packet.ts';
 import { writePacket } from '../../../term/exam/write-packet.ts';
@@ -178,7 +179,9 @@ export async function replayCommand(
     return 0;
   }
   try {
-    const wanted = { id: run.scenario, change: run.change, failing };
+    const { trace } = run;
+    const steps = trace?.steps.map((one) => stepKey(one, trace));
+    const wanted = { id: run.scenario, change: run.change, failing, steps };
     const repeated = await withSandbox(sandboxKind, async (sandbox) => {
       const { judged: files } = await readGradedFiles(sandbox, source, commit, lab);
       return (await runInSandbox(sandbox, lab, change ? withChange(files, change) : files, [wanted])).runs[0];
