@@ -2,7 +2,7 @@ import { FATES, formatStep, type Trace } from 'harness/trace';
 import { label } from '../../../plain-text.ts';
 import { labelOf, type MessageLabels } from '../../picture/run.ts';
 import { clientsOf, exchangesOf } from './clients.ts';
-import { type Journey, journeysOf } from './messages.ts';
+import { fatesOf } from './messages.ts';
 
 interface LabeledRun {
   readonly trace: Trace;
@@ -22,24 +22,14 @@ export function mermaidDiagram({ trace, wrong, labels }: LabeledRun, violated?: 
     ...clientsOf(trace).map((client) => `  actor c${client} as client ${client}`),
     ...trace.nodes.map((node) => `  participant n${node} as node ${node}`),
   ];
-  const journeys = journeysOf(trace);
-  /** By the step in which they arrive. */
-  const arriving = new Map<number, Journey>();
-  /** By the step that sent them. */
-  const lost = new Map<number, Journey[]>();
-  for (const journey of journeys) {
-    if (journey.arrived !== undefined) arriving.set(journey.arrived, journey);
-    else if (journey.sent !== undefined && journey.fate !== 'open')
-      lost.set(journey.sent, [...(lost.get(journey.sent) ?? []), journey]);
-  }
+  const { duplicates, lostIn } = fatesOf(trace);
   const all = trace.nodes.length > 1 ? `n${trace.nodes[0]},n${trace.nodes.at(-1)}` : `n${trace.nodes[0]}`;
   for (const step of trace.steps) {
     const { node, event, effects } = step;
     const isWrong = step.step === wrong?.step;
     if (isWrong) lines.push('  rect rgb(255, 215, 220)');
-    const journey = arriving.get(step.step);
     if (event.type === 'deliver' && node !== undefined) {
-      const twice = journey?.duplicate === true ? ' (2×)' : '';
+      const twice = duplicates.has(step.step) ? ' (2×)' : '';
       lines.push(`  n${event.from}->>n${node}: ${escapeText(labelOf(event.message, labels))}${twice}`);
     } else if (event.type === 'lose' && node !== undefined) {
       lines.push(`  n${event.from}-xn${node}: ${escapeText(labelOf(event.message, labels))}${FATES.lost}`);
@@ -59,10 +49,8 @@ export function mermaidDiagram({ trace, wrong, labels }: LabeledRun, violated?: 
         isLost ? `  n${node}--xc${client}: ${text}${FATES.lost}` : `  n${node}-->>c${client}: ${text}`,
       );
     }
-    for (const { from, to, message, fate } of lost.get(step.step) ?? []) {
-      const mark = fate === 'delivered' || fate === 'open' ? '' : FATES[fate];
-      lines.push(`  n${from}-xn${to}: ${escapeText(labelOf(message, labels))}${mark}`);
-    }
+    for (const { to, message, fate } of lostIn(step.step))
+      lines.push(`  n${node}-xn${to}: ${escapeText(labelOf(message, labels))}${FATES[fate]}`);
     if (isWrong) {
       lines.push(`  Note over n${node}: ✗ Wrong step: ${escapeText(wrong?.text ?? '', 200)}`, '  end');
     }
