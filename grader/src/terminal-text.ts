@@ -98,7 +98,7 @@ export function isWider(line: string, width: number): boolean {
 /** Wraps only after a semicolon, and before a remark in parentheses or a comment. */
 function byClauses(line: string, width: number): readonly string[] {
   const lines: string[] = [];
-  for (const clause of line.split(/(?<=;) | (?=\(|\/\/ )/)) {
+  for (const clause of line.split(/(?<=;) | (?=\(\D|\/\/ )/)) {
     const joined = `${lines.at(-1)} ${clause}`;
     if (lines.length > 0 && stringWidth(joined) <= width) lines.splice(-1, 1, joined);
     else lines.push(clause);

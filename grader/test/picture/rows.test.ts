@@ -76,7 +76,7 @@ it('shows a late message, the partition that cut one off, and the put that a cra
 it('says that the check made a message up, unless its sender may be left out', () => {
   const rowOf = (trace, step) => pictureOf(trace, { step, role: 'wrong' }).rows[0];
   expect(rowOf(traceOf([1, deliver(0, ASK)]), 1)).toMatchObject({
-    text: 'ask, made up by the check as if from 0',
+    text: 'ask from the check, as node 0',
     arrows: [],
   });
   const shortened = { ...ROUND, steps: [{ ...ROUND.steps[3], event: deliver(0, ASK) }] };

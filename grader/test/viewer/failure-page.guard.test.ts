@@ -347,7 +347,6 @@ describe('a page', () => {
         explanation: {
           ...explanation,
           sentence: text,
-          hint: text,
           picture: pictureOf([2], trace, text),
         },
         wrong: { step: 2, node: 1, text },

@@ -2,7 +2,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import * as z from 'zod';
 import { applyMutant, readMutants } from '../../authoring/lab/mutants.ts';
-import { FULL_POINTS, privateFolder, readLabOf } from '../../course/catalogue.ts';
+import { FULL_POINTS, privateFolder, readLabOf, skeletonFolder } from '../../course/catalogue.ts';
 import type { Course } from '../../course/policy/course.ts';
 import { resultText } from '../../feedback/terminal/result-text.ts';
 import { pageOf } from '../../feedback/viewer/draw-failures.ts';
@@ -50,7 +50,9 @@ export async function demo(course: Course): Promise<number> {
       heading(title);
       const options = { folder, shrinksOnlyNext: true, onJudged };
       const result = await judgeSubmission(lab, { ...course, safetyLimit: true }, options);
-      console.log(`${resultText(result, { terminal, source: sourceOf(folder, lab) })}\n`);
+      // The scratch folder means nothing to a reader.
+      const submission = { ...result.submission, folder: skeletonFolder(lab) };
+      console.log(`${resultText({ ...result, submission }, { terminal, source: sourceOf(folder, lab) })}\n`);
       return result;
     };
     const { limit, checks, hints } = await check(`A submission with a bug: ${mutant.title}`, buggy);

@@ -36,8 +36,6 @@ export interface Explanation {
   readonly requirement?: { readonly id: string; readonly text: string } | undefined;
   /** How to see the run that needs the requirement. */
   readonly why?: string | undefined;
-  /** The advice of a rule that the run broke, if that rule names no requirement. */
-  readonly hint?: string | undefined;
 }
 
 /** Where a failure occurred. */
@@ -90,7 +88,7 @@ export function explain(
     chain,
     marks: marks.map((mark) => ({ ...mark, fn: plainText(mark.fn), note: plainText(mark.note) })),
     ...(marks.length + chain.length === 0 && !namesPlace && whereOf(failure, pathOf)),
-    ...(requirement ? { requirement } : { hint: failure.hint }),
+    ...(requirement && { requirement }),
     ...(requirement && hasExample(lab.id, requirement.id) && { why: `--example ${requirement.id}` }),
   };
 }

@@ -29,13 +29,16 @@ export function keysOf(failure: CheckFailure, pathOf: PathOf = plainText): reado
     const step = trace?.steps.find((one) => one.step === key.step);
     if (step === undefined || (role === 'context' && i > 0 && isSetUp(step))) return [];
     const isBlamed = role === 'wrong' || role === 'cause' || role === 'threw';
-    // A missed duty has only a cause.
+    // A missed duty has only a cause, which can be a correct step.
+    const isOmission = role === 'cause' && i === 0 && effect === undefined;
     const shownRole = role === 'cause' && i === 0 ? 'wrong' : role;
     return [
       {
         step: key.step,
         effect,
-        note: noteOf({ ...key, role: shownRole }, step, failure, pathOf),
+        note: isOmission
+          ? 'it was due from here on'
+          : noteOf({ ...key, role: shownRole }, step, failure, pathOf),
         isBlamed,
         isWrong: ['wrong', 'threw', 'harm', 'excess'].includes(shownRole),
         isUnfinished: role === 'threw',

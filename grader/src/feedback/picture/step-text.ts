@@ -25,10 +25,7 @@ export function eventText(step: TraceStep, facts: Facts): string {
   switch (event.type) {
     case 'deliver':
     case 'lose':
-      return (
-        format(event.message) +
-        (isMadeUp(step, facts) ? `, made up by the check as if from ${event.from}` : '')
-      );
+      return format(event.message) + (isMadeUp(step, facts) ? ` from the check, as node ${event.from}` : '');
     case 'request':
       return `client: ${format(event.request)}`;
     case 'timer':

@@ -43,14 +43,13 @@ export function failureText(
 }
 
 function verdictText(explanation: Explanation, terminal: Terminal, { lines }: Room): string {
-  const { sentence, values, hint = '' } = explanation;
+  const { sentence, values } = explanation;
   const rows = abridged(sentence.replace(/\s*\n\s*/g, ' '), terminal.width - INDENT.length, lines);
   return [
     ...rows.map((row) => INDENT + row),
     values && labelled(terminal, 'expected', values.expected),
     values && labelled(terminal, 'was', values.received),
     ruleText(explanation, terminal, lines),
-    paragraph(terminal, hint, INDENT),
   ]
     .filter(Boolean)
     .join('\n');

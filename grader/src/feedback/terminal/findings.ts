@@ -7,7 +7,7 @@ import type { CheckFailure, CheckResult, Result } from '../../judging/result/sch
 /** A cause of failures, a deduction, or a failure in a run without points. */
 export interface ReportItem {
   readonly name: string;
-  readonly check: Pick<CheckResult, 'id' | 'title' | 'hint' | 'output'>;
+  readonly check: Pick<CheckResult, 'id' | 'title' | 'output'>;
   readonly failure: CheckFailure | undefined;
   /** The check passed, but a step in it costs points. */
   readonly isWrongStep?: boolean;
@@ -47,14 +47,14 @@ export function findingsOf(result: Result, next: string | undefined): readonly R
           cost: points === 0 ? '' : `−${points}`,
           checks: [],
         },
-        check: { id, title: '', hint: '', output: '' },
+        check: { id, title: '', output: '' },
         isWrongStep: true,
       }),
     );
   const unscored = newFailures(result).map(
     ({ id, title, failure }): ReportItem => ({
       ...{ name: id, failure, cost: 'not scored', checks: [] },
-      check: { id, title, hint: '', output: '' },
+      check: { id, title, output: '' },
     }),
   );
   return [...causes, ...wrongSteps, ...unscored].sort(

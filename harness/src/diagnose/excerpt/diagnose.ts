@@ -9,7 +9,7 @@ import type { Load } from '../trials.ts';
 import { excerptOf } from './excerpt.ts';
 import { focusOf } from './focus.ts';
 import { recordingOf } from './recording.ts';
-import { causesOf } from './trail.ts';
+import { causesOf, stackOf } from './trail.ts';
 import { Words } from './words.ts';
 
 /** In a longer run, too few changes could be tried. */
@@ -34,7 +34,9 @@ export async function diagnose(
   const suspected = causesOf(focus ? [focus.at] : [], run.graph).map(({ site }) => site);
   // A change can also steer a run around its failure. That is easy in a stall, and an exception or a wrong field is the better evidence.
   const { field, effect } = run.wrong?.violation ?? {};
-  const isPinned = run.hasThrown || (field !== undefined && effect !== undefined);
+  // A class that the node only uses has checks of its own, so its result is rarely the mistake.
+  const isOfNode = focus !== undefined && stackOf(focus.at).at(-1)?.site.owner === focus.at.site.owner;
+  const isPinned = run.hasThrown || (field !== undefined && effect !== undefined && isOfNode);
   const canRepair =
     !run.isStall && (!isPinned || request.suggestEdits) && run.steps.length <= MAX_STEPS_TO_REPAIR;
   const repair = canRepair

@@ -1,7 +1,7 @@
 /** Finds the expression that decided a failure. Each kind of failure has one rule, and without a rule there is no excerpt. */
 import { isDeepStrictEqual } from 'node:util';
 import type { KeyStep } from '../../evidence/evidence.ts';
-import { stuckStep } from '../../evidence/stall.ts';
+import { ignoredAnswer, stuckStep } from '../../evidence/stall.ts';
 import { ownValue } from '../../sim/engine/own-value.ts';
 import { isData } from '../graph/brief.ts';
 import type { RecordedRun } from '../graph/record.ts';
@@ -36,7 +36,9 @@ export function focusOf(run: RecordedRun): Focus | undefined {
   const { due, field, liveness } = wrong?.violation ?? {};
   if (wrong === undefined ? run.isStall : liveness && field === undefined) {
     const step = stuckStep(keys)?.step;
-    return step === undefined ? undefined : atOmission(step, due, run);
+    if (step !== undefined) return atOmission(step, due, run);
+    const answer = ignoredAnswer(keys, run.steps);
+    return answer && atStop(answer.step, due, run);
   }
   const [key] = BLAMED.flatMap((role) => keys.filter((one) => one.role === role));
   if (key === undefined) return undefined;

@@ -51,7 +51,11 @@ describe('a stall', () => {
 
   it('shows no code if no step is known to be stuck', async () => {
     expect(await chainOf(LIBRARY, reads(2))).toBe('');
-    expect(await chainOf(LIBRARY.replace("type === 'page'", "type === 'Page'"), reads(1))).toBe('');
+  });
+
+  it('shows the condition that stops an answer', async () => {
+    const text = LIBRARY.replace("type === 'page'", "type === 'Page'");
+    expect(await chainOf(text, reads(1))).toMatch(/^in onMessage\n.*(Page|found === undefined)/s);
   });
 
   it('shows the last turn of a timer that is not set again', async () => {

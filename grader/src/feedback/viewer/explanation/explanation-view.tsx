@@ -30,7 +30,7 @@ const MAX_CALLS = 20;
 
 /** Renders the explanation of a failure. The page must include `CODE_STYLE` and `EXPLANATION_STYLE`. */
 export function ExplanationView(props: ExplanationProps): JSX.Element {
-  const { sentence, values, picture, calls, ending, chain, marks, where, rule, hint } = props.explanation;
+  const { sentence, values, picture, calls, ending, chain, marks, where, rule } = props.explanation;
   const { files = {}, folder, context } = props;
   const { wire = [] } = props.explanation;
   const foldedCount = Math.max(0, calls.length - MAX_CALLS);
@@ -78,11 +78,6 @@ export function ExplanationView(props: ExplanationProps): JSX.Element {
         <p>
           <Prose text={label(rule, MAX_SENTENCE)} />
           {props.explanation.why && <Prose text={` Why: \`${props.explanation.why}\``} />}
-        </p>
-      )}
-      {hint && (
-        <p>
-          <b>Hint</b> <Prose text={hint} />
         </p>
       )}
     </div>
