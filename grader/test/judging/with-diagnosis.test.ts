@@ -5,7 +5,10 @@ import { addDiagnosis } from '../../src/judging/result/with-diagnosis.ts';
 const path = 'disk.ts';
 const outline = [{ name: 'Disk.save', path, line: 3, column: 1, endLine: 9 }];
 const lineOf = (line: number, rank: number) => ({ path, line, rank, code: 'save();', values: [] });
-const chain = [{ text: 'Node 0 ran this:', step: 40, lines: [lineOf(4, 2), lineOf(5, 0), lineOf(6, 1)] }];
+const chain = [
+  { text: 'in save', step: 40, lines: [lineOf(4, 2), lineOf(5, 0)] },
+  { text: 'in save, which wrote x', lines: [lineOf(6, 1)] },
+];
 const repair = { path, line: 7, how: 'without this statement' };
 
 function diagnosed(diagnosis = {}, options = {}, run = undefined) {
@@ -15,9 +18,10 @@ function diagnosed(diagnosis = {}, options = {}, run = undefined) {
 }
 
 describe('a diagnosed failure', () => {
-  it('has the chain, whose first lines are its suspects', () => {
+  it('has the chain, whose deciding lines are its suspects', () => {
     const suspects = [5, 6].map((line) => ({ path, line, fn: 'Disk.save', reason: 'led to the failure' }));
     expect(diagnosed()).toMatchObject({ chain, suspects });
+    expect(diagnosed({ chain: chain.slice(0, 1) }).suspects).toHaveLength(1);
     expect(diagnosed({ chain: [] })).not.toHaveProperty('chain');
   });
 

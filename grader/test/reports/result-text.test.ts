@@ -120,7 +120,7 @@ describe('the output of --check', () => {
     });
     expect(text).toContain('  Node 0 set a timer.\n');
     expect(text).toMatch(
-      /\n\n {3}ms {2}node {2}gets +does\n {3}60 .*110 {2}0 +timer "t11" +timer "next" in 5 ms +← wrong step\n\n/s,
+      /\n\n +0\n {3}60 ms .*110 ms {2}● +timer "t11" +timer "next" in 5 ms +← wrong step\n\n/s,
     );
     expect(text).not.toContain('shrunk');
   });

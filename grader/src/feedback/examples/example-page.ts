@@ -22,16 +22,14 @@ export function examplePage(
   const trace = mapMessages(example.trace, (index) => messages[Number(index)] ?? null);
   const labels = Object.fromEntries(messages.map((message) => [JSON.stringify(message), message.label]));
   // The picture is about the end of the story.
-  const keys = keySteps
-    .toReversed()
-    .map(
-      ({ step, role, note }): Key => ({
-        step,
-        note,
-        isWrong: role !== undefined,
-        isBlamed: role === 'wrong',
-      }),
-    );
+  const keys = keySteps.toReversed().map(
+    ({ step, role, note }): Key => ({
+      step,
+      note,
+      isWrong: role !== undefined,
+      isBlamed: role === 'wrong',
+    }),
+  );
   const picture = keyPicture({ trace, keys, background, format: (message) => labelOf(message, labels) });
   const wrong = trace.steps.find(({ step }) => step === keys.find(({ isBlamed }) => isBlamed)?.step);
   return {

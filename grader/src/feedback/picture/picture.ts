@@ -37,7 +37,10 @@ export function keyPicture(run: Run): Picture {
 
 function withoutBystanders(picture: Picture): Picture {
   const involved = new Set(
-    picture.rows.flatMap(({ steps, arrows }) => [...steps.map(({ node }) => node), ...arrows.flatMap(({ from, to }) => [from, to])]),
+    picture.rows.flatMap(({ steps, arrows }) => [
+      ...steps.map(({ node }) => node),
+      ...arrows.flatMap(({ from, to }) => [from, to]),
+    ]),
   );
   const isKept = (_: unknown, i: number): boolean => involved.has(picture.nodes[i]);
   const rows = picture.rows.map((row) => ({ ...row, lanes: row.lanes.filter(isKept) }));
@@ -98,7 +101,8 @@ function pictureOf(shown: ReadonlySet<TraceStep>, facts: Facts, groups = groupsO
 
 /** When a row begins, or when its noted step happens. A question must not single one out. */
 function timeOf(group: Group, { trace, detail, keyOf }: Facts): string {
-  const ends = detail === 'question' ? [group[0], group.at(-1)] : [group.find((one) => keyOf(one)?.note) ?? group[0]];
+  const ends =
+    detail === 'question' ? [group[0], group.at(-1)] : [group.find((one) => keyOf(one)?.note) ?? group[0]];
   return [...new Set(ends.map((one) => (trace.untimed ? one?.step : one?.time)))].join('–');
 }
 

@@ -70,7 +70,7 @@ function placeText(
 
 /** The values line up beside the code, or stand below a line that leaves no room. */
 function codeRows(lines: readonly Line[], mark: Mark | undefined, { width, colour }: Terminal): string[] {
-  const digits = Math.max(...lines.map(({ line }) => String(line).length));
+  const digits = Math.max(0, ...lines.map(({ line }) => String(line).length));
   const blank = ' '.repeat(INDENT.length + digits + ' │ '.length);
   const room = width - blank.length;
   const wrap = ({ code }: Line): string[] =>
