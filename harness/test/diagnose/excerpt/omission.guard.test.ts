@@ -51,11 +51,18 @@ describe('a stall', () => {
 
   it('shows no code if no step is known to be stuck', async () => {
     expect(await chainOf(LIBRARY, reads(2))).toBe('');
+    expect(await chainOf(LIBRARY.replace("type === 'page'", "type === 'Page'"), reads(1))).toBe('');
   });
 
   it('shows the condition that stops an answer', async () => {
-    const text = LIBRARY.replace("type === 'page'", "type === 'Page'");
-    expect(await chainOf(text, reads(1))).toMatch(/^in onMessage\n.*(Page|found === undefined)/s);
+    const text = nodeWith(`onRequest(client, { type, page }) {
+        if (type === 'want') this.env.send(0, { type: 'ask', page });
+      }
+      onMessage(from, { type, page }) {
+        if (type === 'ask') return this.env.send(from, { type: 'page', page });
+        if (page > 2) this.env.emit({ type: 'read', text: 'b' });
+      }`);
+    expect(await chainOf(text, reads(1))).toMatch(/^in onMessage\n.*page > 2.*page = 2/s);
   });
 
   it('shows the last turn of a timer that is not set again', async () => {
