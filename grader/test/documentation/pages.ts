@@ -68,6 +68,7 @@ const REPLACEMENTS: readonly (readonly [string | RegExp, string])[] = [
   [/ bench -- push --lab [\d,]+$/, ' bench -- push --lab 3'],
   [/ bench -- check$/, '$& --lab 1'],
   [/ bench -- grade --lab [\d,]+$/, ' bench -- grade --lab 1'],
+  [/ --only held-out-b$/, '$& --lab 3'],
   [/ bench -- lines$/, '$& --lab 3 --only ids-sorted'],
   [/lab4 -- --quiz$/, '$& --impl solutions-private/lab4-paxos/solution'],
   [/ lab4 --lines$/, '$& --only ignores-reported-values'],

@@ -37,7 +37,7 @@ export function keysOf(failure: CheckFailure, pathOf: PathOf = plainText): reado
         step: key.step,
         effect,
         note: isOmission
-          ? 'it was due from here on'
+          ? 'progress was due here'
           : noteOf({ ...key, role: shownRole }, step, failure, pathOf),
         isBlamed,
         isWrong: ['wrong', 'threw', 'harm', 'excess'].includes(shownRole),

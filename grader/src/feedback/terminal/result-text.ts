@@ -240,7 +240,7 @@ function findingBlocks(
   const { name, check, failure, checks, cost, isWrongStep } = finding;
   const { terminal, hasPages, again, source, verbose, isReport } = options;
   const { bold, dim } = terminal.colour;
-  const label = `${colouredMark(terminal, isWrongStep ? 'warning' : (checks[0]?.verdict ?? 'fail'))} ${bold(name)}`;
+  const label = `${colouredMark(terminal, checks[0]?.verdict ?? 'fail')} ${bold(name)}`;
   const title = isWrongStep
     ? `A wrong step in ${check.id}`
     : `Check: ${check.title}${checks[0]?.hidden ? dim(' (hidden)') : ''}`;

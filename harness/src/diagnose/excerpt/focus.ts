@@ -51,7 +51,7 @@ export function focusOf(run: RecordedRun): Focus | undefined {
     return due === undefined && effects.some(isOutput) ? undefined : atOmission(key.step, due, run);
   // The check itself sent what a function returned.
   if (asked.during === undefined) return atResult(key.step, run, field);
-  return atField(payloadOf(asked.effect), field, run) ?? atEffect(asked, asked.during, run);
+  return atField(payloadOf(asked.effect), field, run) ?? atEffect(asked, queuedBy(asked.during, run), run);
 }
 
 /** The turn of a line that is nearest to the failure. */
@@ -156,9 +156,33 @@ function atField(holder: unknown, field: string | undefined, run: RecordedRun): 
 /** Where the step computed a value, or took it from its state or its message. Only a condition can explain a constant. */
 function atValue(start: Evaluation, run: RecordedRun): Focus {
   const { graph } = run;
-  const at = trailOf(start, graph).findLast(({ call }) => call.step === start.call.step) ?? start;
+  const trail = trailOf(start, graph);
+  // A field that another function wrote is for the second place.
+  const end = trail.findIndex(
+    (one, i) =>
+      i > 0 &&
+      one.site.node.type === 'AssignmentExpression' &&
+      graph.writes.ofState.has(one) &&
+      one.call !== trail[i - 1]?.call,
+  );
+  const at =
+    trail.slice(0, end < 0 ? undefined : end).findLast(({ call }) => call.step === start.call.step) ?? start;
   if (graph.readsOf(at).every((read) => isConstant(read, graph))) return atAction(at, run);
   return { at, kind: 'value', guard: guardOf(at, run) };
+}
+
+/** For a message that waited in an outbox during the step: the code that put it there. Otherwise `send` itself. */
+function queuedBy(send: Evaluation, { graph }: RecordedRun): Evaluation {
+  const message = send.parts?.at(-1)?.value;
+  if (!isData(message)) return send;
+  const callers = stackOf(send).map(({ call }) => call);
+  const hasQueued = (one: Evaluation): boolean => {
+    const { holder, value } = graph.writes.ofState.get(one) ?? {};
+    if (!Array.isArray(holder) || !isData(value) || one.begin > send.begin || callers.includes(one.call))
+      return false;
+    return value === message || Object.keys(value).some((key) => ownValue(value, key) === message);
+  };
+  return graph.evaluationsIn(send.call.step).find(hasQueued) ?? send;
 }
 
 /** The code that chose to send, emit or set something. A function that is told what to send has not chosen it. */
@@ -258,7 +282,11 @@ function atStop(step: number, due: string | undefined, run: RecordedRun): Focus 
   ways.push(...graph.sites.all.filter(({ node }) => node.type === 'Literal' && node.value === due));
   const isOnWay = (test: Evaluation): boolean =>
     skippedBy(test, graph).some((skipped) => ways.some(({ node }) => isInside(node, skipped)));
-  const test = stops.findLast(isOnWay) ?? stops.at(-1);
+  // Every loop ends at its condition, so that says least.
+  const test =
+    stops.findLast(isOnWay) ??
+    stops.findLast(({ site }) => site.parent.type !== 'WhileStatement') ??
+    stops.at(-1);
   if (test === undefined) return undefined;
   const verdict = verdictBehind(test, run);
   const inner =

@@ -26,6 +26,19 @@ describe('a wrong indication', () => {
   });
 });
 
+it('a message from an outbox shows the code that chose it', async () => {
+  const text = nodeWith(`outbox = [];
+    post(message) { this.outbox.push({ message }); }
+    answer(n) {
+      if (n > 0) this.post({ type: 'is', value: 1 });
+    }
+    onRequest(client, { n }) {
+      this.answer(n);
+      for (const { message } of this.outbox.splice(0)) this.env.emit(message);
+    }`);
+  expect(await chainOf(text, answers([7], 'none', {}))).toMatch(/^in answer\n.*n > 0.* │ n = 7/s);
+});
+
 it('a wrong field of a node shows its write', async () => {
   const text = nodeWith(`onRequest(client, { n }) {
     this.grow(n);

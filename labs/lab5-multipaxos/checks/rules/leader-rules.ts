@@ -96,7 +96,10 @@ export const LEADER_RULES: readonly Rule<RunHistory>[] = [
         if (message.type !== 'prepare' && message.type !== 'accept') continue;
         const replicas = log.replicasOf(Number(message.slot));
         if (replicas.includes(to)) continue;
-        const text = `sent a message ${message.type} for slot ${String(message.slot)} to node ${to}; the replicas of this slot are ${replicas.join(', ')}`;
+        const sent = `sent a message ${message.type} for slot ${String(message.slot)}`;
+        if (Number(message.slot) < 1)
+          return { text: `${sent}; the first slot is 1`, handlers: [], effect, field: 'slot' };
+        const text = `${sent} to node ${to}; the replicas of this slot are ${replicas.join(', ')}`;
         return { text, handlers: [], effect };
       }
       return undefined;
