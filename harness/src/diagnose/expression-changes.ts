@@ -50,8 +50,8 @@ export function expressionChanges(site: Site, words: Vocabulary): readonly Chang
 }
 
 /** Code in backticks, unless it is long or shows the work of the bundler. */
-export function quote(code: string, otherwise: string, maxLength: number = MAX_QUOTE): string {
-  const isPlain = code.length <= maxLength && !/[^ -~]|[$`]|__|[a-z]\d+\b/i.test(code);
+function quote(code: string, otherwise: string): string {
+  const isPlain = code.length <= MAX_QUOTE && !/[^ -~]|[$`]|__|[a-z]\d+\b/i.test(code);
   return isPlain ? `\`${code.replaceAll('void 0', 'undefined')}\`` : otherwise;
 }
 

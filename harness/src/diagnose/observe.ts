@@ -28,11 +28,9 @@ export class Observer {
   readonly #subject: Subject;
   readonly #hits: Int32Array;
   readonly #lastCalls: Int32Array;
-  readonly sites: Sites;
-  #values: unknown[][] | undefined;
+  #values: unknown[][] = [];
 
   constructor(sites: Sites, trials: Trials, load: Load, bodies: ReadonlyMap<string, Body<unknown>>) {
-    this.sites = sites;
     this.#trials = trials;
     this.#bodies = bodies;
     this.#hits = new Int32Array(sites.all.length);
@@ -51,10 +49,8 @@ export class Observer {
     const call = callNumber();
     if (this.#lastCalls[id] !== call) this.#hits[id] = (this.#hits[id] ?? 0) + 1;
     this.#lastCalls[id] = call;
-    if (this.#values !== undefined) {
-      this.#values[id] ??= [];
-      if (this.#values[id].length < MAX_VALUES) this.#values[id].push(value);
-    }
+    this.#values[id] ??= [];
+    if (this.#values[id].length < MAX_VALUES) this.#values[id].push(value);
     return value;
   };
 

@@ -14,7 +14,6 @@ export interface Trial {
   /** The rule of its wrong step. */
   readonly rule: string | undefined;
   readonly failure?: Failure;
-  readonly steps: number;
   readonly isSimulated: boolean;
   /** Going on differently from one of its wrong steps may do harm. */
   readonly hasLeads: boolean;
@@ -78,7 +77,6 @@ export class Trials {
     const end = (verdict: Trial['verdict'], steps: number, leads: readonly Lead[], rule?: string): Trial => ({
       verdict: this.#stopped ?? verdict,
       rule,
-      steps,
       isSimulated: steps > 0,
       hasLeads: leads.length > 0,
       cost: this.spent - before,

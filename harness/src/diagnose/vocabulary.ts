@@ -3,10 +3,9 @@ import type { AnyNode } from 'acorn';
 import { ownValue } from '../sim/engine/own-value.ts';
 import type { Site, Sites } from './sites.ts';
 
-/** A variable or field, such as `this.log.length`, with a value that it had. */
+/** A variable or field, such as `this.log.length`, with the kind of a value that it had. */
 export interface Term {
   readonly text: string;
-  readonly value: unknown;
   readonly kind: string;
 }
 
@@ -63,18 +62,11 @@ export class Vocabulary {
     return node.type === 'Literal' ? [node.value] : (this.#values[this.sites.at(node)?.id ?? -1] ?? []);
   }
 
-  localsAt({ fn, locals }: Site): readonly Term[] {
-    return [...(this.#terms.get(fn)?.values() ?? [])].filter(({ text }) =>
-      locals.includes(text.split('.')[0] ?? ''),
-    );
-  }
-
-  fieldsAt({ owner }: Site): readonly Term[] {
-    return owner === undefined ? [] : [...(this.#terms.get(owner)?.values() ?? [])];
-  }
-
-  termsAt(site: Site, kind: string): readonly Term[] {
-    return [...this.localsAt(site), ...this.fieldsAt(site)].filter((term) => term.kind === kind);
+  termsAt({ fn, owner, locals }: Site, kind: string): readonly Term[] {
+    const ofFunction = [...(this.#terms.get(fn)?.values() ?? [])];
+    const declared = ofFunction.filter(({ text }) => locals.includes(text.split('.')[0] ?? ''));
+    const fields = (owner && this.#terms.get(owner)?.values()) ?? [];
+    return [...declared, ...fields].filter((term) => term.kind === kind);
   }
 
   #learn({ fn, owner }: Site, name: string, whole: unknown): void {
@@ -83,7 +75,7 @@ export class Vocabulary {
     this.#terms.set(scope, terms);
     const add = (text: string, value: unknown): void => {
       if (value !== undefined && !terms.has(text) && TERM.test(text))
-        terms.set(text, { text, value, kind: kindOf(value) });
+        terms.set(text, { text, kind: kindOf(value) });
     };
     add(name, whole);
     if (kindOf(whole) !== 'object') return;
