@@ -116,7 +116,7 @@ describe('the picture of a failed check', () => {
       .getByRole('button', { name: /^promise\.rnd \d/ })
       .first()
       .press('Enter');
-    expect(await title()).toMatch(/receives prepare/);
+    expect(await title()).toMatch(/gets prepare/);
     expect(await line.getAttribute('data-at')).toMatch(/ acceptor\.ts$/);
     await page.getByRole('button', { name: '← back' }).click();
     await poll(title).toBe(first);
@@ -366,7 +366,7 @@ describe('a page', () => {
     });
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(375);
     await page.locator('.event[data-step="3"]').click();
-    expect(await page.getByRole('complementary').textContent()).toContain('Node 1 receives ping');
+    expect(await page.getByRole('complementary').textContent()).toContain('Node 1 gets ping');
   });
 
   it('draws only the visible part of a run with 10,000 steps', async () => {

@@ -45,8 +45,6 @@ export interface Circumstances {
   readonly hints?: Result['hints'];
   /** With a limit, harm or a basic scenario comes before a step that is only dangerous. */
   readonly limit?: Result['limit'];
-  /** Messages are shown with all values that may matter. */
-  readonly isDetailed?: boolean;
   /** How sentences name a file of the submission. */
   readonly pathOf?: PathOf;
 }
@@ -58,10 +56,9 @@ const MAX_NESTED = 24;
 export function explain(
   failure: CheckFailure,
   check: Pick<CheckResult, 'title'> | undefined,
-  { lab, hints, limit, isDetailed = false, pathOf = plainText }: Circumstances,
+  { lab, hints, limit, pathOf = plainText }: Circumstances,
 ): Explanation {
-  const format = (message: JsonValue): string =>
-    labelIn(lab.id, message, isDetailed) ?? (isDetailed ? formatMessage(message) : formatBriefly(message));
+  const format = (message: JsonValue): string => labelIn(lab.id, message) ?? formatBriefly(message);
   const marks = marksOf(failure, hints);
   const chain = (failure.chain ?? []).map(printable);
   const { run, counterexample } = failure;

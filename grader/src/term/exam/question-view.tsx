@@ -39,7 +39,7 @@ export function AskedView({
           <Prose text={line} />
         </p>
       ))}
-      {story && <ExplanationView explanation={story} omitsSentence={story.sentence === ''} isCompact />}
+      {story && <ExplanationView explanation={story} isCompact />}
     </div>
   );
 }

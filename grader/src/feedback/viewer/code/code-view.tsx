@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { plainText } from '../../../plain-text.ts';
-import { type CodeLine, type CodeMark, type Excerpt, excerptsOf } from './excerpts.ts';
+import type { CodeLine, Excerpt } from './excerpts.ts';
 import { Prose } from './prose.tsx';
 
 export interface StudentFiles {
@@ -10,14 +10,10 @@ export interface StudentFiles {
   readonly folder?: string | undefined;
 }
 
-/** It shows the code around `marks`, or exactly these `excerpts`. */
-type CodeViewProps = StudentFiles &
-  ({ readonly marks: readonly CodeMark[] } | { readonly excerpts: readonly Excerpt[] });
+type CodeViewProps = Pick<StudentFiles, 'folder'> & { readonly excerpts: readonly Excerpt[] };
 
 /** The student's code, with a note below each line where something happens. The page must include `CODE_STYLE`. */
-export function CodeView(props: CodeViewProps): JSX.Element {
-  const { files = {}, folder } = props;
-  const excerpts = 'marks' in props ? excerptsOf(files, props.marks) : props.excerpts;
+export function CodeView({ excerpts, folder }: CodeViewProps): JSX.Element {
   return (
     <>
       {excerpts.map(({ path, title = path, line = 1, parts }) => (

@@ -1,8 +1,9 @@
+import { groupBy } from 'harness/trace';
 import { Fragment, type JSX } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { counted, formatNumber, label } from '../../../plain-text.ts';
 import { EditorLink, Highlighted, type StudentFiles } from '../code/code-view.tsx';
-import { byFunction, callersOf, type Frame, type Frames, isSameFunction } from './frames.ts';
+import { callersOf, type Frame, type Frames, isSameFunction } from './frames.ts';
 import { type ListedLine, listingOf, type Statement } from './listing.ts';
 
 /** The visit that the debugger shows, and the ways to another one. */
@@ -209,12 +210,12 @@ function OtherFunctions(props: Props): JSX.Element | null {
   const { frames } = props.debugging;
   const { frame } = props;
   const inStep = frames.byStep.get(frame.call.step) ?? [];
-  const linked = byFunction([
+  const linked = [
     frame,
     ...callersOf(frame, frames).flatMap((at) => frames.byVisit.get(at) ?? []),
     ...inStep.filter(({ call }) => frames.byVisit.get(call.caller ?? -1) === frame),
-  ]);
-  const others = inStep.filter(({ call }) => !linked.some((one) => isSameFunction(one.frame.call, call)));
+  ];
+  const others = inStep.filter(({ call }) => !linked.some((one) => isSameFunction(one.call, call)));
   return others.length === 0 ? null : (
     <p class="other-functions">
       Also ran <FunctionLinks {...props} targets={others} />
@@ -224,9 +225,10 @@ function OtherFunctions(props: Props): JSX.Element | null {
 
 function FunctionLinks(props: Props & { readonly targets: readonly Frame[] }): JSX.Element {
   const { debugging, visit, frame: current, targets } = props;
+  const byFunction = groupBy(targets, ({ call }) => `${call.path}:${call.line}-${call.endLine}`);
   return (
     <>
-      {byFunction(targets).map(({ frame: { call, visits }, count }) => (
+      {byFunction.map(({ 0: { call, visits }, length: count }) => (
         <button
           key={visits[0]}
           type="button"

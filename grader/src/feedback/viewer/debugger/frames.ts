@@ -1,4 +1,4 @@
-import type { Chain, Recording } from 'harness/trace';
+import { type Chain, groupBy, type Recording } from 'harness/trace';
 
 type Call = Recording['calls'][number];
 
@@ -26,7 +26,6 @@ export function framesOf(
 ): Frames {
   const frames = new Map<Call, { readonly call: Call; readonly visits: number[] }>();
   const byVisit = new Map<number, Frame>();
-  const byStep = new Map<number, Frame[]>();
   const owners = recording.calls.map((call) => ownerOf(call, recording));
   for (const [index, visit] of recording.visits.entries()) {
     const call = owners[visit.call];
@@ -36,11 +35,8 @@ export function framesOf(
     frame.visits.push(index);
     byVisit.set(index, frame);
   }
-  for (const frame of frames.values()) {
-    const inStep = byStep.get(frame.call.step) ?? [];
-    inStep.push(frame);
-    byStep.set(frame.call.step, inStep);
-  }
+  const ofSteps = groupBy([...frames.values()], ({ call }) => String(call.step));
+  const byStep = new Map(ofSteps.map((same) => [same[0].call.step, same]));
   const leads = recording.chain
     .flatMap((visits, i) => visits.map((at, k) => ({ at, rank: chain[i]?.lines[k]?.rank ?? 0 })))
     .sort((a, b) => a.rank - b.rank)
@@ -69,17 +65,6 @@ export function callersOf(frame: Frame, { byVisit }: Frames): readonly number[] 
   for (let at = frame.call.caller; at !== undefined && byVisit.has(at); at = byVisit.get(at)?.call.caller)
     callers.push(at);
   return callers.reverse();
-}
-
-/** The first of the frames of each function, and how many it has. */
-export function byFunction(frames: readonly Frame[]): readonly { frame: Frame; count: number }[] {
-  const groups: { frame: Frame; count: number }[] = [];
-  for (const frame of frames) {
-    const group = groups.find((one) => isSameFunction(one.frame.call, frame.call));
-    if (group === undefined) groups.push({ frame, count: 1 });
-    else group.count++;
-  }
-  return groups;
 }
 
 /** The visit to show first of a step: a line of the chain, or else the start of the call in which most lines ran. */

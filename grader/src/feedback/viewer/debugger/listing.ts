@@ -1,4 +1,4 @@
-import type { Recording } from 'harness/trace';
+import { groupBy, type Recording } from 'harness/trace';
 import type { Frame } from './frames.ts';
 
 /** The visits of one statement in a frame, of which one is shown. */
@@ -58,19 +58,15 @@ export function listingOf(
 }
 
 function statementsOf(frame: Frame, selected: number, recording: Recording): readonly Statement[] {
-  const groups = new Map<string, number[]>();
-  for (const at of frame.visits) {
+  const groups = groupBy(frame.visits, (at) => {
     const visit = recording.visits[at];
     const call = recording.calls[visit?.call ?? -1];
-    const key = `${visit?.line} ${call === frame.call ? '' : `${call?.line} ${call?.endLine}`}`;
-    const group = groups.get(key) ?? [];
-    group.push(at);
-    groups.set(key, group);
-  }
+    return `${visit?.line} ${call === frame.call ? '' : `${call?.line} ${call?.endLine}`}`;
+  });
   const lineOf = (at: number | undefined): number => recording.visits[at ?? -1]?.line ?? 0;
   const loops = loopsOf(frame, recording);
   const line = lineOf(selected);
-  return [...groups.values()].map((visits) => {
+  return groups.map((visits) => {
     const own = lineOf(visits[0]);
     const before = visits.findLast((at) => at <= selected);
     const after = visits.find((at) => at >= selected);

@@ -11,8 +11,6 @@ import { WireView } from './wire-view.tsx';
 
 interface ExplanationProps extends StudentFiles {
   readonly explanation: Explanation;
-  /** The page has the sentence as its heading. */
-  readonly omitsSentence?: boolean;
   readonly isCompact?: boolean;
   /** Lines of code on each side of a mark. The default is its whole function. */
   readonly context?: number | undefined;
@@ -36,7 +34,7 @@ export function ExplanationView(props: ExplanationProps): JSX.Element {
   const foldedCount = Math.max(0, calls.length - MAX_CALLS);
   return (
     <div class="explanation">
-      {props.omitsSentence ? null : <p class="sentence">{label(sentence, MAX_SENTENCE)}</p>}
+      {sentence && <p class="sentence">{label(sentence, MAX_SENTENCE)}</p>}
       {values && (
         <dl class="values">
           <dt>expected</dt>

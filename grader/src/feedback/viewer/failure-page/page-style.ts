@@ -30,12 +30,11 @@ button[aria-pressed=true]:not(.link){background:var(--ink);border-color:var(--in
 .page>.pane .picture{margin:0 auto}
 .below{display:flex;flex:1;border-top:1px solid var(--line)}.below>*{flex:1 1 0;min-width:0}.below>:empty{display:none}
 .below .side{flex-grow:1.15;gap:8px;padding-top:12px}.below .side .step-title{margin:0}.below .logs{max-height:none;border:0}
-.below .event-details{display:flex;flex-wrap:wrap;gap:0 12px;align-items:baseline}.below .event-details h2{width:100%}.event-details:empty{display:none}
+.below .event-details{display:flex;flex-wrap:wrap;gap:0 12px;align-items:baseline}.below .event-details h2{width:100%}
 .explained,.prints{padding:12px 24px}.prints summary{font-size:13px;color:var(--soft)}.prints pre{margin:4px 0;white-space:pre-wrap;overflow-wrap:anywhere}
 .side{display:flex;flex-direction:column;gap:18px;padding:14px 20px 20px;overflow:auto;background:var(--panel);border-left:1px solid var(--line);overflow-wrap:anywhere}
 .side h2{margin:0 0 6px;font-size:13px;font-weight:600;color:var(--soft);display:flex;justify-content:space-between;gap:12px}
 .side .step-title{font-size:15px;color:var(--ink)}.step-title small{font-weight:400;color:var(--soft);white-space:nowrap}
-.side .code .marked{background:var(--panel)}
 .message code{color:var(--soft)}
 .effects{font-size:14px;margin:0;padding-left:20px}
 .changes table{border-collapse:collapse;width:100%;font:12.5px/1.5 var(--mono)}
@@ -48,7 +47,7 @@ button[aria-pressed=true]:not(.link){background:var(--ink);border-color:var(--in
 .timeline strong{white-space:nowrap;font-variant-numeric:tabular-nums}
 .track{position:relative;flex:1;height:30px;display:flex;align-items:center;gap:1px;min-width:60px}
 .track span{flex:1;height:8px;border-radius:2px;background:var(--faint);opacity:.6}
-.track .cause{background:var(--c0);opacity:1}.track .fault{background:var(--ink);opacity:.7}.track .wrong{background:var(--bad);height:20px;opacity:1}
+.track .fault{background:var(--ink);opacity:.7}.track .wrong{background:var(--bad);height:20px;opacity:1}
 .track b{position:absolute;width:12px;height:26px;margin-left:-6px;border:2px solid var(--ink);border-radius:5px}
 .track input{position:absolute;inset:0;width:100%;height:100%;margin:0;opacity:0;cursor:pointer}
 .track:focus-within{outline:2px solid var(--link);outline-offset:2px;border-radius:4px}

@@ -13,17 +13,13 @@ const MAX_BYTES = 3_000_000;
 
 let template: string | undefined;
 
-/** Creates the page for a failure: a single file that works offline. */
-function picturePage(data: PageData): string {
+/** Writes the page for a failure atomically: a single file that works offline. */
+export function writePicturePage(path: string, data: PageData): void {
   template ??= readFileSync(builtFile(TEMPLATE), 'utf8');
   const title = textInPage(`${data.check} – ${data.lab}`);
   // Replacement functions, because a string could contain `$&`.
   const page = template.replace('{{title}}', () => title);
   const json = data.explanation ? jsonWithin(data, MAX_BYTES - Buffer.byteLength(page)) : jsonInPage(data);
-  return page.replace('{{data}}', () => json);
-}
-
-/** Writes the page for a failure atomically. */
-export function writePicturePage(path: string, data: PageData): void {
-  writeFile(path, picturePage(data));
+  const html = page.replace('{{data}}', () => json);
+  writeFile(path, html);
 }

@@ -15,7 +15,6 @@ import { ExampleMenu } from './example-menu.tsx';
 import { type Part, usePosition } from './position.ts';
 import { KeySteps, WholeRun } from './run-view.tsx';
 import { StepDetailsView } from './step-details.tsx';
-import { Choice } from './toolbar.tsx';
 
 /** Of a run without a failure, only the last events are drawn, at most this many. */
 const MAX_EVENTS = 10_000;
@@ -70,8 +69,7 @@ export function App({ data }: { readonly data: PageData }): JSX.Element {
     <section class="explained" aria-label="Explanation">
       <ExplanationView
         {...{ files, folder }}
-        explanation={page ? { ...explanation, picture: undefined } : explanation}
-        omitsSentence
+        explanation={{ ...explanation, sentence: '', picture: page ? undefined : picture }}
         context={page || frames ? 1 : undefined}
         chainSelection={
           frames && {
@@ -101,21 +99,20 @@ export function App({ data }: { readonly data: PageData }): JSX.Element {
   );
   const historyView = data.history && <HistoryView history={data.history} />;
   const parts = partsOf(data);
+  const show = (next: Part): void =>
+    move({ part: next, step: next === 'excerpt' && !isInExcerpt(selected) ? undefined : position.step });
   return (
     <main class="page">
       <header>
         {parts.length > 1 && (
-          <Choice
-            name="Run"
-            options={parts}
-            chosen={part}
-            onChoose={(next) =>
-              move({
-                part: next,
-                step: next === 'excerpt' && !isInExcerpt(selected) ? undefined : position.step,
-              })
-            }
-          />
+          <fieldset class="choice">
+            <legend class="unseen">Run</legend>
+            {parts.map(([one, text]) => (
+              <button key={one} type="button" aria-pressed={one === part} onClick={() => show(one)}>
+                {text}
+              </button>
+            ))}
+          </fieldset>
         )}
         <Heading data={data} />
         <ExampleMenu data={data} />

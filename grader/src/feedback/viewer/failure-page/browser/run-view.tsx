@@ -1,6 +1,7 @@
 import { formatStepWithEffects, type Trace, type TraceStep } from 'harness/trace';
 import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
+import { label } from '../../../../plain-text.ts';
 import { wholePicture } from '../../../picture/picture.ts';
 import type { Picture } from '../../../picture/row.ts';
 import { typeOf } from '../../../picture/run.ts';
@@ -9,7 +10,6 @@ import { causesOf } from '../related-steps.ts';
 import { PicturePane } from './picture-pane.tsx';
 import { useStepKeys } from './step-keys.ts';
 import { Timeline } from './timeline.tsx';
-import { Toolbar } from './toolbar.tsx';
 
 interface RunProps {
   readonly page: RunPage;
@@ -43,7 +43,6 @@ export function WholeRun({ page, chosen, onSelect }: RunProps): JSX.Element {
   const [anchor, setAnchor] = useState<TraceStep | undefined>(undefined);
   const run = useMemo(() => runOf(page), [page]);
   const types = useMemo(() => messageTypes(trace), [trace]);
-  const related = useMemo(() => chosen && causesOf(chosen, trace), [chosen, trace]);
   const steps = useMemo(() => {
     const causes = anchor && causesOf(anchor, trace);
     return trace.steps
@@ -52,6 +51,8 @@ export function WholeRun({ page, chosen, onSelect }: RunProps): JSX.Element {
   }, [trace, hidden, anchor]);
   const picture = useMemo(() => wholePicture({ ...run, background: hidden }, steps), [run, hidden, steps]);
   useStepKeys(chosen, steps, wrong?.step, onSelect);
+  const toggle = (type: string): void =>
+    setHidden(hidden.includes(type) ? hidden.filter((one) => one !== type) : [...hidden, type]);
   const find = (text: string): void => {
     const matches = steps.filter((one) =>
       `${formatStepWithEffects(one, run.format)}\n${formatStepWithEffects(one)}`
@@ -63,17 +64,27 @@ export function WholeRun({ page, chosen, onSelect }: RunProps): JSX.Element {
   };
   return (
     <section class="pane whole" aria-label="Run">
-      <Toolbar
-        types={types}
-        hiddenTypes={hidden}
-        onType={(type) =>
-          setHidden(hidden.includes(type) ? hidden.filter((one) => one !== type) : [...hidden, type])
-        }
-        hasOnlyCauses={anchor !== undefined}
-        onOnlyCauses={() => setAnchor(anchor === undefined ? chosen : undefined)}
-      />
+      <div class="toolbar">
+        <fieldset class="types">
+          <legend class="unseen">Messages</legend>
+          {types.map((type) => (
+            <label key={type}>
+              <input type="checkbox" checked={!hidden.includes(type)} onChange={() => toggle(type)} />
+              {label(type, 30)}
+            </label>
+          ))}
+        </fieldset>
+        <label>
+          <input
+            type="checkbox"
+            checked={anchor !== undefined}
+            onChange={() => setAnchor(anchor ? undefined : chosen)}
+          />{' '}
+          only causes
+        </label>
+      </div>
       <PicturePane picture={picture} selected={chosen?.step} onSelect={onSelect} />
-      <Timeline {...{ steps, related, onSelect }} selected={chosen} wrong={wrong?.step} onFind={find} />
+      <Timeline {...{ steps, onSelect }} selected={chosen} wrong={wrong?.step} onFind={find} />
     </section>
   );
 }

@@ -4,7 +4,7 @@ import { useMemo, useState } from 'preact/hooks';
 import { label, plainText } from '../../../../plain-text.ts';
 import { labelOf } from '../../../picture/run.ts';
 import { CodeView } from '../../code/code-view.tsx';
-import type { CodeMark } from '../../code/excerpts.ts';
+import { type CodeMark, excerptsOf } from '../../code/excerpts.ts';
 import { DebuggerView, type Debugging } from '../../debugger/debugger-view.tsx';
 import type { PageData, RunPage } from '../page-data.ts';
 import { changesBetween, type State, type States } from '../state-changes.ts';
@@ -25,7 +25,6 @@ interface DetailsProps {
   readonly onSelect: (step: number) => void;
 }
 
-const NO_FILES = {};
 const RUNS_CODE: ReadonlySet<TraceStep['event']['type']> = new Set([
   'start',
   'deliver',
@@ -37,29 +36,22 @@ const RUNS_CODE: ReadonlySet<TraceStep['event']['type']> = new Set([
 /** What happened in a step: the code that ran, with its effects, and the changes of the node's state. */
 export function StepDetailsView(props: DetailsProps): JSX.Element {
   const { page, step, states, onSelect, bug, debugging } = props;
-  const { files = NO_FILES, folder } = page;
+  const { files = {}, folder } = page;
   const { event, node, time } = step;
   const isWrong = page.wrong?.step === step.step;
-  const marks = useMemo(
-    () => (isWrong && bug !== undefined ? [bug, ...effectMarks(step, page)] : marksOf(step, page)),
-    [step, page, isWrong, bug],
-  );
+  const marks = isWrong && bug !== undefined ? [bug, ...effectMarks(step, page)] : marksOf(step, page);
   const isRecorded = debugging?.visit !== undefined;
   const hasCode = !isRecorded && marks.some(({ path }) => Object.hasOwn(files, path));
   const message = 'message' in event ? event.message : 'request' in event ? event.request : undefined;
   const unplaced = hasCode ? (effectsByPlace(step).get(undefined) ?? []) : step.effects;
   const effects = effectsOf({ ...step, effects: unplaced }, page);
-  const title = (
-    <h2 class="step-title">
-      <span>{titleOf(step, page)}</span>
-      <small>{`step ${step.step}${page.trace.untimed === true ? '' : ` · ${time} ms`}`}</small>
-    </h2>
-  );
   return (
     <>
-      {debugging && title}
       <section class="event-details">
-        {!debugging && title}
+        <h2 class="step-title">
+          <span>{titleOf(step, page)}</span>
+          <small>{`step ${step.step}${page.trace.untimed === true ? '' : ` · ${time} ms`}`}</small>
+        </h2>
         {message === undefined ||
         page.lesson ||
         labelOf(message, page.labels) === formatMessage(message) ? null : (
@@ -79,7 +71,7 @@ export function StepDetailsView(props: DetailsProps): JSX.Element {
       {isRecorded ? (
         <DebuggerView debugging={debugging} />
       ) : (
-        <CodeView files={files} marks={marks} folder={folder} />
+        <CodeView excerpts={excerptsOf(files, marks)} folder={folder} />
       )}
       {effects.length === 0 ? null : (
         <section>
@@ -106,12 +98,7 @@ export function StepDetailsView(props: DetailsProps): JSX.Element {
 }
 
 function titleOf(step: TraceStep, { labels }: RunPage): string {
-  const { event, node } = step;
-  if (event.type === 'deliver')
-    return label(`Node ${node} receives ${labelOf(event.message, labels)} from node ${event.from}`, 300);
-  if (event.type === 'request')
-    return label(`Client ${event.client} sends ${labelOf(event.request, labels)} to node ${node}`, 300);
-  const text = formatStep(step);
+  const text = formatStep(step, (message) => labelOf(message, labels));
   return label(text.charAt(0).toUpperCase() + text.slice(1), 300);
 }
 

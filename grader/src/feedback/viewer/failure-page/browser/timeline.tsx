@@ -6,7 +6,6 @@ interface TimelineProps {
   readonly steps: readonly TraceStep[];
   readonly selected: TraceStep | undefined;
   readonly wrong: number | undefined;
-  readonly related: ReadonlySet<number> | undefined;
   readonly onSelect: (step: number) => void;
   /** Selects the next step that contains the text. */
   readonly onFind: (text: string) => void;
@@ -17,7 +16,7 @@ const MAX_PARTS = 120;
 const PLAY_MS = 900;
 
 /** Buttons to play a run and to go from step to step, and a map of the whole run. */
-export function Timeline({ steps, selected, wrong, related, onSelect, onFind }: TimelineProps): JSX.Element {
+export function Timeline({ steps, selected, wrong, onSelect, onFind }: TimelineProps): JSX.Element {
   const [isPlaying, setPlaying] = useState(false);
   const at = selected === undefined ? -1 : steps.indexOf(selected);
   const go = (index: number) => {
@@ -35,10 +34,9 @@ export function Timeline({ steps, selected, wrong, related, onSelect, onFind }: 
     return Array.from({ length: Math.ceil(steps.length / size) }, (_, i) => {
       const held = steps.slice(Math.floor(i * size), Math.floor((i + 1) * size));
       if (held.some(({ step }) => step === wrong)) return 'wrong';
-      if (held.some(({ event }) => ['crash', 'network', 'lose'].includes(event.type))) return 'fault';
-      return held.some(({ step }) => related?.has(step)) ? 'cause' : '';
+      return held.some(({ event }) => ['crash', 'network', 'lose'].includes(event.type)) ? 'fault' : '';
     });
-  }, [steps, wrong, related]);
+  }, [steps, wrong]);
   return (
     <footer class="timeline">
       <button type="button" aria-label="Previous step" disabled={at <= 0} onClick={() => go(at - 1)}>

@@ -5,6 +5,7 @@ import { label, plainText } from '../../../../plain-text.ts';
 import { wholePicture } from '../../../picture/picture.ts';
 import { labelOf } from '../../../picture/run.ts';
 import { CodeView } from '../../code/code-view.tsx';
+import { excerptsOf } from '../../code/excerpts.ts';
 import { PicturePane } from '../../failure-page/browser/picture-pane.tsx';
 import { bugOf, StepDetailsView } from '../../failure-page/browser/step-details.tsx';
 import { useStepKeys } from '../../failure-page/browser/step-keys.ts';
@@ -153,7 +154,7 @@ function Run({ run, act }: PartProps): JSX.Element {
     const isNew = wrong !== undefined && wrong.step > (view.positions.at(-2)?.step ?? 0);
     setSelected(isNew ? wrong.step : last);
   }, [view, wrong, last]);
-  const bug = useMemo(() => bugOf(page), [page]);
+  const bug = bugOf(page);
   const picture = useMemo(() => wholePicture(runOf(page)), [page]);
   const states = useMemo(() => statesOf(steps), [steps]);
   const chosen = steps.find(({ step }) => step === selected);
@@ -180,7 +181,10 @@ function Run({ run, act }: PartProps): JSX.Element {
       </section>
       <aside class="side" aria-label="Selected step">
         {view.isViolated && wrong === undefined && bug !== undefined ? (
-          <CodeView files={page.files ?? {}} marks={[{ ...bug, note: page.message }]} folder={page.folder} />
+          <CodeView
+            excerpts={excerptsOf(page.files ?? {}, [{ ...bug, note: page.message }])}
+            folder={page.folder}
+          />
         ) : null}
         {chosen === undefined ? null : (
           <>
