@@ -1,4 +1,5 @@
 import { checksOf, expect, fc, property } from 'harness/author';
+import { formatNodeCount } from '../../paxos-common/node-count.ts';
 import { type Lab4, type Learn, quorumOf } from './interface.ts';
 import { expectLearnerAnswers } from './support/role-answers.ts';
 
@@ -20,7 +21,7 @@ check(
       for (let count = 1; count <= quorumOf(nodeCount); count++) {
         expect(
           learner.handleLearn(learn(nodeCount - count, 2, 'a')),
-          `the answer to learn ${count} from ${nodeCount} nodes`,
+          `the answer to learn ${count} from ${formatNodeCount(nodeCount)}`,
         ).toBe(count === quorumOf(nodeCount) ? 'a' : undefined);
       }
     }

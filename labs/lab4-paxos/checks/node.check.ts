@@ -1,4 +1,5 @@
 import { checksOf, expect, fc, property } from 'harness/author';
+import { formatNodeCount } from '../../paxos-common/node-count.ts';
 import { progress } from '../guarantees.ts';
 import type { Lab4 } from './interface.ts';
 import { allDecided, draws, MS, propose, runPaxos, SOON, trusting } from './runs.ts';
@@ -208,7 +209,7 @@ check(
         });
         run.start();
         run.expectAlways('Without faults, one round is enough', () => {
-          run.expectSent(`the number of prepares to ${nodes} nodes without faults`, {
+          run.expectSent(`the number of prepares to ${formatNodeCount(nodes)} without faults`, {
             type: 'prepare',
             atMost: nodes,
           });
@@ -222,7 +223,7 @@ check(
         const counts = ROUND.map((type) => run.sent(type) - (type === 'learn' ? answers : 0));
         expect(
           counts.reduce((sum, count) => sum + count, 0),
-          `prepares, promises, accepts and learns of ${nodes} nodes (${counts.join(' + ')})`,
+          `prepares, promises, accepts and learns of ${formatNodeCount(nodes)} (${counts.join(' + ')})`,
         ).toBeLessThanOrEqual(4 * nodes + nodes * nodes);
       }
     },

@@ -1,5 +1,6 @@
 import { checksOf, expect, fc, property } from 'harness/author';
 import { expectFields } from '../../paxos-common/expect-fields.ts';
+import { formatNodeCount } from '../../paxos-common/node-count.ts';
 import { type Lab4, NO_ROUND, NO_VALUE, type PromiseReport, quorumOf } from './interface.ts';
 import { proposerAnswer } from './support/oracle.ts';
 import { createProposer, increaseCrnd } from './support/role-answers.ts';
@@ -51,7 +52,7 @@ check(
         const isComplete = from + 1 === quorumOf(nodeCount);
         expectFields(
           proposer.handlePromise(promise(0, from, 0)),
-          `the answer to promise ${from + 1} from ${nodeCount} nodes`,
+          `the answer to promise ${from + 1} from ${formatNodeCount(nodeCount)}`,
         ).toEqual(isComplete ? { from: 0, rnd: 0, val: 'a' } : undefined);
       }
     }

@@ -1,5 +1,6 @@
 import { checksOf, expect, fc, property, requirement } from 'harness/author';
 import { expectFields } from '../../paxos-common/expect-fields.ts';
+import { formatNodeCount } from '../../paxos-common/node-count.ts';
 import { type Lab5, type Learn, quorumOf, request } from './interface.ts';
 import { type LearnerInput, learnerAnswer } from './support/oracle.ts';
 
@@ -20,7 +21,9 @@ check(
       for (let from = 0; from < quorum; from++) {
         const decision = from + 1 === quorum ? { slot: 3, val: val(3, 2) } : undefined;
         const answer = learner.handleLearn(learn(from, 3, 2));
-        expectFields(answer, `the answer to vote ${from + 1} of ${nodeCount} nodes`).toEqual(decision);
+        expectFields(answer, `the answer to vote ${from + 1} of ${formatNodeCount(nodeCount)}`).toEqual(
+          decision,
+        );
       }
       expect(
         learner.handleLearn(learn(nodeCount - 1, 3, 2)),
@@ -101,7 +104,7 @@ check(
         requirement(inputs.some((given) => 'forget' in given && given.forget >= slot) ? '5.13' : '5.12', () =>
           expectFields(
             learner.handleLearn(vote),
-            `the last answer of a learner of ${nodeCount} nodes`,
+            `the last answer of a learner of ${formatNodeCount(nodeCount)}`,
           ).toEqual(learnerAnswer(nodeCount, inputs)),
         );
       }

@@ -1,5 +1,6 @@
 import { checksOf, expect, fc, property, requirement } from 'harness/author';
 import { expectFields } from '../../paxos-common/expect-fields.ts';
+import { formatNodeCount } from '../../paxos-common/node-count.ts';
 import {
   type Accept,
   ALPHA,
@@ -69,7 +70,7 @@ check(
         const answer = one.handlePromise(promise(id, from, id));
         const isQuorum = from + 1 === quorumOf(nodeCount);
         requirement('5.7', () =>
-          expectFields(answer, `the answer to promise ${from + 1} of ${nodeCount} nodes`).toEqual(
+          expectFields(answer, `the answer to promise ${from + 1} of ${formatNodeCount(nodeCount)}`).toEqual(
             isQuorum ? [] : undefined,
           ),
         );

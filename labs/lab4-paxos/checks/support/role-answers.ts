@@ -4,6 +4,7 @@
  */
 import { expect, requirement } from 'harness/author';
 import { expectFields } from '../../../paxos-common/expect-fields.ts';
+import { formatNodeCount } from '../../../paxos-common/node-count.ts';
 import type { Lab4, Learn, Learner, Proposer } from '../interface.ts';
 import { type AcceptorInput, acceptorAnswer, isLearnable, learnerAnswer } from './oracle.ts';
 
@@ -26,7 +27,7 @@ export function expectLearnerAnswers(learner: Learner, nodeCount: number, learns
   for (const [i, learn] of learns.entries()) {
     const soFar = learns.slice(0, i + 1);
     const answer = learner.handleLearn(learn);
-    const note = `the answer to learn ${i + 1}, with ${nodeCount} nodes`;
+    const note = `the answer to learn ${i + 1}, with ${formatNodeCount(nodeCount)}`;
     if (hasReturned) requirement('4.10', () => expect(answer, note).toBeUndefined());
     else if (answer !== learn.val || !isLearnable(nodeCount, soFar))
       expect(answer, note).toEqual(learnerAnswer(nodeCount, soFar));
@@ -42,7 +43,7 @@ export function createProposer(student: Lab4, id: number, nodeCount: number): Pr
 export function increaseCrnd(proposer: Proposer, nodeCount: number): void {
   const { crnd } = proposer;
   proposer.increaseCrnd();
-  expectRound(proposer, crnd + nodeCount, `the crnd after ${crnd}, with ${nodeCount} nodes`);
+  expectRound(proposer, crnd + nodeCount, `the crnd after ${crnd}, with ${formatNodeCount(nodeCount)}`);
 }
 
 function expectRound(proposer: Proposer, expected: number, note: string): Proposer {
