@@ -44,6 +44,17 @@ it('has one row each for a broadcast, its answers, and a message that is lost ev
   `);
 });
 
+it('gives no lane to the bystanders of a large cluster', () => {
+  const trace = run(
+    [
+      { node: 0, event: TIMER, effects: [send(11, ASK)] },
+      { node: 11, event: deliver(0, ASK, 1) },
+    ],
+    { nodes: [...Array(12).keys()] },
+  );
+  expect(pictureOf(trace, { step: 2, role: 'wrong' }).nodes).toEqual([0, 11]);
+});
+
 it('shrinks to its most important rows', () => {
   expect(textOf(STALL, 1)).toMatchInlineSnapshot(`
     "

@@ -1,6 +1,7 @@
 import type { Effect, Message, NodeEvent, NodeId, Violation } from 'harness/author';
 import { describe, expect, it } from 'vitest';
 import { paxosRules, safetyRules } from '../../../labs/lab4-paxos/checks/rules.ts';
+import { increaseCrnd } from '../../../labs/lab4-paxos/checks/support/role-answers.ts';
 
 const MS = 100;
 
@@ -226,6 +227,13 @@ it('shows a vote in its lane, and after a crash only what the node still reports
   expect(after('crash').state).toBe('stale');
   expect(after('deliver', promise(2, 'a'))).toEqual(vote);
   expect(after('deliver', decide).state).toBe('final');
+  expect(after('deliver', send(1, { type: 'learn', from: 0, rnd: 5, val: 'z' })).text).toBe('"z"');
   after('crash');
   expect(after('deliver', promise(-1, ''))).toBeUndefined();
+});
+
+it('counts a single node in the singular', () => {
+  const stuck = { crnd: 0, increaseCrnd: () => {} };
+  expect(() => increaseCrnd(stuck, 1)).toThrow(/with 1 node\b/);
+  expect(() => increaseCrnd(stuck, 3)).toThrow('with 3 nodes');
 });

@@ -140,6 +140,22 @@ it('claims no entry after a crash, until a message confirms it', () => {
   expect(entries.get(1)).toEqual({ text: 'a + 1 (100/1)', note: 'term 2', state: 'open' });
 });
 
+it('claims no entry beyond a late message that makes its receiver write to the disk', () => {
+  const entries = new Map();
+  const log = { entries, set: (index, entry) => entries.set(index, entry) };
+  const stateAfter = (message, ...effects) => {
+    RAFT_VIEW.updateLog({ event: deliver(0, message), effects }, log);
+    return entries.get(1).state;
+  };
+  const put = { type: 'put', key: 'log' };
+  const heartbeat = { ...append(2, 2, 100), entries: [] };
+  expect(stateAfter(append(2, 2, 100), put)).toBe('open');
+  expect(stateAfter(heartbeat, send(0, confirm(2, 0)))).toBe('open');
+  expect(stateAfter(heartbeat, put)).toBe('stale');
+  expect(stateAfter({ ...heartbeat, prevLogIndex: 1, prevLogTerm: 2 }, put)).toBe('open');
+  expect(stateAfter({ ...heartbeat, term: 3 }, put)).toBe('open');
+});
+
 it('the witnesses of a lost transaction include its answer and the crash', () => {
   const outcomes = new Outcomes();
   const reply = emit({ type: 'reply', ...command(100), result: { ok: true, balance: 1, reason: '' } });

@@ -64,8 +64,8 @@ function messagesToTell(step: TraceStep, facts: Facts): readonly Sent[] {
   return front.filter(({ copies }) => key.note || copies.length > 1 || copies.every(isLost));
 }
 
-function isBackground(effect: TraceEffect, { background = [] }: Facts): boolean {
-  return background.includes(nameOf(effect));
+export function isBackground(part: TraceEffect | TraceStep['event'], { background = [] }: Facts): boolean {
+  return background.includes(nameOf(part));
 }
 
 /** Storage matters if a crash loses what the step put, or if a blamed step may have sent what it hadn't stored. */

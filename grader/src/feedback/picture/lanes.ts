@@ -24,6 +24,7 @@ export function lanesOf(run: Run): Lanes {
   const after = new Map<number, readonly Lane[]>();
   const changing = new Set<TraceStep>();
   const lanes = nodes.map((): Lane => ({}));
+  const finals = new Map<number, string | undefined>();
   let appliedCount = 0;
   const applyUpTo = (count = 0): void => {
     for (; appliedCount < count; appliedCount++) {
@@ -31,8 +32,12 @@ export function lanesOf(run: Run): Lanes {
       if (change === undefined || !('slot' in change) || change.slot !== slot) continue;
       const { node, entry } = change;
       const value = entry && entry.state !== 'stale' ? label(entry.text, MAX_VALUE) : undefined;
+      const isFinal = entry?.state === 'final';
+      // A log keeps its final entry after a vote for another value, but the lane shows that vote.
+      if (isFinal && finals.get(node) === value) continue;
+      if (isFinal || value === undefined) finals.set(node, value);
       if (value !== undefined) values.add(value);
-      lanes[nodes.indexOf(node)] = value === undefined ? {} : { value, isFinal: entry?.state === 'final' };
+      lanes[nodes.indexOf(node)] = value === undefined ? {} : { value, isFinal };
     }
   };
   for (const step of steps) {
@@ -62,17 +67,21 @@ function hasHiddenRestart(crash: TraceStep, { nodes, steps }: Trace): boolean {
   return next !== undefined && next.event.type !== 'start';
 }
 
-/** The first slot that the key steps change, preferably one with rival values. If they change none, a slot with rivals, or the only one. */
+/** A slot that the key steps change: one with rival values, the blamed step's, or else the lowest, since later ones only reveal the harm. */
 function slotOf({ trace: { steps, logChanges = [] }, keys }: Run): number | undefined {
   const texts = new Map<number, Set<string>>();
   for (const change of logChanges)
     if ('slot' in change && change.entry)
       texts.set(change.slot, (texts.get(change.slot) ?? new Set<string>()).add(change.entry.text));
   const hasRivals = (slot: number): boolean => (texts.get(slot)?.size ?? 0) > 1;
-  const changed = keys
-    .flatMap((key) => steps.find(({ step, event }) => step === key.step && event.type !== 'crash') ?? [])
-    .flatMap(({ logRange = [0, 0] }) => logChanges.slice(...logRange))
-    .flatMap((change) => ('slot' in change ? change.slot : []));
+  const changedBy = (some: Run['keys']): number[] =>
+    some
+      .flatMap((key) => steps.find(({ step, event }) => step === key.step && event.type !== 'crash') ?? [])
+      .flatMap(({ logRange = [0, 0] }) => logChanges.slice(...logRange))
+      .flatMap((change) => ('slot' in change ? change.slot : []));
+  const [lowest] = [keys.filter(({ isBlamed }) => isBlamed), keys.filter(({ note }) => note), keys].flatMap(
+    (some) => changedBy(some).sort((a, b) => a - b),
+  );
   const all = [...texts.keys()];
-  return changed.find(hasRivals) ?? changed[0] ?? (all.length === 1 ? all[0] : all.find(hasRivals));
+  return changedBy(keys).find(hasRivals) ?? lowest ?? (all.length === 1 ? all[0] : all.find(hasRivals));
 }

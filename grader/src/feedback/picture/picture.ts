@@ -11,7 +11,7 @@ import { effectsToTell, lostBy } from './effects.ts';
 import { type Facts, factsOf, isLate, isMadeUp, receivedBy, type Sent } from './facts.ts';
 import { type Group, groupsOf } from './groups.ts';
 import { formatNodes } from './node-ids.ts';
-import type { Arrow, Picture, Row } from './row.ts';
+import { type Arrow, type Picture, type Row, takesPart } from './row.ts';
 import { isLost, isOutput, type Run, sendOf } from './run.ts';
 import { MAX_ROWS, selectSteps } from './select.ts';
 import { effectsText, eventText } from './step-text.ts';
@@ -32,17 +32,10 @@ const KINDS: Partial<Record<TraceStep['event']['type'], Row['kind']>> = {
 export function keyPicture(run: Run): Picture {
   const facts = factsOf(run, 'brief');
   const picture = pictureOf(selectSteps(facts), facts);
-  return picture.nodes.length > MAX_LANES ? withoutBystanders(picture) : picture;
-}
-
-function withoutBystanders(picture: Picture): Picture {
-  const involved = new Set(
-    picture.rows.flatMap(({ steps, arrows }) => [
-      ...steps.map(({ node }) => node),
-      ...arrows.flatMap(({ from, to }) => [from, to]),
-    ]),
-  );
-  const isKept = (_: unknown, i: number): boolean => involved.has(picture.nodes[i]);
+  if (picture.nodes.length <= MAX_LANES) return picture;
+  const isIn = (node: number | undefined, row: Row): boolean =>
+    takesPart(node, row) || row.arrows.some(({ to }) => to === node);
+  const isKept = (_: unknown, i: number): boolean => picture.rows.some((row) => isIn(picture.nodes[i], row));
   const rows = picture.rows.map((row) => ({ ...row, lanes: row.lanes.filter(isKept) }));
   return { ...picture, nodes: picture.nodes.filter(isKept), rows };
 }
@@ -113,20 +106,11 @@ function lossesOf(groups: readonly Group[], facts: Facts): readonly ReturnType<t
   return facts.detail === 'whole' || groups.length + losses.flat().length <= MAX_ROWS ? losses : [];
 }
 
-function lostRow(messages: readonly [Sent, ...Sent[]], { at, lanes, rank }: Row): Row {
+function lostRow(messages: readonly [Sent, ...Sent[]], sender: Row): Row {
   const arrows = messages.flatMap(lostArrows);
-  return {
-    kind: 'message',
-    steps: [],
-    at,
-    text: oneLine(messages[0].text),
-    arrows,
-    does: arrows.length > 1 ? 'all lost' : 'lost',
-    note: '',
-    isWrong: false,
-    lanes,
-    rank,
-  };
+  const text = oneLine(messages[0].text);
+  const does = arrows.length > 1 ? 'all lost' : 'lost';
+  return { ...sender, kind: 'message', steps: [], text, arrows, does, note: '', isWrong: false };
 }
 
 function arrowsOf(group: Group, shown: ReadonlySet<TraceStep>, facts: Facts): readonly Arrow[] {

@@ -53,6 +53,11 @@ export function shrunk(picture: Picture, maxRows: number): Picture {
   return { ...picture, rows: picture.rows.filter((row) => kept.has(row)) };
 }
 
+/** Whether the node takes a step in the row, or sent its message. */
+export function takesPart(node: number | undefined, { steps, arrows }: Row): boolean {
+  return steps.some((step) => step.node === node) || arrows.some(({ from }) => from === node);
+}
+
 /** The index of each step's row. */
 export function rowsByStep(rows: readonly Row[]): ReadonlyMap<number | undefined, number> {
   return new Map(rows.flatMap(({ steps }, i) => steps.map(({ step }) => [step, i] as const)));

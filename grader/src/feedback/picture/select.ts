@@ -1,6 +1,6 @@
 /** Which steps a short picture shows besides the key steps. */
-import { nameOf, type TraceStep } from 'harness/trace';
-import { lostBy } from './effects.ts';
+import type { TraceStep } from 'harness/trace';
+import { isBackground, lostBy } from './effects.ts';
 import { type Facts, isLate, isMadeUp, receivedBy } from './facts.ts';
 import { groupsOf } from './groups.ts';
 import { isLost, sendOf } from './run.ts';
@@ -12,7 +12,7 @@ const MAX_ROWS_WITH_CAUSES = 12;
 
 /** The most important first. */
 export function selectSteps(facts: Facts): ReadonlySet<TraceStep> {
-  const { trace, numbered, sentBy, keyOf, lanes, background = [] } = facts;
+  const { trace, numbered, sentBy, keyOf, lanes } = facts;
   const keys = facts.keys.flatMap(({ step }) => numbered(step) ?? []);
   const end = Math.max(...keys.map(({ step }) => step));
   const past = trace.steps.filter(({ step }) => step <= end).reverse();
@@ -36,27 +36,15 @@ export function selectSteps(facts: Facts): ReadonlySet<TraceStep> {
   addEach(late(keys).flatMap((one) => numbered(sendOf(one)) ?? []));
   addEach(keys.flatMap((key) => partitionAt(key, past) ?? []));
   const noted = keys.filter((one) => keyOf(one)?.note).flatMap(sentBy);
-  addEach(
-    late(noted.flatMap(({ arrivals }) => arrivals)).filter(
-      ({ event }) => !background.includes(nameOf(event)),
-    ),
-  );
+  addEach(late(noted.flatMap(({ arrivals }) => arrivals)).filter(({ event }) => !isBackground(event, facts)));
   addEach(past.filter((one) => lanes.changing.has(one) || isMadeUp(one, facts)));
   addEach(past.filter(({ event }) => event.type === 'crash' || (event.type === 'start' && event.again)));
   add(withSenders(shown, facts), MAX_ROWS_WITH_CAUSES);
   // Crosses show a partial loss better than words.
   for (const { step, copies, arrivals } of keys.flatMap(sentBy)) {
-    const isDrawn = arrivals.some((one) => shown.has(one));
-    if (
-      step.event.type !== 'deliver' &&
-      !isDrawn &&
-      copies.some(isLost) &&
-      !background.includes(nameOf(copies[0]))
-    )
-      add(
-        arrivals.filter((one) => one.step <= end),
-        MAX_ROWS,
-      );
+    if (step.event.type === 'deliver' || arrivals.some((one) => shown.has(one))) continue;
+    const arrived = arrivals.filter((one) => one.step <= end);
+    if (copies.some(isLost) && !isBackground(copies[0], facts)) add(arrived, MAX_ROWS);
   }
   // These only complete rows.
   addEach(

@@ -6,7 +6,7 @@ type Fields = Readonly<Record<string, unknown>>;
 /** Single-decree Paxos has one slot. */
 const SLOT = 1;
 
-/** A lane shows its node's vote, and then its decision. Only messages and indications count, so it fits every design. */
+/** A lane shows its node's latest vote or decision. Only messages and indications count, so it fits every design. */
 export const VOTE_VIEW: RunView = {
   updateLog({ node, event, effects }, log) {
     const known = log.entries.get(SLOT);
@@ -25,8 +25,8 @@ export const VOTE_VIEW: RunView = {
 };
 
 function addMessage(log: ShownLog, { type, rnd, val, vrnd, vval }: Fields): void {
-  const state = log.entries.get(SLOT)?.state;
-  if (type === 'learn' && state !== 'final') addVote(log, rnd, val);
+  const { state, text } = log.entries.get(SLOT) ?? {};
+  if (type === 'learn' && (state !== 'final' || text !== `"${val}"`)) addVote(log, rnd, val);
   // A promise is no vote, but it shows what a restarted node remembers.
   if (type !== 'promise' || state !== 'stale') return;
   if (vrnd === NO_ROUND) log.delete(SLOT);

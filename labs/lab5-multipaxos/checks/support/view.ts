@@ -19,7 +19,11 @@ export const BANK_VIEW: RunView = {
         if (from !== node) continue;
         if (type === 'learn') addVote(log, slot, rnd, val);
         if (type === 'promise' && Array.isArray(slots))
-          for (const vote of slots.map(fieldsOf)) addVote(log, vote.slot, vote.vrnd, vote.vval);
+          for (const vote of slots.map(fieldsOf)) {
+            // A reported vote can be older than the execution.
+            const isExecuted = typeof vote.slot === 'number' && log.entries.get(vote.slot)?.state === 'final';
+            if (!isExecuted) addVote(log, vote.slot, vote.vrnd, vote.vval);
+          }
       } else if (effect.type === 'emit') {
         const { type, slot, val } = fieldsOf(effect.indication);
         if (typeof slot !== 'number') continue;
@@ -38,8 +42,10 @@ function addVote(log: ShownLog, slot: unknown, rnd: unknown, val: unknown): void
   if (typeof slot !== 'number' || typeof rnd !== 'number') return;
   const text = formatEntry(val);
   const known = log.entries.get(slot);
-  if (known?.state !== 'final') log.set(slot, { text, note: `accepted in round ${rnd}`, state: 'open' });
-  else if (known.text !== text)
+  if (known?.state === 'final' && known.text === text) return;
+  log.set(slot, { text, note: `accepted in round ${rnd}`, state: 'open' });
+  // The lane goes on with the vote, and the log with what was executed.
+  if (known?.state === 'final')
     log.set(slot, { ...known, note: `executed; accepted ${text} in round ${rnd}` });
 }
 

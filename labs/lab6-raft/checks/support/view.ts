@@ -16,9 +16,11 @@ export const RAFT_VIEW: RunView = {
     const sent = effects.flatMap((effect) => (effect.type === 'send' ? (parse(effect.message) ?? []) : []));
     const received = event.type === 'deliver' ? parse(event.message) : undefined;
     const reply = sent.find((message) => message.type === 'append-reply');
+    const hasStored = effects.some(({ type }) => type === 'put');
     // A replica may store entries now, and confirm them later.
-    const isAccepted = reply?.success ?? effects.some(({ type }) => type === 'put');
+    const isAccepted = reply?.success ?? hasStored;
     if (received?.type === 'append-entries' && isAccepted) addEntries(log, received);
+    if (received?.type === 'append-entries' && hasStored) doubtNewerEntries(log, received);
     for (const message of sent) {
       if (message.type === 'append-entries') addEntries(log, message);
       if (message.type !== 'request-vote') continue;
@@ -45,7 +47,14 @@ function markStale(log: ShownLog): void {
     log.set(index, { text, note: note.replace(APPLIED, ''), state: 'stale' });
 }
 
-/** A replica that still has an entry after a crash also has those before it. */
+/** A late message brings nothing to store. So a replica that writes to its disk may have cut off what the same leader sent later. */
+function doubtNewerEntries(log: ShownLog, { term, prevLogIndex, entries }: AppendEntries): void {
+  for (const [index, entry] of log.entries)
+    if (index > prevLogIndex + entries.length && entry.note === `term ${term}`)
+      log.set(index, { ...entry, state: 'stale' });
+}
+
+/** A replica that still has a stale entry also has those before it. */
 function confirm(log: ShownLog, last: number, term: number): void {
   const known = log.entries.get(last);
   if (known?.state !== 'stale' || known.note !== `term ${term}`) return;
@@ -61,8 +70,10 @@ function addEntries(log: ShownLog, { prevLogIndex, prevLogTerm, entries }: Appen
     const [text, note] = [formatEntry(toValue(command)), `term ${term}`];
     const known = log.entries.get(index);
     if (known?.state === 'final') {
-      if (known.text !== text)
-        log.set(index, { ...known, note: `applied, then replaced by ${text} of ${note}` });
+      if (known.text === text) continue;
+      // The lane goes on with the new entry, and the log with the applied one.
+      log.set(index, { text, note, state: 'open' });
+      log.set(index, { ...known, note: `applied, then replaced by ${text} of ${note}` });
       continue;
     }
     if (known !== undefined && known.note !== note) deleteFrom(log, index);

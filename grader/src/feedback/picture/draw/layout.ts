@@ -1,5 +1,5 @@
 /** The four columns of a picture, in px: time, event, lanes, and what the nodes did. Long texts wrap, and their row grows. */
-import { type Lane, type Picture, type Row, rowsByStep } from '../row.ts';
+import { type Lane, type Picture, type Row, rowsByStep, takesPart } from '../row.ts';
 import { BOLD, widthOf, wrap } from './measure.ts';
 
 export interface Layout {
@@ -105,19 +105,17 @@ export function layOut(picture: Picture, maxWidth: number, spacing: keyof typeof
 
 /** A color begins with a badge. A value from a step that is left out waits for a row in which its node takes part. */
 function lanesOf(
-  { lanes, steps, arrows }: Row,
+  row: Row,
   above: PlacedRow | undefined,
   nodes: readonly number[],
   badges: ReadonlyMap<string, readonly string[]>,
 ): PlacedRow['lanes'] {
-  return lanes.map((lane, i) => {
+  return row.lanes.map((lane, i) => {
     const before = above?.lanes[i];
-    const acts = steps.some(({ node }) => node === nodes[i]);
+    const acts = row.steps.some(({ node }) => node === nodes[i]);
     const isNew = lane.value !== before?.value || (acts && lane.isFinal && !before?.isFinal);
     if (lane.value === undefined || !isNew) return lane;
-    return !acts && !arrows.some(({ from }) => from === nodes[i])
-      ? {}
-      : { ...lane, badge: badges.get(lane.value) ?? [] };
+    return takesPart(nodes[i], row) ? { ...lane, badge: badges.get(lane.value) ?? [] } : {};
   });
 }
 

@@ -1,8 +1,8 @@
 /** Draws a picture for a terminal. `●` takes a step, `○` sent the message, and `×` didn't get it. */
 import stringWidth from 'string-width';
 import { abridged, type Terminal } from '../../../terminal-text.ts';
-import { formatIds } from '../node-ids.ts';
-import { coloredPieces, type Picture, type Row, rowsByStep, shrunk } from '../row.ts';
+import { formatIds, formatNodes } from '../node-ids.ts';
+import { coloredPieces, type Picture, type Row, rowsByStep, shrunk, takesPart } from '../row.ts';
 
 const INDENT = '  ';
 const GAP = 2;
@@ -20,7 +20,7 @@ export function pictureLines(
   terminal: Terminal,
   maxRows = whole.rows.length,
 ): readonly string[] {
-  const picture = shrunk(whole, maxRows);
+  const picture = withValuesInWords(shrunk(whole, maxRows));
   const { nodes, rows, values } = picture;
   if (rows.length === 0) return [];
   const pitch = nodes.length * PITCH * 4 > terminal.width ? NARROW_PITCH : PITCH;
@@ -30,15 +30,11 @@ export function pictureLines(
   const grid = gridOf(picture, pitch);
   const width = terminal.width - INDENT.length - timeWidth - (grid[0]?.own.length ?? 0) - GAP;
   const texts = textLines(picture, { ...terminal, width: Math.max(MIN_TEXT, width) });
-  // A color means nothing without its text.
-  const named = values.map((value) => (texts.flat().some((line) => line.includes(value)) ? value : null));
   const body = grid.flatMap(({ own, below }, i) =>
     (texts[i] ?? []).map((text, k) => {
       const cells = (k === 0 ? own : below).map((cell, column) => {
-        const value = rows[i]?.lanes[column / pitch]?.value;
-        return value !== undefined && '│●○'.includes(cell)
-          ? painted(cell, named.indexOf(value), terminal)
-          : cell;
+        const color = values.findIndex((value) => value === rows[i]?.lanes[column / pitch]?.value);
+        return '│●○'.includes(cell) ? painted(cell, color, terminal) : cell;
       });
       return `${start(k === 0 ? times[i] : '')}${cells.join('')}${' '.repeat(cells.length > 0 ? GAP : 0)}${text}`;
     }),
@@ -48,6 +44,24 @@ export function pictureLines(
     .join('')
     .trimEnd();
   return nodes.length === 0 ? body : [start() + terminal.colour.dim(names), ...body];
+}
+
+/** A lane gets its color in a row that its node takes part in, and that row names the value. */
+function withValuesInWords(picture: Picture): Picture {
+  const { nodes, values, slot } = picture;
+  const rows: Row[] = [];
+  for (const row of picture.rows) {
+    const isNew = row.lanes.map(({ value }, i) => value && value !== rows.at(-1)?.lanes[i]?.value);
+    const lanes = row.lanes.map((lane, i) => (isNew[i] && !takesPart(nodes[i], row) ? {} : lane));
+    const named = coloredPieces(`${row.text} ${row.does}`, values).map(({ text }) => text);
+    const states = values.flatMap((value) => {
+      const holders = nodes.filter((_, i) => isNew[i] && lanes[i]?.value === value);
+      if (holders.length === 0 || named.includes(value)) return [];
+      return `[${formatNodes(holders)}${slot === undefined ? '' : `, slot ${slot}`}: ${value}]`;
+    });
+    rows.push({ ...row, lanes, does: [row.does, ...states].join(' ').trim() });
+  }
+  return { ...picture, rows };
 }
 
 /** The characters of a row's lanes: in its first line, and in further ones. */
