@@ -34,3 +34,11 @@ it('names a new value of a lane in the terminal, unless its row does', () => {
     expect.stringMatching(/append\(term 1, entry 1.*\[node 1, slot 1: a \+ 1 \(100\/1\)\]/),
   ]);
 });
+
+it('gives neither text nor color to a value that no row is about', () => {
+  const picture = pictureOf('6.13');
+  const rows = picture.rows.filter(({ text }) => text.startsWith('append'));
+  const linesOf = (values) =>
+    pictureLines({ ...picture, rows, values }, { width: 200, colour: new Chalk({ level: 1 }) });
+  expect(linesOf(picture.values)).toEqual(linesOf([]));
+});

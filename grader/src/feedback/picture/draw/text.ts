@@ -46,17 +46,20 @@ export function pictureLines(
   return nodes.length === 0 ? body : [start() + terminal.colour.dim(names), ...body];
 }
 
-/** A lane gets its color in a row that its node takes part in, and that row names the value. */
+/** A lane gets its color in a row that its node takes part in, and that row names the value. A value that no row is about is left out. */
 function withValuesInWords(picture: Picture): Picture {
   const { nodes, values, slot } = picture;
+  const namedBy = (row: Row): string[] =>
+    coloredPieces(`${row.text} ${row.does}`, values).map(({ text }) => text);
+  const named = new Set<string | undefined>(picture.rows.flatMap(namedBy));
   const rows: Row[] = [];
   for (const row of picture.rows) {
     const isNew = row.lanes.map(({ value }, i) => value && value !== rows.at(-1)?.lanes[i]?.value);
-    const lanes = row.lanes.map((lane, i) => (isNew[i] && !takesPart(nodes[i], row) ? {} : lane));
-    const named = coloredPieces(`${row.text} ${row.does}`, values).map(({ text }) => text);
+    const canBegin = row.lanes.map(({ value }, i) => named.has(value) && takesPart(nodes[i], row));
+    const lanes = row.lanes.map((lane, i) => (isNew[i] && !canBegin[i] ? {} : lane));
     const states = values.flatMap((value) => {
       const holders = nodes.filter((_, i) => isNew[i] && lanes[i]?.value === value);
-      if (holders.length === 0 || named.includes(value)) return [];
+      if (holders.length === 0 || namedBy(row).includes(value)) return [];
       return `[${formatNodes(holders)}${slot === undefined ? '' : `, slot ${slot}`}: ${value}]`;
     });
     rows.push({ ...row, lanes, does: [row.does, ...states].join(' ').trim() });
@@ -126,7 +129,6 @@ function textLines({ rows, values }: Picture, terminal: Terminal): readonly (rea
   const column = Math.min(Math.max(...ranges.map(({ first }) => first)), ...ranges.map(({ last }) => last));
   return rows.map((row) => {
     const lines = abridged(eventOf(row), width, MAX_TEXT_LINES).map(colored);
-    const note = row.note && `← ${row.note}`;
     const append = (text: string, paint: (line: string) => string): void => {
       if (text === '') return;
       const end = stringWidth(lines.at(-1) ?? '');
@@ -137,7 +139,7 @@ function textLines({ rows, values }: Picture, terminal: Terminal): readonly (rea
       } else lines.push(...abridged(text, width - GAP, MAX_TEXT_LINES).map((line) => INDENT + paint(line)));
     };
     append(row.does, colored);
-    append(note, row.isWrong ? colour.red.bold : colour.yellow);
+    append(row.note && `← ${row.note}`, row.isWrong ? colour.red.bold : colour.yellow);
     return lines;
   });
 }
