@@ -63,5 +63,6 @@ it('marks each commit by its code', async () => {
     if (result) transcript.push(`----- Classroom 50: ${result.score}/${result['max-score']}\n`);
   }
   expect(exitCodes).toEqual([0, 1, 1, 1, 0]);
+  expect(transcript.join('\n')).not.toContain(space);
   await expect(transcript.join('\n')).toMatchFileSnapshot(join(PRIVATE, 'test/pushes.txt'));
 });

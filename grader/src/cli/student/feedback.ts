@@ -50,7 +50,7 @@ export async function feedback(
     const { id } = lab.manifest;
     const key = kept.keyOf(lab);
     const earlier = fresh.includes(lab) ? undefined : kept.read(lab, key);
-    const result = earlier ? { ...earlier, ...latenessNow(course, id) } : await checkLab(lab, course);
+    const result = earlier ? reused(earlier, lab, course) : await checkLab(lab, course);
     if (earlier) {
       kept.restoreFailures(lab);
       console.log(`\nThe files and checks of ${id} haven't changed, so its last result stands.`);
@@ -101,6 +101,12 @@ function chooseLabs(root: string, course: Course, text: string, hasTotal: boolea
 function folderOf(labs: readonly Lab[], result: Result): string {
   const lab = labs.find(({ manifest }) => manifest.id === result.lab.id);
   return lab === undefined ? '' : relative(process.cwd(), skeletonFolder(lab)).split('\\').join('/');
+}
+
+/** The earlier push was checked on another day, and maybe in another folder. */
+function reused(earlier: Result, lab: Lab, course: Course): Result {
+  const submission = { ...earlier.submission, folder: skeletonFolder(lab) };
+  return { ...earlier, submission, ...latenessNow(course, lab.manifest.id) };
 }
 
 function checkLab(lab: Lab, course: Course): Promise<Result> {
