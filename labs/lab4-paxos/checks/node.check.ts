@@ -208,7 +208,7 @@ check(
           },
         });
         run.start();
-        run.expectAlways('Without faults, one round is enough', () => {
+        run.expectAlways('Without faults, one round must be enough', () => {
           run.expectSent(`the number of prepares to ${formatNodeCount(nodes)} without faults`, {
             type: 'prepare',
             atMost: nodes,

@@ -39,7 +39,7 @@ check(
         requirement('5.46', () =>
           expect(
             answerCount(),
-            `the number of answers to request ${seq} after its accepts and learns, with ${nodes} replicas`,
+            `the number of answers to request ${seq} in time, with ${nodes} replicas`,
           ).toBe(1),
         );
         run.dropNothing();

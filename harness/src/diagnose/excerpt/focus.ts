@@ -42,6 +42,8 @@ export function focusOf(run: RecordedRun): Focus | undefined {
   }
   const [key] = BLAMED.flatMap((role) => keys.filter((one) => one.role === role));
   if (key === undefined) return undefined;
+  // Messages that go back and forth are stopped at whichever step reaches the limit.
+  if (key.role === 'threw' && !run.hasThrown) return undefined;
   // Without a rule, harm can come from any earlier step, unless this one answered a request by itself.
   if (key.role === 'harm' && run.steps[key.step - 1]?.event.type !== 'request') return undefined;
   const effects = graph.effectsIn(key.step);
