@@ -129,6 +129,23 @@ it('shows the entries that a follower has accepted, and keeps an applied one tha
   });
 });
 
+it('follows a replica that replaces an applied entry, and then takes it again', () => {
+  const [entries, held] = [new Map(), []];
+  const set = (index, entry) => {
+    entries.set(index, entry);
+    if (entry.state === 'open') held.push(entry.text);
+  };
+  const take = (term, client, ...more) =>
+    RAFT_VIEW.updateLog(
+      { event: deliver(0, append(term, term, client)), effects: [send(0, confirm(term, 1)), ...more] },
+      { entries, set },
+    );
+  take(2, 100, apply(1, 100));
+  take(3, 101);
+  take(4, 100);
+  expect(held).toEqual(['a + 1 (100/1)', 'a + 1 (101/1)', 'a + 1 (100/1)']);
+});
+
 it('claims no entry after a crash, until a message confirms it', () => {
   const entries = new Map();
   const log = { entries, set: (index, entry) => entries.set(index, entry), setSnapshot: () => {} };

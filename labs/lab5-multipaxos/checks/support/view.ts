@@ -4,6 +4,8 @@ import { formatEntry } from '../../../bank-common/format-order.ts';
 import { fieldsOf } from '../../../bank-common/values.ts';
 import { ELECTION_EVENTS } from '../../../paxos-common/heartbeat-election.ts';
 
+const VOTED_AGAIN = 'executed; accepted';
+
 /** Clients and logs in pictures. A log shows what its replica has sent and emitted, so it fits every design. */
 export const BANK_VIEW: RunView = {
   clientOf,
@@ -42,11 +44,10 @@ function addVote(log: ShownLog, slot: unknown, rnd: unknown, val: unknown): void
   if (typeof slot !== 'number' || typeof rnd !== 'number') return;
   const text = formatEntry(val);
   const known = log.entries.get(slot);
-  if (known?.state === 'final' && known.text === text) return;
+  if (known?.state === 'final' && known.text === text && !known.note.startsWith(VOTED_AGAIN)) return;
   log.set(slot, { text, note: `accepted in round ${rnd}`, state: 'open' });
   // The lane goes on with the vote, and the log with what was executed.
-  if (known?.state === 'final')
-    log.set(slot, { ...known, note: `executed; accepted ${text} in round ${rnd}` });
+  if (known?.state === 'final') log.set(slot, { ...known, note: `${VOTED_AGAIN} ${text} in round ${rnd}` });
 }
 
 /** Only its later steps show what a replica remembers. */

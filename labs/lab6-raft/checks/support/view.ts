@@ -5,6 +5,7 @@ import { fieldsOf } from '../../../bank-common/values.ts';
 import { type AppendEntries, isCount, type RaftMessage, toRaftMessage, toValue } from '../interface.ts';
 
 const APPLIED = ', applied';
+const REPLACED = 'applied, then replaced by';
 
 /** Clients and logs in pictures. A log shows what its replica has sent, accepted and applied, so it fits every design. */
 export const RAFT_VIEW: RunView = {
@@ -20,7 +21,7 @@ export const RAFT_VIEW: RunView = {
     // A replica may store entries now, and confirm them later.
     const isAccepted = reply?.success ?? hasStored;
     if (received?.type === 'append-entries' && isAccepted) addEntries(log, received);
-    if (received?.type === 'append-entries' && hasStored) doubtNewerEntries(log, received);
+    if (received?.type === 'append-entries' && isAccepted && hasStored) doubtNewerEntries(log, received);
     for (const message of sent) {
       if (message.type === 'append-entries') addEntries(log, message);
       if (message.type !== 'request-vote') continue;
@@ -70,10 +71,10 @@ function addEntries(log: ShownLog, { prevLogIndex, prevLogTerm, entries }: Appen
     const [text, note] = [formatEntry(toValue(command)), `term ${term}`];
     const known = log.entries.get(index);
     if (known?.state === 'final') {
-      if (known.text === text) continue;
+      if (known.text === text && !known.note.startsWith(REPLACED)) continue;
       // The lane goes on with the new entry, and the log with the applied one.
       log.set(index, { text, note, state: 'open' });
-      log.set(index, { ...known, note: `applied, then replaced by ${text} of ${note}` });
+      log.set(index, { ...known, note: `${REPLACED} ${text} of ${note}` });
       continue;
     }
     if (known !== undefined && known.note !== note) deleteFrom(log, index);
