@@ -102,6 +102,8 @@ export const Settings = z.strictObject({
   searchFactor: z.int().min(1).max(100).optional(),
   /** Reports may say which edit makes a failing run pass. Off if absent. */
   suggestEdits: z.boolean().optional(),
+  /** From their own deadline on, students are told whether their work passes so far. Off if absent. */
+  earlyVerdict: z.boolean().optional(),
   labs: z.array(CourseLab).min(1),
   /** No submissions are accepted after this. */
   lastDay: writtenTime,

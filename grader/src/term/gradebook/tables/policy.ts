@@ -76,8 +76,8 @@ const warned = new Set<string>();
 function warnOfChanges(path: string, kept: DatedCourse): void {
   const here = readCourseHere();
   const [now, then] = [
-    { safetyLimit: false, counts: 'last', ...here },
-    { safetyLimit: false, counts: 'last', ...kept },
+    { safetyLimit: false, earlyVerdict: false, counts: 'last', ...here },
+    { safetyLimit: false, earlyVerdict: false, counts: 'last', ...kept },
   ];
   const changed = (Object.keys({ ...now, ...then }) as (keyof Course)[]).filter(
     (key) => key !== '$schema' && !isDeepStrictEqual(now[key], then[key]),

@@ -13,8 +13,8 @@ export const SEEN_FILE = 'seen.jsonl';
 
 const Line = z.strictObject({
   lab: z.string(),
-  /** `github` and `download` are sources of work. `checks`: the lab was graded. `pages`: feedback was published. */
-  what: z.enum(['github', 'download', 'checks', 'pages']),
+  /** `github` and `download` are sources of work. `checks`: the lab was graded. `pages`: a release was published. `notices`: so were verdicts and costs. */
+  what: z.enum(['github', 'download', 'checks', 'pages', 'notices']),
   /** Without an owner, the line only says that the lab has this source. */
   owner: z.string().optional(),
   at: z.iso.datetime().optional(),
