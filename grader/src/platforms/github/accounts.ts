@@ -25,3 +25,12 @@ export function studentLogin({ enrollment, collected }: Book, { id, login }: Use
   const student = enrollment.byLogin.get(stored?.login ?? login);
   return student === undefined ? [] : [student.login.toLowerCase()];
 }
+
+/** Whether an account is or was in the roster. */
+export function isEverStudent({ enrollment, collected }: Book, { id, login }: User): boolean {
+  return (
+    enrollment.byLogin.has(login) ||
+    enrollment.isFormer(login) ||
+    (id !== undefined && collected.accounts.some((one) => one.id === id))
+  );
+}

@@ -186,6 +186,15 @@ export class GitHub {
     });
   }
 
+  /** Access through a team or the organization stays. */
+  async removeCollaborator(org: string, repo: string, login: string): Promise<void> {
+    await this.#api.request('DELETE /repos/{owner}/{repo}/collaborators/{username}', {
+      owner: org,
+      repo,
+      username: login,
+    });
+  }
+
   /** Lets a student push to a repository. Returns false if there is no such account. */
   async invite(org: string, repo: string, login: string): Promise<boolean> {
     try {

@@ -56,7 +56,7 @@ export const ENTER_COMMAND: Command = command({
     ),
     old: text('rename, login: the earlier name'),
     new: text('rename, login: the new name'),
-    login: text('left: the student who left the course'),
+    login: text('left: the student who left the course; without a login, the student id, email or name'),
     file: text('use-file, set-aside: a file in the private folder that is not read'),
     reason: text('extension, exemption, choice: the reason'),
     remove: flag('Instead, remove the extension, exemption, choice or repository'),

@@ -350,11 +350,15 @@ function withoutSearches(folder: string, deleted: readonly Row[], all: readonly 
   const indexOf = (rows: readonly Row[]) =>
     byOwner(rows.map((row) => ({ lab: parseLabId(row.cell('lab')), owner: row.cell('owner') })));
   const [deletedOf, allOf] = [indexOf(deleted), indexOf(all)];
-  const { accounts, searches } = readCollected(folder);
+  const { accounts, searches, access } = readCollected(folder);
   const kept = searches.filter(
     ({ lab, owner }) => deletedOf(lab, owner).length < Math.max(1, allOf(lab, owner).length),
   );
-  return { text: formatJson({ accounts, searches: kept }), rows: searches.length - kept.length };
+  const used = access?.filter(({ name }) => kept.some(({ repository }) => repository?.name === name));
+  return {
+    text: formatJson({ accounts, searches: kept, access: used }),
+    rows: searches.length - kept.length,
+  };
 }
 
 /** The record of a row is deleted with the row. That of a removed row is deleted once all its lines are old. */

@@ -102,7 +102,7 @@ export function openFacts(
   requireValid(folder, errors);
   const collected = readCollected(folder);
   const releases = readReleases(folder, course, errors);
-  const enrollment = readEnrollment(folder, course, roster.students, collected, releases, errors);
+  const enrollment = readEnrollment(folder, course, roster, collected, releases, errors);
   const { students, renames, loginNow, isFormer } = enrollment;
   const known = { course, students: enrollment.byLogin };
   type Parse<T> = (table: Table, names: KnownNames, errors: ValidationErrors) => T;

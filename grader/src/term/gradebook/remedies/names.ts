@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { requireTable } from '../../../files/csv.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { OWNER, sameName } from '../../names.ts';
-import { findStudent } from '../book/book.ts';
+import { type Book, findStudent } from '../book/book.ts';
 import { misnamedFiles, usableAs } from '../folder/misnamed-files.ts';
 import { type Action, required } from './action.ts';
 import { moveFile, replaceRows, revert } from './edit.ts';
@@ -28,22 +28,29 @@ export const LEFT: Action = {
   fields: ['login'],
   label: 'Mark as left',
   command: ['enter', 'left'],
-  apply: ({ folder, enrollment }, step) => {
-    const logins = [
-      ...new Set(
-        required(step, 'login')
-          .toLowerCase()
-          .split(/\s*,\s*/),
-      ),
-    ];
-    const unknown = logins.find(
-      (login) => !OWNER.test(login) || !(enrollment.byLogin.has(login) || enrollment.isFormer(login)),
-    );
-    if (unknown !== undefined) throw new UsageError(`"${unknown}" was never in the course. Check the login.`);
+  apply: (book, step) => {
+    const { folder, enrollment, roster } = book;
+    const given = required(step, 'login').toLowerCase();
+    // A name can have a comma.
+    const names = roster.unlinked.some(({ keys }) => keys.includes(given)) ? [given] : given.split(/\s*,\s*/);
+    const logins = [...new Set(names.map((name) => leaverKey(book, name)))];
     const rows = logins.filter((login) => !enrollment.left.has(login)).map((login) => ({ login }));
     return replaceRows(folder, 'left.csv', ['login'], { rows });
   },
 };
+
+/** What `left.csv` calls a student: the login, or what stands for a missing one. */
+function leaverKey({ enrollment, roster }: Book, name: string): string {
+  const rows = roster.unlinked.filter(({ keys }) => keys.includes(name));
+  const [key, other] = new Set(rows.map(({ keys }) => keys[0]));
+  if (other !== undefined)
+    throw new UsageError(
+      `"${name}" is in ${rows.map(({ source }) => source).join(' and ')}. Use the student id or the email address.`,
+    );
+  if (key !== undefined) return key;
+  if (OWNER.test(name) && (enrollment.byLogin.has(name) || enrollment.isFormer(name))) return name;
+  throw new UsageError(`"${name}" was never in the course. Check the login.`);
+}
 
 export const LOGIN: Action = {
   scope: 'term',

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
 import { readJson, writeJson } from '../../../files/json.ts';
+import { sameName } from '../../names.ts';
 import { changeFolder } from './change.ts';
 
 export const COLLECTED_FILE = 'collected.json';
@@ -30,8 +31,18 @@ const Observation = z.discriminatedUnion('kind', [
 ]);
 export type Observation = z.infer<typeof Observation>;
 
-/** A lowercase login. `since` is when we first saw a student who joined later than the others. */
-const Member = z.object({ login: z.string(), since: z.iso.datetime({ offset: true }).optional() });
+const Time = z.iso.datetime({ offset: true });
+
+const Member = z.object({
+  /** In lowercase. */
+  login: z.string(),
+  /** The first sign of a student who joined later than the others. */
+  since: Time.optional(),
+  /** Only groups.csv says that the student is a member. */
+  isUnproven: z.literal(true).optional(),
+  /** When the student got the repository, if the lab was already due. */
+  startedAt: Time.optional(),
+});
 export type Member = z.infer<typeof Member>;
 
 /** The last search for the repository of a student or group. It stays when the owner is gone. */
@@ -66,7 +77,31 @@ const Account = z.object({
 });
 export type Account = z.infer<typeof Account>;
 
-const Collected = z.object({ accounts: z.array(Account), searches: z.array(Search) });
+/** The account of a present or former student, with access to a repository or an invitation. */
+const Holder = z.object({
+  /** As on GitHub. */
+  login: z.string(),
+  id: z.int().optional(),
+  state: z.enum(['accepted', 'invited', 'expired']),
+  /** When the tool gave this access. It never withdraws any other. */
+  grantedAt: Time.optional(),
+});
+export type Holder = z.infer<typeof Holder>;
+
+const RepositoryAccess = z.object({ name: z.string(), id: z.int().optional(), holders: z.array(Holder) });
+export type RepositoryAccess = z.infer<typeof RepositoryAccess>;
+
+type Named = Pick<RepositoryAccess, 'name' | 'id'>;
+
+export function isSameRepository(a: Named, b: Named): boolean {
+  return a.id === undefined || b.id === undefined ? sameName(a.name, b.name) : a.id === b.id;
+}
+
+const Collected = z.object({
+  accounts: z.array(Account),
+  searches: z.array(Search),
+  access: z.array(RepositoryAccess).optional(),
+});
 export type Collected = z.infer<typeof Collected>;
 
 export function readCollected(folder: string): Collected {
@@ -75,16 +110,24 @@ export function readCollected(folder: string): Collected {
   return existsSync(path) ? readJson(path, Collected, { advice }) : { accounts: [], searches: [] };
 }
 
-/** Adds or replaces entries. They are sorted, so that git can merge the file. */
-export function storeCollected(folder: string, { accounts = [], searches = [] }: Partial<Collected>): void {
+/** Adds or replaces entries, and forgets the access to `deleted` repositories. Entries are sorted, so that git can merge the file. */
+export function storeCollected(
+  folder: string,
+  { accounts = [], searches = [], access = [] }: Partial<Collected>,
+  deleted: readonly Named[] = [],
+): void {
   changeFolder(folder, () => {
     const old = readCollected(folder);
+    const allAccess = [...(old.access ?? []), ...access].filter(
+      (one) => !deleted.some((other) => isSameRepository(one, other)),
+    );
     const next = Collected.parse({
       accounts: lastOfEach([...old.accounts, ...accounts], ({ login }) => login),
       searches: lastOfEach(
         [...old.searches, ...searches],
         ({ lab, owner }) => `${lab} ${owner.toLowerCase()}`,
       ),
+      access: allAccess.length === 0 ? undefined : lastOfEach(allAccess, ({ id, name }) => `${id ?? name}`),
     });
     if (JSON.stringify(next) !== JSON.stringify(old)) writeJson(join(folder, COLLECTED_FILE), next);
   });

@@ -6,12 +6,14 @@ import type { Collected } from './collected.ts';
 import { readDecidedTable } from './decided.ts';
 import type { Release } from './releases.ts';
 import { currentName, provenRenames, type Renames, readRenames } from './renames.ts';
-import type { Student } from './roster.ts';
+import type { Roster, Student, Unlinked } from './roster.ts';
 import { hasColumns, parseLabId } from './rows.ts';
 
 /** Who is in the course now, and who was. Logins are in lowercase. */
 export interface Enrollment {
   readonly students: readonly Student[];
+  /** Those in the roster who have no login, and have not left. */
+  readonly withoutLogin: readonly Unlinked[];
   /** By current and earlier logins. */
   readonly byLogin: NameMap<Student>;
   readonly renames: Renames;
@@ -25,7 +27,7 @@ export interface Enrollment {
 export function readEnrollment(
   folder: string,
   course: Course,
-  roster: readonly Student[],
+  roster: Roster,
   { accounts }: Collected,
   releases: readonly Release[],
   errors: ValidationErrors,
@@ -34,7 +36,7 @@ export function readEnrollment(
     readDecidedTable(folder, file, found);
   const leavers = table('left.csv');
   const left = new Set(hasColumns(leavers, ['login'], errors) ? leavers.rows.map(loginIn) : []);
-  const students = roster.filter(({ login }) => !left.has(login.toLowerCase()));
+  const students = roster.students.filter(({ login }) => !left.has(login.toLowerCase()));
   const current = new NameMap(students.map((student) => [student.login, student]));
   const isCurrent = (login: string): boolean => current.has(login);
   const renames = new NameMap([
@@ -68,7 +70,8 @@ export function readEnrollment(
     login !== '' &&
     !byLogin.has(login) &&
     currentName(renames, login, (name) => everEnrolled().has(name)) !== undefined;
-  return { students, byLogin, renames, left, loginNow, isFormer };
+  const withoutLogin = roster.unlinked.filter(({ keys }) => !keys.some((key) => left.has(key)));
+  return { students, withoutLogin, byLogin, renames, left, loginNow, isFormer };
 }
 
 /** The roster at the time of a release. */

@@ -18,8 +18,15 @@ export interface Student {
   readonly source: string;
 }
 
+/** A row of the roster without a login. */
+export interface Unlinked extends Pick<Student, 'name' | 'source'> {
+  /** What stands for the login in `left.csv`, the most exact first. In lowercase, and never a student's login. */
+  readonly keys: readonly string[];
+}
+
 export interface Roster {
   readonly students: readonly Student[];
+  readonly unlinked: readonly Unlinked[];
   /** Moodle's column "Groups", by login. */
   readonly groups: ReadonlyMap<string, string>;
   /** About ignored rows and damaged ids. */
@@ -112,10 +119,11 @@ export function readRoster(table: Table, errors: ValidationErrors): Roster {
         `${table.source}: column "login" is missing (columns: name, studentId, login, email, section)`,
       );
     }
-    return { students: [], groups: new Map(), notes: [] };
+    return { students: [], unlinked: [], groups: new Map(), notes: [] };
   }
   const hasRowPerAssignment = format.columns.includes('roster_identifier');
   const students: Student[] = [];
+  const withoutLogin: UnlinkedRow[] = [];
   const groups = new Map<string, string>();
   const notes: string[] = [];
   const seen = new Map<string, string>();
@@ -125,7 +133,10 @@ export function readRoster(table: Table, errors: ValidationErrors): Roster {
       notes.push(`${row.source}: ignored: ${read.ignored}`);
       continue;
     }
+    const studentId = plainId(firstOf(row, 'studentId', 'ID number', 'SIS User ID')) || read.studentId;
+    const email = firstOf(row, 'email', 'email address') || read.email;
     if (read.login === '') {
+      withoutLogin.push({ name: read.name, studentId, email, source: row.source });
       notes.push(`${row.source}: ignored: ${read.name || read.email || 'student'} has no login yet`);
       continue;
     }
@@ -137,8 +148,6 @@ export function readRoster(table: Table, errors: ValidationErrors): Roster {
     }
     const login = read.login.toLowerCase();
     if (hasRowPerAssignment && seen.has(`login ${login}`)) continue;
-    const studentId = plainId(firstOf(row, 'studentId', 'ID number', 'SIS User ID')) || read.studentId;
-    const email = firstOf(row, 'email', 'email address') || read.email;
     const section = row.cell('section') || read.section;
     if (/^\d([.,]\d+)?E\+\d+$/i.test(studentId))
       notes.push(
@@ -173,5 +182,20 @@ export function readRoster(table: Table, errors: ValidationErrors): Roster {
   }
   if (students.length === 0 && errors.length === 0)
     errors.push(`${table.workbook ?? 'roster.csv'} has no students`);
-  return { students, groups, notes };
+  return { students, unlinked: unlinkedAmong(withoutLogin, seen), groups, notes };
+}
+
+type UnlinkedRow = Pick<Student, 'name' | 'studentId' | 'email' | 'source'>;
+
+/** Without rows that name no person, and those of students who have another row with a login. */
+function unlinkedAmong(rows: readonly UnlinkedRow[], seen: ReadonlyMap<string, string>): Unlinked[] {
+  return rows.flatMap(({ studentId, email, source, ...row }) => {
+    const name = (row.name || email || studentId).replace(/\s+/g, ' ');
+    if (!name || seen.has(`student id ${studentId}`) || seen.has(`email address ${email.toLowerCase()}`))
+      return [];
+    const keys = [studentId, email, name]
+      .flatMap((key) => key.toLowerCase() || [])
+      .map((key) => (seen.has(`login ${key}`) ? `${key} (no login)` : key));
+    return { name, source, keys };
+  });
 }

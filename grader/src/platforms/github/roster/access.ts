@@ -1,0 +1,153 @@
+/** Records who has access to the term's repositories, and withdraws what the tool gave and no longer fits. */
+import type { DatedCourse } from '../../../course/policy/course.ts';
+import { plainText } from '../../../plain-text.ts';
+import { isAccountOf, ownersOfRepository, strayAccess } from '../../../term/gradebook/book/access.ts';
+import { type Book, openBook } from '../../../term/gradebook/book/book.ts';
+import {
+  type Holder,
+  isSameRepository,
+  type RepositoryAccess,
+  readCollected,
+  storeCollected,
+} from '../../../term/gradebook/tables/collected.ts';
+import { sameName } from '../../../term/names.ts';
+import { findAccounts, isEverStudent } from '../accounts.ts';
+import { Refused, unless } from '../api.ts';
+import type { GitHub, Repositories, Repository, User } from '../client.ts';
+import { followRenames } from '../locate.ts';
+import type { Access, Organization } from '../organization.ts';
+
+/** A base permission can open each repository to the whole class. A few names show that. */
+const MAX_OUTSIDERS = 5;
+
+/** Takes one request for each repository that is as it should be. Returns the number of withdrawals that GitHub refused. */
+export async function reviewAccess(
+  { github }: Access,
+  { organization: org }: Organization,
+  repositories: Repositories,
+  folder: string,
+  course: DatedCourse,
+  agree: (question: string) => boolean | Promise<boolean>,
+): Promise<number> {
+  const open = (): Book => openBook(folder, course, { withChoices: false });
+  const before = open();
+  const known = new Set(before.collected.accounts.map(({ login }) => login));
+  const students = before.students.filter(({ login }) => !known.has(login.toLowerCase()));
+  // A new login may be that of a known account, which must keep its access.
+  storeCollected(folder, {
+    accounts: await findAccounts(github, { ...before, students }),
+    searches: followRenames(before.collected.searches, repositories),
+  });
+  const unread = await recordAccess(github, org, repositories, open());
+  const ours = strayAccess(open()).filter(
+    ({ repository, holder }) => holder.grantedAt !== undefined && !unread.includes(repository),
+  );
+  if (ours.length === 0) return 0;
+  console.log('\nThis access no longer fits the roster or groups.csv:');
+  for (const { repository, holder } of ours) console.log(plainText(`  ${holder.login} in ${repository}`));
+  if (!(await agree('Withdraw it? GitHub also deletes their forks of these repositories.'))) return 0;
+  let refusedCount = 0;
+  for (const { repository, holder } of ours) {
+    try {
+      await withdraw(github, org, repository, holder);
+      const access = (readCollected(folder).access ?? [])
+        .filter(({ name }) => name === repository)
+        .map((one) => ({ ...one, holders: one.holders.filter((other) => !isSameUser(other, holder)) }));
+      storeCollected(folder, { access });
+      console.log(plainText(`${repository}: removed ${holder.login}`));
+    } catch (error) {
+      if (!(error instanceof Refused)) throw error;
+      console.log(plainText(`${repository}: can't remove ${holder.login}: ${error.message}`));
+      refusedCount++;
+    }
+  }
+  return refusedCount;
+}
+
+/** Notes that the tool has invited a student, so that it may withdraw this access later. */
+export function recordGrant({ folder, now }: Book, { name, id }: Repository, login: string): void {
+  const { accounts, access } = readCollected(folder);
+  const user = { login, id: accounts.find((one) => sameName(one.renamedTo ?? one.login, login))?.id };
+  const old = access?.find((one) => isSameRepository(one, { name, id }))?.holders ?? [];
+  const holder: Holder = { ...user, state: 'invited', grantedAt: now };
+  const holders = [...old.filter((one) => !isSameUser(one, user)), holder];
+  storeCollected(folder, { access: [{ name, id, holders }] });
+}
+
+/** Returns the names of the repositories that GitHub didn't show. Their records stay as they were. */
+async function recordAccess(
+  github: GitHub,
+  org: string,
+  repositories: Repositories,
+  book: Book,
+): Promise<string[]> {
+  const stored = book.collected.access ?? [];
+  const used = [...book.searches.flatMap(({ repository }) => repository ?? []), ...stored];
+  const listed = [...repositories.values()].filter((one) => used.some((own) => isSameRepository(own, one)));
+  const access: RepositoryAccess[] = [];
+  const unread: string[] = [];
+  for (const repository of listed) {
+    const { name, id } = repository;
+    const old = stored.find((one) => isSameRepository(one, repository));
+    const holders = await unless([403, 404], holdersOf(github, org, book, name, old?.holders ?? []));
+    if (holders === undefined) unread.push(name);
+    // Staff may keep copies of work that was submitted elsewhere, to which no student ever had access.
+    else if (old || holders.length > 0) access.push({ name, id, holders });
+  }
+  const deleted = stored.filter((one) => !listed.some((other) => isSameRepository(one, other)));
+  storeCollected(book.folder, { access }, deleted);
+  if (unread.length > 0)
+    console.log(
+      `GitHub doesn't show who has access to ${unread[0]}${unread.length > 1 ? ` and ${unread.length - 1} more` : ''}. The token needs the permission Administration, or the scope \`read:org\`.`,
+    );
+  return unread;
+}
+
+async function holdersOf(
+  github: GitHub,
+  org: string,
+  book: Book,
+  name: string,
+  old: readonly Holder[],
+): Promise<Holder[]> {
+  const owners = ownersOfRepository(book, name);
+  const members = book.searches.flatMap((one) => (one.repository?.name === name && one.members) || []);
+  const isOwner = (user: User): boolean => owners.some((login) => isAccountOf(book, user, login));
+  const earlier = (user: User): Holder | undefined => old.find((one) => isSameUser(one, user));
+  const wasOwner = (user: User): boolean =>
+    earlier(user)?.grantedAt !== undefined || members.some(({ login }) => isAccountOf(book, user, login));
+  const holder = ({ login, id }: User, state: Holder['state']): Holder => ({
+    login,
+    id,
+    state,
+    grantedAt: earlier({ login, id })?.grantedAt,
+  });
+  // Staff who put themselves on the roster administer all repositories.
+  const all = (await github.collaborators(org, name, 'all'))
+    .filter((user) =>
+      isOwner(user) ? user.permissions?.push !== false : wasOwner(user) || !user.permissions?.admin,
+    )
+    .map((user) => holder(user, 'accepted'));
+  const isComplete =
+    owners.every((login) => all.some((user) => isAccountOf(book, user, login))) &&
+    old.every((one) => all.some((user) => isSameUser(one, user)));
+  for (const { invitee, expired } of isComplete ? [] : await github.invitations(org, name))
+    if (invitee && !all.some((user) => isSameUser(user, invitee)))
+      all.push(holder(invitee, expired ? 'expired' : 'invited'));
+  all.sort((a, b) => (a.login < b.login ? -1 : 1));
+  const own = all.filter((user) => isOwner(user) || wasOwner(user));
+  const outsiders = all.filter((user) => !own.includes(user) && isEverStudent(book, user));
+  return [...own, ...outsiders.slice(0, MAX_OUTSIDERS)];
+}
+
+/** Removing a collaborator is not documented to cancel their invitation. */
+async function withdraw(github: GitHub, org: string, name: string, holder: Holder): Promise<void> {
+  const invitations = holder.state === 'accepted' ? [] : await github.invitations(org, name);
+  const id = invitations.find(({ invitee }) => invitee && isSameUser(invitee, holder))?.id;
+  if (id === undefined) await github.removeCollaborator(org, name, holder.login);
+  else await github.deleteInvitation(org, name, id);
+}
+
+function isSameUser(a: User, b: User): boolean {
+  return a.id === undefined || b.id === undefined ? sameName(a.login, b.login) : a.id === b.id;
+}
