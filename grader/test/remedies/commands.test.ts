@@ -49,7 +49,7 @@ describe.each([...FINDING_KINDS, ...Object.keys(VARIANTS)])('the finding %s', (k
       const given = { private: folder, by: 'ta' };
       const { stdout } = await runCommand(folder, 'report', '--private', folder, '--by', 'ta');
       expect(stdout).toContain(commandOf(offer, given));
-      const [{ key, labs }] = findingsIn(folder, kind);
+      const [{ key, labs, owners }] = findingsIn(folder, kind);
       const preview = previewOf(termIn(folder).book, offer, labs[0]);
       const run = (values = {}) =>
         runCommand(
@@ -68,10 +68,12 @@ describe.each([...FINDING_KINDS, ...Object.keys(VARIANTS)])('the finding %s', (k
         expect([(await run(typed)).exitCode, tablesIn(folder)]).toEqual([0, after]);
         if (first.stdout.includes(': not graded yet')) gradeByHand(folder);
       }
+      const left = findingsIn(folder).flatMap((one) => (one.key === key ? one.cases : []));
+      // Misconduct is decided for each side.
       expect(
-        findingsIn(folder).map((one) => one.key),
+        left.map(({ one }) => one.login),
         offer.label,
-      ).not.toContain(key);
+      ).toEqual(offer.type === 'misconduct' ? owners.filter((owner) => owner !== offer.name) : []);
       if (preview === undefined) continue;
       const { book } = termIn(folder);
       expect(
@@ -83,6 +85,20 @@ describe.each([...FINDING_KINDS, ...Object.keys(VARIANTS)])('the finding %s', (k
       ).toBe(preview);
     }
   });
+});
+
+it('dismisses a suspicion for one side after the misconduct of the other, until that is undone', () => {
+  const folder = termWith(CASES['identical-code']);
+  const [read, author] = [() => termIn(folder).book, { by: 'ta', at: NOW }];
+  const offers = () => findingsIn(folder, 'identical-code').flatMap(offersOf);
+  const take = (offer) => perform(folder, read, { ...offer, values: { ...offer.values, ...TYPED } }, author);
+  const [dismissal, ofAda] = offers();
+  const edits = take(ofAda);
+  expect(describeScores(read(), [read().recordOf('ada')], 'lab3')).toMatch(/^5 points/);
+  take(dismissal);
+  expect(offers()).toEqual([]);
+  undo(folder, read, edits, author);
+  expect(offers().map(({ logins }) => logins)).toEqual([['ada'], ['ada']]);
 });
 
 it('offers no release for a changed score while the student is held back', () => {

@@ -37,6 +37,7 @@ export interface Adjustment {
    * - `carried-over`: the lab's score in an earlier term. Submissions don't count then.
    * - `revoke`: the id of the row to revoke.
    * - `oral-passed`, `oral-not-passed`, `oral-absent`: the commits that were examined, or empty. The reason is private.
+   *   An absence has `final` instead if the student gets no further exam.
    * - `note`, `comment`: empty. The reason is a private note or a comment for the student, on the attempt before it.
    * - `marks`: the questions of the attempt before it, as JSON.
    */
@@ -67,6 +68,11 @@ export function inForce(rows: readonly Adjustment[]): readonly Adjustment[] {
     (row, index) =>
       row.kind !== 'oral-not-passed' || !valid.slice(index).some((later) => repeats(row, later)),
   );
+}
+
+/** Other absences leave a required oral exam open. */
+export function isFinalAbsence({ kind, value }: Pick<Adjustment, 'kind' | 'value'>): boolean {
+  return kind === 'oral-absent' && value.toLowerCase() === 'final';
 }
 
 /** The combined adjustments to one lab of one student. */

@@ -1,5 +1,6 @@
 /** Passed, failed or open. A result is computed for the worst and the best end of all that is unknown, and is open if they differ. */
 
+import { isFinalAbsence } from './adjustments.ts';
 import type { Grades, LabAssessment } from './assessment.ts';
 import type { Course } from './course.ts';
 import { type FinalGrade, finalGradeOf } from './final-grade.ts';
@@ -25,7 +26,7 @@ export function withOutlook(
   marks: ReadonlyMap<string, Rational>,
   doubts: ReadonlyMap<string, Doubt> = new Map(),
 ): Grades {
-  const awaitsExam = needsOralExam(course, known);
+  const exam = requiredExam(course, known);
   const isExamContested = [...doubts.values()].some(({ contested }) => contested?.includes('oral'));
   const outcomeAt = (end: End) => {
     const isBest = end === 'best';
@@ -41,7 +42,7 @@ export function withOutlook(
     const isPassed =
       // Exemptions can leave no lab grade, until staff replace one with a score that is carried over.
       (grade.passed ?? isBest) &&
-      (isBest || !awaitsExam) &&
+      (exam === 'open' ? isBest : exam !== 'missed') &&
       (isExamContested ? isBest : !known.general.some(({ kind }) => kind === 'oral-not-passed')) &&
       known.labs.every(({ lab }, i) => labs[i] || isPractice(course, lab));
     return {
@@ -63,17 +64,21 @@ export function withOutlook(
   };
 }
 
-/** Whether the course requires an oral exam that the student hasn't passed. Labs that were carried over need none. */
-export function needsOralExam(
+/** Whether the student still has to pass the oral exam, and can. */
+export function needsOralExam(course: Course, grades: Pick<Known, 'general' | 'labs'>): boolean {
+  return requiredExam(course, grades) === 'open';
+}
+
+/** Undefined if the student needs no oral exam, as with labs that were carried over. A pass outranks any absence. */
+export function requiredExam(
   { oralExamRequired = false }: Course,
   { general, labs }: Pick<Known, 'general' | 'labs'>,
-): boolean {
+): 'passed' | 'missed' | 'open' | undefined {
+  if (!oralExamRequired || labs.every(({ adjustment, exemption }) => adjustment.isCarried || exemption))
+    return undefined;
   const rows = [...general, ...labs.flatMap(({ adjustment }) => adjustment.rows)];
-  return (
-    oralExamRequired &&
-    !rows.some(({ kind }) => kind === 'oral-passed') &&
-    labs.some(({ adjustment, exemption }) => !adjustment.isCarried && !exemption)
-  );
+  if (rows.some(({ kind }) => kind === 'oral-passed')) return 'passed';
+  return rows.some(isFinalAbsence) ? 'missed' : 'open';
 }
 
 function ifEqual<T>(a: T, b: T): T | undefined {

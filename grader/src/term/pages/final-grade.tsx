@@ -3,6 +3,7 @@ import type { Grades } from '../../course/policy/grades.ts';
 import { markText, passes } from '../../course/policy/pass-mark.ts';
 import { Table } from '../../feedback/viewer/page/data-table.tsx';
 import { plainText } from '../../plain-text.ts';
+import { formatMark } from '../gradebook/tables/marks.ts';
 import { OptionalPolicyLink, Passed, type View } from './site-view.tsx';
 
 /** Such as `83.50 (B)`. Empty while it is undecided. */
@@ -13,16 +14,16 @@ export function formatFinal({ final, letter }: Grades): string {
 
 /** Shows which part of the final grade is missing or failed. */
 export function FinalParts({ view, grades }: { readonly view: View; readonly grades: Grades }) {
-  const { course, recordOf } = view.term.book;
-  const { marks } = recordOf(grades.login);
+  const { course, marks } = view.term.book;
+  const own = marks.find(({ login }) => login === grades.login);
   const parts = finalParts(course)
     .filter(({ share }) => share > 0)
     .map(({ name, share, mark }) => {
-      const points = marks.get(name);
+      const points = own?.points.get(name);
       return {
         name,
         share,
-        points: points?.toFixed2() ?? 'not in marks.csv',
+        points: formatMark(own, name) ?? 'not in marks.csv',
         needs: mark.passAt === 0 ? 'no minimum' : markText(mark),
         passed: points && passes(points, mark),
       };

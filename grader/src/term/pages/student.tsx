@@ -4,6 +4,7 @@ import { freeDaysLeft, type Grades, type LabAssessment } from '../../course/poli
 import { isFailedByDays, isPractice } from '../../course/policy/lab-grade.ts';
 import { labName } from '../../course/policy/lab-id.ts';
 import { extraDayName, lateSentences, tooLateText } from '../../course/policy/late-text.ts';
+import { requiredExam } from '../../course/policy/outlook.ts';
 import { Rational } from '../../course/policy/rational.ts';
 import { Table } from '../../feedback/viewer/page/data-table.tsx';
 import { counted, plainText } from '../../plain-text.ts';
@@ -211,6 +212,8 @@ function GradeCalculation({ view, grades }: { readonly view: View; readonly grad
         <> (after deductions for {extraDayName(view.term.book.course)}s)</>
       )}
       . <PassMarks view={view} />
+      {requiredExam(view.term.book.course, grades) === 'missed' &&
+        ' The absence from the oral exam is final.'}
       {grades.labs.some(({ adjustment }) => adjustment.oralNotPassed) ||
       grades.general.some(({ kind }) => kind === 'oral-not-passed')
         ? ' The oral exam was not passed.'

@@ -5,7 +5,7 @@ import { wasRevealed } from '../gradebook/actions/release.ts';
 import { isAboutCopying } from '../gradebook/attention/finding.ts';
 import { type Book, findStudent } from '../gradebook/book/book.ts';
 import { ledgerText } from '../gradebook/scores/ledger-text.ts';
-import { partField } from '../gradebook/tables/marks.ts';
+import { formatMark, partField } from '../gradebook/tables/marks.ts';
 import { readSeen } from '../gradebook/tables/seen.ts';
 import { readUploads } from '../gradebook/tables/uploads.ts';
 import { readWritten } from '../gradebook/tables/written-grades.ts';
@@ -44,11 +44,11 @@ export function personJson(book: Book, login: string): string {
     extensions: record.extensions,
     exemptions: record.exemptions,
     adjustments: record.adjustments,
-    marks: rowsAbout(book.marks).map(({ points, source }) => ({
+    marks: rowsAbout(book.marks).map((marks) => ({
       ...Object.fromEntries(
-        [...points].map(([name, value]) => [partField(name, ['source']), value.toFixed2()]),
+        [...marks.points.keys()].map((name) => [partField(name, ['source']), formatMark(marks, name)]),
       ),
-      source,
+      source: marks.source,
     })),
     confirmations: rowsAbout(book.confirmations),
     decisions: [

@@ -4,7 +4,7 @@ import { describeLimit } from '../gradebook/scores/limit-text.ts';
 import { pointsOf } from '../gradebook/scores/score.ts';
 import { hasPassed } from '../gradebook/scores/verdict.ts';
 import { ADJUSTMENT_COLUMNS } from '../gradebook/tables/adjustment-rows.ts';
-import { partField, partNames } from '../gradebook/tables/marks.ts';
+import { formatMark, partField, partNames } from '../gradebook/tables/marks.ts';
 import type { ReleasedScore } from '../gradebook/tables/releases.ts';
 import type { StudentEntry, Term } from '../gradebook/term.ts';
 import { checkStatistics } from '../pages/statistics.ts';
@@ -67,7 +67,7 @@ function gradesCsv({ students, book: { course, marks } }: Term): string {
   };
   const partColumns = partNames(course).map((name): [string, Columns<StudentEntry>[string]] => [
     escapeFormula(partField(name, Object.keys({ ...before, ...after }))),
-    ({ student }) => byLogin.get(student.login)?.points.get(name)?.toFixed2(),
+    ({ student }) => formatMark(byLogin.get(student.login), name),
   ]);
   return csv(students, { ...before, ...Object.fromEntries(partColumns), ...after });
 }

@@ -21,6 +21,7 @@ import { BASIS } from './enter.ts';
 const REMEDIES: Readonly<Partial<Record<AdjustmentKind, readonly [Step['type'], Field]>>> = {
   points: ['points', 'points'],
   'lift-limit': ['lift', 'commit'],
+  misconduct: ['misconduct', 'points'],
   revoke: ['revoke', 'id'],
 };
 
@@ -35,7 +36,7 @@ export const ADJUST_COMMAND: Command = command({
     points: text('Add these points, such as +5 or -5'),
     kind: { type: 'string', choices: ADJUSTMENT_KINDS, describe: 'Instead of --points, another kind' },
     value: text(
-      'With --kind: points, days, the commit whose limit to lift, or the id of the adjustment to revoke',
+      'With --kind: points, days, the commit whose limit to lift, the id of the adjustment to revoke, or final for an absence',
     ),
     reason: { ...text('The reason'), demandOption: true },
     request: text('The regrade request that this answers: the number of its issue, or none'),

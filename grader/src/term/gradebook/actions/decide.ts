@@ -1,4 +1,4 @@
-import { inForce } from '../../../course/policy/adjustments.ts';
+import { inForce, isFinalAbsence } from '../../../course/policy/adjustments.ts';
 import type { DatedCourse } from '../../../course/policy/course.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { sameName } from '../../names.ts';
@@ -113,7 +113,7 @@ export function decide(
   });
 }
 
-/** Whether a row would only repeat a revocation, a lift, a resit, or the answer to a request. */
+/** Whether a row would only repeat a revocation, a lift, a resit, a final absence, or the answer to a request. */
 function isInForce(
   { adjustments }: Book,
   { login, lab, kind, value, reason, subject }: NewAdjustment,
@@ -128,7 +128,7 @@ function isInForce(
     return target.length === 1 && revocations.some(({ id }) => !isRevoked(id));
   }
   const same = current.filter((row) => row.lab === lab && row.kind === kind && row.value === value);
-  if (kind === 'lift-limit' || kind === 'resit') return same.length > 0;
+  if (kind === 'lift-limit' || kind === 'resit' || isFinalAbsence({ kind, value })) return same.length > 0;
   return (
     subject !== undefined &&
     subject !== NO_REQUEST &&

@@ -5,20 +5,31 @@ import { findIdentical, formatIdentical } from '../results/identical.ts';
 import { readComparison } from '../results/saved-pairs.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
 import type { Found } from './finding.ts';
+import type { Remedy } from './remedy.ts';
 
 type Shared = Found & { readonly owners: readonly string[] };
 
-export function identicalCode({ work: { lab, owner } }: StudentLab, book: Book): Shared[] {
-  return identicalIn(book, lab)(owner);
+export function identicalCode(one: StudentLab, book: Book): Shared[] {
+  return isDecided(one) ? [] : identicalIn(book, one.work.lab)(one.work.owner);
 }
 
 /** The pairs above the threshold of the last `report similarity`, unless their code is identical. */
 export function similarCode(one: StudentLab, book: Book): Shared[] {
+  if (isDecided(one)) return [];
   const identical = identicalCode(one, book);
   const similarTo = similarIn(book, one.work.lab);
   return similarTo(one.work.owner).filter(
     ({ owners }) => !identical.some((same) => owners.every((owner) => same.owners.includes(owner))),
   );
+}
+
+/** A decision on one student says nothing about the others, whose code may be the original. */
+function isDecided({ assessment }: StudentLab): boolean {
+  return assessment.adjustment.rows.some(({ kind, value }) => kind === 'misconduct' && value !== '');
+}
+
+function remediesFor(owners: readonly string[]): Remedy[] {
+  return [{ type: 'dismiss', pair: owners.join() }, { type: 'misconduct' }];
 }
 
 const identicalIn = oncePerLab((book, lab) => {
@@ -31,7 +42,7 @@ const identicalIn = oncePerLab((book, lab) => {
       subject: same.names.join(' '),
       text: formatIdentical(same),
       owners: same.names,
-      remedies: [{ type: 'dismiss', pair: same.names.join() }],
+      remedies: remediesFor(same.names),
     }),
   );
   return forEachOwner(lab, found);
@@ -47,7 +58,7 @@ const similarIn = oncePerLab((book, lab) => {
     const subject = owners.join(' ');
     const text = `${Math.floor(pair.similarity * 100)}% of the code is the same, without starter code`;
     // Owners with several submissions have several pairs. The most similar one is first.
-    const remedies = [{ type: 'dismiss', pair: owners.join() }] as const;
+    const remedies = remediesFor(owners);
     if (!found.has(subject))
       found.set(subject, { kind: 'similar-code', subject, text, remedies, owners, pair });
   }

@@ -45,6 +45,8 @@ export type Remedy = { readonly label?: string } /** The grade is right as it is
   | { readonly type: 'release' }
   /** The code of these owners, separated by commas, is no concern. */
   | { readonly type: 'dismiss'; readonly pair: string }
+  /** Replaces the score of the lab, because of misconduct. */
+  | { readonly type: 'misconduct' }
   /** These need GitHub. */
   | { readonly type: 'collect' | 'invite' }
 );

@@ -7,7 +7,7 @@ import { decisionOf, excludes } from '../tables/decided.ts';
 import type { NewLine } from '../tables/decision-log.ts';
 import { appendToLog, readLog } from '../tables/decision-log.ts';
 import { type Action, type Author, type Step, subjectsOf } from './action.ts';
-import { CONFIRM, DISMISS, LIFT, POINTS, RELEASE, RESIT, REVOKE } from './decisions.ts';
+import { CONFIRM, DISMISS, LIFT, MISCONDUCT, POINTS, RELEASE, RESIT, REVOKE } from './decisions.ts';
 import { changedSince, type Edit, linesOf, revert } from './edit.ts';
 import { EXEMPTION, EXTENSION } from './favors.ts';
 import { LEFT, LOGIN, RENAME, SET_ASIDE, USE_FILE } from './names.ts';
@@ -34,6 +34,7 @@ export const ACTIONS: Readonly<Record<Step['type'], Action>> = {
   'set-aside': SET_ASIDE,
   'use-file': USE_FILE,
   dismiss: DISMISS,
+  misconduct: MISCONDUCT,
   release: RELEASE,
   grade: { scope: 'work', fields: [], label: 'Grade it', command: ['grade', 'batch'] },
   'grade-lab': { scope: 'lab', fields: [], label: 'Grade the lab again', command: ['grade', 'batch'] },

@@ -41,6 +41,15 @@ export const POINTS: Action = {
   apply: (book, step, author) => record(book, step, author, 'points', step.values.points ?? ''),
 };
 
+export const MISCONDUCT: Action = {
+  scope: 'work',
+  fields: ['points', 'reason'],
+  label: 'Record misconduct, with a new score',
+  command: ['adjust', '--kind', 'misconduct'],
+  options: { points: 'value' },
+  apply: (book, step, author) => record(book, step, author, 'misconduct', required(step, 'points')),
+};
+
 export const LIFT: Action = {
   scope: 'work',
   fields: ['reason'],

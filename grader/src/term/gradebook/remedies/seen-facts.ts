@@ -168,6 +168,7 @@ function decisionsOn(
       return adjustments.some(({ id }) => id === values.id) ? merged([], undefined, [type]) : undefined;
     case 'points':
     case 'resit':
+    case 'misconduct':
       return merged([], undefined, [type, 'revoke']);
     case 'lift':
       return merged([], undefined, ['lift-limit']);

@@ -2,6 +2,7 @@ import {
   ADJUSTMENT_KINDS,
   type Adjustment,
   type AdjustmentKind,
+  isFinalAbsence,
 } from '../../../course/policy/adjustments.ts';
 import { inRecordedOrder } from '../../../course/policy/recorded-order.ts';
 import { parseResit } from '../../../course/policy/resits.ts';
@@ -171,9 +172,11 @@ export function adjustmentErrors(kind: AdjustmentKind, lab: string | undefined, 
     case 'oral-passed':
     case 'oral-not-passed':
     case 'oral-absent':
-      return /^([0-9a-f]{7,64}( |$))*$/.test(value)
+      return /^([0-9a-f]{7,64}( |$))*$/.test(value) || isFinalAbsence({ kind, value })
         ? []
-        : [`${kind} has no value but commits, because it does not change points`];
+        : [
+            `${kind} has no value but commits${kind === 'oral-absent' ? ' or "final"' : ''}, because it does not change points`,
+          ];
     case 'note':
     case 'comment':
       return value === '' ? [] : [`${kind} has no value; its text is the reason`];

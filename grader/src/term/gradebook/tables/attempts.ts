@@ -4,6 +4,7 @@ import {
   type Adjustment,
   type AdjustmentKind,
   inForce,
+  isFinalAbsence,
   notRevoked,
 } from '../../../course/policy/adjustments.ts';
 import { parseValidJson } from '../../../files/json.ts';
@@ -65,7 +66,7 @@ export function attemptsIn(adjustments: readonly Adjustment[]): Attempt[] {
         at,
         isOral,
         outcome,
-        commits: value,
+        commits: isFinalAbsence(row) ? '' : value,
         marks: parseMarks(attached('marks')?.value ?? '') ?? [],
         note,
         comment,

@@ -10,6 +10,8 @@ export interface Marks {
   readonly login: string;
   /** In percent, for each part of the final grade that is graded so far. */
   readonly points: ReadonlyMap<string, Rational>;
+  /** The parts that the student didn't attend in any attempt. They have 0 points. */
+  readonly absences: readonly string[];
   /** Columns that seem to have points, but are not parts of the final grade. `#3` is a third column without a name. */
   readonly ignored: readonly string[];
   readonly source: string;
@@ -56,14 +58,21 @@ export function readMarks(table: Table, known: KnownNames, errors: ValidationErr
   return table.rows.flatMap((row): Marks[] => {
     const login = parseStudent(row, known, errors);
     const points = new Map<string, Rational>();
+    const absences: string[] = [];
     for (const { name, outOf } of finalParts(known.course)) {
       for (const column of columnsOf(name)) {
         const text = row.cell(column);
         const value = parsePoints(text, outOf);
         if (value !== undefined) points.set(name, Rational.max(value, points.get(name) ?? value));
         // Moodle exports a missing grade as a dash.
-        else if (text !== '' && text !== '-')
-          errors.push(`${row.source}: ${column} must be a number from 0 to ${outOf}, not "${text}"`);
+        else if (text !== '' && text !== '-' && !isAbsent(text))
+          errors.push(
+            `${row.source}: ${column} must be a number from 0 to ${outOf}, not "${text}"; for a no-show, write "absent"`,
+          );
+      }
+      if (!points.has(name) && columnsOf(name).some((column) => isAbsent(row.cell(column)))) {
+        points.set(name, Rational.ZERO);
+        absences.push(name);
       }
     }
     if (login === undefined) return [];
@@ -76,8 +85,17 @@ export function readMarks(table: Table, known: KnownNames, errors: ValidationErr
     const ignored = others
       .filter(({ index }) => LIKE_MARK.test(row.cells[index]?.trim() ?? ''))
       .map(({ name }) => name);
-    return [{ login, points, ignored, source: row.source }];
+    return [{ login, points, absences, ignored, source: row.source }];
   });
+}
+
+function isAbsent(cell: string): boolean {
+  return cell.toLowerCase() === 'absent';
+}
+
+/** Such as `83.50` or `absent`. Undefined until the part is graded. */
+export function formatMark(marks: Marks | undefined, part: string): string | undefined {
+  return marks?.absences.includes(part) ? 'absent' : marks?.points.get(part)?.toFixed2();
 }
 
 /** The better of a part's two marks counts. */
