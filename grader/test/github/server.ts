@@ -279,6 +279,9 @@ export class FakeGitHub {
         members.delete(login);
         return { status: 204 };
       }
+      case 'DELETE collaborators':
+        if (!invitations.has(id)) members.delete(id);
+        return { status: 204 };
       case 'PUT collaborators': {
         const login = account(id);
         if (login === undefined) return missing;

@@ -219,6 +219,10 @@ export const CASES: Record<(typeof FINDING_KINDS)[number] | keyof typeof VARIANT
   'lost-push': seen({ kind: 'lost-push', name: B }),
   'wrong-folder': seen({ kind: 'wrong-folder', name: 'src/a.ts', expected: 'skeletons/lab3' }),
   invitation: seen({ kind: 'invitation', name: 'ada', isExpired: true }),
+  'late-repository': {
+    ...later({ at: VERY_LATE }),
+    ...collected([{ members: [{ login: 'ada', startedAt: LATE }] }]),
+  },
   'costly-favor': {
     ...course({ counts: 'best' }),
     ...result(),

@@ -193,7 +193,11 @@ async function collectOwner(
     // This finds students who changed groups before the first collection. In a repository for several labs, it would prove nothing.
     if (isGroup && organization.names.includes('{lab}')) {
       const users = await ask('collaborators', github.collaborators(org, repository.name));
-      authors.push(...(users ?? []).flatMap((user) => studentLogin(book, user)));
+      const stored = new Set(book.rowsOf(lab, owner).map(({ commit }) => commit));
+      const pushers = (snapshot?.pushes ?? [])
+        .filter(({ commit }) => !stored.has(commit) && lines.some((line) => line.commit === commit))
+        .flatMap(({ actor }) => actor ?? []);
+      authors.push(...[...(users ?? []), ...pushers].flatMap((user) => studentLogin(book, user)));
     }
   }
   requests =
@@ -206,7 +210,9 @@ async function collectOwner(
     names: organization.names,
     repository: { name: repository.name, id: repository.id },
     ...(assigned && { assigned }),
-    members: await findMembers(github, org, repository, book, { lab, owner, members }),
+    members:
+      (isUnchanged && last?.members) ||
+      (await findMembers(github, org, repository, book, { lab, owner, members })),
     findings,
   };
   return {

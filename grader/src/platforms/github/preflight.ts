@@ -30,6 +30,11 @@ export async function preflight(github: GitHub, org: string, logins: readonly st
       problems.push(
         `The token in $GITHUB_TOKEN lacks the scope \`${scope}\`. Add it in the token's settings.`,
       );
+  // GitHub documents this need, but may not enforce it. The wider scopes include it.
+  if (scopes?.some((scope) => ['read:org', 'write:org', 'admin:org'].includes(scope)) === false)
+    notes.push(
+      "The token lacks the scope `read:org`, so GitHub may not show who has access. Add it in the token's settings.",
+    );
   if (membership?.state === 'pending') problems.push(`Your invitation to ${org} is still open. Accept it.`);
   if (membership?.role === 'member' && settings.members_can_create_private_repositories === false)
     problems.push(`Only owners of ${org} can create private repositories. Use an owner's token.`);

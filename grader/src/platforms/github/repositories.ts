@@ -6,17 +6,19 @@ import { updateHandout } from '../../authoring/handout/update.ts';
 import type { Tree } from '../../course/assignment-manifest.ts';
 import { GitError, git, line } from '../../git.ts';
 import { counted, plainText } from '../../plain-text.ts';
+import { accessOf } from '../../term/gradebook/book/access.ts';
 import type { Book } from '../../term/gradebook/book/book.ts';
 import { commandOf, type GivenOptions } from '../../term/gradebook/remedies/command.ts';
 import type { Member } from '../../term/gradebook/tables/collected.ts';
 import { NameMap, sameName } from '../../term/names.ts';
 import { UsageError } from '../../usage-error.ts';
-import { Refused } from './api.ts';
+import { isEverStudent, studentLogin } from './accounts.ts';
+import { Refused, unless } from './api.ts';
 import type { Repositories, Repository } from './client.ts';
 import { gitAccess } from './git-access.ts';
 import type { Access, Target } from './organization.ts';
 import { unprotected } from './preflight.ts';
-import { findMembers } from './tenure.ts';
+import { findMembers, withStart } from './tenure.ts';
 
 /** What a command did with a repository, or would do. */
 export interface RepositoryChanges {
@@ -35,6 +37,8 @@ interface Job extends Access {
   readonly current: Repositories;
   /** Records who gets a repository. */
   readonly record: (lab: string, owner: string, repository: Repository, members: Member[]) => void;
+  /** Records that the tool gave access. */
+  readonly recordGrant: (repository: Repository, login: string) => void;
   readonly isDryRun: boolean;
   /** Undefined if the plan is unknown. */
   readonly hasRulesets: boolean | undefined;
@@ -104,9 +108,16 @@ async function claim(
       const joined = Math.min(...own.map(({ since = '' }) => Date.parse(since)));
       // The first push is the starter code.
       const pushes = (await github.pushes(org, repository))?.slice(1);
-      if (pushes?.some(({ at }) => Date.parse(at) <= joined) ?? true) return false;
+      const ofOthers = pushes?.filter(
+        ({ actor }) => !actor || !own.some(({ login }) => studentLogin(book, actor).includes(login)),
+      );
+      if (ofOthers?.some(({ at }) => Date.parse(at) <= joined) ?? true) return false;
     }
-    if (!isDryRun) record(work.lab, owner, repository, members);
+    const startsNow = (one: Member): boolean =>
+      own.includes(one) &&
+      (one.isUnproven ?? accessOf(book, work, book.enrollment.loginNow(one.login)) === 'none');
+    const started = members.map((one) => (startsNow(one) ? withStart(book, work.lab, one, book.now) : one));
+    if (!isDryRun) record(work.lab, owner, repository, started);
   }
   return true;
 }
@@ -141,14 +152,17 @@ async function createEmpty({ github, org }: Job, name: string): Promise<Reposito
 
 /** Invites the members who have neither access nor an invitation that is still valid. */
 async function grantAccess(
-  { github, org, isDryRun, students }: Job,
-  { name }: Repository,
+  { github, org, isDryRun, students, book, existing, recordGrant }: Job,
+  repository: Repository,
   members: readonly string[],
 ): Promise<RepositoryChanges> {
+  const { name } = repository;
   const invitations = await github.invitations(org, name);
+  // Without this list, all members are invited. That does no harm to those who have access.
+  const collaborators = await unless([403], github.collaborators(org, name));
   const invited = invitations.flatMap(({ invitee, expired }) => (expired ? [] : (invitee ?? [])));
   // Staff who create a repository become its administrators.
-  const accepted = (await github.collaborators(org, name)).filter(
+  const accepted = (collaborators ?? []).filter(
     ({ login, permissions }) => !permissions?.admin || students.has(login.toLowerCase()),
   );
   const present = new NameMap([...accepted, ...invited].map((user) => [user.login, user]));
@@ -164,8 +178,10 @@ async function grantAccess(
     }
     try {
       if (expired?.id !== undefined) await github.deleteInvitation(org, name, expired.id);
-      if (await github.invite(org, name, login)) changes.push(`${login} invited${again}`);
-      else problems.push(`GitHub has no account ${login}: correct roster.csv`);
+      if (await github.invite(org, name, login)) {
+        changes.push(`${login} invited${again}`);
+        if (collaborators !== undefined || !existing.has(name)) recordGrant(repository, login);
+      } else problems.push(`GitHub has no account ${login}: correct roster.csv`);
     } catch (error) {
       if (!(error instanceof Refused)) throw error;
       const hint =
@@ -175,7 +191,11 @@ async function grantAccess(
       problems.push(`can't invite ${login}: ${error.message}${hint}`);
     }
   }
-  if (present.size > 0) problems.push(`others have access too: ${[...present.keys()].join(', ')}`);
+  // Students in the wrong repository are a gap of the roster, which a dry run doesn't look for.
+  const others = [...present].flatMap(([login, user]) =>
+    isDryRun || !isEverStudent(book, user) ? login : [],
+  );
+  if (others.length > 0) problems.push(`others have access too: ${others.join(', ')}`);
   return { changes, problems };
 }
 

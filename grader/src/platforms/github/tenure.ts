@@ -1,10 +1,14 @@
 /** Since when a repository belongs to this term, and to each of its members. */
 import type { DatedCourse } from '../../course/policy/course.ts';
+import { toUtc } from '../../files/times.ts';
+import { dueAt } from '../../term/gradebook/age/moments.ts';
+import { seenIn } from '../../term/gradebook/age/sources.ts';
 import type { Book } from '../../term/gradebook/book/book.ts';
 import type { Member } from '../../term/gradebook/tables/collected.ts';
 import type { Owner } from '../../term/gradebook/tables/owners.ts';
+import { once } from '../../term/lookup.ts';
 import { NameMap, sameName } from '../../term/names.ts';
-import { studentLogin } from './accounts.ts';
+import { isEverStudent, studentLogin } from './accounts.ts';
 import { unless } from './api.ts';
 import type { GitHub, Repositories, Repository } from './client.ts';
 
@@ -44,7 +48,7 @@ export async function mayHaveNewWork(
   return last === undefined || Date.parse(last) >= startOf(course);
 }
 
-/** Everyone who is or was a member. Those who come after the first ones have joined now. */
+/** Everyone who is or was a member. Those who come after the first ones have joined now, or by their first push. */
 export async function findMembers(
   github: GitHub,
   org: string,
@@ -63,27 +67,69 @@ export async function findMembers(
   // A personal repository, and one that staff assigned, belong to their owner from the start.
   const isPersonal = logins.join() === owner.toLowerCase();
   const isAssigned = book.assignedRepository(lab, owner) !== undefined;
-  let first: readonly string[] = isPersonal ? logins : [];
-  if (known.length === 0 && !isPersonal)
-    first =
-      (isAssigned ? undefined : await unless([403, 404], studentsIn(github, org, repository, book))) ??
-      logins;
-  const joined = added.map((login) => (first.includes(login) ? { login } : { login, since: book.now }));
-  return [...known, ...joined].sort((a, b) => (a.login < b.login ? -1 : 1));
+  const present = once(async () =>
+    isPersonal ? undefined : unless([403, 404], studentsIn(github, org, repository, book, logins)),
+  );
+  const pushes = once(async () => (await github.pushes(org, repository)) ?? []);
+  const lacksAccess = async (login: string): Promise<boolean> => (await present())?.includes(login) === false;
+  const created = repository.created_at ?? undefined;
+  const lastSeen = seenIn(book)
+    .of(lab, owner)
+    .find(({ what }) => what === 'github')?.at;
+  // Earlier versions recorded no start, and the scores that they released stand.
+  const isReleased = book.releases.some((one) => one.lab === lab);
+  const all: Member[] = known.map((one) => (isReleased ? one : withStart(book, lab, one, created)));
+  for (const login of added) {
+    const isFirst = isPersonal || (known.length === 0 && (isAssigned || !(await lacksAccess(login))));
+    const member: Member = isFirst
+      ? { login }
+      : withStart(book, lab, { login, since: book.now, isUnproven: true }, lastSeen);
+    all.push(withStart(book, lab, member, created));
+  }
+
+  const withEvidence = async (member: Member): Promise<Member> => {
+    const login = book.enrollment.loginNow(member.login);
+    const { isUnproven, ...proven } = member;
+    if (member.since === undefined || !logins.includes(login)) return member;
+    const since = Date.parse(member.since);
+    const own = (await pushes()).find(({ actor }) => actor && studentLogin(book, actor).includes(login));
+    if (own !== undefined) return Date.parse(own.at) < since ? { ...proven, since: own.at } : proven;
+    if (!isUnproven || !(await lacksAccess(login))) return proven;
+    // The student still has no access, so the latest work isn't theirs either.
+    return (await pushes()).some(({ at }) => Date.parse(at) >= since)
+      ? { ...member, since: book.now }
+      : member;
+  };
+  return (await Promise.all(all.map(withEvidence))).sort((a, b) => (a.login < b.login ? -1 : 1));
 }
 
-/** The students with access or an invitation. Undefined if the repository was given to no one in person. */
+/** Notes that a member didn't have the repository before `at`, if the lab was due by then. */
+export function withStart({ course }: Book, lab: string, member: Member, at: string | undefined): Member {
+  const known = member.startedAt === undefined ? dueAt(course, lab) : Date.parse(member.startedAt);
+  return at !== undefined && Date.parse(at) > known ? { ...member, startedAt: toUtc(at) } : member;
+}
+
+/** The students who can push, also through a team, or have an invitation. Undefined if only staff have the repository. */
 async function studentsIn(
   github: GitHub,
   org: string,
   { name }: Repository,
   book: Book,
+  members: readonly string[],
 ): Promise<string[] | undefined> {
-  if ((await github.collaborators(org, name)).every(({ permissions }) => permissions?.admin))
+  const writers = (await github.collaborators(org, name, 'all')).filter(
+    ({ permissions }) => permissions?.push !== false,
+  );
+  // The founder of a group can be its administrator. So are staff who put themselves on the roster.
+  const hasStudents = writers.some((user) =>
+    user.permissions?.admin
+      ? studentLogin(book, user).some((login) => members.includes(login))
+      : isEverStudent(book, user),
+  );
+  if (!hasStudents && (await github.collaborators(org, name)).every(({ permissions }) => permissions?.admin))
     return undefined;
   const invited = (await github.invitations(org, name)).flatMap(({ invitee }) => invitee ?? []);
-  const users = [...invited, ...(await github.collaborators(org, name, 'all'))];
   // A student whose login GitHub doesn't know may be there under a new one.
   const unknown = book.collected.accounts.flatMap(({ id, login }) => (id === undefined ? login : []));
-  return [...unknown, ...users.flatMap((user) => studentLogin(book, user))];
+  return [...unknown, ...[...invited, ...writers].flatMap((user) => studentLogin(book, user))];
 }

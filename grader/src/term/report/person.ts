@@ -3,6 +3,7 @@ import { withOldFields } from '../../judging/deprecated/result-fields.ts';
 import { forStudent, revealed } from '../../judging/result/audience.ts';
 import { wasRevealed } from '../gradebook/actions/release.ts';
 import { isAboutCopying } from '../gradebook/attention/finding.ts';
+import { isAccountOf } from '../gradebook/book/access.ts';
 import { type Book, findStudent } from '../gradebook/book/book.ts';
 import { ledgerText } from '../gradebook/scores/ledger-text.ts';
 import { formatMark, partField } from '../gradebook/tables/marks.ts';
@@ -60,6 +61,11 @@ export function personJson(book: Book, login: string): string {
       return isOwn(name) || own.some((work) => work.lab === lab && sameName(work.owner, name));
     }),
     accounts: book.collected.accounts.filter((one) => book.enrollment.byLogin.get(one.login) === student),
+    access: book.collected.access?.flatMap(({ name, holders }) =>
+      holders
+        .filter((one) => isAccountOf(book, one, student.login))
+        .map((one) => ({ repository: name, ...one })),
+    ),
     uploads: uploads
       .filter(({ authors }) => authors.some(isOwn))
       .map(({ lab, repository, times, isLate, isDraft, problem }) => ({

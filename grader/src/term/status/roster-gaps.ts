@@ -87,9 +87,10 @@ function missingRepositories(book: Book, lab: string): Gap[] {
       !hasRepository(book, work) &&
       book.assignedRepository(lab, work.owner) === undefined &&
       book.rowsOf(lab, work.owner).length === 0 &&
-      // Once the lab is collected, a finding says so.
-      book.searchesOf(lab, work.owner).length === 0 &&
-      !isConfirmed(book, login, lab, 'not-collected'),
+      !book
+        .searchesOf(lab, work.owner)
+        .flatMap(({ findings }) => findings)
+        .some(({ kind, name }) => isConfirmed(book, login, lab, `${kind} ${name}`)),
   );
   const withState = (state: ReturnType<typeof accessOf>): typeof open =>
     open.filter(
@@ -106,7 +107,7 @@ function missingRepositories(book: Book, lab: string): Gap[] {
     if (start === undefined || book.rowsOf(lab, work.owner).length > 0) return [];
     return {
       kind: 'late-start',
-      text: `${login} got a repository for ${labName(lab)} only ${dayCount(start.days)} after the deadline.`,
+      text: `${login} had no repository for ${labName(lab)} until ${dayCount(start.days)} after the deadline.`,
       remedy: 'Grant an extension, or the work will be held back until you decide:',
       step: { type: 'extension', lab, name: login, values: { reason: 'Joined late' } },
     };

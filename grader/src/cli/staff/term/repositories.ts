@@ -3,13 +3,13 @@ import { requireListed } from '../../../authoring/handout/listed-labs.ts';
 import type { Tree } from '../../../course/assignment-manifest.ts';
 import { type Lab, readLab } from '../../../course/catalogue.ts';
 import type { DatedCourse } from '../../../course/policy/course.ts';
-import { labNumber } from '../../../course/policy/lab-id.ts';
+import { labName, labNumber } from '../../../course/policy/lab-id.ts';
 import { withScratch } from '../../../files/scratch.ts';
 import { toUtc } from '../../../files/times.ts';
 import { counted, plainText } from '../../../plain-text.ts';
 import { findAccounts } from '../../../platforms/github/accounts.ts';
 import { Refused } from '../../../platforms/github/api.ts';
-import type { Repository } from '../../../platforms/github/client.ts';
+import type { Repositories, Repository } from '../../../platforms/github/client.ts';
 import { currentTargets } from '../../../platforms/github/current-targets.ts';
 import { followRenames } from '../../../platforms/github/locate.ts';
 import {
@@ -17,6 +17,7 @@ import {
   connect,
   type OrganizationOptions,
   rememberOrganization,
+  type Target,
 } from '../../../platforms/github/organization.ts';
 import { preflight, quotaNote } from '../../../platforms/github/preflight.ts';
 import {
@@ -24,14 +25,17 @@ import {
   type RepositoryChanges,
   updateRepository,
 } from '../../../platforms/github/repositories.ts';
+import { recordGrant, reviewAccess } from '../../../platforms/github/roster/access.ts';
 import { ofThisTerm } from '../../../platforms/github/tenure.ts';
 import { keepStarterCode } from '../../../submissions/starter-history.ts';
-import { openBook, readBook } from '../../../term/gradebook/book/book.ts';
+import { type Book, openBook, readBook } from '../../../term/gradebook/book/book.ts';
 import { privateFolderAt } from '../../../term/gradebook/folder/location.ts';
 import { changeFolder } from '../../../term/gradebook/tables/change.ts';
 import { type Member, storeCollected } from '../../../term/gradebook/tables/collected.ts';
 import { recordSeen } from '../../../term/gradebook/tables/seen.ts';
+import { missingGroups, rosterGaps, rosterLines } from '../../../term/status/roster-gaps.ts';
 import { UsageError } from '../../../usage-error.ts';
+import { askInTerminal } from '../ask.ts';
 
 interface RepositoriesOptions extends OrganizationOptions {
   readonly what: 'create' | 'update';
@@ -40,6 +44,8 @@ interface RepositoriesOptions extends OrganizationOptions {
   readonly dryRun: boolean;
   readonly private?: string | undefined;
 }
+
+type Ask = (question: string) => Promise<boolean>;
 
 /**
  * `npm run repositories`: creates or updates the repositories of all students or groups. `makeTree` makes the files of the assignment
@@ -50,6 +56,7 @@ export async function repositoriesCommand(
   options: RepositoriesOptions,
   makeTree: (labs: readonly Lab[]) => Promise<Tree>,
   variables?: Readonly<Record<string, string | undefined>>,
+  ask: Ask | undefined = process.stdin.isTTY ? askInTerminal : undefined,
 ): Promise<number> {
   const { what, labs, dryRun: isDryRun } = options;
   requireListed(labs);
@@ -82,6 +89,7 @@ export async function repositoriesCommand(
     storeCollected(folder, { accounts, searches: followRenames(book.collected.searches, existing) });
   const current = openBook(folder, course);
   const targets = await currentTargets(access.github, organization, existing, current, accounts, ids);
+  if (what === 'create') await checkGroups(current, targets, existing, isDryRun ? undefined : ask);
   if (checked !== undefined && targets.some(({ name }) => !existing.has(name)))
     console.log(quotaNote(checked.plan, Math.max(1, students.size)));
   // An assignment that can't be handed out must not leave an empty repository behind.
@@ -108,6 +116,7 @@ export async function repositoriesCommand(
     given: options,
     current: ofThisTerm(existing, current),
     record,
+    recordGrant: (repository: Repository, login: string) => recordGrant(current, repository, login),
     ...access,
     org,
     isDryRun,
@@ -136,7 +145,36 @@ export async function repositoriesCommand(
   console.log(
     `${org}: ${counted(targets.length, 'repository', 'repositories')}, ${changedCount} ${isDryRun ? 'would change' : 'changed'}${attention}`,
   );
-  return problemCount === 0 ? 0 : 1;
+  if (what === 'update') return Number(problemCount > 0);
+  if (!isDryRun) {
+    const all = await access.github.repositories(org);
+    problemCount += await reviewAccess(access, organization, all, folder, course, ask);
+  }
+  const gaps = rosterGaps(openBook(folder, course), options);
+  for (const line of rosterLines(gaps)) console.log(line);
+  return Number(problemCount > 0 || gaps.some(({ kind, keepsOpen }) => keepsOpen || kind === 'stray-access'));
+}
+
+/** Throws `UsageError` before a group lab is first handed out to single students, unless that seems to be meant. */
+async function checkGroups(
+  book: Book,
+  targets: readonly Target[],
+  existing: Repositories,
+  ask: Ask | undefined,
+): Promise<void> {
+  for (const lab of new Set(targets.flatMap(({ labs }) => labs))) {
+    const [gap] = missingGroups(book, lab);
+    const isNew = !targets.some(({ labs, name }) => labs.includes(lab) && existing.has(name));
+    if (gap === undefined || !isNew || book.groups.some((one) => one.lab === lab)) continue;
+    const question = `${gap.text} Give each student a repository of their own?`;
+    // Without a terminal, only a course that has no groups at all goes on.
+    if (ask === undefined && book.groups.length === 0)
+      console.log(`Without groups, each student gets a repository of their own for ${labName(lab)}.`);
+    else if (!(await ask?.(question)))
+      throw new UsageError(
+        `${gap.text} Nothing was created.\nAdd rows for ${lab} to groups.csv, or set its "work" to "individual" in course.json.`,
+      );
+  }
 }
 
 /** The command continues with the other repositories. Repeating it does only what is left. */

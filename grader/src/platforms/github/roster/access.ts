@@ -11,7 +11,7 @@ import {
   storeCollected,
 } from '../../../term/gradebook/tables/collected.ts';
 import { sameName } from '../../../term/names.ts';
-import { findAccounts, isEverStudent } from '../accounts.ts';
+import { findAccounts, isEverStudent, studentLogin } from '../accounts.ts';
 import { Refused, unless } from '../api.ts';
 import type { GitHub, Repositories, Repository, User } from '../client.ts';
 import { followRenames } from '../locate.ts';
@@ -27,7 +27,8 @@ export async function reviewAccess(
   repositories: Repositories,
   folder: string,
   course: DatedCourse,
-  agree: (question: string) => boolean | Promise<boolean>,
+  /** Undefined if staff can't be asked. */
+  agree: ((question: string) => boolean | Promise<boolean>) | undefined,
 ): Promise<number> {
   const open = (): Book => openBook(folder, course, { withChoices: false });
   const before = open();
@@ -42,16 +43,17 @@ export async function reviewAccess(
   const ours = strayAccess(open()).filter(
     ({ repository, holder }) => holder.grantedAt !== undefined && !unread.includes(repository),
   );
-  if (ours.length === 0) return 0;
+  if (ours.length === 0 || agree === undefined) return 0;
   console.log('\nThis access no longer fits the roster or groups.csv:');
   for (const { repository, holder } of ours) console.log(plainText(`  ${holder.login} in ${repository}`));
   if (!(await agree('Withdraw it? GitHub also deletes their forks of these repositories.'))) return 0;
   let refusedCount = 0;
   for (const { repository, holder } of ours) {
     try {
+      await recordAuthor(github, org, repositories.get(repository), open(), holder);
       await withdraw(github, org, repository, holder);
       const access = (readCollected(folder).access ?? [])
-        .filter(({ name }) => name === repository)
+        .filter(({ name, isUnlisted }) => name === repository && !isUnlisted)
         .map((one) => ({ ...one, holders: one.holders.filter((other) => !isSameUser(other, holder)) }));
       storeCollected(folder, { access });
       console.log(plainText(`${repository}: removed ${holder.login}`));
@@ -89,13 +91,15 @@ async function recordAccess(
   for (const repository of listed) {
     const { name, id } = repository;
     const old = stored.find((one) => isSameRepository(one, repository));
-    const holders = await unless([403, 404], holdersOf(github, org, book, name, old?.holders ?? []));
-    if (holders === undefined) unread.push(name);
-    // Staff may keep copies of work that was submitted elsewhere, to which no student ever had access.
-    else if (old || holders.length > 0) access.push({ name, id, holders });
+    const found = await unless([403, 404], holdersOf(github, org, book, name, old?.holders ?? []));
+    if (found === undefined) unread.push(name);
+    else if (old || !found.isBlank) access.push({ name, id, holders: found.holders });
   }
-  const deleted = stored.filter((one) => !listed.some((other) => isSameRepository(one, other)));
-  storeCollected(book.folder, { access }, deleted);
+  // A repository that is not listed was deleted, or is hidden from this token. Its grants must outlast the latter.
+  const unlisted = stored.filter((one) => !listed.some((other) => isSameRepository(one, other)));
+  storeCollected(book.folder, {
+    access: [...access, ...unlisted.map((one) => ({ ...one, isUnlisted: true as const }))],
+  });
   if (unread.length > 0)
     console.log(
       `GitHub doesn't show who has access to ${unread[0]}${unread.length > 1 ? ` and ${unread.length - 1} more` : ''}. The token needs the permission Administration, or the scope \`read:org\`.`,
@@ -103,13 +107,14 @@ async function recordAccess(
   return unread;
 }
 
+/** `isBlank`: GitHub lists no one, not even the token's user, which proves nothing. */
 async function holdersOf(
   github: GitHub,
   org: string,
   book: Book,
   name: string,
   old: readonly Holder[],
-): Promise<Holder[]> {
+): Promise<{ holders: Holder[]; isBlank: boolean }> {
   const owners = ownersOfRepository(book, name);
   const members = book.searches.flatMap((one) => (one.repository?.name === name && one.members) || []);
   const isOwner = (user: User): boolean => owners.some((login) => isAccountOf(book, user, login));
@@ -122,8 +127,9 @@ async function holdersOf(
     state,
     grantedAt: earlier({ login, id })?.grantedAt,
   });
+  const collaborators = await github.collaborators(org, name, 'all');
   // Staff who put themselves on the roster administer all repositories.
-  const all = (await github.collaborators(org, name, 'all'))
+  const all = collaborators
     .filter((user) =>
       isOwner(user) ? user.permissions?.push !== false : wasOwner(user) || !user.permissions?.admin,
     )
@@ -137,7 +143,31 @@ async function holdersOf(
   all.sort((a, b) => (a.login < b.login ? -1 : 1));
   const own = all.filter((user) => isOwner(user) || wasOwner(user));
   const outsiders = all.filter((user) => !own.includes(user) && isEverStudent(book, user));
-  return [...own, ...outsiders.slice(0, MAX_OUTSIDERS)];
+  return {
+    holders: [...own, ...outsiders.slice(0, MAX_OUTSIDERS)],
+    isBlank: collaborators.length + all.length === 0,
+  };
+}
+
+/** The first collection takes those with access for the authors. A student who loses it before then must stay one. */
+async function recordAuthor(
+  github: GitHub,
+  org: string,
+  repository: Repository | undefined,
+  book: Book,
+  holder: Holder,
+): Promise<void> {
+  if (repository === undefined || holder.state !== 'accepted') return;
+  // The first push is the starter code.
+  const pushes = (await github.pushes(org, repository))?.slice(1);
+  if (pushes?.every(({ actor }) => actor !== undefined && !isEverStudent(book, actor))) return;
+  const searches = book.collected.searches
+    .filter((one) => one.isPending && one.repository?.name === repository.name)
+    .map((one) => ({
+      ...one,
+      authors: [...new Set([...one.authors, ...studentLogin(book, holder)])].sort(),
+    }));
+  storeCollected(book.folder, { searches });
 }
 
 /** Removing a collaborator is not documented to cancel their invitation. */

@@ -27,6 +27,7 @@ export const FINDING_KINDS = [
   'lost-push',
   'wrong-folder',
   'invitation',
+  'late-repository',
   'unassigned-upload',
   'upload-of-member',
   'competing-uploads',

@@ -1,9 +1,12 @@
 import type { DatedCourse } from '../../../course/policy/course.ts';
+import { dayCount } from '../../../course/policy/dates.ts';
 import type { LabAssessment } from '../../../course/policy/grades.ts';
 import { isBy } from '../../../course/policy/submissions.ts';
 import { sameName } from '../../names.ts';
+import { accessOf, lateStart } from '../book/access.ts';
 import type { Book } from '../book/book.ts';
 import { oncePerLab } from '../book/once-per-lab.ts';
+import { shownScore } from '../scores/score.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
 import type { SubmissionRow } from '../tables/submissions.ts';
 import type { Found } from './finding.ts';
@@ -73,6 +76,36 @@ export function missedWork({ login, assessment, work: { lab, owner } }: StudentL
       }
     }
   });
+}
+
+/** A student without work who couldn't push any. Staff may well remove all access once a lab is released. */
+export function missingAccess({ login, work, release, assessment }: StudentLab, book: Book): Found[] {
+  if (accessOf(book, work, login) !== 'none' || !isCollected(book, work.lab) || work.pushes.length > 0)
+    return [];
+  if (shownScore(release, login, assessment).status === 'released') return [];
+  return [
+    { kind: 'invitation', text: `${login} has no access to the repository`, remedies: [{ type: 'invite' }] },
+  ];
+}
+
+/** Days before a student had a repository cost nothing without a decision. */
+export function lateRepository({ login, work, assessment }: StudentLab, book: Book): Found[] {
+  const start = lateStart(book, work.lab, login);
+  if (start === undefined || assessment.resit !== undefined) return [];
+  const { counted, dueDates, resits } = assessment;
+  const times = counted.submission
+    ? [counted.submission.first.at]
+    : work.pushes.map((one) => one.submittedAt);
+  const isCharged = times.length > 0 && times.every((at = '') => Date.parse(at) >= Date.parse(start.at));
+  const isShutOut =
+    times.length + resits.length === 0 && !isBy(start.at, dueDates.cutoff) && start.at < book.course.lastDay;
+  if (!isCharged && !isShutOut) return [];
+  const text = `${login} had no repository until ${dayCount(start.days)} after the deadline`;
+  const remedies: Remedy[] = [
+    { type: 'extension', reason: 'Joined late' },
+    { type: 'confirm', label: 'Count these days as late' },
+  ];
+  return [{ kind: 'late-repository', text, remedies }];
 }
 
 function notCollected(subject = ''): Found[] {

@@ -15,7 +15,7 @@ import { betterVersions, unknownRivals, unreliableRivals } from './other-work.ts
 import { changedScores, runningAttempts, vanishedScores } from './released.ts';
 import type { Remedy } from './remedy.ts';
 import { changedGroups, changedLogins } from './renames.ts';
-import { missedWork } from './repositories.ts';
+import { lateRepository, missedWork, missingAccess } from './repositories.ts';
 import { openRequests } from './requests.ts';
 import { overlookedWork, resultNotes, unreliableResult } from './results.ts';
 import { hiddenViolations, idleLifts, ignoredPoints, missingSearches, unsafePasses } from './safety.ts';
@@ -56,6 +56,8 @@ const RULES: readonly Rule[] = [
   { category: 'anomaly', find: changedLogins },
   { category: 'anomaly', find: changedGroups },
   { category: 'anomaly', find: missedWork },
+  { category: 'anomaly', find: missingAccess },
+  { category: 'anomaly', find: lateRepository },
   { category: 'anomaly', find: vanishedScores },
   { category: 'anomaly', find: mistypedExtensions },
   { category: 'anomaly', find: hiddenViolations },

@@ -11,13 +11,15 @@ import type { Book } from './book.ts';
 import { oncePerBook, oncePerLab } from './once-per-lab.ts';
 
 const indexOf = oncePerBook((book) => {
-  const { accounts, access = [] } = book.collected;
+  const { accounts } = book.collected;
+  const access = (book.collected.access ?? []).filter(({ isUnlisted }) => !isUnlisted);
   const uses = book.work.flatMap((work) =>
     [repositoryOf(book, work), book.assignedRepository(work.lab, work.owner)].flatMap((name) =>
       name === undefined ? [] : { name, work },
     ),
   );
   return {
+    access,
     ids: new NameMap(accounts.map(({ login, id }) => [login, id])),
     holders: new NameMap(access.map(({ name, holders }) => [name, holders])),
     uses: new NameMap(groupBy(uses, ({ name }) => name.toLowerCase())),
@@ -54,7 +56,7 @@ export interface StrayAccess {
 
 /** Access and invitations to repositories that aren't the holder's own. */
 export function strayAccess(book: Book): StrayAccess[] {
-  return (book.collected.access ?? []).flatMap(({ name, holders }) => {
+  return indexOf(book).access.flatMap(({ name, holders }) => {
     const owners = ownersOfRepository(book, name);
     return holders
       .filter((one) => one.state !== 'expired' && !owners.some((login) => isAccountOf(book, one, login)))
@@ -83,10 +85,8 @@ const membershipsIn = oncePerLab(({ searches, enrollment }, lab) =>
 /** When a student got their first repository for a lab, if that was after their own deadline and no days were forgiven. */
 export function lateStart(book: Book, lab: string, login: string): { at: string; days: number } | undefined {
   const { course } = book;
-  const [at] = membershipsIn(
-    book,
-    lab,
-  )(login)
+  const membershipsOf = membershipsIn(book, lab);
+  const [at] = membershipsOf(login)
     .map(({ startedAt = '' }) => startedAt)
     .sort();
   if (!at || isPractice(course, lab)) return undefined;

@@ -88,7 +88,13 @@ const Holder = z.object({
 });
 export type Holder = z.infer<typeof Holder>;
 
-const RepositoryAccess = z.object({ name: z.string(), id: z.int().optional(), holders: z.array(Holder) });
+const RepositoryAccess = z.object({
+  name: z.string(),
+  id: z.int().optional(),
+  holders: z.array(Holder),
+  /** GitHub didn't list the repository last time. */
+  isUnlisted: z.literal(true).optional(),
+});
 export type RepositoryAccess = z.infer<typeof RepositoryAccess>;
 
 type Named = Pick<RepositoryAccess, 'name' | 'id'>;
@@ -110,17 +116,14 @@ export function readCollected(folder: string): Collected {
   return existsSync(path) ? readJson(path, Collected, { advice }) : { accounts: [], searches: [] };
 }
 
-/** Adds or replaces entries, and forgets the access to `deleted` repositories. Entries are sorted, so that git can merge the file. */
+/** Adds or replaces entries. They are sorted, so that git can merge the file. */
 export function storeCollected(
   folder: string,
   { accounts = [], searches = [], access = [] }: Partial<Collected>,
-  deleted: readonly Named[] = [],
 ): void {
   changeFolder(folder, () => {
     const old = readCollected(folder);
-    const allAccess = [...(old.access ?? []), ...access].filter(
-      (one) => !deleted.some((other) => isSameRepository(one, other)),
-    );
+    const allAccess = [...(old.access ?? []), ...access];
     const next = Collected.parse({
       accounts: lastOfEach([...old.accounts, ...accounts], ({ login }) => login),
       searches: lastOfEach(
